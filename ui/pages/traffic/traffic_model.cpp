@@ -98,12 +98,21 @@ void TrafficModel::insertFound() {
 }
 
 bool TrafficModel::isBefore(const Row& first, const Row& second) const {
+    const Exchange& left = m_isDescending ? *second : *first;
+    const Exchange& right = m_isDescending ? *first : *second;
+    if (m_isGrouped && left.connection != right.connection) {
+        return left.connection < right.connection;
+    }
+    if (m_sortColumn != TimeColumn) {
+        const SortKey leftKey = sortKey(left);
+        const SortKey rightKey = sortKey(right);
+        if (leftKey != rightKey) {
+            return leftKey < rightKey;
+        }
+    }
     // The store has exchanges in the order in which they ended.
-    const auto key = [this](const Exchange& one) {
-        return std::tuple(m_isGrouped ? one.connection : ConnectionId::None, sortKey(one), one.times.wallMs,
-                          one.times.sentNs, one.id);
-    };
-    return m_isDescending ? key(*second) < key(*first) : key(*first) < key(*second);
+    return std::tie(left.times.wallMs, left.times.sentNs, left.id) <
+           std::tie(right.times.wallMs, right.times.sentNs, right.id);
 }
 
 bool TrafficModel::isGone(const Row& row) const {

@@ -84,6 +84,23 @@ TEST_F(TrafficModelTest, aLongPollIsListedWhereItWasSent) {
     EXPECT_EQ(model.shown().front()->id, ExchangeId{1}) << "exports keep the store's order";
 }
 
+TEST_F(TrafficModelTest, sortsByAColumnAndThenByTime) {
+    for (const auto& [correlationId, sentMs] : {std::pair(9, 3000), std::pair(10, 1000), std::pair(9, 2000)}) {
+        Exchange exchange = answeredMetadata();
+        exchange.correlationId = correlationId;
+        exchange.times.wallMs = sentMs;
+        store->append(exchange);
+    }
+    const auto idAt = [this](int row) { return model.index(row, 0).data(TrafficModel::ExchangeIdRole).toInt(); };
+    const auto idsBy = [&](int column, Qt::SortOrder order) {
+        model.sort(column, order);
+        return std::array{idAt(0), idAt(1), idAt(2)};
+    };
+    EXPECT_EQ(idsBy(TrafficModel::CorrelationColumn, Qt::AscendingOrder), (std::array{3, 1, 2}));
+    EXPECT_EQ(idsBy(TrafficModel::CorrelationColumn, Qt::DescendingOrder), (std::array{2, 1, 3}));
+    EXPECT_EQ(idsBy(TrafficModel::TimeColumn, Qt::DescendingOrder), (std::array{1, 3, 2}));
+}
+
 TEST_F(TrafficModelTest, theFilterOfACellKeepsItsRow) {
     Exchange captured = answeredMetadata();
     captured.client = std::make_shared<const Endpoint>(Endpoint{"10.0.0.7", 40112});
