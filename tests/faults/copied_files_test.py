@@ -9,6 +9,7 @@ from pathlib import Path
 
 import logs
 from bscope import bscope, command, objects
+from fake_cluster import FakeCluster
 
 DATA = Path(__file__).parent / "data" / "copied"
 
@@ -59,6 +60,17 @@ class CopiedFiles(unittest.TestCase):
     def test_clear_elr_raises_the_partition_epoch(self):
         result = bscope("offsets", "--file", DATA / "clear-elr" / "__cluster_metadata-0", "--state")
         self.assertRegex(result.stdout, r"partitionEpoch +6 ")
+
+    def test_a_broker_that_the_log_lacks_is_named_by_its_id(self):
+        cluster = self.enterContext(FakeCluster())
+        described = {"Acls": 29, "Configs": 32, "ClientQuotas": 48, "UserScramCredentials": 50, "Quorum": 55, "Cluster": 60}
+        for name, key in described.items():
+            cluster.apis[f"Describe{name}"] = (key, 0, 1)
+            setattr(cluster, f"Describe{name}", lambda _: {})
+        cluster.DescribeCluster = lambda _: {"brokers": [{"brokerId": 1}]}
+        log = DATA / "clear-elr" / "__cluster_metadata-0"
+        result = bscope("-b", cluster.address, "offsets", "--file", log, "--diff-broker", "--format", "json")
+        self.assertEqual([(one["brokerId"], one["log"], one["broker"]) for one in objects(result)], [("1", None, "there")])
 
     def test_group_events_show_the_date_where_it_changes(self):
         result = bscope("groups", "watch", "--file", DATA / "three-days" / "__consumer_offsets-7")

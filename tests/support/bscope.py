@@ -25,8 +25,14 @@ def bscope(*arguments, settings=None, environment=None):
     )
 
 
+def without_duplicate_keys(pairs):
+    members = dict(pairs)
+    assert len(members) == len(pairs), f"a duplicate key in {pairs}"
+    return members
+
+
 def objects(result):
-    return [json.loads(line) for line in result.stdout.splitlines()]
+    return [json.loads(line, object_pairs_hook=without_duplicate_keys) for line in result.stdout.splitlines()]
 
 
 def diagnose(*arguments, **options):

@@ -92,7 +92,9 @@ void OffsetsDifferences::print(const StateDifference& difference) {
                 object.add(key, text);
             }
         };
-        object.add(objectKindName(difference.object.kind), difference.object.id);
+        // The key "broker" is taken by the reported value.
+        const StateObjectKind kind = difference.object.kind;
+        object.add(kind == StateObjectKind::Broker ? "brokerId" : objectKindName(kind), difference.object.id);
         addText("fact", difference.fact);
         addText("log", difference.logged);
         addText("from", difference.from.offset < 0 ? std::string() : placeText(difference.from));
