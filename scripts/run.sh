@@ -89,7 +89,7 @@ build() {
   if [ -e "$programs/gui/brokerscope" ]; then
     say "building what changed"
   else
-    say "building; the first time takes 7 to 15 minutes on two cores"
+    say "building; the first time takes up to 20 minutes on two cores"
   fi
   [ -e build/release/build.ninja ] || quietly cmake --preset release ||
     fail "The build could not be configured: something it needs is missing, the lines above name it."
