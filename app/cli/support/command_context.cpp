@@ -142,12 +142,12 @@ void CommandContext::hidePasswordOf(std::string_view address) {
 }
 
 void CommandContext::printMessage(std::string_view text) const {
-    constexpr std::string_view kMask = ":***@";
+    constexpr std::string_view kMaskedPassword = ":***@";
     std::string shown = escapedControls(text, LineBreaks::Kept);
     for (const std::string& password : m_passwords) {
         for (std::size_t at = shown.find(password); at != std::string::npos;
-             at = shown.find(password, at + kMask.size())) {
-            shown.replace(at, password.size(), kMask);
+             at = shown.find(password, at + kMaskedPassword.size())) {
+            shown.replace(at, password.size(), kMaskedPassword);
         }
     }
     streams.err << shown + '\n';
