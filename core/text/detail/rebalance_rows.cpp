@@ -196,14 +196,17 @@ std::vector<std::string> rebalanceCaptions(const TimelineSnapshot& timeline, std
     const std::string moved = isAtLeast && partitions.empty() ? "" : " · " + movedLabel(partitions.size(), isAtLeast);
     if (first != last) {
         std::string summary;
+        int triggerCount = 0;
         for (const auto& [cause, count] : causes) {
+            triggerCount += count;
             summary += fmt::format("{}{} {}", summary.empty() ? "" : ", ", count, cause);
         }
         std::vector<std::string> captions{summary + moved, summary, fmt::format("{} rebalances", last - first + 1)};
         if (const auto timeouts =
                 std::ranges::find(causes, reasonLabel(GroupReason::SessionTimeout, true), &CauseCount::first);
-            timeouts != causes.end()) {
-            captions.insert(captions.end() - 1, fmt::format("{} {}", timeouts->second, timeouts->first));
+            timeouts != causes.end() && causes.size() > 1) {
+            captions.insert(captions.end() - 1, fmt::format("{} {} +{}", timeouts->second, timeouts->first,
+                                                            triggerCount - timeouts->second));
         }
         return captions;
     }
