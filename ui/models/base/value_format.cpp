@@ -18,6 +18,7 @@ constexpr qsizetype kShownCharacters = 400;
 constexpr std::size_t kShownBytes = 24;
 constexpr QChar kSeparator{0x202f};
 constexpr std::int64_t kLastMeaning = -1000;  // numbers from here to 0 are no times
+constexpr qsizetype kMaxZoneLetters = 5;
 
 }  // namespace
 
@@ -62,13 +63,27 @@ QString realText(double value) {
     return QString::number(value, 'g', QLocale::FloatingPointShortest);
 }
 
+QString zoneText(const QDateTime& time) {
+    if (QString name = time.timeZoneAbbreviation(); name.size() <= kMaxZoneLetters) {
+        return name;
+    }
+    const int seconds = time.offsetFromUtc();
+    if (seconds == 0) {
+        return QStringLiteral("UTC");
+    }
+    const QTime offset = QTime(0, 0).addSecs(std::abs(seconds));
+    return QLatin1Char(seconds < 0 ? '-' : '+') +
+           offset.toString(offset.minute() == 0 ? QStringLiteral("HH") : QStringLiteral("HHmm"));
+}
+
 QString momentText(std::int64_t ms) {
     if (ms == -1) {
         return {};
     }
     const QDateTime time = QDateTime::fromMSecsSinceEpoch(ms);
     const bool isWritable = time.isValid() && time.date().year() >= 1 && time.date().year() <= 9999;
-    return isWritable ? time.toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz t")) : QString::number(ms);
+    return isWritable ? time.toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz ")) + zoneText(time)
+                      : QString::number(ms);
 }
 
 QString timeText(std::int64_t value) {

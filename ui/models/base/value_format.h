@@ -7,6 +7,8 @@
 #include <cstdint>
 #include <string>
 
+class QDateTime;
+
 namespace brokerscope {
 
 // How plain values are written in the window. No schema is needed here.
@@ -26,6 +28,9 @@ QString hexText(ByteView bytes, std::size_t limit);
 // The offset or the length, as `column` (a TreeColumn) asks.
 QString spanText(const ByteSpan& span, int column);
 QString realText(double value);
+// The abbreviation of the time's zone, such as "CET". Windows has only full names, so there it is the offset: "+01",
+// "+0530" or "UTC".
+QString zoneText(const QDateTime& time);
 // The local time of a record, ms since 1970, which may lie before it. Empty: -1, there is none. A number that no
 // calendar of four digits reaches stands for itself.
 QString momentText(std::int64_t ms);

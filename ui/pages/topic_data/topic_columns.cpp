@@ -88,7 +88,7 @@ public:
             return topic.hasTransactions && !topic.isInternal;
         };
         const auto fullTime = [](const TopicLine& line) { return momentText(line.row.timestamp); };
-        const QString zone = QDateTime::currentDateTime().timeZoneAbbreviation();
+        const QString zone = zoneText(QDateTime::currentDateTime());
         return {
             {{tr("Time (%1)").arg(zone), time, false, tr("Local time"), roles(fullTime)}, nullptr, kTopicValueLetters},
             {{tr("Part."), partition, true, tr("Partition"), nullptr}, ifMerged, kTopicValueLetters},

@@ -1,5 +1,6 @@
 #include "ui/models/base/value_format.h"
 
+#include <QTimeZone>
 #include <gtest/gtest.h>
 #include <limits>
 
@@ -8,6 +9,18 @@ namespace {
 
 QString plain(QString text) {
     return text.replace(QChar(0x202f), QLatin1Char('_')).replace(QChar(kMeaningSeparator), QLatin1Char('~'));
+}
+
+TEST(ValueFormat, AZoneWithoutAnAbbreviationShowsItsOffset) {
+    const auto shown = [](const char* name, int minutes) {
+        const QTimeZone zone("Test/Zone", minutes * 60, {}, QString::fromUtf8(name));
+        return zoneText(QDateTime::fromMSecsSinceEpoch(0, zone)).toStdString();
+    };
+    EXPECT_EQ(shown("CEST", 120), "CEST");
+    EXPECT_EQ(shown("Greenwich Standard Time", 0), "UTC");
+    EXPECT_EQ(shown("Pacific Standard Time", -480), "-08");
+    EXPECT_EQ(shown("India Standard Time", 330), "+0530");
+    EXPECT_EQ(shown("中国标准时间", 480), "+08");
 }
 
 TEST(ValueFormat, groupsThousands) {
