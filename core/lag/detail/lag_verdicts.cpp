@@ -14,7 +14,8 @@ constexpr std::int64_t kMinStuckRecordMs = 30'000;
 // A killed member keeps its partitions for a session, 45 s by default, and its successor has to commit.
 constexpr std::int64_t kMinSilentOwnerMs = 60'000;
 constexpr std::int64_t kMinOpenTransactionMs = 30'000;
-constexpr std::int64_t kMinRunMs = 5'000;  // a group that committed for less may be a one-off job
+constexpr std::int64_t kMinRunMs = 5'000;        // a group that committed for less may be a one-off job
+constexpr std::int64_t kMaxMarkDelayMs = 2'000;  // between a commit's record and its mark in the timeline
 constexpr double kMissedCommits = 2.5;
 constexpr double kMaxRise = 5;         // of one commit interval over the previous
 constexpr double kMaxReadShare = 0.9;  // of what is written, while the lag counts as growing
@@ -81,6 +82,7 @@ public:
         for (const auto& [key, history] : m_history.partitions) {
             m_groupIntervalMs = std::max(m_groupIntervalMs, history.usualIntervalMs());
         }
+        m_didResetEndPause = !m_group.hasMembers && didResetEndPause();
         m_hasCommits = std::ranges::any_of(m_offsets.partitions, [](const auto& one) { return one.position() >= 0; });
         std::vector<JudgedPartition> partitions;
         partitions.reserve(m_offsets.partitions.size());
@@ -282,10 +284,19 @@ private:
                m_nowMs - m_history.lastCommitMs < one.overdueMs(kMinBehindMs);
     }
 
+    // A reset is a commit too, but no sign that the consumers come back after a pause.
+    bool didResetEndPause() const {
+        return std::ranges::any_of(m_timeline.lanes.marks, [this](const LaneMark& mark) {
+            const bool isReset = mark.kind == LaneMark::Kind::OffsetReset || mark.kind == LaneMark::Kind::OffsetsSet;
+            return isReset && mark.timeMs >= m_history.resumedMs - kMaxMarkDelayMs &&
+                   mark.timeMs <= m_history.resumedMs + kMaxMarkDelayMs;
+        });
+    }
+
     void judgeWithoutMembers(JudgedPartition& one) const {
         const std::int64_t silentMs = m_nowMs - m_history.lastCommitMs;
         const std::string since = fmt::format("no members, and the last commit was {} ago", roundedDuration(silentMs));
-        const bool isUsualPause = silentMs < 2 * m_history.longestPauseMs;
+        const bool isUsualPause = silentMs < 2 * m_history.longestPauseMs && !m_didResetEndPause;
         if (m_history.lastCommitMs < 0) {
             one.conclude(LagState::Inactive, "no members, and no commit was seen");
         } else if (!one.status.oddity.empty() && one.status.stalledMs - silentMs >= one.overdueMs(kMinStuckRecordMs)) {
@@ -347,6 +358,7 @@ private:
     const TimelineSnapshot& m_timeline;
     PartitionOwners m_group;
     std::int64_t m_groupIntervalMs = -1;
+    bool m_didResetEndPause = false;
     bool m_hasCommits = false;
     std::map<MemberIndex, OwnerProgress> m_owners;
 };

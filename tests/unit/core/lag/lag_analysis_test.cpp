@@ -13,6 +13,7 @@ using Curve = std::function<std::int64_t(std::int64_t second)>;  // an offset ov
 
 constexpr std::int64_t kStartMs = 1'800'000'000'000;
 constexpr std::int64_t kLastSecond = 600;
+constexpr std::int64_t kLateCommitSecond = 500;
 
 constexpr std::int64_t msAt(std::int64_t second) {
     return kStartMs + second * 1000;
@@ -34,6 +35,11 @@ protected:
         makeTimeline(partitions.size());
         for (std::int64_t second = 1; second < std::min(kLastSecond, m_departureSecond); second += m_commitSeconds) {
             commit(partitions, second);
+        }
+        if (m_lateCommit) {
+            commit(partitions, kLateCommitSecond);
+            m_timeline->lanes.marks.push_back(
+                {msAt(kLateCommitSecond), *m_lateCommit, MemberIndex::None, 0, -1, {}, {}});
         }
         LagQuery query(m_reading.timeMs, kOneOffBudget);
         query.probeDepartures(*m_timeline);
@@ -62,6 +68,7 @@ protected:
 
     std::int64_t m_commitSeconds = 5;
     std::int64_t m_departureSecond = INT32_MAX;
+    std::optional<LaneMark::Kind> m_lateCommit;
     bool m_mayRead = true;
     LagAnalysis m_lag;
     TimedOffsets m_reading{msAt(kLastSecond), {"g", 0, {}, {}}};
@@ -135,6 +142,20 @@ TEST_F(LagOfAGroup, RareCommitsAreHealthy) {
     EXPECT_EQ(m_verdicts[0].state, LagState::Ok);
     EXPECT_EQ(m_verdicts[0].ageMs, 118'000);
     EXPECT_THAT(codes(), ElementsAre());
+}
+
+TEST_F(LagOfAGroup, AJobThatCameBackOnceMayPauseAgain) {
+    m_departureSecond = 100;
+    m_lateCommit = LaneMark::Kind::Committed;
+    play({{perSecond(10), perSecond(10)}});
+    EXPECT_EQ(m_verdicts[0].state, LagState::Ok);
+}
+
+TEST_F(LagOfAGroup, AResetDoesNotMakeAStoppedGroupHealthy) {
+    m_departureSecond = 100;
+    m_lateCommit = LaneMark::Kind::OffsetsSet;
+    play({{perSecond(10), perSecond(10)}});
+    EXPECT_EQ(m_verdicts[0].state, LagState::Stopped);
 }
 
 TEST_F(LagOfAGroup, OneStuckPartitionLeadsToItsRecord) {
