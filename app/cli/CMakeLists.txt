@@ -26,4 +26,4 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND archive_file MATCHES "libarchive\\.so\
   target_link_options(bscope PRIVATE LINKER:--as-needed)
 endif()
 brokerscope_program(bscope DESCRIPTION "Brokerscope on the command line")
-brokerscope_system_sources(support/console.cpp)
+brokerscope_system_sources(support/console.cpp support/input_buffer.cpp support/standard_output.cpp)

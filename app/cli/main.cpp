@@ -35,17 +35,14 @@ int main(int argc, char** argv) {
     using brokerscope::StandardStream;
     std::set_new_handler(endOutOfMemory);
     const bool hasColours = brokerscope::prepareStandardStreams();
-#ifdef _WIN32
-    std::istream& in = std::cin;
-    std::ostream& out = std::cout;
-#else
+#ifndef _WIN32
     // A file that may not grow is an error of that write, not the end of the program.
     std::signal(SIGXFSZ, SIG_IGN);
+#endif
     brokerscope::InputBuffer input(static_cast<int>(StandardStream::Input));
     std::istream in(&input);
     brokerscope::PipeBuffer buffer(static_cast<int>(StandardStream::Output), brokerscope::endByClosedPipe);
     std::ostream out(&buffer);
-#endif
     std::ios::sync_with_stdio(false);
     std::cin.tie(nullptr);
     const brokerscope::CliStreams streams{in,

@@ -2,16 +2,42 @@
 
 #include "app/cli/support/interruption.h"
 
-#ifndef _WIN32
+#include <algorithm>
 #include <cerrno>
 #include <ios>
+#include <span>
+
+#ifdef _WIN32
+#include <io.h>
+#include <windows.h>
+#else
 #include <sys/ioctl.h>
 #include <sys/select.h>
 #include <unistd.h>
+#endif
 
 namespace brokerscope {
 namespace {
 
+#ifdef _WIN32
+// Ctrl+C ends a read from the console, and reaches the writer of a pipe too.
+bool isInterruptedWhileWaiting(int /*descriptor*/) {
+    return Interruption::isActiveAndAsked();
+}
+
+std::streamsize readFromDescriptor(int descriptor, std::span<char> bytes) {
+    return _read(descriptor, bytes.data(), static_cast<unsigned>(bytes.size()));
+}
+
+std::streamsize readableByteCount(int descriptor) {
+    const auto handle = reinterpret_cast<HANDLE>(_get_osfhandle(descriptor));
+    if (GetFileType(handle) == FILE_TYPE_DISK) {
+        return _filelengthi64(descriptor) - _telli64(descriptor);
+    }
+    DWORD count = 0;
+    return PeekNamedPipe(handle, nullptr, 0, nullptr, &count, nullptr) != 0 ? count : 0;
+}
+#else
 // The signal may go to another thread, so it cannot be relied on to end a read. macOS cannot poll() a terminal.
 bool isInterruptedWhileWaiting(int descriptor) {
     constexpr int kCheckIntervalUs = 50'000;
@@ -28,14 +54,24 @@ bool isInterruptedWhileWaiting(int descriptor) {
     return Interruption::isActiveAndAsked();
 }
 
+std::streamsize readFromDescriptor(int descriptor, std::span<char> bytes) {
+    return ::read(descriptor, bytes.data(), bytes.size());
+}
+
+std::streamsize readableByteCount(int descriptor) {
+    int count = 0;
+    return ::ioctl(descriptor, FIONREAD, &count) == 0 ? count : 0;
+}
+#endif
+
 }  // namespace
 
 InputBuffer::int_type InputBuffer::underflow() {
     if (isInterruptedWhileWaiting(m_descriptor)) {
         return traits_type::eof();
     }
-    ssize_t count = 0;
-    while ((count = ::read(m_descriptor, m_bytes.data(), m_bytes.size())) < 0) {
+    std::streamsize count = 0;
+    while ((count = readFromDescriptor(m_descriptor, m_bytes)) < 0) {
         if (errno != EINTR) {
             throw std::ios::failure("read error");  // std::istream catches it
         }
@@ -45,9 +81,7 @@ InputBuffer::int_type InputBuffer::underflow() {
 }
 
 std::streamsize InputBuffer::showmanyc() {
-    int count = 0;
-    return ::ioctl(m_descriptor, FIONREAD, &count) == 0 && count > 0 ? count : 0;
+    return std::max<std::streamsize>(readableByteCount(m_descriptor), 0);
 }
 
 }  // namespace brokerscope
-#endif

@@ -1,15 +1,38 @@
 #include "app/cli/support/standard_output.h"
 
-#ifndef _WIN32
+#include "app/cli/support/console.h"
+
+#include <algorithm>
 #include <cerrno>
 #include <csignal>
-#include <unistd.h>
 #include <utility>
+
+#ifdef _WIN32
+#include <io.h>
+#include <windows.h>
+#else
+#include <unistd.h>
+#endif
 
 namespace brokerscope {
 namespace {
 
 bool g_continuesWithoutReader = false;
+
+// As POSIX's write(), with EPIPE for a pipe without a reader.
+std::streamsize writeToDescriptor(int descriptor, const char* text, std::size_t size) {
+#ifdef _WIN32
+    constexpr std::size_t kMaxWriteBytes = std::size_t{1} << 20;
+    const int taken = _write(descriptor, text, static_cast<unsigned>(std::min(size, kMaxWriteBytes)));
+    if (taken < 0 && GetFileType(reinterpret_cast<HANDLE>(_get_osfhandle(descriptor))) == FILE_TYPE_PIPE) {
+        errno = EPIPE;
+    }
+    // A device may take nothing of text that starts with Ctrl+Z, which is then skipped.
+    return taken == 0 ? 1 : taken;
+#else
+    return ::write(descriptor, text, size);
+#endif
+}
 
 }  // namespace
 
@@ -46,11 +69,12 @@ int PipeBuffer::sync() {
 
 bool PipeBuffer::write(const char* text, std::size_t size) {
     while (m_isOpen && size > 0) {
-        const ssize_t taken = ::write(m_descriptor, text, size);
+        const std::streamsize taken = writeToDescriptor(m_descriptor, text, size);
         if (taken >= 0) {
             text += taken;
             size -= static_cast<std::size_t>(taken);
-        } else if (errno == EPIPE && m_descriptor == STDOUT_FILENO && g_continuesWithoutReader) {
+        } else if (errno == EPIPE && m_descriptor == static_cast<int>(StandardStream::Output) &&
+                   g_continuesWithoutReader) {
             return true;
         } else if (errno != EINTR) {
             m_isOpen = false;
@@ -64,17 +88,17 @@ bool PipeBuffer::write(const char* text, std::size_t size) {
 
 // Whoever started the program, or Qt, may have made the signal do nothing.
 void endByClosedPipe() {
+#ifndef _WIN32
     std::signal(SIGPIPE, SIG_DFL);
     std::raise(SIGPIPE);
+#endif
 }
 
 void continueWithoutReader() {
     g_continuesWithoutReader = true;
+#ifndef _WIN32
     std::signal(SIGPIPE, SIG_IGN);
+#endif
 }
 
 }  // namespace brokerscope
-#else
-// Windows has no signal for it: the write fails, and the command goes on.
-void brokerscope::continueWithoutReader() {}
-#endif

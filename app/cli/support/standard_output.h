@@ -7,7 +7,7 @@
 namespace brokerscope {
 
 // Output to a file descriptor that says when its reader is gone, as `| head -1` is after a line: then nothing more is
-// worth being made. Not thread safe; not for Windows.
+// worth being made. Not thread safe.
 class PipeBuffer : public std::streambuf {
 public:
     // `readerGone` is called once, when a write says so (EPIPE).
@@ -30,7 +30,8 @@ private:
     std::array<char, 65536> m_pending{};
 };
 
-// Ends the program as a closed pipe ends any other: without a word, by SIGPIPE.
+// Ends the program as a closed pipe ends any other: without a word, by SIGPIPE. Windows has no such signal: there this
+// returns, and the write fails.
 void endByClosedPipe();
 
 // For a command that changes the cluster: from now on, output that has lost its reader is discarded, so that the
