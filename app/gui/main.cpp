@@ -121,6 +121,10 @@ int main(int argc, char** argv) {
     QElapsedTimer sinceStart;
     sinceStart.start();
     attachParentConsole();
+#ifdef Q_OS_WIN
+    // The C runtime misreads a value such as Europe/Berlin, and QTimeZone ignores it, so pages would disagree.
+    qunsetenv("TZ");
+#endif
     const CommandLine line = parseCommandLine(argumentsOf(argc, argv));
     if (!line.answer.isEmpty()) {
         QTextStream(line.exitStatus == 0 ? stdout : stderr) << line.answer;
