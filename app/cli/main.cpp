@@ -44,7 +44,6 @@ int main(int argc, char** argv) {
     brokerscope::PipeBuffer buffer(static_cast<int>(StandardStream::Output), brokerscope::endByClosedPipe);
     std::ostream out(&buffer);
     std::ios::sync_with_stdio(false);
-    std::cin.tie(nullptr);
     const brokerscope::CliStreams streams{in,
                                           out,
                                           std::cerr,
