@@ -20,7 +20,7 @@ namespace brokerscope {
 namespace {
 
 #ifdef _WIN32
-// Ctrl+C ends a read from the console, and reaches the writer of a pipe too.
+// Polling a pipe would slow it down. Ctrl+C reaches its writer too, whose exit ends the read.
 bool isInterruptedWhileWaiting(int /*descriptor*/) {
     return Interruption::isActiveAndAsked();
 }
