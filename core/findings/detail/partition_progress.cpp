@@ -310,12 +310,13 @@ void PartitionProgress::reportLag(FindingTallies& tallies) const {
     const std::string growth =
         fmt::format("grew from {} to {} in the {} up to {}", m_lagStart.end - m_lagStart.offset,
                     m_lag.end - m_lag.offset, roundedDuration(m_lag.lengthMs()), utcTime(m_lag.to.timeMs));
-    tallies.hit(consumed == 0 ? "CONSUMER_STUCK" : "LAG_GROWING", m_subject,
-                occurrenceOf(m_lag.from.timeMs, {m_lag.from, m_lag.to},
-                             consumed == 0 ? fmt::format("{} stayed committed at offset {} while its lag {}", label(),
-                                                         m_lag.offset, growth)
-                                           : fmt::format("The lag of {} {}: {} records were written and {} consumed",
-                                                         label(), growth, written, consumed)));
+    Occurrence occurrence = occurrenceOf(
+        m_lag.to.timeMs, {m_lag.from, m_lag.to},
+        consumed == 0 ? fmt::format("{} stayed committed at offset {} while its lag {}", label(), m_lag.offset, growth)
+                      : fmt::format("The lag of {} {}: {} records were written and {} consumed", label(), growth,
+                                    written, consumed));
+    occurrence.lastedMs = m_lag.lengthMs();
+    tallies.hit(consumed == 0 ? "CONSUMER_STUCK" : "LAG_GROWING", m_subject, occurrence);
 }
 
 }  // namespace brokerscope
