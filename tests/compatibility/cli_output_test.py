@@ -15,15 +15,16 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 JSON_KEYS = tomllib.loads((HERE.parents[1] / "app/cli/json_keys.toml").read_text(encoding="utf-8"))
-RELEASES = ["b457a55a", "10f86e45", "4e3b6fce"]
+RELEASES = ["b457a55a", "10f86e45", "4e3b6fce", "964ccef0"]
 INPUTS = HERE / RELEASES[0]
 GROUPS = "../../kafka/data/groups"
 PAYLOADS = "../../payloads/data"
 REGISTRY = f"--schema-registry {PAYLOADS}/schemas"
 SEGMENT = "00000000000000000000.log"
 TEXT_LOGS = "../4e3b6fce/text_logs"
+LOG_EXCERPTS = "../964ccef0/text_logs"
 SCENARIOS = "../../proxy/scenarios"
-FINDING_CODES = ",".join((HERE / "4e3b6fce/finding_codes.txt").read_text().split())
+FINDING_CODES = ",".join(code for file in sorted(HERE.glob("*/finding_codes.txt")) for code in file.read_text().split())
 API_VERSIONS_FRAME = "0000001b00120003000000010006726561646d65000564656d6f04312e3000"
 BATCH_INPUT = f"""\
 {{"op":"encode","name":"MetadataRequest","version":12,"json":{{"topics":null}},"frame":true}}
@@ -34,6 +35,7 @@ not JSON
 # Standard input by the name of the stored output. The other commands get BATCH_INPUT.
 STANDARD_INPUT = {
     "produce-json": '{"partition":0,"key":"k","value":{"base64":"AAE="},"headers":{"h":"v"}}\n',
+    "produce-partitioner": '{"key":"k","value":"v"}\n',
     "produce-avro": '{"city":"Oslo","dock":4}\n',
     "produce-invalid": '{"city":"Oslo","dock":"four"}\n',
 }
@@ -86,15 +88,25 @@ OFFLINE = {
     "recording-client": "recording ../4e3b6fce/run.bsrec --filter api:SyncGroup",
     "recording-history-block-3": "recording ../4e3b6fce/data/history.bsrec",
     "recording-workspace": "recording ../4e3b6fce/workspace.bsrec --fields api,error",
-}
-# No release has these outputs, so only their keys are checked.
-UNRELEASED = {
     "help": "help",
     "help-command": "help decode",
     "explain": "explain 27",
-    "check-scenarios": "check --scenarios --list",
+    "explain-exception": "explain NotEnoughReplicasException",
+    "check-scenarios": "check --scenarios --list bad-crc",
     "groups-simulate": "groups simulate --members 2 --partitions orders=3",
+    "groups-simulate-file": "groups simulate ledger --file ../964ccef0/lag.bsrec --members 2",
+    "capture-java-log": f"capture {LOG_EXCERPTS}/java.log --log-zone UTC",
+    "capture-librdkafka-log": f"capture {LOG_EXCERPTS}/librdkafka.log",
+    "capture-request-log": f"capture {LOG_EXCERPTS}/requests.log --log-zone UTC",
+    "findings-known-error": f"findings {LOG_EXCERPTS}/error.log --log-zone UTC",
+    "findings-stuck": f"findings {SCENARIOS}/problem-stuck-offset.bsrec.zst",
+    "findings-outage": f"findings {SCENARIOS}/production-broker-stall-wire.bsrec.zst",
+    "findings-lag": "findings ../964ccef0/lag.bsrec",
+    "findings-workspace": "findings ../964ccef0/workspace.bsrec",
+    "groups-watch-lag": "groups watch ledger --file ../964ccef0/lag.bsrec --report",
 }
+# Commands that no release has, so that only their keys are checked.
+UNRELEASED = {}
 # These need a Kafka 4.4.0 that `scripts/kafka.sh seed` has filled.
 LIVE = {
     "send": 'send Metadata --version 12 --body {"topics":[{"name":"customers"},{"name":"x"}],"allowAutoTopicCreation":false}',
@@ -114,6 +126,7 @@ LIVE = {
     "proxy-rule-without-hit": "proxy --listen 0 --seed 1 --rules ../4e3b6fce/faults.rules -- true",
     "groups-reset-plan": "groups reset billing --topic orders:0 --to @2020-01-01T00:00:00Z",
     "groups-reset-outside-log": "groups reset billing --topic orders:0 --to 100000 --yes",
+    "run-control-flow": "run ../964ccef0/collection",
     # The rest changes offsets, so the order matters.
     "groups-reset": "groups reset billing --topic orders:0 --to -2 --yes",
     "produce": "produce customers:0 --yes",
@@ -122,19 +135,46 @@ LIVE = {
     "produce-invalid": f"produce customers:0 --value-as id:1 {REGISTRY} --yes",
     "fetch-payloads": f"fetch customers:0 --from -2 {REGISTRY}",
     "fetch-filter": f"fetch customers:0 --filter value.city:Oslo {REGISTRY}",
+    "produce-partitioner": "produce orders --input json-text --partitioner crc32 --yes",
+    "check-scenario": "check --scenarios bad-crc --yes",
 }
 # Of these only the JSON type is compared: sentences may be reworded, and some values differ in each live run.
 SENTENCE_KEYS = {"advice", "cause", "error", "help", "hiddenBecause", "info", "message", "next", "note", "why", "words"}
+SENTENCE_KEYS |= {"consequence", "explanation", "problems", "reason", "rule", "title"}
 VOLATILE = {"port", "clusterId", "topicId", "timestamp", "correlationId", "finalizedFeaturesEpoch"}
 VOLATILE |= {"connectMs", "queuedMs", "sendMs", "waitMs", "receiveMs", "ms", "address", "bootstrap", "brokers"}
+# In a live run a rate is a number or null, depending on the time since the last write or commit.
+RATES = {"writeRate", "readRate"}
+VOLATILE |= RATES
+# By output, more keys of which only the type is compared, even if they hold an object or a list.
+HELP_TEXTS = {"description", "footer", "group", "valueName"}
+TYPE_ONLY = {
+    "help": HELP_TEXTS,
+    "help-command": HELP_TEXTS,
+    "groups-simulate": {"notes"},
+    "groups-simulate-file": {"notes"},
+    "run-control-flow": {"exchange"},  # a fetched batch contains times
+    "check-scenario": {"expected", "actual"},
+}
+# These lists may gain elements at any position.
+GROWING = {"commands", "limits", "names", "options"}
 
 
 def kind(value):
     return "number" if type(value) in (int, float) else type(value).__name__
 
 
+def emptied(value, keys):
+    """A copy in which each of the keys has the empty value of its type."""
+    if isinstance(value, dict):
+        return {key: type(each)() if key in keys else emptied(each, keys) for key, each in value.items()}
+    return [emptied(each, keys) for each in value] if isinstance(value, list) else value
+
+
 def differences(stored, present, volatile, path="", key=""):
     is_sentence = key in SENTENCE_KEYS and " " in str(stored) and present != ""
+    if key in RATES and key in volatile and {kind(stored), kind(present)} <= {"number", "NoneType"}:
+        return
     if kind(stored) != kind(present):
         yield f"{path}: {kind(stored)} became {kind(present)}"
     elif isinstance(stored, dict):
@@ -143,6 +183,12 @@ def differences(stored, present, volatile, path="", key=""):
                 yield from differences(value, present[name], volatile, f"{path}.{name}", name)
             else:
                 yield f"{path}.{name}: missing"
+    elif isinstance(stored, list) and key in GROWING:
+        for index, old in enumerate(stored):
+            place = f"{path}[{index}]"
+            if all(any(differences(old, new, volatile)) for new in present):
+                candidates = (list(differences(old, new, volatile, place)) for new in present)
+                yield from min(candidates, key=len, default=[f"{place}: missing"])
     elif isinstance(stored, list):
         if len(stored) != len(present):
             yield f"{path}: {len(stored)} elements became {len(present)}"
@@ -195,6 +241,9 @@ def check_the_comparison():
     stored = [{"a": 1, "message": "old text", "why": "left", "list": [1]}]
     assert not list(differences(stored, [{"a": 1.0, "message": "new", "why": "left", "list": [1], "added": 0}], ()))
     assert len(list(differences(stored, [{"a": True, "why": "joined", "list": [2, 3]}], ()))) == 5
+    assert not list(differences({"names": ["-a"], "readRate": 1}, {"names": ["-b", "-a"], "readRate": None}, RATES))
+    assert len(list(differences({"names": ["-a"], "readRate": 1}, {"names": ["-b"], "readRate": "1"}, RATES))) == 2
+    assert emptied([{"a": {"b": [1], "c": 2}}], {"b"}) == [{"a": {"b": [], "c": 2}}]
     assert undocumented_keys("fetch orders", [{"topic": "orders", "offset": 0, "added": 0}]) == ["added"]
 
 
@@ -221,8 +270,9 @@ def main():
             files[options.record].write_text("".join(json.dumps(line, separators=(",", ":")) + "\n" for line in lines))
         elif not stored:
             problems.append(f"{name}: no release has this output")
+        type_only = TYPE_ONLY.get(name, ())
         for released in stored:
-            problems += differences(released, lines, volatile, name)
+            problems += differences(emptied(released, type_only), emptied(lines, type_only), volatile, name)
     print("\n".join(problems) or f"{len(outputs)} outputs are compatible")
     return 1 if problems else 0
 

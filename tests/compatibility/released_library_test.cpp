@@ -19,6 +19,8 @@ TEST(ReleasedLibrary, EveryIncludePathResolves) {
     auto headers = releasedList("headers.txt");
     std::ranges::copy(releasedList("headers.txt", "10f86e45"), std::back_inserter(headers));
     std::ranges::copy(releasedList("headers.txt", "4e3b6fce"), std::back_inserter(headers));
+    std::ranges::copy(releasedList("headers.txt", "964ccef0"), std::back_inserter(headers));
+    ASSERT_THAT(headers, ::testing::Contains("core/records/partitioner.h"));
     ASSERT_THAT(headers, ::testing::Contains("core/text_logs/text_logs.h"));
     ASSERT_THAT(headers, ::testing::Contains("core/proxy/proxy.h"));
     ASSERT_THAT(headers, ::testing::Contains("core/workbench/hanging_producers.h"));
@@ -43,6 +45,8 @@ TEST(ReleasedLibrary, EveryDiagnosticCodeHasItsEnumerator) {
 TEST(ReleasedLibrary, EveryLaterDiagnosticCodeHasItsMessage) {
     auto codes = releasedList("diagnostic_codes.txt", "10f86e45");
     std::ranges::copy(releasedList("diagnostic_codes.txt", "4e3b6fce"), std::back_inserter(codes));
+    std::ranges::copy(releasedList("diagnostic_codes.txt", "964ccef0"), std::back_inserter(codes));
+    ASSERT_THAT(codes, ::testing::Contains("BROKER_LOST"));
     ASSERT_THAT(codes, ::testing::Contains("SCHEMA_NOT_FOUND"));
     ASSERT_THAT(codes, ::testing::Contains("PROXY_NO_RESPONSE"));
     for (const std::string& code : codes) {

@@ -6,6 +6,7 @@
 #include "core/collections/draft_file.h"
 #include "core/exchange/exchange_history.h"
 #include "core/findings/detail/saved_view.h"
+#include "core/groups/detail/lag_status.h"
 #include "core/proxy/fault_rule.h"
 #include "core/security/client_config.h"
 #include "core/value/draft_json.h"
@@ -147,7 +148,8 @@ TEST_F(ReleasedFiles, Settings) {
 TEST_F(ReleasedFiles, EveryKeyOfAStoredShortcutStillNamesAnAction) {
     const QByteArray lines =
         contentOf(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/released_shortcut_keys.txt")) +
-        contentOf(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/4e3b6fce/shortcut_keys.txt"));
+        contentOf(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/4e3b6fce/shortcut_keys.txt")) +
+        contentOf(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/964ccef0/shortcut_keys.txt"));
     QWidget window;
     const std::vector<Shortcut> shortcuts = Actions(window).shortcuts();
     const QStringList keys = QString::fromUtf8(lines).split(u'\n', Qt::SkipEmptyParts);
@@ -323,6 +325,68 @@ TEST_F(FilesOf4e3b6fce, ASavedWorkspaceOpensWithItsSelectionAndSchemas) {
     EXPECT_EQ(groups.timeline().selection().rebalance, 4U);
     window.showPage(Page::Topics);
     expectDecodedRecords(window);
+}
+
+class FilesOf964ccef0 : public ReleasedFiles {
+protected:
+    FilesOf964ccef0() : ReleasedFiles("964ccef0") {}
+};
+
+TEST_F(FilesOf964ccef0, Profiles) {
+    Profile local;
+    local.name = QStringLiteral("local");
+    local.id = QStringLiteral("d29e459d-a175-4e33-bd2b-57545cea8f5f");
+    local.bootstrap = QStringLiteral("127.0.0.1:21512");
+    local.clientId = QStringLiteral("ops-tool");
+    local.readOnly = true;
+    EXPECT_EQ(loadProfiles(path("config/brokerscope/profiles.json")), QList<Profile>{local});
+}
+
+TEST_F(FilesOf964ccef0, Drafts) {
+    const LoadedDrafts loaded = loadDrafts(path("data/drafts.jsonl").toStdString(), SchemaRegistry::embedded());
+    EXPECT_THAT(loaded.problems, ::testing::IsEmpty());
+    ASSERT_EQ(loaded.drafts.size(), 1U);
+    EXPECT_EQ(draftToJson(loaded.drafts[0].body.value(), -1).text, R"({"includeClusterAuthorizedOperations":true})");
+}
+
+TEST_F(FilesOf964ccef0, Collection) {
+    const auto collection = Collection::open(path("collection").toStdString());
+    ASSERT_TRUE(collection);
+    EXPECT_TRUE(collection->problems().empty());
+    ASSERT_EQ(collection->chains().size(), 1U);
+    EXPECT_EQ(collection->chains()[0].requests.size(), 5U);
+}
+
+TEST_F(FilesOf964ccef0, TheWindowStartsFromThem) {
+    WindowSettings settings = readStoredSettings();
+    EXPECT_EQ(settings.bootstrap, QStringLiteral("127.0.0.1:21512"));
+    settings.dataFolder = path("data");
+    MainWindow window(nullptr, settings);
+    ComposePage& compose = window.compose();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return compose.apiKey() == 60 && compose.history().file(); }, 30'000));
+    EXPECT_EQ(compose.history().file()->list()->size(), 1U);
+}
+
+TEST_F(FilesOf964ccef0, ASavedWorkspaceHasItsVerdictsAndNextCommands) {
+    const auto view = savedViewOf(FileByteSource::open(path("workspace.bsrec").toStdString()).value()).value();
+    ASSERT_NE(view, nullptr);
+    EXPECT_THAT(view->allFindings(),
+                ::testing::Contains(::testing::Field(&Finding::next, "bscope diagnose -b kafka:9092")));
+    EXPECT_THAT(view->logLines.at({"/srv/kafka/error.log", 1}), ::testing::HasSubstr("could not be established"));
+    const auto lag = std::ranges::find(view->lags.rbegin(), view->lags.rend(), "ledger", &GroupLag::group);
+    ASSERT_TRUE(lag != view->lags.rend() && lag->status != nullptr);
+    const PartitionVerdict& verdict = lag->status->partitions.at(0);
+    EXPECT_EQ(std::tuple(verdict.state, verdict.unreadOffset, verdict.ageMs), std::tuple(LagState::Stuck, 5, 641'523));
+}
+
+TEST_F(FilesOf964ccef0, ASavedWorkspaceOpensWithItsBlockingRecord) {
+    MainWindow window(nullptr, {});
+    window.show();
+    window.openFiles({path("workspace.bsrec")});
+    GroupsPage& groups = window.groups();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return groups.group() == u"ledger" && groups.findings().count() > 0; }, 30'000));
+    EXPECT_THAT(groups.findings().selected().blockingRecords,
+                ::testing::ElementsAre(TopicRecordPlace{"entries", 0, 5}));
 }
 
 }  // namespace
