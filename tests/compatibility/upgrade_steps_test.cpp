@@ -1,4 +1,5 @@
 // That this file compiles is the test: the upgrade steps of docs/compatibility.md work, and so does what was restored.
+#include "core/cluster/group_offsets.h"
 #include "core/findings/finding_analysis.h"
 #include "core/groups/group_cells.h"
 #include "core/identify/identification.h"
@@ -9,6 +10,7 @@
 #include "core/workbench/files/file_listing.h"
 #include "core/workbench/workbench_session.h"
 
+#include <tuple>
 #include <type_traits>
 
 namespace brokerscope {
@@ -38,6 +40,12 @@ static_assert(std::is_copy_assignable_v<EventEvidence>);
 
 [[maybe_unused]] bool hasIdentity(const KeyStore& store) {
     return store.key != nullptr && !store.certificates.empty();
+}
+
+[[maybe_unused]] std::size_t partitionCountOf(const GroupOffsets& offsets) {
+    const auto& [group, errorCode, problem, partitions] =
+        std::tie(offsets.group, offsets.errorCode, offsets.problem, offsets.partitions);
+    return partitions.size();
 }
 
 }  // namespace
