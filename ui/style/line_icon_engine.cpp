@@ -5,8 +5,10 @@
 
 #include <QFileInfo>
 #include <QGuiApplication>
+#include <QLibraryInfo>
 #include <QPainter>
 #include <QPixmapCache>
+#include <QVersionNumber>
 
 namespace brokerscope {
 
@@ -66,8 +68,10 @@ QPixmap LineIconEngine::pixmap(const QSize& size, QIcon::Mode mode, QIcon::State
     return drawn(size, colourFor(mode, state));
 }
 
-QPixmap LineIconEngine::scaledPixmap(const QSize& size, QIcon::Mode mode, QIcon::State state, qreal /*scale*/) {
-    return drawn(size, colourFor(mode, state));
+QPixmap LineIconEngine::scaledPixmap(const QSize& size, QIcon::Mode mode, QIcon::State state, qreal scale) {
+    // Before Qt 6.8, the size is already scaled.
+    static const bool isScaled = QLibraryInfo::version() < QVersionNumber(6, 8);
+    return drawn(isScaled ? size : size * scale, colourFor(mode, state));
 }
 
 QIconEngine* LineIconEngine::clone() const {
