@@ -24,6 +24,7 @@
 #include <QDeadlineTimer>
 #include <QFile>
 #include <QPushButton>
+#include <QSignalSpy>
 #include <QTableView>
 #include <QTemporaryDir>
 #include <QTest>
@@ -225,6 +226,25 @@ TEST_F(TopicsOfTheWindow, AnOpenTransactionIsNamed) {
         const QModelIndex row = page().picker().model().indexOf(topic(), TopicOrigin::Cluster);
         return row.siblingAtColumn(TopicListModel::SizeColumn).data().toString() != QString();
     })) << "the broker tells how large the topic is";
+}
+
+TEST_F(TopicsOfTheWindow, SizesOutlastAMetadataRefresh) {
+    WrittenBatch batch;
+    batch.timestamp = QDateTime::currentMSecsSinceEpoch();
+    batch.records = {plainRecord("o-1", "paid")};
+    ASSERT_TRUE(produce(sealed(batch, 0)));
+    showTopics();
+    const TopicListModel& topics = page().picker().model();
+    const auto hasSize = [&] {
+        const QModelIndex row = topics.indexOf(topic(), TopicOrigin::Cluster);
+        return !row.siblingAtColumn(TopicListModel::SizeColumn).data().toString().isEmpty();
+    };
+    ASSERT_TRUE(waitUntil(hasSize));
+
+    const QSignalSpy resets(&topics, &TopicListModel::modelReset);
+    m_window.workbench().refresh();
+    ASSERT_TRUE(waitUntil([&] { return !resets.isEmpty(); }));
+    EXPECT_TRUE(hasSize());
 }
 
 TEST_F(TopicsOfTheWindow, TheBrokersSayWhatTheirLogDoesAndNotWhatAnotherOneDoes) {

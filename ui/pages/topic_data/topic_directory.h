@@ -38,6 +38,7 @@ public:
     void setCluster(std::shared_ptr<const ClusterSnapshot> snapshot);
     void refreshSizes();  // also where they are known
     void askSizes();      // once a cluster, and again when it has more topics
+    const TopicSizes& sizes() const { return m_sizes; }
     // The transactional id of a producer, asked once: empty until it is known, and for those that have none.
     QString transactionalId(std::int64_t producerId);
     void askHanging();

@@ -208,6 +208,7 @@ void TopicsPage::setCluster(const ClusterView& view) {
     m_detail->inspector().setNames(entityNames(m_snapshot.get()));
     m_picker->setCluster(m_files.isEmpty() ? m_snapshot.get() : nullptr);
     m_directory->setCluster(m_snapshot);
+    m_picker->model().setSizes(m_directory->sizes());
     m_detail->history().setTopicNames(m_directory->topicNames());
     if (isVisible()) {
         m_directory->askSizes();
