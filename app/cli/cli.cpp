@@ -155,6 +155,7 @@ std::string sentenceOfValue(const std::string& text) {
     constexpr std::string_view kRange = " not in range ";
     constexpr std::string_view kSet = " not in {";
     constexpr std::string_view kValue = "Value ";
+    constexpr std::string_view kDash = " - ";
     const std::size_t colon = text.find(": ");
     const bool isRange = text.find(kRange) != std::string::npos;
     const std::size_t notIn = isRange ? text.find(kRange) : text.find(kSet);
@@ -166,6 +167,10 @@ std::string sentenceOfValue(const std::string& text) {
     std::string allowed = text.substr(notIn + (isRange ? kRange.size() : kSet.size()));
     if (!isRange) {
         allowed.pop_back();
+    } else if (const std::size_t dash = allowed.find(kDash); allowed.starts_with('[') && dash != std::string::npos) {
+        // Newer versions of CLI11 write "[1 - 9]".
+        allowed.pop_back();
+        allowed = fmt::format("{} to {}", allowed.substr(1, dash - 1), allowed.substr(dash + kDash.size()));
     }
     for (std::size_t at = allowed.find(','); at != std::string::npos; at = allowed.find(',', at + 2)) {
         allowed.replace(at, 1, ", ");

@@ -1,5 +1,6 @@
 #include "app/cli/support/terminal_width.h"
 
+#include <QList>
 #include <QString>
 #include <QTextBoundaryFinder>
 
