@@ -1,5 +1,6 @@
 #include "ui/pages/traffic/traffic_sources.h"
 
+#include "tests/support/file_feed.h"
 #include "tests/unit/ui/models/reading.h"
 #include "tests/unit/ui/pages/sample_exchanges.h"
 #include "ui/inspector/inspector.h"
