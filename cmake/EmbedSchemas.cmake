@@ -14,7 +14,7 @@ if(CMAKE_CROSSCOMPILING)
 else()
   set(packer schema_packer)
   add_executable(schema_packer ${packer_sources})
-  target_link_libraries(schema_packer PRIVATE nlohmann_json::nlohmann_json)
+  target_link_libraries(schema_packer PRIVATE nlohmann_json::nlohmann_json brokerscope_unoptimized)
 endif()
 
 if(MSVC)

@@ -23,6 +23,13 @@ if(PROJECT_IS_TOP_LEVEL AND CCACHE_PROGRAM AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${launcher})
 endif()
 
+# A new warning of a newer compiler must not stop someone's first test run.
+set(first_untested_Clang 20)
+set(first_untested_GNU 15)
+if(BROKERSCOPE_WERROR_IF_TESTED AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS "${first_untested_${CMAKE_CXX_COMPILER_ID}}")
+  set(BROKERSCOPE_WERROR ON)
+endif()
+
 add_library(brokerscope_config INTERFACE)
 target_include_directories(brokerscope_config INTERFACE ${PROJECT_SOURCE_DIR})
 if(MSVC)
@@ -67,6 +74,16 @@ endif()
 add_library(brokerscope_unoptimized INTERFACE)
 if(NOT MSVC)
   target_compile_options(brokerscope_unoptimized INTERFACE $<$<CONFIG:Debug>:-O0> $<$<CONFIG:Release>:-O1>)
+endif()
+
+# The folders of the offline core that are not compiled like that. Without this list, all of them are optimized.
+set(decoder_folders core/base core/schema core/value core/codec core/records)
+if(BROKERSCOPE_OPTIMIZE_DECODER_ONLY)
+  set(BROKERSCOPE_OPTIMIZED_FOLDERS ${decoder_folders} core/notation core/identify)
+elseif(CMAKE_BUILD_TYPE STREQUAL "Release")
+  # The jobs of scripts/bench.sh spend their time here.
+  set(BROKERSCOPE_OPTIMIZED_FOLDERS ${decoder_folders} core/capture core/exchange core/internal_topics core/payloads core/query
+                                    core/text core/text_logs)
 endif()
 
 if(BROKERSCOPE_SANITIZE)
@@ -129,7 +146,7 @@ file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/pch/anchor.cpp CONTENT "\n")
 add_library(brokerscope_pch STATIC ${PROJECT_BINARY_DIR}/pch/anchor.cpp)
 target_link_libraries(brokerscope_pch PRIVATE brokerscope_config fmt::fmt tl::expected nlohmann_json::nlohmann_json)
 target_precompile_headers(brokerscope_pch PRIVATE ${BROKERSCOPE_PCH_HEADERS})
-if(BROKERSCOPE_OPTIMIZE_DECODER_ONLY)
+if(BROKERSCOPE_OPTIMIZED_FOLDERS)
   add_library(brokerscope_unoptimized_pch STATIC ${PROJECT_BINARY_DIR}/pch/anchor.cpp)
   target_link_libraries(brokerscope_unoptimized_pch PRIVATE brokerscope_config brokerscope_unoptimized fmt::fmt tl::expected
                                                             nlohmann_json::nlohmann_json)

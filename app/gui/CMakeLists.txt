@@ -14,8 +14,9 @@ add_executable(
   stored_settings.h
   termination.cpp
   termination.h)
-set_target_properties(brokerscope PROPERTIES AUTOMOC ON WIN32_EXECUTABLE ON)
+set_target_properties(brokerscope PROPERTIES WIN32_EXECUTABLE ON)
+brokerscope_automoc(brokerscope)
 target_compile_definitions(brokerscope PRIVATE BROKERSCOPE_VERSION="${PROJECT_VERSION}")
-target_link_libraries(brokerscope PRIVATE ui_pictures ui_shell core_workbench brokerscope_qt_config)
+target_link_libraries(brokerscope PRIVATE ui_pictures ui_shell core_workbench brokerscope_qt_config brokerscope_unoptimized)
 brokerscope_program(brokerscope DESCRIPTION Brokerscope)
 brokerscope_system_sources(desktop.cpp)

@@ -94,7 +94,7 @@ def subfolders(root):
 
 LIBRARY = re.compile(r"^\s*brokerscope_(?:ui_)?library\(\s*FOLDER\s+(\S+)([^)]*)\)", re.M)
 LINKED = re.compile(r"^\s*target_link_libraries\(\s*(\S+)([^)]*)\)", re.M)
-NO_LINK = {"FOLDER", "LINKS", "PRIVATE_LINKS", "QT", "PCH", "PRIVATE", "PUBLIC", "INTERFACE"}
+NO_LINK = {"FOLDER", "LINKS", "PRIVATE_LINKS", "QT", "NO_MOC", "PCH", "PRIVATE", "PUBLIC", "INTERFACE"}
 
 
 def link_lists(path, text):

@@ -93,7 +93,8 @@ LIBRARY_OF_TARGET = {
     "QCustomPlotQt6::QCustomPlotQt6": ["qcustomplot"], "OpenSSL::SSL": ["openssl"], "OpenSSL::Crypto": ["openssl"], "qt6keychain": ["keychain"],
 }
 # Targets of the build that are no libraries of others.
-OWN_TARGETS = {"Threads::Threads", "${CMAKE_DL_LIBS}", "crypt32", "ws2_32", "brokerscope_embedded", "brokerscope_unoptimized", "brokerscope_config", "brokerscope_qt_config"}
+OWN_TARGETS = {"Threads::Threads", "${CMAKE_DL_LIBS}", "crypt32", "ws2_32", "brokerscope_embedded", "brokerscope_unoptimized", "brokerscope_config", "brokerscope_qt_config",
+               "brokerscope_allow_shadowing"}
 
 # The standard library, and what the systems offer for files and terminals. What is in no table is refused.
 STANDARD = set("""

@@ -1,5 +1,6 @@
 brokerscope_library(FOLDER ui/models QT LINKS core_investigation core_codec core_document core_text core_groups core_findings ui_selection Qt6::Core)
-# Older clang warns of a model's own role that has the name of a shared one.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 18)
-  target_compile_options(ui_models PUBLIC -Wno-error=shadow)
-endif()
+# Unlike g++, clang warns of a model's own role that has the name of a shared one, and of a lambda's copy of a structured binding.
+# The option has a target of its own because it must follow those of brokerscope_config.
+add_library(brokerscope_allow_shadowing INTERFACE)
+target_compile_options(brokerscope_allow_shadowing INTERFACE $<$<CXX_COMPILER_ID:Clang,AppleClang>:-Wno-shadow>)
+target_link_libraries(ui_models PUBLIC brokerscope_allow_shadowing)
