@@ -3,6 +3,7 @@
 set -euo pipefail
 readonly called_from=$PWD
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+source scripts/system.sh
 
 usage() {
   cat <<'TEXT'
@@ -26,7 +27,8 @@ TEXT
 
 bootstrap='' clients='' kafka_data='' start_kafka=1 kafka_version=4.4.0 keep_kafka=0 secure=() picture=build/first-steps.png pictures=''
 workload_pid='' large=()
-readonly programs=build/release/app
+window=build/release/app/gui/brokerscope
+[ "$(uname)" != Darwin ] || window=build/release/app/gui/Brokerscope.app/Contents/MacOS/Brokerscope
 
 say() { echo "run: $*" >&2; }
 fail() { say "$*"; exit 1; }
@@ -36,7 +38,9 @@ path_of() { case $1 in /*) echo "$1" ;; *) echo "$called_from/$1" ;; esac; }
 while [ $# -gt 0 ]; do
   case $1 in
     --bootstrap|--kafka-version|--picture|--pictures)
-      [ $# -ge 2 ] || { say "$1 needs a value."; exit 2; } ;;&
+      [ $# -ge 2 ] || { say "$1 needs a value."; exit 2; } ;;
+  esac
+  case $1 in
     --bootstrap) bootstrap=$2 start_kafka=0; shift 2 ;;
     --kafka-version) kafka_version=$2; shift 2 ;;
     --picture) picture=$(path_of "$2"); shift 2 ;;
@@ -86,23 +90,26 @@ build() {
   # Compilers are faster with huge pages. Filling the compiler cache costs time that a user's build never wins back.
   local -x GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 CCACHE_DISABLE=1
   mkdir -p build
-  if [ -e "$programs/gui/brokerscope" ]; then
+  if [ -e "$window" ]; then
     say "building what changed"
   else
-    say "building; the first time takes up to 20 minutes on two cores"
+    say "building; the first time takes about 15 minutes on two cores"
   fi
-  [ -e build/release/build.ninja ] || quietly cmake --preset release ||
+  [ -e build/release/build.ninja ] || quietly configure_preset release ||
     fail "The build could not be configured: something it needs is missing, the lines above name it."
   quietly cmake --build --preset release --target brokerscope bscope ||
     fail "The build failed: the lines above say where. After a change of compiler or libraries, remove build/release and start again."
 }
+
+# lock_kafka OPERATION: flock(2) on descriptor 9. macOS has no flock command.
+lock_kafka() { python3 -c "from fcntl import *; flock(9, $1)"; }
 
 # Data is kept between runs, so that the second start is quick and shows what the first one left. A broker that a run started
 # serves the runs beside it too: each holds a shared lock, and the last one to end stops it.
 stop_kafka() {
   if [ $keep_kafka = 1 ]; then
     say "Kafka goes on running on $bootstrap; stop it with: scripts/kafka.sh stop --name $kafka_name"
-  elif flock --nonblock --exclusive 9; then
+  elif lock_kafka 'LOCK_EX | LOCK_NB' 2>/dev/null; then
     rm -f "$started_mark"
     scripts/kafka.sh stop --name "$kafka_name" --keep-data 9>&-
   else
@@ -128,7 +135,7 @@ stop_workload() {
 start_seeded_kafka() {
   started_mark=build/run-$kafka_name.started
   exec 9>"build/run-$kafka_name.lock"
-  flock --shared 9
+  lock_kafka LOCK_SH
   if ! scripts/kafka.sh status --name "$kafka_name" >/dev/null 2>&1 9>&-; then
     : >"$started_mark"
   elif [ ! -e "$started_mark" ]; then
@@ -160,7 +167,7 @@ open_window() {
       arguments+=(--page groups)
     fi
     say "opening the window${bootstrap:+, connected to $bootstrap}"
-    "$programs/gui/brokerscope" ${arguments[@]+"${arguments[@]}"} 8>&-
+    "$window" ${arguments[@]+"${arguments[@]}"} 8>&-
   elif [ -z "$bootstrap" ]; then
     fail "Without a display the first steps need a broker: leave out --no-kafka or name one with --bootstrap."
   elif [ -n "$pictures" ]; then
@@ -170,12 +177,12 @@ open_window() {
     [ $start_kafka = 0 ] || start_workload
     [ ${#large[@]} = 0 ] || arguments+=(--size 1366x768)
     BROKERSCOPE_DEMO_LOG_DIR=$kafka_data QT_QPA_PLATFORM=offscreen:configfile=scripts/picture_screen.json \
-      "$programs/gui/brokerscope" "${arguments[@]}" --pictures "$pictures" "${files[@]}" 8>&-
+      "$window" "${arguments[@]}" --pictures "$pictures" "${files[@]}" 8>&-
     say "pictures are in $pictures"
   else
     say "there is no display: first steps offscreen, connected to $bootstrap"
     mkdir -p "$(dirname "$picture")"
-    QT_QPA_PLATFORM=offscreen "$programs/gui/brokerscope" "${arguments[@]}" --first-steps --picture "$picture" |
+    QT_QPA_PLATFORM=offscreen "$window" "${arguments[@]}" --first-steps --picture "$picture" |
       tee build/first-steps.txt | awk '/^(Sent|Got) / { n = 0 } ++n <= 10; n == 11 { print "..." }'
     [ -s "$picture" ] || fail "The picture $picture was not saved."
     say "the picture is $picture; request and response are in build/first-steps.txt"
@@ -183,6 +190,10 @@ open_window() {
 }
 
 install_packages
+add_tools_to_path
+# If this download fails, starting the broker repeats it and reports the reason.
+[ $start_kafka = 0 ] || scripts/kafka.sh jars --version "$kafka_version" >/dev/null 2>&1 &
 build
+wait
 [ $start_kafka = 0 ] || start_seeded_kafka
 open_window
