@@ -1,6 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
 if(NOT DEFINED PROJECT_NAME)
   set(CMAKE_OSX_DEPLOYMENT_TARGET 14.4 CACHE STRING "The oldest macOS to run on; Qt 6.12 needs 14.4")
+  include(cmake/PreferClang.cmake)
 endif()
 project(brokerscope VERSION 0.3.0 LANGUAGES C CXX)
 
@@ -26,7 +27,8 @@ option(BROKERSCOPE_FUZZ "Build the fuzz programs (needs clang and libFuzzer)" OF
 option(BROKERSCOPE_FUZZ_COVERAGE "Instrument for fuzzing; without it the fuzz programs only replay their corpora" ON)
 option(BROKERSCOPE_BENCH "Build the benchmarks" OFF)
 option(BROKERSCOPE_WERROR "Treat compiler warnings as errors" OFF)
-option(BROKERSCOPE_TEST_CASES "Give ctest an entry for each unit test case, not for each test program" OFF)
+option(BROKERSCOPE_WERROR_IF_TESTED "Treat compiler warnings as errors, unless the compiler is newer than the tested ones" OFF)
+option(BROKERSCOPE_TEST_CASES "Give ctest an entry for each unit test case, beside the one for its program" OFF)
 option(BROKERSCOPE_OPTIMIZE_DECODER_ONLY "Build faster: optimize only the libraries that every byte passes through" OFF)
 set(BROKERSCOPE_SANITIZE "" CACHE STRING "Sanitizers, comma separated: address,undefined or thread")
 set(BROKERSCOPE_EXTRA_TEST_DIRS "" CACHE STRING "Other build folders whose tests the ctest run of this one includes")

@@ -6,8 +6,8 @@ else()
 endif()
 include(GoogleTest)
 
-# Precompiled headers of the tests. Qt has its users compiled as position independent code (-fPIC), as a library is; a compiler takes a
-# precompiled header only with the flags that it was made with, so test programs without Qt are compiled so too.
+# Precompiled headers of the tests. They are made in libraries, with -fPIC. A compiler takes a precompiled header only with the flags
+# that it was made with, so the test programs have that flag too.
 add_library(brokerscope_test_pch STATIC ${CMAKE_BINARY_DIR}/pch/anchor.cpp)
 target_link_libraries(
   brokerscope_test_pch PRIVATE brokerscope_config brokerscope_unoptimized fmt::fmt tl::expected nlohmann_json::nlohmann_json GTest::gmock)
@@ -20,10 +20,18 @@ if(BROKERSCOPE_QT AND BROKERSCOPE_GUI)
                             <gtest/gtest.h>)
 endif()
 
+# brokerscope_register_test_program(<folder> <target> <label> <source>...)
+# Lets scripts/test_catalog.py find the cases of a GoogleTest program before it is built.
+file(WRITE ${CMAKE_BINARY_DIR}/test_programs.tsv "")
+function(brokerscope_register_test_program folder target label)
+  file(APPEND ${CMAKE_BINARY_DIR}/test_programs.tsv "${folder}\t${target}\t${label}\t${ARGN}\n")
+endfunction()
+
 # brokerscope_test(FOLDER unit/core/base [LINKS <targets>] [LABELS <labels>] [QT] [TIMEOUT s] [ENVIRONMENT ...] [PCH <target>]
 #                  [OPTIMIZED])
-# One GoogleTest program from all sources of tests/<FOLDER> and its sub-folders. ctest runs it as one process, or each case alone (within
-# TIMEOUT) with FIXTURES or BROKERSCOPE_TEST_CASES. OPTIMIZED: its own code is what takes the time, so that it is compiled as core/ is.
+# One GoogleTest program from all sources of tests/<FOLDER> and its sub-folders. ctest has an entry for the whole program, except
+# with FIXTURES. With FIXTURES or BROKERSCOPE_TEST_CASES it has one for each case, to which TIMEOUT applies.
+# OPTIMIZED: its own code is what takes the time, so that it is compiled as core/ is.
 function(brokerscope_test)
   cmake_parse_arguments(arg "QT;OPTIMIZED" "FOLDER;TIMEOUT;PCH" "LINKS;LABELS;ENVIRONMENT;FIXTURES" ${ARGN})
   string(REPLACE "/" "_" target ${arg_FOLDER})
@@ -33,6 +41,7 @@ function(brokerscope_test)
   endif()
   add_executable(${target} ${sources})
   brokerscope_program(${target})
+  brokerscope_register_test_program(${arg_FOLDER} ${target} "${arg_LABELS}" ${sources})
   target_link_libraries(${target} PRIVATE ${arg_LINKS} brokerscope_config GTest::gmock
                                           $<$<NOT:$<BOOL:${arg_OPTIMIZED}>>:brokerscope_unoptimized>)
   target_compile_definitions(
@@ -41,8 +50,8 @@ function(brokerscope_test)
     target_link_libraries(${target} PRIVATE brokerscope_qt_config)
   else()
     target_link_libraries(${target} PRIVATE GTest::gmock_main)
-    target_compile_options(${target} PRIVATE $<$<NOT:$<CXX_COMPILER_ID:MSVC>>:-fPIC>)
   endif()
+  target_compile_options(${target} PRIVATE $<$<NOT:$<CXX_COMPILER_ID:MSVC>>:-fPIC>)
   if(arg_OPTIMIZED)
     set(arg_PCH brokerscope_pch)
   elseif(NOT arg_PCH)
@@ -67,10 +76,12 @@ function(brokerscope_test)
     list(APPEND properties FIXTURES_REQUIRED ${arg_FIXTURES} RESOURCE_LOCK ${arg_FIXTURES})
   endif()
   # A process takes far longer to read the definitions than most cases take to run.
-  if(NOT arg_FIXTURES AND NOT BROKERSCOPE_TEST_CASES)
+  if(NOT arg_FIXTURES)
     add_test(NAME ${preset}/${arg_FOLDER}:all COMMAND ${target})
     set_tests_properties(${preset}/${arg_FOLDER}:all PROPERTIES ${properties} TIMEOUT 900)
-    return()
+    if(NOT BROKERSCOPE_TEST_CASES)
+      return()
+    endif()
   endif()
   gtest_discover_tests(
     ${target}

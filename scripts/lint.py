@@ -73,7 +73,7 @@ def run(tree: Tree, command: list[str | Path], files: list[Path]) -> bool:
 def compile_flags(tree: Tree) -> list[str]:
     """The include folders and definitions of all targets, so that sources outside this build compile too."""
     flags: dict[str, str] = {}
-    # The core's tests may be in the sanitizer build alone.
+    # The fuzz programs are in the sanitizer build alone.
     for database in (*tree.build.parent.glob("asan/compile_commands.json"), tree.build / "compile_commands.json"):
         for entry in json.loads(database.read_text()):
             words = shlex.split(entry["command"].replace("-isystem ", "-isystem"))
@@ -176,7 +176,7 @@ def main() -> int:
     try:
         return 0 if CHECKS[arguments.check](Tree(arguments.root.resolve(), arguments.build.resolve())) else 1
     except (OSError, subprocess.CalledProcessError) as error:
-        print(f"lint: {error}\nlint: scripts/test.sh installs the linters and configures the build.", file=sys.stderr)
+        print(f"lint: {error}\nlint: scripts/test.sh --all installs the linters and configures the build.", file=sys.stderr)
         return 2
 
 

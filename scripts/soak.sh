@@ -9,7 +9,7 @@ while [ $# -gt 0 ]; do
   case $1 in
     --minutes) minutes=${2:?--minutes needs a value}; shift 2 ;;
     --asan) build=soak-asan; shift
-      configure=(--preset dev -B build/soak-asan -DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=64 -DBROKERSCOPE_TESTS=OFF
+      configure=(--preset debug -B build/soak-asan -DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=64 -DBROKERSCOPE_TESTS=OFF
         -DBROKERSCOPE_WERROR=OFF -DBROKERSCOPE_SANITIZE=address "-DBROKERSCOPE_DEBUG_FLAGS=-O0 -g1") ;;
     -h|--help) sed -n '2,3s/^# //p' scripts/soak.sh; exit 0 ;;
     *) echo "soak.sh: Unknown option $1." >&2; exit 2 ;;

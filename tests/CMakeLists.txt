@@ -7,7 +7,7 @@ endforeach()
 set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${other_builds})
 
 # Every folder under tests that holds a CMakeLists.txt; those that need Qt say so themselves.
-set(patterns unit/ui/* unit/app/* fuzz kafka gui architecture compatibility library lint secure faults logs payloads proxy routing scenarios standard_input)
+set(patterns unit/ui/* unit/app/* fuzz kafka gui architecture compatibility library lint secure faults logs payloads proxy routing scenarios scripts standard_input)
 if(BROKERSCOPE_CORE_TESTS)
   list(APPEND patterns unit/core/* conformance cases)
 endif()

@@ -13,7 +13,7 @@ foreach(suite archives copied_files failover hostile_text limits mock_cluster ot
   set_tests_properties(${preset}/faults:${suite} PROPERTIES TIMEOUT 600 ENVIRONMENT "${environment}")
 endforeach()
 set_tests_properties(${preset}/faults:mock_cluster PROPERTIES LABELS kafka)
-# Each broker fails in turn, so that the controller and every coordinator are hit; the default run fails the bootstrap broker only.
+# Each broker fails in turn, so that the controller and every coordinator are hit; CI fails the bootstrap broker only.
 set_tests_properties(${preset}/faults:failover PROPERTIES LABELS kafka-full PROCESSORS 2 TIMEOUT 900)
 add_test(NAME ${preset}/faults:failover-of-one COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/failover_test.py)
 set_tests_properties(${preset}/faults:failover-of-one PROPERTIES LABELS kafka PROCESSORS 2 TIMEOUT 900

@@ -1,6 +1,15 @@
 if(NOT BROKERSCOPE_FUZZ)
   return()
 endif()
+include(CheckCXXSourceCompiles)
+block()
+  set(CMAKE_REQUIRED_LINK_OPTIONS -fsanitize=fuzzer)
+  check_cxx_source_compiles([[extern "C" int LLVMFuzzerTestOneInput() { return 0; }]] BROKERSCOPE_HAS_LIBFUZZER)
+endblock()
+if(NOT BROKERSCOPE_HAS_LIBFUZZER)
+  message(FATAL_ERROR "The fuzz programs need clang 16 or newer with libFuzzer, but the compiler is ${CMAKE_CXX_COMPILER}. "
+                      "Run scripts/install.sh test, and remove this build folder.")
+endif()
 get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 
 # brokerscope_fuzz(NAME message LINKS <targets>): tests/fuzz/<name>_fuzz.cpp replays tests/fuzz/corpus/<name>.tar.xz. With

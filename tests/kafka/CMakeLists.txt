@@ -39,7 +39,9 @@ endfunction()
 
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 add_executable(kafka_tests ${sources})
+brokerscope_register_test_program(kafka kafka_tests kafka ${sources})
 target_link_libraries(kafka_tests PRIVATE app_cli core_workbench core_text brokerscope_qt_config brokerscope_unoptimized GTest::gmock)
+target_compile_options(kafka_tests PRIVATE -fPIC)
 target_precompile_headers(kafka_tests REUSE_FROM brokerscope_test_pch)
 target_compile_definitions(kafka_tests PRIVATE BROKERSCOPE_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 # Throw-away brokers: the check sends requests that act on the broker itself. New ones too, for coordinators are made when first asked for.
@@ -54,7 +56,7 @@ foreach(version 4.4.0 3.9.2)
   kafka_fixture(state-${version} ${version} GROUPS_FAST STATE_FAST)
   kafka_fixture(expiry-${version} ${version} EXPIRY_FAST)
   string(REPLACE . _ release ${version})
-  # The default run checks every API on the older release; its other tests are in scripts/test.sh --full.
+  # CI checks every API on the older release; its other tests are in scripts/test.sh --full.
   set(release_label kafka)
   if(version STREQUAL 3.9.2)
     set(release_label kafka-full)

@@ -11,4 +11,8 @@ foreach(suite Installed SubProject InstalledInFull SubProjectBuild)
   add_test(NAME ${preset}/library:${suite} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/library_test.py ${suite})
   set_tests_properties(${preset}/library:${suite} PROPERTIES TIMEOUT 1800 ENVIRONMENT "${environment}")
 endforeach()
+if(TARGET brokerscope)
+  # They install this build.
+  set_tests_properties(${preset}/library:Installed ${preset}/library:InstalledInFull PROPERTIES REQUIRED_FILES $<TARGET_FILE:brokerscope>)
+endif()
 set_tests_properties(${preset}/library:InstalledInFull ${preset}/library:SubProjectBuild PROPERTIES LABELS full)

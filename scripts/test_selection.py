@@ -1,0 +1,85 @@
+"""Which tests each level of scripts/test.sh runs, and which optional tools they need.
+
+The patterns here are searched in a test's name, in `label:NAME` for its labels and in `fixture:NAME` for its fixtures.
+"""
+
+import re
+from dataclasses import dataclass
+
+from test_catalog import Test
+
+EXCLUDED_BY_LEVEL = {"basic": r"^label:.*(kafka|lint|full)", "all": r"^label:.*full", "full": None}
+# Every level connects, composes, inspects bytes, watches a group and browses offsets in the window, on one broker.
+MAIN_TASKS = r"/gui:(ConnectedWindow|Inspecting|GroupsOfTheWindow|TopicsOfTheWindow)\."
+
+
+@dataclass(frozen=True)
+class Tool:
+    name: str
+    check: str  # a shell command that succeeds if the tool is usable; it may download it
+    needed_by: str
+
+
+def program(name: str, needed_by: str) -> Tool:
+    return Tool(name, f"command -v {name}", needed_by)
+
+
+TOOLS = (
+    Tool("Kafka 4.4.0", "scripts/kafka.sh jars", r"^label:kafka"),
+    Tool("Kafka 3.9.2", "scripts/kafka.sh jars --version 3.9.2", r"^fixture:.*3\.9\.2|:(conformance-)?3\.9\.2$"),
+    Tool(
+        "Kafka's message classes",
+        "scripts/import_schemas --class-path 4.4.0 && scripts/import_schemas --class-path 3.9.2",
+        r"/kafka:(schemas|conformance|assignor-classes)|^fixture:state-",
+    ),
+    Tool("Python's serializers", "scripts/kafka.sh serializers", r"^\w+/(payloads:|proxy:(scripting|presets|lag))"),
+    Tool("ruff and mypy", "python3 scripts/lint.py install", r"^label:python-lint"),
+    Tool("Kerberos", 'PATH="$PATH:/usr/sbin"; hash krb5kdc kadmin.local kinit', r"^fixture:secure"),
+    Tool("dumpcap with the right to capture", "dumpcap -L -i lo", r"/secure:Captures|/Captured(Clients|Kcat)\."),
+    Tool(
+        "python3-confluent-kafka",
+        "/usr/bin/python3 -c 'import confluent_kafka'",
+        r"/proxy:(secured|cluster)|Kafka/(GroupScenarios|MemberCommands)\.",
+    ),
+    Tool("python3-clang-16", "/usr/bin/python3 -c 'import clang.cindex'", r"/compatibility:headers"),
+    # Other versions format some constructs differently.
+    Tool("clang-format 14", "clang-format --version | grep 'version 14'", r"/architecture:format"),
+    program("clang-format", r"/architecture:self_test"),
+    program("clang-tidy-22", r"/lint:(clang-tidy|planted-faults)"),
+    program("shellcheck", r"/lint:(shellcheck|planted-faults)"),
+    program("micromamba", r"^label:conda"),
+    program("x86_64-w64-mingw32-g++-posix", r"/lint:compiles-for-mingw"),
+    program("openssl", r"^fixture:secure|/payloads:http_registry"),
+    program("protoc", r"/payloads:(libraries|apicurio)"),
+    program("tshark", r"PacketsAreReadByTshark"),
+    program("zstd", r"/faults:archives"),
+    program(
+        "kcat",
+        r"/faults:(failover|mock_cluster)|/kafka:(assignors|everyday-commands|group-reset)|Kafka/(CapturedKcat|FetchedTopics)\."
+        r"|/proxy:(secured|cluster)|/routing:two_clusters|/secure:OtherClients",
+    ),
+)
+
+
+def matches(pattern: str, test: Test) -> bool:
+    keys = [test.name, *(f"label:{label}" for label in test.labels), *(f"fixture:{fixture}" for fixture in test.fixtures)]
+    return any(re.search(pattern, key) for key in keys)
+
+
+def is_in_level(test: Test, level: str) -> bool:
+    excluded = EXCLUDED_BY_LEVEL[level]
+    return excluded is None or not matches(excluded, test) or matches(MAIN_TASKS, test)
+
+
+def select(tests: list[Test], level: str, name_filter: re.Pattern[str] | None) -> list[Test]:
+    """A filter selects from all levels. Nothing runs twice, except that `full` repeats the sanitizers' tests without them."""
+    chosen = [test for test in tests if (name_filter.search(test.name) if name_filter else is_in_level(test, level))]
+    names = {test.name for test in chosen}
+
+    def is_repeat(test: Test) -> bool:
+        if test.is_case:
+            return f"{test.prefix}:all" in names
+        build, _, name_in_build = test.name.partition("/")
+        return level != "full" and build != "asan" and f"asan/{name_in_build}" in names
+
+    return [test for test in chosen if not is_repeat(test)]
