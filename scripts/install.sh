@@ -4,8 +4,9 @@ set -euo pipefail
 
 usage() {
   cat <<'TEXT'
-Usage: scripts/install.sh GROUP... (build, kafka, secure, basic-test, test, full, pictures, package, windows, macos)
+Usage: scripts/install.sh GROUP... [--optional GROUP...]
 
+The groups are build, kafka, secure, basic-test, test, full, pictures, package, windows and macos.
 Exits with status 1 if a required package is still missing. With CI=true every package is required.
 With BROKERSCOPE_SKIP_INSTALL=1 it does nothing, for libraries that you installed in another way.
 TEXT
@@ -33,13 +34,13 @@ case $manager in
   *) column=1 install_command="sudo apt-get install" ;;
 esac
 
-# Prints "required NAME" or "optional NAME" for each package of a group.
+# packages_of GROUP IS_OPTIONAL: prints "required NAME" or "optional NAME" for each package of a group.
 packages_of() {
-  awk -v group="$1" -v column=$column '
+  awk -v group="$1" -v optional="$2" -v column=$column '
     /^#/ { next }
     /^\[/ { selected = index(" " substr($0, 2, length($0) - 2) " ", " " group " "); found += selected; next }
     selected {
-      kind = (sub(/^\?/, "") && ENVIRON["CI"] != "true") ? "optional" : "required"
+      kind = ((sub(/^\?/, "") || optional) && ENVIRON["CI"] != "true") ? "optional" : "required"
       if ($column != "" && $column != "-") print kind, $column
     }
     END { exit !found }' "$scripts/packages.txt" || fail "packages.txt has no group [$1]."
@@ -120,12 +121,19 @@ report_missing() {
     echo "  $install_command$available" >&2
   fi
   [ $lacks_required = 0 ] || fail "Required packages are missing. If you installed them in another way, set BROKERSCOPE_SKIP_INSTALL=1."
-  say "Only optional packages are missing; continuing without them."
+  say "Only optional packages are missing; continuing without them. BROKERSCOPE_SKIP_INSTALL=1 skips this step."
 }
 
-wanted=$(for group in "$@"; do packages_of "$group"; done | awk '!seen[$2]++')
+wanted_packages() {
+  local group is_optional=0
+  for group in "$@"; do
+    if [ "$group" = --optional ]; then is_optional=1; else packages_of "$group" $is_optional; fi
+  done
+}
+
+wanted=$(wanted_packages "$@" | awk '!seen[$2]++')
 if [ -z "$manager" ]; then
-  say "This system has no apt, dnf or pacman, so nothing was checked. scripts/packages.txt lists what is needed for: $*"
+  say "This system has no apt, dnf or pacman, so nothing was checked. scripts/packages.txt lists what is needed."
   exit 0
 fi
 find_missing

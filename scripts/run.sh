@@ -193,6 +193,8 @@ install_packages
 add_tools_to_path
 # If this download fails, starting the broker repeats it and reports the reason.
 [ $start_kafka = 0 ] || scripts/kafka.sh jars --version "$kafka_version" >/dev/null 2>&1 &
+# A download must not outlive a failed build and collide with that of the next run.
+trap wait EXIT
 build
 wait
 [ $start_kafka = 0 ] || start_seeded_kafka

@@ -40,11 +40,11 @@ done
 [ $quick$full != 11 ] || { say "--quick and --full exclude each other."; exit 2; }
 
 if [ $full = 1 ]; then
-  level=full preset=full groups=(secure test full windows)
+  level=full preset=full groups=(kafka secure test full windows)
 elif [ $all = 1 ] || [ $quick = 1 ]; then
-  level=all preset=dev groups=(secure test)
+  level=all preset=dev groups=(kafka secure test)
 else
-  level=basic preset=dev groups=(basic-test)
+  level=basic preset=dev groups=(kafka)
 fi
 
 # configure PRESET [OPTION...]. Running CMake takes seconds, so Ninja decides on that while the options stay the same.
@@ -63,15 +63,20 @@ configure() {
 
 # Its tests join the ctest run of the main build.
 add_sanitizer_build() {
-  if (configure asan -DBROKERSCOPE_FUZZ_COVERAGE=$full -DBROKERSCOPE_OPTIMIZE_DECODER_ONLY=$((1 - full))); then
+  if (
+    [[ ${CXX:-} == *clang* ]] || unset CC CXX
+    configure asan -DBROKERSCOPE_FUZZ_COVERAGE=$full -DBROKERSCOPE_OPTIMIZE_DECODER_ONLY=$((1 - full))
+  ); then
     extra_tests=$PWD/build/asan
     options+=(--also-build "$extra_tests")
     return 0
   fi
-  # CMake would keep this compiler after clang is installed.
-  rm -f build/asan/CMakeCache.txt
+  grep -qsx 'BROKERSCOPE_HAS_LIBFUZZER:INTERNAL=' build/asan/CMakeCache.txt || exit 1
+  # CMake would keep this result after clang is installed.
+  rm build/asan/CMakeCache.txt
   [ "${CI:-}" != true ] || exit 1
-  say "The tests under asan/ are skipped: the core's tests with sanitizers, and the fuzz corpora."
+  skipped="Missing: clang with libFuzzer. The tests under asan/ are skipped: the sanitizers and the fuzz corpora."
+  say "$skipped"
 }
 
 # The first failed expectation lies thousands of lines up, and the end of a log is what gets read.
@@ -91,10 +96,10 @@ stop_leftover_brokers() { scripts/kafka.sh stop --all >/dev/null 2>&1 || true; }
 export CCACHE_DISABLE=1
 export QT_QPA_PLATFORM=${QT_QPA_PLATFORM:-offscreen}
 
-bash scripts/install.sh build kafka "${groups[@]}"
+bash scripts/install.sh build basic-test --optional "${groups[@]}"
 add_tools_to_path
 
-extra_tests='' options=(--level "$level" ${filter[@]+"${filter[@]}"})
+extra_tests='' skipped='' options=(--level "$level" ${filter[@]+"${filter[@]}"})
 [ $level = basic ] || [ $quick = 1 ] || add_sanitizer_build
 if [ $full = 1 ]; then
   # That it builds is the test: the same programs run in the other two builds.
@@ -112,4 +117,5 @@ trap stop_leftover_brokers EXIT
 status=0
 python3 scripts/run_tests.py "$PWD/build/$preset" "${options[@]}" | tee build/test-run.log || status=$?
 [ $status = 0 ] || repeat_failure build/test-run.log
+[ -z "$skipped" ] || say "$skipped"
 exit $status

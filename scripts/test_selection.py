@@ -11,6 +11,8 @@ from test_catalog import Test
 EXCLUDED_BY_LEVEL = {"basic": r"^label:.*(kafka|lint|full)", "all": r"^label:.*full", "full": None}
 # Every level connects, composes, inspects bytes, watches a group and browses offsets in the window, on one broker.
 MAIN_TASKS = r"/gui:(ConnectedWindow|Inspecting|GroupsOfTheWindow|TopicsOfTheWindow)\."
+# These share a program, and therefore its label, with tests that need a broker.
+OFFLINE_GUI_TESTS = r"/gui:\w+WithoutCluster\."
 
 
 @dataclass(frozen=True)
@@ -68,7 +70,7 @@ def matches(pattern: str, test: Test) -> bool:
 
 def is_in_level(test: Test, level: str) -> bool:
     excluded = EXCLUDED_BY_LEVEL[level]
-    return excluded is None or not matches(excluded, test) or matches(MAIN_TASKS, test)
+    return excluded is None or not matches(excluded, test) or matches(MAIN_TASKS, test) or matches(OFFLINE_GUI_TESTS, test)
 
 
 def select(tests: list[Test], level: str, name_filter: re.Pattern[str] | None) -> list[Test]:

@@ -66,7 +66,8 @@ class Levels(unittest.TestCase):
         if not any(case.targets == ("gui",) for case in cases):
             self.skipTest("This build has no window.")
         suites = {re.split("[:.]", case.name)[1] for case in cases if is_in_level(case, "basic")}
-        self.assertEqual(suites, {"ConnectedWindow", "Inspecting", "GroupsOfTheWindow", "TopicsOfTheWindow"})
+        main_tasks = {"ConnectedWindow", "Inspecting", "GroupsOfTheWindow", "TopicsOfTheWindow"}
+        self.assertEqual(suites, main_tasks | {"WindowWithoutCluster", "FilesWithoutCluster"})
 
 
 class SmallProject(unittest.TestCase):

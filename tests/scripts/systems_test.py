@@ -22,7 +22,7 @@ PACKAGES = """\
 [test]
 ? clang-tidy-22
 [secure]
-? krb5-kdc
+  krb5-kdc
 """
 APT_GET = """
 case " $* " in
@@ -108,7 +108,7 @@ class Debian(System):
     def test_without_sudo_the_reason_and_the_command_are_printed(self):
         (self.root / "bin/sudo").unlink()
         for name in ("run.sh", "test.sh"):
-            self.assertRegex(self.script(name, status=1), r"(?s)sudo is missing.*apt-get install libfmt-dev maven")
+            self.assertRegex(self.script(name, status=1), r"(?s)sudo is missing.*apt-get install libfmt-dev .*maven")
         self.assertIn("continuing", self.script("install.sh", "basic-test"))
 
     def test_a_refusal_of_sudo_is_printed(self):
@@ -118,9 +118,21 @@ class Debian(System):
     def test_only_the_ci_level_installs_kerberos(self):
         self.simulate("bin/cmake", "exit 1")
         self.script("test.sh", status=1)
-        self.assertEqual(self.installed(), ["g++", "libfmt-dev", "maven", "clang"])
-        self.assertIn("The tests under asan/ are skipped", self.script("test.sh", "--all", status=1))
+        self.assertEqual(self.installed(), ["g++", "libfmt-dev", "clang", "maven"])
+        self.script("test.sh", "--all", status=1)
         self.assertIn("krb5-kdc", self.installed())
+
+    def test_kerberos_is_optional_for_the_tests_but_not_for_a_secure_run(self):
+        self.offer("libfmt-dev maven")
+        self.assertIn("Required packages are missing", self.script("run.sh", "--secure", status=1))
+        self.assertEqual(self.calls("cmake"), [])
+        self.assertIn("continuing", self.script("install.sh", "build", "--optional", "secure"))
+
+    def test_the_sanitizers_are_skipped_only_for_a_missing_libfuzzer(self):
+        self.simulate("bin/cmake", "exit 1")
+        self.assertNotIn("skipped", self.script("test.sh", "--all", status=1))
+        (self.root / "build/asan/CMakeCache.txt").write_text("BROKERSCOPE_HAS_LIBFUZZER:INTERNAL=\n")
+        self.assertIn("The tests under asan/ are skipped", self.script("test.sh", "--all", status=1))
 
     def test_an_unknown_group_is_an_error(self):
         self.assertIn("no group [basic]", self.script("install.sh", "basic", "build", status=1))
