@@ -35,7 +35,7 @@ std::optional<Candidate> payloadCandidate(const Limits& limits, const std::share
     const bool isKey =
         settings != nullptr && settings->defaults[0] != PayloadChoice() && settings->defaults[1] == PayloadChoice();
     RecordView record;
-    (isKey ? record.key : record.value) = {*copy, false};
+    (isKey ? record.key : record.value) = NullableBytes{.bytes = ByteView(*copy), .isNull = false};
     const auto payload = std::make_shared<Payload>();
     if (!PayloadDecoder(settings, {}, limits).decode(record, isKey ? RecordSide::Key : RecordSide::Value, *payload)) {
         return std::nullopt;

@@ -54,7 +54,7 @@ void EncodeDialog::offer(const QByteArray& present) {
         [context = m_context, side = m_side, topic = m_topic->text().toStdString(),
          bytes = present.toStdString()](const CancelToken& cancel) {
             RecordView record;
-            (side == RecordSide::Key ? record.key : record.value) = {asBytes(bytes), bytes.empty()};
+            (side == RecordSide::Key ? record.key : record.value) = NullableBytes{asBytes(bytes), bytes.empty()};
             Payload payload;
             const bool isDecoded =
                 PayloadDecoder(context.payloads(), topic, context.limits(), cancel).decode(record, side, payload) &&

@@ -85,7 +85,7 @@ PayloadText PayloadTextCodec::decode(const NewRecord& record, const CancelToken&
     }
     const ByteBuffer headers = wireHeaders(record);
     RecordView view;
-    (m_side == RecordSide::Key ? view.key : view.value) = {*bytes, false};
+    (m_side == RecordSide::Key ? view.key : view.value) = NullableBytes{*bytes, false};
     view.headers = headers;
     view.headersCount = static_cast<std::int32_t>(record.headers.size());
     Payload payload;
