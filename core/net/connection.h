@@ -37,6 +37,7 @@ public:
 
     bool isDialling() const { return m_machine.isDialling(); }
     bool isReady() const { return m_machine.isReady(); }
+    std::int64_t lastReceivedNs() const { return m_machine.lastReceivedNs(); }
     bool hasEnded() const { return m_machine.hasEnded(); }
 
 Q_SIGNALS:

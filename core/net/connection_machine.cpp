@@ -223,6 +223,8 @@ void ConnectionMachine::write(Queued queued) {
 }
 
 void ConnectionMachine::on(const connection_event::Received& event) {
+    m_receivedNs = m_now.steadyNs;
+    m_receivedBytes += m_state == State::Ready ? event.bytes.size() : 0;
     apply(m_layers.received(event.bytes));
 }
 
@@ -418,7 +420,7 @@ void ConnectionMachine::on(const connection_event::Send& event) {
     const std::int64_t patienceMs = event.request.patienceMs > 0
                                         ? event.request.patienceMs
                                         : milliseconds(event.request.deadlineNs - m_now.steadyNs);
-    m_patience[event.request.token] = {patienceMs, nameFor(event.request)};
+    m_patience[event.request.token] = {patienceMs, nameFor(event.request), m_receivedBytes};
     m_queue.push_back({event.request, m_now.steadyNs});
 }
 
@@ -433,6 +435,20 @@ void ConnectionMachine::on(const connection_event::GiveUp& event) {
         m_decoder->giveUp(event.token, event.error);
         deliverFinished();
     }
+}
+
+// While a response arrives, or one before it, the timeout counts from its latest bytes. A mere trickle does not count.
+bool ConnectionMachine::extendTimeout(std::uint64_t token) {
+    constexpr std::uint64_t kMinProgressBytes = 1'024;
+    constexpr std::int64_t kNsPerMs = 1'000'000;
+    const auto waiting = m_patience.find(token);
+    if (waiting == m_patience.end() || m_receivedBytes - waiting->second.receivedBytes < kMinProgressBytes) {
+        return false;
+    }
+    waiting->second.receivedBytes = m_receivedBytes;
+    m_commands.emplace_back(connection_command::StartTimer{static_cast<TimerId>(token),
+                                                           m_receivedNs + waiting->second.milliseconds * kNsPerMs});
+    return true;
 }
 
 void ConnectionMachine::on(const connection_event::TimerExpired& event) {
@@ -450,6 +466,9 @@ void ConnectionMachine::on(const connection_event::TimerExpired& event) {
     }
     if (event.timer != TimerId::Connect) {
         const auto token = static_cast<std::uint64_t>(event.timer);
+        if (extendTimeout(token)) {
+            return;
+        }
         const auto patience = m_patience.extract(token);
         const Patience waited = patience.empty() ? Patience{} : patience.mapped();
         on(connection_event::GiveUp{token, timedOut(waited.what, waited.milliseconds)});

@@ -41,6 +41,7 @@ public:
     bool isDialling() const { return m_state == State::Opening; }
     bool isReady() const { return m_state == State::Ready; }
     bool hasEnded() const { return m_state == State::Ended; }
+    std::int64_t lastReceivedNs() const { return m_receivedNs; }  // -1: no byte has come
 
 private:
     enum class State : std::uint8_t { Idle, Opening, Layers, Negotiating, LoggingIn, Verifying, Ready, Ended };
@@ -85,6 +86,7 @@ private:
     void deliverFinished();
     void tellFinished(Exchange exchange);
     void stopWaiting(std::uint64_t token);
+    bool extendTimeout(std::uint64_t token);
     bool failIfBroken();
     void end(const TransportError& error);
     static TransportError timedOut(std::string what, std::int64_t afterMs);
@@ -110,10 +112,13 @@ private:
     std::deque<Unwritten> m_unwritten;
     struct Patience {
         std::int64_t milliseconds = 0;
-        std::string what;  // whose answer is waited for
+        std::string what;                 // whose answer is waited for
+        std::uint64_t receivedBytes = 0;  // m_receivedBytes when the timer was started
     };
     std::unordered_map<std::uint64_t, Patience> m_patience;  // by token
     std::uint64_t m_socketBytes = 0;                         // handed to the present socket
+    std::uint64_t m_receivedBytes = 0;                       // since it is ready
+    std::int64_t m_receivedNs = -1;
     std::int64_t m_openedNs = -1;
     std::int64_t m_connectNs = -1;  // duration from Open to Ready
     bool m_hasWanted = false;       // a request that is not internal was written

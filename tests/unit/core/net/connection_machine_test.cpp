@@ -210,6 +210,22 @@ TEST(ConnectionMachine, SilentPeerMeetsTheDeadline) {
     EXPECT_TRUE(book.commands.empty());
 }
 
+TEST(ConnectionMachine, AResponseDoesNotTimeOutWhileItsBytesArrive) {
+    Playbook book;
+    book.becomeReady();
+    book.send(6, kMetadata);
+    book.receive("00100000 00000005");
+    for (int period = 0; period < 3; ++period) {
+        book.receive(std::string(4096, '0').c_str());
+        book.play(connection_event::TimerExpired{TimerId{6}});
+        EXPECT_TRUE(book.all<Finished>().empty());
+        EXPECT_EQ(book.all<connection_command::StartTimer>().size(), 1U);
+    }
+    book.receive("00");
+    book.play(connection_event::TimerExpired{TimerId{6}});
+    EXPECT_EQ(book.all<Finished>().size(), 1U) << "a trickle is no progress";
+}
+
 TEST(ConnectionMachine, ConnectDeadlineCoversNegotiation) {
     Playbook book;
     book.play(connection_event::Open{});
