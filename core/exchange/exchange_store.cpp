@@ -34,9 +34,10 @@ std::shared_ptr<const Exchange> ExchangeStore::append(Exchange exchange) {
     exchange.id = static_cast<ExchangeId>(++m_status.appended);
     m_status.keptBytes += heldBytesOf(exchange);
     auto stored = std::make_shared<const Exchange>(std::move(exchange));
-    m_exchanges.push_back(stored);
+    m_backgroundBytes += stored->internal ? heldBytesOf(*stored) : 0;
+    (stored->internal ? m_background : m_exchanges).push_back(stored);
+    ++m_status.kept;
     evict();
-    m_status.kept = m_exchanges.size();
     if (m_listener) {
         m_listener(stored);
     }
@@ -48,10 +49,29 @@ void ExchangeStore::setListener(std::function<void(const std::shared_ptr<const E
     m_listener = std::move(listener);
 }
 
+// The latest background exchanges stay, because they are the evidence for what the window shows.
+bool ExchangeStore::evictsBackground() const {
+    constexpr std::size_t kLimitsPerReserve = 10;
+    if (m_background.empty() || m_exchanges.empty()) {
+        return m_exchanges.empty();
+    }
+    const bool exceedsReserve = m_background.size() > m_limits.count / kLimitsPerReserve ||
+                                m_backgroundBytes > m_limits.bytes / kLimitsPerReserve;
+    const ExchangeId oldest = m_background.front()->id;
+    return oldest < m_exchanges.front()->id || (exceedsReserve && oldest != ExchangeId{m_status.appended});
+}
+
 void ExchangeStore::evict() {
-    while (m_exchanges.size() > 1 && (m_exchanges.size() > m_limits.count || m_status.keptBytes > m_limits.bytes)) {
-        const std::uint64_t bytes = heldBytesOf(*m_exchanges.front());
-        m_exchanges.pop_front();
+    while (m_status.kept > 1 && (m_status.kept > m_limits.count || m_status.keptBytes > m_limits.bytes)) {
+        auto& exchanges = evictsBackground() ? m_background : m_exchanges;
+        const std::uint64_t bytes = heldBytesOf(*exchanges.front());
+        m_backgroundBytes -= exchanges.front()->internal ? bytes : 0;
+        m_evicted.background = std::max(m_evicted.background, exchanges.front()->id);
+        exchanges.pop_front();
+        const std::uint64_t beforeOthers =
+            m_exchanges.empty() ? UINT64_MAX : static_cast<std::uint64_t>(m_exchanges.front()->id) - 1;
+        m_evicted.others = std::min(m_evicted.background, ExchangeId{beforeOthers});
+        --m_status.kept;
         m_status.keptBytes -= bytes;
         m_status.evictedBytes += bytes;
         ++m_status.evicted;
@@ -66,10 +86,21 @@ std::shared_ptr<const Exchange> ExchangeStore::find(ExchangeId id) const {
 
 std::vector<std::shared_ptr<const Exchange>> ExchangeStore::since(ExchangeId after, std::size_t most) const {
     const std::lock_guard lock(m_mutex);
-    const auto first = std::upper_bound(m_exchanges.begin(), m_exchanges.end(), after,
-                                        [](ExchangeId id, const auto& exchange) { return id < exchange->id; });
-    const auto available = static_cast<std::size_t>(m_exchanges.end() - first);
-    return {first, first + static_cast<std::ptrdiff_t>(std::min(most, available))};
+    auto other = std::ranges::upper_bound(m_exchanges, after, {}, &Exchange::id);
+    auto background = std::ranges::upper_bound(m_background, after, {}, &Exchange::id);
+    const auto available = static_cast<std::size_t>((m_exchanges.end() - other) + (m_background.end() - background));
+    std::vector<std::shared_ptr<const Exchange>> found(std::min(most, available));
+    for (auto& next : found) {
+        const bool isOther =
+            background == m_background.end() || (other != m_exchanges.end() && (*other)->id < (*background)->id);
+        next = isOther ? *other++ : *background++;
+    }
+    return found;
+}
+
+EvictedExchanges ExchangeStore::evicted() const {
+    const std::lock_guard lock(m_mutex);
+    return {m_evicted.background, m_evicted.others, m_status.evicted};
 }
 
 ExchangeStoreStatus ExchangeStore::status() const {
@@ -80,6 +111,9 @@ ExchangeStoreStatus ExchangeStore::status() const {
 void ExchangeStore::evictAll() {
     const std::lock_guard lock(m_mutex);
     m_exchanges.clear();
+    m_background.clear();
+    m_backgroundBytes = 0;
+    m_evicted = {ExchangeId{m_status.appended}, ExchangeId{m_status.appended}};
     m_status.evicted += std::exchange(m_status.kept, 0);
     m_status.evictedBytes += std::exchange(m_status.keptBytes, 0);
 }

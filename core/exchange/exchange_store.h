@@ -19,12 +19,22 @@ struct ExchangeStoreStatus {
     std::uint64_t appended = 0;  // since the start; also the highest id
     std::uint64_t kept = 0;
     std::uint64_t keptBytes = 0;  // of frames, fetch sessions, remarks and errors: those beside frames are estimated
-    std::uint64_t evicted = 0;    // oldest first, by the limits
+    std::uint64_t evicted = 0;    // by the limits
     std::uint64_t evictedBytes = 0;
 };
 
+// What a store has evicted: the highest id of each kind of exchange.
+struct EvictedExchanges {
+    ExchangeId background = ExchangeId::None;  // never below `others`
+    ExchangeId others = ExchangeId::None;
+    std::uint64_t count = 0;
+
+    bool contains(const Exchange& exchange) const { return exchange.id <= (exchange.internal ? background : others); }
+};
+
 // Every finished exchange of this run, oldest first. Append only and bounded: what the limits push out is counted. The
-// newest one is always kept, however large. All functions may be called from any thread.
+// newest one is always kept, however large. Background exchanges go first, down to a tenth of the limits. All functions
+// may be called from any thread.
 class ExchangeStore {
 public:
     explicit ExchangeStore(ExchangeStoreLimits limits = {}) : m_limits(limits) {}
@@ -39,14 +49,19 @@ public:
     // Kept exchanges with an id above `after`, oldest first, at most `most`.
     std::vector<std::shared_ptr<const Exchange>> since(ExchangeId after, std::size_t most = SIZE_MAX) const;
     ExchangeStoreStatus status() const;
+    EvictedExchanges evicted() const;
     void evictAll();
 
 private:
+    bool evictsBackground() const;
     void evict();
 
     const ExchangeStoreLimits m_limits;
     mutable std::mutex m_mutex;
-    std::deque<std::shared_ptr<const Exchange>> m_exchanges;
+    std::deque<std::shared_ptr<const Exchange>> m_exchanges;  // without the following
+    std::deque<std::shared_ptr<const Exchange>> m_background;
+    std::uint64_t m_backgroundBytes = 0;
+    EvictedExchanges m_evicted;
     ExchangeStoreStatus m_status;
     std::function<void(const std::shared_ptr<const Exchange>&)> m_listener;
 };

@@ -2,6 +2,8 @@
 
 #include "core/exchange/recording_masking.h"
 #include "core/exchange/recording_payload.h"
+#include "core/schema/api_keys.h"
+#include "core/topology/node_values.h"
 
 namespace brokerscope {
 namespace {
@@ -13,6 +15,13 @@ constexpr std::size_t kMaxCheckpoints = 8;
 
 std::uint64_t bytesOf(const Exchange& exchange) {
     return exchange.requestBytes() + exchange.responseBytes();
+}
+
+// Nobody asked for the records that are fetched to explain lag. Only those requests wait for no byte.
+Exchange withoutProbedRecords(const SchemaRegistry& registry, const Exchange& exchange, const Limits& limits) {
+    const bool isProbe = exchange.internal && exchange.apiKey == api_key::kFetch &&
+                         integerField(bodyOf(requestTree(registry, exchange, {}, limits)), "minBytes", 1) == 0;
+    return isProbe ? withoutRecordContents(registry, exchange, limits) : exchange;
 }
 
 }  // namespace
@@ -88,9 +97,10 @@ void RecordingWriter::write(const Exchange& exchange) {
     const bool hadFailed = status().error.has_value();
     bool isWritten = !hadFailed && bytesOf(exchange) < kLargestBlock - kRoomForFacts;
     if (isWritten) {
-        const RecordedExchange recorded = m_run.keepsSecrets
-                                              ? RecordedExchange{exchange, false, false}
-                                              : withoutSecrets(m_registry, exchange, m_run.schemas, m_limits);
+        const RecordedExchange recorded =
+            m_run.keepsSecrets ? RecordedExchange{exchange, false, false}
+                               : withoutSecrets(m_registry, withoutProbedRecords(m_registry, exchange, m_limits),
+                                                m_run.schemas, m_limits);
         if (const auto appended = append(RecordingKind::Exchange, exchangePayload(recorded)); !appended) {
             failed(appended.error());
             isWritten = false;

@@ -303,6 +303,9 @@ bool isOddlyRead(const Exchange& exchange) {
 }
 
 bool hasProblem(const Exchange& exchange) {
+    if (exchange.internal && exchange.failure && exchange.failure->error.id == MessageId::Cancelled) {
+        return false;
+    }
     // Background requests look for groups and topics that may not exist yet, such as __consumer_offsets on a new
     // cluster.
     const auto isMissing = [&exchange](const ErrorFinding& error) {
@@ -311,6 +314,12 @@ bool hasProblem(const Exchange& exchange) {
         if ((exchange.apiKey == api_key::kApiVersions && error.code == error_code::kUnsupportedVersion) ||
             (exchange.apiKey == api_key::kDescribeConfigs && error.code == kInvalidRequest) ||
             (exchange.apiKey == api_key::kFindCoordinator && error.code == error_code::kCoordinatorNotAvailable)) {
+            return true;
+        }
+        // The page that lacks something for that reason says so.
+        constexpr int kClusterAuthorizationFailed = 31;
+        if (error.code == error_code::kTopicAuthorizationFailed ||
+            error.code == error_code::kGroupAuthorizationFailed || error.code == kClusterAuthorizationFailed) {
             return true;
         }
         return error.code == (exchange.apiKey == api_key::kMetadata ? error_code::kUnknownTopicOrPartition

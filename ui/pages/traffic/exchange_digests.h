@@ -32,7 +32,8 @@ public:
     QString of(ExchangeId id) const;  // empty: nothing to say, or not read yet
     bool isReadingUpTo(ExchangeId last) const { return m_isReading && m_firstRead <= last; }
     void dropUpTo(ExchangeId last);  // these exchanges are gone
-    void clear();                    // another store's follow
+    void forget(ExchangeId id) { m_digests.erase(id); }
+    void clear();  // another store's follow
 
 Q_SIGNALS:
     void came(const std::vector<std::shared_ptr<const brokerscope::Exchange>>& rows);

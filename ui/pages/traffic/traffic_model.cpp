@@ -116,7 +116,7 @@ bool TrafficModel::isBefore(const Row& first, const Row& second) const {
 }
 
 bool TrafficModel::isGone(const Row& row) const {
-    return numberOf(row->id) <= m_evicted && !m_marks.pinned.contains(row->id);
+    return m_evicted.contains(*row) && !m_marks.pinned.contains(row->id);
 }
 
 // What is selected goes along with its row.
@@ -220,18 +220,17 @@ void TrafficModel::takeAsked(const std::vector<Row>& rows, const std::vector<boo
     lookOn();
 }
 
-// Ids ascend from 1 without gaps and the oldest go first, so the number of evicted ones is the highest id among them.
 void TrafficModel::dropEvicted() {
-    const std::uint64_t before = std::exchange(m_evicted, m_store->status().evicted);
-    m_digests->dropUpTo(ExchangeId{m_evicted});
-    m_texts.dropUpTo(ExchangeId{m_evicted});
-    m_sortKeys.erase(m_sortKeys.begin(), m_sortKeys.upper_bound(ExchangeId{m_evicted}));
-    if (m_evicted == before) {
+    const std::uint64_t before = std::exchange(m_evicted, m_store->evicted()).count;
+    m_digests->dropUpTo(m_evicted.others);
+    m_texts.dropUpTo(m_evicted.others);
+    m_sortKeys.erase(m_sortKeys.begin(), m_sortKeys.upper_bound(m_evicted.others));
+    if (m_evicted.count == before) {
         return;
     }
     const auto gone = std::bind_front(&TrafficModel::isGone, this);
     // An evicted row behind a long poll that is still stored goes when that one does.
-    const auto isStored = [this](const Row& row) { return numberOf(row->id) > m_evicted; };
+    const auto isStored = [this](const Row& row) { return row->id > m_evicted.background; };
     const auto end = m_isGrouped || m_isDescending || m_sortColumn != TimeColumn
                          ? m_rows.end()
                          : std::ranges::find_if(m_rows, isStored);
@@ -239,6 +238,10 @@ void TrafficModel::dropEvicted() {
         reorder([&] { std::stable_partition(m_rows.begin(), end, gone); });
     }
     if (const auto kept = std::partition_point(m_rows.begin(), end, gone); kept != m_rows.begin()) {
+        for (const Row& row : std::vector(m_rows.begin(), kept)) {
+            m_digests->forget(row->id);
+            m_sortKeys.erase(row->id);
+        }
         beginRemoveRows({}, 0, static_cast<int>(kept - m_rows.begin()) - 1);
         m_rows.erase(m_rows.begin(), kept);
         endRemoveRows();
@@ -329,15 +332,15 @@ QModelIndex TrafficModel::nextProblem(const QModelIndex& from, bool backwards) c
 
 // By ids: the store goes on while it is asked one thing after the other.
 std::uint64_t TrafficModel::hiddenCount() const {
-    const std::uint64_t looked = std::max(numberOf(m_last), m_evicted) - m_evicted;
+    const std::uint64_t looked = std::max(numberOf(m_last), m_evicted.count) - m_evicted.count;
     const auto outlived = static_cast<std::uint64_t>(
-        std::distance(m_marks.pinned.begin(), m_marks.pinned.upper_bound(ExchangeId{m_evicted})));
+        std::ranges::count_if(m_marks.pinned, [this](const auto& one) { return m_evicted.contains(*one.second); }));
     return looked + outlived - std::min<std::uint64_t>(looked + outlived, m_rows.size() + m_found.size());
 }
 
 std::uint64_t TrafficModel::waitingCount() const {
     return m_more.isActive() || m_asking.isRunning()
-               ? m_store->status().appended - std::max(numberOf(m_last), m_evicted)
+               ? m_store->status().appended - std::max(numberOf(m_last), m_evicted.count)
                : 0;
 }
 
@@ -348,10 +351,10 @@ void TrafficModel::reload() {
     m_rows.clear();
     m_sortKeys.clear();
     m_last = ExchangeId::None;
-    m_evicted = m_store->status().evicted;
+    m_evicted = m_store->evicted();
     m_found.clear();
     for (const auto& [id, row] : m_marks.pinned) {
-        if (numberOf(id) <= m_evicted) {
+        if (m_evicted.contains(*row)) {
             m_found.push_back(row);
         }
     }
@@ -418,7 +421,7 @@ void TrafficModel::showDigests(const std::vector<Row>& rows) {
         if (at < m_rows.size() && m_rows[at]->id == row->id) {
             firstChanged = std::min(firstChanged, static_cast<int>(at));
             lastChanged = std::max(lastChanged, static_cast<int>(at));
-        } else if (numberOf(row->id) > m_evicted && row->id <= m_last && matches(*row)) {
+        } else if (row->id > m_evicted.background && row->id <= m_last && matches(*row)) {
             showRows(at, {row});
         }
     }

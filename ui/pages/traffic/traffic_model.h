@@ -120,7 +120,7 @@ private:
     std::vector<Row> m_found;              // to be inserted with the next batch
     QElapsedTimer m_inserted;              // since the last one
     ExchangeId m_last = ExchangeId::None;  // that was looked at
-    std::uint64_t m_evicted = 0;           // exchanges, the oldest ones
+    EvictedExchanges m_evicted;
     ExchangeDigests* m_digests = nullptr;
     FilterTexts m_texts;
     CellTextCache m_cells;

@@ -13,6 +13,29 @@ Exchange exchangeOf(std::size_t size) {
     return exchange;
 }
 
+TEST(ExchangeStore, BackgroundExchangesGoFirstButKeepATenth) {
+    ExchangeStore store({20, 100'000});
+    const auto own = store.append(exchangeOf(10));
+    Exchange background = exchangeOf(10);
+    background.internal = true;
+    const auto first = store.append(background);
+    for (int i = 0; i < 100; ++i) {
+        store.append(background);
+    }
+    EXPECT_EQ(store.find(own->id), own);
+    EXPECT_FALSE(store.evicted().contains(*own));
+    EXPECT_TRUE(store.evicted().contains(*first));
+
+    for (int i = 0; i < 100; ++i) {
+        store.append(exchangeOf(10));
+        store.append(background);
+    }
+    const auto stored = store.since(ExchangeId::None);
+    EXPECT_EQ(std::ranges::count(stored, true, &Exchange::internal), 2);
+    EXPECT_TRUE(std::ranges::is_sorted(stored, {}, &Exchange::id));
+    EXPECT_TRUE(store.evicted().contains(*own));
+}
+
 TEST(ExchangeStore, IdsAscendAndEvictionIsVisible) {
     ExchangeStore store({3, 1000});
     for (int i = 0; i < 5; ++i) {

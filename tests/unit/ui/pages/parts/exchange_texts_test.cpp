@@ -45,7 +45,11 @@ TEST(ExchangeTexts, ABackgroundProbeForAMissingTopicIsNoWarning) {
     exchange.internal = true;
     EXPECT_FALSE(hasProblem(exchange));
     exchange.errors.findings.front().code = 29;
+    EXPECT_FALSE(hasProblem(exchange)) << "a restricted user is normal";
+    exchange.errors.findings.front().code = 5;
     EXPECT_TRUE(hasProblem(exchange));
+    exchange.failure = TransportError{{MessageId::Cancelled, {}, std::nullopt, {}}, std::nullopt};
+    EXPECT_FALSE(hasProblem(exchange));
 }
 
 TEST(ExchangeTexts, outcomeOfAGoodAnswer) {
