@@ -34,7 +34,7 @@ TOOLS = (
         "scripts/import_schemas --class-path 4.4.0 && scripts/import_schemas --class-path 3.9.2",
         r"/kafka:(schemas|conformance|assignor-classes)|^fixture:state-",
     ),
-    Tool("Python's serializers", "scripts/kafka.sh serializers", r"^\w+/(payloads:|proxy:(scripting|presets|lag))"),
+    Tool("Python's serializers", "scripts/kafka.sh serializers", r"^\w+/(payloads:|proxy:(scripting|presets|lag$))"),
     Tool("ruff and mypy", "python3 scripts/lint.py install", r"^label:python-lint"),
     Tool("Kerberos", 'PATH="$PATH:/usr/sbin"; hash krb5kdc kadmin.local kinit', r"^fixture:secure"),
     Tool("dumpcap with the right to capture", "dumpcap -L -i lo", r"/secure:Captures|/Captured(Clients|Kcat)\."),

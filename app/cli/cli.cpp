@@ -89,6 +89,8 @@ void addConnectionOptions(CLI::App& app, ConnectionOptions& options) {
            "--read-only", options.readOnly,
            "Refuse requests that change the cluster, including coordinator lookups that would create an internal topic")
         ->group(kConnection);
+    app.add_flag("--no-records", options.noRecords, "Fetch no records to explain lag, so that their ages are unknown")
+        ->group(kConnection);
     app.add_flag("--yes", options.yes, "Send requests that change the cluster without confirmation")
         ->group(kConnection);
     app.add_option_function<std::string>(

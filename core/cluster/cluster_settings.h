@@ -41,6 +41,7 @@ struct ClusterSettings {
     std::function<void(const Endpoint&, const Error&)> onUnusableBroker = {};
     // For views of ordinary topics; Workbench::fetch() follows its own options.
     IsolationLevel isolation = IsolationLevel::ReadUncommitted;
+    bool noRecords = false;  // records of users' topics are fetched only on request, so their ages are unknown
 };
 
 }  // namespace brokerscope

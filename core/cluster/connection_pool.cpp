@@ -290,4 +290,10 @@ void ConnectionPool::answer(quint64 token, const AnsweredResult& result) {
     callback(result);
 }
 
+std::int64_t ConnectionPool::lastReceivedNs(const Endpoint& endpoint) const {
+    const auto entry = m_entries.find(endpoint);
+    return entry != m_entries.end() && entry->second.connection != nullptr ? entry->second.connection->lastReceivedNs()
+                                                                           : -1;
+}
+
 }  // namespace brokerscope

@@ -1,7 +1,9 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 namespace brokerscope {
@@ -32,6 +34,11 @@ struct FetchOptions {
     // Bytes of records that one answer brings, of a partition and in all; a larger batch comes whole and alone.
     std::int32_t partitionMaxBytes = 2 * 1024 * 1024;
     std::int32_t maxBytes = 8 * 1024 * 1024;
+
+    // The rest is only for Workbench::fetch().
+    std::set<std::int32_t> partitions = {};                  // only these; empty: as `partition` says
+    std::map<std::int32_t, std::int64_t> startOffsets = {};  // by partition, in place of `from`
+    bool listsRanges = false;  // no records: each partition gives one chunk with the offsets that would be read
 };
 
 }  // namespace brokerscope

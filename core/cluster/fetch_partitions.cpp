@@ -43,7 +43,8 @@ FetchPartitions::FetchPartitions(const SchemaRegistry& registry, const Limits& l
 bool FetchPartitions::make(const TopicInfo& topic) {
     m_topicId = topic.id;
     for (const PartitionInfo& info : topic.partitions) {
-        if (!m_options.partition || *m_options.partition == info.index) {
+        const bool isListed = m_options.partitions.empty() || m_options.partitions.contains(info.index);
+        if (isListed && m_options.partition.value_or(info.index) == info.index) {
             makeOne(info.index, false);
         }
     }
@@ -52,7 +53,7 @@ bool FetchPartitions::make(const TopicInfo& topic) {
 
 void FetchPartitions::makeAdded(const TopicInfo& topic) {
     for (const PartitionInfo& info : topic.partitions) {
-        if (!m_options.partition && !m_all.contains(info.index)) {
+        if (!m_options.partition && m_options.partitions.empty() && !m_all.contains(info.index)) {
             makeOne(info.index, true);
         }
     }
@@ -182,7 +183,10 @@ void FetchPartitions::endTold(FetchPartition& partition, std::int64_t offset) {
     }
     partition.logEnd = std::max<std::int64_t>(offset, 0);
     partition.phase = FetchPhase::StartWanted;
-    if (m_options.from == FetchFrom::End && !partition.isAdded) {
+    if (const auto start = m_options.startOffsets.find(partition.index); start != m_options.startOffsets.end()) {
+        partition.first = std::min(start->second, partition.logEnd);
+        place(partition);
+    } else if (m_options.from == FetchFrom::End && !partition.isAdded) {
         partition.first = partition.logEnd;
         place(partition);
     }
@@ -225,8 +229,15 @@ void FetchPartitions::place(FetchPartition& partition) {
     partition.epochs.begin(partition.leaderEpoch);
     partition.stopAt = m_options.follow ? FetchPiece::kNoEnd : partition.logEnd;
     partition.phase = FetchPhase::Fetching;
+    if (m_options.listsRanges) {
+        FetchPiece& range = m_pieces.emplace_back();
+        range.topic = m_options.topic;
+        range.partition = partition.index;
+        range.firstOffset = partition.first;
+        range.endOffset = partition.logEnd;
+    }
     // At its last stable offset a committed reader has still to hear whether that is the end of the log.
-    if (partition.isOnlyAsked() && isEndKnown) {
+    if (m_options.listsRanges || (partition.isOnlyAsked() && isEndKnown)) {
         finish(partition);
     }
 }

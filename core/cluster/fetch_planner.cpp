@@ -22,6 +22,7 @@ constexpr std::int64_t kPartitionsAgeNs = 3'000'000'000;
 constexpr std::int64_t kStalledMetadataAgeNs = 500'000'000;
 // Brokers may hear of a change one after another: a topic is gone when several answers in a row say so.
 constexpr int kUnknownTopicAnswers = 3;
+constexpr std::int64_t kQuickResponseNs = 1'000'000'000;
 constexpr std::int64_t kNsInMs = 1'000'000;
 
 }  // namespace
@@ -130,7 +131,7 @@ bool FetchPlanner::isMetadataWanted() {
     }
     const bool isAnyStalled = std::ranges::any_of(
         m_links, [this](const auto& entry) { return isStalled(entry.first) && m_partitions.isRead(entry.first); });
-    if (!isAnyStalled && (!m_options.follow || m_options.partition)) {
+    if (!isAnyStalled && (!m_options.follow || m_options.partition || !m_options.partitions.empty())) {
         return false;
     }
     const std::int64_t staleNs = m_partitionsKnownNs + (isAnyStalled ? kStalledMetadataAgeNs : kPartitionsAgeNs);
@@ -296,8 +297,10 @@ void FetchPlanner::askFetch(const Endpoint& broker, Link& link) {
     const bool isWorthWaiting = std::any_of(partitions.begin(), partitions.end(),
                                             [](const FetchPartition* partition) { return !partition->isOnlyAsked(); });
     const std::int64_t waitMs = isWorthWaiting ? kMaxWaitMs : 0;
+    FetchOptions options = m_options;
+    options.maxBytes = static_cast<std::int32_t>(std::min<std::int64_t>(options.maxBytes, link.maxBytes));
     ask({Question::Fetch, broker, version, m_nowNs, {}}, api_key::kFetch,
-        fetchBody(m_context.registry, version, m_context.choice, m_options, m_partitions.topicId(), request, waitMs),
+        fetchBody(m_context.registry, version, m_context.choice, options, m_partitions.topicId(), request, waitMs),
         m_context.timeoutNs / kNsInMs + kMaxWaitMs);
 }
 
@@ -541,6 +544,9 @@ void FetchPlanner::fetchAnswered(const Asked& asked, const Exchange& exchange) {
         } else {
             m_partitions.refuse(*partition, data.errorCode, asked.sentNs);
         }
+    }
+    if (hasRecords && m_nowNs - asked.sentNs < kQuickResponseNs) {
+        link.maxBytes = std::min<std::int64_t>(2 * link.maxBytes, m_options.maxBytes);
     }
     if (answer->throttleMs > 0 && asked.version >= kFetchClientThrottlingSince) {
         link.notBeforeNs = m_nowNs + answer->throttleMs * kNsInMs;

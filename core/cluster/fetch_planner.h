@@ -54,6 +54,7 @@ public:
 
 private:
     enum class LinkState : std::uint8_t { New, Preparing, Ready };
+    static constexpr std::int64_t kFirstMaxBytes = 524'288;
     struct Link {  // to one broker
         LinkState state = LinkState::New;
         std::shared_ptr<const BrokerVersions> versions;
@@ -63,7 +64,8 @@ private:
         std::int64_t preparingSinceNs = 0;
         std::int64_t notBeforeNs = 0;
         ReconnectBackoff backoff;
-        int sessionsLost = 0;  // in a row
+        int sessionsLost = 0;                    // in a row
+        std::int64_t maxBytes = kFirstMaxBytes;  // of its next response; it grows while they come quickly
     };
     enum class Question : std::uint8_t { Metadata, End, Start, Epoch, Fetch, Close };
     struct Asked {

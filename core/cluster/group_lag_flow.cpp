@@ -30,45 +30,44 @@ GroupLagFlow::GroupLagFlow(Context context, GroupOffsetsOptions options)
             m_outcome.emplace_back().group = name;
         }
     }
-}
-
-FlowStep GroupLagFlow::start() {
-    ask(api_key::kFindCoordinator, m_context.home, m_options.groups);
-    return next();
+    m_unlocated = m_options.groups;
 }
 
 void GroupLagFlow::ask(std::int16_t apiKey, const Endpoint& broker, const std::vector<std::string>& groups) {
     for (std::size_t first = 0; first < groups.size(); first += kMostGroups) {
         const auto begin = groups.begin() + static_cast<std::ptrdiff_t>(first);
         const auto count = std::min(kMostGroups, groups.size() - first);
-        m_questions.push_back({apiKey, broker, {begin, begin + static_cast<std::ptrdiff_t>(count)}});
+        addQuestion({apiKey, broker, {begin, begin + static_cast<std::ptrdiff_t>(count)}});
     }
 }
 
-FlowStep GroupLagFlow::next() {
+void GroupLagFlow::addQuestion(Question question) {
+    if (const auto failure = m_failedBrokers.find(question.broker); failure != m_failedBrokers.end()) {
+        failed(question, failure->second);
+        return;
+    }
+    const auto shared = std::make_shared<Question>(std::move(question));
+    addRequest({shared->broker, [this, shared](const PreparedResult& result) { return make(*shared, result); },
+                [this, shared](const AnsweredResult& result) { take(*shared, result); }});
+}
+
+std::int64_t GroupLagFlow::planRound() {
     if (std::exchange(m_isPaused, false)) {
-        return flow_step::Wait{kLookAgainMs};
+        return kLookAgainMs;
     }
-    if (m_questions.empty()) {
-        planNext();
+    ask(api_key::kFindCoordinator, m_context.home, std::exchange(m_unlocated, {}));
+    if (!hasRequests()) {
+        planCommits();
     }
-    if (m_questions.empty()) {
-        return flow_step::Done{};
+    if (!hasRequests() && !std::exchange(m_areTopicsAsked, true)) {
+        planTopics();
     }
-    // waited() fails it: doing so here would recurse once for each question.
-    const auto failure = m_failedBrokers.find(m_questions.front().broker);
-    return failure != m_failedBrokers.end() ? FlowStep(flow_step::Wait{0})
-                                            : flow_step::Prepare{m_questions.front().broker};
+    return 0;
 }
 
-FlowStep GroupLagFlow::waited() {
-    const auto failure = m_questions.empty() ? m_failedBrokers.end() : m_failedBrokers.find(m_questions.front().broker);
-    return failure != m_failedBrokers.end() ? failed(failure->second) : next();
-}
-
-FlowStep GroupLagFlow::restart() {
+void GroupLagFlow::avoid(const Endpoint& broker) {
     const std::vector<Endpoint>& brokers = m_context.brokers;
-    if (m_questions.front().broker == m_context.home) {
+    if (broker == m_context.home) {
         const auto at = static_cast<std::size_t>(std::ranges::find(brokers, m_context.home) - brokers.begin());
         for (std::size_t step = brokers.size(); step > 0; --step) {
             const Endpoint& other = brokers[(at + step) % brokers.size()];
@@ -78,36 +77,29 @@ FlowStep GroupLagFlow::restart() {
     for (GroupOffsets& offsets : m_outcome) {
         offsets = {offsets.group, 0, {}, {}};
     }
-    m_questions.clear();
+    abandonRound();
     m_coordinators.clear();
     m_areTopicsAsked = false;
-    return start();
+    m_unlocated = m_options.groups;
 }
 
-FlowStep GroupLagFlow::stalled() {
-    return restart();
-}
-
-FlowStep GroupLagFlow::brokerFailed(const TransportError& error) {
+void GroupLagFlow::brokerFailed(const Question& question, const TransportError& error) {
     if (m_context.brokers.size() < 2 || isOfResponse(error) || error.error.id == MessageId::Cancelled) {
-        return failed(error.error.text());
+        failed(question, error.error.text());
+        return;
     }
-    m_failedBrokers.emplace(m_questions.front().broker, error.error.text());
-    return restart();
+    m_failedBrokers.emplace(question.broker, error.error.text());
+    avoid(question.broker);
 }
 
-void GroupLagFlow::planNext() {
-    if (!m_coordinators.empty()) {
-        for (const auto& [broker, groups] : std::exchange(m_coordinators, {})) {
-            std::vector<std::string> others = groups;
-            const auto share = std::ranges::stable_partition(
-                others, [this](const std::string& name) { return !m_options.shareGroups.contains(name); });
-            ask(api_key::kDescribeShareGroupOffsets, broker, {share.begin(), share.end()});
-            others.erase(share.begin(), share.end());
-            ask(api_key::kOffsetFetch, broker, others);
-        }
-    } else if (!std::exchange(m_areTopicsAsked, true)) {
-        planTopics();
+void GroupLagFlow::planCommits() {
+    for (const auto& [broker, groups] : std::exchange(m_coordinators, {})) {
+        std::vector<std::string> others = groups;
+        const auto share = std::ranges::stable_partition(
+            others, [this](const std::string& name) { return !m_options.shareGroups.contains(name); });
+        ask(api_key::kDescribeShareGroupOffsets, broker, {share.begin(), share.end()});
+        others.erase(share.begin(), share.end());
+        ask(api_key::kOffsetFetch, broker, others);
     }
 }
 
@@ -120,7 +112,7 @@ void GroupLagFlow::planTopics() {
         }
     }
     if (isWanted) {
-        m_questions.push_back({api_key::kMetadata, m_context.home, {}});
+        addQuestion({api_key::kMetadata, m_context.home, {}});
     }
 }
 
@@ -175,34 +167,30 @@ std::string GroupLagFlow::whyNotAsked(std::int16_t apiKey, std::int16_t version)
     return {};
 }
 
-// The version takes one group: the others are asked about in requests of their own.
-void GroupLagFlow::keepOneGroup() {
-    const Question whole = m_questions.front();
-    m_questions.front().groups.resize(1);
-    for (std::size_t i = whole.groups.size(); i > 1; --i) {
-        m_questions.insert(m_questions.begin() + 1, {whole.apiKey, whole.broker, {whole.groups[i - 1]}});
-    }
-}
-
-FlowStep GroupLagFlow::prepared(const PreparedResult& result) {
+std::optional<flow_step::Ask> GroupLagFlow::make(Question& question, const PreparedResult& result) {
     if (!result) {
-        return brokerFailed(result.error());
+        brokerFailed(question, result.error());
+        return std::nullopt;
     }
-    m_versions = *result;
-    const std::int16_t apiKey = m_questions.front().apiKey;
+    question.versions = *result;
+    const std::int16_t apiKey = question.apiKey;
     const std::int16_t version = versionOf(apiKey, result->get());
     const bool takesOne = (apiKey == api_key::kFindCoordinator && !asksForManyCoordinators(version)) ||
                           (apiKey == api_key::kOffsetFetch && !asksForManyGroups(version));
-    if (takesOne && m_questions.front().groups.size() > 1) {
-        keepOneGroup();
+    if (takesOne && question.groups.size() > 1) {
+        for (const std::string& name : question.groups) {
+            addQuestion({apiKey, question.broker, {name}});
+        }
+        return std::nullopt;
     }
-    const Question& question = m_questions.front();
     if (const std::string why = whyNotAsked(apiKey, version); !why.empty()) {
-        return failed(why);
+        failed(question, why);
+        return std::nullopt;
     }
     auto body = bodyFor(question, version);
     if (!body) {
-        return failed(body.error().text());
+        failed(question, body.error().text());
+        return std::nullopt;
     }
     return flow_step::Ask{question.broker, apiKey, version, std::move(*body)};
 }
@@ -302,9 +290,7 @@ void GroupLagFlow::tellPartitions(const OffsetsWanted& partitions, Tell tell) {
 }
 
 // What the question was about is not known for this reason.
-FlowStep GroupLagFlow::failed(const std::string& why) {
-    const Question question = std::move(m_questions.front());
-    m_questions.pop_front();
+void GroupLagFlow::failed(const Question& question, const std::string& why) {
     for (const std::string& name : question.groups) {
         group(name).problem = why;
     }
@@ -320,25 +306,21 @@ FlowStep GroupLagFlow::failed(const std::string& why) {
         partition.endProblem = why;
         partition.isEndUnanswered = true;
     });
-    return next();
 }
 
-FlowStep GroupLagFlow::answered(const AnsweredResult& result) {
-    if (fallBack(m_context.registry, m_versions.get(), m_context.choice, result)) {
-        return prepared(m_versions);
+void GroupLagFlow::take(const Question& question, const AnsweredResult& result) {
+    if (fallBack(m_context.registry, question.versions.get(), m_context.choice, result)) {
+        addQuestion(question);
+    } else if (const auto failure = failureOf(result)) {
+        brokerFailed(question, *failure);
+    } else {
+        stepOf(question.apiKey)->take(*this, question, **result);
     }
-    if (const auto failure = failureOf(result)) {
-        return brokerFailed(*failure);
-    }
-    const Question question = std::move(m_questions.front());
-    m_questions.pop_front();
-    stepOf(question.apiKey)->take(*this, question, **result);
-    return next();
 }
 
 bool GroupLagFlow::lookAgain(GroupOffsets& told, std::int16_t errorCode) {
     if (isCoordinatorTrouble(errorCode) && !m_context.isLate()) {
-        ask(api_key::kFindCoordinator, m_context.home, {told.group});
+        m_unlocated.push_back(told.group);
         m_isPaused = true;
         return true;
     }
@@ -419,10 +401,10 @@ void GroupLagFlow::planEnds(const ClusterSnapshot& snapshot) {
                 question.partitions[topic].push_back({partition, epoch});
             }
         }
-        m_questions.push_back(question);
+        addQuestion(question);
         if (m_options.isReadingCommitted) {
             question.isolation = IsolationLevel::ReadCommitted;
-            m_questions.push_back(std::move(question));
+            addQuestion(std::move(question));
         }
     }
 }

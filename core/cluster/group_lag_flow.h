@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/cluster/detail/round_flow.h"
 #include "core/cluster/fetch_requests.h"
 #include "core/cluster/flow.h"
 #include "core/lag/group_offsets.h"
@@ -19,13 +20,13 @@ namespace brokerscope {
 //   -> Metadata of the topics at `home`
 //   -> ListOffsets at each leader, once or twice (GroupOffsetsOptions::isReadingCommitted)
 //
-// One request a broker and step, as far as the versions take several groups. A coordinator that is moving or loading
-// (errors 14, 15, 16) is looked for again every 100 ms until `isLate` says so. Whatever fails concerns the groups or
-// partitions that were asked about, and is told with them: the flow as a whole has no failure.
+// Each step is one round with one request a broker, as far as the versions take several groups. A coordinator that is
+// moving or loading (errors 14, 15, 16) is looked for again every 100 ms until `isLate` says so. Whatever fails
+// concerns the groups or partitions that were asked about, and is told with them: the flow as a whole has no failure.
 //
 // Where the cluster has other brokers, they stand in for a `home` that fails, and the flow starts again when a broker
 // hangs: commits and log ends that were read far apart would give a false lag.
-class GroupLagFlow : public Flow {
+class GroupLagFlow : public Flow, public RoundFlow {
 public:
     struct Context {
         const SchemaRegistry& registry;
@@ -39,12 +40,15 @@ public:
 
     GroupLagFlow(Context context, GroupOffsetsOptions options);
 
-    FlowStep start() override;
-    FlowStep prepared(const PreparedResult& result) override;
-    FlowStep answered(const AnsweredResult& result) override;
-    FlowStep waited() override;
+    FlowStep start() override { return nextStep(); }
+    FlowStep prepared(const PreparedResult& result) override { return stepPrepared(result); }
+    FlowStep answered(const AnsweredResult& result) override { return stepAnswered(result); }
+    FlowStep waited() override { return nextStep(); }
+    FlowStep stalled() override { return stepStalled(); }
+
+    std::int64_t planRound() override;
     bool hasAlternative() const override { return m_context.brokers.size() > 1 && !m_context.isLate(); }
-    FlowStep stalled() override;
+    void avoid(const Endpoint& broker) override;
 
     // After Done: each group of the options once, in their order.
     const std::vector<GroupOffsets>& outcome() const { return m_outcome; }
@@ -60,22 +64,23 @@ private:
         std::vector<std::string> groups;  // of FindCoordinator and of what coordinators are asked
         OffsetsWanted partitions = {};    // of ListOffsets
         IsolationLevel isolation = IsolationLevel::ReadUncommitted;
+        std::shared_ptr<const BrokerVersions> versions = {};  // of its broker, once it is sent
     };
 
-    FlowStep next();
-    void planNext();
+    void addQuestion(Question question);
+    std::optional<flow_step::Ask> make(Question& question, const PreparedResult& result);
+    void take(const Question& question, const AnsweredResult& result);
+    void planCommits();
     void planTopics();
     void planEnds(const ClusterSnapshot& snapshot);
     void ask(std::int16_t apiKey, const Endpoint& broker, const std::vector<std::string>& groups);
     std::int16_t versionOf(std::int16_t apiKey, const BrokerVersions* versions) const;  // -1: none that both sides know
     // In words; empty: it can be asked in that version.
     std::string whyNotAsked(std::int16_t apiKey, std::int16_t version) const;
-    void keepOneGroup();
     Result<ValueDraft> bodyFor(const Question& question, std::int16_t version) const;
     Result<ValueDraft> topicsBody(std::int16_t version) const;
-    FlowStep failed(const std::string& why);
-    FlowStep brokerFailed(const TransportError& error);
-    FlowStep restart();
+    void failed(const Question& question, const std::string& why);
+    void brokerFailed(const Question& question, const TransportError& error);
     std::string apiNameOf(std::int16_t apiKey) const;
 
     void coordinatorsAnswered(const Question& question, const Exchange& exchange);
@@ -92,13 +97,12 @@ private:
     Context m_context;
     GroupOffsetsOptions m_options;
     std::vector<GroupOffsets> m_outcome;
-    std::map<std::string, std::size_t> m_places;  // in m_outcome
-    std::deque<Question> m_questions;
-    std::shared_ptr<const BrokerVersions> m_versions;             // of the first one's broker
+    std::map<std::string, std::size_t> m_places;                  // in m_outcome
+    std::vector<std::string> m_unlocated;                         // groups whose coordinator is to be found
     std::map<Endpoint, std::vector<std::string>> m_coordinators;  // found, and not asked yet
     std::map<Endpoint, std::string> m_failedBrokers;              // are not asked again; with the reason
     std::map<std::int32_t, Endpoint> m_leaders;
-    bool m_isPaused = false;  // before the next question
+    bool m_isPaused = false;  // before the next round
     bool m_areTopicsAsked = false;
 };
 

@@ -21,6 +21,8 @@ struct GroupPollOptions {
     std::int64_t maxRequestsPerSecond = 50;
     // Groups that are neither named, visible nor reported as busy share this rate. 0: all keep `calmMs`.
     std::int64_t maxGroupsPerSecond = 250;
+    // They also share this many bytes of responses. 0: there is no such limit.
+    std::int64_t maxGroupBytesPerSecond = 0;
 
     // The interval of those groups in a cluster with so many: `calmMs`, or longer.
     std::int64_t backgroundMs(std::size_t groupCount) const {

@@ -16,10 +16,8 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::int64_t kMsInNs = 1'000'000;
 constexpr std::int64_t kTroublePauseMs = 100;
 constexpr std::int64_t kNoTopicMs = 1000;      // __consumer_offsets is made with the first group
-constexpr std::size_t kMostGroupsAsked = 500;  // in one request: answers of large groups stay within the frame limit
 constexpr std::int64_t kLongTroubleMs = 1000;  // of a coordinator: told from then on
 constexpr std::int64_t kStalledBlindMs = 5000;
 constexpr std::array<std::string_view, 4> kCalmStates{"Stable", "Empty", "Dead", ""};
@@ -138,14 +136,6 @@ void GroupPoller::takeAnswer(const Asked& asked, const Exchange& exchange) {
     }
 }
 
-// Before 4.0 groups have none, and each question is an error in the broker's log.
-void GroupPoller::configsAnswered(const Asked& asked, const Exchange& exchange) {
-    const NodeRef body = bodyOf(responseTree(m_context.registry, exchange, m_context.choice, m_context.limits));
-    m_links[asked.broker].lacksConfigs = std::ranges::any_of(elementsField(body, "results"), [](const NodeRef& result) {
-        return integerField(result, "errorCode", 0) == error_code::kInvalidRequest;
-    });
-}
-
 void GroupPoller::lookAfterStalled() {
     for (auto& [broker, link] : m_links) {
         if (!link.isInCluster || !link.isStalled(m_nowNs) || m_nowNs < m_stallLookNs) {
@@ -251,7 +241,9 @@ void GroupPoller::wantMetadata() {
     Link& link = m_links[broker];
     if (!link.asking.contains(api_key::kMetadata) && ready(broker, link)) {
         std::vector<std::string> topics = m_topics;
-        topics.emplace_back(kOffsetsTopic);
+        if (m_nowNs >= m_offsetsTopicDueNs) {
+            topics.emplace_back(kOffsetsTopic);
+        }
         const std::int16_t version = versionOf(link, api_key::kMetadata);
         const std::string why = ask(broker, link, api_key::kMetadata, version,
                                     topicMetadataBody(m_context.registry, version, m_context.choice, topics), {});
@@ -276,16 +268,30 @@ void GroupPoller::metadataAnswered(const Exchange& exchange) {
     m_metadataRefusals = 0;
     const ClusterSnapshot snapshot =
         snapshotFromMetadata(bodyOf(responseTree(m_context.registry, exchange, m_context.choice, m_context.limits)));
-    const TopicInfo* offsets = snapshot.topic(kOffsetsTopic);
-    const bool hasOffsets = offsets != nullptr && !offsets->partitions.empty();
-    // One that may not be seen may be there.
-    m_isTopicMissing = offsets == nullptr || offsets->errorCode == error_code::kUnknownTopicOrPartition;
-    m_metadataDueNs = m_nowNs + (hasOffsets ? m_options.metadataMs : kNoTopicMs) * kMsInNs;
+    m_metadataDueNs = m_nowNs + m_options.metadataMs * kMsInNs;
+    if (m_metadataSentNs >= m_offsetsTopicDueNs) {
+        offsetsTopicListed(snapshot.topic(kOffsetsTopic));
+    }
+    if (m_metadataSentNs < m_offsetsTopicDueNs) {
+        m_metadataDueNs = std::min(m_metadataDueNs, m_offsetsTopicDueNs);
+    }
     m_links.setBrokers(snapshot.brokers);
     for (auto& [broker, link] : m_links) {
         if (!link.isInCluster && link.isStalled(m_nowNs)) {
             orphanGroups(m_groups, broker);
         }
+    }
+}
+
+// One that may not be seen may be there. If it is missing although there are groups, it is hidden.
+void GroupPoller::offsetsTopicListed(const TopicInfo* topic) {
+    m_isTopicMissing = topic == nullptr || topic->errorCode == error_code::kUnknownTopicOrPartition;
+    if (m_isTopicMissing ? m_hasListedAny : topic->errorCode == error_code::kTopicAuthorizationFailed) {
+        m_offsetsTopicDueNs = m_nowNs + m_offsetsTopicDenials.nextMs() * kMsInNs;
+    } else if (m_isTopicMissing || topic->partitions.empty()) {
+        m_metadataDueNs = m_nowNs + kNoTopicMs * kMsInNs;
+    } else {
+        m_offsetsTopicDenials.reset();
     }
 }
 
@@ -328,32 +334,6 @@ void GroupPoller::cannotList(const Endpoint& broker, const std::string& why) {
 void GroupPoller::tellListBlind(Link& link, const std::string& why) {
     if (m_options.groups.empty() && !std::exchange(link.isListBlind, true)) {
         m_steps.emplace_back(poll_step::Blind{{}, why});
-    }
-}
-
-// Classic members bring their own.
-bool GroupPoller::hasSessions(const Group& group) const {
-    return m_options.configsMs >= 0 && group.coordinator && group.listed && group.listed->type != GroupType::Unknown &&
-           group.listed->type != GroupType::Classic;
-}
-
-// At the coordinator, whose own settings are those of groups that have none.
-void GroupPoller::askConfigs(const Endpoint& broker, Link& link) {
-    const std::int16_t version = versionOf(link, api_key::kDescribeConfigs);
-    if (version < 0 || link.asking.contains(api_key::kDescribeConfigs)) {
-        return;
-    }
-    std::vector<std::string> due;
-    for (auto& [name, group] : m_groups) {
-        if (hasSessions(group) && group.coordinator == broker && group.configDueNs <= m_nowNs &&
-            due.size() < kMostGroupsAsked) {
-            group.configDueNs = m_nowNs + m_options.configsMs * kMsInNs;
-            due.push_back(name);
-        }
-    }
-    if (!due.empty() && !link.lacksConfigs) {
-        ask(broker, link, api_key::kDescribeConfigs, version,
-            describeSessionsBody(m_context.registry, version, m_context.choice, due), {});
     }
 }
 
@@ -444,7 +424,7 @@ void GroupPoller::coordinatorsAnswered(const Asked& asked, const Exchange& excha
         group.troubleSinceNs = !passes || group.troubleSinceNs >= 0 ? group.troubleSinceNs : m_nowNs;
         if (!passes || m_nowNs - group.troubleSinceNs >= kLongTroubleMs * kMsInNs) {
             cannotAsk({name}, m_context.registry.errorName(found.errorCode),
-                      passes ? kTroublePauseMs : m_options.calmMs, found.errorCode);
+                      passes ? kTroublePauseMs : std::max(m_options.calmMs, group.denials.nextMs()), found.errorCode);
         }
     }
 }
@@ -511,7 +491,18 @@ void GroupPoller::listAnswered(const Asked& asked, const Exchange& exchange) {
     }
 }
 
+// The mean size of a description moves by the share of the groups that a response has.
+void GroupPoller::limitDescribeRate(std::size_t groups, std::uint64_t bytes) {
+    if (groups > 0 && m_maxGroupsPerSecond > 0 && m_options.maxGroupBytesPerSecond > 0) {
+        const auto weight = static_cast<double>(m_bytesPerGroup > 0 ? m_groups.size() : groups);
+        m_bytesPerGroup += (static_cast<double>(bytes) - m_bytesPerGroup * static_cast<double>(groups)) / weight;
+        const std::int64_t rate = m_options.maxGroupBytesPerSecond / (1 + static_cast<std::int64_t>(m_bytesPerGroup));
+        m_options.maxGroupsPerSecond = std::clamp<std::int64_t>(rate, 1, m_maxGroupsPerSecond);
+    }
+}
+
 void GroupPoller::describeAnswered(const Asked& asked, const Exchange& exchange) {
+    limitDescribeRate(asked.groups.size(), exchange.responseBytes());
     std::set<std::string> left(asked.groups.begin(), asked.groups.end());
     for (const DescribedState& told :
          describedGroups(m_context.registry, exchange, m_context.choice, m_context.limits)) {
@@ -544,6 +535,9 @@ void GroupPoller::describeAnswered(const Asked& asked, const Exchange& exchange)
         group.isBlind = false;
         group.isDescribedBusy = std::ranges::find(kCalmStates, told.state) == kCalmStates.end();
         group.dueNs = m_nowNs + group.intervalMs(m_options, m_groups.size(), m_visible.contains(told.group)) * kMsInNs;
+        if (told.errorCode == error_code::kGroupAuthorizationFailed) {
+            group.dueNs = std::max(group.dueNs, m_nowNs + group.denials.nextMs() * kMsInNs);
+        }
     }
     for (const std::string& group : left) {
         m_groups[group].dueNs = m_nowNs + m_options.calmMs * kMsInNs;

@@ -7,6 +7,7 @@
 #include "core/cluster/poll_step.h"
 #include "core/cluster/polled_group.h"
 #include "core/cluster/request_budget.h"
+#include "core/topology/cluster_snapshot.h"
 
 #include <cstdint>
 #include <map>
@@ -60,6 +61,9 @@ public:
     std::uint64_t requests() const { return m_lastId; }  // since the start
 
 private:
+    static constexpr std::int64_t kMsInNs = 1'000'000;
+    static constexpr std::size_t kMostGroupsAsked = 500;  // in one request, whose response must fit the frame limit
+
     using Link = PollLink;
     using LinkState = PollLink::State;
     using Group = PolledGroup;
@@ -87,6 +91,8 @@ private:
 
     void takeAnswer(const Asked& asked, const Exchange& exchange);
     void metadataAnswered(const Exchange& exchange);
+    void offsetsTopicListed(const TopicInfo* topic);
+    void limitDescribeRate(std::size_t groups, std::uint64_t bytes);
     void configsAnswered(const Asked& asked, const Exchange& exchange);
     void listAnswered(const Asked& asked, const Exchange& exchange);
     void coordinatorsAnswered(const Asked& asked, const Exchange& exchange);
@@ -117,14 +123,18 @@ private:
     std::uint64_t m_lastId = 0;
     std::size_t m_metadataRefusals = 0;  // in a row
     std::int64_t m_metadataDueNs = 0;
-    std::int64_t m_wakeNs = 0;          // of the last Wake
-    std::int64_t m_metadataSentNs = 0;  // of the newest response
-    std::int64_t m_stallLookNs = 0;     // when brokers are next asked about one that is stalled
-    bool m_hasListedAny = false;        // a list had a group
-    std::string m_listProblem;          // why a broker will not list; empty: none is known
-    bool m_isTopicMissing = false;      // __consumer_offsets is not there: a look-up would make it
-    bool m_isLost = false;              // told that no broker can be reached
-    bool m_isUnserved = false;          // told that none gives metadata
+    std::int64_t m_wakeNs = 0;             // of the last Wake
+    std::int64_t m_metadataSentNs = 0;     // of the newest response
+    std::int64_t m_stallLookNs = 0;        // when brokers are next asked about one that is stalled
+    std::int64_t m_offsetsTopicDueNs = 0;  // Metadata omits it until then
+    DenialBackoff m_offsetsTopicDenials;
+    std::int64_t m_maxGroupsPerSecond = m_options.maxGroupsPerSecond;  // whatever their size
+    double m_bytesPerGroup = 0;
+    bool m_hasListedAny = false;    // a list had a group
+    std::string m_listProblem;      // why a broker will not list; empty: none is known
+    bool m_isTopicMissing = false;  // __consumer_offsets is not there: a look-up would make it
+    bool m_isLost = false;          // told that no broker can be reached
+    bool m_isUnserved = false;      // told that none gives metadata
 };
 
 }  // namespace brokerscope

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/cluster/detail/denial_backoff.h"
 #include "core/cluster/group_poll_options.h"
 #include "core/cluster/group_requests.h"
 
@@ -24,6 +25,7 @@ struct PolledGroup {
     bool isToldBusy = false;
     bool isBlind = false;
     std::int64_t troubleSinceNs = -1;  // its coordinator is not ready since then; -1: no such trouble
+    DenialBackoff denials = {};
 
     // What another coordinator was asked is not waited for.
     void setCoordinator(const Endpoint& broker, std::int64_t nowNs);

@@ -23,8 +23,8 @@ std::string subjectText(const Finding& finding) {
     if (finding.subject == FindingSubject() && finding.code == "BROKER_UNRESPONSIVE") {
         return "a broker";
     }
-    return finding.subject == FindingSubject() && finding.code == "NOT_OBSERVED" ? "this source"
-                                                                                 : finding.subject.toString();
+    const bool isOfSource = finding.code == "NOT_OBSERVED" || finding.code == "CLOCK_OFFSET";
+    return finding.subject == FindingSubject() && isOfSource ? "this source" : finding.subject.toString();
 }
 
 bool concernsGroup(const Finding& finding, const std::string& group) {

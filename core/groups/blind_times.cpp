@@ -41,6 +41,21 @@ bool SourceViews::isOnlyEye(std::size_t source) const {
     return true;
 }
 
+// The gap of one source hides nothing once another source reports.
+void SourceViews::updateOpenGaps() {
+    auto& gaps = m_state.lanes.blind;
+    for (std::size_t source = 0; source < kEventSourceCount; ++source) {
+        if (m_state.group.blindSince[source] < 0 || isOnlyEye(source)) {
+            continue;
+        }
+        const std::size_t behind = behindOpenBlind(static_cast<EventSource>(source));
+        if (behind > 0 && gaps[behind - 1].isTotal) {
+            m_state.journal.add([&gaps, behind] { gaps.change(behind - 1).isTotal = true; });
+            gaps.change(behind - 1).isTotal = false;
+        }
+    }
+}
+
 // The position behind that source's interval that is open; 0: none is.
 std::size_t SourceViews::behindOpenBlind(EventSource source) const {
     const auto& blind = m_state.lanes.blind;

@@ -111,6 +111,8 @@ struct GroupEvent {
     bool isLateResponse = false;  // of a list or describe response that took DescribeEvents::kStallMs or more
     std::shared_ptr<const LogDetails> log = {};  // of some events of text logs
     std::int32_t leaderEpoch = -1;  // of a record: that of its batch, which rises when the coordinator changes
+    // Of a record: compaction has removed records of its partition before this time, by the coordinator's clock.
+    std::int64_t completeSinceMs = -1;
 };
 
 // The order in which a timeline takes events: by time, then by source, then by evidence. Total; equal means the same

@@ -42,6 +42,12 @@ std::set<std::string> askedTopics(const NodeRef& request, const Exchange& exchan
     return asked;
 }
 
+bool followsRemovedRecords(const BatchHeader& header, std::int64_t previousOffset) {
+    const bool hasGap =
+        previousOffset >= 0 && header.baseOffset > previousOffset && header.baseOffset - 1 != previousOffset;
+    return hasGap || header.recordsCount <= header.lastOffsetDelta;
+}
+
 }  // namespace
 
 struct GroupSources::Builders {
@@ -95,6 +101,7 @@ struct GroupSources::Builders {
     std::optional<TopicInfo> offsets;
     std::map<std::int32_t, GroupStateReplay> replays;
     std::map<std::int32_t, std::int64_t> lastMs;  // of the records of each partition
+    std::map<std::int32_t, std::int64_t> completeSinceMs;
     std::map<std::string, std::set<std::string>, std::less<>> subscriptions;
     std::map<std::string, GroupType, std::less<>> groups;
     std::map<std::string, Endpoint, std::less<>> coordinators;  // who listed or described each group last
@@ -256,14 +263,20 @@ void GroupSources::Builders::takeRecords(std::int32_t partition, ByteView set) {
                 [this](const GroupOperation& operation) { operations.take(operation, *out); }, options.limits)
             .first;
     const std::size_t first = out->size();
+    const auto completeSince = completeSinceMs.try_emplace(partition, -1).first;
     BatchIterator batches(set);
     for (BatchEntry entry; batches.next(entry);) {
         if (records.open(entry)) {
             const std::size_t firstOfBatch = out->size();
+            const std::int64_t previous = replay->second.counts().lastOffset;
             replay->second.entry(records, entry.bytes.size());
             const BatchHeader& header = records.header();
+            if (entry.kind == EntryKind::Batch && followsRemovedRecords(header, previous)) {
+                completeSince->second = std::max(completeSince->second, header.maxTimestamp);
+            }
             for (GroupEvent& event : std::span(*out).subspan(firstOfBatch)) {
                 event.leaderEpoch = header.partitionLeaderEpoch;
+                event.completeSinceMs = completeSince->second;
             }
             lastMs[partition] = std::max(lastMs[partition], header.maxTimestamp);
         }
@@ -438,6 +451,7 @@ void GroupSources::recordsBlind(std::int32_t partition, std::int32_t partitions,
 
 void GroupSources::recordsTruncated(std::int32_t partition) {
     m_builders->replays.erase(partition);
+    m_builders->completeSinceMs.erase(partition);
 }
 
 void GroupSources::recordsSeen(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs,

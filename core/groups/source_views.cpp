@@ -5,10 +5,9 @@
 #include "core/groups/detail/log_folding.h"
 #include "core/schema/error_codes.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
+#include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <utility>
 
@@ -54,6 +53,7 @@ void SourceViews::take(const GroupEvent& event) {
     std::visit([&](const auto& said) { takeSaid(event, said); }, event.said);
     applyLogDetails(m_state, m_triggers, event);
     group.lastSaid[source] = event.timeMs;
+    updateOpenGaps();
     // Of lists alone it is not said of members that they are unchanged.
     const bool isOfMembers = std::holds_alternative<MemberStatus>(event.said) ||
                              std::holds_alternative<MemberRoster>(event.said) ||

@@ -74,6 +74,7 @@ private:
                 Certainty ofMoment = Certainty::Observed);
     void takeClassicStep(const GroupEvent& event, const MemberStep& step, MemberIndex index);
     void noteLook(const GroupEvent& event);
+    void updateOpenGaps();
     bool isOnlyEye(std::size_t source) const;
     std::size_t behindOpenBlind(EventSource source) const;
     void endBlind(const GroupEvent& event, std::int64_t fromMs, const std::string& why);

@@ -51,6 +51,24 @@ void TimelineSet::append(std::span<const GroupEvent> events) {
     }
 }
 
+void TimelineSet::rebuild(std::span<const GroupEvent> events) {
+    std::set<std::string> groups;
+    for (const GroupEvent& event : events) {
+        groups.insert(event.group);
+    }
+    for (const std::string& group : groups) {
+        if (GroupTimeline* timeline = timelineOf(group)) {
+            *timeline = GroupTimeline(group, m_limits);
+        }
+    }
+    append(events);
+    for (const std::string& group : groups) {
+        if (GroupTimeline* timeline = timelineOf(group)) {
+            timeline->takeEvents();
+        }
+    }
+}
+
 void TimelineSet::rest(GroupTimeline& timeline) const {
     if (m_timelines.size() > kMaxAwake) {
         timeline.hibernate();

@@ -37,6 +37,8 @@ public:
 
     // A batch: what of one group is in it is taken together, since events of one moment belong together.
     void append(std::span<const GroupEvent> events);
+    // Replaces the timelines of the events' groups with what these events give. What they conclude is no news.
+    void rebuild(std::span<const GroupEvent> events);
     // Time passes: what lasts is known to last until then.
     void advance(std::int64_t nowMs);
     // Nothing more comes.

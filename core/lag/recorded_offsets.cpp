@@ -1,5 +1,6 @@
 #include "core/lag/recorded_offsets.h"
 
+#include "core/lag/detail/cluster_clock.h"
 #include "core/lag/detail/log_probes.h"
 #include "core/lag/listed_offsets.h"
 #include "core/lag/offset_fetch.h"
@@ -34,9 +35,15 @@ void RecordedOffsets::take(const Exchange& exchange, std::vector<TimedOffsets>& 
         begin(exchange, shareOffsets(m_registry, exchange, {}, m_limits), told);
     } else if (exchange.apiKey == api_key::kListOffsets) {
         takeEnds(exchange);
-        if (m_probes == nullptr && !m_polled.empty()) {
-            m_probes = std::make_shared<LogProbes>(m_registry, SchemaChoice(), m_limits);
+        if (m_memory == nullptr) {
+            m_memory = std::make_shared<ProbeMemory>();
         }
+        if (m_probes == nullptr && !m_polled.empty()) {
+            const std::int64_t nowMs = isPlausibleTime(exchange.times.wallMs) ? exchange.times.wallMs : 0;
+            m_probes = std::make_shared<LogProbes>(m_registry, SchemaChoice(), m_limits, m_memory, nowMs);
+        }
+    } else if (const auto aheadMs = measuredClockOffset(m_registry, exchange, m_limits)) {
+        m_clockAheadMs = aheadMs;
     }
     if (m_probes != nullptr) {
         m_probes->take(exchange);
@@ -46,7 +53,7 @@ void RecordedOffsets::take(const Exchange& exchange, std::vector<TimedOffsets>& 
 void RecordedOffsets::endProbes() {
     if (const auto probes = std::exchange(m_probes, nullptr)) {
         for (const std::string& group : std::exchange(m_polled, {})) {
-            probes->addLogs(m_rounds.at(group).offsets);
+            probes->addLogs(m_rounds.at(group).offsets, {});
         }
     }
 }
@@ -74,7 +81,7 @@ void RecordedOffsets::begin(const Exchange& exchange, std::vector<GroupOffsets> 
         if (!isFirst) {
             told.push_back(std::move(round->second));
         }
-        round->second = {exchange.times.wallMs, std::move(offsets)};
+        round->second = {exchange.times.wallMs, std::move(offsets), m_clockAheadMs};
     }
 }
 

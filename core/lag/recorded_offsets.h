@@ -10,10 +10,12 @@
 namespace brokerscope {
 
 class LogProbes;
+struct ProbeMemory;
 
 struct TimedOffsets {
     std::int64_t timeMs = 0;  // when the committed offsets were asked for, since 1970
     GroupOffsets offsets;
+    std::optional<std::int64_t> clockAheadMs = {};  // that clock, of the cluster's; nothing: it was not measured
 };
 
 // What GroupLagFlow was told, put together again from its exchanges: the offsets of a group, and the ends of its
@@ -41,6 +43,8 @@ private:
     std::map<std::string, TimedOffsets> m_rounds;  // the last one of each group
     std::set<std::string> m_polled;                // the groups of the latest poll
     std::shared_ptr<LogProbes> m_probes;           // of that poll; null: it has listed no offsets yet
+    std::shared_ptr<ProbeMemory> m_memory;
+    std::optional<std::int64_t> m_clockAheadMs;
 };
 
 }  // namespace brokerscope

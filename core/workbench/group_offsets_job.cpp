@@ -1,7 +1,6 @@
 #include "core/workbench/group_offsets_job.h"
 
 #include "core/cluster/detail/log_probe_flow.h"
-#include "core/cluster/flow_runner.h"
 #include "core/cluster/group_lag_flow.h"
 
 namespace brokerscope {
@@ -44,16 +43,22 @@ void GroupOffsetsJob::ask(const Endpoint& home) {
     }
     const auto probes = m_options.probes;
     const auto flow = std::make_shared<GroupLagFlow>(context, std::move(m_options));
-    runFlow(*m_session.pool(), m_session.registry(), settings, flow,
-            [self = shared_from_this(), flow, context, probes] {
-                if (probes == nullptr || !self->m_done || self->m_session.pool() == nullptr) {
-                    self->finish(flow->outcome());
-                    return;
-                }
-                const auto probing = std::make_shared<LogProbeFlow>(context, *probes, flow->outcome(), flow->leaders());
-                runFlow(*self->m_session.pool(), context.registry, self->m_session.settings(), probing,
-                        [self, probing] { self->finish(probing->outcome()); });
-            });
+    runRounds(*m_session.pool(), m_session.registry(), settings, flow,
+              [self = shared_from_this(), flow, context, probes] {
+                  if (probes == nullptr || !self->m_done || self->m_session.pool() == nullptr) {
+                      self->finish(flow->outcome());
+                      return;
+                  }
+                  LogProbeOptions options = *probes;
+                  options.mayFetch = options.mayFetch && !self->m_session.settings().noRecords;
+                  const auto probing = std::make_shared<LogProbeFlow>(context, std::move(options), flow->outcome(),
+                                                                      flow->leaders(), currentTime().wallMs);
+                  runRounds(*self->m_session.pool(), context.registry, self->m_session.settings(), probing,
+                            [self, flow, probing, probes] {
+                                probes->memory->bytes += flow->bytes() + probing->bytes();
+                                self->finish(probing->outcome());
+                            });
+              });
 }
 
 void GroupOffsetsJob::cancel() {

@@ -50,6 +50,10 @@ QJsonObject objectOfProfile(const Profile& profile) {
     object[u"properties"] = properties;
     object[u"secrets"] = QJsonArray::fromStringList(profile.secrets);
     object[u"socks5"] = profile.socks5;
+    // Earlier releases warn about a key that they do not know.
+    if (profile.noRecords) {
+        object[u"noRecords"] = true;
+    }
     return object;
 }
 
@@ -73,7 +77,8 @@ Profile profileOfObject(const QJsonObject& object) {
             .config = object[u"config"].toString(),
             .properties = properties,
             .secrets = object[u"secrets"].toVariant().toStringList(),
-            .socks5 = object[u"socks5"].toString()};
+            .socks5 = object[u"socks5"].toString(),
+            .noRecords = object[u"noRecords"].toBool()};
 }
 
 Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
@@ -94,7 +99,9 @@ Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
     if (!all.isArray()) {
         return refuse("profiles", "is not an array");
     }
-    const QJsonObject pattern = objectOfProfile({});
+    Profile complete;
+    complete.noRecords = true;
+    const QJsonObject pattern = objectOfProfile(complete);
     QList<Profile> profiles;
     for (const QJsonValue entry : all.toArray()) {
         const QJsonObject object = entry.toObject();
@@ -175,6 +182,7 @@ Result<ClusterSettings> Profile::clusterSettings() const {
     settings.bootstrap = std::move(*addresses);
     settings.security = *security;
     settings.readOnly = readOnly;
+    settings.noRecords = noRecords;
     settings.clientId = clientId.isEmpty() ? client->text("client.id", settings.clientId) : clientId.toStdString();
     for (const QString& text : resolve) {
         const auto mapping = parseAddressMapping("address mapping", text.toStdString());

@@ -35,6 +35,7 @@ struct Profile {
     QStringList secrets = {};                  // the keys whose values are in the keychain, or are asked for
     QMap<QString, QString> secretValues = {};  // those values, as far as they are known; never saved
     QString socks5 = {};                       // [USER@]HOST:PORT; empty: none
+    bool noRecords = false;                    // as --no-records
 
     // A warning for each unknown key.
     std::vector<Diagnostic> warnings() const;

@@ -30,7 +30,7 @@ MAY_INCLUDE = {
     "core/query": (["core/base", "core/schema", "core/value"], []),
     "core/exchange": (EXCHANGE, ["nlohmann"]),
     "core/groups": (EXCHANGE + ["core/exchange"], []),
-    "core/findings": (EXCHANGE + ["core/exchange", "core/groups"], ["nlohmann"]),
+    "core/findings": (EXCHANGE + ["core/exchange", "core/groups", "core/lag"], ["nlohmann"]),
     "core/capture": (EXCHANGE + ["core/exchange", "core/input", "core/notation", "core/security", "core/text_logs"], []),
     "core/identify": (EXCHANGE + ["core/notation", "core/exchange", "core/capture"], []),
     "core/collections": (["core/base", "core/notation", "core/schema", "core/value", "core/codec", "core/records", "core/document", "core/query"], ["nlohmann"]),

@@ -25,6 +25,11 @@ TEXT_LOGS = "../4e3b6fce/text_logs"
 LOG_EXCERPTS = "../964ccef0/text_logs"
 SCENARIOS = "../../proxy/scenarios"
 FINDING_CODES = ",".join(code for file in sorted(HERE.glob("*/finding_codes.txt")) for code in file.read_text().split())
+# Wrong results of a release, with their right values (docs/compatibility.md).
+CORRECTED = {
+    "findings-lag[1].firstTime": "2027-01-01T02:02:58.403Z",
+    "groups-watch-lag[16].lag.partitions[0].writeRate": None,
+}
 API_VERSIONS_FRAME = "0000001b00120003000000010006726561646d65000564656d6f04312e3000"
 BATCH_INPUT = f"""\
 {{"op":"encode","name":"MetadataRequest","version":12,"json":{{"topics":null}},"frame":true}}
@@ -172,6 +177,7 @@ def emptied(value, keys):
 
 
 def differences(stored, present, volatile, path="", key=""):
+    stored = CORRECTED.get(path, stored)
     is_sentence = key in SENTENCE_KEYS and " " in str(stored) and present != ""
     if key in RATES and key in volatile and {kind(stored), kind(present)} <= {"number", "NoneType"}:
         return

@@ -6,7 +6,7 @@ import time
 import unittest
 
 import logs
-from bscope import Follower, bscope, objects
+from bscope import Follower, bscope, objects, wait_until
 from fake_cluster import OFFSETS, FakeCluster, Partition
 
 TWO_MEMBERS = {"a": [0], "b": [1]}
@@ -208,7 +208,8 @@ class NoOffsetsTopic(WithCluster):
     def test_a_watch_invents_nothing(self):
         with Follower(*self.at, "groups", "watch", "g") as watch:
             watch.wait_until(lambda: self.cluster.count("DescribeGroups") > 2, "three responses")
-        self.assertEqual([event for event in watch.objects if event["event"] != "state"], [])
+        others = {(event["event"], event["source"]) for event in watch.objects if event["event"] != "state"}
+        self.assertLessEqual(others, {("blind", "offsets")})
 
     def test_read_only_mode_routes_to_the_coordinator(self):
         sent = self.run_json("--read-only", "send", "OffsetFetch", "--body", '{"groupId":"g","topics":null}')
@@ -219,6 +220,39 @@ class NoOffsetsTopic(WithCluster):
         result = bscope(*self.at, "--read-only", "send", "FindCoordinator", "--body", '{"key":"nobody"}')
         self.assertEqual((result.returncode, self.cluster.count("FindCoordinator")), (2, 0))
         self.assertIn("unless it exists (this user is not authorised to describe it)", result.stderr)
+
+
+class WithoutHistory(WithCluster):
+    def setUp(self):
+        super().setUp()
+        self.cluster.groups = {"g": (1, TWO_MEMBERS)}
+        self.cluster.topics["t"] = [Partition(), Partition(2)]
+
+    def test_groups_without_an_offsets_topic_show_that_it_is_hidden(self):
+        (finding,) = self.run_json("findings", "--for", "2s", status=1)
+        self.assertIn("hides __consumer_offsets", finding["message"])
+
+    def test_a_denied_topic_is_asked_for_ever_less_and_hides_no_members(self):
+        self.cluster.hidden.add(OFFSETS)
+        result = bscope(*self.at, "groups", "watch", "g", "--report", "--for", "6s")
+        self.assertIn("source offsets: TOPIC_AUTHORIZATION_FAILED", result.stdout)
+        self.assertNotIn("all others", result.stdout)
+        self.assertLessEqual(sum(OFFSETS in str(request.body) for request in self.cluster.requests), 4)
+
+    def test_all_leaders_are_asked_at_once(self):
+        honest = self.cluster.ListOffsets
+
+        def after_the_other(request):
+            wait_until(lambda: self.cluster.count("ListOffsets", 3 - request.node), "the other leader's request")
+            return honest(request)
+
+        self.cluster.ListOffsets = after_the_other
+        self.assertEqual(self.run_json("groups", "list", "--lag")[0][0]["verdict"], "ok")
+
+    def test_a_leader_that_only_we_cannot_reach_is_our_gap(self):
+        self.cluster.kill(2)
+        codes = {finding["code"] for finding in self.run_json("findings", "--group", "g", "--for", "2s", status=1)}
+        self.assertEqual(codes, {"NOT_OBSERVED"})
 
 
 class OffsetsRecords(WithCluster):

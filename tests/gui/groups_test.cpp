@@ -7,6 +7,7 @@
 #include "ui/models/groups/group_list_model.h"
 #include "ui/models/groups/group_timelines.h"
 #include "ui/pages/groups/groups_page.h"
+#include "ui/pages/parts/investigation_feed.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/shell/groups_link.h"
 #include "ui/timeline/timeline_view.h"
@@ -17,6 +18,7 @@
 #include <QSignalSpy>
 
 #include <QTest>
+#include <QToolButton>
 #include <algorithm>
 #include <filesystem>
 #include <gtest/gtest.h>
@@ -72,6 +74,35 @@ TEST_F(GroupsOfTheWindow, AGroupThatIsJoinedComesUpWithItsMember) {
     const auto kept = m_window.workbench().exchanges()->since(ExchangeId::None);
     EXPECT_TRUE(std::any_of(kept.begin(), kept.end(),
                             [](const auto& exchange) { return exchange->apiKey == 15 && exchange->internal; }));
+}
+
+TEST_F(GroupsOfTheWindow, HistoryJoinsTheLiveViewAndTheStatusBarPausesIt) {
+    ASSERT_TRUE(join());
+    const std::string group = "past-" + std::to_string(QDateTime::currentMSecsSinceEpoch());
+    for (const char* member :
+         {R"("gone","memberEpoch":0})", R"("gone","memberEpoch":-1})", R"("here","memberEpoch":0})"}) {
+        SendRequest request;
+        request.apiKey = api_key::kConsumerGroupHeartbeat;
+        request.body =
+            JsonBody{R"({"rebalanceTimeoutMs":1000,"subscribedTopicNames":["t"],"topicPartitions":[],"groupId":")" +
+                     group + R"(","memberId":)" + member};
+        ASSERT_TRUE(m_window.workbench().send(std::move(request)).result());
+    }
+    m_window.showPage(Page::Groups);
+    const InvestigationFeed* feed = m_window.groups().feed();
+    const QSignalSpy replaced(&m_window.workspace(), &Workspace::feedReplaced);
+    ASSERT_TRUE(waitUntil([&] { return feed->snapshot().cluster.history.isComplete; }));
+    const SharedTimeline timeline = m_window.groups().timelines().timeline(group);
+    ASSERT_NE(timeline, nullptr);
+    ASSERT_EQ(timeline->lanes.members.size(), 2U);
+    EXPECT_EQ(timeline->lanes.members.front().memberId, "gone");
+    EXPECT_TRUE(replaced.isEmpty());
+
+    auto* pause = m_window.findChild<QToolButton*>(QStringLiteral("background"));
+    for (const bool isWatching : {false, true}) {
+        pause->click();
+        EXPECT_TRUE(waitUntil([&] { return feed->snapshot().cluster.isWatching == isWatching; }));
+    }
 }
 
 TEST_F(GroupsOfTheWindow, NothingIsAskedBeforeThePageIsSeen) {

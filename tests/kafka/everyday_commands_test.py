@@ -46,6 +46,7 @@ class Commands(unittest.TestCase):
 
     def test_findings_reads_the_history_of_a_cluster(self):
         name = self.topic()
+        self.produce(name, "a\nb\n")
         for offset in (70, 2):
             body = {"groupId": name, "topics": [{"name": name, "partitions": [{"committedOffset": offset}]}]}
             wait_until(lambda body=body: send("OffsetCommit", body, "--version", "8").returncode == 0, "a commit")

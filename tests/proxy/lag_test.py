@@ -68,10 +68,13 @@ class Lag(unittest.TestCase):
         self.assertEqual((row["unreadOffset"], row["owner"]), (5, self.describe()["members"][0]["memberId"]))
         with tempfile.TemporaryDirectory() as folder:
             recording = Path(folder) / "lag.bsrec"
-            live = self.findings((*CLUSTER, "--read-only", "--record", recording))["CONSUMER_STUCK"]
+            live = self.findings((*CLUSTER, "--read-only", "--unmask", "--record", recording))["CONSUMER_STUCK"]
             for stuck in (live, objects(bscope("findings", recording, "--format=json"))[0]):
                 self.assertEqual(stuck["blockingRecords"], [{"topic": self.name, "partition": 0, "offset": 5}])
-                self.assertIn("is not valid JSON", stuck["message"])
+            self.assertIn("is not valid JSON", live["message"])
+            self.findings((*CLUSTER, "--record", masked := Path(folder) / "masked.bsrec"))
+            self.assertEqual([b"{broken" in file.read_bytes() for file in (recording, masked)], [True, False])
+            self.assertNotIn("CRC", bscope("groups", "watch", "--file", masked, "--report").stdout)
         listed = objects(bscope(*CLUSTER, "groups", "list", "--lag", "--format", "json"))[0]
         self.assertEqual([(one["lag"], one["verdict"]) for one in listed if one["group"] == self.name], [(6, "stuck")])
         watch = (*CLUSTER, "groups", "watch", self.name, "--since", "1h", "--for", "2s", "--report", "--format", "json")
@@ -84,6 +87,16 @@ class Lag(unittest.TestCase):
         before, rows, after = now_ms(), self.describe()["offsets"], now_ms()
         self.assertEqual([before <= self.written_ms + row["ageMs"] <= after for row in rows], [True, True])
 
+    def test_no_batch_is_fetched_twice_and_none_with_no_records(self):
+        self.produce([b"business record"] * 5)
+        self.commit(0)
+        for options, copies in ((("--for", "2s"), 5), (("--no-records",), 0)):
+            with tempfile.TemporaryDirectory() as folder:
+                recording = Path(folder) / "lag.bsrec"
+                result = bscope(*CLUSTER, "--unmask", "--record", recording, "groups", "describe", self.name, *options)
+                self.assertEqual((result.returncode, recording.read_bytes().count(b"business record")), (0, copies))
+                self.assertEqual("reading records is turned off" in result.stdout, copies == 0)
+
     def test_markers_and_aborted_records_are_no_lag_but_an_open_transaction_blocks(self):
         producer = Producer(SETTINGS | {"transactional.id": self.name, "transaction.timeout.ms": TEN_MINUTES_MS})
         producer.init_transactions()
@@ -91,13 +104,21 @@ class Lag(unittest.TestCase):
             producer.begin_transaction()
             self.produce([b"x"] * 3, producer=producer)
             end()
-        self.commit(3)
+        for _ in range(10):
+            self.commit(3)
         row = self.row_when("lag", 5)
         self.assertEqual((row["verdict"], row["ageMs"]), ("ok", None))
         producer.begin_transaction()
         self.addCleanup(producer.abort_transaction)
         self.produce([b"x"], producer=producer)
+        began_ms = now_ms()
+        verdict = self.describe()["offsets"][0]["verdict"]
+        self.assertTrue(verdict != "blocked" or now_ms() - began_ms > 20_000, "the record's timestamp does not date it")
+        time.sleep(25)  # saves polling: a transaction counts after 30 s
+        self.assertIn(f"a transaction of {self.name}", self.row_when("verdict", "blocked")["reason"])
         self.assertIn("open at offset 8", self.findings()["BLOCKED_BY_TRANSACTION"]["message"])
+        self.commit(7)  # the marker
+        self.row_when("verdict", "blocked", (*CLUSTER, "--no-records"))
 
     def test_deleted_records_are_counted(self):
         self.produce([b"x"] * 1000)

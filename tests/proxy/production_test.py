@@ -21,7 +21,7 @@ RUNS = {
     "thawed-kafka-3-9": ("BROKER_UNRESPONSIVE UNEVEN_ASSIGNMENT", "wrote nothing for 1 min 1. s"),
     "frozen-leader": ("BROKER_UNRESPONSIVE", "unanswered for at least 30"),
     "kafka-go-advice": ("SLOW_REJOIN RECORDS_REPEATED", "lower MaxWait"),
-    "stale-lag": ("LAG_GROWING", "as of 2026-12-30T08:16:45"),
+    "stale-lag": ("LAG_GROWING", "up to 2026-12-30T08:16:48"),
     "kip848-scale-up": ("", "^$"),
     "streams-first-start": ("", "^$"),
     "regex-start": ("", "^$"),

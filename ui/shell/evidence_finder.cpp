@@ -5,6 +5,8 @@
 #include "core/investigation/detail/frame_numbers.h"
 #include "core/investigation/kept_groups.h"
 #include "core/payloads/detail/payload_decoder.h"
+#include "core/records/batch_header.h"
+#include "core/records/batch_iterator.h"
 #include "core/records/record_trees.h"
 #include "core/schema/api_keys.h"
 #include "core/text/detail/payload_text.h"
@@ -100,16 +102,36 @@ void EvidenceFinder::find(const EventEvidence& evidence) {
     }
 }
 
+// The next record of a running consumer changes with each poll, which must not cost a large batch each time.
 void EvidenceFinder::preview(const TopicRecordPlace& record) {
     cancel();
-    fetchRecord(record, [this, record](const auto& bytes) {
+    const auto show = [this, record](const auto& bytes) {
         m_work.start(
             this,
             [context = m_context.frozen(), bytes, record](const CancelToken& cancel) {
                 return previewInBatch(*bytes, record, context, cancel);
             },
             [this](const RecordPreview& preview) { Q_EMIT previewed(preview); });
-    });
+    };
+    constexpr std::size_t kMaxRepeatedBytes = 65'536;
+    constexpr qint64 kRecentPreviewMs = 300'000;
+    BatchEntry batch;
+    const bool isRecent = m_previewedBatch != nullptr && !m_previewedAge.hasExpired(kRecentPreviewMs) &&
+                          m_previewed.topic == record.topic && m_previewed.partition == record.partition &&
+                          BatchIterator(*m_previewedBatch).next(batch) && batch.kind == EntryKind::Batch &&
+                          batch.bytes.size() >= BatchHeader::kSize && record.offset >= batch.offset;
+    if (isRecent && record.offset <= BatchHeader::read(batch.bytes).lastOffset()) {
+        show(m_previewedBatch);
+    } else if (isRecent && batch.bytes.size() > kMaxRepeatedBytes) {
+        Q_EMIT previewed({.place = record, .problem = tr("Its batch was not fetched, to save traffic.")});
+    } else {
+        fetchRecord(record, [this, record, show](const auto& bytes) {
+            m_previewed = record;
+            m_previewedBatch = bytes;
+            m_previewedAge.start();
+            show(bytes);
+        });
+    }
 }
 
 void EvidenceFinder::findKept(const std::shared_ptr<const KeptGroups>& kept, const EventEvidence& evidence,

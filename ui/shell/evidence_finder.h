@@ -8,6 +8,7 @@
 #include "ui/models/base/reading_context.h"
 #include "ui/pages/groups/selection_details.h"
 
+#include <QElapsedTimer>
 #include <QObject>
 
 #include <memory>
@@ -37,6 +38,7 @@ public:
     // Which side of an exchange is shown. Nothing: the one that says more.
     void preferRequest(std::optional<bool> prefers) { m_prefersRequest = prefers; }
     void cancel();
+    void dropPreviewedBatch() { m_previewedBatch.reset(); }  // when the cluster is left
 
 Q_SIGNALS:
     // Null: there is no such thing any more, as the title says.
@@ -55,6 +57,10 @@ private:
     LatestWork m_work;
     std::optional<bool> m_prefersRequest;
     std::shared_ptr<FetchStream> m_record;  // that is waited for; null: none
+    // The latest batch that was fetched for a preview.
+    TopicRecordPlace m_previewed;
+    std::shared_ptr<const ByteBuffer> m_previewedBatch;
+    QElapsedTimer m_previewedAge;
 };
 
 }  // namespace brokerscope

@@ -44,6 +44,9 @@ GroupsController::GroupsController(PageContext& context)
     connect(session, &ClusterSession::proxyStarted, m_link, &GroupsLink::startWatching);
     connect(m_link, &GroupsLink::openRequested, this,
             [this, &context](const QString& path) { context.workspace.open({path}, id()); });
+    connect(m_link, &GroupsLink::backgroundChanged, &context.status, &StatusLine::setBackground);
+    connect(&context.status, &StatusLine::pauseClicked, this,
+            [this] { m_link->setWatching(!m_page->sourceBar().isWatching()); });
     connect(m_page, &GroupsPage::loaded, this, &GroupsController::showPending);
     connect(m_page, &GroupsPage::actionWanted, this, &GroupsController::requestConnect);
     connect(m_page, &GroupsPage::pathHovered, &context.status, &StatusLine::setPath);
@@ -118,10 +121,13 @@ void GroupsController::addLogFindingLinks() {
 void GroupsController::addRecordLinks() {
     GroupDetails* details = &m_page->details();
     auto* finder = new EvidenceFinder(context().workbench, context().reading, this);
+    connect(&context().session, &ClusterSession::leaving, finder, &EvidenceFinder::dropPreviewedBatch);
     connect(finder, &EvidenceFinder::previewed, details, &GroupDetails::setPreview);
     connect(details, &GroupDetails::previewWanted, this, [this, details, finder](const TopicRecordPlace& record) {
         finder->cancel();
-        if (m_link->sourceId() == SourceId::Live) {
+        if (m_link->sourceId() == SourceId::Live && context().workbench.settings().noRecords) {
+            details->setPreview({.place = record, .problem = tr("This profile reads records only in Topics.")});
+        } else if (m_link->sourceId() == SourceId::Live) {
             finder->preview(record);
         } else {
             details->setPreview({.place = record,

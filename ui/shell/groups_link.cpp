@@ -14,7 +14,6 @@
 #include <QDateTime>
 #include <QFileDialog>
 #include <QInputDialog>
-#include <QPointer>
 #include <QPushButton>
 #include <QTimeZone>
 
@@ -65,6 +64,11 @@ void GroupsLink::connectSourceBar() {
             watched()->setPace(pace);
         }
     });
+    connect(&bar, &GroupsSourceBar::allHistoryWanted, this, [this] {
+        if (watched() != nullptr) {
+            watched()->readAllHistory();
+        }
+    });
     connect(&bar, &GroupsSourceBar::cancelWanted, this, [this] {
         if (file() != nullptr) {
             file()->cancel();
@@ -96,6 +100,7 @@ void GroupsLink::setCluster(const QString& cluster, const std::string& clusterId
 
 void GroupsLink::forgetCluster() {
     m_liveFiles = {};
+    m_isPastChosen = false;
     if (std::exchange(m_hadCluster, false)) {
         m_earlierClusters = ExchangeId{m_workbench.exchanges()->status().appended};
     }
@@ -107,15 +112,18 @@ void GroupsLink::setWatching(bool isWatching) {
     if (watched() != nullptr) {
         watched()->setRunning(isWatching);
     }
+    showBackground();
 }
 
-// An hour of a busy cluster's commits would keep the present waiting.
-void GroupsLink::shortenPast() {
-    using namespace std::chrono_literals;
-    if (!m_isPastChosen && file() == nullptr) {
-        m_page.sourceBar().choosePast(m_past > 10min ? 10min : 0min);
-        m_isPastChosen = false;
+void GroupsLink::showBackground() {
+    const ClusterStatus& status = m_workspace.feed(SourceId::Live)->snapshot().cluster;
+    const bool hasWatch = watched() != nullptr && !m_cluster.isEmpty();
+    if (hasWatch) {
+        watched()->setMinimized(m_page.window()->isMinimized());
     }
+    m_page.sourceBar().setHistory(status.history);
+    Q_EMIT backgroundChanged(hasWatch ? static_cast<qint64>(status.bytesPerSecond) : -1,
+                             !m_page.sourceBar().isWatching());
 }
 
 void GroupsLink::startWatching() {
@@ -224,12 +232,13 @@ void GroupsLink::start() {
     }
 }
 
-// A timeline cannot take in the past later, so each watch begins a new investigation.
 void GroupsLink::investigateLive(bool isWatched) {
     InvestigationSources sources{.store = m_workbench.exchanges(), .storeAfter = m_earlierClusters};
     if (isWatched) {
         GroupWatchOptions options;
         options.poll.calmMs = m_pace ? m_pace->count() : options.poll.calmMs;
+        options.poll.maxGroupBytesPerSecond = ByteBudget::kDescribeBytesPerSecond;
+        options.defersRecords = m_liveFiles.isEmpty();  // files can be merged only with a complete history
         options.proxiedAfter = m_earlierClusters;
         if (m_past.count() > 0) {
             options.recordsSinceMs = QDateTime::currentMSecsSinceEpoch() - std::chrono::milliseconds(m_past).count();
@@ -244,21 +253,10 @@ void GroupsLink::investigateLive(bool isWatched) {
         return;
     }
     InvestigationFeed* feed = m_workspace.feed(SourceId::Live);
-    connect(feed, &InvestigationFeed::changed, this, [this, feed] {
-        constexpr std::uint64_t kLargePastRecords = 500'000;
-        if (const ClusterStatus& status = feed->snapshot().cluster;
-            status.isCatchingUp && status.records > kLargePastRecords) {
-            // Queued, since it replaces the feed.
-            QMetaObject::invokeMethod(
-                this,
-                [this, alive = QPointer(feed)] {
-                    if (alive) {
-                        shortenPast();
-                    }
-                },
-                Qt::QueuedConnection);
-        }
-    });
+    connect(feed, &InvestigationFeed::changed, this, &GroupsLink::showBackground);
+    if (m_isPastChosen && m_past.count() > 0) {
+        watched()->readAllHistory();
+    }
     feed->select({});
     feed->start();
     m_page.sourceBar().setWatching(true);

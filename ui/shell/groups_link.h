@@ -51,6 +51,8 @@ public:
 
 Q_SIGNALS:
     void openRequested(const QString& path);
+    // Of the watch; -1: there is none.
+    void backgroundChanged(qint64 bytesPerSecond, bool isPaused);
 
 private:
     void connectSourceBar();
@@ -60,7 +62,7 @@ private:
     WatchedCluster* watched() const;  // null: the live source has only its exchanges
     void start();
     void investigateLive(bool isWatched);
-    void shortenPast();
+    void showBackground();
     void restart();
     void stopRecording();
     void showEvidence(const EventEvidence& evidence, std::optional<bool> isRequest);

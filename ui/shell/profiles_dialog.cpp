@@ -157,6 +157,9 @@ QWidget* ProfilesDialog::makeFields() {
     m_bootstrap = field(new QLineEdit, tr("Bootstrap servers"), tr("host:port, …"));
     m_readOnly = new QCheckBox(tr("Read-only: block requests that modify the cluster"));
     form->addRow(QString(), m_readOnly);
+    m_noRecords = new QCheckBox(tr("Do not read records in the background"));
+    m_noRecords->setToolTip(tr("The ages of unread records are then unknown. __consumer_offsets is still read."));
+    form->addRow(QString(), m_noRecords);
     m_security = new SecurityFields(*form);
     m_clientId = field(new QLineEdit, tr("Client ID"), QString::fromStdString(ClusterSettings().clientId));
     m_environment = field(new QLineEdit, tr("Collection environment"), tr("Environment name, such as staging"));
@@ -357,6 +360,7 @@ void ProfilesDialog::showProfile(int row) {
     m_socks5Password->setText(profile.secretValues.value(kSocks5PasswordKey));
     m_schemas->setPlainText(profile.schemas.join(u'\n'));
     m_readOnly->setChecked(profile.readOnly);
+    m_noRecords->setChecked(profile.noRecords);
     m_security->load(profile);
     m_fields->setEnabled(row >= 0);
     m_connect->setEnabled(row >= 0);
@@ -377,7 +381,8 @@ void ProfilesDialog::takeFields() {
                .resolve = filledLines(*m_resolve),
                .environment = m_environment->text().trimmed(),
                .readOnly = m_readOnly->isChecked(),
-               .unknownKeys = profile.unknownKeys};
+               .unknownKeys = profile.unknownKeys,
+               .noRecords = m_noRecords->isChecked()};
     m_security->store(profile);
     setSocks5(profile, m_socks5->text().trimmed(), m_socks5Password->text());
     m_list->item(m_shown)->setText(profile.name);

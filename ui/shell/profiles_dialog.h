@@ -71,6 +71,7 @@ private:
     QPlainTextEdit* m_schemas = nullptr;
     SecurityFields* m_security = nullptr;
     QCheckBox* m_readOnly = nullptr;
+    QCheckBox* m_noRecords = nullptr;
     QPushButton* m_connect = nullptr;
     QPushButton* m_save = nullptr;
     MessageBar* m_messages;

@@ -16,7 +16,11 @@
 namespace brokerscope {
 
 StatusLine::StatusLine(QWidget* parent)
-    : QWidget(parent), m_left(new QLabel(this)), m_right(new QLabel(this)), m_warnings(new QToolButton(this)) {
+    : QWidget(parent)
+    , m_left(new QLabel(this))
+    , m_right(new QLabel(this))
+    , m_warnings(new QToolButton(this))
+    , m_background(new QToolButton(this)) {
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(Metrics::Margin, 1, Metrics::Margin, 0);
     layout->setSpacing(Metrics::Margin);
@@ -28,6 +32,7 @@ StatusLine::StatusLine(QWidget* parent)
     m_left->setAccessibleDescription(tr("Status"));
     m_left->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     layout->addWidget(m_left, 1);
+    layout->addWidget(m_background);
     layout->addWidget(m_right);
     layout->addWidget(m_warnings);
     m_warnings->setObjectName(QStringLiteral("warnings"));
@@ -38,9 +43,16 @@ StatusLine::StatusLine(QWidget* parent)
     m_warnings->setToolTip(tr("Show the exchanges with an error, a diagnostic or no response"));
     m_warnings->hide();
     connect(m_warnings, &QToolButton::clicked, this, &StatusLine::warningsClicked);
+    m_background->setObjectName(QStringLiteral("background"));
+    m_background->setAutoRaise(true);
+    m_background->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
+    m_background->setToolTip(tr("The traffic for watching the cluster's groups and their lag"));
+    m_background->hide();
+    connect(m_background, &QToolButton::clicked, this, &StatusLine::pauseClicked);
     followFont(*this, [this] {
         setFixedHeight(statusLineHeight());
         m_warnings->setFont(smallFont());
+        m_background->setFont(smallFont());
         for (QLabel* label : {m_left, m_right}) {
             label->setFont(smallFont());
         }
@@ -76,6 +88,12 @@ void StatusLine::setStatus(const ExchangeStoreStatus& status) {
     }
     m_run = parts.join(QStringLiteral(" · "));
     showRight();
+}
+
+void StatusLine::setBackground(qint64 bytesPerSecond, bool isPaused) {
+    const QString rate = bytesCountText(static_cast<std::uint64_t>(std::max<qint64>(bytesPerSecond, 0)));
+    m_background->setText(isPaused ? tr("Background paused · Resume") : tr("Background %1/s · Pause").arg(rate));
+    m_background->setVisible(bytesPerSecond >= 0);
 }
 
 void StatusLine::setWarnings(std::uint64_t count) {

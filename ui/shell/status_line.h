@@ -25,7 +25,8 @@ public:
     void setActivity(const QString& sentence);  // shown while nothing is under the mouse
     void setProblem(const QString& sentence);   // one that lasts, in place of the activity; empty: none
     void setStatus(const ExchangeStoreStatus& status);
-    void setWarnings(std::uint64_t count);    // a button; hidden at zero
+    void setBackground(qint64 bytesPerSecond, bool isPaused);  // a button; hidden below zero
+    void setWarnings(std::uint64_t count);                     // a button; hidden at zero
     void setOpened(const QString& sentence);  // stands in place of the run's; empty: no files are shown
 
     void showJob(QObject& owner, const QString& text,
@@ -33,6 +34,7 @@ public:
 
 Q_SIGNALS:
     void warningsClicked();
+    void pauseClicked();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -44,6 +46,7 @@ private:
     QLabel* m_left = nullptr;
     QLabel* m_right = nullptr;
     QToolButton* m_warnings = nullptr;
+    QToolButton* m_background = nullptr;
     QString m_path;
     QString m_activity;
     QString m_problem;

@@ -50,14 +50,17 @@ int tellProblems(const CommandContext& context, const GroupSurveyResult& survey,
 
 // Reports what is missing, and raises `status` for it.
 OffsetsByGroup readGroupOffsets(const CommandContext& context, LiveCluster& cluster, const GroupSurveyResult& survey,
-                                bool wantsRates, int& status) {
-    auto result = surveyLag(cluster.workbench(), context.registry(), survey, wantsRates);
+                                const LagSurveyOptions& options, int& status) {
+    auto result = surveyLag(cluster.workbench(), context.registry(), survey, options);
     if (!result) {
         status = context.fail(kNoAnswer, result.error().text());
         return {};
     }
+    for (const std::string& notice : result->notices) {
+        context.remark("bscope: " + escapedName(notice));
+    }
     std::set<std::string> endProblems;
-    for (const auto& [group, lag] : *result) {
+    for (const auto& [group, lag] : result->groups) {
         const GroupOffsets& offsets = lag.offsets;
         if (!offsets.problem.empty()) {
             const std::string subject = survey.groups.size() > 1 ? " of " + escapedName(offsets.group) : "";
@@ -68,7 +71,7 @@ OffsetsByGroup readGroupOffsets(const CommandContext& context, LiveCluster& clus
             status = context.fail(kNoAnswer, "log end offsets are missing: " + unanswered->endProblem);
         }
     }
-    return std::move(*result);
+    return std::move(result->groups);
 }
 
 // Where its records are not found in time, the partition that it hashes to, unless another broker leads that.
@@ -95,7 +98,8 @@ void findRecords(LiveCluster& cluster, const GroupSurveyResult& survey, Describe
 
 }  // namespace
 
-int listGroups(const CommandContext& context, bool withLag, bool isJson) {
+int listGroups(const CommandContext& context, bool withLag, bool isJson,
+               std::optional<std::chrono::milliseconds> observation) {
     LiveCluster cluster(kOverviewExchanges);
     int status = kDone;
     const auto found = survey(context, cluster, {}, status);
@@ -103,7 +107,7 @@ int listGroups(const CommandContext& context, bool withLag, bool isJson) {
         return status;
     }
     const OffsetsByGroup offsets =
-        withLag ? readGroupOffsets(context, cluster, *found, false, status) : OffsetsByGroup();
+        withLag ? readGroupOffsets(context, cluster, *found, {observation}, status) : OffsetsByGroup();
     const OffsetsByGroup* lag = withLag ? &offsets : nullptr;
     context.streams.out << (isJson ? groupListJson(*found, lag) + '\n' : groupListText(*found, lag)) << std::flush;
     return tellProblems(context, *found, status);
@@ -116,14 +120,15 @@ std::optional<SurveyedLag> surveyOneGroup(const CommandContext& context, const s
         return std::nullopt;
     }
     status = tellProblems(context, *found, status);
-    const SurveyedLag lag = readGroupOffsets(context, cluster, *found, true, status)[group];
+    const SurveyedLag lag = readGroupOffsets(context, cluster, *found, {std::chrono::seconds(0), true}, status)[group];
     if (lag.timeline == nullptr && status == kDone) {
         status = context.fail(kDataError, fmt::format("group {}: no data found", escapedName(group)));
     }
     return lag.timeline != nullptr ? std::optional(lag) : std::nullopt;
 }
 
-int describeGroups(const CommandContext& context, const std::vector<std::string>& names, bool isJson) {
+int describeGroups(const CommandContext& context, const std::vector<std::string>& names, bool isJson,
+                   std::optional<std::chrono::milliseconds> observation) {
     LiveCluster cluster(kOverviewExchanges);
     int status = kDone;
     const auto found = survey(context, cluster, names, status);
@@ -131,7 +136,7 @@ int describeGroups(const CommandContext& context, const std::vector<std::string>
         return status;
     }
     status = tellProblems(context, *found, status);
-    const OffsetsByGroup offsets = readGroupOffsets(context, cluster, *found, !names.empty(), status);
+    const OffsetsByGroup offsets = readGroupOffsets(context, cluster, *found, {observation, !names.empty()}, status);
     std::string_view separator;
     for (const SurveyedGroup& group : found->groups) {
         if (!group.isThere && !isJson) {

@@ -32,7 +32,8 @@ list      every group in the cluster, as described by its coordinator. --lag add
 describe  each GROUP: members, current and target assignments, committed offsets and lag (log end offset minus
           committed offset). Share groups do not commit offsets: their start offset is shown, with the lag that the
           coordinator reports. Each partition has the age of its oldest unread record, the rates of writing and
-          reading, and a verdict: ok, growing, stuck, unassigned, blocked, expired or unknown
+          reading, and a verdict: ok, growing, stuck, unassigned, blocked, expired or unknown. While a verdict is open, it
+          and list --lag read the offsets again for up to 15 s; --for sets that time for all verdicts
 watch     events in the named groups (default: all), one per line, until Ctrl+C or for the duration of --for: members
           joining and leaving and why, rebalances with their duration and partition moves, how long partitions were
           unassigned, commits, and observation gaps. Times are UTC
@@ -151,9 +152,12 @@ std::string groupsMisuse(const GroupsOptions& options) {
         return isSimulation ? "groups simulate takes at most one GROUP"
                             : "--assignor, --members, --partitions and --new-member apply only to groups simulate";
     }
-    if (options.action != "watch" && ((!options.files.empty() && !isSimulation) || !options.source.empty() ||
-                                      !options.duration.empty() || options.report)) {
-        return "--source, --for, --report and --file apply only to groups watch";
+    if (options.action != "watch" &&
+        ((!options.files.empty() && !isSimulation) || !options.source.empty() || options.report)) {
+        return "--source, --report and --file apply only to groups watch";
+    }
+    if (!options.duration.empty() && options.action != "watch" && options.action != "describe" && !options.lag) {
+        return "--for applies only to groups watch, describe and list --lag";
     }
     if (!options.logZone.empty() && (options.files.empty() || isSimulation)) {
         return "--log-zone applies only to groups watch --file";
@@ -209,14 +213,17 @@ std::int64_t wallMs() {
     return std::chrono::duration_cast<std::chrono::milliseconds>(since).count();
 }
 
-void readLagForReport(const CommandContext& context, WatchedCluster& source, Investigation& investigation) {
+// After Ctrl+C the report makes do with the latest poll, unless the brokers respond quickly.
+void readLagForReport(const CommandContext& context, WatchedCluster& source, Investigation& investigation,
+                      const Interruption& interruption, bool isDetailed) {
     constexpr std::chrono::milliseconds kStep{20};
-    constexpr std::chrono::seconds kMaxWait{5};  // the user may have pressed Ctrl+C
-    source.readAllLag();
+    constexpr std::chrono::seconds kMaxWait{5};
+    source.readAllLag({std::chrono::seconds(0), isDetailed});
     const auto deadline = std::chrono::steady_clock::now() + kMaxWait;
     while (!investigation.snapshot()->cluster.hasAllLag) {
-        if (std::chrono::steady_clock::now() >= deadline) {
-            context.remark("bscope: the report lacks the lag: the brokers did not respond in time");
+        if (source.problem() || (interruption.isAsked() && std::chrono::steady_clock::now() >= deadline)) {
+            context.remark(
+                "bscope: the last reading of the lag was cut short, so the report has an earlier one or none");
             return;
         }
         investigation.step(kStep);
@@ -251,6 +258,9 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
     wanted.poll.maxGroupsPerSecond = pace ? 0 : wanted.poll.maxGroupsPerSecond;
     const auto source =
         std::make_shared<WatchedCluster>(cluster.workbench(), context.registry(), wanted, context.limits);
+    if (options.report) {
+        source->setVisible(wanted.poll.groups);
+    }
     const Interruption interruption;
     CancelToken done;
     setup.publish = [&, began = std::chrono::steady_clock::now()](const SharedSnapshot& snapshot) {
@@ -272,7 +282,7 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
     if (investigation.snapshot()->cluster.isCatchingUp) {
         context.remark("bscope: the watch ended before all earlier records were read");
     } else if (options.report) {
-        readLagForReport(context, *source, investigation);
+        readLagForReport(context, *source, investigation, interruption, !options.groups.empty());
     }
     investigation.finish();
     return kDone;
@@ -307,11 +317,17 @@ int runGroups(const CommandContext& context, const GroupsOptions& options) {
         return context.fail(kUsageError, sentence);
     }
     const bool isJson = *format == "json";
+    std::optional<std::chrono::milliseconds> observation;
+    if (const auto parsed = parseDuration("--for", options.duration)) {
+        observation = *parsed;
+    } else if (!options.duration.empty()) {
+        return context.fail(parsed.error());
+    }
     if (options.action == "list") {
-        return listGroups(context, options.lag, isJson);
+        return listGroups(context, options.lag, isJson, observation);
     }
     if (options.action == "describe") {
-        return describeGroups(context, options.groups, isJson);
+        return describeGroups(context, options.groups, isJson, observation);
     }
     if (options.action == "reset") {
         return resetGroup(context, options.groups.front(), options.reset, isJson);
@@ -340,7 +356,8 @@ void addGroupsCommand(CLI::App& app, CommandContext& context, CommandAction& act
         ->add_option("--source", options->source,
                      "Event sources: describe, offsets or describe,offsets (default: both)")
         ->type_name("SOURCE");
-    command->add_option("--for", options->duration, "Stop watching after this time: 500ms, 30s, 2m")->type_name("TIME");
+    command->add_option("--for", options->duration, "Watch, or observe the lag, for this long: 500ms, 30s, 2m")
+        ->type_name("TIME");
     command->add_option("--since", options->since, "Start with the records from this long ago (max 24h)")
         ->type_name("TIME");
     command

@@ -84,6 +84,7 @@ Result<void> applyProfile(CommandContext& context) {
         }
     }
     options.readOnly = options.readOnly || profile->readOnly;
+    options.noRecords = options.noRecords || profile->noRecords;
     // Of mappings the last one counts, of definitions the first.
     std::ranges::transform(profile->resolve, std::inserter(options.resolve, options.resolve.begin()),
                            &QString::toStdString);
@@ -165,6 +166,7 @@ Result<ClusterSettings> readSettings(const CommandContext& context) {
     }
     settings.negotiate = !options.noNegotiation;
     settings.readOnly = options.readOnly;
+    settings.noRecords = options.noRecords;
     return settings;
 }
 

@@ -9,6 +9,7 @@
 #include "app/cli/support/counted.h"
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/interruption.h"
+#include "app/cli/support/reading_progress.h"
 #include "app/cli/topics/file_problems.h"
 #include "core/base/output_file.h"
 #include "core/findings/detail/known_errors.h"
@@ -49,6 +50,7 @@ struct FindingsOptions {
     std::vector<std::string> paths;
     std::set<std::string> groups;
     std::string since = "1h";
+    std::string duration;  // of --for
     std::string logZone;
     std::string html;
     FindingExpectations expectations;
@@ -153,6 +155,12 @@ int findInCluster(const CommandContext& context, const FindingsOptions& options,
     if (!since) {
         return context.fail(since.error());
     }
+    LagSurveyOptions survey{.isDetailed = !options.groups.empty()};
+    if (const auto duration = parseDuration("--for", options.duration)) {
+        survey.observation = *duration;
+    } else if (!options.duration.empty()) {
+        return context.fail(duration.error());
+    }
     LiveCluster cluster(ExchangeStoreLimits{1000, 16'777'216});
     if (const int status = cluster.connect(context); status != kDone) {
         return status;
@@ -165,9 +173,14 @@ int findInCluster(const CommandContext& context, const FindingsOptions& options,
         std::make_shared<WatchedCluster>(cluster.workbench(), context.registry(), wanted, context.limits);
     const Interruption interruption;
     CancelToken done;
+    std::optional<ReadingProgress> progress(std::in_place, context, "__consumer_offsets");
     const auto stopWhenCurrent = [&](const SharedSnapshot& snapshot) {
+        if (const PastRecordsStatus& history = snapshot->cluster.history; history.isLoading && progress) {
+            progress->setTotals(snapshot->cluster.records, history.readBytes, history.readBytes + history.missingBytes);
+        }
         if (snapshot->cluster.isCurrent) {
-            watched->readAllLag();
+            progress.reset();
+            watched->readAllLag(survey);
         }
         if (snapshot->cluster.hasAllLag || !snapshot->cluster.failure.empty() || interruption.isAsked()) {
             done.cancel();
@@ -176,6 +189,7 @@ int findInCluster(const CommandContext& context, const FindingsOptions& options,
     Investigation investigation(context.registry(), {.cluster = watched},
                                 {.options = investigationOptions(context, options.groups), .publish = stopWhenCurrent});
     investigation.run(done);
+    progress.reset();
     const InvestigationSnapshot& snapshot = *investigation.finish();
     const std::string missing = snapshot.cluster.isCatchingUp ? "interrupted" : snapshot.cluster.missingPast;
     int status = kDone;
@@ -205,6 +219,9 @@ void addFindingsCommand(CLI::App& app, CommandContext& context, CommandAction& a
         ->type_name("GROUP")
         ->allow_extra_args(false);
     command->add_option("--since", options->since, "How far back to read a cluster (default 1h, max 24h)")
+        ->type_name("TIME")
+        ->excludes(files);
+    command->add_option("--for", options->duration, "Observe a cluster for this long (default: up to 15s if needed)")
         ->type_name("TIME")
         ->excludes(files);
     command

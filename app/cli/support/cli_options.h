@@ -30,6 +30,7 @@ struct ConnectionOptions {
     std::vector<std::string> resolve;     // HOST:PORT=HOST:PORT
     std::string socks5;                   // [USER:PASSWORD@]HOST:PORT
     bool readOnly = false;
+    bool noRecords = false;
     bool yes = false;
     bool noNegotiation = false;
     std::optional<std::string> record;  // file

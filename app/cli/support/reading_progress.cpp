@@ -49,6 +49,19 @@ void ReadingProgress::take(const BatchEntry& entry) {
     }
 }
 
+void ReadingProgress::setTotals(std::uint64_t records, std::uint64_t bytes, std::uint64_t wantedBytes) {
+    constexpr std::uint64_t kMinAnnouncedBytes = 20'000'000;
+    m_records = records;
+    m_bytes = bytes;
+    m_wantedBytes = wantedBytes;
+    if (m_isShown && std::chrono::steady_clock::now() >= m_next) {
+        show();
+    } else if (!m_isShown && !m_isAnnounced && wantedBytes >= kMinAnnouncedBytes) {
+        m_isAnnounced = true;
+        m_context.remark(fmt::format("bscope: reading about {} of {}", megabytes(wantedBytes), m_topic));
+    }
+}
+
 int ReadingProgress::percent() const {
     if (m_wantedBytes > 0) {
         return static_cast<int>(std::min(m_bytes, m_wantedBytes) * 100 / m_wantedBytes);

@@ -27,6 +27,8 @@ public:
     void setWantedBytes(std::uint64_t bytes) { m_wantedBytes = bytes; }
     void setOffsets(std::int64_t done, std::int64_t wanted);
     void take(const BatchEntry& entry);
+    // Instead of take(). A large size is announced once even without a terminal.
+    void setTotals(std::uint64_t records, std::uint64_t bytes, std::uint64_t wantedBytes);
     std::string text() const;
 
 private:
@@ -36,6 +38,7 @@ private:
     const CommandContext& m_context;
     std::string m_topic;
     bool m_isShown;
+    bool m_isAnnounced = false;
     std::uint64_t m_records = 0;
     std::uint64_t m_bytes = 0;
     std::uint64_t m_wantedBytes = 0;

@@ -7,53 +7,52 @@ namespace brokerscope {
 
 // Looks into the logs of the partitions that a GroupLagFlow has returned:
 //
-//   ListOffsets for the log starts -> Fetch of the oldest unread records -> ListOffsets for past log ends
+//   ListOffsets for the log starts and past log ends -> Fetch of the oldest unread records, in several rounds
+//   -> ListTransactions and DescribeTransactions, if an open transaction holds a partition
 //
-// A partition may appear once per request, so each step may take several. Groups are served in their order, and within
-// the limits of the options. The flow has no failure: what it could not read stays unknown. Borrows the context's
-// registry. Not thread safe.
-class LogProbeFlow : public Flow {
+// Groups are served in their order, and within the limits of the options. The flow has no failure: what it could not
+// read stays unknown. Borrows the context's registry. Not thread safe.
+class LogProbeFlow : public RoundFlow {
 public:
+    // `nowMs` is since 1970.
     LogProbeFlow(GroupLagFlow::Context context, LogProbeOptions options, std::vector<GroupOffsets> groups,
-                 std::map<std::int32_t, Endpoint> leaders);
+                 std::map<std::int32_t, Endpoint> leaders, std::int64_t nowMs);
 
-    FlowStep start() override;
-    FlowStep prepared(const PreparedResult& result) override;
-    FlowStep answered(const AnsweredResult& result) override;
-    FlowStep waited() override { return next(); }
-    bool hasAlternative() const override { return m_leaders.size() > 1; }
-    FlowStep stalled() override { return giveUpLeader("its leader did not respond"); }
+    std::int64_t planRound() override;
+    bool hasAlternative() const override { return m_hasPlannedTransactions; }
+    void avoid(const Endpoint& /*broker*/) override { abandonRound(); }
 
-    const std::vector<GroupOffsets>& outcome() const { return m_groups; }  // after Done
+    const std::vector<GroupOffsets>& outcome() const { return m_groups; }  // once it is done
 
 private:
-    struct Request {
-        std::int32_t leader = -1;
-        OffsetsWanted lookups = {};
-        std::map<TopicAndPartition, ProbeFetch> fetches = {};  // of one isolation level; empty: it is a ListOffsets
-    };
     struct Probed {
         const PartitionOffsets* offsets;
         const std::set<std::int64_t>* pastTimes;
+        bool isRecordWanted = false;
+        std::uint64_t maxBatchBytes = 0;
     };
-    using Lookups =
-        std::map<std::int32_t, std::map<TopicAndPartition, std::set<std::int64_t>>>;  // timestamps by leader
+    using MakeBody = std::function<Result<ValueDraft>(std::int16_t version)>;
 
-    FlowStep next();
-    FlowStep giveUpLeader(const std::string& reason);
-    void planLookups(const Lookups& lookups);
+    void selectPartitions();
+    void planLookups();
     void planFetches();
-    void planPastEnds();
+    void planTransactions();
+    void describeTransactions(const Endpoint& coordinator, const Exchange& list);
+    void addProbe(const Endpoint& broker, std::int16_t apiKey, MakeBody makeBody);
+    void take(const Endpoint& broker, std::int16_t apiKey, const AnsweredResult& result);
+    void giveUp(const Endpoint& broker, const std::string& reason);
+    std::string omission() const;
 
     GroupLagFlow::Context m_context;
     LogProbeOptions m_options;
     std::vector<GroupOffsets> m_groups;
     std::map<std::int32_t, Endpoint> m_leaders;
+    std::int64_t m_nowMs;
     std::vector<Probed> m_partitions;  // into m_groups and m_options
     LogProbes m_probes;
-    std::deque<Request> m_requests;
     std::uint64_t m_fetchedBytes = 0;
-    bool m_hasPlannedPastEnds = false;
+    bool m_hasPlannedLookups = false;
+    bool m_hasPlannedTransactions = false;
 };
 
 }  // namespace brokerscope

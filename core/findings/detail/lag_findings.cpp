@@ -3,6 +3,7 @@
 #include "core/base/detail/rounded_duration.h"
 #include "core/base/saturated.h"
 #include "core/base/utc_time.h"
+#include "core/groups/undated_time.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -50,6 +51,7 @@ public:
     void apply() {
         for (std::size_t at = m_first; at < m_end; ++at) {
             checkPartition(at);
+            checkPause(at);
             checkCoverage(at);
         }
         checkStuck();
@@ -62,6 +64,8 @@ public:
 private:
     const PartitionLag& row(std::size_t at) const { return (*m_lag.partitions)[at]; }
     const PartitionVerdict& verdict(std::size_t at) const { return m_lag.status->partitions[at]; }
+    // A pasted table has no time, and LAG_SNAPSHOT says what it leaves open.
+    bool isUnknown(std::size_t at) const { return verdict(at).state == LagState::Unknown && !isUndated(m_lag.timeMs); }
     std::int64_t unread(std::size_t at) const {
         return verdict(at).hasUnread ? row(at).logEnd - verdict(at).unreadOffset : 0;
     }
@@ -72,7 +76,7 @@ private:
                        .detail = std::move(detail),
                        .value = static_cast<double>(value),
                        .memberId = verdict(at).ownerId,
-                       .lastedMs = std::max<std::int64_t>({verdict(at).stalledMs, verdict(at).ageMs, 0})};
+                       .lastedMs = std::max<std::int64_t>(verdict(at).stalledMs, 0)};
         if (verdict(at).lastCommit.offset >= 0) {
             one.records = {verdict(at).lastCommit};
         }
@@ -82,8 +86,7 @@ private:
     std::string stuckText(std::size_t at) const {
         const PartitionVerdict& one = verdict(at);
         return fmt::format("{} at offset {} for {} (lag {}, {}{})", partitionOfLag(row(at)), one.unreadOffset,
-                           roundedDuration(one.stalledMs), unread(at),
-                           one.owner.empty() ? "no owner" : "owner " + one.owner,
+                           stallDurationText(one), unread(at), one.owner.empty() ? "no owner" : "owner " + one.owner,
                            one.oddity.empty() ? "" : "; that record " + one.oddity);
     }
 
@@ -137,7 +140,28 @@ private:
         } else if (one.state == LagState::Blocked) {
             m_tallies.hit("BLOCKED_BY_TRANSACTION/cluster", m_subject,
                           occurrence(at, fmt::format("In {}, {}", name, one.reason)));
+        } else if (isUnknown(at) && row(at).lag.value_or(0) < 0) {
+            m_tallies.hit("OFFSET_OUT_OF_RANGE/committed", m_subject,
+                          occurrence(at, fmt::format("{} is committed at {}, and its log ends at {}", name,
+                                                     row(at).done, row(at).logEnd)));
         }
+    }
+
+    void checkPause(std::size_t at) {
+        const PartitionVerdict& one = verdict(at);
+        if (!one.pause) {
+            return;
+        }
+        const std::string name = partitionOfLag(row(at));
+        Occurrence past = pastStall(name, *one.pause);
+        if (one.deletedInPause > 0) {
+            past.value = static_cast<double>(one.deletedInPause);
+            past.detail =
+                fmt::format("after a pause of {}, the commit of {} jumped from {} to {}, across the log start {}",
+                            roundedDuration(one.pause->lengthMs()), name, one.pause->offset, one.pause->nextOffset,
+                            one.pause->offset + one.deletedInPause);
+        }
+        m_tallies.hit(one.deletedInPause > 0 ? "RECORDS_EXPIRED/jumped" : "CONSUMER_STUCK/over", m_subject, past);
     }
 
     void checkCoverage(std::size_t at) {
@@ -146,10 +170,9 @@ private:
         std::string missing;
         if (!row(at).problem.empty()) {
             missing = fmt::format("The lag of {} is not known: {}", name, row(at).problem);
-        } else if (!one.ageProblem.empty()) {
+        } else if (one.isRecordUnreadable) {
             missing = fmt::format("The oldest unread record of {} could not be fetched: {}", name, one.ageProblem);
-        } else if (one.state == LagState::Unknown &&
-                   (one.ageMs >= kMinUnexplainedMs || (one.stalledMs >= kMinUnexplainedMs && one.writtenPerHour > 0))) {
+        } else if (isUnknown(at) && one.mayBeOld && (unread(at) > 1 || one.stalledMs >= kMinUnexplainedMs)) {
             missing = fmt::format("Whether the group keeps up with {} is not known: {}", name, one.reason);
         }
         if (!missing.empty() && one.state != LagState::Unsubscribed) {
@@ -224,6 +247,14 @@ private:
 
 }  // namespace
 
+Occurrence pastStall(const std::string& partition, const CommitPause& pause) {
+    return {.timeMs = pause.toMs,
+            .evidence = {},
+            .detail = fmt::format("{} stayed committed at offset {} for {}, until {}", partition, pause.offset,
+                                  roundedDuration(pause.lengthMs()), utcTime(pause.toMs)),
+            .lastedMs = pause.lengthMs()};
+}
+
 void LagFindings::set(const GroupLag& lag) {
     if (lag.status == nullptr && lag.problem.empty()) {
         m_lags.erase(lag.group);
@@ -256,11 +287,10 @@ GroupLag LagFindings::latest(const std::string& group) const {
 void LagFindings::addOutages(BrokerOutages& outages) const {
     for (const auto& [broker, absence] : m_absences) {
         const std::string detail =
-            absence.backMs < 0
-                ? fmt::format("Broker {} holds partitions, but is missing from Metadata or does not respond, as of {}",
-                              broker, utcTime(absence.lastMs))
-                : fmt::format("Broker {} was missing from Metadata or did not respond, and was back at {}", broker,
-                              utcTime(absence.backMs));
+            absence.backMs < 0 ? fmt::format("Broker {} holds partitions, but is missing from Metadata, as of {}",
+                                             broker, utcTime(absence.lastMs))
+                               : fmt::format("Broker {} was missing from Metadata, and was back at {}", broker,
+                                             utcTime(absence.backMs));
         outages.add({.broker = broker,
                      .fromMs = absence.firstMs - kUnnoticedAbsenceMs,
                      .toMs = std::min(absence.lastMs, absence.firstMs + kUnnoticedAbsenceMs),
@@ -270,6 +300,7 @@ void LagFindings::addOutages(BrokerOutages& outages) const {
 }
 
 void LagFindings::report(FindingTallies& tallies) const {
+    bool hasReportedClock = false;
     for (const auto& [group, lag] : m_lags) {
         if (lag.status == nullptr || lag.partitions == nullptr) {
             tallies.hit("NOT_OBSERVED/lag", {{}, group},
@@ -277,6 +308,10 @@ void LagFindings::report(FindingTallies& tallies) const {
                          .evidence = {},
                          .detail = "The group's offsets could not be read: " + lag.problem});
             continue;
+        }
+        if (const std::string clock = clockOffsetText(lag.status->clockAheadMs);
+            !clock.empty() && !std::exchange(hasReportedClock, true)) {
+            tallies.hit("CLOCK_OFFSET", {}, {.timeMs = lag.timeMs, .evidence = {}, .detail = clock});
         }
         const std::vector<PartitionLag>& rows = *lag.partitions;
         for (std::size_t first = 0, end = 0; first < rows.size(); first = end) {

@@ -5,6 +5,9 @@
 
 namespace brokerscope {
 
+// For CONSUMER_STUCK/over. `partition` is its name, such as "orders-3".
+Occurrence pastStall(const std::string& partition, const CommitPause& pause);
+
 // Turns the latest verdicts on each group's lag into findings, and notes the brokers that the readings missed. Not
 // thread safe.
 class LagFindings {

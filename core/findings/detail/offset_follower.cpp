@@ -1,6 +1,7 @@
 #include "core/findings/detail/offset_follower.h"
 
 #include "core/exchange/detail/rebuilt_exchange.h"
+#include "core/groups/member_names.h"
 #include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"
 #include "core/schema/api_keys.h"
@@ -72,6 +73,41 @@ void forEachPartition(const ObservedExchange& seen, const NodeRef& message, std:
     }
 }
 
+// Null: it never had one, as far as is known.
+const OwnershipInterval* lastOwner(const PartitionLanes& lanes, const std::string& topic, std::int32_t partition) {
+    const auto lane = lanes.find({partition, topic});
+    if (lane == lanes.end()) {
+        return nullptr;
+    }
+    const auto& intervals = lane->second->intervals;
+    const auto owned = std::find_if(intervals.rbegin(), intervals.rend(),
+                                    [](const OwnershipInterval& one) { return one.owner != MemberIndex::None; });
+    return owned != intervals.rend() ? &*owned : nullptr;
+}
+
+// The partitions that one consumer had until the same time.
+struct WireConsumer {
+    std::vector<std::pair<const PartitionProgress*, WireOffsets::Context>> partitions;
+    std::vector<ProgressSeries> series;
+    ActivePeriod owned;
+    std::int64_t lastSeenMs = 0;
+    std::int64_t intervalMs = -1;
+
+    void report(const PartitionLanes& lanes, FindingTallies& tallies) {
+        for (ProgressSeries& one : series) {
+            one.intervalMs = one.intervalMs >= 0 ? one.intervalMs : intervalMs;
+        }
+        const std::vector<ProgressVerdict> verdicts = judgeProgress(series, {&owned, 1}, lastSeenMs);
+        for (std::size_t at = 0; at < verdicts.size(); ++at) {
+            auto& [progress, context] = partitions[at];
+            context.nowMs = lastSeenMs;
+            if (verdicts[at].progress == Progress::Growing || !progress->isExplained(lanes)) {
+                progress->offsets().report(verdicts[at], context, tallies);
+            }
+        }
+    }
+};
+
 }  // namespace
 
 void OffsetFollower::observe(const ObservedExchange& seen) {
@@ -104,8 +140,7 @@ void OffsetFollower::observe(const ObservedExchange& seen) {
     } else if (api == api_key::kShareFetch) {
         observeShareFetch(seen);
     } else if ((api == api_key::kHeartbeat || api == api_key::kConsumerGroupHeartbeat) && seen.succeeded()) {
-        boundedEntry(m_members, textField(seen.request, "memberId").value_or("")).heartbeat = {seen.sentMs,
-                                                                                               seen.number};
+        boundedEntry(m_heartbeats, textField(seen.request, "memberId").value_or("")) = {seen.sentMs, seen.number};
     }
 }
 
@@ -184,28 +219,17 @@ void OffsetFollower::observeCommit(const ObservedExchange& seen) {
         return;
     }
     const std::string group = textField(seen.request, "groupId").value_or("");
-    bool isRepeated = kind == Commit::Accepted;
     bool isBackward = false;
     forEachPartition(seen, seen.request, "topics", {FieldKind::Committed},
                      [&](const std::string& topic, const NodeRef& partition, PartitionField field) {
                          PartitionProgress& progress = usedBy(seen, group, topic, partition).progress;
                          const std::int64_t offset = offsetField(partition, "committedOffset");
-                         isRepeated = isRepeated && progress.isCommittedAt(offset);
                          if (seen.succeeded() && progress.isCommittedBeyond(offset) &&
                              !std::exchange(isBackward, true)) {
                              m_tallies.markField(seen.number, field.path());
                          }
                          progress.committed({seen.doneMs, seen.number, field}, offset, kind);
                      });
-    if (isRepeated) {
-        forEachPartition(seen, seen.request, "topics", {FieldKind::Committed},
-                         [&](const std::string& topic, const NodeRef& partition, PartitionField field) {
-                             followed(seen, group, {topic, partitionField(partition)})
-                                 .progress.commitRepeated({seen.doneMs, seen.number, field});
-                         });
-    } else if (isMember) {
-        boundedEntry(m_members, textField(seen.request, "memberId").value_or("")).progress = {seen.doneMs, seen.number};
-    }
 }
 
 void OffsetFollower::observeFetchRequest(const ObservedExchange& seen, Reader& reader) {
@@ -332,21 +356,54 @@ void OffsetFollower::observeShareFetch(const ObservedExchange& seen) {
 }
 
 void OffsetFollower::report(const std::map<std::string, SharedTimeline>& timelines, FindingTallies& tallies) const {
-    std::map<std::string, PartitionLanes> lanesOfGroups;
-    for (const auto& [key, one] : m_followed) {
-        const auto [lanes, isNew] = lanesOfGroups.try_emplace(std::get<0>(key).value_or(""));
-        const auto timeline = timelines.find(lanes->first);
-        if (isNew && timeline != timelines.end()) {
-            for (const PartitionLane& lane : timeline->second->lanes.partitions) {
-                lanes->second.insert({{lane.partition, lane.topic}, &lane});
-            }
-        }
-        one.progress.report(lanes->second, tallies);
-        if (timeline != timelines.end()) {
-            one.progress.reportSilentOwner(lanes->second, timeline->second->lanes, m_members, tallies);
-        }
+    static const GroupLanes kNoLanes;
+    for (auto first = m_followed.begin(); first != m_followed.end();) {
+        const std::optional<std::string>& group = std::get<0>(first->first);
+        const auto end = std::find_if(first, m_followed.end(),
+                                      [&group](const auto& one) { return std::get<0>(one.first) != group; });
+        const auto timeline = timelines.find(group.value_or(""));
+        reportGroup(first, end, timeline != timelines.end() ? timeline->second->lanes : kNoLanes, tallies);
+        first = end;
     }
     reportSeeks(tallies);
+}
+
+// A consumer is judged as of the last time that its traffic was seen.
+void OffsetFollower::reportGroup(FollowedIterator first, FollowedIterator end, const GroupLanes& group,
+                                 FindingTallies& tallies) const {
+    PartitionLanes lanes;
+    for (const PartitionLane& lane : group.partitions) {
+        lanes.insert({{lane.partition, lane.topic}, &lane});
+    }
+    std::map<std::tuple<MemberIndex, std::int64_t, ConnectionId>, WireConsumer> consumers;
+    for (; first != end; ++first) {
+        const auto& [topic, partition] = std::get<Partition>(first->first);
+        const PartitionProgress& progress = first->second.progress;
+        progress.report(lanes, tallies);
+        if (progress.offsets().committedOffset() < 0) {
+            continue;
+        }
+        WireOffsets::Context context{progress.subject(), partition};
+        const OwnershipInterval* owned = lastOwner(lanes, topic, partition);
+        WireConsumer& consumer = owned != nullptr ? consumers[{owned->owner, owned->span.toMs, ConnectionId::None}]
+                                                  : consumers[{MemberIndex::None, 0, first->second.reader}];
+        if (owned != nullptr) {
+            context.memberId = group.members[static_cast<std::size_t>(owned->owner)].memberId;
+            context.memberName = shortMemberName(group, owned->owner);
+            if (const auto heartbeat = m_heartbeats.find(context.memberId); heartbeat != m_heartbeats.end()) {
+                context.heartbeat = heartbeat->second;
+            }
+            consumer.owned.fromMs = std::max(consumer.owned.fromMs, owned->span.fromMs);
+            consumer.lastSeenMs = std::max(consumer.lastSeenMs, std::min(context.heartbeat.timeMs, owned->span.toMs));
+        }
+        consumer.lastSeenMs = std::max(consumer.lastSeenMs, progress.offsets().lastSeenMs());
+        consumer.series.push_back(progress.offsets().series());
+        consumer.intervalMs = std::max(consumer.intervalMs, consumer.series.back().intervalMs);
+        consumer.partitions.emplace_back(&progress, std::move(context));
+    }
+    for (auto& [key, consumer] : consumers) {
+        consumer.report(lanes, tallies);
+    }
 }
 
 // A consumer that seeks back once in each of its partitions does so on purpose.

@@ -63,11 +63,14 @@ private:
     void observeFetchResponse(const ObservedExchange& seen, Reader& reader);
     void advance(const ObservedExchange& seen, const Partition& partition, Cursor& cursor, PartitionField records);
     void observeShareFetch(const ObservedExchange& seen);
+    using FollowedIterator = std::map<ProgressKey, Followed>::const_iterator;
+    void reportGroup(FollowedIterator first, FollowedIterator end, const GroupLanes& group,
+                     FindingTallies& tallies) const;
     void reportSeeks(FindingTallies& tallies) const;
 
     FindingTallies& m_tallies;
     std::map<ProgressKey, Followed> m_followed;
-    SignsOfMembers m_members;
+    std::map<std::string, SeenAt> m_heartbeats;  // the last one, by member id
     std::map<ConnectionId, Reader> m_readers;
     std::size_t m_cursors = 0;  // created since m_readers was last emptied
     std::map<std::string, Generations> m_generations;

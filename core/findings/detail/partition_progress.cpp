@@ -2,9 +2,9 @@
 
 #include "core/base/detail/rounded_duration.h"
 #include "core/base/utc_time.h"
-#include "core/groups/member_names.h"
 
 #include <algorithm>
+#include <fmt/format.h>
 
 namespace brokerscope {
 namespace {
@@ -13,13 +13,9 @@ constexpr std::int64_t kMinUncommittedMs = 10'000;  // two default auto-commit i
 constexpr std::uint64_t kMinRefetches = 5;
 constexpr std::int64_t kMinStuckMs = 10'000;
 constexpr std::int64_t kMinStalledMs = 30'000;
-constexpr std::int64_t kLagSampleMs = 4'000;
-constexpr std::uint64_t kMinLagSamples = 5;
-constexpr std::int64_t kMinLagGrowth = 20;
+constexpr std::int64_t kMinOwnedBeforeMs = 4'000;
 // With more than this fetched ahead of its commits, a client may simply have a full buffer.
 constexpr std::int64_t kMaxBuffered = 500;
-constexpr std::int64_t kMinHeartbeatOnlyMs = 60'000;
-constexpr std::int64_t kUnusualWaitFactor = 4;
 constexpr std::size_t kMaxSeeks = 20;
 
 }  // namespace
@@ -46,18 +42,14 @@ void PartitionProgress::offsetFetched(SeenAt at, std::int64_t offset, FindingTal
     }
     m_lastCommit = offset != m_committed ? at : m_lastCommit;
     m_committed = offset;
-    m_acknowledged = offset;
-    m_waiting = {};
+    m_offsets.offsetFetched(at, offset);
     m_offsetFetch = at;
     m_unfetched.current = {};
 }
 
 void PartitionProgress::committed(SeenAt at, std::int64_t offset, Commit kind) {
-    if (m_hanging.current.to.number != m_lastCommit.number) {
-        m_hanging.current = {};
-    }
     m_uncommitted = {};
-    if (offset > m_lag.offset) {
+    if (offset > m_offsets.committedOffset()) {
         m_unfetched.current = {};
     }
     if (offset > m_refetched.current.offset) {
@@ -68,46 +60,9 @@ void PartitionProgress::committed(SeenAt at, std::int64_t offset, Commit kind) {
         m_committed = kind == Commit::Rejected ? m_committed : offset;
         m_lastCommit = at;
     }
-    if (kind != Commit::Rejected && std::exchange(m_acknowledged, offset) != offset && m_waiting.timeMs >= 0) {
-        m_lastWaitMs = at.timeMs - m_waiting.timeMs;
-        m_hasCaughtUp = m_hasCaughtUp || offset >= m_dataEnd;
-        m_waiting = offset < m_dataEnd ? at : SeenAt();
-    }
     if (kind != Commit::Rejected) {
-        sampleLag(at, offset);
-        m_backlog.count += offset < m_last.next && at.timeMs - m_backlog.to.timeMs >= kMinStuckMs ? 1 : 0;
+        m_offsets.committed(at, offset);
     }
-}
-
-void PartitionProgress::commitRepeated(SeenAt at) {
-    if (m_committed < m_last.next) {
-        m_hanging.extend(at, m_committed, m_last.next);
-    }
-}
-
-// Only at commits: in between, the lag of a healthy consumer grows too.
-void PartitionProgress::sampleLag(SeenAt at, std::int64_t offset) {
-    const std::int64_t end = m_last.stableOffset >= 0 ? m_last.stableOffset : m_last.highWatermark;
-    if (end < 0 || at.timeMs - m_lag.to.timeMs < kLagSampleMs) {
-        return;
-    }
-    // A consumer that has reached what the previous sample showed keeps up.
-    const bool isBehind =
-        offset < m_lag.end && offset >= m_lag.offset && end - offset >= m_lagStart.end - m_lagStart.offset;
-    m_lag = {isBehind ? m_lag.from : at, at, offset, end, isBehind ? m_lag.count + 1 : 1};
-    m_lagStart = isBehind ? m_lagStart : m_lag;
-}
-
-// A client without a prefetch thread sees the log end only when it has worked off its previous fetch.
-void PartitionProgress::sampleBacklog(SeenAt at, const PartitionFetch& fetch) {
-    const std::int64_t before = m_last.highWatermark - m_last.offset;
-    const std::int64_t now = fetch.highWatermark - fetch.offset;
-    const bool wasBusy = !awaitsResume(at.timeMs) && fetch.offset == m_last.next && m_last.next > m_last.offset &&
-                         at.timeMs - m_lastRecords.timeMs >= kMinStuckMs;
-    const bool hasGrown = wasBusy && now - before >= std::max(kMinLagGrowth, (fetch.offset - m_last.offset) / 4);
-    const bool grewBefore = m_backlog.end > 0;
-    m_backlog = hasGrown ? Period{m_lastRecords, at, before, now, grewBefore ? 1U : 0U} : Period();
-    m_lastRecords = at;
 }
 
 void PartitionProgress::resumed(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies) {
@@ -156,13 +111,6 @@ void PartitionProgress::jumped(SeenAt at, const PartitionFetch& fetch, FindingTa
 }
 
 void PartitionProgress::fetched(SeenAt at, const PartitionFetch& fetch) {
-    sampleBacklog(at, fetch);
-    if (fetch.dataEnd > std::max(fetch.offset, m_acknowledged)) {
-        m_dataEnd = fetch.dataEnd;
-        if (m_waiting.timeMs < 0) {
-            m_waiting = at;
-        }
-    }
     if (fetch.next > fetch.offset) {
         m_uncommitted.extend(at, 0, 0);
         if (fetch.offset < m_last.next) {
@@ -184,7 +132,8 @@ void PartitionProgress::passedOver(SeenAt at, bool isInSession) {
         return;
     }
     m_lastFetch = at;
-    m_hanging.current = {};
+    const std::int64_t end = m_last.stableOffset >= 0 ? m_last.stableOffset : m_last.highWatermark;
+    m_offsets.fetched(at, end, end - m_last.next > 1 ? end - 1 : m_last.dataEnd);
     m_unfetched.current = {};
     if (m_last.stableOffset >= 0 && m_last.next >= m_last.stableOffset && m_last.stableOffset < m_last.highWatermark) {
         if (at.field.kind == PartitionField::Kind::Records) {
@@ -200,7 +149,7 @@ bool PartitionProgress::wasOwnedDuring(const PartitionLanes& lanes, const Period
     }
     // An owner that got it since may be one whose fetches are not seen.
     const auto covers = [&period](const OwnershipInterval& one) {
-        return one.ownership == Ownership::Owned && one.span.fromMs < period.from.timeMs - kLagSampleMs &&
+        return one.ownership == Ownership::Owned && one.span.fromMs < period.from.timeMs - kMinOwnedBeforeMs &&
                one.span.toMs >= period.from.timeMs + kMinStalledMs;
     };
     const auto [first, last] = lanes.equal_range({m_partition, *m_subject.topic});
@@ -212,45 +161,29 @@ bool PartitionProgress::isRefetching() const {
     return m_refetched.longest.count >= kMinRefetches && m_refetched.longest.lengthMs() >= kMinStuckMs;
 }
 
-bool PartitionProgress::isRepeatingCommit() const {
-    return m_hanging.longest.lengthMs() >= kMinStalledMs && m_unfetched.longest.lengthMs() < kMinStalledMs;
+// A consumer that fetches rarely is busy with what it has.
+bool PartitionProgress::isUnfetched(const PartitionLanes& lanes) const {
+    const Period& one = m_unfetched.longest;
+    return one.lengthMs() >= kMinStalledMs && one.count >= kMinRefetches &&
+           one.lengthMs() / static_cast<std::int64_t>(one.count) < kMinStuckMs && wasOwnedDuring(lanes, one);
 }
 
-void PartitionProgress::reportSilentOwner(const PartitionLanes& lanes, const GroupLanes& group,
-                                          const SignsOfMembers& members, FindingTallies& tallies) const {
-    const auto lane = m_subject.topic ? lanes.find({m_partition, *m_subject.topic}) : lanes.end();
-    // Some applications commit the offset of their last record instead of the next one.
-    if (lane == lanes.end() || m_waiting.timeMs < 0 || m_acknowledged < 0 ||
-        (m_dataEnd - m_acknowledged <= 1 && !m_hasCaughtUp) || isRefetching() || isRepeatingCommit()) {
-        return;
+bool PartitionProgress::wasBlocked() const {
+    const Period& held = m_blocked.longest;
+    if (held.count == 0) {
+        return false;
     }
-    const auto& intervals = lane->second->intervals;
-    const auto owned = std::find_if(intervals.rbegin(), intervals.rend(),
-                                    [](const OwnershipInterval& one) { return one.owner != MemberIndex::None; });
-    const auto member = owned != intervals.rend()
-                            ? members.find(group.members[static_cast<std::size_t>(owned->owner)].memberId)
-                            : members.end();
-    if (member == members.end() || member->second.progress.timeMs < 0) {
-        return;
-    }
-    const auto& [heartbeat, progress] = member->second;
-    const std::int64_t untilMs = std::min(heartbeat.timeMs, owned->span.toMs);
-    const std::int64_t silentMs = untilMs - std::max(m_waiting.timeMs, progress.timeMs);
-    if (silentMs >= std::max(kMinHeartbeatOnlyMs, kUnusualWaitFactor * m_lastWaitMs)) {
-        Occurrence silence = occurrenceOf(untilMs, {m_waiting, heartbeat},
-                                          fmt::format("{} at offset {} for {} (owner {})", label(), m_acknowledged,
-                                                      roundedDuration(silentMs), shortMemberName(group, owned->owner)));
-        silence.fields.back() = "request.memberId";
-        silence.memberId = member->first;
-        silence.lastedMs = silentMs;
-        tallies.hit("CONSUMER_STUCK/silent", m_subject, silence);
-    }
+    ProgressSeries series = m_offsets.series();
+    series.unreadOffset = held.offset;
+    series.isInOpenTransaction = true;
+    series.arrivedByMs = held.from.timeMs;
+    return judgeProgress({&series, 1}, {}, held.to.timeMs).front().progress == Progress::Blocked;
 }
 
 void PartitionProgress::report(const PartitionLanes& lanes, FindingTallies& tallies) const {
     // An automatic commit may pass the record that is being retried.
     const auto isOver = [this](const Period& period) {
-        return m_last.offset > period.offset && m_acknowledged > period.offset + 1 &&
+        return m_last.offset > period.offset && m_offsets.committedOffset() > period.offset + 1 &&
                m_lastFetch.timeMs > period.to.timeMs;
     };
     const auto hit = [&](std::string_view code, const Period& period, std::string detail) {
@@ -271,52 +204,16 @@ void PartitionProgress::report(const PartitionLanes& lanes, FindingTallies& tall
         hit(isOver(one) ? "CONSUMER_STUCK/recovered" : "CONSUMER_STUCK", one,
             fmt::format("{} was fetched {} times at offset {} in {}", label(), one.count, one.offset,
                         roundedDuration(one.lengthMs())));
-    } else if (const Period& hanging = m_hanging.longest; isRepeatingCommit()) {
-        hit("CONSUMER_STUCK/hanging", hanging,
-            fmt::format("{} stayed committed at offset {} for {}", label(), hanging.offset,
-                        roundedDuration(hanging.lengthMs())));
-    } else {
-        reportLag(tallies);
     }
-    if (const Period& one = m_blocked.longest; one.lengthMs() >= kMinStalledMs) {
+    if (const Period& one = m_blocked.longest; wasBlocked()) {
         hit("BLOCKED_BY_TRANSACTION", one,
             fmt::format("{} at offset {} for {}, while the high watermark reached {}", label(), one.offset,
                         roundedDuration(one.lengthMs()), one.end));
     }
-    // A consumer that fetches rarely is busy with what it has.
-    if (const Period& one = m_unfetched.longest; one.lengthMs() >= kMinStalledMs && one.count >= kMinRefetches &&
-                                                 one.lengthMs() / static_cast<std::int64_t>(one.count) < kMinStuckMs &&
-                                                 wasOwnedDuring(lanes, one)) {
+    if (const Period& one = m_unfetched.longest; isUnfetched(lanes)) {
         hit("PARTITION_NOT_FETCHED", one,
             fmt::format("{} was assigned but not fetched for {}", label(), roundedDuration(one.lengthMs())));
     }
-}
-
-void PartitionProgress::reportLag(FindingTallies& tallies) const {
-    const std::int64_t consumed = m_lag.offset - m_lagStart.offset;
-    const std::int64_t written = m_lag.end - m_lagStart.end;
-    if (m_lag.count < kMinLagSamples || m_lag.lengthMs() < kMinStalledMs ||
-        written - consumed < std::max(kMinLagGrowth, written / 5)) {
-        if (m_backlog.end > 0 && m_backlog.count > 0) {
-            tallies.hit(
-                "LAG_GROWING", m_subject,
-                occurrenceOf(m_backlog.to.timeMs, {m_backlog.from, m_backlog.to},
-                             fmt::format("The lag of {} grew from {} to {} in the {} between two fetches, as of {}",
-                                         label(), m_backlog.offset, m_backlog.end,
-                                         roundedDuration(m_backlog.lengthMs()), utcTime(m_backlog.to.timeMs))));
-        }
-        return;
-    }
-    const std::string growth =
-        fmt::format("grew from {} to {} in the {} up to {}", m_lagStart.end - m_lagStart.offset,
-                    m_lag.end - m_lag.offset, roundedDuration(m_lag.lengthMs()), utcTime(m_lag.to.timeMs));
-    Occurrence occurrence = occurrenceOf(
-        m_lag.to.timeMs, {m_lag.from, m_lag.to},
-        consumed == 0 ? fmt::format("{} stayed committed at offset {} while its lag {}", label(), m_lag.offset, growth)
-                      : fmt::format("The lag of {} {}: {} records were written and {} consumed", label(), growth,
-                                    written, consumed));
-    occurrence.lastedMs = m_lag.lengthMs();
-    tallies.hit(consumed == 0 ? "CONSUMER_STUCK" : "LAG_GROWING", m_subject, occurrence);
 }
 
 }  // namespace brokerscope

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/findings/detail/seen_at.h"
+#include "core/findings/detail/wire_offsets.h"
 #include "core/groups/timeline_snapshot.h"
 
 namespace brokerscope {
@@ -19,13 +19,6 @@ struct PartitionFetch {
 // The lanes of one timeline by partition and topic; it borrows them.
 using PartitionLanes = std::multimap<std::pair<std::int32_t, std::string_view>, const PartitionLane*>;
 
-// What the traffic last showed of a member.
-struct MemberSigns {
-    SeenAt heartbeat = {};
-    SeenAt progress = {};  // a commit of new offsets
-};
-using SignsOfMembers = std::map<std::string, MemberSigns>;  // by member id
-
 // How one group, or one consumer of an unknown group, advances through one partition.
 //
 // Fetched does not mean delivered: clients prefetch, and discard what they have when a partition is revoked. So records
@@ -39,10 +32,7 @@ public:
     void offsetFetched(SeenAt at, std::int64_t offset, FindingTallies& tallies);
     enum class Commit : std::uint8_t { Accepted, Rejected, Transactional, Reset };
     void committed(SeenAt at, std::int64_t offset, Commit kind);
-    bool isCommittedAt(std::int64_t offset) const { return offset == m_committed; }
     bool isCommittedBeyond(std::int64_t offset) const { return offset < m_committed; }
-    // After committed(), if the request changed no partition's offset.
-    void commitRepeated(SeenAt at);
     // The first Fetch after an OffsetFetch, if it is no continuation; and one that seeks without that.
     void resumed(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies);
     void jumped(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies);
@@ -53,13 +43,13 @@ public:
 
     // Counts the conditions that last for a while. `lanes` are those of its group.
     void report(const PartitionLanes& lanes, FindingTallies& tallies) const;
-    // Counts it if its owner sends heartbeats, and has stopped committing although it has fetched records.
-    void reportSilentOwner(const PartitionLanes& lanes, const GroupLanes& group, const SignsOfMembers& members,
-                           FindingTallies& tallies) const;
+    // Whether report() explains its lack of progress better than a verdict on its offsets would.
+    bool isExplained(const PartitionLanes& lanes) const { return isRefetching() || isUnfetched(lanes); }
+    const WireOffsets& offsets() const { return m_offsets; }
     // The seeks below its committed offset.
     const std::vector<Occurrence>& seeks() const { return m_seeks; }
     const FindingSubject& subject() const { return m_subject; }
-    bool hasCommitted() const { return m_acknowledged > 0; }
+    bool hasCommitted() const { return m_offsets.committedOffset() > 0; }
     std::int64_t lastFetchMs() const { return m_lastFetch.timeMs; }
     bool awaitsResume(std::int64_t sentMs) const { return m_offsetFetch.timeMs >= 0 && sentMs >= m_offsetFetch.timeMs; }
 
@@ -84,10 +74,8 @@ private:
 
     std::string label() const;
     bool isRefetching() const;
-    bool isRepeatingCommit() const;
-    void sampleLag(SeenAt at, std::int64_t offset);
-    void sampleBacklog(SeenAt at, const PartitionFetch& fetch);
-    void reportLag(FindingTallies& tallies) const;
+    bool isUnfetched(const PartitionLanes& lanes) const;
+    bool wasBlocked() const;
     bool wasOwnedDuring(const PartitionLanes& lanes, const Period& period) const;
 
     FindingSubject m_subject;
@@ -96,25 +84,16 @@ private:
     std::int64_t m_processed = -1;      // the highest offset that a member tried to commit
     std::int64_t m_maxFetchedEnd = -1;  // above m_fetchedEnd where a log omits the records
     std::int64_t m_fetchedEnd = -1;
-    std::int64_t m_acknowledged = -1;  // as m_committed, or in a transaction
-    std::int64_t m_dataEnd = -1;
-    SeenAt m_waiting;  // since when fetched records have waited for a commit
-    std::int64_t m_lastWaitMs = 0;
-    bool m_hasCaughtUp = false;  // a commit has covered all that was fetched
+    WireOffsets m_offsets;  // with the commits in transactions
     std::vector<Occurrence> m_seeks;
     PartitionFetch m_last;
     SeenAt m_lastFetch;
-    SeenAt m_lastRecords;  // of m_last; a fetch session has later fetches without news
     SeenAt m_lastCommit;
     SeenAt m_offsetFetch;     // until the next Fetch
     Condition m_uncommitted;  // records arrive, and the group has no offset
     Condition m_refetched;
     Condition m_blocked;
-    Condition m_hanging;  // fetched records wait, and nothing is fetched or committed anew
     Condition m_unfetched;
-    Period m_lagStart;  // the first and the latest commit since the lag last shrank
-    Period m_lag;
-    Period m_backlog;  // two rare fetches: `offset` and `end` are the lag at each, `count` the late commits since
 };
 
 }  // namespace brokerscope

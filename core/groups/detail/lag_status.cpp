@@ -1,5 +1,7 @@
 #include "core/groups/detail/lag_status.h"
 
+#include "core/base/detail/rounded_duration.h"
+
 #include <array>
 #include <fmt/format.h>
 
@@ -24,6 +26,27 @@ std::string hourlyRateText(std::int64_t perHour) {
     }
     const double rate = static_cast<double>(perHour) / kSecondsPerHour;
     return rate >= kMinWholeRate ? fmt::format("{:.0f}/s", rate) : fmt::format("{:.2g}/s", rate);
+}
+
+bool isLagProblem(LagState state) {
+    return state >= LagState::Growing;
+}
+
+bool isLagUrgent(LagState state) {
+    return state >= LagState::Stuck;
+}
+
+std::string stallDurationText(const PartitionVerdict& verdict) {
+    return (verdict.isStallOlder ? "at least " : "") + roundedDuration(verdict.stalledMs);
+}
+
+std::string clockOffsetText(std::int64_t aheadMs) {
+    constexpr std::int64_t kMinReportedMs = 10'000;
+    if (std::abs(aheadMs) < kMinReportedMs) {
+        return {};
+    }
+    return fmt::format("The local clock is {} {} the cluster's", roundedDuration(std::abs(aheadMs)),
+                       aheadMs > 0 ? "ahead of" : "behind");
 }
 
 }  // namespace brokerscope

@@ -21,6 +21,18 @@ enum class LagState : std::uint8_t {
 };
 // "ok", "growing", "stuck", "unassigned", "blocked", "expired" or "unknown"
 std::string_view lagVerdict(LagState state);
+bool isLagProblem(LagState state);
+bool isLagUrgent(LagState state);
+
+// A period in which a partition's commit stood still. Times are ms since 1970.
+struct CommitPause {
+    std::int64_t offset = -1;
+    std::int64_t nextOffset = -1;
+    std::int64_t fromMs = 0;
+    std::int64_t toMs = 0;
+
+    std::int64_t lengthMs() const { return toMs - fromMs; }
+};
 
 // What the lag of one partition means. Numbers of -1 are unknown or do not apply.
 struct PartitionVerdict {
@@ -42,19 +54,42 @@ struct PartitionVerdict {
     std::int64_t readPerHour = -1;
     std::int64_t catchUpMs = -1;  // at those rates
     RecordPlace lastCommit = {};
+
+    // Saved workspaces do not store the rest.
+    bool isStallOlder = false;              // it began before the commits that are known
+    bool mayBeOld = false;                  // the oldest unread record is not known to be recent
+    bool isRecordUnreadable = false;        // `ageProblem` is a failure, not our choice
+    std::optional<CommitPause> pause = {};  // a stall that is over, unless it has the following
+    std::int64_t deletedInPause = 0;        // offsets that the commit then jumped over
+};
+
+// What would settle the verdicts on a group that are still open.
+struct LagNeeds {
+    bool readings = false;
+    bool history = false;
+    bool clock = false;                                           // that of the cluster
+    std::set<std::pair<std::string, std::int32_t>> records = {};  // the oldest unread ones of these partitions
+    std::set<std::int64_t> pastEnds = {};                         // the log ends at these times
 };
 
 struct LagStatus {
     std::vector<PartitionVerdict> partitions = {};  // in the order of GroupLag::partitions
     LagState worst = LagState::Unknown;
-    std::int64_t ageMs = -1;  // the highest
-    // Brokers of those partitions that are missing from Metadata, and leaders that gave no response.
+    std::int64_t ageMs = -1;  // the highest; unknown if a partition without an age may have it
+    // Brokers of those partitions that are missing from Metadata. One that only we cannot reach is not among them.
     std::set<std::int32_t> failedBrokers = {};
+    std::int64_t clockAheadMs = 0;  // ours, of the cluster's
+    LagNeeds needs = {};
 };
 
 // "orders-3"
 std::string partitionOfLag(const PartitionLag& partition);
 // "2.5/s"; "-" below 0.
 std::string hourlyRateText(std::int64_t perHour);
+
+// "at least 15 s"
+std::string stallDurationText(const PartitionVerdict& verdict);
+// A message about LagStatus::clockAheadMs; empty: the difference is too small to matter.
+std::string clockOffsetText(std::int64_t aheadMs);
 
 }  // namespace brokerscope

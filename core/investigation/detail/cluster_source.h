@@ -10,6 +10,20 @@ namespace brokerscope {
 
 struct InvestigationSnapshot;
 
+// How much of the earlier records of __consumer_offsets has been read.
+struct PastRecordsStatus {
+    bool isDeferred = false;  // it follows the present, partition by partition
+    bool isLoading = false;
+    bool isRequested = false;  // all of it is read, whatever its size
+    bool isComplete = false;
+    std::uint64_t readBytes = 0;
+    std::uint64_t missingBytes = 0;  // an estimate
+    std::int32_t partitions = 0;
+    std::map<std::int32_t, std::int64_t> commitsSinceMs = {};  // by partition, as in ClusterStatus
+
+    bool operator==(const PastRecordsStatus&) const = default;
+};
+
 struct ClusterStatus {
     std::int64_t wallBehindMs = 0;                     // to be added to this machine's clock for that of the events
     std::uint64_t records = 0;                         // of __consumer_offsets, so far
@@ -24,6 +38,8 @@ struct ClusterStatus {
     std::int64_t commitsSinceMs = -1;                  // the events have every commit since then; -1: they may lack any
     std::vector<std::int32_t> usualCoordinators = {};  // the preferred leaders of __consumer_offsets
     bool hasAllLag = false;                            // every group's offsets were read on request
+    PastRecordsStatus history = {};
+    std::uint64_t bytesPerSecond = 0;  // of all that the watch exchanges, of late
 
     bool operator==(const ClusterStatus&) const = default;
 };
@@ -32,7 +48,8 @@ struct ClusterNews {
     std::vector<GroupEvent> events;  // those of the proxy's clients too
     std::vector<TimedOffsets> offsets;
     ClusterStatus status;
-    std::vector<TimedOffsets> gaps = {};  // groups whose lag is no longer polled, with the reason as their problem
+    std::vector<TimedOffsets> gaps = {};   // groups whose lag is no longer polled, with the reason as their problem
+    std::vector<GroupEvent> history = {};  // all records of some groups up to now, in place of those that came before
 };
 
 // A live cluster, as an investigation sees it: core/workbench has the sockets.

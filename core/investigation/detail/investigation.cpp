@@ -1,5 +1,7 @@
 #include "core/investigation/detail/investigation.h"
 
+#include "core/base/utc_time.h"
+#include "core/internal_topics/group_type.h"
 #include "core/investigation/detail/frame_numbers.h"
 #include "core/investigation/detail/lag_histories.h"
 #include "core/topology/coordinator_errors.h"
@@ -107,9 +109,13 @@ bool Investigation::step(std::chrono::milliseconds timeout, const CancelToken& c
 
 bool Investigation::takeStored(std::vector<GroupEvent>& events) {
     const auto exchanges = m_sources.store->since(m_lastStored, kMaxExchangesPerStep);
+    const EvictedExchanges evicted = m_sources.store->evicted();
     for (const auto& exchange : exchanges) {
         const ExchangeId previous = std::exchange(m_lastStored, exchange->id);
-        m_next.missedExchanges += static_cast<std::uint64_t>(exchange->id) - static_cast<std::uint64_t>(previous) - 1;
+        if (previous < evicted.others) {
+            m_next.missedExchanges +=
+                static_cast<std::uint64_t>(exchange->id) - static_cast<std::uint64_t>(previous) - 1;
+        }
         observe(*exchange, 0);
         if (m_sources.cluster == nullptr) {
             m_storeEvents.exchange(*exchange, events);
@@ -118,11 +124,14 @@ bool Investigation::takeStored(std::vector<GroupEvent>& events) {
     return exchanges.size() == kMaxExchangesPerStep;
 }
 
-// A timeline takes events only in order, so the cluster's history waits until it is complete, and is then merged with
-// the files and with what the proxy has seen.
+// A timeline takes events only in order, so a history that is not deferred waits until it is complete, and is then
+// merged with the files and with what the proxy has seen.
 void Investigation::takeClusterNews(ClusterNews news, const CancelToken& cancel) {
     m_next.cluster = std::move(news.status);
     m_analysis.setUsualCoordinators(m_next.cluster.usualCoordinators);
+    if (m_next.cluster.history.isDeferred) {
+        m_liveEvents.add(news.events);
+    }
     if (!m_history) {
         fold(std::move(news.events));
     } else {
@@ -131,6 +140,7 @@ void Investigation::takeClusterNews(ClusterNews news, const CancelToken& cancel)
             readFiles(std::exchange(m_history, std::nullopt), cancel);
         }
     }
+    addHistory(std::move(news.history));
     addOffsets(news.offsets);
     std::vector<GroupLag> gaps;
     for (const TimedOffsets& gap : news.gaps) {
@@ -139,8 +149,45 @@ void Investigation::takeClusterNews(ClusterNews news, const CancelToken& cancel)
     }
     addLags(std::move(gaps));
     if (m_next.cluster.isWatching) {
-        const auto now = std::chrono::system_clock::now().time_since_epoch();
-        m_timelines.advance(now / std::chrono::milliseconds(1) + m_next.cluster.wallBehindMs);
+        m_timelines.advance(liveNowMs());
+    }
+}
+
+std::int64_t Investigation::liveNowMs() const {
+    return std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1) +
+           m_next.cluster.wallBehindMs;
+}
+
+void Investigation::addHistory(std::vector<GroupEvent> history) {
+    if (history.empty()) {
+        return;
+    }
+    for (const GroupEvent& event : history) {
+        if (m_next.rebuiltGroups.insert(event.group).second) {
+            m_lag.dropCommits(event.group);
+        }
+    }
+    m_lag.addEvents(history, liveNowMs());
+    m_analysis.observeEvents(history);
+    const std::vector<GroupEvent> events = m_liveEvents.mergedWith(std::move(history));
+    m_timelines.rebuild(events);
+    m_areRowsStale = m_rows.take(events) || m_areRowsStale;
+    m_areFindingsStale = true;
+}
+
+std::int64_t Investigation::commitsSinceMs(const std::string& group) const {
+    const PastRecordsStatus& history = m_next.cluster.history;
+    if (history.partitions == 0) {
+        return m_next.cluster.commitsSinceMs;
+    }
+    const auto since = history.commitsSinceMs.find(groupPartition(group, history.partitions));
+    return since != history.commitsSinceMs.end() ? since->second : -1;
+}
+
+void Investigation::noteCompaction() {
+    if (const std::int64_t sinceMs = m_lag.completeSinceMs(); sinceMs > m_completeSinceMs) {
+        m_completeSinceMs = sinceMs;
+        m_analysis.count("NOT_OBSERVED/compacted", {}, {.timeMs = sinceMs, .evidence = {}, .detail = utcTime(sinceMs)});
     }
 }
 
@@ -212,7 +259,7 @@ void Investigation::fold(std::vector<GroupEvent> events) {
         m_analysis.observeEvents(events);
     }
     if (m_sources.cluster != nullptr || !m_sources.files.recordings.empty()) {
-        m_lag.addEvents(events);
+        m_lag.addEvents(events, m_sources.cluster != nullptr ? std::optional(liveNowMs()) : std::nullopt);
     }
     m_next.omittedEvents = m_timelines.leftOut();
     m_areFindingsStale = true;
@@ -242,7 +289,7 @@ void Investigation::addOffsets(const std::vector<TimedOffsets>& rounds) {
     for (const TimedOffsets& round : rounds) {
         // Half of the commits would date the others wrongly.
         if (!m_next.cluster.isCatchingUp) {
-            m_lag.addReading(round, m_next.cluster.commitsSinceMs);
+            m_lag.addReading(round, commitsSinceMs(round.offsets.group));
         }
         if (auto past = m_setup.goal == Goal::Views ? m_lag.pastLags(round) : std::vector<GroupLag>(); !past.empty()) {
             m_pastLags[round.offsets.group] = std::move(past);
@@ -342,7 +389,8 @@ void Investigation::countUnobserved() {
         missing = undescribedGroups();
     }
     if (!missing.empty() && !hasFailed) {
-        m_analysis.count("NOT_OBSERVED", {}, {.timeMs = m_next.lastMs, .evidence = {}, .detail = missing});
+        m_analysis.count(m_next.cluster.missingPast.empty() ? "NOT_OBSERVED" : "NOT_OBSERVED/history", {},
+                         {.timeMs = m_next.lastMs, .evidence = {}, .detail = missing});
     }
 }
 
@@ -397,6 +445,7 @@ void Investigation::listGroups() {
 
 void Investigation::analyse() {
     const Clock::time_point began = Clock::now();
+    noteCompaction();
     std::vector<Finding> findings = m_analysis.findings();
     m_next.hasOmittedFindings = findings.size() >= FindingTallies::kMaxTallies;
     setFindings(std::move(findings));
@@ -408,9 +457,21 @@ void Investigation::analyse() {
 void Investigation::setFindings(std::vector<Finding> findings) {
     if (const std::set<std::string>& groups = m_setup.options.groups; !groups.empty()) {
         std::erase_if(findings, [&groups](const Finding& one) {
-            const bool isOfSource = one.code == "NOT_OBSERVED" && !one.subject.group;
+            const bool isOfSource = (one.code == "NOT_OBSERVED" || one.code == "CLOCK_OFFSET") && !one.subject.group;
             return !isOfSource &&
                    std::ranges::none_of(groups, [&one](const std::string& group) { return concernsGroup(one, group); });
+        });
+    }
+    // A live view goes on reading, so a verdict that is still open is no finding there.
+    if (m_sources.cluster != nullptr && m_setup.goal == Goal::Views) {
+        std::erase_if(findings, [this](const Finding& one) {
+            const LagHistory lags =
+                one.code == "NOT_OBSERVED" ? m_next.lagOf(one.subject.group.value_or("")) : LagHistory();
+            const LagStatus* status = lags.empty() ? nullptr : lags.back().status.get();
+            const auto isSilent = [](const PartitionVerdict& partition) {
+                return partition.stalledMs >= kMinSilentOwnerMs;
+            };
+            return status != nullptr && status->needs.readings && std::ranges::none_of(status->partitions, isSilent);
         });
     }
     if (m_sources.cluster != nullptr && m_sources.store == nullptr) {
@@ -449,6 +510,7 @@ void Investigation::publish() {
     snapshot->news = std::move(news);
     m_next.newLags.clear();
     m_next.refusals.clear();
+    m_next.rebuiltGroups.clear();
     m_published = std::move(snapshot);
     m_setup.publish(m_published);
 }

@@ -2,6 +2,7 @@
 
 #include "core/findings/finding_analysis.h"
 #include "core/investigation/detail/investigation_snapshot.h"
+#include "core/investigation/detail/live_events.h"
 #include "core/investigation/detail/saved_conclusions.h"
 #include "core/investigation/detail/source_files.h"
 #include "core/investigation/investigate_files.h"
@@ -68,6 +69,10 @@ private:
     void countLogged(const LoggedProblem& problem);
     void observe(const Exchange& exchange, std::uint32_t feed);
     void fold(std::vector<GroupEvent> events);
+    void addHistory(std::vector<GroupEvent> history);
+    std::int64_t liveNowMs() const;
+    std::int64_t commitsSinceMs(const std::string& group) const;
+    void noteCompaction();
     void noteRefusals(const std::vector<GroupEvent>& events);
     void addLags(std::vector<GroupLag> lags);
     void judgeReadings();
@@ -97,6 +102,7 @@ private:
     LagAnalysis m_lag;
     std::map<std::string, TimedOffsets> m_readings;           // the latest of each group, until it is judged
     std::map<std::string, std::vector<GroupLag>> m_pastLags;  // until their group has a history
+    LiveEvents m_liveEvents;
     GroupRows m_rows;
     std::map<std::string, std::size_t> m_positions;  // in the snapshot's timelines
     std::set<std::pair<std::string, std::int16_t>> m_refusals;
@@ -104,6 +110,7 @@ private:
 
     InvestigationSnapshot m_next;
     SharedSnapshot m_published = std::make_shared<const InvestigationSnapshot>();
+    std::int64_t m_completeSinceMs = -1;  // as it was last reported
     bool m_hasLoggedProblems = false;
     bool m_areRowsStale = false;
     bool m_areFindingsStale = true;

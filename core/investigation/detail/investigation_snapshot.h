@@ -39,8 +39,9 @@ struct InvestigationSnapshot {
 
     // Since the previous snapshot.
     TimelineNews news;
-    std::vector<GroupLag> newLags;     // inferred ones are older than the others
-    std::vector<GroupEvent> refusals;  // of members: the first of each group and error code
+    std::vector<GroupLag> newLags;        // inferred ones are older than the others
+    std::vector<GroupEvent> refusals;     // of members: the first of each group and error code
+    std::set<std::string> rebuiltGroups;  // their history has arrived, so their lanes and rebalances have new numbers
 
     std::vector<SharedTimeline> timelinesByName() const;
     std::vector<GroupListing> groupsWithLag() const;

@@ -7,17 +7,10 @@ namespace brokerscope {
 namespace {
 
 constexpr std::size_t kMaxPartitionHistories = 250'000;
-constexpr std::size_t kMaxPoints = 4'000'000;  // of commits, and as many of log ends
-constexpr std::size_t kMaxPointsPerPartition = 400;
+constexpr std::size_t kMaxSeriesPoints = 2'000'000;  // of each kind of series
 constexpr std::int64_t kRebuiltMs = 3'600'000;
 constexpr std::int64_t kRebuiltStepMs = 60'000;
-static_assert(kRebuiltStepMs % OffsetHistory::kResolutionMs == 0);
-
-// Differences of foreign times must not overflow.
-bool isPlausibleTime(std::int64_t timeMs) {
-    constexpr std::int64_t kMaxPlausibleMs = std::int64_t{1} << 52;
-    return timeMs > 0 && timeMs < kMaxPlausibleMs;
-}
+static_assert(kRebuiltStepMs % OffsetSeries::kResolutionMs == 0);
 
 // -1: unknown.
 std::int64_t pastLag(const GroupOffsets& offsets, const GroupHistory& history, std::int64_t timeMs) {
@@ -31,10 +24,17 @@ std::int64_t pastLag(const GroupOffsets& offsets, const GroupHistory& history, s
             return -1;
         }
         const OffsetHistory& past = history.of(partition.topic, partition.partition);
-        std::int64_t committed = past.committedAt(timeMs).offset;
-        hadCommit = hadCommit || committed >= 0;
+        const OffsetSeries& commits = past.recorded();
+        // Timestamps from the future, or old ones on records that still arrive, say nothing about the past.
+        if (past.stampedEnd(timeMs) < 0 || (partition.log->newestTimestamp < 0 && past.ends().hasChanged())) {
+            return -1;
+        }
+        std::int64_t committed = commits.at(timeMs - history.commits.shiftMs).offset;
+        const bool wasUnchanged =
+            commits.isEmpty() && history.commits.sinceMs >= 0 && history.commits.sinceMs <= timeMs;
+        hadCommit = hadCommit || committed >= 0 || wasUnchanged;
         if (committed < 0) {
-            committed = past.firstCommit().offset;  // it was no higher before
+            committed = commits.isEmpty() ? partition.committed : commits.first().offset;  // it was no higher before
         }
         total = saturatedSum(
             total, std::max<std::int64_t>(0, saturatedDifference(partition.log->pastEnds.at(timeMs), committed)));
@@ -80,35 +80,62 @@ OffsetHistory* LagAnalysis::historyOf(GroupHistory& group, const std::string& to
     }
     const auto [entry, isNew] = group.partitions.try_emplace(std::move(key));
     m_partitions += isNew ? 1 : 0;
-    entry->second.trim(std::min(kMaxPointsPerPartition, kMaxPoints / m_partitions));
+    entry->second.trim(std::min(OffsetSeries::kMaxPoints, kMaxSeriesPoints / m_partitions));
     return &entry->second;
 }
 
-void LagAnalysis::addEvents(std::span<const GroupEvent> events) {
+void LagAnalysis::addEvents(std::span<const GroupEvent> events, std::optional<std::int64_t> seenMs) {
+    if (!seenMs) {
+        m_clock.trustOurs();
+    }
     for (const GroupEvent& event : events) {
-        const auto* commit = std::get_if<OffsetsCommitted>(&event.said);
-        if (commit == nullptr || commit->offsets == nullptr || event.evidence.source != EventSource::Offsets ||
-            !isPlausibleTime(event.timeMs) ||
-            (m_groups.size() >= TimelineSet::kMost && !m_groups.contains(event.group))) {
+        const std::int64_t writtenMs = saturatedDifference(event.timeMs, event.clockBehindMs);
+        if (event.evidence.source != EventSource::Offsets || !isPlausibleTime(writtenMs)) {
             continue;
         }
-        GroupHistory& group = m_groups[event.group];
-        if (group.firstCommitMs < 0) {
-            group.firstCommitMs = event.timeMs;
-        } else if (event.timeMs - group.lastCommitMs > group.longestPauseMs) {
-            group.longestPauseMs = event.timeMs - group.lastCommitMs;
-            group.resumedMs = event.timeMs;
+        if (isPlausibleTime(event.completeSinceMs)) {
+            m_completeSinceMs[event.evidence.record.partition] = event.completeSinceMs;
         }
-        group.lastCommitMs = event.timeMs;
-        for (std::size_t at = 0; at < commit->offsets->size(); ++at) {
-            const auto& [topic, partition, offset] = (*commit->offsets)[at];
-            RecordPlace record = event.evidence.record;
-            if (at < commit->recordOffsets.size()) {
-                record.offset = commit->recordOffsets[at];
-            }
-            if (OffsetHistory* history = offset >= 0 ? historyOf(group, topic, partition) : nullptr) {
-                history->addCommit({event.timeMs, offset}, record);
-            }
+        const auto* commit = std::get_if<OffsetsCommitted>(&event.said);
+        if (commit != nullptr && commit->offsets != nullptr &&
+            (m_groups.size() < TimelineSet::kMost || m_groups.contains(event.group))) {
+            m_clock.addRecord(writtenMs, seenMs.value_or(writtenMs));
+            addCommit(event, *commit, writtenMs);
+            std::int64_t& maxAheadMs = m_groups[event.group].commits.maxAheadMs;
+            maxAheadMs = std::min(maxAheadMs, seenMs ? *seenMs - writtenMs : INT64_MAX);
+        }
+    }
+}
+
+void LagAnalysis::addCommit(const GroupEvent& event, const OffsetsCommitted& commit, std::int64_t writtenMs) {
+    GroupHistory& group = m_groups[event.group];
+    RecordedCommits& commits = group.commits;
+    if (commits.firstMs < 0) {
+        commits.firstMs = writtenMs;
+    } else if (writtenMs - commits.lastMs > commits.longestPauseMs && commits.lastMs >= event.completeSinceMs) {
+        commits.longestPauseMs = writtenMs - commits.lastMs;
+        commits.resumedMs = writtenMs;
+    }
+    commits.lastMs = writtenMs;
+    commits.shiftMs = event.clockBehindMs;
+    commits.partition = event.evidence.record.partition;
+    for (std::size_t at = 0; at < commit.offsets->size(); ++at) {
+        const auto& [topic, partition, offset] = (*commit.offsets)[at];
+        RecordPlace record = event.evidence.record;
+        if (at < commit.recordOffsets.size()) {
+            record.offset = commit.recordOffsets[at];
+        }
+        if (OffsetHistory* history = offset >= 0 ? historyOf(group, topic, partition) : nullptr) {
+            history->addCommit(writtenMs, offset, record, event.completeSinceMs);
+        }
+    }
+}
+
+void LagAnalysis::dropCommits(const std::string& group) {
+    if (const auto found = m_groups.find(group); found != m_groups.end()) {
+        found->second.commits = {};
+        for (auto& [partition, history] : found->second.partitions) {
+            history.dropCommits();
         }
     }
 }
@@ -117,16 +144,34 @@ void LagAnalysis::addReading(const TimedOffsets& reading, std::int64_t commitsSi
     if (!isPlausibleTime(reading.timeMs)) {
         return;
     }
-    GroupHistory& group = m_groups[reading.offsets.group];
-    group.commitsSinceMs = commitsSinceMs;
+    if (reading.clockAheadMs) {
+        m_clock.setMeasured(*reading.clockAheadMs);
+    }
+    std::set<std::string_view> freshTopics;
     for (const PartitionOffsets& partition : reading.offsets.partitions) {
-        if (OffsetHistory* history = historyOf(group, partition.topic, partition.partition)) {
-            history->addReading(reading.timeMs, partition, commitsSinceMs);
-            if (group.lastCommitMs >= 0) {
-                group.lastCommitMs = std::max(group.lastCommitMs, history->advancedMs());
-            }
+        if (partition.log != nullptr && partition.log->hasFreshTimestamp(reading.timeMs)) {
+            freshTopics.insert(partition.topic);
+            m_clock.trustOurs();
         }
     }
+    GroupHistory& group = m_groups[reading.offsets.group];
+    group.commits.sinceMs = commitsSinceMs;
+    if (group.firstReadingMs < 0) {
+        group.firstReadingMs = reading.timeMs;
+    }
+    for (const PartitionOffsets& partition : reading.offsets.partitions) {
+        if (OffsetHistory* history = historyOf(group, partition.topic, partition.partition)) {
+            history->addReading(reading.timeMs, partition, freshTopics.contains(partition.topic));
+        }
+    }
+}
+
+std::int64_t LagAnalysis::completeSinceMs() const {
+    std::int64_t latestMs = -1;
+    for (const auto& [partition, sinceMs] : m_completeSinceMs) {
+        latestMs = std::max(latestMs, sinceMs);
+    }
+    return latestMs;
 }
 
 std::shared_ptr<const LagStatus> LagAnalysis::judge(const TimedOffsets& reading, const TimelineSnapshot& timeline) {
@@ -134,9 +179,13 @@ std::shared_ptr<const LagStatus> LagAnalysis::judge(const TimedOffsets& reading,
     if (!offsets.problem.empty() || offsets.errorCode != 0 || !isPlausibleTime(reading.timeMs)) {
         return nullptr;
     }
-    const GroupHistory& history = m_groups[offsets.group];
+    GroupHistory& history = m_groups[offsets.group];
+    const auto complete = m_completeSinceMs.find(history.commits.partition);
+    history.commits.isCompacted = complete != m_completeSinceMs.end() && complete->second >= history.commits.firstMs;
     settleDepartures(timeline, history, m_departures[offsets.group]);
-    return std::make_shared<const LagStatus>(judgeLag(reading, history, timeline));
+    ClockOffset clock = m_clock.offset(history.commits.shiftMs);
+    clock.aheadMs = std::min(clock.aheadMs, history.commits.maxAheadMs);
+    return std::make_shared<const LagStatus>(judgeLag(reading, history, timeline, clock));
 }
 
 std::vector<GroupLag> LagAnalysis::pastLags(const TimedOffsets& reading) const {

@@ -17,8 +17,11 @@ std::set<std::int64_t> pastLagTimes(std::int64_t nowMs);
 // thread safe.
 class LagAnalysis {
 public:
-    // Takes the commits among the records of __consumer_offsets.
-    void addEvents(std::span<const GroupEvent> events);
+    // Takes the commits among the records of __consumer_offsets. `seenMs` is our time for a live cluster, and nothing
+    // for a file.
+    void addEvents(std::span<const GroupEvent> events, std::optional<std::int64_t> seenMs);
+    // Before its records are added again from an earlier time.
+    void dropCommits(const std::string& group);
     // `commitsSinceMs`: addEvents() got every commit since then; -1: it may have missed any.
     void addReading(const TimedOffsets& reading, std::int64_t commitsSinceMs);
 
@@ -29,12 +32,17 @@ public:
 
     // With the causes of departures that judge() has settled.
     SharedTimeline corrected(const SharedTimeline& timeline) const;
+    // Compaction has removed records before that time; -1: none that were asked for.
+    std::int64_t completeSinceMs() const;
 
 private:
+    void addCommit(const GroupEvent& event, const OffsetsCommitted& commit, std::int64_t writtenMs);
     OffsetHistory* historyOf(GroupHistory& group, const std::string& topic, std::int32_t partition);  // null: too many
 
     std::map<std::string, GroupHistory> m_groups;
     std::map<std::string, SettledDepartures> m_departures;
+    std::map<std::int32_t, std::int64_t> m_completeSinceMs;  // by partition of __consumer_offsets
+    ClusterClock m_clock;
     std::size_t m_partitions = 0;
 };
 

@@ -3,6 +3,8 @@
 #include "core/lag/detail/lag_analysis.h"
 #include "core/lag/detail/partition_owners.h"
 
+#include <array>
+
 namespace brokerscope {
 
 void LagQuery::add(const TimelineSnapshot& group) {
@@ -17,9 +19,21 @@ void LagQuery::probeDepartures(const TimelineSnapshot& group) {
     m_probes.pastTimes[group.group].merge(departureProbeTimes(group));
 }
 
+void LagQuery::probeRecords(const std::string& group, const std::set<TopicAndPartition>& partitions) {
+    probe(group);
+    if (partitions.empty()) {
+        m_probes.wholeGroups.insert(group);
+    } else {
+        m_probes.records[group] = partitions;
+    }
+}
+
+// The two look-ups around the present show whether the timestamps track arrival.
 void LagQuery::probeRates(const std::string& group) {
-    for (const std::int64_t windowMs : kRateWindowsMs) {
-        m_probes.pastTimes[group].insert(m_nowMs - windowMs);
+    constexpr std::array<std::int64_t, 4> kAgesMs{30'000, 90'000, 300'000, 1'800'000};
+    probe(group, {m_nowMs - kTimestampToleranceMs, m_nowMs + kTimestampToleranceMs});
+    for (const std::int64_t ageMs : kAgesMs) {
+        probe(group, {m_nowMs - ageMs});
     }
 }
 
@@ -41,9 +55,7 @@ void LagQuery::probePastLag(const TimelineSnapshot& group) {
 GroupOffsetsOptions LagQuery::options() const {
     GroupOffsetsOptions options = m_options;
     options.isReadingCommitted = true;
-    if (!m_probes.pastTimes.empty()) {
-        options.probes = std::make_shared<const LogProbeOptions>(m_probes);
-    }
+    options.probes = std::make_shared<const LogProbeOptions>(m_probes);
     return options;
 }
 

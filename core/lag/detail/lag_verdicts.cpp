@@ -10,225 +10,187 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::int64_t kMinStuckRecordMs = 30'000;
-// A killed member keeps its partitions for a session, 45 s by default, and its successor has to commit.
-constexpr std::int64_t kMinSilentOwnerMs = 60'000;
-constexpr std::int64_t kMinOpenTransactionMs = 30'000;
 constexpr std::int64_t kMinRunMs = 5'000;        // a group that committed for less may be a one-off job
 constexpr std::int64_t kMaxMarkDelayMs = 2'000;  // between a commit's record and its mark in the timeline
-constexpr double kMissedCommits = 2.5;
-constexpr double kMaxRise = 5;         // of one commit interval over the previous
-constexpr double kMaxReadShare = 0.9;  // of what is written, while the lag counts as growing
+constexpr std::int64_t kMinStillMs = 6'000;      // a little more than the default commit interval
+constexpr std::string_view kConsoleGroupPrefix = "console-consumer-";  // such a group is used only once
+constexpr double kMinCatchUpShare = 1.1;  // of the write rate; less may be an error of the measurement
 constexpr double kHourMs = 3'600'000;
 
+// -1 for a negative value.
 std::int64_t scaled(double value, double factor) {
     constexpr double kMaxResult = 1e16;
-    return std::llround(std::clamp(value * factor, -kMaxResult, kMaxResult));
+    return value < 0 ? -1 : std::llround(std::min(value * factor, kMaxResult));
 }
-
-// Offsets per ms.
-struct OffsetRates {
-    double written = 0;
-    double read = 0;
-};
 
 struct JudgedPartition {
     const PartitionOffsets& offsets;
     const OffsetHistory& history;
-    MemberIndex owner = MemberIndex::None;
-    std::int64_t intervalMs = 0;                     // between its commits
-    std::int64_t waitedMs = 0;                       // its oldest unread record has, at least
-    std::map<std::int64_t, OffsetRates> rates = {};  // by window
-    PartitionVerdict status = {};
+    const ProgressSeries& series;
+    const ProgressVerdict& measured;
+    PartitionVerdict& status;
 
-    std::int64_t overdueMs(std::int64_t minMs) const {
-        return std::max(minMs, scaled(static_cast<double>(intervalMs), kMissedCommits));
-    }
-    bool isBehind() const { return waitedMs >= overdueMs(kMinBehindMs); }
-    bool isStalled(std::int64_t minMs) const {
-        const std::int64_t nextIntervalMs = scaled(static_cast<double>(history.risingIntervalMs()), kMaxRise);
-        return status.stalledMs >= std::max(overdueMs(minMs), nextIntervalMs);
-    }
-    void conclude(LagState state, std::string reason = {}) {
+    void conclude(LagState state, std::string reason = {}) const {
         status.state = state;
         status.reason = std::move(reason);
     }
 };
 
-// A slow consumer works off one partition after another, so its partitions are judged together.
-struct OwnerProgress {
-    std::int64_t advancedMs = -1;
-    bool isBusy = false;                             // it advances in a partition that is behind
-    std::map<std::int64_t, OffsetRates> rates = {};  // of the partitions that are behind, by window
-
-    bool isFallingBehind() const {
-        const auto grows = [](const auto& window) {
-            return window.second.read < kMaxReadShare * window.second.written;
-        };
-        return !rates.empty() && std::ranges::all_of(rates, grows);
-    }
-};
-
 class LagJudge {
 public:
-    LagJudge(const TimedOffsets& reading, const GroupHistory& history, const TimelineSnapshot& timeline)
+    LagJudge(const TimedOffsets& reading, const GroupHistory& history, const TimelineSnapshot& timeline,
+             ClockOffset clock)
         : m_nowMs(reading.timeMs)
         , m_offsets(reading.offsets)
         , m_history(history)
         , m_timeline(timeline)
+        , m_clock(clock)
         , m_group(partitionOwners(timeline, m_nowMs)) {}
 
     LagStatus run() {
-        for (const auto& [key, history] : m_history.partitions) {
-            m_groupIntervalMs = std::max(m_groupIntervalMs, history.usualIntervalMs());
+        surveyCommits();
+        std::map<MemberIndex, std::vector<std::size_t>> byOwner;
+        for (std::size_t at = 0; at < m_offsets.partitions.size(); ++at) {
+            const PartitionOffsets& offsets = m_offsets.partitions[at];
+            const auto owner = m_group.owners.find({offsets.topic, offsets.partition});
+            byOwner[owner != m_group.owners.end() ? owner->second : MemberIndex::None].push_back(at);
         }
-        m_didResetEndPause = !m_group.hasMembers && didResetEndPause();
-        m_hasCommits = std::ranges::any_of(m_offsets.partitions, [](const auto& one) { return one.position() >= 0; });
-        std::vector<JudgedPartition> partitions;
-        partitions.reserve(m_offsets.partitions.size());
-        for (const PartitionOffsets& offsets : m_offsets.partitions) {
-            partitions.push_back(measure(offsets));
-            addToOwner(partitions.back());
+        m_status.partitions.resize(m_offsets.partitions.size());
+        for (const auto& [owner, positions] : byOwner) {
+            judgeOwner(owner, positions);
         }
-        LagStatus status{.worst = LagState::Unsubscribed, .failedBrokers = m_offsets.offlineBrokers};
-        for (JudgedPartition& one : partitions) {
-            judge(one);
-            status.worst = std::max(status.worst, one.status.state);
-            if (one.status.state != LagState::Unsubscribed) {
-                status.ageMs = std::max(status.ageMs, one.status.ageMs);
-            }
-            if (one.offsets.isEndUnanswered && one.offsets.leader >= 0) {
-                status.failedBrokers.insert(one.offsets.leader);
-            }
-            status.partitions.push_back(std::move(one.status));
-        }
-        return status;
+        sumUp();
+        return std::move(m_status);
     }
 
 private:
-    JudgedPartition measure(const PartitionOffsets& offsets) const {
-        JudgedPartition one{offsets, m_history.of(offsets.topic, offsets.partition)};
-        PartitionVerdict& status = one.status;
-        if (const auto owner = m_group.owners.find({offsets.topic, offsets.partition}); owner != m_group.owners.end()) {
-            one.owner = owner->second;
-            status.owner = shortMemberName(m_timeline.lanes, one.owner);
-            status.ownerId = m_timeline.lanes.members[static_cast<std::size_t>(one.owner)].memberId;
+    void surveyCommits() {
+        for (const auto& [key, history] : m_history.partitions) {
+            m_groupIntervalMs = std::max(m_groupIntervalMs, history.intervals().usualMs());
+            m_lastCommitMs = std::max(m_lastCommitMs, history.lastCommitMs(m_clock));
+            std::int64_t& ofTopic = m_topicCommitsMs[key.first];
+            ofTopic = std::max(ofTopic, history.lastCommitMs(m_clock));
+            m_hasMoved = m_hasMoved || history.polled().hasChanged() || history.ends().hasChanged();
         }
-        one.intervalMs = one.history.usualIntervalMs();
-        if (one.intervalMs < 0) {
-            one.intervalMs = m_groupIntervalMs >= 0 ? m_groupIntervalMs : assumedIntervalMs();
-        }
-        status.lastCommit = one.history.lastCommit();
-        if (offsets.logEnd >= 0) {
-            measureWait(one);
-            measureRates(one);
-        }
-        return one;
+        m_hasCommits = std::ranges::any_of(m_offsets.partitions, [](const auto& one) { return one.position() >= 0; });
+        const std::int64_t overdueMs = ProgressSeries{.intervalMs = m_groupIntervalMs}.overdueMs(kMinBehindMs);
+        m_isAssignOnly =
+            m_timeline.lanes.members.empty() && m_groupIntervalMs >= 0 && m_nowMs - m_lastCommitMs < overdueMs;
+        // The timeline moves earlier records only if they lie in our future, and only as far as it must.
+        const std::int64_t pastShiftMs = m_clock.aheadMs - std::min<std::int64_t>(0, m_history.commits.shiftMs);
+        m_activity = m_isAssignOnly ? std::vector<ActivePeriod>(1)
+                                    : activePeriods(m_timeline, pastShiftMs, m_history.firstReadingMs);
     }
 
-    // With so few commits, the time until the first one counts as an interval too.
-    std::int64_t assumedIntervalMs() const {
-        const std::int64_t untilFirstMs = m_timeline.firstMs > 0 ? m_history.firstCommitMs - m_timeline.firstMs : 0;
-        return std::max({kAssumedCommitIntervalMs, m_history.longestPauseMs, untilFirstMs});
+    void judgeOwner(MemberIndex owner, const std::vector<std::size_t>& positions) {
+        std::vector<ProgressSeries> series;
+        for (const std::size_t at : positions) {
+            const PartitionOffsets& offsets = m_offsets.partitions[at];
+            const OffsetHistory& history = m_history.of(offsets.topic, offsets.partition);
+            ProgressSeries& one = series.emplace_back(history.series(offsets, m_clock, m_history.commits.sinceMs));
+            if (one.intervalMs < 0) {
+                one.intervalMs = m_groupIntervalMs;
+            }
+        }
+        const std::vector<ProgressVerdict> verdicts = judgeProgress(series, m_activity, m_nowMs);
+        for (std::size_t at = 0; at < positions.size(); ++at) {
+            const PartitionOffsets& offsets = m_offsets.partitions[positions[at]];
+            const JudgedPartition one{offsets, m_history.of(offsets.topic, offsets.partition), series[at], verdicts[at],
+                                      m_status.partitions[positions[at]]};
+            if (owner != MemberIndex::None) {
+                one.status.owner = shortMemberName(m_timeline.lanes, owner);
+                one.status.ownerId = m_timeline.lanes.members[static_cast<std::size_t>(owner)].memberId;
+            }
+            addFigures(one);
+            judge(one, owner != MemberIndex::None);
+            judgePause(one);
+            addNeeds(one);
+        }
     }
 
-    void measureWait(JudgedPartition& one) const {
+    void sumUp() {
+        m_status.worst = LagState::Unsubscribed;
+        m_status.failedBrokers = m_offsets.offlineBrokers;
+        m_status.clockAheadMs = m_clock.isKnown ? m_clock.aheadMs : 0;
+        bool lacksAge = false;
+        for (const PartitionVerdict& one : m_status.partitions) {
+            m_status.worst = std::max(m_status.worst, one.state);
+            if (one.state != LagState::Unsubscribed) {
+                m_status.ageMs = std::max(m_status.ageMs, one.ageMs);
+                lacksAge = lacksAge || (one.mayBeOld && one.ageMs < 0);
+            }
+        }
+        if (lacksAge) {
+            m_status.ageMs = -1;
+        }
+        m_status.needs.clock = !m_clock.isKnown && m_status.worst > LagState::Ok;
+    }
+
+    void addFigures(const JudgedPartition& one) const {
         const PartitionLog& log = one.history.log();
+        const ProgressVerdict& measured = one.measured;
         PartitionVerdict& status = one.status;
-        const auto position = std::max<std::int64_t>({one.offsets.position(), log.logStart, 0});
+        status.lastCommit = one.history.lastCommit();
         status.logStart = log.logStart;
-        status.hasUnread = position < one.offsets.logEnd && !log.isCaughtUp && one.offsets.shareLag != 0;
+        status.writtenPerHour = one.offsets.logEnd == 0 ? 0 : scaled(measured.writtenPerMs, kHourMs);
+        status.readPerHour = scaled(measured.readPerMs, kHourMs);
+        status.unreadOffset = one.series.unreadOffset;
+        status.hasUnread = status.unreadOffset >= 0;
         if (!status.hasUnread) {
             return;
         }
-        status.unreadOffset = position;
-        status.ageProblem = log.problem;
-        // One offset may be a marker.
-        std::int64_t waitingSinceMs = one.history.timeOfEndAbove(position + 1);
+        status.stalledMs = measured.stalledMs;
+        const bool isWaitExact =
+            measured.maxWaitedMs >= 0 && measured.maxWaitedMs - measured.waitedMs <= kTimestampToleranceMs;
+        status.isStallOlder = measured.waitedMs > measured.stalledMs
+                                  ? !one.series.commits.hasChanged()
+                                  : !isWaitExact && m_nowMs - one.series.commits.last().timeMs > measured.stalledMs;
+        status.mayBeOld = measured.progress != Progress::Current && one.offsets.position() >= 0;
+        status.isRecordUnreadable = !log.problem.empty();
+        status.ageProblem = log.problem.empty() ? log.omission : log.problem;
         if (log.oldest) {
-            status.unreadOffset = log.oldest->offset;
             status.oddity = log.oldest->oddity;
-            if (log.oldest->timestamp >= 0) {
-                waitingSinceMs = std::min(log.oldest->timestamp, m_nowMs);
-                status.ageMs = m_nowMs - waitingSinceMs;
+            const std::int64_t clusterNowMs = m_nowMs - (m_clock.isKnown ? m_clock.aheadMs : 0);
+            if (log.oldest->timestamp > clusterNowMs + kTimestampToleranceMs) {
+                status.ageProblem = "the record's timestamp is in the future";
+            } else if (log.oldest->timestamp >= 0) {
+                status.ageMs = std::max<std::int64_t>(0, clusterNowMs - log.oldest->timestamp);
             }
         }
-        if (waitingSinceMs >= 0) {
-            const std::int64_t activeSinceMs = m_group.hasMembers ? m_group.activeSinceMs : 0;
-            one.waitedMs = m_nowMs - waitingSinceMs;
-            status.stalledMs = m_nowMs - std::max({waitingSinceMs, one.history.advancedMs(), activeSinceMs});
-        }
-    }
-
-    // Reading is measured from commit to commit: in between, the lag of a healthy consumer grows too.
-    void measureRates(JudgedPartition& one) const {
-        const auto rate = [](const OffsetHistory::Point& from, std::int64_t offset, std::int64_t timeMs) {
-            return std::max(0.0, static_cast<double>(offset - from.offset) / static_cast<double>(timeMs - from.timeMs));
-        };
-        const std::int64_t readUntilMs = std::max(one.history.committedAt(m_nowMs).timeMs, m_nowMs - one.intervalMs);
-        PartitionVerdict& status = one.status;
-        for (const std::int64_t windowMs : kRateWindowsMs) {
-            const std::int64_t fromMs = m_nowMs - windowMs;
-            const OffsetHistory::Point end =
-                one.offsets.logEnd == 0 ? OffsetHistory::Point{fromMs, 0} : one.history.endAt(fromMs);
-            if (end.offset < 0) {
-                continue;
-            }
-            const double written = rate(end, one.offsets.logEnd, m_nowMs);
-            if (status.writtenPerHour < 0) {
-                status.writtenPerHour = scaled(written, kHourMs);
-            }
-            OffsetHistory::Point commit = one.history.committedAt(fromMs);
-            if (commit.timeMs < fromMs - one.intervalMs - OffsetHistory::kResolutionMs) {
-                commit.timeMs = fromMs - one.intervalMs;  // the partition was idle
-            }
-            const bool wasActive = !m_group.hasMembers || fromMs >= m_group.activeSinceMs;
-            if (commit.offset >= 0 && one.offsets.position() >= 0 && wasActive && windowMs >= one.overdueMs(0)) {
-                one.rates[windowMs] = {written, rate(commit, one.offsets.position(), readUntilMs)};
-            }
-        }
-        if (!one.rates.empty()) {
-            const auto [written, read] = one.rates.begin()->second;
-            status.writtenPerHour = scaled(written, kHourMs);
-            status.readPerHour = scaled(read, kHourMs);
-            if (one.isBehind() && read > written) {
-                status.catchUpMs =
-                    scaled(static_cast<double>(one.offsets.logEnd - status.unreadOffset), 1 / (read - written));
-            }
-        }
-    }
-
-    void addToOwner(const JudgedPartition& one) {
-        OwnerProgress& owner = m_owners[one.owner];
-        owner.advancedMs = std::max(owner.advancedMs, one.history.advancedMs());
-        if (!one.isBehind()) {
-            return;
-        }
-        owner.isBusy = owner.isBusy || m_nowMs - one.history.advancedMs() < one.overdueMs(kMinBehindMs);
-        for (const auto& [windowMs, rates] : one.rates) {
-            owner.rates[windowMs].written += rates.written;
-            owner.rates[windowMs].read += rates.read;
+        if (measured.progress == Progress::KeepingUp && measured.readPerMs > kMinCatchUpShare * measured.writtenPerMs) {
+            status.catchUpMs = scaled(static_cast<double>(one.offsets.logEnd - status.unreadOffset),
+                                      1 / (measured.readPerMs - measured.writtenPerMs));
         }
     }
 
     // Kafka Streams deletes from its repartition topics what it has just committed.
+    static bool isPurged(const JudgedPartition& one) { return one.offsets.topic.ends_with("-repartition"); }
+
     bool hasExpired(const JudgedPartition& one) const {
-        const std::int64_t committed = std::max(one.offsets.committed, one.history.committedAt(INT64_MAX).offset);
-        const bool isPurged = m_group.hasMembers && one.offsets.topic.ends_with("-repartition");
-        return one.offsets.committed >= 0 && committed < one.status.logStart && !isPurged;
+        const std::int64_t committed = std::max(one.offsets.committed, one.history.recorded().last().offset);
+        return one.offsets.committed >= 0 && committed < one.status.logStart && !(m_group.hasMembers && isPurged(one));
     }
 
-    void judge(JudgedPartition& one) const {
+    // Without members there is no subscription to show that.
+    bool hasMovedOn(const std::string& topic) const {
+        const auto own = m_topicCommitsMs.find(topic);
+        const std::int64_t ownMs = own != m_topicCommitsMs.end() ? own->second : 0;
+        const bool isUnused = ownMs > 0 ? m_lastCommitMs - ownMs >= kMinBehindMs : m_groupIntervalMs >= 0;
+        return m_group.isKnown && !m_group.hasMembers && isUnused && !m_group.formerTopics.contains(topic);
+    }
+
+    void judge(const JudgedPartition& one, bool hasOwner) {
         const PartitionOffsets& offsets = one.offsets;
-        const PartitionLog& log = one.history.log();
         if (m_group.isSettled && !m_group.topics.contains(offsets.topic)) {
             one.conclude(LagState::Unsubscribed, "no member subscribes to the topic");
         } else if (offsets.logEnd < 0 || offsets.errorCode != 0) {
             one.conclude(LagState::Unknown, "its offsets could not be read");
+        } else if (one.status.mayBeOld && hasMovedOn(offsets.topic)) {
+            one.conclude(LagState::Unsubscribed, "the group now commits only in other topics");
         } else if (hasExpired(one)) {
-            one.conclude(LagState::Expired,
-                         fmt::format("offsets {} to {} were deleted unread", offsets.committed, log.logStart - 1));
-        } else if (m_group.isSettled && one.owner == MemberIndex::None) {
+            one.conclude(LagState::Expired, fmt::format("offsets {} to {} were deleted unread", offsets.committed,
+                                                        one.status.logStart - 1));
+        } else if (m_group.isSettled && !hasOwner) {
             one.conclude(LagState::Unassigned, "no member owns it");
         } else if (offsets.position() > offsets.logEnd) {
             one.conclude(LagState::Unknown, "the committed offset is beyond the log end");
@@ -237,118 +199,155 @@ private:
         } else if (offsets.position() < 0 && !startedAtLogStart(one)) {
             one.conclude(LagState::Unknown, "nothing is committed");
             one.status.ageMs = -1;
-        } else if (log.isBlocked || offsets.position() == offsets.lastStable) {
-            judgeTransaction(one);
+            one.status.stalledMs = -1;
         } else {
             judgeUnread(one);
         }
     }
 
+    void addNeeds(const JudgedPartition& one) {
+        const PartitionOffsets& offsets = one.offsets;
+        const bool isStill = one.status.state == LagState::Unknown && one.status.mayBeOld &&
+                             m_nowMs - one.series.commits.last().timeMs >= kMinStillMs;
+        if ((isStill || isLagProblem(one.status.state)) && one.status.hasUnread && !one.history.log().oldest) {
+            m_status.needs.records.emplace(offsets.topic, offsets.partition);
+        }
+        // Without the record, a look-up shows whether it has waited since the last commit.
+        const std::int64_t afterCommitMs =
+            (one.series.commits.last().timeMs / kTimestampToleranceMs + 2) * kTimestampToleranceMs;
+        if (m_status.needs.records.contains({offsets.topic, offsets.partition}) && one.history.tracksArrival() &&
+            one.series.commits.hasChanged() && afterCommitMs < one.series.measuredSinceMs) {
+            m_status.needs.pastEnds.insert(afterCommitMs);
+        }
+        const bool isUnexplained = (isStill && one.status.stalledMs >= 0) || one.status.state == LagState::Inactive;
+        m_status.needs.history = m_status.needs.history || (isUnexplained && m_history.commits.sinceMs < 0);
+    }
+
     // Whatever auto.offset.reset is, a consumer gets the records that are written after it has joined. An unusual first
     // record explains a missing commit too.
     bool startedAtLogStart(const JudgedPartition& one) const {
-        const bool isLater = m_group.activeSinceMs > 0 && m_nowMs - one.waitedMs > m_group.activeSinceMs + kMinRunMs;
-        return (m_hasCommits && isLater) || (!one.status.oddity.empty() && m_group.activeSinceMs > 0);
+        const std::int64_t startedMs = m_activity.empty() ? 0 : m_activity.back().fromMs;
+        const std::int64_t maxWaitedMs = one.measured.maxWaitedMs;
+        const bool isLater =
+            maxWaitedMs >= 0 && m_nowMs - maxWaitedMs > std::max(startedMs, m_timeline.firstMs) + kMinRunMs;
+        return (m_hasCommits && isLater) || (one.series.isSuspect && startedMs > 0);
     }
 
-    static void judgeTransaction(JudgedPartition& one) {
-        if (one.waitedMs < kMinOpenTransactionMs) {
+    void judgeUnread(const JudgedPartition& one) {
+        const Progress progress = one.measured.progress;
+        // A share group's start offset is stored only now and then.
+        const bool isStuck = progress == Progress::Stuck && m_timeline.type != GroupType::Share;
+        // Commits of long ago may seem recent while the clocks are not compared.
+        const bool isDated = m_clock.isKnown || one.history.polled().hasChanged();
+        if (progress == Progress::Current) {
             one.conclude(LagState::Ok);
-            return;
-        }
-        const std::optional<UnreadRecord>& first = one.history.log().oldest;
-        one.conclude(LagState::Blocked, fmt::format("a transaction{} has been open at offset {} for {}",
-                                                    first ? fmt::format(" of producer id {}", first->producerId) : "",
-                                                    one.offsets.lastStable, roundedDuration(one.waitedMs)));
-    }
-
-    void judgeUnread(JudgedPartition& one) const {
-        if (one.waitedMs < kMinBehindMs) {
-            const OffsetHistory::Point earlierEnd = one.history.endAt(m_nowMs - kMinBehindMs);
-            const bool isRecent =
-                one.status.ageMs >= 0 || (earlierEnd.offset >= 0 && earlierEnd.offset <= one.status.unreadOffset);
-            one.conclude(isRecent ? LagState::Ok : LagState::Unknown,
-                         isRecent ? "" : "the unread offsets were not fetched");
+        } else if (progress == Progress::Blocked) {
+            one.conclude(LagState::Blocked, transactionText(one));
+        } else if (one.series.isInOpenTransaction) {
+            leaveOpen(one, transactionText(one));
         } else if (!m_group.isKnown) {
             one.conclude(LagState::Unknown, "the group's members are not known");
-        } else if (!m_group.hasMembers && !isCommittingWithoutMembers(one)) {
+        } else if (isStuck) {
+            one.conclude(LagState::Stuck, stallText(one));
+        } else if (!m_group.hasMembers && !m_isAssignOnly) {
             judgeWithoutMembers(one);
-        } else if (!judgeStall(one)) {
-            judgeTrend(one);
+        } else if (progress == Progress::Growing) {
+            one.conclude(LagState::Growing, "records are written faster than its owner reads them");
+        } else if (progress == Progress::KeepingUp && isDated) {
+            one.conclude(LagState::Ok,
+                         one.status.catchUpMs >= 0 ? "behind, and catching up" : "behind, but the lag is not growing");
+        } else if (progress == Progress::Undated) {
+            leaveOpen(one, "how long the records have waited is not known yet");
+        } else if (progress == Progress::Silent || progress == Progress::Stuck) {
+            leaveOpen(one, stallText(one) + (one.series.intervalMs < 0 ? "; its commit interval is not known" : ""));
+        } else {
+            leaveOpen(one, "it advances, but was not observed for long enough to compare reading with writing");
         }
     }
 
-    // An assign-only job.
-    bool isCommittingWithoutMembers(const JudgedPartition& one) const {
-        return m_timeline.lanes.members.empty() && m_groupIntervalMs >= 0 &&
-               m_nowMs - m_history.lastCommitMs < one.overdueMs(kMinBehindMs);
+    bool mayLearnMore() const {
+        return m_hasMoved || m_groupIntervalMs >= 0 || m_nowMs - m_history.firstReadingMs < kMinStillMs;
+    }
+
+    void leaveOpen(const JudgedPartition& one, std::string reason) {
+        one.conclude(LagState::Unknown, std::move(reason));
+        m_status.needs.readings = mayLearnMore();
+    }
+
+    static std::string transactionText(const JudgedPartition& one) {
+        const PartitionLog& log = one.history.log();
+        std::string producer;
+        if (log.transaction) {
+            producer = fmt::format(" of {} (producer id {})", log.transaction->id, log.transaction->producerId);
+        } else if (log.oldest) {
+            producer = fmt::format(" of producer id {}", log.oldest->producerId);
+        }
+        return fmt::format("a transaction{} has been open at offset {} for {}{}", producer, one.offsets.lastStable,
+                           one.measured.maxWaitedMs == one.measured.waitedMs ? "" : "at least ",
+                           roundedDuration(one.measured.waitedMs));
+    }
+
+    static std::string stallText(const JudgedPartition& one) {
+        const PartitionVerdict& status = one.status;
+        const int starts = one.measured.failedStarts;
+        return fmt::format("no progress at offset {} for {}{}{}", status.unreadOffset, stallDurationText(status),
+                           starts > 1 ? fmt::format(", through {} restarts", starts) : "",
+                           status.oddity.empty() ? "" : "; that record " + status.oddity);
     }
 
     // A reset is a commit too, but no sign that the consumers come back after a pause.
     bool didResetEndPause() const {
-        return std::ranges::any_of(m_timeline.lanes.marks, [this](const LaneMark& mark) {
+        const std::int64_t resumedMs = m_history.commits.resumedMs + m_history.commits.shiftMs;
+        return std::ranges::any_of(m_timeline.lanes.marks, [resumedMs](const LaneMark& mark) {
             const bool isReset = mark.kind == LaneMark::Kind::OffsetReset || mark.kind == LaneMark::Kind::OffsetsSet;
-            return isReset && mark.timeMs >= m_history.resumedMs - kMaxMarkDelayMs &&
-                   mark.timeMs <= m_history.resumedMs + kMaxMarkDelayMs;
+            return isReset && mark.timeMs >= resumedMs - kMaxMarkDelayMs && mark.timeMs <= resumedMs + kMaxMarkDelayMs;
         });
     }
 
-    void judgeWithoutMembers(JudgedPartition& one) const {
-        const std::int64_t silentMs = m_nowMs - m_history.lastCommitMs;
-        const std::string since = fmt::format("no members, and the last commit was {} ago", roundedDuration(silentMs));
-        const bool isUsualPause = silentMs < 2 * m_history.longestPauseMs && !m_didResetEndPause;
-        if (m_history.lastCommitMs < 0) {
+    void judgeWithoutMembers(const JudgedPartition& one) {
+        const RecordedCommits& commits = m_history.commits;
+        // Only polls can show whether a job that assigns its own partitions is running.
+        if (commits.sinceMs < 0 && m_timeline.protocolType.empty() && mayLearnMore()) {
+            m_status.needs.readings = true;
+        }
+        if (m_lastCommitMs < 0) {
             one.conclude(LagState::Inactive, "no members, and no commit was seen");
-        } else if (!one.status.oddity.empty() && one.status.stalledMs - silentMs >= one.overdueMs(kMinStuckRecordMs)) {
-            concludeStuck(one);
-        } else if (isUsualPause) {
-            one.conclude(LagState::Ok, since + "; it has paused before");
-        } else {
-            const bool hasRun = m_history.lastCommitMs - m_history.firstCommitMs >= kMinRunMs;
-            const bool hasStopped = hasRun && std::min(silentMs, one.waitedMs) >= kMinSilentOwnerMs;
-            one.conclude(hasStopped ? LagState::Stopped : LagState::Inactive, since);
+            return;
         }
+        const std::int64_t silentMs = std::max<std::int64_t>(0, m_nowMs - m_lastCommitMs);
+        const std::string since = fmt::format("no members, and the last commit was {}{} ago",
+                                              m_clock.isKnown ? "" : "at least ", roundedDuration(silentMs));
+        if (silentMs < 2 * commits.longestPauseMs && !didResetEndPause()) {
+            one.conclude(m_clock.isKnown ? LagState::Ok : LagState::Inactive, since + "; it has paused before");
+            return;
+        }
+        // Without the records, the usual pauses of a job are not known.
+        const bool hasRun = commits.lastMs - commits.firstMs >= kMinRunMs || commits.isCompacted;
+        const bool mayHaveStopped =
+            hasRun && silentMs >= kMinSilentOwnerMs && !m_offsets.group.starts_with(kConsoleGroupPrefix);
+        const bool hasWaited = one.measured.waitedMs >= kMinSilentOwnerMs;
+        one.conclude(mayHaveStopped && hasWaited ? LagState::Stopped : LagState::Inactive, since);
+        m_status.needs.readings =
+            m_status.needs.readings || (mayHaveStopped && one.measured.maxWaitedMs < 0 && !hasWaited);
     }
 
-    static void concludeStuck(JudgedPartition& one) {
-        const PartitionVerdict& status = one.status;
-        one.conclude(LagState::Stuck, fmt::format("no progress at offset {} for {}{}", status.unreadOffset,
-                                                  roundedDuration(status.stalledMs),
-                                                  status.oddity.empty() ? "" : "; that record " + status.oddity));
-    }
-
-    // A share group's start offset is stored only now and then.
-    bool judgeStall(JudgedPartition& one) const {
-        const OwnerProgress& owner = m_owners.at(one.owner);
-        if (owner.isBusy || m_timeline.type == GroupType::Share) {
-            return false;
+    // What is over: a jump across deleted records, or a stall.
+    void judgePause(const JudgedPartition& one) {
+        const std::optional<CommitPause>& pause = one.measured.pause;
+        if (!pause || one.status.state == LagState::Unsubscribed || m_timeline.type == GroupType::Share) {
+            return;
         }
-        const bool advancesElsewhere = owner.advancedMs - (m_nowMs - one.status.stalledMs) >= kMinBehindMs;
-        const bool suspectsRecord = advancesElsewhere || !one.status.oddity.empty();
-        if (!one.isStalled(suspectsRecord ? kMinStuckRecordMs : kMinSilentOwnerMs)) {
-            return false;
-        }
-        concludeStuck(one);
-        return true;
-    }
-
-    void judgeTrend(JudgedPartition& one) const {
-        const OwnerProgress& owner = m_owners.at(one.owner);
-        const bool isWorking = owner.isBusy || one.history.risingIntervalMs() >= kMinRunMs;
-        if (!one.isBehind() && m_groupIntervalMs >= 0) {
-            one.conclude(LagState::Ok);
-        } else if (owner.rates.empty()) {
-            one.conclude(LagState::Unknown, "too few commits were seen to compare reading with writing");
-        } else if (!isWorking) {
-            one.conclude(LagState::Unknown, "no progress for " + roundedDuration(one.status.stalledMs));
-        } else if (m_history.longestPauseMs >= one.overdueMs(kMinBehindMs) &&
-                   m_nowMs - m_history.resumedMs < kMinBehindMs && one.history.risingIntervalMs() < 0) {
-            one.conclude(LagState::Unknown, "the group has only just resumed after a pause");
-        } else if (owner.isFallingBehind()) {
-            one.conclude(LagState::Growing, "records are written faster than its owner reads them");
-            one.status.catchUpMs = -1;
-        } else {
-            one.conclude(LagState::Ok, "behind, but the lag is not growing");
+        const OffsetSeries& starts = one.history.starts();
+        const OffsetPoint start = starts.first().timeMs > pause->toMs ? starts.first() : starts.at(pause->toMs);
+        if (start.offset - pause->offset > 1 && start.offset <= pause->nextOffset && !isPurged(one)) {
+            one.status.deletedInPause = start.offset - pause->offset;
+            one.status.pause = pause;
+        } else if (one.measured.wasStalled) {
+            one.status.pause = pause;
+        } else if (one.history.tracksArrival() && pause->fromMs < one.series.measuredSinceMs) {
+            // Rounded, so that partitions share a look-up.
+            const std::int64_t middleMs = pause->fromMs + pause->lengthMs() / 2;
+            m_status.needs.pastEnds.insert(middleMs - middleMs % OffsetSeries::kResolutionMs);
         }
     }
 
@@ -356,17 +355,23 @@ private:
     const GroupOffsets& m_offsets;
     const GroupHistory& m_history;
     const TimelineSnapshot& m_timeline;
+    ClockOffset m_clock;
     PartitionOwners m_group;
+    std::vector<ActivePeriod> m_activity;
     std::int64_t m_groupIntervalMs = -1;
-    bool m_didResetEndPause = false;
+    std::int64_t m_lastCommitMs = -1;
+    std::map<std::string, std::int64_t> m_topicCommitsMs;  // the last one; 0: none was seen
     bool m_hasCommits = false;
-    std::map<MemberIndex, OwnerProgress> m_owners;
+    bool m_hasMoved = false;      // any offset, between our readings
+    bool m_isAssignOnly = false;  // it commits without members
+    LagStatus m_status;
 };
 
 }  // namespace
 
-LagStatus judgeLag(const TimedOffsets& reading, const GroupHistory& history, const TimelineSnapshot& timeline) {
-    return LagJudge(reading, history, timeline).run();
+LagStatus judgeLag(const TimedOffsets& reading, const GroupHistory& history, const TimelineSnapshot& timeline,
+                   ClockOffset clock) {
+    return LagJudge(reading, history, timeline, clock).run();
 }
 
 }  // namespace brokerscope

@@ -3,120 +3,181 @@
 #include <algorithm>
 
 namespace brokerscope {
-namespace {
 
-using OffsetPoint = OffsetHistory::Point;
-
-constexpr std::size_t kMaxIntervals = 9;
-constexpr std::size_t kMinIntervals = 2;
-constexpr double kRisingFactor = 1.3;
-
-OffsetPoint pointAt(const std::vector<OffsetPoint>& points, std::int64_t timeMs) {
-    const auto later = std::ranges::upper_bound(points, timeMs, {}, &OffsetPoint::timeMs);
-    return later == points.begin() ? OffsetPoint() : *std::prev(later);
-}
-
-void insertPoint(std::vector<OffsetPoint>& points, OffsetPoint point) {
-    const auto at = std::ranges::lower_bound(points, point.timeMs, {}, &OffsetPoint::timeMs);
-    if (at == points.end() || at->timeMs != point.timeMs) {
-        points.insert(at, point);
+void OffsetHistory::addCommit(std::int64_t timeMs, std::int64_t offset, const RecordPlace& record,
+                              std::int64_t completeSinceMs) {
+    if (m_recordedIntervals.lastCommitMs() < completeSinceMs) {
+        dropCommits();
     }
-}
-
-}  // namespace
-
-void OffsetHistory::advance(Point commit) {
-    if (!m_commits.empty() && (commit.offset == m_commits.back().offset || commit.timeMs < advancedMs())) {
-        return;
-    }
-    if (m_commits.size() > 1 && commit.timeMs / kResolutionMs == advancedMs() / kResolutionMs) {
-        m_commits.pop_back();
-    }
-    m_commits.push_back(commit);
-}
-
-void OffsetHistory::addCommit(Point commit, const RecordPlace& record) {
-    if (m_lastCommitMs >= 0 && commit.timeMs > m_lastCommitMs) {
-        if (m_intervals.size() == kMaxIntervals) {
-            m_intervals.erase(m_intervals.begin());
-        }
-        m_intervals.push_back(commit.timeMs - m_lastCommitMs);
-    }
-    m_lastCommitMs = commit.timeMs;
+    m_recordedIntervals.add(timeMs);
+    m_recorded.addChange(timeMs, offset);
     m_lastCommit = record;
-    advance(commit);
 }
 
-void OffsetHistory::addReading(std::int64_t timeMs, const PartitionOffsets& reading, std::int64_t commitsSinceMs) {
+void OffsetHistory::dropCommits() {
+    m_recorded = {};
+    m_recordedIntervals = {};
+    m_lastCommit = {};
+}
+
+void OffsetHistory::addReading(std::int64_t timeMs, const PartitionOffsets& reading, bool isTopicFresh) {
     if (reading.position() >= 0) {
-        const bool isOlder = m_commits.empty() && m_ends.empty() && commitsSinceMs >= 0 && reading.shareStart < 0;
-        advance({isOlder ? commitsSinceMs : timeMs, reading.position()});
+        if (!m_polled.isEmpty() && m_polled.last().offset != reading.position()) {
+            m_polledIntervals.add(timeMs);
+        }
+        m_polled.addSample(timeMs, reading.position());
     }
     if (reading.logEnd < 0) {
         return;
     }
-    if (reading.logEnd < endAt(timeMs).offset) {
-        m_ends.clear();  // the log was truncated, or the topic created again
+    // The log was truncated, or the topic created again.
+    if (reading.logEnd < m_ends.last().offset) {
+        m_ends = {};
+        m_starts = {};
+        m_stampedEnds.clear();
         m_log = {};
     }
-    if (timeMs - endAt(timeMs).timeMs >= kResolutionMs) {
-        insertPoint(m_ends, {timeMs, reading.logEnd});
-    }
+    m_ends.addSample(timeMs, reading.logEnd);
+    const bool isUnblocked = m_log.heldOffset >= 0 && reading.lastStable != m_log.heldOffset;
     if (reading.log != nullptr) {
-        m_log = *reading.log;
-        m_probedPosition = reading.position();
-        m_probedEnd = reading.logEnd;
-        for (const auto& [pastMs, offset] : std::exchange(m_log.pastEnds, {})) {
-            insertPoint(m_ends, {pastMs, offset});
-        }
-        return;
-    }
-    const bool isUnblocked = m_log.isBlocked && m_log.oldest && reading.lastStable != m_log.oldest->offset;
-    if (reading.position() != m_probedPosition || isUnblocked || (m_log.isCaughtUp && reading.logEnd != m_probedEnd)) {
+        addProbe(timeMs, reading, isTopicFresh);
+    } else if (reading.position() != m_probedPosition || isUnblocked ||
+               (m_log.isCaughtUp && reading.logEnd != m_probedEnd)) {
         m_log = {.logStart = m_log.logStart, .problem = m_log.problem};
     }
 }
 
+void OffsetHistory::addProbe(std::int64_t timeMs, const PartitionOffsets& reading, bool isTopicFresh) {
+    m_log = *reading.log;
+    m_probedPosition = reading.position();
+    m_probedEnd = reading.logEnd;
+    if (m_log.logStart >= 0) {
+        m_starts.addSample(timeMs, m_log.logStart);
+    }
+    m_stampedEnds.insert(m_log.pastEnds.begin(), m_log.pastEnds.upper_bound(timeMs));
+    m_tracksArrival = m_tracksArrival || isTopicFresh;
+    if (m_log.hasFutureTimestamp(timeMs)) {
+        m_stampedEnds.clear();
+        m_tracksArrival = false;
+    }
+    m_log.pastEnds.clear();
+}
+
 void OffsetHistory::trim(std::size_t maxPoints) {
-    for (std::vector<Point>* points : {&m_commits, &m_ends}) {
-        if (points->size() > maxPoints) {
-            points->erase(points->begin(), points->end() - static_cast<std::ptrdiff_t>(maxPoints));
+    for (OffsetSeries* series : {&m_recorded, &m_polled, &m_ends, &m_starts}) {
+        series->trim(maxPoints);
+    }
+    while (m_stampedEnds.size() > maxPoints) {
+        m_stampedEnds.erase(m_stampedEnds.begin());
+    }
+}
+
+// The records have the exact times. The polls add what they lack at the end.
+OffsetSeries OffsetHistory::mergedCommits(ClockOffset clock, std::int64_t recordsSinceMs) const {
+    const OffsetPoint present = m_polled.last();
+    OffsetSeries commits;
+    if (present.offset < 0) {
+        return commits;
+    }
+    const auto byOurClock = [&](std::int64_t timeMs) {
+        return std::clamp<std::int64_t>(timeMs + clock.aheadMs, 0, present.untilMs);
+    };
+    const std::vector<OffsetPoint>& records = m_recorded.points();
+    const auto polledOne = std::ranges::find(records.rbegin(), records.rend(), present.offset, &OffsetPoint::offset);
+    const auto end = polledOne != records.rend() ? polledOne.base() : records.end();
+    for (const OffsetPoint& point : std::span(records.begin(), end)) {
+        commits.addPoint({byOurClock(point.timeMs), point.offset, byOurClock(point.untilMs)});
+    }
+    if (records.empty() && recordsSinceMs >= 0 && clock.isKnown && !m_polled.hasChanged()) {
+        commits.addSample(std::min(byOurClock(recordsSinceMs), present.timeMs), present.offset);
+    }
+    const OffsetPoint lastRecorded = commits.last();
+    for (const OffsetPoint& point : m_polled.points()) {
+        if (lastRecorded.offset != present.offset && point.offset >= lastRecorded.offset &&
+            point.untilMs > lastRecorded.timeMs) {
+            commits.addPoint(point);
         }
     }
+    commits.addPoint(present);
+    return commits;
 }
 
-OffsetPoint OffsetHistory::committedAt(std::int64_t timeMs) const {
-    return pointAt(m_commits, timeMs);
-}
-
-OffsetPoint OffsetHistory::endAt(std::int64_t timeMs) const {
-    return pointAt(m_ends, timeMs);
-}
-
-std::int64_t OffsetHistory::timeOfEndAbove(std::int64_t offset) const {
-    const auto found = std::ranges::find_if(m_ends, [offset](const Point& end) { return end.offset > offset; });
-    return found != m_ends.end() ? found->timeMs : -1;
-}
-
-std::int64_t OffsetHistory::usualIntervalMs() const {
-    if (m_intervals.size() < kMinIntervals) {
-        return -1;
+void OffsetHistory::dateUnreadRecord(const UnreadRecord& record, ClockOffset clock, ProgressSeries& series) const {
+    series.unreadOffset = record.offset;
+    series.isRecord = true;
+    series.isSuspect = !record.oddity.empty();
+    // A batch arrives as a whole, and before any of it is committed.
+    if (record.batchOffset >= 0) {
+        series.arrivedByMs = series.commits.firstAbove(record.batchOffset).timeMs;
     }
-    std::vector<std::int64_t> sorted = m_intervals;
-    std::ranges::sort(sorted);
-    return risingIntervalMs() >= 0 ? sorted.front() : sorted[sorted.size() / 2];
+    if (!isPlausibleTime(record.timestamp) || m_ends.first().offset <= record.offset) {
+        return;
+    }
+    if (m_tracksArrival) {
+        const std::int64_t arrivedMs = std::max(record.timestamp, series.ends.lastUpTo(record.offset).untilMs);
+        series.arrivedAfterMs = std::min(arrivedMs, series.ends.firstAbove(record.offset).timeMs);
+        series.arrivedByMs = series.arrivedAfterMs;
+    } else if (series.isSuspect || std::abs(record.timestamp - m_recorded.last().timeMs) <= kTimestampToleranceMs) {
+        series.likelyArrivalMs = m_recorded.isEmpty() ? -1 : m_recorded.last().timeMs + clock.aheadMs;
+    }
 }
 
-std::int64_t OffsetHistory::risingIntervalMs() const {
-    constexpr std::ptrdiff_t kCompared = 3;
-    if (m_intervals.size() < kMinIntervals) {
-        return -1;
+ProgressSeries OffsetHistory::series(const PartitionOffsets& reading, ClockOffset clock,
+                                     std::int64_t recordsSinceMs) const {
+    ProgressSeries series{.measuredSinceMs = m_ends.first().timeMs,
+                          .intervalMs = intervals().usualMs(),
+                          .risingIntervalMs = m_recordedIntervals.risingMs()};
+    if (reading.logEnd < 0) {
+        return series;
     }
-    const auto first = m_intervals.end() - std::min(kCompared, std::ssize(m_intervals));
-    const auto isNoRise = [](std::int64_t before, std::int64_t after) {
-        return static_cast<double>(after) < kRisingFactor * static_cast<double>(before);
-    };
-    return std::adjacent_find(first, m_intervals.end(), isNoRise) == m_intervals.end() ? m_intervals.back() : -1;
+    if (reading.position() >= 0) {
+        series.commits = mergedCommits(clock, reading.shareStart < 0 ? recordsSinceMs : -1);
+    }
+    for (const auto& [timeMs, offset] : m_stampedEnds) {
+        if (m_tracksArrival && timeMs < series.measuredSinceMs) {
+            series.ends.addSample(timeMs, std::min(offset, m_ends.first().offset));
+        }
+    }
+    for (const OffsetPoint& point : m_ends.points()) {
+        series.ends.addPoint(point);
+    }
+    const auto position = std::max<std::int64_t>({reading.position(), m_log.logStart, 0});
+    if (position >= reading.logEnd || m_log.isCaughtUp || reading.shareLag == 0) {
+        return series;
+    }
+    series.unreadOffset = position;
+    if (m_log.oldest) {
+        dateUnreadRecord(*m_log.oldest, clock, series);
+    }
+    // Some clients commit the offset of the previous transaction's marker.
+    const bool mayBeAtMarker =
+        !m_log.oldest && position + 1 == reading.lastStable && reading.lastStable < reading.logEnd;
+    if (m_log.heldOffset >= 0 || reading.position() == reading.lastStable || mayBeAtMarker) {
+        series.unreadOffset = std::max(series.unreadOffset, reading.lastStable);
+        series.isInOpenTransaction = true;
+        series.isRecord = true;
+        if (m_log.transaction && isPlausibleTime(m_log.transaction->startMs) && clock.isKnown) {
+            series.arrivedByMs = m_log.transaction->startMs + clock.aheadMs;
+            // Without the record, it may be another producer's transaction that hangs.
+            series.arrivedAfterMs = m_log.oldest ? series.arrivedByMs : -1;
+        }
+    }
+    return series;
+}
+
+std::int64_t OffsetHistory::stampedEnd(std::int64_t timeMs) const {
+    const auto found = m_stampedEnds.find(timeMs);
+    return found != m_stampedEnds.end() ? found->second : -1;
+}
+
+std::int64_t OffsetHistory::lastCommitMs(ClockOffset clock) const {
+    const std::int64_t recordedMs = m_recorded.isEmpty() ? -1 : m_recordedIntervals.lastCommitMs() + clock.aheadMs;
+    return m_recorded.last().offset == m_polled.last().offset ? recordedMs
+                                                              : std::max(recordedMs, m_polledIntervals.lastCommitMs());
+}
+
+const CommitIntervals& OffsetHistory::intervals() const {
+    return m_recordedIntervals.usualMs() >= 0 ? m_recordedIntervals : m_polledIntervals;
 }
 
 const OffsetHistory& GroupHistory::of(const std::string& topic, std::int32_t partition) const {

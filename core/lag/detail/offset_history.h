@@ -1,68 +1,77 @@
 #pragma once
 
 #include "core/internal_topics/group_record.h"
+#include "core/lag/detail/cluster_clock.h"
 #include "core/lag/detail/log_probes.h"
+#include "core/lag/detail/progress_verdicts.h"
 
 namespace brokerscope {
 
-// A commit interval that is assumed until enough commits were seen. It is that of Kafka Streams.
-inline constexpr std::int64_t kAssumedCommitIntervalMs = 30'000;
-
-// One group's commits in one partition, and that partition's log ends, over time. Times are ms since 1970; times and
-// offsets are never negative, and -1 in a result means unknown. A value.
+// What the records of __consumer_offsets and our readings show of one group in one partition. The records' times are
+// by the coordinator's clock, and all others by ours. Times are ms since 1970; -1 in a result is unknown. A value.
 class OffsetHistory {
 public:
-    // Of the commits within one such period since 1970, only the last is kept.
-    static constexpr std::int64_t kResolutionMs = 10'000;
+    // Records before `completeSinceMs` may have been removed.
+    void addCommit(std::int64_t timeMs, std::int64_t offset, const RecordPlace& record, std::int64_t completeSinceMs);
+    void dropCommits();
+    // `isTopicFresh`: some partition of the topic has a record whose timestamp is the time of this reading.
+    void addReading(std::int64_t timeMs, const PartitionOffsets& reading, bool isTopicFresh);
+    void trim(std::size_t maxPoints);  // drops the oldest
 
-    struct Point {
-        std::int64_t timeMs = -1;
-        std::int64_t offset = -1;
-    };
+    // All of it by our clock, up to the latest reading. `recordsSinceMs`: every commit since then was added, or -1.
+    ProgressSeries series(const PartitionOffsets& reading, ClockOffset clock, std::int64_t recordsSinceMs) const;
 
-    void addCommit(Point commit, const RecordPlace& record);
-    // `commitsSinceMs`: addCommit() got every commit since then; -1: it may have missed any.
-    void addReading(std::int64_t timeMs, const PartitionOffsets& reading, std::int64_t commitsSinceMs);
-    // Drops the oldest.
-    void trim(std::size_t maxPoints);
-
-    // The offset that was committed at that time, and since when.
-    Point committedAt(std::int64_t timeMs) const;
-    Point firstCommit() const { return m_commits.empty() ? Point() : m_commits.front(); }
-    std::int64_t advancedMs() const { return m_commits.empty() ? -1 : m_commits.back().timeMs; }
-    // The latest log end that is known of that time or before.
-    Point endAt(std::int64_t timeMs) const;
-    // The first time at which the log end is known to have been above the offset.
-    std::int64_t timeOfEndAbove(std::int64_t offset) const;
+    const OffsetSeries& recorded() const { return m_recorded; }
+    const OffsetSeries& polled() const { return m_polled; }
+    const OffsetSeries& ends() const { return m_ends; }
+    const OffsetSeries& starts() const { return m_starts; }
+    // The log end at that time as the timestamps give it, if that time was looked up.
+    std::int64_t stampedEnd(std::int64_t timeMs) const;
+    bool tracksArrival() const { return m_tracksArrival; }  // the timestamps do
     // Of the latest probe; without what the readings since have outdated.
     const PartitionLog& log() const { return m_log; }
 
     // These count a repeated offset as a commit too.
     const RecordPlace& lastCommit() const { return m_lastCommit; }
-    std::int64_t usualIntervalMs() const;
-    // The latest interval if each is longer than the one before, as with a consumer whose polls grow; else -1.
-    std::int64_t risingIntervalMs() const;
+    std::int64_t lastCommitMs(ClockOffset clock) const;
+    const CommitIntervals& intervals() const;
 
 private:
-    void advance(Point commit);
+    void addProbe(std::int64_t timeMs, const PartitionOffsets& reading, bool isTopicFresh);
+    OffsetSeries mergedCommits(ClockOffset clock, std::int64_t recordsSinceMs) const;
+    void dateUnreadRecord(const UnreadRecord& record, ClockOffset clock, ProgressSeries& series) const;
 
-    std::vector<Point> m_commits;           // ascending by time; neighbours differ in their offset
-    std::vector<Point> m_ends;              // ascending by time
-    std::vector<std::int64_t> m_intervals;  // between the latest commits
-    std::int64_t m_lastCommitMs = -1;
+    OffsetSeries m_recorded;
+    CommitIntervals m_recordedIntervals;
     RecordPlace m_lastCommit;
+    OffsetSeries m_polled;
+    CommitIntervals m_polledIntervals;
+    OffsetSeries m_ends;
+    OffsetSeries m_starts;
+    std::map<std::int64_t, std::int64_t> m_stampedEnds;
+    bool m_tracksArrival = false;
     PartitionLog m_log;
     std::int64_t m_probedPosition = -1;
     std::int64_t m_probedEnd = -1;
 };
 
+// What the records show of a group's commits in all partitions, by the coordinator's clock.
+struct RecordedCommits {
+    std::int64_t firstMs = -1;
+    std::int64_t lastMs = -1;
+    std::int64_t longestPauseMs = 0;      // between two commits
+    std::int64_t resumedMs = -1;          // the end of that pause
+    std::int64_t sinceMs = -1;            // none since then is missing; -1: any may be
+    std::int64_t shiftMs = 0;             // what the timeline adds to these times
+    std::int64_t maxAheadMs = INT64_MAX;  // our clock, of that one: a record is seen after it is written
+    std::int32_t partition = -1;          // of __consumer_offsets
+    bool isCompacted = false;
+};
+
 struct GroupHistory {
     std::map<TopicAndPartition, OffsetHistory> partitions = {};
-    std::int64_t firstCommitMs = -1;
-    std::int64_t lastCommitMs = -1;
-    std::int64_t longestPauseMs = 0;   // between two commits
-    std::int64_t resumedMs = -1;       // the end of that pause
-    std::int64_t commitsSinceMs = -1;  // as for addReading()
+    RecordedCommits commits = {};
+    std::int64_t firstReadingMs = -1;
 
     const OffsetHistory& of(const std::string& topic, std::int32_t partition) const;  // an empty one if it has none
 };

@@ -1,21 +1,10 @@
 #include "core/lag/detail/partition_owners.h"
 
 #include "core/groups/group_moment.h"
+#include "core/lag/detail/cluster_clock.h"
 
 namespace brokerscope {
 namespace {
-
-// `current` is the index of a state with members.
-std::int64_t activeSince(const GroupLanes& lanes, std::size_t current) {
-    for (std::size_t at = current; at > 0; --at) {
-        if (lanes.states[at - 1].state == "Empty") {
-            return lanes.states[at].span.fromMs;
-        }
-    }
-    const StateInterval& first = lanes.states.front();
-    const bool wasRunning = first.evidence.source == EventSource::Describe && first.state == "Stable";
-    return wasRunning ? 0 : first.span.fromMs;
-}
 
 // A task reads the topics of its subtopology, and a connector is no topic.
 std::vector<std::string> topicsReadBy(const TimelineSnapshot& timeline, const AssignedTopic& assigned) {
@@ -56,10 +45,15 @@ PartitionOwners partitionOwners(const TimelineSnapshot& timeline, std::int64_t t
     }
     const std::string& state = lanes.states[current].state;
     const bool isRebalancing = !timeline.rebalances.empty() && timeline.rebalances.back().span.contains(timeMs);
-    PartitionOwners result{.isKnown = true,
-                           .hasMembers = state != "Empty",
-                           .isSettled = state == "Stable" && !isRebalancing,
-                           .activeSinceMs = activeSince(lanes, current)};
+    PartitionOwners result{
+        .isKnown = true, .hasMembers = state != "Empty", .isSettled = state == "Stable" && !isRebalancing};
+    if (!result.hasMembers && !lanes.members.empty()) {
+        for (const MemberInterval& member : lanes.members.back().intervals) {
+            if (member.topics != nullptr) {
+                result.formerTopics.insert(member.topics->begin(), member.topics->end());
+            }
+        }
+    }
     for (const MemberAt& at : membersAt(timeline, timeMs)) {
         const MemberLane& lane = lanes.members[static_cast<std::size_t>(at.member)];
         const MemberInterval& member = lane.intervals[at.interval];
@@ -78,6 +72,33 @@ PartitionOwners partitionOwners(const TimelineSnapshot& timeline, std::int64_t t
     const bool hasUnnamedTopic = result.topics.erase("") > 0;
     result.isSettled = result.isSettled && !hasUnnamedTopic && !result.topics.empty();
     return result;
+}
+
+std::vector<ActivePeriod> activePeriods(const TimelineSnapshot& timeline, std::int64_t aheadMs,
+                                        std::int64_t watchedSinceMs) {
+    std::vector<ActivePeriod> periods;
+    bool isActive = false;
+    bool isFirst = true;
+    for (const StateInterval& state : timeline.lanes.states) {
+        std::int64_t timeMs = state.span.fromMs;
+        if (state.state.empty() || !isPlausibleTime(timeMs)) {
+            continue;
+        }
+        if (state.evidence.source == EventSource::Offsets && timeMs < watchedSinceMs) {
+            timeMs = std::min(timeMs + aheadMs, watchedSinceMs);
+        }
+        const bool hasMembers = state.state != "Empty" && state.state != "Dead";
+        if (hasMembers && !isActive) {
+            const bool wasRunning =
+                isFirst && state.evidence.source == EventSource::Describe && state.state == "Stable";
+            periods.push_back({wasRunning ? 0 : timeMs});
+        } else if (!hasMembers && isActive) {
+            periods.back().toMs = timeMs;
+        }
+        isActive = hasMembers;
+        isFirst = false;
+    }
+    return periods;
 }
 
 }  // namespace brokerscope

@@ -2,6 +2,7 @@
 
 #include "core/groups/timeline_snapshot.h"
 #include "core/lag/detail/log_probes.h"
+#include "core/lag/detail/progress_verdicts.h"
 
 namespace brokerscope {
 
@@ -12,12 +13,17 @@ struct PartitionOwners {
     bool isKnown = false;               // the group's state is
     bool hasMembers = false;
     bool isSettled = false;  // the group is stable and all assignments are known, so the other partitions have no owner
-    std::int64_t activeSinceMs = 0;  // since when it has had members without a break; 0: for longer than is known
+    std::set<std::string> formerTopics = {};  // without members: those of the last one
 };
 
 PartitionOwners partitionOwners(const TimelineSnapshot& timeline, std::int64_t timeMs);
 
 // The partitions of an assignment in that group; for a streams group, those that its active tasks read.
 std::vector<TopicAndPartition> assignedPartitionKeys(const TimelineSnapshot& timeline, const Assignment& assignment);
+
+// When the group had members; from 0 if it had them before it was first seen. `aheadMs` is added to the times of the
+// records from before `watchedSinceMs`.
+std::vector<ActivePeriod> activePeriods(const TimelineSnapshot& timeline, std::int64_t aheadMs,
+                                        std::int64_t watchedSinceMs);
 
 }  // namespace brokerscope

@@ -3,6 +3,7 @@
 #include "core/base/saturated.h"
 #include "core/base/utf8.h"
 #include "core/records/batch_crc.h"
+#include "core/records/detail/masked_batch.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -86,6 +87,7 @@ public:
         }
         if (m_scan.record && m_scan.record->oddity.empty()) {
             m_scan.record->oddity = oddityOf(m_value, m_neighbours);
+            m_scan.lacksNeighbours = m_scan.record->oddity.empty() && m_neighbours.size() < kMinNeighbours;
         }
         return m_scan;
     }
@@ -95,8 +97,16 @@ private:
         const BatchHeader header = BatchHeader::read(entry.bytes);
         const auto control = header.isControl() ? firstControlRecord(m_reader, entry) : std::nullopt;
         if (m_committed.visit(header, control) == CommittedState::Visible) {
-            readRecords(entry, {std::max(m_from, header.baseOffset), header.maxTimestamp, header.producerId},
-                        header.lastOffset());
+            const UnreadRecord batch{.offset = std::max(m_from, header.baseOffset),
+                                     .timestamp =
+                                         m_from > header.baseOffset ? header.maxTimestamp : header.baseTimestamp,
+                                     .producerId = header.producerId,
+                                     .batchOffset = header.baseOffset};
+            if (!maskedBatchNote(entry.bytes, 0)) {
+                readRecords(entry, batch, header.lastOffset());
+            } else if (!m_scan.record && header.lastOffset() >= m_from) {
+                m_scan.record = batch;
+            }
         }
         m_scan.nextOffset = std::max(m_scan.nextOffset, header.nextOffset());
     }
@@ -109,7 +119,7 @@ private:
         }
         m_reader.open(entry);
         while (m_following < kNeighbours && m_reader.next() && !m_reader.record().isBroken) {
-            readRecord(m_reader.record(), batch.producerId);
+            readRecord(m_reader.record(), batch);
         }
         const bool hasError = std::ranges::count(m_reader.takeRemarks(), Severity::Error, &Diagnostic::severity) > 0;
         if (!m_scan.record && lastOffset >= m_from && hasError) {
@@ -118,14 +128,14 @@ private:
         }
     }
 
-    void readRecord(const RecordView& record, std::int64_t producerId) {
+    void readRecord(const RecordView& record, const UnreadRecord& batch) {
         const bool isNear = saturatedDifference(m_from, record.offset) <= std::int64_t{kNeighbours};
         if (record.offset < m_from && (!isNear || m_neighbours.size() >= kNeighbours)) {
             return;
         }
         ValueShape shape{valueFormat(record.value), record.value.bytes.size()};
         if (!m_scan.record && record.offset >= m_from) {
-            m_scan.record = UnreadRecord{record.offset, record.timestamp, producerId};
+            m_scan.record = UnreadRecord{record.offset, record.timestamp, batch.producerId, {}, batch.batchOffset};
             m_value = std::move(shape);
             return;
         }

@@ -12,12 +12,14 @@ struct UnreadRecord {
     std::int64_t offset = -1;
     std::int64_t timestamp = -1;  // ms since 1970, usually by the producer's clock; -1: none
     std::int64_t producerId = -1;
-    std::string oddity = {};  // how it differs from its neighbours, without its content; empty: it does not
+    std::string oddity = {};        // how it differs from its neighbours, without its content; empty: it does not
+    std::int64_t batchOffset = -1;  // the first of its batch
 };
 
 struct RecordScan {
     std::optional<UnreadRecord> record = {};
     std::int64_t nextOffset = -1;  // without a record: the offset after the last whole batch, at least `from`
+    bool lacksNeighbours = false;  // too few to compare the record with
 };
 
 // Finds the first record at or after `from` in the records of a Fetch response. Control batches and aborted

@@ -51,25 +51,30 @@ std::optional<std::int64_t> settle(const TimelineSnapshot& timeline, const Group
     std::int64_t lastCommitMs = -1;
     std::int64_t lateLag = 0;  // the highest of its partitions
     std::int64_t earlyLag = 0;
+    bool tracksArrival = false;
     for (const auto& [topic, partition] : assignedPartitionKeys(timeline, *intervals[at].assigned)) {
         const OffsetHistory& offsets = history.of(topic, partition);
-        const OffsetHistory::Point commit = offsets.committedAt(departure.timeMs);
+        const OffsetPoint commit = offsets.recorded().at(departure.timeMs - history.commits.shiftMs);
         if (commit.offset <= 0) {
             continue;
         }
-        if (offsets.endAt(lateMs).timeMs != lateMs) {
+        const std::int64_t lateEnd = offsets.stampedEnd(lateMs);
+        if (lateEnd < 0) {
             return std::nullopt;
         }
-        lastCommitMs = std::max(lastCommitMs, commit.timeMs);
-        lateLag = std::max(lateLag, offsets.endAt(lateMs).offset - commit.offset);
-        earlyLag = std::max(earlyLag, offsets.endAt(earlyMs).offset - commit.offset);
+        lastCommitMs = std::max(lastCommitMs, commit.timeMs + history.commits.shiftMs);
+        lateLag = std::max(lateLag, lateEnd - commit.offset);
+        earlyLag = std::max(earlyLag, offsets.stampedEnd(earlyMs) - commit.offset);
+        // Or the consumer's own commits show that the timestamps were those of the time.
+        tracksArrival = tracksArrival || offsets.tracksArrival() || offsets.stampedEnd(earlyMs) <= commit.offset;
     }
     if (lastCommitMs >= 0 && lateLag == 0) {
         return kNothingWaited;
     }
     // One offset may be a marker. A member that kept records waiting for longer than a session was alive.
-    const bool fitsSession = lateLag > 1 && (earlyLag <= 1 || lastCommitMs > earlyMs) && lastCommitMs < lateMs;
-    const bool usedToCommit = lastCommitMs > std::max(departure.joinedMs, history.commitsSinceMs);
+    const bool fitsSession =
+        tracksArrival && lateLag > 1 && (earlyLag <= 1 || lastCommitMs > earlyMs) && lastCommitMs < lateMs;
+    const bool usedToCommit = lastCommitMs > std::max(departure.joinedMs, history.commits.sinceMs);
     return fitsSession && usedToCommit && !isBriefEmptying(timeline, departure) ? std::optional(lastCommitMs)
                                                                                 : std::nullopt;
 }
@@ -103,7 +108,7 @@ std::set<std::int64_t> departureProbeTimes(const TimelineSnapshot& timeline) {
 
 void settleDepartures(const TimelineSnapshot& timeline, const GroupHistory& history, SettledDepartures& settled) {
     // Without the records of the commits, a last one before a clean close may have been missed.
-    if (history.lastCommitMs < 0) {
+    if (history.commits.lastMs < 0) {
         return;
     }
     for (const GroupIncident& incident : timeline.incidents) {

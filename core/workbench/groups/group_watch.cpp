@@ -1,5 +1,6 @@
 #include "core/workbench/groups/group_watch.h"
 
+#include "core/cluster/group_requests.h"
 #include "core/groups/group_config_events.h"
 #include "core/internal_topics/group_type.h"
 #include "core/net/connection.h"
@@ -52,7 +53,8 @@ GroupWatch::GroupWatch(Workbench& workbench, const SchemaRegistry& registry, Gro
     , m_poll(workbench.pollGroups(watchedPoll(m_options)))
     , m_beganMs(currentTime().wallMs)
     , m_timed(ExchangeId{workbench.exchanges()->status().appended}) {
-    m_status.isCatchingUp = m_options.isReadingRecords && m_options.recordsSinceMs.has_value();
+    m_status.isCatchingUp =
+        m_options.isReadingRecords && m_options.recordsSinceMs.has_value() && !m_options.defersRecords;
     m_poll->setNotice([this] { noticed(); });
 }
 
@@ -96,6 +98,7 @@ std::vector<GroupEvent> GroupWatch::suspend() {
 
 void GroupWatch::resume() {
     m_isCancelled = false;
+    m_deniedUntil = {};
     m_topics.clear();
     m_options.poll.calmMs = m_calmMs;
     m_poll = m_workbench.pollGroups(watchedPoll(m_options));
@@ -202,7 +205,14 @@ void GroupWatch::takePoll(const GroupPollNews& news, std::vector<GroupEvent>& ev
     const Exchange& exchange = *std::get<std::shared_ptr<const Exchange>>(news);
     m_sources.exchange(exchange, events);
     m_status.isListed = m_status.isListed || (exchange.apiKey == api_key::kListGroups && exchange.errors.isEmpty());
-    if (exchange.apiKey == api_key::kMetadata && m_tail == nullptr && m_options.isReadingRecords) {
+    m_status.pollBytes += exchange.requestBytes() + exchange.responseBytes();
+    if (exchange.apiKey == api_key::kListGroups && m_groupsListedNs < 0 && m_status.offsetsPartitions == 0 &&
+        !listedGroups(m_registry, exchange, m_options.choice, {}).groups.empty()) {
+        m_groupsListedNs = exchange.times.lastByteNs;
+    }
+    if (exchange.apiKey == api_key::kMetadata && m_tail == nullptr && m_options.isReadingRecords &&
+        std::chrono::steady_clock::now() >= m_deniedUntil) {
+        m_mustHaveTopic = m_groupsListedNs >= 0 && exchange.times.sentNs > m_groupsListedNs;
         followRecords();
     }
     if (m_tail == nullptr && m_status.isTopicRefused) {
@@ -259,7 +269,6 @@ void GroupWatch::endPass() {
     if (currentTime().wallMs - m_passBeganMs <= kRecentMs || ++m_passes == kMostPasses) {
         endPast();
     }
-    m_options.recordsSinceMs = std::max(*m_options.recordsSinceMs, m_passBeganMs - kClockMarginMs);
     followRecords();
 }
 
@@ -282,27 +291,54 @@ void GroupWatch::narrow() {
     const auto partition = onlyPartition();
     const GroupStateReplay* const replay = partition ? m_sources.replay(*partition) : nullptr;
     if (replay == nullptr || m_tailPartition || m_status.isCatchingUp || m_status.offsetsPartitions == 1 ||
-        m_isResuming || !m_problems.text().empty()) {
+        m_options.defersRecords || m_isResuming || !m_problems.text().empty()) {
         return;
     }
-    FetchOptions fetch;
-    fetch.from = FetchFrom::Offset;
-    fetch.value = replay->counts().lastOffset + 1;
-    read(std::move(fetch));
+    read({});
+}
+
+void GroupWatch::noteMissingTopic(const TopicInfo* topic) {
+    const std::int16_t code = topic != nullptr ? topic->errorCode : std::int16_t{0};
+    const bool isDenied = code == error_code::kTopicAuthorizationFailed;
+    const bool isUnknown = code == error_code::kUnknownTopicOrPartition;
+    // It is made with the first group: what is in it then was written since.
+    m_isTopicNew = m_isTopicNew || isUnknown;
+    m_status.recordsProblem = code != 0 ? m_registry.errorName(code) : "__consumer_offsets does not exist yet";
+    m_status.isTopicRefused = isDenied || (isUnknown && m_mustHaveTopic);
+    if (m_status.isTopicRefused) {
+        m_status.recordsProblem += isDenied ? ": not authorised to READ topic __consumer_offsets"
+                                            : ": the cluster has groups, but hides __consumer_offsets";
+        m_lostSinceMs = m_lostSinceMs.value_or(currentTime().wallMs);
+    }
+}
+
+void GroupWatch::follow(std::map<std::int32_t, std::int64_t> starts, std::vector<GroupEvent>& events) {
+    for (const auto& [partition, offset] : m_followed) {
+        if (!starts.contains(partition)) {
+            m_problems.seen(partition);
+            m_sources.recordsBlind(partition, m_status.offsetsPartitions, currentTime().wallMs,
+                                   "its records are not read, to save traffic", events);
+        }
+    }
+    m_followed = std::move(starts);
+    stopTail();
+    followRecords();
+}
+
+void GroupWatch::takePast(const FetchPiece& chunk, bool isFirst, std::vector<GroupEvent>& events) {
+    if (isFirst) {
+        m_sources.recordsTruncated(chunk.partition);
+    }
+    timeFetches();
+    const std::uint64_t before = recordsOf(chunk.partition);
+    m_sources.records(chunk.partition, chunk.records, events);
+    m_status.records += recordsOf(chunk.partition) - before;
 }
 
 void GroupWatch::followRecords() {
     const TopicInfo* topic = m_sources.offsetsTopic();
     if (topic == nullptr || topic->partitions.empty()) {
-        // It is made with the first group: what is in it then was written since.
-        m_isTopicNew = m_isTopicNew || (topic != nullptr && topic->errorCode == error_code::kUnknownTopicOrPartition);
-        m_status.recordsProblem = topic != nullptr && topic->errorCode != 0 ? m_registry.errorName(topic->errorCode)
-                                                                            : "__consumer_offsets does not exist yet";
-        m_status.isTopicRefused = topic != nullptr && topic->errorCode == error_code::kTopicAuthorizationFailed;
-        if (m_status.isTopicRefused) {
-            m_status.recordsProblem += ": not authorised to READ topic __consumer_offsets";
-            m_lostSinceMs = m_lostSinceMs.value_or(currentTime().wallMs);
-        }
+        noteMissingTopic(topic);
         return;
     }
     m_status.isTopicRefused = false;
@@ -311,6 +347,9 @@ void GroupWatch::followRecords() {
     m_status.preferredLeaders.clear();
     for (const PartitionInfo& partition : topic->partitions) {
         m_status.preferredLeaders.push_back(partition.replicas.empty() ? -1 : partition.replicas.front());
+    }
+    if (m_options.defersRecords && m_followed.empty()) {
+        return;
     }
     FetchOptions fetch;
     m_passBeganMs = currentTime().wallMs;
@@ -327,15 +366,30 @@ void GroupWatch::followRecords() {
     read(std::move(fetch));
 }
 
-void GroupWatch::read(FetchOptions fetch) {
+void GroupWatch::stopTail() {
     if (m_tail != nullptr) {
-        m_tail->setNotice(nullptr);
+        m_tail->setNotice(nullptr);  // waits for a notice that is under way, which takes the mutex
         m_tail->cancel();
+        const std::lock_guard lock(m_mutex);
+        m_tail = nullptr;
+    }
+}
+
+void GroupWatch::read(FetchOptions fetch) {
+    stopTail();
+    fetch.startOffsets = m_followed;
+    for (std::int32_t partition = 0; partition < m_status.offsetsPartitions; ++partition) {
+        if (recordsOf(partition) > 0) {
+            fetch.startOffsets[partition] = m_sources.replay(partition)->counts().lastOffset + 1;
+        }
+        if (m_followed.contains(partition) && std::ssize(m_followed) < m_status.offsetsPartitions) {
+            fetch.partitions.insert(partition);
+        }
     }
     fetch.topic = kOffsetsTopic;
     fetch.isInternal = true;
     fetch.follow = !m_status.isCatchingUp;
-    fetch.partition = m_tailPartition = onlyPartition();
+    fetch.partition = m_tailPartition = m_options.defersRecords ? std::nullopt : onlyPartition();
     const auto tail = m_workbench.fetch(std::move(fetch));
     tail->setNotice([this] { noticed(); });
     const std::lock_guard lock(m_mutex);
@@ -351,7 +405,11 @@ bool GroupWatch::takeRecords(std::vector<GroupEvent>& events) {
     }
     const auto piece = m_tail->next();
     timeFetches();
+    if (m_status.isCatchingUp && m_passes == 0) {
+        m_status.past = m_tail->progress();
+    }
     if (piece) {
+        m_status.recordBytes += piece->records.size();
         takePiece(*piece, events);
         narrow();
         return true;
@@ -406,13 +464,13 @@ void GroupWatch::endRecords(const FetchStream::End& end, std::vector<GroupEvent>
         }
     }
     // The next look at the topic begins anew: what was not allowed may be by then.
-    m_tail->setNotice(nullptr);  // waits for a notice that is under way, which takes the mutex
-    const std::lock_guard lock(m_mutex);
-    m_tail = nullptr;
+    stopTail();
+    m_deniedUntil = std::chrono::steady_clock::now() + std::chrono::milliseconds(m_denials.nextMs());
 }
 
 void GroupWatch::resumed(std::vector<GroupEvent>& events) {
     m_isResuming = false;
+    m_denials.reset();
     m_lostSinceMs.reset();
     for (std::int32_t partition = 0; partition < m_status.offsetsPartitions; ++partition) {
         if (m_problems.has(partition)) {
@@ -428,6 +486,9 @@ std::uint64_t GroupWatch::recordsOf(std::int32_t partition) const {
 }
 
 void GroupWatch::recordsLost(std::int32_t partition, const FetchProblem& problem, std::vector<GroupEvent>& events) {
+    if (m_options.defersRecords && !m_followed.contains(partition)) {
+        return;
+    }
     const std::string why = problem.error.text();
     m_problems.lost(partition, why);
     m_lostSinceMs = m_lostSinceMs.value_or(currentTime().wallMs - problem.lastedMs);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/cluster/detail/denial_backoff.h"
 #include "core/cluster/fetch_options.h"
 #include "core/cluster/group_poll_options.h"
 #include "core/groups/group_sources.h"
@@ -31,6 +32,7 @@ struct GroupWatchOptions {
     std::optional<std::int64_t> recordsSinceMs;
     // The proxy's exchanges after this one are events too; absent: those from now on.
     std::optional<ExchangeId> proxiedAfter = {};
+    bool defersRecords = false;  // the polls begin at once, and only the partitions given to follow() are read
 };
 
 struct GroupWatchStatus {
@@ -45,6 +47,9 @@ struct GroupWatchStatus {
     std::string recordsProblem;          // why not all records are read; empty: they are, or are not wanted
     std::string pastProblem;             // why not all of the past was read; empty: it was, or is not wanted
     std::vector<std::int32_t> preferredLeaders = {};  // by partition of __consumer_offsets; -1: none
+    std::uint64_t pollBytes = 0;                      // of requests and responses
+    std::uint64_t recordBytes = 0;                    // without those of takePast()
+    FetchProgress past = {};                          // while it catches up
 };
 
 // Groups of a live cluster as events: describe answers at a pace, and the records of __consumer_offsets as the
@@ -76,6 +81,11 @@ public:
     std::vector<GroupEvent> suspend();
     void resume();
 
+    // With `defersRecords`. The partitions of __consumer_offsets to follow, each with the offset to begin at.
+    void follow(std::map<std::int32_t, std::int64_t> starts, std::vector<GroupEvent>& events);
+    // Records of a partition that is not followed yet. With `isFirst`, what it has said so far is forgotten.
+    void takePast(const FetchPiece& chunk, bool isFirst, std::vector<GroupEvent>& events);
+
 private:
     void noticed();
     void takePoll(const GroupPollNews& news, std::vector<GroupEvent>& events);
@@ -88,6 +98,8 @@ private:
     void followRecords();
     std::optional<std::int32_t> onlyPartition() const;
     void read(FetchOptions fetch);
+    void stopTail();
+    void noteMissingTopic(const TopicInfo* topic);
     void narrow();
     bool takeRecords(std::vector<GroupEvent>& events);
     void takePiece(const FetchPiece& piece, std::vector<GroupEvent>& events);
@@ -118,6 +130,11 @@ private:
     std::optional<std::int32_t> m_tailPartition;                      // nothing: the tail reads all
     bool m_mayUseHash = true;                                         // to choose the partition of a pass
     std::map<std::string, GroupEvent> m_pastSessions;                 // by group, until its first record
+    std::map<std::int32_t, std::int64_t> m_followed;
+    DenialBackoff m_denials;  // of reading the records
+    std::chrono::steady_clock::time_point m_deniedUntil;
+    std::int64_t m_groupsListedNs = -1;  // when a broker first listed a group; -1: none has
+    bool m_mustHaveTopic = false;        // the latest Metadata request was sent after that
     bool m_hasLearntNames = false;
     bool m_isTopicNew = false;  // __consumer_offsets was not there when the watch began
 

@@ -136,7 +136,7 @@ Qt::ItemFlags GroupListModel::flags(const QModelIndex& index) const {
 
 QString GroupListModel::toolTip(const GroupHealth& entry) const {
     const GroupListing& listing = entry.listing;
-    QStringList lines{QString::fromStdString(listing.group), entry.summary(), groupKeywords(listing.row)};
+    QStringList lines{QString::fromStdString(listing.group), healthSummary(entry), groupKeywords(listing.row)};
     if (listing.row.coordinator >= 0) {
         lines.append(tr("coordinator: broker %1").arg(listing.row.coordinator));
     }
@@ -159,12 +159,12 @@ QVariant GroupListModel::data(const QModelIndex& index, int role) const {
         case Qt::ToolTipRole:
             return toolTip(*entry);
         case Qt::AccessibleTextRole:
-            return QStringLiteral("%1, %2").arg(QString::fromStdString(entry->listing.group), entry->summary());
+            return QStringLiteral("%1, %2").arg(QString::fromStdString(entry->listing.group), healthSummary(*entry));
         case Qt::DisplayRole:
         case GroupRole:
             return QString::fromStdString(entry->listing.group);
         case SummaryRole:
-            return entry->summary();
+            return healthSummary(*entry);
         case SectionRole:
             return static_cast<int>(entry->section());
         case UrgentRole:

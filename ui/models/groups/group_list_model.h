@@ -18,7 +18,7 @@ class GroupListModel : public QAbstractItemModel {
 public:
     enum Role : int {
         GroupRole = Qt::UserRole + 1,  // QString: the group's id; invalid for a heading
-        SummaryRole,                   // QString: GroupHealth::summary()
+        SummaryRole,                   // QString: healthSummary()
         SectionRole,                   // int: GroupHealth::Section, of a heading too
         UrgentRole,                    // bool
         KeywordsRole,                  // QString: its state and type

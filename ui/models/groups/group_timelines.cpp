@@ -27,17 +27,6 @@ SharedTimeline GroupTimelines::timeline(const std::string& group) const {
     return found == m_timelines.end() ? nullptr : found->second;
 }
 
-int GroupTimelines::rebalances(const std::string& group, std::int64_t fromMs) const {
-    const SharedTimeline found = timeline(group);
-    if (found == nullptr) {
-        return 0;
-    }
-    const RebalanceList& all = found->rebalances;
-    const auto first =
-        std::ranges::lower_bound(all, fromMs, {}, [](const Rebalance& rebalance) { return rebalance.span.fromMs; });
-    return static_cast<int>(all.end() - first);
-}
-
 std::string GroupTimelines::mostActive(const std::vector<GroupListing>& groups) const {
     const auto found = std::ranges::max_element(groups, {}, [this](const GroupListing& listing) {
         const SharedTimeline known = timeline(listing.group);
@@ -65,17 +54,6 @@ std::pair<std::string, const GroupIncident*> GroupTimelines::loggedTimeout() con
         }
     }
     return found;
-}
-
-bool GroupTimelines::isFlapping(const std::string& group, std::int64_t nowMs) const {
-    int later = 0;
-    for (int period = 1; period <= kFlappingPeriods; ++period) {
-        const int since = rebalances(group, nowMs - period * kFlappingPeriodMs);
-        if (since == std::exchange(later, since)) {
-            return false;
-        }
-    }
-    return true;
 }
 
 QString GroupTimelines::rebalanceNews(const TimelineEvent& event, std::int64_t nowMs) const {

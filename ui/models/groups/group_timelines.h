@@ -18,10 +18,6 @@ class GroupTimelines : public QObject {
     Q_OBJECT
 
 public:
-    // A group flaps while it has rebalanced in each of so many last periods: a rolling restart is over sooner.
-    static constexpr int kFlappingPeriods = 5;
-    static constexpr std::int64_t kFlappingPeriodMs = 2 * 60'000;
-
     using QObject::QObject;
 
     // Everything so far is forgotten.
@@ -31,14 +27,11 @@ public:
     // Null: nothing was said about it.
     SharedTimeline timeline(const std::string& group) const;
     const std::map<std::string, SharedTimeline, std::less<>>& all() const { return m_timelines; }
-    // How many rebalances were seen, and how many of them began at `fromMs` or later. 0: none, or no timeline.
-    int rebalances(const std::string& group, std::int64_t fromMs = 0) const;
     // Of the groups with members, if any, the one that rebalanced last, else the largest; empty for an empty list.
     std::string mostActive(const std::vector<GroupListing>& groups) const;
     // The group and departure that somebody who opens logs most likely looks for: the latest timeout, preferring a poll
     // timeout and one that a client's log has. Null: text logs show none. Valid until the next news.
     std::pair<std::string, const GroupIncident*> loggedTimeout() const;
-    bool isFlapping(const std::string& group, std::int64_t nowMs) const;
     // "payments is rebalancing: c-3 joined"; empty unless the event is the recent start of a rebalance.
     QString rebalanceNews(const TimelineEvent& event, std::int64_t nowMs) const;
 

@@ -4,12 +4,9 @@
 #include "core/text/group_report.h"
 #include "core/workbench/groups/detail/watched_cluster.h"
 #include "ui/charts/line_chart.h"
-#include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/groups/group_list_model.h"
 #include "ui/models/groups/group_timelines.h"
-#include "ui/models/message/open_document.h"
-#include "ui/pages/groups/evidence_field.h"
 #include "ui/pages/groups/group_details.h"
 #include "ui/pages/groups/group_facts.h"
 #include "ui/pages/groups/group_findings_list.h"
@@ -24,7 +21,6 @@
 #include "ui/pages/groups/timeline_export.h"
 #include "ui/pages/groups/timeline_tips.h"
 #include "ui/pages/groups/unlisted_findings_bar.h"
-#include "ui/pages/parts/cited_field.h"
 #include "ui/style/metrics.h"
 #include "ui/timeline/timeline_view.h"
 #include "ui/widgets/empty_page.h"
@@ -288,9 +284,16 @@ void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
     if (now.groups != before.groups) {
         takeListings(now.groupsWithLag());
     }
+    takeLags(now.newLags);
+    if (now.rebuiltGroups.contains(m_group)) {
+        m_now.reset();  // so that it is shown anew
+    }
     m_timelines->take(now.news);
-    if (!now.newLags.empty()) {
-        takeLags(now.newLags);
+    // Only the history shows which group rebalanced last.
+    const PastRecordsStatus& history = now.cluster.history;
+    if (m_isChoiceOurs && history.isComplete && !before.cluster.history.isComplete && !history.isRequested) {
+        m_provisionalUntilMs = nowMs() + kProvisionalMs;
+        takeListings(now.groupsWithLag());
     }
     if (now.findings != before.findings || now.groups != before.groups) {
         m_findings->setFindings(now.findingsOf(m_group));
@@ -476,8 +479,7 @@ void GroupsPage::tick() {
 
 void GroupsPage::refreshList() {
     m_listedMs = m_feed->nowMs();
-    m_picker->setGroups(
-        assessGroups(m_feed->snapshot(), *m_timelines, m_feed->isLive() ? std::optional(m_listedMs) : std::nullopt));
+    m_picker->setGroups(assessGroups(m_feed->snapshot(), m_feed->isLive() ? std::optional(m_listedMs) : std::nullopt));
 }
 
 void GroupsPage::refreshAll() {
@@ -533,36 +535,6 @@ void GroupsPage::setIdleText(const QString& nextStep, const QString& action) {
 
 void GroupsPage::focusFilter() {
     m_picker->focusFilter();
-}
-
-void GroupsPage::showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document) {
-    m_tables->showEvidence(title, document);
-    if (document != nullptr && !selectCitedField(m_tables->inspector(), m_evidenceField)) {
-        selectEvidenceField(m_tables->inspector().fieldTree(), *document, group(), m_evidenceMember, m_evidenceOffset);
-    }
-}
-
-void GroupsPage::followEvidence() {
-    const auto evidence = m_view->evidence() ? m_view->evidence() : details().firstEvidence();
-    if (evidence && current() != nullptr && m_tables->table() == GroupTables::Table::Evidence) {
-        askForEvidence(*evidence);
-    }
-}
-
-void GroupsPage::askForEvidence(const EventEvidence& evidence, const QString& field) {
-    m_tables->setTable(GroupTables::Table::Evidence);
-    MemberIndex member = MemberIndex::None;
-    if (const auto& row = m_view->selection().row; row && row->kind == LaneKind::Member) {
-        member = MemberIndex{row->index};
-    }
-    if (const Rebalance* rebalance = m_view->currentRebalance()) {
-        const auto trigger = std::ranges::find(rebalance->triggers, evidence, &RebalanceTrigger::evidence);
-        member = trigger != rebalance->triggers.end() ? trigger->member : member;
-    }
-    m_evidenceMember = current() != nullptr ? QString::fromStdString(memberName(current()->lanes, member)) : QString();
-    m_evidenceField = field;
-    m_evidenceOffset = evidence.record.offset;
-    Q_EMIT evidenceWanted(evidence, isFieldOfRequest(field));
 }
 
 bool GroupsPage::saveAs(TimelineBar::Export kind, const QString& path) {

@@ -1,6 +1,8 @@
 #include "ui/pages/groups/groups_source_bar.h"
 
+#include "core/investigation/detail/cluster_source.h"
 #include "core/workbench/groups/group_watch.h"
+#include "ui/pages/parts/exchange_texts.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/job_marker.h"
 
@@ -34,6 +36,12 @@ GroupsSourceBar::GroupsSourceBar(QWidget* parent)
     m_state->setForegroundRole(QPalette::PlaceholderText);
     m_state->setToolTip(tr("How far back the timelines are rebuilt from __consumer_offsets"));
     layout->addWidget(m_state);
+    m_allHistory = new QPushButton(this);
+    m_allHistory->setToolTip(
+        tr("To save traffic, history is read only for the selected group and for groups that may have "
+           "a problem. This reads the rest, and then follows all of __consumer_offsets."));
+    connect(m_allHistory, &QPushButton::clicked, this, &GroupsSourceBar::allHistoryWanted);
+    layout->addWidget(m_allHistory);
     setWatching(true);
     m_logZone = new QPushButton(this);
     m_logZone->setToolTip(tr("Set the zone of log times that have none"));
@@ -123,7 +131,30 @@ void GroupsSourceBar::showButtons() {
         action->setVisible(isLive);
     }
     m_state->setVisible(isLive);
-    m_state->setText((m_isWatching ? tr("Live · %1") : tr("Paused · %1")).arg(m_history->title()));
+    m_state->setText((m_isWatching ? tr("Live · %1") : tr("Paused · %1"))
+                         .arg(m_historyState.isEmpty() ? m_history->title() : m_historyState));
+    m_allHistory->setVisible(isLive && m_isWatching && !m_allHistory->text().isEmpty());
+}
+
+void GroupsSourceBar::setHistory(const PastRecordsStatus& history) {
+    const bool isPartial = history.isDeferred && !history.isComplete;
+    if (history.isLoading && history.isRequested && history.missingBytes > 0) {
+        m_historyState =
+            tr("%1 of %2")
+                .arg(bytesCountText(history.readBytes), bytesCountText(history.readBytes + history.missingBytes));
+    } else if (history.isLoading) {
+        m_historyState = tr("Loading history…");
+    } else if (isPartial) {
+        m_historyState = history.commitsSinceMs.empty() ? tr("Polling only") : tr("History: partial");
+    } else {
+        m_historyState.clear();
+    }
+    if (!isPartial || history.isRequested || history.missingBytes == 0) {
+        m_allHistory->setText({});
+    } else if (!history.isLoading) {
+        m_allHistory->setText(tr("Load all history (%1)").arg(bytesCountText(history.missingBytes)));
+    }
+    showButtons();
 }
 
 void GroupsSourceBar::setWatching(bool isWatching) {

@@ -12,6 +12,8 @@ class QPushButton;
 
 namespace brokerscope {
 
+struct PastRecordsStatus;
+
 // The state of the source: the history of a watch, progress and log zone of files. It also has the actions of a watch.
 // GUI thread.
 class GroupsSourceBar : public QWidget {
@@ -28,6 +30,7 @@ public:
     void setLive(bool isThere);
     void setRecording(bool isRecording, const QString& tip = {});
     void setLogZone(const QString& zone);  // empty: no log needs one
+    void setHistory(const PastRecordsStatus& history);
     void setWatching(bool isWatching);
     bool isWatching() const { return m_isWatching; }
     static constexpr std::chrono::hours kDefaultPast{1};
@@ -41,6 +44,7 @@ Q_SIGNALS:
     void saveRequested();
     void resetRequested();
     void logZoneWanted();
+    void allHistoryWanted();
     void cancelWanted();
     void watchingWanted(bool isWanted);
     void recordWanted(bool isWanted);
@@ -55,6 +59,8 @@ private:
     QPushButton* m_record = nullptr;
     QAction* m_reset = nullptr;
     QPushButton* m_logZone = nullptr;
+    QPushButton* m_allHistory = nullptr;
+    QString m_historyState;  // in place of the period; empty: all of that is read
     QMenu* m_history = nullptr;
     QMenu* m_polling = nullptr;
     QLabel* m_state = nullptr;

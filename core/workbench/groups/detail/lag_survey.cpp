@@ -1,125 +1,169 @@
 #include "core/workbench/groups/detail/lag_survey.h"
 
 #include "core/investigation/detail/investigation.h"
-#include "core/lag/detail/lag_query.h"
 #include "core/net/connection.h"
-#include "core/workbench/groups/group_watch.h"
+#include "core/workbench/groups/detail/history_reader.h"
 #include "core/workbench/workbench.h"
+
+#include <fmt/format.h>
+#include <thread>
 
 namespace brokerscope {
 namespace {
 
 constexpr std::int64_t kSurveyedHistoryMs = 3'600'000;
-constexpr std::chrono::milliseconds kHistoryWait{50};
+constexpr std::chrono::milliseconds kSurveyStep{5};
+constexpr std::int64_t kDescribeMsPerGroup = 50;
+constexpr std::chrono::seconds kMaxHistorySilence{10};
 
-// Hands an investigation what its caller has read.
+// Starts from a survey's events, and watches the groups only if the first reading leaves something open.
 class SurveyedCluster : public ClusterSource {
 public:
-    ClusterNews next(const InvestigationSnapshot& /*latest*/, std::chrono::milliseconds /*timeout*/) override {
-        return std::exchange(news, {});
+    SurveyedCluster(Workbench& workbench, const SchemaRegistry& registry, const GroupSurveyResult& survey,
+                    const LagSurveyOptions& options)
+        : m_workbench(workbench), m_registry(registry), m_options(options), m_lag(workbench, registry, m_budget) {
+        for (const SurveyedGroup& group : survey.groups) {
+            if (group.isThere) {
+                m_result.groups[group.group].offsets.group = group.group;
+            }
+        }
+        std::ranges::copy_if(survey.events, std::back_inserter(m_surveyed),
+                             [this](const GroupEvent& event) { return m_result.groups.contains(event.group); });
     }
 
-    ClusterNews news;
-};
+    ClusterNews next(const InvestigationSnapshot& latest, std::chrono::milliseconds timeout) override {
+        ClusterNews news{std::exchange(m_surveyed, {}), {}, {.history = {.isDeferred = true}}};
+        if (!news.events.empty()) {
+            return news;
+        }
+        takeVerdicts(latest);
+        std::this_thread::sleep_for(timeout);
+        if (m_watch && m_history) {
+            news.events = m_watch->next({});
+            readHistory(*m_watch, *m_history, latest, news);
+        }
+        // `latest` does not show yet that the history is being read.
+        if (!news.status.history.isLoading || latest.cluster.history.isLoading) {
+            news.status.hasAllLag = m_lag.readAll(latest, m_options, currentTime().wallMs, news);
+        }
+        for (const TimedOffsets& reading : news.offsets) {
+            m_result.groups[reading.offsets.group].offsets = reading.offsets;
+        }
+        return news;
+    }
 
-class SurveyAnalysis {
-public:
-    explicit SurveyAnalysis(const SchemaRegistry& registry)
-        : m_investigation(registry, {.cluster = m_source}, {.goal = InvestigationGoal::Events}) {}
-
-    const InvestigationSnapshot& take(ClusterNews news) {
-        m_source->news = std::move(news);
-        m_investigation.step({});
-        return *m_investigation.snapshot();
+    Result<LagSurvey> takeResult() {
+        if (const std::optional<Error>& failed = m_lag.failure()) {
+            return tl::unexpected(*failed);
+        }
+        std::size_t open = 0;
+        bool lacksHistory = false;
+        std::string clock;
+        for (const auto& [group, lag] : m_result.groups) {
+            if (lag.status != nullptr) {
+                open += lag.status->worst == LagState::Unknown && lag.status->needs.readings ? 1 : 0;
+                lacksHistory = lacksHistory || lag.status->needs.history;
+                clock = clock.empty() ? clockOffsetText(lag.status->clockAheadMs) : clock;
+            }
+        }
+        if (!m_historyProblem.empty()) {
+            m_result.notices.push_back("The verdicts come from polling alone, without __consumer_offsets: " +
+                                       m_historyProblem);
+        } else if (lacksHistory) {
+            m_result.notices.emplace_back(
+                "The history of some groups was not read, to save traffic: bscope findings reads all");
+        }
+        if (open > 0) {
+            m_result.notices.push_back(fmt::format("The verdict on {} {} is still open: observe for longer with --for",
+                                                   open, open == 1 ? "group" : "groups"));
+        }
+        if (!clock.empty()) {
+            m_result.notices.push_back(clock);
+        }
+        return std::move(m_result);
     }
 
 private:
-    std::shared_ptr<SurveyedCluster> m_source = std::make_shared<SurveyedCluster>();
-    Investigation m_investigation;
-};
-
-// Up to `untilMs`. Returns since when it got every commit; -1: it did not.
-std::int64_t addHistory(Workbench& workbench, const SchemaRegistry& registry, const std::set<std::string>& groups,
-                        std::int64_t untilMs, SurveyAnalysis& analysis) {
-    const ClusterSettings& settings = workbench.settings();
-    GroupWatchOptions options;
-    options.choice = settings.schemas;
-    options.poll.groups = groups;
-    options.recordsSinceMs = untilMs - kSurveyedHistoryMs;
-    GroupWatch watch(workbench, registry, options, settings.limits);
-    const auto deadline = std::chrono::steady_clock::now() + settings.timeout / 3;
-    while (watch.status().isCatchingUp && !watch.problem() && std::chrono::steady_clock::now() < deadline) {
-        std::vector<GroupEvent> events = watch.next(kHistoryWait);
-        std::erase_if(events, [untilMs](const GroupEvent& event) { return event.timeMs > untilMs; });
-        analysis.take({std::move(events), {}, {}});
+    bool wantsHistory(const LagStatus& status) const {
+        const auto lacksRate = [](const PartitionVerdict& one) { return one.writtenPerHour > 0 && !one.owner.empty(); };
+        return status.needs.readings || status.needs.history ||
+               (m_options.isDetailed && std::ranges::any_of(status.partitions, lacksRate));
     }
-    const GroupWatchStatus status = watch.status();
-    const bool isComplete = !status.isCatchingUp && status.pastProblem.empty() && status.recordsProblem.empty();
-    return isComplete ? untilMs - kSurveyedHistoryMs : -1;
-}
 
-bool needsHistory(const LagStatus& status, bool wantsRates) {
-    return std::ranges::any_of(status.partitions, [wantsRates](const PartitionVerdict& one) {
-        const bool isOpen = one.state == LagState::Unknown || one.state == LagState::Inactive;
-        return (isOpen && one.stalledMs >= 0) || (wantsRates && one.writtenPerHour > 0 && !one.owner.empty());
-    });
-}
+    void takeVerdicts(const InvestigationSnapshot& latest) {
+        for (const SharedTimeline& timeline : latest.news.changed) {
+            SharedTimeline& surveyed = m_result.groups[timeline->group].timeline;
+            surveyed = surveyed != nullptr ? surveyed : timeline;
+        }
+        GroupWatchOptions watched;
+        const bool observesAll = m_options.observation > std::chrono::seconds(0);
+        bool needsWatch = false;
+        for (const GroupLag& lag : latest.newLags) {
+            m_result.groups[lag.group].status = lag.status;
+            const bool isOpen = lag.status != nullptr && (observesAll || wantsHistory(*lag.status));
+            needsWatch = needsWatch || isOpen;
+            // Every group that may be read again needs the records of its partition.
+            if (isOpen || (lag.status != nullptr && lag.status->worst > LagState::Ok)) {
+                watched.poll.groups.insert(lag.group);
+            }
+        }
+        if (!m_watch && needsWatch) {
+            watched.choice = m_workbench.settings().schemas;
+            watched.poll.calmMs = std::max<std::int64_t>(std::chrono::milliseconds(LagPoller::kInterval).count(),
+                                                         kDescribeMsPerGroup * std::ssize(watched.poll.groups));
+            watched.defersRecords = true;
+            m_watched = watched.poll.groups;
+            GroupWatch& watch = m_watch.emplace(m_workbench, m_registry, watched, m_workbench.settings().limits);
+            m_history.emplace(m_workbench, watch, currentTime().wallMs - kSurveyedHistoryMs);
+            m_progressed = ByteBudget::Clock::now();
+        }
+    }
+
+    void readHistory(const GroupWatch& watch, HistoryReader& history, const InvestigationSnapshot& latest,
+                     ClusterNews& news) {
+        const auto now = ByteBudget::Clock::now();
+        const GroupWatchStatus status = watch.status();
+        m_budget.update(status.pollBytes + status.recordBytes + history.bytes() + m_lag.bytes(), now);
+        history.step(latest,
+                     {.selected = m_options.isDetailed ? m_watched : std::set<std::string>(),
+                      .wantsOthers = !m_options.isDetailed,
+                      .budgetBytes = m_budget.left() * 2 / 3},
+                     news);
+        PastRecordsStatus& progress = news.status.history;
+        progress = history.status();
+        m_historyProblem = status.recordsProblem.empty() ? history.problem() : status.recordsProblem;
+        if (!progress.isLoading || progress.readBytes != latest.cluster.history.readBytes) {
+            m_progressed = now;
+        } else if (now - m_progressed >= kMaxHistorySilence) {
+            progress.isLoading = false;
+            m_historyProblem = fmt::format("no records arrived for {} s", kMaxHistorySilence.count());
+        }
+    }
+
+    Workbench& m_workbench;
+    const SchemaRegistry& m_registry;
+    LagSurveyOptions m_options;
+    std::vector<GroupEvent> m_surveyed;
+    ByteBudget m_budget{ByteBudget::kCommandBytes};
+    LagPoller m_lag;
+    std::set<std::string> m_watched;
+    std::optional<GroupWatch> m_watch;
+    std::optional<HistoryReader> m_history;
+    ByteBudget::Clock::time_point m_progressed;
+    std::string m_historyProblem;
+    LagSurvey m_result;
+};
 
 }  // namespace
 
-Result<std::map<std::string, SurveyedLag>> surveyLag(Workbench& workbench, const SchemaRegistry& registry,
-                                                     const GroupSurveyResult& survey, bool wantsRates) {
-    SurveyAnalysis present(registry);
-    const std::vector<SharedTimeline> timelines = present.take({survey.events, {}, {}}).timelinesByName();
-    const std::int64_t nowMs = currentTime().wallMs;
-    LagQuery query(nowMs, kOneOffBudget);
-    for (const SurveyedGroup& group : survey.groups) {
-        if (group.isThere) {
-            const auto found = std::ranges::lower_bound(timelines, group.group, {}, &TimelineSnapshot::group);
-            TimelineSnapshot timeline =
-                found != timelines.end() && (*found)->group == group.group ? **found : TimelineSnapshot();
-            timeline.group = group.group;
-            timeline.type = group.type;
-            query.add(timeline);
-            query.probeRates(group.group);
-        }
+Result<LagSurvey> surveyLag(Workbench& workbench, const SchemaRegistry& registry, const GroupSurveyResult& survey,
+                            const LagSurveyOptions& options) {
+    const auto cluster = std::make_shared<SurveyedCluster>(workbench, registry, survey, options);
+    Investigation investigation(registry, {.cluster = cluster}, {.goal = InvestigationGoal::Events});
+    while (!investigation.snapshot()->cluster.hasAllLag) {
+        investigation.step(kSurveyStep);
     }
-    GroupOffsetsOptions options = query.options();
-    auto offsets =
-        options.groups.empty() ? std::vector<GroupOffsets>() : workbench.groupOffsets(std::move(options)).result();
-    if (!offsets) {
-        return tl::unexpected(offsets.error());
-    }
-    std::map<std::string, SurveyedLag> lags;
-    ClusterNews readings;
-    for (GroupOffsets& ofGroup : *offsets) {
-        lags[ofGroup.group].offsets = ofGroup;
-        readings.offsets.push_back({nowMs, std::move(ofGroup)});
-    }
-    for (const SharedTimeline& timeline : timelines) {
-        if (const auto lag = lags.find(timeline->group); lag != lags.end()) {
-            lag->second.timeline = timeline;
-        }
-    }
-    std::set<std::string> undecided;
-    ClusterNews again;
-    for (const GroupLag& lag : present.take(std::move(readings)).newLags) {
-        lags[lag.group].status = lag.status;
-        if (lag.status != nullptr && needsHistory(*lag.status, wantsRates)) {
-            undecided.insert(lag.group);
-            again.offsets.push_back({nowMs, lags[lag.group].offsets});
-        }
-    }
-    if (!undecided.empty()) {
-        SurveyAnalysis withHistory(registry);
-        again.status.commitsSinceMs = addHistory(workbench, registry, undecided, nowMs, withHistory);
-        std::ranges::copy_if(survey.events, std::back_inserter(again.events),
-                             [&undecided](const GroupEvent& event) { return undecided.contains(event.group); });
-        for (const GroupLag& lag : withHistory.take(std::move(again)).newLags) {
-            lags[lag.group].status = lag.status;
-        }
-    }
-    return lags;
+    return cluster->takeResult();
 }
 
 }  // namespace brokerscope

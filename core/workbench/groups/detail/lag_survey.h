@@ -3,6 +3,7 @@
 #include "core/groups/detail/lag_status.h"
 #include "core/groups/timeline_snapshot.h"
 #include "core/lag/group_offsets.h"
+#include "core/workbench/groups/detail/lag_poller.h"
 #include "core/workbench/groups/group_survey.h"
 
 namespace brokerscope {
@@ -13,10 +14,15 @@ struct SurveyedLag {
     SharedTimeline timeline = {};                  // of the survey alone; may be null
 };
 
+struct LagSurvey {
+    std::map<std::string, SurveyedLag> groups;
+    std::vector<std::string> notices;  // messages about what is missing, and about the clock
+};
+
 // The offsets of the groups that a survey with events has found, and an investigation's verdicts on them. The past
-// hour's commits are read only for groups whose records have waited or, with `wantsRates`, arrived; and for at most a
-// third of the timeout. Blocks the workbench's thread. Errors: those of Workbench::groupOffsets().
-Result<std::map<std::string, SurveyedLag>> surveyLag(Workbench& workbench, const SchemaRegistry& registry,
-                                                     const GroupSurveyResult& survey, bool wantsRates);
+// hour's commits are read only where a verdict or a rate needs them, and within a ByteBudget. Blocks the workbench's
+// thread. Errors: those of Workbench::groupOffsets().
+Result<LagSurvey> surveyLag(Workbench& workbench, const SchemaRegistry& registry, const GroupSurveyResult& survey,
+                            const LagSurveyOptions& options);
 
 }  // namespace brokerscope

@@ -11,6 +11,10 @@ namespace {
 
 constexpr std::chrono::milliseconds kDescribeTime{1'500};
 constexpr std::chrono::seconds kRateWindow{2};
+constexpr double kByteRateWeight = 0.3;  // of the latest of those periods
+constexpr std::int64_t kMinimizedPaceMs = 30'000;
+// The first poll brings the session timeouts, and a user may only be passing through the list.
+constexpr std::chrono::milliseconds kHistoryDelay{500};
 // The first group creates __consumer_offsets, and its leaders take a moment.
 constexpr std::chrono::seconds kTopicGrace{3};
 
@@ -22,7 +26,26 @@ WatchedCluster::WatchedCluster(Workbench& workbench, const SchemaRegistry& regis
     , m_paceMs(options.poll.calmMs)
     , m_recordsSinceMs(options.isReadingRecords ? options.recordsSinceMs.value_or(currentTime().wallMs) : -1)
     , m_watch(workbench, registry, options, limits)
-    , m_lag(workbench) {}
+    , m_lag(workbench, registry, m_budget) {
+    if (options.defersRecords && options.isReadingRecords) {
+        m_history.emplace(workbench, m_watch, m_recordsSinceMs);
+    }
+}
+
+void WatchedCluster::setMinimized(bool isMinimized) {
+    if (m_isMinimized.exchange(isMinimized) != isMinimized) {
+        askAnew();
+    }
+}
+
+void WatchedCluster::askAnew() {
+    m_watch.setPace(std::max<std::int64_t>(m_paceMs, m_isMinimized ? kMinimizedPaceMs : 0));
+}
+
+void WatchedCluster::readAllLag(const LagSurveyOptions& options) {
+    const std::lock_guard lock(m_attentionMutex);
+    m_survey = options;
+}
 
 void WatchedCluster::select(const std::string& group) {
     const std::lock_guard lock(m_attentionMutex);
@@ -57,6 +80,9 @@ void WatchedCluster::setRunning(bool isRunning) {
     } else {
         std::ranges::move(m_watch.suspend(), std::back_inserter(m_news.events));
         m_lag.stop(nowMs(), m_news);
+        if (m_history) {
+            m_history->stop();
+        }
     }
 }
 
@@ -65,23 +91,65 @@ ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chron
         std::this_thread::sleep_for(timeout);
     }
     std::unique_lock attentionLock(m_attentionMutex);
-    const std::optional<GroupAttention> attention = m_attention;
+    std::optional<GroupAttention> attention = m_attention;
+    const std::optional<LagSurveyOptions> survey = m_survey;
     attentionLock.unlock();
 
     const std::lock_guard lock(m_mutex);
-    markBusyGroups(latest, attention ? attention->selected : std::string());
+    markBusyGroups(latest, attention && !m_isMinimized ? attention->selected : std::string());
     if (attention && attention->visible != m_visible) {
         m_visible = attention->visible;
         m_watch.setVisible(m_visible);
     }
     const bool isAsking = m_isRunning && !m_watch.problem();
     std::ranges::move(isAsking ? m_watch.next(timeout) : m_watch.nextProxied(), std::back_inserter(m_news.events));
-    if (isAsking && attention && latest.groups) {
+    const GroupWatchStatus watch = m_watch.status();
+    // The user has asked for a history that comes first.
+    const std::uint64_t recordBytes = m_history ? watch.recordBytes + m_history->bytes() : 0;
+    m_budget.update(watch.pollBytes + recordBytes + m_lag.bytes(), Clock::now());
+    if (isAsking) {
+        readHistory(latest, attention ? attention->selected : std::string());
+    }
+    if (isAsking && attention && !survey && latest.groups) {
+        attention->isMinimized = m_isMinimized;
         m_lag.poll(latest, *attention, nowMs(), m_news);
     }
-    m_news.status = status(latest.timelines.size());
-    m_news.status.hasAllLag = isAsking && m_wantsAllLag && m_lag.readAll(latest, nowMs(), m_news);
+    m_news.status = status();
+    m_news.status.hasAllLag = isAsking && survey && m_lag.readAll(latest, *survey, nowMs(), m_news);
     return std::exchange(m_news, {});
+}
+
+void WatchedCluster::readHistory(const InvestigationSnapshot& latest, const std::string& selected) {
+    if (std::exchange(m_selected, selected) != selected) {
+        m_selectedAt = Clock::now();
+    }
+    if (!m_history || Clock::now() - m_began < kHistoryDelay) {
+        return;
+    }
+    HistoryReader::Demand demand{.isRequested = m_wantsAllHistory, .budgetBytes = m_budget.left()};
+    if (!selected.empty() && Clock::now() - m_selectedAt >= kHistoryDelay) {
+        demand.selected = {selected};
+    }
+    m_history->step(latest, demand, m_news);
+}
+
+PastRecordsStatus WatchedCluster::historyStatus(const GroupWatchStatus& watch) const {
+    if (m_history) {
+        PastRecordsStatus history = m_history->status();
+        if (!watch.recordsProblem.empty()) {
+            history.commitsSinceMs.clear();
+        }
+        history.isLoading = history.isLoading && m_isRunning;
+        history.isRequested = m_wantsAllHistory;
+        return history;
+    }
+    const FetchProgress& past = watch.past;
+    PastRecordsStatus history{.isLoading = watch.isCatchingUp, .isRequested = true, .readBytes = past.bytes};
+    if (watch.isCatchingUp && past.offsetsDone > 0 && past.offsetsWanted > past.offsetsDone) {
+        history.missingBytes = static_cast<std::uint64_t>(past.offsetsWanted - past.offsetsDone) * past.bytes /
+                               static_cast<std::uint64_t>(past.offsetsDone);
+    }
+    return history;
 }
 
 void WatchedCluster::markBusyGroups(const InvestigationSnapshot& latest, const std::string& selected) {
@@ -108,8 +176,11 @@ std::int64_t WatchedCluster::nowMs() const {
     return currentTime().wallMs + m_watch.status().wallBehindMs;
 }
 
-ClusterStatus WatchedCluster::status(std::size_t groupCount) {
-    const GroupWatchStatus watch = m_watch.status();
+ClusterStatus WatchedCluster::status() {
+    GroupWatchStatus watch = m_watch.status();
+    if (m_history) {
+        watch.pastProblem = m_history->problem();
+    }
     if (watch.isCatchingUp) {
         m_caughtUp = Clock::now();
     }
@@ -118,8 +189,9 @@ ClusterStatus WatchedCluster::status(std::size_t groupCount) {
                          .isListed = watch.isListed,
                          .isCatchingUp = watch.isCatchingUp,
                          .missingPast = watch.isTopicRefused ? watch.recordsProblem : watch.pastProblem,
-                         .usualCoordinators = watch.preferredLeaders};
-    if (watch.pastProblem.empty() && watch.recordsProblem.empty()) {
+                         .usualCoordinators = watch.preferredLeaders,
+                         .history = historyStatus(watch)};
+    if (watch.pastProblem.empty() && watch.recordsProblem.empty() && (!m_history || status.history.isComplete)) {
         status.commitsSinceMs = m_recordsSinceMs;
     }
     if (!m_isRunning) {
@@ -131,25 +203,25 @@ ClusterStatus WatchedCluster::status(std::size_t groupCount) {
     }
     status.isWatching = !watch.isCatchingUp && status.failure.empty();
     status.isCurrent = status.isWatching && Clock::now() - m_caughtUp >= kDescribeTime;
-    status.activity = activity(watch, groupCount);
+    status.activity = activity(watch);
+    status.bytesPerSecond = static_cast<std::uint64_t>(m_bytesPerSecond);
     status.notices = notices(watch);
     return status;
 }
 
-std::vector<std::string> WatchedCluster::activity(const GroupWatchStatus& watch, std::size_t groupCount) {
+std::vector<std::string> WatchedCluster::activity(const GroupWatchStatus& watch) {
     if (const std::chrono::duration<double> passed = Clock::now() - m_counted; passed >= kRateWindow) {
         m_requestsPerSecond = static_cast<double>(watch.requests - m_countedRequests) / passed.count();
         m_countedRequests = watch.requests;
         m_counted = Clock::now();
+        const std::uint64_t bytes = m_budget.total() + (m_history ? 0 : watch.recordBytes);
+        const double rate = static_cast<double>(bytes - std::exchange(m_countedBytes, bytes)) / passed.count();
+        m_bytesPerSecond += kByteRateWeight * (rate - m_bytesPerSecond);
     }
     std::vector<std::string> lines{
         fmt::format("List and describe: {:.1f} requests/s (max {})", m_requestsPerSecond, m_poll.maxRequestsPerSecond)};
-    m_poll.calmMs = m_paceMs;
-    if (const std::chrono::milliseconds interval(m_poll.backgroundMs(groupCount)); interval.count() > m_poll.calmMs) {
-        lines.push_back(fmt::format("Stable groups that are not on the screen: every {} s",
-                                    std::chrono::round<std::chrono::seconds>(interval).count()));
-    }
-    lines.push_back(fmt::format("Lag: every {} s", LagPoller::kInterval.count()));
+    lines.push_back(fmt::format("Lag: every {} s. With many groups, those that are not on the screen take turns",
+                                LagPoller::kInterval.count()));
     if (watch.isCatchingUp || watch.recordsProblem.empty()) {
         lines.push_back(fmt::format("__consumer_offsets: {} records", watch.records));
     }
@@ -169,7 +241,8 @@ std::vector<std::string> WatchedCluster::notices(const GroupWatchStatus& watch) 
     }
     if (!watch.recordsProblem.empty() && (watch.isTopicRefused || Clock::now() - m_began > kTopicGrace)) {
         lines.push_back("cannot read __consumer_offsets (" + watch.recordsProblem +
-                        "): changes between two polls of the coordinator will be missed");
+                        (watch.isTopicRefused ? "): polling only"
+                                              : "): changes between two polls of the coordinator will be missed"));
     }
     return lines;
 }

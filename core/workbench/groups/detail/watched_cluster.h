@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/investigation/detail/cluster_source.h"
+#include "core/workbench/groups/detail/history_reader.h"
 #include "core/workbench/groups/detail/lag_poller.h"
 #include "core/workbench/groups/group_watch.h"
 
@@ -19,11 +20,14 @@ public:
     // Those are asked about most often. Lag is polled from the first call on.
     void select(const std::string& group);
     void setVisible(std::set<std::string> groups);
-    // Reads the lag of all groups once; ClusterStatus::hasAllLag then says so. From any thread.
-    void readAllLag() { m_wantsAllLag = true; }
+    void setMinimized(bool isMinimized);  // it then polls less
+    // Reads the lag of all groups; ClusterStatus::hasAllLag then says so. From any thread.
+    void readAllLag(const LagSurveyOptions& options);
+    // With deferred records: reads the history of all groups, whatever its size.
+    void readAllHistory() { m_wantsAllHistory = true; }
     void setPace(std::chrono::milliseconds interval);  // of stable groups
     // Asks at once for what is asked only now and then, such as session timeouts.
-    void askAnew() { m_watch.setPace(m_paceMs); }
+    void askAnew();
     // Stops asking, or goes on with the same cluster; the timelines show the gap.
     void setRunning(bool isRunning);
     std::optional<Error> problem() const { return m_watch.problem(); }  // why nothing can be asked
@@ -33,21 +37,29 @@ private:
 
     void markBusyGroups(const InvestigationSnapshot& latest, const std::string& selected);
     std::int64_t nowMs() const;
-    ClusterStatus status(std::size_t groupCount);
-    std::vector<std::string> activity(const GroupWatchStatus& watch, std::size_t groupCount);
+    void readHistory(const InvestigationSnapshot& latest, const std::string& selected);
+    PastRecordsStatus historyStatus(const GroupWatchStatus& watch) const;
+    ClusterStatus status();
+    std::vector<std::string> activity(const GroupWatchStatus& watch);
     std::vector<std::string> notices(const GroupWatchStatus& watch) const;
 
     GroupPollOptions m_poll;
     std::atomic<std::int64_t> m_paceMs;
     std::int64_t m_recordsSinceMs;  // -1: none are read
-    std::atomic<bool> m_wantsAllLag = false;
+    std::atomic<bool> m_wantsAllHistory = false;
+    std::atomic<bool> m_isMinimized = false;
     std::atomic<bool> m_isRunning = true;
     std::mutex m_attentionMutex;
     std::optional<GroupAttention> m_attention;
+    std::optional<LagSurveyOptions> m_survey;
 
     std::mutex m_mutex;  // for the rest
     GroupWatch m_watch;
+    ByteBudget m_budget{ByteBudget::kWatchBytes};
+    std::optional<HistoryReader> m_history;  // nothing: the watch reads it first
     LagPoller m_lag;
+    std::string m_selected;
+    Clock::time_point m_selectedAt;
     ClusterNews m_news;  // not yet returned
     std::set<std::string> m_rebalancing;
     std::set<std::string> m_busy;     // as the watch knows them
@@ -56,6 +68,8 @@ private:
     Clock::time_point m_caughtUp = m_began;
     Clock::time_point m_counted = m_began;
     std::uint64_t m_countedRequests = 0;
+    std::uint64_t m_countedBytes = 0;
+    double m_bytesPerSecond = 0;
     double m_requestsPerSecond = 0;
 };
 

@@ -21,6 +21,12 @@ std::vector<Finding> findingsOfProgress(std::int64_t fetched, std::int64_t commi
     }
     FindingTallies tallies;
     progress.report({}, tallies);
+    if (!progress.isExplained({})) {
+        const ProgressSeries series = progress.offsets().series();
+        const std::int64_t nowMs = progress.offsets().lastSeenMs();
+        const auto verdicts = judgeProgress({&series, 1}, std::vector<ActivePeriod>(1), nowMs);
+        progress.offsets().report(verdicts.front(), {progress.subject(), 0, nowMs}, tallies);
+    }
     return tallies.findings();
 }
 

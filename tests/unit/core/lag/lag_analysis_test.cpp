@@ -41,7 +41,7 @@ protected:
             m_timeline->lanes.marks.push_back(
                 {msAt(kLateCommitSecond), *m_lateCommit, MemberIndex::None, 0, -1, {}, {}});
         }
-        LagQuery query(m_reading.timeMs, kOneOffBudget);
+        LagQuery query(m_reading.timeMs, {.maxLookups = 30'000});
         query.probeDepartures(*m_timeline);
         query.probeRates("g");
         query.probePastLag(*m_timeline);
@@ -69,6 +69,8 @@ protected:
     std::int64_t m_commitSeconds = 5;
     std::int64_t m_departureSecond = INT32_MAX;
     std::optional<LaneMark::Kind> m_lateCommit;
+    std::int64_t m_logStart = 0;
+    std::vector<std::int64_t> m_restartSeconds;  // after the departure; each lasts 3 s
     bool m_mayRead = true;
     LagAnalysis m_lag;
     TimedOffsets m_reading{msAt(kLastSecond), {"g", 0, {}, {}}};
@@ -95,6 +97,12 @@ private:
             m_timeline->incidents.push_back(
                 {.timeMs = member.span.toMs, .member = MemberIndex{0}, .partitions = partitions});
         }
+        for (const std::int64_t second : m_restartSeconds) {
+            auto& states = m_timeline->lanes.states;
+            states.changeBack().span.toMs = msAt(second);
+            states.push_back({{msAt(second), msAt(second + 3)}, "Stable", GroupType::Classic, 3, -1, {}, {}});
+            states.push_back({{msAt(second + 3)}, "Empty", GroupType::Classic, 4, -1, {}, {}});
+        }
     }
 
     void commit(const std::vector<Partition>& partitions, std::int64_t second) {
@@ -110,7 +118,7 @@ private:
             committed.offsets = std::make_shared<const std::vector<OffsetsCommitted::Position>>(positions);
             const GroupEvent event{"g",          GroupType::Classic, {EventSource::Offsets, 0, {}, {0, second}},
                                    msAt(second), msAt(second),       committed};
-            m_lag.addEvents({&event, 1});
+            m_lag.addEvents({&event, 1}, std::nullopt);
         }
     }
 
@@ -120,13 +128,15 @@ private:
         offsets.partition = static_cast<std::int32_t>(m_reading.offsets.partitions.size());
         offsets.committed = m_committed[offsets.partition];
         offsets.lastStable = offsets.logEnd = partition.written(kLastSecond);
-        PartitionLog log{.logStart = 0, .problem = m_mayRead ? "" : "TOPIC_AUTHORIZATION_FAILED"};
+        PartitionLog log{.logStart = m_logStart, .problem = m_mayRead ? "" : "TOPIC_AUTHORIZATION_FAILED"};
         for (std::int64_t second = kLastSecond;
              m_mayRead && second >= 0 && partition.written(second) > offsets.committed; --second) {
             log.oldest = UnreadRecord{offsets.committed, msAt(second)};
         }
         for (const std::int64_t timeMs : pastTimes) {
             log.pastEnds[timeMs] = partition.written((timeMs - kStartMs) / 1000);
+            log.newestTimestamp =
+                log.pastEnds[timeMs] < offsets.logEnd && timeMs < m_reading.timeMs ? timeMs : log.newestTimestamp;
         }
         offsets.log = std::make_shared<const PartitionLog>(log);
         m_reading.offsets.partitions.push_back(offsets);
@@ -182,7 +192,7 @@ TEST_F(LagOfAGroup, ManyStuckPartitionsAreSummedUpByOwner) {
     EXPECT_EQ(m_findings[0].blockingRecords.size(), 99U);
 }
 
-TEST_F(LagOfAGroup, TheTimeUntilTheFirstCommitIsAnInterval) {
+TEST_F(LagOfAGroup, WithoutAKnownIntervalSilenceIsANote) {
     play({{perSecond(1), [](std::int64_t second) { return second < 400 ? 0 : 400; }}});
     EXPECT_THAT(codes(), ElementsAre("NOT_OBSERVED (note)"));
 }
@@ -226,13 +236,86 @@ TEST_F(LagOfAGroup, WaitingRecordsShowThatAMemberWasDead) {
 TEST_F(LagOfAGroup, AMemberThatHungAndWasClosedDidNotTimeOut) {
     m_departureSecond = 590;
     play({{perSecond(1), perSecond(1, 400)}});
-    EXPECT_THAT(codes(), ElementsAre("GROUP_STOPPED", "MEMBER_DEPARTED (note)"));
+    EXPECT_THAT(codes(), ElementsAre("CONSUMER_STUCK", "MEMBER_DEPARTED (note)"));
 }
 
 TEST_F(LagOfAGroup, ACloseOnAQuietTopicIsHealthy) {
     m_departureSecond = 445;
     play({{perSecond(1, 400), perSecond(1, 400)}});
     EXPECT_THAT(codes(), ElementsAre());
+}
+
+TEST_F(LagOfAGroup, ACrashLoopNamesItsRecord) {
+    m_departureSecond = 402;
+    m_restartSeconds = {450, 500, 550};
+    play({{perSecond(1), perSecond(1, 400)}});
+    EXPECT_EQ(m_verdicts[0].state, LagState::Stuck);
+    EXPECT_THAT(m_verdicts[0].reason, HasSubstr("at offset 400 for 3 min 19 s, through 3 restarts"));
+}
+
+TEST_F(LagOfAGroup, AGroupThatHasJustStartedAgainIsNotStuck) {
+    m_departureSecond = 402;
+    m_restartSeconds = {599};
+    play({{perSecond(1), perSecond(1, 400)}});
+    EXPECT_EQ(m_verdicts[0].state, LagState::Unknown);
+}
+
+TEST_F(LagOfAGroup, AStoppedGroupIsNotToBeDeleted) {
+    m_departureSecond = 402;
+    play({{perSecond(1), perSecond(1, 400)}});
+    ASSERT_EQ(m_findings.at(0).code, "GROUP_STOPPED");
+    EXPECT_THAT(m_findings[0].advice, ::testing::Not(HasSubstr("delete the group")));
+}
+
+std::int64_t pausedOnce(std::int64_t second) {
+    return second > 201 && second < 351 ? 201 : second;
+}
+
+TEST_F(LagOfAGroup, AStallThatIsOverIsANote) {
+    play({{perSecond(1), pausedOnce}});
+    ASSERT_THAT(codes(), ElementsAre("CONSUMER_STUCK (note)"));
+    EXPECT_THAT(m_findings[0].message, HasSubstr("t-0 stayed committed at offset 201 for 2 min 30 s"));
+}
+
+TEST_F(LagOfAGroup, APauseOfTheProducerIsNoStall) {
+    play({{pausedOnce, pausedOnce}});
+    EXPECT_THAT(codes(), ElementsAre());
+}
+
+TEST_F(LagOfAGroup, AJumpAcrossTheLogStartLostRecords) {
+    m_logStart = 300;
+    play({{perSecond(1), pausedOnce}});
+    ASSERT_THAT(codes(), ElementsAre("RECORDS_EXPIRED"));
+    EXPECT_THAT(m_findings[0].message, HasSubstr("99 offsets"));
+}
+
+TEST_F(LagOfAGroup, RetentionBehindARunningConsumerLosesNothing) {
+    m_logStart = 300;
+    play({{perSecond(1), perSecond(1)}});
+    EXPECT_THAT(codes(), ElementsAre());
+}
+
+TEST_F(LagOfAGroup, ARetryTopicMayWaitAsLongAsItDidBefore) {
+    play({{perSecond(1), [](std::int64_t second) { return std::min(second, second / 150 * 150 + 30); }},
+          {perSecond(1), perSecond(1)}});
+    EXPECT_FALSE(isLagProblem(m_verdicts[0].state));
+}
+
+TEST_F(LagOfAGroup, TheWaitForTheFirstCommitMayBeRepeated) {
+    play({{perSecond(1), [](std::int64_t second) { return second < 120 ? 0 : std::min<std::int64_t>(second, 480); }}});
+    EXPECT_EQ(m_verdicts[0].state, LagState::Unknown);
+}
+
+TEST_F(LagOfAGroup, ACommitBeyondTheLogEndIsAWarning) {
+    play({{perSecond(1), [](std::int64_t) { return 500'000; }}});
+    EXPECT_THAT(codes(), ElementsAre("OFFSET_OUT_OF_RANGE"));
+}
+
+TEST_F(LagOfAGroup, AWrongClockIsANote) {
+    m_reading.clockAheadMs = -180'000;
+    play({{perSecond(1, 400), perSecond(1, 400)}});
+    ASSERT_THAT(codes(), ElementsAre("CLOCK_OFFSET (note)"));
+    EXPECT_EQ(m_findings[0].message, "The local clock is 3 min behind the cluster's");
 }
 
 TEST_F(LagOfAGroup, AJobBetweenTwoRunsHasNotStopped) {

@@ -213,6 +213,11 @@ TEST_F(SameFindings, InEveryViewOfEveryScenario) {
     for (const QString& path : storedScenarios()) {
         SCOPED_TRACE(path.toStdString());
         const FindingList printed = runBscope({path});
+        // These are readings of a cluster, so their findings cite no client's exchange.
+        if (path.contains(u"/scenarios/lag-")) {
+            checkWindow({path}, printed, false);
+            continue;
+        }
         const std::size_t known = codes.size();
         for (const nlohmann::json& finding : printed) {
             codes.insert(finding.at("code").get<std::string>());

@@ -98,7 +98,7 @@ TEST_F(GroupListModelTest, saysWhyNothingIsKnown) {
     GroupListing refused = listing("a", GroupType::Classic);
     refused.row.problem = "describing it is not permitted";
     show({refused, listing("b", GroupType::Classic)});
-    EXPECT_EQ(model.indexOf("a").data(GroupListModel::SummaryRole).toString().toStdString(), "cannot be described");
+    EXPECT_EQ(model.indexOf("a").data(GroupListModel::SummaryRole).toString().toStdString(), "no current data");
     EXPECT_THAT(model.indexOf("a").data(Qt::ToolTipRole).toString().toStdString(), HasSubstr("not permitted"));
     EXPECT_EQ(model.indexOf("b").data(GroupListModel::SummaryRole).toString().toStdString(), "not described yet");
 }
@@ -137,9 +137,6 @@ TEST(GroupTimelines, keepsTheLatestOfEachGroup) {
     ASSERT_NE(first, nullptr);
     EXPECT_EQ(first->type, GroupType::Classic);
     EXPECT_EQ(timelines.timeline("i"), nullptr);
-    EXPECT_EQ(timelines.rebalances("g"), static_cast<int>(timelines.timeline("g")->rebalances.size()));
-    EXPECT_EQ(timelines.rebalances("g", kZero + 1'000'000), 0);
-    EXPECT_EQ(timelines.rebalances("i"), 0);
     // Nothing new is no news.
     set.append(events);
     timelines.take(set.takeNews());
@@ -171,8 +168,9 @@ TEST(GroupTimelines, aFewRebalancesAreNoFlapping) {
     TimelineSet set;
     set.append(story.events());
     timelines.take(set.takeNews());
-    ASSERT_GE(timelines.rebalances("g"), 4);
-    EXPECT_FALSE(timelines.isFlapping("g", kZero + 300'000)) << "a few minutes of rebalances are a rolling restart";
+    ASSERT_GE(timelines.timeline("g")->rebalances.size(), 4U);
+    EXPECT_FALSE(flappingIntervalMs(*timelines.timeline("g"), kZero + 300'000) > 0)
+        << "a few minutes of rebalances are a rolling restart";
 }
 
 TEST(GroupTimelines, flappingIsASustainedRateAndExpires) {
@@ -185,8 +183,8 @@ TEST(GroupTimelines, flappingIsASustainedRateAndExpires) {
     }
     GroupTimelines timelines;
     timelines.take({{timeline}, {}});
-    EXPECT_TRUE(timelines.isFlapping("g", kZero + 11 * 60'000));
-    EXPECT_FALSE(timelines.isFlapping("g", kZero + 13 * 60'000));
+    EXPECT_TRUE(flappingIntervalMs(*timelines.timeline("g"), kZero + 11 * 60'000) > 0);
+    EXPECT_FALSE(flappingIntervalMs(*timelines.timeline("g"), kZero + 13 * 60'000) > 0);
 }
 
 class GroupTablesTest : public ::testing::Test {

@@ -47,6 +47,10 @@ public:
     }
     void publish() {
         next.news = timelines.takeNews();
+        next.timelines = {};
+        for (const auto& [group, timeline] : timelines.timelines()) {
+            next.timelines.push_back(timeline.snapshot());
+        }
         const auto snapshot = std::make_shared<const InvestigationSnapshot>(next);
         next.newLags.clear();
         setSnapshot(snapshot);

@@ -1,0 +1,42 @@
+#pragma once
+
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+
+namespace brokerscope {
+
+// How many bytes may be exchanged for what the user did not ask for: an amount at the start, which is refilled at a
+// steady rate. docs/limits.md says what gives way. A value.
+class ByteBudget {
+public:
+    using Clock = std::chrono::steady_clock;
+
+    static constexpr std::uint64_t kWatchBytes = 6'000'000;
+    static constexpr std::uint64_t kCommandBytes = 4'000'000;
+    static constexpr std::int64_t kBytesPerSecond = 30'000;
+    // The shares of that rate for what never ends.
+    static constexpr std::int64_t kDescribeBytesPerSecond = kBytesPerSecond / 5;
+    static constexpr std::int64_t kLagBytesPerSecond = kBytesPerSecond * 2 / 5;
+    static constexpr std::int64_t kRecordBytesPerSecond = kBytesPerSecond * 2 / 5;
+
+    explicit ByteBudget(std::uint64_t bytes) : m_capacity(static_cast<double>(bytes)), m_left(m_capacity) {}
+
+    // `totalBytes` is all that has been exchanged so far. Spending more than is left leaves no debt.
+    void update(std::uint64_t totalBytes, Clock::time_point now) {
+        const double refill = std::chrono::duration<double>(now - m_updated).count() * kBytesPerSecond;
+        m_left = std::max(0.0, std::min(m_capacity, m_left + refill) - static_cast<double>(totalBytes - m_totalBytes));
+        m_totalBytes = totalBytes;
+        m_updated = now;
+    }
+    std::uint64_t left() const { return static_cast<std::uint64_t>(m_left); }
+    std::uint64_t total() const { return m_totalBytes; }
+
+private:
+    double m_capacity;
+    double m_left;
+    std::uint64_t m_totalBytes = 0;
+    Clock::time_point m_updated;
+};
+
+}  // namespace brokerscope
