@@ -26,6 +26,7 @@
 #   proxy   throughput, added latency and memory of bscope proxy, in turns with a direct connection and with socat as a plain relay.
 #   diagnosis scripted problems and deployments with real clients: true causes per source, problems found, false warnings.
 #   lag     findings of 200 groups that lag in 3 000 partitions, beside kafka-consumer-groups --describe --all-groups.
+#   remote  time, bytes and denials of the window and of bscope for 200 groups, at 100 ms and 20 Mbit/s; takes --baseline too.
 #   assignors one more member in a group of 1 000 with 20 000 partitions, beside Kafka's warm classes.
 #   logs    the timelines of a text log of 1 GB, beside grep -cF for the same statements.
 #   growth  processor time for ten times the members, restarts, groups or partitions, from each kind of source; fails above 15 times.
@@ -36,7 +37,7 @@ cd "$(dirname "$0")/.."
 
 fail() { echo "bench.sh: $1" >&2; exit 1; }
 
-usage() { sed -n '2,32s/^# //p' scripts/bench.sh; }
+usage() { sed -n '2,33s/^# //p' scripts/bench.sh; }
 
 what=${1:-}
 case $what in
@@ -523,6 +524,12 @@ bench_lag() {
   side_by_side "200 groups, 3 000 partitions" 0 describe_groups cluster_findings "consumer-groups" "bscope" 2>/dev/null
 }
 
+bench_remote() {
+  build_targets bscope remote_bench
+  BSCOPE=build/release/app/cli/bscope PYTHONPATH=tests/support:tests/faults "$(scripts/kafka.sh serializers)" \
+    tests/bench/remote/measure.py build/release/tests/bench/remote_bench ${baseline[@]+"${baseline[@]}"}
+}
+
 bench_memory() {
   build_targets bscope brokerscope
   start_broker --set group.coordinator.append.linger.ms=0 --set offsets.topic.num.partitions=1 --set group.consumer.assignment.interval.ms=0
@@ -568,7 +575,7 @@ bench_avro() {
 }
 
 case $what in
-  assignors|avro|commits|transactions|produce|bulk|startup|logdir|groups|memory|diagnosis|lag|logs|growth|loglimit) "bench_$what" ;;
+  assignors|avro|commits|transactions|produce|bulk|startup|logdir|groups|memory|diagnosis|lag|remote|logs|growth|loglimit) "bench_$what" ;;
   proxy) bench_proxy ;;
   identify) bench_identify ;;
   codec) bench_codec ;;

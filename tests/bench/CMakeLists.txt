@@ -39,6 +39,12 @@ if(TARGET ui_pages)
   target_link_libraries(tail_bench PRIVATE ui_pages brokerscope_qt_config)
 endif()
 
+# The window behind a slow link; scripts/bench.sh remote.
+if(TARGET ui_shell)
+  add_executable(remote_bench remote_bench.cpp)
+  target_link_libraries(remote_bench PRIVATE ui_shell brokerscope_qt_config)
+endif()
+
 # Rates of `bscope decode` without a name; scripts/bench.sh identify.
 add_executable(identify_bench identify_bench.cpp ${CMAKE_SOURCE_DIR}/tests/conformance/vector_file.cpp)
 target_link_libraries(identify_bench PRIVATE core_identify nlohmann_json::nlohmann_json brokerscope::zstd brokerscope_config)
