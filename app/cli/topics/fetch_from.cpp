@@ -17,7 +17,7 @@ std::optional<std::int64_t> wholeNumber(std::string_view text) {
     return isNumber && number >= 0 ? std::optional(number) : std::nullopt;
 }
 
-bool isPlausibleTime(std::int64_t ms) {
+bool isPlausibleEpochMs(std::int64_t ms) {
     constexpr std::int64_t kYear2001Ms = 978'307'200'000;
     constexpr std::int64_t kYear2100Ms = 4'102'444'800'000;
     return ms >= kYear2001Ms && ms < kYear2100Ms;
@@ -36,7 +36,7 @@ std::string adviceForNumber(std::string_view digits, std::int64_t number) {
     for (const auto& [unit, ms] : {std::pair{"seconds", fromSeconds},
                                    {"microseconds", number / kThousand},
                                    {"nanoseconds", number / kThousand / kThousand}}) {
-        if (isPlausibleTime(ms)) {
+        if (isPlausibleEpochMs(ms)) {
             return fmt::format("If it is in {}, write @{} or @{}", unit, ms, utcTime(ms));
         }
     }
@@ -47,7 +47,7 @@ std::string adviceForNumber(std::string_view digits, std::int64_t number) {
 
 std::string doubtAboutTime(std::string_view option, std::string_view text) {
     const auto number = text.starts_with('@') ? wholeNumber(text.substr(1)) : std::nullopt;
-    if (!number || *number == 0 || isPlausibleTime(*number)) {
+    if (!number || *number == 0 || isPlausibleEpochMs(*number)) {
         return {};
     }
     const std::string time = utcTime(*number);
