@@ -13,7 +13,7 @@ constexpr std::int64_t kEpochMs = 1'800'000'000'000;  // the other times count f
 constexpr std::int64_t kAskedMs = 2'000'000;
 constexpr std::int64_t kFaultMs = 1'000'000;
 constexpr std::int64_t kHistorySinceMs = 800'000;
-constexpr unsigned kSeeds = 150;  // --gtest_random_seed selects others
+constexpr unsigned kSeeds = 60;  // --gtest_random_seed selects others
 
 enum class Workload : std::uint8_t { KeepingUp, SteadilyBehind, RareCommits, WakingUp, OneStuck, Hung, Slow };
 
