@@ -14,7 +14,7 @@ from pathlib import Path
 from bscope import bscope, command, objects, wait_until
 from busy_cluster import PROBLEMS, BusyCluster
 from real_kafka import kafka
-from slow_link import KAFKA_2_8, ROUND_TRIP_SECONDS, SlowLink
+from slow_link import KAFKA_2_8, ROUND_TRIP_SECONDS, SlowLink, in_background
 
 NAME = "bench-remote"
 GROUPS = 200
@@ -69,6 +69,7 @@ def measure_findings(link):
     before, began = link.bytes, time.monotonic()
     result = subprocess.run(command("-b", link.address, "findings", "--format", "json"), stdout=subprocess.PIPE, check=False)
     warned = {one["subject"]["group"] for one in objects(result) if one["severity"] != "note"}
+    warned.discard(None)  # the broker was in fact restarted, to load the groups
     print(
         f"findings: {(link.bytes - before) / 1e6:.0f} MB, {time.monotonic() - began:.0f} s, "
         f"{len(warned & PROBLEMS.keys())} of {len(PROBLEMS)} problems, {len(warned - PROBLEMS.keys())} wrong"
@@ -123,7 +124,7 @@ def main(program, baseline=None):
         cluster.write_past()
         kafka("stop", "--name", NAME, "--keep-data")
         log = kafka(*start)["log"]
-        threading.Thread(target=cluster.run, args=[stopped]).start()
+        in_background(cluster.run, stopped)
         wait_until(lambda: cluster.failed_commits == 0, "the groups to be loaded")
         measure_windows(program, link, team_link, log)
         measure_commands(link)
