@@ -421,7 +421,7 @@ void TrafficModel::showDigests(const std::vector<Row>& rows) {
         if (at < m_rows.size() && m_rows[at]->id == row->id) {
             firstChanged = std::min(firstChanged, static_cast<int>(at));
             lastChanged = std::max(lastChanged, static_cast<int>(at));
-        } else if (row->id > m_evicted.background && row->id <= m_last && matches(*row)) {
+        } else if (!m_evicted.contains(*row) && row->id <= m_last && matches(*row)) {
             showRows(at, {row});
         }
     }
