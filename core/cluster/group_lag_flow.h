@@ -22,7 +22,8 @@ namespace brokerscope {
 //
 // Each step is one round with one request a broker, as far as the versions take several groups. A coordinator that is
 // moving or loading (errors 14, 15, 16) is looked for again every 100 ms until `isLate` says so. Whatever fails
-// concerns the groups or partitions that were asked about, and is told with them: the flow as a whole has no failure.
+// concerns the groups or partitions that were asked about, and is reported with them: the flow as a whole has no
+// failure.
 //
 // Where the cluster has other brokers, they stand in for a `home` that fails, and the flow starts again when a broker
 // hangs: commits and log ends that were read far apart would give a false lag.

@@ -133,8 +133,8 @@ private:
     bool m_hasListedAny = false;    // a list had a group
     std::string m_listProblem;      // why a broker will not list; empty: none is known
     bool m_isTopicMissing = false;  // __consumer_offsets is not there: a look-up would make it
-    bool m_isLost = false;          // told that no broker can be reached
-    bool m_isUnserved = false;      // told that none gives metadata
+    bool m_isLost = false;          // reported that no broker can be reached
+    bool m_isUnserved = false;      // reported that none gives metadata
 };
 
 }  // namespace brokerscope

@@ -112,7 +112,7 @@ private:
     std::deque<Unwritten> m_unwritten;
     struct Patience {
         std::int64_t milliseconds = 0;
-        std::string what;                 // whose answer is waited for
+        std::string what;                 // whose response is awaited
         std::uint64_t receivedBytes = 0;  // m_receivedBytes when the timer was started
     };
     std::unordered_map<std::uint64_t, Patience> m_patience;  // by token

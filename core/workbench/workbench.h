@@ -37,10 +37,10 @@ struct ClusterView {
 //
 // Lives in the thread that made it and sends its signals there. The functions may be called from that thread only,
 // return at once, and never wait. Futures are finished from the network thread: waitForFinished() needs no event loop,
-// and
-// `.then(context, f)` brings the result to a thread that has one. Every future ends: by its deadline at the latest.
-// QFuture::cancel() gives the request up; a cancelled future has no result. Results are values or pointers to immutable
-// values. Destroying the workbench cancels what runs, closes the connections and waits for the thread.
+// and `.then(context, f)` brings the result to a thread that has one. Every future ends by its deadline, which is
+// extended while bytes of the response arrive. QFuture::cancel() gives the request up; a cancelled future has no
+// result. Results are values or pointers to immutable values. Destroying the workbench cancels what runs, closes the
+// connections and waits for the thread.
 class Workbench : public QObject {
     Q_OBJECT
 

@@ -27,8 +27,8 @@ private:
     bool m_isOursTrusted = false;
 };
 
-// A DescribeQuorum response gives the leader's present time as that of its last fetch. Returns how far our clock is
-// ahead of it: 0 within the error of the measurement, and nothing for any other exchange.
+// A DescribeQuorum response (v1, KIP-836) gives the leader's present time as that of its last fetch. Returns how far
+// our clock is ahead of it: 0 within the error of the measurement, and nothing for any other exchange.
 std::optional<std::int64_t> measuredClockOffset(const SchemaRegistry& registry, const Exchange& exchange,
                                                 const Limits& limits);
 
