@@ -40,6 +40,31 @@ bool isScoped(std::string_view name) {
     return name.starts_with("request.") || name.starts_with("response.") || name.starts_with("header.");
 }
 
+// The path that `text` starts with, quoted names included, if an operator follows it. Without one, value."a b" is two
+// texts to search for.
+std::optional<std::string_view> comparedPath(std::string_view text) {
+    std::size_t end = 0;
+    std::optional<char> quote;
+    for (; end < text.size(); ++end) {
+        const char c = text[end];
+        if (quote && c == '\\') {
+            ++end;
+        } else if (quote == c) {
+            quote.reset();
+        } else if (!quote && (c == '"' || c == '\'')) {
+            quote = c;
+        } else if (!quote && endsWord(c)) {
+            break;
+        }
+    }
+    const std::string_view path = text.substr(0, end);
+    text.remove_prefix(path.size());
+    const std::string_view rest(std::ranges::find_if_not(text, isFilterSpace), text.end());
+    const bool isCompared =
+        std::ranges::any_of(kOperators, [rest](const OperatorRow& row) { return rest.starts_with(row.text); });
+    return isCompared && FilterPath::parse(path) ? std::optional(path) : std::nullopt;
+}
+
 FilterNode joined(FilterNode::Kind kind, std::vector<FilterNode> children) {
     if (children.size() == 1) {
         return std::move(children.front());
@@ -191,7 +216,7 @@ Result<FilterNode> FilterParser::readTest() {
         return readQuotedTest();
     }
     const std::size_t nameAt = m_at;
-    const std::string_view name = wordHere();
+    const std::string_view name = comparedPath(m_text.substr(m_at)).value_or(wordHere());
     if (name.empty() || isKeyword("or") || isKeyword("and")) {
         return expectedAt(m_text, m_at, kTestWanted);
     }

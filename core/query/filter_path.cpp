@@ -2,6 +2,7 @@
 
 #include "core/query/filter_syntax.h"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 
@@ -14,6 +15,31 @@ bool isNameCharacter(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
 }
 
+// Of a name in a record's key or value: all that has no other meaning in a filter.
+bool isPayloadNameCharacter(char c) {
+    constexpr std::string_view kReserved = ".[]()\"':=<>~!";
+    return static_cast<unsigned char>(c) > ' ' && kReserved.find(c) == std::string_view::npos;
+}
+
+bool leadsIntoPayload(const FilterPath& path) {
+    return path.scope == PathScope::Message && !path.steps.empty() &&
+           (path.steps.front().name == "key" || path.steps.front().name == "value");
+}
+
+std::string quotedUnlessBare(const std::string& name) {
+    if (!name.empty() && std::ranges::all_of(name, isPayloadNameCharacter)) {
+        return name;
+    }
+    std::string text = "\"";
+    for (const char c : name) {
+        if (c == '"' || c == '\\') {
+            text += '\\';
+        }
+        text += c;
+    }
+    return text + '"';
+}
+
 // Reads steps at a position of the text; every function leaves the position at what it could not take.
 class StepReader {
 public:
@@ -24,9 +50,13 @@ public:
     void skip() { ++m_at; }
     tl::unexpected<Error> wanted(std::string_view what) const { return expectedAt(m_text, m_at, what); }
 
-    Result<PathStep> name() {
+    Result<PathStep> name(bool isInPayload) {
+        if (isInPayload && (is('"') || is('\''))) {
+            return quotedName();
+        }
+        const auto isOfName = isInPayload ? isPayloadNameCharacter : isNameCharacter;
         const std::size_t begin = m_at;
-        while (!isAtEnd() && isNameCharacter(m_text[m_at])) {
+        while (!isAtEnd() && isOfName(m_text[m_at])) {
             ++m_at;
         }
         if (m_at == begin) {
@@ -54,6 +84,22 @@ public:
     }
 
 private:
+    Result<PathStep> quotedName() {
+        const char quote = m_text[m_at++];
+        PathStep step{{}, PathStep::kAny, false};
+        while (!is(quote)) {
+            if (is('\\')) {
+                skip();
+            }
+            if (isAtEnd()) {
+                return wanted("a closing quote");
+            }
+            step.name += m_text[m_at++];
+        }
+        skip();
+        return step;
+    }
+
     std::string_view m_text;
     std::size_t m_at;
 };
@@ -97,7 +143,7 @@ Result<FilterPath> FilterPath::parse(std::string_view text) {
             wantsName = true;
             continue;
         }
-        auto step = wantsName ? reader.name() : reader.element();
+        auto step = wantsName ? reader.name(leadsIntoPayload(path)) : reader.element();
         if (!step) {
             return tl::unexpected(std::move(step.error()));
         }
@@ -114,7 +160,7 @@ std::string FilterPath::toString() const {
         if (step.isElement) {
             text += step.element == PathStep::kAny ? "[]" : '[' + std::to_string(step.element) + ']';
         } else {
-            text += (i == 0 ? "" : ".") + step.name;
+            text += (i == 0 ? "" : ".") + quotedUnlessBare(step.name);
         }
     }
     return text;

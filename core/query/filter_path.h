@@ -22,6 +22,8 @@ enum class PathScope : std::uint8_t {
 // A path as it is written everywhere, read once:
 //   path  = [ "request." | "response." | "header." ] name *( "[" [ number ] "]" | "." name )
 //   name  = a field in Kafka's JSON spelling: letters, digits and "_"
+// Below "key" or "value" a name may be any text. It needs quotes if it is empty, or has a space, a control character or
+// one of .[]()"':=<>~! in it.
 // "[]" stands for any element, "[2]" for the third one.
 struct FilterPath {
     PathScope scope = PathScope::Message;

@@ -23,6 +23,12 @@ const FilterVocabulary& vocabulary() {
     return words;
 }
 
+// Records have paths without a prefix, whose names may be quoted.
+const FilterVocabulary& recordVocabulary() {
+    static const FilterVocabulary words{vocabulary().columns, nullptr, false, true};
+    return words;
+}
+
 class Row : public FieldSource {
 public:
     void visitColumn(std::size_t column, const FieldVisitor& visit) const override {
@@ -60,16 +66,19 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         return 0;
     }
     const std::string_view text(reinterpret_cast<const char*>(data) + 1, size - 1);
-    const auto filter = Filter::parse(text, vocabulary());
-    if (filter) {
-        filter->matches(Row());
-    } else if (!filter.error().where || filter.error().where->end() > text.size() || filter.error().text().empty()) {
-        std::abort();  // an error has a place within the text
-    }
-    const std::size_t cursor = text.empty() ? 0 : data[0] % (text.size() + 1);
-    const FilterCompletion completion = completeFilter(text, cursor, vocabulary());
-    if (completion.begin > cursor || completion.offers.size() > 60) {
-        std::abort();
+    for (const FilterVocabulary* words : {&vocabulary(), &recordVocabulary()}) {
+        const auto filter = Filter::parse(text, *words);
+        if (filter) {
+            filter->matches(Row());
+        } else if (!filter.error().where || filter.error().where->end() > text.size() ||
+                   filter.error().text().empty()) {
+            std::abort();  // an error has a place within the text
+        }
+        const std::size_t cursor = text.empty() ? 0 : data[0] % (text.size() + 1);
+        const FilterCompletion completion = completeFilter(text, cursor, *words);
+        if (completion.begin > cursor || completion.offers.size() > 60) {
+            std::abort();
+        }
     }
     return 0;
 }

@@ -102,6 +102,13 @@ class Samples(PayloadTest):
             self.assertEqual([record["offset"] for record in dump(folder, *SCHEMAS, "--filter", text)], offsets, text)
         self.assertIn("text~producer", bscope("dump", self.segment([b"producer"]), "--filter", "producer").stderr)
 
+    def test_filters_take_any_json_key(self):
+        keys = ("order-id", "@type", "名前", "a.b c")
+        path = self.segment([json.dumps(dict.fromkeys(keys, value)).encode() for value in ("A1", "B2")])
+        for name in ("order-id", "order_id", "@type", "名前", '"a.b c"', "'a.b c'"):
+            found = records_of(bscope("dump", path, "--format", "json", "--filter", f"value.{name}:A1"))
+            self.assertEqual([record["offset"] for record in found], [0], name)
+
     def test_connects_session_key_is_masked(self):
         path = self.segment([b'{"key":"c2VjcmV0","algorithm":"HmacSHA256"}'], key=b"session-key")
         self.assertNotIn("c2VjcmV0", bscope("dump", path, "--value-as", "json").stdout)

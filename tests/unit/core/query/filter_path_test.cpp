@@ -3,6 +3,7 @@
 
 #include "core/base/hex.h"
 #include "core/codec/decoder.h"
+#include "core/query/filter.h"
 #include "core/query/filter_literal.h"
 
 #include <gtest/gtest.h>
@@ -49,6 +50,25 @@ TEST(FilterPath, ReadsWhatItPrints) {
     }
     EXPECT_EQ(FilterPath::parse("response.topics[7].name")->schemaPath(), "topics[].name");
     EXPECT_EQ(FilterPath::parse("response.topics[7].name")->scope, PathScope::Response);
+}
+
+TEST(FilterPath, ANameInAPayloadMayBeAnyText) {
+    for (const char* name : {"order-id", "@type", "名前", "a.b c", "", "\"\\'", "a:[0]", "\n"}) {
+        const FilterPath path{PathScope::Message, {{"value", PathStep::kAny, false}, {name, PathStep::kAny, false}}};
+        const auto filter = Filter::parse(path.toString() + " != 1", {{}, nullptr, false, true});
+        ASSERT_TRUE(filter) << name;
+        EXPECT_EQ(filter->root()->test.path, path) << name;
+    }
+    for (const char* text : {"value.\"a", "value.\"a\\", "value.\"a\"b", "request.group-id", "topics.\"a\""}) {
+        EXPECT_FALSE(FilterPath::parse(text)) << text;
+    }
+}
+
+TEST(FilterPath, QuotesWithoutAnOperatorAreTextToSearchFor) {
+    const auto filter = Filter::parse(R"(value."a b")", {{}, nullptr, false, true});
+    ASSERT_TRUE(filter);
+    ASSERT_EQ(filter->root()->children.size(), 2U);
+    EXPECT_EQ(filter->root()->children.back().kind, FilterNode::Kind::AnyText);
 }
 
 TEST(FilterPath, HasALimitOfSteps) {
