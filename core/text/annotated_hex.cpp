@@ -1,8 +1,14 @@
 #include "core/text/annotated_hex.h"
 
+#include "core/base/control_characters.h"
+#include "core/base/text_scan.h"
+#include "core/payloads/detail/payload_framing.h"
+#include "core/records/record_trees.h"
 #include "core/text/annotation.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/hex_dump.h"
+#include "core/text/record_secrets.h"
+#include "core/value/json_text.h"
 
 #include <algorithm>
 #include <array>
@@ -21,10 +27,30 @@ constexpr std::array<int, kAnnotationTints> kTints{33, 71, 136, 133, 37, 98, 173
 constexpr std::string_view kGapTint = "\x1b[31m";
 constexpr std::string_view kReset = "\x1b[0m";
 
+// Where in a record set the printer is.
+struct RecordsScope {
+    std::string path;  // of the batch, with a dot
+    bool isDecompressed = false;
+    bool holdsSecret = false;
+};
+
+bool isOfRecordFormat(const NodeRef& node) {
+    const auto& layouts = node.tree().layouts;
+    return !layouts.empty() && layouts.back()->spec->component == "records";
+}
+
+// Whether these are the records of a batch, or the value of a legacy message, which may be a compressed message set.
+bool isBatchContent(const NodeRef& node) {
+    return node.kind() == NodeKind::Records ||
+           (node.kind() == NodeKind::Bytes && node.field() != nullptr && node.field()->spec->jsonName == "value" &&
+            node.parent().findField("magic"));
+}
+
 class AnnotatedHexPrinter {
 public:
-    AnnotatedHexPrinter(const AnnotatedHexOptions& options, const std::function<void(std::string_view)>& take)
-        : m_options(options), m_take(take) {}
+    AnnotatedHexPrinter(const AnnotatedHexOptions& options, const AnnotatedRecordOptions* records,
+                        const std::function<void(std::string_view)>& take)
+        : m_options(options), m_recordOptions(records), m_take(take) {}
 
     void annotation(const Annotation& annotation) {
         if (annotation.path != m_path || annotation.part == AnnotationPart::Tags) {
@@ -32,7 +58,7 @@ public:
             ++m_field;
         }
         const ByteView bytes = ByteView(*annotation.node.tree().bytes).subspan(annotation.offset, annotation.size);
-        const bool masked = m_options.readable.mask && isHidden(annotation);
+        const bool masked = (m_options.readable.mask && isHidden(annotation)) || isRecordSecret(annotation);
         const ByteView first = bytes.first(std::min(bytes.size(), kHexLineBytes));
         print(annotation, annotation.offset, digits(first, masked), label(annotation), value(annotation));
         const std::size_t shown = std::min(bytes.size(), kLongestRun);
@@ -45,9 +71,25 @@ public:
         }
     }
 
+    void message(const NodeRef& root, const NestedView& nested) {
+        // A batch that is decoded by itself has no records field around it.
+        m_records.holdsSecret = m_recordOptions != nullptr && root.isValid() && isOfRecordFormat(root) &&
+                                mayHoldSessionKey(*root.tree().bytes);
+        tree(root, nested);
+        if (root.isValid()) {
+            for (const NodeDiagnostic& entry : root.tree().diagnostics) {
+                m_take("! " + diagnosticLine(entry.diagnostic));
+            }
+        }
+    }
+
+private:
     // Every run under `root`, and behind a bytes field what lies in it.
     void tree(const NodeRef& root, const NestedView& nested) {
         annotate(root, [&](const Annotation& found) {
+            if (m_recordOptions != nullptr && found.part == AnnotationPart::Value && printRecords(found)) {
+                return;
+            }
             annotation(found);
             const bool isField = found.part == AnnotationPart::Value && found.node.kind() == NodeKind::Bytes;
             const auto opened = isField ? nested.open(found.node, m_options.readable.mask) : std::nullopt;
@@ -57,7 +99,67 @@ public:
         });
     }
 
-private:
+    // False, here and below: there is nothing to open, and nothing was printed.
+    bool printRecords(const Annotation& found) {
+        const NodeRef& node = found.node;
+        if (isOfRecordFormat(node)) {
+            // Kafka does not nest compression.
+            return !m_records.isDecompressed && isBatchContent(node) && printBatchContent(found);
+        }
+        if (node.kind() != NodeKind::Records) {
+            return false;
+        }
+        const RecordSecrets* secrets = m_recordOptions->secrets;
+        m_records.holdsSecret = secrets != nullptr ? secrets->areIn(node) : mayHoldSessionKey(node.content());
+        tree(NodeRef::root(openRecordSet(node.tree().bytes, contentSpan(node), m_recordOptions->limits)), {});
+        m_records = {};
+        return true;
+    }
+
+    bool printBatchContent(const Annotation& content) {
+        NodeRef batch = content.node.parent();
+        const std::string path = batch.path();
+        if (path.empty()) {  // only an element of a record set can be opened
+            const auto set = openRecordSet(batch.tree().bytes, batch.span(), m_recordOptions->limits);
+            batch = NodeRef::root(set).find("batches[0]").value_or(batch);
+        }
+        const OpenedRecords opened = openRecords(batch, m_recordOptions->limits);
+        if (opened.tree == nullptr) {
+            return false;
+        }
+        const RecordsScope outer = m_records;
+        if (opened.isNewBuffer) {
+            m_records.holdsSecret = outer.holdsSecret || mayHoldSessionKey(*opened.tree->bytes);
+            annotation(content);
+            m_records.isDecompressed = true;
+        }
+        m_records.path = path.empty() ? path : path + '.';
+        tree(NodeRef::root(opened.tree), {});
+        m_records = outer;
+        return true;
+    }
+
+    // All content is masked, because a wrong length can move a secret into any key, value or header.
+    bool isRecordSecret(const Annotation& annotation) const {
+        const bool isContent = annotation.part == AnnotationPart::Gap ||
+                               (annotation.part == AnnotationPart::Value && annotation.node.kind() != NodeKind::Scalar);
+        return m_options.readable.mask && m_records.holdsSecret && isContent;
+    }
+
+    // A record's key or value in quotes; nothing: it is not text.
+    std::optional<std::string> recordText(const NodeRef& node) const {
+        if (m_recordOptions == nullptr || node.kind() != NodeKind::Bytes || !isOfRecordFormat(node) ||
+            !isPlainText(node.content())) {
+            return std::nullopt;
+        }
+        const std::string_view whole = asText(node.content());
+        const std::size_t longest = m_options.readable.longest;
+        const std::string shown = longest > 0 ? fmt::format("{:.{}}", whole, longest) : std::string(whole);
+        std::string text;
+        appendJsonString(text, shown);
+        return escapedControls(text, LineBreaks::Escaped) + (shown.size() < whole.size() ? "…" : "");
+    }
+
     void structure(const NestedStructure& opened, const std::string& path, const NestedView& nested) {
         const std::string outer = m_outer;
         m_outer += path + " > ";
@@ -88,7 +190,7 @@ private:
     }
 
     std::string label(const Annotation& annotation) const {
-        std::string text = m_outer + annotation.path;
+        std::string text = m_outer + m_records.path + annotation.path;
         if (annotation.part != AnnotationPart::Value) {
             text += text.empty() ? "" : " ";
             text += '(' + std::string(annotationPartName(annotation.part)) + ')';
@@ -97,6 +199,12 @@ private:
     }
 
     std::string value(const Annotation& annotation) const {
+        if (isRecordSecret(annotation)) {
+            return "***";
+        }
+        if (auto text = annotation.part == AnnotationPart::Value ? recordText(annotation.node) : std::nullopt) {
+            return *text;
+        }
         if (annotation.part == AnnotationPart::Value &&
             (annotation.node.tree().descriptions == nullptr || annotation.node.kind() == NodeKind::String)) {
             return readableValue(annotation.node, m_options.readable);
@@ -118,7 +226,8 @@ private:
     void printRun(std::uint64_t offset, const std::string& hex, std::string_view tint, std::string_view reset,
                   const std::string& label, const std::string& type, const std::string& value) {
         // fmt counts "…" as one column.
-        m_line = fmt::format("{:>6}{} {}{:<{}}{}", offset, m_outer.empty() ? ' ' : '>', tint, hex, kHexWidth, reset);
+        m_line = fmt::format("{:>6}{} {}{:<{}}{}", offset, m_outer.empty() && !m_records.isDecompressed ? ' ' : '>',
+                             tint, hex, kHexWidth, reset);
         if (!label.empty() || !value.empty()) {
             m_line += fmt::format("  {}{:<40}{} {:<24} {}", tint, label, reset, type, value);
         }
@@ -129,9 +238,11 @@ private:
     }
 
     const AnnotatedHexOptions& m_options;
+    const AnnotatedRecordOptions* m_recordOptions;  // null: records stay closed
     const std::function<void(std::string_view)>& m_take;
     std::string m_path;
     std::string m_outer;  // paths of the bytes fields that it is within, each with " > "
+    RecordsScope m_records;
     std::string m_line;
     std::size_t m_field = 0;
 };
@@ -140,12 +251,13 @@ private:
 
 void writeAnnotatedHex(const NodeRef& root, const AnnotatedHexOptions& options,
                        const std::function<void(std::string_view)>& take, const NestedView& nested) {
-    AnnotatedHexPrinter(options, take).tree(root, nested);
-    if (root.isValid()) {
-        for (const NodeDiagnostic& entry : root.tree().diagnostics) {
-            take("! " + diagnosticLine(entry.diagnostic));
-        }
-    }
+    AnnotatedHexPrinter(options, nullptr, take).message(root, nested);
+}
+
+void writeAnnotatedHexWithRecords(const NodeRef& root, const AnnotatedHexOptions& options,
+                                  const AnnotatedRecordOptions& records,
+                                  const std::function<void(std::string_view)>& take, const NestedView& nested) {
+    AnnotatedHexPrinter(options, &records, take).message(root, nested);
 }
 
 }  // namespace brokerscope

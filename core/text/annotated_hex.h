@@ -3,10 +3,13 @@
 #include "core/text/nested_view.h"
 #include "core/text/readable_value.h"
 
+#include "core/base/limits.h"
 #include <functional>
 #include <string_view>
 
 namespace brokerscope {
+
+class RecordSecrets;
 
 struct AnnotatedHexOptions {
     ReadableOptions readable;
@@ -24,5 +27,16 @@ inline constexpr std::size_t kAnnotationTints = 8;
 // field's a second time, behind ">" and with what they say there. `take` gets each line without its line feed.
 void writeAnnotatedHex(const NodeRef& root, const AnnotatedHexOptions& options,
                        const std::function<void(std::string_view)>& take, const NestedView& nested = {});
+
+struct AnnotatedRecordOptions {
+    Limits limits;
+    const RecordSecrets* secrets = nullptr;  // null: the records of internal topics are not masked
+};
+
+// The same, but a records field is printed as its batches and records. Decompressed bytes follow the compressed ones,
+// behind ">" and with offsets of their own. The diagnostics of records are left to recordSetsRemarks().
+void writeAnnotatedHexWithRecords(const NodeRef& root, const AnnotatedHexOptions& options,
+                                  const AnnotatedRecordOptions& records,
+                                  const std::function<void(std::string_view)>& take, const NestedView& nested = {});
 
 }  // namespace brokerscope

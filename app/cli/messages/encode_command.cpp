@@ -63,8 +63,8 @@ void print(const CommandContext& context, const EncodedMessage& encoded, const s
     } else {
         ReadableOptions readable = context.readable();
         readable.mask = false;  // the reader has just given these values
-        writeAnnotatedHex(NodeRef::root(encoded.tree), {readable, context.colours()},
-                          [&context](std::string_view text) { context.line(text); });
+        writeAnnotatedHexWithRecords(NodeRef::root(encoded.tree), {readable, context.colours()}, {context.limits},
+                                     [&context](std::string_view text) { context.line(text); });
     }
 }
 

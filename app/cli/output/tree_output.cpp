@@ -81,7 +81,8 @@ bool printTree(const CommandContext& context, const NodeRef& root, const std::st
 void printAnnotated(const CommandContext& context, const NodeRef& root, const NestedView& nested,
                     const CheckedRecords& records) {
     const auto line = [&context](std::string_view text) { context.line(text); };
-    writeAnnotatedHex(root, {context.readable(), context.colours()}, line, nested);
+    writeAnnotatedHexWithRecords(root, {context.readable(), context.colours()},
+                                 {context.limits, context.recordSecrets()}, line, nested);
     for (const Diagnostic& remark : records.remarks) {
         context.line("! " + diagnosticLine(remark));
     }

@@ -10,7 +10,7 @@
 namespace brokerscope {
 
 // Prints a tree as "text", "annotated", "json" (the answer object of batch) or "kafka-json" (its json alone); secrets
-// are masked unless --unmask is given. Text shows records; the other formats leave them as bytes, and all but
+// are masked unless --unmask is given. The first two show records; the others leave them as bytes, and all but
 // "kafka-json" say what is wrong with them. False where bytes of records or of structures within bytes fields are
 // malformed, whatever the format: a wrong checksum, what could not be read. `known` has the facts that select the
 // structures within bytes fields, such as the protocol type.

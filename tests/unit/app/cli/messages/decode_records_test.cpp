@@ -280,6 +280,46 @@ TEST(DecodedRecords, TheirBytesSayNoMoreThanTheirFields) {
                 Not(HasSubstr("masked")));
 }
 
+// `codec` is that of the attributes: 0 is none, and 4 is the last.
+std::string batchWithRecord(int codec, std::string_view key, std::string_view value) {
+    const std::string body = fmt::format(R"({{"attributes":{},"records":[{{"key":"{}","value":"{}"}}]}})", codec,
+                                         toBase64(asBytes(key)), toBase64(asBytes(value)));
+    return toHex(*composeBatch(draftFromJson(RecordFormats::embedded().batch()->spec, body).value().draft)->bytes);
+}
+
+TEST(AnnotatedRecords, BatchesAreOpenedWithEveryCodec) {
+    for (const int codec : {0, 1, 2, 3, 4}) {
+        const std::string batch = batchWithRecord(codec, "k", "hello");
+        const std::string body = fmt::format(R"({{"topicData":[{{"partitionData":[{{"records":"{}"}}]}}]}})",
+                                             toBase64(fromHex(batch).value()));
+        for (const CliRun& run :
+             {decodeAnswerWith(batch, "annotated"),
+              runBscope({"decode", "RecordSet", "--version", "0", batch, "--format", "annotated"}),
+              runBscope({"encode", "Produce", "--version", "9", "--body", body, "--format", "annotated"})}) {
+            EXPECT_THAT(run.out, HasSubstr("batches[0].records[0].value (length)"));
+            EXPECT_THAT(run.out, HasSubstr(codec == 0 ? "  68 65 6c 6c 6f" : " 7> 68 65 6c 6c 6f"));
+            EXPECT_THAT(run.out, HasSubstr("\"hello\""));
+        }
+    }
+}
+
+TEST(AnnotatedRecords, SecretsStayMasked) {
+    for (const int codec : {0, 1, 2}) {
+        const std::string batch = batchWithRecord(codec, "session-key", R"({"key":"ZZZZ","algorithm":"x"})");
+        EXPECT_THAT(decodeAnswerWith(batch, "annotated").out, Not(::testing::ContainsRegex("ZZZZ|5a 5a")));
+        EXPECT_THAT(
+            runBscope({"--unmask", "decode", "RecordSet", "--version", "0", batch, "--format", "annotated"}).out,
+            HasSubstr("ZZZZ"));
+    }
+    std::string response = fetchAnswer(credentialsBatch());
+    constexpr std::string_view kTopic = "0001 74";
+    response.replace(response.find(kTopic), kTopic.size(),
+                     "0012" + toHex(asBytes(std::string_view("__cluster_metadata"))));
+    const CliRun run = runBscope({"decode", "FetchResponse", "--version", "4", response, "--format", "annotated"});
+    EXPECT_THAT(run.out, HasSubstr("batches[0].records[0].value"));
+    EXPECT_THAT(run.out, Not(::testing::ContainsRegex("03 ?aa")));
+}
+
 TEST(DecodedRecords, FilesAreMaskedTheSameWay) {
     const PartitionFolder folder("__cluster_metadata-0");
     std::ofstream(folder.file, std::ios::binary) << asText(fromHex(credentialsBatch()).value());
