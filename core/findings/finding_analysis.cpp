@@ -1,5 +1,6 @@
 #include "core/findings/finding_analysis.h"
 
+#include "core/exchange/detail/experiment.h"
 #include "core/findings/detail/analysed_groups.h"
 #include "core/findings/detail/client_libraries.h"
 #include "core/findings/detail/coordinator_activity.h"
@@ -122,6 +123,10 @@ void FindingAnalysis::count(std::string_view code, const FindingSubject& subject
 void FindingAnalysis::detect(const Exchange& exchange, std::uint64_t number) {
     const auto origin = rebuiltOrigin(exchange);
     if (exchange.internal || (exchange.request == nullptr && !origin) || exchange.saslMechanism) {
+        return;
+    }
+    if (isExperiment(exchange)) {
+        m_tallies.markExperiment(number);
         return;
     }
     if (std::ranges::any_of(exchange.notes, isAlteration)) {

@@ -106,6 +106,13 @@ void FindingTallies::markAltered(std::uint64_t number) {
     }
 }
 
+void FindingTallies::markExperiment(std::uint64_t number) {
+    m_experiments.insert(number);
+    if (m_experiments.size() > kMaxTallies) {
+        m_experiments.erase(m_experiments.begin());
+    }
+}
+
 void FindingTallies::markUnanswered(const std::string& memberId, std::uint64_t number) {
     if (m_unanswered.size() >= kMaxTallies) {
         m_unanswered.erase(m_unanswered.begin());
@@ -155,6 +162,13 @@ std::vector<Citation> FindingTallies::citationsOf(const FindingKind& kind, const
 }
 
 void FindingTallies::hit(std::string_view code, const FindingSubject& subject, const Occurrence& occurrence) {
+    // A describe response shows real members, whoever asked for it.
+    const auto isOfExperiment = [this](const EventEvidence& place) {
+        return place.source == EventSource::Exchange && m_experiments.contains(evidenceKey(place.feed, place.exchange));
+    };
+    if (!occurrence.events.empty() && std::ranges::all_of(occurrence.events, isOfExperiment)) {
+        return;
+    }
     const FindingKind& kind = findingKinds().find(code)->second;
     Tally* tally = tallyOf(code, subject, occurrence.cause);
     if (tally == nullptr) {

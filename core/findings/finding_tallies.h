@@ -50,6 +50,8 @@ public:
     void replaceRecounted(const FindingTallies& other);
     // The proxy altered this exchange: findings that cite it say so.
     void markAltered(std::uint64_t number);
+    // The user composed this request: a hit that cites only such exchanges does not count.
+    void markExperiment(std::uint64_t number);
     // A member's request got no response: it joins the evidence of that member's occurrence around it.
     void markUnanswered(const std::string& memberId, std::uint64_t number);
     // The field that matters if a timeline cites this exchange. Without one it is the member id.
@@ -85,6 +87,7 @@ private:
     std::set<Key> m_unreached;
     std::set<std::uint64_t> m_altered;              // the latest kMaxTallies
     std::map<std::uint64_t, std::string> m_fields;  // likewise
+    std::set<std::uint64_t> m_experiments;          // likewise
     std::set<std::pair<std::string, std::uint64_t>> m_unanswered;
 };
 

@@ -21,6 +21,11 @@ std::int64_t processEnd(const GroupIncident& departure) {
                     std::max(departure.timeMs - kDefaultSessionMs, departure.joinedMs + kMinProcessLifeMs));
 }
 
+bool endsShortLife(const GroupIncident& incident) {
+    return incident.kind == GroupIncident::Kind::Departure && incident.joinedMs >= 0 &&
+           incident.reason != GroupReason::PollTimeout && incident.timeMs - incident.joinedMs <= kMaxShortLifeMs;
+}
+
 }  // namespace
 
 bool isScheduledJob(const TimelineSnapshot& timeline, const Departures& run) {
@@ -52,8 +57,7 @@ std::map<std::string, Departures> successiveLifetimes(const TimelineSnapshot& ti
         run.clear();
     };
     for (const GroupIncident& one : timeline.incidents) {
-        if (one.kind != GroupIncident::Kind::Departure || one.joinedMs < 0 || one.reason == GroupReason::PollTimeout ||
-            one.timeMs - one.joinedMs > kMaxShortLifeMs) {
+        if (!endsShortLife(one)) {
             continue;
         }
         const std::string identity = identityOf(timeline.lanes.members[static_cast<std::size_t>(one.member)]);
@@ -70,6 +74,21 @@ std::map<std::string, Departures> successiveLifetimes(const TimelineSnapshot& ti
         endRun(identity, run);
     }
     return longest;
+}
+
+Departures withOverlappingLifetimes(const TimelineSnapshot& timeline, const Departures& run) {
+    const auto identityOf = [&timeline](const GroupIncident& departure) {
+        return clientIdentity(timeline.lanes.members[static_cast<std::size_t>(departure.member)]);
+    };
+    const std::string identity = identityOf(*run.front());
+    Departures all;
+    for (const GroupIncident& one : timeline.incidents) {
+        if (endsShortLife(one) && one.timeMs >= run.front()->joinedMs && one.joinedMs <= run.back()->timeMs &&
+            identityOf(one) == identity) {
+            all.push_back(&one);
+        }
+    }
+    return all;
 }
 
 std::string clientIdentity(const MemberLane& member) {

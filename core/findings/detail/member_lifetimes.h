@@ -14,6 +14,9 @@ using Departures = std::vector<const GroupIncident*>;  // ascending by time
 std::map<std::string, Departures> successiveLifetimes(const TimelineSnapshot& timeline,
                                                       const std::function<std::string(const MemberLane&)>& identityOf);
 
+// Such a run of one clientIdentity(), with the short memberships of that client that overlap it. `run` is not empty.
+Departures withOverlappingLifetimes(const TimelineSnapshot& timeline, const Departures& run);
+
 // Whether the memberships of such a run began at regular intervals, ended without a timeout, and left the group empty.
 bool isScheduledJob(const TimelineSnapshot& timeline, const Departures& run);
 

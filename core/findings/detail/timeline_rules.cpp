@@ -264,7 +264,7 @@ private:
             } else if (isScheduledJob(m_timeline, run)) {
                 code = "RESTART_LOOP/job";
             }
-            for (const GroupIncident* departure : run) {
+            for (const GroupIncident* departure : withOverlappingLifetimes(m_timeline, run)) {
                 m_tallies.hit(code, subject(last),
                               occurrence(*departure, name(last), (departure->timeMs - departure->joinedMs) / 1000));
             }

@@ -38,6 +38,16 @@ bool hasClientExchanges(const InvestigationSources& sources) {
                                [](const auto& one) { return one->client != nullptr && !one->internal; });
 }
 
+// Advice is pasted into a shell, so an address that needs quoting keeps the placeholder.
+void fillInBootstrap(std::string& advice, const std::string& bootstrap) {
+    constexpr std::string_view kPlaceholder = "-b BROKER";
+    constexpr std::string_view kShellSafe = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-:";
+    const std::size_t at = advice.find(kPlaceholder);
+    if (at != std::string::npos && !bootstrap.empty() && bootstrap.find_first_not_of(kShellSafe) == std::string::npos) {
+        advice.replace(at, kPlaceholder.size(), "-b " + bootstrap);
+    }
+}
+
 // The exchanges of a cluster are in no file, so their numbers lead nowhere without its store.
 void dropClusterExchanges(Finding& finding) {
     finding.evidence.clear();
@@ -447,6 +457,9 @@ void Investigation::analyse() {
     const Clock::time_point began = Clock::now();
     noteCompaction();
     std::vector<Finding> findings = m_analysis.findings();
+    for (Finding& finding : findings) {
+        fillInBootstrap(finding.advice, m_next.cluster.bootstrap);
+    }
     m_next.hasOmittedFindings = findings.size() >= FindingTallies::kMaxTallies;
     setFindings(std::move(findings));
     m_areFindingsStale = false;

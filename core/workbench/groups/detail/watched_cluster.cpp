@@ -27,6 +27,9 @@ WatchedCluster::WatchedCluster(Workbench& workbench, const SchemaRegistry& regis
     , m_recordsSinceMs(options.isReadingRecords ? options.recordsSinceMs.value_or(currentTime().wallMs) : -1)
     , m_watch(workbench, registry, options, limits)
     , m_lag(workbench, registry, m_budget) {
+    if (const auto bootstrap = workbench.settings().bootstrap; !bootstrap.empty()) {
+        m_bootstrap = bootstrap.front().toString();
+    }
     if (options.defersRecords && options.isReadingRecords) {
         m_history.emplace(workbench, m_watch, m_recordsSinceMs);
     }
@@ -191,6 +194,7 @@ ClusterStatus WatchedCluster::status() {
                          .missingPast = watch.isTopicRefused ? watch.recordsProblem : watch.pastProblem,
                          .usualCoordinators = watch.preferredLeaders,
                          .history = historyStatus(watch)};
+    status.bootstrap = m_bootstrap;
     if (watch.pastProblem.empty() && watch.recordsProblem.empty() && (!m_history || status.history.isComplete)) {
         status.commitsSinceMs = m_recordsSinceMs;
     }

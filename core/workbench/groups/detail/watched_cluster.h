@@ -44,6 +44,7 @@ private:
     std::vector<std::string> notices(const GroupWatchStatus& watch) const;
 
     GroupPollOptions m_poll;
+    std::string m_bootstrap;
     std::atomic<std::int64_t> m_paceMs;
     std::int64_t m_recordsSinceMs;  // -1: none are read
     std::atomic<bool> m_wantsAllHistory = false;

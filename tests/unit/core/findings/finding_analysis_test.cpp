@@ -32,6 +32,21 @@ TEST(FindingAnalysis, MissingFetchesAreNoSkippedRecords) {
     EXPECT_THAT(analysis.findings(), ::testing::ElementsAre(::testing::Field(&Finding::code, "COMMIT_BACKWARDS")));
 }
 
+TEST(FindingAnalysis, RequestsComposedByHandGiveNoFinding) {
+    for (const char* scenario : {"problem-commit-backwards", "problem-poll-timeout-848", "problem-slow-handler"}) {
+        FindingAnalysis proxied(SchemaRegistry::embedded(), {}, {});
+        FindingAnalysis composed(SchemaRegistry::embedded(), {}, {});
+        replayScenario(scenario, [&](Exchange exchange, std::uint64_t number) {
+            proxied.add(exchange, number);
+            exchange.client = nullptr;
+            exchange.token = number;
+            composed.add(exchange, number);
+        });
+        EXPECT_FALSE(proxied.findings().empty()) << scenario;
+        EXPECT_TRUE(composed.findings().empty()) << scenario;
+    }
+}
+
 TEST(FindingAnalysis, TheResultDoesNotDependOnHowOftenItIsRead) {
     FindingAnalysis once(SchemaRegistry::embedded(), {}, {});
     FindingAnalysis live(SchemaRegistry::embedded(), {}, {});
@@ -87,6 +102,27 @@ TEST(TimelineRules, ALongWaitMayBeTheInitialDelayOnlyInAnEmptyGroup) {
     EXPECT_EQ(causeOfWaitAt(30'000), "unseen");
     EXPECT_EQ(causeOfWaitAt(50'000), "unseen");
     EXPECT_EQ(causeOfWaitAt(50'001), "unseenOrDelay");
+}
+
+TEST(TimelineRules, ARestartLoopCountsOverlappingMemberships) {
+    constexpr std::uint32_t kMemberships = 15;
+    constexpr std::int64_t kPeriodMs = 10'000;
+    constexpr std::int64_t kLifeMs = 25'000;
+    TimelineSnapshot timeline;
+    for (std::uint32_t i = 0; i < kMemberships; ++i) {
+        addMember(timeline, "app-" + std::to_string(i), i * kPeriodMs, i * kPeriodMs + kLifeMs);
+        timeline.lanes.members.changeBack().clientId = "app";
+        GroupIncident departure;
+        departure.kind = GroupIncident::Kind::Departure;
+        departure.member = MemberIndex{i};
+        departure.joinedMs = kNoonMs + i * kPeriodMs;
+        departure.timeMs = departure.joinedMs + kLifeMs;
+        timeline.incidents.push_back(departure);
+    }
+    const std::vector<Finding> findings = groupFindings(timeline);
+    const auto loop = std::ranges::find(findings, "RESTART_LOOP", &Finding::code);
+    ASSERT_NE(loop, findings.end());
+    EXPECT_EQ(loop->count, kMemberships);
 }
 
 TEST(FindingTallies, EveryKindHasAMessageThatFormats) {
