@@ -3,6 +3,7 @@
 #include "core/base/hex.h"
 #include "core/base/output_file.h"
 #include "core/collections/commented_json.h"
+#include "core/collections/detail/draft_line.h"
 #include "core/collections/request_secrets.h"
 #include "core/value/draft_json.h"
 #include "core/value/json_reader.h"
@@ -13,8 +14,6 @@
 #include <fstream>
 
 namespace brokerscope {
-namespace {
-
 std::string lineOfDraft(const ComposedRequest& draft) {
     return fmt::format(R"({{"apiKey":{},"version":{},"headerVersion":{},"header":{},"body":{}{}}})", draft.apiKey,
                        draft.version, draft.header->headerVersion.value_or(-1), draftToJson(*draft.header, -1).text,
@@ -57,8 +56,6 @@ Result<ComposedRequest> draftOfLine(const CommentedJson& line, const SchemaRegis
     }
     return draft;
 }
-
-}  // namespace
 
 Result<void> saveDrafts(const std::string& path, const std::vector<ComposedRequest>& drafts,
                         const SchemaRegistry& registry, const std::string& unread) {

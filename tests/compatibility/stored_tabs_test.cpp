@@ -1,0 +1,43 @@
+#include "core/collections/detail/tab_file.h"
+#include "core/collections/draft_file.h"
+#include "core/value/json_writer.h"
+#include <QTemporaryDir>
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+namespace {
+
+TEST(StoredTabFormats, EveryReleasedDraftBecomesATab) {
+    const SchemaRegistry& registry = SchemaRegistry::embedded();
+    for (const char* release : {"b457a55a", "4e3b6fce", "964ccef0"}) {
+        const std::string drafts =
+            std::string(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/") + release + "/data/drafts.jsonl";
+        const QTemporaryDir folder;
+        TabFile file(folder.path().toStdString() + "/tabs.jsonl", registry);
+        ASSERT_TRUE(file.save(file.load(drafts)));
+        std::vector<ComposedRequest> migrated;
+        for (const StoredTab& tab : file.load({}).tabs) {
+            EXPECT_FALSE(tab.isPreview || tab.isExample);
+            migrated.push_back(tab.request->clone());
+        }
+        EXPECT_FALSE(migrated.empty()) << release;
+        EXPECT_EQ(draftLines(migrated, registry), draftLines(loadDrafts(drafts, registry).drafts, registry));
+    }
+}
+
+TEST(StoredTabFormats, Format1) {
+    const StoredTabs stored =
+        TabFile(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/tabs_format_1.jsonl", SchemaRegistry::embedded()).load({});
+    ASSERT_EQ(stored.tabs.size(), 2U);
+    EXPECT_EQ(stored.current, 1U);
+    EXPECT_TRUE(stored.tabs[0].isExample);
+    EXPECT_EQ(stored.tabs[0].request->version, 8);
+    EXPECT_EQ(stored.tabs[1].timeout, std::chrono::seconds(5));
+    const ComposedRequest& request = *stored.tabs[1].request;
+    EXPECT_EQ(request.target, "1");
+    EXPECT_TRUE(request.delivery.skipsApiVersions);
+    EXPECT_EQ(draftToJson(request.body.value(), -1).text, R"({"groups":["billing"]})");
+}
+
+}  // namespace
+}  // namespace brokerscope
