@@ -2,6 +2,7 @@
 
 #include "core/base/nearest_name.h"
 #include "core/schema/field_meaning.h"
+#include "core/value/detail/named_numbers.h"
 #include "core/value/json_reader_document.h"
 #include "core/value/json_reader_overrides.h"
 #include "core/value/json_reader_scalars.h"
@@ -116,6 +117,19 @@ private:
         if (field.type != FieldType::Struct) {
             remarkEmptyRecords(field, json);
             auto value = scalarFromJson(field.type, json, m_path);
+            const auto* text = json.as<std::string>();
+            if (!value && text != nullptr && value.error().id == MessageId::JsonWrongType) {
+                if (const auto number = namedNumber(field, *text)) {
+                    return *number;
+                }
+                if (const std::string choices = namedNumberChoices(field); !choices.empty()) {
+                    return tl::unexpected(
+                        Error{MessageId::JsonWrongType,
+                              {m_path, value.error().arguments.at(1) + " or " + choices, "another string"},
+                              std::nullopt,
+                              m_path});
+                }
+            }
             const bool mayBeSecret = field.meaning != nullptr && !field.meaning->secrets.empty();
             if (!value && mayBeSecret && value.error().id == MessageId::InvalidValue) {
                 value.error().arguments.at(1) = "***";

@@ -1,8 +1,11 @@
 #include "core/value/tree_difference.h"
 
+#include "core/value/detail/element_key.h"
+
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 
 namespace brokerscope {
 namespace {
@@ -84,6 +87,37 @@ std::optional<std::string> keyOf(const NodeRef& element) {
 
 bool hasKeys(const NodeRef& array) {
     return array.childCount() > 0 && keyOf(array.child(0)).has_value();
+}
+
+std::string mapKeyOf(const NodeRef& element) {
+    return keyOf(element).value_or(std::string());
+}
+
+// For the arrays whose definition declares no map key.
+std::string overlayKeyOf(const NodeRef& element) {
+    std::string key;
+    for (const NodeRef& part : elementKey(element)) {
+        key += std::to_string(part.content().size()) + ':';
+        key += asText(part.content());
+    }
+    return key;
+}
+
+// Without a key in common, as for the settings of two topics, the positions tell more. So they do if keys repeat.
+bool shareOverlayKey(const NodeRef& before, const NodeRef& after) {
+    std::set<std::string> keys;
+    for (std::size_t i = 0; i < before.childCount(); ++i) {
+        std::string key = overlayKeyOf(before.child(i));
+        if (key.empty() || !keys.insert(std::move(key)).second) {
+            return false;
+        }
+    }
+    for (std::size_t i = 0; i < after.childCount(); ++i) {
+        if (keys.contains(overlayKeyOf(after.child(i)))) {
+            return true;
+        }
+    }
+    return false;
 }
 
 class Comparison {
@@ -229,14 +263,15 @@ private:
             noteEncoding(before, after, &NodeRef::prefixSpan);
         }
         if (hasKeys(before) || hasKeys(after)) {
-            compareByKeys(before, after);
+            compareByKeys(before, after, mapKeyOf);
+        } else if (shareOverlayKey(before, after)) {
+            compareByKeys(before, after, overlayKeyOf);
         } else {
             compareInOrder(before, after);
         }
     }
 
-    void compareByKeys(const NodeRef& before, const NodeRef& after) {
-        const auto nameOfElement = [](const NodeRef& element) { return keyOf(element).value_or(std::string()); };
+    void compareByKeys(const NodeRef& before, const NodeRef& after, std::string (*nameOfElement)(const NodeRef&)) {
         const Children old = childrenOf(before);
         std::multimap<std::string, std::size_t> places;
         for (std::size_t i = 0; i < old.size() && !isOver(); ++i) {

@@ -35,7 +35,7 @@ struct TreeDifferences {
 inline constexpr std::size_t kMostDifferences = 10'000;
 
 // What `after` says otherwise than `before`, whose versions may be others: fields are the same by their names, values
-// by what they say and not by how they are written. Elements of an array with map keys are the same by those, whatever
+// by what they say and not by how they are written. Elements of an array with keys are the same by those, whatever
 // their order (two with equal keys: the first is the first); of other arrays, what is alike at the beginning and at the
 // end belongs together, and what is between is compared one by one. Records and nested bytes are compared as bytes.
 // Stops at `most` and when cancelled. Any thread.

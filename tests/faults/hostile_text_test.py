@@ -98,6 +98,7 @@ class HostileText(unittest.TestCase):
         ):
             self.expect_text(*at, *arguments)
         self.expect_text(*at, "fetch", "t", formats=["text"])
+        self.expect_text(*at, "send", "ListGroups", formats=["table"])
         self.expect_text("recording", recording, "--to", "json", formats=[None])
         capture = self.folder / "all.pcapng"
         bscope("recording", recording, "--to", "pcapng", "--output", capture)

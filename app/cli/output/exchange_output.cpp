@@ -9,9 +9,11 @@
 #include "core/capture/wire_size.h"
 #include "core/exchange/exchange_info.h"
 #include "core/text/decode_answer.h"
+#include "core/text/detail/cell_text.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/json_object.h"
 #include "core/text/text_tree.h"
+#include "core/topology/node_values.h"
 #include "core/value/json_text.h"
 #include "core/value/json_writer.h"
 
@@ -236,6 +238,11 @@ bool printExchange(const CommandContext& context, const SendResult& sent, const 
     if (const std::string info = exchangeInfoOfTrees(context.registry(), exchange, sent.request, sent.response);
         !info.empty()) {
         context.line(escapedControls(info, LineBreaks::Escaped));
+    }
+    if (sent.response != nullptr) {
+        for (const std::string& message : brokerErrorMessages(bodyOf(sent.response), exchange.errors)) {
+            context.line("broker's message: " + escapedControls(message, LineBreaks::Escaped));
+        }
     }
     const bool printsRequest = shown.request && sent.request != nullptr;
     if (printsRequest) {

@@ -18,6 +18,7 @@ struct SendOptions {
     std::uint32_t repeat = 0;    // sends of each request in all; 0: as many as --pipeline, or one
     std::uint32_t pipeline = 1;  // unanswered ones at once
     std::string show = "response";
+    std::string rows;  // empty: the innermost array
 };
 
 // Versions to send: a wish as it was written.

@@ -4,6 +4,7 @@
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/output/exchange_output.h"
+#include "app/cli/output/table_output.h"
 #include "app/cli/support/data_fault.h"
 #include "app/cli/support/input_bytes.h"
 #include "app/cli/support/input_text.h"
@@ -30,13 +31,15 @@ that check sends. Requests that change the cluster or would make a broker create
 bytes that cannot be decoded, need confirmation on a terminal, and --yes elsewhere.
 With --no-negotiation, unknown versions can be sent too, using the layout of the nearest known version.
 
-Formats: text; json (one object per exchange, and one per unsolicited frame).
+Formats: text; json (one object per exchange, and one per unsolicited frame); table and csv (the
+innermost array of the response, or that of --rows, with the keys of its parents).
 The exit status is 1 if the response contains an error code, the request or response is malformed, or Kafka would reject
 the body; 3 if there is no response.
 
 Examples:
   bscope --bootstrap 127.0.0.1:9092 send Metadata
   bscope --bootstrap 127.0.0.1:9092 send Metadata --version all --show request,response,hex
+  bscope --bootstrap 127.0.0.1:9092 --format table send Metadata --rows brokers
   bscope --bootstrap 127.0.0.1:9092 send CreateTopics --body topic.json --yes
   bscope --bootstrap 127.0.0.1:9092 --no-negotiation send ApiVersions --version 3 --timeout 2s
   bscope --bootstrap 127.0.0.1:9092 send ApiVersions --repeat 100 --pipeline 10
@@ -54,6 +57,7 @@ struct SendPlan {
     VersionWish versions;
     ShownParts shown;
     bool json = false;
+    std::optional<TableOutput> table;
 };
 
 // Raw bytes say everything themselves.
@@ -115,11 +119,16 @@ Result<SendPlan> readPlan(const CommandContext& context, const SendOptions& opti
     }
     const ApiInfo* api = context.registry().api(plan.apiKey);
     plan.apiName = api != nullptr ? api->name : "API " + std::to_string(plan.apiKey);
-    const auto format = context.format({"text", "json"});
+    const auto format = context.format({"text", "json", "table", "csv"});
     if (!format) {
         return tl::unexpected<Error>(format.error());
     }
     plan.json = *format == "json";
+    if (*format == "table" || *format == "csv") {
+        plan.table.emplace(context, *format == "csv", options.rows);
+    } else if (!options.rows.empty()) {
+        return failure(MessageId::Other, {"--rows needs --format table or csv"});
+    }
     const auto versions = VersionWish::parse(options.versions);
     if (!versions) {
         return failure(MessageId::InvalidValue,
@@ -187,7 +196,11 @@ SendRequest makeRequest(const SendPlan& plan, std::optional<std::int16_t> versio
 class Sender {
 public:
     Sender(const CommandContext& context, const SendPlan& plan, LiveCluster& cluster)
-        : m_context(context), m_plan(plan), m_cluster(cluster), m_mayMakeTopics(context.connection.yes) {}
+        : m_context(context)
+        , m_plan(plan)
+        , m_cluster(cluster)
+        , m_table(plan.table)
+        , m_mayMakeTopics(context.connection.yes) {}
 
     // All of them before the first answer is waited for. False: one was refused that nobody allows, and nothing more is
     // to be sent.
@@ -261,9 +274,10 @@ private:
         for (const Diagnostic& remark : result->remarks) {
             m_context.remark("bscope: " + problemLine(remark));
         }
-        const bool areRecordsGood =
-            m_plan.json ? printExchangeJson(m_context, *result) : printExchange(m_context, *result, m_plan.shown);
-        if (!areRecordsGood) {
+        if (m_table) {
+            m_status = std::max(m_status, m_table->print(*result));
+        } else if (m_plan.json ? !printExchangeJson(m_context, *result)
+                               : !printExchange(m_context, *result, m_plan.shown)) {
             m_status = std::max<int>(m_status, kDataError);
         }
         m_context.streams.out.flush();
@@ -273,6 +287,7 @@ private:
     const CommandContext& m_context;
     const SendPlan& m_plan;
     LiveCluster& m_cluster;
+    std::optional<TableOutput> m_table;
     bool m_mayMakeTopics;  // a look-up of a coordinator makes the internal topic behind it
     int m_status = kDone;
 };
@@ -430,6 +445,8 @@ void addSendCommand(CLI::App& app, CommandContext& context, CommandAction& actio
     command
         ->add_option("--show", options->show, "Parts to print as text: request,response,hex,timing (default response)")
         ->type_name("PARTS");
+    command->add_option("--rows", options->rows, "Array to print with --format table or csv: topics[].partitions")
+        ->type_name("PATH");
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runSend(context, *options); }; });
 }

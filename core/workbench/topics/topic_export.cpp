@@ -4,6 +4,7 @@
 #include "core/base/hex.h"
 #include "core/base/output_file.h"
 #include "core/base/text_scan.h"
+#include "core/text/detail/csv_text.h"
 #include "core/text/detail/payload_text.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/json_object.h"
@@ -28,27 +29,6 @@ constexpr std::array<const char*, 4> kStateWords{"", "pending", "committed", "ab
 
 const char* stateWord(TransactionState state) {
     return kStateWords[static_cast<std::size_t>(state)];
-}
-
-// A field in quotes wherever that is needed. An apostrophe keeps a spreadsheet from taking it for a formula.
-void appendCsv(std::string& out, std::string_view field) {
-    std::string text = escapedControls(field, LineBreaks::Kept);
-    const std::size_t first = text.find_first_not_of(" \t\n");
-    if (first != std::string::npos && std::string_view("=+-@").find(text[first]) != std::string_view::npos) {
-        text.insert(0, 1, '\'');
-    }
-    if (text.find_first_of(",;\"\t\n") == std::string_view::npos) {
-        out += text;
-        return;
-    }
-    out += '"';
-    for (const char c : text) {
-        out += c;
-        if (c == '"') {
-            out += c;
-        }
-    }
-    out += '"';
 }
 
 std::string plainText(const NullableBytes& content) {
