@@ -2,6 +2,7 @@
 
 #include "core/schema/api_keys.h"
 #include "ui/pages/compose/compose_page.h"
+#include "ui/pages/parts/filter_field.h"
 #include "ui/pages/proxy/fault_rules_panel.h"
 #include "ui/pages/proxy/proxy_form.h"
 #include "ui/pages/proxy/proxy_page.h"
@@ -72,6 +73,13 @@ TEST_F(ProxiedWindow, ARuleAppliesOnceCheckedAndEndsInAFinding) {
     EXPECT_TRUE(waitUntil([&] { return state() == u"Connected"; }));
     m_client.disconnectFromCluster();
     EXPECT_TRUE(waitUntil([&] { return state() == u"Disconnected"; }));
+}
+
+TEST_F(ProxiedWindow, ShowTrafficClearsTheFilter) {
+    m_window.traffic().setFilterText(QStringLiteral("api:Vote"));
+    Q_EMIT page().trafficWanted();
+    EXPECT_EQ(m_window.page(), Page::Traffic);
+    EXPECT_TRUE(m_window.traffic().filter().text().isEmpty());
 }
 
 TEST_F(ProxiedWindow, APausedRequestIsForwardedFromCompose) {

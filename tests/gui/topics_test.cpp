@@ -181,6 +181,25 @@ TEST_F(TopicsOfTheWindow, TheNewestRecordsAreCountedFollowedAndLeftForALocation)
     EXPECT_TRUE(waitUntil([&] { return m_window.findChild<ProduceDialog*>() != nullptr; }));
 }
 
+TEST_F(TopicsOfTheWindow, TheListIsReloadedAfterAProduceAndOnRefresh) {
+    WrittenBatch batch;
+    batch.timestamp = QDateTime::currentMSecsSinceEpoch();
+    batch.records = {plainRecord("k", "v")};
+    ASSERT_TRUE(produce(sealed(batch, 0)));
+    showTopics();
+    ASSERT_TRUE(page().chooseTopic(topic()));
+    ASSERT_TRUE(waitUntil([&] { return rowCount() == 1 && !page().isReading(); }));
+    m_window.showPage(Page::Compose);
+    ASSERT_TRUE(produce(sealed(batch, 0)));
+    m_window.showPage(Page::Topics);
+    ASSERT_TRUE(waitUntil([&] { return rowCount() == 2 && !page().isReading(); }));
+    ASSERT_TRUE(produce(sealed(batch, 0)));
+    page().tabs().setCurrent(TopicTabs::Tab::Partitions);
+    trigger(m_window, ActionId::Refresh);
+    EXPECT_TRUE(waitUntil([&] { return rowCount() == 3; }));
+    EXPECT_EQ(page().tabs().current(), TopicTabs::Tab::Partitions);
+}
+
 TEST_F(TopicsOfTheWindow, AnOpenTransactionIsNamed) {
     const std::string id = m_topic + "-tx";
     const NodeRef producer = [&] {

@@ -32,6 +32,9 @@ ComparisonWindow::ComparisonWindow(const SchemaRegistry& registry, QWidget* pare
 void ComparisonWindow::compare(ComparedMessage left, ComparedMessage right) {
     setWindowTitle(tr("%1 vs %2").arg(left.title, right.title));
     m_view->compare(std::move(left), std::move(right));
+    if (!isVisible()) {
+        centreOnScreen(*this);
+    }
     show();
     raise();
     activateWindow();

@@ -40,7 +40,9 @@ ProxyController::ProxyController(PageContext& context)
     connect(m_page, &ProxyPage::exchangesAppended, session, &ClusterSession::exchangesAppended);
     connect(m_page, &ProxyPage::started, session, &ClusterSession::proxyStarted);
     connect(m_page, &ProxyPage::connectWanted, this, &ProxyController::requestConnect);
-    connect(m_page, &ProxyPage::trafficWanted, this, [this] { go({.page = Page::Traffic, .source = SourceId::Live}); });
+    connect(m_page, &ProxyPage::trafficWanted, this, [this] {
+        go({.page = Page::Traffic, .view = {{QStringLiteral("filter"), QString()}}, .source = SourceId::Live});
+    });
     connect(m_page, &ProxyPage::composeWanted, this, [this](const std::shared_ptr<const Exchange>& exchange) {
         go({Page::Compose, {.exchange = exchange}, -1, {{QStringLiteral("paused"), true}}});
     });

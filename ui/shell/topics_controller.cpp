@@ -1,5 +1,10 @@
 #include "ui/shell/topics_controller.h"
 
+#include "core/exchange/detail/experiment.h"
+#include "core/exchange/detail/message_entities.h"
+#include "core/exchange/topic_names.h"
+#include "core/schema/api_keys.h"
+#include "core/topology/node_values.h"
 #include "ui/inspector/inspector.h"
 #include "ui/pages/parts/filter_field.h"
 #include "ui/pages/topics/topic_picker.h"
@@ -27,6 +32,7 @@ TopicsController::TopicsController(PageContext& context)
     on(ActionId::DecodeAs, [this] { askForFormats(); });
     connect(&m_page->tabs(), &TopicTabs::formatsRequested, this, &TopicsController::askForFormats);
     connect(m_page, &TopicsPage::schemaReloadRequested, context.payloads.get(), &PayloadSetup::reload);
+    whenShown(ActionId::Refresh, [this] { m_page->reload(); });
     whenShown(ActionId::GroupOfRecord, [this] { m_page->wantGroup(); });
     connect(&context.session, &ClusterSession::clusterChanged, m_page, &TopicsPage::setCluster);
     connect(m_page, &TopicsPage::connectWanted, this, &TopicsController::requestConnect);
@@ -89,6 +95,28 @@ void TopicsController::resend() {
     }
 }
 
+void TopicsController::reloadIfProduced() {
+    const auto exchanges = context().workbench.exchanges()->since(m_lastChecked);
+    if (exchanges.empty()) {
+        return;
+    }
+    m_lastChecked = exchanges.back()->id;
+    const auto writesSelectedTopic = [this](const std::shared_ptr<const Exchange>& exchange) {
+        if (exchange->apiKey != api_key::kProduce || !isExperiment(*exchange)) {
+            return false;
+        }
+        const auto nameOf = [&names = exchange->topicNames](const Uuid& id) {
+            return names != nullptr ? names->name(id).value_or("") : "";
+        };
+        const auto request = requestTree(context().reading.registry(), *exchange, {}, context().reading.limits());
+        const auto topics = messageEntities(bodyOf(request), nameOf).topics;
+        return std::ranges::count(topics, m_page->picker().chosen()->name.toStdString()) > 0;
+    };
+    if (canProduce() && std::ranges::any_of(exchanges, writesSelectedTopic)) {
+        m_page->reload();
+    }
+}
+
 void TopicsController::askForFormats() {
     const QString topic = selectedRecord().object.topic;
     if (topic.isEmpty()) {
@@ -140,6 +168,7 @@ Location TopicsController::location() const {
 }
 
 void TopicsController::show(const Location& location) {
+    reloadIfProduced();
     const KafkaObject& object = location.object;
     if (!object.topic.isEmpty()) {
         m_page->showRecord(object.topic, object.partition, object.offset, location.view[u"filter"].toString(),

@@ -29,8 +29,10 @@ private:
     bool canResend() const;
     void produce();
     void resend();
+    void reloadIfProduced();
 
     TopicsPage* m_page;
+    ExchangeId m_lastChecked = ExchangeId::None;  // by reloadIfProduced()
 };
 
 }  // namespace brokerscope

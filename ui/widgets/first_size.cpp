@@ -30,4 +30,10 @@ void fitToScreen(QWidget& window) {
                 std::clamp(window.y(), screen.y(), screen.y() + spare.height()));
 }
 
+void centreOnScreen(QWidget& window) {
+    const QRect screen = window.screen()->availableGeometry();
+    const QSize spare = (screen.size() - kWindowFrame - window.size()).expandedTo({0, 0});
+    window.move(screen.topLeft() + QPoint(spare.width() / 2, spare.height() / 2));
+}
+
 }  // namespace brokerscope

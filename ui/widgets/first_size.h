@@ -13,4 +13,7 @@ QSize firstSize(QSize wanted, const QWidget& window);
 // Shrinks and moves a window whose geometry was stored on a larger screen. A maximized one stays as it is.
 void fitToScreen(QWidget& window);
 
+// For a large dialog: Qt would centre it on its parent, which can put its title bar above the screen.
+void centreOnScreen(QWidget& window);
+
 }  // namespace brokerscope

@@ -8,10 +8,11 @@ namespace {
 
 constexpr int kTickTextGap = 8;
 
-// Below its version, as far as the ends allow.
+// The number that the text starts with is below its version, as far as the ends allow.
 VersionTick tickAt(const VersionTickRoom& room, int version, const QString& text, int from, int to) {
     const int width = room.widthOf(text);
-    return {text, std::max(from, std::min(room.middleOf(version) - width / 2, to - width))};
+    return {text,
+            std::max(from, std::min(room.middleOf(version) - room.widthOf(QString::number(version)) / 2, to - width))};
 }
 
 }  // namespace

@@ -83,7 +83,7 @@ QString blobText(const DraftValue& value) {
 }
 
 bool isEditableText(ByteView bytes) {
-    static constexpr std::array kChanged{u'\r', u'\u00a0', u'\u2028', u'\u2029', u'\ufdd0', u'\ufdd1'};
+    static constexpr std::array kChanged{u'\r', u'\u2028', u'\u2029', u'\ufdd0', u'\ufdd1'};
     const QString text = textOf(bytes);
     return isReadableText(bytes) &&
            std::ranges::none_of(kChanged, [&text](char16_t changed) { return text.contains(QChar(changed)); });

@@ -18,7 +18,7 @@ DraftValue draftBlob(const QVariant& bytes);
 QString blobText(const DraftValue& value);
 // UTF-8 without control characters but tab and line ends: better read and written as text.
 bool isReadableText(ByteView bytes);
-// The same, without the line ends and spaces that a text editor would change.
+// The same, without the line ends that a text editor would change.
 bool isEditableText(ByteView bytes);
 
 }  // namespace brokerscope

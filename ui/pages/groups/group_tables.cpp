@@ -1,6 +1,7 @@
 #include "ui/pages/groups/group_tables.h"
 
 #include "core/groups/group_moment.h"
+#include "ui/inspector/explanation_pane.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/value_format.h"
@@ -70,6 +71,10 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     m_stack->addWidget(lagTable);
     m_inspector = new Inspector(registry, this);
     m_inspector->fieldTree().setHeaderHidden(true);
+    // Below the timeline there is room for the bytes only.
+    auto* explanation = m_inspector->findChild<ExplanationPane*>();
+    explanation->hide();
+    connect(this, &GroupTables::maximizeToggled, explanation, &QWidget::setVisible);
     m_inspector->setEmptyText(tr("Select a timeline interval and press Enter, or click an evidence link, to see the "
                                  "exchange, record or log line."));
     m_logLines = new LogExcerptView(this);
@@ -125,9 +130,9 @@ void GroupTables::setUpTitle() {
     QToolButton* legend = addButton(tr("Legend"));
     legend->setCheckable(true);
     connect(legend, &QToolButton::toggled, this, &GroupTables::legendToggled);
-    QToolButton* maximize = addButton(tr("Maximize"));
-    maximize->setCheckable(true);
-    connect(maximize, &QToolButton::toggled, this, &GroupTables::maximizeToggled);
+    m_maximize = addButton(tr("Maximize"));
+    m_maximize->setCheckable(true);
+    connect(m_maximize, &QToolButton::toggled, this, &GroupTables::maximizeToggled);
 }
 
 QTableView* GroupTables::makeTable(QAbstractItemModel& model, const QString& name) {
@@ -205,6 +210,9 @@ void GroupTables::chooseCurrent(const QTableView& table) {
 }
 
 void GroupTables::setTimeline(const SharedTimeline& timeline) {
+    if (timeline == nullptr || m_timeline == nullptr || timeline->group != m_timeline->group) {
+        m_maximize->setChecked(false);
+    }
     m_pinnedMs = -1;
     m_isShowing = true;
     m_rebalances->setTimeline(timeline);

@@ -117,6 +117,7 @@ private:
     GroupDetails* m_details = nullptr;
     SegmentedControl* m_comparison = nullptr;
     QToolButton* m_byPartition = nullptr;
+    QToolButton* m_maximize = nullptr;
     WhatIfPanel* m_whatIf = nullptr;
     GroupLag m_latestLag;
     QPushButton* m_pin = nullptr;

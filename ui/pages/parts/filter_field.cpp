@@ -4,6 +4,7 @@
 
 #include <QAbstractItemView>
 #include <QCompleter>
+#include <QRegularExpression>
 #include <QStandardItemModel>
 
 namespace brokerscope {
@@ -91,6 +92,12 @@ QString quotedForFilter(const QString& text) {
     QString escaped = text;
     escaped.replace(QLatin1Char('\\'), QLatin1String("\\\\")).replace(QLatin1Char('"'), QLatin1String("\\\""));
     return QLatin1Char('"') + escaped + QLatin1Char('"');
+}
+
+QString narrowedBy(const QString& filter, const QString& test) {
+    const bool hasOr = filter.contains(QRegularExpression(QStringLiteral("(?i)\\bor\\b")));
+    const QString before = hasOr ? u'(' + filter.trimmed() + u')' : filter.trimmed();
+    return (before + u' ' + test).trimmed();
 }
 
 }  // namespace brokerscope

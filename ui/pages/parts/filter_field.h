@@ -20,6 +20,7 @@ class FilterField : public SearchField {
 public:
     FilterField(const QString& placeholder, FilterVocabulary vocabulary, QWidget* parent = nullptr);
 
+    void setVocabulary(FilterVocabulary vocabulary) { m_vocabulary = std::move(vocabulary); }
     // What the list offers now, best first.
     QStringList offers() const;
     // What is wrong with the text, which marks the field and is said with its column; null: nothing.
@@ -42,5 +43,7 @@ private:
 
 // A text as a filter has it, whatever is in it.
 QString quotedForFilter(const QString& text);
+// A filter that matches what both `filter` and `test` match.
+QString narrowedBy(const QString& filter, const QString& test);
 
 }  // namespace brokerscope

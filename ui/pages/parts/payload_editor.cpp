@@ -8,6 +8,7 @@
 #include <QBoxLayout>
 #include <QCheckBox>
 #include <QLabel>
+#include <QStringDecoder>
 
 namespace brokerscope {
 
@@ -62,9 +63,16 @@ void PayloadEditor::showLoaded(const PayloadText& text) {
     m_format->setChoice(text.format);
     m_format->setEnabled(!isTooLong);
     m_text->setReadOnly(isTooLong);
-    m_text->setPlainText(isTooLong ? QString() : QString::fromStdString(text.text));
+    QStringDecoder fromUtf8(QStringDecoder::Utf8, QStringDecoder::Flag::ConvertInitialBom);
+    QString shown = fromUtf8(isTooLong ? QByteArrayView() : QByteArrayView(text.text));
+    m_showsCarriageReturns = usesCarriageReturnSymbol(shown);
+    if (m_showsCarriageReturns) {
+        shown.replace(u'\r', kCarriageReturnSymbol);
+        m_messages->showMessage(StatusKind::Info, tr("%1 stands for a carriage return.").arg(kCarriageReturnSymbol));
+    }
+    m_text->setPlainText(shown);
     m_text->setPlaceholderText(isTooLong ? tr("Too large to edit. It is sent unchanged.") : text.hint);
-    m_loaded = {typedText(*m_text).toStdString(), m_format->choice().value_or(text.format)};
+    m_loaded = {editedText(), m_format->choice().value_or(text.format)};
     if (!text.warning.isEmpty()) {
         m_messages->showMessage(StatusKind::Warning, text.warning);
     }
@@ -80,6 +88,14 @@ void PayloadEditor::showLoaded(const PayloadText& text) {
     connect(this, &PayloadEditor::edited, this, &PayloadEditor::cancelEncoding);
     setEnabled(true);
     Q_EMIT loaded();
+}
+
+std::string PayloadEditor::editedText() const {
+    QString text = typedText(*m_text);
+    if (m_showsCarriageReturns) {
+        text.replace(kCarriageReturnSymbol, u'\r');
+    }
+    return text.toStdString();
 }
 
 void PayloadEditor::cancelEncoding() {
@@ -108,7 +124,7 @@ void PayloadEditor::encode(const std::function<void(const Bytes&)>& done) {
         showError(format.error());
         return;
     }
-    const PayloadText typed{typedText(*m_text).toStdString(), *format};
+    const PayloadText typed{editedText(), *format};
     if (m_original && typed.text == m_loaded.text && typed.format == m_loaded.format) {
         done(m_original);
         return;

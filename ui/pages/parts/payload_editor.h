@@ -39,10 +39,12 @@ private:
     void setUpLayout(const QString& name);
     void showLoaded(const PayloadText& text);
     void showError(const Error& error);
+    std::string editedText() const;
 
     PayloadTextCodec m_codec;
     Bytes m_original;
     PayloadText m_loaded;
+    bool m_showsCarriageReturns = false;  // as kCarriageReturnSymbol
     FormatField* m_format;
     QCheckBox* m_null;
     QPlainTextEdit* m_text;

@@ -29,7 +29,11 @@ ByteBuffer wireHeaders(const NewRecord& record) {
 }
 
 PayloadText withoutSchema(ByteView bytes, PayloadFormat textFormat) {
-    return isEditableText(bytes) ? PayloadText{std::string(asText(bytes)), {textFormat}}
+    ByteBuffer shown(bytes.begin(), bytes.end());
+    if (usesCarriageReturnSymbol(QString::fromUtf8(asText(bytes)))) {
+        std::ranges::replace(shown, std::uint8_t{'\r'}, std::uint8_t{' '});
+    }
+    return isEditableText(shown) ? PayloadText{std::string(asText(bytes)), {textFormat}}
                                  : PayloadText{toHex(bytes), {PayloadFormat::Hex}};
 }
 
@@ -44,6 +48,10 @@ PayloadText withSchema(const Payload& payload, const PayloadChoice& selected) {
 }
 
 }  // namespace
+
+bool usesCarriageReturnSymbol(const QString& text) {
+    return text.contains(u'\r') && !text.contains(kCarriageReturnSymbol);
+}
 
 PayloadTextCodec::PayloadTextCodec(const ReadingContext& context, std::string topic, RecordSide side)
     : m_context(context.frozen()), m_topic(std::move(topic)), m_side(side) {}

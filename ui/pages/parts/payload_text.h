@@ -8,6 +8,12 @@
 
 namespace brokerscope {
 
+// A text editor would turn a carriage return into a line feed, so it shows this symbol instead.
+inline constexpr QChar kCarriageReturnSymbol = u'␍';
+
+// Whether the text has carriage returns, and that symbol is free to stand for them.
+bool usesCarriageReturnSymbol(const QString& text);
+
 // A key or value as users edit it.
 struct PayloadText {
     std::string text = {};

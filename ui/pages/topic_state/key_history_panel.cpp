@@ -55,7 +55,6 @@ KeyHistoryPanel::KeyHistoryPanel(QWidget* parent)
 void KeyHistoryPanel::setUpTable() {
     m_table = makePlainTable(*m_model, tr("Records with this key"), this);
     m_table->setItemDelegate(new ChangeDelegate(KeyRecordModel::ChosenRole, m_table));
-    m_table->setTextElideMode(Qt::ElideMiddle);
     m_table->horizontalHeader()->setStretchLastSection(false);
     followFont(*this, [this] { fitColumns(); });
     m_table->horizontalHeader()->setSectionResizeMode(KeyRecordModel::SaysColumn, QHeaderView::Stretch);

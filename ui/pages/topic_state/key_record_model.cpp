@@ -89,7 +89,9 @@ QString KeyRecordModel::text(const KeyRecord& record, int column) const {
         case EffectColumn:
             return effectText(record);
         case SaysColumn: {
-            const std::string_view says = row != nullptr ? record.record.piece->text(row->says) : std::string_view();
+            const std::string_view says = row != nullptr
+                                              ? record.record.piece->text(row->info.size > 0 ? row->info : row->says)
+                                              : std::string_view();
             return QString::fromUtf8(says.data(), static_cast<qsizetype>(says.size()));
         }
         case HolderColumn: {
@@ -136,7 +138,7 @@ QVariant KeyRecordModel::data(const QModelIndex& index, int role) const {
 }
 
 QVariant KeyRecordModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    const QStringList titles{tr("Timestamp"), tr("Record"), tr("Operation"), tr("Value"), tr("Assigned to")};
+    const QStringList titles{tr("Timestamp"), tr("Record"), tr("Operation"), tr("What happened"), tr("Assigned to")};
     return orientation == Qt::Horizontal && role == Qt::DisplayRole ? QVariant(titles.value(section)) : QVariant();
 }
 

@@ -99,9 +99,17 @@ void StateFactModel::setFacts(const std::optional<StateObject>& object, const Ob
     for (std::size_t i = 0; difference != nullptr && i < difference->facts.size(); ++i) {
         changes.emplace(difference->facts[i].path(), &difference->facts[i]);
     }
-    const auto valueOf = [&nameOf](const StateFact* fact) {
-        return fact != nullptr ? QString::fromStdString(withTopicNames(factValue(*fact).toStdString(), nameOf))
-                               : QString();
+    const bool isGroup = object ? object->id.kind == StateObjectKind::Group
+                                : difference != nullptr && difference->id.kind == StateObjectKind::Group;
+    const auto valueOf = [&nameOf, isGroup](const StateFact* fact) -> StateFieldText {
+        if (fact == nullptr) {
+            return {};
+        }
+        if (isGroup && !fact->isSecret) {
+            return groupFieldText(*fact, nameOf);
+        }
+        const QString json = QString::fromStdString(withTopicNames(factValue(*fact).toStdString(), nameOf));
+        return {json, json};
     };
     const auto add = [&](const FactPath& path, const StateFact* now, const StateFact* before, bool isChanged) {
         const StateFact& fact = now != nullptr ? *now : *before;
@@ -148,7 +156,7 @@ void StateFactModel::markDoubts(const std::vector<DoubtfulFact>& doubts) {
         }
     }
     for (const auto& [fact, reason] : reasons) {
-        m_rows.push_back({fact, tr("unknown"), {}, reason, -1, false});
+        m_rows.push_back({fact, {tr("unknown"), {}}, {}, reason, -1, false});
     }
 }
 
@@ -170,9 +178,9 @@ QVariant StateFactModel::data(const QModelIndex& index, int role) const {
         case FactColumn:
             return row.fact;
         case ValueColumn:
-            return row.value;
+            return role == Qt::ToolTipRole ? row.value.details : row.value.summary;
         case BeforeColumn:
-            return row.before;
+            return role == Qt::ToolTipRole ? row.before.details : row.before.summary;
         default:
             return row.from;
     }

@@ -2,6 +2,7 @@
 
 #include "core/internal_topics/record_phrase.h"
 #include "core/workbench/state/partition_history.h"
+#include "ui/pages/topic_state/group_field_text.h"
 
 #include <QAbstractTableModel>
 
@@ -65,8 +66,8 @@ public:
 private:
     struct Row {
         QString fact;
-        QString value;
-        QString before;
+        StateFieldText value;
+        StateFieldText before;
         QString from;
         std::int64_t offset = -1;
         bool isChanged = false;

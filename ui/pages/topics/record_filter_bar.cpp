@@ -81,6 +81,7 @@ void RecordFilterBar::begin() {
         m_groups->setCurrentIndex(0);
         m_groups->model()->removeRows(1, m_groups->count() - 1);
         m_groupNames.clear();
+        m_field->setVocabulary(topicRowVocabulary());
     }
     const bool isOffsets = context.decodedAs == kOffsetsTopic;
     m_groups->setVisible(isOffsets);

@@ -1,7 +1,6 @@
 #include "ui/pages/topics/topics_page.h"
 
 #include "core/internal_topics/group_type.h"
-#include "core/workbench/groups/group_location.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/parts/cluster_names.h"
 #include "ui/pages/topic_data/topic_directory.h"
@@ -11,6 +10,7 @@
 #include "ui/pages/topic_state/key_history_panel.h"
 #include "ui/pages/topic_state/state_panel.h"
 #include "ui/pages/topic_state/topic_answers_panel.h"
+#include "ui/pages/topics/payload_filters.h"
 #include "ui/pages/topics/topic_exporter.h"
 #include "ui/pages/topics/topic_opener.h"
 #include "ui/pages/topics/topic_picker.h"
@@ -182,6 +182,7 @@ void TopicsPage::connectRecords() {
     connect(m_rows, &TopicRowsView::recordMissing, this, [this](int partition, qint64 offset) {
         m_messages->showMissingRecord(m_reading->status(), partition, offset, m_rows->selected().isValid());
     });
+    linkPayloadToFilter(m_detail->inspector(), m_rows->filterBar());
     const RecordFilterBar* filter = &m_rows->filterBar();
     connect(filter, &RecordFilterBar::wholeTopicRequested, this,
             [this, filter] { readFrom({filter->group().isEmpty() ? std::nullopt : m_start.partition}); });
@@ -302,71 +303,6 @@ void TopicsPage::showLoadedRecord(int partition, qint64 offset) {
     }
 }
 
-// Files may have some partitions only, so that the group's cannot be worked out.
-void TopicsPage::showRecordsOf(const QString& group, const QString& filter) {
-    if (m_opener->defers([=, this] { showRecordsOf(group, filter); })) {
-        return;
-    }
-    const QString topic = QString::fromLatin1(kOffsetsTopic.data(), static_cast<qsizetype>(kOffsetsTopic.size()));
-    if (!chooseTopic(topic)) {
-        m_messages->showMissingOffsets(topic, m_files);
-        updateShown();
-        return;
-    }
-    ReadingStart start;
-    const std::int32_t partition = groupPartition(group.toStdString(), m_picker->chosen()->partitions);
-    start.partition = partition >= 0 && m_files.isEmpty() ? std::optional(partition) : std::nullopt;
-    start.follow = m_files.isEmpty();
-    m_tabs->setCurrent(TopicTabs::Tab::Records);
-    readFrom(start);
-    m_rows->filterBar().setFilter(filter, group);
-    if (!filter.isEmpty()) {
-        m_rows->awaitFirst();
-        m_detail->setView(TopicRecordPanel::View::History);
-    }
-    if (start.partition) {
-        widenUnlessFound(group, *start.partition);
-    }
-}
-
-// A group's records are in one partition of __consumer_offsets. A typed name may be incomplete, so it does not narrow a
-// reading of all partitions.
-void TopicsPage::followGroupFilter(const QString& group) {
-    const ListedTopic* topic = m_picker->chosen();
-    const bool isTyped = group != m_rows->filterBar().group();
-    if (m_reading == nullptr || topic == nullptr || !topic->isOfCluster() ||
-        topic->name.toStdString() != kOffsetsTopic || (isTyped && !m_start.partition)) {
-        return;
-    }
-    const auto partition =
-        group.isEmpty() ? std::nullopt : std::optional(groupPartition(group.toStdString(), topic->partitions));
-    if (partition != m_start.partition) {
-        readFrom({partition, isTyped ? FetchFrom::Beginning : firstStartOf(*topic), 0, m_start.follow && isReading()});
-        if (partition) {
-            widenUnlessFound(group, *partition);
-        }
-    }
-    if (!isTyped) {
-        m_rows->awaitLast();
-    }
-}
-
-void TopicsPage::widenUnlessFound(const QString& group, std::int32_t partition) {
-    m_locating.start(
-        this,
-        [&workbench = m_workbench, id = group.toStdString(), partition](const CancelToken& cancel) {
-            return locateGroup(workbench, {id, partition, [&cancel] { return cancel.isCancelled(); }}).isAbsent;
-        },
-        [this, partition](bool isAbsent) {
-            if (isAbsent) {
-                readFrom({std::nullopt, m_start.from, 0, m_start.follow});
-                m_messages->showMessage(
-                    StatusKind::Info,
-                    tr("Partition %1 has no records of this group: reading all partitions.").arg(partition));
-            }
-        });
-}
-
 // What was read of another topic goes with its choice.
 void TopicsPage::showTopic() {
     cancel();
@@ -448,6 +384,23 @@ void TopicsPage::read() {
     if (m_isOfCluster && m_rows->model().context().topic == kOffsetsTopic) {
         m_directory->askGroups();
     }
+}
+
+void TopicsPage::reload() {
+    const ListedTopic* topic = m_picker->chosen();
+    m_directory->refreshSizes();
+    if (topic == nullptr || !topic->isOfCluster() || m_snapshot == nullptr) {
+        return;
+    }
+    if (m_reading != nullptr && !(m_start.follow && isReading())) {
+        const TopicTabs::Tab tab = m_tabs->current();
+        // Nothing follows the new end.
+        readFrom(
+            {m_start.partition, m_start.from == FetchFrom::End ? firstStartOf(*topic) : m_start.from, m_start.value});
+        m_rows->awaitLast();
+        m_tabs->setCurrent(tab);
+    }
+    showTab();
 }
 
 void TopicsPage::begin(std::unique_ptr<TopicSource> source, bool isFollowing) {

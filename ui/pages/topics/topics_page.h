@@ -54,6 +54,8 @@ public:
     // Selects the topic; reads it if `isRead`, or to select a record that is not loaded. -1: any partition, no record.
     void showRecord(const QString& topic, int partition, qint64 offset, const QString& filter, bool isRead);
     void read();
+    // Reads the sizes again, and a cluster's topic from the same start unless it is being followed.
+    void reload();
     void togglePause();
     void compareWithBrokers();  // the chosen topic, in a window of its own
     void cancel();

@@ -16,12 +16,6 @@ QString testOfCell(const Exchange& exchange, int column, const QString& shown) {
     return test.isEmpty() ? QStringLiteral("row~") + quotedForFilter(shown) : test;
 }
 
-QString narrowedBy(const QString& filter, const QString& test) {
-    const bool hasOr = filter.contains(QRegularExpression(QStringLiteral("(?i)\\bor\\b")));
-    const QString before = hasOr ? u'(' + filter.trimmed() + u')' : filter.trimmed();
-    return (before + u' ' + test).trimmed();
-}
-
 }  // namespace
 
 QString filterPathOf(const NodeRef& node, bool isRequest) {

@@ -1,6 +1,7 @@
 #include "tests/support/open_source.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
+#include "ui/models/message/open_document.h"
 #include "ui/pages/parts/filter_field.h"
 #include "ui/pages/topics/topic_record_panel.h"
 #include "ui/pages/topics/topic_rows_view.h"
@@ -86,6 +87,26 @@ TEST_F(PayloadsInTheWindow, FiltersByFieldAndOffersAColumnsNameAsText) {
     EXPECT_TRUE(rows().countText().contains(u"is a column's name"));
     rows().findChild<QPushButton*>()->click();
     EXPECT_EQ(rows().filter().text(), u"text~producer");
+}
+
+TEST_F(PayloadsInTheWindow, AFieldIsAppliedAsAFilterAndCompleted) {
+    open(m_sample);
+    Inspector& inspector = m_window->topics().detail().inspector();
+    FieldTree& tree = inspector.fieldTree();
+    ASSERT_TRUE(soon([&] {
+        return tree.model()->index(2, 0, tree.currentIndex().siblingAtColumn(0)).data() == QStringLiteral("id");
+    }));
+    const NodeRef payload = NodeRef::root(inspector.document()->parts().back()->tree);
+    QMenu ofFraming;
+    Q_EMIT tree.menuOpening(ofFraming, payload.child(0));
+    EXPECT_FALSE(ofFraming.actions().constFirst()->isEnabled());
+    QMenu ofId;
+    Q_EMIT tree.menuOpening(ofId, payload.child(2));
+    ofId.actions().constFirst()->trigger();
+    EXPECT_EQ(rows().filter().text(), u"value.id:1000");
+    EXPECT_TRUE(soon([this] { return rows().model().rowCount() == 1; }));
+    QTest::keyClicks(&rows().filter(), QStringLiteral(" value.i"));
+    EXPECT_TRUE(rows().filter().offers().contains(u"value.id"));
 }
 
 TEST_F(PayloadsInTheWindow, SchemasAreRememberedAndSaved) {

@@ -2,6 +2,7 @@
 #include "core/groups/detail/lag_status.h"
 #include "core/text/group_report_json.h"
 #include "tests/support/open_source.h"
+#include "ui/inspector/explanation_pane.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/pages/files/files_page.h"
@@ -36,6 +37,7 @@
 #include <QTableView>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QToolButton>
 
 #include <gmock/gmock.h>
 
@@ -103,6 +105,19 @@ protected:
     GroupsPage& m_groups = m_window.groups();
     TrafficPage& m_traffic = m_window.traffic();
 };
+
+TEST_F(OneWorkspace, MaximizeAddsTheExplanationAndEndsWithTheGroup) {
+    openRestart();
+    const auto buttons = m_groups.findChildren<QToolButton*>();
+    const auto maximize = std::ranges::find(buttons, QStringLiteral("Maximize"), &QToolButton::text);
+    ASSERT_NE(maximize, buttons.end());
+    const auto* explanation = m_groups.tables().inspector().findChild<ExplanationPane*>();
+    EXPECT_TRUE(explanation->isHidden());
+    (*maximize)->click();
+    EXPECT_FALSE(explanation->isHidden());
+    m_groups.tables().setTimeline(nullptr);
+    EXPECT_FALSE((*maximize)->isChecked());
+}
 
 TEST_F(OneWorkspace, AllPagesFollowTheSource) {
     openRestart();

@@ -31,6 +31,11 @@ TEST(VersionTicks, EndsAndTheFirstFlexibleVersion) {
     EXPECT_THAT(textsOf(versionTicks(roomOf(0, 0, std::nullopt, 230), {})), ::testing::ElementsAre("0"));
 }
 
+TEST(VersionTicks, TheNumberOfTheFlexibleVersionIsBelowIt) {
+    const VersionTickRoom room = roomOf(0, 13, 9, 260);
+    EXPECT_EQ(versionTicks(room, QStringLiteral("9 flexible")).at(1).left + kLetter / 2, room.middleOf(9));
+}
+
 // Heartbeat is flexible from its newest version on, BrokerRegistration from its oldest.
 TEST(VersionTicks, AFlexibleVersionAtAnEndTakesItsPlace) {
     EXPECT_THAT(textsOf(versionTicks(roomOf(0, 4, 4, 120), QStringLiteral("4 flexible"))),

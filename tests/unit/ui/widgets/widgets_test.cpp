@@ -339,6 +339,13 @@ TEST(FirstSize, IsHeldToTheScreen) {
     EXPECT_EQ(firstSize({100'000, 200}, window), QSize(room.width() - 8, 200));
 }
 
+TEST(FirstSize, AWindowAsLargeAsTheScreenIsCentredWithItsTitleBar) {
+    QWidget window;
+    window.setGeometry({{-50, -50}, firstSize({100'000, 100'000}, window)});
+    centreOnScreen(window);
+    EXPECT_EQ(window.pos(), window.screen()->availableGeometry().topLeft());
+}
+
 TEST(SegmentedAccessible, AScreenReaderHearsAListOfTabs) {
     SegmentedControl control({QStringLiteral("Tree"), QStringLiteral("JSON"), QStringLiteral("Records")});
     control.setItemEnabled(2, false);

@@ -112,6 +112,17 @@ TEST_F(ProduceDialogTest, AnUneditedValueKeepsItsBytes) {
     }
 }
 
+TEST_F(ProduceDialogTest, EditedTextKeepsItsSpacesAndLineEnds) {
+    for (const std::string_view text : {"{\"a\":\"1\u00a0kg\"}", "a\r\nb\rc\n", "{\r\n}", "\ufeffa", "a␍"}) {
+        NewRecord record{{}, ByteBuffer(text.begin(), text.end()), {}, {}};
+        open("plain", &record, 2);
+        value().moveCursor(QTextCursor::End);
+        value().insertPlainText(QStringLiteral(" "));
+        record.value->push_back(' ');
+        expectProduced(record, 2);
+    }
+}
+
 TEST_F(ProduceDialogTest, AnotherKeyGoesToItsOwnPartition) {
     const int ofNewKey = partitionOfKey(hex("62"), kPartitions);
     const NewRecord record{hex("61"), hex("76"), {}, {}};

@@ -290,7 +290,7 @@ TEST_F(TopicsPageTest, TheStateThatARecordLeft) {
     ASSERT_TRUE(QTest::qWaitFor([&] { return !fact(committed, StateFactModel::ValueColumn).empty(); }));
     EXPECT_EQ(state.objects().index(0, 0).data().toString(), QStringLiteral("payments"));
     EXPECT_EQ(state.objects().index(0, StateObjectModel::ChangeColumn).data().toString(), QStringLiteral("changed"));
-    EXPECT_THAT(fact(committed, StateFactModel::ValueColumn), HasSubstr("57"));
+    EXPECT_THAT(fact(committed, StateFactModel::ValueColumn), HasSubstr("offset 57"));
     EXPECT_THAT(fact(committed, StateFactModel::BeforeColumn), HasSubstr("42"));
     EXPECT_EQ(fact(committed, StateFactModel::FromColumn), "offset 2");
 
@@ -360,8 +360,8 @@ TEST_F(TopicsPageTest, WhoCommittedAnOffset) {
     };
     EXPECT_EQ(cell(0, KeyRecordModel::RecordColumn), "18:0");
     EXPECT_EQ(cell(0, KeyRecordModel::EffectColumn), "set");
-    EXPECT_THAT(cell(0, KeyRecordModel::SaysColumn), HasSubstr("offset 42"));
-    EXPECT_THAT(cell(1, KeyRecordModel::SaysColumn), HasSubstr("offset 57"));
+    EXPECT_THAT(cell(0, KeyRecordModel::SaysColumn), HasSubstr("orders-1: 42"));
+    EXPECT_THAT(cell(1, KeyRecordModel::SaysColumn), HasSubstr("orders-1: 42 → 57"));
     EXPECT_FALSE(history.table().isColumnHidden(KeyRecordModel::HolderColumn));
     EXPECT_EQ(history.table().currentIndex().row(), 1);
     Q_EMIT history.table().activated(history.model().index(0, 0));

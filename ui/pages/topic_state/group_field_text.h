@@ -1,0 +1,18 @@
+#pragma once
+
+#include "core/internal_topics/record_phrase.h"
+#include "core/internal_topics/state_object.h"
+
+#include <QString>
+
+namespace brokerscope {
+
+struct StateFieldText {
+    QString summary;  // one line: "has orders [0–2], on /10.0.0.7"
+    QString details;  // every value, one per line
+};
+
+// A field of a group's state, in the wording of the column "What happened". It does not mask secrets.
+StateFieldText groupFieldText(const StateFact& field, const TopicNameOf& nameOf);
+
+}  // namespace brokerscope
