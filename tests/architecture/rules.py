@@ -63,7 +63,7 @@ MAY_INCLUDE = {
 SUBFOLDERS = {
     "core/workbench": [".", "connecting", "tasks", "files", "topics", "state", "groups", "comparison", "collections", "recordings"],
     "ui/models": ["base", "message", "draft", "reference", "groups"],
-    "ui/pages": ["parts", "cluster", "collections", "history", "compose", "traffic", "proxy", "files", "reference", "groups", "topic_data",
+    "ui/pages": ["parts", "cluster", "collections", "history", "request_tabs", "compose", "traffic", "proxy", "files", "reference", "groups", "topic_data",
                  "topic_state", "topics"],
     "app/cli": ["support", "output", "live", "messages", "requests", "files", "captures", "topics", "proxy", "groups", "offsets", "."],
 }

@@ -10,7 +10,9 @@
 #include "ui/pages/compose/response_panel.h"
 #include "ui/widgets/text_table.h"
 
+#include "ui/widgets/search_field.h"
 #include <QAbstractItemModelTester>
+#include <QClipboard>
 #include <QTableView>
 #include <QTest>
 
@@ -30,17 +32,17 @@ TEST_F(ViewsOfAnAnswer, AnArrayIsATableWhoseCellsAreFields) {
     compose(api_key::kApiVersions, 3);
     ASSERT_NE(sendAndWait(), nullptr);
     m_inspector.setView(m_views.tableView());
+    ASSERT_TRUE(waitUntil([&] { return model.rowCount() > 0; }));
     EXPECT_EQ(model.headerData(2, Qt::Horizontal).toString(), QStringLiteral("MaxVersion"));
     EXPECT_TRUE(model.index(3, 0).data().toString().contains(u"Metadata"));
     table.setCurrentIndex(model.index(3, 2));
     EXPECT_EQ(selectedPath(m_inspector), QStringLiteral("apiKeys[3].maxVersion"));
-    const int apis = model.rowCount();
-    ASSERT_TRUE(clickLast(m_inspector, QStringLiteral("Up")));
-    EXPECT_EQ(model.rowCount(), 1);
-    table.setCurrentIndex(model.index(0, 1));
-    table.setFocus();
-    QTest::keyClick(&table, Qt::Key_Return);
-    EXPECT_EQ(model.rowCount(), apis);
+    m_views.table().filter().setText(QStringLiteral("acls -describe"));
+    table.sortByColumn(0, Qt::DescendingOrder);
+    ASSERT_TRUE(waitUntil([&] { return !m_views.table().model().isBusy(); }));
+    chooseEntry(m_views.table(), "Copy all rows as CSV");
+    EXPECT_EQ(QGuiApplication::clipboard()->text().toStdString(),
+              "ApiKey,MinVersion,MaxVersion\nDeleteAcls,1,3\nCreateAcls,1,3\n");
 }
 
 TEST_F(ViewsOfAnAnswer, ItIsComparedWithTheOneBeforeAndTimed) {

@@ -8,6 +8,8 @@
 #include "ui/shell/actions.h"
 #include "ui/widgets/message_bar.h"
 
+#include "ui/inspector/bytes_pane.h"
+#include "ui/pages/compose/request_pane.h"
 #include <QApplication>
 #include <QDialog>
 #include <QLineEdit>
@@ -99,7 +101,10 @@ void ConnectedWindow::typeAt(HexView& view, std::uint64_t offset, const char* di
 }
 
 HexView& ConnectedWindow::hexOf(QWidget& widget) {
-    return *widget.findChild<HexView*>();
+    if (const auto* request = qobject_cast<RequestPane*>(&widget)) {
+        return request->bytes().hexView();
+    }
+    return dynamic_cast<Inspector&>(widget).bytesPane().hexView();
 }
 
 void ConnectedWindow::trigger(const QWidget& window, ActionId id) {

@@ -35,6 +35,7 @@
 #include <QTest>
 #include <QUuid>
 
+#include "ui/pages/compose/tab_controller.h"
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -202,7 +203,7 @@ protected:
         open("Next: AddPartitionsToTxn");
         set("v3AndBelowTopics[0].name", name());
         // It is unedited if the topic happens to be the cluster's first.
-        send(m_page.conversation().drafts().isRoutineStep() ? nullptr : "Send AddPartitionsToTxn");
+        send(m_page.conversation().isRoutineStep() ? nullptr : "Send AddPartitionsToTxn");
         EXPECT_THAT(next("Next: Produce", "Send Produce"), EndsWith("-0 @ 2, 1 record"));
     }
     std::string replay() {
@@ -238,7 +239,7 @@ TEST_F(ComposeConversation, AClassicMemberJoinsCommitsLeavesAndIsReplayed) {
     ASSERT_TRUE(end("Leave group"));
     EXPECT_EQ(askFor("groups[0].groupState", api_key::kDescribeGroups, 1, R"({"groups": ["@"]})"), "Empty");
     m_page.chooseApi(api_key::kJoinGroup);
-    EXPECT_THAT(outcome(), EndsWith("leader, 1 member"));
+    EXPECT_THAT(outcome(), EndsWith("MEMBER_ID_REQUIRED")) << "the user's own tab";
     EXPECT_EQ(replay(), "8 of 8 requests passed.");
 }
 
@@ -324,7 +325,8 @@ TEST_F(ComposeByMouse, TheShortcutOfNextLeadsToAFetchThatShowsItsValues) {
 }
 
 TEST_F(ComposeByMouse, AResentRecordIsConfirmedWrittenAndShown) {
-    openProduce(R"("acks": 1)", R"([{"value": "mine"}])");
+    openProduce(R"("acks": 0)", R"([{"value": "mine"}])");
+    set("acks", 1);
     const std::string own = formJson();
     const auto isSelected = [this](std::int64_t offset, std::string_view value) {
         return waitUntil([&] {
@@ -349,7 +351,7 @@ TEST_F(ComposeByMouse, AResentRecordIsConfirmedWrittenAndShown) {
     ASSERT_TRUE(waitUntil([this] { return outcome().ends_with("-0 @ 2, 1 record"); })) << outcome();
     ASSERT_TRUE(clickLast(m_page.response(), QStringLiteral("Show record")));
     EXPECT_TRUE(isSelected(2, "edited b"));
-    m_page.draft().undo();
+    m_page.tabs().step(-1);
     EXPECT_EQ(formJson(), own);
 }
 
@@ -448,9 +450,10 @@ TEST_F(ComposeConversation, ARepeatedSequenceIsReportedAsNotWritten) {
 }
 
 TEST_F(ComposeConversation, TheUsersDraftReturnsAfterACommitAndIsTheOneThatIsSaved) {
-    const QString file = m_folder.filePath(QStringLiteral("drafts.jsonl"));
-    m_page.keptDrafts().open(file);
-    openProduce(R"("acks": 1)", R"([{"value": "mine"}])");
+    const QString file = m_folder.filePath(QStringLiteral("tabs.jsonl"));
+    m_page.tabs().store().open(m_folder.path());
+    openProduce(R"("acks": 0)", R"([{"value": "mine"}])");
+    set("acks", 1);
     const std::string own = formJson();
     beginTransaction();
     m_page.chooseApi(api_key::kMetadata);
@@ -460,10 +463,12 @@ TEST_F(ComposeConversation, TheUsersDraftReturnsAfterACommitAndIsTheOneThatIsSav
     // What a crash would leave at this moment.
     std::map<int, std::string> saved;
     ASSERT_TRUE(waitUntil([&] {
-        m_page.keptDrafts().flush();
+        m_page.tabs().store().flush();
         saved.clear();
-        for (const ComposedRequest& draft : loadDrafts(file.toStdString(), m_window.registry()).drafts) {
-            saved[draft.apiKey] = draftToJson(*draft.body, -1).text;
+        for (const StoredTab& tab : TabFile(file.toStdString(), m_window.registry()).load({}).tabs) {
+            if (!tab.isExample) {
+                saved[tab.request->apiKey] = draftToJson(*tab.request->body, -1).text;
+            }
         }
         return saved.contains(key("InitProducerId"));
     }));
@@ -473,8 +478,7 @@ TEST_F(ComposeConversation, TheUsersDraftReturnsAfterACommitAndIsTheOneThatIsSav
     EXPECT_EQ(advice(), "The transaction is committed.");
     m_page.chooseApi(api_key::kProduce);
     EXPECT_EQ(formJson(), own);
-    EXPECT_TRUE(m_page.response().isOfEarlierRequest());
-    EXPECT_EQ(advice(), "");
+    EXPECT_TRUE(m_page.tab().responses.empty());
     ASSERT_TRUE(transactionBecomes("CompleteCommit"));
     EXPECT_THAT(send("Send Produce"), EndsWith("-0 @ 4, 1 record"));
     EXPECT_EQ(bar(), nullptr);
@@ -576,7 +580,7 @@ TEST_F(ComposeConversation, AdviceStaysWithItsResponseAndClaimsNoRebalance) {
     m_page.chooseApi(api_key::kJoinGroup);
     EXPECT_EQ(advice(), "");
     EXPECT_NE(formJson(), own);
-    chooseEntry(m_page, "Back to my draft");
+    m_page.tabs().step(-1);
     EXPECT_EQ(formJson(), own);
 }
 

@@ -124,7 +124,7 @@ TEST_F(FrameOfTheWindow, AMalformedRequestComesBackSoAndIsToldWhatToExpect) {
     const auto sent = sendAndWait("Send Metadata");
     ASSERT_NE(sent, nullptr);
     page.request().dropBytes();
-    page.restoreExchange(sent, false);
+    page.opener().restoreExchange(sent, false);
     ASSERT_TRUE(waitUntil([&] { return page.isEditingBytes(); }));
     EXPECT_TRUE(page.request().areBytesMalformed());
 
@@ -200,8 +200,7 @@ TEST_F(FrameOfTheWindow, ACommandOfRowsGetsOtherKeysInFormsAndListsAlike) {
     ASSERT_NE(dialog, nullptr);
     QTest::keyClicks(dialog->findChild<SearchField*>(), QStringLiteral("Remove row"));
     QTest::keyClick(dialog->findChild<QKeySequenceEdit*>(), Qt::Key_D, Qt::ControlModifier);
-    EXPECT_EQ(dialog->messages().cause(),
-              QStringLiteral("Shortcut removed from “Toggle bookmark” and “Duplicate row”."));
+    EXPECT_EQ(dialog->messages().cause(), QStringLiteral("Shortcut removed from “Duplicate row”."));
     m_window.findChild<SettingsDialog*>()->accept();
 
     DraftModel& draft = page.draft();
@@ -223,7 +222,7 @@ TEST_F(FrameOfTheWindow, ACommandOfRowsGetsItsUsualKeysBackAtNobodysCost) {
     ASSERT_NE(dialog, nullptr);
     for (const auto& [name, usual] : {std::pair{"Remove row", "Del"}, {"Duplicate row", "Ctrl+D"}}) {
         dialog->findChild<SearchField*>()->setText(QLatin1String(name));
-        QTest::keyClick(dialog->findChild<QKeySequenceEdit*>(), Qt::Key_F12);
+        QTest::keyClick(dialog->findChild<QKeySequenceEdit*>(), Qt::Key_F13);
         EXPECT_EQ(dialog->changed().size(), 1) << name;
         QTest::keySequence(dialog->findChild<QKeySequenceEdit*>(), QKeySequence(QLatin1String(usual)));
         EXPECT_TRUE(dialog->changed().isEmpty()) << name;

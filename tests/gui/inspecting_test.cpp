@@ -69,7 +69,7 @@ TEST_F(Inspecting, APlaceIsFoundMarkedAndComeBackTo) {
     const FindBar& bar = m_answer.navigator().findBar();
     EXPECT_THAT(ask(Qt::Key_F, QStringLiteral("127.0.0.1"), bar), ::testing::StartsWith("at offset"));
     EXPECT_EQ(selectedPath(m_answer), QStringLiteral("brokers[0].host"));
-    press(Qt::Key_D);
+    QTest::keyClick(&m_window, Qt::Key_B, Qt::AltModifier);
     EXPECT_EQ(ask(Qt::Key_G, QStringLiteral("0x5"), bar), "at offset 5");
     EXPECT_EQ(selectedPath(m_answer), QStringLiteral("header.correlationId"));
     press(Qt::Key_Down, Qt::ShiftModifier);
@@ -80,8 +80,8 @@ TEST_F(Inspecting, ABookmarkIsUndoneUntilSomethingElseIsChanged) {
     const auto count = [this] { return m_answer.navigator().bookmarks().all().size(); };
     DraftModel& draft = m_window.compose().draft();
     m_answer.goToPath(QStringLiteral("brokers[0].host"));
-    press(Qt::Key_D);
-    press(Qt::Key_D);
+    QTest::keyClick(&m_window, Qt::Key_B, Qt::AltModifier);
+    QTest::keyClick(&m_window, Qt::Key_B, Qt::AltModifier);
     ASSERT_EQ(count(), 0U);
     press(Qt::Key_Z);
     EXPECT_EQ(count(), 1U);
@@ -94,7 +94,7 @@ TEST_F(Inspecting, ABookmarkIsUndoneUntilSomethingElseIsChanged) {
     ASSERT_NE(m_request.frame(), before);
     press(Qt::Key_Z);
     EXPECT_EQ(m_request.frame(), before);
-    press(Qt::Key_D);
+    QTest::keyClick(&m_window, Qt::Key_B, Qt::AltModifier);
     m_request.editFrame(ByteBuffer(before.begin(), before.end() - 1));
     press(Qt::Key_Z);
     EXPECT_EQ(m_request.frame(), before);
@@ -102,10 +102,11 @@ TEST_F(Inspecting, ABookmarkIsUndoneUntilSomethingElseIsChanged) {
 }
 
 TEST_F(Inspecting, TheRequestIsMeantWhereTheKeyboardIsInItsBytes) {
-    hexOf(m_request).setFocus();
+    trigger(m_window, ActionId::FocusRequest);
+    trigger(m_window, ActionId::FocusBytes);
     EXPECT_EQ(ask(Qt::Key_F, QStringLiteral("brokerscope"), m_request.navigator().findBar()), "at offset 14");
     EXPECT_FALSE(m_answer.navigator().findBar().isVisible());
-    press(Qt::Key_D);
+    QTest::keyClick(&m_window, Qt::Key_B, Qt::AltModifier);
     EXPECT_EQ(m_request.navigator().bookmarks().all().size(), 1U);
     press(Qt::Key_M);
     m_window.compose().setVersion(9);

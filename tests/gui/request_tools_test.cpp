@@ -53,6 +53,7 @@
 #include <QToolTip>
 #include <QTreeView>
 
+#include "ui/pages/compose/tab_controller.h"
 #include <QLineEdit>
 #include <QThreadPool>
 #include <fstream>
@@ -205,10 +206,9 @@ TEST(WindowWithoutCluster, ADraftIsInItsFileWithoutTheWindowBeingClosed) {
     today.compose().chooseApi(api_key::kHeartbeat);
     DraftModel& draft = today.compose().draft();
     draft.setData(draft.indexOfPath(QStringLiteral("groupId")), QStringLiteral("unfinished"));
-    ASSERT_TRUE(
-        QTest::qWaitFor([&] { return QFile::exists(folder.filePath(QStringLiteral("drafts.jsonl"))); }, 20'000));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return QFile::exists(folder.filePath(QStringLiteral("tabs.jsonl"))); }, 20'000));
     MainWindow tomorrow(nullptr, settings);
-    ASSERT_TRUE(QSignalSpy(&tomorrow.compose().keptDrafts(), &KeptDrafts::opened).wait());
+    ASSERT_TRUE(QSignalSpy(&tomorrow.compose().tabs().store(), &TabStore::loaded).wait());
     EXPECT_EQ(tomorrow.compose().request().frame(), today.compose().request().frame());
 }
 
@@ -286,7 +286,7 @@ TEST_F(ToolsOfARequest, AnExchangeOfTrafficIsSentAgain) {
     EXPECT_EQ(again->apiKey, api_key::kMetadata);
     auto masked = std::make_shared<Exchange>(*first);
     masked->isRequestMasked = true;
-    m_page.sendAgain(masked, false);
+    m_page.opener().sendAgain(masked, false);
     EXPECT_TRUE(QSignalSpy(&m_page, &ComposePage::notSent).wait());
     EXPECT_EQ(again->apiVersion, 12);
 }
@@ -368,12 +368,12 @@ TEST_F(ToolsOfARequest, ARepeatIsCancelledFromTheStatusLine) {
 
 TEST(WindowWithoutCluster, ADividerThatWasMovedIsThereTomorrow) {
     MainWindow today(nullptr, {});
-    auto& moved = *today.compose().request().findChild<FieldsAndBytes*>();
+    auto& moved = *today.traffic().findChild<FieldsAndBytes*>();
     moved.setSizes({700, 300});
     Q_EMIT moved.splitterMoved(700, 1);
     const MainWindow tomorrow(nullptr, today.settings());
-    EXPECT_EQ(tomorrow.compose().request().findChild<FieldsAndBytes*>()->handState(), moved.saveState());
-    EXPECT_TRUE(tomorrow.traffic().findChild<FieldsAndBytes*>()->handState().isEmpty());
+    EXPECT_EQ(tomorrow.traffic().findChild<FieldsAndBytes*>()->handState(), moved.saveState());
+    EXPECT_TRUE(tomorrow.compose().findChild<FieldsAndBytes*>()->handState().isEmpty());
 }
 
 TEST_F(ToolsOfARequest, ADeliveryGoesWithItsRequest) {
@@ -526,7 +526,7 @@ TEST_F(ToolsOfARequest, TheQuestionFollowsWhatIsTypedWhileItIsOpen) {
 
 TEST_F(ToolsOfARequest, TypingIntoTheBytesBesideTheFormEditsThem) {
     compose(api_key::kApiVersions, 3);
-    auto* hex = m_page.request().findChild<HexView*>();
+    auto* hex = &hexOf(m_page.request());
     hex->goTo(10);
     QTest::keyClicks(hex, QStringLiteral("z"));
     EXPECT_FALSE(m_page.isEditingBytes());

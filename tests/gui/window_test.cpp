@@ -272,7 +272,7 @@ TEST_F(ConnectedWindow, AnOpenedRequestKeepsItsValuesWhenTheVersionMoves) {
     ASSERT_TRUE(sent);
     bool opened = false;
     QObject::connect(&m_window.compose(), &ComposePage::exchangeOpened, &m_window, [&opened] { opened = true; });
-    m_window.compose().openExchange(sent);
+    m_window.compose().opener().openExchange(sent);
     ASSERT_TRUE(waitUntil([&opened] { return opened; }));
     m_window.compose().setVersion(5);
     EXPECT_TRUE(draft.indexOfPath(QStringLiteral("topics[0].name")).isValid()) << "replaced by the minimal request";
@@ -295,22 +295,20 @@ TEST_F(ConnectedWindow, AnOpenedRequestTakesNothingAway) {
     ASSERT_TRUE(draft.setData(name(), QStringLiteral("mine")));
     int opened = 0;
     QObject::connect(&m_window.compose(), &ComposePage::exchangeOpened, &m_window, [&opened] { ++opened; });
-    m_window.compose().openExchange(sent);
+    m_window.compose().opener().openExchange(sent);
     ASSERT_TRUE(waitUntil([&opened] { return opened == 1; }));
     EXPECT_FALSE(name().isValid());
-    draft.undo();
+    trigger(m_window, ActionId::PreviousTab);
     EXPECT_EQ(name().data().toString(), QStringLiteral("mine"));
 
     RequestPane& request = m_window.compose().request();
     m_window.compose().setEditingBytes(true);
     request.replaceByte(12, 0x7f);
     const ByteBuffer edited = request.frame();
-    m_window.compose().openExchange(sent);
+    m_window.compose().opener().openExchange(sent);
     ASSERT_TRUE(waitUntil([&opened] { return opened == 2; }));
     EXPECT_NE(request.frame(), edited);
-    MessageBar& messages = m_window.compose().messages();
-    ASSERT_TRUE(messages.isVisible());
-    EXPECT_TRUE(clickLast(messages, QStringLiteral("Restore bytes")));
+    trigger(m_window, ActionId::PreviousTab);
     EXPECT_EQ(request.frame(), edited);
 }
 

@@ -428,7 +428,7 @@ TEST_F(KeptRequests, ARequestGoesFromTheHistoryIntoACollectionAndARecording) {
         << collection.messages().cause().toStdString();
 
     TrafficPage& traffic = today.traffic();
-    press(today, "Ctrl+Shift+T");
+    press(today, "Ctrl+Shift+L");
     QTest::keyClicks(today.focusWidget(), QStringLiteral("api:Metadata version:12"));
     ASSERT_TRUE(waitUntil([&] { return traffic.model().rowCount() == 1 && traffic.model().hiddenCount() > 0; }));
     triggerAndNameFile(today, ActionId::SaveRecording, path("one.bsrec"));

@@ -4,11 +4,14 @@
 #include "ui/forms/bytes_editor.h"
 #include "ui/forms/cell_keys.h"
 #include "ui/forms/field_editors.h"
+#include "ui/forms/row_bytes.h"
 #include "ui/forms/structure_dialog.h"
 #include "ui/models/base/roles.h"
 #include "ui/models/draft/draft_model.h"
+#include "ui/style/fonts.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
+#include "ui/style/palette.h"
 #include "ui/widgets/field_cell.h"
 
 #include <QAbstractItemView>
@@ -16,6 +19,7 @@
 #include <QHelpEvent>
 #include <QPainter>
 #include <QToolTip>
+#include <QTreeView>
 
 namespace brokerscope {
 namespace {
@@ -42,8 +46,7 @@ FieldCell::Ground groundOf(const QModelIndex& row, bool hovered) {
 }
 
 void describeField(FieldCell& cell, const QModelIndex& row, RowKind kind) {
-    cell.tint = row.data(TintRole).toInt();
-    cell.roomForTint = kind != RowKind::Section;
+
     cell.bold = kind == RowKind::Section;
     cell.muted = kind == RowKind::Tags;
     const int count = row.data(RemarkCountRole).toInt();
@@ -106,6 +109,7 @@ QString iconOf(DraftDelegate::Button button) {
             return QStringLiteral("undo");
         case DraftDelegate::Button::Remove:
             return QStringLiteral("remove");
+        case DraftDelegate::Button::AllPartitions:
         case DraftDelegate::Button::None:
             break;
     }
@@ -121,11 +125,13 @@ QString helpOf(DraftDelegate::Button button) {
         case DraftDelegate::Button::Structure:
             return DraftDelegate::tr("Edit as a form (Return)");
         case DraftDelegate::Button::Null:
-            return DraftDelegate::tr("Toggle null (Ctrl+0)");
+            return DraftDelegate::tr("Toggle null (Alt+N)");
         case DraftDelegate::Button::Default:
             return DraftDelegate::tr("Reset to default (Ctrl+Backspace)");
         case DraftDelegate::Button::Remove:
             return DraftDelegate::tr("Remove (Delete)");
+        case DraftDelegate::Button::AllPartitions:
+            return DraftDelegate::tr("List exactly the partitions that the target can serve (Alt+A)");
         case DraftDelegate::Button::None:
             break;
     }
@@ -159,7 +165,7 @@ QList<DraftDelegate::Button> DraftDelegate::buttonsOf(const QModelIndex& index) 
     const QModelIndex row = index.siblingAtColumn(TreeColumn::Field);
     const auto* model = qobject_cast<const DraftModel*>(index.model());
     const auto kind = static_cast<RowKind>(row.data(RowKindRole).toInt());
-    const bool hovered = m_hovered.isValid() && m_hovered == row;
+    const bool hovered = m_hovered.isValid() && m_hovered == row && partitionLink(index).isEmpty();
     if (model == nullptr || !row.data(InVersionRole).toBool()) {
         return buttons;
     }
@@ -196,13 +202,38 @@ DraftDelegate::Button DraftDelegate::buttonAt(const QPoint& point, const QRect& 
             return buttons[i];
         }
     }
-    return Button::None;
+    const QString link = partitionLink(index);
+    return !link.isEmpty() && linkRect(cell, index, link).contains(point) ? Button::AllPartitions : Button::None;
+}
+
+QString DraftDelegate::partitionLink(const QModelIndex& index) const {
+    return index.column() == TreeColumn::Value ? servedPartitions(index).label : QString();
+}
+
+// It stays in place when more buttons appear under the mouse, so those are left out beside it.
+QRect DraftDelegate::linkRect(const QRect& cell, const QModelIndex& index, const QString& link) const {
+    const int right = buttonRect(cell, buttonsOf(index).size()).right();
+    const int width = m_texts.width(link, smallFont()) + Metrics::Spacing / 2;
+    return QRect(right - width, cell.top(), width, cell.height()).intersected(cell);
 }
 
 void DraftDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const {
     const bool hovered = m_hovered.isValid() && m_hovered == index.siblingAtColumn(TreeColumn::Field);
-    const FieldCell cell = cellOf(index, hovered);
+    FieldCell cell = cellOf(index, hovered);
     paintFieldGround(*painter, option, cell);
+    const Palette& palette = Palette::of(option.palette);
+    const auto* tree = qobject_cast<const QTreeView*>(option.widget);
+    if (const auto* model = qobject_cast<const DraftModel*>(index.model());
+        model != nullptr && tree != nullptr && index.column() == kDraftBytesColumn) {
+        const QModelIndex row = index.siblingAtColumn(TreeColumn::Field);
+        const bool isExpanded = model->hasChildren(row) && tree->isExpanded(row);
+        const NodeRef node = model->node(row);
+        // A big-endian number changes at its end.
+        const auto elide = node.isValid() && node.kind() == NodeKind::Scalar ? Qt::ElideLeft : Qt::ElideRight;
+        paintRowBytes(*painter, option.rect, palette,
+                      rowBytes(model->preview(), node, isExpanded, model->showsSecrets()), elide, m_texts);
+        return;
+    }
     const QList<Button> buttons = buttonsOf(index);
     QRect contents = option.rect.adjusted(0, 0, static_cast<int>(-buttons.size()) * kButtonSize, 0);
     const QVariant check = index.data(Qt::CheckStateRole);
@@ -217,7 +248,23 @@ void DraftDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
         }
         contents.setLeft(contents.left() + 22);
     }
+    const QRect focusFrame = option.rect.adjusted(1, 1, contents.right() - option.rect.right() - 5, -3);
+    if (const QString link = partitionLink(index); !link.isEmpty()) {
+        const QRect place = linkRect(option.rect, index, link);
+        painter->setPen(palette.accent);
+        m_texts.paint(*painter, place, Qt::AlignLeft, link, smallFont());
+        contents.setRight(place.left());
+        const NodeRef array = static_cast<const DraftModel*>(index.model())->node(index);
+        // The row of a single element would seem to show its partition.
+        if (!array.isNull()) {
+            cell.text = array.childCount() == 1 ? QString() : QString::number(array.childCount());
+        }
+    }
     paintFieldContents(*painter, contents, option, cell, m_texts);
+    if (tree != nullptr && tree->hasFocus() && index == tree->currentIndex().siblingAtColumn(TreeColumn::Value)) {
+        painter->setPen(palette.accent);
+        painter->drawRoundedRect(focusFrame, Metrics::SmallRadius, Metrics::SmallRadius);
+    }
     for (qsizetype i = 0; i < buttons.size(); ++i) {
         const bool isNull = buttons[i] == Button::Null && index.siblingAtColumn(0).data(IsNullRole).toBool();
         const bool strong = isNull || buttons[i] == Button::Add || buttons[i] == Button::Records ||
@@ -247,6 +294,9 @@ QWidget* DraftDelegate::createEditor(QWidget* parent, const QStyleOptionViewItem
         Q_EMIT self->editorOpened();
         connect(this, &QAbstractItemDelegate::closeEditor, editor,
                 [editor, cell = QPersistentModelIndex(index)](const QWidget* closed, EndEditHint hint) {
+                    if (closed == editor) {
+                        editor->setProperty(kFilled, false);  // its completer may still change it
+                    }
                     if (closed == editor && hint == RevertModelCache) {
                         discardInvalidInput(cell);
                     }

@@ -4,7 +4,17 @@
 
 #include <QStyledItemDelegate>
 
+#include <functional>
+#include <vector>
+
 namespace brokerscope {
+
+// The partitions of a topic that the target of a request can serve.
+struct ServedPartitions {
+    std::vector<std::int32_t> partitions;  // empty: none, or the topic is unknown
+    QString label;                         // "All on broker 2"
+};
+using PartitionSource = std::function<ServedPartitions(const QModelIndex& array)>;
 
 // Paints the rows of a DraftModel and makes an editor when one is asked for: by the field's type, its enumeration or
 // what the cluster knows. An editor that has text commits on every keystroke, so that the bytes follow. On the row
@@ -14,11 +24,15 @@ class DraftDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
 public:
-    enum class Button { None, Add, Records, Structure, Null, Default, Remove };
+    enum class Button { None, Add, Records, Structure, Null, Default, Remove, AllPartitions };
 
     using QStyledItemDelegate::QStyledItemDelegate;
 
     void setHoveredRow(const QModelIndex& index) { m_hovered = index.siblingAtColumn(0); }
+    void setPartitionSource(PartitionSource source) { m_partitions = std::move(source); }
+    ServedPartitions servedPartitions(const QModelIndex& array) const {
+        return m_partitions ? m_partitions(array) : ServedPartitions();
+    }
     Button buttonAt(const QPoint& point, const QRect& cell, const QModelIndex& index) const;
 
     // The buttons say what they do, the rest of a cell what the model says.
@@ -41,8 +55,11 @@ protected:
 private:
     QList<Button> buttonsOf(const QModelIndex& index) const;
     QRect buttonRect(const QRect& cell, qsizetype position) const;
+    QString partitionLink(const QModelIndex& index) const;  // empty: the cell has none
+    QRect linkRect(const QRect& cell, const QModelIndex& index, const QString& link) const;
 
     QPersistentModelIndex m_hovered;
+    PartitionSource m_partitions;
     mutable ShapedTexts m_texts;
 };
 

@@ -14,7 +14,7 @@ class ProblemList;
 
 // The form of a request: a tree whose cells are edited in place, and the list of problems below it. Keyboard first: F2,
 // Return or typing edits, Return on records opens their composer, Space switches a bool, Insert adds an element, Ctrl+D
-// duplicates, Delete removes, Alt+Up and Alt+Down move, Ctrl+0 switches null, Ctrl+Backspace returns to the default,
+// duplicates, Delete removes, Alt+Up and Alt+Down move, Alt+N switches null, Ctrl+Backspace returns to the default,
 // Ctrl+Z and Ctrl+Shift+Z undo and redo. GUI thread. The model is not owned and must outlive it.
 class DraftForm : public QWidget {
     Q_OBJECT
@@ -23,6 +23,7 @@ public:
     explicit DraftForm(DraftModel& model, QWidget* parent = nullptr);
 
     QTreeView* view() const;
+    DraftTree& tree() const { return *m_tree; }
 
     // Makes the row of a path, or of a node of the preview, current and visible.
     void goTo(const QString& path);

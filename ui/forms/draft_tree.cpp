@@ -2,10 +2,12 @@
 
 #include "ui/forms/cell_keys.h"
 #include "ui/forms/draft_delegate.h"
+#include "ui/forms/row_bytes.h"
 #include "ui/forms/structure_dialog.h"
 #include "ui/forms/whole_number_box.h"
 #include "ui/models/base/byte_arrays.h"
 #include "ui/models/base/roles.h"
+#include "ui/models/draft/draft_assistance.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/field_columns.h"
 #include "ui/widgets/minor_rows.h"
@@ -26,6 +28,30 @@ namespace {
 constexpr int kMostAtOnce = 100000;
 constexpr int kMaxOpenedRows = 60;
 constexpr int kMostMeasuredRows = 100;
+constexpr int kMinRowBytes = 2;
+
+// The array of partitions that a row is, is in, or stands beside; invalid: there is none.
+QModelIndex partitionsAround(const DraftModel& model, const QModelIndex& row) {
+    for (QModelIndex at = row; at.isValid(); at = at.parent()) {
+        if (topicOfPartitions(model, at).isValid()) {
+            return at;
+        }
+    }
+    for (int i = 0; i < std::min(model.rowCount(row.parent()), kMaxOpenedRows); ++i) {
+        if (topicOfPartitions(model, row.siblingAtRow(i)).isValid()) {
+            return row.siblingAtRow(i);
+        }
+    }
+    return {};
+}
+
+// The array or tag section that Add extends: the row itself, or the nearest around it.
+QModelIndex listAround(const DraftModel& model, QModelIndex row) {
+    while (row.isValid() && !model.takesElements(row) && !model.canHoldTags(row)) {
+        row = row.parent();
+    }
+    return row;
+}
 
 }  // namespace
 
@@ -47,8 +73,13 @@ const QList<DraftTree::Command>& DraftTree::commands() {
     using Model = const DraftModel&;
     using Row = const QModelIndex&;
     static const QList<Command> kCommands{
-        {RowCommand::Add, tr("Add"), [](Model m, Row r) { return m.isArray(r) || m.canHoldTags(r) || m.isElement(r); },
-         [](DraftTree& t, Row r) { t.add(t.m_model.isElement(r) && !t.m_model.isArray(r) ? r.parent() : r); }},
+        {RowCommand::Add, tr("Add"), [](Model m, Row r) { return listAround(m, r).isValid(); },
+         [](DraftTree& t, Row r) { t.add(listAround(t.m_model, r)); }},
+        {RowCommand::AllPartitions, tr("All partitions"),
+         [](Model m, Row r) { return partitionsAround(m, r).isValid(); },
+         [](DraftTree& t, Row r) { t.addAllPartitions(partitionsAround(t.m_model, r)); }},
+        {RowCommand::ApplyToAll, tr("Apply to all elements"), canApplyToNeighbours,
+         [](DraftTree& t, Row r) { t.applyToAll(r); }},
         {RowCommand::AddMany, tr("Add multiple…"), [](Model m, Row r) { return m.isArray(r); },
          [](DraftTree& t, Row r) { t.addMany(r); }},
         {RowCommand::PasteLines, tr("Paste lines as elements"), [](Model m, Row r) { return m.takesElements(r); },
@@ -90,6 +121,7 @@ DraftTree::DraftTree(DraftModel& model, QWidget* parent)
     : QTreeView(parent), m_model(model), m_delegate(new DraftDelegate(this)) {
     setModel(&model);
     m_columns = new FieldColumns(*this);
+    m_columns->setBytesColumn([] { return std::pair(rowBytesWidth(kMinRowBytes), rowBytesWidth(kMaxRowBytes)); });
     model.setCompact(true);
     auto* minor = new MinorRows(*this, IsMinorRole);
     addAction(&minor->showAll());
@@ -163,7 +195,8 @@ QModelIndex DraftTree::nextField(bool isForward) {
         }
         row = isForward ? indexBelow(row) : indexAbove(row);
         const QModelIndex value = row.siblingAtColumn(TreeColumn::Value);
-        if (value.flags().testAnyFlags(Qt::ItemIsEditable | Qt::ItemIsUserCheckable)) {
+        const bool isEmptyList = m_model.takesElements(row) && !m_model.hasChildren(row);
+        if (isEmptyList || value.flags().testAnyFlags(Qt::ItemIsEditable | Qt::ItemIsUserCheckable)) {
             return value;
         }
     }
@@ -173,6 +206,20 @@ QModelIndex DraftTree::nextField(bool isForward) {
 QModelIndex DraftTree::moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers) {
     return action == MoveNext || action == MovePrevious ? nextField(action == MoveNext)
                                                         : QTreeView::moveCursor(action, modifiers);
+}
+
+// The first row is the header, which is current only if the body has no field.
+void DraftTree::selectFirstField() {
+    goTo(m_model.index(0, 0));
+    goTo(nextField(true));
+}
+
+void DraftTree::focusInEvent(QFocusEvent* event) {
+    const bool isByKey = event->reason() == Qt::ShortcutFocusReason || event->reason() == Qt::BacktabFocusReason;
+    if (event->reason() == Qt::TabFocusReason || (isByKey && !currentIndex().isValid())) {
+        selectFirstField();
+    }
+    QTreeView::focusInEvent(event);
 }
 
 bool DraftTree::focusNextPrevChild(bool isNext) {
@@ -222,6 +269,26 @@ void DraftTree::addMany(const QModelIndex& index) {
             askForInteger(this, tr("Add multiple elements"), tr("Number of elements:"), 10, 1, kMostAtOnce)) {
         m_model.addElements(index, *count);
     }
+}
+
+void DraftTree::addAllPartitions(const QModelIndex& array) {
+    const ServedPartitions served = m_delegate->servedPartitions(array);
+    if (served.partitions.empty()) {
+        Q_EMIT m_model.editRefused(array, tr("No partitions of this topic are known on the target."));
+        return;
+    }
+    goTo(array);
+    if (setPartitions(m_model, array, served.partitions)) {
+        expand(array);
+        expand(m_model.index(0, 0, array));
+    }
+}
+
+void DraftTree::applyToAll(const QModelIndex& field) {
+    const QString path = field.data(PathRole).toString();
+    goTo(field.parent().parent());
+    applyToNeighbours(m_model, field);
+    goTo(m_model.indexOfPath(path));
 }
 
 void DraftTree::addTag(const QModelIndex& tags) {
@@ -340,6 +407,9 @@ void DraftTree::mousePressEvent(QMouseEvent* event) {
     switch (button) {
         case DraftDelegate::Button::Add:
             add(row);
+            return;
+        case DraftDelegate::Button::AllPartitions:
+            addAllPartitions(row);
             return;
         case DraftDelegate::Button::Records:
             Q_EMIT recordsWanted(row);

@@ -19,6 +19,8 @@ public:
     explicit DraftTree(DraftModel& model, QWidget* parent = nullptr);
 
     void goTo(const QModelIndex& index);
+    void selectFirstField();
+    DraftDelegate& delegate() const { return *m_delegate; }
 
 Q_SIGNALS:
     void rowSelected(const brokerscope::NodeRef& node);
@@ -30,6 +32,7 @@ protected:
     void currentChanged(const QModelIndex& current, const QModelIndex& previous) override;
     QModelIndex moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers) override;
     bool focusNextPrevChild(bool isNext) override;
+    void focusInEvent(QFocusEvent* event) override;
     bool event(QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
@@ -53,6 +56,8 @@ private:
     void setNullOf(const QModelIndex& index);
     void add(const QModelIndex& index);
     void addMany(const QModelIndex& index);
+    void addAllPartitions(const QModelIndex& array);
+    void applyToAll(const QModelIndex& field);
     void addTag(const QModelIndex& tags);
     void askForLength(const QModelIndex& field);
     void askForStructure(const QModelIndex& field);

@@ -5,6 +5,7 @@
 #include "ui/forms/bytes_editor.h"
 #include "ui/forms/whole_number_box.h"
 #include "ui/models/base/roles.h"
+#include "ui/models/draft/draft_assistance.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/widgets/popup_click.h"
 #include "ui/widgets/problem_outline.h"
@@ -15,6 +16,8 @@
 #include <QLineEdit>
 #include <QListView>
 #include <QStandardItemModel>
+
+#include <QStringListModel>
 #include <array>
 
 namespace brokerscope {
@@ -111,18 +114,22 @@ QWidget* makeListChoice(QWidget* parent, const QModelIndex& index, const Edited&
 QWidget* makeEntity(QWidget* parent, const QModelIndex& index, const Edited& edited) {
     const auto* model = qobject_cast<const DraftModel*>(index.model());
     const bool isUuid = static_cast<EditorKind>(index.data(EditorRole).toInt()) == EditorKind::Uuid;
-    const QString entity = index.data(EntityRole).toString();
-    const QStringList names = model != nullptr
-                                  ? model->offers().of(entity == u"topicId" ? QStringLiteral("topicName") : entity)
-                                  : QStringList();
+    const QStringList names = model != nullptr ? fieldCompletions(*model, index) : QStringList();
     if (names.isEmpty() && isUuid) {
         return makeUuid(parent, index, edited);
     }
     if (names.isEmpty()) {
-        return index.data(LeastRole).isValid() ? makeInteger(parent, index, edited) : makeText(parent, index, edited);
+        const bool isNumber = index.data(LeastRole).isValid() &&
+                              static_cast<EditorKind>(index.data(EditorRole).toInt()) == EditorKind::Entity;
+        return isNumber ? makeInteger(parent, index, edited) : makeText(parent, index, edited);
     }
     QComboBox* combo = makeCombo(parent, edited);
     combo->addItems(names);
+    // Of the names that contain the text, the shortest is the closest: retention.ms before delete.retention.ms.
+    QStringList closestFirst = names;
+    std::stable_sort(closestFirst.begin(), closestFirst.end(),
+                     [](const QString& left, const QString& right) { return left.size() < right.size(); });
+    combo->completer()->setModel(new QStringListModel(closestFirst, combo));
     // Otherwise the box replaces "Orders" with its entry "orders" when editing ends.
     combo->completer()->setCaseSensitivity(Qt::CaseSensitive);
     return combo;
@@ -148,7 +155,7 @@ struct EditorEntry {
 };
 constexpr std::array<EditorEntry, 8> kEditors{{{EditorKind::Integer, makeInteger},
                                                {EditorKind::Real, makeText},
-                                               {EditorKind::Text, makeText},
+                                               {EditorKind::Text, makeEntity},
                                                {EditorKind::Uuid, makeEntity},
                                                {EditorKind::Bytes, makeBytes},
                                                {EditorKind::Enumeration, makeEnumeration},
@@ -173,7 +180,8 @@ QWidget* makeFieldEditor(QWidget* parent, const QModelIndex& index, const Edited
 void fillFieldEditor(QWidget* editor, const QModelIndex& index) {
     const auto invalid = asInvalidInput(index.data(InvalidInputRole));
     const bool isInvalid = invalid && !invalid->cells.isValid();
-    const QVariant value = isInvalid ? QVariant(invalid->text) : index.data(Qt::EditRole);
+    const QString text = isInvalid ? invalid->text : index.data(EditTextRole).toString();
+    const QVariant value = isInvalid || !text.isEmpty() ? QVariant(text) : index.data(Qt::EditRole);
     if (auto* bytes = qobject_cast<BytesEditor*>(editor)) {
         isInvalid ? bytes->setInvalidInput(*invalid) : bytes->setBytes(value.toByteArray());
     } else if (auto* combo = qobject_cast<QComboBox*>(editor)) {

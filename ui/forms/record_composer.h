@@ -20,7 +20,7 @@ class TitleBar;
 
 // Writes the batches of a `records` field: the list of batches, the fields of one with what is computed and what is set
 // by hand, its records as a table, and one record in full. Keyboard as in a form: F2, Return or typing edits, Insert
-// adds, Ctrl+D duplicates, Alt+Up and Alt+Down move, Delete removes, Ctrl+0 switches null. GUI thread; the set must
+// adds, Ctrl+D duplicates, Alt+Up and Alt+Down move, Delete removes, Alt+N switches null. GUI thread; the set must
 // outlive it.
 class RecordComposer : public QWidget {
     Q_OBJECT

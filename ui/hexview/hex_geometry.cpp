@@ -30,12 +30,11 @@ int digitsFor(std::uint64_t size, HexOffsets offsets) {
 
 }  // namespace
 
-HexGeometry::HexGeometry(std::uint64_t size, int columns, HexCellSizes sizes, bool hasText, HexOffsets offsets)
+HexGeometry::HexGeometry(std::uint64_t size, int columns, HexCellSizes sizes, HexOffsets offsets)
     : m_size(size)
     , m_columns(allowedColumns(columns))
     , m_offsetDigits(digitsFor(size, offsets))
     , m_sizes(sizes)
-    , m_hasText(hasText)
     , m_offsets(offsets) {}
 
 std::uint64_t HexGeometry::rowCount() const {
@@ -69,8 +68,7 @@ int HexGeometry::textLeft() const {
 }
 
 int HexGeometry::contentWidth() const {
-    const int right =
-        m_hasText ? textLeft() + m_columns * m_sizes.textWidth : byteLeft(m_columns - 1) + m_sizes.byteWidth;
+    const int right = textLeft() + m_columns * m_sizes.textWidth;
     return right + m_sizes.margin;
 }
 
@@ -89,9 +87,6 @@ QRect HexGeometry::run(std::uint64_t row, int firstColumn, int lastColumn, HexCo
                        std::uint64_t firstRow) const {
     const int top = rowTop(row, firstRow);
     if (column == HexColumn::Text) {
-        if (!m_hasText) {
-            return {};
-        }
         return {textLeft() + firstColumn * m_sizes.textWidth, top, (lastColumn - firstColumn + 1) * m_sizes.textWidth,
                 m_sizes.rowHeight};
     }
@@ -106,7 +101,7 @@ QRect HexGeometry::offsetCell(std::uint64_t row, std::uint64_t firstRow) const {
 QPainterPath HexGeometry::outline(std::uint64_t offset, std::uint64_t length, HexColumn column, std::uint64_t firstRow,
                                   std::uint64_t lastRow) const {
     QPainterPath path;
-    if (length == 0 || offset >= m_size || (column == HexColumn::Text && !m_hasText)) {
+    if (length == 0 || offset >= m_size) {
         return path;
     }
     const std::uint64_t last = offset + std::min(length, m_size - offset) - 1;
@@ -162,7 +157,7 @@ std::optional<HexGeometry::Hit> HexGeometry::hitTest(QPoint point, std::uint64_t
     const int margin = m_sizes.byteGap / 2;
     const int bytesRight = byteLeft(m_columns - 1) + m_sizes.byteWidth;
     const bool inBytes = point.x() >= bytesLeft() - margin && point.x() < bytesRight + margin;
-    const bool inText = m_hasText && point.x() >= textLeft() && point.x() < textLeft() + m_columns * m_sizes.textWidth;
+    const bool inText = point.x() >= textLeft() && point.x() < textLeft() + m_columns * m_sizes.textWidth;
     if (!inBytes && !inText) {
         return std::nullopt;
     }
@@ -190,7 +185,7 @@ std::optional<std::uint64_t> HexGeometry::nearestByte(QPoint point, HexColumn co
 
 int HexGeometry::fittingColumns(int width, std::uint64_t size, const HexCellSizes& sizes, HexOffsets offsets) {
     for (const int columns : AllowedColumns) {
-        if (HexGeometry(size, columns, sizes, true, offsets).contentWidth() <= width) {
+        if (HexGeometry(size, columns, sizes, offsets).contentWidth() <= width) {
             return columns;
         }
     }

@@ -37,15 +37,12 @@ struct HexCellSizes {
 class HexGeometry {
 public:
     HexGeometry() = default;
-    // `columns` is 8, 16, 24 or 32; another number is replaced by the next smaller of these, at least 8. Without text
-    // the column of it and the gap before it are left out, and its cells are empty.
-    HexGeometry(std::uint64_t size, int columns, HexCellSizes sizes, bool hasText = true,
-                HexOffsets offsets = HexOffsets::Hex);
+    // `columns` is 8, 16, 24 or 32; another number is replaced by the next smaller of these, at least 8.
+    HexGeometry(std::uint64_t size, int columns, HexCellSizes sizes, HexOffsets offsets = HexOffsets::Hex);
 
     std::uint64_t size() const { return m_size; }
     int columns() const { return m_columns; }
     const HexCellSizes& sizes() const { return m_sizes; }
-    bool hasText() const { return m_hasText; }
     // As the last offset needs, at least 4; of hex ones an even number.
     int offsetDigits() const { return m_offsetDigits; }
     HexOffsets offsets() const { return m_offsets; }
@@ -100,7 +97,6 @@ private:
     int m_columns = 16;
     int m_offsetDigits = 4;
     HexCellSizes m_sizes;
-    bool m_hasText = true;
     HexOffsets m_offsets = HexOffsets::Hex;
 };
 

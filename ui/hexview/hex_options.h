@@ -9,7 +9,7 @@ enum class HexOffsets : std::uint8_t { Hex, Decimal };
 
 // How somebody wants bytes laid out.
 struct HexOptions {
-    int columns = 16;  // bytes in a row: 8, 16, 24, 32; 0: as many as fit the width
+    int columns = 16;  // max bytes in a row: 8, 16, 24, 32; 0: as many as fit the width
     HexOffsets offsets = HexOffsets::Hex;
 
     bool operator==(const HexOptions&) const = default;

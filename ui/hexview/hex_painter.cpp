@@ -128,10 +128,8 @@ void collectByte(HexGlyphs& glyphs, const HexScene& scene, std::uint64_t at, boo
     const bool isHidden = scene.highlights.hides(at);
     const QRect cell = geometry.cell(at, HexColumn::Bytes, scene.firstRow);
     isHidden ? glyphs.addHidden(cell, 2) : glyphs.addByte(cell, scene.bytes[at], quiet);
-    if (geometry.hasText()) {
-        const QRect character = geometry.cell(at, HexColumn::Text, scene.firstRow);
-        isHidden ? glyphs.addHidden(character, 1) : glyphs.addCharacter(character, scene.bytes[at]);
-    }
+    const QRect character = geometry.cell(at, HexColumn::Text, scene.firstRow);
+    isHidden ? glyphs.addHidden(character, 1) : glyphs.addCharacter(character, scene.bytes[at]);
 }
 
 void collectRow(HexGlyphs& glyphs, const HexScene& scene, std::uint64_t row) {

@@ -85,17 +85,10 @@ void HexView::setBookmarks(std::vector<std::uint64_t> offsets) {
 void HexView::updateGeometryOfBytes() {
     const HexCellSizes sizes = hexCellSizes(font());
     const std::uint64_t size = m_selection.size();
-    const int columns = m_options.columns > 0
-                            ? m_options.columns
-                            : HexGeometry::fittingColumns(viewport()->width(), size, sizes, m_options.offsets);
+    const int fitting = HexGeometry::fittingColumns(viewport()->width(), size, sizes, m_options.offsets);
+    const int columns = m_options.columns > 0 ? std::min(m_options.columns, fitting) : fitting;
     const std::uint64_t firstShown = m_geometry.firstOffset(firstVisibleRow());
-    const HexGeometry whole(size, columns, sizes, true, m_options.offsets);
-    m_geometry = whole.contentWidth() <= viewport()->width()
-                     ? whole
-                     : HexGeometry(size, columns, sizes, false, m_options.offsets);
-    if (!m_geometry.hasText()) {
-        m_column = HexColumn::Bytes;
-    }
+    m_geometry = HexGeometry(size, columns, sizes, m_options.offsets);
     updateScrollBars();
     verticalScrollBar()->setValue(static_cast<int>(m_geometry.rowOf(firstShown)));
     updateGeometry();
@@ -284,7 +277,8 @@ void HexView::changeEvent(QEvent* event) {
 
 QSize HexView::sizeHint() const {
     const HexCellSizes& sizes = m_geometry.sizes();
-    return {widthOf(true), 2 * sizes.margin + RowsOfHint * sizes.rowHeight + 2 * frameWidth()};
+    return {widthOf(m_options.columns > 0 ? m_options.columns : HexOptions().columns),
+            2 * sizes.margin + RowsOfHint * sizes.rowHeight + 2 * frameWidth()};
 }
 
 int HexView::heightOfAll() const {
@@ -294,13 +288,12 @@ int HexView::heightOfAll() const {
     return 2 * sizes.margin + rows * sizes.rowHeight + 2 * frameWidth();
 }
 
-int HexView::widthWithoutText() const {
-    return widthOf(false);
+int HexView::narrowWidth() const {
+    return widthOf(kHexRowLengths.front());
 }
 
-int HexView::widthOf(bool withText) const {
-    const HexGeometry geometry(m_geometry.size(), m_geometry.columns(), m_geometry.sizes(), withText,
-                               m_options.offsets);
+int HexView::widthOf(int columns) const {
+    const HexGeometry geometry(m_geometry.size(), columns, m_geometry.sizes(), m_options.offsets);
     return geometry.contentWidth() + 2 * frameWidth() + verticalScrollBar()->sizeHint().width();
 }
 

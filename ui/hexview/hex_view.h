@@ -67,9 +67,9 @@ public:
 
     std::uint64_t firstVisibleRow() const;
     QRect byteRect(std::uint64_t offset, HexColumn column = HexColumn::Bytes) const;  // in viewport coordinates
-    // A row with its text. A narrower view folds the text column away.
+    // A row with its text. A narrower view has fewer bytes in a row.
     QSize sizeHint() const override;
-    int widthWithoutText() const;
+    int narrowWidth() const;
     int heightOfAll() const;  // of all rows, limited to what an int holds
     int heightOfRow() const { return m_geometry.sizes().rowHeight; }
 
@@ -95,7 +95,7 @@ protected:
 
 private:
     void updateGeometryOfBytes();
-    int widthOf(bool withText) const;
+    int widthOf(int columns) const;
     void updateScrollBars();
     void updateAccessibleText();
     const HexHighlights& highlightsFor(std::uint64_t from, std::uint64_t to) const;

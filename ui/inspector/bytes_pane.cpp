@@ -10,6 +10,7 @@
 #include "ui/models/message/hidden_bytes.h"
 #include "ui/models/message/open_document.h"
 #include "ui/models/message/record_field_texts.h"
+#include "ui/widgets/maximize_button.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QFileDialog>
@@ -48,6 +49,7 @@ BytesPane::BytesPane(const SchemaRegistry& registry, SelectionLink& link, QWidge
     layout->addWidget(m_bar);
     layout->addWidget(m_tabs);
     layout->addWidget(m_splitter, 1);
+    m_bar->addAfter(new MaximizeButton(*this));
     setUpHex();
     connect(m_tabs, &BufferTabs::bufferChosen, this, &BytesPane::showBuffer);
     connect(m_tabs, &BufferTabs::originWanted, this, &BytesPane::goToOrigin);
@@ -62,7 +64,6 @@ void BytesPane::addToTitle(QWidget* widget) {
 
 QWidget* BytesPane::takeExplanation() {
     m_bar->hide();
-    m_hex->setMinimumHeight(2 * m_hex->heightOfRow());
     return m_explanation;
 }
 
@@ -232,8 +233,8 @@ QSize BytesPane::sizeHint() const {
     return {m_hex->sizeHint().width(), QWidget::sizeHint().height()};
 }
 
-int BytesPane::widthWithoutText() const {
-    return m_hex->widthWithoutText();
+int BytesPane::narrowWidth() const {
+    return m_hex->narrowWidth();
 }
 
 void BytesPane::setTitle(const QString& title) {

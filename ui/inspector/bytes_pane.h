@@ -59,7 +59,7 @@ public:
     std::optional<std::uint64_t> place() const;
     // As wide as a row of bytes with its text.
     QSize sizeHint() const override;
-    int widthWithoutText() const;  // of the same row, its text column folded away
+    int narrowWidth() const;  // of the shortest row
 
 Q_SIGNALS:
     void pathHovered(const QString& text);                       // "topics[0].name · offset 43, 7 bytes"; empty: none

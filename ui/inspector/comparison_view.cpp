@@ -98,7 +98,7 @@ void ComparisonView::compare(ComparedMessage left, ComparedMessage right) {
     m_model->setDifferences(nullptr, nullptr, {});
     // Without its bytes, the view is beside a request and narrow.
     this->left().isVisibleTo(this) ? m_model->setTitles(left.title, right.title)
-                                   : m_model->setTitles(tr("Previous"), tr("Latest"));
+                                   : m_model->setTitles(tr("Other"), tr("This"));
     m_sides[0].message = std::move(left);
     m_sides[1].message = std::move(right);
     for (const Side& side : m_sides) {

@@ -1,39 +1,60 @@
 #pragma once
 
-#include "core/value/node_ref.h"
+#include "ui/models/message/element_table_model.h"
 
-#include <QWidget>
+#include <QComboBox>
+#include <QLabel>
+#include <QMenu>
+#include <QTableView>
 
-class QPushButton;
-class QTableView;
+#include <map>
 
 namespace brokerscope {
 
-class ElementTableModel;
 class Inspector;
-class SchemaRegistry;
-class TitleBar;
+class SearchField;
 
-// An array of an inspector's message as a table. A cell selects its field there; activated, it shows what it holds.
-// The inspector must outlive it. GUI thread.
+// An inspector's message as a table that sorts, filters and copies. A cell selects its field there. The inspector must
+// outlive it. GUI thread.
 class ElementTablePane : public QWidget {
     Q_OBJECT
 
 public:
     ElementTablePane(const SchemaRegistry& registry, Inspector& inspector);
 
-    // Shows the array around the inspector's selection, else the largest one of the body, else the body.
-    void refresh();
+    void refresh();  // shows the inspector's message, with the rows and the filter last used for its kind
     QTableView& table() const { return *m_table; }
+    ElementTableModel& model() const { return *m_model; }
+    SearchField& filter() const { return *m_filter; }
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void showNode(const NodeRef& node);
+    struct Choices {
+        std::string path;
+        QString filter;
+    };
+
+    void setUpTable();
+    void addCellActions();
+    void showRows();
+    void fitColumns();
+    void expandCell(const QModelIndex& index);
+    void filterByCell(const QString& relation);
+    void copyRows(char separator, bool onlySelected);
 
     Inspector& m_inspector;
     ElementTableModel* m_model;
-    TitleBar* m_bar;
-    QPushButton* m_up;
+    SearchField* m_filter;
+    QComboBox* m_arrays;
+    QLabel* m_status;
     QTableView* m_table;
+    QMenu* m_copies;
+    std::string m_message;
+    std::map<std::string, Choices> m_choices;  // by the name of the message
+    int m_column = 0;                          // of the current cell, which a reset forgets
+    bool m_areColumnsSized = false;
 };
 
 }  // namespace brokerscope

@@ -48,8 +48,11 @@ FieldTree::FieldTree(ValueTreeModel& model, SelectionLink& link, QWidget* parent
     setAccessibleName(tr("Message fields"));
     setHorizontalScrollMode(ScrollPerPixel);
     connect(this, &QAbstractItemView::entered, this, [this](const QModelIndex& index) {
-        setHoveredRow(index);
-        m_link.hover(m_model.selectionOf(index), this);
+        // A hidden view emits this too, when it scrolls under the pointer.
+        if (isVisible()) {
+            setHoveredRow(index);
+            m_link.hover(m_model.selectionOf(index), this);
+        }
     });
     // A view fetches only what it lays out at once.
     connect(this, &QTreeView::expanded, this, [this](const QModelIndex& index) { m_model.fetchMore(index); });

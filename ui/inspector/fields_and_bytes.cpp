@@ -14,10 +14,10 @@ constexpr int kReadableFields = 400;
 
 }  // namespace
 
-FieldsAndBytes::FieldsAndBytes(QWidget* fields, BytesPane& pane, QWidget* right, QWidget* parent)
+FieldsAndBytes::FieldsAndBytes(QWidget* fields, BytesPane& pane, QWidget* parent)
     : QSplitter(Qt::Horizontal, parent), m_pane(pane) {
     addWidget(fields);
-    addWidget(right);
+    addWidget(&pane);
     setStretchFactor(0, 1);
     setStretchFactor(1, 0);
     setChildrenCollapsible(false);
@@ -34,29 +34,13 @@ bool FieldsAndBytes::event(QEvent* event) {
     return done;
 }
 
-QWidget* FieldsAndBytes::stack() {
-    setOrientation(Qt::Vertical);
-    return m_pane.takeExplanation();
-}
-
 void FieldsAndBytes::share() {
-    if (m_movedByHand) {
+    if (m_movedByHand || count() < 2 || widget(0)->isHidden()) {
         return;
     }
-    if (orientation() == Qt::Vertical) {
-        // By the window, so that panes side by side agree. At 768 pixels it leaves room for a Fetch down to its offset.
-        const int bytes = std::max(3 * m_pane.hexView().heightOfRow(), (window()->height() - 370) / 4) +
-                          widget(1)->height() - m_pane.height();
-        if (sizes().last() != bytes) {
-            setSizes({height() - handleWidth() - bytes, bytes});
-        }
-        return;
-    }
-    const int frame =
-        widget(1)->contentsMargins().left() + widget(1)->contentsMargins().right() + (widget(1) != &m_pane ? 2 : 0);
     const int room = width() - handleWidth();
-    const int whole = m_pane.sizeHint().width() + frame;
-    const int bytes = room - whole >= kReadableFields ? whole : m_pane.widthWithoutText() + frame;
+    const int whole = m_pane.sizeHint().width();
+    const int bytes = room - whole >= kReadableFields ? whole : m_pane.narrowWidth();
     const int fields = std::max(0, room - bytes);
     if (sizes() != QList<int>{fields, room - fields}) {
         setSizes({fields, room - fields});

@@ -9,20 +9,16 @@ namespace brokerscope {
 class BytesPane;
 
 // Fields at the left and their bytes at the right. Until somebody moves the handle the bytes have the width of a row,
-// without its text column where the names of the fields would not be readable beside it, and the fields all other
+// a short one where the names of the fields would not be readable beside it, and the fields all other
 // width. GUI thread.
 class FieldsAndBytes : public QSplitter, public HandSized {
     Q_OBJECT
 
 public:
-    // `right` is the pane or what it stands in.
-    FieldsAndBytes(QWidget* fields, BytesPane& pane, QWidget* right, QWidget* parent = nullptr);
+    FieldsAndBytes(QWidget* fields, BytesPane& pane, QWidget* parent = nullptr);
 
     QByteArray handState() const override { return m_movedByHand ? saveState() : QByteArray(); }
     void restoreHandState(const QByteArray& state) override { m_movedByHand = restoreState(state); }
-
-    // Puts the bytes below the fields, without their title. Returns their explanation, for the caller to place.
-    QWidget* stack();
 
 protected:
     bool event(QEvent* event) override;

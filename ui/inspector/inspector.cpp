@@ -11,6 +11,7 @@
 #include "ui/models/message/record_sets.h"
 #include "ui/models/message/value_tree_model.h"
 #include "ui/widgets/empty_page.h"
+#include "ui/widgets/maximize_button.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"
 
@@ -41,13 +42,15 @@ Inspector::Inspector(const SchemaRegistry& registry, QWidget* parent)
 }
 
 void Inspector::setUpViews() {
-    m_stack->addWidget(new FieldsAndBytes(m_tree, *m_bytes, m_bytes));
+    m_stack->addWidget(new FieldsAndBytes(m_tree, *m_bytes));
+    m_stack->widget(0)->setFocusProxy(m_tree);
     m_stack->addWidget(m_json);
     m_stack->addWidget(m_records);
     m_stack->addWidget(m_empty);
     m_empty->setAutoFillBackground(true);
     m_empty->setBackgroundRole(QPalette::Base);
     m_bar->addAfter(m_switch);
+    m_bar->addAfter(new MaximizeButton(*this));
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -168,26 +171,30 @@ void Inspector::setEmptyText(const QString& text) {
 }
 
 void Inspector::setView(View view) {
-    m_switch->setCurrentIndex(static_cast<int>(view));
+    m_switch->setCurrentIndex(static_cast<int>(m_order.indexOf(view)));
 }
 
 Inspector::View Inspector::view() const {
-    return static_cast<View>(m_switch->currentIndex());
+    return m_order.value(m_switch->currentIndex());
 }
 
 void Inspector::updateShownPage() {
     const bool hasRecords = tree() != nullptr && mayHoldRecords(*tree());
     const bool lacksView = view() == View::Records && !hasRecords;
-    const int shown = lacksView ? static_cast<int>(View::TreeAndHex) : m_switch->currentIndex();
+    const int shown = static_cast<int>(lacksView ? View::TreeAndHex : view());
     m_stack->setCurrentIndex(tree() == nullptr && view() != m_keptView ? m_stack->indexOf(m_empty) : shown);
     m_switch->setEnabled(tree() != nullptr || m_keptView);
-    m_switch->setItemEnabled(static_cast<int>(View::Records), hasRecords);
+    m_switch->setItemEnabled(static_cast<int>(m_order.indexOf(View::Records)), hasRecords);
     Q_EMIT shownChanged();
 }
 
-Inspector::View Inspector::addView(const QString& name, QWidget* view) {
+Inspector::View Inspector::addView(const QString& name, QWidget* view, std::optional<View> before) {
     const int place = m_stack->insertWidget(m_stack->indexOf(m_empty), view);
-    m_switch->setItems(m_switch->items() + QStringList{name});
+    const qsizetype position = before ? m_order.indexOf(*before) : m_order.size();
+    QStringList names = m_switch->items();
+    names.insert(position, name);
+    m_order.insert(position, static_cast<View>(place));
+    m_switch->setItems(names);
     updateShownPage();
     return static_cast<View>(place);
 }
@@ -206,6 +213,18 @@ void Inspector::goToPath(const QString& path) {
     if (index.isValid()) {
         m_link->select(m_model->selectionOf(index), this);
     }
+}
+
+void Inspector::focusView() {
+    m_stack->currentWidget()->setFocus(Qt::ShortcutFocusReason);
+}
+
+void Inspector::showNextView() {
+    int next = m_switch->currentIndex() + 1;
+    while (next < m_order.size() && !m_switch->isItemEnabled(next)) {
+        ++next;
+    }
+    m_switch->setCurrentIndex(next < m_order.size() ? next : 0);
 }
 
 }  // namespace brokerscope

@@ -6,6 +6,7 @@
 #include "ui/selection/selection_link.h"
 
 #include <QWidget>
+
 #include <memory>
 #include <optional>
 
@@ -49,9 +50,11 @@ public:
     EmptyPage& emptyPage() const { return *m_empty; }
     void setView(View view);
     View view() const;
+    void focusView();
+    void showNextView();  // around the end
     void addBelowTitle(QWidget* widget);
-    View addView(const QString& name, QWidget* view);  // one of the page's own, behind the others; takes it over
-    void keepWithoutMessage(View view);                // that one has something to show even where there is none
+    View addView(const QString& name, QWidget* view, std::optional<View> before = {});  // takes it over
+    void keepWithoutMessage(View view);  // that one has something to show even where there is none
 
     SelectionLink* link() const { return m_link; }
     BytesPane& bytesPane() { return *m_bytes; }
@@ -92,6 +95,7 @@ private:
     QAction* m_secrets = nullptr;
     QAction* m_firstError = nullptr;
     std::optional<View> m_keptView;
+    QList<View> m_order{View::TreeAndHex, View::Json, View::Records};  // in the switch
 };
 
 }  // namespace brokerscope

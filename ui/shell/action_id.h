@@ -123,7 +123,19 @@ enum class ActionId : int {
     ReloadSource,
     CloseSource,
     SaveWorkspace,
-    ResetOffsets
+    ResetOffsets,
+    NewTab,
+    DuplicateTab,
+    CloseTab,
+    CloseOtherTabs,
+    ReopenTab,
+    NextTab,
+    PreviousTab,
+    FocusRequest,
+    FocusResponse,
+    FocusBytes,
+    NextResponseView,
+    MaximizePane
 };
 
 }  // namespace brokerscope

@@ -3,6 +3,7 @@
 #include "core/value/json_reader.h"
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
+#include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/message_navigator.h"
 #include "ui/models/draft/draft_model_state.h"
@@ -10,20 +11,24 @@
 #include "ui/pages/collections/collection_panel.h"
 #include "ui/pages/compose/answer_views.h"
 #include "ui/pages/compose/compose_header.h"
+#include "ui/pages/compose/compose_panes.h"
 #include "ui/pages/compose/conversation_panel.h"
 #include "ui/pages/compose/input_guard.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/compose/response_panel.h"
+#include "ui/pages/compose/tab_controller.h"
 #include "ui/pages/history/history_panel.h"
 #include "ui/pages/history/request_history.h"
 #include "ui/shell/produce_launcher.h"
+#include "ui/widgets/maximize_button.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QAction>
 #include <QComboBox>
 #include <QJsonDocument>
 #include <QMenu>
+#include <QShortcut>
 #include <QUndoStack>
 
 namespace brokerscope {
@@ -41,10 +46,11 @@ ComposeController::ComposeController(PageContext& context)
     new ProduceLauncher(context, *m_page);
     followSession();
     addRequestActions();
+    addTabActions();
+    addPaneActions();
     addCollectionActions();
     connect(m_directory, &EntityDirectory::changed, m_page, &ComposePage::renewExample);
     connect(m_directory, &EntityDirectory::changed, this, &PageController::destinationsChanged);
-    connect(m_page, &ComposePage::exchangeOpened, &m_page->collection(), &CollectionPanel::forgetFile);
     connect(m_page, &ComposePage::connectWanted, this, &ComposeController::requestConnect);
     connect(m_page, &ComposePage::pathHovered, &context.status, &StatusLine::setPath);
     connect(&m_page->response().views(), &AnswerViews::bytesWanted, this, &PageController::comparisonRequested);
@@ -122,6 +128,56 @@ void ComposeController::addRequestActions() {
     });
 }
 
+void ComposeController::addTabActions() {
+    TabController& tabs = m_page->tabs();
+    on(ActionId::NewTab, [&tabs] { tabs.addNew(); });
+    on(ActionId::ReopenTab, [&tabs] { tabs.reopen(); });
+    whenShown(ActionId::DuplicateTab, [&tabs] { tabs.duplicate(); });
+    whenShown(ActionId::CloseTab, [&tabs] { tabs.close(tabs.current()); });
+    whenShown(ActionId::CloseOtherTabs, [&tabs] { tabs.closeOthers(); });
+    whenShown(ActionId::NextTab, [&tabs] { tabs.step(1); });
+    whenShown(ActionId::PreviousTab, [&tabs] { tabs.step(-1); });
+    // macOS keeps Cmd+Tab for itself; elsewhere these are expected beside the page keys.
+    new QShortcut(QKeySequence(Qt::CTRL | Qt::Key_Tab), m_page, this, [&tabs] { tabs.step(1); });
+    new QShortcut(QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_Tab), m_page, this, [&tabs] { tabs.step(-1); });
+    for (const ActionId id : {ActionId::NewTab, ActionId::DuplicateTab, ActionId::CloseTab, ActionId::CloseOtherTabs,
+                              ActionId::ReopenTab}) {
+        tabs.bar().addAction(context().actions.action(id));
+    }
+}
+
+void ComposeController::addPaneActions() {
+    context().actions.on(ActionId::MaximizePane, this, [this] { MaximizeButton::toggleFocused(context().window); });
+    const auto reveal = [this](const QWidget& pane) {
+        if (!pane.isVisible()) {
+            MaximizeButton::restoreAll(*m_page);
+        }
+    };
+    whenShown(ActionId::FocusRequest, [this, reveal] {
+        reveal(m_page->request());
+        m_page->request().focusEditor();
+    });
+    whenShown(ActionId::FocusResponse, [this, reveal] {
+        reveal(*inspector());
+        inspector()->focusView();
+    });
+    whenShown(ActionId::NextResponseView, [this, reveal] {
+        reveal(*inspector());
+        inspector()->showNextView();
+        inspector()->focusView();
+    });
+    whenShown(ActionId::FocusBytes, [this, reveal] {
+        reveal(m_page->panes().bytes());
+        m_page->panes().bytes().hexView().setFocus(Qt::ShortcutFocusReason);
+    });
+    connect(&m_page->panes(), &ComposePanes::recordRequested, this,
+            [this](const QString& topic, int partition, qint64 offset) {
+                go({.page = Page::Topics,
+                    .object = {.topic = topic, .partition = partition, .offset = offset},
+                    .source = SourceId::Live});
+            });
+}
+
 void ComposeController::addCollectionActions() {
     on(ActionId::ShowHistory, [this] { m_page->showHistory(); });
     on(ActionId::ClearHistory, [this] {
@@ -166,17 +222,16 @@ Location ComposeController::location() const {
 void ComposeController::show(const Location& location) {
     const KafkaObject& object = location.object;
     if (object.exchange != nullptr && location.view.contains(u"send")) {
-        m_page->sendAgain(object.exchange, context().workspace.source().isLive());
+        m_page->opener().sendAgain(object.exchange, context().workspace.source().isLive());
     } else if (object.exchange != nullptr) {
-        location.view.contains(u"paused") ? m_page->openPausedExchange(object.exchange)
-                                          : m_page->openExchange(object.exchange);
+        location.view.contains(u"paused") ? m_page->opener().openPausedExchange(object.exchange)
+                                          : m_page->opener().openExchange(object.exchange);
     } else if (location.view.contains(u"body")) {
         const std::string json = QJsonDocument(location.view[u"body"].toObject()).toJson().toStdString();
         if (auto body = context()
                             .reading.registry()
                             .request(object.apiKey, object.version)
                             .and_then([&json](const auto& layout) { return draftFromJson(layout->spec, json); })) {
-            m_page->collection().forgetFile();
             m_page->openComposed({static_cast<std::int16_t>(object.apiKey),
                                   static_cast<std::int16_t>(object.version),
                                   "auto",
@@ -186,17 +241,14 @@ void ComposeController::show(const Location& location) {
                                  tr("Check the request, then send it."));
         }
     } else if (object.apiKey >= 0 && (object.apiKey != m_page->apiKey() || object.version != m_page->version())) {
-        m_page->chooseApi(object.apiKey);
-        if (object.version >= 0) {
-            m_page->setVersion(object.version);
-        }
+        m_page->tabs().showApi(object.apiKey, object.version);
     }
 }
 
 void ComposeController::restore(const WindowSettings& settings) {
     if (!settings.dataFolder.isEmpty()) {
         m_page->history().open(settings.dataFolder + QStringLiteral("/history.bsrec"));
-        m_page->keptDrafts().open(settings.dataFolder + QStringLiteral("/drafts.jsonl"));
+        m_page->tabs().store().open(settings.dataFolder);
     }
     m_page->collection().preferEnvironment(settings.profile.name.isEmpty()
                                                ? QString::fromUtf8(settings.layouts.value(kEnvironmentKey))

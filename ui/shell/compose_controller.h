@@ -31,6 +31,8 @@ protected:
 private:
     void followSession();
     void addRequestActions();
+    void addTabActions();
+    void addPaneActions();
     void addCollectionActions();
     bool isRequestMeant() const;
 

@@ -299,7 +299,7 @@ void MainWindow::restore() {
         int number = 0;
         for (QObject* part : m_pages->widget(static_cast<int>(page))->findChildren<QObject*>()) {
             if (auto* sized = dynamic_cast<HandSized*>(part)) {
-                const QString name = QLatin1String(page == Page::Compose ? "%1/pane%2" : "%1/part%2")
+                const QString name = QLatin1String(page == Page::Compose ? "%1/view%2" : "%1/part%2")
                                          .arg(pageName(page), QString::number(++number));
                 sized->restoreHandState(m_settings.layouts.value(name));
                 m_handSized.emplace(name, sized);

@@ -12,6 +12,7 @@
 #include "ui/pages/parts/cluster_names.h"
 #include "ui/widgets/message_bar.h"
 
+#include "ui/pages/compose/tab_controller.h"
 #include <QJsonDocument>
 #include <QMessageBox>
 
@@ -38,6 +39,11 @@ ProduceLauncher::ProduceLauncher(PageContext& context, ComposePage& page)
     connect(&context.session, &ClusterSession::clusterChanged, this,
             [this](const ClusterView& view) { m_view = view; });
     connect(&page, &ComposePage::answered, this, &ProduceLauncher::linkToRecord);
+    connect(&page.tabs(), &TabController::currentChanged, this, [this] {
+        if (const TabResponse* shown = m_page.tab().response(); shown != nullptr && !shown->isOfEarlierConnection) {
+            linkToRecord(shown->result);
+        }
+    });
 }
 
 void ProduceLauncher::open(const QString& topic, int partition, const RecordView* original) {
@@ -81,10 +87,9 @@ void ProduceLauncher::send(const QJsonObject& body) {
         return;
     }
     m_context.workspace.go({Page::Compose});
-    m_page.collection().forgetFile();
     m_page.openComposed({api_key::kProduce, static_cast<std::int16_t>(version), "auto", {}, std::move(read->draft), {}},
                         tr("The record has not been sent yet."));
-    m_page.sendUnlessBusy();
+    m_page.sendForOtherPage();
 }
 
 void ProduceLauncher::linkToRecord(const SendResult& result) {

@@ -169,6 +169,9 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
         if (const auto* header = qstyleoption_cast<const QStyleOptionHeader*>(option)) {
             QStyleOptionHeaderV2 quiet;
             static_cast<QStyleOptionHeader&>(quiet) = *header;
+            if (const auto* full = qstyleoption_cast<const QStyleOptionHeaderV2*>(option)) {
+                quiet.text = header->fontMetrics.elidedText(header->text, full->textElideMode, header->rect.width());
+            }
             // The margin of headers is meant for their sides; above and below it would cut descenders.
             quiet.rect.adjust(0, -kCellPadding, 0, kCellPadding);
             quiet.palette.setColor(QPalette::ButtonText, Palette::of(option->palette).muted);

@@ -28,6 +28,7 @@ constexpr int kFieldShare = 40;        // percent of what the bytes leave
 constexpr int kFieldShareAlone = 58;   // where there are no types
 constexpr int kMinValueLetters = 14;   // even beside the longest name
 constexpr int kTypeShare = 24;
+constexpr int kEditableValueLetters = 24;  // a date with its zone
 constexpr int kWidestFieldLetters = 60;
 constexpr int kWidestTypeLetters = 32;
 
@@ -97,7 +98,7 @@ void FieldColumns::refit() {
 int FieldColumns::widest(FieldColumnOrder column, int before) const {
     // Not protected where every view has it.
     const int hint = static_cast<const QAbstractItemView&>(m_view).sizeHintForColumn(static_cast<int>(column));
-    const int room = column == FieldColumnOrder::Field ? kRoomBesideName : 0;
+    const int room = column != FieldColumnOrder::Field ? 0 : m_bytesColumn ? Metrics::Spacing : kRoomBesideName;
     return std::max(before, hint > 0 ? hint + room : 0);
 }
 
@@ -111,8 +112,16 @@ void FieldColumns::fit(int bytesWidth) {
     m_types = widest(FieldColumnOrder::Type, m_types);
     const int numbers = std::max(bytesWidth + Metrics::CellRoom,
                                  m_view.header()->sectionSizeHint(static_cast<int>(FieldColumnOrder::Length)));
-    const FieldColumnWidths widths = FieldColumnWidths::share(
-        m_view.viewport()->width(), 2 * numbers, m_view.fontMetrics().averageCharWidth(), m_names, m_types);
+    const int letter = m_view.fontMetrics().averageCharWidth();
+    int room = m_view.viewport()->width();
+    if (m_bytesColumn) {
+        const auto [min, max] = m_bytesColumn();
+        const int bytes = std::clamp(std::min(room / 3, room - m_names - kEditableValueLetters * letter), min, max);
+        m_view.header()->resizeSection(m_view.header()->count() - 1, bytes);
+        room -= bytes;
+    }
+    const FieldColumnWidths widths =
+        FieldColumnWidths::share(room, m_bytesColumn ? room : 2 * numbers, letter, m_names, m_types);
     for (const auto& [column, size] :
          {std::pair(FieldColumnOrder::Field, widths.field), std::pair(FieldColumnOrder::Type, widths.type),
           std::pair(FieldColumnOrder::Offset, widths.bytes / 2),

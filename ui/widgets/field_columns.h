@@ -4,6 +4,8 @@
 
 #include <QObject>
 
+#include <functional>
+
 class QTreeView;
 
 namespace brokerscope {
@@ -38,6 +40,8 @@ public:
 
     // `bytesWidth` is that of the widest offset or length.
     void fit(int bytesWidth);
+    // The model has one more column, which takes the place of offset and length. `widths` gives its min and max.
+    void setBytesColumn(std::function<std::pair<int, int>()> widths) { m_bytesColumn = std::move(widths); }
     void forgetWidths();  // the columns may shrink, as for another message
     QByteArray handState() const override;
     void restoreHandState(const QByteArray& state) override;
@@ -47,6 +51,7 @@ private:
     int widest(FieldColumnOrder column, int before) const;
 
     QTreeView& m_view;
+    std::function<std::pair<int, int>()> m_bytesColumn;
     int m_bytesWidth = 0;
     int m_names = 0;  // the widest so far
     int m_types = 0;

@@ -24,12 +24,16 @@ constexpr std::array kRowCommands{
     RowKeys::Spec{RowCommand::MoveDown, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Move row down"), "Alt+Down",
                   "Move the row down"},
     RowKeys::Spec{RowCommand::Remove, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Remove row"), "Del", "Remove the row"},
-    RowKeys::Spec{RowCommand::SwitchNull, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Toggle null"), "Ctrl+0",
+    RowKeys::Spec{RowCommand::SwitchNull, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Toggle null"), "Alt+N",
                   "Null or a value"},
     RowKeys::Spec{RowCommand::ResetToDefault, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Reset to default"),
                   "Ctrl+Backspace", "Back to the default"},
     RowKeys::Spec{RowCommand::WriteLength, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Override length or count…"),
                   "Alt+L", "Write another length or count…"},
+    RowKeys::Spec{RowCommand::AllPartitions, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "All partitions"), "Alt+A",
+                  "All partitions"},
+    RowKeys::Spec{RowCommand::ApplyToAll, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Apply to all elements"), "Alt+S",
+                  "Apply to all elements"},
 };
 
 const RowKeys* rowKeysAbove(const QObject& part) {

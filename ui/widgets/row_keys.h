@@ -22,7 +22,9 @@ enum class RowCommand : int {
     Remove,
     SwitchNull,
     ResetToDefault,
-    WriteLength
+    WriteLength,
+    AllPartitions,
+    ApplyToAll
 };
 
 // The keys of row commands in a window and in the windows that belong to it. They work where the keyboard focus is, and

@@ -40,6 +40,7 @@ void SegmentedControl::setItems(const QStringList& items) {
 void SegmentedControl::setItemEnabled(int index, bool enabled) {
     if (index >= 0 && index < m_enabled.size()) {
         m_enabled[index] = enabled;
+        updateGeometry();
         update();
     }
 }
@@ -57,7 +58,14 @@ void SegmentedControl::setCurrentIndex(int index) {
     Q_EMIT currentIndexChanged(index);
 }
 
+int SegmentedControl::shownItemsBefore(qsizetype end) const {
+    return static_cast<int>(m_hidesDisabled ? m_enabled.first(end).count(true) : end);
+}
+
 int SegmentedControl::itemWidth(int index) const {
+    if (m_hidesDisabled && !m_enabled[index]) {
+        return 0;
+    }
     return fontMetrics().horizontalAdvance(m_items[index]) + 2 * kSegmentRoom;
 }
 
@@ -68,13 +76,13 @@ QRect SegmentedControl::itemRect(int index) const {
         for (int before = 0; before < item; ++before) {
             left += itemWidth(before);
         }
-        return left - missing * item / static_cast<int>(m_items.size());
+        return left - missing * shownItemsBefore(item) / std::max(1, shownItemsBefore(m_items.size()));
     };
     return {edge(index), 0, edge(index + 1) - edge(index), height()};
 }
 
 QSize SegmentedControl::minimumSizeHint() const {
-    return sizeHint() - QSize(2 * (kSegmentRoom - kMinSegmentRoom) * static_cast<int>(m_items.size()), 0);
+    return sizeHint() - QSize(2 * (kSegmentRoom - kMinSegmentRoom) * shownItemsBefore(m_items.size()), 0);
 }
 
 QSize SegmentedControl::sizeHint() const {
@@ -95,6 +103,9 @@ void SegmentedControl::paintEvent(QPaintEvent* /*event*/) {
     const QPoint mouse = mapFromGlobal(QCursor::pos());
     for (int index = 0; index < m_items.size(); ++index) {
         const QRect item = itemRect(index);
+        if (item.isEmpty()) {
+            continue;
+        }
         const bool enabled = isEnabled() && isItemEnabled(index);
         painter.setClipPath(outline);
         if (index == m_current) {

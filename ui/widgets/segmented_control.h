@@ -16,6 +16,7 @@ public:
     void setItems(const QStringList& items);  // chooses the first one
     const QStringList& items() const { return m_items; }
     void setItemEnabled(int index, bool enabled);
+    void hideDisabledItems() { m_hidesDisabled = true; }
     bool isItemEnabled(int index) const { return m_enabled.value(index, false); }
     int currentIndex() const { return m_current; }  // -1: no items
     // Out of range or turned off: nothing happens. Emits only where the index changes.
@@ -35,11 +36,13 @@ protected:
 
 private:
     int itemWidth(int index) const;
+    int shownItemsBefore(qsizetype end) const;
     void step(int from, int direction);
 
     QStringList m_items;
     QList<bool> m_enabled;
     int m_current = -1;
+    bool m_hidesDisabled = false;
 };
 
 }  // namespace brokerscope

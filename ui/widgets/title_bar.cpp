@@ -137,4 +137,8 @@ void TitleBar::paintEvent(QPaintEvent* /*event*/) {
     painter.fillRect(0, height() - 1, width(), 1, palette.border);
 }
 
+void TitleBar::addAfterHeading(QWidget* widget) {
+    m_layout->insertWidget(m_layout->indexOf(m_heading) + 1, widget);
+}
+
 }  // namespace brokerscope

@@ -35,7 +35,8 @@ public:
     void setFacts(const QString& facts);  // several, joined by " · ", become chips
     QString facts() const;
     void addBefore(QWidget* widget);  // left of the heading
-    void addAfter(QWidget* widget);   // at the right end
+    void addAfterHeading(QWidget* widget);
+    void addAfter(QWidget* widget);  // at the right end
 
 Q_SIGNALS:
     void statusClicked();

@@ -3,6 +3,7 @@
 #include "core/base/utf8.h"
 #include "core/exchange/exchange_info.h"
 #include "core/schema/field_meaning.h"
+#include "core/text/detail/cell_text.h"
 #include "core/text/field_help.h"
 #include "core/text/readable_value.h"
 #include "core/value/node_lookup.h"
@@ -125,11 +126,16 @@ TopicLookup topicLookup(const EntityNames& names) {
 }
 
 QString FieldTexts::label(const NodeRef& element) const {
-    constexpr qsizetype kMaxLetters = 28;
-    const QString text = element.isValid() && element.elementIndex() >= 0 && element.tree().descriptions == nullptr
-                             ? shownText(QString::fromStdString(elementLabel(element, topicLookup(m_names))))
-                             : QString();
-    return text.size() <= kMaxLetters && text != u"\"\"" ? text : QString();
+    constexpr qsizetype kMaxEntityLetters = 28;  // member ids are longer, and would crowd out the values
+    if (!element.isValid() || element.elementIndex() < 0 || element.tree().descriptions != nullptr) {
+        return {};
+    }
+    if (const std::string entity = elementLabel(element, topicLookup(m_names)); !entity.empty()) {
+        const QString text = shownText(QString::fromStdString(entity));
+        return text.size() <= kMaxEntityLetters ? text : QString();
+    }
+    const std::string key = CellText{m_registry, topicLookup(m_names)}.key(element);
+    return key.empty() ? QString() : shownText(QString::fromStdString(key));
 }
 
 QString FieldTexts::help(const NodeRef& node) const {
@@ -384,6 +390,13 @@ QVariantList FieldTexts::choices(const FieldSpec& field, int version) const {
         }
     }
     return list;
+}
+
+TopicIdMapping topicIdMapping(const EntityNames& names) {
+    return {
+        topicLookup(names), [&names](const std::string& name) {
+            return Uuid::fromString(names.topicById.key(QString::fromStdString(name)).toStdString()).value_or(Uuid());
+        }};
 }
 
 }  // namespace brokerscope

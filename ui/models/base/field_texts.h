@@ -3,11 +3,13 @@
 #include "core/base/uuid.h"
 #include "core/exchange/detail/message_entities.h"
 #include "core/schema/schema_registry.h"
+#include "core/value/detail/draft_moves.h"
 #include "core/value/node_ref.h"
 #include "ui/models/base/entity_names.h"
 
 #include <QString>
 #include <QVariant>
+
 #include <memory>
 
 namespace brokerscope {
@@ -59,6 +61,7 @@ private:
     bool m_showsSecrets = false;
 };
 
-TopicLookup topicLookup(const EntityNames& names);  // borrows them
+TopicLookup topicLookup(const EntityNames& names);        // borrows them
+TopicIdMapping topicIdMapping(const EntityNames& names);  // the same
 
 }  // namespace brokerscope

@@ -35,6 +35,7 @@ enum Role : int {
     EntityRole,   // QString: entityType, empty where there is none
     // InvalidInput, or an invalid QVariant where the cell has none. Setting the latter discards it.
     InvalidInputRole,
+    EditTextRole,  // QString: what an editor shows in place of EditRole, such as a date; empty: nothing else
     // API lists.
     ApiKeyRole,       // int; invalid for a family
     ApiVersionsRole,  // QString: "0-13"
@@ -60,5 +61,8 @@ enum class Support { NotConnected, Supported, NotSupported, UnknownHere };
 struct TreeColumn {
     enum Name : int { Field, Value, Type, Offset, Length, Count };
 };
+
+// One more column of drafts. It has no text: the form paints the bytes of the row there.
+inline constexpr int kDraftBytesColumn = TreeColumn::Count;
 
 }  // namespace brokerscope

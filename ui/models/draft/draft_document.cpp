@@ -64,6 +64,13 @@ void DraftDocument::setVersion(int version) {
     findLayouts();
 }
 
+std::optional<ValueDraft> DraftDocument::carriedBody(int version, const TopicIdMapping& topics) const {
+    const auto layout = knownBody(version);
+    const bool needsNewerFields = layout && version > m_body.spec->validVersions.max;
+    ValueDraft body = needsNewerFields ? rebindDraft(m_body, (*layout)->spec) : m_body.clone();
+    return carryOverValues(body, m_version, version, topics) ? std::optional(std::move(body)) : std::nullopt;
+}
+
 void DraftDocument::setAutomatic(std::string clientId, std::int32_t correlationId) {
     m_clientId = std::move(clientId);
     m_correlationId = correlationId;

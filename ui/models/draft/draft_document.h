@@ -2,6 +2,7 @@
 
 #include "core/codec/encoder.h"
 #include "core/schema/schema_registry.h"
+#include "core/value/detail/draft_moves.h"
 #include "core/value/value_draft.h"
 #include "ui/models/draft/path_remarks.h"
 
@@ -27,6 +28,8 @@ public:
     bool fits(int version) const;
     // Versions that nobody knows are taken too: nothing is encoded at them.
     void setVersion(int version);
+    // The body after carryOverValues(); nothing: it suits that version as it is.
+    std::optional<ValueDraft> carriedBody(int version, const TopicIdMapping& topics) const;
     void setAutomatic(std::string clientId, std::int32_t correlationId);
     void replace(ValueDraft header, ValueDraft body);
     void changed();

@@ -1,11 +1,12 @@
 #include "ui/models/draft/draft_model.h"
 
+#include "core/value/detail/element_key.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/draft/draft_model_state.h"
 
 namespace brokerscope {
 DraftModel::DraftModel(FieldTexts texts, QObject* parent)
-    : QAbstractItemModel(parent), m_state(std::make_unique<State>(std::move(texts))) {}
+    : QAbstractItemModel(parent), m_state(std::make_shared<State>(std::move(texts))) {}
 
 DraftModel::~DraftModel() = default;
 
@@ -18,21 +19,49 @@ void DraftModel::setDraft(ValueDraft body, int version) {
 
 void DraftModel::setDraft(ValueDraft header, ValueDraft body, int version) {
     beginResetModel();
-    m_state->rows = nullptr;
-    m_state->document =
-        std::make_unique<DraftDocument>(m_state->texts.registry(), std::move(header), std::move(body), version);
-    m_state->document->setAutomatic(m_state->clientId.toStdString(), m_state->correlationId);
-    m_state->rows = std::make_unique<DraftRows>(m_state->document->header(), m_state->document->body());
-    m_state->editedBytes = nullptr;
-    m_state->origins.clear();
-    m_state->folding.foldsBody = m_state->document->body().trailing.empty();
-    m_state->undo.clear();
-    m_state->redo.clear();
-    m_state->typedIn = nullptr;
+    m_state->start(std::move(header), std::move(body), version);
     endResetModel();
     Q_EMIT versionChanged(version);
     Q_EMIT draftChanged();
     showSecrets(false);
+}
+
+void DraftModel::State::start(ValueDraft header, ValueDraft body, int version) {
+    rows = nullptr;
+    document = std::make_unique<DraftDocument>(texts.registry(), std::move(header), std::move(body), version);
+    document->setAutomatic(clientId.toStdString(), correlationId);
+    resetRows();
+    editedBytes = nullptr;
+    origins.clear();
+    folding.foldsBody = document->body().trailing.empty();
+    undo.clear();
+    redo.clear();
+}
+
+DraftModel::Content DraftModel::makeContent(ValueDraft header, ValueDraft body, int version) const {
+    auto content = std::make_shared<State>(m_state->texts);
+    content->start(std::move(header), std::move(body), version);
+    return content;
+}
+
+void DraftModel::setContent(Content content) {
+    showSecrets(false);
+    beginResetModel();
+    const Content before = std::exchange(m_state, std::move(content));
+    m_state->offers = before->offers;
+    m_state->clientId = before->clientId;
+    m_state->correlationId = before->correlationId;
+    m_state->folding.isCompact = before->folding.isCompact;
+    m_state->document->setAutomatic(m_state->clientId.toStdString(), m_state->correlationId);
+    endResetModel();
+    setNames(before->names);
+    Q_EMIT stepped();
+    Q_EMIT versionChanged(version());
+    Q_EMIT draftChanged();
+}
+
+const DraftValue* DraftModel::storedValue(const DraftRow& row) const {
+    return m_state->rows->value(row);
 }
 
 const SchemaRegistry& DraftModel::registry() const {
@@ -45,6 +74,12 @@ bool DraftModel::isEmpty() const {
 
 void DraftModel::setVersion(int version) {
     if (isEmpty() || version == m_state->document->version()) {
+        return;
+    }
+    if (auto carried = m_state->document->carriedBody(version, topicIdMapping(m_state->names))) {
+        const InvalidFields invalid = invalidFields();
+        adopt(writtenHeader().clone(), std::move(*carried), version);
+        setInvalidFields(invalid);
         return;
     }
     if (m_state->document->fits(version)) {
@@ -202,6 +237,9 @@ QString DraftModel::compactText(DraftRow& row, int column) const {
     if (only != nullptr) {
         return withMeaning(label.isEmpty() ? valueText(*only) : label, overrideText(row));
     }
+    if (const NodeRef value = label.isEmpty() ? NodeRef() : elementValue(nodeOf(row)); value.isValid()) {
+        return valueText(*m_state->rows->find(value.path()));
+    }
     const auto origin = m_state->origins.isEmpty()
                             ? m_state->origins.end()
                             : m_state->origins.find(QString::fromStdString(m_state->rows->path(row)));
@@ -298,7 +336,7 @@ bool DraftModel::hasChildren(const QModelIndex& parent) const {
 }
 
 int DraftModel::columnCount(const QModelIndex& /*parent*/) const {
-    return TreeColumn::Count;
+    return kDraftBytesColumn + 1;
 }
 
 }  // namespace brokerscope

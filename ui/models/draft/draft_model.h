@@ -5,6 +5,7 @@
 #include "ui/models/draft/draft_rows.h"
 
 #include <QAbstractItemModel>
+
 #include <memory>
 
 namespace brokerscope {
@@ -16,6 +17,7 @@ namespace brokerscope {
 // Bytes, tints and remarks of rows come from the preview: the draft encoded as a frame. GUI thread.
 class DraftModel : public QAbstractItemModel {
     Q_OBJECT
+    struct State;
 
 public:
     explicit DraftModel(FieldTexts texts, QObject* parent = nullptr);
@@ -24,13 +26,16 @@ public:
     void setDraft(ValueDraft body, int version);  // another request; forgets undo steps
     void setDraft(ValueDraft header, ValueDraft body, int version);
     bool isEmpty() const;
+    using Content = std::shared_ptr<State>;  // a request with its undo steps and invalid input, for a tab to own
+    Content makeContent(ValueDraft header, ValueDraft body, int version) const;
+    void setContent(Content content);
     // Replaces the same message's header, body and version in one undo step; `isSameStep` continues the previous one.
     void adopt(ValueDraft header, ValueDraft body, int version, bool isSameStep = false);
     // A frame that stands in the place of the form, as a step of the same history; null: the form counts.
     void setEditedBytes(std::shared_ptr<const ByteBuffer> frame, bool isSameStep = false);
     const std::shared_ptr<const ByteBuffer>& editedBytes() const;
     const SchemaRegistry& registry() const;
-    void setVersion(int version);  // keeps all values and rows
+    void setVersion(int version);  // keeps all values; an undo step if it carries some over to other fields
     int version() const;
     void setAutomatic(const QString& clientId, std::int32_t correlationId);  // for untouched header fields
     void setCompact(bool isCompact);  // as ValueTreeModel::setCompact(); an array then also stands for its only element
@@ -62,6 +67,9 @@ public:
     bool holdsRecords(const QModelIndex& index) const;  // a field whose bytes are batches of records
     QModelIndex addElement(const QModelIndex& array);   // at the end; the new element's index
     bool addElements(const QModelIndex& array, int count);
+    bool setElements(const QModelIndex& array, std::vector<DraftValue> elements);  // in one step
+    const DraftRow& row(const QModelIndex& index) const { return *rowOf(index); }
+    const DraftValue* storedValue(const DraftRow& row) const;      // as DraftRows::value()
     bool addLines(const QModelIndex& array, const QString& text);  // as elementsOfLines() reads them, in one step
     bool hasLength(const QModelIndex& index) const;                // a field that a length or count stands before
     bool setWrittenLength(const QModelIndex& index, std::int64_t length);  // in place of the right one
@@ -99,8 +107,6 @@ Q_SIGNALS:
     void editRefused(const QModelIndex& index, const QString& reason);
 
 private:
-    struct State;
-
     DraftRow* rowOf(const QModelIndex& index) const;
     QModelIndex indexOfRow(const DraftRow* row, int column = 0) const;
     NodeRef nodeOf(const DraftRow& row) const;
@@ -123,19 +129,14 @@ private:
     void dropOverride(DraftRow& row);
     QString overrideText(const DraftRow& row) const;
 
-    bool isInVersion(const DraftRow& row) const;
-    const FieldLayout* layoutOf(const DraftRow& row) const;
     const DraftValue* shownValue(const DraftRow& row, DraftValue& holder) const;
     QString text(const DraftRow& row, int column) const;
     QString valueText(const DraftRow& row) const;
     QString copiedValue(const DraftRow& row) const;
     bool isSecret(const DraftRow& row) const;
     QString typeText(const DraftRow& row) const;
-    QString absenceText(const DraftRow& row) const;  // why the row has no bytes; empty: it has
-    Loss lossOf(const DraftRow& row) const;
     ListChoice listChoiceOf(const DraftRow& row) const;
     EditorKind editorOf(const DraftRow& row) const;
-    bool isNullable(const DraftRow& row) const;
     QVariant editValue(const DraftRow& row) const;
     QVariant editorData(const DraftRow& row, int role) const;
     QVariant draftData(const DraftRow& row, int role) const;
@@ -143,7 +144,7 @@ private:
     QString toolTip(const DraftRow& row, int column) const;
     QVariant nodeData(const DraftRow& row, int role) const;
 
-    std::unique_ptr<State> m_state;
+    Content m_state;
 };
 
 }  // namespace brokerscope

@@ -2,6 +2,7 @@
 #include "core/records/batch_header.h"
 #include "core/schema/default_value.h"
 #include "core/schema/field_meaning.h"
+#include "core/value/detail/draft_elements.h"
 #include "core/value/draft_defaults.h"
 #include "core/value/draft_emptiness.h"
 #include "ui/models/base/byte_arrays.h"
@@ -77,41 +78,6 @@ QString emptyMeaning(const DraftDocument& document, const DraftRow& row, const D
 
 }  // namespace
 
-bool DraftModel::isInVersion(const DraftRow& row) const {
-    const int version = m_state->document->layoutVersion(row.isHeader);
-    if (row.kind == RowKind::Section) {
-        const MessageLayout* layout = m_state->document->layout(row.isHeader);
-        return layout != nullptr && !layout->unknownBody;
-    }
-    if (row.kind == RowKind::Tags || row.kind == RowKind::UnknownTag) {
-        return m_state->rows->message(row).flexibleVersions.contains(version) && isInVersion(*row.parent);
-    }
-    const bool here = row.kind != RowKind::Field || row.field->versions.contains(version);
-    // A field that stands in the tag section may be an ordinary one at versions without tags.
-    const DraftRow& above = row.parent->kind == RowKind::Tags ? *row.parent->parent : *row.parent;
-    return here && isInVersion(above);
-}
-
-const FieldLayout* DraftModel::layoutOf(const DraftRow& row) const {
-    const MessageLayout* layout = m_state->document->layout(row.isHeader);
-    const DraftRow* owner = row.kind == RowKind::Element ? row.parent->parent : row.parent;
-    if (layout == nullptr || row.field == nullptr || owner == nullptr) {
-        return nullptr;
-    }
-    for (const auto& structure : layout->structs) {
-        if (structure->spec != owner->structure) {
-            continue;
-        }
-        for (const auto* fields : {&structure->fields, &structure->tagged}) {
-            const auto found = std::ranges::find(*fields, row.field, &FieldLayout::spec);
-            if (found != fields->end()) {
-                return &*found;
-            }
-        }
-    }
-    return nullptr;
-}
-
 // What is shown and sent: the value, what stands automatically in the header, or the default. `holder` keeps a default.
 const DraftValue* DraftModel::shownValue(const DraftRow& row, DraftValue& holder) const {
     const DraftValue* stored = m_state->rows->value(row);
@@ -124,7 +90,7 @@ const DraftValue* DraftModel::shownValue(const DraftRow& row, DraftValue& holder
             return &filled;
         }
     }
-    holder = row.kind == RowKind::Element ? DraftRows::newElement(*row.field) : defaultValue(*row.field);
+    holder = row.kind == RowKind::Element ? blankElement(*row.field) : defaultValue(*row.field);
     return &holder;
 }
 
@@ -212,23 +178,11 @@ QString DraftModel::typeText(const DraftRow& row) const {
     if (row.kind == RowKind::UnknownTag) {
         return tr("unknown tag");
     }
-    const QString type = draftType(*row.field, row.kind == RowKind::Element, layoutOf(row));
+    const QString type = draftType(*row.field, row.kind == RowKind::Element, m_state->layoutOf(row));
     const QString versions = row.kind == RowKind::Field
                                  ? versionsText(row.field->versions, m_state->rows->message(row).validVersions)
                                  : QString();
     return versions.isEmpty() ? type : type + QStringLiteral(" · ") + versions;
-}
-
-QString DraftModel::absenceText(const DraftRow& row) const {
-    if (const MessageLayout* layout = m_state->document->layout(row.isHeader);
-        layout != nullptr && layout->unknownBody) {
-        return tr("unknown");
-    }
-    if (!isInVersion(row)) {
-        return row.kind == RowKind::Section ? tr("unknown version")
-                                            : tr("not in v%1").arg(m_state->document->layoutVersion(row.isHeader));
-    }
-    return {};
 }
 
 QString DraftModel::text(const DraftRow& row, int column) const {
@@ -238,25 +192,13 @@ QString DraftModel::text(const DraftRow& row, int column) const {
         case TreeColumn::Value:
             return valueText(row);
         case TreeColumn::Type:
-            return absenceText(row).isEmpty() ? typeText(row) : absenceText(row);
+            return m_state->absenceText(row).isEmpty() ? typeText(row) : m_state->absenceText(row);
+        case kDraftBytesColumn:
+            return {};
         default:
-            return absenceText(row).isEmpty() && nodeOf(row).isValid() ? spanText(nodeOf(row).span(), column)
-                                                                       : QString();
+            return m_state->absenceText(row).isEmpty() && nodeOf(row).isValid() ? spanText(nodeOf(row).span(), column)
+                                                                                : QString();
     }
-}
-
-Loss DraftModel::lossOf(const DraftRow& row) const {
-    if (isInVersion(row)) {
-        return Loss::None;
-    }
-    if (row.kind == RowKind::UnknownTag) {
-        return Loss::Refused;
-    }
-    const DraftValue* stored = row.kind == RowKind::Field ? m_state->rows->value(row) : nullptr;
-    if (!isTouched(stored) || isDefault(*row.field, *stored)) {
-        return Loss::None;
-    }
-    return row.field->ignorable ? Loss::Dropped : Loss::Refused;
 }
 
 EditorKind DraftModel::editorOf(const DraftRow& row) const {
@@ -287,11 +229,6 @@ ListChoice DraftModel::listChoiceOf(const DraftRow& row) const {
     const bool isNull =
         array == nullptr || writesNullAsEmpty(*row.field, m_state->document->layoutVersion(row.isHeader));
     return isNull ? ListChoice::Null : ListChoice::Empty;
-}
-
-bool DraftModel::isNullable(const DraftRow& row) const {
-    return row.kind == RowKind::Field &&
-           row.field->nullableVersions.contains(m_state->document->layoutVersion(row.isHeader));
 }
 
 QVariant DraftModel::editValue(const DraftRow& row) const {
@@ -335,14 +272,14 @@ QVariant DraftModel::editorData(const DraftRow& row, int role) const {
 QVariant DraftModel::draftData(const DraftRow& row, int role) const {
     switch (role) {
         case InVersionRole:
-            return isInVersion(row);
+            return m_state->isInVersion(row);
         case LossRole:
-            return static_cast<int>(lossOf(row));
+            return static_cast<int>(m_state->lossOf(row));
         case TouchedRole:
             return row.kind == RowKind::UnknownTag || row.kind == RowKind::Element || overrideOf(row) != nullptr ||
                    row.invalid != nullptr || isTouched(m_state->rows->value(row));
         case NullableRole:
-            return isNullable(row);
+            return m_state->isNullable(row);
         case InvalidInputRole:
             return row.invalid != nullptr ? QVariant::fromValue(*row.invalid) : QVariant();
         case IsNullRole:
@@ -417,14 +354,16 @@ QVariant DraftModel::data(const QModelIndex& index, int role) const {
                 return row.isHeader && !body().spec->apiKey;
             }
             const bool isUnused = row.kind == RowKind::Tags ? !nodeOf(row).isValid() || nodeOf(row).span().length <= 1
-                                                            : !isInVersion(row);
-            return isUnused && remarks(row, RemarkCountRole).toInt() == 0 && lossOf(row) != Loss::Refused &&
+                                                            : !m_state->isInVersion(row);
+            return isUnused && remarks(row, RemarkCountRole).toInt() == 0 && m_state->lossOf(row) != Loss::Refused &&
                    m_state->rows->invalidFields(row).isEmpty();
         }
         case Qt::ToolTipRole:
             return toolTip(row, index.column());
         case kCopyRole:
             return copiedValue(row);
+        case EditTextRole:
+            return row.field != nullptr ? draftTimeText(*row.field, editValue(row).toLongLong()) : QString();
         case HelpRole:
             return rowHelp(*m_state->rows, row);
         case Qt::EditRole:
@@ -477,8 +416,8 @@ QVariant DraftModel::headerData(int section, Qt::Orientation orientation, int ro
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
         return {};
     }
-    const QString titles[] = {tr("Field"), tr("Value"), tr("Type"), tr("Offset"), tr("Length")};
-    return section >= 0 && section < TreeColumn::Count ? QVariant(titles[section]) : QVariant();
+    const QString titles[] = {tr("Field"), tr("Value"), tr("Type"), tr("Offset"), tr("Length"), tr("Bytes")};
+    return section >= 0 && section <= kDraftBytesColumn ? QVariant(titles[section]) : QVariant();
 }
 
 QHash<int, QByteArray> DraftModel::roleNames() const {
@@ -486,6 +425,70 @@ QHash<int, QByteArray> DraftModel::roleNames() const {
     names.insert(PathRole, QByteArrayLiteral("path"));
     names.insert(LossRole, QByteArrayLiteral("loss"));
     return names;
+}
+
+bool DraftModel::State::isInVersion(const DraftRow& row) const {
+    const int version = document->layoutVersion(row.isHeader);
+    if (row.kind == RowKind::Section) {
+        const MessageLayout* layout = document->layout(row.isHeader);
+        return layout != nullptr && !layout->unknownBody;
+    }
+    if (row.kind == RowKind::Tags || row.kind == RowKind::UnknownTag) {
+        return rows->message(row).flexibleVersions.contains(version) && isInVersion(*row.parent);
+    }
+    const bool here = row.kind != RowKind::Field || row.field->versions.contains(version);
+    // A field that stands in the tag section may be an ordinary one at versions without tags.
+    const DraftRow& above = row.parent->kind == RowKind::Tags ? *row.parent->parent : *row.parent;
+    return here && isInVersion(above);
+}
+
+const FieldLayout* DraftModel::State::layoutOf(const DraftRow& row) const {
+    const MessageLayout* layout = document->layout(row.isHeader);
+    const DraftRow* owner = row.kind == RowKind::Element ? row.parent->parent : row.parent;
+    if (layout == nullptr || row.field == nullptr || owner == nullptr) {
+        return nullptr;
+    }
+    for (const auto& structure : layout->structs) {
+        if (structure->spec != owner->structure) {
+            continue;
+        }
+        for (const auto* fields : {&structure->fields, &structure->tagged}) {
+            const auto found = std::ranges::find(*fields, row.field, &FieldLayout::spec);
+            if (found != fields->end()) {
+                return &*found;
+            }
+        }
+    }
+    return nullptr;
+}
+
+QString DraftModel::State::absenceText(const DraftRow& row) const {
+    if (const MessageLayout* layout = document->layout(row.isHeader); layout != nullptr && layout->unknownBody) {
+        return tr("unknown");
+    }
+    if (!isInVersion(row)) {
+        return row.kind == RowKind::Section ? tr("unknown version")
+                                            : tr("not in v%1").arg(document->layoutVersion(row.isHeader));
+    }
+    return {};
+}
+
+Loss DraftModel::State::lossOf(const DraftRow& row) const {
+    if (isInVersion(row)) {
+        return Loss::None;
+    }
+    if (row.kind == RowKind::UnknownTag) {
+        return Loss::Refused;
+    }
+    const DraftValue* stored = row.kind == RowKind::Field ? rows->value(row) : nullptr;
+    if (!isTouched(stored) || isDefault(*row.field, *stored)) {
+        return Loss::None;
+    }
+    return row.field->ignorable ? Loss::Dropped : Loss::Refused;
+}
+
+bool DraftModel::State::isNullable(const DraftRow& row) const {
+    return row.kind == RowKind::Field && row.field->nullableVersions.contains(document->layoutVersion(row.isHeader));
 }
 
 }  // namespace brokerscope

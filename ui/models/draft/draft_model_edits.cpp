@@ -1,3 +1,4 @@
+#include "core/value/detail/draft_elements.h"
 #include "core/value/draft_defaults.h"
 #include "ui/models/draft/draft_lines.h"
 #include "ui/models/draft/draft_model.h"
@@ -31,7 +32,7 @@ void DraftModel::announce() {
         }
         const DraftRow& last =
             m_state->folding.isFolded(*row->children.back()) ? *row->children.front() : *row->children.back();
-        Q_EMIT dataChanged(indexOfRow(row->children.front().get()), indexOfRow(&last, TreeColumn::Count - 1));
+        Q_EMIT dataChanged(indexOfRow(row->children.front().get()), indexOfRow(&last, kDraftBytesColumn));
         for (const auto& child : row->children) {
             if (child->populated) {
                 pending.push_back(child.get());
@@ -129,7 +130,7 @@ void DraftModel::followTopic(const DraftRow& edited) {
                            ? DraftValue(DraftText{names.value(text).toStdString()})
                            : DraftValue(Uuid::fromString(names.key(text).toStdString()).value_or(Uuid())));
         // This version sends the id, so the name counts as typed there.
-        if (other->field->type == FieldType::Uuid && isInVersion(*other) && !text.isEmpty() &&
+        if (other->field->type == FieldType::Uuid && m_state->isInVersion(*other) && !text.isEmpty() &&
             names.key(text).isEmpty()) {
             other->invalid = std::make_unique<InvalidInput>(InvalidInput{text, expectedInput(*other->field)});
         }
@@ -193,7 +194,7 @@ bool DraftModel::setNull(const QModelIndex& index, bool null) {
     takeBackBytes(*row);
     DraftValue value = DraftNull{};
     if (!null) {
-        value = row->field->isArray ? DraftValue(std::make_unique<DraftArray>()) : DraftRows::newElement(*row->field);
+        value = row->field->isArray ? DraftValue(std::make_unique<DraftArray>()) : blankElement(*row->field);
     }
     const bool done = assign(*row, std::move(value));
     announce();
@@ -250,11 +251,26 @@ bool DraftModel::addElements(const QModelIndex& array, int count) {
     }
     remember();
     DraftRow& row = *rowOf(array);
-    std::vector<DraftValue> values;
-    for (int i = 0; i < count; ++i) {
-        values.push_back(DraftRows::newElement(*row.field));
-    }
+    const DraftValue* stored = storedValue(row);
+    auto values =
+        nextElements(*row.field, stored != nullptr ? arrayIn(*stored) : nullptr, static_cast<std::size_t>(count));
     return insert(row, m_state->rows->childCount(row), std::move(values));
+}
+
+bool DraftModel::setElements(const QModelIndex& array, std::vector<DraftValue> elements) {
+    if (!takesElements(array)) {
+        return false;
+    }
+    DraftRow& row = *rowOf(array);
+    if (!m_state->rows->invalidFields(row).isEmpty()) {
+        Q_EMIT editRefused(array, tr("Correct the invalid input first."));
+        return false;
+    }
+    remember();
+    takeBackBytes(row);
+    const bool done = assign(row, std::make_unique<DraftArray>(DraftArray{std::move(elements)}));
+    announce();
+    return done;
 }
 
 bool DraftModel::takesElements(const QModelIndex& index) const {

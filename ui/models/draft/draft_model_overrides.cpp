@@ -72,7 +72,8 @@ QString DraftModel::overrideText(const DraftRow& row) const {
         parts.append(tr("count overridden: %1").arg(*told->count));
     }
     if (told->write) {
-        parts.append(isInVersion(row) ? tr("default written explicitly") : tr("written although not in this version"));
+        parts.append(m_state->isInVersion(row) ? tr("default written explicitly")
+                                               : tr("written although not in this version"));
     }
     return parts.join(QStringLiteral(", "));
 }

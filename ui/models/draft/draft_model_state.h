@@ -27,8 +27,16 @@ struct DraftModel::State {
     Snapshot now(bool withVersion) const;
     // As the newest step to go back; the oldest ones give way where they are many, or hold much together.
     void keep(Snapshot step);
+    void start(ValueDraft header, ValueDraft body, int version);
     void resetRows();                  // after the document got other drafts
     void revertTyping(DraftRow& row);  // to its value in the newest undo step
+
+    // What the selected version makes of a row.
+    bool isInVersion(const DraftRow& row) const;
+    const FieldLayout* layoutOf(const DraftRow& row) const;
+    QString absenceText(const DraftRow& row) const;  // why the row has no bytes; empty: it has
+    Loss lossOf(const DraftRow& row) const;
+    bool isNullable(const DraftRow& row) const;
 
     FieldTexts texts;
     EntityOffers offers;

@@ -1,4 +1,5 @@
 #include "ui/models/draft/draft_rows.h"
+
 #include "ui/models/draft/draft_text.h"
 
 #include <algorithm>
@@ -343,24 +344,6 @@ DraftRow* DraftRows::find(std::string_view path) {
         path.remove_prefix(length);
     }
     return at;
-}
-
-DraftValue DraftRows::newElement(const FieldSpec& array) {
-    switch (array.type) {
-        case FieldType::Struct:
-            return std::make_unique<DraftStruct>(makeStruct(*array.structure));
-        case FieldType::String:
-            return DraftText{};
-        case FieldType::Bytes:
-        case FieldType::Records:
-            return ByteBuffer{};
-        case FieldType::Uuid:
-            return Uuid{};
-        case FieldType::Float64:
-            return 0.0;
-        default:
-            return std::int64_t{0};
-    }
 }
 
 InvalidFields DraftRows::invalidFields(const DraftRow& row) const {

@@ -73,9 +73,6 @@ public:
     // The topic name that other versions have in place of a topic id, or the reverse; null: there is none.
     DraftRow* topicCounterpart(const DraftRow& row);
 
-    // The value that a new element of the array has.
-    static DraftValue newElement(const FieldSpec& array);
-
 private:
     void populate(DraftRow& row);
     void populateStruct(DraftRow& row, const StructSpec& structure);

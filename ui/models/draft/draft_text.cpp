@@ -3,13 +3,17 @@
 #include "core/base/hex.h"
 #include "core/base/utf8.h"
 #include "core/schema/default_value.h"
+#include "core/schema/detail/struct_rules.h"
 #include "core/schema/field_meaning.h"
+#include "core/value/detail/named_numbers.h"
 #include "core/value/draft_emptiness.h"
 #include "ui/models/base/byte_arrays.h"
+#include "ui/models/base/local_zone.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/draft/invalid_input.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
 
 namespace brokerscope {
 namespace {
@@ -30,7 +34,11 @@ tl::unexpected<Error> invalid(const FieldSpec& field, const QString& text, const
 Result<DraftValue> integerFrom(const FieldSpec& field, const QVariant& given) {
     std::optional<std::int64_t> value;
     if (given.typeId() == QMetaType::QString) {
-        value = parseInteger(given.toString().trimmed().toStdString());
+        const std::string text = given.toString().trimmed().toStdString();
+        value = parseInteger(text);
+        if (!value) {
+            value = namedNumber(field, text, localZone());
+        }
     } else if (given.canConvert<qlonglong>()) {
         value = given.toLongLong();
     }
@@ -93,7 +101,9 @@ QString draftText(const FieldTexts& texts, const FieldSpec& field, const DraftVa
         return QStringLiteral("null");
     }
     if (const auto* number = std::get_if<std::int64_t>(&value)) {
-        return texts.number(field, *number, version);
+        const QString time = draftTimeText(field, *number);
+        return time.isEmpty() ? texts.number(field, *number, version)
+                              : withMeaning(time, zoneText(QDateTime::fromMSecsSinceEpoch(*number)));
     }
     if (const auto* real = std::get_if<double>(&value)) {
         return realText(*real);
@@ -153,6 +163,9 @@ Result<DraftValue> draftValueFrom(const FieldSpec& field, const QVariant& given)
 }
 
 QString expectedInput(const FieldSpec& field) {
+    if (isTimeField(field)) {
+        return draftTranslated("Enter a time such as 2026-12-31 08:00 (local, or with Z), or milliseconds since 1970.");
+    }
     if (const auto limits = integerLimits(field.type)) {
         return integerExpected(limits->least, limits->greatest);
     }
@@ -171,7 +184,7 @@ QString expectedInput(const FieldSpec& field) {
 }
 
 std::string entityOf(const FieldSpec& field) {
-    return field.meaning != nullptr && !field.meaning->entity.empty() ? field.meaning->entity : field.entityType;
+    return std::string(fieldEntity(field));
 }
 
 EditorKind editorFor(const FieldTexts& texts, const FieldSpec& field, bool element) {
@@ -197,6 +210,9 @@ EditorKind editorFor(const FieldTexts& texts, const FieldSpec& field, bool eleme
     }
     if (!texts.choices(field).isEmpty()) {
         return EditorKind::Enumeration;
+    }
+    if (isTimeField(field)) {
+        return EditorKind::Text;
     }
     return entityOf(field).empty() ? EditorKind::Integer : EditorKind::Entity;
 }
@@ -270,6 +286,16 @@ QString draftType(const FieldSpec& field, bool element, const FieldLayout* layou
     plain.isArray = field.isArray;
     const FieldLayout& shown = layout != nullptr ? *layout : plain;
     return typeText(element ? shown.elementWireTypeName() : shown.wireTypeName());
+}
+
+QString draftTimeText(const FieldSpec& field, std::int64_t ms) {
+    constexpr std::int64_t kMsPerMinute = 60'000;
+    constexpr std::int64_t kStartOfYear9999 = 253'370'764'800'000;
+    if (!isTimeField(field) || ms <= 0 || ms >= kStartOfYear9999) {
+        return {};
+    }
+    return QDateTime::fromMSecsSinceEpoch(ms).toString(
+        ms % kMsPerMinute == 0 ? QStringLiteral("yyyy-MM-dd HH:mm") : QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz"));
 }
 
 }  // namespace brokerscope

@@ -1,8 +1,32 @@
 #include "ui/models/message/comparison_model.h"
+
 #include "ui/models/base/copied_text.h"
 #include "ui/models/message/copied_values.h"
 
 namespace brokerscope {
+
+namespace {
+
+// "retention.ms › value" for results[0].configs[15].value. An outer element is named only if it has neighbours.
+QString keyedPath(const FieldTexts& texts, const NodeRef& node) {
+    const std::string path = node.path();
+    QStringList parts;
+    for (NodeRef at = node; at.isValid(); at = at.parent()) {
+        const QString label = texts.label(at);
+        if (label.isEmpty()) {
+            continue;
+        }
+        if (parts.isEmpty()) {
+            parts = {label, QString::fromStdString(path.substr(std::min(path.size(), at.path().size() + 1)))};
+        } else if (at.parent().childCount() > 1 && !parts.front().startsWith(label + u'-')) {
+            parts.prepend(label);
+        }
+    }
+    parts.removeAll(QString());
+    return parts.isEmpty() ? QString::fromStdString(path) : parts.join(QStringLiteral(" › "));
+}
+
+}  // namespace
 
 ComparisonModel::ComparisonModel(FieldTexts texts, QObject* parent)
     : QAbstractTableModel(parent), m_texts(std::move(texts)) {
@@ -90,7 +114,10 @@ QVariant ComparisonModel::data(const QModelIndex& index, int role) const {
         case ChangeColumn:
             return changeText(*one);
         case FieldColumn:
-            return one->path.empty() ? tr("(whole message)") : QString::fromStdString(one->path);
+            if (one->path.empty()) {
+                return tr("(whole message)");
+            }
+            return role == Qt::ToolTipRole ? QString::fromStdString(one->path) : keyedPath(m_texts, one->node());
         case BeforeColumn:
             return valueText(m_before.get(), one->before);
         default:

@@ -1,85 +1,123 @@
 #include "ui/models/message/element_table_model.h"
+
 #include "ui/models/base/copied_text.h"
-#include "ui/models/message/copied_values.h"
+#include "ui/models/base/value_format.h"
 
 namespace brokerscope {
 
-ElementTableModel::ElementTableModel(FieldTexts texts, QObject* parent)
-    : QAbstractTableModel(parent), m_texts(std::move(texts)) {
-    m_texts.showSecrets(true);  // whether one is hidden is asked of its document
+void ElementTableModel::show(const NodeRef& body, const std::string& path, bool showsSecrets) {
+    if (body == m_query.body && path == m_query.path && showsSecrets != m_text.masksSecrets) {
+        return;
+    }
+    m_query.body = body;
+    m_query.path = path;
+    m_text.masksSecrets = !showsSecrets;
+    setRows({});
+    update();
 }
 
-void ElementTableModel::show(std::shared_ptr<OpenDocument> document, const NodeRef& node) {
-    beginResetModel();
-    m_document = std::move(document);
-    m_shown = node;
-    m_columns.clear();
-    if (rowCount() > 0) {
-        const NodeRef first = element(0);
-        for (std::size_t i = 0; i < first.childCount(); ++i) {
-            m_columns.push_back(first.child(i));
-        }
-        if (m_columns.empty()) {
-            m_columns.push_back(first);
-        }
+void ElementTableModel::setNames(const EntityNames& names) {
+    m_text.topics = [names](const Uuid& id) { return topicLookup(names)(id); };
+}
+
+void ElementTableModel::setFilter(const QString& text) {
+    m_query.filter = text.toStdString();
+    update();
+}
+
+void ElementTableModel::sort(int column, Qt::SortOrder order) {
+    m_query.sortColumn = headerData(column, Qt::Horizontal).toString().toStdString();
+    m_query.isDescending = order == Qt::DescendingOrder;
+    update();
+}
+
+ElementTableModel::Rows ElementTableModel::run(const Query& query, std::shared_ptr<const MessageTable> table,
+                                               const CellText& text, const CancelToken& cancel) {
+    if (table == nullptr) {
+        auto built = MessageTable::of(query.body, query.path);
+        table = std::make_shared<const MessageTable>(built ? std::move(*built) : *MessageTable::of(query.body));
     }
+    const FilterVocabulary vocabulary = tableVocabulary(*table);
+    const auto filter = Filter::parse(query.filter, vocabulary);
+    const auto column = vocabulary.columnIndex(query.sortColumn);
+    return {.table = table,
+            .order = queryRows(*table, text, {filter.value_or(Filter()), column, query.isDescending}, cancel),
+            .filterError = filter ? QString() : QString::fromStdString(filter.error().text()),
+            .sortColumn = column ? static_cast<int>(*column) : -1};
+}
+
+void ElementTableModel::update() {
+    m_work.cancel();
+    if (m_query.body.isValid()) {
+        m_work.start(
+            this,
+            [query = m_query, table = m_shown.table, text = m_text](const CancelToken& cancel) {
+                return run(query, table, text, cancel);
+            },
+            [this](const Rows& rows) { setRows(rows); });
+    }
+}
+
+void ElementTableModel::setRows(Rows rows) {
+    beginResetModel();
+    m_shown = std::move(rows);
     endResetModel();
 }
 
-NodeRef ElementTableModel::element(int row) const {
-    return m_shown.kind() == NodeKind::Array ? m_shown.child(static_cast<std::size_t>(row)) : m_shown;
+NodeRef ElementTableModel::node(const QModelIndex& index) const {
+    if (!index.isValid()) {
+        return {};
+    }
+    return m_shown.table->cell(m_shown.order[static_cast<std::size_t>(index.row())],
+                               static_cast<std::size_t>(index.column()));
 }
 
-NodeRef ElementTableModel::node(const QModelIndex& index) const {
-    const NodeRef row = index.isValid() ? element(index.row()) : NodeRef();
-    const bool hasFields = row.isValid() && (row.kind() == NodeKind::Struct || row.kind() == NodeKind::Tags);
-    return hasFields ? row.child(static_cast<std::size_t>(index.column())) : row;
+QString ElementTableModel::delimited(const QList<int>& rows, char separator) const {
+    std::vector<std::size_t> ofTable;
+    for (const int row : rows) {
+        ofTable.push_back(m_shown.order[static_cast<std::size_t>(row)]);
+    }
+    return table() != nullptr ? QString::fromStdString(delimitedRows(*table(), m_text, ofTable, separator)) : QString();
 }
 
 int ElementTableModel::rowCount(const QModelIndex& parent) const {
-    if (parent.isValid() || !m_shown.isValid()) {
-        return 0;
-    }
-    return m_shown.kind() == NodeKind::Array ? static_cast<int>(m_shown.childCount()) : 1;
+    return parent.isValid() ? 0 : static_cast<int>(m_shown.order.size());
 }
 
 int ElementTableModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_columns.size());
-}
-
-QVariant ElementTableModel::alignment(int column) const {
-    const bool isNumber = m_columns[static_cast<std::size_t>(column)].kind() == NodeKind::Scalar;
-    return (Qt::AlignVCenter | (isNumber ? Qt::AlignRight : Qt::AlignLeft)).toInt();
+    return parent.isValid() || table() == nullptr ? 0 : static_cast<int>(table()->columns().size());
 }
 
 QVariant ElementTableModel::data(const QModelIndex& index, int role) const {
-    if (role == Qt::TextAlignmentRole && index.isValid()) {
-        return alignment(index.column());
+    constexpr std::uint64_t kMaxListedBytes = 4096;  // cells are painted often
+    if (role == Qt::TextAlignmentRole) {
+        return headerData(index.column(), Qt::Horizontal, role);
     }
-    const NodeRef cell =
-        role == Qt::DisplayRole || role == Qt::ToolTipRole || role == kCopyRole ? node(index) : NodeRef();
+    const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole || role == kCopyRole;
+    const NodeRef cell = isText ? node(index) : NodeRef();
     if (!cell.isValid()) {
         return {};
     }
-    if (role == kCopyRole) {
-        return copiedField(*m_document, m_texts, cell);
+    if (role != kCopyRole && cell.span().length > kMaxListedBytes && cell.kind() != NodeKind::Records) {
+        return FieldTexts(*m_text.registry).value(cell);
     }
-    // The text of a structure quotes its fields.
-    const bool isHidden = m_document->hides(cell);
-    return isHidden                                            ? FieldTexts::hiddenText()
-           : cell.kind() == NodeKind::Struct && !cell.isNull() ? m_texts.type(cell)
-                                                               : m_texts.value(cell);
+    if (role == Qt::ToolTipRole && cell.kind() == NodeKind::Scalar) {
+        return FieldTexts(*m_text.registry).value(cell);
+    }
+    const QString text = QString::fromStdString(m_text.value(cell));
+    return role == kCopyRole ? text : visibleText(text);
 }
 
 QVariant ElementTableModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || section < 0 || section >= columnCount()) {
         return {};
     }
-    const NodeRef& first = m_columns[static_cast<std::size_t>(section)];
-    if (role == Qt::DisplayRole) {
-        return m_texts.name(first.elementIndex() >= 0 ? m_shown : first);
+    const MessageTable::Column& column = table()->columns()[static_cast<std::size_t>(section)];
+    if (role == Qt::TextAlignmentRole) {
+        const bool isNumber = !column.field->isArray && filterKindOfColumn(*column.field) == FilterKind::Integer;
+        return (Qt::AlignVCenter | (isNumber ? Qt::AlignRight : Qt::AlignLeft)).toInt();
     }
-    return role == Qt::TextAlignmentRole ? alignment(section) : QVariant();
+    return role == Qt::DisplayRole || role == Qt::ToolTipRole ? QString::fromStdString(column.name) : QVariant();
 }
 
 }  // namespace brokerscope

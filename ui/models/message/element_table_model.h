@@ -1,26 +1,34 @@
 #pragma once
 
+#include "core/text/detail/table_rows.h"
 #include "ui/models/base/field_texts.h"
-#include "ui/models/message/open_document.h"
+#include "ui/models/base/pool_work.h"
 
 #include <QAbstractTableModel>
 
-#include <memory>
-#include <vector>
-
 namespace brokerscope {
 
-// An array of a message as a table, a row an element and a column a field; or a structure, as one row. Rows are made
-// when they are looked at. Secrets that the document hides read "***". GUI thread.
+// The rows of a MessageTable. It is built, filtered and sorted on the thread pool, and the model is reset with each
+// result. GUI thread. The registry must outlive the work of the pool.
 class ElementTableModel : public QAbstractTableModel {
     Q_OBJECT
 
 public:
-    explicit ElementTableModel(FieldTexts texts, QObject* parent = nullptr);
+    explicit ElementTableModel(const SchemaRegistry& registry, QObject* parent = nullptr)
+        : QAbstractTableModel(parent), m_text{&registry} {}
 
-    void show(std::shared_ptr<OpenDocument> document, const NodeRef& node);  // invalid: nothing
-    const NodeRef& shown() const { return m_shown; }
-    NodeRef node(const QModelIndex& index) const;  // invalid: the element broke off before that field
+    // `body` may be invalid; a `path` that it lacks selects the default rows.
+    void show(const NodeRef& body, const std::string& path, bool showsSecrets);
+    void setNames(const EntityNames& names);
+    void setFilter(const QString& text);
+    void sort(int column, Qt::SortOrder order) override;  // by name, so it also applies to later messages
+
+    bool isBusy() const { return m_work.isRunning(); }
+    const MessageTable* table() const { return m_shown.table.get(); }   // null: there is none
+    const QString& filterError() const { return m_shown.filterError; }  // all rows are shown then
+    int sortColumn() const { return m_shown.sortColumn; }               // -1: none
+    NodeRef node(const QModelIndex& index) const;
+    QString delimited(const QList<int>& rows, char separator) const;
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;
@@ -28,13 +36,29 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
 
 private:
-    NodeRef element(int row) const;
-    QVariant alignment(int column) const;
+    struct Query {
+        NodeRef body;
+        std::string path;
+        std::string filter;
+        std::string sortColumn;
+        bool isDescending = false;
+    };
+    struct Rows {
+        std::shared_ptr<const MessageTable> table;
+        std::vector<std::size_t> order;
+        QString filterError;
+        int sortColumn = -1;
+    };
 
-    FieldTexts m_texts;
-    std::shared_ptr<OpenDocument> m_document;
-    NodeRef m_shown;
-    std::vector<NodeRef> m_columns;  // the cells of the first row
+    static Rows run(const Query& query, std::shared_ptr<const MessageTable> table, const CellText& text,
+                    const CancelToken& cancel);
+    void update();
+    void setRows(Rows rows);
+
+    CellText m_text;
+    Query m_query;
+    Rows m_shown;
+    LatestWork m_work;
 };
 
 }  // namespace brokerscope

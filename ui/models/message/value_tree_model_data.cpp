@@ -1,5 +1,6 @@
 #include "core/base/text_scan.h"
 #include "core/document/nested_opener.h"
+#include "core/value/detail/element_key.h"
 #include "ui/models/base/copied_text.h"
 #include "ui/models/base/field_tint.h"
 #include "ui/models/base/roles.h"
@@ -164,6 +165,13 @@ QString ValueTreeModel::text(const Row& row, int column) const {
         case TreeColumn::Value:
             if (row.leading.isValid()) {
                 return withMeaning(valueText(row), countText(tree()->bytes->size(), tr("byte"), tr("bytes in all")));
+            }
+            if (const NodeRef value = label.isEmpty() ? NodeRef() : elementValue(row.isFolded ? row.below : row.node);
+                value.isValid()) {
+                Row summary;
+                summary.within = row.within;
+                summary.node = value;
+                return row.isFolded ? label + QStringLiteral(" = ") + valueText(summary) : valueText(summary);
             }
             return row.isFolded      ? (label.isEmpty() ? m_texts.value(row.below) : label)
                    : label.isEmpty() ? valueText(row)

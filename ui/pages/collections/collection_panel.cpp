@@ -271,7 +271,9 @@ void CollectionPanel::open(const QString& path) {
     if (clean != m_path) {
         m_opening.cancel();
         m_environment->clear();
-        m_edited.reset();
+        for (const auto& link : m_links) {
+            link->file.reset();
+        }
         m_path = clean;
         m_messages->clear();
     }
@@ -438,12 +440,16 @@ void CollectionPanel::open(const std::string& file) {
 
 void CollectionPanel::takeOpened(EditedRequest edited, const std::shared_ptr<const OpenedRequestFile>& opened) {
     const std::string file = edited.path();
-    m_edited = std::move(edited);
+
     if (!m_messages->offersUndo()) {
         m_messages->clear();
     }
-    Q_EMIT requestOpened(opened);
-    m_formOfFile = formText();
+    Q_EMIT requestOpened(opened, file);  // which may set the link of another tab
+    if (std::exchange(m_link->keepsEdits, false)) {
+        return;
+    }
+    m_link->file = std::move(edited);
+    m_link->savedForm = formText();
     QStringList waiting;
     for (const StandIn& standIn : opened->standIns) {
         waiting.append(tr("%1 (set by %2)").arg(QString::fromStdString(standIn.text()), requestTitle(standIn.setBy)));
@@ -469,9 +475,15 @@ void CollectionPanel::preferEnvironment(const QString& name) {
 
 VariableScope CollectionPanel::variables() const {
     return m_read != nullptr
-               ? collectionVariables(*m_read->collection, terms(m_edited ? m_edited->path() : std::string()))
+               ? collectionVariables(*m_read->collection, terms(m_link->file ? m_link->file->path() : std::string()))
                      .value_or(VariableScope())
                : VariableScope();
+}
+
+void CollectionPanel::setLink(const std::shared_ptr<CollectionLink>& link) {
+    m_link = link;
+    std::erase_if(m_links, [this](const auto& known) { return known == m_link || known.use_count() == 1; });
+    m_links.push_back(link);
 }
 
 }  // namespace brokerscope

@@ -1,19 +1,18 @@
 #pragma once
 
-#include "core/collections/edited_request.h"
 #include "core/collections/request_opening.h"
 #include "core/workbench/collections/collection_preparation.h"
 #include "core/workbench/collections/collection_task.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
+#include "ui/pages/collections/collection_link.h"
 #include "ui/widgets/status_kind.h"
 
 #include <QWidget>
 
 #include <functional>
 #include <memory>
-#include <optional>
 #include <string>
 
 class QComboBox;
@@ -58,7 +57,8 @@ public:
     // Into the file that the form was opened from; asks for one where there is none, and before what the file says is
     // replaced by something else. A file that has other bytes than it had is left alone.
     void save();
-    void forgetFile() { m_edited.reset(); }  // the form was filled from elsewhere, so the next save asks for a file
+    void setLink(const std::shared_ptr<CollectionLink>& link);  // of the tab that is in the form
+    bool hasUnsavedChanges() const { return formText() != m_link->savedForm; }
     void saveAs();
     void saveAs(const QString& path);
     void askToDelete();
@@ -78,7 +78,7 @@ public:
     void setSaveCheck(std::function<bool()> maySave) { m_maySave = std::move(maySave); }  // it reports why not
 
 Q_SIGNALS:
-    void requestOpened(const std::shared_ptr<const brokerscope::OpenedRequestFile>& opened);
+    void requestOpened(const std::shared_ptr<const brokerscope::OpenedRequestFile>& opened, const std::string& file);
     void answerWanted(const brokerscope::SendResult& sent);  // of the chosen request, when it was run
     void connectWanted();
 
@@ -125,8 +125,8 @@ private:
     QString m_path;
     QString m_preferred;
     std::shared_ptr<const ReadCollection> m_read;
-    std::optional<EditedRequest> m_edited;
-    std::string m_formOfFile;  // formText() when that was opened or saved
+    std::shared_ptr<CollectionLink> m_link = std::make_shared<CollectionLink>();
+    std::vector<std::shared_ptr<CollectionLink>> m_links{m_link};  // of all tabs
     LatestWork m_reading;
     LatestWork m_opening;
     LatestWork m_preparing;  // a run

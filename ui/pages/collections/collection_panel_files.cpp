@@ -57,10 +57,10 @@ QString whatIsReplaced(const EditedRequest& edited, const ComposedRequest& reque
 
 void CollectionPanel::save() {
     const auto request = m_composed();
-    if (!m_edited) {
+    if (!m_link->file) {
         saveAs();
     } else if (request) {
-        const QString what = whatIsReplaced(*m_edited, *request, m_context.registry());
+        const QString what = whatIsReplaced(*m_link->file, *request, m_context.registry());
         if (what.isEmpty()) {
             saveOver();
         } else {
@@ -73,7 +73,7 @@ void CollectionPanel::askToReplace(const QString& what) {
     m_messages->showMessage(StatusKind::Warning, what);
     connect(m_messages->addAction(tr("Replace")), &QPushButton::clicked, this, [this] {
         m_messages->clear();
-        if (m_edited) {
+        if (m_link->file) {
             saveOver();
         }
     });
@@ -96,32 +96,32 @@ void CollectionPanel::saveOver() {
     if (!request) {
         return;
     }
-    if (!m_edited->isUnchanged()) {
+    if (!m_link->file->isUnchanged()) {
         m_messages->showMessage(StatusKind::Warning,
                                 tr("Not saved: %1 was modified by another program after it was opened.")
-                                    .arg(requestTitle(m_edited->path())),
+                                    .arg(requestTitle(m_link->file->path())),
                                 tr("Save the request under another name, or reopen the file."));
         addSaveAs();
         return;
     }
-    saveInto(m_edited->path(), m_edited->clone(), *request);
+    saveInto(m_link->file->path(), m_link->file->clone(), *request);
 }
 
 // `edited` gives its comments and expectations. Undo leaves the form as it is: that has an undo of its own.
 void CollectionPanel::saveInto(std::string file, EditedRequest edited, const ComposedRequest& request) {
     FileChange change(file);
-    const bool isOtherFile = !m_edited || m_edited->path() != file;
+    const bool isOtherFile = !m_link->file || m_link->file->path() != file;
     const auto lost = edited.save(file, request, m_context.registry());
     if (!lost) {
         tell(lost.error());
         return;
     }
-    const auto before = std::make_shared<std::optional<EditedRequest>>(std::exchange(m_edited, std::move(edited)));
-    const std::string formBefore = std::exchange(m_formOfFile, formText());
+    const auto before = std::make_shared<std::optional<EditedRequest>>(std::exchange(m_link->file, std::move(edited)));
+    const std::string formBefore = std::exchange(m_link->savedForm, formText());
     if (m_path.isEmpty()) {
         m_path = QFileInfo(QString::fromStdString(file)).path();
     }
-    warnOfSaved(*m_messages, *lost, revealsSecret(m_edited->text(), request, m_context.registry()));
+    warnOfSaved(*m_messages, *lost, revealsSecret(m_link->file->text(), request, m_context.registry()));
     readSaved(file);
     if (!change.finish()) {
         return;
@@ -132,11 +132,11 @@ void CollectionPanel::saveInto(std::string file, EditedRequest edited, const Com
     }
     offerUndo(change, [this, before, formBefore, file, collection = m_path] {
         m_path = collection;  // a file elsewhere has opened its own folder
-        if (m_edited && m_edited->path() == file) {
-            m_edited.swap(*before);
-            m_formOfFile = formBefore;
+        if (m_link->file && m_link->file->path() == file) {
+            m_link->file.swap(*before);
+            m_link->savedForm = formBefore;
         }
-        read(m_edited ? m_edited->path() : file);
+        read(m_link->file ? m_link->file->path() : file);
     });
 }
 
@@ -179,7 +179,8 @@ void CollectionPanel::saveAs() {
     if (folder.isEmpty()) {
         return;
     }
-    const QString first = m_edited ? QString::fromStdString(m_edited->path()) : folder + QStringLiteral("/new.request");
+    const QString first =
+        m_link->file ? QString::fromStdString(m_link->file->path()) : folder + QStringLiteral("/new.request");
     const QString path =
         askForSavePath(this, {tr("Save request"), first, tr("Requests (*.request)"), QStringLiteral("request")});
     if (!path.isEmpty()) {
@@ -202,8 +203,8 @@ void CollectionPanel::saveAs(const QString& path) {
     }
     const std::string target = info.path().toStdString() + '/' + *name;
     // A copy keeps the comments and expectations of the request that it is made from.
-    const bool isCopy = m_edited && m_edited->request().apiKey == request->apiKey && !request->raw;
-    saveInto(target, isCopy ? m_edited->clone() : EditedRequest(), *request);
+    const bool isCopy = m_link->file && m_link->file->request().apiKey == request->apiKey && !request->raw;
+    saveInto(target, isCopy ? m_link->file->clone() : EditedRequest(), *request);
 }
 
 // Only the tree: the form may have been changed meanwhile, and its answer is still looked at.
@@ -236,8 +237,10 @@ void CollectionPanel::rename(const std::string& file, const QString& name) {
             tell(renamed.error());
             return false;
         }
-        if (m_edited && m_edited->path() == before) {
-            m_edited->setPath(after);
+        for (const auto& link : m_links) {
+            if (link->file && link->file->path() == before) {
+                link->file->setPath(after);
+            }
         }
         read(after);
         return true;
@@ -264,8 +267,8 @@ void CollectionPanel::askToDelete() {
             return;
         }
         const auto edited = std::make_shared<std::optional<EditedRequest>>();
-        if (m_edited && m_edited->path() == file) {
-            edited->swap(m_edited);
+        if (m_link->file && m_link->file->path() == file) {
+            edited->swap(m_link->file);
         }
         read();
         if (!change.finish()) {
@@ -274,8 +277,8 @@ void CollectionPanel::askToDelete() {
         m_messages->showMessage(StatusKind::Info, tr("Deleted %1.").arg(requestTitle(file)));
         m_tree->setFocus();
         offerUndo(change, [this, edited, form = formText(), file] {
-            if (!m_edited && form == formText()) {
-                edited->swap(m_edited);
+            if (!m_link->file && form == formText()) {
+                edited->swap(m_link->file);
             }
             read(file);
         });
@@ -291,17 +294,17 @@ void CollectionPanel::editText(const std::string& file, const QString& firstText
     if (file.empty()) {
         return;
     }
-    if (m_edited && m_edited->path() == file && formText() != m_formOfFile) {
+    if (m_link->file && m_link->file->path() == file && formText() != m_link->savedForm) {
         m_messages->showMessage(StatusKind::Warning, tr("%1 has unsaved changes.").arg(requestTitle(file)));
         connect(m_messages->addAction(tr("Save changes")), &QPushButton::clicked, this, [this, file] {
             save();
-            if (formText() == m_formOfFile) {
+            if (formText() == m_link->savedForm) {
                 editText(file);
             }
         });
         connect(m_messages->addAction(tr("Discard changes")), &QPushButton::clicked, this, [this, file] {
             m_messages->clear();
-            m_formOfFile = formText();
+            m_link->savedForm = formText();
             editText(file);
         });
         return;
@@ -323,7 +326,7 @@ void CollectionPanel::takeEdited(FileChange change) {
             m_preferred = environment.exists() ? environment.completeBaseName() : QString();
             m_environment->clear();
         }
-        const bool isInForm = m_edited && m_edited->path() == file && formText() == m_formOfFile;
+        const bool isInForm = m_link->file && m_link->file->path() == file && formText() == m_link->savedForm;
         read(isInForm ? file : chosenFile(), isInForm);
     };
     m_messages->clear();

@@ -164,7 +164,7 @@ void CollectionPanel::start(const std::shared_ptr<const Collection>& collection,
             if (outcome.file().file == chosenFile()) {
                 showResults();
             }
-            if (outcome.sent && m_edited && m_edited->path() == outcome.file().file) {
+            if (outcome.sent && m_link->file && m_link->file->path() == outcome.file().file) {
                 Q_EMIT answerWanted(*outcome.sent);
             }
             if (outcome.request + 1 < outcome.chain->requests.size()) {

@@ -10,7 +10,9 @@
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QTableView>
+#include <QVBoxLayout>
 
+#include "ui/models/message/comparison_model.h"
 #include <algorithm>
 #include <utility>
 
@@ -32,11 +34,16 @@ AnswerViews::AnswerViews(const SchemaRegistry& registry, Inspector& inspector)
     , m_times(new TextTable({tr("Time"), tr("Request"), tr("Broker"), tr("Connect"), tr("Queue"), tr("Send"),
                              tr("Wait"), tr("Receive"), tr("Latency"), tr("Throttle"), tr("Outcome")},
                             kFirstTimeColumn, kEndOfTimeColumns, this))
-    , m_tableView(inspector.addView(tr("Table"), m_table))
+    , m_tableView(inspector.addView(tr("Table"), m_table, Inspector::View::Json))
     , m_diffView(inspector.addView(tr("Diff"), m_diff))
-    , m_timingView(inspector.addView(tr("Timing"), m_times->makeView(tr("Timing of recent requests"), nullptr))) {
-    m_diff->addWidget(new EmptyPage(
-        {}, {}, tr("Send the request again, edited or at another version, to compare the responses."), {}));
+    , m_timingView(inspector.addView(tr("Timing"), m_times->makeView(tr("Timing of recent requests"), nullptr)))
+    , m_baseline(new QComboBox(m_diff)) {
+    m_baseline->hide();
+    m_baseline->setAccessibleName(tr("Compare with"));
+    m_baseline->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    connect(m_baseline, &QComboBox::activated, this, &AnswerViews::compare);
+    m_diff->addWidget(
+        new EmptyPage({}, {}, tr("Send the request again, here or in another tab, to compare the responses."), {}));
     connect(&inspector, &Inspector::shownChanged, this, &AnswerViews::follow);
 }
 
@@ -59,9 +66,7 @@ void AnswerViews::addTimes(const Exchange& exchange, const QString& request) {
 }
 
 void AnswerViews::take(const Exchange& exchange, std::shared_ptr<OpenDocument> answer) {
-    if (std::exchange(m_lastTimes, exchange.times) == exchange.times) {
-        return;
-    }
+
     const QString request =
         QStringLiteral("%1 v%2").arg(apiText(m_registry, exchange)).arg(exchange.apiVersion.value_or(-1));
     addTimes(exchange, request);
@@ -69,7 +74,6 @@ void AnswerViews::take(const Exchange& exchange, std::shared_ptr<OpenDocument> a
         m_inspector.setView(Inspector::View::TreeAndHex);  // which says why there is none
     }
     if (answer != nullptr) {
-        m_before = std::exchange(m_apiKey, exchange.apiKey) == exchange.apiKey ? m_latest : ComparedMessage();
         m_latest = {tr("%1 at %2").arg(request, wallTimeText(exchange)), std::move(answer)};
     }
 }
@@ -88,7 +92,7 @@ void AnswerViews::follow() {
 }
 
 void AnswerViews::compare() {
-    if (m_before.document == nullptr) {
+    if (m_baselines.isEmpty()) {
         m_diff->setCurrentIndex(0);
         return;
     }
@@ -97,10 +101,39 @@ void AnswerViews::compare() {
         connect(bytes, &QPushButton::clicked, this, [this] { Q_EMIT bytesWanted(m_before, m_latest); });
         m_comparison = new ComparisonView(m_registry);
         m_comparison->hideBytes(bytes);
-        m_diff->addWidget(m_comparison);
+        m_comparison->table().setTextElideMode(Qt::ElideMiddle);
+        connect(m_comparison->table().selectionModel(), &QItemSelectionModel::currentChanged, this,
+                [this](const QModelIndex& index) {
+                    const TreeDifference* row = m_comparison->model().difference(index);
+                    if (row != nullptr && m_inspector.document() != nullptr && !m_comparison->isComparing()) {
+                        m_inspector.link()->select(row->after.isValid() ? m_inspector.document()->linkedTo(row->after)
+                                                                        : LinkedSelection(),
+                                                   this);
+                    }
+                });
+        auto* page = new QWidget;
+        auto* layout = new QVBoxLayout(page);
+        layout->setContentsMargins(0, 0, 0, 0);
+        layout->setSpacing(0);
+        layout->addWidget(m_baseline);
+        layout->addWidget(m_comparison, 1);
+        m_baseline->show();
+        m_diff->addWidget(page);
+        m_diff->setFocusProxy(&m_comparison->table());
     }
-    m_diff->setCurrentWidget(m_comparison);
+    m_diff->setCurrentIndex(1);
+    const Baseline& baseline = m_baselines.at(m_baseline->currentIndex());
+    m_before = {baseline.title, baseline.open()};
+    m_before.document->showSecrets(m_inspector.showsSecrets());
     m_comparison->compare(m_before, m_latest);
+}
+
+void AnswerViews::setBaselines(QList<Baseline> baselines) {
+    m_baselines = std::move(baselines);
+    m_baseline->clear();
+    for (const Baseline& baseline : std::as_const(m_baselines)) {
+        m_baseline->addItem(tr("Compare with %1").arg(baseline.title));
+    }
 }
 
 }  // namespace brokerscope

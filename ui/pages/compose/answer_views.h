@@ -4,9 +4,11 @@
 #include "ui/inspector/comparison_view.h"
 #include "ui/inspector/inspector.h"
 
+#include <QComboBox>
 #include <QObject>
 
 #include <deque>
+#include <functional>
 
 class QStackedWidget;
 
@@ -15,8 +17,8 @@ namespace brokerscope {
 class ElementTablePane;
 class TextTable;
 
-// What Compose shows of an answer beside the views of every inspector: its arrays as tables, what differs from the
-// answer before it, and the times of the last ones. Table and differences are made only while they are shown. Belongs
+// What Compose shows of an answer beside the views of every inspector: its arrays as tables, what differs from another
+// response, and the times of the last ones. Table and differences are made only while they are shown. Belongs
 // to the inspector. GUI thread.
 class AnswerViews : public QObject {
     Q_OBJECT
@@ -26,6 +28,13 @@ public:
 
     // Before the inspector shows it. `answer` is null where none came.
     void take(const Exchange& exchange, std::shared_ptr<OpenDocument> answer);
+    struct Baseline {
+        QString title;
+        std::function<std::shared_ptr<OpenDocument>()> open;
+    };
+    // What Diff can compare the next response with; the first is the default.
+    void setBaselines(QList<Baseline> baselines);
+    ElementTablePane& table() const { return *m_table; }
 
     Inspector::View tableView() const { return m_tableView; }
     Inspector::View diffView() const { return m_diffView; }
@@ -48,9 +57,9 @@ private:
     Inspector::View m_tableView;
     Inspector::View m_diffView;
     Inspector::View m_timingView;
-    std::deque<ExchangeTimes> m_timed;     // of the rows: they tell an exchange that is shown again
-    ExchangeTimes m_lastTimes;             // of the one that is shown
-    std::optional<std::int16_t> m_apiKey;  // of the two answers
+    std::deque<ExchangeTimes> m_timed;  // of the rows: they tell an exchange that is shown again
+    QList<Baseline> m_baselines;
+    QComboBox* m_baseline;
     ComparedMessage m_before;
     ComparedMessage m_latest;
 };

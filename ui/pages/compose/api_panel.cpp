@@ -7,6 +7,7 @@
 #include "ui/widgets/search_field.h"
 
 #include <QHeaderView>
+#include <QKeyEvent>
 #include <QTreeView>
 #include <QVBoxLayout>
 
@@ -24,6 +25,8 @@ ApiPanel::ApiPanel(const SchemaRegistry& registry, QWidget* parent)
     setUpFilter();
     setUpView();
     setMinimumWidth(kLeastWidth);
+    m_view->installEventFilter(this);
+    m_filter->installEventFilter(this);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
@@ -154,12 +157,33 @@ void ApiPanel::focusFilter() {
 }
 
 void ApiPanel::goToList() {
+    // The filter also finds the names of fields, but an API whose name starts with the text is meant first.
     const QModelIndex family = m_filtered->index(0, 0);
-    const QModelIndex first = m_filtered->index(0, 0, family);
-    if (first.isValid() && !m_view->currentIndex().isValid()) {
-        m_view->setCurrentIndex(first);
+    QModelIndex best = m_view->currentIndex().isValid() ? m_view->currentIndex() : m_filtered->index(0, 0, family);
+    if (const QString text = m_filter->text().trimmed(); !text.isEmpty()) {
+        for (const Qt::MatchFlag kind : {Qt::MatchStartsWith, Qt::MatchFixedString}) {
+            QModelIndexList named = m_filtered->match(family, Qt::DisplayRole, text, -1, kind | Qt::MatchRecursive);
+            named.removeIf([](const QModelIndex& index) { return !index.parent().isValid(); });
+            best = named.value(0, best);
+        }
     }
+    m_view->setCurrentIndex(best);
     m_view->setFocus(Qt::ShortcutFocusReason);
+}
+
+bool ApiPanel::eventFilter(QObject* watched, QEvent* event) {
+    const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
+    if (key != Qt::Key_Return && key != Qt::Key_Enter) {
+        return QWidget::eventFilter(watched, event);
+    }
+    if (watched == m_filter) {
+        goToList();
+    }
+    if (!m_view->currentIndex().data(Role::ApiKeyRole).isValid()) {
+        return false;
+    }
+    Q_EMIT formRequested();
+    return true;
 }
 
 }  // namespace brokerscope

@@ -32,9 +32,11 @@ public:
 Q_SIGNALS:
     void apiClicked();  // after apiChosen(), if the mouse selected it
     void apiChosen(int apiKey);
+    void formRequested();  // by Enter
 
 protected:
     void showEvent(QShowEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void setUpFilter();

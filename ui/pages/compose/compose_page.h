@@ -1,13 +1,13 @@
 #pragma once
 
 #include "core/workbench/workbench.h"
-#include "ui/models/base/reading_context.h"
 #include "ui/models/draft/draft_model.h"
-#include "ui/pages/compose/kept_drafts.h"
-#include "ui/pages/parts/request_draft.h"
+#include "ui/pages/compose/exchange_opener.h"
+#include "ui/pages/request_tabs/request_tab.h"
 
 #include <QPointer>
 #include <QPushButton>
+
 #include <set>
 
 namespace brokerscope {
@@ -15,6 +15,7 @@ namespace brokerscope {
 class ApiPanel;
 class CollectionPanel;
 class ComposeHeader;
+class ComposePanes;
 class ComposeSide;
 class ConversationPanel;
 class HistoryPanel;
@@ -25,7 +26,9 @@ class RequestPane;
 class RequestTools;
 class ResponsePanel;
 class SendConfirmation;
+class TabController;
 class TargetBox;
+struct ServedPartitions;
 
 // Edits and sends a request of any API and shows its response. GUI thread. Workbench and registry must outlive it.
 class ComposePage : public QWidget {
@@ -37,25 +40,26 @@ public:
 
     void setCluster(const ClusterView& view);
     void setState(ClusterState state);  // a request is sent unless disconnected
-    void chooseApi(int apiKey);         // at its newest common version, or as it was left
-    void openDraft(int apiKey, DraftSource source);
-    int apiKey() const { return m_apiKey; }
+    void chooseApi(int apiKey);         // its latest tab, or its example at the newest common version
+    int apiKey() const { return tab().apiKey; }
     void setVersion(int version);
     int version() const;
     void stepVersion(int by);
     void chooseNewestVersion();
+    int newestVersion(int apiKey) const;
+    ValueDraft example(int apiKey, int version);
+    bool isUntouched() const;  // the form has the unedited example
+    void stepResponse(int by);
+    void showResponse(bool isNew = false);
+    void showPlaceholder(const QString& text);
+    void report(const QString& sentence);  // why nothing was sent
     void renewExample();  // with the topics and groups that are known now, unless it was edited or sent
-    // Opens a sent request for editing, as bytes if no form can represent it.
-    void openExchange(const std::shared_ptr<const Exchange>& exchange);
-    void openPausedExchange(const std::shared_ptr<const Exchange>& exchange);
-    void sendAgain(const std::shared_ptr<const Exchange>& exchange, bool toItsBroker);  // opens it, then send()
-    // The same with its target and the answer that it got. `isMasked`: secrets of the request are '*', which is said.
-    void restoreExchange(const std::shared_ptr<const Exchange>& exchange, bool isMasked);
+    ExchangeOpener& opener() const { return *m_opener; }
     void openComposed(const ComposedRequest& request, const QString& origin);  // `origin` is shown for a response
     std::optional<ComposedRequest> composed() const;                           // what is being made, for a request file
 
-    void send();  // asks first if it modifies the cluster; while a request is in flight, cancels that
-    void sendUnlessBusy();
+    void send();              // asks first if it modifies the cluster; while a request is in flight, cancels that
+    void sendForOtherPage();  // a request that was just opened; its tab is reusable afterwards
     void sendNow(bool isConfirmed);            // without that question
     std::optional<SendRequest> makeRequest();  // nothing: it cannot be sent, and the page says why
     QString whatIsChanged() const;             // which topics and groups, where, and of which cluster
@@ -71,7 +75,10 @@ public:
     RequestHistory& history() const { return *m_history; }  // opened by the owner; follows the workbench's exchanges
     HistoryPanel& historyPanel() const { return *m_historyPanel; }
     DraftModel& draft() { return m_draft; }
-    KeptDrafts& keptDrafts() { return m_kept; }
+    TabController& tabs() const { return *m_tabs; }
+    RequestTab& tab() const;  // the current one
+    ComposePanes& panes() const { return *m_panes; }
+    const EntityNames& names() const { return m_names; }
     ConversationPanel& conversation() const { return *m_conversation; }
     SendConfirmation& confirmation() const { return *m_confirmation; }
     InputGuard& inputGuard() const { return *m_guard; }
@@ -81,7 +88,9 @@ public:
     MessageBar& messages() const { return *m_messages; }
 
 Q_SIGNALS:
-    void sendStarted(const QFuture<brokerscope::Result<brokerscope::SendResult>>& sending);
+    void sendStarted(const brokerscope::SharedTab& tab);
+    void responseAdded(const brokerscope::SharedTab& tab);
+    void responseShown();
     void answered(const brokerscope::SendResult& result);
     void notSent(const QString& sentence);
     void exchangeOpened();  // its frame has been read
@@ -90,48 +99,35 @@ Q_SIGNALS:
     void connectWanted();
 
 private:
-    QWidget* makeMessages();
     void setUpLayout();
     void setUpConnections();
-    std::optional<ComposedRequest> touchedDraft() const;
-    void beginAnew(int apiKey);
-    void replaceDrafts(DraftPair drafts, int version);
-    void offerBytes(const ByteBuffer& frame);
-    bool isUntouched() const;
-    void takeStartingDraft(ValueDraft body, int version);
-    void takeDrafts(DraftPair drafts, int version);
-    Result<ValueDraft> example(int apiKey, int version);
+    void showTab();
+    void applyVersion(int version);
+    void openFile(const ComposedRequest& request, const std::string& file);
+    ServedPartitions servedPartitions(const QModelIndex& array) const;
     void stampRecords();
     bool reportInvalidInput();
-    void beginDraft();
     void renewAutomatic();
     void showVersion();
     void updateSendState();
     SendRequest requestTo(RequestTarget target) const;
     void followBytes();
-    void openFrame(const std::shared_ptr<const Exchange>& exchange,
-                   std::function<void(const OpenedRequest& opened)> then);
-    void takeRequest(const Exchange& exchange, const OpenedRequest& opened);
     bool isSentAsBytes() const;
     void start(SendRequest request);
-    void finish(const Result<SendResult>& result, const QString& outcome);
+    void finish(const SharedTab& sender, const Result<SendResult>& result, const QString& outcome);
+    void showUnsent(const SharedTab& sender, const Error& error, const QString& outcome);
     void showAge();
-    void report(const QString& sentence);
 
     Workbench& m_workbench;
     ReadingContext m_context;
     ClusterView m_view;
     ClusterState m_state = ClusterState::Disconnected;
     DraftModel m_draft;
-    KeptDrafts m_kept;
-    int m_apiKey = -1;
-    bool m_isStartingDraft = false;             // the draft is the example request, edits aside
-    std::shared_ptr<const Exchange> m_opening;  // is being read; null: none
-    std::int32_t m_correlationId = 1'000'001;   // apart from those that connections count from 1
-    bool m_isIdSpent = false;                   // it is that of the last request, which is still shown above its answer
-    QPointer<QPushButton> m_connectButton;      // of the message that there is no cluster
-    QFuture<Result<SendResult>> m_sending;
-    std::set<std::int64_t> m_automaticTimes;  // record timestamps that the user did not enter
+    EntityNames m_names;
+    std::int32_t m_correlationId = 1'000'001;  // apart from those that connections count from 1
+    bool m_isIdSpent = false;                  // it is that of the last request, which is still shown above its answer
+    QPointer<QPushButton> m_connectButton;     // of the message that there is no cluster
+    std::set<std::int64_t> m_automaticTimes;   // record timestamps that the user did not enter
     ApiPanel* m_apis = nullptr;
     RequestHistory* m_history = nullptr;
     HistoryPanel* m_historyPanel = nullptr;
@@ -144,6 +140,9 @@ private:
     ResponsePanel* m_response = nullptr;
     SendConfirmation* m_confirmation = nullptr;
     InputGuard* m_guard = nullptr;
+    TabController* m_tabs = nullptr;
+    ExchangeOpener* m_opener = nullptr;
+    ComposePanes* m_panes = nullptr;
     ConversationPanel* m_conversation = nullptr;
 };
 

@@ -6,6 +6,7 @@
 #include "ui/models/draft/draft_records.h"
 #include "ui/pages/compose/compose_header.h"
 #include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/compose_panes.h"
 #include "ui/pages/compose/delivery_bar.h"
 #include "ui/pages/compose/input_guard.h"
 #include "ui/pages/compose/request_objects.h"
@@ -13,10 +14,12 @@
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/compose/response_panel.h"
 #include "ui/pages/compose/send_confirmation.h"
+#include "ui/pages/compose/tab_controller.h"
 #include "ui/pages/compose/target_box.h"
 #include "ui/pages/history/request_history.h"
 #include "ui/pages/parts/cluster_names.h"
 #include "ui/pages/parts/exchange_texts.h"
+#include "ui/widgets/maximize_button.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QApplication>
@@ -45,17 +48,10 @@ QString writeOutcomeLine(const ReadingContext& context, const ByteBuffer& frame,
     return QString::fromUtf8(writeOutcomeText(writeOutcomeWithoutResult(isWrite, mayHaveBeenSent(sending))));
 }
 
-void showCancelled(ResponsePanel& response, const QString& writeOutcome) {
-    response.clear(ComposePage::tr("The request was cancelled. Any response appears in Traffic."));
-    if (!writeOutcome.isEmpty()) {
-        response.showWarning(writeOutcome, {});
-    }
-}
-
 }  // namespace
 
 void ComposePage::updateSendState() {
-    if (m_sending.isRunning()) {
+    if (tab().sending.isRunning()) {
         m_header->setSendState(ComposeHeader::SendState::InFlight);
         return;
     }
@@ -90,7 +86,7 @@ std::optional<SendRequest> ComposePage::makeRequest() {
 
 SendRequest ComposePage::requestTo(RequestTarget target) const {
     SendRequest request;
-    request.apiKey = static_cast<std::int16_t>(m_apiKey);
+    request.apiKey = static_cast<std::int16_t>(tab().apiKey);
     request.target = std::move(target);
     request.timeout = m_tools->delivery().timeout();
     request.delivery = m_tools->delivery().delivery();
@@ -109,8 +105,8 @@ void ComposePage::send() {
     if (QWidget* completions = QApplication::activePopupWidget()) {
         completions->close();  // it would cover the confirmation
     }
-    if (m_sending.isRunning()) {
-        m_sending.cancel();
+    if (tab().sending.isRunning()) {
+        tab().sending.cancel();
         return;
     }
     if (reportInvalidInput() || m_tools->askAboutVariables()) {
@@ -124,12 +120,10 @@ void ComposePage::send() {
     }
 }
 
-void ComposePage::sendUnlessBusy() {
-    if (m_sending.isRunning()) {
-        report(tr("The request was not sent: the previous request is still in flight."));
-    } else {
-        send();
-    }
+void ComposePage::sendForOtherPage() {
+    m_tabs->keepCurrent();
+    tab().isOneShot = true;
+    send();
 }
 
 bool ComposePage::reportInvalidInput() {
@@ -158,19 +152,19 @@ void ComposePage::sendNow(bool isConfirmed) {
 // Connections and request files know no previews.
 bool ComposePage::isSentAsBytes() const {
     return isEditingBytes() ||
-           (m_draft.preview() != nullptr && !m_context.registry().request(m_apiKey, m_draft.version()));
+           (m_draft.preview() != nullptr && !m_context.registry().request(tab().apiKey, m_draft.version()));
 }
 
 // Edited bytes, and the header's fields, may ask for another API than the one that was chosen.
 QString ComposePage::sentApiName() const {
     const auto frame = m_request->tree();
-    const int apiKey = frame != nullptr ? frameFacts(*frame->bytes).apiKey.value_or(m_apiKey) : m_apiKey;
+    const int apiKey = frame != nullptr ? frameFacts(*frame->bytes).apiKey.value_or(tab().apiKey) : tab().apiKey;
     const ApiInfo* api = m_context.registry().api(apiKey);
     return api ? QString::fromStdString(api->name) : tr("API %1").arg(apiKey);
 }
 
 void ComposePage::stampRecords() {
-    if (m_apiKey != api_key::kProduce) {
+    if (tab().apiKey != api_key::kProduce) {
         return;
     }
     const std::int64_t now = QDateTime::currentMSecsSinceEpoch();
@@ -191,43 +185,69 @@ QString ComposePage::whatIsChanged() const {
 void ComposePage::start(SendRequest request) {
     m_request->clearVersionMarks();
     m_messages->clear();
-    m_response->showWaiting(request.target.kind == TargetKind::Auto
-                                ? tr("sent")
-                                : tr("sent to %1").arg(QString::fromStdString(request.target.describe())));
-    m_sending = m_workbench.send(std::move(request));
+    if (!m_response->isVisibleTo(this)) {
+        MaximizeButton::restoreAll(*this);
+    }
+    showPlaceholder(tr("Waiting for the response…"));
+    const SharedTab sender = m_tabs->current();
+    sender->sending = m_workbench.send(std::move(request));
+    m_tabs->keepCurrent();
     const ByteBuffer sent = m_request->frame();
-    const auto outcome = [this, sent, sending = m_sending] { return writeOutcomeLine(m_context, sent, sending); };
+    const auto outcome = [this, sent, sending = sender->sending] { return writeOutcomeLine(m_context, sent, sending); };
     whenDone(
-        m_sending, this,
-        [this, sent, outcome, apiKey = m_apiKey](const Result<SendResult>& result) {
-            if (apiKey != m_apiKey && result) {
-                updateSendState();
-                m_messages->showMessage(outcome().isEmpty() ? StatusKind::Info : StatusKind::Warning,
-                                        tr("%1: %2.").arg(apiText(m_context.registry(), *result->exchange),
-                                                          outcomeText(m_context.registry(), *result->exchange)),
-                                        outcome().isEmpty() ? tr("The response is in the history.") : outcome());
-                Q_EMIT answered(*result);
-                return;
-            }
-            if (sent != m_request->frame() && m_messages->isHidden() && result && result->response != nullptr) {
+        sender->sending, this,
+        [this, sent, outcome, sender, use = sender->lastUse](const Result<SendResult>& result) {
+            const bool isEdited = tab().lastUse == use && sent != m_request->frame();
+            if (isEdited && m_messages->isHidden() && result && result->response != nullptr) {
                 m_messages->showMessage(
                     StatusKind::Info,
                     tr("The request was edited after it was sent. The response is for the earlier request."));
             }
-            finish(result, outcome());
+            finish(sender, result, outcome());
         },
-        [this, outcome] {
+        [this, outcome, sender] {
             // Another request may have been sent meanwhile.
-            if (m_sending.isCanceled()) {
-                showCancelled(*m_response, outcome());
-                updateSendState();
+            if (sender->sending.isCanceled()) {
+                finish(sender, failure(MessageId::Cancelled), outcome());
             }
         });
-    Q_EMIT sendStarted(m_sending);
+    Q_EMIT sendStarted(sender);
     updateSendState();
 }
 
-void ComposePage::finish(const Result<SendResult>& result, const QString& outcome) {
+void ComposePage::showUnsent(const SharedTab& sender, const Error& error, const QString& outcome) {
+    const QString cause = QString::fromStdString(error.text());
+    if (sender != m_tabs->current()) {
+        sender->placeholder = (cause + u'\n' + outcome).trimmed();
+        m_messages->showMessage(StatusKind::Warning, tr("%1: %2").arg(m_tabs->bar().title(*sender), cause), outcome);
+        Q_EMIT notSent(cause);
+        return;
+    }
+    // Leaving the cluster cancels a request too, sent or not.
+    if (error.id == MessageId::Cancelled) {
+        showPlaceholder(tr("The request was cancelled. Any response appears in Traffic."));
+        if (!outcome.isEmpty()) {
+            m_response->showWarning(outcome, {});
+            sender->placeholder += u' ' + outcome;
+        }
+        Q_EMIT notSent(cause);
+        return;
+    }
+    showPlaceholder(outcome.isEmpty() ? tr("The request was not sent.") : outcome);
+    if (error.id == MessageId::ChangeNotAllowed) {
+        m_confirmation->askBecause(QString::fromStdString(error.arguments.front()) + u'.');
+        return;
+    }
+    report(cause);
+    if (error.id == MessageId::ReadOnlyRefused) {
+        m_messages->setNextStep(tr("Turn off Connection > Read-only to send it."));
+    } else if (isOfReaching(error)) {
+        m_messages->setNextStep(tr("Send it again when the broker is reachable, or select another target."));
+        m_messages->markAsEffect(MessageBar::AfterOutage::Forget);
+    }
+}
+
+void ComposePage::finish(const SharedTab& sender, const Result<SendResult>& result, const QString& outcome) {
     updateSendState();
     const bool isAway = !result && isOfReaching(result.error());
     // The window's word about the cluster is as old as its metadata.
@@ -236,25 +256,8 @@ void ComposePage::finish(const Result<SendResult>& result, const QString& outcom
     if (isAway ? m_state == ClusterState::Connected : isNewBroker || (result && m_state == ClusterState::Failed)) {
         m_workbench.refresh();
     }
-    // Leaving the cluster cancels a request, sent or not.
-    if (!result && result.error().id == MessageId::Cancelled) {
-        showCancelled(*m_response, outcome);
-        Q_EMIT notSent(QString::fromStdString(result.error().text()));
-        return;
-    }
     if (!result) {
-        m_response->clear(outcome.isEmpty() ? tr("The request was not sent.") : outcome);
-        if (result.error().id == MessageId::ChangeNotAllowed) {
-            m_confirmation->askBecause(QString::fromStdString(result.error().arguments.front()) + u'.');
-            return;
-        }
-        report(QString::fromStdString(result.error().text()));
-        if (result.error().id == MessageId::ReadOnlyRefused) {
-            m_messages->setNextStep(tr("Turn off Connection > Read-only to send it."));
-        } else if (isAway) {
-            m_messages->setNextStep(tr("Send it again when the broker is reachable, or select another target."));
-            m_messages->markAsEffect(MessageBar::AfterOutage::Forget);
-        }
+        showUnsent(sender, result.error(), outcome);
         return;
     }
     const std::int16_t apiKey = result->exchange->apiKey.value_or(-1);
@@ -266,8 +269,22 @@ void ComposePage::finish(const Result<SendResult>& result, const QString& outcom
             }
         });
     }
-    m_response->showResult(*result);
-    showAge();
+    sender->addResponse(*result);
+    if (sender == m_tabs->current()) {
+        sender->stored.isPreview =
+            std::exchange(sender->isOneShot, false) && !m_draft.canUndo() && !hasProblem(*result->exchange);
+        showResponse(true);
+        if (!m_request->isKeyboardInBytes()) {
+            m_panes->showSide(ComposePanes::Response);
+        }
+    } else if (!m_confirmation->isAsking() || !outcome.isEmpty()) {
+        m_messages->showMessage(outcome.isEmpty() ? StatusKind::Info : StatusKind::Warning,
+                                tr("%1: %2.").arg(apiText(m_context.registry(), *result->exchange),
+                                                  outcomeText(m_context.registry(), *result->exchange)),
+                                outcome.isEmpty() ? tr("The response is in its tab and in the history.") : outcome);
+    }
+    Q_EMIT responseAdded(sender);
+    m_tabs->bar().updateTitles();
     Q_EMIT answered(*result);
 }
 
@@ -275,7 +292,7 @@ void ComposePage::finish(const Result<SendResult>& result, const QString& outcom
 void ComposePage::showAge() {
     const auto frame = m_request->tree();
     if (frame == nullptr) {
-        m_response->setFormRequest(m_apiKey, version());
+        m_response->setFormRequest(tab().apiKey, version());
         return;
     }
     const FrameFacts facts = frameFacts(*frame->bytes);
@@ -285,19 +302,6 @@ void ComposePage::showAge() {
 void ComposePage::report(const QString& sentence) {
     m_messages->showMessage(StatusKind::Error, sentence);
     Q_EMIT notSent(sentence);
-}
-
-void ComposePage::sendAgain(const std::shared_ptr<const Exchange>& exchange, bool toItsBroker) {
-    openFrame(exchange, [this, exchange, toItsBroker](const OpenedRequest& /*opened*/) {
-        m_header->target().setValue(toItsBroker && exchange->brokerId >= 0 ? QString::number(exchange->brokerId)
-                                                                           : QStringLiteral("auto"));
-        if (exchange->isRequestMasked || exchange->saslMechanism) {
-            report(tr("The request was not sent: its secrets are masked or belong to another login. To resend secrets "
-                      "from this session, turn on Show secrets in Traffic."));
-        } else {
-            sendUnlessBusy();
-        }
-    });
 }
 
 }  // namespace brokerscope

@@ -9,11 +9,14 @@
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/response_panel.h"
 #include "ui/pages/compose/send_confirmation.h"
+#include "ui/pages/compose/tab_controller.h"
+#include "ui/pages/compose/target_box.h"
 #include "ui/pages/history/history_model.h"
 #include "ui/pages/parts/exchange_texts.h"
 
 #include <QDateTime>
 #include <QPushButton>
+#include <QScopedValueRollback>
 #include <QVBoxLayout>
 
 namespace brokerscope {
@@ -23,24 +26,28 @@ ConversationPanel::ConversationPanel(ComposePage& page, QPushButton& send, Workb
     : QWidget(&page)
     , m_page(page)
     , m_conversations(workbench, registry)
-    , m_drafts(page)
     , m_send(send)
     , m_join(new JoinBar(page.draft(), &page)) {
     (new QVBoxLayout(this))->setContentsMargins(0, 0, 0, 0);
     hide();
-    const auto offerJoin = [this] { m_join->setOffered(!m_drafts.isInForm() && !m_page.isEditingBytes()); };
-    connect(&m_drafts, &ConversationDrafts::formChanged, this, offerJoin);
+    const auto offerJoin = [this] { m_join->setOffered(!m_page.tab().step && !m_page.isEditingBytes()); };
+    connect(&page.tabs(), &TabController::currentChanged, this, offerJoin);
     connect(&page, &ComposePage::editingBytesChanged, this, offerJoin);
     connect(&m_steps, &StepButtons::selected, this, &ConversationPanel::openStep);
     // Steps that went with a dismissed message return to the response.
     const auto restoreSteps = [this] {
-        if (const LastResponse* shown = shownResponse(); shown != nullptr && m_steps.next() == nullptr) {
+        if (const TabResponse* shown = m_page.tab().response(); shown != nullptr && m_steps.next() == nullptr) {
             offerSteps(shown->reply);
         }
     };
     connect(&page.messages(), &MessageBar::cleared, this, restoreSteps, Qt::QueuedConnection);
     connect(&page, &ComposePage::sendStarted, this, &ConversationPanel::followSending);
-    connect(&page, &ComposePage::answered, this, &ConversationPanel::takeResponse);
+    connect(&page, &ComposePage::responseShown, this, [this] {
+        if (const TabResponse* shown = m_page.tab().response()) {
+            showReply(shown->reply);
+        }
+    });
+    connect(&page, &ComposePage::responseAdded, this, &ConversationPanel::takeResponse);
     connect(&m_conversations, &Conversations::ended, this, &ConversationPanel::showEnd);
     connect(&m_conversations, &Conversations::endedElsewhere, this, &ConversationPanel::showEndElsewhere);
     connect(&m_conversations, &Conversations::stepsChanged, this, &ConversationPanel::renewSteps);
@@ -49,23 +56,32 @@ ConversationPanel::ConversationPanel(ComposePage& page, QPushButton& send, Workb
     connect(&m_conversations, &Conversations::cleared, this, &ConversationPanel::leaveCluster);
 }
 
-// These callbacks follow those of the page, and so takeResponse().
-void ConversationPanel::followSending(const QFuture<Result<SendResult>>& sending) {
-    m_sender = m_drafts.formConversation();
-    m_drafts.noteSent();
+bool ConversationPanel::isRoutineStep() const {
+    const auto& step = m_page.tab().step;
+    return step && step->isRoutine && !step->hasEnded && m_page.target().value() == u"auto" &&
+           m_page.tabs().formFingerprint() == step->openedBody;
+}
+
+void ConversationPanel::followSending(const SharedTab& tab) {
+    if (auto& step = tab->step) {
+        step->sentBody = m_page.tabs().formFingerprint();
+    }
     whenDone(
-        sending, this, [this](const Result<SendResult>& /*result*/) { m_sender = nullptr; },
-        [this, sending, request = m_page.request().tree()] {
+        tab->sending, this, [](const Result<SendResult>& /*result*/) {},
+        [this, tab, sending = tab->sending, request = m_page.request().tree()] {
             if (mayHaveBeenSent(sending)) {
-                m_conversations.addCancelled(request, m_sender);
+                const QScopedValueRollback responding(m_responding, tab);
+                m_conversations.addCancelled(request, tab->conversation());
             }
-            m_sender = nullptr;
         });
 }
 
-void ConversationPanel::takeResponse(const SendResult& result) {
-    const ConversationReply reply = m_conversations.add(result, m_sender);
-    keep({result, reply, m_sender != nullptr});
+void ConversationPanel::takeResponse(const SharedTab& tab) {
+    const QScopedValueRollback responding(m_responding, tab);
+    const SendResult result = tab->responses.back().result;
+    const ConversationReply reply = m_conversations.add(result, tab->conversation());
+    tab->responses.back().reply = reply;
+    noteReply(result, reply);
     m_failure.clear();
     if (m_page.response().isShowing(*result.exchange)) {
         showReply(reply);
@@ -80,8 +96,13 @@ void ConversationPanel::takeResponse(const SendResult& result) {
 }
 
 void ConversationPanel::leaveCluster(const QStringList& unconfirmedEnds) {
-    m_responses.clear();
-    m_drafts.end(nullptr, m_sender != nullptr);
+    for (const SharedTab& tab : m_page.tabs().openAndClosed()) {
+        for (TabResponse& response : tab->responses) {
+            response.reply.conversation = nullptr;
+            response.isOfEarlierConnection = true;
+        }
+    }
+    endSteps(nullptr);
     m_steps.withdraw();
     if (!unconfirmedEnds.isEmpty()) {
         m_page.messages().showMessage(StatusKind::Warning, unconfirmedEnds.join(u'\n'),
@@ -91,9 +112,9 @@ void ConversationPanel::leaveCluster(const QStringList& unconfirmedEnds) {
 }
 
 void ConversationPanel::showEnd(const SendResult& result, const ConversationReply& reply) {
-    keep({result, reply, true});
+    noteReply(result, reply);
     m_failure.clear();
-    showLastResponse(m_page.apiKey());
+    renewSteps(reply.conversation);
     if (reply.conversation == nullptr || !reply.conversation->holding().empty() || hasProblem(*result.exchange)) {
         return;
     }
@@ -123,30 +144,36 @@ void ConversationPanel::showEndElsewhere(const SharedConversation& conversation)
     m_steps.offer(m_page.messages(), conversation);
 }
 
-void ConversationPanel::keep(LastResponse response) {
-    const int apiKey = response.result.exchange->apiKey.value_or(-1);
-    const bool hasFailed =
-        hasProblem(*response.result.exchange) || response.reply.note.isNotWritten ||
-        writeOutcomeOf(m_page.draft().registry(), response.result) == WriteOutcome::PossibleDuplicate;
-    if (response.reply.conversation != nullptr) {
-        m_latest = response.reply.conversation;
+void ConversationPanel::noteReply(const SendResult& result, const ConversationReply& reply) {
+    const bool hasFailed = hasProblem(*result.exchange) || reply.note.isNotWritten ||
+                           writeOutcomeOf(m_page.draft().registry(), result) == WriteOutcome::PossibleDuplicate;
+    if (reply.conversation != nullptr) {
+        m_latest = reply.conversation;
     }
-    m_responses.insert_or_assign(apiKey, std::move(response));
-    Q_EMIT responded(apiKey, hasFailed);
+    Q_EMIT responded(result.exchange->apiKey.value_or(-1), hasFailed);
 }
 
-bool ConversationPanel::showLastResponse(int apiKey) {
-    const auto found = m_responses.find(apiKey);
-    if (found == m_responses.end()) {
-        return false;
+// Their ids are no longer valid. A tab stays for unsent edits, or for the response that ends its conversation.
+void ConversationPanel::endSteps(const SharedConversation& conversation) {
+    TabController& tabs = m_page.tabs();
+    tabs.capture();
+    QList<SharedTab> spent;
+    for (const SharedTab& tab : tabs.openAndClosed()) {
+        auto& step = tab->step;
+        if (step && (conversation == nullptr || step->conversation == conversation)) {
+            step->hasEnded = true;
+            const bool awaitsOutcome = tab == m_responding || (!step->sentBody.empty() && !tab->shownResponse);
+            if (tab->isReusable() && !awaitsOutcome) {
+                spent.append(tab);
+            }
+        }
     }
-    const LastResponse& last = found->second;
-    m_page.response().showResult(last.result, tr("sent %1").arg(historyTimeText(last.result.exchange->times.wallMs)));
-    if (last.isOfStep != m_drafts.isInForm()) {
-        m_page.response().markAsPrevious();
+    if (spent.contains(tabs.current())) {
+        tabs.showApi(m_page.apiKey());
     }
-    showReply(last.reply);
-    return true;
+    for (const SharedTab& tab : std::as_const(spent)) {
+        tabs.close(tab);
+    }
 }
 
 void ConversationPanel::showReply(const ConversationReply& reply) {
@@ -170,15 +197,10 @@ void ConversationPanel::offerSteps(const ConversationReply& reply) {
     }
 }
 
-const ConversationPanel::LastResponse* ConversationPanel::shownResponse() const {
-    const auto last = m_responses.find(m_page.apiKey());
-    const bool isShown = last != m_responses.end() && m_page.response().isShowing(*last->second.result.exchange);
-    return isShown ? &last->second : nullptr;
-}
-
 // Only the buttons: the text is about the response.
 void ConversationPanel::renewSteps(const SharedConversation& conversation) {
-    if (const LastResponse* shown = shownResponse(); shown != nullptr && shown->reply.conversation == conversation) {
+    if (const TabResponse* shown = m_page.tab().response();
+        shown != nullptr && shown->reply.conversation == conversation) {
         conversation->holding().empty() ? m_steps.withdraw() : offerSteps(shown->reply);
     }
 }
@@ -189,16 +211,34 @@ void ConversationPanel::openStep(const SharedConversation& conversation, const s
         m_page.messages().showMessage(StatusKind::Error, QString::fromStdString(request.error().text()));
         return;
     }
-    m_page.collection().forgetFile();
-    m_drafts.open(conversation, std::move(*request));
-    m_page.response().clear(tr("Filled in from the conversation. Check it, then send it."));
+    TabController& tabs = m_page.tabs();
+    const SharedTab tab =
+        tabs.makeTab({request->apiKey, request->version, "auto", std::nullopt, std::move(request->body), std::nullopt});
+    ConversationStep& opened = tab->step.emplace(ConversationStep{conversation, request->isRoutine});
+    tab->placeholder = tr("Filled in from the conversation. Check it, then send it.");
+    tabs.capture();
+    const SharedTab earlier = tabs.bar().latest([&](const RequestTab& other) {
+        return other.apiKey == tab->apiKey && other.step && other.step->conversation == conversation &&
+               !other.step->hasUnsentEdits && !other.sending.isRunning();
+    });
+    if (earlier != nullptr) {
+        tab->responses = earlier->responses;
+    }
+    tabs.open(tab, earlier);
+    opened.openedBody = tabs.formFingerprint();
+    QHash<QString, QString> origins;
+    for (const auto& [path, api] : request->origins) {
+        origins.insert(QString::fromStdString(path), tr("from %1").arg(QString::fromStdString(api)));
+    }
+    m_page.draft().setOrigins(origins);
     if (!m_send.isEnabled() || !m_page.confirmation().askIfNeeded()) {
         m_send.setFocus(Qt::OtherFocusReason);
     }
 }
 
 void ConversationPanel::showFailure(const SharedConversation& conversation, const QString& message) {
-    if (const LastResponse* shown = shownResponse(); shown != nullptr && shown->reply.conversation == conversation) {
+    if (const TabResponse* shown = m_page.tab().response();
+        shown != nullptr && shown->reply.conversation == conversation) {
         const auto& errors = shown->result.exchange->errors.findings;
         const ErrorCodeInfo* error = errors.empty() ? nullptr : m_page.draft().registry().errorCode(errors[0].code);
         if (error != nullptr && message.contains(QString::fromStdString(error->name)) && m_steps.next() != nullptr) {
@@ -222,7 +262,7 @@ void ConversationPanel::showHoldings() {
         const SharedConversation conversation = bar->conversation();
         if (std::ranges::count(held, conversation) == 0) {
             delete bar;
-            m_drafts.end(conversation, m_sender == conversation);
+            endSteps(conversation);
         } else if (bar->isOutdated()) {
             delete bar;
         } else {

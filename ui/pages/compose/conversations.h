@@ -2,21 +2,13 @@
 
 #include "core/conversations/detail/conversation.h"
 #include "core/workbench/workbench.h"
+#include "ui/pages/request_tabs/request_tab.h"
 
 #include <QObject>
 
 #include <set>
 
 namespace brokerscope {
-
-using SharedConversation = std::shared_ptr<Conversation>;
-
-// What an exchange means to its conversation.
-struct ConversationReply {
-    SharedConversation conversation;  // null: it belongs to none
-    Conversation::Note note = {};
-    std::uint64_t turnCount = 0;  // of the conversation, after this exchange
-};
 
 // The conversations with the connected cluster, and the requests that keep or end what they hold. It ends all holdings
 // before the workbench leaves the cluster and when it is destroyed, waiting a moment for the responses. GUI thread. The

@@ -63,7 +63,9 @@ Delivery DeliveryBar::delivery() const {
     return {pace.pieceBytes > 0 ? pace : WritePace(), m_first->isChecked()};
 }
 
-void DeliveryBar::showDelivery(const Delivery& delivery) {
+void DeliveryBar::showDelivery(const Delivery& delivery, std::chrono::milliseconds timeout) {
+    const auto seconds = std::chrono::ceil<std::chrono::seconds>(timeout).count();
+    m_timeout->setValue(seconds > 0 ? seconds : kDefaultTimeoutSeconds);
     m_piece->setValue(static_cast<int>(delivery.pace.pieceBytes));
     m_pause->setValue(delivery.pace.pieceBytes > 0 ? static_cast<int>(delivery.pace.pause.count())
                                                    : kUsualWritePauseMs);

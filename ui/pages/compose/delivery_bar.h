@@ -17,7 +17,8 @@ public:
     explicit DeliveryBar(QWidget* parent = nullptr);  // hidden
 
     Delivery delivery() const;
-    void showDelivery(const Delivery& delivery);  // hides it if all is as usual
+    // Hides it if all is as usual. A timeout of 0 is the default.
+    void showDelivery(const Delivery& delivery, std::chrono::milliseconds timeout = {});
     std::chrono::milliseconds timeout() const;
 
 private:

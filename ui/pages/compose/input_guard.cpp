@@ -9,6 +9,7 @@
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/compose/target_box.h"
 #include "ui/widgets/message_bar.h"
+
 #include <utility>
 
 namespace brokerscope {
@@ -95,14 +96,6 @@ void InputGuard::followEdit() {
     if (!m_reported.isEmpty() && m_page.messages().cause() == m_outcome + m_reported && problem() != m_reported) {
         m_page.messages().clear();
     }
-}
-
-void InputGuard::stash(int apiKey) {
-    m_stashed.insert(apiKey, m_page.draft().invalidFields());
-}
-
-void InputGuard::restore(int apiKey) {
-    m_page.draft().setInvalidFields(m_stashed.take(apiKey));
 }
 
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "ui/models/draft/invalid_input.h"
+
 #include <QHash>
 #include <QObject>
 #include <QTimer>
@@ -21,10 +22,6 @@ public:
     // If there is a problem, shows it after the sentence `outcome`, and selects its field.
     bool blocks(const QString& outcome);
 
-    // Saved drafts hold only values; their invalid input waits here while another API is selected.
-    void stash(int apiKey);
-    void restore(int apiKey);
-
 Q_SIGNALS:
     void metadataWanted();  // a topic name was entered that the cached metadata does not have
 
@@ -40,7 +37,6 @@ private:
     void followEdit();
 
     ComposePage& m_page;
-    QHash<int, InvalidFields> m_stashed;
     QStringList m_unknownTopics;
     QTimer m_refreshDelay;
     QString m_outcome;   // of the message that blocks() showed last

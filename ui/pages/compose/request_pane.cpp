@@ -8,12 +8,12 @@
 #include "core/workbench/raw_request.h"
 #include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
+#include "ui/forms/json_editor.h"
 #include "ui/forms/record_composer.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/change_marks.h"
 #include "ui/inspector/field_tree.h"
-#include "ui/inspector/fields_and_bytes.h"
 #include "ui/inspector/find_bar.h"
 #include "ui/inspector/message_navigator.h"
 #include "ui/inspector/node_link.h"
@@ -25,6 +25,7 @@
 #include "ui/pages/parts/titled_panel.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/maximize_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/row_keys.h"
 #include "ui/widgets/segmented_control.h"
@@ -62,10 +63,10 @@ RequestPane::RequestPane(const ReadingContext& context, DraftModel& draft, QWidg
     setUpBytes();
     setUpByteEditing();
     setMinimumWidth(kMinRequestWidth);
-    auto* box = new QFrame(this);
-    box->setFrameShape(QFrame::StyledPanel);
-    auto* boxLayout = new QVBoxLayout(box);
-    boxLayout->setContentsMargins(1, 1, 1, 1);
+    m_leftPanel->addToTitle(new MaximizeButton(*this));
+    m_bytesBox = new QWidget(this);
+    auto* boxLayout = new QVBoxLayout(m_bytesBox);
+    boxLayout->setContentsMargins(0, 0, 0, 0);
     boxLayout->setSpacing(0);
     boxLayout->addWidget(m_bytes, 1);
     boxLayout->addWidget(&m_navigator->findBar());
@@ -74,7 +75,7 @@ RequestPane::RequestPane(const ReadingContext& context, DraftModel& draft, QWidg
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing / 2);
     layout->addWidget(m_messages);
-    layout->addWidget(new FieldsAndBytes(m_leftPanel, *m_bytes, box, this), 1);
+    layout->addWidget(m_leftPanel, 1);
 }
 
 void RequestPane::setUpLeft() {
@@ -156,7 +157,7 @@ void RequestPane::showDocument(const std::shared_ptr<const ValueTree>& frame) {
         m_read->showDocument(document);
     }
     m_bytes->setDocument(document);
-    m_leftPanel->setRemark(frame != nullptr ? countText(frame->bytes->size(), tr("byte"), tr("bytes")) : QString());
+    m_leftPanel->setRemark({});
     updateSecretsButton();
 }
 
@@ -506,6 +507,11 @@ void RequestPane::followLink(const LinkedSelection& selection, const QObject* or
     if (index.isValid()) {
         m_form->goTo(index.data(Role::PathRole).toString());
     }
+}
+
+void RequestPane::focusEditor() {
+    QWidget* editor = isShowingJson() ? &m_json->editor() : m_left->currentWidget();
+    editor->setFocus(Qt::ShortcutFocusReason);
 }
 
 }  // namespace brokerscope

@@ -30,7 +30,7 @@ class ValueTreeModel;
 struct DraftPair;
 struct FrameReading;
 
-// The request that is being made: its form and its bytes side by side. The bytes follow the form; or they are edited
+// The request that is being made: its form and its bytes. The bytes follow the form; or they are edited
 // themselves, and then the left side shows what they say. Back in the form, edited bytes are taken over: their values,
 // and overrides where they are written otherwise. What no form can keep is said, and nothing is dropped unasked. Edits
 // of form, JSON and bytes are steps of the draft's one history. After a change of version, and until the next edit, the
@@ -67,6 +67,8 @@ public:
     std::vector<ByteBuffer> secretsAstray() const;
 
     BytesPane& bytes() const { return *m_bytes; }
+    QWidget& bytesBox() const { return *m_bytesBox; }  // those with their tools, for the owner to place
+    void focusEditor();
     MessageNavigator& navigator() const { return *m_navigator; }
     bool isKeyboardInBytes() const;  // or in what they say, or in the line that finds in them
     DraftForm& form() const { return *m_form; }
@@ -130,6 +132,7 @@ private:
     SegmentedControl* m_mode = nullptr;
     QToolButton* m_secrets = nullptr;  // in sight where the request may have some, or they are shown
     QWidget* m_byteTools = nullptr;
+    QWidget* m_bytesBox = nullptr;
     BytesPane* m_bytes = nullptr;
     MessageNavigator* m_navigator = nullptr;
     MessageBar* m_messages = nullptr;

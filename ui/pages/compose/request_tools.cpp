@@ -25,6 +25,7 @@
 #include "ui/pages/compose/repeat_window.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/response_panel.h"
+#include "ui/pages/compose/tab_controller.h"
 #include "ui/pages/compose/target_box.h"
 #include "ui/style/icons.h"
 #include "ui/widgets/message_bar.h"
@@ -140,10 +141,6 @@ RequestTools::RequestTools(ComposePage& page, Workbench& workbench, const Readin
     , m_delivery(new DeliveryBar(&page)) {
     setToolTip(tr("Paste, copy, malform or repeat the request, or set its timeout"));
     auto* all = new QMenu(this);
-    QAction* ownDraft =
-        all->addAction(tr("Back to my draft"), this, [this] { m_page.openDraft(m_page.apiKey(), DraftSource::User); });
-    connect(all, &QMenu::aboutToShow, this,
-            [this, ownDraft] { ownDraft->setEnabled(m_page.conversation().drafts().isInForm()); });
     all->addAction(tr("Reset to example"), this, &RequestTools::resetToExample);
     all->addAction(tr("Paste request"), this, &RequestTools::paste);
     QMenu* copies = all->addMenu(brokerscope::icon(QStringLiteral("copy")), tr("Copy"));
@@ -235,20 +232,12 @@ void RequestTools::fillCopies(QMenu& menu) {
 }
 
 void RequestTools::resetToExample() {
-    m_page.openDraft(m_page.apiKey(), DraftSource::User);
-    const auto before = std::make_shared<const std::optional<ComposedRequest>>(m_page.composed());
-    m_page.collection().forgetFile();
-    m_page.openDraft(m_page.apiKey(), DraftSource::Example);
-    m_page.response().clear(tr("Send the request to see its response."));
-    if (!*before) {
-        return;
-    }
+    TabController& tabs = m_page.tabs();
+    const SharedTab before = tabs.current();
+    tabs.open(tabs.exampleTab(before->apiKey, -1), before);
     m_page.messages().showMessage(StatusKind::Info, tr("The draft was reset to the example."));
     const QPushButton* undo = m_page.messages().addUndo();
-    connect(undo, &QPushButton::clicked, this, [this, before] {
-        m_page.messages().clear();
-        m_page.openComposed(**before, tr("Send the request to see its response."));
-    });
+    connect(undo, &QPushButton::clicked, this, [&tabs, before] { tabs.open(before, tabs.current()); });
     // From the first edit on, Undo means that edit.
     connect(&m_page.draft(), &DraftModel::draftChanged, undo, [this, undo] {
         if (m_page.draft().canUndo() && !undo->isHidden()) {
@@ -282,6 +271,7 @@ void RequestTools::takePasted(const Result<PastedRequest>& pasted) {
         request.apiKey = frameFacts(*request.raw).apiKey.value_or(-1);
     }
     m_page.openComposed(request, tr("Request pasted. Edit or send it."));
+    m_page.tabs().keepCurrent();
     if (!m_page.request().areBytesMalformed()) {
         m_page.setEditingBytes(false);
     }
@@ -324,7 +314,10 @@ void RequestTools::remarkOn(const SendResult& result) {
 }
 
 void RequestTools::refreshAndSend() {
-    whenDone(m_workbench.refresh(), this, [this](const Result<ClusterView>& view) {
+    whenDone(m_workbench.refresh(), this, [this, tab = m_page.tabs().current()](const Result<ClusterView>& view) {
+        if (tab != m_page.tabs().current()) {
+            return;
+        }
         if (view) {
             m_page.send();
         } else {
@@ -365,6 +358,7 @@ void RequestTools::sendAtAllVersions() {
     } else {
         series->change += u' ' + tr("Older versions may lack the field that prevents the request from making changes.");
         series->reload = [this] { sendAtAllVersions(); };
+        series->names = m_page.names();
         allVersions().open(std::move(*series));
         allVersions().startOrStop();
     }

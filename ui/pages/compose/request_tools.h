@@ -28,7 +28,7 @@ public:
 
     void setCluster(const ClusterView& view) { m_view = view; }
     void leaveCluster();    // what was meant for it is not sent to the next one
-    void resetToExample();  // the user's draft of the selected API; the message offers Undo
+    void resetToExample();  // the current tab; the message offers Undo
     void paste();           // the clipboard, as readPastedRequest() takes it
     void malform(FrameFault fault);
     const QMenu& faults() const { return *m_faults; }  // an action for each

@@ -1,19 +1,25 @@
 #include "ui/pages/compose/response_panel.h"
 
-#include "core/text/missing_acl.h"
-#include "ui/inspector/inspector.h"
-#include "ui/pages/compose/answer_views.h"
-
 #include "core/schema/api_keys.h"
+#include "core/text/detail/cell_text.h"
 #include "core/text/error_texts.h"
+#include "core/text/missing_acl.h"
+#include "core/topology/node_values.h"
 #include "core/workbench/detail/write_outcome.h"
+#include "ui/inspector/element_table_pane.h"
 #include "ui/inspector/field_tree.h"
+#include "ui/inspector/inspector.h"
+#include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
 #include "ui/models/message/record_sets.h"
-#include "ui/pages/compose/response_headline.h"
+#include "ui/pages/compose/answer_views.h"
+#include "ui/pages/history/history_model.h"
 #include "ui/pages/parts/exchange_documents.h"
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/parts/failure_notice.h"
+#include "ui/pages/parts/response_headline.h"
+#include "ui/style/icons.h"
+#include "ui/style/metrics.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/message_bar.h"
@@ -26,6 +32,20 @@ namespace brokerscope {
 namespace {
 
 constexpr int kViewSwitchPadding = 18;  // pixels, for all items together
+
+// Empty if the response has none. The limit only keeps a hostile or huge response from filling the window.
+QString brokerMessageText(const SendResult& result) {
+    constexpr qsizetype kMaxMessages = 3;
+    constexpr qsizetype kMaxLetters = 1000;
+    QStringList messages;
+    for (const std::string& message : brokerErrorMessages(
+             result.response != nullptr ? bodyOf(result.response) : NodeRef(), result.exchange->errors)) {
+        messages.append(visibleText(QString::fromStdString(message)));
+    }
+    const QString text = messages.mid(0, kMaxMessages).join(u'\n');
+    const bool isCut = messages.size() > kMaxMessages || text.size() > kMaxLetters;
+    return isCut ? ResponsePanel::tr("%1\nMore in Table and JSON.").arg(text.left(kMaxLetters)) : text;
+}
 
 // For the first error code of a response.
 QString errorAdvice(const ReadingContext& context, const SendResult& result) {
@@ -62,11 +82,90 @@ ResponsePanel::ResponsePanel(const ReadingContext& context, QWidget* parent)
     m_meaning->emphasizeErrors();
     // Six views would leave no room for the broker and the latency.
     auto* views = m_inspector->titleBar().findChild<SegmentedControl*>();
-    followFont(*views, [views] { views->setMaximumWidth(views->minimumSizeHint().width() + kViewSwitchPadding); });
+    views->hideDisabledItems();
+    const auto fitViews = [views] { views->setMaximumWidth(views->minimumSizeHint().width() + kViewSwitchPadding); };
+    followFont(*views, fitViews);
+    connect(m_inspector, &Inspector::shownChanged, views, fitViews);
+    setUpStepper();
     m_inspector->addBelowTitle(m_meaning);
     m_inspector->fieldTree().setHeaderHidden(true);
     showTitle();
     connect(m_inspector, &Inspector::pathHovered, this, &ResponsePanel::pathHovered);
+}
+
+void ResponsePanel::setUpStepper() {
+    auto* stepper = new QWidget(this);
+    auto* layout = new QHBoxLayout(stepper);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    const auto addButton = [&](const QString& iconName, const QString& text, int by) {
+        auto* button = new QToolButton(stepper);
+        button->setIcon(icon(iconName));
+        button->setText(text);
+        button->setToolTip(text);
+        button->setAutoRaise(true);
+        button->setFixedWidth(Metrics::IconSize);
+        connect(button, &QToolButton::clicked, this, [this, by] { Q_EMIT stepRequested(by); });
+        layout->addWidget(button);
+        return button;
+    };
+    m_older = addButton(QStringLiteral("chevron-left"), tr("Older response"), -1);
+    m_position = new QLabel(stepper);
+    layout->addWidget(m_position);
+    m_newer = addButton(QStringLiteral("chevron-right"), tr("Newer response"), 1);
+    m_inspector->titleBar().addAfterHeading(stepper);
+    stepper->hide();
+}
+
+void ResponsePanel::showTab(RequestTab& tab, const RequestTabBar& tabs, bool isNew) {
+    const std::size_t count = tab.responses.size();
+    const std::size_t position = tab.shownResponse.value_or(count);
+    m_position->setText(position < count ? tr("%1/%2").arg(position + 1).arg(count) : tr("%1 earlier").arg(count));
+    m_older->setEnabled(position > 0);
+    m_newer->setEnabled(position + 1 < count);
+    m_position->parentWidget()->setVisible(m_older->isEnabled() || m_newer->isEnabled());
+    const TabResponse* response = tab.response();
+    if (response == nullptr) {
+        clear(tab.placeholder.isEmpty() ? tr("Send the request to see its response.") : tab.placeholder);
+        return;
+    }
+    offerBaselines(tab, position, tabs);
+    showResult(response->result,
+               isNew ? QString() : tr("sent %1").arg(historyTimeText(response->result.exchange->times.wallMs)));
+    m_isPrevious = response->isOfEarlierConnection;
+    showTitle();
+}
+
+// The tab's earlier responses, newest first, then its later ones, then the latest of each other tab.
+void ResponsePanel::offerBaselines(const RequestTab& tab, std::size_t shown, const RequestTabBar& tabs) {
+    QList<AnswerViews::Baseline> baselines;
+    const auto offer = [&](const SendResult& other, const QString& name) {
+        if (other.response != nullptr && other.exchange->apiKey == tab.responses[shown].result.exchange->apiKey) {
+            baselines.append(
+                {tr("%1 at %2").arg(name, wallTimeText(*other.exchange)), [this, other] {
+                     return documentsOf(m_context, *other.exchange, {other.request, other.response}).response;
+                 }});
+        }
+    };
+    const std::size_t count = tab.responses.size();
+    for (std::size_t back = 1; back < count; ++back) {
+        const SendResult& other = tab.responses[(shown + count - back) % count].result;
+        offer(other, tr("%1 v%2")
+                         .arg(apiText(m_context.registry(), *other.exchange))
+                         .arg(other.exchange->apiVersion.value_or(-1)));
+    }
+    QList<SharedTab> others = tabs.tabs();
+    std::ranges::sort(others, std::greater(), &RequestTab::lastUse);
+    for (const SharedTab& other : std::as_const(others)) {
+        if (other.get() == &tab || other->responses.empty()) {
+            continue;
+        }
+        const SendResult& latest = other->responses.back().result;
+        const int version = latest.exchange->apiVersion.value_or(-1);
+        offer(latest, version == other->version ? tabs.title(*other)
+                                                : tr("%1 (sent as v%2)").arg(tabs.title(*other)).arg(version));
+    }
+    m_views->setBaselines(std::move(baselines));
 }
 
 void ResponsePanel::showResult(const SendResult& result, const QString& when) {
@@ -118,8 +217,10 @@ void ResponsePanel::showMeaning(const SendResult& result) {
     } else {
         const StatusKind kind = outcomeKind(exchange);
         const QString advice = exchange.errors.isEmpty() ? QString() : errorAdvice(m_context, result);
-        m_meaning->showMessage(kind == StatusKind::Neutral ? StatusKind::Info : kind, info,
-                               (writeText + u' ' + advice).trimmed());
+        QStringList lines{brokerMessageText(result), info, (writeText + u' ' + advice).trimmed()};
+        lines.removeAll(QString());
+        m_meaning->showMessage(kind == StatusKind::Neutral ? StatusKind::Info : kind, lines.value(0),
+                               lines.mid(1).join(u'\n'));
     }
     const bool hasDiagnostics = exchange.unread > 0 || (exchange.errors.isEmpty() && exchange.responseDiagnostics > 0);
     if (hasDiagnostics && !exchange.failure && !info.contains(outcome)) {
@@ -140,16 +241,6 @@ void ResponsePanel::addNote(const QString& note) {
     } else {
         m_meaning->setNextStep((m_meaning->nextStep() + u' ' + note).trimmed());
     }
-}
-
-void ResponsePanel::markAsPrevious() {
-    m_isPrevious = true;
-    showTitle();
-}
-
-void ResponsePanel::showWaiting(const QString& what) {
-    clear(tr("Waiting for the response…"));
-    m_inspector->titleBar().setFacts(what);
 }
 
 void ResponsePanel::clear(const QString& reason) {
@@ -184,7 +275,8 @@ void ResponsePanel::showTitle() {
     }
     facts.append(brokerText(*m_exchange));
     if (const double latency = timingOf(m_exchange->times).totalMs; latency >= 0) {
-        facts.append(millisText(latency));
+        // Beside the stepper, there may be room for only one.
+        facts.insert(m_position->parentWidget()->isHidden() ? facts.size() : 0, millisText(latency));
     }
     facts.removeAll(QString());
     m_inspector->titleBar().setFacts(facts.join(QStringLiteral(" · ")));
@@ -193,6 +285,7 @@ void ResponsePanel::showTitle() {
 void ResponsePanel::setNames(const EntityNames& names) {
     m_names = names;
     m_inspector->setNames(names);
+    m_views->table().model().setNames(names);
 }
 
 }  // namespace brokerscope

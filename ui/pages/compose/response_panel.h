@@ -3,8 +3,10 @@
 #include "core/workbench/send_request.h"
 #include "ui/models/base/entity_names.h"
 #include "ui/models/base/reading_context.h"
+#include "ui/pages/request_tabs/request_tab_bar.h"
 
 #include <QFrame>
+#include <QLabel>
 
 #include <optional>
 
@@ -22,13 +24,13 @@ class ResponsePanel : public QFrame {
 public:
     explicit ResponsePanel(const ReadingContext& context, QWidget* parent = nullptr);
 
+    // The response that the tab has selected, or its placeholder. `isNew`: it has just arrived.
+    void showTab(RequestTab& tab, const RequestTabBar& tabs, bool isNew);
     // `when` it was sent, where that was not just now.
     void showResult(const SendResult& result, const QString& when = {});
     void showWarning(const QString& cause, const QString& detail);  // overrules what the error codes suggest
     void addNote(const QString& note);                              // to the outcome
-    void markAsPrevious();  // the form has another draft than the one that got this response
     bool isShowing(const Exchange& exchange) const { return m_exchange.get() == &exchange; }
-    void showWaiting(const QString& what);  // the request is on its way
     // There is no response to show, and why.
     void clear(const QString& reason);
     void setNames(const EntityNames& names);
@@ -41,6 +43,7 @@ public:
 
 Q_SIGNALS:
     void pathHovered(const QString& text);
+    void stepRequested(int by);  // through the responses of the tab
 
 private:
     struct Request {
@@ -50,12 +53,17 @@ private:
     };
     void showMeaning(const SendResult& result);
     void showTitle();
+    void setUpStepper();
+    void offerBaselines(const RequestTab& tab, std::size_t shown, const RequestTabBar& tabs);
     void showDocument(const std::shared_ptr<OpenDocument>& document);
 
     ReadingContext m_context;
     Inspector* m_inspector = nullptr;
     AnswerViews* m_views = nullptr;
     MessageBar* m_meaning = nullptr;
+    QLabel* m_position = nullptr;
+    QToolButton* m_older = nullptr;
+    QToolButton* m_newer = nullptr;
     EntityNames m_names;
     Request m_inForm;
     std::optional<Request> m_answered;           // nothing: there is no result

@@ -79,8 +79,7 @@ std::optional<SendConfirmation::Change> SendConfirmation::change() const {
 bool SendConfirmation::askIfNeeded() {
     const auto found = change();
     if (!found || m_workbench.settings().readOnly ||
-        (found->caveat.isEmpty() &&
-         (m_waivedApis.contains(found->api) || m_page.conversation().drafts().isRoutineStep()))) {
+        (found->caveat.isEmpty() && (m_waivedApis.contains(found->api) || m_page.conversation().isRoutineStep()))) {
         return false;
     }
     m_reason.clear();

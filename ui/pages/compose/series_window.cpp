@@ -2,6 +2,7 @@
 
 #include "core/workbench/workbench.h"
 #include "ui/forms/whole_number_box.h"
+#include "ui/models/base/field_texts.h"
 #include "ui/models/draft/draft_document.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
@@ -84,7 +85,12 @@ SendRequest SeriesWindow::requestAt(int version) const {
     made.delivery = composed.delivery;
     made.rawFrame = composed.raw;
     if (!composed.raw) {
-        DraftDocument document(m_context.registry(), composed.header->clone(), composed.body->clone(), version);
+        DraftDocument document(m_context.registry(), composed.header->clone(), composed.body->clone(),
+                               composed.version);
+        if (auto carried = document.carriedBody(version, topicIdMapping(m_wanted.names))) {
+            document.body() = std::move(*carried);
+        }
+        document.setVersion(version);
         made.version = static_cast<std::int16_t>(version);
         made.body = document.writtenBody().clone();
         made.header = document.header().clone();

@@ -2,9 +2,11 @@
 
 #include "core/collections/composed_request.h"
 #include "core/workbench/request_series.h"
+#include "ui/models/base/entity_names.h"
 #include "ui/models/base/reading_context.h"
 
 #include <QWidget>
+
 #include <functional>
 
 class QHBoxLayout;
@@ -25,6 +27,7 @@ struct SeriesRequest {
     QString change;                     // what it is about and where, in sentences, should it change the cluster
     std::function<bool()> isCurrent;    // Compose still shows this request
     std::function<void()> reload = {};  // opens the window again with the one that it shows
+    EntityNames names = {};
 };
 
 // A window that sends one request several times: title, Send and Stop, and the question before what changes the

@@ -1,6 +1,7 @@
 #include "ui/pages/history/request_history.h"
 
 #include "core/collections/request_secrets.h"
+#include "core/exchange/detail/experiment.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/value_format.h"
 
@@ -57,6 +58,9 @@ void RequestHistory::takeNew() {
     }
     for (auto& exchange : m_store->since(m_fed)) {
         m_fed = exchange->id;
+        if (isExperiment(*exchange)) {
+            m_topicNames = exchange->topicNames;
+        }
         if (exchange->request == nullptr || straySecrets(m_keptOut, *exchange->request, m_context.registry()).empty()) {
             m_feed->record(std::move(exchange));
         }
@@ -69,6 +73,9 @@ void RequestHistory::keepOut(const std::vector<ByteBuffer>& secrets) {
 }
 
 std::shared_ptr<const TopicNames> RequestHistory::topicNames() const {
+    if (m_topicNames != nullptr) {
+        return m_topicNames;
+    }
     const auto latest = m_store->find(ExchangeId{m_store->status().appended});
     return latest != nullptr ? latest->topicNames : nullptr;
 }

@@ -31,7 +31,7 @@ public:
     void keepOut(const std::vector<ByteBuffer>& secrets);
     const std::shared_ptr<ExchangeHistory>& file() const { return m_file; }  // null: none is open
     const QString& path() const { return m_path; }                           // empty: none was asked for
-    std::shared_ptr<const TopicNames> topicNames() const;                    // of the latest exchange; may be null
+    std::shared_ptr<const TopicNames> topicNames() const;                    // may be null
     bool isOpening() const { return m_isOpening; }
     // Why something is not kept, as a sentence; empty: all is.
     QString problem() const;
@@ -45,6 +45,7 @@ private:
     ReadingContext m_context;
     std::shared_ptr<const ExchangeStore> m_store;
     std::vector<ByteBuffer> m_keptOut;
+    std::shared_ptr<const TopicNames> m_topicNames;  // of the last request; background connections know fewer
     QString m_path;
     QString m_failure;  // to open it
     bool m_isOpening = false;

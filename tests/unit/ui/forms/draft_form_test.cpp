@@ -52,13 +52,13 @@ protected:
 TEST_F(DraftFormTest, bytesFollowEveryKeystroke) {
     show("JoinGroupRequest", 9);
     QSignalSpy changes(&model, &DraftModel::draftChanged);
-    auto* line = edit<QLineEdit>("protocolType");
+    auto* line = edit<QLineEdit>("groupId");
     ASSERT_NE(line, nullptr);
     QTest::keyClicks(line, QStringLiteral("con"));
     EXPECT_EQ(changes.count(), 3);
-    EXPECT_EQ(text("protocolType"), QStringLiteral("con"));
+    EXPECT_EQ(text("groupId"), QStringLiteral("con"));
     QTest::keyClick(line, Qt::Key_Backspace);
-    EXPECT_EQ(text("protocolType"), QStringLiteral("co"));
+    EXPECT_EQ(text("groupId"), QStringLiteral("co"));
 }
 
 TEST_F(DraftFormTest, bytesAreTypedInALineWithRoomAndReturnOnlyEndsIt) {
@@ -186,7 +186,7 @@ TEST_F(DraftFormTest, spaceSwitchesABool) {
 TEST_F(DraftFormTest, nullIsSwitchedByKeyAndByButton) {
     show("MetadataRequest", 12);
     form.goTo(QStringLiteral("topics"));
-    QTest::keyClick(&view(), Qt::Key_0, Qt::ControlModifier);
+    QTest::keyClick(&view(), Qt::Key_N, Qt::AltModifier);
     EXPECT_EQ(text("topics"), QStringLiteral("null\u2003all topics"));
     const QRect cell = view().visualRect(at("topics").siblingAtColumn(TreeColumn::Value));
     QTest::mouseClick(view().viewport(), Qt::LeftButton, {}, {cell.right() - 12, cell.center().y()});
@@ -259,7 +259,7 @@ TEST_F(DraftFormTest, greysChoicesOfOtherVersionsWithTheReason) {
 TEST_F(DraftFormTest, keysOfTheFormComeBeforeThoseOfTheWindow) {
     show("JoinGroupRequest", 9);
     int taken = 0;
-    for (const QKeySequence& keys : {QKeySequence(Qt::CTRL | Qt::Key_D), QKeySequence(Qt::CTRL | Qt::Key_0)}) {
+    for (const QKeySequence& keys : {QKeySequence(Qt::CTRL | Qt::Key_D), QKeySequence(Qt::ALT | Qt::Key_N)}) {
         auto* action = new QAction(&form);
         action->setShortcut(keys);
         QObject::connect(action, &QAction::triggered, &form, [&taken] { ++taken; });
@@ -268,7 +268,7 @@ TEST_F(DraftFormTest, keysOfTheFormComeBeforeThoseOfTheWindow) {
     EXPECT_TRUE(QTest::qWaitForWindowActive(&form));
     form.goTo(QStringLiteral("groupInstanceId"));
     model.setData(at("groupInstanceId").siblingAtColumn(TreeColumn::Value), QStringLiteral("a"));
-    QTest::keyClick(&view(), Qt::Key_0, Qt::ControlModifier);
+    QTest::keyClick(&view(), Qt::Key_N, Qt::AltModifier);
     EXPECT_TRUE(at("groupInstanceId").data(IsNullRole).toBool());
     ASSERT_TRUE(model.addElement(at("protocols")).isValid());
     form.goTo(QStringLiteral("protocols[0]"));

@@ -82,7 +82,7 @@ TEST_F(RecordComposerTest, keysChangeTheRecords) {
     QTest::keyClick(&table, Qt::Key_D, Qt::ControlModifier);
     EXPECT_EQ(count(), 3);
     table.setCurrentIndex(record(0, DraftRecordTableModel::KeyColumn));
-    QTest::keyClick(&table, Qt::Key_0, Qt::ControlModifier);
+    QTest::keyClick(&table, Qt::Key_N, Qt::AltModifier);
     EXPECT_EQ(record(0, DraftRecordTableModel::KeyColumn).data(), QStringLiteral("null"));
 }
 

@@ -29,15 +29,6 @@ TEST(HexGeometry, ColumnsAreThoseOfTheLayout) {
     EXPECT_EQ(geometry.rowCount(), 7U);
 }
 
-TEST(HexGeometry, WithoutTextARowEndsBehindItsBytes) {
-    const HexGeometry geometry(100, 16, Sizes, false);
-    EXPECT_EQ(geometry.contentWidth(), TextLeft - 30 + 10);
-    EXPECT_EQ(geometry.cell(3, HexColumn::Bytes, 0), HexGeometry(100, 16, Sizes).cell(3, HexColumn::Bytes, 0));
-    EXPECT_TRUE(geometry.cell(3, HexColumn::Text, 0).isEmpty());
-    EXPECT_TRUE(geometry.outline(3, 2, HexColumn::Text, 0, 6).isEmpty());
-    EXPECT_FALSE(geometry.hitTest({TextLeft + 5, 15}, 0));
-}
-
 TEST(HexGeometry, OtherColumnCountsAreRounded) {
     EXPECT_EQ(HexGeometry(1, 0, Sizes).columns(), 8);
     EXPECT_EQ(HexGeometry(1, 15, Sizes).columns(), 8);
@@ -188,14 +179,14 @@ TEST(HexGeometry, OutlineIsLimitedToTheRowsAskedFor) {
 
 TEST(HexGeometry, DecimalOffsetsHaveTheDigitsOfTheLastOne) {
     const auto digits = [](std::uint64_t size) {
-        return HexGeometry(size, 16, Sizes, true, HexOffsets::Decimal).offsetDigits();
+        return HexGeometry(size, 16, Sizes, HexOffsets::Decimal).offsetDigits();
     };
     EXPECT_EQ(digits(0), 4);
     EXPECT_EQ(digits(10'000), 4) << "the last is 9999";
     EXPECT_EQ(digits(10'001), 5);
     EXPECT_EQ(digits(100'000'001), 9);
     const HexGeometry hex(10'001, 16, Sizes);
-    const HexGeometry decimal(10'001, 16, Sizes, true, HexOffsets::Decimal);
+    const HexGeometry decimal(10'001, 16, Sizes, HexOffsets::Decimal);
     EXPECT_EQ(decimal.contentWidth() - hex.contentWidth(), Sizes.digitWidth);
 }
 

@@ -227,12 +227,15 @@ TEST_F(HexViewTest, ColumnsFollowTheWidthOrTheWish) {
     view.resize(400, 200);
     EXPECT_EQ(view.columns(), 8);
     view.setOptions({24});
+    EXPECT_EQ(view.columns(), 8);
+    EXPECT_EQ(view.horizontalScrollBar()->maximum(), 0);
+    view.resize(2000, 200);
     EXPECT_EQ(view.columns(), 24);
-    EXPECT_GT(view.horizontalScrollBar()->maximum(), 0);
 }
 
 TEST_F(HexViewTest, ChangingColumnsKeepsThePlace) {
     showBig(16 * 1000);
+    view.resize(2000, 200);
     view.verticalScrollBar()->setValue(100);
     view.setOptions({32});
     EXPECT_EQ(view.firstVisibleRow(), 50U);

@@ -179,7 +179,7 @@ TEST_F(InspectorTest, findsNothingWithoutAMessage) {
     EXPECT_FALSE(inspector.findChild<FindBar*>()->isVisible());
 }
 
-TEST_F(InspectorTest, theTextOfTheBytesGivesWayToTheFields) {
+TEST_F(InspectorTest, shorterRowsOfBytesMakeRoomForTheFields) {
     const auto fields = [this] { return inspector.fieldTree().width(); };
     const HexView& bytes = hex();
     inspector.resize(bytes.sizeHint().width() + 600, 600);
@@ -187,8 +187,8 @@ TEST_F(InspectorTest, theTextOfTheBytesGivesWayToTheFields) {
     EXPECT_FALSE(bytes.byteRect(0, HexColumn::Text).isEmpty());
     const int before = fields();
     inspector.resize(bytes.sizeHint().width() + 400, 600);
-    EXPECT_TRUE(bytes.byteRect(0, HexColumn::Text).isEmpty());
-    EXPECT_GE(bytes.width(), bytes.widthWithoutText());
+    EXPECT_EQ(bytes.columns(), 8);
+    EXPECT_GE(bytes.width(), bytes.narrowWidth());
     EXPECT_LT(bytes.width(), bytes.sizeHint().width());
     EXPECT_GT(fields(), before - 200) << "not all of it is taken from the fields";
 }

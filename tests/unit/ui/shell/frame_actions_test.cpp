@@ -35,6 +35,7 @@
 
 #include <gtest/gtest.h>
 
+#include "ui/widgets/row_keys.h"
 #include <set>
 
 namespace brokerscope {
@@ -78,6 +79,9 @@ TEST_F(WindowFrame, EveryActionIsInTheMenuBarAndNoShortcutIsSharedOrReserved) {
         EXPECT_TRUE(inMenus.contains(one)) << one->text().toStdString();
         EXPECT_TRUE(keys.isEmpty() || shortcuts.insert(keys).second) << keys.toStdString();
         EXPECT_FALSE(keys.contains(u"Ctrl+Alt")) << keys.toStdString();
+    }
+    for (const RowKeys::Spec& row : RowKeys::specs()) {
+        EXPECT_TRUE(row.command == RowCommand::PasteLines || !shortcuts.contains(QLatin1String(row.usual))) << row.name;
     }
     EXPECT_EQ(action(ActionId::OpenFiles).shortcut(), QKeySequence(QKeySequence::Open));
 }

@@ -32,18 +32,18 @@ protected:
 
 TEST_F(DraftModelTest, showsEveryFieldOfEveryVersion) {
     show("MetadataRequest", 12);
-    EXPECT_EQ(modelText(model), "Request header | v2 |  | 4 | 13\n"
-                                "  RequestApiKey | 3~Metadata | int16 | 4 | 2\n"
-                                "  RequestApiVersion | 12 | int16 | 6 | 2\n"
-                                "  CorrelationId | 7 | int32 | 8 | 4\n"
-                                "  ClientId | me | nullable string | 12 | 4\n"
-                                "  tagged fields | none | tagged fields | 16 | 1\n"
-                                "Body | MetadataRequest v12 |  | 17 | 4\n"
-                                "  Topics | 0 elements~no topics | compact nullable array | 17 | 1\n"
-                                "  AllowAutoTopicCreation | true | bool · 4+ | 18 | 1\n"
-                                "  IncludeClusterAuthorizedOperations | false | not in v12 |  | \n"
-                                "  IncludeTopicAuthorizedOperations | false | bool · 8+ | 19 | 1\n"
-                                "  tagged fields | none | tagged fields | 20 | 1\n");
+    EXPECT_EQ(modelText(model), "Request header | v2 |  | 4 | 13 | \n"
+                                "  RequestApiKey | 3~Metadata | int16 | 4 | 2 | \n"
+                                "  RequestApiVersion | 12 | int16 | 6 | 2 | \n"
+                                "  CorrelationId | 7 | int32 | 8 | 4 | \n"
+                                "  ClientId | me | nullable string | 12 | 4 | \n"
+                                "  tagged fields | none | tagged fields | 16 | 1 | \n"
+                                "Body | MetadataRequest v12 |  | 17 | 4 | \n"
+                                "  Topics | 0 elements~no topics | compact nullable array | 17 | 1 | \n"
+                                "  AllowAutoTopicCreation | true | bool · 4+ | 18 | 1 | \n"
+                                "  IncludeClusterAuthorizedOperations | false | not in v12 |  |  | \n"
+                                "  IncludeTopicAuthorizedOperations | false | bool · 8+ | 19 | 1 | \n"
+                                "  tagged fields | none | tagged fields | 20 | 1 | \n");
 }
 
 TEST_F(DraftModelTest, theEditedDraftIsWhatIsSent) {

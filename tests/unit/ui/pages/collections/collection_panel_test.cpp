@@ -235,7 +235,7 @@ TEST_F(CollectionPanelTest, WhatComesFromElsewhereIsNotSavedIntoTheFile) {
     const std::string before = textOf("1-brokers.request");
     composed = opened->request.clone();
     composed->target = "controller";
-    panel.forgetFile();
+    panel.setLink(std::make_shared<CollectionLink>());
     QString suffix;
     QTimer::singleShot(0, &panel, [&suffix] {
         if (auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget())) {

@@ -1,4 +1,4 @@
-#include "ui/pages/compose/response_headline.h"
+#include "ui/pages/parts/response_headline.h"
 
 #include "core/exchange/exchange_info.h"
 #include "core/schema/api_keys.h"
@@ -48,6 +48,19 @@ QString sharedPartitionError(const SchemaRegistry& registry, const SendResult& r
     return isRefusedCommit ? HeadlineWording::tr("Not committed: %1").arg(text) : text;
 }
 
+// Empty unless the request names many partitions and all succeeded. Their list would push the table out of sight.
+QString manyPartitionsText(const Exchange& exchange, const MessageEntities& asked, const MessageEntities& returned) {
+    constexpr std::size_t kMaxListedPartitions = 2;
+    const std::size_t count = returned.partitions.size();
+    if (!exchange.errors.isEmpty() || !returned.isComplete || count <= kMaxListedPartitions ||
+        count != asked.partitions.size()) {
+        return {};
+    }
+    const QString topics = returned.topics.size() == 1 ? QString::fromStdString(returned.topics.front())
+                                                       : HeadlineWording::tr("%1 topics").arg(returned.topics.size());
+    return HeadlineWording::tr("%1 partitions of %2").arg(count).arg(topics);
+}
+
 }  // namespace
 
 QString responseHeadline(const SchemaRegistry& registry, const SendResult& result, const EntityNames& names) {
@@ -60,10 +73,13 @@ QString responseHeadline(const SchemaRegistry& registry, const SendResult& resul
     }
     QString info =
         QString::fromStdString(exchangeInfoOfTrees(registry, exchange, result.request, result.response)).simplified();
-    const auto asked =
-        messageEntities(result.request != nullptr ? bodyOf(result.request) : NodeRef(), topicLookup(names)).topics;
-    if (asked.size() == 1 && asked == entities.topics) {
-        info.replace(QString::fromStdString("; " + asked.front() + '-'), HeadlineWording::tr("; partition "));
+    const MessageEntities asked =
+        messageEntities(result.request != nullptr ? bodyOf(result.request) : NodeRef(), topicLookup(names));
+    if (QString many = manyPartitionsText(exchange, asked, entities); !many.isEmpty()) {
+        return many;
+    }
+    if (asked.topics.size() == 1 && asked.topics == entities.topics) {
+        info.replace(QString::fromStdString("; " + asked.topics.front() + '-'), HeadlineWording::tr("; partition "));
     }
     return info.isEmpty() ? outcomeText(registry, exchange) : info;
 }

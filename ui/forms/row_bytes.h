@@ -1,0 +1,32 @@
+#pragma once
+
+#include "core/value/node_ref.h"
+#include "ui/widgets/shaped_texts.h"
+
+#include <QList>
+#include <QPainter>
+#include <QString>
+
+namespace brokerscope {
+
+struct Palette;
+
+// The bytes beside a row of a form.
+
+inline constexpr int kMaxRowBytes = 16;
+
+struct RowByte {
+    QString digits;  // "**" for a secret
+    int tint = 0;
+    bool isPrefix = false;
+};
+
+// The first bytes of `node`, a node of `frame`: at most one more than kMaxRowBytes. An expanded row has only its
+// prefix, since its children show the rest.
+QList<RowByte> rowBytes(const std::shared_ptr<const ValueTree>& frame, const NodeRef& node, bool isExpanded,
+                        bool showsSecrets);
+int rowBytesWidth(int count);  // in pixels, with room for an ellipsis
+void paintRowBytes(QPainter& painter, const QRect& cell, const Palette& palette, const QList<RowByte>& bytes,
+                   Qt::TextElideMode elide, ShapedTexts& texts);
+
+}  // namespace brokerscope

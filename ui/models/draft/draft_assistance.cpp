@@ -1,0 +1,113 @@
+#include "ui/models/draft/draft_assistance.h"
+
+#include "core/schema/detail/struct_rules.h"
+#include "core/schema/field_meaning.h"
+#include "core/text/readable_value.h"
+#include "core/value/detail/draft_elements.h"
+#include "core/value/detail/element_key.h"
+#include "ui/models/draft/draft_rows.h"
+
+#include <map>
+
+namespace brokerscope {
+
+namespace {
+
+// The name of an entity or of a list of knownNames(); empty: none.
+std::string completionList(const DraftModel& model, const QModelIndex& index) {
+    const DraftRow& row = model.row(index);
+    const DraftRow& owner = row.kind == RowKind::Element ? *row.parent->parent : *row.parent;
+    const auto& rules = ruleOfStruct(*owner.structure).completions;
+    const auto rule = rules.find(row.field->jsonName);
+    if (rule == rules.end()) {
+        const std::string entity(fieldEntity(*row.field));
+        return entity == "topicId" ? "topicName" : entity;
+    }
+    const auto& [selector, lists] = rule->second;
+    std::string selected;
+    for (NodeRef at = model.node(index); at.isValid() && !selector.empty() && selected.empty(); at = at.parent()) {
+        if (const auto field = at.kind() == NodeKind::Struct ? at.findField(selector) : std::nullopt) {
+            selected = readableMeaning(*field, {.registry = &model.registry()});
+        }
+    }
+    const auto list = lists.find(selected);
+    return list != lists.end() ? list->second : std::string();
+}
+
+}  // namespace
+
+QStringList fieldCompletions(const DraftModel& model, const QModelIndex& field) {
+    const FieldSpec* spec = model.row(field).field;
+    if (spec == nullptr) {
+        return {};
+    }
+    const std::string list = completionList(model, field);
+    QStringList names = model.offers().of(QString::fromStdString(list));
+    for (const std::string& name : knownNames(list)) {
+        names.append(QString::fromStdString(name));
+    }
+    if (spec->meaning != nullptr && spec->meaning->enumeration != nullptr) {
+        for (const EnumTable::Value& entry : spec->meaning->enumeration->values) {
+            if (const auto* text = std::get_if<std::string>(&entry.value)) {
+                names.append(QString::fromStdString(*text));
+            }
+        }
+    }
+    return names;
+}
+
+NodeRef topicOfPartitions(const DraftModel& model, const QModelIndex& array) {
+    if (!model.takesElements(array) || !listsPartitions(*model.row(array).field)) {
+        return {};
+    }
+    for (const NodeRef& key : elementKey(model.node(array).parent())) {
+        if (fieldEntity(*key.field()->spec).starts_with("topic")) {
+            return key;
+        }
+    }
+    return {};
+}
+
+bool setPartitions(DraftModel& model, const QModelIndex& array, const std::vector<std::int32_t>& partitions) {
+    const DraftRow& row = model.row(array);
+    const DraftValue* stored = model.storedValue(row);
+    const DraftArray* existing = stored != nullptr ? arrayIn(*stored) : nullptr;
+    std::map<std::int64_t, const DraftValue*> byPartition;
+    for (std::size_t i = 0; existing != nullptr && i < existing->elements.size(); ++i) {
+        byPartition.emplace(partitionOfElement(existing->elements[i]), &existing->elements[i]);
+    }
+    std::vector<DraftValue> elements = nextElements(*row.field, existing, partitions.size());
+    for (std::size_t i = 0; i < partitions.size(); ++i) {
+        if (const auto found = byPartition.find(partitions[i]); found != byPartition.end()) {
+            elements[i] = cloneValue(*found->second);
+        }
+        setPartitionOfElement(elements[i], partitions[i]);
+    }
+    return model.setElements(array, std::move(elements));
+}
+
+bool canApplyToNeighbours(const DraftModel& model, const QModelIndex& field) {
+    const DraftRow& row = model.row(field);
+    if (row.kind != RowKind::Field || row.parent->kind != RowKind::Element) {
+        return false;
+    }
+    const bool mayBeSecret = row.field->meaning != nullptr && !row.field->meaning->secrets.empty();
+    return row.parent->parent->children.size() > 1 && !mayBeSecret && !isKeyField(*row.parent->structure, *row.field);
+}
+
+bool applyToNeighbours(DraftModel& model, const QModelIndex& field) {
+    if (!canApplyToNeighbours(model, field)) {
+        return false;
+    }
+    const DraftRow& row = model.row(field);
+    std::vector<DraftValue> elements;
+    for (const auto& element : row.parent->parent->children) {
+        elements.push_back(cloneValue(*model.storedValue(*element)));
+        if (DraftStruct* structure = structIn(elements.back())) {
+            structure->fields[row.field->index] = cloneValue(*model.storedValue(row));
+        }
+    }
+    return model.setElements(field.parent().parent(), std::move(elements));
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,175 @@
+#include "ui/pages/compose/compose_panes.h"
+
+#include "ui/hexview/hex_view.h"
+#include "ui/inspector/bytes_pane.h"
+#include "ui/inspector/inspector.h"
+#include "ui/inspector/message_navigator.h"
+#include "ui/models/base/field_texts.h"
+#include "ui/models/base/value_format.h"
+#include "ui/pages/compose/request_pane.h"
+#include "ui/pages/compose/response_panel.h"
+#include "ui/style/metrics.h"
+#include "ui/widgets/kept_sizes.h"
+#include "ui/widgets/maximize_button.h"
+#include "ui/widgets/segmented_control.h"
+#include "ui/widgets/title_bar.h"
+
+#include "ui/style/icons.h"
+#include "ui/widgets/font_follower.h"
+#include <QApplication>
+#include <QGridLayout>
+#include <QTimer>
+
+namespace brokerscope {
+
+namespace {
+
+constexpr int kRequestShare = 5'300;
+constexpr int kResponseShare = 4'700;
+
+QGridLayout* makePaneGrid() {
+    auto* pane = new QFrame;
+    pane->setFrameShape(QFrame::StyledPanel);
+    pane->setAutoFillBackground(true);
+    pane->setBackgroundRole(QPalette::Base);
+    auto* grid = new QGridLayout(pane);
+    grid->setContentsMargins(1, 1, 1, 1);
+    grid->setSpacing(0);
+    return grid;
+}
+
+}  // namespace
+
+ComposePanes::ComposePanes(RequestPane& request, ResponsePanel& response, const EntityNames& names, QWidget* parent)
+    : QSplitter(Qt::Vertical, parent)
+    , m_request(request)
+    , m_response(response)
+    , m_names(names)
+    , m_side(new SegmentedControl({tr("Request"), tr("Response")}))
+    , m_title(new TitleBar({}, TitleBar::Height::Header))
+    , m_bytes(new QStackedWidget)
+    , m_explanations(new QStackedWidget)
+    , m_record(new QPushButton(tr("Open this record in Topics"))) {
+    auto* messages = new QSplitter(Qt::Horizontal, this);
+    auto* details = new QSplitter(Qt::Horizontal, this);
+    messages->addWidget(&request);
+    messages->addWidget(&response);
+    QWidget* explanation = makeExplanation();
+    details->addWidget(makeBytes());
+    details->addWidget(explanation);
+    for (QSplitter* splitter : {messages, details, static_cast<QSplitter*>(this)}) {
+        splitter->setChildrenCollapsible(false);
+        splitter->setHandleWidth(Metrics::Spacing / 2);
+    }
+    messages->setSizes({kRequestShare, kResponseShare});
+    details->setSizes({kRequestShare, kResponseShare});
+    setStretchFactor(0, 1);
+    setStretchFactor(1, 0);
+    keepSizes(*messages, "compose/sides");
+    keepSizes(*details, "compose/details");
+    keepSizes(*this, "compose/rows");
+    followSides();
+    const auto fitHexRows = [this, details] {
+        const int wanted = details->sizeHint().height();
+        setSizes({height() - handleWidth() - wanted, wanted});
+    };
+    followFont(*this, [this, fitHexRows] {
+        if (isVisible()) {
+            QTimer::singleShot(0, this, fitHexRows);
+        }
+    });
+}
+
+QWidget* ComposePanes::makeBytes() {
+    QGridLayout* grid = makePaneGrid();
+    m_side->setAccessibleName(tr("Bytes of"));
+    m_side->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Ignored);
+    m_title->addBefore(m_side);
+    m_title->addAfter(new MaximizeButton(*grid->parentWidget()));
+    m_bytes->addWidget(&m_request.bytesBox());
+    m_bytes->addWidget(&m_response.inspector().bytesPane());
+    grid->addWidget(m_title, 0, 0);
+    grid->addWidget(m_bytes, 1, 0);
+    return grid->parentWidget();
+}
+
+QWidget* ComposePanes::makeExplanation() {
+    QGridLayout* grid = makePaneGrid();
+    m_explanations->addWidget(m_request.bytes().takeExplanation());
+    m_explanations->addWidget(m_response.inspector().bytesPane().takeExplanation());
+    m_explanations->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_record->setFlat(true);
+    m_record->setIcon(icon(QStringLiteral("topics"), IconRole::Accent));
+    grid->addWidget(m_explanations, 0, 0);
+    grid->addWidget(new MaximizeButton(*grid->parentWidget()), 0, 1, Qt::AlignTop);
+    grid->addWidget(m_record, 1, 0, Qt::AlignLeft);
+    connect(m_record, &QPushButton::clicked, this, [this] {
+        const NodeRef offset = selectedOffset();
+        if (const auto entry = partitionEntry(offset.parent(), topicLookup(m_names))) {
+            Q_EMIT recordRequested(QString::fromStdString(entry->topic), entry->partition, offset.node().integer);
+        }
+    });
+    return grid->parentWidget();
+}
+
+void ComposePanes::followSides() {
+    const auto follow = [this](Side side, const SelectionLink& link, const MessageNavigator& navigator) {
+        connect(&link, &SelectionLink::selectionChanged, this, [this, side](const LinkedSelection& selection) {
+            if (!selection.isEmpty()) {
+                showSide(side);
+            }
+            updateDetails();
+        });
+        connect(&navigator, &MessageNavigator::bytesWanted, this, [this, side] { showSide(side); });
+        connect(&navigator.bytes(), &BytesPane::bufferShown, this, &ComposePanes::updateDetails);
+    };
+    follow(Request, m_request.link(), m_request.navigator());
+    follow(Response, *m_response.inspector().link(), m_response.inspector().navigator());
+    connect(&m_request, &RequestPane::bytesEdited, this, [this] { showSide(Request); });
+    connect(m_side, &SegmentedControl::currentIndexChanged, this, &ComposePanes::updateDetails);
+    connect(qApp, &QApplication::focusChanged, this, [this](const QWidget* /*before*/, const QWidget* focused) {
+        if (m_request.isAncestorOf(focused)) {
+            showSide(Request);
+        } else if (m_response.isAncestorOf(focused)) {
+            showSide(Response);
+        }
+    });
+    updateDetails();
+}
+
+ComposePanes::Side ComposePanes::side() const {
+    return static_cast<Side>(m_side->currentIndex());
+}
+
+void ComposePanes::showSide(Side side) {
+    m_side->setCurrentIndex(side);
+}
+
+BytesPane& ComposePanes::bytes() const {
+    return side() == Request ? m_request.bytes() : m_response.inspector().bytesPane();
+}
+
+void ComposePanes::updateDetails() {
+    const bool hasResponse = m_response.inspector().document() != nullptr;
+    m_side->setItemEnabled(Response, hasResponse);
+    if (!hasResponse) {
+        showSide(Request);
+    }
+    m_bytes->setCurrentIndex(side());
+    m_explanations->setCurrentIndex(side());
+    const auto tree = bytes().tree();
+    m_title->setFacts(tree != nullptr ? countText(tree->bytes->size(), tr("byte"), tr("bytes")) : QString());
+    m_record->setVisible(selectedOffset().isValid());
+}
+
+NodeRef ComposePanes::selectedOffset() const {
+    const Inspector& inspector = m_response.inspector();
+    const NodeRef node = side() == Response ? inspector.document()->nodeOf(inspector.link()->selection()) : NodeRef();
+    if (!node.isValid() || node.kind() != NodeKind::Scalar || node.field() == nullptr) {
+        return {};
+    }
+    const bool isOffset = node.field()->spec->name.ends_with("Offset") && node.node().integer >= 0;
+    return isOffset && partitionEntry(node.parent(), {}) ? node : NodeRef();
+}
+
+}  // namespace brokerscope

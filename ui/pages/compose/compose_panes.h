@@ -1,0 +1,52 @@
+#pragma once
+
+#include "core/exchange/detail/message_entities.h"
+#include "ui/models/base/entity_names.h"
+
+#include <QPushButton>
+#include <QSplitter>
+#include <QStackedWidget>
+
+namespace brokerscope {
+
+class BytesPane;
+class RequestPane;
+class ResponsePanel;
+class SegmentedControl;
+class TitleBar;
+
+// The four panes of Compose: request and response, and below them the bytes and the explanation of whichever has the
+// focus. GUI thread. `names` must outlive it.
+class ComposePanes : public QSplitter {
+    Q_OBJECT
+
+public:
+    enum Side : std::uint8_t { Request, Response };
+
+    ComposePanes(RequestPane& request, ResponsePanel& response, const EntityNames& names, QWidget* parent);
+
+    Side side() const;
+    void showSide(Side side);
+    BytesPane& bytes() const;
+
+Q_SIGNALS:
+    void recordRequested(const QString& topic, int partition, qint64 offset);
+
+private:
+    QWidget* makeBytes();
+    QWidget* makeExplanation();
+    void followSides();
+    void updateDetails();
+    NodeRef selectedOffset() const;  // in a partition of the response; invalid: something else is selected
+
+    RequestPane& m_request;
+    ResponsePanel& m_response;
+    const EntityNames& m_names;
+    SegmentedControl* m_side;
+    TitleBar* m_title;
+    QStackedWidget* m_bytes;
+    QStackedWidget* m_explanations;
+    QPushButton* m_record;
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,103 @@
+#include "ui/pages/compose/exchange_opener.h"
+
+#include "ui/models/base/pool_work.h"
+#include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/tab_controller.h"
+#include "ui/pages/parts/exchange_texts.h"
+#include "ui/widgets/message_bar.h"
+
+namespace brokerscope {
+namespace {
+
+ComposedRequest requestOfExchange(const Exchange& exchange, const OpenedRequest& opened, const std::string& target) {
+    ComposedRequest request;
+    request.apiKey = exchange.apiKey.value_or(-1);
+    request.target = target.empty() ? "auto" : target;
+    request.delivery = exchange.annotation != nullptr ? exchange.annotation->delivery : Delivery();
+    if (opened.drafts) {
+        request.version = opened.tree->layouts.back()->version;
+        request.header = std::move(opened.drafts->header);
+        request.body = std::move(opened.drafts->body);
+    } else {
+        request.raw = *opened.tree->bytes;
+    }
+    return request;
+}
+
+}  // namespace
+
+ExchangeOpener::ExchangeOpener(ComposePage& page, ReadingContext context)
+    : QObject(&page), m_page(page), m_context(std::move(context)) {
+    connect(&page.tabs(), &TabController::currentChanged, this, [this] { m_opening = nullptr; });
+}
+
+void ExchangeOpener::openExchange(const std::shared_ptr<const Exchange>& exchange) {
+    openFrame(exchange, {}, [this, exchange](const OpenedRequest& /*opened*/) {
+        m_page.showPlaceholder(tr("Request loaded from %1. Edit it or send it again.").arg(wallTimeText(*exchange)));
+        if (exchange->isRequestMasked) {
+            m_page.messages().showMessage(StatusKind::Warning, tr("Secrets in this request are masked with *."),
+                                          tr("Enter them, or turn on Show secrets in Traffic and reopen the request."));
+        }
+    });
+}
+
+void ExchangeOpener::openPausedExchange(const std::shared_ptr<const Exchange>& exchange) {
+    openFrame(exchange, {}, [this](const OpenedRequest& /*opened*/) {
+        m_page.showPlaceholder(
+            tr("Edit the paused request and click Forward edited. Its response appears in Traffic."));
+    });
+}
+
+void ExchangeOpener::restoreExchange(const std::shared_ptr<const Exchange>& exchange, bool isMasked) {
+    // Only here: the target of somebody's recording is of another cluster.
+    const std::string target = exchange->annotation != nullptr ? exchange->annotation->target : std::string();
+    openFrame(exchange, target, [this, exchange, isMasked](const OpenedRequest& opened) {
+        const BrokerInfo broker{exchange->brokerId, exchange->broker, std::nullopt, false};
+        m_page.tab().addResponse({exchange, opened.tree, opened.response, broker, {}, {}});
+        m_page.showResponse();
+        if (isMasked) {
+            m_page.messages().showMessage(
+                StatusKind::Warning, tr("The history does not store secrets. They are masked with * in this request."),
+                tr("Enter them again before sending."));
+        }
+    });
+}
+
+void ExchangeOpener::sendAgain(const std::shared_ptr<const Exchange>& exchange, bool toItsBroker) {
+    const std::string target = toItsBroker && exchange->brokerId >= 0 ? std::to_string(exchange->brokerId) : "";
+    openFrame(exchange, target, [this, exchange](const OpenedRequest& /*opened*/) {
+        if (exchange->isRequestMasked || exchange->saslMechanism) {
+            m_page.report(
+                tr("The request was not sent: its secrets are masked or belong to another login. To resend secrets "
+                   "from this session, turn on Show secrets in Traffic."));
+        } else {
+            m_page.sendForOtherPage();
+        }
+    });
+}
+
+void ExchangeOpener::openFrame(const std::shared_ptr<const Exchange>& exchange, const std::string& target,
+                               std::function<void(const OpenedRequest& opened)> then) {
+    if (!exchange->request) {
+        m_page.report(rebuiltText(*exchange).isEmpty() ? tr("This exchange has a response but no request.")
+                                                       : tr("The log has no body for this request."));
+        return;
+    }
+    m_opening = exchange;
+    whenDone(openRequest(m_context, exchange), this,
+             [this, exchange, target, then = std::move(then)](const OpenedRequest& opened) {
+                 if (m_opening != exchange) {
+                     return;  // something else has been chosen meanwhile
+                 }
+                 m_page.openComposed(requestOfExchange(*exchange, opened, target), {});
+                 then(opened);
+                 if (const QString rebuilt = rebuiltText(*exchange); !rebuilt.isEmpty()) {
+                     m_page.messages().showMessage(
+                         StatusKind::Info, tr("This exchange was %1.").arg(rebuilt),
+                         tr("Logs omit records and may redact values. Check the request before sending."));
+                 }
+                 Q_EMIT m_page.exchangeOpened();
+             });
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,328 @@
+#include "ui/pages/compose/tab_controller.h"
+
+#include "core/schema/api_keys.h"
+#include "core/schema/detail/struct_rules.h"
+#include "core/text/detail/cell_text.h"
+#include "core/topology/node_values.h"
+#include "core/value/json_writer.h"
+#include "ui/forms/draft_form.h"
+#include "ui/inspector/inspector.h"
+#include "ui/pages/collections/collection_panel.h"
+#include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/delivery_bar.h"
+#include "ui/pages/compose/request_pane.h"
+#include "ui/pages/compose/request_tools.h"
+#include "ui/pages/compose/response_panel.h"
+#include "ui/pages/compose/target_box.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QScopedValueRollback>
+#include <QTreeView>
+
+namespace brokerscope {
+
+namespace {
+
+constexpr qsizetype kMaxClosedTabs = 30;
+
+// The first name in a request: its group, topic or resource.
+std::string requestSubject(const NodeRef& node, const CellText& text) {
+    if (!node.isValid() || node.isNull()) {
+        return {};
+    }
+    if (node.kind() == NodeKind::String || node.kind() == NodeKind::Uuid) {
+        const bool isUnset = std::ranges::all_of(node.content(), [](std::uint8_t byte) { return byte == 0; });
+        const NodeRef owner = node.parent();
+        const bool isKey =
+            owner.elementIndex() >= 0 && isKeyField(*owner.field()->spec->structure, *node.field()->spec);
+        const bool isName = isKey || node.elementIndex() >= 0 || !fieldEntity(*node.field()->spec).empty();
+        return isName && !isUnset ? text.value(node) : std::string();
+    }
+    const std::size_t count = node.kind() == NodeKind::Array ? 1 : node.childCount();
+    std::string subject;
+    for (std::size_t i = 0; i < count && subject.empty(); ++i) {
+        subject = requestSubject(node.child(i), text);
+    }
+    return subject;
+}
+
+}  // namespace
+
+TabController::TabController(ComposePage& page)
+    : QObject(&page)
+    , m_page(page)
+    , m_bar(new RequestTabBar(page.draft().registry(), &page))
+    , m_store(page.draft().registry(), [this] { return collect(); }) {
+    connect(m_bar, &RequestTabBar::selected, this, &TabController::select);
+    connect(m_bar, &RequestTabBar::closeRequested, this, &TabController::close);
+    connect(m_bar, &RequestTabBar::newRequested, this, &TabController::addNew);
+    connect(m_bar, &RequestTabBar::moved, &m_store, &TabStore::noteChange);
+    connect(&m_store, &TabStore::loaded, this, &TabController::restore);
+    connect(&m_store, &TabStore::failed, this,
+            [this](const QString& message) { m_page.messages().showMessage(StatusKind::Warning, message); });
+    connect(&page.draft(), &DraftModel::draftChanged, this, &TabController::followEdit);
+    connect(&page.request(), &RequestPane::bytesEdited, this, &TabController::keepCurrent);
+    connect(&page.target(), &QComboBox::currentTextChanged, this, &TabController::keepCurrent);
+}
+
+SharedTab TabController::makeTab(ComposedRequest request) const {
+    if (const ApiInfo* api = m_page.draft().registry().api(request.apiKey); api == nullptr || api->request.isEmpty()) {
+        request.apiKey = api_key::kMetadata;  // raw bytes need some form to return to
+    }
+    auto tab = std::make_shared<RequestTab>();
+    tab->apiKey = request.apiKey;
+    tab->version = request.version;
+    tab->stored.isExample = !request.body;
+    tab->stored.isPreview = true;
+    tab->stored.request = std::make_shared<const ComposedRequest>(std::move(request));
+    return tab;
+}
+
+SharedTab TabController::exampleTab(int apiKey, int version) const {
+    ComposedRequest request;
+    request.apiKey = static_cast<std::int16_t>(apiKey);
+    request.version = static_cast<std::int16_t>(version >= 0 ? version : m_page.newestVersion(apiKey));
+    return makeTab(std::move(request));
+}
+
+void TabController::open(const SharedTab& tab, SharedTab replaced) {
+    capture();
+    if (replaced == nullptr) {
+        replaced = m_bar->latest([this](const RequestTab& other) {
+            return other.isReusable() && (!other.isBlank || &other == m_current.get());
+        });
+    }
+    if (replaced == nullptr) {
+        add(tab);
+        return;
+    }
+    tab->isBlank = replaced->isBlank;
+    m_bar->insert(m_bar->tabs().indexOf(replaced), tab);
+    select(tab);
+    discard(replaced);
+    if (replaced->isReusable() && replaced->stored.isExample) {
+        m_closed.removeOne(replaced);
+    }
+}
+
+void TabController::add(const SharedTab& tab) {
+    m_bar->insert(m_bar->tabs().indexOf(m_current) + 1, tab);
+    select(tab);
+}
+
+void TabController::showApi(int apiKey, int version) {
+    capture();
+    const auto matches = [=](const RequestTab& tab) {
+        return tab.apiKey == apiKey && (version < 0 || tab.version == version) && tab.standsForApi();
+    };
+    const SharedTab found = m_bar->latest(matches);
+    if (found != nullptr && (found == m_current || !m_current->isBlank)) {
+        select(found);
+    } else {
+        open(exampleTab(apiKey, version));
+    }
+}
+
+void TabController::select(SharedTab tab) {
+    if (tab == m_current) {
+        return;
+    }
+    capture();
+    m_closed.removeOne(tab);
+    m_current = std::move(tab);
+    {
+        const QScopedValueRollback loading(m_isLoading, true);
+        const StoredTab& stored = m_current->stored;
+        m_page.messages().clear();
+        m_page.collection().setLink(m_current->link);
+        m_page.target().setValue(QString::fromStdString(stored.request->target));
+        m_page.tools().delivery().showDelivery(stored.request->delivery, stored.timeout);
+        loadDraft(*m_current);
+        Q_EMIT currentChanged();
+    }
+    followEdit();
+    m_bar->setCurrent(m_current);
+}
+
+void TabController::loadDraft(RequestTab& tab) {
+    DraftModel& model = m_page.draft();
+    if (tab.draft != nullptr) {
+        model.setContent(tab.draft);
+        tab.formView.restore(*m_page.request().form().view());
+        return;
+    }
+    const auto request = tab.stored.request;
+    if (!model.registry().request(tab.apiKey, tab.version, {{}, true})) {
+        tab.version = m_page.newestVersion(tab.apiKey);  // raw bytes may name any
+    }
+    tab.isFromExample = tab.stored.isExample;
+    ValueDraft header =
+        request->header ? request->header->clone() : ValueDraft::fromDefaults(*model.registry().spec("RequestHeader"));
+    ValueDraft body =
+        request->body && !tab.isFromExample ? request->body->clone() : m_page.example(tab.apiKey, tab.version);
+    tab.draft = model.makeContent(std::move(header), std::move(body), tab.version);
+    model.setContent(tab.draft);
+    if (request->raw) {
+        m_page.request().editFrame(*request->raw);
+    }
+}
+
+void TabController::capture() {
+    if (m_current == nullptr) {
+        return;
+    }
+    const DraftModel& draft = m_page.draft();
+    const DeliveryBar& delivery = m_page.tools().delivery();
+    StoredTab& stored = m_current->stored;
+    stored.request = std::make_shared<const ComposedRequest>(
+        ComposedRequest{.apiKey = static_cast<std::int16_t>(m_current->apiKey),
+                        .version = static_cast<std::int16_t>(draft.version()),
+                        .target = m_page.target().value().toStdString(),
+                        .header = draft.writtenHeader().clone(),
+                        .body = draft.body().clone(),
+                        .raw = draft.editedBytes() != nullptr ? std::optional(*draft.editedBytes()) : std::nullopt,
+                        .delivery = delivery.delivery()});
+    stored.timeout = delivery.timeout();
+    stored.isExample = m_page.isUntouched();
+    m_current->formView = TreeViewState::of(*m_page.request().form().view(), StableNameRole);
+    m_current->responseView = static_cast<int>(m_page.response().inspector().view());
+    if (auto& step = m_current->step) {
+        const std::string body = formFingerprint();
+        step->hasUnsentEdits = (body != step->openedBody && body != step->sentBody) || !draft.invalidFields().isEmpty();
+    }
+}
+
+// With the start of the header, whose fields can make it another request.
+std::string TabController::formFingerprint() const {
+    constexpr std::size_t kApiAndVersionEnd = 8;
+    const auto frame = m_page.request().tree();
+    if (frame == nullptr) {
+        return {};
+    }
+    const std::string_view bytes = asText(*frame->bytes);
+    return m_page.isEditingBytes() ? std::string(bytes)
+                                   : std::string(bytes.substr(0, kApiAndVersionEnd)) + toJson(bodyOf(frame));
+}
+
+void TabController::followEdit() {
+    if (m_isLoading || m_current == nullptr) {
+        return;
+    }
+    const DraftModel& draft = m_page.draft();
+    m_current->version = draft.version();
+    const auto frame = m_page.isEditingBytes() ? nullptr : draft.preview();
+    m_current->stored.subject =
+        requestSubject(frame != nullptr ? bodyOf(frame) : NodeRef(), {&draft.registry(), topicLookup(m_page.names())});
+    if (draft.canUndo() && !m_page.isEditingBytes()) {
+        keepCurrent();
+    } else {
+        m_bar->updateTitles();
+        m_store.noteChange();
+    }
+}
+
+void TabController::keepCurrent() {
+    if (!m_isLoading && m_current != nullptr) {
+        m_current->stored.isPreview = false;
+        m_current->isBlank = false;
+        m_bar->updateTitles();
+        m_store.noteChange();
+    }
+}
+
+void TabController::step(int by) {
+    const QList<SharedTab>& tabs = m_bar->tabs();
+    select(tabs[(tabs.indexOf(m_current) + by + tabs.size()) % tabs.size()]);
+}
+
+void TabController::addNew() {
+    keepCurrent();
+    add(exampleTab(m_current->apiKey, -1));
+    m_current->isBlank = true;
+    m_page.focusFilter();
+}
+
+void TabController::duplicate() {
+    keepCurrent();
+    capture();
+    const InvalidFields invalid = m_page.draft().invalidFields();
+    const SharedTab copy = makeTab(m_current->stored.request->clone());
+    copy->stored = m_current->stored;
+    copy->responseView = m_current->responseView;
+    add(copy);
+    m_page.draft().setInvalidFields(invalid);
+}
+
+void TabController::close(SharedTab tab) {
+    const QList<SharedTab>& tabs = m_bar->tabs();
+    if (!tabs.contains(tab)) {
+        return;
+    }
+    if (tabs.size() == 1) {
+        add(exampleTab(tab->apiKey, -1));
+    } else if (tab == m_current) {
+        select(m_bar->latest([&tab](const RequestTab& other) { return &other != tab.get(); }));
+    }
+    discard(tab);
+}
+
+void TabController::closeOthers() {
+    for (const SharedTab& tab : QList(m_bar->tabs())) {
+        if (tab != m_current) {
+            discard(tab);
+        }
+    }
+}
+
+void TabController::discard(const SharedTab& tab) {
+    m_bar->remove(tab);
+    m_closed.append(tab);
+    if (m_closed.size() > kMaxClosedTabs) {
+        // Browsing the history must not push out a tab with work in it.
+        const auto unedited = std::ranges::find_if(m_closed, &RequestTab::isReusable);
+        m_closed.erase(unedited != m_closed.end() ? unedited : m_closed.begin());
+    }
+    m_store.noteChange();
+}
+
+void TabController::reopen() {
+    if (!m_closed.isEmpty()) {
+        add(m_closed.takeLast());
+    }
+}
+
+StoredTabs TabController::collect() {
+    capture();
+    StoredTabs all;
+    for (const SharedTab& tab : m_bar->tabs()) {
+        if (!tab->isStorable()) {
+            continue;
+        }
+        if (tab == m_current) {
+            all.current = all.tabs.size();
+        }
+        all.tabs.push_back(tab->stored);
+    }
+    return all;
+}
+
+void TabController::restore(const StoredTabs& stored) {
+    // The user may have been quicker than the disk.
+    const SharedTab initial = m_current->lastUse == 1 && m_current->isReusable() ? m_current : nullptr;
+    SharedTab last;
+    for (std::size_t i = 0; i < stored.tabs.size(); ++i) {
+        const SharedTab tab = makeTab(stored.tabs[i].request->clone());
+        tab->stored = stored.tabs[i];
+        m_bar->insert(static_cast<qsizetype>(i), tab);
+        if (i <= stored.current) {
+            last = tab;
+        }
+    }
+    if (initial != nullptr && last != nullptr) {
+        select(last);
+        m_bar->remove(initial);
+    }
+    m_bar->updateTitles();
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,40 @@
+#pragma once
+
+#include "core/collections/detail/tab_file.h"
+
+#include <QObject>
+#include <QThreadPool>
+#include <QTimer>
+
+#include <functional>
+
+namespace brokerscope {
+
+// Reads and writes the TabFile in the background, soon after each change. GUI thread. The registry must outlive it.
+class TabStore : public QObject {
+    Q_OBJECT
+
+public:
+    TabStore(const SchemaRegistry& registry, std::function<StoredTabs()> collect);
+
+    void open(const QString& dataFolder);  // loaded() follows; nothing is written before
+    void noteChange();
+    void flush();  // the changes are in the file once this object is destroyed
+
+Q_SIGNALS:
+    void loaded(const brokerscope::StoredTabs& tabs);
+    void failed(const QString& message);
+
+private:
+    void save();
+
+    const SchemaRegistry& m_registry;
+    std::function<StoredTabs()> m_collect;
+    QString m_lockPath;
+    std::shared_ptr<TabFile> m_file;  // null: not loaded yet
+    QTimer m_delay;
+    bool m_hasFailed = false;  // of the writer's thread, to report a failure once
+    QThreadPool m_writer;      // one thread, to write in order; the last member, since it waits
+};
+
+}  // namespace brokerscope
