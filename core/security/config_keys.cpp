@@ -15,6 +15,8 @@ constexpr auto kConfigKeys = std::to_array<ConfigKey>({
     {"client.id"},
     {"isolation.level"},
     {"metadata.max.age.ms"},
+    {"partitioner"},
+    {"partitioner.class"},
     {"security.protocol"},
     {"ssl.truststore.location", kPathKey, "ssl.ca.location"},
     {"ssl.truststore.certificates", kTextKey, "ssl.ca.pem"},

@@ -3,6 +3,7 @@
 
 import base64
 import collections
+import random
 import signal
 import struct
 import subprocess
@@ -28,6 +29,7 @@ class Leader(FakeCluster):
         self.log, self.init_errors, self.errors, self.sequences = [], [], [], {}
         self.topics["t"] = [Partition(batches=self.log)]
         self.max_bytes = 1 << 20
+        self.throttle_ms = 0
 
     def InitProducerId(self, request):
         return {"errorCode": self.init_errors.pop(0)} if self.init_errors else {"producerId": self.count("InitProducerId")}
@@ -38,16 +40,16 @@ class Leader(FakeCluster):
             error = self.append(base64.b64decode(request.body["topicData"][0]["partitionData"][0]["records"])) or error
         if error == CLOSE:
             raise ConnectionAbortedError
-        return {"responses": [{"name": "t", "partitionResponses": [{"errorCode": error}]}]}
+        return {"responses": [{"name": "t", "partitionResponses": [{"errorCode": error}]}], "throttleTimeMs": self.throttle_ms}
 
     def append(self, batch):
         producer, _, first, count = struct.unpack_from(">qhii", batch, 43)
-        last = self.sequences.get(producer, range(0))
+        latest = self.sequences.setdefault(producer, collections.deque(maxlen=5))
         if len(batch) > self.max_bytes:
             return TOO_LARGE
-        if producer >= 0 and first != last.stop:
-            return 0 if last == range(first, first + count) else OUT_OF_ORDER
-        self.sequences[producer] = range(first, first + count)
+        if producer >= 0 and latest and first != latest[-1].stop:
+            return 0 if range(first, first + count) in latest else OUT_OF_ORDER
+        latest.append(range(first, first + count))
         self.log += [struct.pack(">q", len(self.log)) + batch[8:]] + [b""] * (count - 1)
         return 0
 
@@ -200,6 +202,44 @@ class Produce(unittest.TestCase):
         ):
             self.assertEqual(self.produce(errors=errors).stderr, "wrote 40 records to t\n")
             self.assertEqual(self.written(), LINES)
+
+    def produce_many_batches(self, errors, status=0):
+        lines = [f"{n:010000}" for n in range(500)]
+        self.broker.log.clear()
+        self.broker.errors = errors
+        with tempfile.TemporaryFile("w+") as file:
+            print(*lines, sep="\n", file=file)
+            file.seek(0)
+            result = subprocess.run(self.command, stdin=file, capture_output=True, text=True, timeout=120, check=False)
+        self.assertEqual(result.returncode, status, result.stderr)
+        return result.stderr
+
+    def test_batches_in_flight_behind_a_failure_are_written_once_and_in_order(self):
+        for seed in range(3):
+            errors = random.Random(seed).choices([0, 0, 0, NOT_LEADER, TIMED_OUT, CLOSE, CORRUPT], k=10)
+            self.assertEqual(self.produce_many_batches(errors), "wrote 500 records to t\n", seed)
+            self.assertEqual([line.lstrip("0") or "0" for line in self.written()], [str(n) for n in range(500)], seed)
+
+    def test_batches_behind_a_rejected_one_are_not_written(self):
+        messages = self.produce_many_batches([0, 0, 0, INVALID_RECORD], status=1)
+        self.assertIn(f"wrote {len(self.broker.log)} records", messages)
+        self.assertNotIn("may have been", messages)
+
+    def test_a_throttling_broker_is_reported_and_gets_no_request_meanwhile(self):
+        self.broker.throttle_ms = 3_600_000
+        with subprocess.Popen(
+            self.command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
+        ) as process:
+            print("x" * 400_000, "y" * 400_000, sep="\n", file=process.stdin, flush=True)
+            self.assertIn("throttled by broker 1", process.stderr.readline())
+            process.send_signal(signal.SIGINT)
+            self.assertIn("wrote 1 record to t;", process.stderr.read())
+        self.assertEqual(self.broker.count("Produce"), 1)
+
+    def test_another_partitioner_in_the_configuration_is_a_warning(self):
+        setting = ("-X", "partitioner=consistent_random")
+        self.assertIn("pass --partitioner crc32", self.produce(*setting).stderr)
+        self.assertNotIn("warning", self.produce(*setting, "--partitioner", "librdkafka").stderr)
 
     def test_each_possible_duplicate_is_reported(self):
         self.assert_duplicate_reported("acks=1", "--acks", "1")

@@ -87,6 +87,30 @@ Result<std::chrono::milliseconds> metadataMaxAge(const CommandContext& context) 
     return std::chrono::milliseconds(ms);
 }
 
+void warnOfOtherPartitioner(const CommandContext& context, const ProduceArguments& arguments) {
+    // By the start of librdkafka's names, which may end in _random.
+    constexpr auto kConfigured = std::to_array<std::pair<std::string_view, Partitioner>>(
+        {{"consistent", Partitioner::Librdkafka},
+         {"murmur2", Partitioner::Java},
+         {"fnv1a", Partitioner::Sarama},
+         {"org.apache.kafka.clients.producer.internals.DefaultPartitioner", Partitioner::Java}});
+    for (const char* key : {"partitioner", "partitioner.class"}) {
+        const std::string value = context.clientConfig ? context.clientConfig->text(key) : std::string();
+        const auto known =
+            std::ranges::find_if(kConfigured, [&value](const auto& row) { return value.starts_with(row.first); });
+        const bool isKnown = known != kConfigured.end();
+        if (value.empty() || (isKnown && known->second == produceOptions(arguments, {}).partitioner)) {
+            continue;
+        }
+        const std::string advice = isKnown ? fmt::format("; pass --partitioner {} to match it",
+                                                         kPartitioners.at(static_cast<std::size_t>(known->second)).hash)
+                                           : "";
+        context.fail(kDone,
+                     fmt::format("warning: the configuration has {}={}, but keys are placed by --partitioner {}{}", key,
+                                 escapedName(value), arguments.partitioner, advice));
+    }
+}
+
 std::string missingPartition(const std::string& topic, std::int32_t partition, std::size_t count) {
     return fmt::format("topic {} has no partition {} (partition count: {})", escapedName(topic), partition, count);
 }
@@ -182,6 +206,7 @@ int produceToTopic(const CommandContext& context, const ProduceArguments& argume
     ProduceReport report(context, topic->name, options.acks);
     TopicProducer producer(cluster.workbench(), *topic, options,
                            [&report](const ProducedBatch& batch) { report.add(batch); });
+    producer.setThrottleHandler(std::bind_front(&ProduceReport::addThrottle, &report));
     interruption.defer();
     const int inputStatus = produceLines(context, arguments, *topic, options, producer, report);
     producer.flush();
@@ -214,6 +239,9 @@ int runProduce(const CommandContext& context, const ProduceArguments& arguments)
     const std::string change = "produce writes records to " + escapedName(target.topic);
     if (context.connection.readOnly) {
         return context.fail(kUsageError, change + ": refused in read-only mode");
+    }
+    if (!target.partition && !arguments.keepsPartitions) {
+        warnOfOtherPartitioner(context, arguments);
     }
     if (!mayChangeCluster(context, change)) {
         return kUsageError;

@@ -69,6 +69,15 @@ void ProduceReport::add(const ProducedBatch& batch) {
     }
 }
 
+void ProduceReport::addThrottle(std::int32_t broker, std::chrono::milliseconds time) {
+    constexpr std::chrono::seconds kMessageInterval{10};
+    if (m_nextThrottleMessage.hasExpired()) {
+        m_nextThrottleMessage.setRemainingTime(kMessageInterval);
+        m_context.remark(fmt::format("throttled by broker {} for {} ms: a quota such as producer_byte_rate is exceeded",
+                                     broker, time.count()));
+    }
+}
+
 void ProduceReport::printJson(const ProducedBatch& batch) const {
     std::string line;
     {

@@ -2,6 +2,7 @@
 
 #include "app/cli/support/command_context.h"
 #include "core/workbench/topics/topic_producer.h"
+#include <QDeadlineTimer>
 
 namespace brokerscope {
 
@@ -12,6 +13,7 @@ public:
     ProduceReport(const CommandContext& context, std::string topic, std::int16_t acks);
 
     void add(const ProducedBatch& batch);
+    void addThrottle(std::int32_t broker, std::chrono::milliseconds time);
     // This line and those behind it were not accepted.
     void stopBefore(std::uint64_t line) { m_firstUnreadLine = line; }
     // Prints the summary, with --quiet only if something is missing. Returns the exit status.
@@ -28,6 +30,7 @@ private:
     std::uint64_t m_notWritten = 0;
     std::optional<std::uint64_t> m_firstUnreadLine;
     int m_status = kDone;
+    QDeadlineTimer m_nextThrottleMessage;
 };
 
 }  // namespace brokerscope

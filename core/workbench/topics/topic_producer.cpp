@@ -32,6 +32,10 @@ std::int32_t TopicProducer::partitionCount() const {
     return m_sender->partitionCount();
 }
 
+void TopicProducer::setThrottleHandler(ThrottleHandler handler) {
+    m_sender->setThrottleHandler(std::move(handler));
+}
+
 bool TopicProducer::hasPartition(std::int32_t partition) {
     if (partition >= partitionCount()) {
         m_sender->refreshMetadata(kMaxMetadataWait);

@@ -64,6 +64,10 @@ public:
     // As flush(), but returns as soon as `hasInput` is true: for a caller that waits for its next record.
     bool flushUntil(const std::function<bool()>& hasInput);
 
+    // It is called for each response with a throttle time, during which that broker gets no request.
+    using ThrottleHandler = std::function<void(std::int32_t broker, std::chrono::milliseconds time)>;
+    void setThrottleHandler(ThrottleHandler handler);
+
     std::int32_t partitionCount() const;
     // Requests the metadata again before it returns false.
     bool hasPartition(std::int32_t partition);

@@ -19,6 +19,7 @@ from slow_link import KAFKA_2_8, ROUND_TRIP_SECONDS, SlowLink, in_background
 NAME = "bench-remote"
 GROUPS = 200
 MANY_BROKERS = 12
+PRODUCED_LINES = 50_000
 TEAM_LOGIN = "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.username=team\nsasl.password=team\n"
 
 
@@ -82,6 +83,23 @@ def describe_seconds(link, brokers):
     return time.monotonic() - began
 
 
+def measure_produce(link):
+    topic = {"name": "upload", "numPartitions": 1, "replicationFactor": 1}
+    bscope("-b", link.address, "send", "CreateTopics", "--yes", "--body", json.dumps({"topics": [topic]}))
+    with tempfile.TemporaryFile("w+") as lines:
+        lines.writelines(f"{number:01000}\n" for number in range(PRODUCED_LINES))
+
+        def seconds(arguments):
+            lines.seek(0)
+            began = time.monotonic()
+            subprocess.run(arguments, stdin=lines, check=True)
+            return time.monotonic() - began
+
+        ours = command("-b", link.address, "produce", "upload", "--yes", "--quiet")
+        ratio = statistics.median(seconds(["kcat", "-b", link.address, "-P", "-t", "upload"]) / seconds(ours) for _ in range(3))
+    print(f"produce to one partition: {ratio:.2f} of kcat's rate")
+
+
 def measure_commands(link):
     measure_list(link, "groups list --lag")
     link.max_versions = KAFKA_2_8
@@ -90,6 +108,7 @@ def measure_commands(link):
     ratio = statistics.median(describe_seconds(link, MANY_BROKERS) / describe_seconds(link, 1) for _ in range(3))
     print(f"groups describe, {MANY_BROKERS} brokers against one: {ratio:.2f} times as long")
     measure_findings(link)
+    measure_produce(link)
 
 
 def measure_windows(program, link, team_link, log):

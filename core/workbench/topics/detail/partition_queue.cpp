@@ -74,6 +74,18 @@ std::size_t PartitionQueue::add(NewRecord&& record, std::uint64_t line) {
 }
 
 void PartitionQueue::release() {
+    if (!m_followers.empty()) {
+        Follower& next = m_followers.front();
+        m_records = std::move(next.records);
+        m_lines = std::move(next.lines);
+        m_releasedBytes = next.bytes;
+        m_followerBytes -= next.bytes;
+        m_uncertainCount = next.uncertainCause.empty() ? 0 : m_records.size();
+        m_uncertainCause = next.uncertainCause;
+        m_uncertainProducerId = next.producerId;
+        m_followers.erase(m_followers.begin());
+        return;
+    }
     m_records.swap(m_addedRecords);
     m_lines.swap(m_addedLines);
     m_releasedBytes = std::exchange(m_addedBytes, 0);
@@ -107,6 +119,10 @@ ProduceStep PartitionQueue::complete(ProducedBatch& result, bool wasSent) {
         m_uncertainCount = std::max(m_uncertainCount, m_batchCount);
         m_uncertainCause = cause;
     }
+    // It may have overtaken the batch before it, on another connection.
+    if (std::exchange(m_wasFollower, false) && cause == kOutOfOrderSequence && mayRetry()) {
+        return ProduceStep::Resend;
+    }
     if (remedy == ProduceRemedy::Split && m_batchCount > 1) {
         m_maxBatchBytes = m_batchBytes / 2;
         return ProduceStep::Resend;
@@ -116,7 +132,7 @@ ProduceStep PartitionQueue::complete(ProducedBatch& result, bool wasSent) {
         return ProduceStep::Retry;
     }
     if (remedy == ProduceRemedy::NewProducerId && isIdempotent && mayRetry()) {
-        // One batch is in flight at a time, so the gap is not ours.
+        // It was sent after all earlier batches were acknowledged, so the gap is not ours.
         m_followsLoss = m_followsLoss || (cause == kOutOfOrderSequence && m_identity.sequence.baseSequence > 0);
         return ProduceStep::RenewProducerId;
     }
@@ -165,6 +181,7 @@ void PartitionQueue::finish(ProducedBatch& result) {
     m_lines.erase(m_lines.begin(), m_lines.begin() + done);
     m_releasedBytes -= m_batchBytes - BatchHeader::kSize;
     if (!result.isWritten()) {
+        failFollowers(result);
         result.abandoned += m_addedRecords.size();
         m_addedRecords.clear();
         m_addedLines.clear();
@@ -183,6 +200,71 @@ void PartitionQueue::finish(ProducedBatch& result) {
     m_uncertainCount -= std::min(m_uncertainCount, m_batchCount);
     m_batchCount = 0;
     m_retryDeadline.reset();
+}
+
+std::size_t PartitionQueue::nextBatchBytes() const {
+    if (!isEmpty()) {
+        return m_releasedBytes;
+    }
+    return m_followers.empty() ? m_addedBytes : m_followers.front().bytes;
+}
+
+// A broker that does not know the producer yet accepts any sequence number, so the very first batch has no followers.
+bool PartitionQueue::mayAddFollower() const {
+    const bool isKnownToBroker = m_identity.isIdempotent() && m_identity.sequence.baseSequence > 0;
+    const bool isAllInFlight =
+        m_batchCount == m_records.size() && std::ranges::all_of(m_followers, &Follower::isInFlight);
+    return isKnownToBroker && isAllInFlight && !isRetrying() && m_addedBytes > 0 &&
+           m_addedBytes + BatchHeader::kSize <= m_maxBatchBytes;
+}
+
+ByteBuffer PartitionQueue::addFollower(CompressionType compression) {
+    BatchSequence sequence = m_identity.sequence;
+    std::int64_t first = sequence.baseSequence + std::ssize(m_records);
+    for (const Follower& follower : m_followers) {
+        first += std::ssize(follower.records);
+    }
+    sequence.baseSequence = static_cast<std::int32_t>(first % BatchHeader::kSequences);
+    m_followerBytes += m_addedBytes;
+    m_followers.push_back({std::exchange(m_addedRecords, {}), std::exchange(m_addedLines, {}),
+                           std::exchange(m_addedBytes, 0), sequence.producerId});
+    return sequencedBatch(m_followers.back().records, compression, sequence);
+}
+
+bool PartitionQueue::promoteFollower() {
+    m_wasFollower = !m_followers.empty() && m_followers.front().isInFlight;
+    if (m_wasFollower) {
+        release();
+        chooseBatch();
+    }
+    return m_wasFollower;
+}
+
+void PartitionQueue::settleFollower(const ProducedBatch& result, bool wasSent) {
+    Follower& follower = *std::ranges::find_if(m_followers, &Follower::isInFlight);
+    follower.isInFlight = false;
+    const ProduceErrorRule rule = produceErrorRule(result, wasSent);
+    if (result.isWritten() || rule.remedy == ProduceRemedy::Accept) {
+        follower.uncertainCause = "an acknowledgement behind a failed batch";
+    } else if (rule.mayBeAppended) {
+        follower.uncertainCause = rule.name;
+    }
+}
+
+// The failed batch is reported together with every record up to the last that may be in the log.
+void PartitionQueue::failFollowers(ProducedBatch& result) {
+    for (const Follower& follower : std::exchange(m_followers, {})) {
+        result.abandoned += follower.records.size();
+        if (follower.uncertainCause.empty()) {
+            continue;
+        }
+        result.count += std::exchange(result.abandoned, 0);
+        result.lastLine = follower.lines.back();
+        if (result.uncertainty.empty()) {
+            result.uncertainty = "an attempt got " + follower.uncertainCause;
+        }
+    }
+    m_followerBytes = 0;
 }
 
 }  // namespace brokerscope

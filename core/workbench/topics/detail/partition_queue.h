@@ -13,8 +13,9 @@ enum class ProduceStep : std::uint8_t {
     RenewProducerId  // setIdentity(), then retry
 };
 
-// The unacknowledged records of one partition, and what follows each attempt to write them. One batch is in flight at a
-// time, so a retry has the sequence numbers of the attempt before it, and the broker drops it if it has both. No I/O.
+// The unacknowledged records of one partition, and what follows each attempt to write them. Only the first batch is
+// retried. Those that were sent behind it, its followers, keep their records and sequence numbers until it is their
+// turn, so the broker drops what it has twice. No I/O.
 class PartitionQueue {
 public:
     // A batch is retried for `retryTimeout` from its first failure.
@@ -26,7 +27,7 @@ public:
     void release();                                     // only while it is empty
     bool isEmpty() const { return m_records.empty(); }  // of released records
     std::size_t addedBytes() const { return m_addedBytes; }
-    std::size_t bytes() const { return m_releasedBytes + m_addedBytes; }
+    std::size_t bytes() const { return m_releasedBytes + m_followerBytes + m_addedBytes; }
     bool isRetrying() const { return m_retryDeadline.has_value(); }
     void setIdentity(ProducerIdentity identity);
     void stopRetrying() { m_retryDeadline.emplace(0); }  // the present batch
@@ -36,7 +37,26 @@ public:
     // Takes the result of that attempt, or why none was made, and fills it in for Report. A failure empties the queue.
     ProduceStep complete(ProducedBatch& result, bool wasSent);
 
+    // While the first batch is in flight: whether the added records may follow it, and their batch.
+    bool mayAddFollower() const;
+    ByteBuffer addFollower(CompressionType compression);
+    // After the first batch is written, its follower in flight becomes the first. False: there is none.
+    bool promoteFollower();
+    // Before complete() with a failure: the result of each follower in flight, in order. They are sent again later.
+    void settleFollower(const ProducedBatch& result, bool wasSent);
+    std::size_t nextBatchBytes() const;  // an upper bound for batch()
+
 private:
+    struct Follower {
+        std::vector<NewRecord> records;
+        std::vector<std::uint64_t> lines;
+        std::size_t bytes = 0;
+        std::int64_t producerId = -1;
+        bool isInFlight = true;
+        std::string uncertainCause = {};  // empty: it is not in the log
+    };
+
+    void failFollowers(ProducedBatch& result);
     void chooseBatch();
     bool mayRetry();
     void finish(ProducedBatch& result);
@@ -58,6 +78,9 @@ private:
     std::string m_uncertainCause;
     std::int64_t m_uncertainProducerId = -1;
     bool m_followsLoss = false;
+    std::vector<Follower> m_followers;
+    std::size_t m_followerBytes = 0;
+    bool m_wasFollower = false;  // the attempt in flight
 };
 
 }  // namespace brokerscope

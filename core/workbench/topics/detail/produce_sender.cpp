@@ -4,6 +4,7 @@
 #include "core/topology/detail/cluster_identity.h"
 #include "core/workbench/detail/write_outcome.h"
 
+#include "core/records/batch_header.h"
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -12,6 +13,13 @@ namespace {
 // The default max.request.size of Kafka's producer, which hosted services also accept.
 constexpr std::size_t kMaxProduceRequestBytes = 1'048'576;
 constexpr std::int16_t kMessageTooLarge = 10;
+// A broker remembers five batches of a producer in each partition.
+constexpr std::size_t kMaxProducesInFlight = 5;
+// Requests behind a throttled one may time out, so their number starts at one and grows by this.
+constexpr std::size_t kInFlightGrowth = 2;
+constexpr std::size_t kMinPipelinedBytes = 262'144;
+// Before this version the broker delays the response itself (KIP-219).
+constexpr std::int16_t kFirstClientThrottledProduce = 6;
 
 bool mayFailOver(Workbench& workbench) {
     const auto& cluster = workbench.settings().identity;
@@ -84,13 +92,12 @@ void ProduceSender::poll() {
 
 void ProduceSender::abandon(const Error& reason) {
     takeResponses();
-    for (Request& request : std::exchange(m_requests, {})) {
-        request.result.cancel();
-        if (!mayHaveBeenSent(request.result)) {
-            for (const std::int32_t index : request.partitions) {
-                m_partitions[index].state = State::Ready;
-            }
+    for (auto& [id, broker] : m_brokers) {
+        for (Request& request : broker.requests) {
+            giveUp(request, reason);
+            request.isFinal = true;
         }
+        completeEnded(broker);
     }
     for (std::int32_t index = 0; index < partitionCount(); ++index) {
         Partition& partition = m_partitions[index];
@@ -101,7 +108,7 @@ void ProduceSender::abandon(const Error& reason) {
             partition.queue->release();
         }
         partition.queue->stopRetrying();
-        complete({.partition = index, .failure = reason}, partition.state == State::InFlight);
+        complete({.partition = index, .failure = reason}, false);
     }
 }
 
@@ -157,84 +164,193 @@ void ProduceSender::takeRefresh() {
     m_mayHaveReady = true;
 }
 
+// A request that has ended is still there only if a failure is being handled.
+bool ProduceSender::Broker::hasRoom() const {
+    return !throttle && requests.size() < maxRequests && std::ranges::none_of(requests, &Request::hasEnded);
+}
+
 void ProduceSender::takeResponses() {
-    for (Request& request : std::exchange(m_requests, {})) {
-        if (request.result.isFinished()) {
-            takeResponse(request);
-        } else {
-            m_requests.push_back(std::move(request));
+    for (auto& [id, broker] : m_brokers) {
+        for (Request& request : broker.requests) {
+            if (!request.hasEnded && request.result.isFinished()) {
+                readResponse(id, request);
+            }
+        }
+        completeEnded(broker);
+        if (broker.throttle && broker.throttle->hasExpired()) {
+            broker.throttle.reset();
+            m_mayHaveReady = true;
         }
     }
 }
 
-void ProduceSender::takeResponse(const Request& request) {
+void ProduceSender::readResponse(std::int32_t brokerId, Request& request) {
     const Result<SendResult> sent = request.result.result();
-    const bool isFinal = !sent && !mayFailOver(m_workbench);
-    const bool wasSent = sent.has_value() || mayHaveBeenSent(request.result);
+    request.hasEnded = true;
+    request.isFinal = !sent && !mayFailOver(m_workbench);
+    request.wasSent = sent.has_value() || mayHaveBeenSent(request.result);
+    for (const ProducedBatch& result : produceResults(sent, request.partitions)) {
+        request.batches.emplace(result.partition, result);
+    }
+    Broker& broker = m_brokers[brokerId];
+    if (!sent || sent->exchange->failure) {
+        broker.maxRequests = 1;
+        return;
+    }
+    const std::chrono::milliseconds throttle(sent->exchange->throttleMs.value_or(0));
+    if (throttle.count() <= 0) {
+        broker.maxRequests = std::min(broker.maxRequests + kInFlightGrowth, kMaxProducesInFlight);
+        return;
+    }
+    broker.maxRequests = 1;
+    if (sent->exchange->apiVersion >= kFirstClientThrottledProduce) {
+        broker.throttle.emplace(throttle);
+    }
+    if (m_onThrottle) {
+        m_onThrottle(brokerId, throttle);
+    }
+}
+
+void ProduceSender::giveUp(Request& request, const Error& reason) {
+    if (std::exchange(request.hasEnded, true)) {
+        return;
+    }
+    request.result.cancel();
+    request.wasSent = mayHaveBeenSent(request.result);
+    for (const std::int32_t partition : request.partitions) {
+        request.batches.emplace(partition, ProducedBatch{.partition = partition, .failure = reason});
+    }
+}
+
+// What follows a failed batch depends on the results of those behind it, so it waits for them.
+void ProduceSender::completeEnded(Broker& broker) {
+    while (!broker.requests.empty() && broker.requests.front().hasEnded) {
+        bool hasFailure = false;
+        const Error* timeout = nullptr;
+        for (const auto& [partition, result] : broker.requests.front().batches) {
+            hasFailure = hasFailure || !result.isWritten();
+            if (result.failure && result.failure->id == MessageId::TimedOut) {
+                timeout = &*result.failure;
+            }
+        }
+        if (timeout != nullptr) {
+            for (Request& later : broker.requests) {
+                giveUp(later, *timeout);
+            }
+        }
+        if (hasFailure && !std::ranges::all_of(broker.requests, &Request::hasEnded)) {
+            return;
+        }
+        completeFirst(broker);
+    }
+}
+
+void ProduceSender::completeFirst(Broker& broker) {
+    Request request = std::move(broker.requests.front());
+    broker.requests.pop_front();
     std::optional<ProducerIdentity> renewed;
-    for (ProducedBatch& result : produceResults(sent, request.partitions)) {
-        PartitionQueue& queue = *m_partitions[result.partition].queue;
-        if (isFinal) {
+    for (auto& [partition, result] : request.batches) {
+        PartitionQueue& queue = *m_partitions[partition].queue;
+        if (request.isFinal) {
             queue.stopRetrying();
         }
-        if (complete(std::move(result), wasSent) == ProduceStep::RenewProducerId) {
+        for (Request& later : broker.requests) {
+            if (!result.isWritten() && later.batches.contains(partition)) {
+                queue.settleFollower(later.batches.extract(partition).mapped(), later.wasSent);
+            }
+        }
+        if (complete(std::move(result), request.wasSent) == ProduceStep::RenewProducerId) {
             if (!renewed) {
                 renewed = requestProducerId(m_workbench, m_options);
             }
             queue.setIdentity(*renewed);
         }
+        if (queue.promoteFollower()) {
+            m_partitions[partition].state = State::InFlight;
+        }
     }
+}
+
+std::size_t ProduceSender::sendableBytes(std::int32_t partition) const {
+    const Partition& one = m_partitions[partition];
+    if (!one.queue) {
+        return 0;
+    }
+    if (one.state == State::InFlight && one.sentTo == one.leader && one.queue->mayAddFollower()) {
+        return one.queue->addedBytes();
+    }
+    return one.state == State::Ready ? one.queue->nextBatchBytes() : 0;
 }
 
 void ProduceSender::sendReady() {
     std::map<std::int32_t, std::vector<std::int32_t>> byLeader;
     for (std::int32_t index = 0; index < partitionCount(); ++index) {
         Partition& partition = m_partitions[index];
-        if (partition.state != State::Ready || !partition.queue || partition.queue->bytes() == 0) {
+        if (sendableBytes(index) == 0) {
             continue;
         }
-        if (std::ranges::count(m_requests, partition.leader, &Request::broker) > 0) {
+        if (partition.leader >= 0) {
+            byLeader[partition.leader].push_back(index);
             continue;
         }
         if (partition.queue->isEmpty()) {
             partition.queue->release();
         }
-        if (partition.leader >= 0) {
-            byLeader[partition.leader].push_back(index);
-        } else if (m_isTopicListed) {
+        if (m_isTopicListed) {
             refuse(index, error_code::kLeaderNotAvailable, "the partition has no leader");
         } else {
             refuse(index, error_code::kUnknownTopicOrPartition, "the metadata no longer lists the topic");
         }
     }
-    for (const auto& [broker, partitions] : byLeader) {
-        sendTo(broker, partitions);
+    for (auto& [broker, partitions] : byLeader) {
+        sendTo(broker, std::move(partitions));
     }
 }
 
-void ProduceSender::sendTo(std::int32_t broker, const std::vector<std::int32_t>& partitions) {
+void ProduceSender::sendTo(std::int32_t brokerId, std::vector<std::int32_t> partitions) {
+    Broker& broker = m_brokers[brokerId];
+    std::size_t waiting = 0;
+    for (const std::int32_t index : partitions) {
+        waiting += sendableBytes(index);
+    }
+    if (!broker.requests.empty() && waiting < kMinPipelinedBytes) {
+        return;
+    }
+    std::ranges::rotate(partitions, std::ranges::lower_bound(partitions, broker.nextPartition));
     std::vector<PartitionBatch> batches;
     std::size_t requestBytes = 0;
     const auto send = [&] {
         std::vector<std::int32_t> indexes;
         std::ranges::transform(batches, std::back_inserter(indexes), &PartitionBatch::partition);
-        m_requests.push_back({broker, std::move(indexes),
-                              sendProduce(m_workbench, m_options, m_topic, broker, std::exchange(batches, {}))});
+        const int ahead = static_cast<int>(broker.requests.size());
+        broker.requests.push_back({std::move(indexes), sendProduce(m_workbench, m_options, m_topic, brokerId,
+                                                                   std::exchange(batches, {}), ahead)});
         requestBytes = 0;
     };
     for (const std::int32_t index : partitions) {
-        ByteBuffer bytes = m_partitions[index].queue->batch(m_options.compression);
+        if (!batches.empty() && requestBytes + sendableBytes(index) + BatchHeader::kSize > kMaxProduceRequestBytes) {
+            send();
+        }
+        if (!broker.hasRoom()) {
+            broker.nextPartition = index;
+            return;
+        }
+        Partition& partition = m_partitions[index];
+        PartitionQueue& queue = *partition.queue;
+        if (queue.isEmpty()) {
+            queue.release();
+        }
+        ByteBuffer bytes = partition.state == State::InFlight ? queue.addFollower(m_options.compression)
+                                                              : queue.batch(m_options.compression);
         // The broker would close the connection without a response, and drop the batches behind this one too.
         if (bytes.size() > m_maxBatchBytes) {
             refuse(index, kMessageTooLarge, fmt::format("max.message.bytes is {}", m_maxBatchBytes));
             continue;
         }
-        if (!batches.empty() && requestBytes + bytes.size() > kMaxProduceRequestBytes) {
-            send();
-        }
         requestBytes += bytes.size();
         batches.push_back({index, std::move(bytes)});
-        m_partitions[index].state = State::InFlight;
+        partition.state = State::InFlight;
+        partition.sentTo = brokerId;
     }
     if (!batches.empty()) {
         send();

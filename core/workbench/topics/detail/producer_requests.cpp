@@ -105,7 +105,7 @@ std::optional<std::size_t> requestMaxMessageBytes(Workbench& workbench, const Pr
 }
 
 QFuture<Result<SendResult>> sendProduce(Workbench& workbench, const ProduceOptions& options, const std::string& topic,
-                                        std::int32_t broker, std::vector<PartitionBatch> batches) {
+                                        std::int32_t broker, std::vector<PartitionBatch> batches, int requestsAhead) {
     std::string body =
         fmt::format(R"({{"acks":{},"timeoutMs":{},"topicData":[{{"name":{}}}]}})", options.acks,
                     std::min<std::int64_t>(workbench.settings().timeout.count(), INT32_MAX), topicAsJson(topic));
@@ -123,6 +123,8 @@ QFuture<Result<SendResult>> sendProduce(Workbench& workbench, const ProduceOptio
     request.apiKey = api_key::kProduce;
     request.target.kind = TargetKind::Broker;
     request.target.brokerId = broker;
+    request.timeout = std::chrono::milliseconds(
+        std::min<std::int64_t>(workbench.settings().timeout.count() * (requestsAhead + 1), INT32_MAX));
     request.body = JsonBody{std::move(body), std::move(addBatches)};
     return workbench.send(std::move(request));
 }

@@ -26,9 +26,10 @@ ProducerIdentity requestProducerId(Workbench& workbench, const ProduceOptions& o
 std::optional<std::size_t> requestMaxMessageBytes(Workbench& workbench, const ProduceOptions& options,
                                                   const std::string& topic);
 
-// One request with all the batches, which are of different partitions.
+// One request with all the batches, which are of different partitions. A broker serves the requests of a connection in
+// turn, so each one ahead adds a timeout.
 QFuture<Result<SendResult>> sendProduce(Workbench& workbench, const ProduceOptions& options, const std::string& topic,
-                                        std::int32_t broker, std::vector<PartitionBatch> batches);
+                                        std::int32_t broker, std::vector<PartitionBatch> batches, int requestsAhead);
 // For each partition of that request: the offset, the error or the failure of this attempt alone.
 std::vector<ProducedBatch> produceResults(const Result<SendResult>& sent, const std::vector<std::int32_t>& partitions);
 
