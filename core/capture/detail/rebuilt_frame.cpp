@@ -9,12 +9,15 @@
 #include "core/schema/error_codes.h"
 #include "core/value/json_reader_scalars.h"
 
+#include "core/schema/field_meaning.h"
 #include <algorithm>
 #include <bit>
 #include <utility>
 
 namespace brokerscope {
 namespace {
+
+constexpr std::array<std::string_view, 4> kLogPlaceholders{"REDACTED", "[hidden]", "[redacted]", "(redacted)"};
 
 std::optional<std::int64_t> loggedInteger(const JsonValue& value) {
     if (const auto* word = value.as<std::string>()) {
@@ -147,10 +150,17 @@ private:
             }
             return std::make_unique<DraftStruct>(std::move(*draft));
         }
-        if (const auto* text = value.as<std::string>(); text != nullptr && *text == "REDACTED") {
+        if (const auto* text = value.as<std::string>();
+            text != nullptr && std::ranges::count(kLogPlaceholders, *text) > 0) {
             m_isRedacted = true;
         }
-        return loggedScalar(field.type, value);
+        auto scalar = loggedScalar(field.type, value);
+        // Secret bytes are logged as empty.
+        const auto* bytes = scalar ? std::get_if<ByteBuffer>(&*scalar) : nullptr;
+        if (bytes != nullptr && bytes->empty() && field.meaning != nullptr && !field.meaning->secrets.empty()) {
+            m_isRedacted = true;
+        }
+        return scalar;
     }
 
     // Logs have "MemoryRecords(size=78, …)", the size alone, or an empty string whatever the size.

@@ -5,7 +5,9 @@
 #include "core/capture/wire_size.h"
 #include "tests/support/recording_bytes.h"
 
+#include <fstream>
 #include <gmock/gmock.h>
+#include <sstream>
 
 namespace brokerscope {
 namespace {
@@ -71,6 +73,17 @@ TEST(ProtocolLogReading, QuotedHeadersAndBinaryFilesAreNoProtocolLogs) {
 TEST(ProtocolLogReading, DeepNestingIsRefused) {
     EXPECT_TRUE(parseJavaText(std::string(30, '[') + std::string(30, ']')));
     EXPECT_FALSE(parseJavaText(std::string(100'000, '[') + std::string(100'000, ']')));
+}
+
+TEST(ProtocolLogReading, APlaceholderOrAnEmptiedSecretCountsAsMasked) {
+    std::ostringstream text;
+    text << std::ifstream(BROKERSCOPE_SOURCE_DIR "/tests/logs/protocol/redacted.log").rdbuf();
+    ProtocolLogs logs(SchemaRegistry::embedded(), {});
+    logs.addFile("redacted.log", logSource(text.str()));
+    while (logs.readMore()) {
+    }
+    EXPECT_EQ(
+        std::ranges::count_if(logs.take().exchanges, [](const auto& one) { return one.exchange.isRequestMasked; }), 2);
 }
 
 }  // namespace
