@@ -94,7 +94,8 @@ class Reports(WithKafka):
             self.assertEqual(objects(self.behind(f"api:Fetch => {action}", "fetch-session"))[0]["verdict"], verdict)
 
     def test_what_cannot_be_removed_is_named(self):
-        result = self.behind("api:DeleteTopics => error TOPIC_DELETION_DISABLED", "gzip")
+        result = self.behind("api:DeleteTopics => error TOPIC_DELETION_DISABLED", "gzip", "zstd")
+        self.assertEqual([one["verdict"] for one in objects(result)], ["same", "notRun"])
         (leftover,) = objects(result)[0]["leftovers"]
         self.assertRegex(result.stderr, f"not removed: {leftover} .*TOPIC_DELETION_DISABLED")
         self.assertFalse(self.lacks(["topics"], leftover.removeprefix("topic ")))

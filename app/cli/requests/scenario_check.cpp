@@ -115,6 +115,9 @@ public:
                 print(result);
             }
             status = std::max({status, outputOf(result).status, save(result)});
+            if (!result.leftovers.empty()) {
+                status = std::max<int>(status, kDataError);
+            }
         }
         printSummary(running->stopReason());
         return status;

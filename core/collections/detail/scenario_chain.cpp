@@ -6,11 +6,14 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 namespace brokerscope {
 namespace {
+
+constexpr int kScenarioTimes = 5;
 
 using StepJson = nlohmann::ordered_json;
 using StepRole = ScenarioStep::Role;
@@ -151,6 +154,10 @@ private:
     void add(const StepJson& use, StepRole role) {
         StepJson step = withDefinition(use.at("do").get<std::string>(), use);
         step["own"] = "brokerscope-" + m_scenario.name + "-{{runId}}";
+        for (int number = 1; number <= kScenarioTimes; ++number) {
+            step["time" + std::to_string(number)] =
+                (m_start - std::chrono::seconds(kScenarioTimes + 1 - number)).count();
+        }
         if (step.contains("steps")) {
             addAll(withParameters(step).at("steps"), role);
         } else if (const auto layout = layoutOf(step)) {
@@ -203,6 +210,8 @@ private:
     }
 
     const Scenario& m_scenario;
+    std::chrono::milliseconds m_start =
+        std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::system_clock::now().time_since_epoch());
     const ScenarioTarget& m_target;
     ScenarioChain m_written;
     std::vector<StepJson> m_cleanup;  // the latest first

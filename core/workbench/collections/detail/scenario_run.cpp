@@ -28,6 +28,24 @@ VersionRange commonVersions(const AllBrokerVersions& brokers, int apiKey, const 
     return common;
 }
 
+// Empty unless the cluster would refuse to delete the topics of all further scenarios too.
+std::string refusedDeletion(std::span<const CollectedOutcome> outcomes, const SchemaRegistry& registry) {
+    constexpr std::array<std::string_view, 4> kLastingRefusals{"TOPIC_DELETION_DISABLED", "TOPIC_AUTHORIZATION_FAILED",
+                                                               "CLUSTER_AUTHORIZATION_FAILED", "POLICY_VIOLATION"};
+    for (const CollectedOutcome& outcome : outcomes) {
+        if (!outcome.sent || outcome.sent->exchange->apiKey != api_key::kDeleteTopics) {
+            continue;
+        }
+        for (const ErrorFinding& finding : outcome.sent->exchange->errors.findings) {
+            const ErrorCodeInfo* error = registry.errorCode(finding.code);
+            if (error != nullptr && std::ranges::count(kLastingRefusals, error->name) > 0) {
+                return fmt::format("topics cannot be deleted ({}), so no more are created", error->name);
+            }
+        }
+    }
+    return {};
+}
+
 std::vector<std::string> leftoversOf(const ScenarioChain& written, std::span<const CollectedOutcome> outcomes,
                                      const VariableScope& variables) {
     std::set<std::string> existing;
@@ -122,6 +140,9 @@ ScenarioResult ScenarioRun::run(const Scenario& scenario) {
         result.verdict = ScenarioVerdict::NotRun;
         result.expected = scenario.rule;
         result.actual = m_stopReason;
+    }
+    if (m_stopReason.empty() && !result.leftovers.empty()) {
+        m_stopReason = refusedDeletion(outcomes, *m_target.context.registry);
     }
     return result;
 }

@@ -13,7 +13,8 @@ public:
     // Errors: ReadOnlyRefused; those of Workbench::brokerVersions(), and that of a broker that does not respond.
     static Result<ScenarioRun> prepare(Workbench& workbench, const SchemaRegistry& registry, const CancelToken& cancel);
 
-    // After a cancellation, or once a broker is unreachable, nothing is sent and the verdict is NotRun.
+    // After a cancellation, or once a broker is unreachable or has refused to delete a topic, nothing is sent and the
+    // verdict is NotRun.
     ScenarioResult run(const Scenario& scenario);
     const std::string& stopReason() const { return m_stopReason; }  // empty: it has not stopped
 
