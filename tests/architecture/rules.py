@@ -61,7 +61,7 @@ MAY_INCLUDE = {
 }
 # folder -> its sub-folders, lowest first: each may include those before it. "." stands for the files directly in the folder.
 SUBFOLDERS = {
-    "core/workbench": [".", "connecting", "tasks", "files", "topics", "state", "groups", "comparison", "collections", "recordings"],
+    "core/workbench": [".", "connecting", "tasks", "files", "topics", "state", "groups", "comparison", "preview", "collections", "recordings"],
     "ui/models": ["base", "message", "draft", "reference", "groups"],
     "ui/pages": ["parts", "cluster", "collections", "history", "request_tabs", "compose", "traffic", "proxy", "files", "reference", "groups", "topic_data",
                  "topic_state", "topics"],

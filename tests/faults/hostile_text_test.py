@@ -95,6 +95,7 @@ class HostileText(unittest.TestCase):
             ["send", "Metadata", "--body", '{"topics":null}', "--show", "request,response,hex"],
             ["send", "DescribeGroups", "--body", json.dumps({"groups": [HOSTILE]})],
             ["--client-id", HOSTILE, "send", "ListGroups"],
+            ["send", "DeleteGroups", "--dry-run", "--body", json.dumps({"groupsNames": [HOSTILE]})],
         ):
             self.expect_text(*at, *arguments)
         self.expect_text(*at, "fetch", "t", formats=["text"])

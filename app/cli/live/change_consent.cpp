@@ -1,6 +1,8 @@
 #include "app/cli/live/change_consent.h"
 
 #include "app/cli/live/cluster_options.h"
+#include "app/cli/output/preview_output.h"
+#include "core/exchange/frame_facts.h"
 #include "core/topology/own_versions.h"
 #include "core/workbench/mutation.h"
 #include "core/workbench/raw_request.h"
@@ -40,8 +42,10 @@ Result<std::optional<std::string>> ChangeConsent::changeAt(std::int16_t version)
 
 int ChangeConsent::check(const std::vector<std::int16_t>& versions) {
     std::optional<std::string> change = m_question.raw ? rawChange() : std::nullopt;
+    std::int16_t version = -1;
     for (std::size_t i = 0; i < versions.size() && !m_question.raw && !change; ++i) {
-        auto answer = changeAt(versions[i]);
+        version = versions[i];
+        auto answer = changeAt(version);
         if (!answer) {
             return m_context.fail(answer.error());
         }
@@ -54,8 +58,44 @@ int ChangeConsent::check(const std::vector<std::int16_t>& versions) {
     if (!change || m_given) {
         return kDone;
     }
+    if (m_context.streams.inIsTerminal && !m_context.connection.yes) {
+        if (m_source.workbench == nullptr) {
+            return kDone;
+        }
+        if (const auto preview = previewAt(version)) {
+            m_context.streams.err << writePreviewText(*preview);
+        }
+    }
     m_given = mayChangeCluster(m_context, *change);
     return m_given ? kDone : kUsageError;
+}
+
+Result<WritePreview> ChangeConsent::previewAt(std::int16_t version) const {
+    if (m_question.raw) {
+        return previewFrames(m_source, *m_question.raw);
+    }
+    return previewBody(m_source, m_question.apiKey, version, m_question.body);
+}
+
+int ChangeConsent::printDryRun(const std::vector<std::int16_t>& versions, bool isJson) const {
+    int status = kDone;
+    for (const std::int16_t version :
+         m_question.raw ? std::vector{frameFacts(*m_question.raw).apiVersion.value_or(-1)} : versions) {
+        const auto preview = previewAt(version);
+        if (!preview) {
+            return m_context.fail(preview.error());
+        }
+        if (isJson) {
+            m_context.line(writePreviewJson(*preview, m_question.apiKey, m_question.apiName, version));
+        } else {
+            m_context.line(m_question.apiName + " v" + std::to_string(version) + " (dry run, not sent)");
+            m_context.streams.out << writePreviewText(*preview);
+        }
+        if (!preview->problems.empty()) {
+            status = kDataError;
+        }
+    }
+    return status;
 }
 
 }  // namespace brokerscope

@@ -3,6 +3,7 @@
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/support/command_context.h"
 
+#include "core/workbench/preview/detail/write_preview.h"
 #include <optional>
 #include <string>
 #include <vector>
@@ -26,16 +27,22 @@ public:
 
     // 0: may be sent at these versions. 2: refused, by read-only mode too, or the body is no valid one; said on stderr.
     int check(const std::vector<std::int16_t>& versions);
+    // On a terminal the question comes with a preview, so check() leaves it open until this has been called.
+    void setSource(PreviewSource source) { m_source = std::move(source); }
+    // Prints the preview at each version instead, after setSource(). Returns the exit status.
+    int printDryRun(const std::vector<std::int16_t>& versions, bool isJson) const;
     bool isGiven() const { return m_given; }  // a change was found and allowed
 
 private:
     // A sentence about the change; nothing where there is none.
     Result<std::optional<std::string>> changeAt(std::int16_t version) const;
     std::optional<std::string> rawChange() const;
+    Result<WritePreview> previewAt(std::int16_t version) const;
 
     const CommandContext& m_context;
     const Workbench& m_workbench;
     ChangeQuestion m_question;
+    PreviewSource m_source;  // without a workbench until connected
     bool m_given = false;
 };
 

@@ -19,6 +19,8 @@ struct SendOptions {
     std::uint32_t pipeline = 1;  // unanswered ones at once
     std::string show = "response";
     std::string rows;  // empty: the innermost array
+    bool isDryRun = false;
+    std::string passwordFile;  // FILE or "-"; empty: none
 };
 
 // Versions to send: a wish as it was written.

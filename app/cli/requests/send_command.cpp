@@ -16,6 +16,7 @@
 #include "core/workbench/detail/write_outcome.h"
 #include "core/workbench/raw_request.h"
 
+#include "app/cli/requests/scram_password.h"
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <fmt/format.h>
@@ -35,12 +36,14 @@ Formats: text; json (one object per exchange, and one per unsolicited frame); ta
 innermost array of the response, or that of --rows, with the keys of its parents).
 The exit status is 1 if the response contains an error code, the request or response is malformed, or Kafka would reject
 the body; 3 if there is no response.
+With --dry-run it is 1 if something could not be read.
 
 Examples:
   bscope --bootstrap 127.0.0.1:9092 send Metadata
   bscope --bootstrap 127.0.0.1:9092 send Metadata --version all --show request,response,hex
   bscope --bootstrap 127.0.0.1:9092 --format table send Metadata --rows brokers
   bscope --bootstrap 127.0.0.1:9092 send CreateTopics --body topic.json --yes
+  bscope --bootstrap 127.0.0.1:9092 send AlterConfigs --body configs.json --dry-run
   bscope --bootstrap 127.0.0.1:9092 --no-negotiation send ApiVersions --version 3 --timeout 2s
   bscope --bootstrap 127.0.0.1:9092 send ApiVersions --repeat 100 --pipeline 10
   bscope --bootstrap 127.0.0.1:9092 --yes send --raw 0000000f000300630000000100037530330000)";
@@ -112,6 +115,25 @@ Result<void> readPace(const SendOptions& options, SendPlan& plan) {
     return WritePace::parse(options.pieces, "--pieces").map([&plan](const WritePace& pace) { plan.pace = pace; });
 }
 
+Result<void> readSendBody(const CommandContext& context, const SendOptions& options, SendPlan& plan) {
+    const bool hasPassword = !options.passwordFile.empty();
+    if (hasPassword && (!options.body || plan.apiName != "AlterUserScramCredentials")) {
+        return failure(MessageId::Other, {"--scram-password-file needs AlterUserScramCredentials and --body"});
+    }
+    if (!options.body) {
+        const std::string_view hazard = exampleHazard(plan.apiName);
+        if (!hazard.empty() && !plan.raw && !options.isDryRun) {
+            return failure(MessageId::Other, {fmt::format("{} needs --body. {}", plan.apiName, hazard)});
+        }
+        return {};
+    }
+    auto body = readJsonOption(*options.body, context.streams.in, context.limits);
+    if (body && hasPassword) {
+        body = withScramPassword(context, *body, options.passwordFile);
+    }
+    return body.map([&plan](const std::string& json) { plan.body = json; });
+}
+
 Result<SendPlan> readPlan(const CommandContext& context, const SendOptions& options) {
     SendPlan plan;
     if (const auto read = readWhat(context, options, plan).and_then([&] { return readPace(options, plan); }); !read) {
@@ -119,7 +141,8 @@ Result<SendPlan> readPlan(const CommandContext& context, const SendOptions& opti
     }
     const ApiInfo* api = context.registry().api(plan.apiKey);
     plan.apiName = api != nullptr ? api->name : "API " + std::to_string(plan.apiKey);
-    const auto format = context.format({"text", "json", "table", "csv"});
+    const auto format =
+        options.isDryRun ? context.format({"text", "json"}) : context.format({"text", "json", "table", "csv"});
     if (!format) {
         return tl::unexpected<Error>(format.error());
     }
@@ -146,14 +169,7 @@ Result<SendPlan> readPlan(const CommandContext& context, const SendOptions& opti
         return ofOption("--target", target.error());
     }
     plan.target = std::move(*target);
-    if (options.body) {
-        auto body = readJsonOption(*options.body, context.streams.in, context.limits);
-        if (!body) {
-            return tl::unexpected<Error>(body.error());
-        }
-        plan.body = std::move(*body);
-    }
-    return plan;
+    return readSendBody(context, options, plan).map([&plan] { return std::move(plan); });
 }
 
 // The versions of a plan, nothing standing for the highest stable common one. Empty: nothing is common.
@@ -380,7 +396,7 @@ int runSend(const CommandContext& context, const SendOptions& options) {
     }
     LiveCluster cluster;
     ChangeConsent consent(context, cluster.workbench(), {plan->apiKey, plan->apiName, plan->body, plan->raw});
-    if (const int status = consent.check(*first); status != kDone) {
+    if (const int status = options.isDryRun ? kDone : consent.check(*first); status != kDone) {
         return status;
     }
     std::optional<WriteInterruption> interruption;
@@ -388,7 +404,7 @@ int runSend(const CommandContext& context, const SendOptions& options) {
         interruption.emplace(plan->apiName + " was not sent");
     }
     if (const int status = cluster.connect(context); status != kDone) {
-        if (Workbench::isMutating(plan->apiKey)) {
+        if (Workbench::isMutating(plan->apiKey) && !options.isDryRun) {
             context.remark(std::string(writeOutcomeText(WriteOutcome::NotApplied)));
         }
         return status;
@@ -397,8 +413,14 @@ int runSend(const CommandContext& context, const SendOptions& options) {
     if (versions.empty()) {
         return context.fail(kUsageError, "no version of " + plan->apiName + " is supported by both client and broker");
     }
-    if (const int status = consent.check(versionsAfterConnecting(context, *plan, cluster.view(), versions));
-        status != kDone) {
+    consent.setSource({&cluster.workbench(), cluster.workbench().settings(), cluster.view(), plan->target,
+                       context.connection.noNegotiation});
+    const auto negotiated = versionsAfterConnecting(context, *plan, cluster.view(), versions);
+    const auto& sent = negotiated.empty() ? *first : negotiated;
+    if (options.isDryRun) {
+        return consent.printDryRun(sent, plan->json);
+    }
+    if (const int status = consent.check(sent); status != kDone) {
         return status;
     }
     // The broker's versions may have revealed a change only now.
@@ -447,6 +469,12 @@ void addSendCommand(CLI::App& app, CommandContext& context, CommandAction& actio
         ->type_name("PARTS");
     command->add_option("--rows", options->rows, "Array to print with --format table or csv: topics[].partitions")
         ->type_name("PATH");
+    command->add_flag("--dry-run", options->isDryRun, "Print what the request would change, and send only reads");
+    command
+        ->add_option(
+            "--scram-password-file", options->passwordFile,
+            "For AlterUserScramCredentials: derive salt and saltedPassword from this file, or - for standard input")
+        ->type_name("FILE");
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runSend(context, *options); }; });
 }

@@ -106,7 +106,8 @@ TEST(Usage, WhatIsNotAllowedIsSaidNotToBeSent) {
     std::ostringstream err;
     CliStreams streams{in, out, err};
     streams.inIsTerminal = true;
-    EXPECT_EQ(runCli({"--bootstrap", "127.0.0.1:1", "send", "CreateTopics", "--body", R"({"topics":[{"name":"a"}]})"},
+    EXPECT_EQ(runCli({"--bootstrap", "127.0.0.1:1", "--no-negotiation", "send", "CreateTopics", "--body",
+                      R"({"topics":[{"name":"a"}]})"},
                      streams),
               2);
     EXPECT_THAT(err.str(), ::testing::EndsWith("Send it? [y/N] bscope: not sent\n"));

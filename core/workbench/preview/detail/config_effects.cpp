@@ -1,0 +1,342 @@
+#include "core/workbench/preview/detail/config_effects.h"
+
+#include "core/schema/api_keys.h"
+#include "core/value/overlay_values.h"
+#include "core/workbench/minimal_requests.h"
+#include <map>
+
+namespace brokerscope {
+namespace {
+
+// The values of ResourceType, ConfigSource and ConfigOperation.
+constexpr std::int64_t kTopicConfigs = 2;
+constexpr std::int64_t kBrokerConfigs = 4;
+constexpr std::int64_t kLoggerConfigs = 8;
+constexpr std::int64_t kClusterWideSource = 3;
+constexpr std::int64_t kBuiltInSource = 5;
+enum class SettingOperation : std::int8_t { Set, Delete, Append, Subtract };
+
+struct OverrideSource {
+    std::int64_t resourceType;
+    std::int64_t source;
+};
+constexpr auto kOverrideSources = std::to_array<OverrideSource>({{2, 1}, {4, 2}, {8, 6}, {16, 7}, {32, 8}});
+
+// Brokers do not report these among a topic's synonyms. The first that has a value applies.
+struct CoarseDefault {
+    std::string_view topicSetting;
+    std::string_view brokerSetting;
+    std::int64_t unitMs;
+};
+constexpr auto kCoarseDefaults = std::to_array<CoarseDefault>({
+    {"retention.ms", "log.retention.minutes", 60'000},
+    {"retention.ms", "log.retention.hours", 3'600'000},
+    {"segment.ms", "log.roll.hours", 3'600'000},
+    {"segment.jitter.ms", "log.roll.jitter.hours", 3'600'000},
+});
+
+using SettingsByName = std::map<std::string, NodeRef>;
+
+SettingsByName settingsByName(const NodeRef& resource) {
+    SettingsByName settings;
+    for (const NodeRef& setting : elementsField(resource, "configs")) {
+        settings.emplace(textField(setting, "name").value_or(""), setting);
+    }
+    return settings;
+}
+
+bool isSecretSetting(const NodeRef& setting) {
+    const auto value = setting.findField("value");
+    return boolField(setting, "isSensitive", false) || (value && isHidden(*value));
+}
+
+std::string editedSettingList(const std::string& list, const std::string& items, SettingOperation operation) {
+    QStringList edited = QString::fromStdString(list).split(u',', Qt::SkipEmptyParts);
+    for (const QString& item : QString::fromStdString(items).split(u',', Qt::SkipEmptyParts)) {
+        if (operation == SettingOperation::Subtract) {
+            edited.removeOne(item);
+        } else if (!edited.contains(item)) {
+            edited.append(item);
+        }
+    }
+    return edited.join(u',').toStdString();
+}
+
+class SettingEffects {
+public:
+    SettingEffects(PreviewBuilder& out, bool replacesAll) : m_out(out), m_replacesAll(replacesAll) {}
+
+    void addRequest(const NodeRef& request) {
+        const std::vector<NodeRef> resources = elementsField(request, "resources");
+        std::vector<PreviewBuilder::Read> reads;
+        reads.reserve(resources.size());
+        for (const NodeRef& resource : resources) {
+            reads.push_back({query(integerField(resource, "resourceType", 0), m_out.cell(resource, "resourceName"))});
+        }
+        const std::vector<NodeRef> responses = m_out.readEach(api_key::kDescribeConfigs, reads);
+        for (std::size_t i = 0; i < resources.size(); ++i) {
+            addResource(resources[i], m_out.firstResult(responses[i], "results"));
+        }
+    }
+
+private:
+    static std::string query(std::int64_t type, const std::string& name) {
+        return fmt::format(R"({{"resources":[{{"resourceType":{},"resourceName":{},)"
+                           R"("configurationKeys":null}}],"includeSynonyms":true}})",
+                           type, jsonTextOrNull(name));
+    }
+
+    void addResource(const NodeRef& resource, const NodeRef& described) {
+        m_resource = m_out.resourceName(resource);
+        m_type = integerField(resource, "resourceType", 0);
+        const auto known = std::ranges::find(kOverrideSources, m_type, &OverrideSource::resourceType);
+        m_source = known != kOverrideSources.end() ? known->source : -1;
+        if (m_type == kBrokerConfigs && m_out.cell(resource, "resourceName").empty()) {
+            m_source = kClusterWideSource;
+        }
+        bool isKnown = m_out.isReadable(described, m_resource);
+        SettingsByName current = isKnown ? settingsByName(described) : SettingsByName();
+        if (!current.empty() && (m_source < 0 || !current.begin()->second.findField("configSource"))) {
+            m_out.addProblem("the broker does not report which settings are overrides");
+            current.clear();
+            isKnown = false;
+        }
+        const SettingsByName wanted = settingsByName(resource);
+        if (m_replacesAll && m_type != kLoggerConfigs) {
+            for (const auto& [name, setting] : current) {
+                if (!wanted.contains(name)) {
+                    addReset(name, setting);
+                }
+            }
+            if (!isKnown) {
+                m_out.add({m_resource, "all other overrides", kUnknownEffectValue, "default", "left out", true});
+            }
+        }
+        for (const auto& [name, setting] : wanted) {
+            if (const auto found = current.find(name); found != current.end()) {
+                addEdit(name, setting, found->second);
+            } else {
+                addUnlisted(name, setting, isKnown);
+            }
+        }
+    }
+
+    static SettingOperation operationOf(const NodeRef& wanted) {
+        return static_cast<SettingOperation>(integerField(wanted, "configOperation", 0));
+    }
+
+    // A broker's setting also has the source of an override of its synonym.
+    bool isOverride(const NodeRef& setting) const {
+        const auto first = setting.find("synonyms[0].name");
+        return integerField(setting, "configSource", 0) == m_source &&
+               (!first || first->text() == textField(setting, "name"));
+    }
+
+    void addUnlisted(const std::string& name, const NodeRef& wanted, bool isKnown) {
+        WriteEffect effect{m_resource, name};
+        if (isKnown) {
+            effect.from.reset();
+        }
+        if (isKnown && m_type != kBrokerConfigs) {
+            effect.note = "not a listed setting";
+        }
+        if (operationOf(wanted) == SettingOperation::Set) {
+            effect.to = m_out.cell(wanted, "value");
+        } else if (operationOf(wanted) == SettingOperation::Delete) {
+            effect.to = isKnown ? EffectValue() : "default";
+        }
+        if (effect.from || effect.to) {
+            add(std::move(effect), false);
+        }
+    }
+
+    void addEdit(const std::string& name, const NodeRef& wanted, const NodeRef& current) {
+        const SettingOperation operation = operationOf(wanted);
+        if (operation == SettingOperation::Subtract && isOverride(current)) {
+            m_out.warn(
+                "SUBTRACT misses an item that was stored with a blank, which the broker does not show. SET is safer.");
+        }
+        // A controller takes null for a removal, while a broker rejects it.
+        if (operation == SettingOperation::Delete ||
+            (operation == SettingOperation::Set && !textField(wanted, "value"))) {
+            addReset(name, current);
+            return;
+        }
+        WriteEffect effect{m_resource, name, textField(current, "value"), textField(wanted, "value")};
+        if (operation != SettingOperation::Set) {
+            effect.to = editedSettingList(listToEdit(current), effect.to.value_or(""), operation);
+        }
+        if (operation == SettingOperation::Subtract && m_out.cell(wanted, "value").find(' ') != std::string::npos) {
+            effect.to = kUnknownEffectValue;
+        }
+        const bool isSecret = isSecretSetting(current) || isSecretSetting(wanted);
+        if (effect.from == effect.to && !isSecret) {
+            if (isOverride(current)) {
+                return;
+            }
+            effect.note = "becomes an override";
+        }
+        add(std::move(effect), isSecret);
+    }
+
+    // Without an override, Kafka edits the built-in default, not the value that applies.
+    std::string listToEdit(const NodeRef& setting) const {
+        for (const NodeRef& synonym : elementsField(setting, "synonyms")) {
+            if (!isOverride(setting) && integerField(synonym, "source", 0) == kBuiltInSource) {
+                return textField(synonym, "value").value_or("");
+            }
+        }
+        return textField(setting, "value").value_or("");
+    }
+
+    void addReset(const std::string& name, const NodeRef& current) {
+        if (!isOverride(current)) {
+            return;
+        }
+        const auto inherited = current.find("synonyms[1]");
+        // A broker's synonym under another name may have another unit.
+        const bool isUsable = inherited && (m_type != kBrokerConfigs || textField(*inherited, "name") == name);
+        add({.resource = m_resource,
+             .name = name,
+             .from = textField(current, "value"),
+             .to = isUsable ? textField(*inherited, "value") : coarseDefault(name),
+             .note = m_replacesAll ? "left out" : "override removed",
+             .isImplicit = m_replacesAll},
+            isSecretSetting(current));
+    }
+
+    std::string coarseDefault(const std::string& name) {
+        for (const CoarseDefault& row : kCoarseDefaults) {
+            if (m_type != kTopicConfigs || row.topicSetting != name) {
+                continue;
+            }
+            bool isNumber = false;
+            const int count = QByteArray::fromStdString(brokerSetting(std::string(row.brokerSetting))).toInt(&isNumber);
+            if (isNumber) {
+                return std::to_string(count < 0 ? -1 : count * row.unitMs);
+            }
+        }
+        return "default";
+    }
+
+    std::string brokerSetting(const std::string& name) {
+        const auto& cluster = m_out.source().view.snapshot;
+        if (!std::exchange(m_hasAskedBroker, true) && cluster != nullptr && !cluster->brokers.empty()) {
+            const std::string id = std::to_string(cluster->brokers.front().id);
+            const NodeRef result =
+                m_out.firstResult(m_out.read(api_key::kDescribeConfigs, query(kBrokerConfigs, id)), "results");
+            if (m_out.isReadable(result, "the defaults of broker " + id)) {
+                m_brokerSettings = settingsByName(result);
+            }
+        }
+        const auto found = m_brokerSettings.find(name);
+        return found != m_brokerSettings.end() ? m_out.cell(found->second, "value") : std::string();
+    }
+
+    void add(WriteEffect effect, bool isSecret) {
+        if (isSecret) {
+            effect.from = kMaskedEffectValue;
+            effect.to = kMaskedEffectValue;
+            m_out.warnIrreversible("A secret's old value cannot be read back.");
+        }
+        const bool decidesRetention = effect.name.ends_with("cleanup.policy") ||
+                                      effect.name.ends_with("retention.ms") || effect.name.ends_with("retention.bytes");
+        if (decidesRetention && effect.from != effect.to && effect.to != "-1") {
+            m_out.warnIrreversible("Records that expire under the new settings cannot be restored.");
+        }
+        m_out.add(std::move(effect));
+    }
+
+    PreviewBuilder& m_out;
+    bool m_replacesAll;
+    bool m_hasAskedBroker = false;
+    SettingsByName m_brokerSettings;
+    // Of the resource that is being added.
+    std::string m_resource;
+    std::int64_t m_type = 0;
+    std::int64_t m_source = 0;
+};
+
+std::string quotaValueText(const NodeRef& quota) {
+    const auto value = quota.findField("value");
+    return value ? fmt::format("{}", value->node().real) : kUnknownEffectValue;
+}
+
+EffectValue currentQuota(const NodeRef& response, const std::string& key) {
+    if (!response.isValid()) {
+        return kUnknownEffectValue;
+    }
+    for (const NodeRef& entry : elementsField(response, "entries")) {
+        for (const NodeRef& quota : elementsField(entry, "values")) {
+            if (textField(quota, "key") == key) {
+                return quotaValueText(quota);
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+void previewAlterConfigs(PreviewBuilder& out, const NodeRef& request) {
+    out.warn("AlterConfigs resets every setting that the request leaves out.");
+    SettingEffects(out, true).addRequest(request);
+}
+
+void previewIncrementalAlterConfigs(PreviewBuilder& out, const NodeRef& request) {
+    SettingEffects(out, false).addRequest(request);
+}
+
+void previewQuotas(PreviewBuilder& out, const NodeRef& request) {
+    const std::vector<NodeRef> entries = elementsField(request, "entries");
+    std::vector<PreviewBuilder::Read> reads;
+    std::vector<std::string> resources;
+    for (const NodeRef& entry : entries) {
+        constexpr int kMatchName = 0;
+        constexpr int kMatchDefault = 1;
+        std::vector<std::string> components;
+        std::vector<std::string> names;
+        for (const NodeRef& entity : elementsField(entry, "entity")) {
+            const std::string type = out.cell(entity, "entityType");
+            const auto name = textField(entity, "entityName");
+            components.push_back(fmt::format(R"({{"entityType":{},"matchType":{},"match":{}}})", jsonTextOrNull(type),
+                                             name ? kMatchName : kMatchDefault, jsonTextOrNull(name)));
+            names.push_back(type + ' ' + name.value_or("<default>"));
+            if (!name) {
+                out.warn(fmt::format("<default> stands for every {} without a more specific quota.", type));
+            }
+        }
+        reads.push_back({fmt::format(R"({{"components":[{}],"strict":true}})", fmt::join(components, ","))});
+        resources.push_back(fmt::format("{}", fmt::join(names, ", ")));
+    }
+    const std::vector<NodeRef> responses = out.readEach(api_key::kDescribeClientQuotas, reads);
+    for (std::size_t i = 0; i < entries.size(); ++i) {
+        for (const NodeRef& operation : elementsField(entries[i], "ops")) {
+            const std::string key = out.cell(operation, "key");
+            const bool isRemoved = boolField(operation, "remove", false);
+            out.addIfChanged({resources[i], key, currentQuota(responses[i], key),
+                              isRemoved ? EffectValue() : quotaValueText(operation)});
+        }
+    }
+}
+
+void previewFeatures(PreviewBuilder& out, const NodeRef& request) {
+    const NodeRef response = out.read(
+        api_key::kApiVersions, minimalBodyText(MinimalRequests::embedded().find(api_key::kApiVersions, 0, false), {}));
+    const bool isKnown = response.isValid() && integerField(response, "finalizedFeaturesEpoch", -1) >= 0;
+    if (response.isValid() && !isKnown) {
+        out.addProblem("the broker reports no feature levels");
+    }
+    std::map<std::string, std::int64_t> levels;  // a feature that is not listed has level 0
+    for (const NodeRef& feature : isKnown ? elementsField(response, "finalizedFeatures") : std::vector<NodeRef>()) {
+        levels[out.cell(feature, "name")] = integerField(feature, "maxVersionLevel", 0);
+    }
+    for (const NodeRef& update : elementsField(request, "featureUpdates")) {
+        const std::string name = out.cell(update, "feature");
+        const int level = static_cast<int>(integerField(update, "maxVersionLevel", 0));
+        out.addIfChanged({"cluster", name, isKnown ? std::to_string(levels[name]) : kUnknownEffectValue,
+                          std::to_string(level), out.source().registry().featureLevelName(name, level).value_or("")});
+    }
+}
+
+}  // namespace brokerscope

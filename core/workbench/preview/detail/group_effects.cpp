@@ -1,0 +1,201 @@
+#include "core/workbench/preview/detail/group_effects.h"
+
+#include "core/schema/api_keys.h"
+#include <map>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::int64_t kGroupTypeDisabled = 35;  // UNSUPPORTED_VERSION
+constexpr std::int64_t kNoSuchGroup = 69;
+constexpr std::int16_t kOneGroupOffsetFetch = 3;  // with topic names, and in every release since 0.11
+
+struct PreviewedGroup {
+    std::string id;
+    EffectValue state = {};
+    std::vector<NodeRef> members = {};
+    bool isShare = false;
+};
+
+// Each type of group has its own API, which reports those of other types as missing.
+std::vector<PreviewedGroup> readPreviewedGroups(PreviewBuilder& out, const std::vector<std::string>& ids) {
+    std::vector<PreviewedGroup> groups;
+    groups.reserve(ids.size());
+    for (const std::string& id : ids) {
+        groups.push_back({id});
+    }
+    for (const std::int16_t api : {api_key::kDescribeGroups, api_key::kConsumerGroupDescribe,
+                                   api_key::kShareGroupDescribe, api_key::kStreamsGroupDescribe}) {
+        const bool isClassic = api == api_key::kDescribeGroups;
+        std::vector<PreviewedGroup*> asked;
+        std::vector<PreviewBuilder::Read> reads;
+        for (PreviewedGroup& group : groups) {
+            if (!group.state && (isClassic || out.isAdvertised(api))) {
+                asked.push_back(&group);
+                reads.push_back(
+                    {fmt::format(R"({{"{}":[{}]}})", isClassic ? "groups" : "groupIds", jsonTextOrNull(group.id))});
+            }
+        }
+        const std::vector<NodeRef> responses = out.readEach(api, reads);
+        for (std::size_t i = 0; i < asked.size(); ++i) {
+            const NodeRef result = out.firstResult(responses[i], "groups");
+            const std::int64_t error = result.isValid() ? integerField(result, "errorCode", 0) : 0;
+            if (error == kNoSuchGroup || (error == kGroupTypeDisabled && !isClassic)) {
+                continue;
+            }
+            if (!out.isReadable(result, "group " + asked[i]->id)) {
+                asked[i]->state = kUnknownEffectValue;
+            } else if (textField(result, "groupState") != "Dead") {
+                asked[i]->state = textField(result, "groupState");
+                asked[i]->members = elementsField(result, "members");
+                asked[i]->isShare = api == api_key::kShareGroupDescribe;
+            }
+        }
+    }
+    return groups;
+}
+
+struct PreviewedOffsets {
+    std::map<std::pair<std::string, std::int32_t>, std::string> byPartition;
+    std::map<std::string, std::string> metadata;  // of the commits, by PartitionEntry::name()
+    bool isKnown = false;
+
+    EffectValue of(const PartitionEntry& entry) const {
+        if (const auto found = byPartition.find({entry.topic, entry.partition}); found != byPartition.end()) {
+            return found->second;
+        }
+        return isKnown ? EffectValue() : kUnknownEffectValue;
+    }
+};
+
+std::map<std::string, PreviewedOffsets> readPreviewedOffsets(PreviewBuilder& out,
+                                                             const std::vector<std::string>& groups, bool isShare) {
+    std::vector<PreviewBuilder::Read> reads;
+    for (const std::string& group : groups) {
+        const std::string query = fmt::format(R"({{"groupId":{},"topics":null}})", jsonTextOrNull(group));
+        reads.push_back({isShare ? fmt::format(R"({{"groups":[{}]}})", query) : query});
+    }
+    const std::vector<NodeRef> responses = isShare ? out.readEach(api_key::kDescribeShareGroupOffsets, reads)
+                                                   : out.readEach(api_key::kOffsetFetch, reads, kOneGroupOffsetFetch);
+    std::map<std::string, PreviewedOffsets> all;
+    for (std::size_t i = 0; i < groups.size(); ++i) {
+        const NodeRef result = isShare ? out.firstResult(responses[i], "groups") : responses[i];
+        const MessageEntities listed = out.entities(responses[i]);
+        PreviewedOffsets& offsets = all[groups[i]];
+        offsets.isKnown = out.isReadable(result, "group " + groups[i]) && listed.isComplete;
+        for (const PartitionEntry& entry : listed.partitions) {
+            const std::int64_t offset = integerField(entry.node, isShare ? "startOffset" : "committedOffset", -1);
+            if (!out.isReadable(entry.node, "topic " + entry.topic)) {
+                offsets.byPartition[{entry.topic, entry.partition}] = kUnknownEffectValue;
+            } else if (offset >= 0) {
+                offsets.byPartition[{entry.topic, entry.partition}] = std::to_string(offset);
+                offsets.metadata[entry.name()] = textField(entry.node, "metadata").value_or("");
+            }
+        }
+    }
+    return all;
+}
+
+// A partition without a new offset loses its old one.
+void addOffsetEffects(PreviewBuilder& out, const NodeRef& request, bool isShare) {
+    const std::string group = out.cell(request, "groupId");
+    const PreviewedOffsets current = readPreviewedOffsets(out, {group}, isShare).at(group);
+    for (const PartitionEntry& entry : out.entities(request).partitions) {
+        WriteEffect effect{"group " + group, entry.name(), current.of(entry), std::nullopt};
+        if (entry.topic == entry.topicId.toString()) {
+            out.addProblem(fmt::format("topic ID {} is not in the metadata", entry.topic));
+            effect.from = kUnknownEffectValue;
+        }
+        if (const auto offset = entry.node.findField(isShare ? "startOffset" : "committedOffset")) {
+            effect.to = std::to_string(offset->node().integer);
+        }
+        out.addIfChanged(effect);
+        if (const auto old = current.metadata.find(entry.name()); old != current.metadata.end() && effect.to) {
+            out.addIfChanged({effect.resource, entry.name() + " metadata", old->second,
+                              textField(entry.node, "committedMetadata").value_or("")});
+        }
+    }
+}
+
+// Without a topic, of all.
+void addRemovedOffsets(PreviewBuilder& out, const std::string& group, const PreviewedOffsets& offsets,
+                       const std::optional<std::string>& topic) {
+    for (const auto& [partition, offset] : offsets.byPartition) {
+        if (!topic || partition.first == *topic) {
+            out.add({"group " + group, fmt::format("{}-{}", partition.first, partition.second), offset, std::nullopt});
+        }
+    }
+    if (!offsets.isKnown) {
+        out.add({"group " + group, topic.value_or("offsets"), kUnknownEffectValue, std::nullopt});
+    }
+}
+
+}  // namespace
+
+void previewOffsets(PreviewBuilder& out, const NodeRef& request) {
+    addOffsetEffects(out, request, false);
+}
+
+void previewTransactionalOffsets(PreviewBuilder& out, const NodeRef& request) {
+    out.warn("The offsets change when the transaction commits.");
+    addOffsetEffects(out, request, false);
+}
+
+void previewShareOffsets(PreviewBuilder& out, const NodeRef& request) {
+    addOffsetEffects(out, request, true);
+}
+
+void previewDeleteShareOffsets(PreviewBuilder& out, const NodeRef& request) {
+    const std::string group = out.cell(request, "groupId");
+    const PreviewedOffsets current = readPreviewedOffsets(out, {group}, true).at(group);
+    for (const std::string& topic : out.entities(request).topics) {
+        addRemovedOffsets(out, group, current, topic);
+    }
+}
+
+void previewDeleteGroups(PreviewBuilder& out, const NodeRef& request) {
+    std::vector<std::string> ids;
+    std::ranges::transform(elementsField(request, "groupsNames"), std::back_inserter(ids), &NodeRef::text);
+    const std::vector<PreviewedGroup> groups = readPreviewedGroups(out, ids);
+    std::map<std::string, PreviewedOffsets> offsets;
+    for (const bool isShare : {false, true}) {
+        std::vector<std::string> existing;
+        for (const PreviewedGroup& group : groups) {
+            if (group.state && group.isShare == isShare) {
+                existing.push_back(group.id);
+            }
+        }
+        offsets.merge(readPreviewedOffsets(out, existing, isShare));
+    }
+    for (const PreviewedGroup& group : groups) {
+        if (!group.state) {
+            out.warn(fmt::format("Group {} does not exist.", group.id));
+            continue;
+        }
+        if (!group.members.empty()) {
+            out.warn(fmt::format("The broker refuses to delete group {} while it has members.", group.id));
+        }
+        out.add({"group " + group.id, "state", group.state, std::nullopt});
+        addRemovedOffsets(out, group.id, offsets[group.id], std::nullopt);
+    }
+}
+
+void previewJoin(PreviewBuilder& out, const NodeRef& request) {
+    const std::string id = out.cell(request, "groupId");
+    if (integerField(request, "memberEpoch", 0) != 0) {
+        out.add({"group " + id});
+        return;
+    }
+    const PreviewedGroup group = readPreviewedGroups(out, {id}).front();
+    const auto others = std::ranges::count_if(group.members, [&request](const NodeRef& member) {
+        return textField(member, "memberId") != textField(request, "memberId");
+    });
+    out.add({"group " + id});
+    if (others > 0) {
+        out.warn(fmt::format("It has other members ({}): you take {}.", others,
+                             group.isShare ? "records from them"
+                                           : "partitions from them, which nobody processes until you leave"));
+    }
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,305 @@
+#include "core/workbench/preview/detail/topic_effects.h"
+
+#include "core/schema/api_keys.h"
+#include <map>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::int16_t kListReassignmentsApi = 46;
+constexpr std::int16_t kNoSuchTopic = 3;
+constexpr std::int64_t kLogStartTime = -2;
+constexpr std::int64_t kLogEndTime = -1;
+
+// The current metadata of the topics that a request names.
+class PreviewedTopics {
+public:
+    PreviewedTopics(PreviewBuilder& out, const std::vector<std::string>& names) : m_out(out) {
+        if (names.empty()) {
+            return;
+        }
+        std::vector<std::string> topics;
+        topics.reserve(names.size());
+        for (const std::string& name : names) {
+            topics.push_back(fmt::format(R"({{"name":{}}})", jsonTextOrNull(name)));
+        }
+        const NodeRef response =
+            out.read(api_key::kMetadata,
+                     fmt::format(R"({{"topics":[{}],"allowAutoTopicCreation":false}})", fmt::join(topics, ",")));
+        if (!response.isValid()) {
+            return;
+        }
+        m_cluster = snapshotFromMetadata(response);
+        for (const std::string& name : names) {
+            const TopicInfo* topic = m_cluster.topic(name);
+            if (find(name) == nullptr && !isMissing(name)) {
+                out.addProblem(fmt::format("topic {}: {}", name,
+                                           topic != nullptr ? out.source().registry().errorName(topic->errorCode)
+                                                            : "not in the response"));
+            }
+        }
+    }
+
+    const TopicInfo* find(const std::string& name) const {
+        const TopicInfo* topic = m_cluster.topic(name);
+        return topic != nullptr && topic->errorCode == 0 ? topic : nullptr;
+    }
+
+    const PartitionInfo* partition(const PartitionEntry& entry) const {
+        const TopicInfo* topic = find(entry.topic);
+        if (topic == nullptr) {
+            return nullptr;
+        }
+        const auto found = std::ranges::lower_bound(topic->partitions, entry.partition, {}, &PartitionInfo::index);
+        return found != topic->partitions.end() && found->index == entry.partition ? &*found : nullptr;
+    }
+
+    bool isMissing(const std::string& name) const {
+        const TopicInfo* topic = m_cluster.topic(name);
+        return topic != nullptr && topic->errorCode == kNoSuchTopic;
+    }
+
+    bool warnIfMissing(const std::string& name) const {
+        if (isMissing(name)) {
+            m_out.warn(fmt::format("Topic {} does not exist.", name));
+        }
+        return isMissing(name);
+    }
+
+    bool warnIfMissing(const PartitionEntry& entry) const {
+        if (find(entry.topic) != nullptr && partition(entry) == nullptr) {
+            m_out.warn(fmt::format("Partition {} does not exist.", entry.name()));
+            return true;
+        }
+        return warnIfMissing(entry.topic);
+    }
+
+    std::string partitionCount(const std::string& name) const {
+        return find(name) != nullptr ? std::to_string(find(name)->partitions.size()) : kUnknownEffectValue;
+    }
+
+    // By PartitionEntry::name(), without those that cannot be read.
+    std::map<std::string, std::int64_t> offsets(const std::vector<PartitionEntry>& entries, std::int64_t time) const {
+        std::map<std::pair<std::int32_t, std::string>, std::vector<std::string>> byLeaderAndTopic;
+        for (const PartitionEntry& entry : entries) {
+            const PartitionInfo* info = partition(entry);
+            if (info != nullptr && info->leader < 0) {
+                m_out.addProblem(entry.name() + " has no leader");
+            } else if (info != nullptr) {
+                byLeaderAndTopic[{info->leader, entry.topic}].push_back(
+                    fmt::format(R"({{"partitionIndex":{},"timestamp":{}}})", entry.partition, time));
+            }
+        }
+        std::vector<PreviewBuilder::Read> reads;
+        reads.reserve(byLeaderAndTopic.size());
+        for (const auto& [key, partitions] : byLeaderAndTopic) {
+            reads.push_back({fmt::format(R"({{"replicaId":-1,"topics":[{{"name":{},"partitions":[{}]}}]}})",
+                                         jsonTextOrNull(key.second), fmt::join(partitions, ",")),
+                             key.first});
+        }
+        std::map<std::string, std::int64_t> found;
+        for (const NodeRef& response : m_out.readEach(api_key::kListOffsets, reads)) {
+            for (const PartitionEntry& entry : m_out.entities(response).partitions) {
+                const std::int64_t offset = integerField(entry.node, "offset", -1);
+                if (m_out.isReadable(entry.node, "topic " + entry.topic) && offset >= 0) {
+                    found[entry.name()] = offset;
+                }
+            }
+        }
+        return found;
+    }
+
+private:
+    PreviewBuilder& m_out;
+    ClusterSnapshot m_cluster;
+};
+
+// Compaction and transaction markers make the records fewer than the offsets.
+std::string deletedRecordsText(std::uint64_t offsets) {
+    return offsets == 0 ? "no records" : "up to " + countWithNoun(static_cast<std::int64_t>(offsets), "record");
+}
+
+std::string replicaListText(const std::vector<std::int32_t>& replicas) {
+    return fmt::format("{}", fmt::join(replicas, ", "));
+}
+
+std::vector<std::string> topicsToDelete(PreviewBuilder& out, const NodeRef& request) {
+    std::vector<std::string> names;
+    std::ranges::transform(elementsField(request, "topicNames"), std::back_inserter(names), &NodeRef::text);
+    for (const NodeRef& topic : elementsField(request, "topics")) {
+        const Uuid id = uuidField(topic, "topicId");
+        const std::string name = id.isZero() ? textField(topic, "name").value_or("") : out.cells().topics(id);
+        if (name.empty()) {
+            out.addProblem(fmt::format("topic ID {} is not in the metadata", id.toString()));
+            out.add({"topic " + id.toString(), "partitions", kUnknownEffectValue, std::nullopt});
+        } else {
+            names.push_back(name);
+        }
+    }
+    return names;
+}
+
+// What cancelling leaves, by PartitionEntry::name(). Nothing: it cannot be read.
+std::optional<std::map<std::string, std::string>> replicasAfterCancelling(PreviewBuilder& out) {
+    const NodeRef response = out.read(kListReassignmentsApi, R"({"topics":null})");
+    if (!response.isValid()) {
+        return std::nullopt;
+    }
+    std::map<std::string, std::string> remaining;
+    for (const PartitionEntry& entry : out.entities(response).partitions) {
+        std::vector<std::int32_t> replicas = integersField(entry.node, "replicas");
+        for (const std::int32_t added : integersField(entry.node, "addingReplicas")) {
+            std::erase(replicas, added);
+        }
+        remaining[entry.name()] = replicaListText(replicas);
+    }
+    return remaining;
+}
+
+}  // namespace
+
+void previewProduce(PreviewBuilder& out, const NodeRef& request) {
+    if (out.entities(request).topics.empty()) {
+        out.warn("The request names no topic. Enter one in TopicId, or in Name before v13.");
+    }
+    for (const PartitionEntry& entry : out.entities(request).partitions) {
+        const std::int64_t count = recordSetExtent(bytesField(entry.node, "records")).records;
+        out.add({"partition " + entry.name(), "new records", std::nullopt,
+                 count > 0 ? std::to_string(count) : kUnknownEffectValue});
+    }
+}
+
+void previewCreateTopics(PreviewBuilder& out, const NodeRef& request) {
+    const PreviewedTopics topics(out, out.entities(request).topics);
+    for (const NodeRef& topic : elementsField(request, "topics")) {
+        const std::string name = out.cell(topic, "name");
+        if (topics.find(name) != nullptr) {
+            out.warn(fmt::format("Topic {} exists already.", name));
+            continue;
+        }
+        const EffectValue before = topics.isMissing(name) ? EffectValue() : kUnknownEffectValue;
+        const std::int64_t assigned = std::ssize(elementsField(topic, "assignments"));
+        const std::int64_t count = assigned > 0 ? assigned : integerField(topic, "numPartitions", -1);
+        out.add({"topic " + name, "partitions", before, count < 0 ? "default" : std::to_string(count)});
+        for (const NodeRef& setting : elementsField(topic, "configs")) {
+            out.add({"topic " + name, out.cell(setting, "name"), before, out.cell(setting, "value")});
+        }
+    }
+}
+
+void previewAutoCreation(PreviewBuilder& out, const NodeRef& request) {
+    const std::vector<std::string> names = out.entities(request).topics;
+    const PreviewedTopics topics(out, names);
+    for (const std::string& name : names) {
+        if (topics.find(name) == nullptr) {
+            out.add({"topic " + name, "partitions", topics.isMissing(name) ? EffectValue() : kUnknownEffectValue,
+                     "default", "if auto.create.topics.enable"});
+        }
+    }
+}
+
+void previewDeleteTopics(PreviewBuilder& out, const NodeRef& request) {
+    const std::vector<std::string> names = topicsToDelete(out, request);
+    const PreviewedTopics topics(out, names);
+    std::vector<PartitionEntry> partitions;
+    for (const std::string& name : names) {
+        if (const TopicInfo* topic = topics.find(name)) {
+            for (const PartitionInfo& partition : topic->partitions) {
+                partitions.push_back({name, {}, partition.index, {}});
+            }
+        }
+    }
+    const auto starts = topics.offsets(partitions, kLogStartTime);
+    const auto ends = topics.offsets(partitions, kLogEndTime);
+    std::map<std::string, std::optional<std::uint64_t>> sizes;
+    for (const PartitionEntry& entry : partitions) {
+        auto& size = sizes.try_emplace(entry.topic, 0).first->second;
+        if (size && starts.contains(entry.name()) && ends.contains(entry.name())) {
+            *size += static_cast<std::uint64_t>(ends.at(entry.name()) - starts.at(entry.name()));
+        } else {
+            size.reset();
+        }
+    }
+    for (const std::string& name : names) {
+        if (!topics.warnIfMissing(name)) {
+            const auto size = sizes[name];
+            out.add({"topic " + name, "partitions", topics.partitionCount(name), std::nullopt,
+                     size ? deletedRecordsText(*size) : "records unknown"});
+        }
+    }
+}
+
+void previewDeleteRecords(PreviewBuilder& out, const NodeRef& request) {
+    const MessageEntities wanted = out.entities(request);
+    const PreviewedTopics topics(out, wanted.topics);
+    const auto starts = topics.offsets(wanted.partitions, kLogStartTime);
+    const auto ends = topics.offsets(wanted.partitions, kLogEndTime);
+    for (const PartitionEntry& entry : wanted.partitions) {
+        if (topics.warnIfMissing(entry)) {
+            continue;
+        }
+        const std::string name = entry.name();
+        const std::int64_t offset = integerField(entry.node, "offset", 0);
+        const bool deletesAll = offset == -1;
+        if (deletesAll) {
+            out.warn("Offset -1 also deletes the records that arrive until the request is sent.");
+        }
+        WriteEffect effect{"partition " + name, "log start offset", kUnknownEffectValue,
+                           deletesAll ? "high watermark" : std::to_string(offset)};
+        if (starts.contains(name) && ends.contains(name)) {
+            const std::int64_t start = starts.at(name);
+            const std::int64_t after = deletesAll ? ends.at(name) : std::max(offset, start);
+            effect.from = std::to_string(start);
+            effect.to = std::to_string(after);
+            effect.note = after > ends.at(name) ? fmt::format("rejected while the log ends at {}", ends.at(name))
+                                                : deletedRecordsText(static_cast<std::uint64_t>(after - start));
+        }
+        out.addIfChanged(std::move(effect));
+    }
+}
+
+void previewCreatePartitions(PreviewBuilder& out, const NodeRef& request) {
+    const PreviewedTopics topics(out, out.entities(request).topics);
+    for (const NodeRef& topic : elementsField(request, "topics")) {
+        const std::string name = out.cell(topic, "name");
+        const std::int64_t count = integerField(topic, "count", 0);
+        if (const TopicInfo* info = topics.find(name); info != nullptr && count <= std::ssize(info->partitions)) {
+            out.warn(fmt::format("Topic {} has {} already. Count is the new total.", name,
+                                 countWithNoun(std::ssize(info->partitions), "partition")));
+        } else if (!topics.warnIfMissing(name)) {
+            out.add({"topic " + name, "partitions", topics.partitionCount(name), std::to_string(count)});
+        }
+    }
+}
+
+void previewReassignments(PreviewBuilder& out, const NodeRef& request) {
+    const MessageEntities wanted = out.entities(request);
+    const PreviewedTopics topics(out, wanted.topics);
+    const auto moving = replicasAfterCancelling(out);
+    for (const PartitionEntry& entry : wanted.partitions) {
+        if (topics.warnIfMissing(entry)) {
+            continue;
+        }
+        WriteEffect effect{"partition " + entry.name(), "replicas"};
+        if (const PartitionInfo* info = topics.partition(entry)) {
+            effect.from = replicaListText(info->replicas);
+        }
+        const bool isMoving = moving && moving->contains(entry.name());
+        if (const auto replicas = entry.node.findField("replicas"); replicas && !replicas->isNull()) {
+            effect.to = replicaListText(integersField(entry.node, "replicas"));
+        } else if (isMoving) {
+            effect.to = moving->at(entry.name());
+        } else if (moving) {
+            out.warn(fmt::format("Partition {} has no reassignment to cancel.", entry.name()));
+            continue;
+        }
+        if (isMoving) {
+            effect.note = "ends the current reassignment";
+            out.add(std::move(effect));
+        } else {
+            out.addIfChanged(std::move(effect));
+        }
+    }
+}
+
+}  // namespace brokerscope
