@@ -1,6 +1,6 @@
 #include "core/collections/detail/tab_file.h"
 #include "core/collections/draft_file.h"
-#include "core/value/json_writer.h"
+#include "core/value/draft_json.h"
 #include <QTemporaryDir>
 #include <gmock/gmock.h>
 

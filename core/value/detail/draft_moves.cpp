@@ -16,13 +16,10 @@ template <typename Visit>
 void forEachDraftStruct(DraftStruct& structure, const Visit& visit) {
     visit(structure);
     for (const DraftValue& value : structure.fields) {
-        if (DraftStruct* inner = structIn(value)) {
-            forEachDraftStruct(*inner, visit);
-        } else if (const DraftArray* array = arrayIn(value)) {
-            for (const DraftValue& element : array->elements) {
-                if (DraftStruct* member = structIn(element)) {
-                    forEachDraftStruct(*member, visit);
-                }
+        const DraftArray* array = arrayIn(value);
+        for (const DraftValue& element : array != nullptr ? std::span(array->elements) : std::span(&value, 1)) {
+            if (DraftStruct* inner = structIn(element)) {
+                forEachDraftStruct(*inner, visit);
             }
         }
     }

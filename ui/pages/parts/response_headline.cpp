@@ -50,9 +50,9 @@ QString sharedPartitionError(const SchemaRegistry& registry, const SendResult& r
 
 // Empty unless the request names many partitions and all succeeded. Their list would push the table out of sight.
 QString manyPartitionsText(const Exchange& exchange, const MessageEntities& asked, const MessageEntities& returned) {
-    constexpr std::size_t kMaxListedPartitions = 2;
+    constexpr std::size_t kMaxHeadlinePartitions = 2;
     const std::size_t count = returned.partitions.size();
-    if (!exchange.errors.isEmpty() || !returned.isComplete || count <= kMaxListedPartitions ||
+    if (!exchange.errors.isEmpty() || !returned.isComplete || count <= kMaxHeadlinePartitions ||
         count != asked.partitions.size()) {
         return {};
     }

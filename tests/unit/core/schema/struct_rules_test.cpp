@@ -1,6 +1,7 @@
 #include "core/schema/detail/struct_rules.h"
 #include "core/schema/schema_registry.h"
 #include <gmock/gmock.h>
+#include <set>
 
 namespace brokerscope {
 namespace {
@@ -59,12 +60,11 @@ TEST(StructRules, EveryRuleNamesFieldsThatExist) {
 }
 
 TEST(StructRules, EveryCompletionIsAListOrAnEntity) {
+    const std::set<std::string> entities{"topicName", "groupId", "brokerId", "transactionalId"};
     for (const auto& rule : structRules()) {
         for (const auto& completion : rule.second.completions) {
             for (const auto& [selector, list] : completion.second.lists) {
-                if (knownNames(list).empty()) {
-                    EXPECT_THAT(list, ::testing::AnyOf("topicName", "groupId", "brokerId", "transactionalId"));
-                }
+                EXPECT_TRUE(!knownNames(list).empty() || entities.contains(list)) << list;
             }
         }
     }

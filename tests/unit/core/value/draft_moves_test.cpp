@@ -1,7 +1,7 @@
 #include "core/schema/schema_registry.h"
 #include "core/value/detail/draft_moves.h"
+#include "core/value/draft_json.h"
 #include "core/value/json_reader.h"
-#include "core/value/json_writer.h"
 #include <gmock/gmock.h>
 
 namespace brokerscope {

@@ -1,6 +1,6 @@
 #include "core/schema/schema_registry.h"
+#include "core/value/draft_json.h"
 #include "core/value/json_reader.h"
-#include "core/value/json_writer.h"
 #include <gmock/gmock.h>
 
 namespace brokerscope {
