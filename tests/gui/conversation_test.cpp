@@ -189,7 +189,7 @@ protected:
         EXPECT_THAT(at("topics[0].partitions[0].committedOffset").siblingAtColumn(1).data().toString().toStdString(),
                     EndsWith("from Fetch"));
         m_page.send();
-        EXPECT_TRUE(waitUntil([this] { return m_page.messages().cause().endsWith(u"Partition 0: none → 2."); }));
+        EXPECT_TRUE(waitUntil([this] { return preview().table().model()->index(0, 3).data() == QStringLiteral("2"); }));
         EXPECT_THAT(send("Send OffsetCommit"), EndsWith("-0 → 2"));
         EXPECT_EQ(askFor("topics[0].partitions[0].committedOffset", api_key::kOffsetFetch, 3,
                          R"({"groupId": "@", "topics": null})"),
@@ -346,7 +346,7 @@ TEST_F(ComposeByMouse, AResentRecordIsConfirmedWrittenAndShown) {
     editors.last()->insertPlainText(QStringLiteral("edited "));
     dialog->accept();
     ASSERT_TRUE(waitUntil(
-        [this] { return m_page.messages().cause().startsWith(QStringLiteral("Write 1 record to ") + name()); }));
+        [this] { return preview().banner().cause().startsWith(QStringLiteral("Write 1 record to ") + name()); }));
     ASSERT_TRUE(clickFocused("Send Produce"));
     ASSERT_TRUE(waitUntil([this] { return outcome().ends_with("-0 @ 2, 1 record"); })) << outcome();
     ASSERT_TRUE(clickLast(m_page.response(), QStringLiteral("Show record")));
@@ -415,7 +415,7 @@ TEST_F(ComposeConversation, JoiningOtherMembersWarns) {
     m_page.chooseApi(api_key::kJoinGroup);
     set("groupId", name());
     m_page.send();
-    EXPECT_TRUE(waitUntil([this] { return m_page.messages().cause().contains(u"you take partitions"); }));
+    EXPECT_TRUE(waitUntil([this] { return preview().banner().nextStep().contains(u"you take partitions"); }));
 }
 
 TEST_F(ComposeConversation, ATransactionCommitsAndIsReplayed) {

@@ -117,7 +117,7 @@ TEST_F(ToolsOfARequest, ATruncatedProduceIsClosedOnAndUndone) {
     QObject::connect(&m_page, &ComposePage::answered, &m_page,
                      [&sent](const SendResult& result) { sent = result.exchange; });
     m_page.send();
-    ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Send Produce")));
+    ASSERT_TRUE(clickLast(preview(), QStringLiteral("Send Produce")));
     ASSERT_TRUE(waitUntil([&] { return sent != nullptr; }));
     ASSERT_TRUE(sent->failure && sent->failure->cause);
     EXPECT_EQ(sent->failure->error.id, MessageId::ConnectionClosed);
@@ -147,14 +147,15 @@ TEST_F(ToolsOfARequest, AChangeBehindAHarmlessFrameIsAskedAbout) {
     std::ranges::copy(m_page.request().frame(), std::back_inserter(frames));
     m_page.request().editFrame(frames);
     m_page.send();
-    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("These bytes contain LeaveGroup, which modifies the cluster."));
-    EXPECT_EQ(m_page.messages().findChild<QCheckBox*>(), nullptr) << "no waiver covers several frames";
+    EXPECT_EQ(preview().banner().cause(),
+              QStringLiteral("These bytes contain LeaveGroup, which modifies the cluster."));
+    EXPECT_TRUE(preview().waiver().isHidden()) << "no waiver covers several frames";
 }
 
 TEST_F(ToolsOfARequest, MetadataThatWouldCreateATopicIsAskedAbout) {
     m_page.request().editFrame(*fromHex("00000014 0003 0001 00000001 ffff 00000001 0004 7479706f"));
     m_page.send();
-    EXPECT_EQ(m_page.messages().cause(), QStringLiteral("Auto-create topic typo if missing?"));
+    EXPECT_EQ(preview().banner().cause(), QStringLiteral("Auto-create topic typo if missing?"));
     for (const auto& exchange : m_window.workbench().exchanges()->since({})) {
         EXPECT_TRUE(exchange->internal);
     }
@@ -314,7 +315,7 @@ TEST_F(ToolsOfARequest, AChangeUnderTheNameOfAHarmlessApiIsAskedAbout) {
     compose(api_key::kDescribeGroups, 0);
     m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("header.requestApiKey")), qlonglong{42});
     m_page.send();
-    EXPECT_TRUE(m_page.messages().cause().startsWith(u"Delete group "));
+    EXPECT_TRUE(preview().banner().cause().startsWith(u"Delete group "));
 }
 
 TEST_F(ToolsOfARequest, TheIdOfATopicAndItsNameGoTogether) {
@@ -513,7 +514,7 @@ TEST_F(ToolsOfARequest, TheQuestionNamesATopicThatIsGivenByItsId) {
     ASSERT_TRUE(
         draft.addLines(draft.indexOfPath(QStringLiteral("topics")), QStringLiteral("x\tAAAAAAAAAAAAAAAAAAAAAg")));
     m_page.send();
-    EXPECT_THAT(m_page.messages().cause().toStdString(), ::testing::HasSubstr("AAAAAAAAAAAAAAAAAAAAAg"));
+    EXPECT_THAT(preview().banner().cause().toStdString(), ::testing::HasSubstr("AAAAAAAAAAAAAAAAAAAAAg"));
 }
 
 TEST_F(ToolsOfARequest, TheQuestionFollowsWhatIsTypedWhileItIsOpen) {
@@ -521,7 +522,7 @@ TEST_F(ToolsOfARequest, TheQuestionFollowsWhatIsTypedWhileItIsOpen) {
     m_page.send();
     DraftModel& draft = m_page.draft();
     ASSERT_TRUE(draft.addLines(draft.indexOfPath(QStringLiteral("groupsNames")), QStringLiteral("payments")));
-    EXPECT_THAT(m_page.messages().cause().toStdString(), ::testing::HasSubstr("payments"));
+    EXPECT_THAT(preview().banner().cause().toStdString(), ::testing::HasSubstr("payments"));
 }
 
 TEST_F(ToolsOfARequest, TypingIntoTheBytesBesideTheFormEditsThem) {
@@ -542,9 +543,9 @@ TEST_F(ToolsOfARequest, TheQuestionNamesTheBrokerThatIsLookedUp) {
     m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("validateOnly")), false);
     m_page.send();
     EXPECT_TRUE(waitUntil([&] {
-        return m_page.messages().nextStep().contains(QStringLiteral("Target: ") + fixtureBootstrap());
-    })) << m_page.messages().nextStep().toStdString();
-    EXPECT_THAT(m_page.messages().nextStep().toStdString(), ::testing::HasSubstr("broker 1"));
+        return preview().destination().text().contains(QStringLiteral("Target: ") + fixtureBootstrap());
+    })) << preview().destination().text().toStdString();
+    EXPECT_THAT(preview().destination().text().toStdString(), ::testing::HasSubstr("broker 1"));
     for (const auto& exchange : m_window.workbench().exchanges()->since({})) {
         EXPECT_NE(exchange->apiKey, kCreateTopics) << "nobody has said yes";
     }
@@ -552,7 +553,7 @@ TEST_F(ToolsOfARequest, TheQuestionNamesTheBrokerThatIsLookedUp) {
                            QStringLiteral("made-in-the-window"));
     QSignalSpy refreshed(&m_window.workbench(), &Workbench::clusterChanged);
     m_page.send();
-    ASSERT_TRUE(clickLast(m_page.messages(), QStringLiteral("Send CreateTopics")));
+    ASSERT_TRUE(clickLast(preview(), QStringLiteral("Send CreateTopics")));
     EXPECT_TRUE(waitUntil([&] { return !refreshed.isEmpty(); })) << "the window asks what the topics are now";
 }
 

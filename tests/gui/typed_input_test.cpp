@@ -251,7 +251,6 @@ TEST_F(TypedInput, ASecretStaysMaskedWhetherValidOrNot) {
 
 TEST_F(TypedInput, ADecodedStructureIsCopiedWholeWithItsSecretsMasked) {
     open("AlterUserScramCredentials", 0);
-    page().draft().addElement(field("upsertions"));
     page().draft().setData(field("upsertions[0].saltedPassword"), QByteArray(300, '\xee'));
     page().setEditingBytes(true);
     auto& tree = *page().request().findChild<FieldTree*>();

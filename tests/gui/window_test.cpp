@@ -321,8 +321,8 @@ TEST_F(ConnectedWindow, AsksBeforeBytesThatAskForAnotherApi) {
     bool ended = false;
     QObject::connect(&page, &ComposePage::answered, &m_window, [&ended] { ended = true; });
     page.send();
-    EXPECT_EQ(page.messages().kind(), StatusKind::Warning);
-    EXPECT_THAT(page.messages().cause().toStdString(), ::testing::StartsWith("DeleteTopics"));
+    EXPECT_EQ(preview().banner().kind(), StatusKind::Warning);
+    EXPECT_THAT(preview().banner().cause().toStdString(), ::testing::StartsWith("DeleteTopics"));
     EXPECT_FALSE(ended);
 }
 
@@ -395,14 +395,14 @@ TEST_F(ConnectedWindow, AsksBeforeARequestThatChangesTheCluster) {
     bool sent = false;
     QObject::connect(&page, &ComposePage::answered, &m_window, [&sent] { sent = true; });
     page.send();
-    EXPECT_TRUE(page.messages().isVisible());
-    EXPECT_EQ(page.messages().kind(), StatusKind::Warning);
-    auto* confirm = page.messages().findChild<QPushButton*>();
+    EXPECT_TRUE(preview().isVisible());
+    EXPECT_EQ(preview().banner().kind(), StatusKind::Warning);
+    auto* confirm = preview().findChild<QPushButton*>();
     ASSERT_NE(confirm, nullptr);
     EXPECT_FALSE(sent);
     // It says what is changed and where, and is answered from the keyboard.
-    EXPECT_EQ(page.messages().cause().toStdString(), "Create topic brokerscope-example?");
-    EXPECT_THAT(page.messages().nextStep().toStdString(),
+    EXPECT_EQ(preview().banner().cause().toStdString(), "Create topic brokerscope-example?");
+    EXPECT_THAT(preview().destination().text().toStdString(),
                 ::testing::HasSubstr("Cluster: " + fixtureBootstrap().toStdString()));
     EXPECT_TRUE(waitUntil([confirm] { return confirm->hasFocus(); }));
     auto* send = page.findChild<QPushButton*>(QStringLiteral("send"));
@@ -411,7 +411,7 @@ TEST_F(ConnectedWindow, AsksBeforeARequestThatChangesTheCluster) {
     // The button of the question before is deleted by now.
     QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     EXPECT_FALSE(send->isDefault()) << "two buttons ask to be pressed";
-    confirm = page.messages().findChild<QPushButton*>();
+    confirm = preview().findChild<QPushButton*>();
     ASSERT_NE(confirm, nullptr);
     QTest::keyClick(confirm, Qt::Key_Space);
     EXPECT_TRUE(waitUntil([&sent] { return sent; }));

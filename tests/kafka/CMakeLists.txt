@@ -139,6 +139,13 @@ add_test(NAME ${preset}/kafka:assignors COMMAND ${Python3_EXECUTABLE} ${CMAKE_CU
 set_tests_properties(${preset}/kafka:assignors ${preset}/kafka:everyday-commands ${preset}/kafka:group-reset ${preset}/kafka:write-outcomes
                      PROPERTIES TIMEOUT 600 LABELS kafka RESOURCE_LOCK everyday FIXTURES_REQUIRED everyday ENVIRONMENT "${environment}")
 
+# These start their own broker.
+foreach(version 4.4.0 3.9.2)
+  add_test(NAME ${preset}/kafka:write-previews-${version} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/write_previews_test.py ${version})
+  set_tests_properties(${preset}/kafka:write-previews-${version} PROPERTIES TIMEOUT 600 LABELS kafka ENVIRONMENT "${environment}")
+endforeach()
+set_tests_properties(${preset}/kafka:write-previews-3.9.2 PROPERTIES LABELS kafka-full)
+
 # The program against Kafka's own classes: what is stored and how it is laid out, and fresh random messages both ways. The seed is in
 # the output. They need no broker, but the jars, which scripts/test.sh fetches beforehand.
 add_test(NAME ${preset}/kafka:schemas COMMAND ${CMAKE_SOURCE_DIR}/scripts/check_schemas --bscope $<TARGET_FILE:bscope>)

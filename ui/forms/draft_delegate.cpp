@@ -14,9 +14,12 @@
 #include "ui/style/palette.h"
 #include "ui/widgets/field_cell.h"
 
+#include "ui/widgets/row_keys.h"
 #include <QAbstractItemView>
 #include <QComboBox>
+#include <QCoreApplication>
 #include <QHelpEvent>
+#include <QKeyEvent>
 #include <QPainter>
 #include <QToolTip>
 #include <QTreeView>
@@ -342,6 +345,25 @@ void DraftDelegate::updateEditorGeometry(QWidget* editor, const QStyleOptionView
         }
     }
     editor->setGeometry(place);
+}
+
+// These commands usually follow typing, so they end it. On macOS the same keys may type a letter such as ß.
+bool DraftDelegate::eventFilter(QObject* watched, QEvent* event) {
+    auto* editor = qobject_cast<QWidget*>(watched);
+    if (editor != nullptr && event->type() == QEvent::KeyPress) {
+        const auto* press = static_cast<QKeyEvent*>(event);
+        const bool isAscii = press->text().toUtf8().size() == press->text().size();
+        for (const RowCommand command : {RowCommand::AllPartitions, RowCommand::ApplyToAll}) {
+            if (isAscii && RowKeys::of(command, *editor) == QKeySequence(press->keyCombination())) {
+                Q_EMIT commitData(editor);
+                Q_EMIT closeEditor(editor);
+                QCoreApplication::postEvent(parent(),
+                                            new QKeyEvent(QEvent::KeyPress, press->key(), press->modifiers()));
+                return true;
+            }
+        }
+    }
+    return QStyledItemDelegate::eventFilter(watched, event);
 }
 
 }  // namespace brokerscope

@@ -50,6 +50,7 @@ Q_SIGNALS:
     void editorOpened();  // what is typed from now on is a new undo step
 
 protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
     ShapedTexts& shapedTexts() const { return m_texts; }
 
 private:

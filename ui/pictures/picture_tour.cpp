@@ -123,6 +123,10 @@ void PictureTour::makeComposeSteps() {
     if (!m_demoLogDirectory.isEmpty()) {
         addScene(QStringLiteral("compose-produce-result"), [this] {
             m_window.compose().chooseApi(api_key::kProduce);
+            DraftModel& draft = m_window.compose().draft();
+            for (const char* path : {"topicData[0].name", "topicData[0].topicId"}) {
+                draft.setData(draft.indexOfPath(QLatin1String(path)), QStringLiteral("customers"));
+            }
             m_window.compose().sendNow(true);
         });
     }

@@ -8,6 +8,7 @@
 #include "ui/shell/status_line.h"
 #include "ui/shell/workspace.h"
 
+#include "core/records/partitioner.h"
 #include <QBoxLayout>
 
 namespace brokerscope {
@@ -31,7 +32,9 @@ struct PageContext {
     std::function<ByteBuffer()> composedFrame = {};  // set by Compose; empty bytes: its input is invalid
     std::shared_ptr<PayloadSetup> payloads = {};
     // Set by Compose. Opens the Produce dialog, with a copy of `original` from `partition` unless that is null.
-    std::function<void(const QString& topic, int partition, const RecordView* original)> produce = {};
+    std::function<void(const QString& topic, int partition, const RecordView* original,
+                       std::optional<Partitioner> partitioner)>
+        produce = {};
 };
 
 // Connects one page to the workspace: it registers the page's actions, gives it the source, and translates between its

@@ -46,7 +46,8 @@ ProduceLauncher::ProduceLauncher(PageContext& context, ComposePage& page)
     });
 }
 
-void ProduceLauncher::open(const QString& topic, int partition, const RecordView* original) {
+void ProduceLauncher::open(const QString& topic, int partition, const RecordView* original,
+                           std::optional<Partitioner> partitioner) {
     const TopicInfo* info = m_view.snapshot != nullptr ? m_view.snapshot->topic(topic.toStdString()) : nullptr;
     if (info == nullptr || info->partitions.empty()) {
         refuse(m_view.snapshot == nullptr ? tr("Not connected. Connect to a broker first.")
@@ -61,6 +62,7 @@ void ProduceLauncher::open(const QString& topic, int partition, const RecordView
     const NewRecord record = original != nullptr ? recordToResend(*original) : NewRecord();
     auto* dialog = new ProduceDialog(m_context.reading.ofCluster(), *info, partition,
                                      original != nullptr ? &record : nullptr, &m_context.window);
+    dialog->setPartitioner(partitioner);
     if (m_context.session.isReadOnly()) {
         dialog->messages().showMessage(StatusKind::Warning,
                                        tr("The connection is read-only. The record opens in Compose but is not sent."));

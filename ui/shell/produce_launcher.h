@@ -15,7 +15,7 @@ public:
     ProduceLauncher(PageContext& context, ComposePage& page);
 
 private:
-    void open(const QString& topic, int partition, const RecordView* original);
+    void open(const QString& topic, int partition, const RecordView* original, std::optional<Partitioner> partitioner);
     void refuse(const QString& reason);
     void send(const QJsonObject& body);
     void linkToRecord(const SendResult& result);

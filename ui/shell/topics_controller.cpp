@@ -16,6 +16,7 @@
 #include "ui/shell/payload_setup.h"
 #include "ui/widgets/message_bar.h"
 
+#include "ui/pages/topics/key_placement_label.h"
 #include <QMenu>
 #include <QTableView>
 
@@ -75,7 +76,7 @@ bool TopicsController::canResend() const {
 
 void TopicsController::produce() {
     if (canProduce()) {
-        context().produce(m_page->picker().chosen()->name, -1, nullptr);
+        context().produce(m_page->picker().chosen()->name, -1, nullptr, m_page->rows().keys().partitioner());
     } else {
         context().status.setActivity(tr("Select a topic of a connected cluster that is not internal."));
     }
@@ -89,7 +90,8 @@ void TopicsController::resend() {
     const TopicRowsModel::Place place = m_page->rows().selected();
     TopicRecordCursor cursor(context().reading.limits());
     if (const RecordView* record = cursor.record(*place.piece, *place.row)) {
-        context().produce(m_page->picker().chosen()->name, place.batch().partition, record);
+        context().produce(m_page->picker().chosen()->name, place.batch().partition, record,
+                          m_page->rows().keys().partitioner());
     } else {
         m_page->messages().showMessage(StatusKind::Warning, tr("The record is no longer readable."));
     }

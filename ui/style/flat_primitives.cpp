@@ -3,6 +3,7 @@
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 
+#include "ui/style/destructive_button.h"
 #include <QMap>
 #include <QPainter>
 #include <QStyleOption>
@@ -31,7 +32,9 @@ void buttonPanel(const Context& c) {
     const Palette& p = c.palette;
     if (button != nullptr && isAccentButton(*button)) {
         const qreal strength = down ? 0.75 : c.isHovered() ? 0.88 : 1.0;
-        drawBox(c.painter, c.option.rect, p.blend(p.accent, strength),
+        const bool isDestructive =
+            button->styleObject != nullptr && button->styleObject->property(kDestructiveProperty).toBool();
+        drawBox(c.painter, c.option.rect, p.blend(isDestructive ? p.error : p.accent, strength),
                 c.has(QStyle::State_HasFocus) ? p.text : QColor(), Metrics::Radius);
         return;
     }

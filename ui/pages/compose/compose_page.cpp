@@ -43,6 +43,7 @@
 #include <QTreeView>
 #include <QVBoxLayout>
 
+#include "ui/pages/compose/password_bar.h"
 #include "ui/widgets/maximize_button.h"
 #include <utility>
 
@@ -105,6 +106,7 @@ void ComposePage::setUpLayout() {
     workLayout->addWidget(m_conversation);
     workLayout->addWidget(m_messages);
     workLayout->addWidget(&m_conversation->joinBar());
+    workLayout->addWidget(new PasswordBar(m_draft, *m_request->form().view(), work));
     workLayout->addWidget(m_panes, 1);
 
     auto* columns = new QSplitter(Qt::Horizontal, this);
@@ -177,7 +179,7 @@ void ComposePage::setUpConnections() {
 void ComposePage::setCluster(const ClusterView& view) {
     const bool wasKnown = m_view.versions != nullptr;
     m_view = view;
-    m_confirmation->setSnapshot(view.snapshot);
+    m_confirmation->setCluster(view);
     m_collection->setCluster(view);
     m_apis->setVersions(view.versions.get());
     m_header->setCluster(view);

@@ -127,6 +127,10 @@ void ComposePage::sendForOtherPage() {
 }
 
 bool ComposePage::reportInvalidInput() {
+    if (const std::string_view hazard = exampleHazard(sentApiName().toStdString()); !hazard.empty() && isUntouched()) {
+        report(tr("This example is not sent unedited. %1").arg(QString::fromUtf8(hazard)));
+        return true;
+    }
     const bool isBlocked = m_guard->blocks(tr("The request was not sent."));
     if (isBlocked) {
         Q_EMIT notSent(m_messages->cause());
@@ -277,7 +281,7 @@ void ComposePage::finish(const SharedTab& sender, const Result<SendResult>& resu
         if (!m_request->isKeyboardInBytes()) {
             m_panes->showSide(ComposePanes::Response);
         }
-    } else if (!m_confirmation->isAsking() || !outcome.isEmpty()) {
+    } else {
         m_messages->showMessage(outcome.isEmpty() ? StatusKind::Info : StatusKind::Warning,
                                 tr("%1: %2.").arg(apiText(m_context.registry(), *result->exchange),
                                                   outcomeText(m_context.registry(), *result->exchange)),

@@ -53,7 +53,11 @@ ComposePanes::ComposePanes(RequestPane& request, ResponsePanel& response, const 
     auto* messages = new QSplitter(Qt::Horizontal, this);
     auto* details = new QSplitter(Qt::Horizontal, this);
     messages->addWidget(&request);
-    messages->addWidget(&response);
+    auto* right = new QVBoxLayout(new QWidget(messages));
+    right->setContentsMargins({});
+    m_preview = new PreviewPane(right->parentWidget());
+    right->addWidget(&response);
+    right->addWidget(m_preview);
     QWidget* explanation = makeExplanation();
     details->addWidget(makeBytes());
     details->addWidget(explanation);
@@ -135,6 +139,16 @@ void ComposePanes::followSides() {
         }
     });
     updateDetails();
+}
+
+void ComposePanes::showPreview(bool isShown) {
+    if (isShown) {
+        MaximizeButton::restoreAll(*this);
+        showSide(Request);
+    }
+    m_preview->hide();  // never both, which would enlarge the window
+    m_response.setVisible(!isShown);
+    m_preview->setVisible(isShown);
 }
 
 ComposePanes::Side ComposePanes::side() const {

@@ -3,6 +3,7 @@
 #include "core/exchange/detail/message_entities.h"
 #include "ui/models/base/entity_names.h"
 
+#include "ui/pages/parts/preview_pane.h"
 #include <QPushButton>
 #include <QSplitter>
 #include <QStackedWidget>
@@ -28,6 +29,8 @@ public:
     Side side() const;
     void showSide(Side side);
     BytesPane& bytes() const;
+    PreviewPane& preview() const { return *m_preview; }
+    void showPreview(bool isShown);  // in place of the response
 
 Q_SIGNALS:
     void recordRequested(const QString& topic, int partition, qint64 offset);
@@ -47,6 +50,7 @@ private:
     QStackedWidget* m_bytes;
     QStackedWidget* m_explanations;
     QPushButton* m_record;
+    PreviewPane* m_preview = nullptr;
 };
 
 }  // namespace brokerscope

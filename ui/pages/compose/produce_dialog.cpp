@@ -82,7 +82,8 @@ ProduceDialog::ProduceDialog(const ReadingContext& context, TopicInfo topic, int
 
 void ProduceDialog::setUpPartitions(int partition) {
     m_partition->setAccessibleName(tr("Partition"));
-    m_partition->setToolTip(tr("By key: the Java client's default partitioner (murmur2); partition 0 for a null key"));
+    m_partition->setToolTip(
+        tr("By key: the partitioner that fits the loaded keys, or else Java's; partition 0 for a null key"));
     m_partition->addItem(tr("Partition by key"), kPartitionByKey);
     for (const PartitionInfo& each : m_topic.partitions) {
         m_partition->addItem(tr("Partition %1").arg(each.index), each.index);
@@ -91,6 +92,16 @@ void ProduceDialog::setUpPartitions(int partition) {
     // Another key belongs in its own partition, unless the user has selected one.
     const auto following = connect(m_key, &PayloadEditor::edited, this, [this] { m_partition->setCurrentIndex(0); });
     connect(m_partition, &QComboBox::activated, this, [following] { disconnect(following); });
+}
+
+void ProduceDialog::setPartitioner(std::optional<Partitioner> partitioner) {
+    m_partitioner = partitioner.value_or(Partitioner::Java);
+    const std::string_view client = kPartitioners.at(static_cast<std::size_t>(m_partitioner)).client;
+    m_partition->setItemText(0, tr("Partition by key (%1)").arg(QString::fromUtf8(client)));
+    if (!partitioner) {
+        m_messages->showMessage(StatusKind::Warning, tr("No known partitioner fits all keys of this topic."),
+                                tr("To replace or delete a key, select the partition that has it."));
+    }
 }
 
 QWidget* ProduceDialog::makeHeaders() {
@@ -152,7 +163,9 @@ void ProduceDialog::finish(const PayloadEditor::Bytes& key, const PayloadEditor:
     setDraftField(batch.record(0), "value", value ? DraftValue(*value) : DraftValue(DraftNull{}));
     int partition = m_partition->currentData().toInt();
     if (partition == kPartitionByKey) {
-        partition = key ? partitionOfKey(*key, static_cast<std::int32_t>(m_topic.partitions.size())) : 0;
+        partition =
+            key ? keyPartition(m_partitioner, *key, static_cast<std::int32_t>(m_topic.partitions.size())).value_or(0)
+                : 0;
     }
     QDialog::accept();
     Q_EMIT composed(singleBatchBody(m_topic, partition, *composeDraftBatch(batch)->bytes));

@@ -4,6 +4,7 @@
 #include "ui/models/draft/draft_header_table_model.h"
 #include "ui/pages/parts/payload_editor.h"
 
+#include "core/records/partitioner.h"
 #include <QDialog>
 
 class QComboBox;
@@ -21,6 +22,8 @@ public:
     ProduceDialog(const ReadingContext& context, TopicInfo topic, int partition, const NewRecord* original,
                   QWidget* parent);
 
+    // The one that fits the topic's keys. Nothing: none does, so it uses Java's with a warning.
+    void setPartitioner(std::optional<Partitioner> partitioner);
     MessageBar& messages() const { return *m_messages; }
     void accept() override;  // stays open if the input cannot be encoded
 
@@ -34,6 +37,7 @@ private:
     void finish(const PayloadEditor::Bytes& key, const PayloadEditor::Bytes& value);
 
     TopicInfo m_topic;
+    Partitioner m_partitioner = Partitioner::Java;
     DraftRecordSet m_batch;  // one record, which holds the headers
     DraftHeaderTableModel m_headers;
     QComboBox* m_partition;

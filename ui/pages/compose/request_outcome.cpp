@@ -60,6 +60,7 @@ QString produceQuestion(const NodeRef& body, const EntityNames& names, const Lim
         }
     }
     const QString records = OutcomeTexts::tr("records");
+    partitions.removeAll(QString());
     return partitions.isEmpty() ? QString()
                                 : OutcomeTexts::tr("Write %1 to %2")
                                       .arg(isCounted ? countText(count, OutcomeTexts::tr("record"), records) : records,

@@ -2,9 +2,9 @@
 
 #include "core/workbench/raw_request.h"
 #include "ui/models/base/pool_work.h"
-#include "ui/pages/compose/change_effects.h"
 #include "ui/pages/compose/compose_header.h"
 #include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/compose_panes.h"
 #include "ui/pages/compose/conversation_panel.h"
 #include "ui/pages/compose/delivery_bar.h"
 #include "ui/pages/compose/request_outcome.h"
@@ -14,6 +14,10 @@
 #include "ui/pages/parts/cluster_names.h"
 #include "ui/widgets/message_bar.h"
 
+#include "core/topology/node_values.h"
+#include "core/value/json_reader.h"
+#include "core/value/json_writer.h"
+#include "ui/pages/compose/tab_controller.h"
 #include <QCheckBox>
 #include <QPushButton>
 
@@ -41,22 +45,64 @@ SendConfirmation::SendConfirmation(ComposePage& page, ComposeHeader& header, Wor
     , m_header(header)
     , m_workbench(workbench)
     , m_context(context)
-    , m_requestTo(std::move(requestTo)) {
+    , m_requestTo(std::move(requestTo))
+    , m_pane(page.panes().preview()) {
     connect(&page.draft(), &DraftModel::draftChanged, this, &SendConfirmation::follow);
     connect(&page.request(), &RequestPane::bytesEdited, this, &SendConfirmation::follow);
     connect(&page.target(), &TargetBox::targetChanged, this, &SendConfirmation::follow);
-    connect(&page.messages(), &MessageBar::cleared, this, [this] {
-        if (m_button != nullptr) {
-            m_header.endQuestion(std::exchange(m_button, nullptr));
-        }
-    });
+    connect(&page.tabs(), &TabController::currentChanged, this, &SendConfirmation::withdraw);
+    connect(&page, &ComposePage::sendStarted, this, &SendConfirmation::withdraw);
+    connect(&m_pane, &PreviewPane::cancelled, this, &SendConfirmation::withdraw);
+    connect(&m_pane, &PreviewPane::incrementalRequested, this, &SendConfirmation::openIncremental);
+    connect(&m_pane.sendButton(), &QPushButton::clicked, this, &SendConfirmation::confirm);
+    m_typingPause.setSingleShot(true);
+    m_typingPause.callOnTimeout(this, &SendConfirmation::lookUp);
 }
 
 void SendConfirmation::leaveCluster() {
     m_waivedApis.clear();
-    if (m_button != nullptr) {
-        m_page.messages().clear();
+    withdraw();
+}
+
+void SendConfirmation::withdraw() {
+    if (!std::exchange(m_isAsking, false)) {
+        return;
     }
+    ++m_lookups;
+    m_reading.cancel();
+    m_typingPause.stop();
+    m_header.endQuestion(&m_pane);
+    if (m_pane.isAncestorOf(m_page.focusWidget())) {
+        m_header.sendButton().setFocus(Qt::OtherFocusReason);
+    }
+    m_pane.banner().clear();
+    m_page.panes().showPreview(false);
+}
+
+void SendConfirmation::confirm() {
+    if (!m_isAsking) {
+        return;
+    }
+    if (m_pane.waiver().isChecked()) {
+        m_waivedApis.insert(m_asked.api);
+    }
+    withdraw();
+    m_page.sendNow(true);
+}
+
+// Its body is that of AlterConfigs, with an operation that defaults to SET.
+void SendConfirmation::openIncremental() {
+    const std::int16_t apiKey = m_context.registry().apiByName("IncrementalAlterConfigs")->key;
+    const auto version = static_cast<std::int16_t>(m_page.newestVersion(apiKey));
+    auto body = m_context.registry().request(apiKey, version).and_then([this](const auto& layout) {
+        return draftFromJson(layout->spec, toJson(bodyOf(m_page.request().tree())));
+    });
+    if (!body) {
+        m_page.report(QString::fromStdString(body.error().text()));
+        return;
+    }
+    m_page.openComposed({apiKey, version, m_page.target().value().toStdString(), {}, std::move(body->draft), {}}, {});
+    askIfNeeded();
 }
 
 // The rule of the command line and of read-only mode.
@@ -100,67 +146,78 @@ void SendConfirmation::askBecause(const QString& reason) {
 
 void SendConfirmation::ask(const Change& asked) {
     m_asked = asked;
-    MessageBar& bar = m_page.messages();
-    bar.showMessage(StatusKind::Warning, question(-1), destination());
-    m_button = bar.addAction(tr("Send %1").arg(asked.api));
-    QCheckBox* waive = asked.caveat.isEmpty() ? bar.addOption(tr("Don't ask again for this API")) : nullptr;
-    if (waive != nullptr) {
-        waive->setToolTip(tr("Applies to %1 in this window, until it connects again").arg(asked.api));
-    }
-    m_button->setDefault(true);
-    m_button->show();  // an inactive window, as after a dialog, does not remember the focus of a hidden widget
-    m_button->setFocus(Qt::OtherFocusReason);
-    m_header.beginQuestion(m_button);
-    connect(m_button, &QPushButton::clicked, this, [this, waive] {
-        if (waive != nullptr && waive->isChecked()) {
-            m_waivedApis.insert(m_asked.api);
-        }
-        m_header.sendButton().setFocus(Qt::OtherFocusReason);
-        m_page.messages().clear();
-        m_page.sendNow(true);
-    });
+    m_isAsking = true;
+    m_described = {};
+    m_page.messages().clear();
+    m_pane.waiver().setChecked(false);
+    m_pane.waiver().setVisible(asked.caveat.isEmpty());
+    m_pane.waiver().setToolTip(tr("Applies to %1 in this window, until it connects again").arg(asked.api));
+    m_page.panes().showPreview(true);
+    m_pane.sendButton().setFocus(Qt::OtherFocusReason);
+    m_header.beginQuestion(&m_pane);
     follow();
+    if (m_isAsking) {
+        m_typingPause.start(0);
+    }
 }
 
 QString SendConfirmation::question(std::int32_t brokerId) const {
     const QString& fixed = m_reason.isEmpty() ? m_asked.caveat : m_reason;
-    return !fixed.isEmpty() ? fixed
-                            : changeQuestion(m_page.request().tree(), m_asked.api, brokerId,
-                                             entityNames(m_snapshot.get()), m_context.limits());
+    return !fixed.isEmpty()
+               ? fixed
+               : changeQuestion(m_page.request().tree(), m_asked.api, brokerId, m_page.names(), m_context.limits());
 }
 
 void SendConfirmation::follow() {
-    if (m_button == nullptr) {
+    constexpr int kTypingPauseMs = 250;
+    if (!m_isAsking) {
         return;
     }
-    if (!m_page.draft().invalidFields().isEmpty() ||
+    if (!m_page.draft().invalidFields().isEmpty() || !m_page.target().target() ||
         change() != (m_reason.isEmpty() ? std::optional(m_asked) : std::nullopt)) {
-        m_page.messages().clear();  // this is another request now
+        withdraw();  // this is another request now
         return;
     }
-    m_effect.clear();
+    const std::pair request(m_page.request().frame(), m_page.target().value());
+    if (std::exchange(m_described, request) == request) {
+        return;
+    }
+    ++m_lookups;
+    m_reading.cancel();
+    m_preview.reset();
     m_brokerId = -1;
-    m_page.messages().setCause(question(-1));
-    m_page.messages().setNextStep(destination());
-    const std::uint64_t lookup = ++m_lookups;
-    auto target = m_page.target().target();
-    // Without ApiVersions the request is meant to be the first that the cluster receives.
-    if (!target || target->kind == TargetKind::Address || m_page.tools().delivery().delivery().skipsApiVersions) {
+    m_pane.showQuestion(question(-1), m_asked.api, nullptr);
+    m_pane.destination().setText(destination());
+    m_typingPause.start(kTypingPauseMs);
+}
+
+// Nobody has to wait for either; a target that is not found is reported when the request is sent.
+void SendConfirmation::lookUp() {
+    const PreviewSource source{&m_workbench, m_workbench.settings(), m_view,
+                               m_page.target().target().value_or(RequestTarget()),
+                               m_page.tools().delivery().delivery().skipsApiVersions};
+    m_reading.start(
+        this,
+        [source, frame = m_described.first](const CancelToken& cancel) { return previewFrames(source, frame, cancel); },
+        [this](const WritePreview& preview) {
+            m_preview = preview;
+            if (!m_reason.isEmpty() && preview.effects.empty()) {
+                m_preview->effects.push_back({"an internal topic"});
+            }
+            if (!m_asked.caveat.isEmpty()) {
+                m_preview->action.clear();
+            }
+            m_pane.showQuestion(question(m_brokerId), m_asked.api, &*m_preview);
+        });
+    if (source.target.kind == TargetKind::Address || source.isFirstRequest) {
         return;
     }
-    findChangeEffect(m_workbench, m_page.request().tree(), entityNames(m_snapshot.get()), this,
-                     [this, lookup](const QString& effect) {
-                         if (lookup == m_lookups && m_button != nullptr) {
-                             m_effect = u'\n' + effect;
-                             m_page.messages().setCause(question(m_brokerId) + m_effect);
-                         }
-                     });
-    // Nobody has to wait for it; a lookup that fails is reported when the request is sent.
-    whenDone(m_workbench.findTarget(m_requestTo(std::move(*target))), this,
-             [this, lookup](const Result<FoundTarget>& found) {
-                 if (found && lookup == m_lookups && m_button != nullptr) {
-                     m_page.messages().setCause(question(m_brokerId = found->broker.id) + m_effect);
-                     m_page.messages().setNextStep(destination(foundText(*found, m_workbench.settings().resolve)));
+    whenDone(m_workbench.findTarget(m_requestTo(source.target)), this,
+             [this, lookup = m_lookups](const Result<FoundTarget>& found) {
+                 if (found && lookup == m_lookups) {
+                     m_brokerId = found->broker.id;
+                     m_pane.showQuestion(question(m_brokerId), m_asked.api, m_preview ? &*m_preview : nullptr);
+                     m_pane.destination().setText(destination(foundText(*found, m_workbench.settings().resolve)));
                  }
              });
 }

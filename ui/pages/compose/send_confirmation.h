@@ -3,19 +3,19 @@
 #include "core/workbench/workbench.h"
 #include "ui/models/base/reading_context.h"
 
-#include <QPointer>
 #include <QSet>
 
+#include "ui/models/base/pool_work.h"
+#include "ui/pages/parts/preview_pane.h"
+#include <QTimer>
 #include <functional>
-
-class QPushButton;
 
 namespace brokerscope {
 
 class ComposeHeader;
 class ComposePage;
 
-// Asks, in the page's message bar, before Compose sends what modifies the cluster. The question follows edits of the
+// Asks, in place of the response, before Compose sends what modifies the cluster. The question follows edits of the
 // request and its target, so its button always sends what the question describes. GUI thread.
 class SendConfirmation : public QObject {
     Q_OBJECT
@@ -26,12 +26,14 @@ public:
     SendConfirmation(ComposePage& page, ComposeHeader& header, Workbench& workbench, const ReadingContext& context,
                      RequestTo requestTo);
 
-    void setSnapshot(std::shared_ptr<const ClusterSnapshot> snapshot) { m_snapshot = std::move(snapshot); }
+    void setCluster(const ClusterView& view) { m_view = view; }
+    PreviewPane& pane() const { return m_pane; }
+    void withdraw();
     void leaveCluster();  // withdraws the question, and asks about every API again
     // Sends the page's request: at once if it changes nothing or the user has waived the question, else after asking.
     void sendOrAsk();
     bool askIfNeeded();  // only the question of sendOrAsk(); false: it has none
-    bool isAsking() const { return m_button != nullptr; }
+    bool isAsking() const { return m_isAsking; }
     // For a change that only the cluster could reveal, such as an internal topic that would be created.
     void askBecause(const QString& reason);
     // The cluster, and `target` or else the selected one, as sentences.
@@ -47,6 +49,9 @@ private:
     std::optional<Change> change() const;
     void ask(const Change& asked);
     void follow();
+    void lookUp();
+    void confirm();
+    void openIncremental();
     QString question(std::int32_t brokerId) const;
 
     ComposePage& m_page;
@@ -54,11 +59,15 @@ private:
     Workbench& m_workbench;
     ReadingContext m_context;
     RequestTo m_requestTo;
-    std::shared_ptr<const ClusterSnapshot> m_snapshot;
+    PreviewPane& m_pane;
+    ClusterView m_view;
     QSet<QString> m_waivedApis;
-    QPointer<QPushButton> m_button;  // null: no question is shown
+    bool m_isAsking = false;
     Change m_asked;
-    QString m_effect;  // what the cluster says that the request would change
+    std::pair<ByteBuffer, QString> m_described;  // the frame and its target
+    std::optional<WritePreview> m_preview;
+    LatestWork m_reading;
+    QTimer m_typingPause;
     std::int32_t m_brokerId = -1;
     QString m_reason;             // of askBecause(); empty: the request itself is the reason
     std::uint64_t m_lookups = 0;  // of the target; only the latest counts

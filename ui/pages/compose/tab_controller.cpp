@@ -82,7 +82,11 @@ SharedTab TabController::exampleTab(int apiKey, int version) const {
     ComposedRequest request;
     request.apiKey = static_cast<std::int16_t>(apiKey);
     request.version = static_cast<std::int16_t>(version >= 0 ? version : m_page.newestVersion(apiKey));
-    return makeTab(std::move(request));
+    SharedTab tab = makeTab(std::move(request));
+    if (apiKey == api_key::kProduce) {
+        tab->placeholder = tr("Enter a topic, then send the request. The example writes only to brokerscope-example.");
+    }
+    return tab;
 }
 
 void TabController::open(const SharedTab& tab, SharedTab replaced) {

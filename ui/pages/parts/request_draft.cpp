@@ -56,6 +56,9 @@ RequestVariables exampleVariables(const ExampleSource& source, int version) {
                      QString::fromLatin1((QByteArray::fromHex("00000000000100") + static_cast<char>(subscribed.size()) +
                                           subscribed + QByteArray::fromHex("ffffffff"))
                                              .toBase64()));
+    const TopicInfo* own = source.snapshot != nullptr ? source.snapshot->topic("brokerscope-example") : nullptr;
+    variables.insert(QStringLiteral("exampleTopicId"),
+                     QString::fromStdString((own != nullptr ? own->id : Uuid()).toString()));
     variables.insert(QStringLiteral("records"), exampleRecords(version, source.recordTimeMs));
     for (const auto& [name, entity] : {std::pair{"anyGroup", "groupId"},
                                        {"classicGroup", "groupId:classic"},

@@ -26,6 +26,7 @@ void KeyPlacementLabel::begin(int partitions) {
     m_partitions = partitions;
     m_work.cancel();
     m_text.clear();
+    m_partitioner = Partitioner::Java;
     showText();
 }
 
@@ -49,12 +50,22 @@ void KeyPlacementLabel::refresh() {
          limits = m_model.context().limits](const CancelToken& cancel) {
             KeyPlacement placement(partitions);
             placement.addRecords(chunks, limits, cancel);
-            return std::pair(QString::fromStdString(placement.text()), placement.hasSplitKeys());
+            return std::tuple(QString::fromStdString(placement.text()), placement.hasSplitKeys(),
+                              placement.partitioner());
         },
-        [this](const std::pair<QString, bool>& result) {
-            std::tie(m_text, m_isWarning) = result;
+        [this](const auto& result) {
+            std::tie(m_text, m_isWarning, m_partitioner) = result;
             showText();
         });
+}
+
+std::optional<Partitioner> KeyPlacementLabel::partitioner() const {
+    if (!m_text.isEmpty() || m_partitions <= 1) {
+        return m_partitioner;
+    }
+    KeyPlacement placement(m_partitions);
+    placement.addRecords(m_model.pieces(), m_model.context().limits, {});
+    return placement.partitioner();
 }
 
 void KeyPlacementLabel::showText() {

@@ -2,6 +2,7 @@
 
 #include "ui/pages/topic_data/topic_rows_model.h"
 
+#include "core/records/partitioner.h"
 #include <QLabel>
 #include <QTimer>
 
@@ -17,6 +18,8 @@ public:
 
     void begin(int partitions);  // of the topic that is read next; 0: not known
     void refreshSoon();
+    // As KeyPlacement::partitioner(). It checks the keys at once if there is no result yet.
+    std::optional<Partitioner> partitioner() const;
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -28,6 +31,7 @@ private:
     const TopicRowsModel& m_model;
     int m_partitions = 0;
     QString m_text;
+    std::optional<Partitioner> m_partitioner = Partitioner::Java;
     bool m_isWarning = false;
     QTimer m_delay;
     LatestWork m_work;

@@ -23,6 +23,7 @@ public:
     void append(const std::vector<SharedTopicPiece>& pieces, bool isComplete = false);
     void setFilterText(const QString& text) { m_filter->setFilter(text); }
     void focusFilter();
+    const KeyPlacementLabel& keys() const { return *m_keys; }
     // Selects the record, clearing a filter that hides it. False: it was not read.
     bool chooseRecord(int partition, qint64 offset);
     void choose(const TopicRowsModel::Place& place);

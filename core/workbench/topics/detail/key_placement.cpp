@@ -56,6 +56,15 @@ void KeyPlacement::addRecords(const std::deque<SharedTopicPiece>& chunks, const 
     }
 }
 
+std::optional<Partitioner> KeyPlacement::partitioner() const {
+    for (std::size_t at = 0; at < kPartitioners.size(); ++at) {
+        if (m_fitting.at(at) == m_placeCount) {
+            return kPartitioners.at(at).partitioner;
+        }
+    }
+    return std::nullopt;
+}
+
 std::string KeyPlacement::fitText() const {
     std::vector<std::string_view> fitting;
     std::vector<std::string> shares;

@@ -14,6 +14,7 @@
 #include <QTableView>
 #include <QTest>
 
+#include "core/workbench/topics/detail/key_placement.h"
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -121,6 +122,26 @@ TEST_F(ProduceDialogTest, EditedTextKeepsItsSpacesAndLineEnds) {
         record.value->push_back(' ');
         expectProduced(record, 2);
     }
+}
+
+TEST_F(ProduceDialogTest, ATombstoneFollowsTheDetectedPartitioner) {
+    const auto placeOf = [](ByteView key) {
+        return keyPartition(Partitioner::Librdkafka, key, kPartitions).value_or(-1);
+    };
+    KeyPlacement placement(kPartitions);
+    NewRecord tombstone;
+    int partition = -1;
+    for (std::uint8_t letter = 'a'; letter <= 'z'; ++letter) {
+        const ByteBuffer key{letter};
+        placement.add(key, placeOf(key));
+        if (placeOf(key) != partitionOfKey(key, kPartitions)) {
+            tombstone.key = key;
+            partition = placeOf(key);
+        }
+    }
+    open("plain", &tombstone);
+    m_dialog->setPartitioner(placement.partitioner());
+    expectProduced(tombstone, partition);
 }
 
 TEST_F(ProduceDialogTest, AnotherKeyGoesToItsOwnPartition) {
