@@ -10,6 +10,7 @@
 #include "ui/pages/compose/tab_controller.h"
 #include "ui/pages/compose/target_box.h"
 #include <QSignalSpy>
+#include <QTabBar>
 #include <QUuid>
 #include <gmock/gmock.h>
 
@@ -45,6 +46,16 @@ TEST_F(RequestTabs, HistoryLosesNeitherTheEditNorItsUndo) {
     EXPECT_TRUE(page().response().isShowing(*sent));
     page().draft().undo();
     EXPECT_EQ(shown("groups[0]"), "sent");
+}
+
+TEST_F(RequestTabs, TheTabIsInSightAtFirstAndAfterItsReuse) {
+    m_window.showPage(Page::Compose);
+    const QTabBar& bar = *page().tabs().bar().findChild<QTabBar*>();
+    EXPECT_TRUE(waitUntil([&] { return bar.rect().contains(bar.tabRect(0)); }));
+    for (const int apiKey : {api_key::kApiVersions, api_key::kMetadata}) {
+        page().chooseApi(apiKey);
+    }
+    EXPECT_TRUE(waitUntil([&] { return bar.rect().contains(bar.tabRect(0)); }));
 }
 
 TEST_F(RequestTabs, ADuplicateIsIndependentAndAClosedTabReturns) {

@@ -73,10 +73,12 @@ ComposePanes::ComposePanes(RequestPane& request, ResponsePanel& response, const 
     keepSizes(*details, "compose/details");
     keepSizes(*this, "compose/rows");
     followSides();
-    const auto fitHexRows = [this, details] {
-        const int wanted = details->sizeHint().height();
-        setSizes({height() - handleWidth() - wanted, wanted});
+    const auto fitHexRows = [this] {
+        const int wanted =
+            m_title->minimumHeight() + m_request.bytes().hexView().sizeHint().height() + Metrics::Spacing / 2;
+        setSizes({wanted, wanted});  // the upper panes stretch
     };
+    fitHexRows();
     followFont(*this, [this, fitHexRows] {
         if (isVisible()) {
             QTimer::singleShot(0, this, fitHexRows);

@@ -139,6 +139,7 @@ void RequestTabBar::updateTitles() {
         m_bar->setTabToolTip(i, tab.isReusable() ? tr("Unedited: the next request that you open may take this tab")
                                                  : QString());
     }
+    m_bar->updateGeometry();  // a hidden QTabBar does not report its new size
 }
 
 bool RequestTabBar::eventFilter(QObject* watched, QEvent* event) {
