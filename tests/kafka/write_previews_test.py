@@ -30,7 +30,10 @@ def setUpModule():
     options = ["--version", VERSION, "--groups-fast", "--set", authorizer, "--set", "super.users=User:ANONYMOUS"]
     BROKER.update(kafka("start", "--name", name, "--port", "0", *options))
     unittest.addModuleCleanup(kafka, "stop", "--name", name)
-    wait_until(lambda: run("OffsetFetch", {"groupId": "g", "topics": None}, "--yes", "--version", 3).returncode == 0, "the group coordinator")
+    wait_until(
+        lambda: run("OffsetFetch", {"groupId": "g", "topics": None}, "--yes", "--version", 3).returncode == 0,
+        "the group coordinator",
+    )
 
 
 def run(api, body, *options, at=None):
