@@ -103,7 +103,7 @@ std::string overlayKeyOf(const NodeRef& element) {
     return key;
 }
 
-// Without a key in common, as for the settings of two topics, the positions tell more. So they do if keys repeat.
+// Elements are paired by position if keys repeat, or if none is in common, as for the settings of two topics.
 bool shareOverlayKey(const NodeRef& before, const NodeRef& after) {
     std::set<std::string> keys;
     for (std::size_t i = 0; i < before.childCount(); ++i) {

@@ -6,6 +6,7 @@
 namespace brokerscope {
 
 // Prints responses as `send --format table` and `csv` do. Everything but the rows goes to standard error.
+// The context must outlive it.
 class TableOutput {
 public:
     TableOutput(const CommandContext& context, bool isCsv, std::string rowPath)

@@ -8,7 +8,7 @@
 
 namespace brokerscope {
 
-// Values as one piece of plain text each, for tables and for the names of elements. The registry must outlive it.
+// Values as plain text, for tables and for the names of elements. The registry must outlive it.
 struct CellText {
     const SchemaRegistry* registry = nullptr;
     TopicLookup topics = {};  // may be empty

@@ -17,7 +17,7 @@ namespace brokerscope {
 class ElementTablePane;
 class TextTable;
 
-// What Compose shows of an answer beside the views of every inspector: its arrays as tables, what differs from another
+// What Compose shows of a response beside the views of every inspector: its arrays as tables, what differs from another
 // response, and the times of the last ones. Table and differences are made only while they are shown. Belongs
 // to the inspector. GUI thread.
 class AnswerViews : public QObject {
@@ -57,7 +57,7 @@ private:
     Inspector::View m_tableView;
     Inspector::View m_diffView;
     Inspector::View m_timingView;
-    std::deque<ExchangeTimes> m_timed;  // of the rows: they tell an exchange that is shown again
+    std::deque<ExchangeTimes> m_timed;  // of the rows: they identify an exchange that is shown again
     QList<Baseline> m_baselines;
     QComboBox* m_baseline;
     ComparedMessage m_before;

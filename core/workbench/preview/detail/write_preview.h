@@ -34,6 +34,7 @@ struct WritePreview {
     std::vector<std::string> sentences() const;
 };
 
+// The workbench is borrowed, and must outlive the preview.
 struct PreviewSource {
     Workbench* workbench = nullptr;
     ClusterSettings settings;
@@ -46,7 +47,7 @@ struct PreviewSource {
     }
 };
 
-// These block, in any thread. `frames` have their size prefixes.
+// These block, in any thread. `frames` have their size prefixes. A cancelled result must be discarded.
 WritePreview previewFrames(const PreviewSource& source, ByteView frames, const CancelToken& cancel = {});
 // Without `json`, of the minimal request. Errors: UnknownVersion, and those of bodyFromJson().
 Result<WritePreview> previewBody(const PreviewSource& source, int apiKey, int version,
