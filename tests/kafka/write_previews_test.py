@@ -299,6 +299,15 @@ class Previews(unittest.TestCase):
                 self.assertEqual((result.returncode, preview["complete"], preview["effects"][0]["from"]), (1, False, "unknown"))
                 self.assertIn("CLUSTER_AUTHORIZATION_FAILED", preview["problem"])
 
+    def test_a_missing_offset_makes_the_preview_incomplete(self):
+        create("i")
+        with Proxy(
+            "-b", BROKER["bootstrap"], rules=["api:ListOffsets => set response.topics[0].partitions[0].offset=-1"]
+        ) as proxy:
+            result = run("DeleteRecords", {"topics": [{"name": "i", "partitions": [{}]}]}, "--dry-run", at=proxy.address)
+        self.assertEqual(result.returncode, 1)
+        self.assertIn("no offset", objects(result)[0]["problem"])
+
     def test_the_question_has_the_preview_and_yes_reads_nothing(self):
         create("t", {"cleanup.policy": "compact"})
         keyboard, terminal = pty.openpty()

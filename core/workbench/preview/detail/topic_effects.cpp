@@ -106,6 +106,12 @@ public:
                 }
             }
         }
+        const auto isUnread = [&](const PartitionEntry& entry) {
+            return partition(entry) != nullptr && !found.contains(entry.name());
+        };
+        if (m_out.preview().problems.empty() && std::ranges::any_of(entries, isUnread)) {
+            m_out.addProblem("ListOffsets returned no offset for a partition");
+        }
         return found;
     }
 
@@ -159,10 +165,11 @@ std::optional<std::map<std::string, std::string>> replicasAfterCancelling(Previe
 }  // namespace
 
 void previewProduce(PreviewBuilder& out, const NodeRef& request) {
-    if (out.entities(request).topics.empty()) {
+    const MessageEntities written = out.entities(request);
+    if (written.topics.empty()) {
         out.warn("The request names no topic. Enter one in TopicId, or in Name before v13.");
     }
-    for (const PartitionEntry& entry : out.entities(request).partitions) {
+    for (const PartitionEntry& entry : written.partitions) {
         const std::int64_t count = recordSetExtent(bytesField(entry.node, "records")).records;
         out.add({"partition " + entry.name(), "new records", std::nullopt,
                  count > 0 ? std::to_string(count) : kUnknownEffectValue});
