@@ -1,2 +1,1 @@
-brokerscope_library(FOLDER core/capture LINKS core_exchange core_input core_notation core_query core_security
-                    PRIVATE_LINKS core_text_logs)
+brokerscope_library(FOLDER core/capture LINKS core_exchange core_input core_notation core_protocol_logs core_query core_security)

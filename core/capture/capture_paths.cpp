@@ -1,11 +1,11 @@
 #include "core/capture/capture_paths.h"
 
 #include "core/capture/capture_file_parser.h"
-#include "core/capture/detail/protocol_log_file.h"
 #include "core/capture/tcpdump_text.h"
 #include "core/exchange/recording_format.h"
 #include "core/input/file_signature.h"
 #include "core/input/input_path.h"
+#include "core/protocol_logs/detail/protocol_log_file.h"
 
 #include <algorithm>
 #include <map>

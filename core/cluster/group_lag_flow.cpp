@@ -1,4 +1,6 @@
 #include "core/cluster/group_lag_flow.h"
+#include "core/internal_topics/group_type.h"
+#include "core/schema/config_resources.h"
 
 #include "core/cluster/group_requests.h"
 #include "core/exchange/request_frame.h"
@@ -62,6 +64,11 @@ std::int64_t GroupLagFlow::planRound() {
     if (!hasRequests() && !std::exchange(m_areTopicsAsked, true)) {
         planTopics();
     }
+    if (!hasRequests() && m_options.probes != nullptr && m_replicas.hasShrunkIsr() &&
+        !std::exchange(m_isIsrAsked, true)) {
+        planIsr(api_key::kMetadata);
+        planIsr(api_key::kDescribeConfigs);
+    }
     return 0;
 }
 
@@ -113,6 +120,31 @@ void GroupLagFlow::planTopics() {
     }
     if (isWanted) {
         addQuestion({api_key::kMetadata, m_context.home, {}});
+    }
+}
+
+void GroupLagFlow::planIsr(std::int16_t apiKey) {
+    const auto request = [this, apiKey](const PreparedResult& result) -> std::optional<flow_step::Ask> {
+        const std::int16_t version = result ? versionOf(apiKey, result->get()) : std::int16_t{-1};
+        const std::vector topics{std::string(kOffsetsTopic)};
+        auto body = apiKey == api_key::kMetadata
+                        ? topicMetadataBody(m_context.registry, version, m_context.choice, topics)
+                        : describeSettingsBody(m_context.registry, version, m_context.choice, config_resource::kTopic,
+                                               topics, {std::string(kMinIsrSetting)});
+        return version >= 0 && body ? std::optional(flow_step::Ask{m_context.home, apiKey, version, std::move(*body)})
+                                    : std::nullopt;
+    };
+    addRequest({m_context.home, request, [this](const AnsweredResult& result) {
+                    if (!failureOf(result)) {
+                        takeReplicas(**result);
+                    }
+                }});
+}
+
+void GroupLagFlow::takeReplicas(const Exchange& exchange) {
+    m_replicas.take(m_context.registry, exchange, m_context.choice, m_context.limits);
+    for (GroupOffsets& offsets : m_outcome) {
+        m_replicas.addTo(offsets);
     }
 }
 
@@ -245,6 +277,7 @@ const GroupLagFlow::Step* GroupLagFlow::stepOf(std::int16_t apiKey) {
                  const Context& context = flow.m_context;
                  flow.planEnds(snapshotFromMetadata(
                      bodyOf(responseTree(context.registry, exchange, context.choice, context.limits))));
+                 flow.takeReplicas(exchange);
              }}};
     const auto step = std::ranges::find(kSteps, apiKey, &Step::apiKey);
     return step != kSteps.end() ? &*step : nullptr;
@@ -377,10 +410,7 @@ void GroupLagFlow::planEnds(const ClusterSnapshot& snapshot) {
             const auto& known = topic != nullptr ? topic->partitions : none;
             const auto partition = std::ranges::find(known, offsets.partition, &PartitionInfo::index);
             const BrokerInfo* leader = partition != known.end() ? snapshot.broker(partition->leader) : nullptr;
-            if (partition != known.end()) {
-                std::ranges::copy_if(partition->replicas, std::inserter(told.offlineBrokers, told.offlineBrokers.end()),
-                                     [&snapshot](std::int32_t id) { return snapshot.broker(id) == nullptr; });
-            }
+
             if (leader != nullptr) {
                 offsets.leader = leader->id;
                 m_leaders[leader->id] = leader->endpoint;

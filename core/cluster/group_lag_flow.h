@@ -3,6 +3,7 @@
 #include "core/cluster/detail/round_flow.h"
 #include "core/cluster/fetch_requests.h"
 #include "core/cluster/flow.h"
+#include "core/lag/detail/replica_states.h"
 #include "core/lag/group_offsets.h"
 #include "core/topology/cluster_snapshot.h"
 
@@ -19,6 +20,7 @@ namespace brokerscope {
 //   FindCoordinator at `home` -> OffsetFetch, of share groups DescribeShareGroupOffsets, at each coordinator
 //   -> Metadata of the topics at `home`
 //   -> ListOffsets at each leader, once or twice (GroupOffsetsOptions::isReadingCommitted)
+//   -> if those topics are under-replicated: Metadata and DescribeConfigs of __consumer_offsets, which may fail
 //
 // Each step is one round with one request a broker, as far as the versions take several groups. A coordinator that is
 // moving or loading (errors 14, 15, 16) is looked for again every 100 ms until `isLate` says so. Whatever fails
@@ -73,6 +75,8 @@ private:
     void take(const Question& question, const AnsweredResult& result);
     void planCommits();
     void planTopics();
+    void planIsr(std::int16_t apiKey);
+    void takeReplicas(const Exchange& exchange);
     void planEnds(const ClusterSnapshot& snapshot);
     void ask(std::int16_t apiKey, const Endpoint& broker, const std::vector<std::string>& groups);
     std::int16_t versionOf(std::int16_t apiKey, const BrokerVersions* versions) const;  // -1: none that both sides know
@@ -105,6 +109,8 @@ private:
     std::map<std::int32_t, Endpoint> m_leaders;
     bool m_isPaused = false;  // before the next round
     bool m_areTopicsAsked = false;
+    ReplicaStates m_replicas;
+    bool m_isIsrAsked = false;
 };
 
 }  // namespace brokerscope

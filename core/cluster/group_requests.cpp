@@ -90,16 +90,22 @@ Result<ValueDraft> describeGroupsBody(const SchemaRegistry& registry, std::int16
 
 Result<ValueDraft> describeSessionsBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,
                                         const std::vector<std::string>& groups) {
+    return describeSettingsBody(registry, version, choice, config_resource::kGroup, groups,
+                                std::vector<std::string>(kSessionSettings.begin(), kSessionSettings.end()));
+}
+
+Result<ValueDraft> describeSettingsBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,
+                                        std::int64_t resourceType, const std::vector<std::string>& names,
+                                        const std::vector<std::string>& settings) {
     auto body = newRequestBody(registry, api_key::kDescribeConfigs, version, choice);
     if (!body) {
         return body;
     }
-    const std::vector<std::string> settings(kSessionSettings.begin(), kSessionSettings.end());
     std::vector<DraftStruct> wanted;
-    for (const std::string& group : groups) {
+    for (const std::string& name : names) {
         wanted.push_back(newElement(body->root, "Resources"));
-        setField(wanted.back(), "ResourceType", std::int64_t{config_resource::kGroup});
-        setField(wanted.back(), "ResourceName", DraftText{group});
+        setField(wanted.back(), "ResourceType", resourceType);
+        setField(wanted.back(), "ResourceName", DraftText{name});
         setField(wanted.back(), "ConfigurationKeys", arrayOfTexts(settings));
     }
     setField(body->root, "Resources", arrayOf(std::move(wanted)));

@@ -64,4 +64,9 @@ struct DescribedState {
 std::vector<DescribedState> describedGroups(const SchemaRegistry& registry, const Exchange& exchange,
                                             const SchemaChoice& choice, const Limits& limits);
 
+// DescribeConfigs for these settings of each named resource.
+Result<ValueDraft> describeSettingsBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,
+                                        std::int64_t resourceType, const std::vector<std::string>& names,
+                                        const std::vector<std::string>& settings);
+
 }  // namespace brokerscope

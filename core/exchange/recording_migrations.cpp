@@ -38,7 +38,8 @@ const RecordingMigrations& RecordingMigrations::own() {
                                                  {RecordingKind::View, 1, withEmptyItem},
                                                  {RecordingKind::View, 2, withEmptyItem},
                                                  {RecordingKind::View, 3, withTwoEmptyItems},
-                                                 {RecordingKind::View, 4, withEmptyItem}});
+                                                 {RecordingKind::View, 4, withEmptyItem},
+                                                 {RecordingKind::View, 5, withEmptyItem}});
     return migrations;
 }
 

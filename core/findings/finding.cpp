@@ -1,4 +1,5 @@
 #include "core/findings/finding.h"
+#include "core/groups/undated_time.h"
 
 #include <algorithm>
 #include <tuple>
@@ -16,6 +17,9 @@ std::string FindingSubject::toString() const {
 }
 
 std::string subjectText(const Finding& finding) {
+    if (finding.code == "CLUSTER_DISRUPTED") {
+        return "the cluster";
+    }
     if (finding.subject == FindingSubject() && !finding.lines.empty() && !finding.cause.empty()) {
         const std::string& path = finding.lines.back().file;
         return path.substr(path.find_last_of("/\\") + 1);
@@ -56,6 +60,16 @@ const Citation* mainCitation(const Finding& finding) {
 
 const Citation* mainExchangeCitation(const Finding& finding) {
     return bestCitation(finding, true);
+}
+
+bool FindingPeriod::overlaps(std::int64_t fromMs, std::int64_t toMs) const {
+    return isUndated(toMs) || (toMs >= sinceMs && fromMs <= untilMs);
+}
+
+void sortFindings(std::vector<Finding>& findings) {
+    std::ranges::stable_sort(findings, std::greater(), [](const Finding& finding) {
+        return std::pair(finding.severity, finding.effectOf.empty());
+    });
 }
 
 }  // namespace brokerscope

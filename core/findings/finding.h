@@ -41,6 +41,24 @@ struct TopicRecordPlace {
     bool operator==(const TopicRecordPlace&) const = default;
 };
 
+// Occurrences of a finding without a long pause between them. Times are ms since 1970.
+struct FindingEpisode {
+    std::int64_t fromMs = 0;
+    std::int64_t toMs = 0;
+    std::uint64_t count = 0;
+
+    bool operator==(const FindingEpisode&) const = default;
+};
+
+// The time that findings are wanted for, in ms since 1970. Both ends belong to it.
+struct FindingPeriod {
+    std::int64_t sinceMs = INT64_MIN;
+    std::int64_t untilMs = INT64_MAX;
+
+    // Also true for lines without a timestamp.
+    bool overlaps(std::int64_t fromMs, std::int64_t toMs) const;
+};
+
 // A problem in clients' traffic or in a group. docs/findings.md lists the codes.
 struct Finding {
     std::string code;  // "CLIENT_PER_RECORD"
@@ -69,6 +87,9 @@ struct Finding {
     std::vector<TopicRecordPlace> blockingRecords = {};  // at which the group is stuck
     std::string next = {};                               // a bscope command that takes the next step; empty: none
 
+    std::vector<FindingEpisode> episodes = {};  // ascending: the first and the latest, at most 20
+    std::optional<bool> isOngoing = {};         // at the end of the observation; nothing: unknown
+
     bool operator==(const Finding&) const = default;
 };
 
@@ -82,5 +103,8 @@ bool concernsGroup(const Finding& finding, const std::string& group);
 const Citation* mainCitation(const Finding& finding);
 // The same among its exchanges.
 const Citation* mainExchangeCitation(const Finding& finding);
+
+// Errors first, and effects after the others of their severity. Stable.
+void sortFindings(std::vector<Finding>& findings);
 
 }  // namespace brokerscope

@@ -1,11 +1,13 @@
 #include "core/findings/finding_analysis.h"
+#include "core/findings/detail/common_failures.h"
+#include "core/findings/detail/episode_findings.h"
+#include "core/findings/detail/episode_relations.h"
 
 #include "core/exchange/detail/experiment.h"
 #include "core/findings/detail/analysed_groups.h"
 #include "core/findings/detail/client_libraries.h"
 #include "core/findings/detail/coordinator_activity.h"
 #include "core/findings/detail/evidence_key.h"
-#include "core/findings/detail/finding_causes.h"
 #include "core/findings/detail/lag_findings.h"
 #include "core/findings/detail/offset_follower.h"
 #include "core/findings/detail/rebuilt_evidence.h"
@@ -71,6 +73,35 @@ struct FindingAnalysis::Consumers {
     CoordinatorActivity coordinators = {};
     LagFindings lags = {};
     RebuiltEvidence rebuilt = {};
+    // The latest success and the latest request, by client id and API key, which is -1 for any.
+    std::map<std::pair<std::optional<std::string>, std::int16_t>, std::pair<std::int64_t, std::int64_t>> activity = {};
+
+    const TimelineSnapshot* timelineOf(const std::optional<std::string>& group) const {
+        const auto timeline = timelines.find(group.value_or(""));
+        return timeline != timelines.end() ? timeline->second.get() : nullptr;
+    }
+
+    void noteActivity(const ObservedExchange& seen) {
+        for (const std::int16_t api : {seen.exchange.apiKey.value_or(-1), std::int16_t{-1}}) {
+            auto& [workedMs, seenMs] = boundedEntry(activity, {seen.clientId, api});
+            seenMs = std::max(seenMs, seen.sentMs);
+            if (seen.succeeded()) {
+                workedMs = seenMs;
+            }
+        }
+    }
+
+    std::pair<std::int64_t, std::int64_t> lastSeenMs(const EpisodePart& part) const {
+        const std::int16_t api = part.latest.values.apiKey;
+        const TimelineSnapshot* group =
+            timelineOf(part.affectedGroups.empty() ? part.subject.group : *part.affectedGroups.begin());
+        if (group != nullptr && api < 0) {
+            const bool isStable = !group->lanes.states.empty() && group->lanes.states.back().state == "Stable";
+            return {isStable ? group->lastMs : -1, group->lastMs};
+        }
+        const auto client = activity.find({part.subject.clientId, api});
+        return client != activity.end() ? client->second : std::pair<std::int64_t, std::int64_t>(-1, -1);
+    }
 };
 
 FindingAnalysis::FindingAnalysis(const SchemaRegistry& registry, const SchemaChoice& choice, const Limits& limits)
@@ -94,9 +125,8 @@ void FindingAnalysis::setLag(const GroupLag& lag) {
     m_consumers->lags.set(lag);
 }
 
-void FindingAnalysis::setUsualCoordinators(std::vector<std::int32_t> brokers) {
-    m_consumers->coordinators.setPreferredLeaders(std::move(brokers));
-}
+// NOLINTNEXTLINE(performance-unnecessary-value-param): the signature is released
+void FindingAnalysis::setUsualCoordinators(std::vector<std::int32_t> /*brokers*/) {}
 
 void FindingAnalysis::add(const Exchange& exchange, std::uint64_t number) {
     m_consumers->groups.add(exchange, number);
@@ -113,8 +143,8 @@ void FindingAnalysis::setTimeline(SharedTimeline timeline) {
 }
 
 void FindingAnalysis::count(std::string_view code, const FindingSubject& subject, const Occurrence& occurrence) {
-    if (code == kOutageCode && subject.broker) {
-        m_consumers->coordinators.addFencing(*subject.broker, occurrence);
+    if ((code == kOutageCode || code == kShutdownCode) && subject.broker) {
+        m_consumers->coordinators.addLogged(code, *subject.broker, occurrence);
     } else {
         m_tallies.hit(code, subject, occurrence);
     }
@@ -171,6 +201,7 @@ void FindingAnalysis::detect(const Exchange& exchange, std::uint64_t number) {
     m_producers.observe(seen);
     m_consumers->offsets.observe(seen);
     m_consumers->libraries.observe(seen);
+    m_consumers->noteActivity(seen);
     m_consumers->unanswered.observe(seen);
 }
 
@@ -190,24 +221,27 @@ std::vector<Finding> FindingAnalysis::findings() const {
     m_consumers->unanswered.reportProducers(tallies);
     m_consumers->lags.report(tallies);
     for (const auto& [group, timeline] : m_consumers->timelines) {
-        applyTimelineRules(*timeline, tallies, outages, m_consumers->lags.latest(group));
+        applyTimelineRules(*timeline, tallies, m_consumers->offsets.partitionsOf(group),
+                           m_consumers->lags.latest(group));
     }
     m_consumers->offsets.report(m_consumers->timelines, tallies);
     outages.report(tallies);
-    std::vector<Finding> findings = tallies.findings();
-    m_consumers->rebuilt.cite(findings);
-    for (Finding& finding : findings) {
-        if (finding.cause == "streams" && m_consumers->offsets.hasAbandonedSession(finding.subject.clientId)) {
-            finding.severity = findingCatalog().at(finding.code).severity;
-            finding.advice = findingCatalog().at(finding.code).advice;
-        }
-        const auto timeline = m_consumers->timelines.find(finding.subject.group.value_or(""));
-        m_consumers->libraries.translate(finding,
-                                         timeline != m_consumers->timelines.end() ? timeline->second.get() : nullptr);
+
+    std::vector<EpisodePart> parts = tallies.episodeParts();
+    std::ranges::for_each(parts, [this](EpisodePart& part) { m_consumers->rebuilt.cite(part); });
+    relateEpisodes(parts);
+    if (std::vector<EpisodePart> common = commonFailures(parts, m_consumers->timelines); !common.empty()) {
+        std::ranges::move(common, std::back_inserter(parts));
+        relateEpisodes(parts);
     }
-    outages.linkEffects(findings);
-    linkCauses(findings);
-    return findings;
+    const auto lastSeenMs = [this, untilMs = tallies.period().untilMs](const EpisodePart& part) {
+        const auto [workedMs, seenMs] = m_consumers->lastSeenMs(part);
+        return std::pair(std::min(workedMs, untilMs), std::min(seenMs, untilMs));
+    };
+    const auto advice = [this](const EpisodePart& part, const std::vector<std::string>& clauses) {
+        return m_consumers->libraries.advice(part, clauses, m_consumers->timelineOf(part.subject.group));
+    };
+    return findingsOfEpisodes(std::move(parts), {lastSeenMs, advice});
 }
 
 }  // namespace brokerscope

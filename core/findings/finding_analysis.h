@@ -30,7 +30,9 @@ public:
     void setTimeline(SharedTimeline timeline);
     // The group's latest reading, with its verdicts or its problem. One with neither withdraws the previous.
     void setLag(const GroupLag& lag);
-    // The preferred leader of each partition of __consumer_offsets.
+    // Before any input.
+    void setPeriod(FindingPeriod period) { m_tallies.setPeriod(period); }
+    // Has no effect: today's leaders do not show which broker failed earlier.
     void setUsualCoordinators(std::vector<std::int32_t> brokers);
     // What any other source shows, such as a line of a log. `code` must be in findingKinds().
     void count(std::string_view code, const FindingSubject& subject, const Occurrence& occurrence);

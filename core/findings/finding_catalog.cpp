@@ -1,4 +1,6 @@
 #include "core/findings/finding_catalog.h"
+#include "core/findings/detail/episode_relations.h"
+#include <numeric>
 
 #include "core/findings/detail/known_errors.h"
 #include "core/schema/embedded_text.h"
@@ -21,9 +23,12 @@ FindingKind readFindingKind(const nlohmann::json& entry) {
     kind.errors = entry.value("errors", kind.errors);
     kind.apis = entry.value("apis", kind.apis);
     kind.message = entry.at("message");
-    kind.advice = entry.at("advice");
+    const nlohmann::json& advice = entry.at("advice");
+    kind.adviceClauses.assign(advice.begin(), advice.end());  // a string is a range of one
+    kind.advice = std::accumulate(kind.adviceClauses.begin(), kind.adviceClauses.end(), std::string());
     kind.isInferred = entry.value("inferred", false);
-    kind.explains = entry.value("explains", kind.explains);
+    kind.isState = entry.value("state", false);
+    kind.isRetried = entry.value("retried", false);
     kind.title = entry.value("title", "");
     kind.field = entry.value("field", "");
     kind.adviceForSeveral = entry.value("adviceForSeveral", "");
@@ -61,6 +66,7 @@ const std::map<std::string, FindingKind, std::less<>>& findingKinds() {
         const auto file = nlohmann::json::parse(*embeddedText("resources/findings.json"));
         for (const auto& [code, entry] : file.items()) {
             FindingKind& kind = catalog[code] = readFindingKind(entry);
+            kind.explains = explainedCodes(code);
             if (kind.title.empty()) {
                 kind.title = file.at(code.substr(0, code.find('/'))).at("title");
             }

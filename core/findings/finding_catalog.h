@@ -30,6 +30,9 @@ struct FindingKind {
     std::string field = {};                  // of the cited exchanges, unless the detector names one
     std::string adviceForSeveral = {};  // replaces `advice` where there are several occurrences; then all are listed
     bool isLoggedError = false;         // a log states it, and the occurrences bring their texts
+    std::vector<std::string> adviceClauses = {};  // of `advice`; one about a setting that the client lacks is left out
+    bool isState = false;                         // it may last without further occurrences
+    bool isRetried = false;                       // a short episode is a note if such a request succeeded afterwards
 };
 
 // By code. Thread safe.

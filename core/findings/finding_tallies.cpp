@@ -1,53 +1,34 @@
 #include "core/findings/finding_tallies.h"
+#include "core/base/saturated.h"
+#include "core/findings/detail/episode_findings.h"
+#include <utility>
 
-#include "core/base/detail/rounded_duration.h"
 #include "core/findings/detail/evidence_key.h"
 #include "core/groups/undated_time.h"
 
 #include <algorithm>
-#include <cmath>
-#include <fmt/format.h>
 
 namespace brokerscope {
 namespace {
 
-constexpr std::size_t kMaxEvidence = 10;
 constexpr std::size_t kMaxDetailBytes = 400;
 constexpr std::size_t kMaxLoggedDetailBytes = 2'000;
-constexpr std::size_t kMaxListBytes = 1'000;
-constexpr std::size_t kMaxBlockingRecords = 1'000;
+constexpr std::size_t kMaxEpisodeParts = 40'000;  // shared by all tallies
+constexpr std::size_t kMinPartsPerTally = 4;
+constexpr std::size_t kMaxPartsPerTally = 1'000;
 
-std::uint64_t citedKey(const Citation& citation) {
-    return evidenceKey(citation.place.feed, citation.place.exchange);
-}
-
-bool isSamePlace(const Citation& one, const Citation& other) {
-    if (one.place.line && other.place.line) {
-        return *one.place.line == *other.place.line;
+void addEpisodePart(std::vector<EpisodePart>& parts, EpisodePart part, std::int64_t maxMs) {
+    const FindingEpisode last = parts.empty() ? part.span : parts.back().span;
+    if (!parts.empty() && std::max(last.toMs, part.span.toMs) - std::min(last.fromMs, part.span.fromMs) <= maxMs) {
+        parts.back().append(std::move(part));
+    } else {
+        parts.push_back(std::move(part));
     }
-    return citedKey(one) == citedKey(other) && one.place.record == other.place.record;
-}
-
-// Keeps the first and the latest few.
-void addCitation(std::vector<Citation>& all, Citation citation) {
-    citation.isLatest = true;
-    const auto known =
-        std::ranges::find_if(all, [&citation](const Citation& one) { return isSamePlace(one, citation); });
-    if (known != all.end()) {
-        *known = std::move(citation);
-        return;
-    }
-    if (all.size() == kMaxEvidence) {
-        all.erase(all.begin() + kMaxEvidence / 2);
-    }
-    all.push_back(std::move(citation));
 }
 
 }  // namespace
 
-FindingTallies::Tally* FindingTallies::tallyOf(std::string_view code, const FindingSubject& subject,
-                                               const std::string& cause) {
-    Key key{findingKinds().find(code)->first, subject, cause};
+FindingTallies::Tally* FindingTallies::tallyOf(Key key) {
     if (const auto found = m_tallies.find(key); found != m_tallies.end()) {
         return &found->second;
     }
@@ -62,18 +43,21 @@ FindingTallies::Tally* FindingTallies::tallyOf(std::string_view code, const Find
 }
 
 void FindingTallies::miss(std::string_view code, const FindingSubject& subject) {
-    if (Tally* tally = tallyOf(code, subject)) {
+    if (Tally* tally = tallyOf({findingKinds().find(code)->first, subject})) {
         ++tally->total;
     }
 }
 
 void FindingTallies::retract(std::string_view code, const FindingSubject& subject) {
-    const auto found = m_tallies.find({code, subject, {}});
+    const auto found = m_tallies.find({code, subject});
     if (found == m_tallies.end() || found->second.count == 0) {
         return;
     }
     const FindingKind& kind = findingKinds().find(code)->second;
     Tally& tally = found->second;
+    if (--tally.parts.back().span.count == 0) {
+        tally.parts.pop_back();
+    }
     if (--tally.count < kind.minCount ||
         static_cast<double>(tally.count) < kind.minShare * static_cast<double>(tally.total)) {
         tally.isReached = false;
@@ -83,8 +67,9 @@ void FindingTallies::retract(std::string_view code, const FindingSubject& subjec
 }
 
 void FindingTallies::withdraw(std::string_view code, const FindingSubject& subject, std::int64_t maxMs) {
-    const auto found = m_tallies.find({code, subject, {}});
-    if (found != m_tallies.end() && found->second.count > 0 && found->second.lastMs - found->second.firstMs <= maxMs) {
+    const auto found = m_tallies.find({code, subject});
+    if (found != m_tallies.end() && found->second.count > 0 &&
+        found->second.parts.back().span.toMs - found->second.parts.front().span.fromMs <= maxMs) {
         m_unreached.erase(found->first);
         m_tallies.erase(found);
     }
@@ -161,6 +146,37 @@ std::vector<Citation> FindingTallies::citationsOf(const FindingKind& kind, const
     return cited;
 }
 
+EpisodePart FindingTallies::partOf(const FindingKind& kind, const Occurrence& occurrence) {
+    const OccurrenceValues& values = occurrence.values;
+    const std::int64_t fromMs = occurrence.timeMs - occurrence.lastedMs;
+    EpisodePart part{.kind = &kind,
+                     .severity = occurrence.isMinor ? Severity::Note : kind.severity,
+                     .span = {fromMs, std::max(occurrence.timeMs, values.untilMs), 1},
+                     .onsetMs = values.onsetMs >= 0 ? std::min(values.onsetMs, fromMs) : fromMs,
+                     .serial = ++m_serial,
+                     .latest = occurrence,
+                     .sum = occurrence.value};
+    part.latest.detail.resize(
+        std::min(occurrence.detail.size(), kind.isLoggedError ? kMaxLoggedDetailBytes : kMaxDetailBytes));
+    if (!kind.isLoggedError && !occurrence.detail.empty()) {
+        part.details = {part.latest.detail};
+    }
+    if (values.reach != nullptr) {
+        part.affectedGroups = values.reach->groups;
+    }
+    if (occurrence.blockingRecord) {
+        part.blockingRecords = {*occurrence.blockingRecord};
+    }
+    for (Citation& citation : citationsOf(kind, occurrence)) {
+        if (citation.place.exchange != ExchangeId::None && m_altered.contains(citedKey(citation))) {
+            part.altered = 1;
+        }
+        citation.isLatest = true;
+        part.cite(std::move(citation));
+    }
+    return part;
+}
+
 void FindingTallies::hit(std::string_view code, const FindingSubject& subject, const Occurrence& occurrence) {
     // A describe response shows real members, whoever asked for it.
     const auto isOfExperiment = [this](const EventEvidence& place) {
@@ -169,8 +185,15 @@ void FindingTallies::hit(std::string_view code, const FindingSubject& subject, c
     if (!occurrence.events.empty() && std::ranges::all_of(occurrence.events, isOfExperiment)) {
         return;
     }
-    const FindingKind& kind = findingKinds().find(code)->second;
-    Tally* tally = tallyOf(code, subject, occurrence.cause);
+    const auto& [name, kind] = *findingKinds().find(code);
+    const OccurrenceValues& values = occurrence.values;
+    // An outage just before the period may explain what is in it.
+    if (values.reach == nullptr &&
+        !m_period.overlaps(occurrence.timeMs - occurrence.lastedMs, std::max(occurrence.timeMs, values.untilMs))) {
+        return;
+    }
+    const Key key{name, subject, occurrence.cause, values.process, values.broker, occurrence.isMinor};
+    Tally* tally = tallyOf(key);
     if (tally == nullptr) {
         return;
     }
@@ -179,32 +202,13 @@ void FindingTallies::hit(std::string_view code, const FindingSubject& subject, c
         return;
     }
     ++tally->count;
-    for (std::vector<Citation>* list : {&tally->exchanges, &tally->records, &tally->lines}) {
-        std::ranges::for_each(*list, [](Citation& earlier) { earlier.isLatest = false; });
-    }
-    bool isAltered = false;
-    for (Citation& citation : citationsOf(kind, occurrence)) {
-        if (citation.place.exchange != ExchangeId::None) {
-            isAltered = isAltered || m_altered.contains(citedKey(citation));
-            addCitation(tally->exchanges, std::move(citation));
-        } else {
-            std::vector<Citation>& list = citation.place.line ? tally->lines : tally->records;
-            addCitation(list, std::move(citation));
+    addEpisodePart(tally->parts, partOf(kind, occurrence), tally->partMs);
+    while (tally->parts.size() >
+           std::clamp(kMaxEpisodeParts / m_tallies.size(), kMinPartsPerTally, kMaxPartsPerTally)) {
+        tally->partMs = saturatedSum(tally->partMs, tally->partMs);
+        for (EpisodePart& part : std::exchange(tally->parts, {})) {
+            addEpisodePart(tally->parts, std::move(part), tally->partMs);
         }
-    }
-    tally->altered += isAltered ? 1 : 0;
-    tally->sum += occurrence.value;
-    tally->firstMs = std::min(tally->firstMs, occurrence.timeMs - occurrence.lastedMs);
-    tally->lastMs = std::max(tally->lastMs, occurrence.timeMs);
-    tally->latest = occurrence;
-    tally->latest.detail = occurrence.detail.substr(0, kind.isLoggedError ? kMaxLoggedDetailBytes : kMaxDetailBytes);
-    if (occurrence.blockingRecord && tally->blockingRecords.size() < kMaxBlockingRecords) {
-        tally->blockingRecords.push_back(*occurrence.blockingRecord);
-    }
-    if (tally->details.size() < (kind.adviceForSeveral.empty() ? kMaxDetailBytes / 2 : kMaxListBytes)) {
-        tally->details += (tally->details.empty() || occurrence.detail.empty() ? "" : ", ") + tally->latest.detail;
-    } else if (!tally->details.ends_with(" and more")) {
-        tally->details += " and more";
     }
     if (tally->isReached) {
         return;
@@ -217,78 +221,26 @@ void FindingTallies::hit(std::string_view code, const FindingSubject& subject, c
         (kind.withinMs == 0 || occurrence.timeMs - tally->recentMs.front() <= kind.withinMs) &&
         static_cast<double>(tally->count) >= kind.minShare * static_cast<double>(tally->total)) {
         tally->isReached = true;
-        m_unreached.erase({code, subject, occurrence.cause});
+        m_unreached.erase(key);
     }
 }
 
-Finding FindingTallies::findingOf(const Key& key, const Tally& tally) {
-    const auto& [name, subject, cause] = key;
-    const FindingKind& kind = findingKinds().find(name)->second;
-    const Occurrence& latest = tally.latest;
-    const double mean = tally.sum / static_cast<double>(tally.count);
-    const std::string duration = roundedDuration(tally.lastMs - tally.firstMs);
-    const std::string repeats = tally.count > 1 ? fmt::format("; {} occurrences", tally.count) : "";
-    const bool hasSpan = tally.lastMs > tally.firstMs && !isUndated(tally.firstMs);
-    std::string message = fmt::format(
-        fmt::runtime(kind.message), fmt::arg("count", tally.count), fmt::arg("total", tally.total),
-        fmt::arg("duration", duration), fmt::arg("value", fmt::format("{:.0f}", mean)),
-        fmt::arg("valueMs", roundedDuration(std::llround(mean))),
-        fmt::arg("valueSeconds", roundedDuration(std::llround(mean * 1000))), fmt::arg("detail", latest.detail),
-        fmt::arg("details", tally.details), fmt::arg("sum", fmt::format("{:.0f}", tally.sum)),
-        fmt::arg("repeats", repeats), fmt::arg("span", hasSpan ? repeats + " in " + duration : repeats));
-    if (tally.altered > 0) {
-        message += tally.altered == tally.count ? ". Injected by the proxy"
-                                                : fmt::format(". {} of them injected by the proxy", tally.altered);
+std::vector<EpisodePart> FindingTallies::episodeParts() const {
+    std::vector<EpisodePart> parts;
+    for (const auto& [key, tally] : m_tallies) {
+        for (std::size_t at = 0; tally.isReached && at < tally.parts.size(); ++at) {
+            EpisodePart& part = parts.emplace_back(tally.parts[at]);
+            part.name = key.name;
+            part.subject = key.subject;
+            part.total = tally.total;
+        }
     }
-    const std::size_t slash = name.find('/');
-    Finding finding{.code = std::string(name.substr(0, slash)),
-                    .severity = latest.isMinor ? Severity::Note : kind.severity,
-                    .subject = subject,
-                    .count = tally.count,
-                    .message = std::move(message),
-                    .advice = latest.advice.empty() ? kind.advice : latest.advice,
-                    .evidence = {},
-                    .certainty = kind.isInferred || latest.isInferred ? Certainty::Inferred : Certainty::Observed,
-                    .cause = slash == std::string::npos ? cause : std::string(name.substr(slash + 1)),
-                    .timeMs = latest.timeMs,
-                    .memberId = latest.memberId,
-                    .title = kind.title,
-                    .citations = tally.exchanges,
-                    .firstMs = tally.firstMs,
-                    .blockingRecords = tally.blockingRecords,
-                    .next = latest.next};
-    if (kind.isLoggedError && !cause.empty()) {
-        finding.cause += '/' + cause;
-    }
-    std::ranges::sort(finding.citations, {}, citedKey);
-    std::set<std::uint64_t> numbers;
-    for (const Citation& citation : tally.exchanges) {
-        numbers.insert(exchangeNumber(citation.place.exchange));
-    }
-    finding.evidence.assign(numbers.begin(), numbers.end());
-    for (const Citation& citation : tally.records) {
-        finding.records.push_back(finding.citations.emplace_back(citation).place.record);
-    }
-    for (const Citation& citation : tally.lines) {
-        finding.lines.push_back(*finding.citations.emplace_back(citation).place.line);
-    }
-    return finding;
+    std::ranges::stable_sort(parts, {}, &EpisodePart::serial);
+    return parts;
 }
 
 std::vector<Finding> FindingTallies::findings() const {
-    std::multimap<std::pair<int, std::int64_t>, Finding> ordered;
-    for (const auto& [key, tally] : m_tallies) {
-        if (tally.isReached) {
-            Finding finding = findingOf(key, tally);
-            const int rank = -static_cast<int>(finding.severity);
-            ordered.emplace(std::pair(rank, tally.firstMs), std::move(finding));
-        }
-    }
-    std::vector<Finding> findings;
-    for (auto& [rank, finding] : ordered) {
-        findings.push_back(std::move(finding));
-    }
-    return findings;
+    return findingsOfEpisodes(episodeParts());
 }
 
 }  // namespace brokerscope

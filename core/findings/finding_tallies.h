@@ -1,7 +1,9 @@
 #pragma once
 
+#include "core/findings/detail/episode.h"
 #include "core/findings/finding.h"
 #include "core/findings/finding_catalog.h"
+#include "core/findings/occurrence.h"
 
 #include <deque>
 #include <set>
@@ -9,27 +11,6 @@
 #include <tuple>
 
 namespace brokerscope {
-
-// One case that a detector looked at.
-struct Occurrence {
-    std::int64_t timeMs = 0;
-    std::vector<std::uint64_t> evidence;  // numbers of exchanges; 0 is skipped
-    std::string detail = {};
-    double value = 0;
-    std::vector<RecordPlace> records = {};
-    std::string memberId = {};
-    bool isInferred = false;
-    // Occurrences with different names are different findings. With the advice, it replaces that of the catalog.
-    std::string cause = {};
-    std::string advice = {};
-    std::vector<LogPlace> lines = {};
-    std::vector<std::string> fields = {};    // of `evidence`, in its order; see Citation
-    std::vector<EventEvidence> events = {};  // of a timeline: further evidence of any kind
-    std::int64_t lastedMs = 0;               // before `timeMs`
-    std::optional<TopicRecordPlace> blockingRecord = {};
-    std::string next = {};  // see Finding
-    bool isMinor = false;   // its finding is only a note
-};
 
 // Counts occurrences by code and subject, and turns those that reach the catalog's thresholds into findings. A finding
 // stays once it is reached, unless its occurrences are retracted. Not thread safe.
@@ -56,35 +37,43 @@ public:
     void markUnanswered(const std::string& memberId, std::uint64_t number);
     // The field that matters if a timeline cites this exchange. Without one it is the member id.
     void markField(std::uint64_t number, std::string field);
+    // Occurrences outside it are not counted.
+    void setPeriod(FindingPeriod period) { m_period = period; }
+    FindingPeriod period() const { return m_period; }
+    // Of the tallies that reached their thresholds, in the order of counting.
+    std::vector<EpisodePart> episodeParts() const;
     // Errors first, then by their first occurrence, so that a cause precedes its effects.
     std::vector<Finding> findings() const;
 
 private:
-    using Key = std::tuple<std::string_view, FindingSubject, std::string>;  // the catalog's own string, and the cause
+    struct Key {
+        std::string_view name;  // the catalog's own string
+        FindingSubject subject;
+        std::string cause = {};
+        std::uint32_t process = 0;
+        std::int32_t broker = -1;
+        bool isMinor = false;
+
+        auto operator<=>(const Key&) const = default;
+    };
     struct Tally {
         std::uint64_t count = 0;
         std::uint64_t total = 0;
-        std::uint64_t altered = 0;  // of `count`
-        double sum = 0;
-        std::int64_t firstMs = INT64_MAX;
-        std::int64_t lastMs = INT64_MIN;
         std::deque<std::int64_t> recentMs;  // of the last `minCount` occurrences
-        std::vector<Citation> exchanges;
-        std::vector<Citation> records;
-        std::vector<Citation> lines;
-        std::vector<TopicRecordPlace> blockingRecords;
-        Occurrence latest;
-        std::string details;  // of the first occurrences
+        std::vector<EpisodePart> parts;
+        std::int64_t partMs = kEpisodePartMs;  // it grows, so that their number is bounded
         bool isReached = false;
         bool isRecounted = false;
     };
 
-    Tally* tallyOf(std::string_view code, const FindingSubject& subject, const std::string& cause = {});
+    Tally* tallyOf(Key key);
     std::vector<Citation> citationsOf(const FindingKind& kind, const Occurrence& occurrence) const;
-    static Finding findingOf(const Key& key, const Tally& tally);
+    EpisodePart partOf(const FindingKind& kind, const Occurrence& occurrence);
 
     std::map<Key, Tally> m_tallies;
     std::set<Key> m_unreached;
+    FindingPeriod m_period;
+    std::uint64_t m_serial = 0;
     std::set<std::uint64_t> m_altered;              // the latest kMaxTallies
     std::map<std::uint64_t, std::string> m_fields;  // likewise
     std::set<std::uint64_t> m_experiments;          // likewise

@@ -15,7 +15,7 @@ constexpr std::uint64_t kStartupMetadataRequests = 3;
 
 constexpr std::int64_t kMaxShortConnectionMs = 2'000;
 constexpr std::size_t kMaxMetadataTimes = 1'000;
-constexpr std::int64_t kMaxTopicCreationMs = 60'000;
+constexpr std::int64_t kMaxTopicCreationMs = kEpisodeGapMs;
 constexpr std::size_t kPartitionsOfUnloggedFetch = 1'000;  // that may have had records
 
 std::size_t partitionsWithRecords(const ObservedExchange& seen) {
@@ -55,7 +55,8 @@ void RequestDetectors::observe(const ObservedExchange& seen) {
         connection.openedMs.reset();
         m_tallies.retract("RECONNECT_STORM", {seen.clientId});
     }
-    if (hasTime && api.key == api_key::kMetadata && ++connection.metadataRequests > kStartupMetadataRequests) {
+    if (hasTime && api.key == api_key::kMetadata && exchange.errors.isEmpty() &&
+        ++connection.metadataRequests > kStartupMetadataRequests) {
         m_tallies.hit("METADATA_STORM", {seen.clientId}, seen.occurrence());
         std::vector<std::int64_t>& times = boundedEntry(m_metadataTimes, seen.clientId);
         if (times.size() == kMaxMetadataTimes) {
@@ -98,12 +99,17 @@ void RequestDetectors::excuseMetadataDuringJoin(const ObservedExchange& seen) {
     }
 }
 
-// Kafka Streams asks for its internal topics before it creates them.
+// Applications ask for topics that they, or another of their clients, are about to create.
 void RequestDetectors::excuseCreatedTopics(const ObservedExchange& seen) {
+    constexpr std::size_t kMaxWaitingForTopic = 100;
     for (const NodeRef& topic : elementsField(seen.response, "topics")) {
-        if (integerField(topic, "errorCode", 0) == 0) {
-            m_tallies.withdraw("UNKNOWN_TOPIC_POLLING", {seen.clientId, {}, textField(topic, "name")},
-                               kMaxTopicCreationMs);
+        const auto name = textField(topic, "name");
+        if (integerField(topic, "errorCode", 0) != 0) {
+            boundedEntry(boundedEntry(m_waitingClients, name), seen.clientId, kMaxWaitingForTopic);
+        } else if (const auto waiting = m_waitingClients.extract(name)) {
+            for (const auto& client : waiting.mapped()) {
+                m_tallies.withdraw("UNKNOWN_TOPIC_POLLING", {client.first, {}, name}, kMaxTopicCreationMs);
+            }
         }
     }
 }

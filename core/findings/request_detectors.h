@@ -34,6 +34,7 @@ private:
     std::map<std::tuple<std::string, std::string, std::int64_t>, std::int64_t> m_committed;  // group, topic, partition
     std::map<std::optional<std::string>, std::size_t> m_uncommittedFetches;  // partitions with records, by client
     std::map<std::optional<std::string>, std::vector<std::int64_t>> m_metadataTimes;  // the latest, by client
+    std::map<std::optional<std::string>, std::map<std::optional<std::string>, bool>> m_waitingClients;  // by topic
 };
 
 }  // namespace brokerscope

@@ -14,7 +14,8 @@ struct InvestigationOptions {
     Limits limits = {};
     std::set<std::string> groups = {};  // only these groups and their findings; empty: everything
     TextLogOptions logs = {};
-    std::string keyLog = {};  // for captures of TLS; empty: SSLKEYLOGFILE, and each capture's path with ".keylog"
+    std::string keyLog = {};    // for captures of TLS; empty: SSLKEYLOGFILE, and each capture's path with ".keylog"
+    FindingPeriod period = {};  // of the findings; timelines stay whole
 };
 
 struct InvestigationResult {

@@ -45,6 +45,12 @@ void RecordedOffsets::take(const Exchange& exchange, std::vector<TimedOffsets>& 
     } else if (const auto aheadMs = measuredClockOffset(m_registry, exchange, m_limits)) {
         m_clockAheadMs = aheadMs;
     }
+    m_replicas.take(m_registry, exchange, {}, m_limits);
+    if (exchange.apiKey == api_key::kMetadata || exchange.apiKey == api_key::kDescribeConfigs) {
+        for (const std::string& group : m_polled) {
+            m_replicas.addTo(m_rounds.at(group).offsets);
+        }
+    }
     if (m_probes != nullptr) {
         m_probes->take(exchange);
     }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/exchange/exchange.h"
+#include "core/lag/detail/replica_states.h"
 #include "core/lag/group_offsets.h"
 #include "core/schema/schema_registry.h"
 
@@ -44,6 +45,7 @@ private:
     std::set<std::string> m_polled;                // the groups of the latest poll
     std::shared_ptr<LogProbes> m_probes;           // of that poll; null: it has listed no offsets yet
     std::shared_ptr<ProbeMemory> m_memory;
+    ReplicaStates m_replicas;
     std::optional<std::int64_t> m_clockAheadMs;
 };
 

@@ -1,7 +1,7 @@
 #include "core/text_logs/log_excerpt.h"
 
 #include "core/base/utf8.h"
-#include "core/text_logs/detail/log_lines.h"
+#include "core/log_text/detail/log_lines.h"
 #include "core/text_logs/detail/log_parser.h"
 
 namespace brokerscope {
@@ -23,7 +23,7 @@ Result<LogExcerpt> readLogExcerpt(const ByteSource& source, const LogPlace& want
         }
         if (at == number) {
             isUnchanged = std::hash<std::string_view>()(line) == wanted.hash;
-            const UnwrappedLine parts = unwrapLogLine(line);
+            const UnwrappedLine parts = unwrapLogLine(line, findLogAnchor);
             findStatements(parts, addValues);
             for (const LogMatch& error : matchLogErrors(parts.message)) {
                 addValues(error, {});

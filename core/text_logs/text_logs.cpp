@@ -1,12 +1,13 @@
 #include "core/text_logs/text_logs.h"
+#include "core/findings/detail/broker_outages.h"
 
 #include "core/base/detail/rounded_duration.h"
 #include "core/base/utc_time.h"
 #include "core/groups/undated_time.h"
+#include "core/log_text/detail/log_lines.h"
 #include "core/text_logs/detail/client_attribution.h"
 #include "core/text_logs/detail/clock_alignment.h"
 #include "core/text_logs/detail/group_log_events.h"
-#include "core/text_logs/detail/log_lines.h"
 #include "core/text_logs/detail/log_order.h"
 #include "core/text_logs/detail/log_parser.h"
 #include "core/text_logs/detail/logged_problems.h"
@@ -32,9 +33,10 @@ constexpr const char* kNoGroupEvents =
 bool isGroupStatement(std::string_view line) {
     bool isFound = false;
     if (findLogAnchor(line) != std::string_view::npos) {
-        findStatements(unwrapLogLine(line), [&isFound](const LogMatch& match, std::string_view) {
+        findStatements(unwrapLogLine(line, findLogAnchor), [&isFound](const LogMatch& match, std::string_view) {
             isFound =
-                isFound || (match.statement->fact != LogFact::Context && match.statement->fact != LogFact::Unknown);
+                isFound || (match.statement->fact != LogFact::Context && match.statement->fact != LogFact::Unknown &&
+                            match.statement->fact != LogFact::Connected);
         });
     }
     return isFound;
@@ -84,11 +86,25 @@ std::string clockNote(const LogEntry& first, const ClockShift& shift, const std:
     return note;
 }
 
-LoggedProblem problemOfEntry(const LogEntry& entry) {
-    const std::int32_t broker = entry.number(LogField::Broker);
-    return {.finding = entry.statement->finding,
-            .subject = {.broker = broker >= 0 ? std::optional(broker) : std::nullopt},
-            .lines = {{entry.timeMs, entry.evidence()}}};
+// A controller also fences a broker that has shut down in order, and several nodes log one shutdown.
+std::vector<LoggedProblem> brokerAbsences(const std::vector<LogEntry>& entries) {
+    std::vector<LoggedProblem> absences;
+    std::map<std::int32_t, std::size_t> open;  // by broker
+    for (const LogEntry& entry : entries) {
+        const std::int32_t broker =
+            entry.isOneOf({LogFact::Finding, LogFact::Serving}) ? entry.number(LogField::Broker) : -1;
+        LoggedProblem* absence = open.contains(broker) ? &absences[open[broker]] : nullptr;
+        const bool isShuttingDown = absence != nullptr && absence->finding == kShutdownCode &&
+                                    entry.timeMs - absence->lines.front().first < kEpisodeGapMs;
+        if (entry.fact == LogFact::Serving && absence != nullptr) {
+            absence->latest.values = {.untilMs = entry.timeMs, .isOngoing = false};
+            open.erase(broker);
+        } else if (entry.fact == LogFact::Finding && broker >= 0 && !isShuttingDown) {
+            open[broker] = absences.size();
+            absences.push_back({entry.statement->finding, {.broker = broker}, {{entry.timeMs, entry.evidence()}}});
+        }
+    }
+    return absences;
 }
 
 ErrorInterest interestIn(const ParsedLog& log) {
@@ -102,7 +118,9 @@ ErrorInterest interestIn(const ParsedLog& log) {
 }
 
 bool hasContent(const LogEntry& entry) {
-    return !entry.isOneOf({LogFact::Context, LogFact::Started, LogFact::Unknown});
+    const bool isOfOtherSoftware = entry.statement == &unrecognizedStatement() && entry.isInferred;
+    return !isOfOtherSoftware &&
+           !entry.isOneOf({LogFact::Context, LogFact::Started, LogFact::Unknown, LogFact::Connected, LogFact::Serving});
 }
 
 }  // namespace
@@ -140,7 +158,8 @@ Result<void> TextLogs::read(const std::string& file, const ByteSource& source,
     LogParser parser(file, source, static_cast<std::uint32_t>(m_reportOfProcess.size()), m_options);
     const auto counts = readLogLines(source, {[&](std::string_view line, std::uint64_t number) {
                                                   parser.addLine(line, number);
-                                                  return m_entries.size() + parser.entryCount() < kMaxEntries;
+                                                  return m_entries.size() + parser.entryCount() < kMaxEntries &&
+                                                         !parser.hasTooManyRows();
                                               },
                                               progress});
     ParsedLog log = parser.finish();
@@ -154,6 +173,11 @@ Result<void> TextLogs::read(const std::string& file, const ByteSource& source,
     m_entries.insert(m_entries.end(), std::make_move_iterator(log.entries.begin()),
                      std::make_move_iterator(log.entries.end()));
     std::ranges::move(log.tables, std::back_inserter(m_tables));
+    if (counts && parser.hasTooManyRows()) {
+        return failure(MessageId::FileUnreadable,
+                       {file, fmt::format("only the first {} rows of its tables are used. Filter them by group",
+                                          DescribeTableReader::kMaxRows)});
+    }
     if (counts && m_entries.size() >= kMaxEntries) {
         return failure(
             MessageId::FileUnreadable,
@@ -208,7 +232,8 @@ void TextLogs::addReport(const std::string& file, std::uint64_t lines, const Par
     TextLogReport& report = m_reports.emplace_back(TextLogReport{file, lines, log.usedLines});
     report.unknownLines = log.unknownLines;
     report.hasStandaloneConsumer = log.hasStandaloneConsumer;
-    report.isUnrelated = !log.hasStandaloneConsumer && log.tables.empty() && log.unknownLines == 0 &&
+    report.isUnrelated = !log.hasStandaloneConsumer && log.tables.empty() &&
+                         std::ranges::count(log.entries, LogFact::Unknown, &LogEntry::fact) == 0 &&
                          std::ranges::none_of(log.entries, hasContent);
     if (log.hasStandaloneConsumer) {
         report.notes.emplace_back("a consumer in it has no group, and so no timeline");
@@ -220,17 +245,10 @@ void TextLogs::addReport(const std::string& file, std::uint64_t lines, const Par
         report.notes.emplace_back(log.dateOrder == DateOrder::DayFirst ? "dates read as day/month"
                                                                        : "dates read as month/day");
     }
-    if (log.unknownLines > 0) {
-        const std::string count = fmt::format("{} Kafka {} not understood", log.unknownLines,
-                                              log.unknownLines == 1 ? "line was" : "lines were");
-        report.notes.push_back(fmt::format("{}, from line {}", count, log.firstUnknownLines.front()->number));
-        LoggedProblem& problem = m_problems.emplace_back(LoggedProblem{"NOT_OBSERVED/lines"});
-        problem.latest.detail = count;
-        problem.latest.cause = file;
-        for (const auto& line : log.firstUnknownLines) {
-            problem.lines.emplace_back(undatedTime(0),
-                                       EventEvidence{EventSource::ClientLog, 0, ExchangeId::None, {}, 0, line});
-        }
+    if (const auto first = std::ranges::find(log.entries, &unrecognizedStatement(), &LogEntry::statement);
+        first != log.entries.end()) {
+        report.notes.push_back(fmt::format("{} {} not understood, from line {}", log.unknownLines,
+                                           log.unknownLines == 1 ? "line was" : "lines were", first->line->number));
     }
 }
 
@@ -260,14 +278,18 @@ void TextLogs::alignTimes(const ObservedGroups& observed) {
 }
 
 void TextLogs::collectProblems() {
-    for (const LogEntry& entry : m_entries) {
-        if (entry.fact == LogFact::Finding) {
-            m_problems.push_back(problemOfEntry(entry));
-        }
+    const bool areAllUnrelated = std::ranges::all_of(m_reports, &TextLogReport::isUnrelated);
+    std::vector<LoggingProcess> processes;
+    for (std::size_t process = 0; process < m_interests.size(); ++process) {
+        const TextLogReport& report = m_reports[m_reportOfProcess[process]];
+        processes.push_back({m_interests[process], report.lines, report.isUnrelated && !areAllUnrelated});
     }
-    std::erase_if(m_entries, [](const LogEntry& entry) { return entry.fact == LogFact::Finding; });
-    std::ranges::move(takeLoggedProblems(m_entries, m_interests), std::back_inserter(m_problems));
-    if (!m_reports.empty() && std::ranges::all_of(m_reports, &TextLogReport::isUnrelated)) {
+    m_problems = brokerAbsences(m_entries);
+    std::ranges::move(takeLoggedProblems(m_entries, processes), std::back_inserter(m_problems));
+    std::erase_if(m_entries, [](const LogEntry& entry) {
+        return entry.isOneOf({LogFact::Finding, LogFact::Connected, LogFact::Serving});
+    });
+    if (!m_reports.empty() && areAllUnrelated) {
         m_reports.front().isUnrelated = false;
         m_reports.front().notes.emplace_back(kNoGroupEvents);
     }

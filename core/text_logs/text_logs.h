@@ -34,7 +34,7 @@ struct TextLogReport {
     std::uint64_t usedLines = 0;
     std::vector<std::string> notes = {};
     bool assumesZone = false;
-    std::uint64_t unknownLines = 0;      // Kafka's warnings, errors and lines about members that were not understood
+    std::uint64_t unknownLines = 0;      // warnings, errors and lines about members that were not understood
     bool isUnrelated = false;            // it has nothing of use, but another log has
     bool hasStandaloneConsumer = false;  // one that reads without a group
 

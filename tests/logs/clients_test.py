@@ -5,7 +5,6 @@ cases/ has one problem per file, as real output or in the software's wording.
 """
 
 import json
-import shlex
 import unittest
 
 from bscope import bscope, objects
@@ -116,7 +115,7 @@ class Reports(StoredLogs):
             line.replace("joined group with generation", "joined as number") for line in self.lines("clients/java-2.3-a.log")
         ]
         name = self.write("unknown.log", lines)
-        self.assertIn("5 Kafka lines were not understood", [one["message"] for one in self.findings(name)])
+        self.assertEqual(sum(one["count"] for one in self.findings(name) if one["title"] == "Lines not understood"), 5)
         events = self.watch("java-2.3", name)
         self.assertEqual(
             [one["durationMs"] for one in only(events, "rebalanceEnded")], [None] * len(only(events, "rebalanceStarted"))
@@ -178,9 +177,9 @@ class Explain(unittest.TestCase):
             result = bscope("explain", text)
             self.assertEqual((result.returncode, result.stdout), (1, ""), text)
 
-    def test_a_name_stays_one_word_of_the_next_command(self):
+    def test_shell_syntax_stays_out_of_the_next_command(self):
         [one] = objects(bscope("explain", "Topic a;`id`$x not present in metadata after 60000 ms.", "--format", "json"))
-        self.assertIn(shlex.quote("a;`id`$x"), one["next"])
+        self.assertEqual(one["next"], "bscope topics -b HOST:PORT")
 
 
 if __name__ == "__main__":

@@ -193,7 +193,7 @@ class Timelines(StoredLogs):
     def test_a_log_without_group_events_names_the_logger(self):
         result = self.run_watch([self.write("quiet.log", self.lines(BROKER)[:2])])
         self.assertEqual(result.returncode, 1)
-        self.assertRegex(result.stderr, "2 lines, 0 used; no group events.*kafka.coordinator.group.*debug=cgrp")
+        self.assertRegex(result.stderr, "2 lines, 1 used; no group events.*kafka.coordinator.group.*debug=cgrp")
 
 
 if __name__ == "__main__":

@@ -68,12 +68,15 @@ class Findings(unittest.TestCase):
                 found = {one["code"]: one for one in findings(f"problem-{name}")}
                 self.assertEqual(set(found), set(codes.split()))
                 self.assertRegex("{message} {advice}".format(**found[codes.split()[0]]), pattern)
-                self.assertTrue(all(one["evidence"] and one["severity"] != "note" for one in found.values()))
+                self.assertTrue(all(one["evidence"] and (one["severity"] == "note") == (name == "rewound") for one in found.values()))
 
     def test_deployments_are_healthy(self):
         names = [path.name.split(".")[0] for path in SCENARIOS.glob("healthy-*")]
         found = [(name, one["severity"], one["code"]) for name in names for one in findings(name)]
         self.assertEqual(found, [("healthy-streams-close", "note", "SESSION_TIMEOUT")])
+
+    def test_a_member_that_fetches_leaves_nothing_unread(self):
+        self.assertIn("kept fetching", findings("fetching-without-heartbeats")[0]["message"])
 
     def test_an_effect_refers_to_its_cause(self):
         for effect in findings("problem-duplicate-instance")[1:]:

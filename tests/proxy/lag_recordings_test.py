@@ -34,6 +34,11 @@ class LagRecordings(unittest.TestCase):
             self.assertRegex(texts[group], pattern)
             self.assertNotIn("GROUP_STOPPED", texts[group])
 
+    def test_groups_that_fail_together_are_one_finding(self):
+        for name, code, broker in (("min-isr-during", "BELOW_MIN_ISR", 3), ("min-isr-after", "CLUSTER_DISRUPTED", None)):
+            causes = {(one["code"], one["subject"]["broker"]) for one in findings(name) if one["effectOf"] != code}
+            self.assertEqual(causes, {(code, broker), ("GROUP_STOPPED", None)})
+
     def test_compaction_is_reported_and_hides_no_stopped_group(self):
         texts = texts_by_group("lag-compacted")
         self.assertRegex(texts[""], "^note NOT_OBSERVED .*complete only from 2026-12-31T23:43:37")

@@ -13,14 +13,14 @@ RUNS = {
     "broker-restart": ("BROKER_UNRESPONSIVE", "was unreachable for"),
     "producer-stall": ("BROKER_UNRESPONSIVE PRODUCER_STALLED", "Produce requests went unanswered for 1 min"),
     "hung-consumer": ("CONSUMER_STUCK", "sends heartbeats.*-3 at offset 69"),
-    "hung-consumer-prefetching": ("CONSUMER_STUCK RECORDS_REPEATED SLOW_REJOIN COMMIT_PER_RECORD", "stopped committing"),
+    "hung-consumer-prefetching": ("CONSUMER_STUCK SLOW_REJOIN", "stopped committing"),
     "crash-loop-wrong-record": ("RESTART_LOOP SESSION_TIMEOUT CONSUMER_STUCK", "-0 was .*-1 was .*-2 was .*skip none"),
     "crash-loop-logs": ("RESTART_LOOP SESSION_TIMEOUT", "invoices keeps leaving"),
     "retry-after-auto-commit": ("CONSUMER_STUCK", "73 times at offset 56"),
     "killed-coordinator": ("BROKER_UNRESPONSIVE", "was unreachable.*timed out.*effect of BROKER_UNRESPONSIVE"),
-    "thawed-kafka-3-9": ("BROKER_UNRESPONSIVE UNEVEN_ASSIGNMENT", "wrote nothing for 1 min 1. s"),
+    "thawed-kafka-3-9": ("BROKER_UNRESPONSIVE", "wrote nothing for 1 min 1. s"),
     "frozen-leader": ("BROKER_UNRESPONSIVE", "unanswered for at least 30"),
-    "kafka-go-advice": ("SLOW_REJOIN RECORDS_REPEATED", "lower MaxWait"),
+    "kafka-go-advice": ("SLOW_REJOIN", "lower MaxWait"),
     "stale-lag": ("LAG_GROWING", "up to 2026-12-30T08:16:48"),
     "kip848-scale-up": ("", "^$"),
     "streams-first-start": ("", "^$"),
@@ -47,7 +47,7 @@ class Production(unittest.TestCase):
         for name in ("wire", "logs"):
             broker, *others = findings(f"production-broker-stall-{name}", "--group", "f05-spring")
             self.assertEqual((broker["subject"]["broker"], "SESSION_TIMEOUT" in broker["effects"]), (1, True))
-            self.assertEqual({one["effectOf"] for one in others if one["code"] != "OFFSET_RESET"}, {"BROKER_UNRESPONSIVE"})
+            self.assertEqual({one["effectOf"] for one in others if one["code"] not in ("OFFSET_RESET", "NOT_OBSERVED")}, {"BROKER_UNRESPONSIVE"})
 
     def test_timeouts_of_several_processes_do_not_get_the_topic_of_one(self):
         found = findings("production-broker-stall-logs")

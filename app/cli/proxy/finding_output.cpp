@@ -8,15 +8,23 @@
 #include <nlohmann/json.hpp>
 
 namespace brokerscope {
+namespace {
+
+void printFindingText(const CommandContext& context, const Finding& finding) {
+    const std::string time = findingTimeText(finding);
+    const auto safe = [](const std::string& text) { return escapedControls(text, LineBreaks::Escaped); };
+    context.line(fmt::format("{} {}: {}\n  {}{}.\n  {}{}{}\n  Evidence: {}", severityName(finding.severity),
+                             safe(finding.code), safe(subjectText(finding)), safe(finding.message),
+                             finding.certainty == Certainty::Inferred ? " (inferred)" : "", safe(finding.advice),
+                             finding.next.empty() ? "" : "\n  Next: " + safe(finding.next),
+                             time.empty() ? "" : "\n  Time: " + time, findingEvidenceText(finding)));
+}
+
+}  // namespace
 
 void printFinding(const CommandContext& context, const Finding& finding, bool isJson) {
     if (!isJson) {
-        const auto safe = [](const std::string& text) { return escapedControls(text, LineBreaks::Escaped); };
-        context.line(fmt::format("{} {}: {}\n  {}{}.\n  {}{}\n  Evidence: {}", severityName(finding.severity),
-                                 safe(finding.code), safe(subjectText(finding)), safe(finding.message),
-                                 finding.certainty == Certainty::Inferred ? " (inferred)" : "", safe(finding.advice),
-                                 finding.next.empty() ? "" : "\n  Next: " + safe(finding.next),
-                                 findingEvidenceText(finding)));
+        printFindingText(context, finding);
         return;
     }
     using OrderedJson = nlohmann::ordered_json;
@@ -40,6 +48,10 @@ void printFinding(const CommandContext& context, const Finding& finding, bool is
     for (const auto& [topic, partition, offset] : finding.blockingRecords) {
         blocking.push_back({{"topic", topic}, {"partition", partition}, {"offset", offset}});
     }
+    OrderedJson episodes = OrderedJson::array();
+    for (const auto& [fromMs, toMs, count] : finding.episodes) {
+        episodes.push_back({{"from", eventTime(fromMs)}, {"to", eventTime(toMs)}, {"count", count}});
+    }
     const OrderedJson object{{"code", finding.code},
                              {"severity", severityName(finding.severity)},
                              {"subject",
@@ -62,7 +74,9 @@ void printFinding(const CommandContext& context, const Finding& finding, bool is
                              {"affectedGroups", finding.affectedGroups},
                              {"blockingRecords", blocking},
                              {"firstTime", eventTime(finding.firstMs)},
-                             {"next", finding.next.empty() ? OrderedJson() : OrderedJson(finding.next)}};
+                             {"next", finding.next.empty() ? OrderedJson() : OrderedJson(finding.next)},
+                             {"episodes", episodes},
+                             {"ongoing", finding.isOngoing ? OrderedJson(*finding.isOngoing) : OrderedJson()}};
     context.line(object.dump(-1, ' ', true, OrderedJson::error_handler_t::replace));
 }
 

@@ -1,4 +1,5 @@
 #include "app/cli/proxy/findings_command.h"
+#include "core/base/written_time.h"
 
 #include "app/cli/captures/captured_output.h"
 #include "app/cli/live/cluster_options.h"
@@ -43,18 +44,48 @@ finding, and if the input was not read completely.
 Examples:
   bscope findings kafka.pcap
   bscope findings server.log app.log --html report.html
+  bscope findings incident/ --since 2026-03-02T11:00 --until 2026-03-02T12:00
   bscope findings -b kafka-1:9092 --since 1h --group billing
   bscope findings run.bsrec --expect POLL_TIMEOUT --format json)";
 
 struct FindingsOptions {
     std::vector<std::string> paths;
     std::set<std::string> groups;
-    std::string since = "1h";
+    std::string since;
+    std::string until;
     std::string duration;  // of --for
     std::string logZone;
     std::string html;
     FindingExpectations expectations;
 };
+
+// A time, or a duration before now. A time without a zone is in `zone`.
+Result<WrittenTime> parsePeriodBound(std::string_view option, std::string_view text, const ZoneOffset& zone) {
+    if (const auto time = readTime(text.substr(text.starts_with('@') ? 1 : 0), zone); time && !time->isOfAnyDay) {
+        return *time;
+    }
+    const auto age = parseDuration(option, text);
+    if (!age) {
+        return failure(MessageId::InvalidValue,
+                       {std::string(option), std::string(text),
+                        "a date and time such as 2026-03-02T11:00, or a duration of up to 24h"});
+    }
+    const std::int64_t timeMs = QDateTime::currentMSecsSinceEpoch() - age->count();
+    return WrittenTime{timeMs, timeMs + 1};
+}
+
+Result<FindingPeriod> parsePeriod(const FindingsOptions& options, const ZoneOffset& zone) {
+    const Result<WrittenTime> always = WrittenTime{INT64_MIN, INT64_MAX};
+    const auto since = options.since.empty() ? always : parsePeriodBound("--since", options.since, zone);
+    const auto until = options.until.empty() ? always : parsePeriodBound("--until", options.until, zone);
+    if (!since || !until) {
+        return tl::unexpected(since ? until.error() : since.error());
+    }
+    if (since->fromMs >= until->toMs) {
+        return failure(MessageId::InvalidValue, {"--until", options.until, "after --since"});
+    }
+    return FindingPeriod{since->fromMs, until->toMs - 1};
+}
 
 // `status` is that of reading the sources.
 int reportFindings(const CommandContext& context, const FindingsOptions& options, const InvestigationSnapshot& snapshot,
@@ -82,7 +113,8 @@ int reportFindings(const CommandContext& context, const FindingsOptions& options
     const bool hasCaptures = snapshot.files.captures.progress.size > 0;
     const bool hasNoGroup = found.empty() && !hasCaptures && !snapshot.files.logs.empty();
     const bool hasOnlyNotes = std::ranges::all_of(*snapshot.findings, [](const Finding& one) {
-        return one.severity == Severity::Note && (knownErrorOf(one) != nullptr || one.code == "NOT_OBSERVED");
+        return one.severity == Severity::Note &&
+               ((knownErrorOf(one) != nullptr && one.isOngoing != false) || one.code == "NOT_OBSERVED");
     });
     if (hasNoGroup && hasOnlyNotes &&
         std::ranges::none_of(snapshot.files.logs, &TextLogReport::hasStandaloneConsumer)) {
@@ -121,7 +153,8 @@ Result<void> checkHtmlPath(const CommandContext& context, const FindingsOptions&
 int findInFiles(const CommandContext& context, const FindingsOptions& options, bool isJson) {
     PipeCopies copies(context);
     const auto logs = logOptionsForZone(options.logZone);
-    const auto paths = logs.and_then([&](const TextLogOptions&) { return copies.replacePipes(options.paths); });
+    const auto period = logs.and_then([&](const TextLogOptions& read) { return parsePeriod(options, read.zone); });
+    const auto paths = period.and_then([&](FindingPeriod) { return copies.replacePipes(options.paths); });
     if (!paths) {
         return context.fail(paths.error());
     }
@@ -137,9 +170,9 @@ int findInFiles(const CommandContext& context, const FindingsOptions& options, b
             context.remark(captureRemarkLine(diagnostic));
         };
     }
-    Investigation investigation(
-        context.registry(), {.files = files},
-        {.options = investigationOptions(context, options.groups, *logs), .problems = problems});
+    InvestigationOptions wanted = investigationOptions(context, options.groups, *logs);
+    wanted.period = *period;
+    Investigation investigation(context.registry(), {.files = files}, {.options = wanted, .problems = problems});
     investigation.run({});
     const InvestigationSnapshot& snapshot = *investigation.finish();
     printLogReports(context, snapshot.files.logs);
@@ -150,8 +183,9 @@ int findInFiles(const CommandContext& context, const FindingsOptions& options, b
 }
 
 int findInCluster(const CommandContext& context, const FindingsOptions& options, bool isJson) {
-    const auto since =
-        checkHtmlPath(context, options, {}).and_then([&] { return parseDuration("--since", options.since); });
+    const auto since = checkHtmlPath(context, options, {}).and_then([&] {
+        return parseDuration("--since", options.since.empty() ? "1h" : options.since);
+    });
     if (!since) {
         return context.fail(since.error());
     }
@@ -218,9 +252,13 @@ void addFindingsCommand(CLI::App& app, CommandContext& context, CommandAction& a
     command->add_option("--group", options->groups, "Only this group (repeatable)")
         ->type_name("GROUP")
         ->allow_extra_args(false);
-    command->add_option("--since", options->since, "How far back to read a cluster (default 1h, max 24h)")
+    command
+        ->add_option("--since", options->since,
+                     "How far back to read (a cluster: default 1h, max 24h); for files also a time")
+        ->type_name("TIME");
+    command->add_option("--until", options->until, "Report nothing in the files after this time")
         ->type_name("TIME")
-        ->excludes(files);
+        ->needs(files);
     command->add_option("--for", options->duration, "Observe a cluster for this long (default: up to 15s if needed)")
         ->type_name("TIME")
         ->excludes(files);

@@ -75,7 +75,8 @@ void ProxyOutput::printFindings(bool includesChanged) {
     constexpr std::chrono::seconds kConfirmation{4};
     auto withdrawn = std::exchange(m_reported, {});
     for (const Finding& finding : findings()) {
-        const std::tuple key{finding.code, finding.subject, finding.cause};
+        const std::tuple key{finding.code, finding.subject,
+                             finding.cause + finding.effectOf + std::string(severityName(finding.severity))};
         m_reported.insert(withdrawn.extract(key));
         Reported& reported = m_reported[key];
         const bool isConfirmed =

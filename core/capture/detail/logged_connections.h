@@ -1,9 +1,9 @@
 #pragma once
 
 #include "core/capture/capture_reader.h"
-#include "core/capture/detail/protocol_log_file.h"
 #include "core/exchange/detail/rebuilt_exchange.h"
 #include "core/exchange/exchange_summarizer.h"
+#include "core/protocol_logs/detail/protocol_log_file.h"
 
 #include <map>
 

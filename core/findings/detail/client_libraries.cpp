@@ -1,6 +1,5 @@
 #include "core/findings/detail/client_libraries.h"
 
-#include "core/findings/detail/known_errors.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/embedded_text.h"
 #include "core/topology/node_values.h"
@@ -17,10 +16,11 @@ const nlohmann::json& settingsTable() {
     return kTable;
 }
 
-std::string libraryOfSigns(const std::string& signs) {
+std::string libraryOfSigns(const std::string& text, const char* key = "signs") {
+    const std::string words = ' ' + text;
     for (const auto& [library, entry] : settingsTable().at("libraries").items()) {
-        for (const auto& sign : entry.at("signs")) {
-            if ((' ' + signs).find(' ' + sign.get<std::string>()) != std::string::npos) {
+        for (const auto& sign : entry.at(key)) {
+            if (words.find(sign.get_ref<const std::string&>()) != std::string::npos) {
                 return library;
             }
         }
@@ -37,63 +37,52 @@ std::string libraryOf(const ObservedExchange& seen) {
     return libraryOfSigns(signs);
 }
 
-// The start of the word; npos: the advice lacks it.
-std::size_t findSetting(const std::string& advice, const std::string& setting) {
-    return (' ' + advice).find(' ' + setting);
-}
-
-// A clause is the part of a sentence between ", or ", ", and " and "; ".
-void dropClauseAbout(std::string& advice, const std::string& setting) {
-    const std::size_t at = findSetting(advice, setting);
-    if (at == std::string::npos) {
-        return;
-    }
-    const std::size_t previousStop = advice.rfind(". ", at);
-    const std::size_t sentence = previousStop == std::string::npos ? 0 : previousStop + 2;
-    const std::size_t stop = std::min(advice.find(". ", at), advice.size() - 1);
-    std::size_t first = sentence;
-    std::size_t end = stop;
-    std::size_t next = stop + 2;
-    for (const std::string_view separator : {", or ", ", and ", "; "}) {
-        if (const std::size_t before = advice.rfind(separator, at); before != std::string::npos) {
-            first = std::max(first, before);
+// What the library and the group's type call a setting of the Java client. Nothing: they lack it.
+std::optional<std::string> ownSettingName(const std::string& setting, const std::string& library,
+                                          const TimelineSnapshot* group) {
+    if (group != nullptr) {
+        const bool isConnect = group->protocolType == "connect";
+        const bool isStreams = !group->lanes.states.empty() && group->lanes.states.back().assignor == "stream";
+        if ((setting == "group.protocol" && (isConnect || isStreams)) ||
+            (setting == "group.instance.id" && (isConnect || group->type == GroupType::Share))) {
+            return std::nullopt;
         }
-        if (const std::size_t after = advice.find(separator, at); after < end) {
-            end = after;
-            next = after + separator.size();
+        if (setting == "session.timeout.ms" && group->type != GroupType::Classic && group->type != GroupType::Unknown) {
+            return fmt::format("the group's {}.{}", groupTypeName(group->type), setting);
         }
     }
-    advice.erase(first, (first > sentence ? end : next) - first);
-    if (first == sentence && first < advice.size()) {
-        advice[first] = static_cast<char>(std::toupper(static_cast<unsigned char>(advice[first])));
+    if (library.empty() || !settingsTable().at("libraries").at(library).at("settings").contains(setting)) {
+        return setting;
     }
-    advice.erase(advice.find_last_not_of(' ') + 1);
+    const nlohmann::json& own = settingsTable().at("libraries").at(library).at("settings").at(setting);
+    if (own.is_null()) {
+        return std::nullopt;
+    }
+    return fmt::format("{} ({}: {})", settingsTable().at("meanings").value(setting, ""), library,
+                       own.get<std::string>());
 }
 
-void renameSetting(std::string& advice, const std::string& setting, const std::string& ownName) {
-    const std::size_t at = findSetting(advice, setting);
-    if (at == std::string::npos) {
-        return;
+// Empty: it `isOptional`, and about a setting that the client lacks.
+std::string translatedClause(const std::string& clause, bool isOptional, const std::string& library,
+                             const TimelineSnapshot* group) {
+    std::string text;
+    for (std::size_t at = 0; at < clause.size();) {
+        const std::size_t end = std::min(clause.find_first_of(" ,;:()=", at), clause.size());
+        const std::size_t length =
+            end > at + 1 && clause[end - 1] == '.' ? end - at - 1 : std::max<std::size_t>(end - at, 1);
+        const std::string word = clause.substr(at, length);
+        const auto own = settingsTable().at("meanings").contains(word) ? ownSettingName(word, library, group) : word;
+        if (!own && isOptional) {
+            return {};
+        }
+        text += own ? *own : settingsTable().at("meanings").value(word, "") + " (not in this client)";
+        at += length;
+        if (own != word && clause[at] == '=') {
+            text += " to ";
+            ++at;
+        }
     }
-    const bool hasValue = advice[at + setting.size()] == '=';
-    advice.replace(at, setting.size() + (hasValue ? 1 : 0),
-                   fmt::format("{} ({}){}", settingsTable().at("meanings").at(setting).get<std::string>(), ownName,
-                               hasValue ? " to " : ""));
-}
-
-// With the newer protocols the session timeout is a setting of the group.
-void fitToGroup(std::string& advice, const TimelineSnapshot& group) {
-    const bool isClassic = group.type == GroupType::Classic || group.type == GroupType::Unknown;
-    if (const std::size_t at = findSetting(advice, "session.timeout.ms"); at != std::string::npos && !isClassic) {
-        advice.insert(at, fmt::format("the group's {}.", groupTypeName(group.type)));
-    }
-    const bool isStreams = !group.lanes.states.empty() && group.lanes.states.back().assignor == "stream";
-    if (isStreams || group.protocolType == "connect") {
-        dropClauseAbout(advice, "group.protocol");
-    }
-    if (group.type == GroupType::Share || group.protocolType == "connect") {
-        dropClauseAbout(advice, "group.instance.id");
-    }
+    return text;
 }
 
 }  // namespace
@@ -126,34 +115,27 @@ std::string ClientLibraries::libraryFor(const FindingSubject& subject, const Tim
     return libraryOfSigns(group->lanes.members.back().clientId);
 }
 
-void ClientLibraries::translate(Finding& finding, const TimelineSnapshot* group) const {
-    if (knownErrorOf(finding) != nullptr) {
-        return;
-    }
-    // A refused request names its own settings.
-    if (group != nullptr && finding.code != "REQUEST_FAILING") {
-        fitToGroup(finding.advice, *group);
-    }
-    const std::string library = libraryFor(finding.subject, group);
-    if (library.empty()) {
-        return;
-    }
-    const nlohmann::json& entry = settingsTable().at("libraries").at(library);
-    const std::string kind = finding.code + (finding.cause.empty() ? "" : '/' + finding.cause);
-    if (entry.contains("advice") && entry.at("advice").contains(kind)) {
-        finding.advice = entry.at("advice").at(kind);
-        return;
-    }
-    for (const auto& [setting, own] : entry.at("settings").items()) {
-        if (own.is_null()) {
-            dropClauseAbout(finding.advice, setting);
-        } else {
-            renameSetting(finding.advice, setting, library + ": " + own.get<std::string>());
+std::string ClientLibraries::advice(const EpisodePart& part, const std::vector<std::string>& clauses,
+                                    const TimelineSnapshot* group) const {
+    const std::string& stated = part.latest.values.library;
+    const std::string library = stated.empty() ? libraryFor(part.subject, group) : stated;
+    if (!library.empty()) {
+        const nlohmann::json& entry = settingsTable().at("libraries").at(library);
+        if (entry.contains("advice") && entry.at("advice").contains(part.name)) {
+            return entry.at("advice").at(std::string(part.name));
         }
     }
-    if (finding.advice.empty()) {
-        finding.advice = library + " has no setting for this.";
+    std::string text;
+    for (const std::string& clause : clauses) {
+        // A refused request names its own settings.
+        text += translatedClause(clause, &clause != &clauses.front(), library,
+                                 part.code() == "REQUEST_FAILING" ? nullptr : group);
     }
+    return text;
+}
+
+std::string libraryOfLogText(const std::string& text) {
+    return libraryOfSigns(text, "logSigns");
 }
 
 }  // namespace brokerscope

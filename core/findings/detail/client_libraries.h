@@ -10,15 +10,20 @@ namespace brokerscope {
 class ClientLibraries {
 public:
     void observe(const ObservedExchange& seen);
-    // Replaces each Java setting in the advice with the one that the library and the group's type have, such as "the
-    // session timeout (kafkajs: sessionTimeout)", and drops the clauses about those that they lack. `group` may be
-    // null.
-    void translate(Finding& finding, const TimelineSnapshot* group) const;
+    // Joins the clauses, and replaces each Java setting with the one that the library and the group's type have, such
+    // as
+    // "the session timeout (kafkajs: sessionTimeout)". A later clause about one that they lack is left out. `group` may
+    // be null.
+    std::string advice(const EpisodePart& part, const std::vector<std::string>& clauses,
+                       const TimelineSnapshot* group) const;
 
 private:
     std::string libraryFor(const FindingSubject& subject, const TimelineSnapshot* group) const;
 
     std::map<FindingSubject, std::string> m_libraries;  // by client id or group; empty: unknown, or several
 };
+
+// The library that wrote a line, or that has that name in resources/log_errors.json. Empty: Java, or unknown.
+std::string libraryOfLogText(const std::string& text);
 
 }  // namespace brokerscope

@@ -1,4 +1,6 @@
 #include "core/findings/detail/coordinator_activity.h"
+#include "core/findings/detail/member_lifetimes.h"
+#include <utility>
 
 #include "core/base/detail/rounded_duration.h"
 #include "core/base/utc_time.h"
@@ -56,17 +58,23 @@ void CoordinatorActivity::observe(std::span<const GroupEvent> events) {
     }
 }
 
-void CoordinatorActivity::addFencing(std::int32_t broker, Occurrence line) {
-    if (m_fencings.size() < BrokerOutages::kMaxOutages) {
-        const std::int64_t timeMs = line.timeMs;
-        line.detail = fmt::format(
-            "Broker {} sent no heartbeats for broker.session.timeout.ms, and the controller fenced it", broker);
-        m_fencings.push_back({.broker = broker,
-                              .fromMs = timeMs - kMinPauseMs,
-                              .toMs = timeMs,
-                              .occurrence = std::move(line),
-                              .mayAffectAll = true});
+void CoordinatorActivity::addLogged(std::string_view code, std::int32_t broker, Occurrence line) {
+    if (m_logged.size() == BrokerOutages::kMaxOutages) {
+        return;
     }
+    const bool isShutdown = code == kShutdownCode;
+    line.detail =
+        fmt::format("Broker {} {}", broker,
+                    isShutdown ? "made a controlled shutdown"
+                               : "sent no heartbeats for broker.session.timeout.ms, and the controller fenced it");
+    if (line.values.untilMs >= 0 && !isUndated(line.timeMs)) {
+        line.detail += ". It was back after " + roundedDuration(line.values.untilMs - line.timeMs);
+    }
+    m_logged.push_back({.code = isShutdown ? kShutdownCode : kOutageCode,
+                        .broker = broker,
+                        .fromMs = line.timeMs - (isShutdown ? 0 : kMinPauseMs),
+                        .reach = {.untilMs = line.timeMs, .mayAffectAll = true},
+                        .occurrence = line});
 }
 
 void CoordinatorActivity::observeRecord(const GroupEvent& event) {
@@ -104,12 +112,6 @@ void CoordinatorActivity::observeRecord(const GroupEvent& event) {
     partition.isLastCommit = std::holds_alternative<OffsetsCommitted>(event.said);
 }
 
-std::optional<std::int32_t> CoordinatorActivity::preferredLeader(std::int32_t partition) const {
-    const auto at = static_cast<std::size_t>(partition);
-    return at < m_preferredLeaders.size() && m_preferredLeaders[at] >= 0 ? std::optional(m_preferredLeaders[at])
-                                                                         : std::nullopt;
-}
-
 std::set<std::string> CoordinatorActivity::groupsWithNewLeader(std::int64_t fromMs, std::int64_t toMs) const {
     // One without a record since the thaw does not show its new leader yet.
     const auto overlaps = [fromMs, toMs](const Pause& pause) {
@@ -141,29 +143,24 @@ void CoordinatorActivity::addFailovers(BrokerOutages& outages) const {
         const auto end =
             std::find_if(next, pauses.end(), [&first](const Pause* one) { return one->fromMs >= first.toMs; });
         BrokerOutage outage{.fromMs = (*std::ranges::max_element(next, end, {}, &Pause::fromMs))->fromMs,
-                            .toMs = first.toMs};
+                            .reach = {first.toMs}};
         // Groups that had fallen silent earlier are no witnesses.
-        std::size_t witnesses = 0;
-        std::set<std::optional<std::int32_t>> leaders;
-        for (; next != end; ++next) {
-            if (outage.fromMs - (*next)->fromMs <= kMinPauseMs) {
-                ++witnesses;
-                leaders.insert(preferredLeader((*next)->after.record.partition));
-            }
-        }
-        const std::int64_t silentMs = outage.toMs - outage.fromMs;
+        const auto witnesses = std::count_if(std::exchange(next, end), end, [&outage](const Pause* one) {
+            return outage.fromMs - one->fromMs <= kMinPauseMs;
+        });
+        const std::int64_t silentMs = outage.reach.untilMs - outage.fromMs;
         if (silentMs < kMinPauseMs || (witnesses == 1 && silentMs > kAssumedStallMs)) {
             continue;
         }
-        outage.groups = groupsWithNewLeader(outage.fromMs, outage.toMs);
-        outage.broker = onlyBroker(leaders);
+        outage.reach.groups = groupsWithNewLeader(outage.fromMs, outage.reach.untilMs);
         outage.occurrence = {
             .timeMs = outage.fromMs,
             .evidence = {},
             .detail = fmt::format("A coordinator wrote nothing for {}, until {}, and was restarted or fenced",
                                   roundedDuration(silentMs), utcTime(first.toMs)),
             .isInferred = true,
-            .events = {first.before, first.after}};
+            .events = {first.before, first.after},
+            .values = {.isOngoing = false}};
         outages.add(std::move(outage));
     }
 }
@@ -193,52 +190,53 @@ std::optional<CoordinatorActivity::Expiry> CoordinatorActivity::expiryOf(const T
 }
 
 void CoordinatorActivity::addMassExpiry(std::span<const Expiry> expiries, BrokerOutages& outages) const {
-    constexpr std::size_t kClientKindLength = 3;  // of a client id's start
     const Expiry& first = expiries.front();
-    BrokerOutage outage{.toMs = first.departure->timeMs};
+    BrokerOutage outage{.reach = {first.departure->timeMs}};
     std::set<std::optional<std::int32_t>> brokers;
     std::set<std::string> applications;
     std::size_t returnedGroups = 0;
     bool isExpiry = false;  // records alone look the same if one application on quiet topics restarts
     for (const auto& [timeline, departure, pause] : expiries) {
         const MemberLane& lane = timeline->lanes.members[static_cast<std::size_t>(departure->member)];
-        applications.insert(lane.host + lane.clientId.substr(0, kClientKindLength));
+        applications.insert(applicationOf(lane));
         isExpiry = isExpiry || pause == nullptr || applications.size() > 1 || hasJoinSoonAfter(lane, departure->timeMs);
-        outage.fromMs = std::max(outage.fromMs, pause != nullptr ? pause->fromMs : outage.toMs - kAssumedStallMs);
-        if (!outage.groups.insert(timeline->group).second) {
+        outage.fromMs =
+            std::max(outage.fromMs, pause != nullptr ? pause->fromMs : outage.reach.untilMs - kAssumedStallMs);
+        if (!outage.reach.groups.insert(timeline->group).second) {
             continue;
         }
-        const auto returns = [&outage](const MemberLane& one) { return hasJoinSoonAfter(one, outage.toMs); };
+        const auto returns = [&outage](const MemberLane& one) { return hasJoinSoonAfter(one, outage.reach.untilMs); };
         returnedGroups += std::ranges::any_of(timeline->lanes.members, returns) ? 1 : 0;
         // A coordinator that has just taken over removes the members that its predecessor kept waiting.
         if (const auto group = m_groups.find(timeline->group);
-            group != m_groups.end() && !hasMovedBefore(*timeline, outage.toMs)) {
-            brokers.insert(pause != nullptr ? preferredLeader(group->second.partition)
-                                            : group->second.loggedCoordinator);
+            group != m_groups.end() && !hasMovedBefore(*timeline, outage.reach.untilMs)) {
+            brokers.insert(pause != nullptr ? std::nullopt : group->second.loggedCoordinator);
         }
     }
-    if (!isExpiry || returnedGroups < kMinExpiredGroups || 2 * returnedGroups < outage.groups.size()) {
+    if (!isExpiry || returnedGroups < kMinExpiredGroups || 2 * returnedGroups < outage.reach.groups.size()) {
         return;
     }
-    const std::string stall =
-        first.pause != nullptr ? "wrote nothing for " + roundedDuration(outage.toMs - outage.fromMs) : "stalled";
+    const std::string stall = first.pause != nullptr
+                                  ? "wrote nothing for " + roundedDuration(outage.reach.untilMs - outage.fromMs)
+                                  : "stalled";
     outage.broker = onlyBroker(brokers);
     outage.occurrence = {
-        .timeMs = outage.toMs,
+        .timeMs = outage.reach.untilMs,
         .evidence = {},
         .detail = fmt::format(
             "A coordinator {}: at {} it removed {} members of {} groups within {}, and the groups formed again", stall,
-            utcTime(outage.toMs), expiries.size(), outage.groups.size(),
-            roundedDuration(expiries.back().departure->timeMs - outage.toMs)),
+            utcTime(outage.reach.untilMs), expiries.size(), outage.reach.groups.size(),
+            roundedDuration(expiries.back().departure->timeMs - outage.reach.untilMs)),
         .isInferred = true,
-        .events = first.departure->evidence};
+        .events = first.departure->evidence,
+        .values = {.isOngoing = false}};
     outages.add(std::move(outage));
 }
 
 void CoordinatorActivity::addOutages(const std::map<std::string, SharedTimeline>& timelines,
                                      BrokerOutages& outages) const {
-    for (const BrokerOutage& fencing : m_fencings) {
-        outages.add(fencing);
+    for (const BrokerOutage& logged : m_logged) {
+        outages.add(logged);
     }
     addFailovers(outages);
     std::vector<Expiry> expiries;

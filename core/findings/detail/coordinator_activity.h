@@ -11,16 +11,13 @@ namespace brokerscope {
 //
 //   failover     partitions of __consumer_offsets get no record for unusually long, and then one of a new leader epoch
 //   mass expiry  a coordinator that was frozen removes the members of several groups at once, and they return
-//   fencing      a controller logs that a broker's session has timed out
+//   logged       a log states that a broker was fenced or shut down
 //
 // Not thread safe.
 class CoordinatorActivity {
 public:
     void observe(std::span<const GroupEvent> events);
-    void addFencing(std::int32_t broker, Occurrence line);
-    // By partition of __consumer_offsets; records do not say who wrote them.
-    void setPreferredLeaders(std::vector<std::int32_t> leaders) { m_preferredLeaders = std::move(leaders); }
-
+    void addLogged(std::string_view code, std::int32_t broker, Occurrence line);
     void addOutages(const std::map<std::string, SharedTimeline>& timelines, BrokerOutages& outages) const;
 
 private:
@@ -54,7 +51,6 @@ private:
     };
 
     void observeRecord(const GroupEvent& event);
-    std::optional<std::int32_t> preferredLeader(std::int32_t partition) const;
     void addFailovers(BrokerOutages& outages) const;
     std::set<std::string> groupsWithNewLeader(std::int64_t fromMs, std::int64_t toMs) const;
     std::optional<Expiry> expiryOf(const TimelineSnapshot& timeline, const GroupIncident& incident) const;
@@ -62,8 +58,7 @@ private:
 
     std::map<std::int32_t, Partition> m_partitions;
     std::map<std::string, Group> m_groups;
-    std::vector<std::int32_t> m_preferredLeaders;
-    std::vector<BrokerOutage> m_fencings;
+    std::vector<BrokerOutage> m_logged;
 };
 
 }  // namespace brokerscope

@@ -54,7 +54,9 @@ void ErrorDetector::observe(const ObservedExchange& seen, const ApiInfo& api) {
                                           !textField(seen.request, "transactionalId");
         const std::string field = "response." + error.path;
         if (own != findingKinds().end() && !lacksTransactionalId) {
-            m_tallies.hit(own->first, subject, seen.occurrenceAt(field, fmt::format("{} in {}", info.name, api.name)));
+            Occurrence refusal = seen.occurrenceAt(field, fmt::format("{} in {}", info.name, api.name));
+            refusal.values = {.error = info.name, .apiKey = api.key};
+            m_tallies.hit(own->first, subject, refusal);
         } else {
             checkFailing(seen, api, info, subject, parent(error.path.rfind('.')), field);
         }
@@ -86,6 +88,7 @@ void ErrorDetector::checkFailing(const ObservedExchange& seen, const ApiInfo& ap
         {streak.first, seen.number},
         fmt::format("{} failed with {}{}", api.name, error.name, detailsOf(seen, error, subject, place))};
     failure.fields = {streak.firstField, field};
+    failure.values = {.onsetMs = streak.firstMs, .error = error.name, .apiKey = api.key};
     failure.cause = api.name + '/' + error.name;
     failure.advice = errorProperty(api.name, error.name, "advice");
     for (; streak.reported < streak.count; ++streak.reported) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/findings/finding.h"
 #include "core/groups/event_evidence.h"
 
 // Detectors name an exchange by one number. Beside a live cluster, which is feed 0, files count their exchanges anew.
@@ -15,6 +16,10 @@ inline std::uint64_t evidenceKey(std::uint32_t feed, ExchangeId id) {
 
 inline EventEvidence evidenceOfKey(std::uint64_t key) {
     return {EventSource::Exchange, (key & kOfLaterFeed) != 0 ? 1U : 0U, ExchangeId{key & ~kOfLaterFeed}, {}};
+}
+
+inline std::uint64_t citedKey(const Citation& citation) {
+    return evidenceKey(citation.place.feed, citation.place.exchange);
 }
 
 }  // namespace brokerscope

@@ -1,4 +1,5 @@
 #include "core/findings/detail/known_errors.h"
+#include "core/findings/detail/client_libraries.h"
 
 #include "core/findings/finding_catalog.h"
 #include "core/schema/embedded_text.h"
@@ -28,13 +29,20 @@ KnownError readKnownError(const nlohmann::json& entry) {
                      .advice = entry.at("advice"),
                      .next = entry.value("next", ""),
                      .minCount = entry.value("minCount", 1U),
+                     .mustPersist = entry.value("persistent", false),
                      .isRoutine = entry.value("routine", false),
                      .yieldsTo = entry.value("yieldsTo", std::vector<std::string>()),
-                     .repeatsAs = entry.value("repeatsAs", "")};
+                     .repeatsAs = entry.value("repeatsAs", ""),
+                     .persistsAs = entry.value("persistsAs", ""),
+                     .afterSuccess = entry.value("afterSuccess", ""),
+                     .isOfAddress = entry.value("about", "") == "address",
+                     .isOfConnection = entry.contains("about") && entry.at("about") != "record",
+                     .isOfRecord = entry.value("about", "") == "record",
+                     .endsOnConnect = entry.value("endsOnConnect", false)};
     const nlohmann::json wordings = entry.value("wordings", nlohmann::json::object());
     for (const auto& [client, patterns] : wordings.items()) {
         for (const auto& pattern : patterns) {
-            known.wordings.push_back({pattern.get<std::string>(), client == "generic"});
+            known.wordings.push_back({pattern.get<std::string>(), client == "generic", libraryOfLogText(client)});
         }
     }
     return known;
@@ -61,7 +69,8 @@ KnownError readProtocolError(const ErrorCodeInfo& info, const nlohmann::json& te
                      .isRoutine = report == "never",
                      .wordings = {{info.name, true}}};
     for (const std::string& text : entry.value("texts", std::vector<std::string>())) {
-        known.wordings.push_back({text, false});
+        const bool isOfKafkaGo = text.starts_with(fmt::format("[{}] ", info.code));
+        known.wordings.push_back({text, false, isOfKafkaGo ? "kafka-go" : ""});
     }
     return known;
 }
@@ -89,6 +98,10 @@ std::vector<KnownError> readKnownErrors() {
 std::span<const KnownError> knownErrors() {
     static const std::vector<KnownError> kErrors = readKnownErrors();
     return kErrors;
+}
+
+const KnownError& knownErrorNamed(std::string_view finding) {
+    return *std::ranges::find(knownErrors(), finding, &KnownError::finding);
 }
 
 const KnownError* knownErrorOf(const Finding& finding) {

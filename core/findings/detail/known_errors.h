@@ -16,6 +16,7 @@ struct KnownError {
     struct Wording {
         std::string pattern;
         bool isGeneric = false;  // other software prints it too
+        std::string library = {};
     };
 
     std::string finding = {};  // a key of findingKinds()
@@ -33,6 +34,12 @@ struct KnownError {
     bool isRoutine = false;
     std::vector<std::string> yieldsTo = {};  // codes or findings that explain it
     std::string repeatsAs = {};              // the finding for repeated failures at one offset
+    std::string persistsAs = {};             // the finding if it keeps happening to one API
+    std::string afterSuccess = {};           // the finding if that address had worked until then
+    bool isOfAddress = false;                // each broker address gets its own finding
+    bool isOfConnection = false;             // other services fail in the same words
+    bool isOfRecord = false;                 // its line names the record that blocks a consumer
+    bool endsOnConnect = false;
     std::vector<Wording> wordings = {};
 };
 
@@ -47,6 +54,7 @@ inline constexpr std::string_view kLoggedErrorCause = "loggedError";
 
 // All of these are thread safe.
 std::span<const KnownError> knownErrors();
+const KnownError& knownErrorNamed(std::string_view finding);  // it must exist
 // The error that a finding comes from; null: it has another origin.
 const KnownError* knownErrorOf(const Finding& finding);
 // Patterns for the names that any error may come with.

@@ -1,4 +1,6 @@
 #include "core/findings/detail/lag_findings.h"
+#include "core/base/detail/shell_word.h"
+#include <fmt/ranges.h>
 
 #include "core/base/detail/rounded_duration.h"
 #include "core/base/saturated.h"
@@ -17,16 +19,14 @@ constexpr std::int64_t kMinUnexplainedMs = 60'000;
 constexpr double kMinHotShare = 0.6;
 // At low rates a sticky partitioner stays with one partition for long.
 constexpr std::int64_t kMinHotPerHour = 50 * std::int64_t{3'600};
-constexpr std::int64_t kUnnoticedAbsenceMs = 120'000;  // a broker may have been away before the first reading
+constexpr std::int64_t kMaxDisturbanceMs = 120'000;  // clients have failed over by then
 
-// Advice is pasted into a shell, so a name that Kafka would refuse gets no command.
 std::string fetchCommand(const TopicRecordPlace& record) {
-    constexpr std::string_view kLegal = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
-    if (record.topic.find_first_not_of(kLegal) != std::string::npos || record.topic.starts_with('-')) {
+    if (suggestedArgument(record.topic).empty()) {
         return {};
     }
-    return fmt::format(" To see the record, run bscope -b BROKER fetch {}:{} --from {} --max 1", record.topic,
-                       record.partition, record.offset);
+    return fmt::format(" To see the record, run bscope -b BROKER fetch {}:{} --from {} --max 1",
+                       suggestedArgument(record.topic), record.partition, record.offset);
 }
 
 // "0-3,7" of ascending numbers.
@@ -49,6 +49,9 @@ public:
         : m_lag(lag), m_first(first), m_end(end), m_subject{{}, lag.group, row(first).topic}, m_tallies(tallies) {}
 
     void apply() {
+        for (std::size_t at = m_first; at < m_end; ++at) {
+            m_hasUnassignedRecords |= verdict(at).state == LagState::Unassigned && verdict(at).hasUnread;
+        }
         for (std::size_t at = m_first; at < m_end; ++at) {
             checkPartition(at);
             checkPause(at);
@@ -76,7 +79,8 @@ private:
                        .detail = std::move(detail),
                        .value = static_cast<double>(value),
                        .memberId = verdict(at).ownerId,
-                       .lastedMs = std::max<std::int64_t>(verdict(at).stalledMs, 0)};
+                       .lastedMs = std::max<std::int64_t>(verdict(at).stalledMs, 0),
+                       .values = {.isOngoing = true}};
         if (verdict(at).lastCommit.offset >= 0) {
             one.records = {verdict(at).lastCommit};
         }
@@ -136,7 +140,9 @@ private:
                                                  one.logStart),
                                      lost));
         } else if (one.state == LagState::Unassigned) {
-            m_tallies.hit("PARTITION_UNASSIGNED", m_subject, occurrence(at, name, unread(at)));
+            Occurrence unassigned = occurrence(at, name, unread(at));
+            unassigned.isMinor = !m_hasUnassignedRecords;
+            m_tallies.hit("PARTITION_UNASSIGNED", m_subject, unassigned);
         } else if (one.state == LagState::Blocked) {
             m_tallies.hit("BLOCKED_BY_TRANSACTION/cluster", m_subject,
                           occurrence(at, fmt::format("In {}, {}", name, one.reason)));
@@ -198,11 +204,12 @@ private:
         const bool isGrowing = hot.state == LagState::Growing;
         const bool matters = isGrowing || (!hot.owner.empty() && hot.writtenPerHour >= kMinHotPerHour);
         if (m_end - m_first >= kMinPartitionsForHot && share >= kMinHotShare && matters) {
-            m_tallies.hit(
-                isGrowing ? "HOT_PARTITION" : "HOT_PARTITION/keepsUp", m_subject,
+            Occurrence skew =
                 occurrence(hottest, fmt::format("{} gets {:.0f} % of the records of the topic's {} partitions ({})",
                                                 partitionOfLag(row(hottest)), 100 * share, m_end - m_first,
-                                                hourlyRateText(hot.writtenPerHour))));
+                                                hourlyRateText(hot.writtenPerHour)));
+            skew.values.onsetMs = m_lag.timeMs - kEpisodeGapMs;  // the rates cover the past minutes
+            m_tallies.hit(isGrowing ? "HOT_PARTITION" : "HOT_PARTITION/keepsUp", m_subject, skew);
         }
     }
 
@@ -243,6 +250,7 @@ private:
     std::size_t m_end;
     FindingSubject m_subject;
     FindingTallies& m_tallies;
+    bool m_hasUnassignedRecords = false;
 };
 
 }  // namespace
@@ -252,7 +260,8 @@ Occurrence pastStall(const std::string& partition, const CommitPause& pause) {
             .evidence = {},
             .detail = fmt::format("{} stayed committed at offset {} for {}, until {}", partition, pause.offset,
                                   roundedDuration(pause.lengthMs()), utcTime(pause.toMs)),
-            .lastedMs = pause.lengthMs()};
+            .lastedMs = pause.lengthMs(),
+            .values = {.isOngoing = false}};
 }
 
 void LagFindings::set(const GroupLag& lag) {
@@ -284,7 +293,20 @@ GroupLag LagFindings::latest(const std::string& group) const {
     return lag != m_lags.end() ? lag->second : GroupLag();
 }
 
-void LagFindings::addOutages(BrokerOutages& outages) const {
+void LagFindings::addOutages(BrokerOutages& outages) {
+    if (auto now = belowMinIsr()) {
+        // The groups are read one after the other, so they seem to recover one by one.
+        if (m_belowMinIsr && m_belowMinIsr->occurrence.values.isOngoing == true) {
+            now->fromMs = std::min(now->fromMs, m_belowMinIsr->fromMs);
+            now->reach.groups.merge(m_belowMinIsr->reach.groups);
+        }
+        m_belowMinIsr = std::move(now);
+    } else if (m_belowMinIsr) {
+        m_belowMinIsr->occurrence.values.isOngoing = false;
+    }
+    if (m_belowMinIsr) {
+        outages.add(*m_belowMinIsr);
+    }
     for (const auto& [broker, absence] : m_absences) {
         const std::string detail =
             absence.backMs < 0 ? fmt::format("Broker {} holds partitions, but is missing from Metadata, as of {}",
@@ -292,11 +314,63 @@ void LagFindings::addOutages(BrokerOutages& outages) const {
                                : fmt::format("Broker {} was missing from Metadata, and was back at {}", broker,
                                              utcTime(absence.backMs));
         outages.add({.broker = broker,
-                     .fromMs = absence.firstMs - kUnnoticedAbsenceMs,
-                     .toMs = std::min(absence.lastMs, absence.firstMs + kUnnoticedAbsenceMs),
-                     .occurrence = {.timeMs = absence.firstMs, .evidence = {}, .detail = detail},
-                     .groups = absence.groups});
+                     .fromMs = absence.firstMs,
+                     .reach = {std::min(absence.lastMs, absence.firstMs + kMaxDisturbanceMs), absence.groups},
+                     .occurrence = {.timeMs = absence.firstMs,
+                                    .evidence = {},
+                                    .detail = detail,
+                                    .values = {.untilMs = absence.lastMs, .isOngoing = absence.backMs < 0}}});
     }
+}
+
+// Without the setting, the evidence is that several groups on such partitions stand still, and none advances.
+std::optional<BrokerOutage> LagFindings::belowMinIsr() const {
+    BrokerOutage outage{.code = "BELOW_MIN_ISR"};
+    ShrunkIsr shrunk;
+    std::vector<std::int64_t> stallsMs;  // when each group's commits stopped
+    for (const auto& [group, lag] : m_lags) {
+        const ShrunkIsr* isr = lag.status != nullptr ? lag.status->shrunkIsr.get() : nullptr;
+        if (isr == nullptr || (isr->minInSync >= 0 && isr->inSync >= isr->minInSync)) {
+            continue;
+        }
+        const auto& verdicts = lag.status->partitions;
+        const auto advances = [](const PartitionVerdict& one) {
+            return one.state != LagState::Unknown && one.readPerHour > 0;
+        };
+        if (isr->minInSync < 0 && std::ranges::any_of(verdicts, advances)) {
+            return std::nullopt;
+        }
+        if (lag.status->worst == LagState::Stuck) {
+            stallsMs.push_back(lag.timeMs - std::ranges::max(verdicts, {}, &PartitionVerdict::stalledMs).stalledMs);
+        }
+        shrunk.inSync = isr->inSync;
+        shrunk.minInSync = isr->minInSync;
+        shrunk.missing.insert(isr->missing.begin(), isr->missing.end());
+        outage.reach.groups.insert(group);
+        outage.reach.untilMs = std::max(outage.reach.untilMs, lag.timeMs);
+    }
+    const bool isInferred = shrunk.minInSync < 0;
+    if (isInferred && stallsMs.size() < 2) {
+        return std::nullopt;
+    }
+    std::ranges::sort(stallsMs);
+    const std::int64_t nowMs = outage.reach.untilMs;
+    const std::int64_t sinceMs = stallsMs.empty() ? nowMs : stallsMs[stallsMs.size() / 2];
+    outage.fromMs = sinceMs - kMinUnexplainedMs;  // groups commit at different intervals
+    outage.broker = shrunk.missing.size() == 1 ? std::optional(*shrunk.missing.begin()) : std::nullopt;
+    const std::string detail =
+        fmt::format("__consumer_offsets is {}: its ISR has shrunk to {}, without broker {}. Groups that cannot commit "
+                    "or rebalance: {}",
+                    isInferred ? "probably below its min.insync.replicas"
+                               : fmt::format("below its min.insync.replicas of {}", shrunk.minInSync),
+                    shrunk.inSync, fmt::join(shrunk.missing, " and "), outage.reach.groups.size());
+    outage.occurrence = {.timeMs = nowMs,
+                         .evidence = {},
+                         .detail = detail,
+                         .isInferred = isInferred,
+                         .lastedMs = nowMs - sinceMs,
+                         .values = {.isOngoing = true}};
+    return outage;
 }
 
 void LagFindings::report(FindingTallies& tallies) const {

@@ -15,7 +15,7 @@ public:
     void set(const GroupLag& lag);
     GroupLag latest(const std::string& group) const;  // without partitions: there is none
 
-    void addOutages(BrokerOutages& outages) const;
+    void addOutages(BrokerOutages& outages);
     void report(FindingTallies& tallies) const;
 
 private:
@@ -26,6 +26,9 @@ private:
         std::set<std::string> groups = {};
     };
 
+    std::optional<BrokerOutage> belowMinIsr() const;
+
+    std::optional<BrokerOutage> m_belowMinIsr;  // the latest
     std::map<std::string, GroupLag> m_lags;
     std::map<std::int32_t, Absence> m_absences;  // the latest of each broker
 };

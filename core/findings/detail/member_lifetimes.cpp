@@ -1,4 +1,6 @@
 #include "core/findings/detail/member_lifetimes.h"
+#include "core/groups/group_moment.h"
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -7,7 +9,7 @@ constexpr std::int64_t kMaxShortLifeMs = 180'000;
 constexpr std::int64_t kMaxRestartDelayMs = 330'000;  // Kubernetes backs off for up to five minutes
 constexpr std::int64_t kDefaultSessionMs = 45'000;
 constexpr std::int64_t kMinProcessLifeMs = 5'000;  // instances that start together are no restarts of each other
-constexpr std::int64_t kMinJobPauseMs = 15'000;
+constexpr std::int64_t kMinJobPeriodMs = 55'000;   // cron starts a job at most once a minute
 
 // A process that crashed is restarted before its session expires. A broker's log does not say when it fell silent.
 std::int64_t processEnd(const GroupIncident& departure) {
@@ -28,34 +30,27 @@ bool endsShortLife(const GroupIncident& incident) {
 
 }  // namespace
 
-bool isScheduledJob(const TimelineSnapshot& timeline, const Departures& run) {
-    const auto& states = timeline.lanes.states;
-    std::int64_t minPeriodMs = kMaxShortLifeMs + kMaxRestartDelayMs;
-    std::int64_t maxPeriodMs = 0;
-    for (std::size_t i = 1; i < run.size(); ++i) {
-        const GroupIncident& previous = *run[i - 1];
-        const std::int64_t pauseMs = run[i]->joinedMs - previous.timeMs;
-        const std::size_t between = firstEndingAfter(states, previous.timeMs + pauseMs / 2);
-        if (processEnd(previous) != previous.timeMs || pauseMs < kMinJobPauseMs ||
-            (between < states.size() && states[between].state == "Stable")) {
-            return false;
-        }
-        minPeriodMs = std::min(minPeriodMs, run[i]->joinedMs - previous.joinedMs);
-        maxPeriodMs = std::max(maxPeriodMs, run[i]->joinedMs - previous.joinedMs);
+bool isHarmfulLoop(const TimelineSnapshot& timeline, const Departures& run, bool neverLeaves) {
+    const auto timeouts = std::ranges::count_if(run, [&timeline](const GroupIncident* one) {
+        return one->reason == GroupReason::SessionTimeout &&
+               timeline.lanes.members[static_cast<std::size_t>(one->member)].instanceId.empty();
+    });
+    if (!neverLeaves && 2 * timeouts > std::ssize(run)) {
+        return true;
     }
-    return maxPeriodMs < 2 * minPeriodMs;  // the backoff after a crash doubles
+    const std::int64_t fromMs = run.front()->timeMs;
+    const std::int64_t toMs = run.back()->joinedMs;
+    const auto isInterrupted = [&](const MemberAt& other) {
+        return timeline.lanes.members[static_cast<std::size_t>(other.member)].intervals.back().span.toMs > toMs;
+    };
+    return toMs - run.front()->joinedMs < kMinJobPeriodMs * (std::ssize(run) - 1) &&
+           std::ranges::any_of(membersAt(timeline, fromMs), isInterrupted);
 }
 
-std::map<std::string, Departures> successiveLifetimes(const TimelineSnapshot& timeline,
-                                                      const std::function<std::string(const MemberLane&)>& identityOf) {
-    std::map<std::string, Departures> longest;
+std::multimap<std::string, Departures>
+successiveLifetimes(const TimelineSnapshot& timeline, const std::function<std::string(const MemberLane&)>& identityOf) {
+    std::multimap<std::string, Departures> runs;
     std::map<std::string, Departures> current;
-    const auto endRun = [&longest](const std::string& identity, Departures& run) {
-        if (run.size() > longest[identity].size()) {
-            longest[identity] = run;
-        }
-        run.clear();
-    };
     for (const GroupIncident& one : timeline.incidents) {
         if (!endsShortLife(one)) {
             continue;
@@ -64,16 +59,14 @@ std::map<std::string, Departures> successiveLifetimes(const TimelineSnapshot& ti
         Departures& run = current[identity];
         const std::int64_t endedMs = run.empty() ? one.joinedMs : processEnd(*run.back());
         if (one.joinedMs - endedMs > kMaxRestartDelayMs) {
-            endRun(identity, run);
+            runs.emplace(identity, std::exchange(run, {}));
         }
         if (one.joinedMs >= endedMs) {
             run.push_back(&one);
         }
     }
-    for (auto& [identity, run] : current) {
-        endRun(identity, run);
-    }
-    return longest;
+    runs.merge(current);
+    return runs;
 }
 
 Departures withOverlappingLifetimes(const TimelineSnapshot& timeline, const Departures& run) {
@@ -98,6 +91,11 @@ std::string clientIdentity(const MemberLane& member) {
     // Java numbers the consumers of a process: consumer-orders-1, consumer-orders-2.
     const std::string& id = member.clientId.empty() ? member.memberId : member.clientId;
     return member.host + ' ' + (id.starts_with("consumer-") ? id.substr(0, id.find_last_not_of("0123456789") + 1) : id);
+}
+
+std::string applicationOf(const MemberLane& member) {
+    constexpr std::size_t kClientKindLength = 3;  // of a client id's start
+    return member.host + member.clientId.substr(0, kClientKindLength);
 }
 
 }  // namespace brokerscope

@@ -194,9 +194,13 @@ void OffsetFollower::observeJoin(const ObservedExchange& seen) {
     group.joinedMs = seen.doneMs;
 }
 
-bool OffsetFollower::hasAbandonedSession(const std::optional<std::string>& clientId) const {
-    const auto known = m_hasClosedSession.find(clientId);
-    return known != m_hasClosedSession.end() && !known->second;
+FetchedPartitions OffsetFollower::partitionsOf(const std::string& group) const {
+    FetchedPartitions partitions;
+    for (auto one = m_followed.lower_bound({group, ConnectionId::None, {}});
+         one != m_followed.end() && std::get<0>(one->first) == group; ++one) {
+        partitions[std::get<Partition>(one->first)] = &one->second.progress;
+    }
+    return partitions;
 }
 
 void OffsetFollower::observeOffsetFetch(const ObservedExchange& seen, const std::string& group, const NodeRef& response,
@@ -236,9 +240,7 @@ void OffsetFollower::observeFetchRequest(const ObservedExchange& seen, Reader& r
     // Java counts correlation ids across connections, but its fetch sessions count too.
     const std::int64_t epoch = integerField(seen.request, "sessionEpoch", -1);
     const bool hasGap = epoch > 0 ? reader.sessionEpoch + 1 != epoch : reader.hasGap;
-    if (integerField(seen.request, "sessionId", 0) != 0) {
-        boundedEntry(m_hasClosedSession, seen.clientId) |= epoch < 0;
-    }
+
     reader.sessionEpoch = epoch;
     reader.hasGap = false;
     if (epoch > 0 && hasGap) {

@@ -16,8 +16,7 @@ public:
     void observe(const ObservedExchange& seen);
     void report(const std::map<std::string, SharedTimeline>& timelines, FindingTallies& tallies) const;
 
-    // Whether the client had a fetch session and never closed one, as a killed process does not.
-    bool hasAbandonedSession(const std::optional<std::string>& clientId) const;
+    FetchedPartitions partitionsOf(const std::string& group) const;
 
 private:
     using Partition = std::pair<std::string, std::int32_t>;
@@ -74,7 +73,6 @@ private:
     std::map<ConnectionId, Reader> m_readers;
     std::size_t m_cursors = 0;  // created since m_readers was last emptied
     std::map<std::string, Generations> m_generations;
-    std::map<std::optional<std::string>, bool> m_hasClosedSession;  // by client id
     // By client id and topic, which is empty for the groups that it joined; without a value: several.
     std::map<std::pair<std::optional<std::string>, std::string>, std::optional<std::string>> m_groups;
 };

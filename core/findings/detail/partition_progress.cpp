@@ -18,6 +18,17 @@ constexpr std::int64_t kMinOwnedBeforeMs = 4'000;
 constexpr std::int64_t kMaxBuffered = 500;
 constexpr std::size_t kMaxSeeks = 20;
 
+constexpr std::int64_t kMinFetchPauseMs = 3'000;
+constexpr std::int64_t kMaxSeekToCommitMs = 60'000;
+
+template <typename Item>
+void addBounded(std::vector<Item>& latest, Item item) {
+    if (latest.size() == kMaxSeeks) {
+        latest.erase(latest.begin());
+    }
+    latest.push_back(item);
+}
+
 }  // namespace
 
 void PartitionProgress::Condition::extend(SeenAt at, std::int64_t offset, std::int64_t end) {
@@ -69,19 +80,20 @@ void PartitionProgress::resumed(SeenAt at, const PartitionFetch& fetch, FindingT
     const Period& uncommitted = m_uncommitted.longest;
     const bool neverCommits = m_committed < 0 && uncommitted.lengthMs() >= kMinUncommittedMs;
     const std::int64_t end = neverCommits ? m_fetchedEnd : std::max(m_processed, m_committed);
+    const std::string_view ofCommits = fetch.offset < m_committed ? "RECORDS_REPEATED/seek" : "RECORDS_REPEATED";
     if (fetch.offset < end && end <= fetch.highWatermark) {
-        tallies.hit(neverCommits ? "RECORDS_REPEATED/noCommits" : "RECORDS_REPEATED", m_subject,
+        tallies.hit(neverCommits ? "RECORDS_REPEATED/noCommits" : ofCommits, m_subject,
                     occurrenceOf(at.timeMs, {m_lastFetch, m_offsetFetch, at},
                                  fmt::format("{} offsets {} to {}", label(), fetch.offset, end - 1),
                                  end - fetch.offset));
     } else {
-        jumped(at, fetch, tallies);
+        jumped(at, fetch, tallies, true);
     }
     m_processed = -1;
     m_uncommitted = {};
 }
 
-void PartitionProgress::jumped(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies) {
+void PartitionProgress::jumped(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies, bool isReassigned) {
     // A retry of one record may follow its automatic commit.
     if (m_committed - fetch.offset > 1 && fetch.offset < m_last.next && m_committed <= fetch.highWatermark) {
         if (m_seeks.size() == kMaxSeeks) {
@@ -104,7 +116,9 @@ void PartitionProgress::jumped(SeenAt at, const PartitionFetch& fetch, FindingTa
     const std::string why = wasDeleted ? fmt::format(" (committed {}, log start {}, resumed at {})", m_committed,
                                                      fetch.logStart, fetch.offset)
                                        : "";
-    tallies.hit(wasDeleted ? "RECORDS_SKIPPED/deleted" : "RECORDS_SKIPPED", m_subject,
+    const bool isLostInHandover = m_fetchedEnd >= 0 && isReassigned;
+    const std::string_view ofPosition = isLostInHandover ? "RECORDS_SKIPPED" : "RECORDS_SKIPPED/seek";
+    tallies.hit(wasDeleted ? "RECORDS_SKIPPED/deleted" : ofPosition, m_subject,
                 occurrenceOf(at.timeMs, {m_lastFetch, m_offsetFetch, at},
                              fmt::format("{} offsets {} to {}{}", label(), from, fetch.offset - 1, why),
                              fetch.offset - from));
@@ -118,6 +132,9 @@ void PartitionProgress::fetched(SeenAt at, const PartitionFetch& fetch) {
         }
     }
     m_offsetFetch = awaitsResume(at.timeMs) ? SeenAt() : m_offsetFetch;
+    if (fetch.offset < std::max(m_last.next, m_committed)) {
+        addBounded(m_rewindsMs, at.timeMs);
+    }
     m_fetchedEnd = std::max(m_fetchedEnd, fetch.next);
     m_maxFetchedEnd = std::max({m_maxFetchedEnd, fetch.next, fetch.maxNext});
     m_last = fetch;
@@ -130,6 +147,9 @@ void PartitionProgress::passedOver(SeenAt at, bool isInSession) {
             m_unfetched.extend(at, m_last.next, 0);
         }
         return;
+    }
+    if (at.timeMs - m_lastFetch.timeMs > kMinFetchPauseMs) {
+        addBounded(m_fetchPauses, std::pair(m_lastFetch.timeMs, at.timeMs));
     }
     m_lastFetch = at;
     const std::int64_t end = m_last.stableOffset >= 0 ? m_last.stableOffset : m_last.highWatermark;
@@ -192,6 +212,8 @@ void PartitionProgress::report(const PartitionLanes& lanes, FindingTallies& tall
         }
         Occurrence occurrence = occurrenceOf(period.to.timeMs, {period.from, period.to}, std::move(detail));
         occurrence.lastedMs = period.lengthMs();
+        occurrence.values.isOngoing = !isOver(period);
+        occurrence.isMinor = code == "PARTITION_NOT_FETCHED" && m_lastFetch.timeMs > period.to.timeMs;
         if (code == "CONSUMER_STUCK") {
             occurrence.blockingRecord = TopicRecordPlace{m_subject.topic.value_or(""), m_partition, period.offset};
         }
@@ -214,6 +236,20 @@ void PartitionProgress::report(const PartitionLanes& lanes, FindingTallies& tall
         hit("PARTITION_NOT_FETCHED", one,
             fmt::format("{} was assigned but not fetched for {}", label(), roundedDuration(one.lengthMs())));
     }
+}
+
+std::int64_t PartitionProgress::lastFetchBefore(std::int64_t timeMs) const {
+    if (m_fetchPauses.empty() || timeMs < m_fetchPauses.front().first) {
+        return -1;
+    }
+    const auto pause = std::ranges::find_if(m_fetchPauses, [timeMs](const auto& one) { return one.second > timeMs; });
+    return std::min(timeMs, pause != m_fetchPauses.end() ? pause->first : m_lastFetch.timeMs);
+}
+
+bool PartitionProgress::mayHaveSoughtBack(std::int64_t timeMs) const {
+    return m_lastFetch.timeMs < timeMs || m_rewindsMs.size() == kMaxSeeks ||
+           std::ranges::any_of(m_rewindsMs,
+                               [timeMs](std::int64_t ms) { return std::abs(ms - timeMs) <= kMaxSeekToCommitMs; });
 }
 
 }  // namespace brokerscope

@@ -35,7 +35,7 @@ public:
     bool isCommittedBeyond(std::int64_t offset) const { return offset < m_committed; }
     // The first Fetch after an OffsetFetch, if it is no continuation; and one that seeks without that.
     void resumed(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies);
-    void jumped(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies);
+    void jumped(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies, bool isReassigned = false);
     // Each Fetch, after the above.
     void fetched(SeenAt at, const PartitionFetch& fetch);
     // A Fetch on its connection that did not name it.
@@ -51,6 +51,8 @@ public:
     const FindingSubject& subject() const { return m_subject; }
     bool hasCommitted() const { return m_offsets.committedOffset() > 0; }
     std::int64_t lastFetchMs() const { return m_lastFetch.timeMs; }
+    std::int64_t lastFetchBefore(std::int64_t timeMs) const;  // -1: unknown
+    bool mayHaveSoughtBack(std::int64_t timeMs) const;
     bool awaitsResume(std::int64_t sentMs) const { return m_offsetFetch.timeMs >= 0 && sentMs >= m_offsetFetch.timeMs; }
 
 private:
@@ -86,6 +88,8 @@ private:
     std::int64_t m_fetchedEnd = -1;
     WireOffsets m_offsets;  // with the commits in transactions
     std::vector<Occurrence> m_seeks;
+    std::vector<std::int64_t> m_rewindsMs;
+    std::vector<std::pair<std::int64_t, std::int64_t>> m_fetchPauses;
     PartitionFetch m_last;
     SeenAt m_lastFetch;
     SeenAt m_lastCommit;
@@ -95,5 +99,8 @@ private:
     Condition m_blocked;
     Condition m_unfetched;
 };
+
+// Of one group, by topic and partition; it borrows them.
+using FetchedPartitions = std::map<std::pair<std::string, std::int32_t>, const PartitionProgress*>;
 
 }  // namespace brokerscope

@@ -64,16 +64,14 @@ std::string loopDetail(const TimelineSnapshot& timeline, std::span<const StormSt
 }  // namespace
 
 void reportRebalanceLoops(const TimelineSnapshot& timeline, std::span<const StormStep> steps, FindingTallies& tallies) {
-    if (reachesStormThreshold(steps)) {
-        return;
-    }
+
     while (!steps.empty()) {
         const auto last = std::ranges::adjacent_find(steps, breaksLoop);
         const auto run = steps.first(std::min(static_cast<std::size_t>(last - steps.begin()) + 1, steps.size()));
         steps = steps.subspan(run.size());
         const std::string_view code = run.front().code;
         const std::string detail = loopDetail(timeline, run);
-        if (detail.empty() || (code != kRejoinStorm && code != kUnseenStorm)) {
+        if (detail.empty() || reachesStormThreshold(run) || (code != kRejoinStorm && code != kUnseenStorm)) {
             continue;
         }
         for (const StormStep& step : run) {

@@ -10,15 +10,6 @@ namespace {
 constexpr std::size_t kMaxRebuiltExchanges = 1'000'000;
 constexpr std::size_t kMaxRebuiltFiles = 10'000;
 
-void addCitedLines(Finding& finding, const std::vector<Citation>& citations) {
-    for (const Citation& citation : citations) {
-        if (citation.place.line && std::ranges::count(finding.lines, *citation.place.line) == 0) {
-            finding.lines.push_back(*citation.place.line);
-            finding.citations.push_back({citation.place});
-        }
-    }
-}
-
 }  // namespace
 
 void RebuiltEvidence::add(std::uint64_t number, const RebuiltOrigin& origin) {
@@ -28,9 +19,8 @@ void RebuiltEvidence::add(std::uint64_t number, const RebuiltOrigin& origin) {
     }
 }
 
-std::vector<Citation> RebuiltEvidence::linesOf(const Finding& finding) const {
-    std::vector<Citation> cited;
-    for (const Citation& citation : finding.citations) {
+void RebuiltEvidence::cite(EpisodePart& part) const {
+    for (const Citation& citation : part.citations[EpisodePart::Exchanges]) {
         const auto found = m_lines.find(evidenceKey(citation.place.feed, citation.place.exchange));
         if (found == m_lines.end()) {
             continue;
@@ -39,16 +29,10 @@ std::vector<Citation> RebuiltEvidence::linesOf(const Finding& finding) const {
         const bool isResponse =
             lines.request.line == 0 || (lines.response.line != 0 && citation.field.starts_with("response"));
         const LoggedMessage& logged = isResponse ? lines.response : lines.request;
-        EventEvidence& place = cited.emplace_back().place;
+        EventEvidence place;
         place.source = lines.source;
         place.line = std::make_shared<const LogPlace>(LogPlace{*lines.file, logged.line, logged.lineHash});
-    }
-    return cited;
-}
-
-void RebuiltEvidence::cite(std::vector<Finding>& findings) const {
-    for (Finding& finding : findings) {
-        addCitedLines(finding, linesOf(finding));
+        part.cite({place});
     }
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/exchange/detail/rebuilt_exchange.h"
+#include "core/findings/detail/episode.h"
 #include "core/findings/finding.h"
 
 #include <map>
@@ -13,8 +14,8 @@ class RebuiltEvidence {
 public:
     // `number` is the exchange's evidenceKey().
     void add(std::uint64_t number, const RebuiltOrigin& origin);
-    // Adds the lines of their cited exchanges to the findings.
-    void cite(std::vector<Finding>& findings) const;
+    // Adds the lines of its cited exchanges.
+    void cite(EpisodePart& part) const;
 
 private:
     struct Lines {
@@ -23,8 +24,6 @@ private:
         LoggedMessage response;
         EventSource source = EventSource::ClientLog;
     };
-
-    std::vector<Citation> linesOf(const Finding& finding) const;
 
     std::set<std::string> m_files;
     std::map<std::uint64_t, Lines> m_lines;

@@ -4,7 +4,6 @@
 #include "core/codec/byte_writer.h"
 #include "core/exchange/recording_blocks.h"
 #include "core/exchange/recording_migrations.h"
-#include "core/findings/detail/finding_causes.h"
 #include "core/findings/finding_catalog.h"
 #include "core/findings/group_findings.h"
 #include "core/groups/detail/lag_status.h"
@@ -125,6 +124,10 @@ auto storedFields(Is<LagStatus> auto& v) {
 auto storedFields(Is<TopicRecordPlace> auto& v) {
     return std::tie(v.topic, v.partition, v.offset);
 }
+auto storedFields(Is<FindingEpisode> auto& v) {
+    return std::tie(v.fromMs, v.toMs, v.count);
+}
+using StoredEpisodes = std::vector<std::pair<std::vector<FindingEpisode>, std::optional<bool>>>;  // by finding
 auto furtherFields(Is<GroupLag> auto& v) {
     return std::tie(v.status, v.isInferred);
 }
@@ -360,7 +363,7 @@ std::vector<Finding> SavedView::allFindings() const {
             all.push_back(migratedFinding(finding));
         }
     }
-    linkCauses(all);
+    sortFindings(all);
     return all;
 }
 
@@ -388,12 +391,15 @@ ByteBuffer savedViewPayload(const SavedView& view, const std::function<void(Even
     writer.putFurtherFields(view.lags);
     writer.putFurtherFields(view.findings.value_or(std::vector<StoredFinding>()));
     std::map<std::uint64_t, std::string> nextSteps;  // by finding
+    StoredEpisodes episodes;
     for (std::size_t index = 0; view.findings && index < view.findings->size(); ++index) {
+        episodes.emplace_back((*view.findings)[index].finding.episodes, (*view.findings)[index].finding.isOngoing);
         if (const std::string& next = (*view.findings)[index].finding.next; !next.empty()) {
             nextSteps[index] = next;
         }
     }
     writer.put(nextSteps);
+    writer.put(episodes);
     return writer.out.finish();
 }
 
@@ -411,6 +417,12 @@ std::shared_ptr<const SavedView> readSavedView(ByteView payload) {
             return nullptr;
         }
         (*view->findings)[index].finding.next = std::move(next);
+    }
+    StoredEpisodes episodes;
+    reader.get(episodes);
+    for (std::size_t index = 0; view->findings && index < std::min(episodes.size(), view->findings->size()); ++index) {
+        Finding& finding = (*view->findings)[index].finding;
+        std::tie(finding.episodes, finding.isOngoing) = std::move(episodes[index]);
     }
     return reader.isValid() ? view : nullptr;
 }

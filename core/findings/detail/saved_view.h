@@ -17,8 +17,9 @@ struct StoredFinding {
 // What the window showed when a workspace was saved. Timelines are stored rather than derived again: their exchanges
 // may have been evicted, and whole logs and segments must not be handed on.
 //
-// View block version 4 is the fields that saved_view.cpp lists, in that order, and two lists with further fields of
-// each of `lags` and `findings`. Version 3 lacks those lists, version 2 `findings`, and version 1 `schemas` too:
+// View block version 6 is the fields that saved_view.cpp lists, in that order, two lists with further fields of each of
+// `lags` and `findings`, the findings' next commands, and their episodes. Version 5 lacks the episodes, 4 the commands,
+// 3 those lists, 2 `findings`, and 1 `schemas` too:
 //   number, enum, bool = zigzag varint        text, list, map = count item*        optional = bool value?
 //   shared value = 0 (null) | 1 value | 2 + the index of an earlier value of its type
 struct SavedView {

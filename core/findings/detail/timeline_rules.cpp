@@ -1,4 +1,5 @@
 #include "core/findings/detail/timeline_rules.h"
+#include "core/groups/detail/lag_status.h"
 
 #include "core/base/detail/rounded_duration.h"
 #include "core/findings/detail/member_lifetimes.h"
@@ -21,6 +22,8 @@ constexpr std::int64_t kMinUnseenWaitMs = 6'500;
 // A new member of a consumer group waits for a target, a revocation and its own next heartbeat.
 constexpr std::int64_t kMaxReconciliationMs = 20'000;
 constexpr std::size_t kMaxComparedRebalances = 50;
+constexpr std::int64_t kMaxFencingDelayMs = 10'000;  // a replaced member notices that at its next request
+constexpr std::int64_t kMaxHeartbeatIntervalMs = 5'000;
 
 // By the start of each member interval: the latest end of all that have started by then.
 std::map<std::int64_t, std::int64_t> occupiedUntil(const GroupLanes& lanes) {
@@ -41,8 +44,8 @@ std::map<std::int64_t, std::int64_t> occupiedUntil(const GroupLanes& lanes) {
 
 class TimelineRules {
 public:
-    TimelineRules(const TimelineSnapshot& timeline, FindingTallies& tallies, const BrokerOutages& outages)
-        : m_timeline(timeline), m_tallies(tallies), m_outages(outages) {}
+    TimelineRules(const TimelineSnapshot& timeline, FindingTallies& tallies, const FetchedPartitions& fetched)
+        : m_timeline(timeline), m_tallies(tallies), m_fetched(fetched) {}
 
     void apply(const GroupLag& lag) {
         indexTimeline();
@@ -113,6 +116,16 @@ private:
     Occurrence occurrence(const GroupIncident& incident, std::string detail, std::int64_t value = 0) const {
         Occurrence one = occurrence(incident.timeMs, incident.member, incident.evidence, std::move(detail), value);
         one.isInferred = incident.certainty != Certainty::Observed;
+        one.values.onsetMs = incident.silentSinceMs;
+        if (incident.kind == Kind::CommitRejected) {
+            one.values.error = incident.details;
+        } else if (incident.kind == Kind::DuplicateInstance) {
+            one.values.onsetMs = incident.timeMs - kMaxFencingDelayMs;
+        } else if (incident.kind == Kind::BackwardCommit) {
+            one.isMinor = m_fetched.empty() || std::ranges::any_of(m_fetched, [&incident](const auto& partition) {
+                              return partition.second->mayHaveSoughtBack(incident.timeMs);
+                          });
+        }
         return one;
     }
 
@@ -181,6 +194,24 @@ private:
         return m_handovers[departure.member];
     }
 
+    // For how long it went on fetching without heartbeats; 0: it did not, as far as is known.
+    std::int64_t fetchedInSilenceMs(const GroupIncident& departure) const {
+        const auto& intervals = lane(departure.member).intervals;
+        const std::size_t at = firstEndingAfter(intervals, departure.silentSinceMs);
+        if (at == intervals.size() || !intervals[at].assigned || departure.reason == GroupReason::PollTimeout) {
+            return 0;
+        }
+        std::int64_t lastMs = -1;
+        for (const AssignedTopic& topic : *intervals[at].assigned) {
+            for (const std::int32_t partition : topic.partitions) {
+                if (const auto one = m_fetched.find({topic.name, partition}); one != m_fetched.end()) {
+                    lastMs = std::max(lastMs, one->second->lastFetchBefore(departure.timeMs));
+                }
+            }
+        }
+        return lastMs - departure.silentSinceMs > kMaxHeartbeatIntervalMs ? lastMs - departure.silentSinceMs : 0;
+    }
+
     // Until its partitions had a new owner, or else until it was removed.
     std::string costOf(const GroupIncident& departure) {
         if (departure.silentSinceMs < 0) {
@@ -194,7 +225,11 @@ private:
             return fmt::format(" after {} of silence", roundedDuration(unreadMs));
         }
         const Handover handover = handoverOf(departure);
-        unreadMs = std::max(unreadMs, handover.unreadMs);
+        const std::int64_t fetchedMs = fetchedInSilenceMs(departure);
+        if (fetchedMs > 0 && fetchedMs == unreadMs) {
+            return fmt::format(" after {} without a heartbeat, in which it kept fetching", roundedDuration(fetchedMs));
+        }
+        unreadMs = std::max(unreadMs, handover.unreadMs) - fetchedMs;
         return fmt::format(", leaving {} {} unread for {} {}", departure.partitions,
                            departure.partitions == 1 ? "partition" : "partitions",
                            handover.isTakenOver ? "about" : "at least", roundedDuration(unreadMs));
@@ -232,24 +267,29 @@ private:
         } else if (m_timeline.type != GroupType::Classic) {
             code = "SESSION_TIMEOUT/brokerSession";
         }
-        hitDeparture(code, subject(departure.member), departure,
-                     fmt::format("{} {}{}", shortName(departure.member), what, costOf(departure)));
+        Occurrence timeout =
+            occurrence(departure, fmt::format("{} {}{}", shortName(departure.member), what, costOf(departure)));
+        if (code != "SESSION_TIMEOUT/noResponse" && mayHaveEndedCleanly(departure)) {
+            code = departure.reason == GroupReason::PollTimeout ? "POLL_TIMEOUT/last" : "SESSION_TIMEOUT/last";
+        }
+        m_tallies.hit(code, subject(departure.member), timeout);
     }
 
     // An inferred one is known to have been harmless.
     void checkUnexplained(const GroupIncident& departure) {
         if (departure.reason == GroupReason::Unknown && departure.certainty == Certainty::Observed) {
-            hitDeparture("MEMBER_DEPARTED", subject(), departure, shortName(departure.member));
+            m_tallies.hit("MEMBER_DEPARTED", subject(), occurrence(departure, shortName(departure.member)));
         }
     }
 
-    void hitDeparture(std::string_view code, const FindingSubject& about, const GroupIncident& departure,
-                      std::string detail) {
-        Occurrence one = occurrence(departure, std::move(detail));
-        if (m_outages.explains(about, departure.timeMs)) {
-            one.cause = "outage";  // so that a departure at another time stays a finding of its own
-        }
-        m_tallies.hit(code, about, one);
+    // The last member may have closed on a quiet topic, or be a static one, which never leaves.
+    bool mayHaveEndedCleanly(const GroupIncident& departure) {
+        const bool isGuess = departure.certainty != Certainty::Observed &&
+                             std::ranges::count(departure.evidence, EventSource::Exchange, &EventEvidence::source) == 0;
+        const bool isAmbiguous = departure.reason == GroupReason::PollTimeout
+                                     ? isGuess && !hasMembersAt(m_timeline.lastMs)
+                                     : !lane(departure.member).instanceId.empty();
+        return isAmbiguous && !m_survivors.contains(departure.member) && !hasMembersAt(departure.timeMs + 1);
     }
 
     void checkRestarts() {
@@ -261,18 +301,20 @@ private:
             std::string_view code = "RESTART_LOOP";
             if (run.front()->reason == GroupReason::StaticReplaced) {
                 code = "RESTART_LOOP/static";
-            } else if (isScheduledJob(m_timeline, run)) {
+            } else if (!isHarmfulLoop(m_timeline, run, m_isStreams)) {
                 code = "RESTART_LOOP/job";
             }
             for (const GroupIncident* departure : withOverlappingLifetimes(m_timeline, run)) {
-                m_tallies.hit(code, subject(last),
-                              occurrence(*departure, name(last), (departure->timeMs - departure->joinedMs) / 1000));
+                Occurrence life = occurrence(*departure, name(last), (departure->timeMs - departure->joinedMs) / 1000);
+                life.values.onsetMs = departure->joinedMs;
+                m_tallies.hit(code, subject(last), life);
             }
         }
         for (const auto& [everyone, run] :
              successiveLifetimes(m_timeline, [](const MemberLane&) { return std::string(); })) {
-            for (const GroupIncident* departure : run.size() >= kMinLoopLifetimes ? run : Departures()) {
-                m_churning.insert(departure->member);
+            if (run.size() >= kMinLoopLifetimes) {
+                const bool isHarmful = isHarmfulLoop(m_timeline, run, m_isStreams);
+                std::ranges::for_each(run, [&](const GroupIncident* one) { m_churning[one->member] = isHarmful; });
             }
         }
     }
@@ -302,6 +344,7 @@ private:
             m_stormSteps.push_back({&rebalance, code,
                                     occurrence(rebalance.span.fromMs, trigger.member,
                                                {trigger.evidence, stateEvidenceAt(rebalance.span.toMs)}, {})});
+            m_stormSteps.back().occurrence.isMinor = m_churning.contains(trigger.member) && !m_churning[trigger.member];
             return;
         }
     }
@@ -402,6 +445,9 @@ private:
             Occurrence uneven =
                 occurrence(untilMs, explanation->busiest, {state.evidence}, sentence.substr(0, sentence.size() - 1));
             uneven.advice = explanation->advice;
+            uneven.isMinor = lag.status == nullptr || std::ranges::count(lag.status->partitions, LagState::Growing,
+                                                                         &PartitionVerdict::state) == 0;
+            uneven.values = {.onsetMs = state.span.fromMs - kEpisodeGapMs, .isOngoing = state.span.toMs == kStillGoing};
             uneven.lastedMs = untilMs - state.span.fromMs;
             m_tallies.hit("UNEVEN_ASSIGNMENT", subject(), uneven);
         }
@@ -444,10 +490,10 @@ private:
 
     const TimelineSnapshot& m_timeline;
     FindingTallies& m_tallies;
-    const BrokerOutages& m_outages;
+    const FetchedPartitions& m_fetched;
     bool m_isStreams = false;  // with the classic protocol
     std::set<MemberIndex> m_survivors;
-    std::set<MemberIndex> m_churning;
+    std::map<MemberIndex, bool> m_churning;  // whether that did harm
     std::set<MemberIndex> m_resubscribed;
     std::set<std::string> m_duplicates;
     std::set<MemberIndex> m_replaced;
@@ -460,9 +506,9 @@ private:
 
 }  // namespace
 
-void applyTimelineRules(const TimelineSnapshot& timeline, FindingTallies& tallies, const BrokerOutages& outages,
+void applyTimelineRules(const TimelineSnapshot& timeline, FindingTallies& tallies, const FetchedPartitions& fetched,
                         const GroupLag& lag) {
-    TimelineRules(timeline, tallies, outages).apply(lag);
+    TimelineRules(timeline, tallies, fetched).apply(lag);
 }
 
 }  // namespace brokerscope

@@ -39,6 +39,13 @@ std::set<std::string> groupsOfClients(const std::set<std::pair<std::string, std:
     return groups;
 }
 
+// Recordings of the proxy store that cause only as the argument of PROXY_NO_RESPONSE.
+bool isFailureToConnect(const Error& error) {
+    constexpr std::string_view kStoredCause = "cannot connect";
+    return error.id == MessageId::ConnectRefused ||
+           (!error.arguments.empty() && error.arguments.front().starts_with(kStoredCause));
+}
+
 }  // namespace
 
 void UnansweredRequests::Wait::add(std::uint64_t number, std::int64_t fromMs, std::int64_t toMs) {
@@ -50,8 +57,11 @@ void UnansweredRequests::Wait::add(std::uint64_t number, std::int64_t fromMs, st
     }
 }
 
-Occurrence UnansweredRequests::Wait::occurrence(std::string detail) const {
-    return {.timeMs = first.timeMs, .evidence = {first.number, last.number}, .detail = std::move(detail)};
+Occurrence UnansweredRequests::Wait::occurrence(std::string detail, bool isOver) const {
+    return {.timeMs = first.timeMs,
+            .evidence = {first.number, last.number},
+            .detail = std::move(detail),
+            .values = {.untilMs = last.timeMs, .isOngoing = isOver ? std::optional(false) : std::nullopt}};
 }
 
 // When a request was given up is not recorded, so one that was not due at once counts only beside one that was.
@@ -71,8 +81,7 @@ void UnansweredRequests::Silence::add(const ObservedExchange& seen, std::int64_t
         if (!isPrompt || wait.requests > kMinIgnoredRequests) {
             wait.add(seen.number, std::max(dueMs, fromMs), std::min(seen.doneMs, toMs));
         }
-        isRefused =
-            isRefused || (exchange.failure && exchange.failure->text().find("cannot connect") != std::string::npos);
+        isRefused = isRefused || (exchange.failure && isFailureToConnect(exchange.failure->error));
         if (clientIds.size() < kMaxWaitingClients) {
             clientIds.insert(seen.clientId.value_or(""));
         }
@@ -206,15 +215,16 @@ void UnansweredRequests::addOutages(BrokerOutages& outages) const {
             if ((isBrief && !isSuspect) || (m_lastResponseMs < 0 && !silence.isRefused)) {
                 continue;
             }
+            const std::int64_t untilMs =
+                responding > 1 ? std::min(wait.last.timeMs, wait.first.timeMs + kMaxFailoverMs) : wait.last.timeMs;
             BrokerOutage outage{.broker = broker.id,
                                 .address = address.toString(),
                                 .fromMs = wait.first.timeMs,
-                                .toMs = responding > 1 ? std::min(wait.last.timeMs, wait.first.timeMs + kMaxFailoverMs)
-                                                       : wait.last.timeMs,
-                                .occurrence = wait.occurrence(silence.describe(address)),
-                                .clientIds = silence.clientIds,
-                                .isBrief = isBrief};
-            outage.groups = groupsOfClients(m_memberships, silence.clientIds);
+                                .reach = {.untilMs = untilMs,
+                                          .groups = groupsOfClients(m_memberships, silence.clientIds),
+                                          .clientIds = silence.clientIds,
+                                          .isBrief = isBrief},
+                                .occurrence = wait.occurrence(silence.describe(address), silence.toMs != INT64_MAX)};
             outages.add(std::move(outage));
         }
     }
@@ -225,7 +235,8 @@ void UnansweredRequests::reportProducers(FindingTallies& tallies) const {
         if (m_lastResponseMs >= 0 && producer.longest.lengthMs() >= kMinProducerStallMs) {
             const std::string end = producer.resumedMs < 0 ? "" : ", until " + utcTime(producer.resumedMs);
             tallies.hit("PRODUCER_STALLED", {clientId},
-                        producer.longest.occurrence(roundedDuration(producer.longest.lengthMs()) + end));
+                        producer.longest.occurrence(roundedDuration(producer.longest.lengthMs()) + end,
+                                                    producer.resumedMs >= 0));
         }
     }
 }

@@ -25,7 +25,7 @@ private:
 
         void add(std::uint64_t number, std::int64_t fromMs, std::int64_t toMs);
         std::int64_t lengthMs() const { return last.timeMs - first.timeMs; }
-        Occurrence occurrence(std::string detail) const;
+        Occurrence occurrence(std::string detail, bool isOver) const;
     };
     // Between two responses of one broker.
     struct Silence {

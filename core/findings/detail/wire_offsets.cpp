@@ -89,6 +89,7 @@ void WireOffsets::reportStall(const std::string& name, std::int64_t stalledMs, c
         occurrence.detail += fmt::format(", while its lag grew to {}", m_ends.last().offset - committedOffset());
     }
     occurrence.lastedMs = stalledMs - (context.nowMs - occurrence.timeMs);
+    occurrence.values.isOngoing = true;
     tallies.hit(code, context.subject, occurrence);
 }
 
@@ -105,6 +106,7 @@ void WireOffsets::report(const ProgressVerdict& verdict, const Context& context,
                         utcTime(m_latestLag.at.timeMs), m_latestLag.end - m_lowestLag.end,
                         m_latestLag.offset - m_lowestLag.offset));
         growth.lastedMs = lengthMs;
+        growth.values.isOngoing = true;
         tallies.hit("LAG_GROWING", context.subject, growth);
     }
     if (verdict.pause && verdict.wasStalled) {

@@ -112,7 +112,10 @@ private:
     // It commits only what it has read, and no other member shows that there was anything to read.
     bool mayBeQuietTopic() const {
         const bool isLast = m_state.isClassic() ? m_state.group.now.state == "Empty" : m_state.present.size() == 1;
-        return isLast && m_member.activity.offsetSum != 0 && !m_member.activity.repeatsCommits &&
+        const bool mayAllBeIdle = std::ranges::none_of(m_state.present, [this](MemberIndex index) {
+            return m_state.members[static_cast<std::size_t>(index)].activity.repeatsCommits;
+        });
+        return (isLast || mayAllBeIdle) && m_member.activity.offsetSum != 0 && !m_member.activity.repeatsCommits &&
                m_state.group.pending.lastCommitMs - m_member.aliveMs < m_maxMs / 2;
     }
 

@@ -72,6 +72,13 @@ struct LagNeeds {
     std::set<std::int64_t> pastEnds = {};                         // the log ends at these times
 };
 
+// A group's partition of __consumer_offsets that is under-replicated.
+struct ShrunkIsr {
+    std::int32_t inSync = 0;
+    std::set<std::int32_t> missing = {};  // broker ids
+    std::int32_t minInSync = -1;          // the topic's min.insync.replicas; -1: unknown
+};
+
 struct LagStatus {
     std::vector<PartitionVerdict> partitions = {};  // in the order of GroupLag::partitions
     LagState worst = LagState::Unknown;
@@ -80,6 +87,7 @@ struct LagStatus {
     std::set<std::int32_t> failedBrokers = {};
     std::int64_t clockAheadMs = 0;  // ours, of the cluster's
     LagNeeds needs = {};
+    std::shared_ptr<const ShrunkIsr> shrunkIsr = {};  // null: none is known
 };
 
 // "orders-3"

@@ -25,19 +25,18 @@ struct PastRecordsStatus {
 };
 
 struct ClusterStatus {
-    std::int64_t wallBehindMs = 0;                     // to be added to this machine's clock for that of the events
-    std::uint64_t records = 0;                         // of __consumer_offsets, so far
-    bool isListed = false;                             // a broker has reported which groups it has
-    bool isCatchingUp = false;                         // the events are of the past
-    bool isWatching = false;                           // the events are of the present
-    bool isCurrent = false;                            // and have been for long enough to describe the groups
-    std::string failure = {};                          // why nothing can be asked; empty: it can
-    std::string missingPast = {};                      // why not all of the history was read; empty: it was
-    std::vector<std::string> activity = {};            // "Lag: every 5 s"
-    std::vector<std::string> notices = {};             // what is not seen, and why
-    std::int64_t commitsSinceMs = -1;                  // the events have every commit since then; -1: they may lack any
-    std::vector<std::int32_t> usualCoordinators = {};  // the preferred leaders of __consumer_offsets
-    bool hasAllLag = false;                            // every group's offsets were read on request
+    std::int64_t wallBehindMs = 0;           // to be added to this machine's clock for that of the events
+    std::uint64_t records = 0;               // of __consumer_offsets, so far
+    bool isListed = false;                   // a broker has reported which groups it has
+    bool isCatchingUp = false;               // the events are of the past
+    bool isWatching = false;                 // the events are of the present
+    bool isCurrent = false;                  // and have been for long enough to describe the groups
+    std::string failure = {};                // why nothing can be asked; empty: it can
+    std::string missingPast = {};            // why not all of the history was read; empty: it was
+    std::vector<std::string> activity = {};  // "Lag: every 5 s"
+    std::vector<std::string> notices = {};   // what is not seen, and why
+    std::int64_t commitsSinceMs = -1;        // the events have every commit since then; -1: they may lack any
+    bool hasAllLag = false;                  // every group's offsets were read on request
     PastRecordsStatus history = {};
     std::uint64_t bytesPerSecond = 0;  // of all that the watch exchanges, of late
     std::string bootstrap = {};        // HOST:PORT, for the commands that advice suggests; empty: not known

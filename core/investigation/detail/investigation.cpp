@@ -1,4 +1,5 @@
 #include "core/investigation/detail/investigation.h"
+#include "core/base/detail/shell_word.h"
 
 #include "core/base/utc_time.h"
 #include "core/internal_topics/group_type.h"
@@ -38,13 +39,11 @@ bool hasClientExchanges(const InvestigationSources& sources) {
                                [](const auto& one) { return one->client != nullptr && !one->internal; });
 }
 
-// Advice is pasted into a shell, so an address that needs quoting keeps the placeholder.
 void fillInBootstrap(std::string& advice, const std::string& bootstrap) {
     constexpr std::string_view kPlaceholder = "-b BROKER";
-    constexpr std::string_view kShellSafe = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-:";
     const std::size_t at = advice.find(kPlaceholder);
-    if (at != std::string::npos && !bootstrap.empty() && bootstrap.find_first_not_of(kShellSafe) == std::string::npos) {
-        advice.replace(at, kPlaceholder.size(), "-b " + bootstrap);
+    if (at != std::string::npos && !suggestedArgument(bootstrap).empty()) {
+        advice.replace(at, kPlaceholder.size(), "-b " + suggestedArgument(bootstrap));
     }
 }
 
@@ -73,6 +72,7 @@ Investigation::Investigation(const SchemaRegistry& registry, InvestigationSource
     , m_lastStored(m_sources.storeAfter)
     , m_analysis(registry, m_setup.options.choice, m_setup.options.limits)
     , m_rows(m_sources.cluster ? kMaxDeletedGroupsListed : SIZE_MAX) {
+    m_analysis.setPeriod(m_setup.options.period);
     if (m_sources.cluster && (!m_sources.files.isEmpty() || hasClientExchanges(m_sources))) {
         m_history.emplace();
     }
@@ -138,7 +138,6 @@ bool Investigation::takeStored(std::vector<GroupEvent>& events) {
 // merged with the files and with what the proxy has seen.
 void Investigation::takeClusterNews(ClusterNews news, const CancelToken& cancel) {
     m_next.cluster = std::move(news.status);
-    m_analysis.setUsualCoordinators(m_next.cluster.usualCoordinators);
     if (m_next.cluster.history.isDeferred) {
         m_liveEvents.add(news.events);
     }
@@ -233,9 +232,9 @@ void Investigation::takeFileChunk(KeptGroupsPiece chunk) {
 }
 
 void Investigation::countLogged(const LoggedProblem& problem) {
+    Occurrence occurrence = problem.latest;
     for (const auto& line : problem.lines) {
-        Occurrence occurrence = &line == &problem.lines.back() ? problem.latest : Occurrence();
-        occurrence.cause = problem.latest.cause;
+        noteTime(line.first);
         occurrence.timeMs = line.first;
         occurrence.events = {line.second};
         m_analysis.count(problem.finding, problem.subject, occurrence);
@@ -246,9 +245,14 @@ void Investigation::countLogged(const LoggedProblem& problem) {
 
 void Investigation::observe(const Exchange& exchange, std::uint32_t feed) {
     if (m_setup.goal != Goal::Events && !readsOnlyEvidence() && !exchange.internal) {
+        noteTime(exchange.times.wallMs);
         m_analysis.observe(exchange, feed);
         m_areFindingsStale = true;
     }
+}
+
+void Investigation::noteTime(std::int64_t timeMs) {
+    m_isPeriodObserved = m_isPeriodObserved.value_or(false) || m_setup.options.period.overlaps(timeMs, timeMs);
 }
 
 bool Investigation::isWanted(const std::string& group) const {
@@ -264,6 +268,7 @@ void Investigation::fold(std::vector<GroupEvent> events) {
         return;
     }
     m_next.lastMs = std::max(m_next.lastMs, std::ranges::max(events, {}, &GroupEvent::timeMs).timeMs);
+    std::ranges::for_each(events, [this](const GroupEvent& event) { noteTime(event.timeMs); });
     m_timelines.append(events);
     if (m_setup.goal != Goal::Events) {
         m_analysis.observeEvents(events);
@@ -397,17 +402,26 @@ void Investigation::countUnobserved() {
                       : "The logs have no known error, and no group events to show that a client works";
     } else if (m_sources.cluster != nullptr) {
         missing = undescribedGroups();
+    } else if (m_isPeriodObserved == false) {
+        missing = "The input has no request, group event or known log line in that period";
     }
     if (!missing.empty() && !hasFailed) {
         m_analysis.count(m_next.cluster.missingPast.empty() ? "NOT_OBSERVED" : "NOT_OBSERVED/history", {},
-                         {.timeMs = m_next.lastMs, .evidence = {}, .detail = missing});
+                         {.timeMs = std::min(std::max(m_next.lastMs, m_setup.options.period.sinceMs),
+                                             m_setup.options.period.untilMs),
+                          .evidence = {},
+                          .detail = missing});
     }
 }
 
 void Investigation::restore(const SavedConclusions& saved) {
     takeTimelines({saved.timelinesWith(m_next.timelinesByName()), {}});
     addLags(saved.view().lags);
-    setFindings(saved.findingsWith(*m_next.findings));
+    std::vector<Finding> findings = saved.findingsWith(*m_next.findings);
+    std::erase_if(findings, [&period = m_setup.options.period](const Finding& one) {
+        return !period.overlaps(one.firstMs, one.episodes.empty() ? one.timeMs : one.episodes.back().toMs);
+    });
+    setFindings(std::move(findings));
     m_next.groups = std::make_shared<const std::vector<GroupListing>>(saved.groupsWith(*m_next.groups));
     m_next.lastMs = std::max(m_next.lastMs, saved.view().nowMs);
     if (std::string notice = saved.notice(); !notice.empty()) {

@@ -78,6 +78,7 @@ private:
     void judgeReadings();
     bool isWanted(const std::string& group) const;
     void countUnobserved();
+    void noteTime(std::int64_t timeMs);
     std::string undescribedGroups() const;  // as a message; empty: none
     void addOffsets(const std::vector<TimedOffsets>& rounds);
     bool readsOnlyEvidence() const { return m_saved && m_sources.files.saved != nullptr; }
@@ -112,6 +113,7 @@ private:
     SharedSnapshot m_published = std::make_shared<const InvestigationSnapshot>();
     std::int64_t m_completeSinceMs = -1;  // as it was last reported
     bool m_hasLoggedProblems = false;
+    std::optional<bool> m_isPeriodObserved;  // nothing: there was no input
     bool m_areRowsStale = false;
     bool m_areFindingsStale = true;
     Clock::time_point m_nextAnalysis;

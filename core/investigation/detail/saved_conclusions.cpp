@@ -61,9 +61,7 @@ std::vector<Finding> SavedConclusions::findingsWith(std::vector<Finding> conclud
             all.push_back(std::move(finding));
         }
     }
-    std::ranges::stable_sort(all, std::greater(), [](const Finding& finding) {
-        return std::pair(finding.severity, finding.effectOf.empty());
-    });
+    sortFindings(all);
     return all;
 }
 

@@ -1,4 +1,7 @@
 #include "core/text/detail/finding_text.h"
+#include "core/base/utc_time.h"
+#include "core/groups/undated_time.h"
+#include <algorithm>
 
 #include "core/text/assignment_text.h"
 #include "core/text/group_event_text.h"
@@ -23,6 +26,35 @@ std::string findingEvidenceText(const Finding& finding) {
     }
     const std::string time = finding.timeMs > 0 ? eventTime(finding.timeMs) : std::string();
     return text + (time.empty() ? "time unknown" : time);
+}
+
+std::string findingTimeText(const Finding& finding) {
+    constexpr std::size_t kDateLength = 10;
+    constexpr std::size_t kLengthInSeconds = 19;
+    if (finding.episodes.empty() || finding.timeMs <= 0 || isUndated(finding.timeMs) ||
+        (finding.code == "NOT_OBSERVED" && finding.lines.empty())) {
+        return {};
+    }
+    const std::string from = utcTime(finding.episodes.back().fromMs).substr(0, kLengthInSeconds);
+    const std::string to = utcTime(finding.episodes.back().toMs).substr(0, kLengthInSeconds);
+    std::string text = from;
+    if (to != from) {
+        text += " to " + (to.starts_with(from.substr(0, kDateLength)) ? to.substr(to.find('T') + 1) : to);
+    }
+    std::ranges::replace(text, 'T', ' ');
+    text += " UTC";
+    if (finding.episodes.size() > 1) {
+        std::uint64_t listed = 0;
+        for (const FindingEpisode& episode : finding.episodes) {
+            listed += episode.count;
+        }
+        text += fmt::format(", the latest of {}{} episodes", listed < finding.count ? "more than " : "",
+                            finding.episodes.size());
+    }
+    if (!finding.isOngoing) {
+        return text + "; not known to be over";
+    }
+    return text + (*finding.isOngoing ? "; ongoing" : "; over");
 }
 
 }  // namespace brokerscope

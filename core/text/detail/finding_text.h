@@ -11,4 +11,7 @@ namespace brokerscope {
 // mainExchangeCitation().
 std::string findingEvidenceText(const Finding& finding);
 
+// "2026-03-02 11:00:00 to 11:59:00 UTC; over". Empty: it has no time.
+std::string findingTimeText(const Finding& finding);
+
 }  // namespace brokerscope

@@ -59,6 +59,7 @@ std::string dateAndTime(std::int64_t timeMs) {
 }
 
 std::string findingHtml(const Finding& finding) {
+    const std::string time = findingTimeText(finding);
     return fmt::format("<article class=\"{0}\" data-code=\"{1}\">\n<h3>{2}</h3>\n"
                        "<p class=\"muted\">{0} · {3} · <code>{1}</code>{4}</p>\n"
                        "<p>{5}{6}.</p>\n<p class=\"advice\">{7}</p>\n{8}</article>\n",
@@ -68,7 +69,8 @@ std::string findingHtml(const Finding& finding) {
                        htmlText(finding.message), finding.certainty == Certainty::Inferred ? " (inferred)" : "",
                        htmlText(finding.advice) +
                            (finding.next.empty() ? "" : " Next: <code>" + htmlText(finding.next) + "</code>"),
-                       mutedParagraph("Evidence: " + findingEvidenceText(finding)));
+                       (time.empty() ? "" : mutedParagraph("Time: " + time)) +
+                           mutedParagraph("Evidence: " + findingEvidenceText(finding)));
 }
 
 // At most `maxContinued` rows follow each row that has a label.

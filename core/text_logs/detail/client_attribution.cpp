@@ -177,7 +177,7 @@ void attributeClientEntries(std::vector<LogEntry>& entries) {
             entry.fact = LogFact::Context;
         }
 
-        if (!entry.isOfBroker() && !entry.isOneOf({LogFact::Finding, LogFact::Error})) {
+        if (!entry.isOfBroker() && !entry.isOneOf({LogFact::Connected, LogFact::Finding, LogFact::Error})) {
             clients[{entry.process, entry.text(LogField::Client), entry.text(LogField::Handle)}].push_back(&entry);
         }
     }

@@ -29,6 +29,28 @@ EventEvidence evidenceOfRow(const DescribeTable::Row& row) {
     return {EventSource::ClientLog, 0, ExchangeId::None, {}, static_cast<std::uint32_t>(row.line->number), row.line};
 }
 
+// For names with blanks. Empty: the line is not aligned with the header, whose columns begin at `starts`.
+std::vector<std::string> alignedCells(std::string_view line, const std::vector<std::size_t>& starts) {
+    std::vector<std::string> cells;
+    std::size_t column = 0;  // in characters
+    for (std::size_t at = 0; at < line.size(); ++at) {
+        const bool continuesCharacter = (static_cast<unsigned char>(line[at]) & 0xC0U) == 0x80U;
+        if (!continuesCharacter && cells.size() < starts.size() && column++ == starts[cells.size()]) {
+            if (at > 0 && line[at - 1] != ' ') {
+                return {};
+            }
+            cells.emplace_back();
+        }
+        if (!cells.empty()) {
+            cells.back() += line[at];
+        }
+    }
+    for (std::string& cell : cells) {
+        cell = displayUtf8(asBytes(std::string_view(cell).substr(0, cell.find_last_not_of(" |") + 1)));
+    }
+    return cells;
+}
+
 }  // namespace
 
 std::vector<GroupEvent> DescribeTable::events() const {
@@ -84,17 +106,30 @@ LoggedProblem DescribeTable::summary() const {
     LoggedProblem problem{
         .finding = "LAG_SNAPSHOT", .subject = {.group = group}, .lines = {{kTableMs, evidenceOfRow(worst)}}};
     problem.latest.detail = std::move(text);
-    problem.latest.next =
-        "bscope groups describe " + shellWord(group == kUnnamedGroup ? "GROUP" : group) + " -b HOST:PORT";
+    const std::string argument = suggestedArgument(group);
+    problem.latest.next = "bscope groups describe " + (argument.empty() ? "GROUP" : argument) + " -b HOST:PORT";
     return problem;
 }
 
 void DescribeTableReader::setHeader(std::string_view line) {
     m_columns = tableCells(line);
+    m_starts.clear();
+    for (const std::string& column : m_columns) {
+        m_starts.push_back(line.find(column, m_starts.empty() ? 0 : line.find(' ', m_starts.back())));
+    }
 }
 
 bool DescribeTableReader::addRow(std::string_view line, const LogPlace& place) {
-    const std::vector<std::string> cells = tableCells(line);
+    std::vector<std::string> cells = tableCells(line);
+    const bool isOtherHeader = !cells.empty() && (cells.front() == "GROUP" || cells.front() == "TOPIC");
+    if (isOtherHeader) {
+        m_columns.clear();
+    }
+    if (cells.size() > m_columns.size()) {
+        if (auto aligned = alignedCells(line, m_starts); aligned.size() == m_columns.size()) {
+            cells = std::move(aligned);
+        }
+    }
     const auto cell = [&](std::string_view name) {
         const auto column = static_cast<std::size_t>(std::ranges::find(m_columns, name) - m_columns.begin());
         return column < std::min(m_columns.size(), cells.size()) && cells[column] != "-" ? cells[column]
@@ -103,8 +138,11 @@ bool DescribeTableReader::addRow(std::string_view line, const LogPlace& place) {
     const std::int64_t partition = logNumber(cell("PARTITION")).value_or(-1);
     const std::int64_t committed = logNumber(cell("CURRENT-OFFSET")).value_or(-1);
     const std::int64_t logEnd = logNumber(cell("LOG-END-OFFSET")).value_or(-1);
-    if (partition < 0 || partition > kMaxTablePartition || std::max(committed, logEnd) < 0 || m_rows >= kMaxRows) {
+    if (partition < 0 || partition > kMaxTablePartition || std::max(committed, logEnd) < 0) {
         return false;
+    }
+    if (++m_rows > kMaxRows) {
+        return true;
     }
     DescribeTable::Row row{
         {}, cell("CONSUMER-ID"), cell("HOST"), cell("CLIENT-ID"), std::make_shared<const LogPlace>(place)};
@@ -118,7 +156,6 @@ bool DescribeTableReader::addRow(std::string_view line, const LogPlace& place) {
     table.hasOwnerColumn = std::ranges::find(m_columns, "CONSUMER-ID") - m_columns.begin() <
                            std::min(std::ssize(cells), std::ssize(m_columns));
     table.rows[{row.offsets.topic, row.offsets.partition}] = row;
-    ++m_rows;
     return true;
 }
 

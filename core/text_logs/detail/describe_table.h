@@ -29,16 +29,18 @@ struct DescribeTable {
 // Collects those tables from lines. Of repeated rows the last counts. Not thread safe.
 class DescribeTableReader {
 public:
-    static constexpr std::size_t kMaxRows = 1'000'000;
+    static constexpr std::size_t kMaxRows = 100'000;
 
     void setHeader(std::string_view line);
     bool hasHeader() const { return !m_columns.empty(); }
+    bool isOverfull() const { return m_rows > kMaxRows; }
     // False: the line is no row.
     bool addRow(std::string_view line, const LogPlace& place);
     std::vector<DescribeTable> takeTables();
 
 private:
     std::vector<std::string> m_columns;
+    std::vector<std::size_t> m_starts;
     std::map<std::string, DescribeTable> m_tables;
     std::size_t m_rows = 0;
 };

@@ -1,7 +1,9 @@
 #include "core/text_logs/detail/error_records.h"
+#include "core/findings/detail/client_libraries.h"
+#include <sstream>
 
 #include "core/base/ascii.h"
-#include "core/text_logs/detail/keyed_values.h"
+#include "core/log_text/detail/keyed_values.h"
 
 #include <algorithm>
 #include <array>
@@ -36,7 +38,7 @@ void dropOtherServices(std::vector<LogEntry>& errors) {
         errors, [](const LogEntry& error) { return error.statement->known->finding.starts_with("PROCESSING_FAILED"); });
     std::erase_if(errors, [isOfHandler](const LogEntry& error) {
         const auto isItsPort = [&error](auto port) { return error.text(LogField::Address).ends_with(port); };
-        return error.statement->isGeneric && error.statement->known->next.starts_with("bscope diagnose") &&
+        return error.statement->isGeneric && error.statement->known->isOfConnection &&
                (isOfHandler || std::ranges::any_of(kPortsOfOtherServices, isItsPort));
     });
 }
@@ -47,7 +49,7 @@ bool containsAnyOf(std::string_view text, std::initializer_list<std::string_view
 
 // Still escaped. Loki has it after the time, in a list.
 std::string_view messageOfRecord(std::string_view record) {
-    for (const std::string_view key : {"log", "message", "textPayload"}) {
+    for (const std::string_view key : {"log", "message", "textPayload", "msg"}) {
         if (const std::string_view message = keyedValue(record, key); !message.empty()) {
             return message;
         }
@@ -118,14 +120,45 @@ bool ErrorRecords::startsRecord(std::string_view line) {
     return std::exchange(m_hasException, isException) || !isException || isFirst;
 }
 
-bool ErrorRecords::isKafkaComplaint(std::string_view line) {
+bool ErrorRecords::isComplaint(std::string_view line) {
     const std::string_view start = line.starts_with('{') ? line : line.substr(0, kMaxLevelPosition);
-    if (start.find("INFO") != std::string_view::npos) {
+    if (start.find("INFO") != std::string_view::npos || isDebugOutput(line)) {
         return false;
     }
-    return containsAnyOf(
-               start, {"WARN", "ERROR", "FATAL", "%3|", "%4|", ":\"error\"", ":\"warn", "level=error", "level=warn"}) &&
-           mentionsKafka(line);
+    return containsAnyOf(start, {"ERROR", "FATAL", "%3|", ":\"error\"", "level=error"}) ||
+           (containsAnyOf(start, {"WARN", "%4|", ":\"warn", "level=warn"}) && mentionsKafka(line));
+}
+
+void ErrorRecords::describeUnrecognized(std::string_view line, LogEntry& entry) {
+    constexpr std::size_t kMaxShapeWords = 8;
+    entry.isInferred = !mentionsKafka(line);
+    std::string_view text = withoutCollector(line);
+    for (const std::string_view layoutEnd :
+         {"WARNING ", "WARN ", "ERROR ", "FATAL ", " - ", " : ", "| [thrd:", "]: "}) {
+        if (const std::size_t at = text.substr(0, kMaxLevelPosition).find(layoutEnd); at != std::string_view::npos) {
+            text = withoutIndent(text.substr(at + layoutEnd.size()));
+        }
+    }
+    while (text.starts_with('[') && text.find("] ") != std::string_view::npos) {
+        text.remove_prefix(text.find("] ") + 2);
+    }
+    entry.fillFrom({LogField::Reason, text.substr(0, std::min(text.find(" (org."), text.find(" (kafka."))), {}});
+    // Numbers and names differ between the lines of one statement.
+    std::string shape = "#";
+    std::istringstream words(entry.text(LogField::Reason));
+    std::size_t count = 0;
+    for (std::string word; count < kMaxShapeWords && words >> word;) {
+        if (word.find_first_of("0123456789-/='\"") == std::string::npos) {
+            shape += word;
+            ++count;
+        }
+    }
+    entry.fill(LogField::Shape, shape);
+    for (const LogCapture& capture : errorContext(line)) {
+        if (capture.field == LogField::Client || (capture.field == LogField::Group && capture.text != kNullGroup)) {
+            entry.fillFrom(capture);
+        }
+    }
 }
 
 bool ErrorRecords::isDebugOutput(std::string_view line) {
@@ -144,6 +177,9 @@ void ErrorRecords::addErrors(std::string_view text, const LogEntry& place) {
             LogEntry& error = m_errors.emplace_back(place);
             error.statement = match.statement;
             error.fact = LogFact::Error;
+            // A broker's wording reaches every client.
+            const std::string& library = match.statement->library;
+            error.fill(LogField::Library, library.empty() ? libraryOfLogText(std::string(line)) : library);
             std::ranges::for_each(match.captures, [&error](const LogCapture& one) { error.fillFrom(one); });
         }
     }
@@ -154,6 +190,9 @@ void ErrorRecords::addContext(std::string_view text) {
     if (hasErrors() && !isStackFrame(text)) {
         for (const LogCapture& capture : errorContext(text)) {
             m_names.fillFrom(capture);
+        }
+        if (containsAnyOf(text, {"elivery", "produce ", "Produce "})) {
+            m_names.fill(LogField::Api, "Produce");
         }
     }
 }

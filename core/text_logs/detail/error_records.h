@@ -9,8 +9,10 @@ class ErrorRecords {
 public:
     // Takes every line, before the functions below. True: it starts a record.
     bool startsRecord(std::string_view line);
-    // Whether the line is a warning or an error of Kafka or one of its clients.
-    static bool isKafkaComplaint(std::string_view line);
+    // Whether the line is an error, or a warning of Kafka or one of its clients.
+    static bool isComplaint(std::string_view line);
+    // Fills in the message, shape, client and group of such a line. It is inferred if it does not mention Kafka.
+    static void describeUnrecognized(std::string_view line, LogEntry& entry);
     // At that level, clients log the errors that they expect and handle.
     static bool isDebugOutput(std::string_view line);
 

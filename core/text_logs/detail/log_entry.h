@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/groups/event_evidence.h"
+#include "core/log_text/detail/log_time.h"
 #include "core/text_logs/detail/log_statements.h"
-#include "core/text_logs/detail/log_time.h"
 
 #include <map>
 

@@ -1,7 +1,7 @@
 #include "core/text_logs/detail/log_parser.h"
 
 #include "core/base/utf8.h"
-#include "core/text_logs/detail/keyed_values.h"
+#include "core/log_text/detail/keyed_values.h"
 #include "core/text_logs/detail/log_order.h"
 
 #include <algorithm>
@@ -12,8 +12,8 @@ namespace {
 
 constexpr std::size_t kMaxTimePrefixBytes = 64;
 constexpr std::size_t kMaxHeadBytes = 512;
-constexpr std::size_t kMaxLayoutBytes = 120;  // before a message
-constexpr std::size_t kMaxCitedUnknownLines = 10;
+constexpr std::size_t kMaxLayoutBytes = 120;              // before a message
+constexpr std::uint64_t kMaxUnrecognizedLines = 100'000;  // of one file; further ones are only counted
 constexpr std::uint64_t kMaxQuestionRecords = 2;
 
 // "HashSet(a, b)", "[a, b]" or "a, b".
@@ -75,12 +75,15 @@ void LogParser::addLine(std::string_view line, std::uint64_t number) {
         endRecord();
         ++m_log.records;
         m_head = line.substr(0, kMaxHeadBytes);
-        m_complaint = ErrorRecords::isKafkaComplaint(line) ? place() : nullptr;
+        m_complaint = ErrorRecords::isComplaint(line) ? place() : nullptr;
+        if (m_complaint != nullptr) {
+            m_complaintText = m_csv ? m_csv->toJson(line) : line;
+        }
     }
     bool isUsed = m_tables.hasHeader() && m_tables.addRow(line, *place());
     if (!isUsed && findLogAnchor(line) != std::string_view::npos) {
         const std::string record = m_csv ? m_csv->toJson(line) : std::string(line);
-        const UnwrappedLine parts = unwrapLogLine(record);
+        const UnwrappedLine parts = unwrapLogLine(record, findLogAnchor);
         const Place here = place();
         isUsed = addStatements(record, parts, here);
         addErrors(record, parts, here);
@@ -115,6 +118,7 @@ bool LogParser::addStatements(std::string_view line, const UnwrappedLine& parts,
     });
     if (m_log.entries.size() > before && m_log.entries.back().fact == LogFact::Unknown) {
         m_complaint = place;
+        m_complaintText = line;
         return false;
     }
     return m_log.entries.size() > before;
@@ -195,9 +199,17 @@ void LogParser::endRecord() {
         m_log.entries.push_back(std::move(*error));
         return;
     }
-    if (m_complaint != nullptr && !wasUsed && ++m_log.unknownLines <= kMaxCitedUnknownLines) {
-        m_log.firstUnknownLines.push_back(m_complaint);
+    if (m_complaint == nullptr || wasUsed || ++m_log.unknownLines > kMaxUnrecognizedLines) {
+        return;
     }
+    LogEntry entry;
+    entry.statement = &unrecognizedStatement();
+    entry.fact = LogFact::Error;
+    entry.line = m_complaint;
+    entry.process = processOf(m_complaintText, false);
+    entry.setTime(timeOf({m_complaintText, {}, {}}, std::string_view(m_complaintText).substr(0, kMaxLayoutBytes)));
+    ErrorRecords::describeUnrecognized(m_complaintText, entry);
+    m_log.entries.push_back(std::move(entry));
 }
 
 std::optional<LogTime> LogParser::timeOf(const UnwrappedLine& parts, std::string_view prefix) {

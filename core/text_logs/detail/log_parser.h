@@ -1,10 +1,10 @@
 #pragma once
 
 #include "core/base/written_time.h"
-#include "core/text_logs/detail/csv_layout.h"
+#include "core/log_text/detail/csv_layout.h"
+#include "core/log_text/detail/log_wrapper.h"
 #include "core/text_logs/detail/describe_table.h"
 #include "core/text_logs/detail/error_records.h"
-#include "core/text_logs/detail/log_wrapper.h"
 
 namespace brokerscope {
 
@@ -16,8 +16,7 @@ struct ParsedLog {
     std::vector<std::string> origins;  // of its processes, in their order
     std::uint64_t records = 0;         // lines with their stack traces
     std::uint64_t usedLines = 0;
-    std::uint64_t unknownLines = 0;  // Kafka's warnings, errors and lines about members that no statement matches
-    std::vector<std::shared_ptr<const LogPlace>> firstUnknownLines;
+    std::uint64_t unknownLines = 0;  // errors, and Kafka's warnings and lines about members that no statement matches
     DateOrder dateOrder = DateOrder::Unknown;  // if it had to be decided
     bool hasStandaloneConsumer = false;
 };
@@ -31,6 +30,7 @@ public:
 
     void addLine(std::string_view line, std::uint64_t number);
     std::size_t entryCount() const { return m_log.entries.size(); }
+    bool hasTooManyRows() const { return m_tables.isOverfull(); }
     ParsedLog finish();
 
 private:
@@ -63,6 +63,7 @@ private:
     ErrorRecords m_errors;
     std::string m_head;  // the start of its first line
     Place m_complaint;   // that line, if it needs an explanation and has none yet
+    std::string m_complaintText;
     bool m_isInTrace = false;
     bool m_isUsed = false;
 };

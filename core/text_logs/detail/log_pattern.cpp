@@ -4,17 +4,16 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 namespace brokerscope {
 namespace {
 
 // By LogField.
 constexpr auto kLogFieldNames = std::to_array<std::string_view>(
-    {"epoch",      "count",          "broker",  "hash",    "offset",    "newOffset", "sessionMs",  "pollMs",
-     "durationMs", "partition",      "size",    "limit",   "handle",    "state",     "type",       "topic",
-     "topicId",    "topicPartition", "address", "member",  "successor", "leader",    "instance",   "client",
-     "host",       "protocol",       "group",   "members", "reason",    "error",     "partitions", "pending"});
+    {"epoch",          "count",    "broker",  "hash",    "offset", "newOffset", "sessionMs",  "pollMs",   "durationMs",
+     "partition",      "size",     "limit",   "version", "handle", "state",     "type",       "topic",    "topicId",
+     "topicPartition", "api",      "library", "address", "member", "successor", "leader",     "instance", "client",
+     "host",           "protocol", "group",   "members", "reason", "error",     "partitions", "pending",  "shape"});
 constexpr std::size_t kShortLiteral = 24;  // it needs its "=", although a few JSON writers escape that
 constexpr std::size_t kMaxLogNameBytes = 512;
 
@@ -48,12 +47,6 @@ bool fitsField(const LogCapture& capture) {
     return capture.field >= LogField::Members ||
            (capture.text.size() <= kMaxLogNameBytes &&
             (capture.field >= LogField::Member || capture.text.find(' ') == std::string_view::npos));
-}
-
-std::optional<std::int64_t> logNumber(std::string_view text) {
-    std::int64_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    return error == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
 }
 
 LogField logFieldByName(std::string_view name) {

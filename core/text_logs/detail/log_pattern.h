@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/log_text/detail/keyed_values.h"
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -23,6 +24,7 @@ enum class LogField : std::uint8_t {
     Partition,
     Size,
     Limit,
+    Version,
     Handle,
     // Words: they hold no blank.
     State,
@@ -30,6 +32,8 @@ enum class LogField : std::uint8_t {
     Topic,
     TopicId,
     TopicPartition,
+    Api,
+    Library,
     Address,
     // Names: at either end of a pattern they end at a blank or at punctuation.
     Member,
@@ -46,6 +50,7 @@ enum class LogField : std::uint8_t {
     Error,
     Partitions,
     Pending,
+    Shape,
     Skipped
 };
 
@@ -86,7 +91,5 @@ private:
     std::string m_anchor;
     std::size_t m_anchorLiteral = 0;
 };
-
-std::optional<std::int64_t> logNumber(std::string_view text);
 
 }  // namespace brokerscope

@@ -1,8 +1,8 @@
 #include "core/text_logs/detail/log_statements.h"
 
 #include "core/base/ascii.h"
+#include "core/log_text/detail/keyed_values.h"
 #include "core/schema/embedded_text.h"
-#include "core/text_logs/detail/keyed_values.h"
 
 #include <algorithm>
 #include <array>
@@ -25,7 +25,7 @@ constexpr auto kLogFactNames =
                                      "memberEpoch", "sessionEnded", "assigned",    "added",        "revoked",
                                      "cleared",     "closing",      "pollTimeout", "commitFailed", "commitSkipped",
                                      "resetCause",  "outOfRange",   "reset",       "seek",         "coordinatorSilent",
-                                     "unknown",     "tableHeader",  "finding"});
+                                     "unknown",     "tableHeader",  "connected",   "serving",      "finding"});
 constexpr std::size_t kWindowBytes = sizeof(std::uint64_t);
 constexpr std::size_t kWindowBuckets = 16'384;
 constexpr std::size_t kAnchorStride = kMinLogAnchorBytes - kWindowBytes + 1;
@@ -128,7 +128,8 @@ struct StatementTable {
                                       .message = {},
                                       .error = {},
                                       .known = &known,
-                                      .isGeneric = wording.isGeneric});
+                                      .isGeneric = wording.isGeneric,
+                                      .library = wording.library});
             }
         }
     }
@@ -302,6 +303,16 @@ LoggedError loggedError(std::string_view text) {
         }
     }
     return {};
+}
+
+const LogStatement& unrecognizedStatement() {
+    static const LogStatement kStatement{.writer = &statementTable().errorWriter,
+                                         .pattern = LogPattern(""),
+                                         .fact = LogFact::Error,
+                                         .message = {},
+                                         .error = {},
+                                         .known = &knownErrorNamed("NOT_OBSERVED/lines")};
+    return kStatement;
 }
 
 }  // namespace brokerscope

@@ -59,6 +59,8 @@ enum class LogFact : std::uint8_t {
     // Of any writer, with or without a group.
     Unknown,      // about a group's members, in a wording that no other statement has
     TableHeader,  // of kafka-consumer-groups --describe
+    Connected,    // to a broker
+    Serving,      // a broker has started, or is unfenced
     Finding,
     Error  // one of knownErrors()
 
@@ -85,6 +87,7 @@ struct LogStatement {
     bool needsGroup = false;            // as its writer, or more strictly
     const KnownError* known = nullptr;  // of an Error
     bool isGeneric = false;             // other software prints it too
+    std::string library = {};           // whose wording it is
 };
 
 std::span<const LogStatement> logStatements();
@@ -119,5 +122,8 @@ struct LoggedError {
 };
 // The refusal of a member that a text names or describes; code 0 for routine and unknown errors.
 LoggedError loggedError(std::string_view text);
+
+// Stands for every warning or error that no other statement matches.
+const LogStatement& unrecognizedStatement();
 
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #include "core/text_logs/detail/logged_problems.h"
+#include "core/text_logs/detail/error_wording.h"
+#include "core/text_logs/detail/logged_successes.h"
 
-#include "core/base/detail/shell_word.h"
 #include "core/groups/undated_time.h"
 
 #include <algorithm>
@@ -12,51 +13,11 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::int64_t kMaxCauseDistanceMs = 60'000;
+constexpr std::int64_t kMaxRecoveryMs = 60'000;  // a broker's restart; producers retry for twice as long
+constexpr std::size_t kMaxReportedShapes = 8;
 constexpr std::size_t kMinFailuresAtOffset = 3;
 
 using Repeats = std::vector<const LogEntry*>;
-using PlaceholderValue = std::function<std::string(std::string_view name)>;
-
-std::string missingValueName(std::string_view name) {
-    std::string capitals(name == "address" || name == "bootstrap" ? "HOST:PORT" : name);
-    std::ranges::transform(capitals, capitals.begin(),
-                           [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
-    return capitals;
-}
-
-// A [part] is left out if one of its placeholders has no value.
-std::string filledTemplate(std::string_view text, const PlaceholderValue& valueOf) {
-    std::string filled;
-    std::size_t partStart = 0;
-    bool isPartComplete = true;
-    for (std::size_t at = 0; at < text.size(); ++at) {
-        if (text[at] == '[') {
-            partStart = filled.size();
-            isPartComplete = true;
-        } else if (text[at] == ']') {
-            filled.resize(isPartComplete ? filled.size() : partStart);
-        } else if (text[at] == '{') {
-            const std::string_view name = text.substr(at + 1, text.find('}', at) - at - 1);
-            const std::string value = valueOf(name);
-            isPartComplete = isPartComplete && !value.empty();
-            filled += value.empty() ? missingValueName(name) : value;
-            at += name.size() + 1;
-        } else {
-            filled += text[at];
-        }
-    }
-    return filled;
-}
-
-std::string valueOfError(const LogEntry& error, LogField field) {
-    const std::string& topic = error.text(LogField::Topic);
-    const std::string& partition = error.text(LogField::Partition);
-    if (field == LogField::TopicPartition && !topic.empty() && !partition.empty()) {
-        return topic + '-' + partition;
-    }
-    return field == LogField::Group ? error.group : error.text(field);
-}
 
 // Nothing: no line names it, or they differ.
 std::optional<std::string> commonValue(const Repeats& repeats, LogField field) {
@@ -85,12 +46,6 @@ std::optional<std::string> subjectValue(const Repeats& repeats, LogField field) 
     return naming == writers ? commonValue(repeats, field) : std::nullopt;
 }
 
-std::optional<TopicRecordPlace> recordOfError(const LogEntry& error) {
-    const TopicRecordPlace record{error.text(LogField::Topic), error.number(LogField::Partition),
-                                  logNumber(error.text(LogField::Offset)).value_or(-1)};
-    return !record.topic.empty() && record.partition >= 0 && record.offset >= 0 ? std::optional(record) : std::nullopt;
-}
-
 // An application's own line about a record names no group. It is the one, if its process reads that topic with one.
 void addGroupsOfRecords(std::vector<LogEntry>& errors, const std::vector<LogEntry>& others) {
     if (std::ranges::none_of(errors, [](const LogEntry& error) { return recordOfError(error).has_value(); })) {
@@ -112,33 +67,6 @@ void addGroupsOfRecords(std::vector<LogEntry>& errors, const std::vector<LogEntr
     }
 }
 
-void dropExplainedErrors(std::vector<LogEntry>& errors) {
-    std::map<std::pair<std::uint32_t, std::string_view>, std::vector<std::int64_t>> times;  // by clock and name
-    for (const LogEntry& error : errors) {
-        const std::string_view finding = error.statement->known->finding;
-        if (!error.statement->known->isRoutine) {
-            times[{error.clock, finding}].push_back(error.timeMs);
-        }
-    }
-    const auto isExplainedBy = [&times](const LogEntry& error, const std::string& name) {
-        const KnownError& known = *error.statement->known;
-        for (auto cause = times.lower_bound({error.clock, name});
-             cause != times.end() && cause->first.first == error.clock && cause->first.second.starts_with(name);
-             ++cause) {
-            const auto next = std::ranges::lower_bound(cause->second, error.timeMs - kMaxCauseDistanceMs);
-            const bool isNear = next != cause->second.end() && *next <= error.timeMs + kMaxCauseDistanceMs;
-            if (cause->first.second != known.finding && (isNear || isUndated(error.timeMs))) {
-                return true;
-            }
-        }
-        return false;
-    };
-    std::erase_if(errors, [&isExplainedBy](const LogEntry& error) {
-        return std::ranges::any_of(error.statement->known->yieldsTo,
-                                   [&](const std::string& name) { return isExplainedBy(error, name); });
-    });
-}
-
 // As in traffic. Without times, the count has to do.
 bool outlastsFailover(const Repeats& repeats) {
     std::size_t first = 0;
@@ -154,22 +82,23 @@ bool outlastsFailover(const Repeats& repeats) {
     return false;
 }
 
-// Some errors name a peer or a schema registry instead.
+// A broker that fails names a listener of its own.
 bool namesBroker(const LogEntry& entry) {
     const KnownError* known = entry.statement->known;
     return entry.text(LogField::Address).find(':') != std::string::npos &&
-           (known == nullptr || known->meaning.find("{address}") == std::string::npos ||
-            known->next.find("-b {address}") != std::string::npos);
+           (known == nullptr || !known->finding.starts_with("BROKER_FAILED"));
 }
 
 class ProblemWriter {
 public:
-    ProblemWriter(const std::vector<LogEntry>& entries, std::span<const ErrorInterest> interests)
-        : m_interests(interests) {
+    ProblemWriter(const std::vector<LogEntry>& entries, std::span<const LoggingProcess> processes)
+        : m_processes(processes), m_successes(entries) {
         for (const LogEntry& entry : entries) {
-            if (entry.fact == LogFact::Error && !entry.statement->known->isRoutine) {
+            if (entry.fact == LogFact::Error && !entry.statement->known->isRoutine &&
+                entry.statement != &unrecognizedStatement()) {
                 m_troubled.insert(entry.process);
             }
+            m_lastMs[entry.clock] = entry.timeMs;
             if (namesBroker(entry)) {
                 m_bootstraps.try_emplace(entry.clock, entry.text(LogField::Address));
             }
@@ -178,13 +107,18 @@ public:
 
     // All lines of one error.
     void add(const KnownError& known, Repeats all) {
+        if (&known == unrecognizedStatement().known) {
+            addShapes(known, all);
+            return;
+        }
         if (!known.repeatsAs.empty()) {
-            all = addStuckRecords(*std::ranges::find(knownErrors(), known.repeatsAs, &KnownError::finding), all);
+            all = addStuckRecords(knownErrorNamed(known.repeatsAs), all);
+        }
+        if (!known.persistsAs.empty()) {
+            addByApi(knownErrorNamed(known.persistsAs), all);
         }
         // All clients of a process fail alike at one address. A line that lacks a name joins the only one there is.
-        const bool isOfAddress =
-            known.meaning.find("{address}") != std::string::npos && known.next.find("{address}") != std::string::npos;
-        const std::array fields{isOfAddress ? LogField::Address : LogField::Group, LogField::Topic};
+        const std::array fields{known.isOfAddress ? LogField::Address : LogField::Group, LogField::Topic};
         const std::array common{commonValue(all, fields[0]), commonValue(all, fields[1])};
         std::map<std::pair<std::string, std::string>, Repeats> bySubject;
         for (const LogEntry* error : all) {
@@ -193,11 +127,14 @@ public:
                 .push_back(error);
         }
         for (const auto& [names, repeats] : bySubject) {
-            addProblem(known, repeats, isOfAddress ? names.first : std::string());
+            addProblem(known, repeats, known.isOfAddress ? names.first : std::string());
         }
     }
 
-    std::vector<LoggedProblem> take() { return std::move(m_problems); }
+    std::vector<LoggedProblem> take() {
+        std::ranges::stable_sort(m_problems, {}, [](const LoggedProblem& one) { return one.lines.back().first; });
+        return std::move(m_problems);
+    }
 
 private:
     // Returns the other lines. Those that name no record accompany the stuck ones.
@@ -224,8 +161,6 @@ private:
         });
         for (const auto& [record, repeats] : byRecord) {
             addProblem(stuck, repeats, record.second);
-            const LogEntry& last = *repeats.back();
-            m_problems.back().latest.advice.insert(0, textsOf(*last.statement->known, last).detail + ". ");
         }
         Repeats others = all;
         std::erase_if(others, [&](const LogEntry* error) {
@@ -234,18 +169,75 @@ private:
         return others;
     }
 
+    void addByApi(const KnownError& known, const Repeats& all) {
+        std::map<std::array<std::string, 3>, Repeats> byRequest;
+        for (const LogEntry* error : all) {
+            if (!error->text(LogField::Api).empty()) {
+                byRequest[{error->text(LogField::Api), error->text(LogField::Broker), error->text(LogField::Client)}]
+                    .push_back(error);
+            }
+        }
+        for (const auto& [request, repeats] : byRequest) {
+            if (outlastsFailover(repeats)) {
+                addProblem(known, repeats, request.front());
+            }
+        }
+    }
+
+    // Kafka's lines come first, and of those the most frequent. The rest share one problem.
+    void addShapes(const KnownError& known, const Repeats& all) {
+        std::map<std::string, Repeats> byShape;
+        for (const LogEntry* line : all) {
+            byShape[line->text(LogField::Shape)].push_back(line);
+        }
+        const auto rank = [](const auto& shape) {
+            return std::pair(!shape.second.back()->isInferred, shape.second.size());
+        };
+        for (std::size_t count = 0; count < kMaxReportedShapes && !byShape.empty(); ++count) {
+            const auto shape = byShape.extract(std::ranges::max_element(byShape, {}, rank));
+            addProblem(known, shape.mapped(), shape.key());
+        }
+        Repeats rest = all;
+        std::erase_if(rest,
+                      [&byShape](const LogEntry* line) { return !byShape.contains(line->text(LogField::Shape)); });
+        addProblem(knownErrorNamed("NOT_OBSERVED/otherLines"), rest, {});
+    }
+
+    // An episode belongs to one writer, and ends at a long pause or a successful connection.
     void addProblem(const KnownError& known, const Repeats& repeats, const std::string& cause) {
+        const LoggedProblem problem{.finding = {},
+                                    .subject = {subjectValue(repeats, LogField::Client),
+                                                subjectValue(repeats, LogField::Group),
+                                                subjectValue(repeats, LogField::Topic)}};
+        std::map<std::uint32_t, Repeats> open;  // by clock
+        for (const LogEntry* error : repeats) {
+            Repeats& episode = open[error->clock];
+            if (!episode.empty() &&
+                error->timeMs > std::min(episode.back()->timeMs + kEpisodeGapMs, reconnectedMs(*episode.back()))) {
+                addEpisode(known, std::exchange(episode, {}), problem, cause);
+            }
+            episode.push_back(error);
+        }
+        for (const auto& [clock, episode] : open) {
+            addEpisode(known, episode, problem, cause);
+        }
+    }
+
+    // An open socket does not show that TLS or a login works.
+    std::int64_t reconnectedMs(const LogEntry& error) const {
+        return error.statement->known->endsOnConnect ? m_successes.reconnectedMs(error) : INT64_MAX;
+    }
+
+    void addEpisode(const KnownError& stated, const Repeats& repeats, LoggedProblem problem, const std::string& cause) {
+        const bool hadWorked = !stated.afterSuccess.empty() && m_successes.hadWorked(*repeats.front());
+        const KnownError& known = hadWorked ? knownErrorNamed(stated.afterSuccess) : stated;
         const std::uint32_t process = repeats.back()->process;
-        const bool isExcerpt = m_interests[process] == ErrorInterest::Any;
+        const ErrorInterest interest = m_processes[process].interest;
         const bool isHarmless = known.isRoutine || (known.mustPersist && !outlastsFailover(repeats));
-        if ((isHarmless && m_interests[process] == ErrorInterest::Lasting) ||
-            (known.isRoutine && (!isExcerpt || m_troubled.contains(process)))) {
+        if ((isHarmless && interest == ErrorInterest::Lasting) ||
+            (known.isRoutine && (interest != ErrorInterest::Any || m_troubled.contains(process)))) {
             return;
         }
-        LoggedProblem problem{.finding = known.finding,
-                              .subject = {subjectValue(repeats, LogField::Client),
-                                          subjectValue(repeats, LogField::Group),
-                                          subjectValue(repeats, LogField::Topic)}};
         const LogEntry* fullest = repeats.front();
         for (const LogEntry* error : repeats) {
             problem.lines.emplace_back(error->timeMs, error->evidence());
@@ -253,44 +245,62 @@ private:
                 fullest = error;
             }
         }
-        problem.latest = textsOf(known, *fullest);
-        problem.latest.cause = known.isProtocolError ? known.error : cause;
-        problem.latest.isMinor = isHarmless || (repeats.size() < known.minCount && !isExcerpt);
+        const std::string& bootstrap =
+            namesBroker(*fullest) ? fullest->text(LogField::Address) : m_bootstraps[fullest->clock];
+        problem.finding = known.finding;
+        Occurrence& texts = problem.latest = textsOfError(known, *fullest, bootstrap);
+        if (const KnownError& own = *fullest->statement->known; own.repeatsAs == known.finding) {
+            texts.advice.insert(0, textsOfError(own, *fullest, bootstrap).detail + ". ");
+        }
+        texts.cause = known.isProtocolError ? known.error : cause;
+        if (hadWorked && texts.values.broker >= 0) {
+            problem.subject.broker = texts.values.broker;
+            texts.cause.clear();
+        }
+        texts.isMinor = isHarmless;
+        texts.values.minCount = interest == ErrorInterest::Any ? 1 : known.minCount;
+        addOutcome(known, repeats, texts);
         m_problems.push_back(std::move(problem));
     }
 
-    Occurrence textsOf(const KnownError& known, const LogEntry& error) {
-        const std::string& bootstrap = namesBroker(error) ? error.text(LogField::Address) : m_bootstraps[error.clock];
-        const auto valueOf = [&](std::string_view name) {
-            return name == "bootstrap" ? bootstrap : valueOfError(error, logFieldByName(name));
-        };
-        // A name from a log must not become an option of the command.
-        const auto argumentOf = [&valueOf](std::string_view name) {
-            const std::string value = valueOf(name == "address" && valueOf(name).empty() ? "bootstrap" : name);
-            return value.empty() || value.starts_with('-') ? std::string() : shellWord(value);
-        };
-        Occurrence texts;
-        texts.isInferred = error.isInferred;
-        texts.detail = filledTemplate(known.meaning, valueOf);
-        texts.advice = filledTemplate(known.advice, valueOf);
-        texts.next = filledTemplate(known.next, argumentOf);
-        if (known.next.find("{offset}") != std::string::npos) {
-            texts.blockingRecord = recordOfError(error);
+    void addOutcome(const KnownError& known, const Repeats& repeats, Occurrence& texts) const {
+        const LogEntry& first = *repeats.front();
+        const LogEntry& last = *repeats.back();
+        const std::int64_t startedMs = m_successes.startedMs(last);
+        const std::int64_t endMs = std::min({reconnectedMs(last), m_successes.workedMs(last), startedMs});
+        const bool isRetried = known.mustPersist || known.endsOnConnect || (known.isOfConnection && known.minCount > 1);
+        if (isRetried && endMs <= last.timeMs + kMaxRetryMs) {
+            texts.values.isOngoing = false;
+            texts.detail +=
+                endMs == startedMs ? ". The broker started afterwards" : ". The client worked again afterwards";
+            if (endMs - first.timeMs <= (endMs == startedMs ? kEpisodeGapMs : kMaxRecoveryMs)) {
+                texts.isMinor = true;
+                texts.advice = "This is expected while brokers start or restart, and of a host name with several "
+                               "addresses. Otherwise check the broker and the network at that time.";
+            }
+        } else if (repeats.size() >= kMinFailures && first.process == last.process &&
+                   last.line->number > first.line->number) {
+            const std::uint64_t usualDistance = (last.line->number - first.line->number) / (repeats.size() - 1);
+            if (last.line->number + 2 * usualDistance >= m_processes[last.process].lines &&
+                m_lastMs.at(last.clock) - last.timeMs <= kMaxRecoveryMs) {
+                texts.values.isOngoing = true;
+            }
         }
-        return texts;
     }
 
-    std::span<const ErrorInterest> m_interests;
+    std::span<const LoggingProcess> m_processes;
+    LoggedSuccesses m_successes;
     std::set<std::uint32_t> m_troubled;                 // processes with more than routine lines
     std::map<std::uint32_t, std::string> m_bootstraps;  // by clock
+    std::map<std::uint32_t, std::int64_t> m_lastMs;     // likewise
     std::vector<LoggedProblem> m_problems;
 };
 
 }  // namespace
 
 std::vector<LoggedProblem> takeLoggedProblems(std::vector<LogEntry>& entries,
-                                              std::span<const ErrorInterest> interests) {
-    ProblemWriter writer(entries, interests);
+                                              std::span<const LoggingProcess> processes) {
+    ProblemWriter writer(entries, processes);
     std::vector<LogEntry> errors;
     for (LogEntry& entry : entries) {
         if (entry.fact == LogFact::Error) {
@@ -299,7 +309,7 @@ std::vector<LoggedProblem> takeLoggedProblems(std::vector<LogEntry>& entries,
     }
     std::erase_if(entries, [](const LogEntry& entry) { return entry.statement == nullptr; });
     addGroupsOfRecords(errors, entries);
-    dropExplainedErrors(errors);
+    std::erase_if(errors, [processes](const LogEntry& error) { return processes[error.process].isUnrelated; });
     std::map<const KnownError*, Repeats> byError;
     for (const LogEntry& error : errors) {
         byError[error.statement->known].push_back(&error);

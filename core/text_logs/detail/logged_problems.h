@@ -12,8 +12,15 @@ enum class ErrorInterest : std::uint8_t {
     Any  // someone asks about these few lines: once is enough, and a routine line is explained if there is nothing else
 };
 
-// Removes the errors from the entries, which are in order of time, and turns the repeats of each into one problem, with
-// the catalogue's texts filled in. `interests` are by process.
-std::vector<LoggedProblem> takeLoggedProblems(std::vector<LogEntry>& entries, std::span<const ErrorInterest> interests);
+struct LoggingProcess {
+    ErrorInterest interest = ErrorInterest::Any;
+    std::uint64_t lines = 0;   // of its file
+    bool isUnrelated = false;  // to Kafka
+};
+
+// Removes the errors from the entries, which are in order of time, and turns each episode of one into a problem, with
+// the catalogue's texts filled in.
+std::vector<LoggedProblem> takeLoggedProblems(std::vector<LogEntry>& entries,
+                                              std::span<const LoggingProcess> processes);
 
 }  // namespace brokerscope

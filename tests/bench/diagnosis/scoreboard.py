@@ -97,7 +97,9 @@ def score(folder, runs, sources):
         read = {source: watch_files(run["group"], paths) for source, paths in files.items()}
         for source, events in (sources | read).items() if run["departures"] is not None else ():
             score_departures(run, source, events, causes[source], client_ids)
-        warnings = [one for one in objects(bscope("findings", recording, "--format", "json")) if one["severity"] != "note"]
+        found = objects(bscope("findings", recording, "--format", "json"))
+        # A seek may be deliberate, so a note names it.
+        warnings = [one for one in found if one["severity"] != "note" or (run["group"].startswith("rewound") and one["code"] in run["codes"])]
         false = [one["message"] for one in warnings if one["code"] not in run["codes"]]
         missed = set(run["codes"][:1]) - {one["code"] for one in warnings}
         totals.update(planted=len(run["codes"][:1]), missed=len(missed), false=len(false))

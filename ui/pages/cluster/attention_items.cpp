@@ -107,8 +107,8 @@ private:
         std::vector<const Finding*> causes;
         for (const Finding& finding : *groups.findings) {
             const bool isOfClient = finding.subject.clientId && !finding.subject.group;
-            const bool isOver = finding.subject.group && finding.blockingRecords.empty() && finding.timeMs > 0 &&
-                                finding.timeMs < recentMs;
+            const bool isOver = (finding.subject.group || finding.isOngoing == false) &&
+                                finding.blockingRecords.empty() && finding.timeMs > 0 && finding.timeMs < recentMs;
             if (finding.severity != Severity::Note && finding.effectOf.empty() && !isOfClient && !isOver) {
                 causes.push_back(&finding);
             }

@@ -97,7 +97,8 @@ void GroupFindingsList::setFindings(std::vector<Finding> findings) {
         auto* item = new QListWidgetItem(icon(statusIconName(kind), statusIconRole(kind)), findingLine(finding), this);
         item->setToolTip(QString::fromStdString(finding.code));
         item->setData(Qt::AccessibleDescriptionRole, statusName(kind));
-        if (finding.code == selected.code && finding.subject == selected.subject && finding.cause == selected.cause) {
+        if (finding.code == selected.code && finding.subject == selected.subject && finding.cause == selected.cause &&
+            finding.effectOf == selected.effectOf && finding.severity == selected.severity) {
             setCurrentItem(item);
         }
     }

@@ -1,4 +1,5 @@
 #include "ui/pages/groups/selection_details.h"
+#include "core/text/detail/finding_text.h"
 
 #include "core/base/saturated.h"
 #include "core/groups/member_names.h"
@@ -102,6 +103,13 @@ SelectionDetails findingDetails(const Finding& finding) {
     }
     if (finding.timeMs > 0 && !isUndated(finding.timeMs)) {
         addDetail(details, DetailTexts::tr("Latest"), detailTime(finding.timeMs));
+    }
+    if (finding.isOngoing) {
+        addDetail(details, DetailTexts::tr("Status"),
+                  *finding.isOngoing ? DetailTexts::tr("Ongoing") : DetailTexts::tr("Over"));
+    }
+    if (finding.episodes.size() > 1) {
+        addDetail(details, DetailTexts::tr("Episodes"), QString::fromStdString(findingTimeText(finding)));
     }
     return details;
 }

@@ -34,7 +34,7 @@ void FindingLinks::activate(const QString& link) {
 }
 
 QString FindingLinks::addressToDiagnose() const {
-    static const QRegularExpression kCommand(QStringLiteral(R"(^bscope diagnose -b '?([\w.:\[\]-]+:\d+)'?$)"));
+    static const QRegularExpression kCommand(QStringLiteral(R"(^bscope diagnose -b ['"]?([\w.:\[\]-]+:\d+)['"]?$)"));
     return kCommand.match(m_next).captured(1);
 }
 

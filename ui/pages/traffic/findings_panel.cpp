@@ -1,4 +1,5 @@
 #include "ui/pages/traffic/findings_panel.h"
+#include "core/text/detail/finding_text.h"
 
 #include "core/text/assignment_text.h"
 #include "ui/forms/severity_kind.h"
@@ -33,6 +34,9 @@ QString findingAdviceText(const Finding& finding) {
     paragraphs.append(QString::fromStdString(finding.advice));
     if (!finding.next.empty()) {
         paragraphs.append(FindingsPanel::tr("Next: %1").arg(QString::fromStdString(escapedName(finding.next))));
+    }
+    if (const std::string time = findingTimeText(finding); !time.empty()) {
+        paragraphs.append(FindingsPanel::tr("Time: %1").arg(QString::fromStdString(time)));
     }
     return paragraphs.join(u'\n');
 }
@@ -96,7 +100,8 @@ void FindingsPanel::setFindings(const std::shared_ptr<const std::vector<Finding>
     const auto same = std::ranges::find_if(findings, [&](const Finding& finding) {
         const Finding* selected = before >= 0 ? &m_findings[static_cast<std::size_t>(before)] : nullptr;
         return selected != nullptr && finding.code == selected->code && finding.subject == selected->subject &&
-               finding.cause == selected->cause;
+               finding.cause == selected->cause && finding.effectOf == selected->effectOf &&
+               finding.severity == selected->severity;
     });
     const int selected = same != findings.end() ? static_cast<int>(same - findings.begin()) : 0;
     m_findings = std::move(findings);

@@ -192,7 +192,6 @@ ClusterStatus WatchedCluster::status() {
                          .isListed = watch.isListed,
                          .isCatchingUp = watch.isCatchingUp,
                          .missingPast = watch.isTopicRefused ? watch.recordsProblem : watch.pastProblem,
-                         .usualCoordinators = watch.preferredLeaders,
                          .history = historyStatus(watch)};
     status.bootstrap = m_bootstrap;
     if (watch.pastProblem.empty() && watch.recordsProblem.empty() && (!m_history || status.history.isComplete)) {

@@ -1,8 +1,8 @@
 #include "core/capture/detail/protocol_logs.h"
 
-#include "core/capture/detail/java_text.h"
 #include "core/capture/pcapng_export.h"
 #include "core/capture/wire_size.h"
+#include "core/protocol_logs/detail/java_text.h"
 #include "tests/support/recording_bytes.h"
 
 #include <fstream>

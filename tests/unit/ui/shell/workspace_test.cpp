@@ -297,6 +297,13 @@ TEST_F(OneWorkspace, AViewOfVersion5Opens) {
     EXPECT_EQ(m_groups.logFindings().panel().selected().next, "bscope diagnose -b kafka:9092");
 }
 
+TEST_F(OneWorkspace, AViewOfVersion6Opens) {
+    openTimelines(m_window, {inProject("tests/unit/ui/shell/view-6.bsrec")});
+    const Finding finding = m_groups.logFindings().panel().selected();
+    EXPECT_EQ(finding.episodes, (std::vector<FindingEpisode>{{1'772'449'200'000, 1'772'452'740'000, 60}}));
+    EXPECT_EQ(finding.isOngoing, true);
+}
+
 TEST_F(OneWorkspace, LogFindingsAndGroupsTakeTurns) {
     openTimelines(m_window, {inProject("tests/unit/core/investigation/logged/PRODUCER_STALLED.logged.log"),
                              inProject("resources/samples/broker.log")});

@@ -1,0 +1,73 @@
+#include "core/lag/detail/replica_states.h"
+
+#include "core/groups/detail/lag_status.h"
+#include "core/internal_topics/group_type.h"
+#include "core/schema/api_keys.h"
+#include "core/topology/coordinator_errors.h"
+#include "core/topology/node_values.h"
+#include <algorithm>
+#include <charconv>
+
+namespace brokerscope {
+namespace {
+
+bool isUnderReplicated(const PartitionInfo& partition) {
+    return partition.inSync.size() < partition.replicas.size();
+}
+
+}  // namespace
+
+void ReplicaStates::take(const SchemaRegistry& registry, const Exchange& exchange, const SchemaChoice& choice,
+                         const Limits& limits) {
+    if (exchange.apiKey != api_key::kMetadata && exchange.apiKey != api_key::kDescribeConfigs) {
+        return;
+    }
+    const NodeRef response = bodyOf(responseTree(registry, exchange, choice, limits));
+    if (exchange.apiKey == api_key::kMetadata) {
+        m_cluster = snapshotFromMetadata(response);
+        if (const TopicInfo* topic = m_cluster.topic(kOffsetsTopic)) {
+            m_offsetsPartitions = topic->partitions;
+        } else if (!m_cluster.topics.empty() && !hasShrunkIsr()) {
+            m_offsetsPartitions.clear();  // it is asked for only while other topics lack replicas
+        }
+    }
+    for (const NodeRef& result : elementsField(response, "results")) {
+        for (const NodeRef& config : elementsField(result, "configs")) {
+            if (textField(result, "resourceName") == kOffsetsTopic && textField(config, "name") == kMinIsrSetting) {
+                const std::string value = textField(config, "value").value_or("");
+                std::from_chars(value.data(), value.data() + value.size(), m_minInSync);
+            }
+        }
+    }
+}
+
+bool ReplicaStates::hasShrunkIsr() const {
+    return std::ranges::any_of(m_cluster.topics, [](const TopicInfo& topic) {
+        return std::ranges::any_of(topic.partitions, isUnderReplicated);
+    });
+}
+
+void ReplicaStates::addTo(GroupOffsets& group) const {
+    std::shared_ptr<ShrunkIsr> isr;
+    if (!m_offsetsPartitions.empty()) {
+        const auto index = groupPartition(group.group, static_cast<std::int32_t>(m_offsetsPartitions.size()));
+        if (const PartitionInfo& own = m_offsetsPartitions[static_cast<std::size_t>(index)]; isUnderReplicated(own)) {
+            isr = std::make_shared<ShrunkIsr>(ShrunkIsr{.inSync = static_cast<std::int32_t>(own.inSync.size()),
+                                                        .missing = {own.replicas.begin(), own.replicas.end()},
+                                                        .minInSync = m_minInSync});
+            std::ranges::for_each(own.inSync, [&isr](std::int32_t id) { isr->missing.erase(id); });
+        }
+    }
+    for (PartitionOffsets& offsets : group.partitions) {
+        offsets.commitIsr = isr;
+        const TopicInfo* topic = m_cluster.topic(offsets.topic);
+        if (const auto index = static_cast<std::size_t>(offsets.partition);
+            topic != nullptr && index < topic->partitions.size()) {
+            std::ranges::copy_if(topic->partitions[index].replicas,
+                                 std::inserter(group.offlineBrokers, group.offlineBrokers.end()),
+                                 [this](std::int32_t id) { return m_cluster.broker(id) == nullptr; });
+        }
+    }
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,29 @@
+#pragma once
+
+#include "core/exchange/exchange.h"
+#include "core/lag/group_offsets.h"
+#include "core/schema/schema_registry.h"
+#include "core/topology/cluster_snapshot.h"
+
+namespace brokerscope {
+
+inline constexpr std::string_view kMinIsrSetting = "min.insync.replicas";
+
+// What the latest responses to Metadata and DescribeConfigs state about replicas, live or in a recording. A value.
+class ReplicaStates {
+public:
+    // Other APIs are ignored.
+    void take(const SchemaRegistry& registry, const Exchange& exchange, const SchemaChoice& choice,
+              const Limits& limits);
+    // In any topic of the latest Metadata response.
+    bool hasShrunkIsr() const;
+    // Adds the missing brokers of the group's partitions, and sets their `commitIsr`.
+    void addTo(GroupOffsets& group) const;
+
+private:
+    ClusterSnapshot m_cluster;
+    std::vector<PartitionInfo> m_offsetsPartitions;
+    std::int32_t m_minInSync = -1;
+};
+
+}  // namespace brokerscope

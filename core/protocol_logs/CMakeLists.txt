@@ -1,0 +1,1 @@
+brokerscope_library(FOLDER core/protocol_logs LINKS core_exchange core_log_text core_notation)
