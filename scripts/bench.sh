@@ -23,6 +23,7 @@
 #           its thread while such a group lives, and one of 10 000 members; how soon a record of a local broker is on the screen.
 #   avro     1 M Avro records from a broker to JSON, beside confluent-kafka with fastavro.
 #   identify how often decode without a name ranks the true message first, or among the first three: test captures and vectors.
+#           The same for the hints on seeded encoding mistakes.
 #   proxy   throughput, added latency and memory of bscope proxy, in turns with a direct connection and with socat as a plain relay.
 #   diagnosis scripted problems and deployments with real clients: true causes per source, problems found, false warnings.
 #   lag     findings of 200 groups that lag in 3 000 partitions, beside kafka-consumer-groups --describe --all-groups.

@@ -1,1 +1,1 @@
-brokerscope_library(FOLDER core/findings LINKS core_lag PRIVATE_LINKS nlohmann_json::nlohmann_json)
+brokerscope_library(FOLDER core/findings LINKS core_lag PRIVATE_LINKS core_identify nlohmann_json::nlohmann_json)

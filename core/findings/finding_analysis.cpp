@@ -1,7 +1,10 @@
 #include "core/findings/finding_analysis.h"
-#include "core/findings/detail/common_failures.h"
+#include "core/codec/frame_layouts.h"
 #include "core/findings/detail/episode_findings.h"
 #include "core/findings/detail/episode_relations.h"
+#include "core/findings/detail/simultaneous_failures.h"
+#include "core/identify/detail/encoding_repair.h"
+#include <fmt/format.h>
 
 #include "core/exchange/detail/experiment.h"
 #include "core/findings/detail/analysed_groups.h"
@@ -73,6 +76,7 @@ struct FindingAnalysis::Consumers {
     CoordinatorActivity coordinators = {};
     LagFindings lags = {};
     RebuiltEvidence rebuilt = {};
+    std::map<std::string, std::string> hints = {};  // by the failure
     // The latest success and the latest request, by client id and API key, which is -1 for any.
     std::map<std::pair<std::optional<std::string>, std::int16_t>, std::pair<std::int64_t, std::int64_t>> activity = {};
 
@@ -183,7 +187,7 @@ void FindingAnalysis::detect(const Exchange& exchange, std::uint64_t number) {
     }
     if (auto cause = whyMalformed(exchange)) {
         m_tallies.hit("MALFORMED_FRAME", {seen.clientId},
-                      seen.occurrenceAt(malformedField(exchange), std::move(*cause)));
+                      seen.occurrenceAt(malformedField(exchange), describeMalformed(exchange, *cause)));
     }
     if (!exchange.apiKey || m_registry.api(*exchange.apiKey) == nullptr || !seen.request.isValid() ||
         request->hasErrors()) {
@@ -203,6 +207,28 @@ void FindingAnalysis::detect(const Exchange& exchange, std::uint64_t number) {
     m_consumers->libraries.observe(seen);
     m_consumers->noteActivity(seen);
     m_consumers->unanswered.observe(seen);
+}
+
+// A faulty peer repeats its mistake, so there is one search for each kind of failure.
+std::string FindingAnalysis::describeMalformed(const Exchange& exchange, const std::string& cause) {
+    constexpr std::size_t kMaxSearches = 100;
+    if (!exchange.malformed || !exchange.apiKey) {
+        return cause;
+    }
+    const bool isOfRequest = exchange.malformed->path.starts_with(kRequestPath);
+    const std::string text =
+        fmt::format("{} {}, at byte {}: {}", requestName(m_registry, *exchange.apiKey, exchange.apiVersion),
+                    isOfRequest ? "request" : "response", exchange.malformed->span.offset, cause);
+    std::map<std::string, std::string>& hints = m_consumers->hints;
+    if (!hints.contains(text) && hints.size() < kMaxSearches) {
+        const auto request = requestTree(m_registry, exchange, m_choice, m_limits);
+        const EncodingRepairs repairs =
+            isOfRequest ? findRepairs(m_registry, request)
+                        : findResponseRepairs(m_registry, responseTree(m_registry, exchange, m_choice, m_limits),
+                                              request.get());
+        hints[text] = repairs.empty() ? "" : "; hint: " + repairs.front().message;
+    }
+    return text + (hints.contains(text) ? hints.at(text) : "");
 }
 
 bool FindingAnalysis::hasGroup(const std::string& group) const {
@@ -230,7 +256,7 @@ std::vector<Finding> FindingAnalysis::findings() const {
     std::vector<EpisodePart> parts = tallies.episodeParts();
     std::ranges::for_each(parts, [this](EpisodePart& part) { m_consumers->rebuilt.cite(part); });
     relateEpisodes(parts);
-    if (std::vector<EpisodePart> common = commonFailures(parts, m_consumers->timelines); !common.empty()) {
+    if (std::vector<EpisodePart> common = simultaneousFailures(parts, m_consumers->timelines); !common.empty()) {
         std::ranges::move(common, std::back_inserter(parts));
         relateEpisodes(parts);
     }

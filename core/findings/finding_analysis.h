@@ -44,6 +44,7 @@ public:
 
 private:
     void detect(const Exchange& exchange, std::uint64_t number);
+    std::string describeMalformed(const Exchange& exchange, const std::string& cause);
 
     const SchemaRegistry& m_registry;
     SchemaChoice m_choice;

@@ -1,4 +1,5 @@
 #include "core/identify/decode_hints.h"
+#include "core/identify/detail/encoding_repair.h"
 
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
@@ -67,49 +68,12 @@ std::shared_ptr<const ValueTree> decodeAsAsked(const IdentifyContext& context, c
         const auto layout = registry.layout(asked.name, asked.version, choice);
         return layout ? decodeMessage(*layout, std::make_shared<const ByteBuffer>(std::move(bytes)), limits) : nullptr;
     }
-    fitFrameSize(bytes);
     const auto frame = std::make_shared<const ByteBuffer>(std::move(bytes));
     const ApiInfo* api = asked.name.ends_with("Response")
                              ? registry.apiByName(asked.name.substr(0, asked.name.rfind("Response")))
                              : nullptr;
     return api != nullptr ? decodeResponseFrame(registry, api->key, asked.version, frame, choice, limits)
                           : decodeRequestFrame(registry, frame, choice, limits);
-}
-
-// The usual faults of a first client: no tagged-fields byte after the body or the header, or one too many.
-std::optional<std::string> tagByteHint(const IdentifyContext& context, const NamedDecode& asked,
-                                       const ByteBuffer& bytes) {
-    std::vector<std::pair<std::size_t, bool>> repairs{{bytes.size(), true}};  // position; whether 00 is inserted there
-    if (asked.framing == Framing::Frame && bytes.size() >= kLeastRequestBytes + 2) {
-        const std::int64_t clientId =
-            std::max<std::int64_t>(readInteger(FieldType::Int16, bytes.data() + kLeastRequestBytes), 0);
-        const std::size_t headerEnd = asked.name.ends_with("Response")
-                                          ? 2 * kFrameSizeBytes
-                                          : kLeastRequestBytes + 2 + static_cast<std::size_t>(clientId);
-        if (headerEnd < bytes.size()) {
-            repairs.insert(repairs.end(), {{headerEnd, true}, {headerEnd, false}});
-        }
-    }
-    std::map<double, std::string> byCost;
-    for (const auto& repair : repairs) {
-        const std::size_t at = repair.first;
-        ByteBuffer changed = bytes;
-        const auto place = changed.begin() + static_cast<std::ptrdiff_t>(at);
-        repair.second ? changed.insert(place, 0) : changed.erase(place);
-        const auto tree = decodeAsAsked(context, asked, std::move(changed));
-        const auto isTagByte = [at](const Node& node) { return node.kind == NodeKind::Tags && node.offset == at; };
-        if (tree == nullptr || tree->hasErrors() ||
-            !(repair.second ? std::ranges::any_of(tree->nodes, isTagByte) : bytes[at] == 0)) {
-            continue;
-        }
-        byCost.emplace(treeCost(context.registry, tree),
-                       !repair.second ? fmt::format("this header has no tagged fields: remove the 00 at byte {}", at)
-                       : at < bytes.size()
-                           ? fmt::format("the tagged fields of the header are missing: insert 00 at byte {}", at)
-                           : fmt::format("the tagged fields of {} are missing: it must end with one more byte, 00",
-                                         tree->layouts.back()->spec->name));
-    }
-    return byCost.empty() ? std::nullopt : std::optional(byCost.begin()->second);
 }
 
 // Counts the member payloads that open only with `assumed`; false if one of them does not decode exactly.
@@ -139,17 +103,25 @@ std::vector<std::string> decodeHints(const IdentifyContext& context, const Named
         return {"not Kafka: " + *other};
     }
     std::vector<std::string> hints;
-    if (auto hint = tagByteHint(context, asked, *bytes)) {
-        hints.push_back(std::move(*hint));
+    const auto layout = context.registry.layout(asked.name, asked.version, context.choice).value_or(nullptr);
+    const auto tree = asked.framing == Framing::Versioned
+                          ? decodeVersioned(context, asked.name, bytes).value_or(Candidate()).tree
+                          : decodeAsAsked(context, asked, *bytes);
+    for (const EncodingRepair& repair : findRepairs(context.registry, tree, layout)) {
+        hints.push_back(repair.message);
     }
+    const std::size_t maxHints = std::max(kMaxHints, hints.size() + 1);
     std::vector<Candidate> fits =
         asked.name.empty() ? std::vector<Candidate>() : messageCandidates(context, bytes, asked.name);
     std::erase_if(fits, [](const Candidate& fit) { return !fit.isComplete(); });
+    if (!hints.empty() && !tree->hasErrors()) {
+        return hints;
+    }
     // What keeps the version that was asked for comes first.
     std::ranges::stable_partition(fits, [&asked](const Candidate& fit) {
         return fit.minVersion <= asked.version && asked.version <= fit.version;
     });
-    for (std::size_t i = 0; i < fits.size() && hints.size() < kMaxHints; ++i) {
+    for (std::size_t i = 0; i < fits.size() && hints.size() < maxHints; ++i) {
         hints.push_back(sameNameHint(context, asked, fits[i]));
     }
     if (!hints.empty()) {

@@ -14,7 +14,7 @@ struct NamedDecode {
     Framing framing = Framing::Body;  // Frame, Body or Versioned
 };
 
-// What would fit bytes that failed to decode as asked: another version or framing, a missing tagged-fields byte,
+// What would fit bytes that failed to decode as asked: another version or framing, the repair of one mistake,
 // another message or another protocol. Sentences, the most likely first; empty: nothing fits. Any thread.
 std::vector<std::string> decodeHints(const IdentifyContext& context, const NamedDecode& asked,
                                      const std::shared_ptr<const ByteBuffer>& bytes);

@@ -116,7 +116,9 @@ Outcome identifyFrames(const IdentifyContext& context, ByteView bytes) {
         auto paired = pairedResponse(context, outcome.candidates, frames[i]);
         std::vector<Candidate> found =
             paired ? std::vector{std::move(*paired)} : messageCandidates(context, copyOf(frames[i]));
-        std::erase_if(found, [](const Candidate& one) { return one.framing != Framing::Frame; });
+        std::erase_if(found, [](const Candidate& one) {
+            return one.framing != Framing::Frame || (one.isGuess && !one.note.empty());
+        });
         const auto offset = static_cast<std::uint64_t>(frames[i].data() - bytes.data());
         if (found.empty() && i == 0) {
             return {};
@@ -183,12 +185,13 @@ void rankPayload(std::vector<Candidate>& candidates, Candidate payload, ByteView
     // A frame has the first byte of an API key or a correlation id there.
     if (payload.payload->schemaId() % 256 != 0) {
         std::erase_if(candidates, [](const Candidate& each) {
-            return each.framing == Framing::Frame && !each.tree->diagnostics.empty();
+            return each.framing == Framing::Frame && each.note.empty() && !each.tree->diagnostics.empty();
         });
     }
     const bool isBest =
         candidates.empty() || (candidates[0].cost > payload.cost &&
-                               !(candidates[0].framing == Framing::Frame && candidates[0].tree->diagnostics.empty()));
+                               !(candidates[0].framing == Framing::Frame &&
+                                 (candidates[0].tree->diagnostics.empty() || !candidates[0].note.empty())));
     if (isBest && (payload.payload->schema != nullptr || payload.cost < 1.25 * rawCost(bytes))) {
         candidates.insert(candidates.begin(), std::move(payload));
     }

@@ -1,4 +1,5 @@
 #include "core/identify/message_candidates.h"
+#include "core/identify/detail/encoding_repair.h"
 
 #include "core/base/text_scan.h"
 #include "core/codec/decoder.h"
@@ -119,12 +120,14 @@ public:
             }
             tryVersioned();
             tryMirrorMaker();
-            tryApiVersionsWithTags();
+            tryRepairs();
         }
         return ranked();
     }
 
 private:
+    using Failures = std::vector<std::pair<SharedTree, std::shared_ptr<const MessageLayout>>>;
+
     bool isWanted(std::string_view name) const { return m_name.empty() || m_name == name; }
     bool mayTry(std::string_view name) const { return isWanted(name) && m_decodedBytes < kMaxDecodedBytes; }
     SharedTree charged(SharedTree tree) {
@@ -141,7 +144,9 @@ private:
         // Without a size prefix or a request header, any definition fits the first few bytes.
         const bool isAnchored = !isGuess || framing == Framing::Frame || framing == Framing::Header;
         const bool isHeaderOnly = layout.spec->type == MessageType::Header;
-        if (isHeaderOnly || !isWanted(candidate.name) || (!candidate.isComplete() && !isAnchored)) {
+        // A first number that equals the length of the rest is a size.
+        if (isHeaderOnly || (m_isWholeFrame && framing != Framing::Frame) || !isWanted(candidate.name) ||
+            (!candidate.isComplete() && !isAnchored)) {
             return;
         }
         candidate.cost = treeCost(m_context.registry, candidate.tree) + extraCost +
@@ -161,8 +166,9 @@ private:
 
     void tryRequest(Framing framing) {
         const auto& [registry, choice, limits] = m_context;
-        SharedTree tree = framing == Framing::Frame ? decodeRequestFrame(registry, m_bytes, choice, limits)
-                                                    : decodeRequestWithin(registry, m_bytes, all(), choice, limits);
+        SharedTree tree = framing == Framing::Frame
+                              ? noteFailure(decodeRequestFrame(registry, m_bytes, choice, limits), nullptr)
+                              : decodeRequestWithin(registry, m_bytes, all(), choice, limits);
         if (tree->layouts.size() < 2) {
             return;
         }
@@ -182,8 +188,10 @@ private:
                 continue;
             }
             if (m_mayBeFrame) {
-                addResponse(charged(decodeResponseFrame(registry, api.key, version, m_bytes, choice, limits)),
-                            Framing::Frame, version);
+                addResponse(
+                    noteFailure(charged(decodeResponseFrame(registry, api.key, version, m_bytes, choice, limits)),
+                                *layout),
+                    Framing::Frame, version);
             }
             addResponse(charged(decodeResponseWithin(registry, api.key, version, m_bytes, all(), choice, limits)),
                         Framing::Header, version);
@@ -267,28 +275,46 @@ private:
         }
     }
 
-    // The usual fault of a first broker: this response has header v0 in every version (KIP-511).
-    void tryApiVersionsWithTags() {
-        constexpr std::size_t kTagsAt = 2 * kFrameSizeBytes;
-        const auto layout = m_context.registry.response(api_key::kApiVersions, 3, m_context.choice);
-        if (!layout || !m_name.empty() || !m_isWholeFrame || m_bytes->size() <= kTagsAt || (*m_bytes)[kTagsAt] != 0) {
-            return;
+    // A frame that nothing explains well may have one mistake. The failed decodes of each definition are in `m_failed`.
+    void tryRepairs() {
+        constexpr double kRepairCost = 12;
+        const auto isGood = [this](const Candidate& one) { return one.isComplete() && 2 * one.cost < m_rawCost; };
+        for (const auto& [tree, layout] : std::ranges::any_of(m_found, isGood) ? Failures() : m_failed) {
+            const EncodingRepairs repairs = findRepairs(m_context.registry, tree, layout);
+            if (repairs.empty()) {
+                continue;
+            }
+            const MessageLayout& body = *repairs.front().repaired->layouts.back();
+            const bool isRequest = body.spec->type == MessageType::Request;
+            const double cost = repairs.front().cost +
+                                (isRequest ? 0 : kRepairCost + definitionCost(m_context.registry, *body.spec)) -
+                                kOlderVersionCost * body.version;
+            if (cost < m_rawCost + kRepairCost) {
+                const bool isGuess = !isRequest || body.spec->apiKey == api_key::kProduce;
+                const SharedTree failed = tree;
+                std::erase_if(m_found, [&failed](const Candidate& one) { return one.tree == failed; });
+                m_found.push_back({body.spec->name,
+                                   body.version,
+                                   body.version,
+                                   Framing::Frame,
+                                   tree,
+                                   cost,
+                                   isGuess,
+                                   0,
+                                   all(),
+                                   {},
+                                   repairs.front().message});
+            }
         }
-        const SharedTree body = decodeWithin(
-            *layout, m_bytes, {BufferId::Main, kTagsAt + 1, m_bytes->size() - kTagsAt - 1}, m_context.limits);
-        if (!body->hasErrors()) {
-            m_found.push_back({(*layout)->spec->name,
-                               3,
-                               3,
-                               Framing::Frame,
-                               decodeResponseFrame(m_context.registry, api_key::kApiVersions, 3, m_bytes),
-                               treeCost(m_context.registry, body) + kErrorCost / 2,
-                               true,
-                               0,
-                               all(),
-                               {},
-                               fmt::format("this header has no tagged fields: remove the 00 at byte {}", kTagsAt)});
+    }
+
+    SharedTree noteFailure(SharedTree frame, std::shared_ptr<const MessageLayout> layout) {
+        constexpr std::size_t kMaxUnnamedRepairBytes = 4096;
+        const bool hasSize = m_isWholeFrame || readInteger(FieldType::Int32, m_bytes->data()) == std::ssize(*m_bytes);
+        if (hasSize && m_name.empty() && m_bytes->size() <= kMaxUnnamedRepairBytes && frame->hasErrors()) {
+            m_failed.emplace_back(frame, std::move(layout));
         }
+        return frame;
     }
 
     void tryRecords() {
@@ -338,6 +364,7 @@ private:
     bool m_isWholeFrame = false;
     bool m_mayBeFrame = false;
     std::vector<Candidate> m_found;
+    Failures m_failed;
 };
 
 }  // namespace

@@ -74,6 +74,25 @@ std::string withoutFences(std::string_view text) {
     return !fenced.empty() ? fenced : std::string(whole.starts_with('`') ? trimmed(whole, "`") : text);
 }
 
+// The lines of a table's frame, and its column of text: "-----+-----" and "00 41 | .A".
+std::string withoutRules(const std::string& text) {
+    constexpr std::string_view kRule = "--------";
+    const std::size_t rule = text.find(std::string(kRule) + '+');
+    if (rule == std::string::npos || text.find("\n|") != std::string::npos ||
+        text.find("+" + std::string(kRule)) < rule) {
+        return text;
+    }
+    const std::string_view below = std::string_view(text).substr(rule);
+    const std::size_t column = below.substr(0, below.find('\n')).rfind('+') + rule - (text.rfind('\n', rule) + 1);
+    std::string rows;
+    for (const std::string_view line : split(below, "\n")) {
+        if (line.size() > column && line[column] == '|') {
+            rows.append(line.substr(0, column)).append("\n");
+        }
+    }
+    return rows.empty() ? text : rows;
+}
+
 std::string normalised(std::string_view pasted) {
     std::string text =
         fromUtf16(pasted).value_or(std::string(pasted.substr(pasted.starts_with("\xef\xbb\xbf") ? 3 : 0)));
@@ -91,7 +110,7 @@ std::string normalised(std::string_view pasted) {
         whole.size() > 4 && whole.starts_with("\\x") && isHexDigits(whole.substr(2))) {
         return std::string(whole.substr(2));  // PostgreSQL's bytea
     }
-    return withoutFences(text);
+    return withoutRules(withoutFences(text));
 }
 
 // The longest word that may be hex or base64, with the lines that continue it.

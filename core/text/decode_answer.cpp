@@ -1,4 +1,6 @@
 #include "core/text/decode_answer.h"
+#include "core/text/detail/hint_text.h"
+#include <algorithm>
 
 #include "core/text/annotation.h"
 #include "core/text/diagnostic_json.h"
@@ -70,6 +72,10 @@ void appendFieldsJson(std::string& out, const NodeRef& root, const DecodeAnswerO
 std::string decodeAnswer(const NodeRef& root, const DecodeAnswerOptions& options) {
     const ValueTree& tree = root.tree();
     const Diagnostic* error = firstError(tree);
+    const EncodingRepairs repairs = options.repairs != nullptr ? *options.repairs : EncodingRepairs();
+    std::vector<Diagnostic> diagnostics;
+    std::ranges::transform(tree.diagnostics, std::back_inserter(diagnostics), &NodeDiagnostic::diagnostic);
+    std::ranges::copy(options.records, std::back_inserter(diagnostics));
     JsonOptions json;
     json.mask = options.mask;
     if (options.recordSecrets != nullptr) {
@@ -81,7 +87,7 @@ std::string decodeAnswer(const NodeRef& root, const DecodeAnswerOptions& options
         object.add("ok", error == nullptr);
         if (error != nullptr) {
             object.addKey("error");
-            appendDiagnosticJson(out, *error);
+            appendHintedDiagnostic(out, *error, repairs);
         }
         if (root.kind() == NodeKind::Frame) {
             addFrameFacts(object, root, json);
@@ -90,7 +96,7 @@ std::string decodeAnswer(const NodeRef& root, const DecodeAnswerOptions& options
         object.addJson("json", body.isValid() ? toJson(body, json) : "null");
         object.add("unread", tree.unread);
         object.addKey("diagnostics");
-        appendDiagnosticsJson(out, tree, options.records);
+        appendHintedDiagnostics(out, diagnostics, repairs);
         if (options.fields) {
             object.addKey("fields");
             appendFieldsJson(out, root, options);

@@ -10,12 +10,15 @@
 
 namespace brokerscope {
 
+struct EncodingRepair;
+
 struct DecodeAnswerOptions {
     bool fields = false;  // with the annotations: what `annotate` answers
     bool mask = false;    // secrets (by the overlays) read "***"
     NestedView nested = {};
-    const RecordSecrets* recordSecrets = nullptr;  // masks those too; null: records are shown as they are
-    std::span<const Diagnostic> records = {};      // recordSetsRemarks() of the message
+    const RecordSecrets* recordSecrets = nullptr;          // masks those too; null: records are shown as they are
+    std::span<const Diagnostic> records = {};              // recordSetsRemarks() of the message
+    const std::vector<EncodingRepair>* repairs = nullptr;  // borrowed; they become the hints of their diagnostic
 };
 
 // The answer to a decode as one JSON object:

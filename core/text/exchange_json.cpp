@@ -1,4 +1,5 @@
 #include "core/text/exchange_json.h"
+#include "core/text/detail/hint_text.h"
 
 #include "core/capture/wire_size.h"
 #include "core/codec/frame_layouts.h"
@@ -66,9 +67,9 @@ void addWithin(const ExchangeReading& reading, const ShownExchange& shown, const
     }
 }
 
-std::string diagnosticsText(const ExchangeRemarks& said) {
+std::string diagnosticsText(const ExchangeReading& reading, const ShownExchange& shown, const ExchangeRemarks& said) {
     std::string out;
-    appendDiagnosticsJson(out, said.remarks);
+    appendExchangeDiagnostics(out, said.remarks, *reading.registry, &shown.exchange);
     return out;
 }
 
@@ -161,7 +162,7 @@ ExchangeRemarks exchangeRemarks(const ExchangeReading& reading, const ShownExcha
 }
 
 std::string remarksJson(const ExchangeReading& reading, const ShownExchange& shown) {
-    return diagnosticsText(exchangeRemarks(reading, shown));
+    return diagnosticsText(reading, shown, exchangeRemarks(reading, shown));
 }
 
 std::string_view noResponseReason(const Exchange& exchange) {
@@ -233,7 +234,7 @@ bool addExchangeJson(JsonObject& object, const ExchangeReading& reading, const S
     }
     // Of what is shown, which may be the half of an answer.
     object.add("unread", shown.response != nullptr ? shown.response->unread : exchange.unread);
-    object.addJson("diagnostics", diagnosticsText(said));
+    object.addJson("diagnostics", diagnosticsText(reading, shown, said));
     object.addJson("errors", errorFindingsJson(*reading.registry, exchange.errors.findings));
     object.add("requestBytes", requestWireBytes(exchange));
     object.add("responseBytes", responseWireBytes(exchange));

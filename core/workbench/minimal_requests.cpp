@@ -1,4 +1,5 @@
 #include "core/workbench/minimal_requests.h"
+#include "core/net/software_version.h"
 
 #include "core/schema/embedded_text.h"
 
@@ -180,8 +181,11 @@ RequestVariables requestVariables(const ClusterSnapshot* snapshot) {
 }
 
 const MinimalRequests& MinimalRequests::embedded() {
-    static const MinimalRequests s_table =
-        parse(embeddedText("resources/minimal_requests.json").value_or(std::string_view()));
+    static const MinimalRequests s_table = [] {
+        constexpr std::string_view kPlaceholder = "@VERSION@";
+        std::string json(embeddedText("resources/minimal_requests.json").value_or(kPlaceholder));
+        return parse(json.replace(json.find(kPlaceholder), kPlaceholder.size(), programVersion()));
+    }();
     return s_table;
 }
 

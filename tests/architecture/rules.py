@@ -30,7 +30,7 @@ MAY_INCLUDE = {
     "core/query": (["core/base", "core/schema", "core/value"], []),
     "core/exchange": (EXCHANGE, ["nlohmann"]),
     "core/groups": (EXCHANGE + ["core/exchange"], []),
-    "core/findings": (EXCHANGE + ["core/exchange", "core/groups", "core/lag"], ["nlohmann"]),
+    "core/findings": (EXCHANGE + ["core/identify", "core/exchange", "core/groups", "core/lag"], ["nlohmann"]),
     "core/capture": (EXCHANGE + ["core/exchange", "core/input", "core/notation", "core/security", "core/log_text", "core/protocol_logs"], []),
     "core/log_text": (["core/base", "core/security"], ["nlohmann"]),
     "core/protocol_logs": (EXCHANGE + ["core/exchange", "core/notation", "core/log_text"], []),

@@ -46,7 +46,7 @@ if(TARGET ui_shell)
 endif()
 
 # Rates of `bscope decode` without a name; scripts/bench.sh identify.
-add_executable(identify_bench identify_bench.cpp ${CMAKE_SOURCE_DIR}/tests/conformance/vector_file.cpp)
+add_executable(identify_bench identify_bench.cpp seeded_mistakes.cpp ${CMAKE_SOURCE_DIR}/tests/conformance/vector_file.cpp)
 target_link_libraries(identify_bench PRIVATE core_identify nlohmann_json::nlohmann_json brokerscope::zstd brokerscope_config)
 
 # scripts/bench.sh assignors

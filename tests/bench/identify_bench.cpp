@@ -2,7 +2,9 @@
 #include "core/base/hex.h"
 #include "core/capture/capture_reader.h"
 #include "core/codec/byte_writer.h"
+#include "core/codec/decoder.h"
 #include "core/identify/identification.h"
+#include "tests/bench/seeded_mistakes.h"
 #include "tests/conformance/vector_file.h"
 
 #include <bit>
@@ -23,6 +25,13 @@ struct Rate {
     int top1 = 0;
     int top3 = 0;
     double maxMs = 0;
+
+    void add(std::ptrdiff_t rank, double ms = 0) {
+        ++count;
+        top1 += rank < 1 ? 1 : 0;
+        top3 += rank < 3 ? 1 : 0;
+        maxMs = std::max(maxMs, ms);
+    }
 };
 
 // A candidate is right if it has the name and its versions include the true one.
@@ -35,12 +44,47 @@ void measure(Rate& rate, const ByteBuffer& bytes, const std::string& name, int v
         return one.name == name && one.minVersion <= version && version <= one.version;
     });
     const auto rank = right == found.candidates.end() ? INT32_MAX : right - found.candidates.begin();
-    ++rate.count;
-    rate.top1 += rank < 1 ? 1 : 0;
-    rate.top3 += rank < 3 ? 1 : 0;
+    rate.add(rank);
 }
 
-void measureCapture(std::map<std::string, Rate>& rates, const std::string& path) {
+// One mistake of each kind that the message allows. A hint is right if it has that kind and that byte, and it is as
+// good if it restores the original bytes. A mistake that leaves a valid message is not counted.
+void measureMistakes(std::map<std::string, Rate>& rates, const Exchange& exchange, bool isRequest,
+                     std::mt19937_64& random) {
+    const SchemaRegistry& registry = SchemaRegistry::embedded();
+    const auto decode = [&](const std::shared_ptr<const ByteBuffer>& bytes) {
+        return isRequest ? decodeRequestFrame(registry, bytes)
+                         : decodeResponseFrame(registry, exchange.apiKey.value_or(-1), exchange.apiVersion.value_or(0),
+                                               bytes);
+    };
+    const auto valid = decode(isRequest ? exchange.request : exchange.response);
+    if (!valid->diagnostics.empty()) {
+        return;
+    }
+    rates["valid messages without a hint"].add(findRepairs(registry, valid).empty() ? 0 : INT32_MAX);
+    for (const auto& ofKind : possibleMistakes(valid)) {
+        const ByteSplice& mistake = ofKind.second[random() % ofKind.second.size()];
+        const auto wrong = decode(std::make_shared<const ByteBuffer>(withMistake(*valid->bytes, mistake)));
+        if (!wrong->hasErrors() && wrong->unread == 0) {
+            continue;
+        }
+        const auto start = std::chrono::steady_clock::now();
+        const EncodingRepairs repairs = findRepairs(registry, wrong, valid->layouts.back());
+        const std::chrono::duration<double, std::milli> time = std::chrono::steady_clock::now() - start;
+        const auto rankOf = [&](bool takesSameBytes) {
+            const auto right = std::ranges::find_if(repairs, [&](const EncodingRepair& one) {
+                return (one.kind == ofKind.first && one.span.offset == mistake.offset) ||
+                       (takesSameBytes && *one.repaired->bytes == *valid->bytes);
+            });
+            return right == repairs.end() ? INT32_MAX : right - repairs.begin();
+        };
+        rates["mistakes, by kind and byte"].add(rankOf(false), time.count());
+        rates["mistakes, or a repair to the same bytes"].add(rankOf(true), time.count());
+        rates[fmt::format("mistakes: {}", ofKind.first)].add(rankOf(false), time.count());
+    }
+}
+
+void measureCapture(std::map<std::string, Rate>& rates, const std::string& path, std::mt19937_64& random) {
     const SchemaRegistry& registry = SchemaRegistry::embedded();
     std::ifstream file(path, std::ios::binary);
     CaptureReader reader(registry);
@@ -54,7 +98,9 @@ void measureCapture(std::map<std::string, Rate>& rates, const std::string& path)
             continue;
         }
         measure(rates["captured requests"], *exchange.request, api->name + "Request", version);
+        measureMistakes(rates, exchange, true, random);
         if (exchange.response != nullptr && !exchange.failure) {
+            measureMistakes(rates, exchange, false, random);
             const bool isFallback = std::ranges::any_of(
                 exchange.notes, [](const Diagnostic& note) { return note.id == MessageId::ApiVersionsFallback; });
             measure(rates[exchange.response->size() > 32 ? "captured responses over 32 bytes"
@@ -142,15 +188,17 @@ void measureFalseGuesses(std::uint64_t seed) {
 }  // namespace
 
 int main(int argc, char** argv) {
+    const std::uint64_t seed = std::random_device()();
+    std::mt19937_64 random(seed);
     std::map<std::string, Rate> rates;
     for (const std::string& path : std::vector<std::string>(argv + 1, argv + argc)) {
-        (path.ends_with(".zst") ? measureVectors : measureCapture)(rates, path);
+        path.ends_with(".zst") ? measureVectors(rates, path) : measureCapture(rates, path, random);
     }
     for (const auto& [name, rate] : rates) {
         fmt::print("{}: {}, top-1 {:.1f} %, top-3 {:.1f} %, slowest {:.0f} ms\n", name, rate.count,
                    100.0 * rate.top1 / rate.count, 100.0 * rate.top3 / rate.count, rate.maxMs);
     }
-    const std::uint64_t seed = std::random_device()();
+
     fmt::print("generated with seed {}:\n", seed);
     measureFalseGuesses(seed);
     return 0;

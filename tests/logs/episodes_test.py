@@ -10,8 +10,14 @@ OUTAGE = "BROKER_UNRESPONSIVE"
 RESULTS = {
     "commits-then-timeout.log": ("warning COMMIT_REJECTED 8, warning POLL_TIMEOUT 1", "TOO_LARGE"),
     "loop-then-timeout.log": ("warning REBALANCE_STORM 14, warning POLL_TIMEOUT 1", "in a row"),
-    "controller.log whole-day.log": (f"error CONNECTION_FAILED 60, warning {OUTAGE} 2, note CONNECTION_FAILED 4 {OUTAGE}", "59 min"),
-    "controller.log outage-and-one-line.log": (f"warning {OUTAGE} 2, note CONNECTION_FAILED 1, note CONNECTION_FAILED 30 {OUTAGE}", "58 s"),
+    "controller.log whole-day.log": (
+        f"error CONNECTION_FAILED 60, warning {OUTAGE} 2, note CONNECTION_FAILED 4 {OUTAGE}",
+        "59 min",
+    ),
+    "controller.log outage-and-one-line.log": (
+        f"warning {OUTAGE} 2, note CONNECTION_FAILED 1, note CONNECTION_FAILED 30 {OUTAGE}",
+        "58 s",
+    ),
     "orderly-restart.log": ("note BROKER_SHUTDOWN 1, note REQUEST_FAILING 2 BROKER_SHUTDOWN", "back after 11 s"),
     "first-start.log": ("note CONNECTION_FAILED 11, note CONNECTION_FAILED 9", "started afterwards"),
     "ipv6-then-ipv4.log": ("note CONNECTION_FAILED 4", "worked again"),

@@ -174,13 +174,18 @@ class Timelines(StoredLogs):
         both = ("mixed-server.log", "mixed-app.log")
         self.assertEqual(triggers(self.watch("mig", *both)), ["joined", "migration", "left", "migration", "left"])
         self.assertIn("subscriptionChanged", triggers(self.watch("subn", *both)))
-        self.assertEqual(triggers(self.watch("rdcoop", "mixed-rdcoop.log")),
-                         ["joined", "joined", "pollTimeout", "joined", "left", "left"])
+        self.assertEqual(
+            triggers(self.watch("rdcoop", "mixed-rdcoop.log")), ["joined", "joined", "pollTimeout", "joined", "left", "left"]
+        )
         self.assertEqual(len(only(self.watch("rdrs", "mixed-restart.log"), "coordinatorChanged")), 1)
 
     def test_offsets_out_of_range(self):
-        for client, offsets in [("java", " from offset 3 to 10"), ("kafka-python", " from offset 3 to 10"),
-                                ("librdkafka", " from offset 3"), ("kafkajs", "")]:
+        for client, offsets in [
+            ("java", " from offset 3 to 10"),
+            ("kafka-python", " from offset 3 to 10"),
+            ("librdkafka", " from offset 3"),
+            ("kafkajs", ""),
+        ]:
             finding = self.findings(f"range-{client}.log")[0]
             self.assertEqual(finding["code"], "OFFSET_OUT_OF_RANGE")
             self.assertIn(f"orders-0{offsets}:", finding["message"])

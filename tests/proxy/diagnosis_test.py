@@ -68,7 +68,9 @@ class Findings(unittest.TestCase):
                 found = {one["code"]: one for one in findings(f"problem-{name}")}
                 self.assertEqual(set(found), set(codes.split()))
                 self.assertRegex("{message} {advice}".format(**found[codes.split()[0]]), pattern)
-                self.assertTrue(all(one["evidence"] and (one["severity"] == "note") == (name == "rewound") for one in found.values()))
+                self.assertTrue(
+                    all(one["evidence"] and (one["severity"] == "note") == (name == "rewound") for one in found.values())
+                )
 
     def test_deployments_are_healthy(self):
         names = [path.name.split(".")[0] for path in SCENARIOS.glob("healthy-*")]

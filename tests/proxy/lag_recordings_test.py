@@ -35,7 +35,7 @@ class LagRecordings(unittest.TestCase):
             self.assertNotIn("GROUP_STOPPED", texts[group])
 
     def test_groups_that_fail_together_are_one_finding(self):
-        for name, code, broker in (("min-isr-during", "BELOW_MIN_ISR", 3), ("min-isr-after", "CLUSTER_DISRUPTED", None)):
+        for name, code, broker in (("lag-min-isr-during", "BELOW_MIN_ISR", 3), ("lag-min-isr-after", "CLUSTER_DISRUPTED", None)):
             causes = {(one["code"], one["subject"]["broker"]) for one in findings(name) if one["effectOf"] != code}
             self.assertEqual(causes, {(code, broker), ("GROUP_STOPPED", None)})
 

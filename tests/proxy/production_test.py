@@ -47,7 +47,10 @@ class Production(unittest.TestCase):
         for name in ("wire", "logs"):
             broker, *others = findings(f"production-broker-stall-{name}", "--group", "f05-spring")
             self.assertEqual((broker["subject"]["broker"], "SESSION_TIMEOUT" in broker["effects"]), (1, True))
-            self.assertEqual({one["effectOf"] for one in others if one["code"] not in ("OFFSET_RESET", "NOT_OBSERVED")}, {"BROKER_UNRESPONSIVE"})
+            self.assertEqual(
+                {one["effectOf"] for one in others if one["code"] not in ("OFFSET_RESET", "NOT_OBSERVED")},
+                {"BROKER_UNRESPONSIVE"},
+            )
 
     def test_timeouts_of_several_processes_do_not_get_the_topic_of_one(self):
         found = findings("production-broker-stall-logs")

@@ -1,4 +1,5 @@
 #include "ui/inspector/inspector.h"
+#include "ui/inspector/repair_bar.h"
 
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/field_tree.h"
@@ -55,6 +56,8 @@ void Inspector::setUpViews() {
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_bar);
+    m_repairs = new RepairBar(m_registry, *this);
+    layout->addWidget(m_repairs);
     layout->addWidget(m_stack, 1);
     layout->addWidget(&m_navigator->findBar());
     m_switch->setAccessibleName(tr("Message view"));
@@ -145,6 +148,7 @@ void Inspector::setDocument(std::shared_ptr<OpenDocument> document) {
     } else if (!before.isEmpty()) {
         m_link->clear(this);
     }
+    m_repairs->followDocument();
     updateShownPage();
 }
 

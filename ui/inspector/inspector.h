@@ -22,6 +22,7 @@ class JsonPane;
 class MessageNavigator;
 class OpenDocument;
 class RecordsPane;
+class RepairBar;
 class SchemaRegistry;
 class SegmentedControl;
 class TitleBar;
@@ -91,6 +92,7 @@ private:
     QStackedWidget* m_stack = nullptr;
     SegmentedControl* m_switch = nullptr;
     TitleBar* m_bar = nullptr;
+    RepairBar* m_repairs = nullptr;
     EmptyPage* m_empty = nullptr;
     QAction* m_secrets = nullptr;
     QAction* m_firstError = nullptr;

@@ -166,6 +166,9 @@ void MainWindow::setUpPages() {
     });
     connect(m_workspace, &Workspace::navigated, this, &MainWindow::showLocation);
     connect(m_quickGo, &QuickGo::destinationsWanted, this, &MainWindow::updateDestinations);
+    connect(m_quickGo, &QuickGo::explanationWanted, this, [this](const QString& error) {
+        m_workspace->go({.page = Page::Files, .view = {{QStringLiteral("text"), error}}});
+    });
     new ClipboardActions(*m_pages, *m_actions);
     new PasteFilter(*this);
 }

@@ -1,4 +1,5 @@
 #include "ui/shell/paste_filter.h"
+#include "core/investigation/detail/pasted_text.h"
 #include "core/text_logs/text_logs.h"
 
 #include <QApplication>
@@ -16,7 +17,8 @@ bool isAddressField(const QObject* object) {
 bool clipboardHoldsLog() {
     const QByteArray text = QApplication::clipboard()->text().trimmed().toUtf8();
     const MemoryByteSource source(ByteBuffer(text.begin(), text.end()));
-    return hasKnownErrors(source) || hasGroupStatements(source) || (text.contains('\n') && isTextLog(source));
+    return (text.toInt() == 0 && isKnownErrorText(SchemaRegistry::embedded(), text.toStdString())) ||
+           hasGroupStatements(source) || (text.contains('\n') && isTextLog(source));
 }
 
 }  // namespace

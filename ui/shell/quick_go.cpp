@@ -1,4 +1,5 @@
 #include "ui/shell/quick_go.h"
+#include "core/investigation/detail/pasted_text.h"
 
 #include "ui/style/icons.h"
 
@@ -69,6 +70,11 @@ void QuickGo::offer() {
                           words.contains(one->name, Qt::CaseInsensitive)};
     });
     m_offered.resize(std::min(m_offered.size(), kMostOffered));
+    if (m_offered.empty() && isKnownErrorText(SchemaRegistry::embedded(), typed.toStdString())) {
+        m_explanation = {tr("Explain this error"), tr("known error"), QStringLiteral("search"),
+                         [this, typed] { Q_EMIT explanationWanted(typed); }};
+        m_offered.push_back(&m_explanation);
+    }
     QList<QStandardItem*> items;
     for (const Destination* one : m_offered) {
         items.append(

@@ -31,6 +31,7 @@ public:
 
 Q_SIGNALS:
     void destinationsWanted();  // somebody begins to type
+    void explanationWanted(const QString& error);
 
 private:
     void offer();
@@ -39,6 +40,7 @@ private:
     std::vector<Destination> m_destinations;
     std::vector<const Destination*> m_offered;
     bool m_isTyping = false;
+    Destination m_explanation;
     QStandardItemModel* m_entries;
     QCompleter* m_completer;
 };

@@ -148,6 +148,10 @@ bool printCaptured(const CapturedMessages& messages) {
             messages.context().line("  ! " + diagnosticLine(remark));
         }
     }
+    if (const Exchange& exchange = messages.captured().exchange;
+        !within.isWithinGood || holdsFault(exchange) || exchange.failure) {
+        printHints(messages.context(), exchange);
+    }
     return within.isWithinGood;
 }
 
@@ -157,6 +161,10 @@ bool printCaptured(const CapturedMessages& messages, GroupFacts& groups, RecordS
     const bool isResponseGood = printMessage(messages, groups, sets, messages.response(), messages.request());
     printOutcome(messages.context(), messages.captured().exchange, "  ",
                  {messages.request().get(), messages.response().get()});
+    if (const Exchange& exchange = messages.captured().exchange;
+        sets.hasError() || holdsFault(exchange) || exchange.failure) {
+        printHints(messages.context(), exchange);
+    }
     return isRequestGood && isResponseGood && !sets.hasError();
 }
 

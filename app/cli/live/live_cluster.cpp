@@ -1,4 +1,5 @@
 #include "app/cli/live/live_cluster.h"
+#include "core/text/detail/hint_text.h"
 
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/qt_application.h"
@@ -287,6 +288,9 @@ void LiveCluster::tellAnswers(const CommandContext& context,
 void LiveCluster::tellAnswer(const CommandContext& context, const Exchange& exchange) const {
     for (const Diagnostic& note : exchange.notes) {
         context.remark("bscope: " + problemLine(note));
+    }
+    for (const EncodingRepair& repair : exchangeRepairs(context.registry(), exchange)) {
+        context.remark("hint: " + repair.message);
     }
     const auto answer = responseTree(context.registry(), exchange, context.choice(), context.limits);
     if (answer == nullptr) {

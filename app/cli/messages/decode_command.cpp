@@ -1,4 +1,5 @@
 #include "app/cli/messages/decode_command.h"
+#include "core/base/hex.h"
 
 #include "app/cli/messages/decode_input.h"
 #include "app/cli/messages/identification_output.h"
@@ -26,7 +27,7 @@ binary. The notation is reported unless it is plain hex.
 NAME is MetadataRequest, Metadata (a request), an API key number, or any other definition, including Brokerscope's own
 such as RecordBatch, OffsetIndex or ConnectAssignment. With --frame and without --version, NAME can be omitted: a
 request header contains the API key and version. Bytes that start with their version (OffsetCommitValue,
-ConsumerProtocolAssignment) need no --version. If a decode fails, a hint says what would fit.
+ConsumerProtocolAssignment) need no --version. If a decode fails, hints name the mistake or what would fit.
 
 Formats: text; annotated (every byte with its meaning); json (the result object of batch); kafka-json (only its "json").
 The exit status is 1 if the bytes are malformed or not identified, or a response contains an error code.
@@ -47,6 +48,7 @@ struct DecodeOptions {
     bool frame = false;
     std::string file;
     bool hex = false;
+    bool repair = false;
 
     // NAME and BYTES as they stand.
     std::vector<std::string> words() const {
@@ -156,6 +158,15 @@ std::optional<int> printFrames(const CommandContext& context, const DecodeOrder&
     return status;
 }
 
+int printRepaired(const CommandContext& context, const ValueTree& tree, const EncodingRepairs& repairs) {
+    if (repairs.empty() && tree.hasErrors()) {
+        return context.fail(kDataError, "no single repair makes this message decode");
+    }
+    context.remark(repairs.empty() ? "nothing was repaired" : "hint: " + repairs.front().message);
+    context.line(toHex(repairs.empty() ? *tree.bytes : *repairs.front().repaired->bytes));
+    return kDone;
+}
+
 int runNamedDecode(const CommandContext& context, const DecodeOptions& options, const std::string& format) {
     DecodeOrder order{{}, options.version, options.frame};
     const std::vector<std::string> words = options.words();
@@ -181,12 +192,20 @@ int runNamedDecode(const CommandContext& context, const DecodeOptions& options, 
     if (!attempt.tree) {
         return context.fail(attempt.tree.error());
     }
+    const EncodingRepairs repairs =
+        attempt.reading->truncated
+            ? EncodingRepairs()
+            : candidateRepairs(context,
+                               {.name = order.name, .version = order.version.value_or(0), .tree = *attempt.tree});
+    if (options.repair) {
+        return printRepaired(context, **attempt.tree, repairs);
+    }
     if (const auto status =
             options.frame && !attempt.fits() ? printFrames(context, order, *attempt.bytes, format) : std::nullopt) {
         return *status;
     }
-    const int status = printDecoded(context, *attempt.tree, format);
-    if (!attempt.fits() && !attempt.reading->truncated) {
+    const int status = printDecoded(context, *attempt.tree, format, repairs);
+    if ((!attempt.fits() || !repairs.empty()) && !attempt.reading->truncated) {
         const NamedDecode asked{order.name, order.version.value_or(0),
                                 options.frame ? Framing::Frame
                                 : isVersioned ? Framing::Versioned
@@ -224,6 +243,11 @@ int runDecode(const CommandContext& context, const DecodeOptions& options) {
         (found.candidates.empty() || found.candidates[0].isGuess || found.candidates[0].payload != nullptr)) {
         found = {found.readings, {*payloadCandidate(context.limits, payloads, found.reading().bytes)}, 1, {}, {}};
     }
+    if (options.repair) {
+        return found.candidates.empty()
+                   ? context.fail(kDataError, "no Kafka message fits these bytes; specify NAME and --version")
+                   : printRepaired(context, *found.candidates[0].tree, candidateRepairs(context, found.candidates[0]));
+    }
     return printIdentification(context, found, *format);
 }
 
@@ -240,6 +264,7 @@ void addDecodeCommand(CLI::App& app, CommandContext& context, CommandAction& act
     command->add_flag("--frame", options->frame, "The bytes start with the size prefix and header");
     command->add_option("--file", options->file, "Read the bytes from a file, or - for standard input")->type_name("F");
     command->add_flag("--hex", options->hex, "Read the file as text, never as binary");
+    command->add_flag("--repair", options->repair, "Print the hex of the message after the best repair");
     context.payloads->addOptions(*command);
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runDecode(context, *options); }; });

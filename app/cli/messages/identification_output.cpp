@@ -1,4 +1,5 @@
 #include "app/cli/messages/identification_output.h"
+#include "core/text/detail/hint_text.h"
 
 #include "app/cli/output/tree_output.h"
 #include "core/base/hex.h"
@@ -28,6 +29,10 @@ void appendCandidate(std::string& out, const CommandContext& context, const Iden
     object.add("guess", candidate.isGuess);
     object.add("ok", candidate.isComplete());
     object.add("unread", candidate.tree->unread);
+    if (const EncodingRepairs repairs = candidateRepairs(context, candidate); !repairs.empty()) {
+        object.addKey("diagnostics");
+        appendHintedDiagnostics(out, {&repairs.front().diagnostic, 1}, repairs);
+    }
     if (candidate.payload != nullptr) {
         object.addKey("payload");
         appendPayloadJson(out, *candidate.payload);
@@ -68,8 +73,8 @@ std::string identificationJson(const CommandContext& context, const Identificati
 
 }  // namespace
 
-int printDecoded(const CommandContext& context, const std::shared_ptr<const ValueTree>& tree,
-                 const std::string& format) {
+int printDecoded(const CommandContext& context, const std::shared_ptr<const ValueTree>& tree, const std::string& format,
+                 const EncodingRepairs& repairs) {
     const NodeRef root = NodeRef::root(tree);
     const auto assumed = format == "kafka-json"
                              ? std::nullopt
@@ -77,7 +82,7 @@ int printDecoded(const CommandContext& context, const std::shared_ptr<const Valu
     if (assumed) {
         context.remark(kAssumedConsumerNote);
     }
-    return printTree(context, root, format, assumed.value_or(NestedContext())) ? statusOf(root) : kDataError;
+    return printTree(context, root, format, assumed.value_or(NestedContext()), repairs) ? statusOf(root) : kDataError;
 }
 
 int printIdentification(const CommandContext& context, const Identification& found, const std::string& format) {
@@ -95,7 +100,11 @@ int printIdentification(const CommandContext& context, const Identification& fou
     };
     say("Notation: " + found.reading().description());
     for (const std::string& note : found.notes) {
-        say("Note: " + note);
+        const bool isHint = !found.candidates.empty() && note == found.candidates[0].note &&
+                            !candidateRepairs(context, found.candidates[0]).empty();
+        if (!isHint) {
+            say("Note: " + note);
+        }
     }
     if (leading == 0) {
         say(found.notKafka ? "Not Kafka: " + *found.notKafka
@@ -108,11 +117,21 @@ int printIdentification(const CommandContext& context, const Identification& fou
     for (std::size_t i = 0; i < leading; ++i) {
         say("Identified: " + found.describe(found.candidates[i]));
         status = std::max(status, printDecoded(context, found.candidates[i].tree, format));
+        for (const EncodingRepair& repair : candidateRepairs(context, found.candidates[i])) {
+            say("hint: " + repair.message);
+            status = kDataError;
+        }
     }
     for (std::size_t i = leading; i < found.candidates.size(); ++i) {
         say("Also possible: " + found.describe(found.candidates[i]));
     }
     return status;
+}
+
+EncodingRepairs candidateRepairs(const CommandContext& context, const Candidate& candidate) {
+    return findRepairs(
+        context.registry(), candidate.tree,
+        context.registry().layout(candidate.name, candidate.version, context.choice()).value_or(nullptr));
 }
 
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
+#include "core/identify/detail/encoding_repair.h"
 #include "core/identify/identification.h"
 
 #include <string>
@@ -12,7 +13,9 @@ namespace brokerscope {
 int printIdentification(const CommandContext& context, const Identification& found, const std::string& format);
 
 // Prints one decoded message and returns the exit status. Says so if it assumes a protocol type.
-int printDecoded(const CommandContext& context, const std::shared_ptr<const ValueTree>& tree,
-                 const std::string& format);
+int printDecoded(const CommandContext& context, const std::shared_ptr<const ValueTree>& tree, const std::string& format,
+                 const EncodingRepairs& repairs = {});
+
+EncodingRepairs candidateRepairs(const CommandContext& context, const Candidate& candidate);
 
 }  // namespace brokerscope

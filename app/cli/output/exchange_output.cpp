@@ -1,4 +1,5 @@
 #include "app/cli/output/exchange_output.h"
+#include "core/text/detail/hint_text.h"
 
 #include "app/cli/output/record_set_output.h"
 #include "app/cli/output/tree_output.h"
@@ -59,7 +60,7 @@ void addAttempt(JsonObject& object, std::string& out, const Exchange* failed) {
         said.push_back(*remark);
     }
     object.addKey("diagnostics");
-    appendDiagnosticsJson(out, said);
+    appendExchangeDiagnostics(out, said, SchemaRegistry::embedded(), failed);
 }
 
 // "error", and what came of the exchanges that failed with it.
@@ -254,6 +255,9 @@ bool printExchange(const CommandContext& context, const SendResult& sent, const 
     }
     printOutcome(context, exchange, {},
                  {printsRequest ? sent.request.get() : nullptr, printsResponse ? sent.response.get() : nullptr});
+    if (!isGood || statusOf(sent) != kDone) {
+        printHints(context, exchange);
+    }
     printWriteOutcome(context, writeOutcomeOf(context.registry(), sent));
     if (shown.timing) {
         const ExchangeTiming timing = timingOf(exchange.times);
@@ -274,6 +278,12 @@ int statusOf(const SendResult& sent) {
     }
     const bool isReadWhole = sent.response == nullptr || !holdsFault(*sent.response);
     return !isReadWhole || holdsFault(*sent.exchange) || isRefused(sent.remarks) ? kDataError : kDone;
+}
+
+void printHints(const CommandContext& context, const Exchange& exchange) {
+    for (const EncodingRepair& repair : exchangeRepairs(context.registry(), exchange)) {
+        context.line("hint: " + repair.message);
+    }
 }
 
 }  // namespace brokerscope

@@ -63,4 +63,7 @@ bool printExchange(const CommandContext& context, const SendResult& sent, const 
 // is a fault (holdsFault); else 0.
 int statusOf(const SendResult& sent);
 
+// A line for each repair of its messages. It searches, so call it only for an exchange with a fault.
+void printHints(const CommandContext& context, const Exchange& exchange);
+
 }  // namespace brokerscope

@@ -53,7 +53,7 @@ void tellRemarks(const CommandContext& context, const NodeRef& root, const Neste
 }  // namespace
 
 bool printTree(const CommandContext& context, const NodeRef& root, const std::string& format,
-               const NestedContext& known) {
+               const NestedContext& known, const EncodingRepairs& repairs) {
     const auto line = [&context](std::string_view text) { context.line(text); };
     const NestedOpener opener(context.registry(), context.choice(), context.limits);
     const NestedView nested{&opener, known};
@@ -66,8 +66,8 @@ bool printTree(const CommandContext& context, const NodeRef& root, const std::st
     if (format == "annotated") {
         printAnnotated(context, root, nested, records);
     } else if (format == "json") {
-        std::string json =
-            decodeAnswer(root, {false, !context.global.unmask, nested, context.recordSecrets(), records.remarks});
+        std::string json = decodeAnswer(
+            root, {false, !context.global.unmask, nested, context.recordSecrets(), records.remarks, &repairs});
         records.isGood = addDecodedRecords(context, json, {root}, nullptr) && records.isGood;
         context.line(json);
     } else {

@@ -2,6 +2,7 @@
 
 #include "app/cli/output/record_set_output.h"
 #include "app/cli/support/command_context.h"
+#include "core/identify/detail/encoding_repair.h"
 #include "core/text/nested_view.h"
 #include "core/value/node_ref.h"
 
@@ -15,7 +16,7 @@ namespace brokerscope {
 // malformed, whatever the format: a wrong checksum, what could not be read. `known` has the facts that select the
 // structures within bytes fields, such as the protocol type.
 bool printTree(const CommandContext& context, const NodeRef& root, const std::string& format,
-               const NestedContext& known = {});
+               const NestedContext& known = {}, const EncodingRepairs& repairs = {});
 
 // The bytes of a tree with what they say, and the remarks on it and on its records.
 void printAnnotated(const CommandContext& context, const NodeRef& root, const NestedView& nested,

@@ -1,7 +1,7 @@
 #include "app/cli/proxy/explain_command.h"
+#include "core/investigation/detail/pasted_text.h"
 
 #include "app/cli/support/input_files.h"
-#include "core/base/ascii.h"
 #include "core/base/control_characters.h"
 #include "core/findings/detail/known_errors.h"
 #include "core/investigation/detail/investigation.h"
@@ -26,28 +26,7 @@ Examples:
   bscope explain 'Connection to node -1 (kafka/10.0.0.5:9092) could not be established'
   kubectl logs app-0 --tail 50 | bscope explain)";
 
-constexpr std::uint64_t kMaxErrorNameBytes = 200;
-
-// "rebalanceinprogress" for REBALANCE_IN_PROGRESS, errors.RebalanceInProgressException or ErrRebalanceInProgress.
-std::string comparableErrorName(std::string_view text) {
-    std::string name = asciiLowered(text.substr(text.rfind('.') + 1));
-    std::erase_if(name, [](char c) { return c == '_' || c == ' ' || c == '\r' || c == '\n'; });
-    for (const std::string_view affix : {"exception", "errorcode", "error", "err"}) {
-        name.erase(name.size() - (name.ends_with(affix) ? affix.size() : 0));
-        name.erase(0, name.starts_with(affix) ? affix.size() : 0);
-    }
-    return name;
-}
-
-// Null: the text is more than the code or name of an error.
-const ErrorCodeInfo* errorNamedBy(const SchemaRegistry& registry, std::string_view text) {
-    const std::string name = comparableErrorName(text);
-    const bool isQualified = text.find('.') != std::string_view::npos;
-    const auto named = std::ranges::find_if(registry.errorCodes(), [&](const ErrorCodeInfo& error) {
-        return (!isQualified && name == std::to_string(error.code)) || name == comparableErrorName(error.name);
-    });
-    return named != registry.errorCodes().end() ? &*named : nullptr;
-}
+constexpr std::uint64_t kMaxShortErrorBytes = 8192;
 
 // A timeline's finding has the name in its message.
 const ErrorCodeInfo* errorBehind(const SchemaRegistry& registry, const Finding& finding) {
@@ -91,13 +70,12 @@ std::shared_ptr<const ByteSource> sourceOfText(const std::string& text) {
 }
 
 int explainText(const CommandContext& context, const std::shared_ptr<const ByteSource>& text, bool isJson) {
-    const ByteBuffer start = text->bytes(0, kMaxErrorNameBytes).value_or(ByteBuffer());
-    const ErrorCodeInfo* named =
-        start.size() < kMaxErrorNameBytes ? errorNamedBy(context.registry(), asText(start)) : nullptr;
-    if (named != nullptr && named->code == 0) {
+    const std::string start(asText(text->bytes(0, kMaxShortErrorBytes).value_or(ByteBuffer())));
+    const std::string line = start.size() < kMaxShortErrorBytes ? asErrorLine(context.registry(), start) : start;
+    if (line == "NONE") {
         return context.fail(kDataError, "NONE (0) is no error: the request succeeded");
     }
-    const NamedInput input("text", named != nullptr ? sourceOfText(named->name) : text);
+    const NamedInput input("text", line != start ? sourceOfText(line) : text);
     Investigation investigation(context.registry(), {.files = {.logs = {input.path()}}},
                                 {.options = investigationOptions(context, {}, {.isAboutKafka = true})});
     investigation.run({});

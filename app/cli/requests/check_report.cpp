@@ -1,4 +1,5 @@
 #include "app/cli/requests/check_report.h"
+#include "core/text/detail/hint_text.h"
 
 #include "app/cli/output/exchange_output.h"
 #include "app/cli/support/counted.h"
@@ -49,6 +50,11 @@ std::string whatHappened(const CommandContext& context, const CheckOutcome& outc
     if (isBad(outcome) && !outcome.expectations.empty()) {
         text += "; expected: " + expectationText(outcome);
     }
+    if (isBad(outcome) && outcome.exchange != nullptr) {
+        for (const EncodingRepair& repair : exchangeRepairs(context.registry(), *outcome.exchange)) {
+            text += "\nhint: " + repair.message;
+        }
+    }
     return text;
 }
 
@@ -90,7 +96,7 @@ std::string outcomeJson(const CommandContext& context, const CheckOutcome& outco
         object.addJson("errors", errorFindingsJson(context.registry(), outcome.errors));
         object.add("unread", outcome.unread);
         object.addKey("diagnostics");
-        appendDiagnosticsJson(out, outcome.diagnostics);
+        appendExchangeDiagnostics(out, outcome.diagnostics, context.registry(), outcome.exchange.get());
         object.add("note", outcome.note);
         object.add("expectation", expectationText(outcome));
     }

@@ -76,6 +76,14 @@ std::optional<NotationReading> sizeInErrorText(std::string_view text) {
             digits = digits.substr(0, digits.find_first_not_of("-0123456789"));
         }
     }
+    // Any other client's wording counts if its number spells another protocol.
+    if (isBare && (lower.find("size") != std::string::npos || lower.find("length") != std::string::npos)) {
+        for (const std::string_view word : notation::split(lower, " \t\n:=,.()[]")) {
+            if (notation::parseNumber<std::int32_t>(word, 10) && sizeInErrorText(word)) {
+                digits = word;
+            }
+        }
+    }
     const auto size = notation::parseNumber<std::int32_t>(digits, 10);
     ByteWriter out(4);
     out.putFixed(static_cast<std::uint32_t>(size.value_or(0)), 4);

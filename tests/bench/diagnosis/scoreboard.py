@@ -99,7 +99,11 @@ def score(folder, runs, sources):
             score_departures(run, source, events, causes[source], client_ids)
         found = objects(bscope("findings", recording, "--format", "json"))
         # A seek may be deliberate, so a note names it.
-        warnings = [one for one in found if one["severity"] != "note" or (run["group"].startswith("rewound") and one["code"] in run["codes"])]
+        warnings = [
+            one
+            for one in found
+            if one["severity"] != "note" or (run["group"].startswith("rewound") and one["code"] in run["codes"])
+        ]
         false = [one["message"] for one in warnings if one["code"] not in run["codes"]]
         missed = set(run["codes"][:1]) - {one["code"] for one in warnings}
         totals.update(planted=len(run["codes"][:1]), missed=len(missed), false=len(false))

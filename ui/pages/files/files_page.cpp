@@ -1,9 +1,9 @@
 #include "ui/pages/files/files_page.h"
+#include "core/investigation/detail/pasted_text.h"
 
 #include "core/capture/tcpdump_text.h"
 #include "core/identify/decode_hints.h"
 #include "core/input/unpacked_archive.h"
-#include "core/text_logs/text_logs.h"
 #include "core/topic_files/file_listing.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/value_format.h"
@@ -327,32 +327,18 @@ void FilesPage::showTroubles() {
 
 void FilesPage::openText(const QString& hex) {
     m_hasPasted = true;
-    if (const std::string text = hex.toStdString(); countTcpdumpPackets(text) > 1) {
-        const NamedInput& capture =
-            m_pastedFiles.emplace_back(tr("Pasted capture").toStdString(),
-                                       std::make_shared<MemoryByteSource>(ByteBuffer(text.begin(), text.end())));
-        Q_EMIT filePasted(QString::fromStdString(capture.path()));
-        return;
-    }
-    const QByteArray bytes = hex.toUtf8();
-    const auto text = std::make_shared<MemoryByteSource>(ByteBuffer(bytes.begin(), bytes.end()));
-    const auto openLog = [this, text] {
-        Q_EMIT filePasted(
-            QString::fromStdString(m_pastedFiles.emplace_back(tr("Pasted log").toStdString(), text).path()));
+    const auto classify = [context = m_context.frozen(), hex](const CancelToken& /*cancel*/) {
+        return classifyPastedText({context.registry(), {}, context.limits()}, hex.toStdString(), context.payloads());
     };
-    if (hasGroupStatements(*text)) {
-        openLog();
-        return;
-    }
-    m_pasting.start(
-        this, [context = m_context.frozen(), hex](const CancelToken& /*cancel*/) { return readPasted(context, hex); },
-        [this, text, openLog, isLong = hex.count(u'\n') > 1](const Result<Identification>& pasted) {
-            // An error may quote the bytes of a message, and those say more.
-            const bool hasMessage = pasted && !pasted->candidates.empty() && pasted->candidates.front().isComplete();
-            const bool isLog =
-                pasted ? !hasMessage && hasKnownErrors(*text) : hasKnownErrors(*text) || (isLong && isTextLog(*text));
-            isLog ? openLog() : showPasted(pasted);
-        });
+    m_pasting.start(this, classify, [this](const PastedText& pasted) {
+        if (pasted.kind == PastedText::Kind::Bytes) {
+            showPasted(pasted.bytes.and_then(withUnknownBytes));
+            return;
+        }
+        const QString name = pasted.kind == PastedText::Kind::Log ? tr("Pasted log") : tr("Pasted capture");
+        const auto text = std::make_shared<MemoryByteSource>(ByteBuffer(pasted.text.begin(), pasted.text.end()));
+        Q_EMIT filePasted(QString::fromStdString(m_pastedFiles.emplace_back(name.toStdString(), text).path()));
+    });
 }
 
 void FilesPage::showPasted(const Result<Identification>& pasted) {

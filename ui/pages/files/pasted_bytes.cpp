@@ -17,14 +17,7 @@ struct Pasted {
 
 }  // namespace
 
-Result<Identification> readPasted(const ReadingContext& context, const QString& text) {
-    const auto size = sizeInErrorText(text.toStdString());
-    auto readings = size ? NotationReadings{*size} : readNotation(text.toStdString(), context.limits());
-    if (!readings) {
-        return tl::unexpected<Error>(readings.error());
-    }
-    Identification found =
-        identify({context.registry(), {}, context.limits()}, std::move(*readings), context.payloads());
+Result<Identification> withUnknownBytes(Identification found) {
     if (!found.candidates.empty()) {
         return found;
     }

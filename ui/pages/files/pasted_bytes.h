@@ -8,12 +8,12 @@
 
 namespace brokerscope {
 
-// Identifies the bytes that a text stands for; the result has at least one candidate. Any thread.
-// Errors: those of readNotation(); Other where the text is empty, another protocol's, or nothing fits.
-Result<Identification> readPasted(const ReadingContext& context, const QString& text);
+// Gives bytes that nothing fits a candidate, so that they can be shown. Errors: Other where there are none.
+Result<Identification> withUnknownBytes(Identification found);
 
-// The same for a file of up to 1 MiB, which is such a text or the bytes themselves. Nothing: it is neither, or all that
-// fits its binary content is a guess with errors. Errors: those of readNotationOrBinary(); Other for another protocol.
+// Identifies a file of up to 1 MiB, which is a text in any notation or the bytes themselves. Nothing: it is neither, or
+// all that fits its binary content is a guess with errors. Errors: those of readNotationOrBinary(); Other for another
+// protocol.
 std::optional<Result<Identification>> readMessageFile(const ReadingContext& context, const std::string& path);
 
 }  // namespace brokerscope

@@ -1,4 +1,5 @@
 #include "ui/inspector/inspector.h"
+#include <QPushButton>
 
 #include "core/base/hex.h"
 #include "core/codec/decoder.h"
@@ -65,6 +66,30 @@ TEST_F(InspectorTest, selectingAByteSelectsItsDeepestField) {
     for (QModelIndex above = current.parent(); above.isValid(); above = above.parent()) {
         EXPECT_TRUE(inspector.fieldTree().isExpanded(above));
     }
+}
+
+TEST_F(InspectorTest, aMistakeIsMarkedAndCanBeShownRepaired) {
+    // The count of apiKeys lacks its plus one.
+    const auto wrong = testing::decodeResponse(18, 4, "0000001300000007000001001200000004000000000000");
+    inspector.setDocument(testing::documentOf(wrong));
+    const auto press = [this](const QString& text) {
+        return QTest::qWaitFor(
+            [&] {
+                const auto buttons = inspector.findChildren<QPushButton*>();
+                const auto found =
+                    std::ranges::find_if(buttons, [&](auto* one) { return one->isVisible() && one->text() == text; });
+                if (found != buttons.end()) {
+                    (*found)->click();
+                }
+                return found != buttons.end();
+            },
+            60'000);
+    };
+    ASSERT_TRUE(press(QStringLiteral("Show repaired")));
+    EXPECT_EQ(toHex(*inspector.tree()->bytes), "0000001300000007000002001200000004000000000000");
+    ASSERT_TRUE(press(QStringLiteral("Show original")));
+    EXPECT_EQ(inspector.tree(), wrong);
+    EXPECT_EQ(hex().framed(), (ByteSpan{BufferId::Main, 10, 1}));
 }
 
 TEST_F(InspectorTest, selectingARowFramesItsBytes) {

@@ -128,8 +128,8 @@ TEST_F(WindowFrame, PastedLogsAddUpAndTakeAZone) {
         waitUntilOpened(m_window);
         return QTest::qWaitFor(
             [&] {
-                return !m_window.groupsLink().file()->isReading() &&
-                       m_window.groupsLink().file()->snapshot().files.logs.size() == count;
+                const InvestigationFeed* feed = m_window.groupsLink().file();
+                return feed != nullptr && !feed->isReading() && feed->snapshot().files.logs.size() == count;
             },
             kFrameWaitMs);
     };

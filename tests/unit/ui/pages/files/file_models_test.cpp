@@ -1,4 +1,5 @@
 #include "core/base/hex.h"
+#include "core/investigation/detail/pasted_text.h"
 #include "tests/unit/core/records/case_bytes.h"
 #include "tests/unit/ui/models/reading.h"
 #include "ui/pages/files/batch_list_model.h"
@@ -263,6 +264,21 @@ TEST(EntryTableModel, HasAColumnAValueAndOneForRemarks) {
     EXPECT_TRUE(model.index(1, 0).data(EntryTableModel::ProblemRole).toBool());
     model.clear();
     EXPECT_EQ(model.columnCount(), 0);
+}
+
+Result<Identification> readPasted(const ReadingContext& context, const QString& text) {
+    return classifyPastedText({context.registry(), {}, context.limits()}, text.toStdString())
+        .bytes.and_then(withUnknownBytes);
+}
+
+TEST(PastedBytes, AnErrorIsNotReadAsBase64) {
+    for (const char* text : {"TimeoutException: Topic orders not present in metadata after 60000 ms.",
+                             "NOT_COORDINATOR", "RebalanceInProgressException", "Local: Queue full"}) {
+        EXPECT_EQ(classifyPastedText({SchemaRegistry::embedded()}, text).kind, PastedText::Kind::Log) << text;
+    }
+    EXPECT_EQ(classifyPastedText({SchemaRegistry::embedded()}, "AAAADAASAAAAAAAHAAJhYg==").kind,
+              PastedText::Kind::Bytes);
+    EXPECT_FALSE(classifyPastedText({SchemaRegistry::embedded()}, "TimeoutException").bytes);
 }
 
 TEST(PastedBytes, AreBatchesOrARequest) {

@@ -1,4 +1,4 @@
-#include "core/findings/detail/common_failures.h"
+#include "core/findings/detail/simultaneous_failures.h"
 
 #include "core/base/utc_time.h"
 #include "core/findings/detail/broker_outages.h"
@@ -18,8 +18,8 @@ constexpr std::int64_t kMaxOnsetSpreadMs = 6'000;    // a default commit or hear
 constexpr std::int64_t kMaxSymptomPauseMs = 75'000;  // a session, and a failover
 
 // Nothing: they are too few to rule out a coincidence, or may be one process that died.
-std::optional<BrokerOutage> commonFailure(std::span<const Episode> failures,
-                                          const std::map<std::string, SharedTimeline>& timelines) {
+std::optional<BrokerOutage> simultaneousFailure(std::span<const Episode> failures,
+                                                const std::map<std::string, SharedTimeline>& timelines) {
     const EpisodePart& first = *failures.front().parts.front();
     OutageReach reach{.mayAffectAll = true};
     std::set<std::string> applications;
@@ -58,8 +58,8 @@ std::optional<BrokerOutage> commonFailure(std::span<const Episode> failures,
 
 }  // namespace
 
-std::vector<EpisodePart> commonFailures(std::vector<EpisodePart>& parts,
-                                        const std::map<std::string, SharedTimeline>& timelines) {
+std::vector<EpisodePart> simultaneousFailures(std::vector<EpisodePart>& parts,
+                                              const std::map<std::string, SharedTimeline>& timelines) {
     std::map<std::string_view, std::vector<Episode>> bySymptom;
     for (Episode& episode : joinEpisodes(parts)) {
         const EpisodePart& part = *episode.parts.front();
@@ -78,7 +78,7 @@ std::vector<EpisodePart> commonFailures(std::vector<EpisodePart>& parts,
         std::ranges::stable_sort(episodes, {}, startOf);
         for (auto first = episodes.begin(); first != episodes.end();) {
             const auto end = std::ranges::upper_bound(episodes, startOf(*first) + kMaxOnsetSpreadMs, {}, startOf);
-            const auto failure = commonFailure({first, end}, timelines);
+            const auto failure = simultaneousFailure({first, end}, timelines);
             if (failure) {
                 found.emplace(failure->fromMs, *failure);
             }

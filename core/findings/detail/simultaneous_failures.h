@@ -7,7 +7,7 @@ namespace brokerscope {
 
 // A CLUSTER_DISRUPTED part for each period in which unrelated groups or clients began to fail alike at the same time,
 // without a known cause.
-std::vector<EpisodePart> commonFailures(std::vector<EpisodePart>& parts,
-                                        const std::map<std::string, SharedTimeline>& timelines);
+std::vector<EpisodePart> simultaneousFailures(std::vector<EpisodePart>& parts,
+                                              const std::map<std::string, SharedTimeline>& timelines);
 
 }  // namespace brokerscope

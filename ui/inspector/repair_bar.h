@@ -1,0 +1,36 @@
+#pragma once
+
+#include "core/identify/detail/encoding_repair.h"
+#include "ui/models/base/pool_work.h"
+#include "ui/widgets/message_bar.h"
+
+namespace brokerscope {
+
+class Inspector;
+class OpenDocument;
+
+// Names the encoding mistake of an inspector's message, selects its bytes, and switches to the repaired message and
+// back. The search runs on the pool. Borrows the registry. GUI thread.
+class RepairBar : public MessageBar {
+    Q_OBJECT
+
+public:
+    RepairBar(const SchemaRegistry& registry, Inspector& inspector);
+
+    // After the inspector got another document.
+    void followDocument();
+
+private:
+    void showHint();
+    void showRepaired();
+
+    const SchemaRegistry& m_registry;
+    Inspector& m_inspector;
+    std::shared_ptr<OpenDocument> m_original;
+    std::shared_ptr<OpenDocument> m_repaired;
+    EncodingRepairs m_repairs;
+    std::size_t m_current = 0;
+    LatestWork m_search;
+};
+
+}  // namespace brokerscope
