@@ -13,6 +13,10 @@ namespace {
 
 // Fetch and share session not found, invalid epoch, topic ID error and session limit.
 constexpr std::array<std::int16_t, 6> kSessionErrors{70, 71, 106, 122, 123, 133};
+// Kafka sets these to -1 beside an error, although their definitions have another default.
+constexpr auto kUnknownOnError =
+    std::to_array<std::string_view>({"baseOffset", "highWatermark", "committedOffset", "lowWatermark", "nodeId", "port",
+                                     "producerId", "producerEpoch"});
 
 bool hasErrorCode(const StructLayout& layout) {
     return std::ranges::any_of(layout.fields, [](const FieldLayout& field) {
@@ -89,6 +93,9 @@ public:
             if (isErrorCode(field) && !skipsOwnCode) {
                 response.fields[field.spec->index] = std::int64_t{m_code};
                 hasCode = true;
+            } else if (m_code != 0 && std::ranges::count(kUnknownOnError, field.spec->jsonName) > 0 &&
+                       std::holds_alternative<std::monostate>(response.fields[field.spec->index])) {
+                response.fields[field.spec->index] = std::int64_t{-1};
             } else if (field.type == FieldType::Records) {
                 response.fields[field.spec->index] = ByteBuffer();  // librdkafka rejects null
             } else if (field.spec->jsonName == "currentLeader" && field.structure != nullptr && !field.spec->tag) {

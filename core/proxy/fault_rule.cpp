@@ -1,4 +1,6 @@
 #include "core/proxy/fault_rule.h"
+#include "core/proxy/detail/path_edit.h"
+#include "core/value/json_reader_document.h"
 
 #include "core/capture/exchange_fields.h"
 #include "core/schema/release_history.h"
@@ -24,8 +26,8 @@ constexpr std::array kFaultPresets{
                 "api:Produce or api:Fetch or api:ShareFetch => set response.throttleTimeMs=500"},
     FaultPreset{"old-broker", "Old broker (Kafka 2.3)", "=> cap kafka=2.3"}};
 
-constexpr std::array<std::string_view, 8> kActionNames{"delay", "drop", "close", "error",
-                                                       "set",   "cap",  "pause", "bandwidth"};
+constexpr std::array<std::string_view, 10> kActionNames{"delay", "drop",  "close",     "error",  "set",
+                                                        "cap",   "pause", "bandwidth", "remove", "pieces"};
 constexpr std::array<std::string_view, 5> kResponseColumns{"error", "latency", "throttle", "responseBytes", "answered"};
 constexpr std::array<std::pair<std::string_view, std::string_view>, 3> kUnusableColumns{
     {{"frame", "only captures have packet numbers"},
@@ -73,6 +75,22 @@ std::size_t findUnquoted(std::string_view text, std::initializer_list<std::strin
     return text.size();
 }
 
+// A JSON array or object after "=" may have blanks.
+std::size_t ruleWordLength(std::string_view text) {
+    const std::size_t blank = findUnquoted(text, {" ", "\t"});
+    std::size_t at = findUnquoted(text, {"="}) + 1;
+    int depth = 0;
+    while (at < text.size() &&
+           (depth > 0 || (at < blank && text[at - 1] == '=' && (text[at] == '[' || text[at] == '{')))) {
+        depth += text[at] == '[' || text[at] == '{' ? 1 : -1;
+        if (depth == 0) {
+            return std::max(blank, at + 1);
+        }
+        at += 1 + findUnquoted(text.substr(at + 1), {"[", "{", "]", "}"});
+    }
+    return blank;
+}
+
 class RuleParser {
 public:
     RuleParser(std::string_view line, std::size_t number, const FilterVocabulary& vocabulary)
@@ -89,7 +107,7 @@ public:
             return invalid(m_line.substr(std::min(at, arrow)), filter.error().text());
         }
         m_rest = m_line.substr(arrow + 2);
-        if (auto read = readAction().and_then([this] { return readOptions(); }); !read) {
+        if (auto read = readActions(); !read) {
             return tl::unexpected(std::move(read.error()));
         }
         if (!m_rule.isOnResponse && filter->root() != nullptr && testsResponse(*filter->root(), m_vocabulary)) {
@@ -111,7 +129,7 @@ private:
 
     std::string_view takeWord() {
         m_rest.remove_prefix(std::min(m_rest.find_first_not_of(kRuleBlanks), m_rest.size()));
-        const std::string_view word = m_rest.substr(0, findUnquoted(m_rest, {" ", "\t"}));
+        const std::string_view word = m_rest.substr(0, ruleWordLength(m_rest));
         m_rest.remove_prefix(word.size());
         return word;
     }
@@ -132,6 +150,73 @@ private:
         return static_cast<std::int16_t>(*literal->integer);
     }
 
+    bool takeKeyword(std::string_view keyword) {
+        const std::string_view before = m_rest;
+        if (takeWord() != keyword) {
+            m_rest = before;
+            return false;
+        }
+        return true;
+    }
+
+    Result<void> readActions() {
+        Result<void> read = readAction().and_then([this] { return readOptions(); });
+        while (read && takeKeyword("and")) {
+            const std::string_view at = m_rest;
+            const FaultRule previous = m_rule.furtherActions.empty() ? m_rule : m_rule.furtherActions.back();
+            FaultRule first = std::exchange(m_rule, {});
+            read = readAction();
+            const FaultRule& next = first.furtherActions.emplace_back(std::move(m_rule));
+            const bool hasEnded = previous.action == FaultAction::Drop || previous.action == FaultAction::Close ||
+                                  previous.action == FaultAction::Pause;
+            if (read && (hasEnded || !next.filters.empty() || next.isOnBothSides || previous.isOnBothSides)) {
+                return invalid(at, "nothing can follow drop, close or pause; a preset must come first, and bandwidth "
+                                   "needs its direction");
+            }
+            if (read && !next.isOnResponse && (previous.isOnResponse || previous.action == FaultAction::Error)) {
+                return invalid(at, "actions on the request must come before error and before those on the response");
+            }
+            m_rule = std::move(first);
+            read = read.and_then([this] { return readOptions(); });
+        }
+        return read;
+    }
+
+    Result<void> readPace() {
+        const std::string_view size = takeWord();
+        const FilterLiteral bytes = FilterLiteral::make(size, false);
+        if (!m_rule.isOnResponse || bytes.unit == FilterLiteral::Unit::Duration || bytes.number < 1 ||
+            bytes.number > WritePace::kLargestPiece) {
+            return invalid(size, "expected pieces response SIZE [every 10ms], with 1 byte to 1MiB");
+        }
+        m_rule.pace.pieceBytes = static_cast<std::size_t>(*bytes.number);
+        return (takeKeyword("every") ? readDuration(takeWord()) : 0).map([this](double ms) {
+            m_rule.pace.pause = std::chrono::milliseconds(static_cast<std::int64_t>(ms));
+        });
+    }
+
+    // only=matching or leader=BROKER:EPOCH, for the rule's error.
+    Result<void> readErrorOption(std::string_view word) {
+        const auto further = std::ranges::find(m_rule.furtherActions, FaultAction::Error, &FaultRule::action);
+        FaultRule& error = further != m_rule.furtherActions.end() ? *further : m_rule;
+        const std::string_view value = word.substr(word.find('=') + 1);
+        const std::size_t colon = value.find(':');
+        const auto id = FilterLiteral::make(value.substr(0, colon), false).integer.value_or(-1);
+        const auto epoch = FilterLiteral::make(value.substr(colon + 1), false).integer.value_or(-1);
+        const bool isLeader = word.starts_with("leader=") && colon != std::string_view::npos &&
+                              std::min(id, epoch) >= 0 && std::max(id, epoch) <= INT32_MAX;
+        if (error.action != FaultAction::Error || (word != "only=matching" && !isLeader)) {
+            return invalid(word, "expected only=matching or leader=BROKER:EPOCH, after the action error");
+        }
+        if (isLeader) {
+            error.leaderId = static_cast<std::int32_t>(id);
+            error.leaderEpoch = static_cast<std::int32_t>(epoch);
+        } else {
+            error.failsOnlyMatching = true;
+        }
+        return {};
+    }
+
     Result<void> readAction() {
         const std::string_view word = takeWord();
         if (word == "preset") {
@@ -139,10 +224,13 @@ private:
         }
         const auto name = std::ranges::find(kActionNames, word);
         if (name == kActionNames.end()) {
-            return invalid(word, "expected an action: delay, bandwidth, drop, close, error, set, cap, pause or preset");
+            return invalid(
+                word,
+                "expected an action: delay, bandwidth, drop, close, error, set, remove, pieces, cap, pause or preset");
         }
         m_rule.action = static_cast<FaultAction>(name - kActionNames.begin());
-        if (m_rule.action <= FaultAction::Close || m_rule.action == FaultAction::Bandwidth) {
+        if (m_rule.action <= FaultAction::Error || m_rule.action == FaultAction::Pieces ||
+            m_rule.action == FaultAction::Bandwidth) {
             const std::string_view before = m_rest;
             const std::string_view side = takeWord();
             m_rule.isOnResponse = side == "response";
@@ -158,6 +246,9 @@ private:
                 return readCode(takeWord(), FilterKind::ErrorCode, "error").map([this](std::int16_t code) {
                     m_rule.errorCode = code;
                 });
+            case FaultAction::Pieces:
+                return readPace();
+            case FaultAction::Remove:
             case FaultAction::Set:
                 return readAssignment(takeWord());
             case FaultAction::Cap:
@@ -212,20 +303,37 @@ private:
 
     Result<void> readAssignment(std::string_view word) {
         const std::string_view path = word.substr(0, word.find('='));
+        const std::string_view value = word.substr(std::min(word.size(), path.size() + 1));
         const auto parsed = FilterPath::parse(path);
-        if (path == word || !parsed || (parsed->scope != PathScope::Request && parsed->scope != PathScope::Response)) {
-            return invalid(word, "expected request.PATH=VALUE or response.PATH=VALUE");
+        const bool isRemoval = m_rule.action == FaultAction::Remove;
+        if ((path == word) != isRemoval || !parsed ||
+            (parsed->scope != PathScope::Request && parsed->scope != PathScope::Response)) {
+            return invalid(word, isRemoval ? "expected request.PATH[] or response.PATH[N]"
+                                           : "expected request.PATH=VALUE or response.PATH=VALUE");
         }
         // As a filter, so that names are checked and quotes mean the same.
-        const auto test = Filter::parse(fmt::format("{}:{}", path, word.substr(path.size() + 1)), m_vocabulary);
-        if (!test || test->root()->kind != FilterNode::Kind::Test) {
-            return invalid(word, test ? "expected one value" : test.error().text());
+        const auto name = Filter::parse(fmt::format("{}:0", path), m_vocabulary);
+        if (!name && name.error().id == MessageId::UnknownField && path.find("._") == std::string_view::npos) {
+            return invalid(word, name.error().text());
         }
         m_rule.path = *parsed;
-        m_rule.value = test->root()->test.literal;
         m_rule.isOnResponse = parsed->scope == PathScope::Response;
-        if (auto why = whyNotSettable(*m_vocabulary.registry, m_rule.path, m_rule.value)) {
-            return invalid(word.substr(path.size() + 1), std::move(*why));
+        const auto test = Filter::parse(fmt::format("clientId:{}", value), m_vocabulary);
+        const auto json = parseJson(value, {});
+        if (isRemoval || (value == "null" && parsed->steps.back().isElement)) {
+            m_rule.action = FaultAction::Remove;
+        } else if (json && json->as<std::string>() != nullptr) {
+            m_rule.value = FilterLiteral::make(*json->as<std::string>(), true);
+        } else if (json && value.find_first_of("[{") == 0) {
+            m_rule.json = value;
+        } else if (test && test->root()->kind == FilterNode::Kind::Test) {
+            m_rule.value = FilterLiteral::make(test->root()->test.literal.text, value.starts_with('"'));
+        } else {
+            return invalid(value, json ? "expected one value" : json.error().text());
+        }
+        if (auto why = whyInvalidEdit(*m_vocabulary.registry, pathEditOf(m_rule))) {
+            return invalid(isRemoval ? word : value,
+                           json || value.find_first_of("[{") != 0 ? std::move(*why) : json.error().text());
         }
         return {};
     }
@@ -260,7 +368,15 @@ private:
             const std::string_view value = word.substr(word.find('=') + 1);
             const FilterLiteral literal = FilterLiteral::make(value, false);
             const double number = literal.unit == FilterLiteral::Unit::None ? literal.number.value_or(-1) : -1;
-            if (word.starts_with("count=") && number >= 1 && literal.integer) {
+            if (word == "and") {
+                m_rest = m_line.substr(static_cast<std::size_t>(word.data() - m_line.data()));
+                break;
+            }
+            if (word.starts_with("only=") || word.starts_with("leader=")) {
+                if (auto read = readErrorOption(word); !read) {
+                    return read;
+                }
+            } else if (word.starts_with("count=") && number >= 1 && literal.integer) {
                 m_rule.count = static_cast<std::uint64_t>(*literal.integer);
             } else if (word.starts_with("probability=") && number >= 0 && number <= 1) {
                 m_rule.probability = number;
@@ -271,7 +387,7 @@ private:
                                      "jitter= with a duration");
             } else if (word.starts_with("jitter=") && m_rule.action != FaultAction::Delay &&
                        m_rule.action != FaultAction::Bandwidth) {
-                return invalid(word, "jitter needs the action delay or bandwidth");
+                return invalid(word, "jitter needs the action delay or bandwidth first");
             } else if (const auto ms = readDuration(value)) {
                 double& option = word.starts_with("for=")     ? m_rule.durationMs.emplace()
                                  : word.starts_with("after=") ? m_rule.afterMs

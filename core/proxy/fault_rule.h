@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/delivery.h"
 #include "core/proxy/message_edits.h"
 #include "core/query/filter.h"
 
@@ -10,7 +11,7 @@
 
 namespace brokerscope {
 
-enum class FaultAction : std::uint8_t { Delay, Drop, Close, Error, Set, Cap, Pause, Bandwidth };
+enum class FaultAction : std::uint8_t { Delay, Drop, Close, Error, Set, Cap, Pause, Bandwidth, Remove, Pieces };
 
 // One line of a rule file (docs/proxy.md has the grammar):
 //   api:Produce topic:orders => error NOT_LEADER_OR_FOLLOWER count=3
@@ -36,6 +37,12 @@ struct FaultRule {
     double bytesPerSecond = 0;
     bool isOnBothSides = false;
     std::string warning = {};  // about a test that cannot work in a rule
+    std::string json = {};     // of Set, in place of `value`: an array or an object
+    bool failsOnlyMatching = false;
+    std::int32_t leaderId = -1;  // of an Error's leader hint; -1: it has none
+    std::int32_t leaderEpoch = -1;
+    WritePace pace = {};
+    std::vector<FaultRule> furtherActions = {};  // after "and"; they have only the members of their action
 
     bool appliesTo(bool isResponse) const { return isOnBothSides || isOnResponse == isResponse; }
 };

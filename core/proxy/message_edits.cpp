@@ -1,4 +1,5 @@
 #include "core/proxy/message_edits.h"
+#include "core/proxy/detail/path_edit.h"
 
 #include "core/codec/encoder.h"
 #include "core/exchange/request_frame.h"
@@ -26,42 +27,6 @@ void visitBelow(DraftValue& value, const FieldSpec& field, std::span<const PathS
             }
         }
     }
-}
-
-std::optional<DraftValue> valueOfLiteral(const SchemaRegistry& registry, const FieldSpec& field, bool isElement,
-                                         const FilterLiteral& literal) {
-    if (!literal.isQuoted && literal.text == "null") {
-        const bool isNullable = !isElement && !field.nullableVersions.isEmpty();
-        return isNullable ? std::optional<DraftValue>(DraftNull{}) : std::nullopt;
-    }
-    if (field.isArray && !isElement) {
-        return std::nullopt;
-    }
-    switch (field.type) {
-        case FieldType::String:
-            return DraftText{literal.text};
-        case FieldType::Float64:
-            return literal.number ? std::optional<DraftValue>(*literal.number) : std::nullopt;
-        case FieldType::Bool:
-            return literal.text == "true" || literal.text == "false"
-                       ? std::optional<DraftValue>(std::int64_t{literal.text == "true" ? 1 : 0})
-                       : std::nullopt;
-        case FieldType::Uuid:
-        case FieldType::Bytes:
-        case FieldType::Records:
-        case FieldType::Struct:
-            return std::nullopt;
-        default:
-            break;
-    }
-    const bool takesErrorName = field.jsonName == "errorCode" || field.jsonName.ends_with("ErrorCode");
-    const auto number =
-        literal.integer || !takesErrorName
-            ? literal.integer
-            : literalFor(literal, FilterKind::ErrorCode, field.jsonName, &registry).value_or(literal).integer;
-    const auto limits = integerLimits(field.type);
-    const bool fits = number && limits && *number >= limits->least && *number <= limits->greatest;
-    return fits ? std::optional<DraftValue>(*number) : std::nullopt;
 }
 
 std::int64_t draftInteger(const DraftStruct& structure, std::string_view name) {
@@ -99,42 +64,14 @@ void visitDraftValues(DraftStruct& structure, std::span<const PathStep> path, co
     }
 }
 
-FrameBytes withFieldSet(const SchemaRegistry& registry, const ValueTree& frame, const FilterPath& path,
+FrameBytes withFieldSet(const SchemaRegistry& /*registry*/, const ValueTree& frame, const FilterPath& path,
                         const FilterLiteral& value) {
-    return editFrame(frame, [&](DraftStruct& body) {
-        bool isSet = false;
-        visitDraftValues(body, path.steps, [&](DraftValue& target, const FieldSpec& field) {
-            auto typed = valueOfLiteral(registry, field, path.steps.back().isElement, value);
-            if (typed && field.versions.contains(frame.layouts.back()->version)) {
-                target = std::move(*typed);
-                isSet = true;
-            }
-        });
-        return isSet;
-    });
+    return applyPathEdit(frame, {path, jsonOfLiteral(value)}).value_or(nullptr);
 }
 
 std::optional<std::string> whyNotSettable(const SchemaRegistry& registry, const FilterPath& path,
                                           const FilterLiteral& value) {
-    std::string anyElement;
-    for (const PathStep& step : path.steps) {
-        anyElement += step.isElement ? "[]" : (anyElement.empty() ? "" : ".") + step.name;
-    }
-    std::string why = "no message has a field at this path";
-    for (const ApiInfo& api : registry.apis()) {
-        const auto spec = registry.spec(api.name + (path.scope == PathScope::Request ? "Request" : "Response"));
-        const FieldSpec* field = spec ? fieldAt(**spec, anyElement) : nullptr;
-        if (field == nullptr) {
-            continue;
-        }
-        const bool isElement = path.steps.back().isElement;
-        if (valueOfLiteral(registry, *field, isElement, value)) {
-            return std::nullopt;
-        }
-        why = fmt::format("{} cannot be set to {}: its type is {}{}", field->jsonName, value.text,
-                          field->isArray && !isElement ? "[]" : "", fieldTypeName(field->type));
-    }
-    return why;
+    return whyInvalidEdit(registry, {path, jsonOfLiteral(value)});
 }
 
 FrameBytes withVersionCaps(const ValueTree& response, const VersionCaps& caps,

@@ -30,7 +30,7 @@ FrameBytes editFrame(const ValueTree& frame, const std::function<bool(DraftStruc
 void visitDraftValues(DraftStruct& structure, std::span<const PathStep> path,
                       const std::function<void(DraftValue&, const FieldSpec&)>& visit);
 
-// Sets the numbers, flags or strings at the path. Null where there is none, or the literal is not of their type.
+// Sets the values at the path. Null where there is none, or the literal is not of their type.
 FrameBytes withFieldSet(const SchemaRegistry& registry, const ValueTree& frame, const FilterPath& path,
                         const FilterLiteral& value);
 

@@ -337,7 +337,27 @@ void ProxyMachine::noteSasl(const Entry& entry) {
     m_responses.setTokensLegal(m_sasl.tokensFlow());
 }
 
+FrameBytes ProxyMachine::takeChunk(StreamTime now) {
+    if (m_chunked->dueNs > now.steadyNs) {
+        return nullptr;
+    }
+    const ByteView rest = ByteView(*m_chunked->reply).subspan(m_chunkedBytes);
+    const ByteView part = rest.first(std::min(rest.size(), m_chunked->pace.pieceBytes));
+    auto chunk = std::make_shared<const ByteBuffer>(part.begin(), part.end());
+    m_chunked->dueNs = now.steadyNs + std::chrono::nanoseconds(m_chunked->pace.pause).count();
+    m_chunkedBytes += part.size();
+    if (part.size() == rest.size()) {
+        m_chunked->exchange.times.lastByteNs = now.steadyNs;
+        finish(*std::exchange(m_chunked, nullptr), {});
+        m_chunkedBytes = 0;
+    }
+    return chunk;
+}
+
 FrameBytes ProxyMachine::takeForClient(StreamTime now) {
+    if (m_chunked != nullptr) {
+        return takeChunk(now);
+    }
     while (hasResponsesToForward() && m_pending.front()->dueNs <= now.steadyNs) {
         const SharedEntry entry = std::move(m_pending.front());
         m_pending.pop_front();
@@ -355,6 +375,10 @@ FrameBytes ProxyMachine::takeForClient(StreamTime now) {
         if (entry->reply != nullptr && (entry->delayNs > 0 || entry->received == nullptr)) {
             entry->exchange.times.firstByteNs = entry->exchange.times.lastByteNs = now.steadyNs;
         }
+        if (entry->reply != nullptr && entry->pace.pieceBytes > 0) {
+            m_chunked = entry;
+            return takeChunk(now);
+        }
         finish(*entry, "the broker responded to a later request");
         if (entry->reply != nullptr) {
             return entry->reply;
@@ -367,6 +391,9 @@ FrameBytes ProxyMachine::takeForClient(StreamTime now) {
 
 std::optional<std::int64_t> ProxyMachine::nextDueNs(StreamTime now) const {
     auto due = m_drop ? std::optional(now.steadyNs + kDropCheckNs) : std::nullopt;
+    if (m_chunked != nullptr && m_chunked->dueNs > now.steadyNs) {
+        due = std::min(due.value_or(INT64_MAX), m_chunked->dueNs);
+    }
     for (const auto* queue : {&m_toBroker, &m_pending}) {
         if (!queue->empty() && queue->front()->dueNs > now.steadyNs) {
             due = std::min(due.value_or(INT64_MAX), queue->front()->dueNs);
@@ -376,6 +403,9 @@ std::optional<std::int64_t> ProxyMachine::nextDueNs(StreamTime now) const {
 }
 
 void ProxyMachine::end(const std::string& reason) {
+    if (m_chunked != nullptr) {
+        m_pending.push_front(std::exchange(m_chunked, nullptr));
+    }
     for (const SharedEntry& entry : std::exchange(m_toBroker, {})) {
         if (std::exchange(entry->exchange.noResponseByDesign, false)) {
             finish(*entry, reason);

@@ -48,7 +48,9 @@ public:
     bool acceptsRequests() const;
     bool acceptsResponses() const;
     bool hasRequestsToForward() const { return !m_toBroker.empty(); }
-    bool hasResponsesToForward() const { return !m_pending.empty() && m_pending.front()->isComplete; }
+    bool hasResponsesToForward() const {
+        return m_chunked != nullptr || (!m_pending.empty() && m_pending.front()->isComplete);
+    }
     bool awaitsBroker() const;
     bool shouldClose() const { return m_shouldClose; }
 
@@ -81,6 +83,7 @@ private:
     void takeResponse(const TimedFrame& frame);
     Entry& takeUnpairedResponse(FrameBytes bytes, StreamTime now);
     void noteSasl(const Entry& entry);
+    FrameBytes takeChunk(StreamTime now);
     void finish(Entry& entry, const std::string& whyNoResponse);
 
     ProxyPolicy& m_policy;
@@ -96,6 +99,8 @@ private:
     std::int64_t m_responsesSentNs = 0;
     std::optional<Exchange> m_negotiation;
     std::deque<SharedEntry> m_toBroker;
+    SharedEntry m_chunked;  // whose reply is being delivered in chunks
+    std::size_t m_chunkedBytes = 0;
     std::deque<SharedEntry> m_pending;  // those that end towards the client, in the order of their requests
     std::uint64_t m_queuedBytes = 0;    // of the requests in m_toBroker
     std::uint64_t m_pendingBytes = 0;   // of the requests in m_pending

@@ -1,13 +1,12 @@
 #include "core/proxy/proxy_policy.h"
+#include "core/proxy/detail/fault_actions.h"
 
 #include "core/capture/exchange_fields.h"
 #include "core/cluster/fetch_requests.h"
 #include "core/codec/decoder.h"
 #include "core/exchange/frame_facts.h"
 #include "core/exchange/topic_names.h"
-#include "core/proxy/detail/client_state.h"
 #include "core/proxy/detail/metadata_edits.h"
-#include "core/proxy/error_response.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/error_codes.h"
 #include "core/topology/detail/cluster_identity.h"
@@ -30,14 +29,6 @@ bool replaceFrame(FrameBytes& frame, FrameBytes edited) {
     }
     frame = std::move(edited);
     return true;
-}
-
-std::int64_t delayNsOf(const FaultRule& rule, const ProxiedExchange& proxied, double jitter) {
-    constexpr double kMaxDelayMs = 86'400'000;
-    const auto bytes =
-        static_cast<double>((proxied.received != nullptr ? proxied.received : proxied.exchange.request)->size());
-    const double ms = rule.action == FaultAction::Bandwidth ? 1e3 * bytes / rule.bytesPerSecond : rule.delayMs;
-    return static_cast<std::int64_t>(std::clamp(ms + jitter * rule.jitterMs, 0.0, kMaxDelayMs) * 1e6);
 }
 
 // Clients treat the code of the resource as final, and retry others.
@@ -68,6 +59,9 @@ ProxyPolicy::Tree ProxyPolicy::decodeResponse(const Exchange& exchange) const {
 
 void ProxyPolicy::applyToRequest(ProxiedExchange& proxied, std::int64_t nowNs) {
     applyRules(proxied, false, nowNs);
+    if (proxied.exchange.response != nullptr) {
+        rewriteAddresses(proxied);
+    }
     if (!proxied.isPaused) {
         enforceReadOnly(proxied);
     }
@@ -94,11 +88,14 @@ void ProxyPolicy::applyToResponse(ProxiedExchange& proxied, std::int64_t nowNs) 
     if (exchange.apiKey == api_key::kMetadata && !proxied.requestedTopics.empty()) {
         replaceFrame(exchange.response, withOnlyTopics(*decodeResponse(exchange), proxied.requestedTopics));
     }
+    FaultActions(*this, proxied).mergeErrorEntries();
+    if (const auto rule = std::exchange(proxied.pendingRule, nullptr)) {
+        applyActions(*rule, proxied, true);
+    }
     applyRules(proxied, true, nowNs);
     if (exchange.apiKey == api_key::kApiVersions) {
         capUnknownVersions(proxied);
     }
-    proxied.reply = exchange.response;
     rewriteAddresses(proxied);
 }
 
@@ -114,7 +111,7 @@ void ProxyPolicy::applyRules(ProxiedExchange& proxied, bool isOnResponse, std::i
     }
     const ExchangeFields fields(m_registry, seen, m_options.schemas, m_options.limits);
     m_faults.match(isOnResponse, fields, nowNs, [&](const FaultRule& rule) {
-        const bool isApplied = applyRule(rule, proxied);
+        const bool isApplied = applyActions(rule, proxied, isOnResponse);
         const bool isMarked = rule.isOnBothSides && std::ranges::count(proxied.exchange.notes, std::vector{rule.text},
                                                                        &Diagnostic::arguments) > 0;
         if (isApplied && !isMarked) {
@@ -124,53 +121,21 @@ void ProxyPolicy::applyRules(ProxiedExchange& proxied, bool isOnResponse, std::i
     });
 }
 
-bool ProxyPolicy::applyRule(const FaultRule& rule, ProxiedExchange& proxied) const {
-    Exchange& exchange = proxied.exchange;
-    switch (rule.action) {
-        case FaultAction::Delay:
-        case FaultAction::Bandwidth:
-            proxied.isTransferDelay = rule.action == FaultAction::Bandwidth;
-            proxied.delayNs = delayNsOf(rule, proxied, m_faults.jitter());
-            return true;
-        case FaultAction::Drop:
-            proxied.drop = ProxiedExchange::Drop{rule.text, rule.count || rule.probability < 1};
-            [[fallthrough]];
-        case FaultAction::Close:
-            proxied.outcome =
-                rule.action == FaultAction::Drop ? ProxiedExchange::Outcome::Drop : ProxiedExchange::Outcome::Close;
-            proxied.forwarded = rule.isOnResponse ? proxied.forwarded : nullptr;
-            return true;
-        case FaultAction::Error:
-            return respondWithError(proxied, rule.errorCode);
-        case FaultAction::Set: {
-            const Tree tree = rule.isOnResponse ? decodeResponse(exchange) : decodeRequest(exchange.request);
-            return replaceFrame(rule.isOnResponse ? exchange.response : proxied.forwarded,
-                                withFieldSet(m_registry, *tree, rule.path, rule.value));
-        }
-        case FaultAction::Cap:
-            return exchange.apiKey == api_key::kApiVersions &&
-                   replaceFrame(exchange.response, withVersionCaps(*decodeResponse(exchange), rule.caps));
-        case FaultAction::Pause:
-            proxied.isPaused = true;
-            return true;
-    }
-    return false;
-}
-
-bool ProxyPolicy::respondWithError(ProxiedExchange& proxied, std::int16_t code) const {
-    Exchange& exchange = proxied.exchange;
-    FrameBytes request = exchange.request;
-    if (proxied.session != nullptr && proxied.session->kind == FetchKind::Incremental) {
-        replaceFrame(request, withSessionPartitions(*decodeRequest(request), proxied.session->positions()));
-    }
-    if (exchange.noResponseByDesign) {
-        proxied.outcome = ProxiedExchange::Outcome::Close;  // as a broker does
-    } else if (!replaceFrame(exchange.response,
-                             errorResponse(m_registry, m_options.schemas, *decodeRequest(request), code))) {
+// All actions of that side apply, or none.
+bool ProxyPolicy::applyActions(const FaultRule& rule, ProxiedExchange& proxied, bool isOnResponse) const {
+    const Exchange& exchange = proxied.exchange;
+    if (rule.action == FaultAction::Cap && exchange.apiKey != api_key::kApiVersions) {
         return false;
     }
-    proxied.reply = exchange.response;
-    proxied.forwarded = nullptr;
+    ProxiedExchange changed = proxied;
+    FaultActions actions(*this, changed, m_faults.jitter());
+    if (const auto applied = isOnResponse ? actions.applyToResponse(rule) : actions.applyToRequest(rule); !applied) {
+        m_options.notify(fmt::format("a rule matched {}, but did not apply: {} ({})",
+                                     requestName(m_registry, *exchange.apiKey, exchange.apiVersion),
+                                     applied.error().text(), rule.text));
+        return false;
+    }
+    proxied = std::move(changed);
     return true;
 }
 
@@ -206,9 +171,12 @@ bool ProxyPolicy::preventTopicCreation(ProxiedExchange& proxied, const Tree& req
 
 void ProxyPolicy::refuse(ProxiedExchange& proxied, std::int16_t errorCode, std::string reason) const {
     markAltered(proxied, std::move(reason));
-    if (!respondWithError(proxied, errorCode)) {
+    FaultRule error;
+    error.errorCode = errorCode;
+    if (!FaultActions(*this, proxied).respondWithError(error)) {
         proxied.outcome = ProxiedExchange::Outcome::Close;
-        proxied.forwarded = nullptr;
+    } else if (proxied.exchange.response != nullptr) {
+        rewriteAddresses(proxied);
     }
 }
 
@@ -237,6 +205,7 @@ void ProxyPolicy::learnCluster(const ProxiedExchange& proxied, const Tree& passe
 
 void ProxyPolicy::rewriteAddresses(ProxiedExchange& proxied) const {
     const Exchange& exchange = proxied.exchange;
+    proxied.reply = exchange.response;
     if (!m_addresses.mayCarryAddress(*exchange.apiKey, *exchange.apiVersion)) {
         return;
     }
@@ -248,7 +217,7 @@ void ProxyPolicy::rewriteAddresses(ProxiedExchange& proxied) const {
                         m_registry.api(*exchange.apiKey)->name, *exchange.apiVersion));
         return;
     }
-    if (exchange.apiKey == api_key::kMetadata) {
+    if (exchange.apiKey == api_key::kMetadata && proxied.received != nullptr) {
         m_topicNames->learn(bodyOf(tree));  // now: a rule may test the topic of the client's next request
         learnCluster(proxied, tree);
     }

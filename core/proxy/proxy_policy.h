@@ -34,6 +34,10 @@ struct ProxiedExchange {
         bool isSingle = false;  // the rule picks single frames, by count or probability
     };
     std::optional<Drop> drop = {};
+    WritePace pace = {};                                // of the reply
+    FrameBytes errorEntries = {};                       // a response for the part of the request that a rule failed
+    std::int32_t hintedLeader = -1;                     // that an injected error names
+    std::shared_ptr<const FaultRule> pendingRule = {};  // it matched the request, and has more to do to the response
 };
 
 // What the proxy does to requests and responses: read-only mode, fault rules, version caps and addresses. Shared by all
@@ -73,8 +77,7 @@ private:
     Tree decodeRequest(const FrameBytes& frame) const;
     Tree decodeResponse(const Exchange& exchange) const;
     void applyRules(ProxiedExchange& proxied, bool isOnResponse, std::int64_t nowNs);
-    bool applyRule(const FaultRule& rule, ProxiedExchange& proxied) const;
-    bool respondWithError(ProxiedExchange& proxied, std::int16_t code) const;
+    bool applyActions(const FaultRule& rule, ProxiedExchange& proxied, bool isOnResponse) const;
     void enforceReadOnly(ProxiedExchange& proxied) const;
     bool preventTopicCreation(ProxiedExchange& proxied, const Tree& request) const;
     void learnCluster(const ProxiedExchange& proxied, const Tree& passedOn) const;

@@ -14,14 +14,14 @@ endforeach()
 foreach(suite secured cluster)
   add_test(NAME ${preset}/proxy:${suite} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
 endforeach()
-foreach(suite scripting presets lag)
+foreach(suite scripting presets lag responses)
   add_test(NAME ${preset}/proxy:${suite}
            COMMAND bash -c [["$("$0" serializers)" "$1"]] ${CMAKE_SOURCE_DIR}/scripts/kafka.sh ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
 endforeach()
-foreach(suite findings diagnosis production lag_recordings secured cluster scripting presets lag)
+foreach(suite findings diagnosis production lag_recordings secured cluster scripting presets lag responses)
   set_tests_properties(${preset}/proxy:${suite} PROPERTIES TIMEOUT 900 ENVIRONMENT "${environment}")
 endforeach()
-set_tests_properties(${preset}/proxy:secured ${preset}/proxy:scripting ${preset}/proxy:lag
+set_tests_properties(${preset}/proxy:secured ${preset}/proxy:scripting ${preset}/proxy:lag ${preset}/proxy:responses
                      PROPERTIES LABELS kafka FIXTURES_REQUIRED secure)
 set_tests_properties(${preset}/proxy:presets PROPERTIES LABELS kafka-full FIXTURES_REQUIRED secure)
 set_tests_properties(${preset}/proxy:cluster PROPERTIES LABELS kafka-full PROCESSORS 2)

@@ -74,4 +74,11 @@ void ProxyController::store(WindowSettings& settings) const {
     settings.layouts.insert(kProxyState, m_page->state());
 }
 
+void ProxyController::show(const Location& location) {
+    if (const QString rule = location.view[u"rule"].toString();
+        !rule.isEmpty() && !m_page->rules().texts().contains(rule)) {
+        m_page->rules().addRule(rule);
+    }
+}
+
 }  // namespace brokerscope

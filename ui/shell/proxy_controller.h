@@ -17,6 +17,7 @@ public:
     void store(WindowSettings& settings) const override;
 
 private:
+    void show(const Location& location) override;
     void showActiveRules();
 
     ProxyPage* m_page;

@@ -98,6 +98,9 @@ void TrafficController::addActions() {
 }
 
 void TrafficController::addLinks() {
+    connect(m_page, &TrafficPage::ruleWanted, this, [this](const QString& rule) {
+        go({.page = Page::Proxy, .view = {{QStringLiteral("rule"), rule}}, .source = SourceId::Live});
+    });
     connect(m_page, &TrafficPage::composeWanted, this, [this](const std::shared_ptr<const Exchange>& exchange) {
         go({Page::Compose, {.exchange = exchange}});
     });

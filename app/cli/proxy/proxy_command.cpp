@@ -25,8 +25,10 @@ apply to the brokers' side: clients connect without credentials, and the proxy l
 
 A rule is FILTER => ACTION [OPTION...]. Options: count=N, skip=N, probability=P, after=DURATION, for=DURATION,
 jitter=DURATION. Actions: delay [response] DURATION, bandwidth [request|response] 100kB/s, drop [response], close [response],
-error CODE, set request.PATH=VALUE, set response.PATH=VALUE, cap API=VERSION, cap kafka=RELEASE, or preset NAME:
-leader-moved, coordinator-lost, heartbeats-dropped, response-lost, throttled, old-broker.
+error [response] CODE
+[only=matching] [leader=BROKER:EPOCH], set request.PATH=JSON, set response.PATH=JSON, remove response.PATH[N],
+pieces response SIZE [every DURATION], cap API=VERSION, cap kafka=RELEASE, or preset NAME:
+leader-moved, coordinator-lost, heartbeats-dropped, response-lost, throttled, old-broker. Join actions with "and".
 
 Formats: text; json (one object per exchange or finding).
 Ctrl+C or --for ends it with status 0. With --ignore or --expect, the status is that of bscope findings.

@@ -1,4 +1,5 @@
 #include "core/proxy/detail/broker_discovery.h"
+#include "core/workbench/detail/transient_failure.h"
 
 #include "core/net/connection_security.h"
 #include "core/security/security_error.h"
@@ -52,8 +53,14 @@ void BrokerDiscovery::request() {
 }
 
 void BrokerDiscovery::takeResult() {
-    const Result<ClusterView> view = m_result.result();
+    Result<ClusterView> view = m_result.result();
     m_report(view);
+    // An unfinished broker responds, but has no Metadata yet or encodes it wrongly. Its clients can still be tested.
+    if (!view && !isSecurityError(view.error().id) && !isTransientFailure(view.error()) &&
+        view.error().id != MessageId::NotKafka) {
+        view = ClusterView();
+        m_report(view);
+    }
     if (view ? view->snapshot != nullptr && lacksReplicaBroker(*view->snapshot) : !isSecurityError(view.error().id)) {
         QTimer::singleShot(m_pause, this, &BrokerDiscovery::request);
         m_pause = std::min(2 * m_pause, view ? kMaxRefreshPause : kMaxRetryPause);

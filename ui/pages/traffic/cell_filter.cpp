@@ -48,4 +48,16 @@ QString narrowedToCell(const QString& filter, const TrafficModel& model, const Q
     return narrowedBy(filter, testOfCell(*exchange, index.column(), shown));
 }
 
+QString ruleForField(const NodeRef& node, const ValueTree& message) {
+    constexpr std::uint64_t kMaxRuleValueBytes = 4096;
+    if (!node.isValid() || node.field() == nullptr || message.layouts.size() < 2 ||
+        node.path().starts_with("header.") || isHidden(node) || node.span().length > kMaxRuleValueBytes) {
+        return {};
+    }
+    const MessageSpec& spec = *message.layouts.back()->spec;
+    const std::string side(messageTypeName(spec.type));
+    return QString::fromStdString("api:" + spec.name.substr(0, spec.name.size() - side.size()) + " => set " + side +
+                                  '.' + node.path() + '=' + toJson(node, {.mask = true}));
+}
+
 }  // namespace brokerscope

@@ -13,9 +13,14 @@ class TrafficModel;
 QString narrowedToCell(const QString& filter, const TrafficModel& model, const QModelIndex& index);
 
 class NodeRef;
+class ValueTree;
 
 // "request.topics[].name". Empty for a secret, and for a node that is no number, text or uuid.
 QString filterPathOf(const NodeRef& node, bool isRequest);
 QString narrowedToField(const QString& filter, const QString& path, const NodeRef& node);
+
+// A fault rule that sets that field of a body to its present value. Empty for a secret, and for a node that is no
+// field.
+QString ruleForField(const NodeRef& node, const ValueTree& message);
 
 }  // namespace brokerscope

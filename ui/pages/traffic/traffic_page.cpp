@@ -226,15 +226,18 @@ void TrafficPage::chooseAt(std::int64_t timeMs) {
 
 void TrafficPage::addFieldActions(QMenu& menu, const NodeRef& node) {
     const QString path = filterPathOf(node, m_side->currentIndex() == 0);
+    const bool isOfMessage = m_inspector->document()->partOf(node) == m_inspector->document()->parts().front();
     const bool isUsable =
-        !path.isEmpty() && TrafficFilter::parse(m_context.registry(), path + QStringLiteral(":null")) &&
-        m_inspector->document()->partOf(node) == m_inspector->document()->partOf(NodeRef::root(m_inspector->tree()));
+        isOfMessage && !path.isEmpty() && TrafficFilter::parse(m_context.registry(), path + QStringLiteral(":null"));
+    const QString rule = isOfMessage ? ruleForField(node, *m_inspector->tree()) : QString();
     menu.addAction(icon(QStringLiteral("filter")), tr("Apply as filter"), this,
                    [this, path, node] { setFilterText(narrowedToField(m_filter->text(), path, node)); })
         ->setEnabled(isUsable);
     menu.addAction(icon(QStringLiteral("table")), tr("Add as column"), this,
                    [this, path] { m_tools->addFieldColumn(path); })
         ->setEnabled(isUsable);
+    menu.addAction(tr("Change with a fault rule"), this, [this, rule] { Q_EMIT ruleWanted(rule); })
+        ->setEnabled(!rule.isEmpty());
     menu.addSeparator();
 }
 

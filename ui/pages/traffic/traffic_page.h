@@ -13,7 +13,6 @@
 #include <memory>
 #include <optional>
 
-class QAction;
 class QCheckBox;
 class QPushButton;
 class QSplitter;
@@ -86,6 +85,7 @@ Q_SIGNALS:
     void composeWanted(const std::shared_ptr<const brokerscope::Exchange>& exchange);
     void pathHovered(const QString& text);
     void connectWanted();
+    void ruleWanted(const QString& rule);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

@@ -148,8 +148,9 @@ TEST_F(ProxiedConnection, AnInjectedErrorKeepsItsPlaceInTheOrder) {
     EXPECT_THAT(fromBroker({responseOf(kHeartbeat, 4, 1), responseOf(kProduce, 9, 3)}),
                 ElementsAre(responseOf(kHeartbeat, 4, 1),
                             responseOf(kProduce, 9, 2,
-                                       R"({"responses":[{"name":"t","partitionResponses":[{"index":4,"errorCode":6},
-                                       {"index":7,"errorCode":6}]}]})"),
+                                       R"({"responses":[{"name":"t","partitionResponses":[
+                                       {"index":4,"errorCode":6,"baseOffset":-1},
+                                       {"index":7,"errorCode":6,"baseOffset":-1}]}]})"),
                             responseOf(kProduce, 9, 3)));
     EXPECT_THAT(m_published[1].notes.at(0).text(), HasSubstr("altered by the proxy: api:Produce => error"));
 }
@@ -244,13 +245,10 @@ TEST_F(ProxiedConnection, RulesSeeThePartitionsOfAFetchSession) {
     const ByteBuffer unchanged = requestOf(kFetch, 12, 2, R"({"sessionId":9,"sessionEpoch":1})");
     useRules("topic:u or partition:5 => close\ntopic:t partition:4 => preset leader-moved count=1\n=> error 70");
     fromClient({unchanged, unchanged});
-    EXPECT_THAT(
-        fromBroker({}),
-        ElementsAre(
-            responseOf(
-                kFetch, 12, 2,
-                R"({"responses":[{"topic":"t","partitions":[{"partitionIndex":4,"errorCode":6,"records":""}]}]})"),
-            responseOf(kFetch, 12, 2, R"({"errorCode":70})")));
+    EXPECT_THAT(fromBroker({}), ElementsAre(responseOf(kFetch, 12, 2,
+                                                       R"({"responses":[{"topic":"t","partitions":[
+                {"partitionIndex":4,"errorCode":6,"highWatermark":-1,"records":""}]}]})"),
+                                            responseOf(kFetch, 12, 2, R"({"errorCode":70})")));
 }
 
 TEST_F(ProxiedConnection, RulesSeeTheSoftwareAndTheGroup) {
