@@ -130,7 +130,7 @@ void GroupLagFlow::planIsr(std::int16_t apiKey) {
         auto body = apiKey == api_key::kMetadata
                         ? topicMetadataBody(m_context.registry, version, m_context.choice, topics)
                         : describeSettingsBody(m_context.registry, version, m_context.choice, config_resource::kTopic,
-                                               topics, {std::string(kMinIsrSetting)});
+                                               m_replicas.topicsToDescribe(), {std::string(kMinIsrSetting)});
         return version >= 0 && body ? std::optional(flow_step::Ask{m_context.home, apiKey, version, std::move(*body)})
                                     : std::nullopt;
     };

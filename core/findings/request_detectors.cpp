@@ -66,7 +66,7 @@ void RequestDetectors::observe(const ObservedExchange& seen) {
     } else if (api.key == api_key::kJoinGroup) {
         excuseMetadataDuringJoin(seen);
     }
-    if (exchange.throttleMs > 0) {
+    if (exchange.throttleMs > 0 && !exchange.malformed) {
         m_tallies.hit("THROTTLED", {seen.clientId}, seen.occurrence(api.name, *exchange.throttleMs));
     }
     if (const auto oldest = m_oldestVersions.find(api.key);

@@ -73,7 +73,7 @@ std::vector<std::string> selectorsOf(const EpisodePart& part) {
     const char* logged = known != nullptr && known->isRoutine ? "@routine" : "@logged";
     const std::string code(part.code());
     return {code, part.name == code ? code + '/' : std::string(part.name), ':' + part.latest.values.error,
-            known != nullptr ? logged : "@observed"};
+            known != nullptr ? logged : "@observed", code + (part.latest.isInferred ? "?" : "")};
 }
 
 std::vector<std::string> outageScopes(const EpisodePart& part, bool isCause) {
@@ -265,7 +265,7 @@ std::vector<std::string> explainedCodes(const std::string& code) {
         for (const std::string& effect :
              causes.contains(code) || causes.contains(code + '/') ? readSelectors(row, "explains") : Selectors()) {
             codes.insert(effect.starts_with(':') ? "REQUEST_FAILING/" + effect.substr(1)
-                                                 : effect.substr(0, effect.find_last_not_of('/') + 1));
+                                                 : effect.substr(0, effect.find_last_not_of("/?") + 1));
         }
     }
     return {codes.begin(), codes.end()};

@@ -253,6 +253,25 @@ private:
     bool m_hasUnassignedRecords = false;
 };
 
+void reportTopicsBelowMinIsr(const std::map<std::string, GroupLag>& lags, FindingTallies& tallies) {
+    std::map<std::string, std::pair<Occurrence, OutageReach>> topics;
+    for (const auto& [group, lag] : lags) {
+        if (lag.status == nullptr || lag.status->shrunkIsr == nullptr) {
+            continue;
+        }
+        for (const auto& [topic, detail] : lag.status->shrunkIsr->topicsBelowMin) {
+            topics[topic].first = {.timeMs = lag.timeMs, .evidence = {}, .detail = detail};
+            topics[topic].second.groups.insert(group);
+        }
+    }
+    for (auto& [topic, found] : topics) {
+        found.first.values = {.isOngoing = true, .reach = std::make_shared<const OutageReach>(found.second)};
+        if (tallies.period().overlaps(found.first.timeMs, found.first.timeMs)) {
+            tallies.hit("BELOW_MIN_ISR/topic", {.topic = topic}, found.first);
+        }
+    }
+}
+
 }  // namespace
 
 Occurrence pastStall(const std::string& partition, const CommitPause& pause) {
@@ -374,6 +393,7 @@ std::optional<BrokerOutage> LagFindings::belowMinIsr() const {
 }
 
 void LagFindings::report(FindingTallies& tallies) const {
+    reportTopicsBelowMinIsr(m_lags, tallies);
     bool hasReportedClock = false;
     for (const auto& [group, lag] : m_lags) {
         if (lag.status == nullptr || lag.partitions == nullptr) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/groups/detail/group_lag.h"
+#include <map>
 
 #include <set>
 
@@ -72,11 +73,12 @@ struct LagNeeds {
     std::set<std::int64_t> pastEnds = {};                         // the log ends at these times
 };
 
-// A group's partition of __consumer_offsets that is under-replicated.
+// A group's partition of __consumer_offsets, if that or one of its topics is under-replicated.
 struct ShrunkIsr {
     std::int32_t inSync = 0;
-    std::set<std::int32_t> missing = {};  // broker ids
-    std::int32_t minInSync = -1;          // the topic's min.insync.replicas; -1: unknown
+    std::set<std::int32_t> missing = {};                     // broker ids
+    std::int32_t minInSync = -1;                             // the topic's min.insync.replicas; -1: unknown
+    std::map<std::string, std::string> topicsBelowMin = {};  // with a description of the worst partition
 };
 
 struct LagStatus {

@@ -1,4 +1,5 @@
 #include "core/lag/detail/replica_states.h"
+#include <fmt/format.h>
 
 #include "core/groups/detail/lag_status.h"
 #include "core/internal_topics/group_type.h"
@@ -25,6 +26,7 @@ void ReplicaStates::take(const SchemaRegistry& registry, const Exchange& exchang
     const NodeRef response = bodyOf(responseTree(registry, exchange, choice, limits));
     if (exchange.apiKey == api_key::kMetadata) {
         m_cluster = snapshotFromMetadata(response);
+        noteShrunkTopics();
         if (const TopicInfo* topic = m_cluster.topic(kOffsetsTopic)) {
             m_offsetsPartitions = topic->partitions;
         } else if (!m_cluster.topics.empty() && !hasShrunkIsr()) {
@@ -33,12 +35,34 @@ void ReplicaStates::take(const SchemaRegistry& registry, const Exchange& exchang
     }
     for (const NodeRef& result : elementsField(response, "results")) {
         for (const NodeRef& config : elementsField(result, "configs")) {
-            if (textField(result, "resourceName") == kOffsetsTopic && textField(config, "name") == kMinIsrSetting) {
+            const std::string topic = textField(result, "resourceName").value_or("");
+            if ((topic == kOffsetsTopic || m_shrunk.contains(topic)) && textField(config, "name") == kMinIsrSetting) {
                 const std::string value = textField(config, "value").value_or("");
-                std::from_chars(value.data(), value.data() + value.size(), m_minInSync);
+                std::from_chars(value.data(), value.data() + value.size(),
+                                topic == kOffsetsTopic ? m_minInSync : m_shrunk[topic].minInSync);
             }
         }
     }
+}
+
+void ReplicaStates::noteShrunkTopics() {
+    constexpr std::size_t kMaxShrunkTopics = 1'000;
+    for (const TopicInfo& topic : m_cluster.topics) {
+        m_shrunk.erase(topic.name);
+        const auto worst =
+            std::ranges::min_element(topic.partitions, {}, [](const PartitionInfo& one) { return one.inSync.size(); });
+        if (worst != topic.partitions.end() && isUnderReplicated(*worst) && topic.name != kOffsetsTopic &&
+            m_shrunk.size() < kMaxShrunkTopics) {
+            m_shrunk[topic.name] = {static_cast<std::size_t>(worst - topic.partitions.begin()),
+                                    static_cast<std::int32_t>(worst->inSync.size())};
+        }
+    }
+}
+
+std::vector<std::string> ReplicaStates::topicsToDescribe() const {
+    std::vector topics{std::string(kOffsetsTopic)};
+    std::ranges::transform(m_shrunk, std::back_inserter(topics), [](const auto& one) { return one.first; });
+    return topics;
 }
 
 bool ReplicaStates::hasShrunkIsr() const {
@@ -56,6 +80,15 @@ void ReplicaStates::addTo(GroupOffsets& group) const {
                                                         .missing = {own.replicas.begin(), own.replicas.end()},
                                                         .minInSync = m_minInSync});
             std::ranges::for_each(own.inSync, [&isr](std::int32_t id) { isr->missing.erase(id); });
+        }
+    }
+    for (const PartitionOffsets& offsets : group.partitions) {
+        if (const auto shrunk = m_shrunk.find(offsets.topic);
+            shrunk != m_shrunk.end() && shrunk->second.inSync < shrunk->second.minInSync) {
+            isr = isr != nullptr ? isr : std::make_shared<ShrunkIsr>(ShrunkIsr{.minInSync = 0});
+            isr->topicsBelowMin[offsets.topic] =
+                fmt::format("{}-{} is below its min.insync.replicas of {}: its ISR has shrunk to {}", offsets.topic,
+                            shrunk->second.partition, shrunk->second.minInSync, shrunk->second.inSync);
         }
     }
     for (PartitionOffsets& offsets : group.partitions) {

@@ -17,13 +17,23 @@ public:
               const Limits& limits);
     // In any topic of the latest Metadata response.
     bool hasShrunkIsr() const;
+    // Those whose minimum matters, with __consumer_offsets.
+    std::vector<std::string> topicsToDescribe() const;
     // Adds the missing brokers of the group's partitions, and sets their `commitIsr`.
     void addTo(GroupOffsets& group) const;
 
 private:
+    void noteShrunkTopics();
+
     ClusterSnapshot m_cluster;
     std::vector<PartitionInfo> m_offsetsPartitions;
     std::int32_t m_minInSync = -1;
+    struct ShrunkTopic {
+        std::size_t partition = 0;
+        std::int32_t inSync = 0;
+        std::int32_t minInSync = -1;
+    };
+    std::map<std::string, ShrunkTopic> m_shrunk;
 };
 
 }  // namespace brokerscope
