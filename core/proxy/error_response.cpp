@@ -57,7 +57,8 @@ struct RequestPart {
 
 void copyIdentity(const RequestPart& part, const StructLayout& layout, DraftStruct& response) {
     for (const FieldLayout& field : layout.fields) {
-        if (field.isArray || field.structure != nullptr || field.spec->jsonName.starts_with("error")) {
+        if (field.isArray || field.structure != nullptr || field.spec->jsonName.starts_with("error") ||
+            field.spec->jsonName == "timestamp") {
             continue;
         }
         if (part.key != nullptr && field.type == part.array->type) {
@@ -96,6 +97,8 @@ public:
             } else if (m_code != 0 && std::ranges::count(kUnknownOnError, field.spec->jsonName) > 0 &&
                        std::holds_alternative<std::monostate>(response.fields[field.spec->index])) {
                 response.fields[field.spec->index] = std::int64_t{-1};
+            } else if (m_code != 0 && field.nullable && field.spec->jsonName == "protocolName") {
+                response.fields[field.spec->index] = DraftNull();
             } else if (field.type == FieldType::Records) {
                 response.fields[field.spec->index] = ByteBuffer();  // librdkafka rejects null
             } else if (field.spec->jsonName == "currentLeader" && field.structure != nullptr && !field.spec->tag) {

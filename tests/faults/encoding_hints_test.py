@@ -64,6 +64,11 @@ class Decode(unittest.TestCase):
                     self.assertIn(KINDS[row["mistake"]], found)
                 self.assertEqual(bscope(*decode, "--repair").stdout.strip(), valid)
 
+    def test_a_mistake_in_every_array(self):
+        # One topic "t" with one partition; its name has the plus one.
+        wrong, right = (f"00000000{count}0274{count}000000030000000000" for count in ("01", "02"))
+        self.assertEqual(bscope("decode", "OffsetCommitResponse", "--version", 8, wrong, "--repair").stdout.strip(), right)
+
     def test_mistakes_in_a_batch(self):
         for kind, mistake in {
             "crc32": {"checksum": zlib.crc32},
@@ -91,12 +96,14 @@ class UnfinishedBroker(socketserver.StreamRequestHandler):
             version = request[3]
             classic = struct.pack(">hihhh", 35 if version > 4 else 0, 1, 18, 0, 4) + bytes(4 if version in (1, 2) else 0)
             response = request[4:8] + (struct.pack(">hbhhhbi", 0, 2, 18, 0, 4, 0, 0) if version in (3, 4) else classic)
+            response += self.server.last_tags if version in (3, 4) else b""
             self.wfile.write(len(response).to_bytes(4) + response)
 
 
 class Live(unittest.TestCase):
     def test_every_command_has_the_hint(self):
         server = self.enterContext(socketserver.ThreadingTCPServer(("127.0.0.1", 0), UnfinishedBroker))
+        server.last_tags = b""
         threading.Thread(target=server.serve_forever).start()
         self.addCleanup(server.shutdown)
         broker = ("-b", f"127.0.0.1:{server.server_address[1]}")
@@ -110,6 +117,8 @@ class Live(unittest.TestCase):
                 text = bscope(*arguments)
                 self.assertRegex(text.stdout + text.stderr, r"(?m)^ *hint: .*tagged fields")
         self.assertRegex(bscope("findings", recording).stdout, "ApiVersions.*tagged fields")
+        server.last_tags = b"\0"
+        self.assertEqual(bscope(*broker, "proxy", "--listen", 0, "--", *client).returncode, 0)
 
 
 if __name__ == "__main__":

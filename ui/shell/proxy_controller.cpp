@@ -77,7 +77,9 @@ void ProxyController::store(WindowSettings& settings) const {
 void ProxyController::show(const Location& location) {
     if (const QString rule = location.view[u"rule"].toString();
         !rule.isEmpty() && !m_page->rules().texts().contains(rule)) {
-        m_page->rules().addRule(rule);
+        // After the page has taken the focus.
+        QMetaObject::invokeMethod(
+            m_page, [this, rule] { m_page->rules().editNewRule(rule); }, Qt::QueuedConnection);
     }
 }
 

@@ -105,14 +105,29 @@ private:
             if (seen.emplace(mistake.kind, mistake.part, mistake.width).second) {
                 attempt(walk, mistake, 0);
             }
-            mistake.reach = Mistake::Reach::Everywhere;
-            if (mistake.kind <= Mistake::Kind::ExtraTags && !mistake.isInHeader &&
-                seen.emplace(mistake.kind, nullptr, 0).second) {
-                attempt(walk, mistake, kFurtherPlaceCost);
+            if (mistake.kind <= Mistake::Kind::ExtraTags) {
+                attemptInHelper(walk, mistake);
             }
         }
         std::for_each(candidates.rbegin(), candidates.rend(),
                       [&](const Mistake& one) { attempt(walk, one, kFurtherPlaceCost); });
+    }
+
+    // A mistake in a function that many fields share shows first at the first of those fields.
+    void attemptInHelper(MistakeWalk& walk, Mistake mistake) {
+        const auto* field =
+            mistake.kind <= Mistake::Kind::CompactLength ? static_cast<const FieldSpec*>(mistake.part) : nullptr;
+        const auto attemptFirst = [&](Mistake::Reach reach, bool isArray, FieldType type) {
+            mistake.reach = reach;
+            if (m_helpers.emplace(mistake.kind, mistake.isInHeader, reach, isArray, type).second) {
+                attempt(walk, mistake, kFurtherPlaceCost);
+            }
+        };
+        attemptFirst(Mistake::Reach::Everywhere, false, {});
+        if (field != nullptr) {
+            attemptFirst(Mistake::Reach::EveryArray, field->isArray, {});
+            attemptFirst(Mistake::Reach::EveryOfType, field->isArray, field->type);
+        }
     }
 
     void attempt(MistakeWalk& walk, const Mistake& mistake, double cost) {
@@ -208,6 +223,7 @@ private:
     bool m_hasSize = false;
     bool m_isRecordSet = false;
     std::set<std::tuple<Mistake::Kind, const void*, std::size_t, std::size_t>> m_confirmed;
+    std::set<std::tuple<Mistake::Kind, bool, Mistake::Reach, bool, FieldType>> m_helpers;
     EncodingRepairs m_found;
 };
 

@@ -79,11 +79,17 @@ bool MistakeWalk::assumes(MistakeKind kind, const void* part, std::uint32_t widt
         }
         m_candidates->push_back({kind, part, m_at, width, Mistake::Reach::Once, m_isInHeader});
     }
-    if (kind != m_mistake.kind || width != m_mistake.width || m_isInHeader != m_mistake.isInHeader) {
+    if (kind != m_mistake.kind || width != m_mistake.width || (m_isInHeader && !m_mistake.isInHeader)) {
         return false;
     }
     if (m_splices.empty()) {
         return part == m_mistake.part && m_at == m_mistake.offset;
+    }
+    if (m_mistake.reach == Mistake::Reach::EveryOfType || m_mistake.reach == Mistake::Reach::EveryArray) {
+        const auto* field = static_cast<const FieldSpec*>(part);
+        const bool isCount = field->isArray && m_path.back().second < 0;
+        return isCount == m_firstField.isArray &&
+               (m_mistake.reach == Mistake::Reach::EveryArray || field->type == m_firstField.type);
     }
     return m_mistake.reach == Mistake::Reach::Everywhere ||
            (m_mistake.reach == Mistake::Reach::EveryElement && part == m_mistake.part);

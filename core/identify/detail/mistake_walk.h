@@ -20,7 +20,7 @@ struct Mistake {
         WrongWidth
     };
     // An encoder that gets a part wrong often does so in every element, or in every part of that kind.
-    enum class Reach : std::uint8_t { Once, EveryElement, Everywhere };
+    enum class Reach : std::uint8_t { Once, EveryElement, EveryOfType, EveryArray, Everywhere };
 
     Kind kind = Kind::None;
     const void* part = nullptr;  // its FieldSpec, or the StructSpec of a tag section

@@ -1,4 +1,6 @@
 #include "core/proxy/detail/broker_discovery.h"
+#include "core/schema/api_keys.h"
+#include "core/topology/node_values.h"
 #include "core/workbench/detail/transient_failure.h"
 
 #include "core/net/connection_security.h"
@@ -27,6 +29,14 @@ bool lacksReplicaBroker(const ClusterSnapshot& snapshot) {
     return snapshot.brokers.empty();
 }
 
+constexpr ExchangeStoreLimits kDiscoveryExchanges{8, 65'536};
+
+bool advertisesNoMetadata(const std::shared_ptr<const Exchange>& exchange) {
+    const auto apis = elementsField(bodyOf(responseTree(SchemaRegistry::embedded(), *exchange, {}, {})), "apiKeys");
+    const auto isMetadata = [](const NodeRef& api) { return integerField(api, "apiKey", -1) == api_key::kMetadata; };
+    return exchange->errors.isEmpty() && !apis.empty() && std::ranges::none_of(apis, isMetadata);
+}
+
 }  // namespace
 
 BrokerDiscovery::BrokerDiscovery(const ProxySettings& settings, std::function<void(const Result<ClusterView>&)> report,
@@ -35,7 +45,7 @@ BrokerDiscovery::BrokerDiscovery(const ProxySettings& settings, std::function<vo
     , m_upstream(settings.upstream)
     , m_passesSaslThrough(settings.passesSaslThrough)
     , m_report(std::move(report))
-    , m_workbench(std::make_shared<ExchangeStore>(ExchangeStoreLimits{1, 1})) {
+    , m_workbench(std::make_shared<ExchangeStore>(kDiscoveryExchanges)) {
     m_upstream.onStep = {};
     m_upstream.onUnusableBroker = {};
     if (m_passesSaslThrough && m_upstream.security != nullptr) {
@@ -56,7 +66,9 @@ void BrokerDiscovery::takeResult() {
     Result<ClusterView> view = m_result.result();
     m_report(view);
     // An unfinished broker responds, but has no Metadata yet or encodes it wrongly. Its clients can still be tested.
-    if (!view && !isSecurityError(view.error().id) && !isTransientFailure(view.error()) &&
+    if (!view && !isSecurityError(view.error().id) &&
+        (!isTransientFailure(view.error()) ||
+         std::ranges::any_of(m_workbench.exchanges()->since({}), advertisesNoMetadata)) &&
         view.error().id != MessageId::NotKafka) {
         view = ClusterView();
         m_report(view);

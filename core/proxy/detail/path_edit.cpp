@@ -81,7 +81,7 @@ public:
         return true;
     }
 
-    std::string missing = "such element";
+    std::string missing;
 
 private:
     static void setOverride(DraftStruct& target, const std::pair<std::uint32_t, FieldOverride>& added) {
@@ -201,8 +201,11 @@ Result<FrameBytes> applyPathEdit(const ValueTree& frame, const PathEdit& edit) {
     PathEditor editor(layout);
     if (!source ||
         !editor.editStruct(draft->body.root, edit.values.empty() ? nullptr : &source->draft.root, edit.path.steps)) {
-        return failure(MessageId::Other, {fmt::format("this {} v{} has no {}", layout.spec->name, layout.version,
-                                                      source ? editor.missing : edit.path.schemaPath())});
+        return failure(MessageId::Other,
+                       {fmt::format("this {} v{} has no {}", layout.spec->name, layout.version,
+                                    source && !editor.missing.empty()
+                                        ? editor.missing
+                                        : (source ? "such element in " : "") + edit.path.schemaPath())});
     }
     draft->body.trailing = source->draft.trailing;
     return encodeFrame(frame.layouts.front(), draft->header, frame.layouts.back(), draft->body)->bytes;

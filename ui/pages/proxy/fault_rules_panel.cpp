@@ -1,4 +1,5 @@
 #include "ui/pages/proxy/fault_rules_panel.h"
+#include <QLineEdit>
 
 #include "core/base/output_file.h"
 #include "core/input/input_path.h"
@@ -67,10 +68,7 @@ QLayout* FaultRulesPanel::makeButtons() {
         presets->addAction(textOfView(preset.title), this, [this, preset] { addPreset(preset); });
     }
     add("add", tr("Add preset"), [] {})->setMenu(presets);
-    add("compose", tr("Add rule"), [this] {
-        addRule(QStringLiteral("api:Produce => delay 200ms"));
-        m_table->edit(m_table->currentIndex());
-    });
+    add("compose", tr("Add rule"), [this] { editNewRule(QStringLiteral("api:Produce => delay 200ms")); });
     add("remove", tr("Remove"), [this] { m_model.removeRow(m_table->currentIndex().row()); });
     layout->addStretch();
     add("open", tr("Load…"), [this] {
@@ -103,6 +101,16 @@ void FaultRulesPanel::addRule(const QString& text) {
     hits->setEditable(false);
     m_model.appendRow({rule, hits});
     m_table->setCurrentIndex(rule->index());
+}
+
+// With its value selected, if it sets one.
+void FaultRulesPanel::editNewRule(const QString& text) {
+    addRule(text);
+    m_table->edit(m_table->currentIndex());
+    const auto value = static_cast<int>(text.indexOf(u'=', text.indexOf(u'>')) + 1);
+    if (auto* editor = qobject_cast<QLineEdit*>(m_table->indexWidget(m_table->currentIndex()))) {
+        editor->setSelection(value, static_cast<int>(text.size()) - value);
+    }
 }
 
 void FaultRulesPanel::loadFile(const QString& path) {

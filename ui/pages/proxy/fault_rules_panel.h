@@ -22,6 +22,7 @@ public:
     void setTarget(const QString& clientId, const QString& memberId);
     void addPreset(const FaultPreset& preset);
     void addRule(const QString& text);
+    void editNewRule(const QString& text);
     void loadFile(const QString& path);
 
     QStringList texts() const;  // of all rows
