@@ -26,6 +26,7 @@
 #           The same for the hints on seeded encoding mistakes.
 #   proxy   throughput, added latency and memory of bscope proxy, in turns with a direct connection and with socat as a plain relay.
 #   diagnosis scripted problems and deployments with real clients: true causes per source, problems found, false warnings.
+#   producers check --producer on Java, librdkafka, kafkajs and franz-go, and the ledger's counts beside each log.
 #   lag     findings of 200 groups that lag in 3 000 partitions, beside kafka-consumer-groups --describe --all-groups.
 #   remote  time, bytes and denials of the window and of bscope for 200 groups, at 100 ms and 20 Mbit/s; takes --baseline too.
 #   assignors one more member in a group of 1 000 with 20 000 partitions, beside Kafka's warm classes.
@@ -81,7 +82,11 @@ bench_diagnosis() {
   scripts/install.sh build kafka test >&2
   cmake --preset release >/dev/null
   cmake --build build/release --target bscope >&2
-  tests/bench/diagnosis/run.sh build/release/app/cli/bscope "$seed"
+  tests/bench/diagnosis/run.sh build/release/app/cli/bscope "$seed" "$@"
+}
+
+bench_producers() {
+  bench_diagnosis producers
 }
 
 bench_assignors() {
@@ -576,7 +581,7 @@ bench_avro() {
 }
 
 case $what in
-  assignors|avro|commits|transactions|produce|bulk|startup|logdir|groups|memory|diagnosis|lag|remote|logs|growth|loglimit) "bench_$what" ;;
+  assignors|avro|commits|transactions|produce|bulk|startup|logdir|groups|memory|diagnosis|producers|lag|remote|logs|growth|loglimit) "bench_$what" ;;
   proxy) bench_proxy ;;
   identify) bench_identify ;;
   codec) bench_codec ;;

@@ -279,7 +279,10 @@ auto findChildCommand(const CLI::App& app, const std::vector<std::string>& argum
         const CLI::Option* option = app.get_option_no_throw(*word);
         word += option != nullptr && option->get_items_expected_min() > 0 ? 2 : 1;
     }
-    return word != arguments.end() && *word == "proxy" ? std::find(word, arguments.end(), "--") : arguments.end();
+    const auto separator = std::find(word, arguments.end(), "--");
+    const bool takesCommand =
+        word != separator && (*word == "proxy" || (*word == "check" && std::count(word, separator, "--producer") > 0));
+    return takesCommand ? separator : arguments.end();
 }
 
 // Before parsing, whose errors quote arguments too. The value of a filter or a body is no address.
@@ -347,7 +350,7 @@ int runCli(const std::vector<std::string>& arguments, const CliStreams& streams)
     const auto separator = findChildCommand(app, arguments);
     context.childCommand.assign(separator + (separator != arguments.end() ? 1 : 0), arguments.end());
     if (separator != arguments.end() && context.childCommand.empty()) {
-        return context.fail(kUsageError, "-- needs a command (see bscope help proxy)");
+        return context.fail(kUsageError, "-- needs a command (see bscope help proxy, or help check)");
     }
     try {
         // CLI11 takes the arguments in reverse order.

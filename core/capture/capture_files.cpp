@@ -1,4 +1,5 @@
 #include "core/capture/capture_files.h"
+#include <thread>
 
 #include "core/capture/capture_paths.h"
 #include "core/capture/detail/protocol_logs.h"
@@ -14,6 +15,7 @@ namespace {
 // Small enough to be still in the processor's cache when it is copied into packets and frames.
 constexpr std::size_t kCaptureChunkBytes = 131'072;
 constexpr std::size_t kPipeProbeBytes = 4096;
+constexpr std::chrono::milliseconds kGrowthPause{150};
 constexpr std::uint64_t kMaxArchivedKeyLog = 67'108'864;
 
 // A pipe may bring tcpdump's first line on its own.
@@ -264,7 +266,15 @@ CaptureStatistics CaptureFiles::statistics() const {
 
 void CaptureFiles::readAll(const std::function<bool(CaptureOutput output)>& take) {
     while (!m_options.cancel.isCancelled()) {
-        const bool hasMore = readMore() && !error();
+        if (m_options.mayGrow) {
+            m_options.follow = m_options.mayGrow();
+        }
+        const bool hasRead = readMore();
+        const bool waits = !hasRead && m_options.mayGrow && m_options.follow;
+        if (waits) {
+            std::this_thread::sleep_for(kGrowthPause);
+        }
+        const bool hasMore = (hasRead || waits) && !error();
         if (!hasMore) {
             finish();
         }

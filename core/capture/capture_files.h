@@ -24,6 +24,8 @@ struct CaptureFilesOptions {
     ZoneOffset logZone = {};
     std::string logZoneName = "UTC";
     std::int64_t logNowMs = 0;
+    // While it returns true, readAll() waits at the end of the last file.
+    std::function<bool()> mayGrow = {};
 };
 
 // The exchanges at the paths that a user gave: one recording, protocol logs, or captures and tcpdump text as one

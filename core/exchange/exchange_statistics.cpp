@@ -14,12 +14,16 @@ constexpr int kFirstBin = -30;  // begins at a microsecond
 }  // namespace
 
 void ExchangeStatistics::add(const Exchange& exchange) {
+    addShare(exchange, 1, true);
+}
+
+void ExchangeStatistics::addShare(const Exchange& exchange, double share, bool countsLatency) {
     ++m_count;
     m_errors += !exchange.errors.isEmpty() || exchange.failure || exchange.malformed ? 1 : 0;
-    m_requestBytes += exchange.requestBytes();
-    m_responseBytes += exchange.responseBytes();
+    m_requestBytes += static_cast<std::uint64_t>(share * static_cast<double>(exchange.requestBytes()));
+    m_responseBytes += static_cast<std::uint64_t>(share * static_cast<double>(exchange.responseBytes()));
     const double latency = timingOf(exchange.times).totalMs;
-    if (hasRequest(exchange) && hasResponse(exchange) && !exchange.failure && latency >= 0) {
+    if (countsLatency && hasRequest(exchange) && hasResponse(exchange) && !exchange.failure && latency >= 0) {
         m_latencies.push_back(latency);
     }
 }

@@ -20,6 +20,8 @@ struct LatencyBin {
 class ExchangeStatistics {
 public:
     void add(const Exchange& exchange);
+    // The same with only a share of its bytes, from 0 to 1.
+    void addShare(const Exchange& exchange, double share, bool countsLatency);
 
     std::uint64_t count() const { return m_count; }
     std::uint64_t errors() const { return m_errors; }  // exchanges with an error code, a failure or malformed bytes

@@ -1,9 +1,11 @@
 #include "core/findings/finding_analysis.h"
 #include "core/codec/frame_layouts.h"
+#include "core/findings/detail/delivery_analysis.h"
 #include "core/findings/detail/episode_findings.h"
 #include "core/findings/detail/episode_relations.h"
 #include "core/findings/detail/simultaneous_failures.h"
 #include "core/identify/detail/encoding_repair.h"
+#include "core/schema/api_keys.h"
 #include <fmt/format.h>
 
 #include "core/exchange/detail/experiment.h"
@@ -65,6 +67,12 @@ std::optional<std::string> whyMalformed(const Exchange& exchange) {
     return exchange.malformed ? std::optional(exchange.malformed->text()) : std::nullopt;
 }
 
+ObservedExchange observedRequest(const Exchange& exchange, std::uint64_t number, NodeRef request) {
+    const std::int64_t sentMs = std::clamp<std::int64_t>(exchange.times.wallMs, 0, kMaxTimeMs);
+    const auto latencyMs = static_cast<std::int64_t>(std::max(0.0, timingOf(exchange.times).totalMs));
+    return {exchange, number, sentMs, sentMs + latencyMs, std::nullopt, std::move(request), {}};
+}
+
 }  // namespace
 
 struct FindingAnalysis::Consumers {
@@ -112,7 +120,9 @@ FindingAnalysis::FindingAnalysis(const SchemaRegistry& registry, const SchemaCho
     : m_registry(registry)
     , m_choice(choice)
     , m_limits(limits)
-    , m_consumers(new Consumers{{registry, choice, limits}, OffsetFollower(m_tallies)}) {}
+    , m_consumers(new Consumers{{registry, choice, limits}, OffsetFollower(m_tallies)}) {
+    m_producers.delivery().setLimits(limits);
+}
 
 FindingAnalysis::~FindingAnalysis() = default;
 
@@ -154,7 +164,29 @@ void FindingAnalysis::count(std::string_view code, const FindingSubject& subject
     }
 }
 
+void FindingAnalysis::observeDelivery(const Exchange& exchange, std::uint32_t feed) {
+    followBatches(exchange, evidenceKey(feed, exchange.id));
+}
+
+void FindingAnalysis::followBatches(const Exchange& exchange, std::uint64_t number) {
+    if (exchange.request != nullptr && !exchange.malformed && (!exchange.internal || isBrokerSideProduce(exchange))) {
+        ObservedExchange seen =
+            observedRequest(exchange, number, bodyOf(requestTree(m_registry, exchange, m_choice, m_limits)));
+        seen.clientId = clientIdOf(exchange);
+        seen.response = exchange.failure ? NodeRef() : bodyOf(responseTree(m_registry, exchange, m_choice, m_limits));
+        m_producers.delivery().observe(seen);
+    }
+}
+
+DeliveryReport FindingAnalysis::delivery() const {
+    return m_producers.delivery().report();
+}
+
 void FindingAnalysis::detect(const Exchange& exchange, std::uint64_t number) {
+    // These show nothing about a client, but they do show what the log holds.
+    if (isExperiment(exchange) || isBrokerSideProduce(exchange)) {
+        followBatches(exchange, number);
+    }
     const auto origin = rebuiltOrigin(exchange);
     if (exchange.internal || (exchange.request == nullptr && !origin) || exchange.saslMechanism) {
         return;
@@ -167,9 +199,7 @@ void FindingAnalysis::detect(const Exchange& exchange, std::uint64_t number) {
         m_tallies.markAltered(number);
     }
     const auto request = requestTree(m_registry, exchange, m_choice, m_limits);
-    const std::int64_t sentMs = std::clamp<std::int64_t>(exchange.times.wallMs, 0, kMaxTimeMs);
-    const auto latencyMs = static_cast<std::int64_t>(std::max(0.0, timingOf(exchange.times).totalMs));
-    ObservedExchange seen{exchange, number, sentMs, sentMs + latencyMs, std::nullopt, bodyOf(request), {}};
+    ObservedExchange seen = observedRequest(exchange, number, bodyOf(request));
     if (origin) {
         m_consumers->rebuilt.add(number, *origin);
         seen.clientId = origin->clientId;
@@ -246,6 +276,7 @@ std::vector<Finding> FindingAnalysis::findings() const {
     m_consumers->coordinators.addOutages(m_consumers->timelines, outages);
     m_consumers->unanswered.reportProducers(tallies);
     m_consumers->lags.report(tallies);
+    m_producers.delivery().tally(tallies);
     for (const auto& [group, timeline] : m_consumers->timelines) {
         applyTimelineRules(*timeline, tallies, m_consumers->offsets.partitionsOf(group),
                            m_consumers->lags.latest(group));

@@ -8,6 +8,7 @@
 namespace brokerscope {
 
 struct GroupLag;
+struct DeliveryReport;
 
 // Finds problems in clients' exchanges and in groups' events, from any source. Streaming, in bounded memory. Borrows
 // the registry. Not thread safe.
@@ -26,6 +27,8 @@ public:
 
     // Instead of add(), for a caller that folds the timelines itself. The evidence has the exchange's id and `feed`.
     void observe(const Exchange& exchange, std::uint32_t feed);
+    // The same only for delivery(), where the findings are known already.
+    void observeDelivery(const Exchange& exchange, std::uint32_t feed);
     void observeEvents(std::span<const GroupEvent> events);
     void setTimeline(SharedTimeline timeline);
     // The group's latest reading, with its verdicts or its problem. One with neither withdraws the previous.
@@ -41,9 +44,11 @@ public:
     std::vector<Finding> findings() const;
     // Whether the latest findings() covered that group.
     bool hasGroup(const std::string& group) const;
+    DeliveryReport delivery() const;
 
 private:
     void detect(const Exchange& exchange, std::uint64_t number);
+    void followBatches(const Exchange& exchange, std::uint64_t number);
     std::string describeMalformed(const Exchange& exchange, const std::string& cause);
 
     const SchemaRegistry& m_registry;

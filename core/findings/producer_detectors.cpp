@@ -1,4 +1,5 @@
 #include "core/findings/producer_detectors.h"
+#include "core/findings/detail/delivery_analysis.h"
 
 #include "core/exchange/detail/rebuilt_exchange.h"
 #include "core/schema/api_keys.h"
@@ -12,8 +13,6 @@ namespace {
 
 constexpr std::int16_t kInitProducerIdKey = 22;
 constexpr std::int16_t kEndTxnKey = 26;
-constexpr std::int16_t kRequestTimedOutCode = 7;
-constexpr std::int16_t kNotEnoughReplicasAfterAppendCode = 20;
 constexpr std::int64_t kTransactionCheckMs = 250;
 constexpr std::int64_t kMaxLingerMs = 50;  // batches that are further apart would not be merged
 
@@ -24,14 +23,10 @@ std::optional<std::string> withoutInstanceNumber(const std::optional<std::string
     return stem != id && stem.ends_with("producer-") ? std::optional(stem + '*') : clientId;
 }
 
-bool mayBeWrittenUnacknowledged(const ObservedExchange& seen) {
-    return (!seen.response.isValid() && !seen.exchange.noResponseByDesign) ||
-           std::ranges::any_of(seen.exchange.errors.findings, [](const ErrorFinding& error) {
-               return error.code == kRequestTimedOutCode || error.code == kNotEnoughReplicasAfterAppendCode;
-           });
-}
-
 }  // namespace
+
+ProducerDetectors::ProducerDetectors(FindingTallies& tallies)
+    : m_tallies(tallies), m_delivery(std::make_shared<DeliveryAnalysis>(tallies)) {}
 
 void ProducerDetectors::observe(const ObservedExchange& seen) {
     // The log does not show how it ended.
@@ -48,6 +43,7 @@ void ProducerDetectors::observe(const ObservedExchange& seen) {
     if (seen.exchange.apiKey == api_key::kProduce) {
         observeProduce(seen);
     }
+    m_delivery->observe(seen);
     observeTransaction(seen);
 }
 
@@ -94,35 +90,6 @@ void ProducerDetectors::observeBatch(const ObservedExchange& seen, const std::st
     }
     if (batch.compression() == CompressionType::None) {
         m_tallies.hit("UNCOMPRESSED_BULK", subject, sized);
-    }
-    const bool isUnacknowledged = mayBeWrittenUnacknowledged(seen);
-    if (!isUnacknowledged && m_unacknowledged.empty()) {
-        return;
-    }
-    const bool isIdempotent = batch.producerId >= 0;
-    // A retry has the same first timestamp or, where the client stamps it again, the same records.
-    const auto hash = [&] {
-        return static_cast<std::int64_t>(std::hash<std::string_view>()(asText(bytes.subspan(BatchHeader::kSize))));
-    };
-    Attempt retried;
-    for (const std::int64_t id :
-         isIdempotent ? std::vector<std::int64_t>{batch.baseSequence} : std::vector{batch.baseTimestamp, hash()}) {
-        const BatchKey key{topic, integerField(partition, "index", -1), batch.producerId, id};
-        // A batch of the same millisecond that was in flight on the same connection is no retry.
-        if (const auto earlier = m_unacknowledged.extract(key);
-            earlier && earlier.mapped().connection != seen.exchange.connection) {
-            retried = earlier.mapped();
-        }
-        if (isUnacknowledged) {
-            // After an error response the retry comes on the same connection.
-            boundedEntry(m_unacknowledged, key) = {
-                seen.response.isValid() ? ConnectionId::None : seen.exchange.connection, seen.number, field};
-        }
-    }
-    if (retried.number != 0) {
-        m_tallies.hit(
-            isIdempotent ? "DUPLICATE_BATCH" : "RETRY_WITHOUT_IDEMPOTENCE", subject,
-            {.timeMs = seen.sentMs, .evidence = {retried.number, seen.number}, .fields = {retried.field, field}});
     }
 }
 

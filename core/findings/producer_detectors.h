@@ -7,19 +7,17 @@
 
 namespace brokerscope {
 
+class DeliveryAnalysis;
+
 // Findings about what producers send: client lifetime, batching, retries and transactions. Not thread safe.
 class ProducerDetectors {
 public:
-    explicit ProducerDetectors(FindingTallies& tallies) : m_tallies(tallies) {}
+    explicit ProducerDetectors(FindingTallies& tallies);
 
     void observe(const ObservedExchange& seen);
+    DeliveryAnalysis& delivery() const { return *m_delivery; }
 
 private:
-    struct Attempt {
-        ConnectionId connection = ConnectionId::None;
-        std::uint64_t number = 0;
-        std::string field = {};
-    };
     struct ConnectionUse {
         bool isUnused = false;      // seen from its start, and no Produce yet
         bool hasOneRecord = false;  // in all
@@ -31,8 +29,6 @@ private:
         std::uint64_t firstWrite = 0;
         std::optional<std::string> clientId;
     };
-    // Topic, partition, producer id, and the base sequence or, without a producer id, the base timestamp or a hash.
-    using BatchKey = std::tuple<std::string, std::int64_t, std::int64_t, std::int64_t>;
 
     void observeProduce(const ObservedExchange& seen);
     void observeBatch(const ObservedExchange& seen, const std::string& topic, const NodeRef& partition, ByteView bytes);
@@ -41,7 +37,7 @@ private:
 
     FindingTallies& m_tallies;
     std::map<ConnectionId, ConnectionUse> m_connections;
-    std::map<BatchKey, Attempt> m_unacknowledged;  // batches that the broker may have written
+    std::shared_ptr<DeliveryAnalysis> m_delivery;
     std::map<std::string, Transaction> m_transactions;
     std::int64_t m_checkedMs = 0;
 };

@@ -88,6 +88,7 @@ private:
         CaptureFilesOptions options = m_kept.m_options.files;
         options.capture.messageLimits = m_kept.m_limits;
         options.cancel = m_cancel;
+        options.mayGrow = m_inputs.mayGrow;
         options.logZone = m_kept.m_options.logs.zone;
         options.logZoneName = m_kept.m_options.logs.zoneName;
         options.logNowMs = m_kept.m_options.logs.nowMs;
@@ -269,7 +270,9 @@ private:
     void give(bool isLast) {
         const bool hasSeveral = m_files.sourceCount() > 1 || m_feeds > 1 || m_isCombined;
         const bool needsOrder = hasSeveral || m_piece.exchanges > 0;
-        if (!isLast && needsOrder && m_events.size() < (hasSeveral ? kMaxHeldEvents : kMaxHeldEventsOfOneCapture)) {
+        const bool isFollowing = m_inputs.mayGrow && m_files.bytesRead() >= m_files.size();
+        if (!isLast && !isFollowing && needsOrder &&
+            m_events.size() < (hasSeveral ? kMaxHeldEvents : kMaxHeldEventsOfOneCapture)) {
             pass({});
             return;
         }

@@ -232,9 +232,20 @@ def names_in(hidden):
             yield named[1]
 
 
+def types_defined_twice(root):
+    """The linker silently picks one destructor for two types of one name."""
+    seen = {}
+    for path in sources(root, ("core", "ui", "app")):
+        text = re.sub(r"(?ms)^namespace ((?:brokerscope::)?(?!brokerscope)\w+) \{.*?^\}  // namespace \1$", "", path.read_text())
+        for name in re.findall(r"(?m)^(?:struct|class) (\w+) (?:final )?[{:]", text) if path.suffix == ".h" else ():
+            if seen.setdefault(name, path) != path:
+                yield f"{path}: {name} is also defined in {seen[name].name}"
+
+
 def hidden_names(root):
     """Unity builds compile the files of a folder as one (docs/decisions/0007-unity-builds.md). Each file of tests/bench and tests/fuzz
     is a program of its own."""
+    yield from types_defined_twice(root)
     seen = {}
     for path in sources(root, ("core", "ui", "app", "tests")):
         if path.suffix == ".cpp" and folder_of(root, path) not in ("tests/bench", "tests/fuzz"):

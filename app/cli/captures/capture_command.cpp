@@ -1,4 +1,5 @@
 #include "app/cli/captures/capture_command.h"
+#include "app/cli/captures/delivery_output.h"
 
 #include "app/cli/captures/capture_printer.h"
 #include "app/cli/support/freed_memory.h"
@@ -38,6 +39,7 @@ Formats: text; json (one object per exchange).
 The exit status is 1 if a response contains an error code, or bytes are malformed or unreadable (dropped by the capture
 in either direction, or of an unknown link type). Records and structures inside bytes fields are checked too, except
 with --summary, or with --fields that omit diagnostics. Ctrl+C ends --follow with status 0.
+With --delivery the status is 1 for records that are lost, duplicated or reordered, or could not be read.
 
 Examples:
   bscope capture kafka.pcap
@@ -60,6 +62,7 @@ struct CaptureCommandOptions {
     bool summary = false;
     bool verbose = false;
     bool follow = false;
+    bool delivery = false;
     std::optional<std::uint16_t> port;
 };
 
@@ -178,6 +181,9 @@ int runCapture(const CommandContext& context, const CaptureCommandOptions& optio
     if (!printing) {
         return context.fail(printing.error());
     }
+    if (options.delivery) {
+        return printDelivery(context, options.files, printing->isJson);
+    }
     PipeCopies copies(context);
     const auto opened = openFiles(context, options, copies);
     if (!opened) {
@@ -225,6 +231,10 @@ void addCaptureCommand(CLI::App& app, CommandContext& context, CommandAction& ac
     command->add_flag("--follow", options->follow, "Keep reading as the file grows, until Ctrl+C");
     command->add_option("--log-zone", options->logZone, "Zone of log times that have none (default: UTC)")
         ->type_name("ZONE");
+    command
+        ->add_flag("--delivery", options->delivery,
+                   "Print what became of the produced records, and where their time went")
+        ->excludes("--filter", "--fields", "--summary", "--verbose", "--port", "--follow");
     fields->excludes(summary);
     fields->excludes(verbose);
     summary->excludes(verbose);

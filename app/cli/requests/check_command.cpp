@@ -1,4 +1,6 @@
 #include "app/cli/requests/check_command.h"
+#include "app/cli/requests/producer_check.h"
+#include "app/cli/requests/producer_verdict.h"
 
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
@@ -35,6 +37,11 @@ With --scenarios it tests behaviour instead: each scenario is a rule that client
 CRC is refused". Scenarios work in topics and groups of their own, which they remove, and need --yes or a confirmation.
 docs/scenarios.md explains the verdicts.
 
+With --producer it runs the command after -- through a proxy, without a fault and then under each. The command produces
+each line of its input as a value to $BROKERSCOPE_TOPIC at $BROKERSCOPE_BOOTSTRAP. It may print "ok VALUE" or
+"failed VALUE"; otherwise its exit status speaks for all lines. That is compared with the log. The verdicts lost,
+duplicated, reordered and notRun give status 1; ok and failed do not. docs/delivery.md has examples.
+
 Formats: text; json (one object per version or scenario).
 The exit status is 1 if a result is unexpected, a response cannot be decoded, or a scenario differs or was not run.
 
@@ -45,7 +52,8 @@ Examples:
   bscope --bootstrap 127.0.0.1:9092 check --yes --junit check.xml
   bscope --bootstrap 127.0.0.1:9092 check --scenarios --yes
   bscope --bootstrap 127.0.0.1:9092 check --scenarios groups bad-crc --yes --save reports
-  bscope check --scenarios --list)";
+  bscope check --scenarios --list
+  bscope --bootstrap 127.0.0.1:9092 check --producer --yes -- python3 producer.py)";
 
 struct CheckCommandOptions {
     std::vector<std::string> apis;
@@ -54,6 +62,8 @@ struct CheckCommandOptions {
     bool unadvertised = false;
     bool hasScenarios = false;
     ScenarioCheckOptions scenarios;
+    bool hasProducer = false;
+    ProducerCheckOptions producer;
 };
 
 Result<CheckOptions> readOptions(const CommandContext& context, const CheckCommandOptions& options) {
@@ -111,11 +121,15 @@ int runCheck(const CommandContext& context, const CheckCommandOptions& options) 
     if (context.connection.noNegotiation) {
         return context.fail(kUsageError, "check requires ApiVersions and cannot be used with --no-negotiation");
     }
-    if (options.hasScenarios) {
+    if (options.hasScenarios || options.hasProducer) {
         ScenarioCheckOptions scenarios = options.scenarios;
         scenarios.names = options.apis;
         scenarios.junit = options.junit;
-        return checkScenarios(context, scenarios);
+        return options.hasProducer ? checkProducer(context, scenarios, options.producer)
+                                   : checkScenarios(context, scenarios);
+    }
+    if (options.scenarios.isListing) {
+        return context.fail(kUsageError, "--list requires --scenarios or --producer");
     }
     const auto format = context.format({"text", "json"});
     if (!format) {
@@ -165,9 +179,9 @@ int runCheck(const CommandContext& context, const CheckCommandOptions& options) 
 void addCheckCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto options = std::make_shared<CheckCommandOptions>();
     CLI::App* command =
-        app.add_subcommand("check", "Test a broker: every advertised API version, or its behaviour against Kafka's");
+        app.add_subcommand("check", "Test a broker's API versions or behaviour, or a producer under faults");
     command->footer(kCheckFooter);
-    command->add_option("API", options->apis, "APIs to check, or with --scenarios scenarios and areas (default: all)");
+    command->add_option("API", options->apis, "APIs to check, or scenarios, areas or faults (default: all)");
     command->add_option("--junit", options->junit, "Also write the results as JUnit XML")->type_name("FILE");
     command->add_flag("--throwaway", options->throwaway,
                       "Also send requests that act on the broker itself; only for disposable brokers");
@@ -175,7 +189,22 @@ void addCheckCommand(CLI::App& app, CommandContext& context, CommandAction& acti
     CLI::Option* scenarios =
         command->add_flag("--scenarios", options->hasScenarios, "Test whether the broker behaves like Apache Kafka")
             ->excludes("--throwaway", "--unadvertised");
-    command->add_flag("--list", options->scenarios.isListing, "List the scenarios and their rules")->needs(scenarios);
+    command->add_flag("--list", options->scenarios.isListing, "List the scenarios or the producer's faults");
+    CLI::Option* producer = command
+                                ->add_flag("--producer", options->hasProducer,
+                                           "Test whether the program after -- loses records under faults")
+                                ->excludes("--throwaway", "--unadvertised", "--scenarios");
+    command->add_option("--allow", options->producer.allowed, "Verdicts of --producer that do not fail the check")
+        ->delimiter(',')
+        ->allow_extra_args(false)
+        ->check(CLI::IsMember(std::vector<std::string>(kProducerVerdictNames.begin(), kProducerVerdictNames.end()))
+                    .description(""))
+        ->type_name("VERDICT,...")
+        ->needs(producer);
+    command
+        ->add_option("--wait", options->producer.wait, "End the program this long after its last line (default: 60s)")
+        ->type_name("DURATION")
+        ->needs(producer);
     command->add_option("--save", options->scenarios.saveFolder, "Save each difference as a collection with a report")
         ->type_name("FOLDER")
         ->needs(scenarios);

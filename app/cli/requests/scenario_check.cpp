@@ -95,22 +95,11 @@ public:
     }
 
     // Every scenario has a result afterwards.
-    int run(WriteInterruption& interruption) {
-        LiveCluster cluster;
-        if (const int status = cluster.connect(m_context); status != kDone) {
-            addNotRun(cluster.failure());
-            return status;
-        }
-        interruption.defer();
-        auto running = ScenarioRun::prepare(cluster.workbench(), m_context.registry(), interruption.token());
-        if (!running) {
-            addNotRun(running.error().text());
-            return cluster.fail(m_context, running.error());
-        }
+    int run(ScenarioRun& running) {
         int status = kDone;
         for (const Scenario* scenario : m_scenarios) {
-            const bool hadStopped = !running->stopReason().empty();
-            const ScenarioResult& result = m_results.emplace_back(running->run(*scenario));
+            const bool hadStopped = !running.stopReason().empty();
+            const ScenarioResult& result = m_results.emplace_back(running.run(*scenario));
             if (m_isJson || !hadStopped) {
                 print(result);
             }
@@ -119,19 +108,19 @@ public:
                 status = std::max<int>(status, kDataError);
             }
         }
-        printSummary(running->stopReason());
+        printSummary(running.stopReason());
         return status;
     }
 
-    const std::vector<ScenarioResult>& results() const { return m_results; }
-
-private:
     void addNotRun(const std::string& reason) {
         for (const Scenario* scenario : m_scenarios) {
             m_results.push_back({.scenario = scenario, .actual = reason});
         }
     }
 
+    const std::vector<ScenarioResult>& results() const { return m_results; }
+
+private:
     void printArea(const Scenario& scenario) {
         if (!m_isJson && std::exchange(m_area, scenario.area) != scenario.area) {
             m_context.line(scenario.area);
@@ -226,6 +215,21 @@ Result<void> checkScenarioOutput(const ScenarioCheckOptions& options, const Sele
     return {};
 }
 
+int connectAndRun(const CommandContext& context, const ScenarioSuite& suite, WriteInterruption& interruption) {
+    LiveCluster cluster;
+    if (const int status = cluster.connect(context); status != kDone) {
+        suite.addNotRun(cluster.failure());
+        return status;
+    }
+    interruption.defer();
+    auto running = ScenarioRun::prepare(cluster.workbench(), context.registry(), interruption.token());
+    if (!running) {
+        suite.addNotRun(running.error().text());
+        return cluster.fail(context, running.error());
+    }
+    return suite.run(*running, cluster.workbench(), interruption.token());
+}
+
 }  // namespace
 
 int checkScenarios(const CommandContext& context, const ScenarioCheckOptions& options) {
@@ -239,6 +243,15 @@ int checkScenarios(const CommandContext& context, const ScenarioCheckOptions& op
         check.list();
         return kDone;
     }
+    return runScenarioSuite(
+        context, options.junit,
+        {.prepare = [&] { return checkScenarioOutput(options, *scenarios); },
+         .run = [&check](ScenarioRun& running, Workbench&, const CancelToken&) { return check.run(running); },
+         .addNotRun = std::bind_front(&ScenarioCheck::addNotRun, &check),
+         .junit = [&check] { return scenariosJunit(check.results()); }});
+}
+
+int runScenarioSuite(const CommandContext& context, const std::string& junitPath, const ScenarioSuite& suite) {
     const std::string change = "this check creates and deletes topics and groups named brokerscope-*";
     if (context.connection.readOnly) {
         return context.fail(kUsageError, change + ": refused in read-only mode");
@@ -246,16 +259,16 @@ int checkScenarios(const CommandContext& context, const ScenarioCheckOptions& op
     if (!mayChangeCluster(context, change)) {
         return kUsageError;
     }
-    if (const auto usable = checkScenarioOutput(options, *scenarios); !usable) {
+    if (const auto usable = suite.prepare(); !usable) {
         return context.fail(usable.error());
     }
     JunitFile junit;
-    if (const int status = junit.open(context, options.junit); status != kDone) {
+    if (const int status = junit.open(context, junitPath); status != kDone) {
         return status;
     }
     WriteInterruption interruption("no scenario was run");
-    const int status = check.run(interruption);
-    const int written = junit.write(context, scenariosJunit(check.results()));
+    const int status = connectAndRun(context, suite, interruption);
+    const int written = junit.write(context, suite.junit());
     return written != kDone ? written : status;
 }
 

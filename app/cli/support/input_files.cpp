@@ -19,15 +19,6 @@ InvestigationOptions investigationOptions(const CommandContext& context, std::se
     return {context.choice(), context.limits, std::move(groups), std::move(logs), context.connection.keyLog};
 }
 
-bool isPipePath(const std::string& path) {
-    std::error_code ignored;
-    return path == "-" || std::filesystem::is_other(path, ignored);
-}
-
-std::string pipeName(const std::string& path) {
-    return path == "-" ? "standard input" : path;
-}
-
 Result<std::string> PipeCopies::copy(const std::string& path, PieceReader& pipe, ByteView first) {
     const std::string name = pipeName(path);
     const auto file = TemporaryFile::create();

@@ -3,6 +3,7 @@
 #include "app/cli/support/command_context.h"
 #include "app/cli/support/piece_reader.h"
 #include "core/capture/capture_files.h"
+#include "core/input/detail/pipe_spool.h"
 #include "core/input/input_path.h"
 #include "core/investigation/investigate_files.h"
 
@@ -16,10 +17,6 @@ namespace brokerscope {
 CaptureFilesOptions captureFilesOptions(const CommandContext& context);
 InvestigationOptions investigationOptions(const CommandContext& context, std::set<std::string> groups = {},
                                           TextLogOptions logs = {});
-
-// Standard input ("-"), a FIFO or a device.
-bool isPipePath(const std::string& path);
-std::string pipeName(const std::string& path);  // for messages
 
 // Copies of pipes in temporary files, for readers that need a whole file. Their paths are valid while it lives.
 // `context` must outlive it. Not thread safe.

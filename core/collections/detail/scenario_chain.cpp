@@ -153,7 +153,7 @@ private:
 
     void add(const StepJson& use, StepRole role) {
         StepJson step = withDefinition(use.at("do").get<std::string>(), use);
-        step["own"] = "brokerscope-" + m_scenario.name + "-{{runId}}";
+        step["own"] = ownNameOf(m_scenario);
         for (int number = 1; number <= kScenarioTimes; ++number) {
             step["time" + std::to_string(number)] =
                 (m_start - std::chrono::seconds(kScenarioTimes + 1 - number)).count();
@@ -222,6 +222,10 @@ private:
 
 tl::expected<ScenarioChain, std::string> scenarioChain(const Scenario& scenario, const ScenarioTarget& target) {
     return ScenarioWriter(scenario, target).write();
+}
+
+std::string ownNameOf(const Scenario& scenario) {
+    return "brokerscope-" + scenario.name + "-{{runId}}";
 }
 
 }  // namespace brokerscope

@@ -43,4 +43,7 @@ struct ScenarioChain {
 // resources/scenarios/README.md describes the definitions. Any thread.
 tl::expected<ScenarioChain, std::string> scenarioChain(const Scenario& scenario, const ScenarioTarget& target);
 
+// Of its topic and group, with the variable runId.
+std::string ownNameOf(const Scenario& scenario);
+
 }  // namespace brokerscope

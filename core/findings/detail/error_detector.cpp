@@ -1,4 +1,6 @@
 #include "core/findings/detail/error_detector.h"
+#include "core/exchange/detail/rebuilt_exchange.h"
+#include "core/findings/detail/batch_attempt.h"
 
 #include "core/findings/detail/known_errors.h"
 #include "core/schema/api_keys.h"
@@ -37,7 +39,10 @@ void ErrorDetector::observe(const ObservedExchange& seen, const ApiInfo& api) {
         };
         const FindingSubject subject{seen.clientId, textField(seen.request, "groupId"),
                                      seen.topicOf(parent(error.path.find('.')))};
-        if (!counted.emplace(error.code, subject).second) {
+        // The ledger judges these by the batches, which a log lacks.
+        const bool isOfLedger =
+            api.key == api_key::kProduce && isSequenceError(error.code) && !isRebuilt(seen.exchange);
+        if (isOfLedger || !counted.emplace(error.code, subject).second) {
             continue;
         }
         const ErrorCodeInfo* known = m_registry.errorCode(error.code);

@@ -1,5 +1,6 @@
 #include "core/investigation/detail/investigation.h"
 #include "core/base/detail/shell_word.h"
+#include "core/findings/detail/delivery_analysis.h"
 
 #include "core/base/utc_time.h"
 #include "core/internal_topics/group_type.h"
@@ -205,6 +206,7 @@ void Investigation::readFiles(std::optional<std::vector<GroupEvent>> history, co
         m_sources.files, std::move(history), [this](KeptGroupsPiece chunk) { takeFileChunk(std::move(chunk)); },
         cancel);
     m_next.files.isReading = false;
+    m_next.files.isFollowing = false;
     if (const FileProgress& progress = m_next.files.progress; cancel.isCancelled() && progress.read < progress.size) {
         m_next.files.notices.push_back(
             fmt::format("only {} % of the files was read, so events are missing", progress.percent()));
@@ -214,6 +216,8 @@ void Investigation::readFiles(std::optional<std::vector<GroupEvent>> history, co
 void Investigation::takeFileChunk(KeptGroupsPiece chunk) {
     m_next.files = {
         chunk.progress, chunk.exchanges, chunk.records, std::move(chunk.captures), std::move(chunk.logs), {}, true};
+    m_next.files.isFollowing = m_sources.files.mayGrow && chunk.progress.read >= chunk.progress.size;
+    m_next.files.isReading = !m_next.files.isFollowing;
     if (!chunk.damage.empty()) {
         m_next.files.notices.push_back(std::move(chunk.damage));
     }
@@ -244,10 +248,12 @@ void Investigation::countLogged(const LoggedProblem& problem) {
 }
 
 void Investigation::observe(const Exchange& exchange, std::uint32_t feed) {
-    if (m_setup.goal != Goal::Events && !readsOnlyEvidence() && !exchange.internal) {
+    if (m_setup.goal != Goal::Events && !readsOnlyEvidence() && (!exchange.internal || isBrokerSideProduce(exchange))) {
         noteTime(exchange.times.wallMs);
         m_analysis.observe(exchange, feed);
         m_areFindingsStale = true;
+    } else if (readsOnlyEvidence()) {
+        m_analysis.observeDelivery(exchange, feed);
     }
 }
 
@@ -476,6 +482,9 @@ void Investigation::analyse() {
     }
     m_next.hasOmittedFindings = findings.size() >= FindingTallies::kMaxTallies;
     setFindings(std::move(findings));
+    if (DeliveryReport delivery = m_analysis.delivery(); m_next.delivery == nullptr || *m_next.delivery != delivery) {
+        m_next.delivery = std::make_shared<const DeliveryReport>(std::move(delivery));
+    }
     m_areFindingsStale = false;
     const Clock::time_point ended = Clock::now();
     m_nextAnalysis = ended + std::max<Clock::duration>(kMinAnalysisPause, kAnalysisPauseFactor * (ended - began));

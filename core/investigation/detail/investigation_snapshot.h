@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/findings/detail/delivery_report.h"
 #include "core/findings/finding.h"
 #include "core/groups/detail/group_lag.h"
 #include "core/groups/timeline_set.h"
@@ -20,6 +21,7 @@ struct FilesStatus {
     std::vector<TextLogReport> logs;   // once they are read
     std::vector<std::string> notices;  // what is missing of them
     bool isReading = false;
+    bool isFollowing = false;  // all that a growing capture has is read
 };
 
 // What an investigation knows at one moment. It never changes, and shares most of its memory with the previous one. A
@@ -29,6 +31,7 @@ struct InvestigationSnapshot {
     SharedList<SharedTimeline, 256> timelines;                      // in the order in which the groups appeared
     std::shared_ptr<const std::map<std::string, LagHistory>> lags;  // null: none
     std::shared_ptr<const std::vector<Finding>> findings;           // null: the sources are not read far enough for any
+    std::shared_ptr<const DeliveryReport> delivery;                 // likewise
     FilesStatus files;
     ClusterStatus cluster;
     std::int64_t lastMs = 0;            // of the latest event

@@ -3,6 +3,7 @@
 #include "core/base/cancel_token.h"
 #include "core/base/limits.h"
 #include "core/findings/detail/saved_view.h"
+#include <functional>
 
 namespace brokerscope {
 
@@ -22,6 +23,8 @@ struct SourceFiles {
     // Of the first recording, beside other files too. That recording is read first, so that its ids are the saved ones.
     std::shared_ptr<const SavedView> firstSaved = {};
     std::vector<std::string> protocolLogs = {};  // those of `logs` that list requests; one stream
+    // Only beside a single capture, which is followed while it returns true. Any thread.
+    std::function<bool()> mayGrow = {};
 
     std::vector<std::string> exchangeFiles() const;  // captures, recordings, protocol logs
     bool hasExchanges() const { return !captures.empty() || !recordings.empty() || !protocolLogs.empty(); }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the clients below build/bench and runs the scoreboards: run.sh BSCOPE SEED [scoreboard] [production]
+# Installs the clients below build/bench and runs the scoreboards: run.sh BSCOPE SEED [scoreboard] [production] [producers]
 set -euo pipefail
 BSCOPE=$(realpath "$1")
 cd "$(dirname "$0")/../../.."
@@ -10,14 +10,15 @@ command -v npm >/dev/null || { echo "kafkajs needs Node.js and npm (Debian: apt-
 npm install --silent --ignore-scripts --prefix "$clients" kafkajs@2.2.4 >&2
 command -v go >/dev/null || { echo "The Go clients need a current Go toolchain." >&2; exit 1; }
 mkdir -p "$clients/go"
-cp tests/bench/diagnosis/member.go "$clients/go"
+cp -r tests/bench/diagnosis/{member.go,line_producer} "$clients/go"
 (
   cd "$clients/go"
   [ -f go.mod ] || go mod init member
   go get github.com/twmb/franz-go/pkg/kgo@v1.22.5 github.com/IBM/sarama@v1.62.0 github.com/segmentio/kafka-go@v0.4.51
   go mod tidy
-  go vet .
+  go vet ./...
   go build .
+  go build -o producer ./line_producer
 ) >&2
 cp tests/bench/diagnosis/spring.xml "$clients/pom.xml"
 mvn -q -B -f "$clients/pom.xml" dependency:copy-dependencies -DoutputDirectory=spring >&2

@@ -110,7 +110,8 @@ ScenarioRun::ScenarioRun(Workbench& workbench, ScenarioTarget target, const Canc
     m_options.mayCleanUp = [] { return true; };
 }
 
-ScenarioResult ScenarioRun::run(const Scenario& scenario) {
+ScenarioResult ScenarioRun::run(const Scenario& scenario,
+                                const std::function<void(const std::string& topic)>& afterSetup) {
     const auto written = scenarioChain(scenario, m_target);
     if (!written) {
         return {.scenario = &scenario,
@@ -129,6 +130,12 @@ ScenarioResult ScenarioRun::run(const Scenario& scenario) {
     std::vector<CollectedOutcome> outcomes;
     while (auto outcome = running.next()) {
         outcomes.push_back(std::move(*outcome));
+        if (afterSetup &&
+            std::ssize(outcomes) ==
+                std::ranges::count(written->steps, ScenarioStep::Role::Setup, &ScenarioStep::role) &&
+            outcomes.back().verdict.outcome == RequestVerdict::Outcome::Passed) {
+            afterSetup(expandText(ownNameOf(scenario), lookUpIn(m_options.variables)).value().text);
+        }
     }
     ScenarioResult result = judgeScenario(scenario, *written, outcomes, *m_target.context.registry);
     result.leftovers = leftoversOf(*written, outcomes, m_options.variables);

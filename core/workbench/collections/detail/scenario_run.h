@@ -15,7 +15,8 @@ public:
 
     // After a cancellation, or once a broker is unreachable or has refused to delete a topic, nothing is sent and the
     // verdict is NotRun.
-    ScenarioResult run(const Scenario& scenario);
+    // `afterSetup` gets the name of the scenario's topic, if all that is given has succeeded.
+    ScenarioResult run(const Scenario& scenario, const std::function<void(const std::string& topic)>& afterSetup = {});
     const std::string& stopReason() const { return m_stopReason; }  // empty: it has not stopped
 
 private:

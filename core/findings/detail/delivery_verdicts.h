@@ -1,0 +1,14 @@
+#pragma once
+
+#include "core/findings/detail/delivery_report.h"
+#include "core/findings/detail/partition_ledger.h"
+#include "core/findings/finding_tallies.h"
+
+namespace brokerscope {
+
+// Counts a verdict in the row of its producer, and notes it beside its exchange.
+void countVerdict(const BatchVerdict& verdict, DeliveryReport& report);
+// Counts the finding that it amounts to, if any.
+void tallyVerdict(const BatchVerdict& verdict, const DeliveryRow& row, std::int32_t partition, FindingTallies& tallies);
+
+}  // namespace brokerscope

@@ -1,0 +1,421 @@
+#include "core/findings/detail/partition_ledger.h"
+
+#include "core/findings/finding_tallies.h"
+#include <algorithm>
+
+namespace brokerscope {
+namespace {
+
+using BatchFate = BatchVerdict::Fate;
+using BatchOutcome = BatchAttempt::Outcome;
+
+// In place of an offset.
+constexpr std::int64_t kNotWritten = -1;
+constexpr std::int64_t kPlaceUnknown = -2;
+
+constexpr std::size_t kMaxAttemptsPerRecord = 16;
+constexpr std::size_t kMaxLedgerPeers = 64;  // consumers, connections and failed sequences, each
+constexpr std::size_t kRecentBatches = 8;
+constexpr std::size_t kMaxSearchedBatches = 1'000;
+constexpr std::int64_t kMaxRestampedRetryMs = 120'000;
+
+// Among the latest `max` batches, the latest first; null: none.
+template <typename Predicate>
+SharedBatch findLatestBatch(const std::map<std::int64_t, SharedBatch>& written, std::size_t max, Predicate matches) {
+    for (auto one = written.rbegin(); one != written.rend() && max > 0; ++one, --max) {
+        if (matches(*one->second)) {
+            return one->second;
+        }
+    }
+    return nullptr;
+}
+
+BatchFate fateOfReplaced(const BatchAttempt& written, const Uuid& topicId) {
+    const bool isSameLog = topicId != Uuid() && topicId == written.topicId;
+    return isSameLog && !written.isAltered ? BatchFate::Overwritten : BatchFate::MayBeOverwritten;
+}
+
+}  // namespace
+
+PartitionLedger::Added PartitionLedger::addProduced(const SharedBatch& batch, const BatchContent& content) {
+    Added added;
+    m_latest = batch;
+    if (batch->outcome != BatchOutcome::Acknowledged) {
+        const SharedBatch before = findLatestBatch(m_written, kMaxSearchedBatches, [&batch](const BatchAttempt& one) {
+            return one.doneMs < batch->sentMs || (one.connection == batch->connection && one.sentMs <= batch->sentMs);
+        });
+        batch->earliestOffset = before != nullptr ? before->offset + before->sequence.count : 0;
+    }
+    if (batch->isIdempotent()) {
+        checkSequence(batch);
+    }
+    if (batch->offset >= 0) {
+        checkRepetition(batch);
+        addWritten(batch, added);
+    }
+    followRecords(batch, content, added);
+    if (added.retried != nullptr) {
+        std::set<std::int64_t> claimed;
+        added.isHarmless = placeOf(*added.retried, claimed) == kNotWritten;
+    }
+    return added;
+}
+
+void PartitionLedger::suspect(BatchVerdict verdict) {
+    verdict.records = static_cast<std::uint64_t>(verdict.batch->sequence.count);
+    const std::uint64_t serial = verdict.batch->serial;
+    m_suspects[serial] = std::move(verdict);
+}
+
+void PartitionLedger::checkSequence(const SharedBatch& batch) {
+    const SequenceKey& sequence = batch->sequence;
+    const auto first = m_failedSequences.lower_bound({sequence.producerId, sequence.epoch, INT32_MIN});
+    const auto end = m_failedSequences.upper_bound(sequence);
+    const SharedBatch same = m_failedSequences.contains(sequence) ? m_failedSequences.at(sequence) : nullptr;
+    const bool isOpen = same != nullptr && same->outcome == BatchOutcome::Unconfirmed;
+    if (batch->outcome == BatchOutcome::Acknowledged) {
+        if (isOpen && same->contentHash != batch->contentHash && (same->offset < 0 || same->offset == batch->offset)) {
+            same->isSequenceTaken = true;
+            suspect({same->offset < 0 ? BatchFate::MayBeDiscarded : BatchFate::Discarded, batch, same});
+        } else if (same != nullptr && m_suspects.contains(same->serial)) {
+            m_suspects.at(same->serial).fate = BatchFate::ExplainedGap;  // it has been filled
+        }
+        m_failedSequences.erase(first, end);
+        return;
+    }
+    if (isSequenceError(batch->errorCode)) {
+        const SharedBatch cause = first != end ? first->second : nullptr;
+        const bool isExplained = cause != nullptr || batch->outcome == BatchOutcome::Unconfirmed;
+        suspect({isExplained ? BatchFate::ExplainedGap : BatchFate::SequenceGap, batch, cause});
+    }
+    if (same == nullptr || (!isOpen && batch->outcome == BatchOutcome::Unconfirmed)) {
+        boundedEntry(m_failedSequences, sequence, kMaxLedgerPeers) = batch;
+    }
+    if (const SharedBatch later = batch->hasResponse ? nullptr : earlierRetryOf(*batch);
+        later != nullptr && later->hasSequenceOf(*batch) && later->contentHash != batch->contentHash) {
+        batch->isSequenceTaken = true;
+        suspect({BatchFate::MayBeDiscarded, later, batch});
+    }
+}
+
+// The same bytes on a new connection may be a retry after a response that came too late for the client.
+void PartitionLedger::checkRepetition(const SharedBatch& batch) {
+    const SharedBatch equal = findLatestBatch(m_written, kRecentBatches, [&batch](const BatchAttempt& one) {
+        return one.contentHash == batch->contentHash && one.offset != batch->offset &&
+               one.outcome == BatchOutcome::Acknowledged;
+    });
+    m_hasEqualBatches = m_hasEqualBatches || equal != nullptr;
+    if (equal != nullptr && equal->crc == batch->crc && equal->producer == batch->producer &&
+        equal->connection != batch->connection) {
+        suspect({BatchFate::MayBeDuplicated, batch, equal});
+    }
+}
+
+void PartitionLedger::addWritten(const SharedBatch& batch, Added& added) {
+    SharedBatch& known = m_written[batch->offset];
+    const bool isSame = known != nullptr && known->contentHash == batch->contentHash;
+    if (known != nullptr && !isSame && batch->hasSequenceOf(*known) && batch->brokerHash == known->brokerHash) {
+        suspect({BatchFate::Discarded, batch, known});
+        return;
+    }
+    if (known != nullptr && !isSame && known->outcome == BatchOutcome::Acknowledged) {
+        suspect({fateOfReplaced(*known, batch->isAltered ? Uuid() : batch->topicId), known, batch});
+    }
+    added.isRepeatedAck = isSame && batch->hasSequenceOf(*known) && known->outcome == BatchOutcome::Acknowledged;
+    known = batch;
+    // Other records that were fetched before may be those of a log that was truncated since.
+    if (const auto early = m_fetched.extract(batch->offset)) {
+        const FetchedBatch& fetched = early.mapped();
+        const bool isRelated = fetched.crc == batch->crc || fetched.contentHash == batch->contentHash ||
+                               m_suspects.contains(batch->serial);
+        if (isRelated && confirm(batch, fetched)) {
+            added.deliveries = fetched.deliveries;
+        }
+    }
+}
+
+void PartitionLedger::addBrokerSide(const BatchAttempt& forwarded) {
+    if (m_latest == nullptr || m_latest->crc != forwarded.crc || m_latest->outcome == BatchOutcome::Acknowledged) {
+        return;
+    }
+    const auto known = m_written.find(forwarded.offset);
+    const auto open = m_failedSequences.find(forwarded.sequence);
+    const bool mayBeDiscarded = open != m_failedSequences.end() && open->second->contentHash != forwarded.contentHash;
+    const bool isTaken = known != m_written.end() && known->second->contentHash != forwarded.contentHash;
+    if (forwarded.offset >= 0 && !mayBeDiscarded && !isTaken) {
+        m_latest->offset = forwarded.offset;
+        m_written.try_emplace(forwarded.offset, m_latest);
+    } else if (forwarded.outcome == BatchOutcome::Refused) {
+        m_latest->outcome = BatchOutcome::Refused;
+    }
+}
+
+PartitionLedger::RetriedRecord* PartitionLedger::takeRetried(const BatchAttempt& batch,
+                                                             const BatchContent::Record& record) {
+    for (const bool isRestamped : {false, true}) {
+        auto one = m_awaitingRetry.lower_bound({record.hash, isRestamped ? INT64_MIN : record.timestamp});
+        for (std::size_t tried = 0;
+             one != m_awaitingRetry.end() && one->first.first == record.hash && tried < kMaxLedgerPeers;
+             ++one, ++tried) {
+            RetriedRecord* retried = one->second;
+            const BatchAttempt& failed = *retried->attempts.back().first;
+            const bool mayBeRestamped = batch.hasSequenceOf(failed) ||
+                                        (batch.mayRestamp && batch.sentMs - failed.sentMs < kMaxRestampedRetryMs);
+            const bool isEqual = isRestamped ? mayBeRestamped && batch.contentHash == failed.contentHash
+                                             : one->first.second == record.timestamp;
+            if (isEqual && batch.mayRetry(failed)) {
+                retried->isRestamped = retried->isRestamped || isRestamped;
+                m_awaitingRetry.erase(one);
+                return retried;
+            }
+        }
+    }
+    return nullptr;
+}
+
+// A request on a connection that hangs ends after its retry. If no batch is clearly that, any that may contain it.
+SharedBatch PartitionLedger::earlierRetryOf(const BatchAttempt& failed) const {
+    const auto isLater = [&failed](const BatchAttempt& one) {
+        return one.sentMs > failed.sentMs && one.mayRetry(failed);
+    };
+    const SharedBatch exact = findLatestBatch(m_written, kMaxSearchedBatches, [&](const BatchAttempt& one) {
+        return isLater(one) && (one.crc == failed.crc || one.hasSequenceOf(failed));
+    });
+    return exact != nullptr ? exact : findLatestBatch(m_written, kMaxSearchedBatches, isLater);
+}
+
+// Several processes may share a client id, so only the record's own connections count.
+SharedBatch PartitionLedger::overtakerOf(const RetriedRecord& record) const {
+    for (const auto& [attempt, position] : record.attempts) {
+        const auto newest = m_newest.find(attempt->connection);
+        if (newest != m_newest.end() && newest->second.first > record.attempts.front().first->order() &&
+            newest->second.second->offset < record.attempts.back().first->offset) {
+            return newest->second.second;
+        }
+    }
+    return nullptr;
+}
+
+void PartitionLedger::followRecords(const SharedBatch& batch, const BatchContent& content, Added& added) {
+    const bool isAcknowledged = batch->outcome == BatchOutcome::Acknowledged;
+    const bool isRoutine = isAcknowledged && m_awaitingRetry.empty();
+    const SharedBatch retry = batch->hasResponse ? nullptr : earlierRetryOf(*batch);
+    Order newest = isRoutine ? batch->order() : Order();
+    std::vector<RetriedRecord*> awaiting;
+    for (std::int32_t position = 0; !isRoutine && position < std::ssize(content.records); ++position) {
+        const BatchContent::Record& one = content.records[static_cast<std::size_t>(position)];
+        RetriedRecord* record = takeRetried(*batch, one);
+        newest = std::max(newest, (record != nullptr ? record->attempts.front().first : batch)->order());
+        if (record == nullptr && isAcknowledged) {
+            continue;
+        }
+        if (record == nullptr) {
+            record = &m_records.emplace_back(RetriedRecord{one});
+        } else if (record->attempts.back().first->outcome == BatchOutcome::Unconfirmed) {
+            added.retried = record->attempts.back().first;
+        }
+        if (record->attempts.size() == kMaxAttemptsPerRecord) {
+            record->isIncomplete =
+                record->isIncomplete || record->attempts.back().first->outcome == BatchOutcome::Unconfirmed;
+            record->attempts.pop_back();
+        }
+        record->attempts.emplace_back(batch, position);
+        if (retry != nullptr && retry->contentHash == batch->contentHash &&
+            (retry->crc == batch->crc || retry->hasSequenceOf(*batch))) {
+            record->attempts.emplace_back(retry, position);
+        } else if (isAcknowledged) {
+            record->overtaker = overtakerOf(*record);
+        } else {
+            record->isIncomplete = record->isIncomplete || (retry != nullptr && !batch->isIdempotent());
+            awaiting.push_back(record);
+        }
+    }
+    for (RetriedRecord* record : awaiting) {
+        m_awaitingRetry.emplace(std::pair(record->content.hash, record->content.timestamp), record);
+    }
+    if (isAcknowledged) {
+        auto& known = boundedEntry(m_newest, batch->connection, kMaxLedgerPeers);
+        if (known.second == nullptr || newest > known.first) {
+            known = {newest, batch};
+        }
+    }
+}
+
+bool PartitionLedger::advanceConsumer(const std::string& consumer, std::int64_t offset) {
+    std::int64_t& next = boundedEntry(m_consumers, consumer, kMaxLedgerPeers);
+    return offset >= std::exchange(next, std::max(next, offset + 1));
+}
+
+bool PartitionLedger::needsContent(const FetchedBatch& fetched) const {
+    const auto written = m_written.find(fetched.offset);
+    if (written != m_written.end()) {
+        return written->second->crc != fetched.crc;
+    }
+    return !m_written.empty() && fetched.offset > m_written.begin()->first && !m_fetched.contains(fetched.offset);
+}
+
+SharedBatch PartitionLedger::addFetched(const FetchedBatch& fetched) {
+    if (const auto written = m_written.find(fetched.offset); written != m_written.end()) {
+        return confirm(written->second, fetched) ? written->second : nullptr;
+    }
+    if (const auto [known, isNew] = m_fetched.try_emplace(fetched.offset, fetched);
+        !isNew && known->second.deliveries.size() < kMaxLedgerPeers) {
+        std::ranges::copy(fetched.deliveries, std::back_inserter(known->second.deliveries));
+    }
+    if (m_latest == nullptr && m_fetched.size() > kRecentBatches) {
+        m_fetched.erase(m_fetched.begin());
+    }
+    return nullptr;
+}
+
+// Whether the log has that batch at its offset. Either way it may settle a suspicion.
+bool PartitionLedger::confirm(const SharedBatch& written, const FetchedBatch& fetched) {
+    const auto isFetched = [&fetched](const BatchAttempt& one) {
+        return one.crc == fetched.crc || one.contentHash == fetched.contentHash;
+    };
+    const auto open = m_suspects.find(written->serial);
+    if (open != m_suspects.end() && open->second.fate == BatchFate::MayBeDiscarded) {
+        BatchVerdict& verdict = open->second;
+        if (isFetched(*verdict.other)) {
+            verdict.fate = BatchFate::Discarded;
+            verdict.fetch = fetched.number;
+            verdict.other->offset = fetched.offset;
+        } else if (isFetched(*written)) {
+            verdict.other->isSequenceTaken = false;
+            m_suspects.erase(open);
+        }
+    } else if (open == m_suspects.end() && fetched.contentHash && !isFetched(*written) &&
+               written->outcome == BatchOutcome::Acknowledged) {
+        // Some implementations of the broker regroup records.
+        suspect({.fate = fateOfReplaced(*written, fetched.count == written->sequence.count ? fetched.topicId : Uuid()),
+                 .batch = written,
+                 .fetch = fetched.number});
+    }
+    return isFetched(*written);
+}
+
+// An unconfirmed batch is written if a Fetch shows it, and is not if other batches have all the offsets up to a later
+// one.
+std::int64_t PartitionLedger::placeOf(const BatchAttempt& batch, std::set<std::int64_t>& claimed) const {
+    if (batch.offset >= 0 || batch.outcome == BatchOutcome::Refused) {
+        return std::max(batch.offset, kNotWritten);
+    }
+    auto fetched = m_fetched.lower_bound(batch.earliestOffset);
+    for (std::size_t tried = 0; fetched != m_fetched.end() && tried < kMaxSearchedBatches; ++fetched, ++tried) {
+        const bool isSame = fetched->second.crc == batch.crc || (fetched->second.contentHash == batch.contentHash &&
+                                                                 !m_hasEqualBatches && batch.earliestOffset > 0);
+        if (isSame && !m_written.contains(fetched->first) && claimed.insert(fetched->first).second) {
+            return fetched->first;
+        }
+    }
+    std::int64_t next = batch.earliestOffset;
+    bool hasLater = false;
+    for (std::size_t tried = 0; tried < kMaxSearchedBatches && !batch.isSequenceTaken; ++tried) {
+        if (const auto written = m_written.find(next); written != m_written.end()) {
+            hasLater = hasLater || written->second->order() > batch.order();
+            next += written->second->sequence.count;
+        } else if (fetched = m_fetched.find(next);
+                   fetched != m_fetched.end() &&
+                   (fetched->second.contentHash != batch.contentHash || claimed.contains(next))) {
+            next += fetched->second.count;
+        } else if (m_written.upper_bound(next) != m_written.end() && !batch.hasResponse) {
+            return kPlaceUnknown;  // it may have arrived late
+        } else {
+            break;
+        }
+    }
+    return hasLater ? kNotWritten : kPlaceUnknown;
+}
+
+std::vector<BatchVerdict> PartitionLedger::judge(const RetriedRecord& record, const Placements& places) const {
+    std::vector<BatchVerdict> verdicts;
+    std::map<std::int64_t, SharedBatch> copies;
+    std::size_t possibleCopies = record.isIncomplete ? 1 : 0;
+    const SharedBatch& last = record.attempts.back().first;
+    for (auto attempt = record.attempts.begin(); attempt != record.attempts.end(); ++attempt) {
+        const SharedBatch& batch = attempt->first;
+        const auto suspect = m_suspects.find(batch->serial);
+        const BatchFate fate = suspect != m_suspects.end() ? suspect->second.fate : BatchFate::Unknown;
+        const std::int64_t place = fate == BatchFate::MayBeDiscarded ? kPlaceUnknown : places.at(batch.get());
+        if (place >= 0 && fate != BatchFate::Discarded && fate != BatchFate::Overwritten) {
+            copies.try_emplace(place + attempt->second, batch);
+        } else if (place == kPlaceUnknown && (batch == last || !batch->hasSequenceOf(*last))) {
+            ++possibleCopies;
+        }
+        if (batch != last) {
+            verdicts.push_back({BatchFate::Resent, batch, std::next(attempt)->first});
+        }
+    }
+    const bool isCertain = !record.isRestamped || !m_hasEqualBatches;
+    if (copies.size() > 1 && isCertain) {
+        verdicts.push_back(
+            {BatchFate::Duplicated, copies.rbegin()->second, copies.begin()->second, copies.begin()->first});
+    } else if (copies.size() + possibleCopies > 1) {
+        verdicts.push_back({BatchFate::MayBeDuplicated, last, record.attempts.front().first});
+    }
+    if (copies.empty() && last->outcome != BatchOutcome::Acknowledged) {
+        verdicts.push_back({possibleCopies > 0 ? BatchFate::Unknown : BatchFate::Refused, last});
+    }
+    if (record.overtaker != nullptr && !copies.empty() && copies.begin()->first > record.overtaker->offset) {
+        verdicts.push_back({isCertain && possibleCopies == 0 ? BatchFate::Reordered : BatchFate::MayBeReordered, last,
+                            record.overtaker});
+    }
+    return verdicts;
+}
+
+std::vector<BatchVerdict> PartitionLedger::verdictsOf(std::size_t records, std::size_t suspects) const {
+    std::map<std::pair<std::uint64_t, BatchFate>, BatchVerdict> sums;
+    Placements places;
+    std::set<std::int64_t> claimed;
+    std::for_each_n(m_records.begin(), records, [&](const RetriedRecord& record) {
+        for (const auto& [batch, position] : record.attempts) {
+            if (!places.contains(batch.get())) {
+                places[batch.get()] = placeOf(*batch, claimed);
+            }
+        }
+        for (const BatchVerdict& verdict : judge(record, places)) {
+            ++sums.try_emplace({verdict.batch->serial, verdict.fate}, verdict).first->second.records;
+        }
+    });
+    std::for_each_n(m_suspects.begin(), suspects, [&sums](const auto& one) {
+        sums[{one.first, one.second.fate}] = one.second;
+    });
+    std::vector<BatchVerdict> all;
+    std::ranges::transform(sums, std::back_inserter(all), [](const auto& one) { return one.second; });
+    return all;
+}
+
+std::vector<BatchVerdict> PartitionLedger::trim() {
+    const auto halfOf = [](const auto& all) { return (all.size() + 1) / 2; };
+    const auto dropHalf = [&](auto& all) {
+        all.erase(all.begin(), std::next(all.begin(), static_cast<std::ptrdiff_t>(halfOf(all))));
+    };
+    std::set<const RetriedRecord*> dropped;
+    std::for_each_n(m_records.begin(), halfOf(m_records), [&dropped](RetriedRecord& record) {
+        const BatchAttempt& last = *record.attempts.back().first;
+        record.isIncomplete =
+            record.isIncomplete || (last.outcome == BatchOutcome::Unconfirmed && !last.isIdempotent());
+        dropped.insert(&record);
+    });
+    std::vector<BatchVerdict> settled = verdictsOf(halfOf(m_records), halfOf(m_suspects));
+    // What a Fetch has proven must outlast it.
+    std::set<std::int64_t> claimed;
+    std::set<const BatchAttempt*> placed;
+    for (const RetriedRecord& record : m_records) {
+        for (const auto& [batch, position] : record.attempts) {
+            if (placed.insert(batch.get()).second) {
+                batch->offset = std::max(kNotWritten, placeOf(*batch, claimed));
+            }
+        }
+    }
+    std::erase_if(m_awaitingRetry, [&dropped](const auto& one) { return dropped.contains(one.second); });
+    for (std::size_t left = dropped.size(); left > 0; --left) {
+        m_records.pop_front();
+    }
+    dropHalf(m_suspects);
+    dropHalf(m_written);
+    dropHalf(m_fetched);
+    return settled;
+}
+
+}  // namespace brokerscope
