@@ -22,6 +22,7 @@ QString helpText() {
         "Usage: brokerscope [options] [FILE or FOLDER …]\n"
         "\n"
         "Opens segments, indexes, snapshots, checkpoints, log directories and packet captures.\n"
+        "A capture is followed while it grows, also from a pipe or from standard input (-).\n"
         "\n"
         "  --bootstrap HOST:PORT[,…]    bootstrap servers; connects to the first that responds\n"
         "  --profile NAME               connect with a saved profile\n"

@@ -16,6 +16,7 @@
 #include "ui/pages/files/batch_list_model.h"
 #include "ui/pages/files/file_view.h"
 #include "ui/pages/files/files_page.h"
+#include "ui/pages/traffic/traffic_chart.h"
 #include "ui/pages/traffic/traffic_delegate.h"
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/style/application_style.h"
@@ -205,6 +206,31 @@ Exchange sample(std::size_t number) {
     return exchange;
 }
 
+void measureChart(TrafficModel& model) {
+    TrafficChart chart(SchemaRegistry::embedded(), model);
+    chart.resize(1280, 130);
+    chart.show();
+    const auto measure = [&](const QString& title, const std::function<void()>& change) {
+        QElapsedTimer clock;
+        LongestBlock block;
+        clock.start();
+        change();
+        runUntil([&] { return chart.isCurrent() && model.waitingCount() == 0; });
+        fmt::print("chart {:20} complete {:8.1f} ms   longest block {:6.1f} ms\n", title.toStdString(), millis(clock),
+                   block.millisOf());
+    };
+    for (int grouping = chart.grouping().count() - 1; grouping >= 0; --grouping) {
+        measure(chart.grouping().itemText(grouping), [&] { chart.grouping().setCurrentIndex(grouping); });
+    }
+    const TimeChart::Data periods = chart.plot().periods();
+    const auto rangeOf = [&periods](int count) {
+        return std::pair(periods.fromMs, periods.fromMs + count * periods.stepMs);
+    };
+    printFrames("dragging in the chart", [&](int frame) { chart.plot().setRange(rangeOf(frame)); });
+    measure(QStringLiteral("range"), [&] { model.setTimeRange(rangeOf(10)); });
+    measure(QStringLiteral("range cleared"), [&] { model.setTimeRange({}); });
+}
+
 void filterExchanges(std::size_t count) {
     const std::int64_t before = residentBytes();
     const auto store = std::make_shared<ExchangeStore>(ExchangeStoreLimits{count, std::uint64_t{1} << 40});
@@ -221,6 +247,7 @@ void filterExchanges(std::size_t count) {
     fmt::print("memory of a kept exchange with 258 B of frames: {} B\n",
                (residentBytes() - before) / static_cast<std::int64_t>(count));
     printScrolling("scrolling the exchanges", table);
+    measureChart(model);
     for (const char* text : {"api:Metadata", "latency>1ms", "error!=NONE", "response.errorCode:0", "m", "metadata v3 1",
                              "", "nothing has this"}) {
         QElapsedTimer clock;

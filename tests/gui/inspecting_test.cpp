@@ -14,7 +14,7 @@
 #include "ui/pages/compose/response_panel.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
-#include "ui/pages/traffic/statistics_window.h"
+#include "ui/pages/traffic/statistics_panel.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/pages/traffic/traffic_tools.h"
 #include "ui/shell/status_line.h"

@@ -6,7 +6,7 @@
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/parts/filter_field.h"
 #include "ui/pages/traffic/colour_rules_dialog.h"
-#include "ui/pages/traffic/statistics_window.h"
+#include "ui/pages/traffic/statistics_panel.h"
 #include "ui/pages/traffic/traffic_delegate.h"
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"

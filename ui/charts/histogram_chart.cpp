@@ -1,4 +1,5 @@
 #include "ui/charts/histogram_chart.h"
+#include "ui/charts/axis_style.h"
 
 #include "ui/charts/plot_library.h"
 #include "ui/style/fonts.h"
@@ -14,7 +15,7 @@ namespace brokerscope {
 namespace {
 
 constexpr QSize kLeastHistogram(240, 160);
-constexpr qsizetype kMostEdgeLabels = 9;
+constexpr qsizetype kMostEdgeLabels = 7;
 constexpr double kBarShare = 0.9;  // of its bin
 constexpr double kRoomAboveBars = 1.08;
 
@@ -63,16 +64,7 @@ void HistogramChart::updateLook() {
     m_plot->setBackground(QBrush(colours.surface));
     m_bars->setBrush(colours.accent);
     for (QCPAxis* axis : {m_plot->xAxis, m_plot->yAxis}) {
-        axis->setBasePen(QPen(colours.frame));
-        axis->setTickPen(QPen(colours.frame));
-        axis->setTickLength(0, 3);
-        axis->setSubTicks(false);
-        axis->setTickLabelColor(colours.muted);
-        axis->setTickLabelFont(smallFont());
-        axis->setLabelColor(colours.muted);
-        axis->setLabelFont(smallFont());
-        axis->grid()->setPen(QPen(colours.border));
-        axis->grid()->setZeroLinePen(Qt::NoPen);
+        styleAxis(*axis, colours);
     }
     m_plot->replot(QCustomPlot::rpQueuedReplot);
 }

@@ -1,3 +1,4 @@
+#include "ui/pages/traffic/traffic_tabs.h"
 #include "ui/pictures/picture_tour.h"
 
 #include "core/collections/collection_template.h"
@@ -15,7 +16,7 @@
 #include "ui/pages/compose/response_panel.h"
 #include "ui/pages/history/request_history.h"
 #include "ui/pages/traffic/replay_window.h"
-#include "ui/pages/traffic/statistics_window.h"
+#include "ui/pages/traffic/statistics_panel.h"
 #include "ui/pages/traffic/traffic_delegate.h"
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
@@ -119,8 +120,7 @@ void PictureTour::makeTrafficSteps() {
         page.model().setNote(page.table().currentIndex(), tr("before the upgrade"));
         page.table().selectRow(page.table().currentIndex().row() - 1);
     });
-    addWindowScene(QStringLiteral("traffic-statistics"), page.tools().statistics(),
-                   [&page] { page.tools().showStatistics(); });
+    addScene(QStringLiteral("traffic-statistics"), [&page] { page.tools().showStatistics(); });
 }
 
 void PictureTour::makeFrameSteps() {

@@ -442,7 +442,7 @@ bool MainWindow::isUnused() const {
 }
 
 void MainWindow::openFiles(const QStringList& paths) {
-    if (paths.size() == 1 && isClientConfigFile(paths.front())) {
+    if (paths.size() == 1 && !isPipePath(paths.front().toStdString()) && isClientConfigFile(paths.front())) {
         Q_EMIT importWanted(paths.front());
         return;
     }

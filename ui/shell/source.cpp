@@ -1,4 +1,6 @@
 #include "ui/shell/source.h"
+#include "core/capture/capture_paths.h"
+#include <QThread>
 
 #include "core/input/input_path.h"
 #include "core/text_logs/text_logs.h"
@@ -8,6 +10,18 @@
 #include <QFileInfo>
 
 namespace brokerscope {
+namespace {
+
+constexpr unsigned long kPipePollMs = 50;
+
+bool beginsCapture(const PipeSpool& pipe) {
+    constexpr std::uint64_t kProbedBytes = 4096;
+    const ExchangeFormat format = exchangeFormatOf(pipe.firstBytes(kProbedBytes));
+    return format != ExchangeFormat::None && format != ExchangeFormat::Recording &&
+           format != ExchangeFormat::ProtocolLog;
+}
+
+}  // namespace
 
 QString Source::fileNames() const {
     QStringList names;
@@ -34,7 +48,14 @@ Page Source::firstPage(Page shown) const {
     return hasCaptures && files.segments.empty() ? Page::Traffic : Page::Files;
 }
 
-Source sourceOf(const ReadingContext& context, const QStringList& paths, const CancelToken& cancel) {
+Source sourceOf(const ReadingContext& context, const QStringList& paths, const CancelToken& cancel,
+                const std::vector<std::shared_ptr<PipeSpool>>& pipes) {
+    for (const auto& pipe : pipes) {
+        while (pipe->isOpen() && !cancel.isCancelled() && !beginsCapture(*pipe)) {
+            QThread::msleep(kPipePollMs);
+        }
+    }
+
     std::vector<std::string> names;
     std::ranges::transform(paths, std::back_inserter(names), &QString::toStdString);
     Source source{.paths = paths, .files = classifyFiles(names, context.limits(), cancel)};
@@ -54,6 +75,15 @@ Source sourceOf(const ReadingContext& context, const QStringList& paths, const C
     // So it does with an index or a key log: beside a capture they are no mistake.
     if (files.hasExchanges() && !files.hasUnreadable) {
         source.files.unknown.clear();
+    }
+    source.pipes = pipes;
+    if (names.size() == 1 && files.captures == names &&
+        !inspectInput(names.front(), context.limits()).value_or(InputInfo()).isUnpacked) {
+        if (pipes.empty()) {
+            source.captureBytes = QFileInfo(paths.front()).size();
+        } else {
+            source.files.mayGrow = [pipe = pipes.front()] { return pipe->isOpen(); };
+        }
     }
     return source;
 }

@@ -56,6 +56,10 @@ TrafficController::TrafficController(PageContext& context)
         }
     });
     connect(&context.workspace, &Workspace::feedReplaced, this, &TrafficController::replaceFeed);
+    connect(&context.workspace, &Workspace::pipeFailed, this, [this](const QString& message) {
+        go({id()});
+        m_page->messages().showMessage(StatusKind::Error, message);
+    });
     connect(m_page, &TrafficPage::replayWanted, this, [this](const Exchanges& exchanges, const QString& from) {
         replay().setExchanges(exchanges, from);
         replay().show();
@@ -116,14 +120,14 @@ void TrafficController::setSource(const Source& source) {
     m_sourceId = source.id;
     m_page->setFilterText({});
     m_page->sources().setFeed(context().workspace.feed(source.id));
-    m_pending = source.isLive() ? std::nullopt : std::optional(Location{id(), {}, 0});
+    m_pending = source.isLive() || source.files.mayGrow ? std::nullopt : std::optional(Location{id(), {}, 0});
 }
 
 void TrafficController::replaceFeed(SourceId source, const InvestigationFeed* before) {
     InvestigationFeed* feed = context().workspace.feed(source);
     const SourceFiles& files = feed->sources().files;
-    // The same captures are read again beside other logs, or in another zone.
-    if (before != nullptr && !feed->isLive() && !files.logs.empty() &&
+    // The same captures are read again beside other logs, in another zone, or because they grow.
+    if (before != nullptr && !feed->isLive() && (!files.logs.empty() || files.mayGrow) &&
         before->sources().files.exchangeFiles() == files.exchangeFiles()) {
         m_page->model().copyMarks(before->exchanges(), feed->exchanges());
     }

@@ -8,7 +8,25 @@
 namespace brokerscope {
 
 Workspace::Workspace(ReadingContext context, std::function<Location()> locate, QObject* parent)
-    : QObject(parent), m_context(std::move(context)), m_locate(std::move(locate)) {}
+    : QObject(parent), m_context(std::move(context)), m_locate(std::move(locate)) {
+    m_growth.setInterval(std::chrono::seconds(1));
+    m_growth.callOnTimeout(this, &Workspace::checkGrowth);
+}
+
+// The end of a file ends its open exchanges, so one that turns out to grow is read again.
+void Workspace::checkGrowth() {
+    Source& shown = m_sources.at(m_current);
+    if (!shown.isLive() && shown.captureBytes >= 0 && QFileInfo(shown.paths.front()).size() > shown.captureBytes) {
+        shown.captureBytes = -1;
+        shown.files.mayGrow = [] { return true; };
+        investigate(shown);
+    }
+    for (const auto& pipe : shown.pipes) {
+        if (const auto failure = pipe->failure(); failure && m_failedPipes.insert(shown.id).second) {
+            Q_EMIT pipeFailed(QString::fromStdString(failure->text()));
+        }
+    }
+}
 
 Location Workspace::location() const {
     Location here = m_locate();
@@ -52,6 +70,15 @@ void Workspace::add(const QStringList& paths) {
 
 void Workspace::enqueue(Request request) {
     for (QString& path : request.paths) {
+        if (isPipePath(path.toStdString())) {
+            const auto pipe = PipeSpool::open(path.toStdString(), m_context.limits().archiveSize);
+            if (!pipe) {
+                Q_EMIT pipeFailed(QString::fromStdString(pipe.error().text()));
+                return;
+            }
+            path = QString::fromStdString(request.pipes.emplace_back(*pipe)->path());
+            continue;
+        }
         path = QFileInfo::exists(path) ? QDir::cleanPath(QFileInfo(path).absoluteFilePath()) : path;
         Q_EMIT opened(path);
     }
@@ -62,7 +89,9 @@ void Workspace::enqueue(Request request) {
 }
 
 void Workspace::inspectNext() {
-    tellJob(*this, isOpening() ? tr("opening files") : QString(), [this] {
+    const QString job =
+        isOpening() && !m_requests.front().pipes.empty() ? tr("waiting for the pipe") : tr("opening files");
+    tellJob(*this, isOpening() ? job : QString(), [this] {
         m_inspection.cancel();
         m_requests.clear();
         inspectNext();
@@ -74,9 +103,15 @@ void Workspace::inspectNext() {
     const auto into = m_sources.find(next.into.value_or(SourceId::Current));
     QStringList paths = (into != m_sources.end() ? into->second.paths : QStringList()) + next.paths;
     paths.removeDuplicates();
+    auto pipes = next.pipes;
+    if (into != m_sources.end()) {
+        std::ranges::copy(into->second.pipes, std::back_inserter(pipes));
+    }
     m_inspection.start(
         this,
-        [context = m_context.frozen(), paths](const CancelToken& cancel) { return sourceOf(context, paths, cancel); },
+        [context = m_context.frozen(), paths, pipes](const CancelToken& cancel) {
+            return sourceOf(context, paths, cancel, pipes);
+        },
         [this](const Source& found) {
             adopt(m_requests.front(), found);
             m_requests.pop_front();
@@ -104,8 +139,12 @@ void Workspace::adopt(const Request& request, Source found) {
     found.revision = isKnown ? known->second.revision + (isReadAnew ? 1 : 0) : 0;
     if (found.isLive()) {
         found.files.saved = found.files.firstSaved = nullptr;
+        found.files.mayGrow = nullptr;
     }
     m_openLogs = found.hasLogs && !request.page && !request.into ? found.id : m_openLogs;
+    if (!isReadAnew) {
+        found.captureBytes = known->second.captureBytes;
+    }
     const Page best = request.paths.isEmpty() ? m_page : found.isLive() ? Page::Groups : found.firstPage(m_page);
     const Location first{.page = request.page.value_or(best), .source = found.id};
     const Source& source = m_sources[first.source] = std::move(found);
@@ -162,6 +201,7 @@ void Workspace::step(int direction) {
 void Workspace::show(const Location& location) {
     m_current = location.source;
     m_page = location.page;
+    source().isLive() ? m_growth.stop() : m_growth.start();
     Q_EMIT navigated(location);
     Q_EMIT changed();
 }

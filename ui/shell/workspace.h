@@ -3,6 +3,8 @@
 #include "ui/models/base/pool_work.h"
 #include "ui/pages/parts/investigation_feed.h"
 #include "ui/shell/source.h"
+#include <QTimer>
+#include <set>
 
 #include <deque>
 
@@ -42,6 +44,7 @@ public:
     void step(int direction);  // -1: back, 1: forward
 
 Q_SIGNALS:
+    void pipeFailed(const QString& message);
     void navigated(const brokerscope::Location& location);
     void changed();  // the sources, the current one, or the history
     // `before` may be null, and is deleted afterwards.
@@ -54,10 +57,12 @@ private:
         QStringList paths;
         std::optional<Page> page;
         std::optional<SourceId> into;
+        std::vector<std::shared_ptr<PipeSpool>> pipes = {};
     };
 
     void enqueue(Request request);
     void inspectNext();
+    void checkGrowth();
     void adopt(const Request& request, Source found);
     void investigate(const Source& source);
     void show(const Location& location);
@@ -75,6 +80,8 @@ private:
     std::vector<Location> m_forward;
     std::deque<Request> m_requests;
     LatestWork m_inspection;
+    QTimer m_growth;
+    std::set<SourceId> m_failedPipes;
 };
 
 }  // namespace brokerscope

@@ -391,7 +391,7 @@ void GroupsPage::showChosen(const QString& group) {
 }
 
 void GroupsPage::showGroup() {
-    const bool isLive = m_feed && m_feed->isLive();
+    const bool isLive = m_feed && (m_feed->isLive() || m_feed->snapshot().files.isFollowing);
     joinLag();
     m_isMoveSelected = false;
     m_findings->follow({});

@@ -72,6 +72,8 @@ QString sourceActivityText(const InvestigationFeed& feed) {
     }
     if (!files.logs.empty()) {
         parts.append(logSourcesText(files.logs));
+    } else if (files.isFollowing) {
+        parts.append(SourceTexts::tr("following"));
     } else if (files.isReading) {
         parts.append(QStringLiteral("%1 %").arg(files.progress.percent()));
     }

@@ -28,7 +28,7 @@ public:
     const QString& name() const { return m_name; }
     const InvestigationSources& sources() const { return m_investigation.sources(); }
     bool isLive() const { return sources().isLive(); }
-    bool isReading() const { return !isLive() && !snapshot().isFinished; }
+    bool isReading() const { return !isLive() && !snapshot().isFinished && !snapshot().files.isFollowing; }
     const InvestigationSnapshot& snapshot() const { return *m_snapshot; }  // valid until the next changed()
     std::vector<Finding> findings() const;
     // The present moment on the clock of the events, in ms since 1970; of files, that of the last event.

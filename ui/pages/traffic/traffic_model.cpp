@@ -52,6 +52,8 @@ TrafficModel::TrafficModel(const ReadingContext& context, std::shared_ptr<const 
 
 void TrafficModel::setStore(std::shared_ptr<const ExchangeStore> store, std::shared_ptr<const FrameNumbers> frames) {
     m_frames = std::move(frames);
+    m_range.reset();
+    m_deliveryNotes.clear();
     m_otherMarks[m_store] = std::move(m_marks);
     m_marks = std::exchange(m_otherMarks[store], {});
     m_store = std::move(store);
@@ -75,7 +77,37 @@ void TrafficModel::lookOn() {
     }
 }
 
+void TrafficModel::setTimeRange(TimeRange range) {
+    if (std::exchange(m_range, range) != range) {
+        reload();
+    }
+}
+
+bool TrafficModel::isInRange(const Exchange& exchange) const {
+    return !m_range || (exchange.times.wallMs >= m_range->first && exchange.times.wallMs < m_range->second) ||
+           m_marks.pinned.contains(exchange.id);
+}
+
+void TrafficModel::applyTimeRange() {
+    const auto outside =
+        std::partition(m_found.begin(), m_found.end(), [this](const Row& row) { return isInRange(*row); });
+    std::move(outside, m_found.end(), std::back_inserter(m_outOfRange));
+    m_found.erase(outside, m_found.end());
+}
+
+std::vector<std::shared_ptr<const Exchange>> TrafficModel::matching() const {
+    std::vector<Row> rows;
+    rows.reserve(m_rows.size() + m_outOfRange.size());
+    rows.assign(m_rows.begin(), m_rows.end());
+    rows.insert(rows.end(), m_outOfRange.begin(), m_outOfRange.end());
+    return rows;
+}
+
 void TrafficModel::insertFound() {
+    if (!m_found.empty()) {
+        Q_EMIT matchesAdded();
+    }
+    applyTimeRange();
     std::erase_if(m_found, std::bind_front(&TrafficModel::isGone, this));
     const auto order = std::bind_front(&TrafficModel::isBefore, this);
     std::ranges::sort(m_found, order);
@@ -229,6 +261,9 @@ void TrafficModel::dropEvicted() {
         return;
     }
     const auto gone = std::bind_front(&TrafficModel::isGone, this);
+    if (m_evicted.count / kRowsAtOnce != before / kRowsAtOnce) {
+        std::erase_if(m_outOfRange, gone);
+    }
     // An evicted row behind a long poll that is still stored goes when that one does.
     const auto isStored = [this](const Row& row) { return row->id > m_evicted.background; };
     const auto end = m_isGrouped || m_isDescending || m_sortColumn != TimeColumn
@@ -288,36 +323,6 @@ void TrafficModel::setGrouped(bool byConnection) {
     reload();
 }
 
-void TrafficModel::setPinned(const QModelIndex& index, bool pinned) {
-    if (const Row row = exchange(index)) {
-        m_marks.isUnsaved = true;
-        m_marks.pinned.erase(row->id);
-        if (pinned) {
-            m_marks.pinned.emplace(row->id, row);
-        }
-        Q_EMIT dataChanged(index.siblingAtColumn(0), index.siblingAtColumn(SummaryColumn));
-    }
-}
-
-bool TrafficModel::showsAllMarks() const {
-    return std::ranges::all_of(
-        m_marks.notes, [this](const auto& note) { return note.second.isEmpty() || indexOf(note.first).isValid(); });
-}
-
-void TrafficModel::setNote(const QModelIndex& index, const QString& note) {
-    if (const Row row = exchange(index)) {
-        m_marks.isUnsaved = true;
-        m_marks.notes[row->id] = note;
-        m_texts.forget(row->id);
-        Q_EMIT dataChanged(index.siblingAtColumn(0), index.siblingAtColumn(SummaryColumn));
-    }
-}
-
-QString TrafficModel::note(ExchangeId id) const {
-    const auto found = m_marks.notes.find(id);
-    return found == m_marks.notes.end() ? QString() : found->second;
-}
-
 QModelIndex TrafficModel::nextProblem(const QModelIndex& from, bool backwards) const {
     const int count = rowCount();
     int row = from.isValid() || !backwards ? from.row() : 0;
@@ -358,7 +363,9 @@ void TrafficModel::reload() {
             m_found.push_back(row);
         }
     }
+    m_outOfRange.clear();
     lookAtSome();
+    applyTimeRange();
     std::ranges::sort(m_found, std::bind_front(&TrafficModel::isBefore, this));
     m_rows.assign(m_found.begin(), m_found.end());
     m_found.clear();
@@ -421,8 +428,9 @@ void TrafficModel::showDigests(const std::vector<Row>& rows) {
         if (at < m_rows.size() && m_rows[at]->id == row->id) {
             firstChanged = std::min(firstChanged, static_cast<int>(at));
             lastChanged = std::max(lastChanged, static_cast<int>(at));
-        } else if (!m_evicted.contains(*row) && row->id <= m_last && matches(*row)) {
+        } else if (!m_evicted.contains(*row) && row->id <= m_last && isInRange(*row) && matches(*row)) {
             showRows(at, {row});
+            Q_EMIT matchesAdded();
         }
     }
     if (lastChanged >= 0) {
@@ -458,12 +466,6 @@ std::vector<std::shared_ptr<const Exchange>> TrafficModel::shown() const {
     return rows;
 }
 
-std::vector<std::shared_ptr<const Exchange>> TrafficModel::shownWithMarks() const {
-    std::vector<Row> rows = shown();
-    std::ranges::transform(rows, rows.begin(), std::bind_front(&TrafficMarks::putOn, &m_marks));
-    return rows;
-}
-
 QModelIndex TrafficModel::indexOf(ExchangeId id) const {
     const Row row = m_marks.pinned.contains(id) ? m_marks.pinned.at(id) : m_store->find(id);
     const std::size_t at = row != nullptr ? positionOf(row) : m_rows.size();
@@ -490,7 +492,10 @@ std::uint64_t TrafficModel::frameOf(const Exchange& exchange) const {
 }
 
 QString TrafficModel::info(const Exchange& exchange) const {
-    const QString text = isRebuilt(exchange) ? tr("(rebuilt) %1").arg(summary(exchange)) : summary(exchange);
+    QString text = isRebuilt(exchange) ? tr("(rebuilt) %1").arg(summary(exchange)) : summary(exchange);
+    if (const auto fate = m_deliveryNotes.find(exchange.id); fate != m_deliveryNotes.end()) {
+        text += QStringLiteral(" · ") + fate->second;
+    }
     return note(exchange.id).isEmpty() ? text : tr("“%1”  %2").arg(note(exchange.id), text);
 }
 
@@ -531,23 +536,6 @@ void TrafficModel::setFieldColumns(const QStringList& paths) {
         m_fields = paths;
         endInsertColumns();
     }
-}
-
-void TrafficModel::copyMarks(const std::shared_ptr<const ExchangeStore>& from,
-                             const std::shared_ptr<const ExchangeStore>& to) {
-    m_otherMarks[to] = from == m_store ? m_marks : m_otherMarks[from];
-}
-
-bool TrafficModel::hasUnsavedMarks(const std::shared_ptr<const ExchangeStore>& store) const {
-    return store == m_store ? m_marks.isUnsaved : m_otherMarks.contains(store) && m_otherMarks.at(store).isUnsaved;
-}
-
-std::shared_ptr<const Exchange> TrafficModel::withMarks(const Row& exchange) const {
-    const Row own = m_store->find(exchange->id);
-    return own != nullptr && own->times.wallMs == exchange->times.wallMs &&
-                   own->correlationId == exchange->correlationId
-               ? m_marks.putOn(exchange)
-               : exchange;
 }
 
 QVariant TrafficModel::data(const QModelIndex& index, int role) const {

@@ -21,13 +21,12 @@ namespace brokerscope {
 
 class ExchangeDigests;
 class FrameNumbers;
+struct DeliveryReport;
 
-// The exchanges of a store as rows, by the time of their requests: those that the store keeps and the filter lets
-// through. They are looked at for a few milliseconds at a time, at once when append() is called or the filter changes
-// and then whenever the event loop has nothing else to do, and inserted in batches; what the store evicted is removed.
-// A filter of more than words is asked on a thread of the pool. What a good exchange was about is read there too and
-// follows a little later; a row that the filter lets through only then is inserted then. GUI thread. The registry must
-// outlive it and the work of the pool.
+// The exchanges of a store that match the filter and the time range, by the time of their requests. Words are searched
+// in slices of a few milliseconds, and other filters on the pool; rows are inserted in batches, and removed when they
+// are evicted. A summary that the pool reads may add its row later. GUI thread. The registry must outlive that work
+// too.
 class TrafficModel : public ColumnModel<TrafficRow, TrafficColumn>, public TrafficColumnIds {
     Q_OBJECT
 
@@ -54,7 +53,12 @@ public:
     // or the store changes before that.
     void whenFiltered(const std::function<void(bool)>& done);
     void setShowInternal(bool show);
-    void setFieldColumns(const QStringList& paths);  // of the filter language; they follow ColumnCount
+    using TimeRange = std::optional<std::pair<qint64, qint64>>;  // of requests, in ms since 1970, without its end
+    void setTimeRange(TimeRange range);
+    TimeRange timeRange() const { return m_range; }
+    std::vector<std::shared_ptr<const Exchange>> matching() const;  // the filter, at any time and in any order
+    void setDelivery(const DeliveryReport* report);                 // its notes follow the summaries
+    void setFieldColumns(const QStringList& paths);                 // of the filter language; they follow ColumnCount
     const QStringList& fieldColumns() const { return m_fields; }
     void sort(int column, Qt::SortOrder order) override;
     void setGrouped(bool byConnection);  // the rows of a connection stand together, oldest first
@@ -85,6 +89,7 @@ public:
 
 Q_SIGNALS:
     void lookedOn();  // further through the store
+    void matchesAdded();
 
 protected:
     TrafficRow rowAt(int row) const override;
@@ -101,6 +106,8 @@ private:
     void askFilter();
     void takeAsked(const std::vector<Row>& rows, const std::vector<bool>& holds);
     void insertFound();
+    void applyTimeRange();
+    bool isInRange(const Exchange& exchange) const;
     void showRows(std::size_t at, const std::vector<Row>& rows);
     void showDigests(const std::vector<Row>& rows);
     bool isBefore(const Row& first, const Row& second) const;
@@ -117,6 +124,9 @@ private:
     std::shared_ptr<const ExchangeStore> m_store;
     std::shared_ptr<const FrameNumbers> m_frames;
     std::deque<Row> m_rows;
+    TimeRange m_range;
+    std::vector<Row> m_outOfRange;
+    std::map<ExchangeId, QString> m_deliveryNotes;
     std::vector<Row> m_found;              // to be inserted with the next batch
     QElapsedTimer m_inserted;              // since the last one
     ExchangeId m_last = ExchangeId::None;  // that was looked at

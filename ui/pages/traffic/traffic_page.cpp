@@ -12,7 +12,6 @@
 #include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/parts/failure_notice.h"
 #include "ui/pages/parts/filter_field.h"
-#include "ui/pages/parts/page_metrics.h"
 #include "ui/pages/traffic/assumed_request_box.h"
 #include "ui/pages/traffic/cell_filter.h"
 #include "ui/pages/traffic/exchange_brief.h"
@@ -48,6 +47,8 @@ namespace brokerscope {
 namespace {
 
 constexpr int kFilterWidth = 420;
+constexpr int kChartAndListShare = 550;
+constexpr int kTabsShare = 450;
 constexpr int kTrafficTypingMs = 200;
 
 }  // namespace
@@ -70,14 +71,15 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     connect(empty, &EmptyPage::actionWanted, this, &TrafficPage::connectWanted);
     m_empty = empty;
     m_rows = new QSplitter(Qt::Vertical, this);
-    m_rows->addWidget(m_table);
-    m_rows->addWidget(makeDetails());
+    m_rows->addWidget(makeList());
+    m_tabs = new TrafficTabs(context.registry(), *m_model, makeDetails(), this);
+    m_rows->addWidget(m_tabs);
     m_rows->setChildrenCollapsible(false);
     m_rows->setHandleWidth(Metrics::Spacing);
     m_rows->setStretchFactor(0, 1);
     m_rows->setStretchFactor(1, 1);
     keepSizes(*m_rows, "traffic/rows");
-    m_rows->setSizes({PageMetrics::kListShare, PageMetrics::kDetailsShare});
+    m_rows->setSizes({kChartAndListShare, kTabsShare});
 
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(Metrics::Margin, Metrics::Spacing, Metrics::Margin, Metrics::Margin);
@@ -87,6 +89,7 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     layout->addWidget(m_messages);
     setUpFindings();
     layout->addWidget(m_findings);
+    setUpAnalysis();
     layout->addWidget(m_rows, 1);
     layout->addWidget(m_empty, 1);
     connect(m_sources, &TrafficSources::chosen, this, &TrafficPage::showSource);
@@ -124,9 +127,10 @@ void TrafficPage::showSource() {
     m_model->setStore(m_sources->store(), m_sources->isCapture() ? m_sources->feed()->files()->frames() : nullptr);
     // A recording of a group watch has nothing else.
     m_internal->setChecked(m_sources->isCapture());
+    m_internal->setVisible(!m_sources->isCapture() || !m_sources->feed()->sources().files.recordings.empty());
     followSource();
     m_table->scrollToTop();
-    m_tools->setFollowing(!m_sources->isCapture());
+    m_tools->setFollowing(!m_sources->isCapture() || m_sources->feed()->sources().files.mayGrow);
 }
 
 QWidget* TrafficPage::makeBar() {
@@ -147,9 +151,10 @@ QWidget* TrafficPage::makeBar() {
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
     layout->addWidget(m_filter, 4);
+    layout->addWidget(&m_chart->rangeButton());
     layout->addWidget(m_internal);
-    layout->addWidget(m_count, 1);
-    m_tools = new TrafficTools(m_context.registry(), *m_model, *m_table, bar);
+    layout->addWidget(m_count, 2);
+    m_tools = new TrafficTools(m_context.registry(), *m_model, *m_table, *m_tabs, bar);
     layout->addWidget(m_tools);
     addCellFilter();
     m_replay = new QPushButton(icon(QStringLiteral("play")), tr("Replay…"), bar);
@@ -183,6 +188,44 @@ void TrafficPage::setUpFindings() {
     });
 }
 
+QWidget* TrafficPage::makeList() {
+    auto* list = new QWidget(this);
+    m_chart = new TrafficChart(m_context.registry(), *m_model, list);
+    auto* layout = new QVBoxLayout(list);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(Metrics::Spacing);
+    layout->addWidget(m_chart);
+    layout->addWidget(m_table, 1);
+    return list;
+}
+
+void TrafficPage::setUpAnalysis() {
+    // The findings take the chart's place, so that the list keeps its room.
+    const auto showChart = [this] {
+        m_chart->setVisible(m_tools->showsChart().isChecked() && !m_findingsButton->isChecked());
+    };
+    connect(&m_tools->showsChart(), &QAction::toggled, this, showChart);
+    connect(m_findingsButton, &QPushButton::toggled, this, showChart);
+    QComboBox* const grouping = &m_tabs->statistics().grouping();
+    connect(&m_chart->grouping(), &QComboBox::currentIndexChanged, grouping, &QComboBox::setCurrentIndex);
+    connect(grouping, &QComboBox::currentIndexChanged, &m_chart->grouping(), &QComboBox::setCurrentIndex);
+    connect(&m_tabs->selector(), &SegmentedControl::currentIndexChanged, this, &TrafficPage::followSource);
+    connect(m_table, &QTableView::clicked, this,
+            [this] { m_tabs->selector().setCurrentIndex(TrafficTabs::ExchangeTab); });
+    connect(&m_tabs->delivery(), &DeliveryPanel::filterRequested, this, [this](const QString& filter) {
+        m_model->setTimeRange({});
+        setFilterText(filter);
+    });
+    connect(m_sources, &TrafficSources::findingsChanged, this, [this] {
+        const InvestigationFeed* feed = m_sources->feed();
+        const auto report = feed != nullptr ? feed->snapshot().delivery : std::make_shared<const DeliveryReport>();
+        m_tabs->delivery().setReport(report);
+        // The exchanges of files beside a cluster are not in this list.
+        m_model->setDelivery(feed != nullptr && feed->isLive() && feed->sources().files.hasExchanges() ? nullptr
+                                                                                                       : report.get());
+    });
+}
+
 void TrafficPage::showCitation(const Citation& citation) {
     if (!m_sources->isCapture() && citation.place.feed > 0) {
         m_messages->showMessage(StatusKind::Info, tr("That exchange is in a file that was added to this source."),
@@ -212,6 +255,10 @@ void TrafficPage::showEvidence(ExchangeId id) {
         return;
     }
     m_tools->setFollowing(false);
+    m_tabs->selector().setCurrentIndex(TrafficTabs::ExchangeTab);
+    if (!m_model->indexOf(id).isValid()) {
+        m_model->setTimeRange({});
+    }
     choose(id);
 }
 
@@ -224,27 +271,11 @@ void TrafficPage::chooseAt(std::int64_t timeMs) {
     }
 }
 
-void TrafficPage::addFieldActions(QMenu& menu, const NodeRef& node) {
-    const QString path = filterPathOf(node, m_side->currentIndex() == 0);
-    const bool isOfMessage = m_inspector->document()->partOf(node) == m_inspector->document()->parts().front();
-    const bool isUsable =
-        isOfMessage && !path.isEmpty() && TrafficFilter::parse(m_context.registry(), path + QStringLiteral(":null"));
-    const QString rule = isOfMessage ? ruleForField(node, *m_inspector->tree()) : QString();
-    menu.addAction(icon(QStringLiteral("filter")), tr("Apply as filter"), this,
-                   [this, path, node] { setFilterText(narrowedToField(m_filter->text(), path, node)); })
-        ->setEnabled(isUsable);
-    menu.addAction(icon(QStringLiteral("table")), tr("Add as column"), this,
-                   [this, path] { m_tools->addFieldColumn(path); })
-        ->setEnabled(isUsable);
-    menu.addAction(tr("Change with a fault rule"), this, [this, rule] { Q_EMIT ruleWanted(rule); })
-        ->setEnabled(!rule.isEmpty());
-    menu.addSeparator();
-}
-
 void TrafficPage::followSource() {
     m_tools->setShowsClients(m_sources->isCapture() ? m_sources->hasClients() : m_runHasClients);
     if (m_sources->feed() != nullptr &&
-        (m_findingsButton->isChecked() || (m_runHasClients && !m_sources->isCapture()))) {
+        (m_findingsButton->isChecked() || m_tabs->selector().currentIndex() == TrafficTabs::DeliveryTab ||
+         (m_runHasClients && !m_sources->isCapture()))) {
         m_sources->feed()->start();
     }
 }
@@ -359,33 +390,6 @@ void TrafficPage::setUpTable() {
     connect(m_table, &QTableView::doubleClicked, this, &TrafficPage::openInCompose);
 }
 
-QWidget* TrafficPage::makeDetails() {
-    auto* details = new QFrame(this);
-    details->setFrameShape(QFrame::StyledPanel);
-    m_side = new SegmentedControl({tr("Request"), tr("Response")}, details);
-    m_side->setCurrentIndex(1);
-    m_side->setAccessibleName(tr("Request or response"));
-    m_compose = new QPushButton(icon(QStringLiteral("compose")), tr("Open in Compose"), details);
-    m_compose->setToolTip(tr("Edit and resend the request"));
-    addShortcutToTip(*m_compose, "Ctrl+E");
-    m_inspector = new Inspector(m_context.registry(), details);
-    connect(m_side, &SegmentedControl::currentIndexChanged, this, &TrafficPage::showTree);
-    connect(m_compose, &QPushButton::clicked, this, &TrafficPage::openInCompose);
-    connect(&m_inspector->fieldTree(), &FieldTree::menuOpening, this, &TrafficPage::addFieldActions);
-    connect(m_inspector, &Inspector::pathHovered, this, &TrafficPage::pathHovered);
-    m_assumedBox = new AssumedRequestBox(m_context.registry(), details);
-    m_assumedBox->hide();
-    connect(m_assumedBox, &AssumedRequestBox::requestChosen, this, &TrafficPage::assume);
-    m_inspector->titleBar().addBefore(m_side);
-    m_inspector->titleBar().addAfter(m_assumedBox);
-    m_inspector->titleBar().addAfter(m_compose);
-    auto* layout = new QVBoxLayout(details);
-    layout->setContentsMargins(1, 1, 1, 1);
-    layout->addWidget(m_inspector);
-    showNothing();
-    return details;
-}
-
 void TrafficPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     // The table itself is laid out later.
@@ -425,7 +429,9 @@ void TrafficPage::updateCount() {
     }
     QString text = countText(shown, tr("exchange"), tr("exchanges"));
     if (m_model->hiddenCount() > 0) {
-        text += tr(" · %1 hidden").arg(grouped(static_cast<std::int64_t>(m_model->hiddenCount())));
+        text = tr("%1 of %2")
+                   .arg(grouped(static_cast<std::int64_t>(shown)),
+                        countText(shown + m_model->hiddenCount(), tr("exchange"), tr("exchanges")));
     }
     if (waiting > 0) {
         text += tr(" · %1 not filtered yet").arg(grouped(static_cast<std::int64_t>(waiting)));
@@ -441,6 +447,7 @@ void TrafficPage::updateCount() {
                            ? tr("This source has no capture or recording. File > Add files to source adds one.")
                        : waiting > 0                 ? tr("Filtering exchanges…")
                        : m_model->hiddenCount() == 0 ? tr("No exchanges.")
+                       : m_model->timeRange()        ? tr("No exchanges match in this time range.")
                        : m_filter->text().isEmpty()  ? tr("Only background requests so far. Send a request in Compose.")
                                                      : tr("No exchanges match the filter."));
 }
@@ -462,15 +469,6 @@ void TrafficPage::choose(ExchangeId id) {
     }
 }
 
-std::shared_ptr<const Exchange> TrafficPage::chosenAsShown() const {
-    if (!m_chosen || m_inspector->showsSecrets()) {
-        return m_chosen;
-    }
-    RecordedExchange masked = withoutSecrets(m_context.registry(), *m_chosen, {}, m_context.limits());
-    masked.exchange.isRequestMasked = masked.isRequestMasked;
-    return masked.isRequestMasked ? std::make_shared<const Exchange>(std::move(masked.exchange)) : m_chosen;
-}
-
 void TrafficPage::openInCompose() {
     if (m_chosen) {
         Q_EMIT composeWanted(chosenAsShown());
@@ -484,112 +482,6 @@ void TrafficPage::showChosen() {
         m_table->selectionModel()->select(current, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     }
     showExchange(m_model->exchange(m_table->currentIndex()));
-}
-
-void TrafficPage::showExchange(const std::shared_ptr<const Exchange>& chosen) {
-    if (chosen == m_chosen) {
-        return;
-    }
-    m_chosen = chosen;
-    m_citedField.clear();
-    m_inspector->clear();
-    decodeChosen();
-}
-
-void TrafficPage::decodeChosen() {
-    m_decoding.cancel();
-    m_request.reset();
-    m_response.reset();
-    m_shown = m_chosen;
-    if (!m_chosen) {
-        showNothing();
-        return;
-    }
-    m_compose->setEnabled(true);
-    struct Decoded {
-        std::shared_ptr<const Exchange> exchange;
-        ExchangeTrees trees;
-    };
-    const auto assumed = assumedOfChosen();
-    m_assumedBox->setRequest(assumed);
-    m_decoding.start(
-        this,
-        [context = m_context.frozen(), store = m_sources->store(), chosen = m_chosen,
-         assumed](const CancelToken& cancel) {
-            const auto exchange =
-                assumed ? withAssumed(context.registry(), *chosen, *assumed, context.limits()) : chosen;
-            return Decoded{exchange, decodeTrees(context.registry(), *store, *exchange, context.limits(), cancel)};
-        },
-        [this](const Decoded& decoded) {
-            m_shown = decoded.exchange;
-            const ExchangeDocuments documents = documentsOf(m_context, *m_shown, decoded.trees);
-            m_request = documents.request;
-            m_response = documents.response;
-            showTree();
-        });
-}
-
-// While no exchange is chosen.
-void TrafficPage::showNothing() {
-    m_compose->setEnabled(false);
-    m_assumedBox->hide();
-    TitleBar& title = m_inspector->titleBar();
-    title.setHeading({});
-    title.setStatus({});
-    title.setFacts({});
-    m_inspector->emptyPage().clearProblem();
-    m_inspector->setEmptyText(tr("Select an exchange to see its request and response."));
-}
-
-std::optional<AssumedRequest> TrafficPage::assumedOfChosen() const {
-    const auto store = m_assumed.find(m_sources->store());
-    if (store == m_assumed.end() || !store->second.contains(m_chosen->id)) {
-        return std::nullopt;
-    }
-    return store->second.at(m_chosen->id);
-}
-
-void TrafficPage::assume() {
-    if (!m_chosen) {
-        return;
-    }
-    std::erase_if(m_assumed, [](const auto& store) { return store.first.expired(); });
-    if (const auto request = m_assumedBox->request()) {
-        m_assumed[m_sources->store()][m_chosen->id] = *request;
-    } else {
-        m_assumed[m_sources->store()].erase(m_chosen->id);
-    }
-    decodeChosen();
-}
-
-void TrafficPage::showTree() {
-    if (!m_chosen) {
-        return;
-    }
-    const bool request = m_side->currentIndex() == 0;
-    TitleBar& title = m_inspector->titleBar();
-    const bool isAssumed = m_shown != m_chosen;
-    m_assumedBox->setVisible(!request && lacksRequest(*m_chosen));
-    const QString version = m_shown->apiVersion ? QStringLiteral(" v%1").arg(*m_shown->apiVersion) : QString();
-    const QString heading = apiText(m_context.registry(), *m_shown) + version;
-    const bool isAltered = !m_chosen->internal && !alterationText(*m_chosen).isEmpty();
-    title.setHeading(isAssumed   ? tr("%1 (assumed)").arg(heading)
-                     : isAltered ? tr("%1 (altered)").arg(heading)
-                                 : heading);
-    m_inspector->setEmptyText(missingMessageText(*m_chosen, request));
-    if (request) {
-        title.setStatus({});
-        title.setFacts(requestFactsText(*m_chosen));
-        m_inspector->emptyPage().clearProblem();
-    } else {
-        title.setStatus(outcomeText(m_context.registry(), *m_shown), outcomeKind(*m_shown));
-        title.setFacts(isAssumed ? tr("request not captured · %1").arg(factsText(*m_shown)) : factsText(*m_shown));
-        showFailure(m_inspector->emptyPage(), *m_chosen, alterationText(*m_chosen));
-    }
-    m_inspector->setDocument(request ? m_request : m_response);
-    if (isFieldOfRequest(m_citedField) == request && selectCitedField(*m_inspector, m_citedField)) {
-        m_citedField.clear();
-    }
 }
 
 }  // namespace brokerscope

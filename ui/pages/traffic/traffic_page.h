@@ -5,6 +5,8 @@
 #include "ui/models/base/reading_context.h"
 #include "ui/pages/parts/assumed_request.h"
 #include "ui/pages/traffic/findings_panel.h"
+#include "ui/pages/traffic/traffic_chart.h"
+#include "ui/pages/traffic/traffic_tabs.h"
 
 #include <QTimer>
 #include <QWidget>
@@ -14,22 +16,16 @@
 #include <optional>
 
 class QCheckBox;
-class QPushButton;
 class QSplitter;
-class QTableView;
 
 namespace brokerscope {
 
 class AssumedRequestBox;
-class ElidedLabel;
 class FilterField;
 class Inspector;
-class ListPlaceholder;
 class MessageBar;
-class SegmentedControl;
 class OpenDocument;
 class TrafficExporter;
-class TrafficModel;
 class TrafficSources;
 class TrafficTools;
 enum class ExchangeForm : std::uint8_t;
@@ -92,10 +88,12 @@ protected:
 
 private:
     QWidget* makeBar();
+    QWidget* makeList();
     QPushButton* makeExport(QWidget* bar);
     QWidget* makeDetails();
     void setUpTable();
     void setUpFindings();
+    void setUpAnalysis();
     void followSource();
     void addCellFilter();
     void addFieldActions(QMenu& menu, const NodeRef& node);
@@ -117,6 +115,8 @@ private:
     TrafficSources* m_sources = nullptr;
     QTableView* m_table = nullptr;
     TrafficTools* m_tools = nullptr;
+    TrafficChart* m_chart = nullptr;
+    TrafficTabs* m_tabs = nullptr;
     FilterField* m_filter = nullptr;
     ListPlaceholder* m_nothing = nullptr;
     QTimer m_typing;  // in the filter

@@ -25,7 +25,8 @@ TrafficSources::TrafficSources(std::shared_ptr<const ExchangeStore> live, QWidge
     , m_shown(m_live)
     , m_facts(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
     , m_progress(new QProgressBar(this))
-    , m_cancel(new QPushButton(tr("Cancel"), this)) {
+    , m_cancel(new QPushButton(tr("Cancel"), this))
+    , m_stop(new QPushButton(tr("Stop following"), this)) {
     followFontWidth(*m_progress, PageMetrics::kProgressWidth);
     m_progress->setAccessibleName(tr("Capture reading progress"));
     m_cancel->setToolTip(tr("Stop reading and keep the exchanges listed so far"));
@@ -35,6 +36,8 @@ TrafficSources::TrafficSources(std::shared_ptr<const ExchangeStore> live, QWidge
     layout->addWidget(m_facts, 1);
     layout->addWidget(m_progress);
     layout->addWidget(m_cancel);
+    layout->addWidget(m_stop);
+    connect(m_stop, &QPushButton::clicked, m_cancel, &QPushButton::clicked);
     new JobMarker(tr("reading the capture"), *m_progress, *m_cancel);
     connect(m_cancel, &QPushButton::clicked, this, [this] {
         if (m_feed) {
@@ -70,7 +73,7 @@ void TrafficSources::setFeed(InvestigationFeed* feed) {
 
 void TrafficSources::showSnapshot(const InvestigationSnapshot& before) {
     const InvestigationSnapshot& now = m_feed->snapshot();
-    if (now.findings != before.findings) {
+    if (now.findings != before.findings || now.delivery != before.delivery) {
         Q_EMIT findingsChanged();
     }
     if (!isCapture()) {
@@ -156,6 +159,8 @@ void TrafficSources::showFacts() {
     m_facts->setText(paths().isEmpty() ? QString() : factsOfFiles());
     m_progress->setValue(progress.read > 0 ? progress.percent() : 0);
     m_progress->setVisible(isReading());
+    const bool isFollowing = m_feed && m_feed->snapshot().files.isFollowing;
+    m_stop->setVisible(isFollowing);
     m_cancel->setVisible(isReading());
     setVisible(!paths().isEmpty());
 }

@@ -56,6 +56,7 @@ private:
     ElidedLabel* m_facts;
     QProgressBar* m_progress;
     QPushButton* m_cancel;
+    QPushButton* m_stop;
 };
 
 }  // namespace brokerscope

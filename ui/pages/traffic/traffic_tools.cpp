@@ -1,7 +1,8 @@
 #include "ui/pages/traffic/traffic_tools.h"
+#include "ui/pages/traffic/traffic_tabs.h"
 
 #include "ui/pages/traffic/colour_rules_dialog.h"
-#include "ui/pages/traffic/statistics_window.h"
+#include "ui/pages/traffic/statistics_panel.h"
 #include "ui/pages/traffic/traffic_delegate.h"
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/style/icons.h"
@@ -78,16 +79,18 @@ private:
 
 }  // namespace
 
-TrafficTools::TrafficTools(const SchemaRegistry& registry, TrafficModel& model, QTableView& table, QWidget* parent)
+TrafficTools::TrafficTools(const SchemaRegistry& registry, TrafficModel& model, QTableView& table, TrafficTabs& tabs,
+                           QWidget* parent)
     : QPushButton(tr("View"), parent)
     , m_registry(registry)
     , m_model(model)
     , m_table(table)
+    , m_tabs(tabs)
     , m_delegate(new TrafficDelegate(registry, model, table))
     , m_follower(new EndFollower(table))
     , m_changes(new QUndoStack(this)) {
     connect(&model, &TrafficModel::modelReset, m_changes, &QUndoStack::clear);
-    setToolTip(tr("Pins, notes, colours, columns and statistics"));
+    setToolTip(tr("Pins, notes, colours, columns and the chart"));
     table.setItemDelegate(m_delegate);
     setUpMenu();
     setUpHeader();
@@ -109,7 +112,9 @@ void TrafficTools::setUpMenu() {
     m_grouping->setCheckable(true);
     connect(m_grouping, &QAction::toggled, &m_model, &TrafficModel::setGrouped);
     all->addAction(tr("Colour rules…"), this, &TrafficTools::askForRules);
-    all->addAction(brokerscope::icon(QStringLiteral("timing")), tr("Statistics…"), this, &TrafficTools::showStatistics);
+    m_showsChart = all->addAction(tr("Chart"));
+    m_showsChart->setCheckable(true);
+    m_showsChart->setChecked(true);
     setMenu(all);
 }
 
@@ -277,17 +282,15 @@ void TrafficTools::stepToProblem(bool backwards) {
     }
 }
 
-StatisticsWindow& TrafficTools::statistics() {
-    if (m_statistics == nullptr) {
-        m_statistics = new StatisticsWindow(m_registry, m_model, this);
-    }
-    return *m_statistics;
+StatisticsPanel& TrafficTools::statistics() const {
+    return m_tabs.statistics();
 }
 
 void TrafficTools::showStatistics() {
-    statistics().count();
-    statistics().show();
-    statistics().activateWindow();
+    if (m_tabs.selector().currentIndex() == TrafficTabs::StatisticsTab) {
+        statistics().count();
+    }
+    m_tabs.selector().setCurrentIndex(TrafficTabs::StatisticsTab);
 }
 
 QByteArray TrafficTools::state() const {
@@ -307,6 +310,9 @@ QByteArray TrafficTools::state() const {
         all[u"fields"] = QJsonArray::fromStringList(m_model.fieldColumns());
     }
     all[u"grouped"] = m_model.isGrouped();
+    if (!m_showsChart->isChecked()) {
+        all[u"chart"] = false;
+    }
     return QJsonDocument(all).toJson(QJsonDocument::Compact);
 }
 
@@ -331,6 +337,7 @@ void TrafficTools::restoreState(const QByteArray& state) {
     setFieldColumns(all[u"fields"].toVariant().toStringList());
     m_delegate->setRules(rules);
     m_grouping->setChecked(all[u"grouped"].toBool());
+    m_showsChart->setChecked(all[u"chart"].toBool(true));
     fitColumns();
 }
 

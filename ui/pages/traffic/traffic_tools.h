@@ -15,9 +15,10 @@ namespace brokerscope {
 
 class EndFollower;
 class SchemaRegistry;
-class StatisticsWindow;
+class StatisticsPanel;
 class TrafficDelegate;
 class TrafficModel;
+class TrafficTabs;
 
 // How the list of Traffic is looked at: its columns, colours, order and marks. A button with a menu, which is the
 // list's context menu too. GUI thread. Model, table and registry must outlive it.
@@ -25,7 +26,8 @@ class TrafficTools : public QPushButton {
     Q_OBJECT
 
 public:
-    TrafficTools(const SchemaRegistry& registry, TrafficModel& model, QTableView& table, QWidget* parent = nullptr);
+    TrafficTools(const SchemaRegistry& registry, TrafficModel& model, QTableView& table, TrafficTabs& tabs,
+                 QWidget* parent = nullptr);
 
     void setRoom(int width);            // pixels that the columns have; those that nobody chose give way to the summary
     void setFollowing(bool following);  // the end of the list
@@ -40,7 +42,8 @@ public:
     QAction& grouping() const { return *m_grouping; }
     void stepToProblem(bool backwards);
     void showStatistics();
-    StatisticsWindow& statistics();  // made when it is first asked for
+    StatisticsPanel& statistics() const;
+    QAction& showsChart() const { return *m_showsChart; }
     TrafficDelegate& delegate() const { return *m_delegate; }
 
     // Columns, rules and order; and back again. What cannot be read of it is passed over.
@@ -59,13 +62,14 @@ private:
     const SchemaRegistry& m_registry;
     TrafficModel& m_model;
     QTableView& m_table;
+    TrafficTabs& m_tabs;
     TrafficDelegate* m_delegate;
     EndFollower* m_follower;
     QUndoStack* m_changes;
     QAction* m_following = nullptr;
     QAction* m_grouping = nullptr;
     QMenu* m_columns = nullptr;
-    StatisticsWindow* m_statistics = nullptr;
+    QAction* m_showsChart = nullptr;
     std::map<int, bool> m_chosen;  // columns that were switched on or off by hand
     std::map<int, int> m_widths;   // that were dragged
     int m_room = 0;
