@@ -260,7 +260,7 @@ CaptureOutput CaptureFiles::take() {
 
 CaptureStatistics CaptureFiles::statistics() const {
     CaptureStatistics statistics = m_source->statistics();
-    statistics.bytes = m_hasText ? m_read : statistics.bytes;
+    statistics.bytes = m_hasText || (m_options.mayGrow && statistics.bytes > 0) ? m_read : statistics.bytes;
     return statistics;
 }
 

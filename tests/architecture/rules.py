@@ -108,4 +108,4 @@ source_location span sstream stack stdexcept streambuf string string_view system
 typeinfo unordered_map unordered_set utility valarray variant vector version""".split())
 SYSTEM = {"dlfcn.h", "fcntl.h", "io.h", "share.h", "sys/file.h", "sys/resource.h", "sys/stat.h", "sys/ioctl.h", "sys/select.h", "termios.h", "unistd.h", "windows.h", "wincred.h", "wincrypt.h",
           "arm_acle.h", "intrin.h", "malloc.h", "poll.h", "nmmintrin.h", "sys/auxv.h"}
-SYSTEM_FOLDERS = {"app/cli", "app/gui", "core/base", "core/exchange", "core/records", "core/security", "core/workbench"}
+SYSTEM_FOLDERS = {"app/cli", "app/gui", "core/base", "core/exchange", "core/input", "core/records", "core/security", "core/workbench"}

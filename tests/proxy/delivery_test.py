@@ -29,6 +29,14 @@ class Delivery(unittest.TestCase):
                 self.assertEqual(result.returncode, int(any(counts)))
                 self.assertEqual({one["code"] for one in objects(run("findings", name)) if one["severity"] != "note"}, codes)
 
+    def test_a_retry_is_followed_to_another_partition(self):
+        (row,) = objects(run("capture", "repartitioned", "--delivery"))
+        self.assertEqual([row[key] for key in ("lost", "duplicated", "refused", "unconfirmed")], [14, 15, 0, 0])
+
+    def test_requests_that_end_out_of_order_are_not_reordered(self):
+        (row,) = objects(run("capture", "pipelined", "--delivery"))
+        self.assertEqual(row["reordered"], 0)
+
     def test_a_loss_cites_both_frames(self):
         loss = objects(run("findings", "sequence-reused"))[0]
         self.assertEqual((loss["severity"], loss["evidence"]), ("error", [7, 11]))

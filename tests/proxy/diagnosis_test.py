@@ -21,7 +21,7 @@ PROBLEMS = {
     "hanging-aiokafka": ("CONSUMER_STUCK", "committed at offset 134"),
     "invalid-record": ("REQUEST_FAILING", "INVALID_RECORD; 20 occurrences"),
     "kafkajs-client-per-record": ("CLIENT_PER_RECORD", "30 of 30"),
-    "kafkajs-retry": ("RETRY_WITHOUT_IDEMPOTENCE", "written: 2"),
+    "kafkajs-retry": ("RETRY_WITHOUT_IDEMPOTENCE RECORDS_DUPLICATED", "written: 2"),
     "killed-member": ("SESSION_TIMEOUT", "^a timed out"),
     "long-join": ("SLOW_REJOIN", "7.3 s for generation 2.*session timeout"),
     "no-coordinator": ("REQUEST_FAILING", "COORDINATOR_NOT_AVAILABLE.*27 occurrences"),

@@ -39,6 +39,10 @@ class LagRecordings(unittest.TestCase):
             causes = {(one["code"], one["subject"]["broker"]) for one in findings(name) if one["effectOf"] != code}
             self.assertEqual(causes, {(code, broker), ("GROUP_STOPPED", None)})
 
+    def test_a_topic_below_its_minimum_isr(self):
+        (found,) = (one for one in findings("lag-topic-isr") if one["code"] == "BELOW_MIN_ISR")
+        self.assertEqual((found["severity"], found["subject"]["topic"]), ("error", "orders"))
+
     def test_compaction_is_reported_and_hides_no_stopped_group(self):
         texts = texts_by_group("lag-compacted")
         self.assertRegex(texts[""], "^note NOT_OBSERVED .*complete only from 2026-12-31T23:43:37")

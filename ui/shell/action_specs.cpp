@@ -189,7 +189,7 @@ constexpr std::array kActionSpecs{
     ActionSpec{ActionId::EditColourRules, &kToolsTrafficMenu, QT_TR_NOOP("Colour rules…"), "", "Ctrl+Shift+D"},
     ActionSpec{ActionId::ChooseColumns, &kToolsTrafficMenu, QT_TR_NOOP("Columns…"), "table", "Ctrl+Shift+I"},
     ActionSpec{ActionId::ShowFindings, &kToolsTrafficMenu, QT_TR_NOOP("Findings"), "warning", ""},
-    ActionSpec{ActionId::ShowStatistics, &kToolsTrafficMenu, QT_TR_NOOP("Statistics"), "timing", "Ctrl+I"},
+    ActionSpec{ActionId::ShowStatistics, &kToolsTrafficMenu, QT_TR_NOOP("Statistics…"), "timing", "Ctrl+I"},
     ActionSpec{ActionId::ReplayRecording, &kToolsTrafficMenu, QT_TR_NOOP("Replay traffic…"), "play", "", 0,
                "Replay what is shown…"},
     ActionSpec{ActionId::NextRebalance, &kToolsGroupsMenu, QT_TR_NOOP("Next rebalance"), "", "Ctrl+]"},

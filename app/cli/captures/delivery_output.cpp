@@ -1,7 +1,7 @@
 #include "app/cli/captures/delivery_output.h"
 
+#include "app/cli/captures/file_problems.h"
 #include "app/cli/support/input_files.h"
-#include "app/cli/topics/file_problems.h"
 #include "core/investigation/detail/investigation.h"
 #include "core/text/assignment_text.h"
 #include "core/text/json_object.h"
@@ -41,10 +41,12 @@ void appendDeliveryJson(std::string& out, const DeliveryRow& row) {
     }
     object.add("acknowledged", row.acknowledged);
     std::vector<std::string> means;
+    std::vector<std::string> possible;
     std::vector<std::string> evidence;
     for (const auto& [key, member] : kDeliveryCounts) {
         const auto count = (row.*member).value();
         object.addJson(key, count ? std::to_string(*count) : "null");
+        possible.push_back(fmt::format(R"("{}":{})", key, (row.*member).possible));
         evidence.push_back(fmt::format(R"("{}":[{}])", key, frameList((row.*member).exchanges, ",")));
     }
     for (std::size_t index = 0; const auto& [key, label] : kDeliveryStages) {
@@ -54,6 +56,7 @@ void appendDeliveryJson(std::string& out, const DeliveryRow& row) {
         evidence.push_back(fmt::format(R"("{}":[{}])", key, frameList(stage.slowest, ",")));
     }
     object.addJson("meanMs", fmt::format("{{{}}}", fmt::join(means, ",")));
+    object.addJson("possible", fmt::format("{{{}}}", fmt::join(possible, ",")));
     object.addJson("evidence", fmt::format("{{{}}}", fmt::join(evidence, ",")));
     object.add("message", row.headline() + ". " + row.explanation());
 }

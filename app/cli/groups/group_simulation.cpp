@@ -1,8 +1,8 @@
 #include "app/cli/groups/group_simulation.h"
 
+#include "app/cli/captures/file_problems.h"
 #include "app/cli/groups/group_overview.h"
 #include "app/cli/support/input_files.h"
-#include "app/cli/topics/file_problems.h"
 #include "core/groups/detail/assignment_explanation.h"
 #include "core/groups/detail/assignment_prediction.h"
 #include "core/investigation/detail/investigation.h"

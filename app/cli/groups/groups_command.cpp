@@ -1,5 +1,6 @@
 #include "app/cli/groups/groups_command.h"
 
+#include "app/cli/captures/file_problems.h"
 #include "app/cli/groups/group_overview.h"
 #include "app/cli/groups/group_reset.h"
 #include "app/cli/groups/group_simulation.h"
@@ -8,7 +9,6 @@
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/interruption.h"
-#include "app/cli/topics/file_problems.h"
 #include "core/investigation/detail/investigation.h"
 #include "core/text/assignment_text.h"
 #include "core/workbench/groups/detail/log_zone.h"

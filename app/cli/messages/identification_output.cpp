@@ -102,9 +102,7 @@ int printIdentification(const CommandContext& context, const Identification& fou
     for (const std::string& note : found.notes) {
         const bool isHint = !found.candidates.empty() && note == found.candidates[0].note &&
                             !candidateRepairs(context, found.candidates[0]).empty();
-        if (!isHint) {
-            say("Note: " + note);
-        }
+        say((isHint ? "hint: " : "Note: ") + note);
     }
     if (leading == 0) {
         say(found.notKafka ? "Not Kafka: " + *found.notKafka
@@ -118,7 +116,9 @@ int printIdentification(const CommandContext& context, const Identification& fou
         say("Identified: " + found.describe(found.candidates[i]));
         status = std::max(status, printDecoded(context, found.candidates[i].tree, format));
         for (const EncodingRepair& repair : candidateRepairs(context, found.candidates[i])) {
-            say("hint: " + repair.message);
+            if (std::ranges::count(found.notes, repair.message) == 0) {
+                say("hint: " + repair.message);
+            }
             status = kDataError;
         }
     }

@@ -2,6 +2,7 @@
 #include "core/base/written_time.h"
 
 #include "app/cli/captures/captured_output.h"
+#include "app/cli/captures/file_problems.h"
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/output/log_reports.h"
@@ -11,7 +12,6 @@
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/interruption.h"
 #include "app/cli/support/reading_progress.h"
-#include "app/cli/topics/file_problems.h"
 #include "core/base/output_file.h"
 #include "core/findings/detail/known_errors.h"
 #include "core/investigation/detail/investigation.h"

@@ -146,6 +146,9 @@ private:
             const std::string& cause = claims.problem.empty() ? claims.lastError : claims.problem;
             result = {.message = untested + (cause.empty() ? "" : "; " + cause)};
         }
+        if (result.verdict == ProducerVerdict::Lost && claims.produceRequests == 0) {
+            result.message += "; no Produce request went to $BROKERSCOPE_BOOTSTRAP";
+        }
         if (fault.rules.empty()) {
             m_skip = claims.produceRequests >= kMinRequestsToSkip ? kRequestsBeforeFault : 0;
             if (result.verdict == ProducerVerdict::Failed && result.written == 0) {

@@ -1,8 +1,8 @@
 #include "app/cli/topics/topic_reading.h"
 
+#include "app/cli/captures/file_problems.h"
 #include "app/cli/support/input_files.h"
 #include "app/cli/topics/fetch_run.h"
-#include "app/cli/topics/file_problems.h"
 #include "app/cli/topics/metadata_run.h"
 #include "core/exchange/fetched_records.h"
 #include "core/records/batch_crc.h"

@@ -3,8 +3,11 @@
 #include "core/base/uuid.h"
 #include "core/exchange/exchange.h"
 #include "core/records/record_reader.h"
+#include <map>
 
 namespace brokerscope {
+
+class PartitionLedger;
 
 // The records of a batch, reduced to what tells a retry from other records. A retry may have new timestamps and a new
 // CRC, so the hashes cover only keys, values and headers.
@@ -45,6 +48,9 @@ struct BatchAttempt {
     std::size_t producer = 0;  // its row in the report
     std::size_t brokerHash = 0;
     ConnectionId connection = ConnectionId::None;
+    std::int32_t correlationId = 0;
+    std::int32_t partition = -1;
+    const PartitionLedger* ledger = nullptr;
     Uuid topicId = {};  // zero: unknown
     SequenceKey sequence = {};
     std::uint32_t crc = 0;
@@ -62,10 +68,17 @@ struct BatchAttempt {
     bool mayRestamp = false;  // its client may give a retry new timestamps
     bool isAltered = false;   // by the proxy
     bool isExperiment = false;
+    bool isRetriable = true;  // its error
+    // Of an acknowledged one: the attempts that may have written some of its records, and how many.
+    std::map<std::shared_ptr<BatchAttempt>, std::uint64_t> earlier = {};
 
     bool isIdempotent() const { return sequence.producerId >= 0; }
-    bool hasSequenceOf(const BatchAttempt& other) const { return isIdempotent() && sequence == other.sequence; }
-    std::pair<std::int64_t, std::uint64_t> order() const { return {sentMs, serial}; }
+    bool hasSequenceOf(const BatchAttempt& other) const {
+        return isIdempotent() && partition == other.partition && sequence == other.sequence;
+    }
+    // Of sending. Exchanges come in the order in which they ended.
+    using Order = std::tuple<std::int64_t, std::int32_t, std::uint64_t>;
+    Order order() const { return {sentMs, correlationId, serial}; }
     // Whether its client can have known by then that `failed` had failed.
     bool mayRetry(const BatchAttempt& failed) const;
     std::string field() const;  // of its records
@@ -73,5 +86,29 @@ struct BatchAttempt {
 
 BatchAttempt::Outcome outcomeOfProduceError(std::int16_t code);
 bool isSequenceError(std::int16_t code);
+
+using SharedBatch = std::shared_ptr<BatchAttempt>;
+
+// A Fetch that brought a batch to a consumer for the first time.
+struct BatchDelivery {
+    std::string consumer;
+    std::uint64_t number = 0;
+    std::int64_t sentMs = 0;
+    std::int64_t doneMs = 0;
+    std::int64_t minBytes = -1;
+    std::int64_t maxWaitMs = -1;
+    bool readsCommitted = false;
+};
+
+// A batch in a Fetch response.
+struct FetchedBatch {
+    std::uint64_t number = 0;
+    std::int64_t offset = -1;
+    std::int32_t count = 0;  // of offsets
+    std::uint32_t crc = 0;
+    Uuid topicId = {};                              // zero: unknown, or the proxy altered the response
+    std::optional<std::uint64_t> contentHash = {};  // nothing: it was not needed, or records were compacted away
+    std::vector<BatchDelivery> deliveries = {};
+};
 
 }  // namespace brokerscope

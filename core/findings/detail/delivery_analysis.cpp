@@ -57,6 +57,9 @@ void setBatchOutcome(BatchAttempt& batch, const NodeRef& response) {
     batch.hasResponse = response.isValid();
     batch.errorCode = static_cast<std::int16_t>(integerField(response, "errorCode", 0));
     batch.outcome = batch.hasResponse ? outcomeOfProduceError(batch.errorCode) : BatchAttempt::Outcome::Unconfirmed;
+    const ErrorCodeInfo* error = SchemaRegistry::embedded().errorCode(batch.errorCode);
+    batch.isRetriable =
+        batch.errorCode == 0 || error == nullptr || error->retriable || isSequenceError(batch.errorCode);
     const std::int64_t offset = integerField(response, "baseOffset", -1);
     batch.offset = batch.errorCode == 0 && offset >= 0 && offset < kMaxLedgerOffset ? offset : -1;
 }
@@ -78,7 +81,9 @@ void DeliveryAnalysis::observe(const ObservedExchange& seen) {
 }
 
 PartitionLedger* DeliveryAnalysis::ledgerOf(const PartitionKey& key) {
-    return m_ledgers.size() < kMaxLedgers || m_ledgers.contains(key) ? &m_ledgers[key] : nullptr;
+    return m_ledgers.size() < kMaxLedgers || m_ledgers.contains(key)
+               ? &m_ledgers.try_emplace(key, m_retries[key.first]).first->second
+               : nullptr;
 }
 
 void DeliveryAnalysis::observeProduce(const ObservedExchange& seen) {
@@ -94,6 +99,7 @@ void DeliveryAnalysis::observeProduce(const ObservedExchange& seen) {
     BatchAttempt batch{.number = seen.number,
                        .brokerHash = std::hash<std::string>()(exchange.broker.host) + exchange.broker.port,
                        .connection = exchange.connection,
+                       .correlationId = exchange.correlationId.value_or(0),
                        .sentMs = seen.sentMs,
                        .doneMs = seen.doneMs,
                        .mayRestamp = exchange.clientSoftware == nullptr,
@@ -126,6 +132,7 @@ void DeliveryAnalysis::observeBatch(const ObservedExchange& seen, const Partitio
     }
     const BatchHeader& header = m_reader->header();
     batch.serial = ++m_serial;
+    batch.partition = key.second;
     batch.sequence = {header.producerId, header.producerEpoch, header.baseSequence, header.recordsCount};
     batch.crc = header.crc;
     batch.contentHash = m_content.hash;
@@ -262,21 +269,21 @@ void DeliveryAnalysis::limitMemory(std::size_t added) {
         if (total > kMaxLedgerEntries && ledger.size() > kMaxLedgerEntries / 2 / m_ledgers.size()) {
             for (const BatchVerdict& verdict : ledger.trim()) {
                 countVerdict(verdict, m_settled);
-                tallyVerdict(verdict, m_settled.rows[verdict.batch->producer], key.second, m_tallies);
+                tallyVerdict(verdict, m_settled.rows[verdict.batch->producer], m_tallies);
             }
         }
     }
 }
 
 void DeliveryAnalysis::tally(FindingTallies& tallies) const {
-    std::multimap<std::uint64_t, std::pair<std::int32_t, BatchVerdict>> inOrder;
+    std::multimap<std::uint64_t, BatchVerdict> inOrder;
     for (const auto& [key, ledger] : m_ledgers) {
         for (const BatchVerdict& verdict : ledger.verdicts()) {
-            inOrder.emplace(verdict.batch->serial, std::pair(key.second, verdict));
+            inOrder.emplace(verdict.batch->serial, verdict);
         }
     }
     for (const auto& [serial, one] : inOrder) {
-        tallyVerdict(one.second, m_settled.rows[one.second.batch->producer], one.first, tallies);
+        tallyVerdict(one, m_settled.rows[one.batch->producer], tallies);
     }
 }
 

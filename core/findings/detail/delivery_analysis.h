@@ -34,6 +34,7 @@ private:
     FindingTallies& m_tallies;
     std::unique_ptr<RecordReader> m_reader = std::make_unique<RecordReader>();
     BatchContent m_content;
+    std::map<std::string, TopicRetries> m_retries;
     std::map<PartitionKey, PartitionLedger> m_ledgers;
     DeliveryReport m_settled;  // a row per producer, without the verdicts that the ledgers still have
     std::map<std::pair<std::string, std::string>, std::size_t> m_producers;  // those rows, by topic and client id

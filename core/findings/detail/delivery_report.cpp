@@ -47,7 +47,9 @@ DeliveryRow::Stage DeliveryRow::longestStage() const {
 std::string DeliveryRow::headline() const {
     constexpr std::array kPlaces{"before the producer sends", "in the write", "with no Fetch open", "in a held Fetch"};
     const auto longest = stages.at(longestStage()).meanMs();
-    return longest ? fmt::format("{:.0f} of {:.0f} ms pass {}", *longest, totalMs(), kPlaces.at(longestStage()))
+    const std::string loss =
+        lost.proven > 0 ? fmt::format("{} of {} acknowledged records lost; ", lost.proven, acknowledged) : "";
+    return longest ? fmt::format("{}{:.0f} of {:.0f} ms pass {}", loss, *longest, totalMs(), kPlaces.at(longestStage()))
                    : "no write was acknowledged";
 }
 

@@ -61,7 +61,10 @@ FateMeaning meaningOf(BatchVerdict::Fate fate) {
 std::string noteOf(const BatchVerdict& verdict) {
     const std::uint64_t other =
         verdict.other != nullptr ? frameOfBatch(verdict.other) : exchangeNumber(evidenceOfKey(verdict.fetch).exchange);
-    return fmt::format(fmt::runtime(meaningOf(verdict.fate).note), other, verdict.offset);
+    const bool hasMoved = verdict.other != nullptr && verdict.other->partition != verdict.batch->partition;
+    const std::string place =
+        std::to_string(verdict.offset) + (hasMoved ? fmt::format(" of partition {}", verdict.other->partition) : "");
+    return fmt::format(fmt::runtime(meaningOf(verdict.fate).note), other, place);
 }
 
 }  // namespace
@@ -87,8 +90,7 @@ void countVerdict(const BatchVerdict& verdict, DeliveryReport& report) {
     }
 }
 
-void tallyVerdict(const BatchVerdict& verdict, const DeliveryRow& row, std::int32_t partition,
-                  FindingTallies& tallies) {
+void tallyVerdict(const BatchVerdict& verdict, const DeliveryRow& row, FindingTallies& tallies) {
     const BatchAttempt& batch = *verdict.batch;
     const FateMeaning meaning = meaningOf(verdict.fate);
     // Whoever composes a request sees its error, but not a silent loss.
@@ -105,13 +107,18 @@ void tallyVerdict(const BatchVerdict& verdict, const DeliveryRow& row, std::int3
     occurrence.evidence.push_back(verdict.fetch);
     occurrence.detail = meaning.note.empty()
                             ? fmt::format("{} of producer {} in {}-{}", batch.sequence.first, batch.sequence.producerId,
-                                          row.topic, partition)
+                                          row.topic, batch.partition)
                             : fmt::format("{} {} of frame {} for {}-{} ({})", verdict.records,
                                           verdict.records == 1 ? "record" : "records", frameOfBatch(verdict.batch),
-                                          row.topic, partition, noteOf(verdict));
+                                          row.topic, batch.partition, noteOf(verdict));
     if (meaning.note.empty() && batch.outcome == BatchAttempt::Outcome::Refused) {
         occurrence.values.error = "OUT_OF_ORDER_SEQUENCE_NUMBER";
         occurrence.detail += " (" + occurrence.values.error + ')';
+    }
+    if (batch.isIdempotent() &&
+        (meaning.count == &DeliveryRow::duplicated || meaning.count == &DeliveryRow::reordered)) {
+        occurrence.advice = "The producer is idempotent, but gave its retry a new sequence. Wait for each send before "
+                            "the next, or use another version or client.";
     }
     tallies.hit(meaning.code, {row.producer, {}, row.topic}, occurrence);
 }

@@ -9,6 +9,6 @@ namespace brokerscope {
 // Counts a verdict in the row of its producer, and notes it beside its exchange.
 void countVerdict(const BatchVerdict& verdict, DeliveryReport& report);
 // Counts the finding that it amounts to, if any.
-void tallyVerdict(const BatchVerdict& verdict, const DeliveryRow& row, std::int32_t partition, FindingTallies& tallies);
+void tallyVerdict(const BatchVerdict& verdict, const DeliveryRow& row, FindingTallies& tallies);
 
 }  // namespace brokerscope

@@ -17,7 +17,7 @@ constexpr std::size_t kMaxAttemptsPerRecord = 16;
 constexpr std::size_t kMaxLedgerPeers = 64;  // consumers, connections and failed sequences, each
 constexpr std::size_t kRecentBatches = 8;
 constexpr std::size_t kMaxSearchedBatches = 1'000;
-constexpr std::int64_t kMaxRestampedRetryMs = 120'000;
+constexpr std::int64_t kMinRequestTimeoutMs = 1'000;
 
 // Among the latest `max` batches, the latest first; null: none.
 template <typename Predicate>
@@ -40,9 +40,10 @@ BatchFate fateOfReplaced(const BatchAttempt& written, const Uuid& topicId) {
 PartitionLedger::Added PartitionLedger::addProduced(const SharedBatch& batch, const BatchContent& content) {
     Added added;
     m_latest = batch;
+    batch->ledger = this;
     if (batch->outcome != BatchOutcome::Acknowledged) {
         const SharedBatch before = findLatestBatch(m_written, kMaxSearchedBatches, [&batch](const BatchAttempt& one) {
-            return one.doneMs < batch->sentMs || (one.connection == batch->connection && one.sentMs <= batch->sentMs);
+            return one.doneMs < batch->sentMs || (one.connection == batch->connection && one.order() < batch->order());
         });
         batch->earliestOffset = before != nullptr ? before->offset + before->sequence.count : 0;
     }
@@ -50,13 +51,15 @@ PartitionLedger::Added PartitionLedger::addProduced(const SharedBatch& batch, co
         checkSequence(batch);
     }
     if (batch->offset >= 0) {
-        checkRepetition(batch);
         addWritten(batch, added);
+        if (!added.isRepeatedAck && !m_suspects.contains(batch->serial)) {
+            checkRepetition(batch, content);
+        }
     }
     followRecords(batch, content, added);
     if (added.retried != nullptr) {
-        std::set<std::int64_t> claimed;
-        added.isHarmless = placeOf(*added.retried, claimed) == kNotWritten;
+        Claims claimed;
+        added.isHarmless = added.retried->ledger->placeOf(*added.retried, claimed) == kNotWritten;
     }
     return added;
 }
@@ -98,16 +101,15 @@ void PartitionLedger::checkSequence(const SharedBatch& batch) {
     }
 }
 
-// The same bytes on a new connection may be a retry after a response that came too late for the client.
-void PartitionLedger::checkRepetition(const SharedBatch& batch) {
-    const SharedBatch equal = findLatestBatch(m_written, kRecentBatches, [&batch](const BatchAttempt& one) {
-        return one.contentHash == batch->contentHash && one.offset != batch->offset &&
-               one.outcome == BatchOutcome::Acknowledged;
+// An equal batch may be a retry after a response that came too late for the client.
+void PartitionLedger::checkRepetition(const SharedBatch& batch, const BatchContent& content) {
+    const SharedBatch late = findLatestBatch(m_written, kRecentBatches, [&batch](const BatchAttempt& one) {
+        const bool wasLate = std::min(one.doneMs, batch->sentMs) - one.sentMs >= kMinRequestTimeoutMs;
+        return wasLate && one.contentHash == batch->contentHash && (one.crc == batch->crc || batch->mayRestamp) &&
+               one.producer == batch->producer && one.outcome == BatchOutcome::Acknowledged;
     });
-    m_hasEqualBatches = m_hasEqualBatches || equal != nullptr;
-    if (equal != nullptr && equal->crc == batch->crc && equal->producer == batch->producer &&
-        equal->connection != batch->connection) {
-        suspect({BatchFate::MayBeDuplicated, batch, equal});
+    if (m_retries.noteAcknowledged(*batch, content) || late != nullptr) {
+        suspect({BatchFate::MayBeDuplicated, batch, late});
     }
 }
 
@@ -150,29 +152,6 @@ void PartitionLedger::addBrokerSide(const BatchAttempt& forwarded) {
     }
 }
 
-PartitionLedger::RetriedRecord* PartitionLedger::takeRetried(const BatchAttempt& batch,
-                                                             const BatchContent::Record& record) {
-    for (const bool isRestamped : {false, true}) {
-        auto one = m_awaitingRetry.lower_bound({record.hash, isRestamped ? INT64_MIN : record.timestamp});
-        for (std::size_t tried = 0;
-             one != m_awaitingRetry.end() && one->first.first == record.hash && tried < kMaxLedgerPeers;
-             ++one, ++tried) {
-            RetriedRecord* retried = one->second;
-            const BatchAttempt& failed = *retried->attempts.back().first;
-            const bool mayBeRestamped = batch.hasSequenceOf(failed) ||
-                                        (batch.mayRestamp && batch.sentMs - failed.sentMs < kMaxRestampedRetryMs);
-            const bool isEqual = isRestamped ? mayBeRestamped && batch.contentHash == failed.contentHash
-                                             : one->first.second == record.timestamp;
-            if (isEqual && batch.mayRetry(failed)) {
-                retried->isRestamped = retried->isRestamped || isRestamped;
-                m_awaitingRetry.erase(one);
-                return retried;
-            }
-        }
-    }
-    return nullptr;
-}
-
 // A request on a connection that hangs ends after its retry. If no batch is clearly that, any that may contain it.
 SharedBatch PartitionLedger::earlierRetryOf(const BatchAttempt& failed) const {
     const auto isLater = [&failed](const BatchAttempt& one) {
@@ -185,58 +164,79 @@ SharedBatch PartitionLedger::earlierRetryOf(const BatchAttempt& failed) const {
 }
 
 // Several processes may share a client id, so only the record's own connections count.
-SharedBatch PartitionLedger::overtakerOf(const RetriedRecord& record) const {
+void PartitionLedger::findOvertaker(RetriedRecord& record) const {
+    const BatchAttempt& first = *record.attempts.front().first;
     for (const auto& [attempt, position] : record.attempts) {
-        const auto newest = m_newest.find(attempt->connection);
-        if (newest != m_newest.end() && newest->second.first > record.attempts.front().first->order() &&
-            newest->second.second->offset < record.attempts.back().first->offset) {
-            return newest->second.second;
+        const auto known = m_newest.find(attempt->connection);
+        if (known == m_newest.end() || record.isOrderCertain) {
+            continue;
+        }
+        const Newest& newest = known->second;
+        if (newest.origin->order() > first.order() && newest.batch->offset < record.attempts.back().first->offset) {
+            // What seems to be sent later may be the retry of an attempt that was not seen.
+            record.overtaker = newest.batch;
+            record.isOrderCertain = newest.timestamp > record.content.timestamp ||
+                                    (newest.timestamp == record.content.timestamp &&
+                                     newest.origin->connection == first.connection && !m_retries.hasEqualRecords());
         }
     }
-    return nullptr;
+}
+
+void PartitionLedger::addAttempt(RetriedRecord& record, const SharedBatch& batch, std::int32_t position, Added& added) {
+    const bool wasUnconfirmed =
+        !record.attempts.empty() && record.attempts.back().first->outcome == BatchOutcome::Unconfirmed;
+    if (wasUnconfirmed) {
+        added.retried = record.attempts.back().first;
+    }
+    for (const auto& attempt : record.attempts) {
+        if (batch->outcome == BatchOutcome::Acknowledged && attempt.first->outcome == BatchOutcome::Unconfirmed) {
+            ++batch->earlier[attempt.first];
+        }
+    }
+    if (record.attempts.size() == kMaxAttemptsPerRecord) {
+        record.isIncomplete = record.isIncomplete || wasUnconfirmed;
+        record.attempts.pop_back();
+    }
+    record.attempts.emplace_back(batch, position);
 }
 
 void PartitionLedger::followRecords(const SharedBatch& batch, const BatchContent& content, Added& added) {
     const bool isAcknowledged = batch->outcome == BatchOutcome::Acknowledged;
-    const bool isRoutine = isAcknowledged && m_awaitingRetry.empty();
+    const bool isRoutine = isAcknowledged && m_retries.isEmpty();
     const SharedBatch retry = batch->hasResponse ? nullptr : earlierRetryOf(*batch);
-    Order newest = isRoutine ? batch->order() : Order();
+    Newest newest{isRoutine ? batch : nullptr, batch, content.records.back().timestamp};
     std::vector<RetriedRecord*> awaiting;
     for (std::int32_t position = 0; !isRoutine && position < std::ssize(content.records); ++position) {
         const BatchContent::Record& one = content.records[static_cast<std::size_t>(position)];
-        RetriedRecord* record = takeRetried(*batch, one);
-        newest = std::max(newest, (record != nullptr ? record->attempts.front().first : batch)->order());
+        RetriedRecord* record = m_retries.take(*batch, one);
+        const SharedBatch origin = record != nullptr ? record->attempts.front().first : batch;
+        if (newest.origin == nullptr || origin->order() >= newest.origin->order()) {
+            newest = {origin, batch, record != nullptr ? record->content.timestamp : one.timestamp};
+        }
         if (record == nullptr && isAcknowledged) {
             continue;
         }
         if (record == nullptr) {
             record = &m_records.emplace_back(RetriedRecord{one});
-        } else if (record->attempts.back().first->outcome == BatchOutcome::Unconfirmed) {
-            added.retried = record->attempts.back().first;
         }
-        if (record->attempts.size() == kMaxAttemptsPerRecord) {
-            record->isIncomplete =
-                record->isIncomplete || record->attempts.back().first->outcome == BatchOutcome::Unconfirmed;
-            record->attempts.pop_back();
-        }
-        record->attempts.emplace_back(batch, position);
+        addAttempt(*record, batch, position, added);
         if (retry != nullptr && retry->contentHash == batch->contentHash &&
             (retry->crc == batch->crc || retry->hasSequenceOf(*batch))) {
             record->attempts.emplace_back(retry, position);
         } else if (isAcknowledged) {
-            record->overtaker = overtakerOf(*record);
+            findOvertaker(*record);
         } else {
             record->isIncomplete = record->isIncomplete || (retry != nullptr && !batch->isIdempotent());
             awaiting.push_back(record);
         }
     }
     for (RetriedRecord* record : awaiting) {
-        m_awaitingRetry.emplace(std::pair(record->content.hash, record->content.timestamp), record);
+        m_retries.await(*record);
     }
     if (isAcknowledged) {
         auto& known = boundedEntry(m_newest, batch->connection, kMaxLedgerPeers);
-        if (known.second == nullptr || newest > known.first) {
-            known = {newest, batch};
+        if (known.origin == nullptr || newest.origin->order() > known.origin->order()) {
+            known = newest;
         }
     }
 }
@@ -296,15 +296,16 @@ bool PartitionLedger::confirm(const SharedBatch& written, const FetchedBatch& fe
 
 // An unconfirmed batch is written if a Fetch shows it, and is not if other batches have all the offsets up to a later
 // one.
-std::int64_t PartitionLedger::placeOf(const BatchAttempt& batch, std::set<std::int64_t>& claimed) const {
+std::int64_t PartitionLedger::placeOf(const BatchAttempt& batch, Claims& claimed) const {
     if (batch.offset >= 0 || batch.outcome == BatchOutcome::Refused) {
         return std::max(batch.offset, kNotWritten);
     }
     auto fetched = m_fetched.lower_bound(batch.earliestOffset);
     for (std::size_t tried = 0; fetched != m_fetched.end() && tried < kMaxSearchedBatches; ++fetched, ++tried) {
-        const bool isSame = fetched->second.crc == batch.crc || (fetched->second.contentHash == batch.contentHash &&
-                                                                 !m_hasEqualBatches && batch.earliestOffset > 0);
-        if (isSame && !m_written.contains(fetched->first) && claimed.insert(fetched->first).second) {
+        const bool isSame =
+            fetched->second.crc == batch.crc || (fetched->second.contentHash == batch.contentHash &&
+                                                 !m_retries.hasEqualRecords() && batch.earliestOffset > 0);
+        if (isSame && !m_written.contains(fetched->first) && claimed.emplace(batch.partition, fetched->first).second) {
             return fetched->first;
         }
     }
@@ -316,7 +317,7 @@ std::int64_t PartitionLedger::placeOf(const BatchAttempt& batch, std::set<std::i
             next += written->second->sequence.count;
         } else if (fetched = m_fetched.find(next);
                    fetched != m_fetched.end() &&
-                   (fetched->second.contentHash != batch.contentHash || claimed.contains(next))) {
+                   (fetched->second.contentHash != batch.contentHash || claimed.contains({batch.partition, next}))) {
             next += fetched->second.count;
         } else if (m_written.upper_bound(next) != m_written.end() && !batch.hasResponse) {
             return kPlaceUnknown;  // it may have arrived late
@@ -327,18 +328,21 @@ std::int64_t PartitionLedger::placeOf(const BatchAttempt& batch, std::set<std::i
     return hasLater ? kNotWritten : kPlaceUnknown;
 }
 
-std::vector<BatchVerdict> PartitionLedger::judge(const RetriedRecord& record, const Placements& places) const {
+std::vector<BatchVerdict> PartitionLedger::judge(const RetriedRecord& record, const Placements& places,
+                                                 std::int64_t unseenOffset) const {
     std::vector<BatchVerdict> verdicts;
-    std::map<std::int64_t, SharedBatch> copies;
+    std::vector<std::pair<std::int64_t, SharedBatch>> copies;
+    Claims distinct;
     std::size_t possibleCopies = record.isIncomplete ? 1 : 0;
     const SharedBatch& last = record.attempts.back().first;
     for (auto attempt = record.attempts.begin(); attempt != record.attempts.end(); ++attempt) {
         const SharedBatch& batch = attempt->first;
-        const auto suspect = m_suspects.find(batch->serial);
-        const BatchFate fate = suspect != m_suspects.end() ? suspect->second.fate : BatchFate::Unknown;
+        const auto suspect = batch->ledger->m_suspects.find(batch->serial);
+        const BatchFate fate = suspect != batch->ledger->m_suspects.end() ? suspect->second.fate : BatchFate::Unknown;
         const std::int64_t place = fate == BatchFate::MayBeDiscarded ? kPlaceUnknown : places.at(batch.get());
-        if (place >= 0 && fate != BatchFate::Discarded && fate != BatchFate::Overwritten) {
-            copies.try_emplace(place + attempt->second, batch);
+        if (place >= 0 && fate != BatchFate::Discarded && fate != BatchFate::Overwritten &&
+            distinct.emplace(batch->partition, place + attempt->second).second) {
+            copies.emplace_back(place + attempt->second, batch);
         } else if (place == kPlaceUnknown && (batch == last || !batch->hasSequenceOf(*last))) {
             ++possibleCopies;
         }
@@ -346,7 +350,7 @@ std::vector<BatchVerdict> PartitionLedger::judge(const RetriedRecord& record, co
             verdicts.push_back({BatchFate::Resent, batch, std::next(attempt)->first});
         }
     }
-    const bool isCertain = !record.isRestamped || !m_hasEqualBatches;
+    const bool isCertain = !record.isMatchedByContent || !m_retries.hasEqualRecords();
     if (copies.size() > 1 && isCertain) {
         verdicts.push_back(
             {BatchFate::Duplicated, copies.rbegin()->second, copies.begin()->second, copies.begin()->first});
@@ -354,31 +358,63 @@ std::vector<BatchVerdict> PartitionLedger::judge(const RetriedRecord& record, co
         verdicts.push_back({BatchFate::MayBeDuplicated, last, record.attempts.front().first});
     }
     if (copies.empty() && last->outcome != BatchOutcome::Acknowledged) {
-        verdicts.push_back({possibleCopies > 0 ? BatchFate::Unknown : BatchFate::Refused, last});
+        const bool mayBeRetriedUnseen = last->isRetriable && unseenOffset >= last->earliestOffset;
+        verdicts.push_back({possibleCopies > 0 || mayBeRetriedUnseen ? BatchFate::Unknown : BatchFate::Refused, last});
     }
-    if (record.overtaker != nullptr && !copies.empty() && copies.begin()->first > record.overtaker->offset) {
-        verdicts.push_back({isCertain && possibleCopies == 0 ? BatchFate::Reordered : BatchFate::MayBeReordered, last,
-                            record.overtaker});
+    if (record.overtaker != nullptr && !copies.empty() && copies.front().second->partition == last->partition &&
+        copies.front().first > record.overtaker->offset) {
+        verdicts.push_back({isCertain && record.isOrderCertain && possibleCopies == 0 ? BatchFate::Reordered
+                                                                                      : BatchFate::MayBeReordered,
+                            last, record.overtaker});
     }
     return verdicts;
+}
+
+// A discarded retry loses only the records that no earlier attempt has written.
+BatchVerdict PartitionLedger::withoutRescued(BatchVerdict verdict) {
+    if (verdict.fate != BatchFate::Discarded && verdict.fate != BatchFate::MayBeDiscarded) {
+        return verdict;
+    }
+    for (const auto& [attempt, records] : verdict.batch->earlier) {
+        Claims claimed;
+        const std::int64_t place = attempt->ledger->placeOf(*attempt, claimed);
+        if (place >= 0) {
+            verdict.records -= std::min(verdict.records, records);
+        } else if (place == kPlaceUnknown) {
+            verdict.fate = BatchFate::MayBeDiscarded;
+        }
+    }
+    return verdict;
+}
+
+// Of a write that is missing between those that were seen; -1: none is.
+std::int64_t PartitionLedger::lastUnseenOffset() const {
+    const auto gap =
+        std::adjacent_find(m_written.rbegin(), m_written.rend(), [](const auto& later, const auto& earlier) {
+            return earlier.first + earlier.second->sequence.count < later.first;
+        });
+    return gap != m_written.rend() ? gap->first - 1 : -1;
 }
 
 std::vector<BatchVerdict> PartitionLedger::verdictsOf(std::size_t records, std::size_t suspects) const {
     std::map<std::pair<std::uint64_t, BatchFate>, BatchVerdict> sums;
     Placements places;
-    std::set<std::int64_t> claimed;
+    const std::int64_t unseenOffset = records > 0 ? lastUnseenOffset() : -1;
+    Claims claimed;
     std::for_each_n(m_records.begin(), records, [&](const RetriedRecord& record) {
         for (const auto& [batch, position] : record.attempts) {
             if (!places.contains(batch.get())) {
-                places[batch.get()] = placeOf(*batch, claimed);
+                places[batch.get()] = batch->ledger->placeOf(*batch, claimed);
             }
         }
-        for (const BatchVerdict& verdict : judge(record, places)) {
+        for (const BatchVerdict& verdict : judge(record, places, unseenOffset)) {
             ++sums.try_emplace({verdict.batch->serial, verdict.fate}, verdict).first->second.records;
         }
     });
     std::for_each_n(m_suspects.begin(), suspects, [&sums](const auto& one) {
-        sums[{one.first, one.second.fate}] = one.second;
+        if (const BatchVerdict verdict = withoutRescued(one.second); verdict.records > 0) {
+            sums[{one.first, verdict.fate}] = verdict;
+        }
     });
     std::vector<BatchVerdict> all;
     std::ranges::transform(sums, std::back_inserter(all), [](const auto& one) { return one.second; });
@@ -390,26 +426,26 @@ std::vector<BatchVerdict> PartitionLedger::trim() {
     const auto dropHalf = [&](auto& all) {
         all.erase(all.begin(), std::next(all.begin(), static_cast<std::ptrdiff_t>(halfOf(all))));
     };
-    std::set<const RetriedRecord*> dropped;
-    std::for_each_n(m_records.begin(), halfOf(m_records), [&dropped](RetriedRecord& record) {
+    std::for_each_n(m_records.begin(), halfOf(m_records), [this](RetriedRecord& record) {
         const BatchAttempt& last = *record.attempts.back().first;
         record.isIncomplete =
             record.isIncomplete || (last.outcome == BatchOutcome::Unconfirmed && !last.isIdempotent());
-        dropped.insert(&record);
+        if (last.outcome != BatchOutcome::Acknowledged) {
+            m_retries.forget(record);
+        }
     });
     std::vector<BatchVerdict> settled = verdictsOf(halfOf(m_records), halfOf(m_suspects));
     // What a Fetch has proven must outlast it.
-    std::set<std::int64_t> claimed;
+    Claims claimed;
     std::set<const BatchAttempt*> placed;
     for (const RetriedRecord& record : m_records) {
         for (const auto& [batch, position] : record.attempts) {
             if (placed.insert(batch.get()).second) {
-                batch->offset = std::max(kNotWritten, placeOf(*batch, claimed));
+                batch->offset = std::max(kNotWritten, batch->ledger->placeOf(*batch, claimed));
             }
         }
     }
-    std::erase_if(m_awaitingRetry, [&dropped](const auto& one) { return dropped.contains(one.second); });
-    for (std::size_t left = dropped.size(); left > 0; --left) {
+    for (std::size_t left = halfOf(m_records); left > 0; --left) {
         m_records.pop_front();
     }
     dropHalf(m_suspects);

@@ -1,14 +1,13 @@
 #pragma once
 
 #include "core/findings/detail/batch_attempt.h"
+#include "core/findings/detail/topic_retries.h"
 #include <deque>
 #include <functional>
 #include <map>
 #include <set>
 
 namespace brokerscope {
-
-using SharedBatch = std::shared_ptr<BatchAttempt>;
 
 // What became of some records of a batch, unless they were simply written once.
 struct BatchVerdict {
@@ -36,28 +35,6 @@ struct BatchVerdict {
     std::uint64_t fetch = 0;  // the exchange that proves it; 0: none does
 };
 
-// A Fetch that brought a batch to a consumer for the first time.
-struct BatchDelivery {
-    std::string consumer;
-    std::uint64_t number = 0;
-    std::int64_t sentMs = 0;
-    std::int64_t doneMs = 0;
-    std::int64_t minBytes = -1;
-    std::int64_t maxWaitMs = -1;
-    bool readsCommitted = false;
-};
-
-// A batch in a Fetch response.
-struct FetchedBatch {
-    std::uint64_t number = 0;
-    std::int64_t offset = -1;
-    std::int32_t count = 0;  // of offsets
-    std::uint32_t crc = 0;
-    Uuid topicId = {};                              // zero: unknown, or the proxy altered the response
-    std::optional<std::uint64_t> contentHash = {};  // nothing: it was not needed, or records were compacted away
-    std::vector<BatchDelivery> deliveries = {};
-};
-
 // Follows the batches of one partition by content and offset. Only records with a failed attempt are followed singly,
 // because a client may regroup them. Evidence arrives in any order, so verdicts are derived on demand. Not thread safe.
 class PartitionLedger {
@@ -68,6 +45,10 @@ public:
         bool isRepeatedAck = false;
         std::vector<BatchDelivery> deliveries = {};  // that came before its acknowledgement
     };
+
+    explicit PartitionLedger(TopicRetries& retries) : m_retries(retries) {}
+    PartitionLedger(const PartitionLedger&) = delete;
+    PartitionLedger& operator=(const PartitionLedger&) = delete;
 
     Added addProduced(const SharedBatch& batch, const BatchContent& content);
     // What the broker told the proxy about the latest batch.
@@ -85,40 +66,40 @@ public:
     std::vector<BatchVerdict> trim();
 
 private:
-    using Order = std::pair<std::int64_t, std::uint64_t>;
     using Placements = std::map<const BatchAttempt*, std::int64_t>;
-    struct RetriedRecord {
-        BatchContent::Record content;
-        std::vector<std::pair<SharedBatch, std::int32_t>> attempts = {};  // with its position in each
-        SharedBatch overtaker = {};
-        bool isRestamped = false;
-        bool isIncomplete = false;  // an attempt may be missing
+    using Claims = std::set<std::pair<std::int32_t, std::int64_t>>;  // partitions and offsets of fetched batches
+    // The acknowledged record of a connection that was first sent last.
+    struct Newest {
+        SharedBatch origin;
+        SharedBatch batch;
+        std::int64_t timestamp = -1;
     };
 
-    RetriedRecord* takeRetried(const BatchAttempt& batch, const BatchContent::Record& record);
     void followRecords(const SharedBatch& batch, const BatchContent& content, Added& added);
-    SharedBatch overtakerOf(const RetriedRecord& record) const;
+    void findOvertaker(RetriedRecord& record) const;
+    static void addAttempt(RetriedRecord& record, const SharedBatch& batch, std::int32_t position, Added& added);
+    static BatchVerdict withoutRescued(BatchVerdict verdict);
+    std::int64_t lastUnseenOffset() const;
     SharedBatch earlierRetryOf(const BatchAttempt& failed) const;
     void checkSequence(const SharedBatch& batch);
-    void checkRepetition(const SharedBatch& batch);
+    void checkRepetition(const SharedBatch& batch, const BatchContent& content);
     void addWritten(const SharedBatch& batch, Added& added);
     bool confirm(const SharedBatch& written, const FetchedBatch& fetched);
     void suspect(BatchVerdict verdict);
-    std::int64_t placeOf(const BatchAttempt& batch, std::set<std::int64_t>& claimed) const;
-    std::vector<BatchVerdict> judge(const RetriedRecord& record, const Placements& places) const;
+    std::int64_t placeOf(const BatchAttempt& batch, Claims& claimed) const;
+    std::vector<BatchVerdict> judge(const RetriedRecord& record, const Placements& places,
+                                    std::int64_t unseenOffset) const;
     std::vector<BatchVerdict> verdictsOf(std::size_t records, std::size_t suspects) const;
 
+    TopicRetries& m_retries;
     std::map<std::int64_t, SharedBatch> m_written;   // by offset
     std::map<std::int64_t, FetchedBatch> m_fetched;  // those that are not in m_written
     std::deque<RetriedRecord> m_records;
-    std::multimap<std::pair<std::uint64_t, std::int64_t>, RetriedRecord*> m_awaitingRetry;  // by hash and timestamp
     std::map<std::uint64_t, BatchVerdict> m_suspects;      // about whole batches, by serial
     std::map<SequenceKey, SharedBatch> m_failedSequences;  // until that or a later one is acknowledged
-    std::map<ConnectionId, std::pair<Order, SharedBatch>>
-        m_newest;  // acknowledged, by when its records were first sent
+    std::map<ConnectionId, Newest> m_newest;
     std::map<std::string, std::int64_t> m_consumers;
     SharedBatch m_latest;
-    bool m_hasEqualBatches = false;  // the application repeats itself, so content alone identifies nothing
 };
 
 }  // namespace brokerscope

@@ -63,7 +63,6 @@ StatisticsPanel::StatisticsPanel(const SchemaRegistry& registry, const TrafficMo
     , m_latencies(new LatencyPanel(this)) {
     m_table->horizontalHeader()->setStretchLastSection(false);
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
-    m_table->horizontalHeader()->setSectionResizeMode(0, QHeaderView::Stretch);
     auto* again = new QPushButton(icon(QStringLiteral("refresh")), tr("Refresh"), this);
     auto* controls = new QHBoxLayout(m_controls);
     controls->setContentsMargins(0, 0, 0, 0);
@@ -73,8 +72,8 @@ StatisticsPanel::StatisticsPanel(const SchemaRegistry& registry, const TrafficMo
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
-    layout->addWidget(m_table, 2);
-    layout->addWidget(m_latencies, 1);
+    layout->addWidget(m_table, 3);
+    layout->addWidget(m_latencies, 2);
     connect(again, &QPushButton::clicked, this, &StatisticsPanel::count);
     connect(m_grouping, &QComboBox::currentIndexChanged, this, [this] {
         if (isVisible()) {
@@ -99,7 +98,7 @@ void StatisticsPanel::count() {
     const auto left = static_cast<std::int64_t>(m_model.hiddenCount() + m_model.waitingCount());
     m_scope->setText(
         (left == 0 ? tr("shown exchanges") : tr("shown exchanges; %1 others not counted").arg(grouped(left))) +
-        tr(" · the latency of long polls counts only for their API"));
+        tr(" · latencies leave out long polls, except in the rows of their APIs"));
     tellJob(*this, tr("counting exchanges"), [this] {
         m_counting.cancel();
         tellJob(*this, {});

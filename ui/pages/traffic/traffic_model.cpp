@@ -494,7 +494,8 @@ std::uint64_t TrafficModel::frameOf(const Exchange& exchange) const {
 QString TrafficModel::info(const Exchange& exchange) const {
     QString text = isRebuilt(exchange) ? tr("(rebuilt) %1").arg(summary(exchange)) : summary(exchange);
     if (const auto fate = m_deliveryNotes.find(exchange.id); fate != m_deliveryNotes.end()) {
-        text += QStringLiteral(" · ") + fate->second;
+        // A diagnostic would push it out of the cell.
+        text = (exchange.notes.empty() ? QStringLiteral("%1 · %2") : QStringLiteral("%2 · %1")).arg(text, fate->second);
     }
     return note(exchange.id).isEmpty() ? text : tr("“%1”  %2").arg(note(exchange.id), text);
 }

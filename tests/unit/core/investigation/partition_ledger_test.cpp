@@ -89,7 +89,8 @@ public:
         return records[fate].size();
     }
 
-    PartitionLedger ledger;
+    TopicRetries retries;
+    PartitionLedger ledger{retries};
     Records log;
     bool hasEqualValues = false;
     bool isFetchedFirst = false;

@@ -1,4 +1,4 @@
-#include "app/cli/topics/file_problems.h"
+#include "app/cli/captures/file_problems.h"
 
 #include "app/cli/captures/captured_output.h"
 #include "core/text/diagnostic_json.h"
