@@ -1,4 +1,5 @@
 #include "core/proxy/detail/fault_actions.h"
+#include "core/exchange/request_frame.h"
 
 #include "core/capture/exchange_fields.h"
 #include "core/codec/decoder.h"

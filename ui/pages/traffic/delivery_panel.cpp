@@ -214,10 +214,10 @@ void DeliveryPanel::showExchanges(int column) {
     } else if (column >= Lost) {
         filter = filterOfFrames(countAt(*row, column).exchanges);
     }
-    const auto test = [](const char* column, const std::string& name) {
+    const auto test = [](const char* field, const std::string& name) {
         return name.empty()
                    ? QString()
-                   : QStringLiteral(" %1:%2").arg(QLatin1String(column), quotedForFilter(QString::fromStdString(name)));
+                   : QStringLiteral(" %1:%2").arg(QLatin1String(field), quotedForFilter(QString::fromStdString(name)));
     };
     Q_EMIT filterRequested(filter.isEmpty() ? QStringLiteral("api:Produce") + test("topic", row->topic) +
                                                   test("clientId", row->producer)

@@ -88,10 +88,9 @@ void TrafficChart::countIfDue() {
     m_isStale = false;
     QElapsedTimer clock;
     clock.start();
-    const auto exchanges = std::make_shared<const std::vector<std::shared_ptr<const Exchange>>>(m_model.matching());
-    const auto count = [&registry = m_registry, exchanges, measure = m_measure->currentIndex(),
+    const auto count = [&registry = m_registry, matching = m_model.matching(), measure = m_measure->currentIndex(),
                         grouping = m_grouping->currentIndex()](const CancelToken& cancel) {
-        return trafficSeries(registry, *exchanges, static_cast<TrafficMeasure>(measure),
+        return trafficSeries(registry, matching(), static_cast<TrafficMeasure>(measure),
                              static_cast<TrafficGrouping>(grouping), cancel);
     };
     m_counting.start(this, count, [this, clock](const TrafficSeries& series) {

@@ -95,12 +95,25 @@ void TrafficModel::applyTimeRange() {
     m_found.erase(outside, m_found.end());
 }
 
-std::vector<std::shared_ptr<const Exchange>> TrafficModel::matching() const {
-    std::vector<Row> rows;
-    rows.reserve(m_rows.size() + m_outOfRange.size());
-    rows.assign(m_rows.begin(), m_rows.end());
-    rows.insert(rows.end(), m_outOfRange.begin(), m_outOfRange.end());
-    return rows;
+// Sharing a million rows would touch each of them on this thread, so only their addresses are copied here.
+std::function<std::vector<std::shared_ptr<const Exchange>>()> TrafficModel::matching() const {
+    const auto addresses = std::make_shared<std::vector<const Exchange*>>();
+    const auto addressOf = [](const Row& row) { return row.get(); };
+    addresses->reserve(m_rows.size() + m_outOfRange.size());
+    std::ranges::transform(m_rows, std::back_inserter(*addresses), addressOf);
+    std::ranges::transform(m_outOfRange, std::back_inserter(*addresses), addressOf);
+    return [addresses, store = m_store, last = m_last] {
+        std::ranges::sort(*addresses);
+        const auto isMatch = [&](const Row& row) {
+            return row->id <= last && std::ranges::binary_search(*addresses, row.get());
+        };
+        std::vector<Row> rows;
+        for (auto chunk = store->since({}, kRowsAtOnce); !chunk.empty() && chunk.front()->id <= last;
+             chunk = store->since(chunk.back()->id, kRowsAtOnce)) {
+            std::ranges::copy_if(chunk, std::back_inserter(rows), isMatch);
+        }
+        return rows;
+    };
 }
 
 void TrafficModel::insertFound() {

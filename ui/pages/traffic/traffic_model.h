@@ -56,9 +56,9 @@ public:
     using TimeRange = std::optional<std::pair<qint64, qint64>>;  // of requests, in ms since 1970, without its end
     void setTimeRange(TimeRange range);
     TimeRange timeRange() const { return m_range; }
-    std::vector<std::shared_ptr<const Exchange>> matching() const;  // the filter, at any time and in any order
-    void setDelivery(const DeliveryReport* report);                 // its notes follow the summaries
-    void setFieldColumns(const QStringList& paths);                 // of the filter language; they follow ColumnCount
+    std::function<std::vector<std::shared_ptr<const Exchange>>()> matching() const;  // at any time; for the pool
+    void setDelivery(const DeliveryReport* report);                                  // its notes follow the summaries
+    void setFieldColumns(const QStringList& paths);  // of the filter language; they follow ColumnCount
     const QStringList& fieldColumns() const { return m_fields; }
     void sort(int column, Qt::SortOrder order) override;
     void setGrouped(bool byConnection);  // the rows of a connection stand together, oldest first
