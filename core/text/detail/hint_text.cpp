@@ -1,4 +1,5 @@
 #include "core/text/detail/hint_text.h"
+#include "core/text/json_object.h"
 
 #include "core/exchange/exchange.h"
 #include "core/text/diagnostic_json.h"

@@ -11,6 +11,7 @@
 #include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/text_table.h"
 #include <QBoxLayout>
+#include <QEvent>
 #include <QHeaderView>
 #include <QPainter>
 #include <QStyledItemDelegate>
