@@ -302,13 +302,13 @@ TEST_F(KeptRequests, ACollectionIsRunAndARequestChangedAndSaved) {
 TEST_F(KeptRequests, WhatTrafficShowsIsSavedOpenedAndReplayed) {
     this->compose(api_key::kMetadata, 12);
     ASSERT_NE(sendAndWait(), nullptr);
-    this->compose(api_key::kFindCoordinator, 4);
+    this->compose(api_key::kListGroups, 4);
     const auto last = sendAndWait();
     ASSERT_NE(last, nullptr);
     m_window.resize(1440, 900);
     m_window.showPage(Page::Traffic);
     TrafficPage& traffic = m_window.traffic();
-    traffic.setFilterText(QStringLiteral("api:Metadata or api:FindCoordinator"));
+    traffic.setFilterText(QStringLiteral("api:Metadata or api:ListGroups"));
     ASSERT_TRUE(
         waitUntil([&] { return traffic.model().waitingCount() == 0 && traffic.model().indexOf(last->id).isValid(); }));
     const int shown = traffic.model().rowCount();
