@@ -169,7 +169,10 @@ void FindingAnalysis::observeDelivery(const Exchange& exchange, std::uint32_t fe
 }
 
 void FindingAnalysis::followBatches(const Exchange& exchange, std::uint64_t number) {
-    if (exchange.request != nullptr && !exchange.malformed && (!exchange.internal || isBrokerSideProduce(exchange))) {
+    const bool hasBatches = exchange.apiKey == api_key::kProduce || exchange.apiKey == api_key::kFetch ||
+                            exchange.apiKey == api_key::kShareFetch;
+    if (hasBatches && exchange.request != nullptr && !exchange.malformed &&
+        (!exchange.internal || isBrokerSideProduce(exchange))) {
         ObservedExchange seen =
             observedRequest(exchange, number, bodyOf(requestTree(m_registry, exchange, m_choice, m_limits)));
         seen.clientId = clientIdOf(exchange);
