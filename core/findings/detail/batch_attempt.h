@@ -9,7 +9,7 @@ namespace brokerscope {
 
 class PartitionLedger;
 
-// The records of a batch, reduced to what tells a retry from other records. A retry may have new timestamps and a new
+// The records of a batch, reduced to what identifies a retry. A retry may have new timestamps and a new
 // CRC, so the hashes cover only keys, values and headers.
 struct BatchContent {
     struct Record {
@@ -50,8 +50,8 @@ struct BatchAttempt {
     ConnectionId connection = ConnectionId::None;
     std::int32_t correlationId = 0;
     std::int32_t partition = -1;
-    const PartitionLedger* ledger = nullptr;
-    Uuid topicId = {};  // zero: unknown
+    const PartitionLedger* ledger = nullptr;  // not owned; set when it is added
+    Uuid topicId = {};                        // zero: unknown
     SequenceKey sequence = {};
     std::uint32_t crc = 0;
     std::uint64_t contentHash = 0;
@@ -89,7 +89,7 @@ bool isSequenceError(std::int16_t code);
 
 using SharedBatch = std::shared_ptr<BatchAttempt>;
 
-// A Fetch that brought a batch to a consumer for the first time.
+// A Fetch that brought a batch to a consumer for the first time. `sentMs` and `doneMs` are ms since 1970.
 struct BatchDelivery {
     std::string consumer;
     std::uint64_t number = 0;

@@ -11,9 +11,8 @@ class ClientLibraries {
 public:
     void observe(const ObservedExchange& seen);
     // Joins the clauses, and replaces each Java setting with the one that the library and the group's type have, such
-    // as
-    // "the session timeout (kafkajs: sessionTimeout)". A later clause about one that they lack is left out. `group` may
-    // be null.
+    // as "the session timeout (kafkajs: sessionTimeout)". A later clause about one that they lack is left out. `group`
+    // may be null.
     std::string advice(const EpisodePart& part, const std::vector<std::string>& clauses,
                        const TimelineSnapshot* group) const;
 

@@ -46,12 +46,13 @@ public:
         std::vector<BatchDelivery> deliveries = {};  // that came before its acknowledgement
     };
 
+    // Borrows `retries`. The ledgers that share it refer to each other, so they must be destroyed together.
     explicit PartitionLedger(TopicRetries& retries) : m_retries(retries) {}
     PartitionLedger(const PartitionLedger&) = delete;
     PartitionLedger& operator=(const PartitionLedger&) = delete;
 
     Added addProduced(const SharedBatch& batch, const BatchContent& content);
-    // What the broker told the proxy about the latest batch.
+    // The broker's own response to the latest batch, as the proxy saw it.
     void addBrokerSide(const BatchAttempt& forwarded);
     // Whether addFetched() has a use for its content hash.
     bool needsContent(const FetchedBatch& fetched) const;
