@@ -40,7 +40,7 @@ std::optional<std::size_t> firstInvalidUtf8(ByteView bytes) {
                 continue;
             }
         }
-        const std::size_t length = sequenceLength(bytes, i);
+        const std::size_t length = bytes[i] < 0x80 ? 1 : sequenceLength(bytes, i);
         if (length == 0) {
             return i;
         }

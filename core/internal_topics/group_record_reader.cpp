@@ -1,4 +1,5 @@
 #include "core/internal_topics/group_record_reader.h"
+#include "core/internal_topics/detail/flat_fields.h"
 
 #include "core/internal_topics/fact_slot.h"
 #include "core/internal_topics/group_type.h"
@@ -49,6 +50,48 @@ std::int16_t numberAt(ByteView bytes) {
     return static_cast<std::int16_t>(readInteger(FieldType::Int16, bytes.data()));
 }
 
+// Reads ordinary keys and commits by the quicker FlatFields, and anything else by RecordFields.
+class GroupRecordFields {
+public:
+    GroupRecordFields(std::shared_ptr<const MessageLayout> message, std::span<const RecordRow> rows,
+                      const Limits& limits)
+        : m_general(std::move(message), rows), m_flat(layout(), kNumberBytes, limits), m_limits(limits) {
+        for (const auto* fields : {&layout().root->fields, &layout().root->tagged}) {
+            for (const FieldLayout& field : *fields) {
+                const auto row = std::ranges::find(rows, std::string_view(field.spec->jsonName), &RecordRow::path);
+                if (row != rows.end()) {
+                    m_rows.push_back({&field, *row});
+                }
+            }
+        }
+    }
+
+    const MessageLayout& layout() const { return m_general.layout(); }
+
+    bool read(ByteView bytes, bool mayGoOn, GroupRecord& record) {
+        if (!m_flat.read(bytes)) {
+            return m_general.read(bytes, kNumberBytes, mayGoOn, record, m_limits);
+        }
+        for (const FlatFields::Field& field : m_flat.fields()) {
+            if (const auto bound = std::ranges::find(m_rows, field.layout, &BoundRow::field); bound != m_rows.end()) {
+                bound->row.set(record, {field.integer, field.content(bytes)});
+            }
+        }
+        return true;
+    }
+
+private:
+    struct BoundRow {
+        const FieldLayout* field;
+        RecordRow row;
+    };
+
+    RecordFields<GroupRecord> m_general;
+    FlatFields m_flat;
+    const Limits& m_limits;
+    std::vector<BoundRow> m_rows;
+};
+
 }  // namespace
 
 // What was found for a type and its versions, nothing found included.
@@ -56,11 +99,11 @@ struct GroupRecordReader::Layouts {
     struct Value {
         std::int16_t version = -1;
         bool isKnown = false;
-        std::optional<RecordFields<GroupRecord>> commit;  // of other types the value is left closed
+        std::optional<GroupRecordFields> commit;  // of other types the value is left closed
     };
     struct Type {
         bool isAsked = false;
-        std::optional<RecordFields<GroupRecord>> key;
+        std::optional<GroupRecordFields> key;
         std::vector<std::unique_ptr<Value>> values;
     };
 
@@ -77,13 +120,13 @@ struct GroupRecordReader::Layouts {
         Type& type = types[static_cast<std::size_t>(number)];
         if (!std::exchange(type.isAsked, true)) {
             if (auto layout = reader.keyLayout(*topic, number)) {
-                type.key.emplace(std::move(layout), kKeyRows);
+                type.key.emplace(std::move(layout), kKeyRows, limits);
             }
         }
         return type.key ? &type : nullptr;
     }
 
-    const Value& value(std::int16_t number, std::int16_t version) {
+    Value& value(std::int16_t number, std::int16_t version) {
         std::vector<std::unique_ptr<Value>>& values = types[static_cast<std::size_t>(number)].values;
         for (const auto& known : values) {
             if (known->version == version) {
@@ -98,7 +141,7 @@ struct GroupRecordReader::Layouts {
         auto layout = reader.valueLayout(*topic, number, version);
         made->isKnown = layout != nullptr;
         if (layout != nullptr && isOffsetCommit(number)) {
-            made->commit.emplace(std::move(layout), kCommitRows);
+            made->commit.emplace(std::move(layout), kCommitRows, limits);
         }
         return *values.emplace_back(std::move(made));
     }
@@ -120,11 +163,11 @@ RecordOutcome GroupRecordReader::read(const RecordView& view, std::int32_t parti
         return RecordOutcome::NoSubject;
     }
     record.key.type = numberAt(view.key.bytes);
-    const Layouts::Type* type = m_layouts->type(record.key.type);
+    Layouts::Type* type = m_layouts->type(record.key.type);
     if (type == nullptr) {
         return RecordOutcome::UnknownType;
     }
-    if (!type->key->read(view.key.bytes, kNumberBytes, false, record, m_layouts->limits)) {
+    if (!type->key->read(view.key.bytes, false, record)) {
         return RecordOutcome::NoSubject;
     }
     const RecordOutcome outcome = readValue(view.value, record);
@@ -150,7 +193,7 @@ RecordOutcome GroupRecordReader::readValue(const NullableBytes& value, GroupReco
     }
     record.version = numberAt(value.bytes);
     record.value = value.bytes.subspan(kNumberBytes);
-    const Layouts::Value& layout = m_layouts->value(record.key.type, record.version);
+    Layouts::Value& layout = m_layouts->value(record.key.type, record.version);
     if (!layout.isKnown) {
         return RecordOutcome::UnknownValue;
     }
@@ -158,7 +201,7 @@ RecordOutcome GroupRecordReader::readValue(const NullableBytes& value, GroupReco
         return RecordOutcome::Read;
     }
     const bool isNewer = layout.commit->layout().version != record.version;
-    const bool isGood = layout.commit->read(value.bytes, kNumberBytes, isNewer, record, m_layouts->limits);
+    const bool isGood = layout.commit->read(value.bytes, isNewer, record);
     return isGood ? RecordOutcome::Read : RecordOutcome::Doubtful;
 }
 

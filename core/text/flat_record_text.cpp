@@ -1,7 +1,7 @@
 #include "core/text/flat_record_text.h"
+#include "core/internal_topics/detail/flat_fields.h"
+#include "core/value/detail/verbatim_text.h"
 
-#include "core/codec/null_sink.h"
-#include "core/codec/walk.h"
 #include "core/schema/field_meaning.h"
 #include "core/text/json_object.h"
 #include "core/text/text_tree.h"
@@ -41,77 +41,46 @@ std::string byteCount(std::size_t count) {
 bool isFlatField(const FieldLayout& field) {
     const FieldMeaning* meaning = field.spec->meaning;
     const bool isText = field.type == FieldType::String;
-    const bool isInteger = field.type == FieldType::Int32 || field.type == FieldType::Int64;
     // Callers add names to the topic ids of fields whose name has "TopicId".
-    return !field.isArray && (isText || isInteger || field.type == FieldType::Uuid) &&
-           field.spec->name.find("TopicId") == std::string::npos &&
+    return field.spec->name.find("TopicId") == std::string::npos &&
            (meaning == nullptr ||
             (meaning->secrets.empty() && !meaning->isErrorCode && !(isText && meaning->enumeration != nullptr)));
 }
 
-// Expects each field once and in order. Trailing tagged fields may be absent.
-struct FlatSink : NullSink {
-    FlatSink(ByteView all, std::vector<FlatField>& expected, std::size_t maxLength)
-        : bytes(all), fields(expected), maxStringBytes(maxLength == 0 ? SIZE_MAX : maxLength) {}
-
-    void take(const FieldLayout* field, std::uint32_t size, std::int64_t integer, ByteView content) {
-        isFlat = isFlat && count < fields.size() && fields[count].layout == field;
-        if (!isFlat) {
-            return;
-        }
-        FlatField& next = fields[count++];
-        if (next.size == size && next.integer == integer && next.content == asText(content)) {
-            return;
-        }
-        isFlat = field->type != FieldType::String || isVerbatim(asText(content));
-        if (isFlat) {
-            next.size = size;
-            next.integer = integer;
-            next.content = asText(content);
-            next.json.clear();
-            next.line.clear();
-        }
+// False: the text needs escaping or shortening, or the name of a topic.
+bool takeFlatValue(FlatField& field, const FlatFields::Field& read, std::string_view content, std::size_t maxLength) {
+    const std::uint32_t size = read.prefixSize + read.size;
+    if (field.size == size && field.integer == read.integer && field.content == content) {
+        return true;
     }
-    bool isVerbatim(std::string_view text) const {
-        const auto needsEscape = [](unsigned char c) { return c < ' ' || c > '~' || c == '"' || c == '\\'; };
-        return text.size() <= maxStringBytes && std::ranges::none_of(text, needsEscape) &&
-               text.find("TopicId") == std::string_view::npos;
+    const bool isTooLong = maxLength > 0 && content.size() > maxLength;
+    if (field.layout->type == FieldType::String &&
+        (isTooLong || !isVerbatimJson(content) || content.find("TopicId") != std::string_view::npos)) {
+        return false;
     }
-    void scalar(const FieldLayout* field, std::uint32_t /*offset*/, std::uint32_t size, std::int64_t value) {
-        take(field, size, value, {});
+    field.size = size;
+    field.integer = read.integer;
+    if (!read.isInteger) {
+        field.content = content;
     }
-    void uuid(const FieldLayout* field, std::uint32_t offset) {
-        take(field, sizeof(Uuid::bytes), 0, bytes.subspan(offset, sizeof(Uuid::bytes)));
-    }
-    void blob(const FieldLayout* field, NodeKind /*kind*/, std::uint32_t offset, std::uint8_t prefixSize,
-              std::uint32_t size, bool isNull) {
-        isFlat = isFlat && !isNull;
-        take(field, size, 0, bytes.subspan(offset + prefixSize, size - prefixSize));
-    }
-    void unknownTag(std::uint32_t /*tag*/, std::uint32_t /*offset*/, std::uint8_t /*prefix*/, std::uint32_t /*size*/) {
-        isFlat = false;
-    }
-    void diagnose(const Diagnostic& /*diagnostic*/, bool /*onLast*/) { isFlat = false; }
-
-    ByteView bytes;
-    std::vector<FlatField>& fields;
-    std::size_t maxStringBytes;
-    std::size_t count = 0;
-    bool isFlat = true;
-};
+    field.json.clear();
+    field.line.clear();
+    return true;
+}
 
 }  // namespace
 
 // The key or the value.
 struct FlatRecordText::Part {
-    Part(const TopicRecordPart& part, std::string_view name);
+    Part(const TopicRecordPart& part, std::string_view name, const Limits& limits);
 
-    bool read(ByteView bytes, const Limits& limits, const ReadableOptions& options);
+    bool read(ByteView bytes, const ReadableOptions& options);
     void appendJson(std::string& out);
     void appendLines(std::string& out, const ReadableOptions& options);
     void makeLine(FlatField& field, const ReadableOptions& options) const;
 
     const MessageLayout& layout;
+    FlatFields reader;
     std::vector<FlatField> fields;  // tagged ones last
     std::string beforeSize;         // of the heading
     std::string afterSize;
@@ -124,8 +93,8 @@ struct FlatRecordText::Part {
 
 // What all records of one type and version have in common.
 struct FlatRecordText::Shape {
-    explicit Shape(TopicRecord first)
-        : record(std::move(first)), key(record.key, "key"), value(record.value, "value") {}
+    Shape(TopicRecord first, const Limits& limits)
+        : record(std::move(first)), key(record.key, "key", limits), value(record.value, "value", limits) {}
 
     TopicRecord record;
     Part key;
@@ -136,8 +105,9 @@ struct FlatRecordText::Shape {
     std::string heading;  // without the phrase
 };
 
-FlatRecordText::Part::Part(const TopicRecordPart& part, std::string_view name)
+FlatRecordText::Part::Part(const TopicRecordPart& part, std::string_view name, const Limits& limits)
     : layout(*part.layout)
+    , reader(layout, kFlatPrefixBytes, limits)
     , beforeSize(fmt::format("  {}: {} v{}, ", name, layout.spec->name, layout.version))
     , afterSize(fmt::format(", after {} {}\n", part.prefixes.front().name, part.prefixes.front().value)) {
     for (const auto* list : {&layout.root->fields, &layout.root->tagged}) {
@@ -148,13 +118,21 @@ FlatRecordText::Part::Part(const TopicRecordPart& part, std::string_view name)
     }
 }
 
-bool FlatRecordText::Part::read(ByteView bytes, const Limits& limits, const ReadableOptions& options) {
-    FlatSink sink(bytes, fields, options.longest);
-    Walk<FlatSink> walk(ByteReader(bytes, kFlatPrefixBytes), sink, limits, {});
-    walk.readStruct(*layout.root, nullptr, kFlatPrefixBytes, 0);
-    count = sink.count;
+// Expects each field once and in order. Trailing tagged fields may be absent.
+bool FlatRecordText::Part::read(ByteView bytes, const ReadableOptions& options) {
+    if (!reader.read(bytes) || reader.fields().size() > fields.size()) {
+        return false;
+    }
+    count = 0;
     size = bytes.size() - kFlatPrefixBytes;
-    return sink.isFlat && !walk.failed() && walk.reader().left() == 0;
+    for (const FlatFields::Field& found : reader.fields()) {
+        FlatField& field = fields[count++];
+        if (field.layout != found.layout ||
+            !takeFlatValue(field, found, asText(found.content(bytes)), options.longest)) {
+            return false;
+        }
+    }
+    return true;
 }
 
 void FlatRecordText::Part::appendJson(std::string& out) {
@@ -219,7 +197,8 @@ FlatRecordText::~FlatRecordText() = default;
 
 std::unique_ptr<FlatRecordText::Shape> FlatRecordText::newShape(const TopicRecord& record) const {
     const auto isFlat = [](const TopicRecordPart& part) {
-        return part.layout != nullptr && std::ranges::all_of(part.layout->root->fields, isFlatField) &&
+        return part.layout != nullptr && FlatFields::supports(*part.layout) &&
+               std::ranges::all_of(part.layout->root->fields, isFlatField) &&
                std::ranges::all_of(part.layout->root->tagged, isFlatField);
     };
     const RecordTypeFacts* facts = record.type ? m_topic.find(*record.type) : nullptr;
@@ -227,7 +206,7 @@ std::unique_ptr<FlatRecordText::Shape> FlatRecordText::newShape(const TopicRecor
     if (facts == nullptr || m_options.topicNames != nullptr || !isFlat(record.key) || !isFlat(record.value)) {
         return nullptr;
     }
-    auto shape = std::make_unique<Shape>(record);
+    auto shape = std::make_unique<Shape>(record, m_limits);
     shape->phrase = &facts->subject;
     shape->heading = TopicRecordText::heading(record, {}) + (facts->subject.empty() ? "" : ": ");
     for (const SubjectPiece& piece : facts->subject) {
@@ -266,8 +245,7 @@ bool FlatRecordText::read(const RecordView& view) {
         known = m_shapes.emplace(id, newShape(first)).first;
     }
     m_shape = known->second.get();
-    if (m_shape == nullptr || !m_shape->key.read(key, m_limits, m_options) ||
-        !m_shape->value.read(value, m_limits, m_options)) {
+    if (m_shape == nullptr || !m_shape->key.read(key, m_options) || !m_shape->value.read(value, m_options)) {
         return false;
     }
     readPhrase();

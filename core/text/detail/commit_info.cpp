@@ -32,10 +32,9 @@ void appendCommitChange(const GroupRecord& record, std::optional<std::int64_t> p
 
 void CommitInfo::describeCommit(const GroupRecord& record, RecordInfo& info) {
     appendCommitNumber(info.text.append(record.key.topic), "-", record.key.partition);
-    // The length keeps keys apart whatever characters the names have.
-    appendCommitNumber(m_key.assign(record.key.group).append(info.text), " ", std::ssize(record.key.group));
-    const auto [entry, isNew] = m_commits.try_emplace(m_key);
-    m_footprint += isNew ? kCommitEntryBytes + m_key.size() : 0;
+    const auto [entry, isNew] = commitsOf(record.key.group, record.key.topic).try_emplace(record.key.partition);
+    const std::size_t footprint = kCommitEntryBytes + record.key.group.size() + info.text.size();
+    m_footprint += isNew ? footprint : 0;
     const std::optional<std::int64_t> previous = entry->second.offset;
     Commit commit{std::nullopt, record.place.offset};
     if (record.isDoubtful) {
@@ -49,10 +48,20 @@ void CommitInfo::describeCommit(const GroupRecord& record, RecordInfo& info) {
     }
     if (record.isTransactional) {
         appendCommitNumber(info.text, ", pending in transaction of producer ", record.producerId);
-        addPending(record, commit);
+        addPending(record, entry->second, commit, footprint);
     } else {
         entry->second = commit;
     }
+}
+
+CommitInfo::PartitionCommits& CommitInfo::commitsOf(std::string_view group, std::string_view topic) {
+    if (m_lastCommits == nullptr || group != m_lastGroup || topic != m_lastTopic) {
+        m_lastGroup = group;
+        m_lastTopic = topic;
+        // The length keeps keys apart whatever characters the names have.
+        m_lastCommits = &m_commits[fmt::format("{} {}{}", group.size(), group, topic)];
+    }
+    return *m_lastCommits;
 }
 
 CommitInfo::Transaction& CommitInfo::transactionOf(std::int64_t producerId) {
@@ -61,26 +70,27 @@ CommitInfo::Transaction& CommitInfo::transactionOf(std::int64_t producerId) {
     return entry->second;
 }
 
-void CommitInfo::addPending(const GroupRecord& record, const Commit& commit) {
+void CommitInfo::addPending(const GroupRecord& record, Commit& current, const Commit& pending, std::size_t footprint) {
     Transaction& transaction = transactionOf(record.producerId);
     if (transaction.commits.empty()) {
         transaction.group = record.key.group;
     } else if (transaction.group != record.key.group) {
         transaction.group.clear();
     }
-    if (transaction.commits.insert_or_assign(m_key, commit).second) {
-        m_footprint += kCommitEntryBytes + m_key.size();
+    if (transaction.commits.insert_or_assign(&current, pending).second) {
+        transaction.footprint += footprint;
+        m_footprint += footprint;
     }
 }
 
 void CommitInfo::describeMarker(std::int64_t producerId, bool isCommit, RecordInfo& info) {
-    const Transaction ended = std::exchange(transactionOf(producerId), {{}, {}, true});
+    const Transaction ended = std::exchange(transactionOf(producerId), {{}, 0, {}, true});
+    m_footprint -= ended.footprint;
     std::int64_t count = isCommit ? 0 : std::ssize(ended.commits);
-    for (const auto& [key, commit] : ended.commits) {
-        m_footprint -= kCommitEntryBytes + key.size();
+    for (const auto& [current, commit] : ended.commits) {
         // As in the coordinator, the later record wins, wherever the marker is.
-        if (Commit& current = m_commits[key]; isCommit && current.recordOffset < commit.recordOffset) {
-            current = commit;
+        if (isCommit && current->recordOffset < commit.recordOffset) {
+            *current = commit;
             ++count;
         }
     }

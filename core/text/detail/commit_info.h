@@ -24,6 +24,11 @@ class CommitInfo {
 public:
     // `isFromStart`: the partition has no earlier records, so that every transaction is seen whole.
     explicit CommitInfo(bool isFromStart = false) : m_isFromStart(isFromStart) {}
+    CommitInfo(CommitInfo&&) = default;
+    CommitInfo& operator=(CommitInfo&&) = default;
+    CommitInfo(const CommitInfo&) = delete;
+    CommitInfo& operator=(const CommitInfo&) = delete;
+    ~CommitInfo() = default;
 
     // Both fill an empty `info`: "orders-4: 18188 → 18207".
     void describeCommit(const GroupRecord& record, RecordInfo& info);
@@ -36,19 +41,25 @@ private:
         std::optional<std::int64_t> offset;  // nothing: unknown or deleted
         std::int64_t recordOffset = -1;
     };
+    using PartitionCommits = std::map<std::int32_t, Commit>;
     struct Transaction {
-        std::map<std::string, Commit> commits;
+        std::map<Commit*, Commit> commits;  // by the entry of m_commits that each would replace
+        std::size_t footprint = 0;
         std::string group;  // empty: several
         bool followsMarker = false;
     };
 
     Transaction& transactionOf(std::int64_t producerId);
-    void addPending(const GroupRecord& record, const Commit& commit);
+    PartitionCommits& commitsOf(std::string_view group, std::string_view topic);
+    void addPending(const GroupRecord& record, Commit& current, const Commit& pending, std::size_t footprint);
 
     bool m_isFromStart;
-    std::unordered_map<std::string, Commit> m_commits;             // by group, topic and partition
+    std::unordered_map<std::string, PartitionCommits> m_commits;   // by group and topic
     std::unordered_map<std::int64_t, Transaction> m_transactions;  // by producer
-    std::string m_key;                                             // of the current record
+    // Consecutive commits are mostly of one group and topic.
+    std::string m_lastGroup;
+    std::string m_lastTopic;
+    PartitionCommits* m_lastCommits = nullptr;
     std::size_t m_footprint = 0;
 };
 

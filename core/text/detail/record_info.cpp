@@ -1,4 +1,5 @@
 #include "core/text/detail/record_info.h"
+#include "core/value/detail/verbatim_text.h"
 
 #include "core/exchange/detail/info_template.h"
 #include "core/internal_topics/fact_slot.h"
@@ -66,8 +67,7 @@ void RecordInfoWriter::describeData(Partition& state, const BatchHeader& batch, 
     commit.producerId = batch.producerId;
     state.commits.describeCommit(commit, m_info);
     // A legal topic name needs no second pass.
-    if (commit.key.topic.size() > kMaxTopicLength ||
-        std::ranges::any_of(commit.key.topic, [](char letter) { return letter < ' ' || letter > '~'; })) {
+    if (commit.key.topic.size() > kMaxTopicLength || !isVerbatimJson(commit.key.topic)) {
         m_info.text = boundedInfo(m_info.text);
     }
 }

@@ -292,5 +292,18 @@ TEST(ColumnSink, HeaderAndBodyAreToldApart) {
     EXPECT_EQ(found, (Texts{R"(0: "app")", "2: null"}));
 }
 
+TEST(WalkPath, NamesEveryStepAtAnyDepth) {
+    WalkPath path("root");
+    std::string expected = "root";
+    for (int depth = 0; depth < 40; ++depth) {
+        path.pushElement(-1);
+        path.pushElement(-1);
+        path.pop();
+        path.setElement(depth);
+        expected += fmt::format("[{}]", depth);
+        EXPECT_EQ(path.text(), expected);
+    }
+}
+
 }  // namespace
 }  // namespace brokerscope

@@ -83,5 +83,16 @@ TEST_F(FlatRecordTextTest, TruncatedAndPaddedValuesAreNotFlat) {
     }
 }
 
+TEST_F(FlatRecordTextTest, OutputDoesNotDependOnThePreviousRecord) {
+    for (const ByteBuffer& value : commitValues) {
+        for (std::size_t at = 0; at < value.size(); ++at) {
+            ByteBuffer changed = value;
+            ++changed[at];
+            check(commitKey, changed);
+            EXPECT_TRUE(check(commitKey, value));
+        }
+    }
+}
+
 }  // namespace
 }  // namespace brokerscope
