@@ -2,6 +2,12 @@
 
 #include "core/base/utf8.h"
 
+#ifdef _MSC_VER
+#define BROKERSCOPE_ALWAYS_INLINE __forceinline
+#else
+#define BROKERSCOPE_ALWAYS_INLINE [[gnu::always_inline]]
+#endif
+
 namespace brokerscope {
 namespace {
 
@@ -32,9 +38,9 @@ public:
         m_isPlain = m_isPlain && m_at < m_end;
         return m_isPlain ? static_cast<std::int8_t>(m_bytes[m_at++]) : std::int8_t{0};
     }
-    std::int32_t varint() { return static_cast<std::int32_t>(number(readPlainVarint)); }
-    std::int64_t varlong() { return number(readPlainVarlong); }
-    NullableBytes blob(bool mayBeNull) {
+    BROKERSCOPE_ALWAYS_INLINE std::int32_t varint() { return static_cast<std::int32_t>(number(readPlainVarint)); }
+    BROKERSCOPE_ALWAYS_INLINE std::int64_t varlong() { return number(readPlainVarlong); }
+    BROKERSCOPE_ALWAYS_INLINE NullableBytes blob(bool mayBeNull) {
         const std::int32_t length = varint();
         m_isPlain = m_isPlain && length >= (mayBeNull ? -1 : 0);
         if (!m_isPlain || length < 0) {
@@ -53,7 +59,8 @@ public:
 private:
     using Read = SignedVarint (*)(ByteView bytes);
 
-    std::int64_t number(Read read) {
+    // Inlined, the reader stays in registers.
+    BROKERSCOPE_ALWAYS_INLINE std::int64_t number(Read read) {
         if (m_isPlain && m_at < m_end && m_bytes[m_at] < 0x80) {
             const std::int64_t raw = m_bytes[m_at++];
             return (raw >> 1) ^ -(raw & 1);

@@ -1,4 +1,5 @@
 #include "core/security/tls_session.h"
+#include <climits>
 
 #include "core/security/detail/redaction.h"
 #include "core/security/openssl_handle.h"
@@ -25,6 +26,27 @@ void requireServerName(X509_VERIFY_PARAM* check, const std::string& name) {
 void freeCertificateStack(STACK_OF(X509) * stack) {
     sk_X509_free(stack);
 }
+
+// Lets a session read bytes in place, without a copy. The session itself buffers an incomplete record at their end.
+class BorrowedInput {
+public:
+    BorrowedInput(SSL* ssl, ByteView bytes) : m_ssl(ssl) {
+        if (bytes.empty()) {
+            return;
+        }
+        constexpr int kRetryAtEnd = -1;
+        BIO* const input =
+            BIO_new_mem_buf(bytes.data(), static_cast<int>(std::min<std::size_t>(bytes.size(), INT_MAX)));
+        BIO_set_mem_eof_return(input, kRetryAtEnd);
+        SSL_set0_rbio(ssl, input);
+    }
+    ~BorrowedInput() { SSL_set0_rbio(m_ssl, BIO_new(BIO_s_mem())); }
+    BorrowedInput(const BorrowedInput&) = delete;
+    BorrowedInput& operator=(const BorrowedInput&) = delete;
+
+private:
+    SSL* m_ssl;
+};
 
 }  // namespace
 
@@ -84,7 +106,7 @@ TlsSession::Output TlsSession::receive(ByteView bytes) {
     Output output;
     std::size_t size = 0;
     std::size_t read = 0;
-    BIO_write_ex(SSL_get_rbio(ssl), bytes.data(), bytes.size(), &read);
+    const BorrowedInput input(ssl, bytes);
     // Plaintext is shorter than its records, and at most one record is left from earlier calls.
     output.plaintext.resize(bytes.size() + SSL3_RT_MAX_PLAIN_LENGTH + 1);
     while (SSL_read_ex(ssl, output.plaintext.data() + size, output.plaintext.size() - size, &read) == 1) {
