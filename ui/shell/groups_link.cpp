@@ -203,7 +203,7 @@ bool GroupsLink::addTo(SaveContent& content) const {
     for (const auto& [group, lags] : snapshot.lags ? *snapshot.lags : std::map<std::string, LagHistory>()) {
         view.lags.insert(view.lags.end(), lags.begin(), lags.end());
     }
-    content.evidence = {feed->files(), 1, feed->isLive(), m_context.limits()};
+    content.evidence = {feed->files(), {}, feed->isLive(), m_context.limits()};
     return !feed->isReading();
 }
 

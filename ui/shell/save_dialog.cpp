@@ -60,7 +60,7 @@ void SaveDialog::gather() {
         return;
     }
     m_exchanges = m_content.exchanges->since(ExchangeId::None);
-    m_content.evidence.firstExchange = m_exchanges.empty() ? 1 : static_cast<std::uint64_t>(m_exchanges.front()->id);
+    std::ranges::transform(m_exchanges, std::back_inserter(m_content.evidence.exchanges), &Exchange::id);
     std::ranges::transform(m_exchanges, m_exchanges.begin(), m_content.withMarks);
     const Page first =
         m_context.workspace.page() == Page::Traffic || m_content.view.timelines.empty() ? Page::Traffic : Page::Groups;
@@ -86,7 +86,7 @@ void SaveDialog::describe() {
         parts.append(
             tr("%1 with your pins and notes, about %2")
                 .arg(countText(m_exchanges.size(), tr("exchange"), tr("exchanges")), bytesCountText(stored.keptBytes)) +
-            (stored.evicted > 0 ? tr("; older ones are no longer stored") : QString()));
+            (stored.kept < stored.appended ? tr("; some older ones are no longer stored") : QString()));
         parts.append(tr("the records of __consumer_offsets in them, of any group"));
     }
     m_save->setEnabled(!parts.isEmpty());

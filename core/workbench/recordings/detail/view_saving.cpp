@@ -65,8 +65,10 @@ ByteBuffer viewPayloadWithEvidence(SavedView view, const ViewEvidence& evidence)
     }
     // Ids of exchanges that are not saved stay distinct, beyond those of any file.
     constexpr std::uint64_t kNotSaved = 1'000'000'000;
-    const auto renumbered = [first = evidence.firstExchange](std::uint64_t id) {
-        return id >= first ? id - first + 1 : id + kNotSaved;
+    const auto renumbered = [&saved = evidence.exchanges](std::uint64_t id) {
+        const auto found = std::ranges::lower_bound(saved, ExchangeId{id});
+        const bool isSaved = found != saved.end() && *found == ExchangeId{id};
+        return isSaved ? static_cast<std::uint64_t>(found - saved.begin()) + 1 : id + kNotSaved;
     };
     const auto renumber = [&renumbered](Finding& finding) {
         // The frames of a capture mean nothing in the saved file, which numbers its exchanges.

@@ -8,7 +8,7 @@ namespace brokerscope {
 // Where the evidence of a view is.
 struct ViewEvidence {
     std::shared_ptr<const KeptGroups> files;  // may be null
-    std::uint64_t firstExchange = 1;          // the id of the first one that is saved; the file counts from 1
+    std::vector<ExchangeId> exchanges = {};   // those that are saved, ascending; the file numbers them from 1
     bool isLive = false;                      // the exchanges of `files` are not saved then
     Limits limits = {};
 };
