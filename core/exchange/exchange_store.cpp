@@ -100,7 +100,7 @@ std::vector<std::shared_ptr<const Exchange>> ExchangeStore::since(ExchangeId aft
 
 EvictedExchanges ExchangeStore::evicted() const {
     const std::lock_guard lock(m_mutex);
-    return {m_evicted.background, m_evicted.others, m_status.evicted};
+    return {m_evicted.background, m_evicted.others, m_status.appended - m_status.kept, m_evicted.expired};
 }
 
 ExchangeStoreStatus ExchangeStore::status() const {
@@ -116,6 +116,30 @@ void ExchangeStore::evictAll() {
     m_evicted = {ExchangeId{m_status.appended}, ExchangeId{m_status.appended}};
     m_status.evicted += std::exchange(m_status.kept, 0);
     m_status.evictedBytes += std::exchange(m_status.keptBytes, 0);
+}
+
+void ExchangeStore::expire(const std::vector<ExchangeId>& ids) {
+    const std::lock_guard lock(m_mutex);
+    for (std::shared_ptr<const Exchange>& exchange : m_background) {
+        if (std::ranges::binary_search(ids, exchange->id) && !m_exempt.contains(exchange->id)) {
+            const std::uint64_t bytes = heldBytesOf(*exchange);
+            m_backgroundBytes -= bytes;
+            m_status.keptBytes -= bytes;
+            m_evicted.expired = std::max(m_evicted.expired, exchange->id);
+            exchange.reset();
+        }
+    }
+    m_status.kept -= std::erase(m_background, nullptr);
+}
+
+bool ExchangeStore::isDropped(const Exchange& exchange, const EvictedExchanges& asOf) const {
+    return asOf.contains(exchange) ||
+           (exchange.internal && exchange.id <= asOf.expired && find(exchange.id) == nullptr);
+}
+
+void ExchangeStore::exemptFromExpiry(ExchangeId id) const {
+    const std::lock_guard lock(m_mutex);
+    m_exempt.insert(id);
 }
 
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/exchange/exchange.h"
+#include <set>
 
 #include <deque>
 #include <functional>
@@ -28,6 +29,7 @@ struct EvictedExchanges {
     ExchangeId background = ExchangeId::None;  // never below `others`
     ExchangeId others = ExchangeId::None;
     std::uint64_t count = 0;
+    ExchangeId expired = ExchangeId::None;  // lower ones may still be stored, so contains() ignores it
 
     bool contains(const Exchange& exchange) const { return exchange.id <= (exchange.internal ? background : others); }
 };
@@ -51,6 +53,13 @@ public:
     ExchangeStoreStatus status() const;
     EvictedExchanges evicted() const;
     void evictAll();
+    // Removes the background exchanges with these ids, which must ascend. They count in EvictedExchanges::count, but
+    // not as evicted in status().
+    void expire(const std::vector<ExchangeId>& ids);
+    // Whether it had been evicted or had expired when evicted() returned `asOf`.
+    bool isDropped(const Exchange& exchange, const EvictedExchanges& asOf) const;
+    // For readers: expire() leaves this one alone. The limits still apply to it.
+    void exemptFromExpiry(ExchangeId id) const;
 
 private:
     bool evictsBackground() const;
@@ -62,6 +71,7 @@ private:
     std::deque<std::shared_ptr<const Exchange>> m_background;
     std::uint64_t m_backgroundBytes = 0;
     EvictedExchanges m_evicted;
+    mutable std::set<ExchangeId> m_exempt;
     ExchangeStoreStatus m_status;
     std::function<void(const std::shared_ptr<const Exchange>&)> m_listener;
 };

@@ -161,7 +161,7 @@ bool TrafficModel::isBefore(const Row& first, const Row& second) const {
 }
 
 bool TrafficModel::isGone(const Row& row) const {
-    return m_evicted.contains(*row) && !m_marks.pinned.contains(row->id);
+    return m_store->isDropped(*row, m_evicted) && !m_marks.pinned.contains(row->id);
 }
 
 // What is selected goes along with its row.
@@ -278,7 +278,9 @@ void TrafficModel::dropEvicted() {
         std::erase_if(m_outOfRange, gone);
     }
     // An evicted row behind a long poll that is still stored goes when that one does.
-    const auto isStored = [this](const Row& row) { return row->id > m_evicted.background; };
+    const auto isStored = [this](const Row& row) {
+        return row->id > std::max(m_evicted.background, m_evicted.expired);
+    };
     const auto end = m_isGrouped || m_isDescending || m_sortColumn != TimeColumn
                          ? m_rows.end()
                          : std::ranges::find_if(m_rows, isStored);
@@ -288,6 +290,7 @@ void TrafficModel::dropEvicted() {
     if (const auto kept = std::partition_point(m_rows.begin(), end, gone); kept != m_rows.begin()) {
         for (const Row& row : std::vector(m_rows.begin(), kept)) {
             m_digests->forget(row->id);
+            m_texts.forget(row->id);
             m_sortKeys.erase(row->id);
         }
         beginRemoveRows({}, 0, static_cast<int>(kept - m_rows.begin()) - 1);
@@ -441,7 +444,7 @@ void TrafficModel::showDigests(const std::vector<Row>& rows) {
         if (at < m_rows.size() && m_rows[at]->id == row->id) {
             firstChanged = std::min(firstChanged, static_cast<int>(at));
             lastChanged = std::max(lastChanged, static_cast<int>(at));
-        } else if (!m_evicted.contains(*row) && row->id <= m_last && isInRange(*row) && matches(*row)) {
+        } else if (!m_store->isDropped(*row, m_evicted) && row->id <= m_last && isInRange(*row) && matches(*row)) {
             showRows(at, {row});
             Q_EMIT matchesAdded();
         }

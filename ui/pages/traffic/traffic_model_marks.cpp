@@ -11,6 +11,7 @@ void TrafficModel::setPinned(const QModelIndex& index, bool pinned) {
         m_marks.pinned.erase(row->id);
         if (pinned) {
             m_marks.pinned.emplace(row->id, row);
+            m_store->exemptFromExpiry(row->id);
         }
         Q_EMIT dataChanged(index.siblingAtColumn(0), index.siblingAtColumn(SummaryColumn));
     }
@@ -25,6 +26,7 @@ void TrafficModel::setNote(const QModelIndex& index, const QString& note) {
     if (const Row row = exchange(index)) {
         m_marks.isUnsaved = true;
         m_marks.notes[row->id] = note;
+        m_store->exemptFromExpiry(row->id);
         m_texts.forget(row->id);
         Q_EMIT dataChanged(index.siblingAtColumn(0), index.siblingAtColumn(SummaryColumn));
     }

@@ -436,8 +436,10 @@ void TrafficPage::updateCount() {
     if (waiting > 0) {
         text += tr(" · %1 not filtered yet").arg(grouped(static_cast<std::int64_t>(waiting)));
     }
-    if (const std::uint64_t evicted = m_sources->store()->status().evicted; evicted > 0) {
-        text += tr(" · oldest %1 dropped").arg(grouped(static_cast<std::int64_t>(evicted)));
+    if (const ExchangeStoreStatus stored = m_sources->store()->status(); stored.evicted > 0) {
+        text += tr(" · oldest %1 dropped").arg(grouped(static_cast<std::int64_t>(stored.evicted)));
+    } else if (stored.kept < stored.appended && m_internal->isChecked()) {
+        text += tr(" · old polls dropped");
     }
     if (!m_filter->problem().isEmpty()) {
         text = m_filter->problem();

@@ -1,4 +1,5 @@
 #include "core/workbench/groups/detail/watched_cluster.h"
+#include "core/workbench/workbench.h"
 
 #include "core/investigation/detail/investigation_snapshot.h"
 #include "core/net/connection.h"
@@ -13,6 +14,7 @@ constexpr std::chrono::milliseconds kDescribeTime{1'500};
 constexpr std::chrono::seconds kRateWindow{2};
 constexpr double kByteRateWeight = 0.3;  // of the latest of those periods
 constexpr std::int64_t kMinimizedPaceMs = 30'000;
+constexpr std::chrono::milliseconds kMinimizedStepPause{500};  // news is then handled in batches
 // The first poll brings the session timeouts, and a user may only be passing through the list.
 constexpr std::chrono::milliseconds kHistoryDelay{500};
 // The first group creates __consumer_offsets, and its leaders take a moment.
@@ -26,7 +28,8 @@ WatchedCluster::WatchedCluster(Workbench& workbench, const SchemaRegistry& regis
     , m_paceMs(options.poll.calmMs)
     , m_recordsSinceMs(options.isReadingRecords ? options.recordsSinceMs.value_or(currentTime().wallMs) : -1)
     , m_watch(workbench, registry, options, limits)
-    , m_lag(workbench, registry, m_budget) {
+    , m_lag(workbench, registry, m_budget)
+    , m_expiry(registry, workbench.exchanges(), limits) {
     if (const auto bootstrap = workbench.settings().bootstrap; !bootstrap.empty()) {
         m_bootstrap = bootstrap.front().toString();
     }
@@ -92,6 +95,8 @@ void WatchedCluster::setRunning(bool isRunning) {
 ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chrono::milliseconds timeout) {
     if (!m_isRunning || !latest.cluster.failure.empty()) {
         std::this_thread::sleep_for(timeout);
+    } else if (m_isMinimized && timeout.count() > 0 && latest.cluster.isCurrent && !latest.cluster.history.isLoading) {
+        std::this_thread::sleep_for(kMinimizedStepPause);
     }
     std::unique_lock attentionLock(m_attentionMutex);
     std::optional<GroupAttention> attention = m_attention;
@@ -116,6 +121,7 @@ ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chron
     if (isAsking && attention && !survey && latest.groups) {
         attention->isMinimized = m_isMinimized;
         m_lag.poll(latest, *attention, nowMs(), m_news);
+        m_expiry.run(latest, Clock::now().time_since_epoch());
     }
     m_news.status = status();
     m_news.status.hasAllLag = isAsking && survey && m_lag.readAll(latest, *survey, nowMs(), m_news);

@@ -3,6 +3,7 @@
 #include "core/investigation/detail/cluster_source.h"
 #include "core/workbench/groups/detail/history_reader.h"
 #include "core/workbench/groups/detail/lag_poller.h"
+#include "core/workbench/groups/detail/poll_expiry.h"
 #include "core/workbench/groups/group_watch.h"
 
 namespace brokerscope {
@@ -17,7 +18,7 @@ public:
 
     ClusterNews next(const InvestigationSnapshot& latest, std::chrono::milliseconds timeout) override;
 
-    // Those are asked about most often. Lag is polled from the first call on.
+    // Those are asked about most often. From the first call on, lag is polled and old polls expire.
     void select(const std::string& group);
     void setVisible(std::set<std::string> groups);
     void setMinimized(bool isMinimized);  // it then polls less
@@ -59,6 +60,7 @@ private:
     ByteBudget m_budget{ByteBudget::kWatchBytes};
     std::optional<HistoryReader> m_history;  // nothing: the watch reads it first
     LagPoller m_lag;
+    PollExpiry m_expiry;
     std::string m_selected;
     Clock::time_point m_selectedAt;
     ClusterNews m_news;  // not yet returned

@@ -378,5 +378,19 @@ TEST_F(TrafficModelTest, problemsAreFoundAroundTheEnd) {
     EXPECT_EQ(model.nextProblem(model.index(0, 0), true).row(), 2);
 }
 
+TEST_F(TrafficModelTest, expiredPollsLeaveTheListUnlessTheyHaveANote) {
+    Exchange poll = answeredMetadata();
+    poll.internal = true;
+    for (int id = 1; id <= 3; ++id) {
+        store->append(poll);
+    }
+    model.append();
+    model.setNote(model.indexOf(ExchangeId{1}), QStringLiteral("suspect"));
+    store->expire({ExchangeId{1}, ExchangeId{2}});
+    model.append();
+    EXPECT_EQ(listedIds(model), (std::vector{1, 3}));
+    EXPECT_EQ(model.hiddenCount(), 0U);
+}
+
 }  // namespace
 }  // namespace brokerscope
