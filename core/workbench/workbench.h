@@ -117,7 +117,7 @@ Q_SIGNALS:
     void stateChanged(brokerscope::ClusterState state, const QString& sentence);
     void clusterChanged(const brokerscope::ClusterView& view);
     // New exchanges are in the store, internal ones too; at most about 20 signals a second. Read them with
-    // ExchangeStore::since.
+    // ExchangeStore::since. Internal ones that got a response may be reported a second later.
     void exchangesAppended(quint64 lastId);
 
 private:

@@ -1,4 +1,5 @@
 #include "core/workbench/workbench_session.h"
+#include "core/schema/api_keys.h"
 
 #include "core/cluster/bootstrap_flow.h"
 #include "core/cluster/flow_runner.h"
@@ -19,6 +20,8 @@ namespace brokerscope {
 namespace {
 
 constexpr std::chrono::milliseconds kExchangeSignalPause{50};
+// A watch polls many times a second, and each signal makes a window lay out its counts.
+constexpr std::chrono::milliseconds kBackgroundSignalPause{1000};
 
 // Lets QFuture::cancel() reach the job.
 template <typename T>
@@ -82,7 +85,10 @@ private:
     std::function<void(const Result&)> m_done;  // empty once called
 };
 
-WorkbenchSession::WorkbenchSession(std::shared_ptr<ExchangeStore> store) : m_store(std::move(store)) {}
+WorkbenchSession::WorkbenchSession(std::shared_ptr<ExchangeStore> store) : m_store(std::move(store)) {
+    m_exchangeSignal.setSingleShot(true);
+    m_exchangeSignal.callOnTimeout(this, [this] { Q_EMIT exchangesAppended(m_lastExchange); });
+}
 
 WorkbenchSession::~WorkbenchSession() {
     drop();
@@ -159,13 +165,14 @@ ConnectionPool* WorkbenchSession::createPool(ClusterSettings settings, QObject* 
 
 void WorkbenchSession::noteExchange(quint64 id) {
     m_lastExchange = id;
-    if (!std::exchange(m_exchangeTold, false)) {
-        return;
+    const auto exchange = m_store->find(ExchangeId{id});
+    // ApiVersions begins a connection, and may end an outage.
+    const bool canWait =
+        exchange != nullptr && exchange->internal && !exchange->failure && exchange->apiKey != api_key::kApiVersions;
+    const std::chrono::milliseconds pause = canWait ? kBackgroundSignalPause : kExchangeSignalPause;
+    if (!m_exchangeSignal.isActive() || pause < m_exchangeSignal.intervalAsDuration()) {
+        m_exchangeSignal.start(pause);
     }
-    QTimer::singleShot(kExchangeSignalPause, this, [this] {
-        m_exchangeTold = true;
-        Q_EMIT exchangesAppended(m_lastExchange);
-    });
 }
 
 void WorkbenchSession::adopt(const ClusterView& view) {

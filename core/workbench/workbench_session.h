@@ -5,6 +5,7 @@
 #include "core/cluster/connection_pool.h"
 #include "core/workbench/job.h"
 #include "core/workbench/workbench.h"
+#include <QTimer>
 
 #include <QObject>
 #include <QPromise>
@@ -82,6 +83,7 @@ private:
     void adopt(const ClusterView& view);
 
     std::shared_ptr<ExchangeStore> m_store;
+    QTimer m_exchangeSignal{this};  // outlives the pool, which may store exchanges as it closes
     ClusterSettings m_settings;
     std::unique_ptr<ConnectionPool> m_pool;
     std::map<Endpoint, ConnectionPool*> m_addressPools;  // children of m_pool
@@ -90,7 +92,6 @@ private:
     std::vector<AddressFailure> m_unusable;  // addresses that findHome() tried before it
     std::set<std::shared_ptr<Job>> m_jobs;
     quint64 m_lastExchange = 0;
-    bool m_exchangeTold = true;
     bool m_isDropping = false;  // what is cancelled meanwhile is no failure of the cluster
     QThreadPool m_workers;
 };

@@ -48,6 +48,7 @@ LineChart::LineChart(const QString& title, QWidget* parent)
     m_plot->yAxis->setVisible(false);
     m_plot->axisRect()->setAutoMargins(QCP::msNone);
     m_plot->setNoAntialiasingOnDrag(true);
+    m_plot->setPlottingHint(QCP::phImmediateRefresh, false);  // it would paint the whole window a second time
     m_graph->setLineStyle(QCPGraph::lsStepLeft);
     m_graph->setAntialiased(false);
     m_graph->setAntialiasedFill(false);
@@ -143,7 +144,7 @@ void LineChart::updateColours() {
 
 // A plot that was never laid out has nothing to paint on.
 void LineChart::replotShown() {
-    if (m_plot->isVisible()) {
+    if (m_plot->isVisible() && !window()->isMinimized()) {
         m_plot->replot(QCustomPlot::rpQueuedReplot);
     }
 }

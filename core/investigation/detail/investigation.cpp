@@ -1,6 +1,7 @@
 #include "core/investigation/detail/investigation.h"
 #include "core/base/detail/shell_word.h"
 #include "core/findings/detail/delivery_analysis.h"
+#include <tuple>
 
 #include "core/base/utc_time.h"
 #include "core/internal_topics/group_type.h"
@@ -18,6 +19,7 @@ namespace {
 using Goal = InvestigationGoal;
 
 constexpr std::chrono::milliseconds kStepTimeout{100};
+constexpr std::chrono::seconds kRoutineInterval{1};
 constexpr std::size_t kMaxExchangesPerStep = 2'000;
 constexpr std::size_t kMaxHeldHistory = 500'000;     // events
 constexpr std::size_t kMaxUnnamedGroups = 1'000;     // that are analysed beside named ones
@@ -25,6 +27,7 @@ constexpr std::size_t kMaxDeletedGroupsListed = 20;  // of a cluster
 // The rules look at whole timelines, so a live analysis gets a share of the time.
 constexpr std::chrono::milliseconds kMinAnalysisPause{200};
 constexpr int kAnalysisPauseFactor = 10;
+constexpr std::chrono::seconds kRoutineAnalysisDelay{5};
 
 std::optional<SavedConclusions> savedConclusions(const InvestigationSources& sources, Goal goal) {
     const std::shared_ptr<const SavedView>& saved = sources.files.firstSaved;
@@ -59,6 +62,19 @@ void dropClusterExchanges(Finding& finding) {
             finding.evidence.push_back(exchangeNumber(citation.place.exchange));
         }
     }
+}
+
+bool isRoutineEvent(const GroupEvent& event) {
+    return std::holds_alternative<Unchanged>(event.said) || std::holds_alternative<OffsetsCommitted>(event.said);
+}
+
+// Whether only counters differ.
+bool isRoutineChange(const ClusterStatus& before, const ClusterStatus& after) {
+    const auto essentials = [](const ClusterStatus& status) {
+        return std::tie(status.isListed, status.isWatching, status.isCurrent, status.failure, status.notices,
+                        status.history);
+    };
+    return after.isCurrent && essentials(before) == essentials(after);
 }
 
 }  // namespace
@@ -100,12 +116,29 @@ void Investigation::run(const CancelToken& cancel) {
         readFiles(std::nullopt, cancel);
         return;
     }
+    Clock::time_point routineDue;
     for (bool hasBacklog = true; !cancel.isCancelled();) {
-        hasBacklog = step(hasBacklog ? std::chrono::milliseconds(0) : kStepTimeout, cancel);
+        hasBacklog = takeLiveNews(hasBacklog ? std::chrono::milliseconds(0) : kStepTimeout, cancel);
+        if (!hasOnlyRoutineNews() || Clock::now() >= routineDue) {
+            publish();
+            routineDue = Clock::now() + kRoutineInterval;
+        }
     }
 }
 
+bool Investigation::hasOnlyRoutineNews() const {
+    // The cluster reacts to the rebuilt groups of the latest snapshot, and must do so only once.
+    return m_setup.goal == Goal::Views && !m_hasUrgentNews && m_published->rebuiltGroups.empty() &&
+           isRoutineChange(m_published->cluster, m_next.cluster);
+}
+
 bool Investigation::step(std::chrono::milliseconds timeout, const CancelToken& cancel) {
+    const bool hasBacklog = takeLiveNews(timeout, cancel);
+    publish();
+    return hasBacklog;
+}
+
+bool Investigation::takeLiveNews(std::chrono::milliseconds timeout, const CancelToken& cancel) {
     std::vector<GroupEvent> events;
     if (m_sources.cluster) {
         takeClusterNews(m_sources.cluster->next(*m_published, timeout), cancel);
@@ -114,7 +147,6 @@ bool Investigation::step(std::chrono::milliseconds timeout, const CancelToken& c
     }
     const bool hasBacklog = m_sources.store != nullptr && takeStored(events);
     fold(std::move(events));
-    publish();
     return hasBacklog;
 }
 
@@ -139,6 +171,8 @@ bool Investigation::takeStored(std::vector<GroupEvent>& events) {
 // merged with the files and with what the proxy has seen.
 void Investigation::takeClusterNews(ClusterNews news, const CancelToken& cancel) {
     m_next.cluster = std::move(news.status);
+    m_hasUrgentNews = m_hasUrgentNews || !news.offsets.empty() || !news.history.empty() ||
+                      !std::ranges::all_of(news.events, isRoutineEvent);
     if (m_next.cluster.history.isDeferred) {
         m_liveEvents.add(news.events);
     }
@@ -251,6 +285,7 @@ void Investigation::observe(const Exchange& exchange, std::uint32_t feed) {
     if (m_setup.goal != Goal::Events && !readsOnlyEvidence() && (!exchange.internal || isBrokerSideProduce(exchange))) {
         noteTime(exchange.times.wallMs);
         m_analysis.observe(exchange, feed);
+        m_hasUrgentNews = true;
         m_areFindingsStale = true;
     } else if (readsOnlyEvidence()) {
         m_analysis.observeDelivery(exchange, feed);
@@ -486,6 +521,7 @@ void Investigation::analyse() {
         m_next.delivery = std::make_shared<const DeliveryReport>(std::move(delivery));
     }
     m_areFindingsStale = false;
+    m_isAnalysisUrgent = false;
     const Clock::time_point ended = Clock::now();
     m_nextAnalysis = ended + std::max<Clock::duration>(kMinAnalysisPause, kAnalysisPauseFactor * (ended - began));
 }
@@ -522,7 +558,9 @@ void Investigation::publish() {
     const Goal goal = m_setup.goal;
     // Half of the evidence gives wrong findings.
     const bool isPartial = m_next.files.isReading || m_next.cluster.isCatchingUp;
-    const bool isDue = m_next.isFinished || (!isPartial && Clock::now() >= m_nextAnalysis);
+    m_isAnalysisUrgent = m_isAnalysisUrgent || !hasOnlyRoutineNews();
+    const Clock::time_point due = m_isAnalysisUrgent ? m_nextAnalysis : m_nextAnalysis + kRoutineAnalysisDelay;
+    const bool isDue = m_next.isFinished || (!isPartial && Clock::now() >= due);
     const bool analyses = goal != Goal::Events && m_areFindingsStale && isDue;
     // Logs state their causes. What other files seem to show, a later event may correct.
     const bool areEventsFinal = !m_next.files.isReading || m_next.files.exchanges + m_next.files.batches == 0;
@@ -547,6 +585,7 @@ void Investigation::publish() {
     m_next.newLags.clear();
     m_next.refusals.clear();
     m_next.rebuiltGroups.clear();
+    m_hasUrgentNews = false;
     m_published = std::move(snapshot);
     m_setup.publish(m_published);
 }

@@ -34,6 +34,7 @@ struct InvestigationSetup {
     std::set<EventSource> ignoredSources = {};
     FileProblemSinks problems = {};
     // Gets every snapshot, in the investigation's thread. With a live source, that is at least one per step().
+    // For views, run() reports a cluster's commits and unchanged polls only once a second.
     std::function<void(const SharedSnapshot&)> publish = [](const SharedSnapshot&) {};
 };
 
@@ -62,6 +63,8 @@ private:
     using Clock = std::chrono::steady_clock;
 
     KeptGroupsOptions readerOptions();
+    bool takeLiveNews(std::chrono::milliseconds timeout, const CancelToken& cancel);
+    bool hasOnlyRoutineNews() const;
     bool takeStored(std::vector<GroupEvent>& events);
     void takeClusterNews(ClusterNews news, const CancelToken& cancel);
     void readFiles(std::optional<std::vector<GroupEvent>> history, const CancelToken& cancel);
@@ -116,6 +119,8 @@ private:
     std::optional<bool> m_isPeriodObserved;  // nothing: there was no input
     bool m_areRowsStale = false;
     bool m_areFindingsStale = true;
+    bool m_hasUrgentNews = false;     // since the last snapshot
+    bool m_isAnalysisUrgent = false;  // there was such news since the last analysis
     Clock::time_point m_nextAnalysis;
 };
 

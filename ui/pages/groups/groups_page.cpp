@@ -1,4 +1,5 @@
 #include "ui/pages/groups/groups_page.h"
+#include <QShowEvent>
 
 #include "core/groups/member_names.h"
 #include "core/text/group_report.h"
@@ -46,9 +47,24 @@ constexpr int kTimelineShare = 420;
 constexpr int kTablesShare = 200;
 constexpr int kMinTablesHeight = 170;  // less than the evidence inspector asks for: the timeline comes first
 constexpr std::int64_t kProvisionalMs = 60'000;
-constexpr int kTickMs = 16;               // the view goes on
 constexpr std::int64_t kRefreshMs = 500;  // countdowns
 constexpr std::int64_t kListMs = 5'000;   // verdicts and findings age
+
+// A frame costs milliseconds, so an overview in which nothing happens advances only with each snapshot.
+std::chrono::milliseconds frameInterval(const TimelineView& view) {
+    constexpr std::int64_t kMinOverviewSpanMs = 50'000;
+    constexpr std::chrono::milliseconds kZoomedIn{16};
+    constexpr std::chrono::milliseconds kRebalancing{250};
+    constexpr std::chrono::milliseconds kWithoutSnapshots{1'500};
+    if (view.shown() == nullptr) {
+        return kWithoutSnapshots;
+    }
+    if (view.scale().isFollowing() && view.scale().toMs() - view.scale().fromMs() < kMinOverviewSpanMs) {
+        return kZoomedIn;
+    }
+    const RebalanceList& rebalances = view.shown()->rebalances;
+    return !rebalances.empty() && rebalances.back().span.toMs == kStillGoing ? kRebalancing : kWithoutSnapshots;
+}
 
 }  // namespace
 
@@ -84,7 +100,6 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     layout->addWidget(m_logFindings, 1);
     setUpTimeline();
     setUpTables();
-    m_ticker->setInterval(kTickMs);
     connect(m_ticker, &QTimer::timeout, this, &GroupsPage::tick);
     connect(m_unlisted, &UnlistedFindingsBar::findingsWanted, this, &GroupsPage::allFindingsWanted);
     connect(m_logFindings, &LogFindingsView::activeChanged, this, &GroupsPage::updateShown);
@@ -167,6 +182,9 @@ void GroupsPage::setUpTimeline() {
     connect(m_bar, &TimelineBar::followWanted, m_view, &TimelineView::setFollowing);
     connect(m_view, &TimelineView::followingChanged, m_bar, &TimelineBar::setFollowing);
     connect(m_view, &TimelineView::rangeChanged, m_lag, [this] {
+        if (frameInterval(*m_view) < m_ticker->intervalAsDuration()) {
+            m_ticker->setInterval(frameInterval(*m_view));
+        }
         m_bar->setSpan(m_view->scale().toMs() - m_view->scale().fromMs());
         m_lag->showTime(m_view->scale().fromMs(), m_view->scale().toMs(), m_view->timeLeft(),
                         std::max(1, m_view->width() - m_view->timeRight()));
@@ -310,6 +328,9 @@ void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
         showFinished();
     }
     showSources();
+    if (m_ticker->isActive()) {
+        tick();
+    }
     if (now.isFinished || !now.news.empty()) {
         Q_EMIT loaded();
     }
@@ -460,6 +481,7 @@ void GroupsPage::takeLags(const std::vector<GroupLag>& lags) {
 }
 
 void GroupsPage::tick() {
+    m_ticker->setInterval(frameInterval(*m_view));
     if (!m_feed || !m_feed->isLive()) {
         return;
     }
@@ -483,6 +505,9 @@ void GroupsPage::refreshList() {
 }
 
 void GroupsPage::refreshAll() {
+    if (window()->isMinimized()) {
+        return;  // showEvent() catches up
+    }
     refreshFacts();
     refreshStory();
     const Rebalance* told = m_view->currentRebalance();
@@ -555,7 +580,10 @@ bool GroupsPage::saveAs(TimelineBar::Export kind, const QString& path) {
 
 void GroupsPage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    m_ticker->start();
+    m_ticker->start(0);
+    if (event->spontaneous()) {
+        QTimer::singleShot(0, this, &GroupsPage::refreshAll);
+    }
 }
 
 void GroupsPage::hideEvent(QHideEvent* event) {
