@@ -210,9 +210,6 @@ void GroupTables::chooseCurrent(const QTableView& table) {
 }
 
 void GroupTables::setTimeline(const SharedTimeline& timeline) {
-    if (timeline == nullptr || m_timeline == nullptr || timeline->group != m_timeline->group) {
-        m_maximize->setChecked(false);
-    }
     m_pinnedMs = -1;
     m_isShowing = true;
     m_rebalances->setTimeline(timeline);
@@ -228,6 +225,9 @@ void GroupTables::setTimeline(const SharedTimeline& timeline) {
 }
 
 void GroupTables::show(const SharedTimeline& timeline, std::int64_t timeMs, std::uint32_t rebalance) {
+    if (timeline == nullptr || m_timeline == nullptr || timeline->group != m_timeline->group) {
+        m_maximize->setChecked(false);
+    }
     m_timeline = timeline;
     m_timeMs = timeMs;
     m_rebalance = rebalance;

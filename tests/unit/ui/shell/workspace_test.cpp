@@ -115,7 +115,8 @@ TEST_F(OneWorkspace, MaximizeAddsTheExplanationAndEndsWithTheGroup) {
     EXPECT_TRUE(explanation->isHidden());
     (*maximize)->click();
     EXPECT_FALSE(explanation->isHidden());
-    m_groups.tables().setTimeline(nullptr);
+    m_groups.timeline().goToRebalance(1);
+    m_groups.setFeed(nullptr);
     EXPECT_FALSE((*maximize)->isChecked());
 }
 
