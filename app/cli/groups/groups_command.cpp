@@ -68,7 +68,7 @@ targetAssignment, assignment, coordinatorChanged, committed, offsetReset, groupD
 groups have generationId instead of epoch.
 
 The exit status is 1 if a group does not exist or access to it is denied, and 3 if a broker does not respond within
---timeout.
+--timeout. A watch instead reports such a gap, and keeps trying.
 
 Examples:
   bscope --bootstrap 127.0.0.1:9092 groups list --lag

@@ -198,7 +198,7 @@ std::string offsetsText(const GroupOffsets& offsets, const LagStatus* status, Gr
         return what + " unknown: " + offsets.problem + '\n';
     }
     if (offsets.partitions.empty()) {
-        return "no " + what + '\n';
+        return "no " + what + " in the topics that this user may describe\n";
     }
     std::vector<PartitionLag> rows;
     std::vector<std::string> notes;

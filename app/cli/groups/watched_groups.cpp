@@ -41,9 +41,11 @@ std::string sightOf(const TimelineSnapshot& timeline, bool isEnough) {
     if (!isTold && !isEnough) {
         return {};
     }
-    std::string text =
-        fmt::format("{}: {}, {}, {}", escapedName(timeline.group), groupTypeName(timeline.type),
-                    state.empty() ? "state unknown" : state, counted(members.size(), "member", "members"));
+    std::string text = fmt::format("{}: {}, {}, {}", escapedName(timeline.group), groupTypeName(timeline.type),
+                                   state.empty() ? "state unknown" : state,
+                                   members.empty() && state != "Empty" && state != "Dead"
+                                       ? "members unknown"
+                                       : counted(members.size(), "member", "members"));
     const std::size_t more = members.size() - std::min(members.size(), kMostNamed);
     members.resize(members.size() - more);
     text += members.empty() ? "" : fmt::format(": {}", fmt::join(members, " "));

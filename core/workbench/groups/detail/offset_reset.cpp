@@ -174,9 +174,11 @@ struct OffsetResetter::Current {
             std::ranges::transform(past.committed, out(), keyOf);
         }
         if (selected.empty()) {
-            return failure(MessageId::Other, {!plan.refusal.empty() ? plan.refusal
-                                              : plan.isNewGroup     ? "the group does not exist"
-                                                                : "the group has no committed offsets; name a topic"});
+            return failure(MessageId::Other,
+                           {!plan.refusal.empty() ? plan.refusal
+                            : plan.isNewGroup
+                                ? "the group does not exist"
+                                : "the group has no committed offsets, or ACLs hide their topics; name a topic"});
         }
         return selected;
     }
