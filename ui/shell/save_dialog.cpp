@@ -1,4 +1,5 @@
 #include "ui/shell/save_dialog.h"
+#include <QPushButton>
 
 #include "core/base/output_file.h"
 #include "core/workbench/recordings/detail/saved_schemas.h"

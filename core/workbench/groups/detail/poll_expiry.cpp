@@ -15,6 +15,7 @@ namespace brokerscope {
 namespace {
 
 constexpr std::chrono::seconds kExpiryInterval{30};
+// DescribeConfigs is not among them: nothing cites it, but its session timeouts explain departures in a saved file.
 constexpr std::array kPolledApis{api_key::kFetch,
                                  api_key::kListOffsets,
                                  api_key::kMetadata,
@@ -22,7 +23,7 @@ constexpr std::array kPolledApis{api_key::kFetch,
                                  api_key::kFindCoordinator,
                                  api_key::kDescribeGroups,
                                  api_key::kListGroups,
-                                 api_key::kDescribeConfigs,
+
                                  api_key::kDescribeProducers,
                                  api_key::kDescribeTransactions,
                                  api_key::kListTransactions,

@@ -59,7 +59,7 @@ TEST_F(PollExpiryTest, OnlyOldSuccessfulPollsExpire) {
     Exchange missingTopic = poll("Metadata", 12);
     missingTopic.errors = {{{"topics[0].errorCode", 3}}, 1};
     for (const Exchange& exchange : {poll("ListGroups", 4), missingTopic, own, denied, poll("ListGroups", 4, ""),
-                                     poll("ApiVersions", 3), poll("ListGroups", 4, "{}", 1)}) {
+                                     poll("DescribeConfigs", 4), poll("ListGroups", 4, "{}", 1)}) {
         store->append(exchange);
     }
     EXPECT_THAT(idsAfterLifetime(), ::testing::ElementsAre(3, 4, 5, 6, 7));
