@@ -3,7 +3,7 @@ cmake_minimum_required(VERSION 3.25)
 project(brokerscope_examples LANGUAGES CXX)
 
 if(NOT TARGET Brokerscope::core)
-  find_package(Brokerscope 0.2 REQUIRED)
+  find_package(Brokerscope 0.3 REQUIRED)
 endif()
 
 add_executable(decode_frame decode_frame.cpp)
