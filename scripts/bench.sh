@@ -19,6 +19,7 @@
 #   logdir  dump of a running broker's log directory with 5 000 partitions, beside cat of the used bytes.
 #   groups  processor time and memory of a watch of 1 000 active and of 20 000 idle groups, and of offsets --diff-broker; also of a baseline.
 #   memory  the window's memory while it watches rebalances and commits far beyond the limits of Traffic and of a timeline.
+#   idle    processor time and memory of the idle window on the workload of run.sh, for 20 minutes; --baseline names another brokerscope.
 #   timeline ours alone, offscreen: frames of a group's timeline with 5 000 partitions and 10 000 events, and what the Groups page costs
 #           its thread while such a group lives, and one of 10 000 members; how soon a record of a local broker is on the screen.
 #   avro     1 M Avro records from a broker to JSON, beside confluent-kafka with fastavro.
@@ -39,7 +40,7 @@ cd "$(dirname "$0")/.."
 
 fail() { echo "bench.sh: $1" >&2; exit 1; }
 
-usage() { sed -n '2,33s/^# //p' scripts/bench.sh; }
+usage() { sed -n '2,/^set /s/^# //p' scripts/bench.sh; }
 
 what=${1:-}
 case $what in
@@ -108,7 +109,7 @@ bench_logs() {
   # shellcheck disable=SC2034  # used by name
   local grep_lines=(sh -c 'LC_ALL=C grep -cF -f build/bench/statements.txt build/bench/server.log >build/bench/matches.txt') \
     bscope_logs=(build/release/app/cli/bscope groups watch --file build/bench/server.log)
-  side_by_side "text log" 1000 grep_lines bscope_logs "grep -cF" "bscope"
+  side_by_side "text log" grep_lines bscope_logs "grep -cF" "bscope"
 }
 
 bench_growth() {
@@ -120,15 +121,6 @@ bench_growth() {
 
 bench_loglimit() { bench_growth limit; }
 
-# Seconds that a command takes, its output thrown away.
-seconds_of() {
-  local start end
-  start=$(date +%s%N)
-  "$@" >/dev/null
-  end=$(date +%s%N)
-  awk -v ns=$((end - start)) 'BEGIN { printf "%.3f", ns / 1e9 }'
-}
-
 fill_topic() {
   kafka_tool ProducerPerformance --topic bench --num-records "$records" --record-size 100 \
     --throughput -1 --producer-props "bootstrap.servers=$1" acks=1 batch.size=65536 linger.ms=5
@@ -139,7 +131,7 @@ bench_fetch() {
   cmake --preset release -DBROKERSCOPE_BENCH=ON >/dev/null
   cmake --build build/release --target bscope >&2
   records=${records:-2000000}
-  local bootstrap bscope=build/release/app/cli/bscope got round kcat ours broker clients connection
+  local bootstrap bscope=build/release/app/cli/bscope got broker clients connection
   # shellcheck disable=SC2064  # the name is wanted as it is now
   trap "scripts/kafka.sh stop --name bench-fetch >&2" EXIT
   broker=$(scripts/kafka.sh start --name bench-fetch --port 0 --version "$release" ${secure[@]+"${secure[@]}"})
@@ -151,36 +143,15 @@ bench_fetch() {
   fill_topic "$bootstrap"
   got=$("$bscope" "${connection[@]}" fetch bench | wc -l)
   [ "$got" -eq "$records" ] || fail "bscope read $got records of $records"
-  for round in 1 2 3 4 5; do
-    kcat=$(seconds_of kcat -C -e -q -o beginning "${connection[@]}" -t bench)
-    ours=$(seconds_of "$bscope" "${connection[@]}" fetch bench)
-    echo "$round $kcat $ours"
-  done | awk -v n="$records" '
-    { printf "round %d   kcat %.2f s   bscope %.2f s\n", $1, $2, $3
-      if (!k || $2 < k) k = $2
-      if (!b || $3 < b) b = $3 }
-    END { printf "best      kcat %.2f M records/s   bscope %.2f M records/s   ratio %.2fx\n", n / k / 1e6, n / b / 1e6, k / b }'
+  # shellcheck disable=SC2034  # used by name
+  local kcat=(kcat -C -e -q -o beginning "${connection[@]}" -t bench) fetch=("$bscope" "${connection[@]}" fetch bench)
+  side_by_side "$records records" kcat fetch kcat bscope
 }
 
-# Runs two commands in turns, three rounds, their output thrown away; the first only once where it takes long. Prints the
-# best of each, their ratio and their greatest memory: side_by_side TITLE MEGABYTES ARRAY ARRAY NAME NAME.
+# Compares two commands, which are given as the names of arrays: side_by_side TITLE ARRAY ARRAY NAME NAME.
 side_by_side() {
-  local title=$1 megabytes=$2 their_name=$5 our_name=$6 round measured=
-  local -n theirs=$3 ours=$4
-  for round in 1 2 3; do
-    if [ "$round" = 1 ] || awk -v s="${measured% *}" 'BEGIN { exit s > 20 }'; then
-      measured=$(python3 scripts/bench_run.py "${theirs[@]}")
-    fi
-    echo "$measured $(python3 scripts/bench_run.py "${ours[@]}")"
-  done | awk -v title="$title" -v mb="$megabytes" -v a="$their_name" -v b="$our_name" '
-    NF < 4 { exit 1 }
-    { if (!t || $1 < t) t = $1
-      if (!o || $3 < o) o = $3
-      if ($2 > tm) tm = $2
-      if ($4 > om) om = $4 }
-    END { if (!o) exit 1
-      printf "%s\n  %-16s %8.3f s %8.1f MB/s %6d MiB\n  %-16s %8.3f s %8.1f MB/s %6d MiB\n  ratio %.1fx\n",
-        title, a, t, mb / t, tm, b, o, mb / o, om, t / o }'
+  local -n theirs=$2 ours=$3
+  scripts/bench_pairs.py "$1" "$4" "${theirs[*]@Q}" "$5" "${ours[*]@Q}"
 }
 
 # Makes a file or folder of the benchmarks unless the same recipe made it before: data_file MAKER FILE SIZE.
@@ -216,8 +187,8 @@ bench_records() {
   echo "$megabytes MB, batches and records: $found"
   # shellcheck disable=SC2034  # used by name
   local kafka_all=("${kafka[@]}" --print-data-log) bscope_headers=("${bscope[@]}" --batches-only)
-  side_by_side "all records to text" "$megabytes" kafka_all bscope DumpLogSegments bscope
-  side_by_side "headers, checksums verified" "$megabytes" kafka bscope_headers DumpLogSegments bscope
+  side_by_side "all records to text" kafka_all bscope DumpLogSegments bscope
+  side_by_side "headers, checksums verified" kafka bscope_headers DumpLogSegments bscope
 }
 
 build_targets() {
@@ -305,11 +276,11 @@ compare_on_capture() {
   # Of real traffic, tshark does not know the newest versions.
   [ "$what" = bulk ] || [ "$wanted" -eq $((2 * found)) ] || fail "tshark says $wanted messages, bscope $found exchanges"
   echo "$megabytes MB, exchanges: $found; messages with a topic by tshark: $wanted"
-  side_by_side "all fields to text" "$megabytes" tshark_all bscope_all "tshark -V" "bscope --verbose"
-  side_by_side "six columns" "$megabytes" tshark_columns bscope_columns "tshark -T fields" "bscope --fields"
+  side_by_side "all fields to text" tshark_all bscope_all "tshark -V" "bscope --verbose"
+  side_by_side "six columns" tshark_columns bscope_columns "tshark -T fields" "bscope --fields"
   # shellcheck disable=SC2034  # used by name
   local bscope_findings=(build/release/app/cli/bscope findings "$file")
-  side_by_side "findings" "$megabytes" bscope_all bscope_findings "bscope --verbose" "bscope findings"
+  side_by_side "findings" bscope_all bscope_findings "bscope --verbose" "bscope findings"
 }
 
 bench_ui() {
@@ -333,31 +304,6 @@ bench_timeline() {
   build/release/tests/bench/groups_bench 10000 5000 20000
   trap 'scripts/kafka.sh stop --name bench-tail >&2' EXIT
   build/release/tests/bench/tail_bench "$(scripts/kafka.sh start --name bench-tail --port 0 | sed -n 's/^bootstrap=//p')"
-}
-
-# Runs commands in turns, three rounds, their output thrown away; those that take long only once. Prints the best time and the
-# greatest memory of each: in_turns RECORDS ARRAY...
-in_turns() {
-  local count=$1 round name measured
-  local -A slow=()
-  shift
-  for round in 1 2 3; do
-    for name in "$@"; do
-      [ -z "${slow[$name]:-}" ] || continue
-      local -n command=$name
-      measured=$(python3 scripts/bench_run.py "${command[@]}")
-      unset -n command
-      if awk -v s="${measured% *}" 'BEGIN { exit !(s > 20) }'; then slow[$name]=1; fi
-      echo "$name $measured"
-    done
-  done | awk -v n="$count" '
-    { if (!($1 in best)) { order[++count] = $1; best[$1] = $2 }
-      if ($2 < best[$1]) best[$1] = $2
-      if ($3 > most[$1]) most[$1] = $3 }
-    END { for (i = 1; i <= count; i++) { name = order[i]; title = name; gsub("_", " ", title)
-            printf "  %-22s %8.2f s %7.2f M records/s %6d MiB\n", title, best[name], n / best[name] / 1e6, most[name] }
-          if ("fetch" in best && "offsets_state" in best)
-            printf "  offsets --state at %.0f %% of the rate of fetch\n", 100 * best["fetch"] / best["offsets_state"] }'
 }
 
 # A broker that has the segments of a folder as those of a topic: it takes them when it starts.
@@ -394,42 +340,40 @@ bench_offsets() {
   loaded=$("${one_group[@]}" 2>&1 >/dev/null)
   [[ $loaded == *"$records records"* ]] || fail "bscope loaded other than $records records: $loaded"
   echo "from segment files: $loaded"
-  in_turns "$records" one_group all_groups
+  side_by_side "state" all_groups one_group "all groups" "one group"
   start_with_segments "$logs/__consumer_offsets-0" "$topic"
   local bootstrap
   bootstrap=$(sed -n 's/^bootstrap=//p' "$work/facts")
   local live=("$bscope" --bootstrap "$bootstrap")
   # shellcheck disable=SC2034  # used by name
   local fetch=("${live[@]}" fetch "$topic") offsets_state=("${live[@]}" offsets --topic "$topic" --state --group "$group")
-  echo "from a local broker:"
-  in_turns "$records" fetch offsets_state
+  side_by_side "from a local broker" fetch offsets_state fetch "offsets --state"
 }
 
 # shellcheck disable=SC2034  # the commands are used by name
 bench_commits() {
   build_targets bscope offset_maker
   records=${records:-2000000}
-  local bscope=build/release/app/cli/bscope logs=build/bench/commits/__consumer_offsets-0 topic=bench-offsets work megabytes found
+  local bscope=build/release/app/cli/bscope logs=build/bench/commits/__consumer_offsets-0 topic=bench-offsets work found
   work=$(mktemp -d)
   # shellcheck disable=SC2064  # the name is wanted as it is now
   trap "scripts/kafka.sh stop --name bench-offsets >&2; rm -r '$work'" EXIT
   data_file offset_maker $logs "$records"
-  megabytes=$(($(cat $logs/*.log | wc -c) / 1000000))
   local java=(java -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$(scripts/kafka.sh jars --version "$release")/*")
   local dump_log=("${java[@]}" org.apache.kafka.tools.DumpLogSegments --offsets-decoder --files "$(IFS=,; files=("$logs"/*.log); echo "${files[*]}")")
   local text=("$bscope" offsets --file "$logs")
   local json=("${text[@]}" --format json)
   found=$("${json[@]}" | wc -l)
   [ "$found" -eq "$records" ] || fail "bscope printed $found records of $records"
-  side_by_side "from segments, text" "$megabytes" dump_log text DumpLogSegments bscope
-  side_by_side "from segments, JSON" "$megabytes" dump_log json DumpLogSegments bscope
+  side_by_side "from segments, text" dump_log text DumpLogSegments bscope
+  side_by_side "from segments, JSON" dump_log json DumpLogSegments bscope
   start_with_segments $logs $topic
   local bootstrap
   bootstrap=$(sed -n 's/^bootstrap=//p' "$work/facts")
   local live=("$bscope" --bootstrap "$bootstrap" offsets --topic "$topic")
   local consumer=("${java[@]}" -Xmx512m org.apache.kafka.tools.consumer.ConsoleConsumer --bootstrap-server "$bootstrap" --topic "$topic"
     --from-beginning --max-messages "$records" --formatter org.apache.kafka.tools.consumer.OffsetsMessageFormatter)
-  side_by_side "from a local broker, text" "$megabytes" consumer live "console consumer" bscope
+  side_by_side "from a local broker, text" consumer live "console consumer" bscope
 }
 
 # shellcheck disable=SC2034  # the commands are used by name
@@ -440,7 +384,7 @@ bench_transactions() {
   for format in text json; do
     plain=(build/release/app/cli/bscope offsets --format "$format" --file build/bench/plain)
     transactional=("${plain[@]:0:5}" build/bench/transactional)
-    side_by_side "$format" "$(du -sm build/bench/plain | cut -f1)" transactional plain transactional plain
+    side_by_side "$format" transactional plain transactional plain
   done
 }
 
@@ -457,8 +401,8 @@ bench_produce() {
   local kcat=(sh -c "exec kcat -b $bootstrap -P -t bench <$lines") all=(sh -c "$produce <$lines") tenth=(sh -c "$produce <$lines.tenth")
   "${all[@]}"
   kcat -b "$bootstrap" -C -t bench -e -q | cmp - $lines || fail "the topic differs from the input"
-  side_by_side "$records lines" "$(du -m $lines | cut -f1)" kcat all kcat bscope
-  side_by_side "memory: all lines, and a tenth" "$(du -m $lines | cut -f1)" all tenth all tenth
+  side_by_side "$records lines" kcat all kcat bscope
+  side_by_side "memory: all lines, and a tenth" all tenth all tenth
 
   local partitions topic keyed=build/bench/keyed.txt
   seq 200000 | awk '{ print "customer-" $1 ":order " $1 " paid" }' >$keyed
@@ -470,25 +414,19 @@ bench_produce() {
     # The first run also waits until the broker has created every log.
     "${all[@]}"
     kcat -b "$bootstrap" -C -t $topic -K : -e -q | sort | cmp - <(sort $keyed) || fail "$topic differs from the input"
-    side_by_side "200000 keyed lines, $partitions partitions" "$(du -m $keyed | cut -f1)" kcat all kcat bscope
+    side_by_side "200000 keyed lines, $partitions partitions" kcat all kcat bscope
   done
 }
 
 bench_startup() {
   build_targets bscope
-  local bscope=build/release/app/cli/bscope frame body round kcat ours failing
+  local bscope=build/release/app/cli/bscope frame body
   frame=$($bscope encode Metadata --version 12 --frame --body '{"topics":[{"name":"orders"}]}')
   body=$($bscope encode Metadata --version 12 --body '{"topics":[{"name":"orders"}]}')
-  decode_as_v1() { $bscope decode MetadataRequest --version 1 "$body" 2>&1 || [ $? = 1 ]; }
-  repeat() { for _ in {1..100}; do "$@"; done; }
-  for round in 1 2 3 4 5; do
-    kcat=$(seconds_of repeat kcat -V)
-    ours=$(seconds_of repeat $bscope decode "$frame")
-    failing=$(seconds_of repeat decode_as_v1)
-    echo "$kcat $ours $failing"
-  done | awk '{ if (!k || $1 < k) k = $1; if (!b || $2 < b) b = $2; if (!f || $3 < f) f = $3 }
-    END { printf "kcat -V %.1f ms   bscope decode %.1f ms   %.1f times as long\n", 10 * k, 10 * b, b / k
-          printf "a failing decode %.1f ms   %.1f times as long\n", 10 * f, f / k }'
+  # shellcheck disable=SC2034  # used by name
+  local kcat=(kcat -V) decode=("$bscope" decode "$frame") failing=("$bscope" decode MetadataRequest --version 1 "$body")
+  side_by_side "one frame" decode kcat "bscope decode" "kcat -V"
+  side_by_side "a wrong version" failing kcat "bscope decode" "kcat -V" 2>/dev/null
 }
 
 # shellcheck disable=SC2034  # the commands are used by name
@@ -510,7 +448,7 @@ bench_logdir() {
   megabytes=$(du -sm $used | cut -f1)
   echo "$(wc -l <$used.list) files, $megabytes MB used"
   local cat=(xargs -a "$used.list" cat) dump=(build/release/app/cli/bscope dump "$data")
-  side_by_side "a log directory" "$megabytes" cat dump cat "bscope dump"
+  side_by_side "a log directory" cat dump cat "bscope dump"
 }
 
 bench_groups() {
@@ -527,7 +465,7 @@ bench_lag() {
   local describe_groups=(java -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$(scripts/kafka.sh jars --version "$release")/*"
     org.apache.kafka.tools.consumer.group.ConsumerGroupCommand --bootstrap-server "$bootstrap" --describe --all-groups) \
     cluster_findings=(build/release/app/cli/bscope -b "$bootstrap" findings --since 1h)
-  side_by_side "200 groups, 3 000 partitions" 0 describe_groups cluster_findings "consumer-groups" "bscope" 2>/dev/null
+  side_by_side "200 groups, 3 000 partitions" describe_groups cluster_findings "consumer-groups" "bscope" 2>/dev/null
 }
 
 bench_remote() {
@@ -540,6 +478,17 @@ bench_memory() {
   build_targets bscope brokerscope
   start_broker --set group.coordinator.append.linger.ms=0 --set offsets.topic.num.partitions=1 --set group.consumer.assignment.interval.ms=0
   scripts/bench_memory.py "$bootstrap" build/release/app/cli/bscope build/release/app/gui/brokerscope
+}
+
+bench_idle() {
+  scripts/install.sh display >&2
+  build_targets brokerscope
+  local minutes=20
+  start_broker --set group.consumer.min.session.timeout.ms=1000 --set group.consumer.min.heartbeat.interval.ms=1000
+  scripts/kafka.sh seed --name bench-idle >&2
+  # The workload ends when its input closes.
+  scripts/bench_idle.py "$bootstrap" $minutes build/release/app/gui/brokerscope ${baseline[@]+"${baseline[@]}"} \
+    8> >(exec scripts/kafka.sh workload --name bench-idle >/dev/null)
 }
 
 bench_identify() {
@@ -576,12 +525,12 @@ bench_avro() {
   # shellcheck disable=SC2034
   tenth=("${all[@]}" --max $((records / 10)))
   [ "$("${all[@]}" | grep -c '"decoded":{"id"')" = "$records" ] || fail "bscope did not decode all records"
-  side_by_side "$records Avro records to JSON" $((records * 60 / 1000000)) peer all fastavro bscope
-  side_by_side "memory: all records, and a tenth" $((records * 60 / 1000000)) all tenth all tenth
+  side_by_side "$records Avro records to JSON" peer all fastavro bscope
+  side_by_side "memory: all records, and a tenth" all tenth all tenth
 }
 
 case $what in
-  assignors|avro|commits|transactions|produce|bulk|startup|logdir|groups|memory|diagnosis|producers|lag|remote|logs|growth|loglimit) "bench_$what" ;;
+  assignors|avro|commits|transactions|produce|bulk|startup|logdir|groups|memory|idle|diagnosis|producers|lag|remote|logs|growth|loglimit) "bench_$what" ;;
   proxy) bench_proxy ;;
   identify) bench_identify ;;
   codec) bench_codec ;;

@@ -3,6 +3,7 @@
 
 import json
 import os
+import shlex
 import socket
 import subprocess
 import sys
@@ -11,6 +12,7 @@ import time
 from pathlib import Path
 
 from bench_members import TOPIC, Member, commit_frame, connect, create_topics, heartbeat
+from bench_pairs import measure
 
 BOOTSTRAP, *PROGRAMS = sys.argv[1:]
 GROUPS = 20_000
@@ -93,9 +95,8 @@ def active_watch(program: str, connection: socket.socket) -> tuple[float, float,
 
 def diff_broker(program: str) -> tuple[float, float]:
     """Seconds, and the peak memory in MB."""
-    command: list[str | Path] = [Path(__file__).with_name("bench_run.py"), program, "-b", BOOTSTRAP, "offsets", "--diff-broker"]
-    seconds, mebibytes = subprocess.check_output([sys.executable, *command], text=True).split()
-    return float(seconds), float(mebibytes) * 2**20 / 1e6
+    run = measure(shlex.join([program, "-b", BOOTSTRAP, "offsets", "--diff-broker"]))
+    return run.seconds, run.peak_mebibytes * 2**20 / 1e6
 
 
 create_topics(PROGRAMS[0], BOOTSTRAP)

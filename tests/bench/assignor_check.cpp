@@ -48,14 +48,15 @@ bool isBalanced(const AssignorGroup& group, const PartitionOwners& owners) {
     return true;
 }
 
-double bestMs(Assignor assignor, const AssignorGroup& group) {
-    auto best = std::chrono::steady_clock::duration::max();
-    for (int round = 0; round < kTimedRounds; ++round) {
+double medianMs(Assignor assignor, const AssignorGroup& group) {
+    std::vector<std::chrono::duration<double, std::milli>> times(kTimedRounds);
+    for (auto& time : times) {
         const auto start = std::chrono::steady_clock::now();
         assignPartitions(assignor, group);
-        best = std::min(best, std::chrono::steady_clock::now() - start);
+        time = std::chrono::steady_clock::now() - start;
     }
-    return std::chrono::duration<double, std::milli>(best).count();
+    std::ranges::sort(times);
+    return times[times.size() / 2].count();
 }
 
 void compareCase(const nlohmann::json& one, std::map<std::string, Agreement>& agreements) {
@@ -79,7 +80,7 @@ void compareCase(const nlohmann::json& one, std::map<std::string, Agreement>& ag
         fmt::print("differs: {:.2000}\n", one.dump());
     }
     if (const auto kafkaMs = one.at("ms").get<double>(); kafkaMs > 0) {
-        const double ms = bestMs(info.assignor, group);
+        const double ms = medianMs(info.assignor, group);
         fmt::print("{}: Kafka {:.2f} ms, Brokerscope {:.2f} ms, ratio {:.1f}\n", name, kafkaMs, ms, kafkaMs / ms);
     }
 }

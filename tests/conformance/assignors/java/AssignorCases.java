@@ -105,16 +105,17 @@ public final class AssignorCases {
                 .anyMatch(topic -> Arrays.stream(owners[topic]).anyMatch(owner -> owner == NONE));
     }
 
-    /** The best of the rounds that fit into a few seconds. */
+    /** Sets millis to the median of the rounds that fit into a few seconds. */
     private <T> T timed(Supplier<T> work) {
-        millis = 0;
+        List<Double> times = new ArrayList<>();
         long deadline = System.nanoTime() + 2_000_000_000L;
         for (int round = 0; round < rounds && System.nanoTime() < deadline; round++) {
             long start = System.nanoTime();
             work.get();
-            double passed = (System.nanoTime() - start) / 1e6;
-            millis = round == 0 ? passed : Math.min(millis, passed);
+            times.add((System.nanoTime() - start) / 1e6);
         }
+        Collections.sort(times);
+        millis = times.isEmpty() ? 0 : times.get(times.size() / 2);
         return work.get();
     }
 
