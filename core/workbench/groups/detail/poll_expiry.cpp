@@ -86,12 +86,17 @@ void PollExpiry::run(const InvestigationSnapshot& latest, std::chrono::nanosecon
         return;
     }
     m_nextRun = now + kExpiryInterval;
+    const auto isRecent = [now](const std::shared_ptr<const Exchange>& exchange) {
+        return now - std::chrono::nanoseconds(exchange->times.sentNs) < kLifetime;
+    };
+    auto old = m_store->since(m_lastExamined);
+    old.erase(std::ranges::find_if(old, isRecent), old.end());
+    if (old.empty()) {
+        return;
+    }
     const CitedEvidence cited = citedBy(latest);
     std::vector<ExchangeId> expired;
-    for (const auto& exchange : m_store->since(m_lastExamined)) {
-        if (now - std::chrono::nanoseconds(exchange->times.sentNs) < kLifetime) {
-            break;
-        }
+    for (const auto& exchange : old) {
         m_lastExamined = exchange->id;
         if (!namesNewTopic(*exchange) && isSuccessfulPoll(*exchange) && !cited.exchanges.contains(exchange->id) &&
             !hasAnyRecord(*exchange, cited.records)) {

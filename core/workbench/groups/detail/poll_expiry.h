@@ -11,9 +11,9 @@ namespace brokerscope {
 
 class SchemaRegistry;
 
-// Removes old background polls from a store, so that a watch does not fill it. A poll stays if it has an error, if a
-// timeline or a finding cites it or one of its records, or if it is the first to name a topic id. Borrows the registry.
-// Not thread safe.
+// Removes old background polls from a store, so that a watch does not fill it. A poll stays if it has an error other
+// than a missing topic or group, if a timeline or a finding cites it or one of its records, or if it is the first to
+// name a topic id. Each poll is judged once. Borrows the registry. Not thread safe.
 class PollExpiry {
 public:
     static constexpr std::chrono::minutes kLifetime{5};
