@@ -44,16 +44,19 @@ bool isScoped(std::string_view name) {
 // texts to search for.
 std::optional<std::string_view> comparedPath(std::string_view text) {
     std::size_t end = 0;
-    std::optional<char> quote;
+    constexpr char kNoQuote = 0;
+    char quote = kNoQuote;
     for (; end < text.size(); ++end) {
         const char c = text[end];
-        if (quote && c == '\\') {
-            ++end;
-        } else if (quote == c) {
-            quote.reset();
-        } else if (!quote && (c == '"' || c == '\'')) {
+        if (quote != kNoQuote) {
+            if (c == '\\') {
+                ++end;
+            } else if (c == quote) {
+                quote = kNoQuote;
+            }
+        } else if (c == '"' || c == '\'') {
             quote = c;
-        } else if (!quote && endsWord(c)) {
+        } else if (endsWord(c)) {
             break;
         }
     }

@@ -16,7 +16,7 @@ std::string shellWord(std::string_view text) {
 
 std::string suggestedArgument(std::string_view text) {
     constexpr std::string_view kPlain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.:";
-    if (text.starts_with('-') || text.find_first_not_of(std::string(kPlain) + " []") != std::string_view::npos) {
+    if (text.starts_with('-') || text.find_first_not_of(std::string(kPlain).append(" []")) != std::string_view::npos) {
         return {};
     }
     return text.find_first_not_of(kPlain) == std::string_view::npos ? std::string(text) : '"' + std::string(text) + '"';

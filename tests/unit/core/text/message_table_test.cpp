@@ -9,9 +9,9 @@ namespace {
 
 class MessageTableTest : public ::testing::Test {
 protected:
-    void load(const char* message, int version, const std::string& json) {
+    void load(const char* message, int version, const std::string& document) {
         const auto layout = m_text.registry->layout(message, version).value();
-        m_body = NodeRef::root(encodeMessage(layout, draftFromJson(layout->spec, json).value().draft));
+        m_body = NodeRef::root(encodeMessage(layout, draftFromJson(layout->spec, document).value().draft));
     }
     std::string csv(const char* filter = "", std::optional<std::size_t> sortColumn = {}) const {
         const MessageTable table = MessageTable::of(m_body).value();
