@@ -65,10 +65,30 @@ std::string movedText(const RebalanceFinished& fact) {
     return unreadMs < 0 ? text : text + ", unread for up to " + millisecondsText(unreadMs);
 }
 
+// A gap is that of one source, while others may go on reporting.
+std::string_view missingDataLabel(EventSource source) {
+    switch (source) {
+        case EventSource::Offsets:
+            return "no __consumer_offsets data";
+        case EventSource::Exchange:
+            return "no traffic data";
+        case EventSource::Describe:
+            return "no polling data";
+        case EventSource::BrokerLog:
+        case EventSource::ClientLog:
+            return "no log data";
+        case EventSource::Metadata:
+        case EventSource::Timeline:
+            break;
+    }
+    return "no data";
+}
+
 // The words of each kind of fact.
 class FactWords {
 public:
-    FactWords(const EventTextOptions& options, const std::string& group) : m_options(options), m_group(group) {}
+    FactWords(const EventTextOptions& options, const TimelineEvent& event)
+        : m_options(options), m_group(event.group), m_source(event.evidence.source) {}
 
     std::string operator()(const StateChanged& fact) const {
         return fmt::format("state {} -> {}", fact.from.empty() ? "?" : escapedName(fact.from),
@@ -190,7 +210,7 @@ public:
         if (fact.isOver && fact.fromMs == fact.toMs) {
             return escapedName(fact.why);
         }
-        return fmt::format("no data from {}{}: {}", clockText(fact.fromMs, m_options),
+        return fmt::format("{} from {}{}: {}", missingDataLabel(m_source), clockText(fact.fromMs, m_options),
                            fact.isOver ? " to " + clockText(fact.toMs, m_options) : " onwards", escapedName(fact.why));
     }
     std::string operator()(const RuleViolated& fact) const {
@@ -241,6 +261,7 @@ private:
 
     const EventTextOptions& m_options;
     const std::string& m_group;
+    EventSource m_source;
 };
 
 }  // namespace
@@ -281,7 +302,7 @@ void appendEventLine(std::string& out, const TimelineEvent& event, const EventTe
     if (options.groupWidth > 0) {
         out += fmt::format("{:<{}} ", escapedName(event.group), options.groupWidth);
     }
-    out += std::visit(FactWords(options, event.group), event.fact);
+    out += std::visit(FactWords(options, event), event.fact);
     if (event.certainty != Certainty::Observed) {
         out += fmt::format(" ({})", certaintyName(event.certainty));
     }

@@ -123,6 +123,14 @@ TEST(GroupEventText, OtherFacts) {
     EXPECT_EQ(wordsOf(RuleViolated{"oneOwner", "t-0: a, b", {}}), "violation oneOwner: t-0: a, b");
 }
 
+TEST(GroupEventText, AGapNamesItsSource) {
+    TimelineEvent event = eventOf(BlindPeriod{1796035267000, 1796035267204, "denied", false});
+    event.evidence.source = EventSource::Offsets;
+    std::string out;
+    appendEventLine(out, event, {});
+    EXPECT_EQ(out, "10:41:07.204 no __consumer_offsets data from 10:41:07.000 onwards: denied");
+}
+
 TEST(GroupEventText, ControlCharactersAreEscaped) {
     EXPECT_EQ(wordsOf(RuleViolated{"r", "a\n\x1b[31m\x7f", {}}), "violation r: a\\x0a\\x1b[31m\\x7f");
     TimelineEvent event = eventOf(GroupDeleted{});
