@@ -16,7 +16,7 @@ set_tests_properties(${preset}/lint:planted-faults ${preset}/lint:ruff ${preset}
                                                                                                      FIXTURES_REQUIRED python-linters)
 # clang-tidy runs at a low priority beside the other tests, in the time that they wait for brokers. CTest starts the test with the
 # longest chain of dependent tests first, hence this chain.
-set_tests_properties(${preset}/lint:clang-tidy PROPERTIES TIMEOUT 3600)
+set_tests_properties(${preset}/lint:clang-tidy PROPERTIES TIMEOUT 10800)
 set(previous clang-tidy)
 foreach(check shellcheck exempt-list ruff mypy planted-faults)
   set_tests_properties(${preset}/lint:${check} PROPERTIES DEPENDS ${preset}/lint:${previous})
