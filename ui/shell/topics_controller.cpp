@@ -17,10 +17,18 @@
 #include "ui/widgets/message_bar.h"
 
 #include "ui/pages/topics/key_placement_label.h"
+#include <QEvent>
 #include <QMenu>
 #include <QTableView>
 
 namespace brokerscope {
+namespace {
+
+bool isGrowingCapture(const Source& source) {
+    return source.files.mayGrow && source.files.mayGrow();
+}
+
+}  // namespace
 
 TopicsController::TopicsController(PageContext& context)
     : PageController(Page::Topics, ActionId::ShowTopics, context)
@@ -50,6 +58,7 @@ TopicsController::TopicsController(PageContext& context)
     setUpProducing();
     const auto selectedTopic = [this] { return Location{.object = {.topic = selectedRecord().object.topic}}; };
     addObjectMenu(m_page->picker().table(), context, selectedTopic, &m_page->picker().menu());
+    m_page->installEventFilter(this);
 }
 
 void TopicsController::setUpProducing() {
@@ -141,11 +150,22 @@ void TopicsController::setSource(const Source& source) {
     QStringList paths;
     std::ranges::transform(source.files.segments, std::back_inserter(paths), &QString::fromStdString);
     std::ranges::transform(source.files.exchangeFiles(), std::back_inserter(paths), &QString::fromStdString);
-    const bool isMasked = source.files.saved && !source.files.saved->hasRecordContents;
-    source.isLive()
-        ? m_page->showCluster()
-        : m_page->showFiles(source.fileNames(), paths,
-                            isMasked ? tr("This file was saved without the contents of records.") : QString());
+    m_wasGrowing = isGrowingCapture(source);
+    m_wasLeft = false;
+    QString note;
+    if (source.files.saved && !source.files.saved->hasRecordContents) {
+        note = tr("This file was saved without the contents of records.");
+    } else if (m_wasGrowing) {
+        note = tr("This capture is live. Its newer records are read when you return to this page.");
+    }
+    source.isLive() ? m_page->showCluster() : m_page->showFiles(source.fileNames(), paths, note);
+}
+
+bool TopicsController::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::HideToParent) {
+        m_wasLeft = true;
+    }
+    return PageController::eventFilter(watched, event);
 }
 
 Location TopicsController::selectedRecord() const {
@@ -171,6 +191,17 @@ Location TopicsController::location() const {
 
 void TopicsController::show(const Location& location) {
     reloadIfProduced();
+    Location target = location;
+    // Actions on the page come here too, and must not replace the records that they act on.
+    const Source& source = context().workspace.source();
+    if (std::exchange(m_wasLeft, false) && (m_wasGrowing || isGrowingCapture(source))) {
+        target = location.isPageOnly() ? this->location() : location;
+        setSource(source);
+    }
+    showObject(target);
+}
+
+void TopicsController::showObject(const Location& location) {
     const KafkaObject& object = location.object;
     if (!object.topic.isEmpty()) {
         m_page->showRecord(object.topic, object.partition, object.offset, location.view[u"filter"].toString(),

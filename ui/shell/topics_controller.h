@@ -20,6 +20,7 @@ public:
 protected:
     void setSource(const Source& source) override;
     void show(const Location& location) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     Location selectedRecord() const;
@@ -30,9 +31,12 @@ private:
     void produce();
     void resend();
     void reloadIfProduced();
+    void showObject(const Location& location);
 
     TopicsPage* m_page;
     ExchangeId m_lastChecked = ExchangeId::None;  // by reloadIfProduced()
+    bool m_wasGrowing = false;                    // the capture, when the page last read it
+    bool m_wasLeft = false;
 };
 
 }  // namespace brokerscope

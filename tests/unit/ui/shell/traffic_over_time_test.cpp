@@ -1,4 +1,7 @@
 #include "tests/support/open_source.h"
+#include "ui/pages/topics/topic_picker.h"
+#include "ui/pages/topics/topic_rows_view.h"
+#include "ui/pages/topics/topics_page.h"
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/pages/traffic/traffic_sources.h"
@@ -104,6 +107,26 @@ TEST_F(TrafficOverTime, APipeIsFollowedToItsEnd) {
     expectFollowed(pipe);
     pipe.close();
     EXPECT_TRUE(holdsSoon([this] { return m_traffic.sources().feed()->snapshot().isFinished; }));
+}
+
+TEST_F(TrafficOverTime, TopicsReadsAPipeAgainOnReturn) {
+    constexpr qint64 kBytesBeforeRecords = 600;
+    QFile capture(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/unit/core/capture/kcat.pcap"));
+    ASSERT_TRUE(capture.open(QIODevice::ReadOnly));
+    QFile pipe(m_folder.filePath(QStringLiteral("pipe")));
+    ASSERT_EQ(::mkfifo(qPrintable(pipe.fileName()), S_IRWXU), 0);
+    m_window.workspace().open({pipe.fileName()}, Page::Topics);
+    ASSERT_TRUE(pipe.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
+    pipe.write(capture.read(kBytesBeforeRecords));
+    TopicsPage& topics = m_window.topics();
+    ASSERT_TRUE(holdsSoon([&] { return topics.messages().cause().contains(u"no records"); }));
+
+    m_window.workspace().go({Page::Traffic});
+    pipe.write(capture.readAll());
+    pipe.close();
+    ASSERT_TRUE(holdsSoon([this] { return m_traffic.sources().feed()->snapshot().isFinished; }));
+    m_window.workspace().go({Page::Topics});
+    EXPECT_TRUE(holdsSoon([&] { return topics.rows().model().rowCount() > 0; }));
 }
 #endif
 
