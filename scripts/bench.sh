@@ -68,15 +68,12 @@ bench_codec() {
   scripts/install.sh build kafka test >&2
   cmake --preset release -DBROKERSCOPE_BENCH=ON >/dev/null
   cmake --build build/release --target codec_bench >&2
-  local vectors theirs ours
-  vectors=$(mktemp)
-  # shellcheck disable=SC2064  # the name is wanted as it is now
-  trap "rm -f '$vectors'" EXIT
-  echo "Kafka's classes, warm ..." >&2
-  theirs=$(scripts/conformance.sh bench --release "$release")
-  echo "Brokerscope ..." >&2
-  ours=$(build/release/tests/bench/codec_bench "tests/conformance/vectors/$release.jsonl.zst" "$release" "$seconds")
-  printf '%s\n%s\n' "$theirs" "$ours" | python3 scripts/bench_ratio.py
+  local pair
+  for pair in 1 2 3; do
+    echo "Pair $pair: Kafka's warm classes, then Brokerscope ..." >&2
+    scripts/conformance.sh bench --release "$release"
+    build/release/tests/bench/codec_bench "tests/conformance/vectors/$release.jsonl.zst" "$release" "$seconds"
+  done | python3 scripts/bench_ratio.py
 }
 
 bench_diagnosis() {

@@ -1,13 +1,18 @@
 #!/usr/bin/env python3
-"""Two measurements on standard input, two JSON objects: Kafka's classes, then ours. Prints both and the ratios."""
+"""Reads pairs of JSON objects from standard input: Kafka's classes, then ours. Prints the median times and the median ratio."""
 import json
 import sys
+from statistics import median
 
 text = sys.stdin.read().strip()
-theirs, end = json.JSONDecoder().raw_decode(text)
-ours = json.loads(text[end:])
-theirs = theirs.get("groups", theirs).get("all", theirs)
+runs = []
+while text:
+    run, end = json.JSONDecoder().raw_decode(text)
+    runs.append(run.get("groups", run).get("all", run))
+    text = text[end:].lstrip()
 print(f"{'':8}{'Kafka, warm':>22}{'Brokerscope':>22}{'ratio':>9}")
 for work in ("decode", "encode"):
-    a, b = theirs[work]["nsPerMessage"], ours[work]["nsPerMessage"]
-    print(f"{work:8}{a:>12.0f} ns/message{b:>12.0f} ns/message{a / b:>8.2f}x")
+    times = [run[work]["nsPerMessage"] for run in runs]
+    theirs, ours = times[0::2], times[1::2]
+    ratio = median(a / b for a, b in zip(theirs, ours, strict=True))
+    print(f"{work:8}{median(theirs):>12.0f} ns/message{median(ours):>12.0f} ns/message{ratio:>8.2f}x")
