@@ -9,7 +9,7 @@ set(environment BSCOPE=$<TARGET_FILE:bscope> BUILD_DIR=${PROJECT_BINARY_DIR} CMA
 
 foreach(suite Installed SubProject InstalledInFull SubProjectBuild)
   add_test(NAME ${preset}/library:${suite} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/library_test.py ${suite})
-  set_tests_properties(${preset}/library:${suite} PROPERTIES TIMEOUT 3600 ENVIRONMENT "${environment}")
+  set_tests_properties(${preset}/library:${suite} PROPERTIES TIMEOUT 1800 ENVIRONMENT "${environment}")
 endforeach()
 if(TARGET brokerscope)
   # They install this build.
