@@ -1,6 +1,7 @@
 #include "tests/kafka/group_lives.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/app/cli/cli_run.h"
+#include <functional>
 
 #include <gmock/gmock.h>
 
@@ -62,19 +63,30 @@ protected:
                 [&](const Json& partition) { return std::ranges::count(partitions, partition) > 0; });
         }));
     }
+    void feedUntilAll(const std::function<bool(const Life&)>& isDone, const char* failure) {
+        const auto began = std::chrono::steady_clock::now();
+        while (!std::ranges::all_of(m_lives, [&](const auto& life) { return isDone(*life); })) {
+            feed();
+            std::this_thread::sleep_for(std::chrono::milliseconds(150));
+            ASSERT_LT(std::chrono::steady_clock::now() - began, std::chrono::seconds(30)) << failure;
+        }
+    }
     // So often that a pace is seen of all that are to be killed.
     void awaitCommits() {
         constexpr std::size_t kEnough = 6;
         const std::size_t from = m_watch->events().size();
-        const auto began = std::chrono::steady_clock::now();
-        const auto isSeen = [&](const auto& life) {
-            return !life->isExclusive || commitsOf(*life, "c", from) >= kEnough;
+        feedUntilAll([&](const Life& life) { return !life.isExclusive || commitsOf(life, "c", from) >= kEnough; },
+                     "members do not commit");
+    }
+    // The silence of a streams member shows a timeout only while the others have something to commit.
+    void killVictims() {
+        const std::size_t from = m_watch->events().size();
+        m_victims.kill();
+        const auto isRemoved = [&](const Life& life) {
+            return !m_fed.contains(life.group) ||
+                   !namedFrom(ownOf(m_watch->events(), life, from), 0, "memberLeft").empty();
         };
-        while (!std::ranges::all_of(m_lives, isSeen)) {
-            feed();
-            std::this_thread::sleep_for(std::chrono::milliseconds(150));
-            ASSERT_LT(std::chrono::steady_clock::now() - began, std::chrono::seconds(30)) << "members do not commit";
-        }
+        feedUntilAll(isRemoved, "the killed member is not removed");
     }
     // Within a second of the coordinator's decision: who was lost, who got what it had, and how long that was nobody's.
     void expectLossShown(const Life& life) const {
@@ -187,7 +199,7 @@ void GroupDepartures::add(const Kind& kind) {
                              if (--m_killed == 0) {
                                  m_lateWatch = newWatch();
                                  awaitCommits();
-                                 m_victims.kill();
+                                 killVictims();
                              }
                          },
                          3,

@@ -12,7 +12,7 @@ struct MemberActivity {
     EventEvidence last;            // its latest request or commit
     std::uint32_t connection = 0;  // of its latest classic request
     std::int64_t commitMs = -1;
-    std::uint64_t offsetSum = 0;      // of that commit
+    std::uint64_t offsetSum = 0;      // of the hashes of that commit's positions
     std::int64_t commitGapMs = 0;     // between its last two commits
     std::int64_t stallEndMs = -1;     // its latest commit after about max.poll.interval.ms without one
     std::int64_t silentSinceMs = -1;  // once it has timed out

@@ -1,4 +1,7 @@
 #include "core/groups/detail/departure_cause.h"
+#include "core/records/xxh32.h"
+#include <array>
+#include <bit>
 
 #include "core/groups/trigger_finder.h"
 #include "core/groups/undated_time.h"
@@ -31,6 +34,19 @@ bool hasCommitPause(const TimelineState& state, const MemberCell& member, std::i
     const std::int64_t minMs =
         pollIntervalOf(state, member) * 8 / 10 - std::min(member.activity.commitGapMs, kDefaultAutoCommitMs);
     return timeMs - std::max(member.activity.commitMs, member.arrivedMs) >= minMs;
+}
+
+// Independent of the order of the partitions, and never 0.
+std::uint64_t hashOfPositions(const std::vector<OffsetsCommitted::Position>& positions) {
+    std::uint64_t sum = 1;
+    for (const OffsetsCommitted::Position& position : positions) {
+        const std::array<std::uint64_t, 3> fields{std::hash<std::string>()(position.topic),
+                                                  static_cast<std::uint64_t>(position.partition),
+                                                  static_cast<std::uint64_t>(position.offset)};
+        const auto bytes = std::bit_cast<std::array<std::uint8_t, sizeof(fields)>>(fields);
+        sum += xxh32(bytes);
+    }
+    return sum;
 }
 
 // The time between a member's last sign of life and its departure.
@@ -236,11 +252,7 @@ std::vector<MemberIndex> committersOf(TimelineState& state, const Assignment& pa
 void noteCommit(const TimelineState& state, MemberCell& member, const OffsetsCommitted& commit, std::int64_t timeMs) {
     MemberActivity& activity = member.activity;
     if (commit.offsets) {
-        std::uint64_t sum = 1;
-        for (const OffsetsCommitted::Position& position : *commit.offsets) {
-            sum +=
-                static_cast<std::uint64_t>(position.offset) + (static_cast<std::uint64_t>(position.partition) << 32U);
-        }
+        const std::uint64_t sum = hashOfPositions(*commit.offsets);
         const bool isRepeated = std::exchange(activity.offsetSum, sum) == sum;
         activity.repeatsCommits = activity.repeatsCommits || isRepeated;
         // Some classic clients repeat their commit from a background task while the application hangs.

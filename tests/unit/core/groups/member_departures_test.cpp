@@ -163,6 +163,31 @@ TEST(MemberDepartures, WhoCommitsUntilASessionBeforeWasMissed) {
     EXPECT_EQ(reasonOf(withinSessions(type, 19'000, 4'000)), GroupReason::Unknown);
 }
 
+// A member that commits only what it has read is silent on a quiet topic, whether it lives or not.
+TEST(MemberDepartures, OnlyTheSamePositionsAreARepeatedCommit) {
+    using Positions = std::vector<OffsetsCommitted::Position>;
+    const auto reasonAfter = [](const Positions& previous, const Positions& last) {
+        GroupStory log(GroupType::Consumer);
+        log.at(1'000).member(holds("A", 2, {0, 1, 2})).member(holds("B", 2, {3, 4, 5})).group("Stable", 2, 2);
+        const auto commit = [&log](std::int64_t ms, const Positions& positions) {
+            log.at(ms).say(OffsetsCommitted{{}, orders({3, 4, 5}), false, 0, std::make_shared<Positions>(positions)});
+        };
+        for (std::int64_t ms = 1'250; ms <= 4'500; ms += 250) {
+            commit(ms, {{"orders", 5, ms}});
+        }
+        commit(4'750, previous);
+        commit(5'000, last);
+        log.at(10'600).gone("B").group("Assigning", 3);
+        Certainty certainty = Certainty::Observed;
+        return departureOf(log.events(), certainty).member.reason;
+    };
+    EXPECT_EQ(reasonAfter({{"orders", 3, 40}, {"orders", 4, 8}}, {{"orders", 4, 8}, {"orders", 3, 40}}),
+              GroupReason::SessionTimeout);
+    EXPECT_EQ(reasonAfter({{"orders", 3, 40}}, {{"orders-repartition", 3, 40}}), GroupReason::Unknown);
+    EXPECT_EQ(reasonAfter({{"orders", 3, 40}, {"orders", 4, 8}}, {{"orders", 3, 8}, {"orders", 4, 40}}),
+              GroupReason::Unknown);
+}
+
 TEST(MemberDepartures, TheSilenceIsComparedWithBothTimeouts) {
     Certainty certainty = Certainty::Observed;
     const auto departure = [&](std::int64_t silenceMs, std::int32_t pollMs) {

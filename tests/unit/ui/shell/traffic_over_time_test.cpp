@@ -1,5 +1,4 @@
 #include "tests/support/open_source.h"
-#include "ui/pages/topics/topic_picker.h"
 #include "ui/pages/topics/topic_rows_view.h"
 #include "ui/pages/topics/topics_page.h"
 #include "ui/pages/traffic/traffic_model.h"
