@@ -1,4 +1,6 @@
 #include "ui/charts/line_chart.h"
+#include <cmath>
+#include <numeric>
 
 #include "ui/charts/plot_library.h"
 #include "ui/style/fonts.h"
@@ -30,6 +32,18 @@ QString shownNumber(double value) {
         digits.insert(at, QChar(0x202f));
     }
     return digits;
+}
+
+// Includes the points outside the view whose line reaches into it.
+double maxValueIn(const QCPGraph& graph, const QCPRange& view) {
+    const QCPGraphDataContainer& points = *graph.data();
+    if (points.isEmpty() || points.at(0)->key > view.upper || points.at(points.size() - 1)->key < view.lower) {
+        return 0;
+    }
+    const bool slopesToNextPoint = graph.lineStyle() == QCPGraph::lsLine;
+    // fmax skips the NaN of an unknown value.
+    return std::accumulate(points.findBegin(view.lower), points.findEnd(view.upper, slopesToNextPoint), 0.0,
+                           [](double max, const QCPGraphData& point) { return std::fmax(max, point.value); });
 }
 
 }  // namespace
@@ -119,13 +133,8 @@ int LineChart::pointCount() const {
 }
 
 double LineChart::top() const {
-    double highest = 1;
-    for (const QCPGraph* graph : {m_graph, m_inferred}) {
-        bool found = false;
-        const QCPRange values = graph->data()->valueRange(found, QCP::sdBoth, m_plot->xAxis->range());
-        highest = std::max(highest, found ? values.upper : 0);
-    }
-    return highest;
+    const QCPRange view = m_plot->xAxis->range();
+    return std::max({1.0, maxValueIn(*m_graph, view), maxValueIn(*m_inferred, view)});
 }
 
 void LineChart::updateColours() {

@@ -65,7 +65,16 @@ TEST_F(LineChartTest, theAxisReachesToWhatIsInView) {
     chart.append(kFrom + 400'000, 30);
     EXPECT_DOUBLE_EQ(chart.top(), 1204);
     chart.showTime(kFrom + 300'000, kFrom + 500'000, kLeft, kRight);
+    EXPECT_DOUBLE_EQ(chart.top(), 1204) << "its step reaches into the view";
+    chart.append(kFrom + 450'000, 30);
+    chart.showTime(kFrom + 410'000, kFrom + 500'000, kLeft, kRight);
     EXPECT_DOUBLE_EQ(chart.top(), 30);
+    chart.showTime(kFrom + 460'000, kFrom + 500'000, kLeft, kRight);
+    EXPECT_DOUBLE_EQ(chart.top(), 1) << "the line has ended";
+    chart.appendInferred(kFrom, 5);
+    chart.appendInferred(kFrom + 90'000, 70);
+    chart.showTime(kFrom + 10'000, kFrom + 80'000, kLeft, kRight);
+    EXPECT_DOUBLE_EQ(chart.top(), 70) << "a slope crosses the view";
     EXPECT_EQ(chart.accessibleDescription(), QStringLiteral("30"));
     chart.clear();
     EXPECT_EQ(chart.pointCount(), 0);
