@@ -71,7 +71,7 @@ build_qt6_svg() { with_cmake . -DBUILD_SHARED_LIBS=ON -DQT_BUILD_{EXAMPLES,TESTS
 
 # Header-only libraries are the same on every system, so the installed packages serve.
 copy_headers() {
-  dpkg -L "$1" | sed -nE 's#^/usr/((include|share/cmake|lib/cmake)/.*\..*)#\1#p' | (cd /usr && xargs cp --parents -t "$prefix")
+  dpkg -L "$1" | sed -nE 's#^/usr/((include|share/cmake|lib/cmake)/.*\..*)#\1#p' | (cd /usr && xargs cp -p --parents -t "$prefix")
   dpkg-query -W "$1" | sed -E 's/(:[a-z0-9]+)?\t/ /' >"$prefix/$1.version"
   install -D -m 644 "/usr/share/doc/$1/copyright" "$prefix/licenses/$1.txt"
 }
