@@ -1,13 +1,13 @@
 #include "tests/kafka/group_lives.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/app/cli/cli_run.h"
-#include <functional>
 
 #include <gmock/gmock.h>
 
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <set>
 #include <thread>

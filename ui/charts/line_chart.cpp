@@ -1,6 +1,4 @@
 #include "ui/charts/line_chart.h"
-#include <cmath>
-#include <numeric>
 
 #include "ui/charts/plot_library.h"
 #include "ui/style/fonts.h"
@@ -12,7 +10,9 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
+#include <numeric>
 
 namespace brokerscope {
 namespace {

@@ -1,12 +1,12 @@
 #include "core/groups/detail/departure_cause.h"
-#include "core/records/xxh32.h"
-#include <array>
-#include <bit>
 
 #include "core/groups/trigger_finder.h"
 #include "core/groups/undated_time.h"
+#include "core/records/xxh32.h"
 
 #include <algorithm>
+#include <array>
+#include <bit>
 #include <fmt/format.h>
 
 namespace brokerscope {
