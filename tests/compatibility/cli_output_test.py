@@ -154,6 +154,7 @@ VOLATILE |= RATES
 # By output, more keys of which only the type is compared, even if they hold an object or a list.
 HELP_TEXTS = {"description", "footer", "group", "valueName"}
 TYPE_ONLY = {
+    "diagnose-config": {"ms"},  # a step is timed even when no broker is contacted
     "help": HELP_TEXTS,
     "help-command": HELP_TEXTS,
     "groups-simulate": {"notes"},
