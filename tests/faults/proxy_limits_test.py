@@ -73,7 +73,7 @@ class ProxyLimits(unittest.TestCase):
         self.upstream = f"127.0.0.1:{self.listener.getsockname()[1]}"
 
     def start(self, *arguments, max_mib=256):
-        proxy = self.enterContext(Proxy("-b", self.upstream, *arguments))
+        proxy = self.enterContext(Proxy("-b", self.upstream, *arguments, awaits_cluster=False))
         self.serve_discovery()
         cap_memory(proxy.process, max_mib)
         return proxy

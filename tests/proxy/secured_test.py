@@ -68,7 +68,7 @@ class Secured(unittest.TestCase):
         self.assertNotIn(b"alice-secret", recording.read_bytes())
 
     def test_a_refused_login_is_reported(self):
-        with Proxy("-F", FILES / "plain.conf", "-X", "sasl.password=wrong") as proxy:
+        with Proxy("-F", FILES / "plain.conf", "-X", "sasl.password=wrong", awaits_cluster=False) as proxy:
             self.assertEqual(bscope("-b", proxy.address, "send", "Metadata").returncode, 3)
             proxy.wait_for_message("alice")
 

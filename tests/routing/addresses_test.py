@@ -113,7 +113,7 @@ class Addresses(unittest.TestCase):
         remote, local = self.cluster("remote-id"), self.cluster("local-id")
         remote.advertised[1] = local.at(1)
         for api in ("Metadata", "FindCoordinator"):
-            with Proxy("-b", remote.address) as proxy:
+            with Proxy("-b", remote.address, awaits_cluster=False) as proxy:
                 send = ("--no-negotiation", "--yes", "--format", "json", "send", "--version", 1)
                 response = objects(bscope("-b", proxy.address, *send, api))[0]["response"]
                 self.expect(3, bscope("-b", f"127.0.0.1:{response.get('brokers', [response])[0]['port']}", *send, "ListGroups"))

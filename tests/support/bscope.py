@@ -4,8 +4,10 @@ import json
 import os
 import signal
 import subprocess
+import tempfile
 import threading
 import time
+from pathlib import Path
 
 
 def command(*arguments, settings=None):
@@ -92,12 +94,25 @@ class Follower:
 
 
 class Proxy(Follower):
-    """`bscope proxy` on free ports; `address` is for the clients."""
+    """`bscope proxy` on free ports; `address` is for the clients.
 
-    def __init__(self, *arguments, rules=()):
+    The proxy listens before it knows the brokers and topics. With `awaits_cluster` it knows them on return.
+    """
+
+    def __init__(self, *arguments, rules=(), awaits_cluster=True):
+        self.folder = tempfile.TemporaryDirectory()
+        ready_file = Path(self.folder.name) / "ready.json"
+        if awaits_cluster:
+            arguments += ("--ready-file", ready_file)
         super().__init__("proxy", "--listen", "0", *arguments, *(word for rule in rules for word in ("--rule", rule)))
         self.wait_for_message("bootstrap.servers=")
         self.address = next(line for line in self.messages if "bootstrap.servers=" in line).split("=")[1].strip()
+        if awaits_cluster:
+            self.wait_until(ready_file.exists, "the ready file")
+
+    def __exit__(self, *error):
+        super().__exit__(*error)
+        self.folder.cleanup()
 
     def change_rules(self, path, text, acknowledgement="reloaded"):
         seen = len(self.messages)
