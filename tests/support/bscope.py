@@ -96,7 +96,8 @@ class Follower:
 class Proxy(Follower):
     """`bscope proxy` on free ports; `address` is for the clients.
 
-    The proxy listens before it knows the brokers and topics. With `awaits_cluster` it knows them on return.
+    The proxy listens before it knows the brokers and topics. With `awaits_cluster` it knows them on return,
+    except with --sasl-passthrough.
     """
 
     def __init__(self, *arguments, rules=(), awaits_cluster=True):
