@@ -83,7 +83,7 @@ if(BROKERSCOPE_OPTIMIZE_DECODER_ONLY)
 elseif(CMAKE_BUILD_TYPE STREQUAL "Release")
   # The jobs of scripts/bench.sh spend their time here.
   set(BROKERSCOPE_OPTIMIZED_FOLDERS ${decoder_folders} core/capture core/exchange core/internal_topics core/payloads core/query
-                                    core/text core/text_logs core/log_text core/protocol_logs)
+                                    core/text core/text_logs core/log_line_formats)
 endif()
 
 if(BROKERSCOPE_SANITIZE)

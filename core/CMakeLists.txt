@@ -5,7 +5,7 @@ brokerscope_library(FOLDER core/value LINKS core_schema)
 brokerscope_library(FOLDER core/codec LINKS core_value)
 
 # Folders join as they come to hold sources.
-foreach(folder input notation security records payloads internal_topics document log_files query topology exchange groups lag findings log_text protocol_logs capture identify collections conversations text text_logs topic_files investigation)
+foreach(folder input notation security records payloads internal_topics document log_files query topology exchange groups lag findings log_line_formats capture identify collections conversations text text_logs topic_files investigation)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

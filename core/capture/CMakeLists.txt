@@ -1,1 +1,1 @@
-brokerscope_library(FOLDER core/capture LINKS core_exchange core_input core_notation core_protocol_logs core_query core_security)
+brokerscope_library(FOLDER core/capture LINKS core_exchange core_input core_log_line_formats core_notation core_query core_security)

@@ -5,7 +5,7 @@
 #include "core/exchange/recording_format.h"
 #include "core/input/file_signature.h"
 #include "core/input/input_path.h"
-#include "core/protocol_logs/detail/protocol_log_file.h"
+#include "core/log_line_formats/detail/protocol_log_file.h"
 
 #include <algorithm>
 #include <map>

@@ -1,7 +1,7 @@
 #include "core/text_logs/log_excerpt.h"
 
 #include "core/base/utf8.h"
-#include "core/log_text/detail/log_lines.h"
+#include "core/log_line_formats/detail/log_lines.h"
 #include "core/text_logs/detail/log_parser.h"
 
 namespace brokerscope {

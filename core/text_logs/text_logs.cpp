@@ -4,7 +4,7 @@
 #include "core/base/detail/rounded_duration.h"
 #include "core/base/utc_time.h"
 #include "core/groups/undated_time.h"
-#include "core/log_text/detail/log_lines.h"
+#include "core/log_line_formats/detail/log_lines.h"
 #include "core/text_logs/detail/client_attribution.h"
 #include "core/text_logs/detail/clock_alignment.h"
 #include "core/text_logs/detail/group_log_events.h"

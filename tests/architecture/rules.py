@@ -3,7 +3,7 @@
 OFFLINE = [
     "core/base", "core/input", "core/notation", "core/identify", "core/schema", "core/value", "core/codec", "core/records", "core/log_files", "core/security",
     "core/internal_topics", "core/document", "core/query", "core/topology", "core/exchange", "core/groups", "core/findings", "core/capture", "core/collections", "core/text", "core/text_logs", "core/conversations", "core/payloads",
-    "core/lag", "core/log_text", "core/protocol_logs", "core/topic_files", "core/investigation",
+    "core/lag", "core/log_line_formats", "core/topic_files", "core/investigation",
 ]
 CORE = OFFLINE + ["core/net", "core/cluster", "core/workbench"]
 UI_LEAVES = ["ui/style", "ui/widgets", "ui/models", "ui/selection", "ui/hexview", "ui/timeline", "ui/charts", "ui/forms",
@@ -31,14 +31,13 @@ MAY_INCLUDE = {
     "core/exchange": (EXCHANGE, ["nlohmann"]),
     "core/groups": (EXCHANGE + ["core/exchange"], []),
     "core/findings": (EXCHANGE + ["core/identify", "core/exchange", "core/groups", "core/lag"], ["nlohmann"]),
-    "core/capture": (EXCHANGE + ["core/exchange", "core/input", "core/notation", "core/security", "core/log_text", "core/protocol_logs"], []),
-    "core/log_text": (["core/base", "core/security"], ["nlohmann"]),
-    "core/protocol_logs": (EXCHANGE + ["core/exchange", "core/notation", "core/log_text"], []),
+    "core/capture": (EXCHANGE + ["core/exchange", "core/input", "core/notation", "core/security", "core/log_line_formats"], []),
+    "core/log_line_formats": (EXCHANGE + ["core/exchange", "core/notation", "core/security"], ["nlohmann"]),
     "core/identify": (EXCHANGE + ["core/notation", "core/exchange", "core/capture"], []),
     "core/collections": (["core/base", "core/notation", "core/schema", "core/value", "core/codec", "core/records", "core/document", "core/query"], ["nlohmann"]),
     "core/conversations": (EXCHANGE + ["core/exchange", "core/collections", "core/groups"], ["nlohmann"]),
     "core/text": ([folder for folder in OFFLINE if folder not in ("core/topic_files", "core/investigation")], ["nlohmann"]),
-    "core/text_logs": (EXCHANGE + ["core/findings", "core/groups", "core/lag", "core/log_text"], ["nlohmann"]),
+    "core/text_logs": (EXCHANGE + ["core/findings", "core/groups", "core/lag", "core/log_line_formats"], ["nlohmann"]),
     "core/lag": (EXCHANGE + ["core/exchange", "core/groups"], ["nlohmann"]),
     "core/topic_files": (EXCHANGE + ["core/exchange", "core/input", "core/log_files", "core/capture", "core/text"], []),
     "core/investigation": (OFFLINE, []),

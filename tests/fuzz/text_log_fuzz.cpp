@@ -1,7 +1,7 @@
 // Text logs, separated by form feeds, through to their timelines, reports and findings.
 #include "core/findings/group_findings.h"
 #include "core/groups/timeline_set.h"
-#include "core/log_text/detail/log_secrets.h"
+#include "core/log_line_formats/detail/log_secrets.h"
 #include "core/text/group_report.h"
 #include "core/text_logs/log_excerpt.h"
 #include "core/text_logs/text_logs.h"

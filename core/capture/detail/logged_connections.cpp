@@ -1,9 +1,9 @@
 #include "core/capture/detail/logged_connections.h"
-#include "core/log_text/detail/log_dates.h"
+#include "core/log_line_formats/detail/log_dates.h"
 
 #include "core/capture/recorded_exchanges.h"
 #include "core/exchange/no_response.h"
-#include "core/protocol_logs/detail/rebuilt_frame.h"
+#include "core/log_line_formats/detail/rebuilt_frame.h"
 #include "core/schema/api_keys.h"
 
 #include <algorithm>

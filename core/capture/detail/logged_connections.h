@@ -3,7 +3,7 @@
 #include "core/capture/capture_reader.h"
 #include "core/exchange/detail/rebuilt_exchange.h"
 #include "core/exchange/exchange_summarizer.h"
-#include "core/protocol_logs/detail/protocol_log_file.h"
+#include "core/log_line_formats/detail/protocol_log_file.h"
 
 #include <map>
 

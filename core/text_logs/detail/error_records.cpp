@@ -3,7 +3,7 @@
 #include <sstream>
 
 #include "core/base/ascii.h"
-#include "core/log_text/detail/keyed_values.h"
+#include "core/log_line_formats/detail/keyed_values.h"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 #include "core/text_logs/detail/log_entry.h"
 #include "core/base/utf8.h"
-#include "core/log_text/detail/log_secrets.h"
+#include "core/log_line_formats/detail/log_secrets.h"
 
 #include <algorithm>
 

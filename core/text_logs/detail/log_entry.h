@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/groups/event_evidence.h"
-#include "core/log_text/detail/log_time.h"
+#include "core/log_line_formats/detail/log_time.h"
 #include "core/text_logs/detail/log_statements.h"
 
 #include <map>

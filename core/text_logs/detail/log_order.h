@@ -2,7 +2,7 @@
 
 #include "core/base/byte_source.h"
 #include "core/base/written_time.h"
-#include "core/log_text/detail/log_dates.h"
+#include "core/log_line_formats/detail/log_dates.h"
 #include "core/text_logs/detail/log_entry.h"
 
 namespace brokerscope {

@@ -1,7 +1,7 @@
 #include "core/text_logs/detail/log_parser.h"
 
 #include "core/base/utf8.h"
-#include "core/log_text/detail/keyed_values.h"
+#include "core/log_line_formats/detail/keyed_values.h"
 #include "core/text_logs/detail/log_order.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/base/written_time.h"
-#include "core/log_text/detail/csv_layout.h"
-#include "core/log_text/detail/log_wrapper.h"
+#include "core/log_line_formats/detail/csv_layout.h"
+#include "core/log_line_formats/detail/log_wrapper.h"
 #include "core/text_logs/detail/describe_table.h"
 #include "core/text_logs/detail/error_records.h"
 

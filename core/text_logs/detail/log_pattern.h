@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/log_text/detail/keyed_values.h"
+#include "core/log_line_formats/detail/keyed_values.h"
 #include <cstdint>
 #include <optional>
 #include <string>

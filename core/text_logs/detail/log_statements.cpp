@@ -1,7 +1,7 @@
 #include "core/text_logs/detail/log_statements.h"
 
 #include "core/base/ascii.h"
-#include "core/log_text/detail/keyed_values.h"
+#include "core/log_line_formats/detail/keyed_values.h"
 #include "core/schema/embedded_text.h"
 
 #include <algorithm>

@@ -3,8 +3,8 @@
 #include "core/groups/detail/stored_exchange.h"
 #include "core/input/input_path.h"
 #include "core/log_files/segment_scan.h"
-#include "core/log_text/detail/log_lines.h"
-#include "core/log_text/detail/log_secrets.h"
+#include "core/log_line_formats/detail/log_lines.h"
+#include "core/log_line_formats/detail/log_secrets.h"
 #include "core/records/batch_header.h"
 
 namespace brokerscope {

@@ -2,7 +2,7 @@
 
 #include "core/capture/pcapng_export.h"
 #include "core/capture/wire_size.h"
-#include "core/protocol_logs/detail/java_text.h"
+#include "core/log_line_formats/detail/java_text.h"
 #include "tests/support/recording_bytes.h"
 
 #include <fstream>

@@ -1,5 +1,5 @@
 #include "core/base/utc_time.h"
-#include "core/log_text/detail/log_time.h"
+#include "core/log_line_formats/detail/log_time.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "core/log_text/detail/log_secrets.h"
+#include "core/log_line_formats/detail/log_secrets.h"
 
 #include <gtest/gtest.h>
 

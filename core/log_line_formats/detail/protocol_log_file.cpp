@@ -1,8 +1,8 @@
-#include "core/protocol_logs/detail/protocol_log_file.h"
-#include "core/log_text/detail/log_dates.h"
+#include "core/log_line_formats/detail/protocol_log_file.h"
+#include "core/log_line_formats/detail/log_dates.h"
 
-#include "core/log_text/detail/json_record_splitter.h"
-#include "core/log_text/detail/log_lines.h"
+#include "core/log_line_formats/detail/json_record_splitter.h"
+#include "core/log_line_formats/detail/log_lines.h"
 
 #include <algorithm>
 

@@ -1,10 +1,10 @@
-#include "core/protocol_logs/detail/protocol_line.h"
+#include "core/log_line_formats/detail/protocol_line.h"
 
 #include "core/base/ascii.h"
 #include "core/codec/frame_size.h"
-#include "core/log_text/detail/log_wrapper.h"
+#include "core/log_line_formats/detail/java_text.h"
+#include "core/log_line_formats/detail/log_wrapper.h"
 #include "core/notation/notation_text.h"
-#include "core/protocol_logs/detail/java_text.h"
 #include "core/schema/api_keys.h"
 
 #include <array>

@@ -1,4 +1,4 @@
-#include "core/protocol_logs/detail/rebuilt_frame.h"
+#include "core/log_line_formats/detail/rebuilt_frame.h"
 
 #include "core/codec/encoder.h"
 #include "core/codec/frame_layouts.h"

@@ -1,8 +1,8 @@
-#include "core/log_text/detail/csv_layout.h"
+#include "core/log_line_formats/detail/csv_layout.h"
 
 #include "core/base/ascii.h"
-#include "core/log_text/detail/keyed_values.h"
-#include "core/log_text/detail/log_time.h"
+#include "core/log_line_formats/detail/keyed_values.h"
+#include "core/log_line_formats/detail/log_time.h"
 
 #include <algorithm>
 #include <array>

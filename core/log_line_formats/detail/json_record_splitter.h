@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/log_text/detail/log_lines.h"
+#include "core/log_line_formats/detail/log_lines.h"
 
 #include <string>
 #include <vector>

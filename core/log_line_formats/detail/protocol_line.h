@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/log_text/detail/log_time.h"
+#include "core/log_line_formats/detail/log_time.h"
 #include "core/schema/schema_registry.h"
 #include "core/topology/endpoint.h"
 #include "core/value/json_reader_document.h"

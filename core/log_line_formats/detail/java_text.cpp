@@ -1,4 +1,4 @@
-#include "core/protocol_logs/detail/java_text.h"
+#include "core/log_line_formats/detail/java_text.h"
 
 #include "core/base/ascii.h"
 

@@ -1,10 +1,10 @@
-#include "core/log_text/detail/log_lines.h"
+#include "core/log_line_formats/detail/log_lines.h"
 
 #include "core/base/uuid.h"
-#include "core/log_text/detail/csv_layout.h"
-#include "core/log_text/detail/json_record_splitter.h"
-#include "core/log_text/detail/keyed_values.h"
-#include "core/log_text/detail/log_time.h"
+#include "core/log_line_formats/detail/csv_layout.h"
+#include "core/log_line_formats/detail/json_record_splitter.h"
+#include "core/log_line_formats/detail/keyed_values.h"
+#include "core/log_line_formats/detail/log_time.h"
 #include "core/security/detail/bom_decoder.h"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "core/log_text/detail/keyed_values.h"
+#include "core/log_line_formats/detail/keyed_values.h"
 #include <charconv>
 
 #include "core/base/ascii.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/protocol_logs/detail/protocol_line.h"
+#include "core/log_line_formats/detail/protocol_line.h"
 
 namespace brokerscope {
 

@@ -1,6 +1,6 @@
-#include "core/log_text/detail/log_dates.h"
+#include "core/log_line_formats/detail/log_dates.h"
 
-#include "core/log_text/detail/log_lines.h"
+#include "core/log_line_formats/detail/log_lines.h"
 #include <algorithm>
 #include <array>
 #include <tuple>

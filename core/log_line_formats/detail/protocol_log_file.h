@@ -2,8 +2,8 @@
 
 #include "core/base/byte_source.h"
 #include "core/base/written_time.h"
-#include "core/log_text/detail/csv_layout.h"
-#include "core/protocol_logs/detail/protocol_line.h"
+#include "core/log_line_formats/detail/csv_layout.h"
+#include "core/log_line_formats/detail/protocol_line.h"
 
 #include <deque>
 

@@ -2,7 +2,7 @@
 
 #include "core/base/byte_source.h"
 #include "core/base/written_time.h"
-#include "core/log_text/detail/log_time.h"
+#include "core/log_line_formats/detail/log_time.h"
 #include <string>
 
 namespace brokerscope {

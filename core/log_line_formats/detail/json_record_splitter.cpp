@@ -1,7 +1,7 @@
-#include "core/log_text/detail/json_record_splitter.h"
+#include "core/log_line_formats/detail/json_record_splitter.h"
 
-#include "core/log_text/detail/log_time.h"
-#include "core/log_text/detail/log_wrapper.h"
+#include "core/log_line_formats/detail/log_time.h"
+#include "core/log_line_formats/detail/log_wrapper.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,10 +1,10 @@
-#include "core/log_text/detail/log_wrapper.h"
+#include "core/log_line_formats/detail/log_wrapper.h"
 #include "core/base/ascii.h"
-#include "core/log_text/detail/log_time.h"
+#include "core/log_line_formats/detail/log_time.h"
 #include <array>
 
-#include "core/log_text/detail/keyed_values.h"
-#include "core/log_text/detail/log_lines.h"
+#include "core/log_line_formats/detail/keyed_values.h"
+#include "core/log_line_formats/detail/log_lines.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/protocol_logs LINKS core_exchange core_log_text core_notation)
