@@ -1,1 +1,1 @@
-brokerscope_library(FOLDER core/payloads LINKS core_records PRIVATE_LINKS core_input core_security brokerscope::protobuf ZLIB::ZLIB)
+brokerscope_library(FOLDER core/payloads LINKS core_records PRIVATE_LINKS core_input brokerscope::protobuf ZLIB::ZLIB)

@@ -1,10 +1,9 @@
 #pragma once
 
 #include "core/base/error.h"
+#include "core/base/text_conversion.h"
 
 #include <string>
-#include <string_view>
-#include <vector>
 
 namespace brokerscope {
 
@@ -12,16 +11,5 @@ inline constexpr std::size_t kMaxSecurityFileBytes = 4U << 20U;
 
 // A whole configuration, key store, token or key log. Errors: BadConfig, also beyond `maxBytes`.
 Result<std::string> readSecurityFile(const std::string& path, std::size_t maxBytes = kMaxSecurityFileBytes);
-
-// A text file as UTF-8 without a byte order mark. It may be UTF-16 with such a mark; other invalid UTF-8 is ISO-8859-1.
-std::string configTextAsUtf8(std::string_view bytes);
-
-// Conversions for Java's strings. Invalid input gives U+FFFD.
-std::string utf8OfUtf16(std::u16string_view text);
-std::u16string utf16OfUtf8(std::string_view text);
-
-std::string_view trimBlanks(std::string_view text);
-// The trimmed parts between any of the separators, without the empty ones.
-std::vector<std::string> splitList(std::string_view text, std::string_view separators);
 
 }  // namespace brokerscope

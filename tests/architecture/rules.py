@@ -23,7 +23,7 @@ MAY_INCLUDE = {
     "core/codec": (["core/base", "core/schema", "core/value"], []),
     "core/records": (["core/base", "core/schema", "core/value", "core/codec"], ["zstd", "lz4", "snappy", "zlib", "isal"]),
     "core/internal_topics": (["core/base", "core/schema", "core/value", "core/codec", "core/records"], []),
-    "core/payloads": (["core/base", "core/input", "core/security", "core/schema", "core/value", "core/codec", "core/records"], ["nlohmann", "protobuf", "zlib"]),
+    "core/payloads": (["core/base", "core/input", "core/schema", "core/value", "core/codec", "core/records"], ["nlohmann", "protobuf", "zlib"]),
     "core/document": (["core/base", "core/payloads", "core/schema", "core/value", "core/codec", "core/records", "core/internal_topics"], []),
     "core/log_files": (["core/base", "core/input", "core/schema", "core/value", "core/codec", "core/records"], []),
     "core/topology": (["core/base", "core/schema", "core/value"], []),

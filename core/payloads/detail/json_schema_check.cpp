@@ -1,8 +1,8 @@
 #include "core/payloads/detail/json_schema_check.h"
 
+#include "core/base/text_conversion.h"
 #include "core/payloads/detail/exact_number.h"
 #include "core/payloads/detail/json_access.h"
-#include "core/security/config_text.h"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
 #include "core/payloads/detail/protobuf_scalars.h"
 
+#include "core/base/text_conversion.h"
 #include "core/payloads/detail/exact_number.h"
 #include "core/payloads/detail/logical_text.h"
-#include "core/security/config_text.h"
 
 #include <array>
 #include <fmt/format.h>

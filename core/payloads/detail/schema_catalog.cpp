@@ -1,11 +1,11 @@
 #include "core/payloads/detail/schema_catalog.h"
 
 #include "core/base/ascii.h"
+#include "core/base/text_conversion.h"
 #include "core/base/uuid.h"
 #include "core/input/input_path.h"
 #include "core/payloads/detail/json_access.h"
 #include "core/payloads/detail/schema_store.h"
-#include "core/security/config_text.h"
 #include "core/value/json_text.h"
 
 #include <charconv>

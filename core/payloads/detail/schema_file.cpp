@@ -1,11 +1,11 @@
 #include "core/payloads/detail/schema_file.h"
 
 #include "core/base/ascii.h"
+#include "core/base/text_conversion.h"
 #include "core/input/input_path.h"
 #include "core/payloads/detail/avro_schema.h"
 #include "core/payloads/detail/payload_walk.h"
 #include "core/payloads/detail/protobuf_schema.h"
-#include "core/security/config_text.h"
 
 #include <algorithm>
 #include <filesystem>
