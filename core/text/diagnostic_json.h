@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/diagnostic.h"
+#include "core/base/diagnostic_line.h"
 #include "core/base/error.h"
 #include "core/value/value_tree.h"
 
@@ -18,12 +19,5 @@ void appendErrorJson(std::string& out, const Error& error);
 // Arrays of them, in the order they were met; `more` stand behind those of a tree.
 void appendDiagnosticsJson(std::string& out, const ValueTree& tree, std::span<const Diagnostic> more = {});
 void appendDiagnosticsJson(std::string& out, const std::vector<Diagnostic>& diagnostics);
-
-// "error at byte 17, topics[0].name: length 99 > 4 bytes left"
-std::string diagnosticLine(const Diagnostic& diagnostic);
-// The same of what is not about bytes, such as a draft's problem: "error: topics[0].name: length 99 …"
-std::string problemLine(const Diagnostic& problem);
-// "topics[0].name: no field is called …", with the byte offset where the error has one.
-std::string errorLine(const Error& error);
 
 }  // namespace brokerscope

@@ -1,6 +1,6 @@
 #include "core/topic_files/record_faults.h"
 
-#include "core/text/diagnostic_json.h"
+#include "core/base/diagnostic_line.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -39,7 +39,7 @@ MAY_INCLUDE = {
     "core/text": ([folder for folder in OFFLINE if folder not in ("core/topic_files", "core/investigation")], ["nlohmann"]),
     "core/text_logs": (EXCHANGE + ["core/findings", "core/groups", "core/lag", "core/log_line_formats"], ["nlohmann"]),
     "core/lag": (EXCHANGE + ["core/exchange", "core/groups"], ["nlohmann"]),
-    "core/topic_files": (EXCHANGE + ["core/exchange", "core/input", "core/log_files", "core/capture", "core/text"], []),
+    "core/topic_files": (EXCHANGE + ["core/exchange", "core/input", "core/log_files", "core/capture"], []),
     "core/investigation": (OFFLINE, []),
     "core/net": (OFFLINE, ["QtCore", "QtNetwork"]),
     "core/cluster": (OFFLINE + ["core/net"], ["QtCore", "QtNetwork"]),
