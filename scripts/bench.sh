@@ -73,7 +73,7 @@ bench_codec() {
     echo "Pair $pair: Kafka's warm classes, then Brokerscope ..." >&2
     scripts/conformance.sh bench --release "$release"
     build/release/tests/bench/codec_bench "tests/conformance/vectors/$release.jsonl.zst" "$release" "$seconds"
-  done | python3 scripts/bench_ratio.py
+  done | python3 tests/bench/bench_ratio.py
 }
 
 bench_diagnosis() {
@@ -148,7 +148,7 @@ bench_fetch() {
 # Compares two commands, which are given as the names of arrays: side_by_side TITLE ARRAY ARRAY NAME NAME.
 side_by_side() {
   local -n theirs=$2 ours=$3
-  scripts/bench_pairs.py "$1" "$4" "${theirs[*]@Q}" "$5" "${ours[*]@Q}"
+  tests/bench/bench_pairs.py "$1" "$4" "${theirs[*]@Q}" "$5" "${ours[*]@Q}"
 }
 
 # Makes a file or folder of the benchmarks unless the same recipe made it before: data_file MAKER FILE SIZE.
@@ -451,7 +451,7 @@ bench_logdir() {
 bench_groups() {
   build_targets bscope
   start_broker --set group.coordinator.append.linger.ms=0 --set group.consumer.session.timeout.ms=60000
-  scripts/bench_groups.py "$bootstrap" build/release/app/cli/bscope ${baseline[@]+"${baseline[@]}"}
+  tests/bench/bench_groups.py "$bootstrap" build/release/app/cli/bscope ${baseline[@]+"${baseline[@]}"}
 }
 
 bench_lag() {
@@ -474,7 +474,7 @@ bench_remote() {
 bench_memory() {
   build_targets bscope brokerscope
   start_broker --set group.coordinator.append.linger.ms=0 --set offsets.topic.num.partitions=1 --set group.consumer.assignment.interval.ms=0
-  scripts/bench_memory.py "$bootstrap" build/release/app/cli/bscope build/release/app/gui/brokerscope
+  tests/bench/bench_memory.py "$bootstrap" build/release/app/cli/bscope build/release/app/gui/brokerscope
 }
 
 bench_idle() {
@@ -484,7 +484,7 @@ bench_idle() {
   start_broker --set group.consumer.min.session.timeout.ms=1000 --set group.consumer.min.heartbeat.interval.ms=1000
   scripts/kafka.sh seed --name bench-idle >&2
   # The workload ends when its input closes.
-  scripts/bench_idle.py "$bootstrap" $minutes build/release/app/gui/brokerscope ${baseline[@]+"${baseline[@]}"} \
+  tests/bench/bench_idle.py "$bootstrap" $minutes build/release/app/gui/brokerscope ${baseline[@]+"${baseline[@]}"} \
     8> >(exec scripts/kafka.sh workload --name bench-idle >/dev/null)
 }
 
@@ -503,7 +503,7 @@ bench_proxy() {
   local broker
   trap 'scripts/kafka.sh stop --name bench-proxy >&2' EXIT
   broker=$(scripts/kafka.sh start --name bench-proxy --port 0)
-  scripts/bench_proxy.py build/release/app/cli/bscope "$(sed -n 's/^bootstrap=//p' <<<"$broker")" "$(sed -n 's/^data=//p' <<<"$broker")"
+  tests/bench/bench_proxy.py build/release/app/cli/bscope "$(sed -n 's/^bootstrap=//p' <<<"$broker")" "$(sed -n 's/^data=//p' <<<"$broker")"
 }
 
 bench_avro() {

@@ -24,6 +24,7 @@ MAX_EXEMPT_FILES = 2504
 LANGUAGE_OF_SUFFIX = {".h": "c++", ".cpp": "c++", ".inl": "c++", ".inc": "c++", ".py": "python", ".sh": "shell"}
 # Each source in these folders is a program of its own.
 PROGRAM_FOLDERS = ("examples", "tests/bench", "tests/fuzz")
+TYPED_IN_TESTS = "tests/bench/bench_*.py"
 
 
 @dataclass(frozen=True)
@@ -121,7 +122,8 @@ def ruff(tree: Tree) -> bool:
 
 def mypy(tree: Tree) -> bool:
     command: list[str | Path] = [VENV / "bin/mypy", "--config-file", PROJECT / "mypy.ini", "--cache-dir", os.devnull]
-    return run(tree, command, [path for path in tree.new_files("python") if path.parts[0] != "tests"])
+    files = [path for path in tree.new_files("python") if path.parts[0] != "tests" or path.match(TYPED_IN_TESTS)]
+    return run(tree, command, files)
 
 
 def shellcheck(tree: Tree) -> bool:

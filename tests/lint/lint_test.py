@@ -21,6 +21,7 @@ FAULTS = [
     ("ruff", "tests/a.py", "import os\n", "F401"),
     ("ruff", "scripts/a", "#!/usr/bin/env python3\nimport os\n", "F401"),
     ("mypy", "scripts/a.py", UNTYPED, "no-untyped-def"),
+    ("mypy", "tests/bench/bench_a.py", UNTYPED, "no-untyped-def"),
     ("shellcheck", "scripts/a.sh", "#!/bin/sh\nls $1\n", "SC2086"),
     ("shellcheck", ".ci/a", "#!/usr/bin/env bash\nls $1\n", "SC2086"),
 ]
