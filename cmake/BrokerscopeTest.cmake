@@ -21,7 +21,7 @@ if(BROKERSCOPE_QT AND BROKERSCOPE_GUI)
 endif()
 
 # brokerscope_register_test_program(<folder> <target> <label> <source>...)
-# Lets scripts/test_catalog.py find the cases of a GoogleTest program before it is built.
+# Lets scripts/testing/test_catalog.py find the cases of a GoogleTest program before it is built.
 file(WRITE ${CMAKE_BINARY_DIR}/test_programs.tsv "")
 function(brokerscope_register_test_program folder target label)
   file(APPEND ${CMAKE_BINARY_DIR}/test_programs.tsv "${folder}\t${target}\t${label}\t${ARGN}\n")

@@ -13,7 +13,7 @@ function(brokerscope_is_recent_clang result program)
   endif()
 endfunction()
 
-# Debian 12's default clang is too old, so scripts/packages.txt installs one with a version in its name.
+# Debian 12's default clang is too old, so scripts/setup/packages.txt installs one with a version in its name.
 find_program(clang_cxx NAMES clang++ clang++-${min_clang_version} VALIDATOR brokerscope_is_recent_clang NO_CACHE)
 if(clang_cxx)
   string(REPLACE "clang++" "clang" clang_c ${clang_cxx})

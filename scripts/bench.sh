@@ -515,9 +515,9 @@ bench_avro() {
   broker=$(scripts/kafka.sh start --name bench-avro --port 0 --registry --set num.partitions=1 --set auto.create.topics.enable=true)
   python=$(scripts/kafka.sh serializers)
   place=("$(sed -n 's/^bootstrap=//p' <<<"$broker")" "$(sed -n 's/^registry=//p' <<<"$broker")" orders "${records:=1000000}")
-  "$python" scripts/avro_orders.py write "${place[@]}"
+  "$python" scripts/samples/avro_orders.py write "${place[@]}"
   # shellcheck disable=SC2034  # side_by_side reads them by name
-  peer=("$python" scripts/avro_orders.py read "${place[@]}")
+  peer=("$python" scripts/samples/avro_orders.py read "${place[@]}")
   all=(build/release/app/cli/bscope -b "${place[0]}" fetch orders --schema-registry "${place[1]}" --format json)
   # shellcheck disable=SC2034
   tenth=("${all[@]}" --max $((records / 10)))

@@ -13,8 +13,11 @@ from collections import defaultdict
 from collections.abc import Iterator
 from pathlib import Path
 
-from header_declarations import Headers, ParseError, Property, is_public, read_headers
 from lint import PROJECT, Tree, compile_flags
+
+sys.path.insert(0, str(PROJECT / "scripts/checks"))
+
+from header_declarations import Headers, ParseError, Property, is_public, read_headers  # noqa: E402
 
 # Oldest first.
 RELEASES = ("b457a55a", "10f86e45", "4e3b6fce", "964ccef0")

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the missing packages of some groups in scripts/packages.txt. Without apt, it prints the command that installs them.
+# Installs the missing packages of some groups in scripts/setup/packages.txt. Without apt, it prints the command that installs them.
 set -euo pipefail
 
 usage() {
@@ -18,8 +18,8 @@ esac
 [ "${BROKERSCOPE_SKIP_INSTALL:-}" != 1 ] || exit 0
 
 scripts=$(dirname "${BASH_SOURCE[0]}")
-# shellcheck source=scripts/system.sh
-source "$scripts/system.sh"
+# shellcheck source=scripts/setup/system.sh
+source "$scripts/setup/system.sh"
 manager=$(package_manager)
 
 say() { echo "install: $*" >&2; }
@@ -43,7 +43,7 @@ packages_of() {
       kind = ((sub(/^\?/, "") || optional) && ENVIRON["CI"] != "true") ? "optional" : "required"
       if ($column != "" && $column != "-") print kind, $column
     }
-    END { exit !found }' "$scripts/packages.txt" || fail "packages.txt has no group [$1]."
+    END { exit !found }' "$scripts/setup/packages.txt" || fail "packages.txt has no group [$1]."
 }
 
 # Sets `missing` to the wanted packages that are not installed, and `lacks_required`.
@@ -133,7 +133,7 @@ wanted_packages() {
 
 wanted=$(wanted_packages "$@" | awk '!seen[$2]++')
 if [ -z "$manager" ]; then
-  say "This system has no apt, dnf or pacman, so nothing was checked. scripts/packages.txt lists what is needed."
+  say "This system has no apt, dnf or pacman, so nothing was checked. scripts/setup/packages.txt lists what is needed."
   exit 0
 fi
 find_missing

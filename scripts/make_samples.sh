@@ -115,7 +115,7 @@ install -m 644 "$data/__consumer_offsets-0/00000000000000000000.log" "$samples/_
 record_logs
 create_topic shop-orders 1
 create_topic _schemas 1
-"$("$scripts/kafka.sh" serializers)" "$scripts/avro_orders.py" write "$bootstrap" "$(sed -n 's/^registry=//p' <<<"$broker")" shop-orders 60
+"$("$scripts/kafka.sh" serializers)" "$scripts/samples/avro_orders.py" write "$bootstrap" "$(sed -n 's/^registry=//p' <<<"$broker")" shop-orders 60
 for partition in shop-orders-0 _schemas-0; do
   install -D -m 644 -t "$samples/$partition" "$data/$partition/00000000000000000000.log"
 done

@@ -3,7 +3,7 @@
 set -euo pipefail
 readonly called_from=$PWD
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-source scripts/system.sh
+source scripts/setup/system.sh
 
 usage() {
   cat <<'TEXT'
@@ -176,7 +176,7 @@ open_window() {
     [ -z "$kafka_data" ] || files+=("$kafka_data/orders-0")
     [ $start_kafka = 0 ] || start_workload
     [ ${#large[@]} = 0 ] || arguments+=(--size 1366x768)
-    BROKERSCOPE_DEMO_LOG_DIR=$kafka_data QT_QPA_PLATFORM=offscreen:configfile=scripts/picture_screen.json \
+    BROKERSCOPE_DEMO_LOG_DIR=$kafka_data QT_QPA_PLATFORM=offscreen:configfile=scripts/samples/picture_screen.json \
       "$window" "${arguments[@]}" --pictures "$pictures" "${files[@]}" 8>&-
     say "pictures are in $pictures"
   else

@@ -2,7 +2,7 @@
 # Installs what is missing, builds, and runs the tests in one ctest run.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-source scripts/system.sh
+source scripts/setup/system.sh
 
 usage() {
   cat <<'TEXT'
@@ -115,7 +115,7 @@ configure $preset "-DBROKERSCOPE_EXTRA_TEST_DIRS=$extra_tests"
 stop_leftover_brokers
 trap stop_leftover_brokers EXIT
 status=0
-python3 scripts/run_tests.py "$PWD/build/$preset" "${options[@]}" | tee build/test-run.log || status=$?
+python3 scripts/testing/run_tests.py "$PWD/build/$preset" "${options[@]}" | tee build/test-run.log || status=$?
 [ $status = 0 ] || repeat_failure build/test-run.log
 [ -z "$skipped" ] || say "$skipped"
 exit $status

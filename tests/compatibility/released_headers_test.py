@@ -7,7 +7,7 @@ import unittest
 from pathlib import Path
 
 PROJECT = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(PROJECT / "scripts"))
+sys.path[:0] = [str(PROJECT / "scripts"), str(PROJECT / "scripts/checks")]
 
 from check_released_headers import EXCEPTIONS, problems, promised  # noqa: E402
 from header_declarations import ParseError, read_headers  # noqa: E402

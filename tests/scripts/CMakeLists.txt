@@ -8,5 +8,5 @@ get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 foreach(suite systems selection)
   add_test(NAME ${preset}/scripts:${suite} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
   set_tests_properties(${preset}/scripts:${suite} PROPERTIES TIMEOUT 600
-                       ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/scripts;BUILD_DIR=${CMAKE_BINARY_DIR}")
+                       ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/scripts/testing;BUILD_DIR=${CMAKE_BINARY_DIR}")
 endforeach()

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What scripts/run_tests.py selects, builds and skips."""
+"""What scripts/testing/run_tests.py selects, builds and skips."""
 
 import os
 import re

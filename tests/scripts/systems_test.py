@@ -54,9 +54,10 @@ class System(unittest.TestCase):
         for name in REAL_TOOLS:
             (self.root / "bin" / name).symlink_to(shutil.which(name))
         (self.root / "bin/python3").symlink_to(sys.executable)
-        for name in ("install.sh", "run.sh", "system.sh", "test.sh"):
-            shutil.copy(SCRIPTS / name, self.root / "scripts")
-        (self.root / "scripts/packages.txt").write_text(PACKAGES)
+        (self.root / "scripts/setup").mkdir()
+        for name in ("install.sh", "run.sh", "setup/system.sh", "test.sh"):
+            shutil.copy(SCRIPTS / name, self.root / "scripts" / name)
+        (self.root / "scripts/setup/packages.txt").write_text(PACKAGES)
 
     def simulate(self, path, body):
         file = self.root / path
@@ -179,7 +180,7 @@ class OtherSystems(System):
 
     def test_the_scripts_have_no_construct_of_bash_4(self):
         constructs = r";&|\|&|&>>|\b(mapfile|readarray|coproc|BASHPID)\b|(declare|local|wait) -[Agn]|\$\{\w+(\^|,|@|\[-)|\[ -v "
-        for name in ("install.sh", "kafka.sh", "run.sh", "system.sh", "test.sh"):
+        for name in ("install.sh", "kafka.sh", "run.sh", "setup/system.sh", "test.sh"):
             self.assertIsNone(re.search(constructs, (SCRIPTS / name).read_text()), name)
 
 

@@ -19,7 +19,7 @@ SOURCES = {"message", "request", "connection", "group"}
 VERSION_PLACES = {"int16", "firstField", "size"}
 FRAMES = {"request", "response"}
 
-NESTED = pathlib.Path(__file__).resolve().parent.parent / "resources/nested"
+NESTED = pathlib.Path(__file__).resolve().parents[2] / "resources/nested"
 RECORD_FILE_KEYS = {"overlay", "topics", "records"}
 TOPIC_KEYS = {"topic", "decode", "component", "topicId", "form", "types"}
 TYPE_KEYS = {"type", "name", "status", "readNewerAs", "subject", "variants"}

@@ -13,7 +13,7 @@ from pathlib import Path
 from test_catalog import Test, cases_in_sources, listed_tests
 from test_selection import EXCLUDED_BY_LEVEL, TOOLS, Tool, matches, select
 
-PROJECT = Path(__file__).resolve().parent.parent
+PROJECT = Path(__file__).resolve().parents[2]
 # Compilers are a tenth faster with huge pages.
 BUILD_ENVIRONMENT = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864"}
 # Tests with brokers wait much of their time, and clang-tidy takes only what the others leave.
