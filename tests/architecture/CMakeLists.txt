@@ -10,6 +10,7 @@ foreach(check includes subfolders links sizes format file_map habits analysis hi
   add_test(NAME ${preset}/architecture:${check}
            COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/check_sources.py ${check} ${CMAKE_SOURCE_DIR})
 endforeach()
+add_test(NAME ${preset}/architecture:fmt_headers COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/fmt_headers.py ${CMAKE_SOURCE_DIR})
 set_tests_properties(${preset}/architecture:format PROPERTIES LABELS lint)
 # The rules themselves: each must find the fault that was made for it.
 add_test(NAME ${preset}/architecture:self_test COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/self_test.py)

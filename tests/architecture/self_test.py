@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
-"""Each rule of check_sources.py finds a fault that is made for it, and accepts the same file without the fault."""
+"""Each rule of check_sources.py and fmt_headers.py finds a fault that is made for it, and accepts the same file without the fault."""
 import pathlib
 import sys
 import tempfile
 
 import check_sources
+import fmt_headers
 
 CASES = [
     ("includes", "core/base/a.cpp", '#include "core/codec/decoder.h"\n', '#include "core/base/bytes.h"\n'),
@@ -73,6 +74,9 @@ CASES = [
       "core/base/b.cpp": "namespace {\nusing Kind = B;\n}  // namespace\n"},
      {"core/base/a.cpp": "namespace {\nusing Kind = A;\n}  // namespace\n",
       "core/base/b.cpp": "namespace {\nusing Kind = A;\n}  // namespace\n"}),
+    ("fmt_headers", "core/base/a.cpp", "#include <fmt/format.h>\nauto s = fmt::join(a, b);\n",
+     "#include <fmt/ranges.h>\nauto s = fmt::join(a, b);\n"),
+    ("fmt_headers", "tests/gui/a.h", "auto s = fmt::streamed(a);\n", "auto s = fmt::format(a);\n"),
     ("schemas_text", "schemas/4.4.0/clients/A.json", '{"about": "x"}', '{"name": "x"}'),
 ]
 
@@ -83,7 +87,7 @@ def breaks_of(rule, name, text):
         for path, content in (text if isinstance(text, dict) else {name: text}).items():
             (root / path).parent.mkdir(parents=True, exist_ok=True)
             (root / path).write_text(content)
-        return list(getattr(check_sources, rule)(root))
+        return list(getattr(fmt_headers if rule == "fmt_headers" else check_sources, rule)(root))
 
 
 def main():
