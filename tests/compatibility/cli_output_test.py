@@ -15,7 +15,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 JSON_KEYS = tomllib.loads((HERE.parents[1] / "app/cli/json_keys.toml").read_text(encoding="utf-8"))
-RELEASES = ["b457a55a", "10f86e45", "4e3b6fce", "964ccef0"]
+RELEASES = ["b457a55a", "10f86e45", "4e3b6fce", "964ccef0", "a97491c4"]
 INPUTS = HERE / RELEASES[0]
 GROUPS = "../../kafka/data/groups"
 PAYLOADS = "../../payloads/data"
@@ -24,6 +24,7 @@ SEGMENT = "00000000000000000000.log"
 TEXT_LOGS = "../4e3b6fce/text_logs"
 LOG_EXCERPTS = "../964ccef0/text_logs"
 SCENARIOS = "../../proxy/scenarios"
+DELIVERY = "../../proxy/delivery"
 FINDING_CODES = ",".join(code for file in sorted(HERE.glob("*/finding_codes.txt")) for code in file.read_text().split())
 # Wrong results of a release, with their right values (docs/compatibility.md).
 CORRECTED = {
@@ -31,6 +32,7 @@ CORRECTED = {
     "groups-watch-lag[16].lag.partitions[0].writeRate": None,
 }
 API_VERSIONS_FRAME = "0000001b00120003000000010006726561646d65000564656d6f04312e3000"
+MISSING_PLUS_ONE = "--frame ApiVersionsResponse --version 4 0000001300000007000001001200000004000000000000"
 BATCH_INPUT = f"""\
 {{"op":"encode","name":"MetadataRequest","version":12,"json":{{"topics":null}},"frame":true}}
 {{"op":"annotate","frame":true,"hex":"{API_VERSIONS_FRAME}"}}
@@ -43,8 +45,10 @@ STANDARD_INPUT = {
     "produce-partitioner": '{"key":"k","value":"v"}\n',
     "produce-avro": '{"city":"Oslo","dock":4}\n',
     "produce-invalid": '{"city":"Oslo","dock":"four"}\n',
+    "preview-scram": "example-password\n",
 }
-# Arguments by the name of the stored output. They run in the folder INPUTS, with --format json. TEMP is an empty folder.
+# Arguments by the name of the stored output. They run in the folder INPUTS, with --format json. TEMP is an empty folder,
+# and BSCOPE the program itself.
 OFFLINE = {
     "apis": "apis --release 3.9.2",
     "schema": "schema FetchRequest --version 13 --release 3.9.2",
@@ -109,6 +113,16 @@ OFFLINE = {
     "findings-lag": "findings ../964ccef0/lag.bsrec",
     "findings-workspace": "findings ../964ccef0/workspace.bsrec",
     "groups-watch-lag": "groups watch ledger --file ../964ccef0/lag.bsrec --report",
+    "encode-names": 'encode ListOffsets --version 9 --body {"isolationLevel":"READ_COMMITTED",'
+    '"topics":[{"name":"orders","partitions":[{"timestamp":"2020-01-01T00:00:00Z"}]}]}',
+    "decode-hints": f"decode {MISSING_PLUS_ONE}",
+    "decode-repair": f"decode {MISSING_PLUS_ONE} --repair",
+    "check-producer-list": "check --producer --list leader-moved",
+    "capture-delivery": f"capture {DELIVERY}/sequence-reused.bsrec.xz --delivery",
+    "findings-delivery": f"findings {DELIVERY}/retry-overtaken.bsrec.xz",
+    "findings-min-isr": f"findings {SCENARIOS}/lag-min-isr-during.bsrec.zst",
+    "findings-period": "findings ../a97491c4/text_logs/consumer.log --since 2026-03-02T00:00 --until 2026-03-03T00:00",
+    "findings-episodes": "findings ../a97491c4/workspace.bsrec",
 }
 # Commands that no release has, so that only their keys are checked.
 UNRELEASED = {}
@@ -132,6 +146,30 @@ LIVE = {
     "groups-reset-plan": "groups reset billing --topic orders:0 --to @2020-01-01T00:00:00Z",
     "groups-reset-outside-log": "groups reset billing --topic orders:0 --to 100000 --yes",
     "run-control-flow": "run ../964ccef0/collection",
+    "topics-list": "topics",
+    "topics-missing": "topics payments missing",
+    "groups-describe-no-records": "groups describe billing --no-records --for 1ms",
+    "groups-reset-plan-earliest": "groups reset billing --to earliest",
+    "groups-reset-plan-latest": "groups reset shipping --topic orders --to latest",
+    "groups-reset-plan-as-of": "groups reset billing --as-of @2020-01-01T00:00:00Z",
+    "send-csv": "send Metadata --version 12 --format csv --rows topics[].partitions "
+    '--body {"topics":[{"name":"payments"}],"allowAutoTopicCreation":false}',
+    "preview-configs": "send AlterConfigs --dry-run --body "
+    '{"resources":[{"resourceType":"TOPIC","resourceName":"payments","configs":[{"name":"retention.ms","value":"60000"}]}]}',
+    "preview-create-topics": "send CreateTopics --dry-run --body "
+    '{"topics":[{"name":"returns","numPartitions":2,"replicationFactor":1}]}',
+    "preview-delete-topics": 'send DeleteTopics --version 5 --dry-run --body {"topicNames":["orders","missing"]}',
+    "preview-delete-records": "send DeleteRecords --dry-run --body "
+    '{"topics":[{"name":"orders","partitions":[{"partitionIndex":1,"offset":10}]}]}',
+    "preview-commit": "send OffsetCommit --version 8 --dry-run --body "
+    '{"groupId":"billing","topics":[{"name":"orders","partitions":[{"partitionIndex":1,"committedOffset":3}]}]}',
+    "preview-delete-groups": 'send DeleteGroups --dry-run --body {"groupsNames":["billing","shipping","missing"]}',
+    "preview-scram": "send AlterUserScramCredentials --dry-run --scram-password-file - --body "
+    '{"upsertions":[{"name":"alice","mechanism":1,"iterations":4096}]}',
+    "preview-incomplete": "send DeleteAcls --dry-run --body "  # the broker has no authorizer
+    '{"filters":[{"resourceTypeFilter":"TOPIC","resourceNameFilter":"orders","patternTypeFilter":"LITERAL",'
+    '"principalFilter":null,"hostFilter":null,"operation":"ANY","permissionType":"ANY"}]}',
+    "proxy-combined-rules": "proxy --listen 0 --rules ../a97491c4/faults.rules -- true",
     # The rest changes offsets, so the order matters.
     "groups-reset": "groups reset billing --topic orders:0 --to -2 --yes",
     "produce": "produce customers:0 --yes",
@@ -142,10 +180,13 @@ LIVE = {
     "fetch-filter": f"fetch customers:0 --filter value.city:Oslo {REGISTRY}",
     "produce-partitioner": "produce orders --input json-text --partitioner crc32 --yes",
     "check-scenario": "check --scenarios bad-crc --yes",
+    "check-producer": "check --producer no-fault --yes -- ../producer.sh BSCOPE",
 }
+# Each line of these is stored as a JSON string.
+PLAIN_TEXT = {"decode-repair", "send-csv"}
 # Of these only the JSON type is compared: sentences may be reworded, and some values differ in each live run.
 SENTENCE_KEYS = {"advice", "cause", "error", "help", "hiddenBecause", "info", "message", "next", "note", "why", "words"}
-SENTENCE_KEYS |= {"consequence", "explanation", "problems", "reason", "rule", "title"}
+SENTENCE_KEYS |= {"consequence", "explanation", "problems", "reason", "rule", "title", "problem", "warnings"}
 VOLATILE = {"port", "clusterId", "topicId", "timestamp", "correlationId", "finalizedFeaturesEpoch"}
 VOLATILE |= {"connectMs", "queuedMs", "sendMs", "waitMs", "receiveMs", "ms", "address", "bootstrap", "brokers"}
 # In a live run a rate is a number or null, depending on the time since the last write or commit.
@@ -161,6 +202,10 @@ TYPE_ONLY = {
     "groups-simulate-file": {"notes"},
     "run-control-flow": {"exchange"},  # a fetched batch contains times
     "check-scenario": {"expected", "actual"},
+    "recording-replay": {"to"},  # a correlation id, which counts bscope's own requests too
+    "check-producer": {"description"},
+    "check-producer-list": {"description", "rules"},
+    "topics-list": {"partitions"},  # the offsets of internal topics differ in each run
 }
 # These lists may gain elements at any position.
 GROWING = {"commands", "limits", "names", "options"}
@@ -215,7 +260,7 @@ def undocumented_keys(arguments, lines):
     if "--fields" in arguments:  # the user chooses the keys
         return []
     modes = [documented_keys(table) for table in JSON_KEYS["commands"][arguments.split()[0]].values()]
-    objects = [each for line in lines for each in (line if isinstance(line, list) else [line])]
+    objects = [each for line in lines for each in (line if isinstance(line, list) else [line]) if isinstance(each, dict)]
     return sorted({key for each in objects for key in min((each.keys() - mode for mode in modes), key=len)})
 
 
@@ -226,9 +271,10 @@ def run(command, text=""):
 def output_of(program, name, arguments):
     """The exit status, then each line of standard output."""
     with tempfile.TemporaryDirectory() as folder:
-        words = [word.replace("TEMP/", f"{folder}/") for word in arguments.split()]
-        result = run([*program, "--format", "json", *words], STANDARD_INPUT.get(name, BATCH_INPUT))
-    return [{"status": result.returncode}, *map(json.loads, result.stdout.splitlines())]
+        words = [program[0] if word == "BSCOPE" else word.replace("TEMP/", f"{folder}/") for word in arguments.split()]
+        as_json = [] if "--format" in words else ["--format", "json"]
+        result = run([*program, *as_json, *words], STANDARD_INPUT.get(name, BATCH_INPUT))
+    return [{"status": result.returncode}, *map(str if name in PLAIN_TEXT else json.loads, result.stdout.splitlines())]
 
 
 def flags_of(bscope):

@@ -20,6 +20,8 @@ TEST(ReleasedLibrary, EveryIncludePathResolves) {
     std::ranges::copy(releasedList("headers.txt", "10f86e45"), std::back_inserter(headers));
     std::ranges::copy(releasedList("headers.txt", "4e3b6fce"), std::back_inserter(headers));
     std::ranges::copy(releasedList("headers.txt", "964ccef0"), std::back_inserter(headers));
+    std::ranges::copy(releasedList("headers.txt", "a97491c4"), std::back_inserter(headers));
+    ASSERT_THAT(headers, ::testing::Contains("core/findings/occurrence.h"));
     ASSERT_THAT(headers, ::testing::Contains("core/records/partitioner.h"));
     ASSERT_THAT(headers, ::testing::Contains("core/text_logs/text_logs.h"));
     ASSERT_THAT(headers, ::testing::Contains("core/proxy/proxy.h"));

@@ -149,7 +149,8 @@ TEST_F(ReleasedFiles, EveryKeyOfAStoredShortcutStillNamesAnAction) {
     const QByteArray lines =
         contentOf(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/released_shortcut_keys.txt")) +
         contentOf(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/4e3b6fce/shortcut_keys.txt")) +
-        contentOf(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/964ccef0/shortcut_keys.txt"));
+        contentOf(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/964ccef0/shortcut_keys.txt")) +
+        contentOf(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/a97491c4/shortcut_keys.txt"));
     QWidget window;
     const std::vector<Shortcut> shortcuts = Actions(window).shortcuts();
     const QStringList keys = QString::fromUtf8(lines).split(u'\n', Qt::SkipEmptyParts);
@@ -387,6 +388,60 @@ TEST_F(FilesOf964ccef0, ASavedWorkspaceOpensWithItsBlockingRecord) {
     ASSERT_TRUE(QTest::qWaitFor([&] { return groups.group() == u"ledger" && groups.findings().count() > 0; }, 30'000));
     EXPECT_THAT(groups.findings().selected().blockingRecords,
                 ::testing::ElementsAre(TopicRecordPlace{"entries", 0, 5}));
+}
+
+class FilesOfA97491c4 : public ReleasedFiles {
+protected:
+    FilesOfA97491c4() : ReleasedFiles("a97491c4") {}
+};
+
+TEST_F(FilesOfA97491c4, Profiles) {
+    Profile remote;
+    remote.name = QStringLiteral("remote");
+    remote.id = QStringLiteral("7bf8dc17-f66f-4db5-a915-536a4de0a65b");
+    remote.bootstrap = QStringLiteral("127.0.0.1:26820");
+    remote.noRecords = true;
+    EXPECT_EQ(loadProfiles(path("config/brokerscope/profiles.json")), QList<Profile>{remote});
+}
+
+TEST_F(FilesOfA97491c4, History) {
+    const auto history =
+        ExchangeHistory::open(path("data/history.bsrec").toStdString(), SchemaRegistry::embedded(), {});
+    ASSERT_TRUE(history) << history.error().text();
+    EXPECT_TRUE((*history)->diagnostics().empty());
+    const auto summaries = (*history)->list();
+    ASSERT_EQ(summaries->size(), 1U);
+    EXPECT_EQ((*history)->load(summaries->front().id).value().exchange.apiKey, 60);
+}
+
+TEST_F(FilesOfA97491c4, FaultRules) {
+    const auto rules =
+        parseFaultRules(contentOf(path("faults.rules")).toStdString(), SchemaRegistry::embedded()).value();
+    ASSERT_EQ(rules.size(), 4U);
+    EXPECT_EQ(std::tuple(rules[0].action, rules[0].errorCode, rules[0].isOnResponse),
+              std::tuple(FaultAction::Error, 7, true));
+}
+
+TEST_F(FilesOfA97491c4, TheWindowStartsFromThem) {
+    WindowSettings settings = readStoredSettings();
+    settings.dataFolder = path("data");
+    MainWindow window(nullptr, settings);
+    EXPECT_TRUE(std::ranges::any_of(window.findChildren<QAction*>(), [](const QAction* action) {
+        return action->shortcut() == QKeySequence(QStringLiteral("Ctrl+Alt+8"));
+    }));
+    EXPECT_TRUE(QTest::qWaitFor([&] { return window.compose().apiKey() == 60; }, 30'000));
+}
+
+TEST_F(FilesOfA97491c4, ASavedWorkspaceOpensWithItsEpisodes) {
+    MainWindow window(nullptr, {});
+    window.show();
+    window.openFiles({path("workspace.bsrec")});
+    GroupsPage& groups = window.groups();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return groups.group() == u"billing" && groups.findings().count() > 0; }, 30'000));
+    const Finding finding = groups.findings().selected();
+    EXPECT_EQ(finding.code, "COMMIT_REJECTED");
+    EXPECT_EQ(finding.episodes, (std::vector<FindingEpisode>{{1'772'416'860'000, 1'772'416'895'000, 8}}));
+    EXPECT_EQ(finding.isOngoing, false);
 }
 
 }  // namespace

@@ -39,5 +39,21 @@ TEST(StoredTabFormats, Format1) {
     EXPECT_EQ(draftToJson(request.body.value(), -1).text, R"({"groups":["billing"]})");
 }
 
+TEST(StoredTabFormats, TheTabsOfA97491c4) {
+    const std::string path = BROKERSCOPE_SOURCE_DIR "/tests/compatibility/a97491c4/data/tabs.jsonl";
+    const StoredTabs stored = TabFile(path, SchemaRegistry::embedded()).load({});
+    EXPECT_THAT(stored.problems, ::testing::IsEmpty());
+    ASSERT_EQ(stored.tabs.size(), 3U);
+    EXPECT_EQ(stored.current, 1U);
+    const StoredTab& edited = stored.tabs[1];
+    EXPECT_FALSE(edited.isExample || edited.isPreview);
+    EXPECT_EQ(edited.timeout, std::chrono::seconds(30));
+    EXPECT_EQ(edited.request->apiKey, 60);
+    EXPECT_EQ(edited.request->version, 2);
+    EXPECT_EQ(draftToJson(edited.request->body.value(), -1).text, R"({"includeFencedBrokers":true})");
+    EXPECT_TRUE(stored.tabs[2].isExample && stored.tabs[2].isPreview);
+    EXPECT_EQ(stored.tabs[2].subject, "customers");
+}
+
 }  // namespace
 }  // namespace brokerscope
