@@ -20,6 +20,7 @@
 #include "ui/shell/help_window.h"
 #include "ui/shell/history_guard.h"
 #include "ui/shell/message_actions.h"
+#include "ui/shell/page_list.h"
 #include "ui/shell/paste_filter.h"
 #include "ui/shell/payload_setup.h"
 #include "ui/shell/save_dialog.h"

@@ -3,14 +3,6 @@
 #include "ui/inspector/inspector.h"
 #include "ui/inspector/message_navigator.h"
 #include "ui/models/message/open_document.h"
-#include "ui/shell/cluster_controller.h"
-#include "ui/shell/compose_controller.h"
-#include "ui/shell/files_controller.h"
-#include "ui/shell/groups_controller.h"
-#include "ui/shell/proxy_controller.h"
-#include "ui/shell/reference_controller.h"
-#include "ui/shell/topics_controller.h"
-#include "ui/shell/traffic_controller.h"
 #include "ui/widgets/title_bar.h"
 
 namespace brokerscope {
@@ -69,19 +61,6 @@ void PageController::toggleSecrets() {
     if (Inspector* shown = inspector()) {
         shown->showSecrets(!shown->showsSecrets());
     }
-}
-
-std::vector<std::unique_ptr<PageController>> makePageControllers(PageContext& context) {
-    std::vector<std::unique_ptr<PageController>> all;
-    all.push_back(std::make_unique<ClusterController>(context));
-    all.push_back(std::make_unique<ComposeController>(context));
-    all.push_back(std::make_unique<TrafficController>(context));
-    all.push_back(std::make_unique<GroupsController>(context));
-    all.push_back(std::make_unique<TopicsController>(context));
-    all.push_back(std::make_unique<FilesController>(context));
-    all.push_back(std::make_unique<ReferenceController>(context));
-    all.push_back(std::make_unique<ProxyController>(context));
-    return all;
 }
 
 }  // namespace brokerscope

@@ -94,7 +94,4 @@ private:
     std::map<SourceId, Location> m_leftAt;
 };
 
-// One for each Page, in their order.
-std::vector<std::unique_ptr<PageController>> makePageControllers(PageContext& context);
-
 }  // namespace brokerscope

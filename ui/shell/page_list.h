@@ -1,0 +1,10 @@
+#pragma once
+
+#include "ui/shell/page_controller.h"
+
+namespace brokerscope {
+
+// One for each Page, in their order.
+std::vector<std::unique_ptr<PageController>> makePageControllers(PageContext& context);
+
+}  // namespace brokerscope
