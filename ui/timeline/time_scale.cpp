@@ -8,7 +8,7 @@ namespace {
 
 constexpr double kSpanOfNothing = 1000;
 
-double limited(double msPerPixel) {
+double clampedScale(double msPerPixel) {
     return std::clamp(msPerPixel, TimeScale::kLeastMsPerPixel, TimeScale::kMostMsPerPixel);
 }
 
@@ -44,21 +44,21 @@ void TimeScale::show(std::int64_t fromMs, std::int64_t toMs) {
     m_isFollowing = false;
     const double from = static_cast<double>(fromMs);
     const double span = static_cast<double>(toMs) - from;
-    m_msPerPixel = limited((span > 0 ? span : kSpanOfNothing) / m_width);
+    m_msPerPixel = clampedScale((span > 0 ? span : kSpanOfNothing) / m_width);
     // Where the limit keeps the range from filling the width, it is in the middle.
     place(span > 0 ? from + span / 2 : from, m_width / 2.0);
 }
 
 void TimeScale::setSpan(std::int64_t ms) {
     const double middle = m_leftMs + m_width / 2.0 * m_msPerPixel;
-    m_msPerPixel = limited(static_cast<double>(std::max<std::int64_t>(1, ms)) / m_width);
+    m_msPerPixel = clampedScale(static_cast<double>(std::max<std::int64_t>(1, ms)) / m_width);
     place(middle, m_width / 2.0);
     advance(static_cast<std::int64_t>(m_nowMs));
 }
 
 void TimeScale::zoom(double factor, double x) {
     const double fixed = m_leftMs + x * m_msPerPixel;
-    m_msPerPixel = factor > 0 ? limited(m_msPerPixel / factor) : kMostMsPerPixel;
+    m_msPerPixel = factor > 0 ? clampedScale(m_msPerPixel / factor) : kMostMsPerPixel;
     place(fixed, x);
     advance(static_cast<std::int64_t>(m_nowMs));
 }

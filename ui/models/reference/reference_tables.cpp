@@ -79,7 +79,7 @@ QString sideText(const VersionComparison& comparison) {
     return comparison.label == comparison.definition ? QString() : plain(comparison.label);
 }
 
-QString changeWord(const LayoutChange& change) {
+QString fieldChangeText(const LayoutChange& change) {
     return plain(change.change);
 }
 
@@ -101,7 +101,7 @@ void addComparisons(FactTable& table, const std::vector<VersionComparison>& comp
         }
         for (const LayoutChange& change : comparison.changes) {
             table.rows.push_back(
-                {{version, side, changeWord(change), placeText(change), plain(change.from), plain(change.to)},
+                {{version, side, fieldChangeText(change), placeText(change), plain(change.from), plain(change.to)},
                  {},
                  -1,
                  false});
