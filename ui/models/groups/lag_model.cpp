@@ -10,7 +10,7 @@
 namespace brokerscope {
 namespace {
 
-auto placeOf(const LagRow& row) {
+auto lagRowKey(const LagRow& row) {
     return std::tie(row.offsets->topic, row.offsets->partition);
 }
 
@@ -74,7 +74,7 @@ void LagModel::take(const GroupLag& lag) {
         rows.push_back(lagRow(lag, at));
     }
     std::ranges::stable_partition(rows, [](LagRow row) { return isLagProblem(row.verdict->state); });
-    const bool stays = !rows.empty() && std::ranges::equal(rows, m_rows, {}, placeOf, placeOf);
+    const bool stays = !rows.empty() && std::ranges::equal(rows, m_rows, {}, lagRowKey, lagRowKey);
     if (!stays) {
         beginResetModel();
     }

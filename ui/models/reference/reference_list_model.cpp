@@ -13,7 +13,7 @@
 namespace brokerscope {
 namespace {
 
-using TargetKind = ReferenceTarget::Kind;
+using ReferenceKind = ReferenceTarget::Kind;
 
 constexpr int kTitleColumn = 0;
 constexpr int kReferenceColumns = 2;
@@ -51,25 +51,28 @@ ReferenceListModel::ReferenceListModel(const SchemaRegistry& registry, QObject* 
 
 void ReferenceListModel::addLookUps() {
     Section section{tr("Lookup"), {}};
-    section.entries.push_back(
-        {{TargetKind::ErrorCodes, {}, -1}, tr("Error codes"), QString::number(m_registry.errorCodes().size()), {}, {}});
+    section.entries.push_back({{ReferenceKind::ErrorCodes, {}, -1},
+                               tr("Error codes"),
+                               QString::number(m_registry.errorCodes().size()),
+                               {},
+                               {}});
     QStringList primitives;
     for (const PrimitiveType& type : primitiveTypes()) {
         primitives.append(QString::fromStdString(primitiveName(type)).toLower());
     }
     section.entries.push_back(
-        {{TargetKind::Primitives, {}, -1},
+        {{ReferenceKind::Primitives, {}, -1},
          tr("Primitive types"),
          tr("calculator"),
          {},
          tr("primitive types calculator encodings").toLower() + QLatin1Char(' ') + primitives.join(QLatin1Char(' '))});
     section.entries.push_back(
-        {{TargetKind::Partition, {}, -1},
+        {{ReferenceKind::Partition, {}, -1},
          tr("Coordinator partition"),
          tr("calculator"),
          {},
          tr("coordinator partition of a group transactional id share hash calculator").toLower()});
-    section.entries.push_back({{TargetKind::KeyPartition, {}, -1},
+    section.entries.push_back({{ReferenceKind::KeyPartition, {}, -1},
                                tr("Partition of a key"),
                                tr("calculator"),
                                {},
@@ -81,7 +84,7 @@ void ReferenceListModel::addRecordTypes() {
     Section section{tr("Record types"), {}};
     for (const InternalTopicFacts& topic : m_registry.overlays().internalTopics()) {
         const QString name = QString::fromStdString(topic.topic);
-        section.entries.push_back({{TargetKind::RecordTypes, name, -1},
+        section.entries.push_back({{ReferenceKind::RecordTypes, name, -1},
                                    name,
                                    QString::number(recordTypeTable(m_registry, topic).size()),
                                    {},
@@ -93,7 +96,7 @@ void ReferenceListModel::addRecordTypes() {
 void ReferenceListModel::addLessons() {
     Section section{tr("Lessons"), {}};
     for (const Lesson& lesson : lessons()) {
-        section.entries.push_back({{TargetKind::Lesson, QString::fromStdString(lesson.name), -1},
+        section.entries.push_back({{ReferenceKind::Lesson, QString::fromStdString(lesson.name), -1},
                                    QString::fromStdString(lesson.title),
                                    {},
                                    {},
@@ -114,7 +117,7 @@ void ReferenceListModel::addFamilies() {
     }
     Section others{tr("Other APIs"), {}};
     for (const ApiInfo& api : m_registry.apis()) {
-        if (!indexOf({TargetKind::Api, QString::fromStdString(api.name), -1}).isValid()) {
+        if (!indexOf({ReferenceKind::Api, QString::fromStdString(api.name), -1}).isValid()) {
             addApi(others, api);
         }
     }
@@ -125,7 +128,7 @@ void ReferenceListModel::addApi(Section& section, const ApiInfo& api) const {
     const QString versions =
         api.request.isEmpty() ? tr("none") : QString::fromStdString(api.request.hull(api.response).toString());
     const QString name = QString::fromStdString(api.name);
-    section.entries.push_back({{TargetKind::Api, name, -1},
+    section.entries.push_back({{ReferenceKind::Api, name, -1},
                                name,
                                QStringLiteral("%1 · %2").arg(api.key).arg(versions),
                                {api.name + "Request", api.name + "Response"},
@@ -150,7 +153,7 @@ void ReferenceListModel::addDefinitions() {
         const QString versions = QString::fromStdString(m_registry.versionsOf(name, {{}, true}).toString());
         const QString note = head->apiKey ? tr("type %1 · %2").arg(*head->apiKey).arg(versions) : versions;
         shelves[static_cast<std::size_t>(shelfOf(head->type))].entries.push_back(
-            {{TargetKind::Definition, title, -1}, title, note, {name}, {}});
+            {{ReferenceKind::Definition, title, -1}, title, note, {name}, {}});
     }
     std::ranges::move(shelves, std::back_inserter(m_sections));
 }
@@ -160,7 +163,7 @@ void ReferenceListModel::addOwnFormats() {
     for (const std::string& name : OwnFormats::embedded().names()) {
         const QString title = QString::fromStdString(name);
         const QString versions = QString::fromStdString(m_registry.versionsOf(name).toString());
-        section.entries.push_back({{TargetKind::Definition, title, -1}, title, versions, {name}, {}});
+        section.entries.push_back({{ReferenceKind::Definition, title, -1}, title, versions, {name}, {}});
     }
     m_sections.push_back(std::move(section));
 }

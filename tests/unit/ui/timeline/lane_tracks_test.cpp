@@ -7,7 +7,7 @@
 namespace brokerscope {
 namespace {
 
-using testing::ElementsAre;
+using ::testing::ElementsAre;
 
 struct Piece {
     LaneSpan span;

@@ -5,7 +5,7 @@
 namespace brokerscope {
 namespace {
 
-using testing::ElementsAre;
+using ::testing::ElementsAre;
 
 // 30 November 2026, 10:41:07.204 UTC.
 constexpr std::int64_t kMoment = 1'796'035'267'204;

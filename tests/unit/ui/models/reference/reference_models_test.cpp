@@ -12,7 +12,7 @@ namespace brokerscope {
 namespace {
 
 using ::testing::HasSubstr;
-using TargetKind = ReferenceTarget::Kind;
+using ReferenceKind = ReferenceTarget::Kind;
 
 const SchemaRegistry& allDefinitions() {
     return SchemaRegistry::embedded();
@@ -20,12 +20,12 @@ const SchemaRegistry& allDefinitions() {
 
 TEST(ReferenceTarget, IsTheSameAfterItsText) {
     for (const ReferenceTarget& target :
-         {ReferenceTarget{TargetKind::Api, QStringLiteral("Metadata"), 9},
-          ReferenceTarget{TargetKind::ErrorCodes, {}, 35}, ReferenceTarget{TargetKind::Partition, {}, -1},
-          ReferenceTarget{TargetKind::Lesson, QStringLiteral("tag-section"), -1}}) {
+         {ReferenceTarget{ReferenceKind::Api, QStringLiteral("Metadata"), 9},
+          ReferenceTarget{ReferenceKind::ErrorCodes, {}, 35}, ReferenceTarget{ReferenceKind::Partition, {}, -1},
+          ReferenceTarget{ReferenceKind::Lesson, QStringLiteral("tag-section"), -1}}) {
         EXPECT_EQ(ReferenceTarget::fromText(target.toText()), target) << target.toText().toStdString();
     }
-    EXPECT_EQ((ReferenceTarget{TargetKind::Partition, {}, -1}.toText()), QStringLiteral("partition"));
+    EXPECT_EQ((ReferenceTarget{ReferenceKind::Partition, {}, -1}.toText()), QStringLiteral("partition"));
     EXPECT_FALSE(ReferenceTarget::fromText(QStringLiteral("nothing:here")));
     EXPECT_FALSE(ReferenceTarget::fromText({}));
 }
@@ -71,15 +71,15 @@ TEST_F(ReferenceListTest, ListsEveryApiAndDefinitionOnce) {
 }
 
 TEST_F(ReferenceListTest, SaysNumbersAndVersions) {
-    const QModelIndex heartbeat = model.indexOf({TargetKind::Api, QStringLiteral("Heartbeat"), -1});
+    const QModelIndex heartbeat = model.indexOf({ReferenceKind::Api, QStringLiteral("Heartbeat"), -1});
     ASSERT_TRUE(heartbeat.isValid());
     EXPECT_EQ(heartbeat.siblingAtColumn(1).data().toString(), QStringLiteral("12 · 0-4"));
     EXPECT_EQ(heartbeat.parent().data().toString(), QStringLiteral("Groups"));
-    const QModelIndex key = model.indexOf({TargetKind::Definition, QStringLiteral("OffsetCommitKey"), -1});
+    const QModelIndex key = model.indexOf({ReferenceKind::Definition, QStringLiteral("OffsetCommitKey"), -1});
     ASSERT_TRUE(key.isValid());
     EXPECT_THAT(key.siblingAtColumn(1).data().toString().toStdString(), HasSubstr("type 1"));
-    EXPECT_FALSE(model.indexOf({TargetKind::Api, QStringLiteral("NoSuch"), -1}).isValid());
-    EXPECT_EQ(model.indexOfSection(TargetKind::Lesson).data().toString(), QStringLiteral("Lessons"));
+    EXPECT_FALSE(model.indexOf({ReferenceKind::Api, QStringLiteral("NoSuch"), -1}).isValid());
+    EXPECT_EQ(model.indexOfSection(ReferenceKind::Lesson).data().toString(), QStringLiteral("Lessons"));
 }
 
 TEST_F(ReferenceListTest, FiltersByNameNumberFieldAndWord) {
