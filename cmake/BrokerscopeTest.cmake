@@ -28,14 +28,19 @@ function(brokerscope_register_test_program folder target label)
 endfunction()
 
 # brokerscope_test(FOLDER unit/core/base [LINKS <targets>] [LABELS <labels>] [QT] [TIMEOUT s] [ENVIRONMENT ...] [PCH <target>]
-#                  [OPTIMIZED])
+#                  [OPTIMIZED] [EXTRA_FOLDER <folder>])
 # One GoogleTest program from all sources of tests/<FOLDER> and its sub-folders. ctest has an entry for the whole program, except
 # with FIXTURES. With FIXTURES or BROKERSCOPE_TEST_CASES it has one for each case, to which TIMEOUT applies.
+# EXTRA_FOLDER: a folder with too few tests for a program of its own.
 # OPTIMIZED: its own code is what takes the time, so that it is compiled as core/ is.
 function(brokerscope_test)
-  cmake_parse_arguments(arg "QT;OPTIMIZED" "FOLDER;TIMEOUT;PCH" "LINKS;LABELS;ENVIRONMENT;FIXTURES" ${ARGN})
+  cmake_parse_arguments(arg "QT;OPTIMIZED" "FOLDER;EXTRA_FOLDER;TIMEOUT;PCH" "LINKS;LABELS;ENVIRONMENT;FIXTURES" ${ARGN})
   string(REPLACE "/" "_" target ${arg_FOLDER})
   brokerscope_glob(sources ${CMAKE_SOURCE_DIR}/tests/${arg_FOLDER} *.cpp)
+  if(arg_EXTRA_FOLDER)
+    brokerscope_glob(extra_sources ${CMAKE_SOURCE_DIR}/tests/${arg_EXTRA_FOLDER} *.cpp)
+    list(APPEND sources ${extra_sources})
+  endif()
   if(NOT sources)
     return()
   endif()
@@ -94,12 +99,12 @@ endfunction()
 # brokerscope_widget_test(FOLDER unit/ui/forms LINKS ui_forms): brokerscope_test for a folder that uses Qt Widgets, offscreen and with
 # the window's precompiled header. Where the window is not built, neither is its test.
 function(brokerscope_widget_test)
-  cmake_parse_arguments(arg "" "FOLDER;LINKS" "" ${ARGN})
+  cmake_parse_arguments(arg "" "FOLDER;EXTRA_FOLDER;LINKS" "" ${ARGN})
   if(NOT TARGET ${arg_LINKS})
     return()
   endif()
   brokerscope_test(FOLDER ${arg_FOLDER} QT PCH brokerscope_widget_test_pch LINKS ${arg_LINKS} Qt6::Test LABELS ui
-                   ENVIRONMENT QT_QPA_PLATFORM=offscreen)
+                   ENVIRONMENT QT_QPA_PLATFORM=offscreen EXTRA_FOLDER ${arg_EXTRA_FOLDER})
   string(REPLACE "/" "_" target ${arg_FOLDER})
   if(TARGET ${target})
     target_sources(${target} PRIVATE ${CMAKE_SOURCE_DIR}/tests/support/widget_test_main.cpp)

@@ -13,7 +13,7 @@ function(brokerscope_ui_library)
 endfunction()
 
 # In the order in which they may include each other.
-foreach(folder style widgets selection models hexview timeline charts forms inspector pages dialogs shell pictures)
+foreach(folder style widgets selection models hexview charts forms inspector parts workspace pages shell pictures)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "ui/shell/page.h"
-#include "ui/shell/window_settings.h"
+#include "ui/workspace/page.h"
+#include "ui/workspace/window_settings.h"
 
 #include <QSize>
 #include <QString>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/shell/window_settings.h"
+#include "ui/workspace/window_settings.h"
 
 namespace brokerscope {
 

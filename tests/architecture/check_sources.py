@@ -8,8 +8,8 @@ import subprocess
 import sys
 
 from qt_headers import qt_module
-from rules import (ANALYSIS, EVERYWHERE, LIBRARY_OF, LIBRARY_OF_TARGET, MAX_CLASSES, MAY_INCLUDE, OWN_TARGETS, STANDARD, SUBFOLDERS, SYSTEM,
-                   SYSTEM_FOLDERS)
+from rules import (ANALYSIS, EVERYWHERE, LIBRARY_OF, LIBRARY_OF_TARGET, MAX_CLASSES, MAX_PAGE_CLASSES, MAY_INCLUDE, OWN_TARGETS,
+                   PAGE_MODEL_FOLDERS, PAGES, STANDARD, SUBFOLDERS, SYSTEM, SYSTEM_FOLDERS)
 
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]', re.M)
 HEADER_LINES, SOURCE_LINES, FUNCTION_LINES = 150, 600, 60
@@ -53,6 +53,8 @@ def includes(root):
             yield f"{folder}: not in the include table (tests/architecture/rules.py)"
             continue
         folders, libraries = MAY_INCLUDE[folder]
+        if path.parent.relative_to(root).as_posix() in PAGE_MODEL_FOLDERS:
+            libraries = MAY_INCLUDE["ui/models"][1]
         for bracket, name in INCLUDE.findall(path.read_text()):
             if bracket == '"':
                 target = folder_of(root, root / name)
@@ -85,11 +87,14 @@ def subfolders(root):
             target, other = folder_of(root, root / name), subfolder_of(root, root / name)
             if target in SUBFOLDERS and not (root / name).exists():
                 yield f"{path}: {name} is not in the source tree; name its sub-folder"
+            elif target == folder == PAGES and other.split("/")[0] != own.split("/")[0]:
+                yield f"{path}: a page may not include another page ({name}); move what they share to ui/parts"
             elif target == folder and other not in order[:order.index(own) + 1]:
                 yield f"{path}: {folder}/{own} may not include {folder}/{other}"
     for parent, names in classes.items():
-        if len(names) > MAX_CLASSES:
-            yield f"{parent}: {len(names)} classes, at most {MAX_CLASSES}"
+        limit = MAX_PAGE_CLASSES if parent.parent == root / PAGES else MAX_CLASSES
+        if len(names) > limit:
+            yield f"{parent}: {len(names)} classes, at most {limit}"
 
 
 LIBRARY = re.compile(r"^\s*brokerscope_(?:ui_)?library\(\s*FOLDER\s+(\S+)([^)]*)\)", re.M)

@@ -6,8 +6,8 @@ OFFLINE = [
     "core/lag", "core/log_line_formats", "core/topic_files", "core/investigation",
 ]
 CORE = OFFLINE + ["core/net", "core/cluster", "core/workbench"]
-UI_LEAVES = ["ui/style", "ui/widgets", "ui/models", "ui/selection", "ui/hexview", "ui/timeline", "ui/charts", "ui/forms",
-             "ui/inspector"]
+UI_LEAVES = ["ui/style", "ui/widgets", "ui/models", "ui/selection", "ui/hexview", "ui/charts", "ui/forms", "ui/inspector"]
+BELOW_PARTS = OFFLINE + ["core/workbench", "core/proxy"] + UI_LEAVES
 WIDGETS = ["QtCore", "QtGui", "QtWidgets", "QtSvg"]
 EXCHANGE = ["core/base", "core/schema", "core/value", "core/codec", "core/records", "core/internal_topics",
             "core/payloads", "core/document", "core/query", "core/topology"]
@@ -50,30 +50,37 @@ MAY_INCLUDE = {
     "ui/models": (OFFLINE + ["ui/selection"], ["QtCore"]),
     "ui/selection": (OFFLINE, ["QtCore"]),
     "ui/hexview": (["core/base", "ui/style", "ui/widgets"], WIDGETS),
-    "ui/timeline": (["core/base", "core/groups", "ui/style", "ui/widgets"], WIDGETS),
     "ui/charts": (["ui/style"], WIDGETS + ["qcustomplot"]),
     "ui/forms": (OFFLINE + ["ui/models", "ui/hexview", "ui/widgets", "ui/style"], WIDGETS),
     "ui/inspector": (OFFLINE + ["ui/models", "ui/selection", "ui/hexview", "ui/widgets", "ui/style"], WIDGETS),
-    "ui/pages": (OFFLINE + ["core/workbench", "core/proxy"] + UI_LEAVES, WIDGETS),
-    "ui/shell": (OFFLINE + ["core/workbench", "core/proxy"] + UI_LEAVES + ["ui/pages"], WIDGETS),
-    "ui/pictures": (OFFLINE + ["core/workbench", "core/proxy"] + UI_LEAVES + ["ui/pages", "ui/shell"], WIDGETS),
+    "ui/parts": (BELOW_PARTS, WIDGETS),
+    "ui/workspace": (BELOW_PARTS + ["ui/parts"], WIDGETS),
+    "ui/pages": (BELOW_PARTS + ["ui/parts", "ui/workspace"], WIDGETS),
+    "ui/shell": (BELOW_PARTS + ["ui/parts", "ui/workspace", "ui/pages"], WIDGETS),
+    "ui/pictures": (BELOW_PARTS + ["ui/parts", "ui/workspace", "ui/pages", "ui/shell"], WIDGETS),
     "app/cli": (OFFLINE + ["core/workbench", "core/proxy"], ["CLI", "nlohmann", "QtCore", "archive"]),
-    "app/gui": (["core/workbench", "ui/shell", "ui/pictures"], WIDGETS),
+    "app/gui": (["core/workbench", "ui/workspace", "ui/shell", "ui/pictures"], WIDGETS),
 }
 # folder -> its sub-folders, lowest first: each may include those before it. "." stands for the files directly in the folder.
 SUBFOLDERS = {
     "core/workbench": [".", "connecting", "tasks", "files", "topics", "state", "groups", "comparison", "preview", "collections", "recordings"],
-    "ui/models": ["base", "message", "draft", "reference", "groups"],
-    "ui/pages": ["parts", "cluster", "collections", "history", "request_tabs", "compose", "traffic", "proxy", "files", "reference", "groups", "topic_data",
-                 "topic_state", "topics"],
+    "ui/models": ["base", "message", "draft"],
+    "ui/pages": ["cluster", "compose/collections", "compose/history", "compose/tabs", "compose", "files", "groups/models", "groups/timeline",
+                 "groups", "proxy", "reference", "topics/models", "topics/state", "topics", "traffic"],
     "app/cli": ["support", "output", "live", "messages", "requests", "files", "captures", "topics", "proxy", "groups", "offsets", "."],
 }
+# Each folder directly below this one is a page, and includes no other page.
+PAGES = "ui/pages"
+# The item models of a page are on Qt Core alone, like ui/models.
+PAGE_MODEL_FOLDERS = ["ui/pages/groups/models", "ui/pages/topics/models"]
 # Only core/investigation drives the analysis: the front ends print or paint its snapshots.
 ANALYSIS = ["TimelineSet", "GroupTimeline", "GroupSources", "GroupRows", "GroupWatch", "FindingAnalysis", "FindingTallies",
             "MembershipDetectors", "TextLogs", "KeptGroups", "LagPoller", "LagAnalysis",
             "groupFindings", "applyTimelineRules", "relateEpisodes"]
 # Classes (a header and its source count once) in one folder of those above, or of app/.
 MAX_CLASSES = 30
+# The folder of a page has its widgets, models and controller.
+MAX_PAGE_CLASSES = 45
 # Every folder may use these.
 EVERYWHERE = ["fmt", "tl"]
 

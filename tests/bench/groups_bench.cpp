@@ -5,11 +5,11 @@
 #include "bench_life.h"
 
 #include "tests/unit/ui/models/reading.h"
-#include "ui/models/groups/group_timelines.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/models/group_timelines.h"
+#include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/style/application_style.h"
-#include "ui/timeline/timeline_view.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

@@ -1,8 +1,8 @@
 // remote_bench BOOTSTRAP GROUPS [CONFIG]: connects the window, prints the seconds until it has that many groups with
 // their members and lag, and runs until it is ended.
-#include "ui/pages/parts/investigation_feed.h"
+#include "ui/parts/investigation_feed.h"
 #include "ui/shell/main_window.h"
-#include "ui/shell/workspace.h"
+#include "ui/workspace/workspace.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

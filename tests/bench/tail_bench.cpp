@@ -4,8 +4,8 @@
 #include "core/workbench/groups/detail/watched_cluster.h"
 #include "core/workbench/workbench.h"
 #include "tests/unit/ui/models/reading.h"
-#include "ui/models/groups/group_timelines.h"
 #include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/models/group_timelines.h"
 #include "ui/style/application_style.h"
 #include "ui/style/fonts.h"
 

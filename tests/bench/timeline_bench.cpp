@@ -5,7 +5,7 @@
 #include "bench_life.h"
 
 #include "core/groups/group_timeline.h"
-#include "ui/timeline/timeline_view.h"
+#include "ui/pages/groups/timeline/timeline_view.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

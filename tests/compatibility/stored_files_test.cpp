@@ -13,17 +13,17 @@
 #include "core/workbench/client_settings.h"
 #include "tests/support/open_source.h"
 #include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/history/request_history.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/groups_page.h"
-#include "ui/pages/history/request_history.h"
+#include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/proxy/proxy_page.h"
 #include "ui/pages/topics/topic_rows_view.h"
 #include "ui/pages/topics/topics_page.h"
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
-#include "ui/shell/actions.h"
 #include "ui/shell/main_window.h"
-#include "ui/timeline/timeline_view.h"
+#include "ui/workspace/actions.h"
 
 #include <QAction>
 #include <QFile>

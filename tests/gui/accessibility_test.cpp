@@ -8,7 +8,7 @@
 #include "ui/pages/reference/reference_page.h"
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
-#include "ui/shell/actions.h"
+#include "ui/workspace/actions.h"
 
 #include <QAbstractButton>
 #include <QAccessible>

@@ -3,8 +3,8 @@
 #include "tests/unit/core/workbench/stub_broker.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/shell/connection_message_bar.h"
-#include "ui/shell/connection_monitor.h"
 #include "ui/shell/profiles_dialog.h"
+#include "ui/workspace/connection_monitor.h"
 
 #include <QLineEdit>
 #include <QSignalSpy>

@@ -5,8 +5,8 @@
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/roles.h"
 #include "ui/pages/compose/compose_page.h"
-#include "ui/shell/actions.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/workspace/actions.h"
 
 #include "ui/inspector/bytes_pane.h"
 #include "ui/pages/compose/request_pane.h"

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "ui/shell/action_id.h"
 #include "ui/shell/main_window.h"
+#include "ui/workspace/action_id.h"
 
 #include <gtest/gtest.h>
 
-#include "ui/pages/parts/preview_pane.h"
+#include "ui/pages/compose/preview_pane.h"
 #include <functional>
 
 namespace brokerscope {

@@ -1,7 +1,7 @@
 #include "core/schema/api_keys.h"
 #include "tests/gui/connected_window.h"
-#include "ui/pages/cluster/diagnosis_dialog.h"
 #include "ui/pages/compose/compose_page.h"
+#include "ui/parts/diagnosis_dialog.h"
 #include "ui/shell/profiles_dialog.h"
 #include "ui/widgets/message_bar.h"
 

@@ -9,8 +9,8 @@
 #include "ui/inspector/inspector.h"
 #include "ui/inspector/records_pane.h"
 #include "ui/models/message/record_table_model.h"
-#include "ui/pages/collections/collection_panel.h"
 #include "ui/pages/compose/api_panel.h"
+#include "ui/pages/compose/collections/collection_panel.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/conversation_panel.h"
 #include "ui/pages/compose/holding_bar.h"
@@ -20,9 +20,9 @@
 #include "ui/pages/compose/response_panel.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/reset_dialog.h"
+#include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/topics/topic_rows_view.h"
 #include "ui/pages/topics/topics_page.h"
-#include "ui/timeline/timeline_view.h"
 
 #include <QApplication>
 #include <QCheckBox>

@@ -4,13 +4,13 @@
 #include "core/workbench/workbench.h"
 #include "tests/support/open_source.h"
 #include "tests/support/temporary_path.h"
-#include "ui/models/groups/group_list_model.h"
-#include "ui/models/groups/group_timelines.h"
+#include "ui/pages/groups/groups_link.h"
 #include "ui/pages/groups/groups_page.h"
-#include "ui/pages/parts/investigation_feed.h"
+#include "ui/pages/groups/models/group_list_model.h"
+#include "ui/pages/groups/models/group_timelines.h"
+#include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/traffic/traffic_page.h"
-#include "ui/shell/groups_link.h"
-#include "ui/timeline/timeline_view.h"
+#include "ui/parts/investigation_feed.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QDateTime>

@@ -17,7 +17,7 @@
 #include "ui/pages/traffic/statistics_panel.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/pages/traffic/traffic_tools.h"
-#include "ui/shell/status_line.h"
+#include "ui/workspace/status_line.h"
 
 #include <QApplication>
 #include <QClipboard>

@@ -2,13 +2,13 @@
 
 #include "core/schema/api_keys.h"
 #include "ui/pages/compose/compose_page.h"
-#include "ui/pages/parts/filter_field.h"
 #include "ui/pages/proxy/fault_rules_panel.h"
 #include "ui/pages/proxy/proxy_form.h"
 #include "ui/pages/proxy/proxy_page.h"
-#include "ui/pages/traffic/findings_panel.h"
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
+#include "ui/parts/filter_field.h"
+#include "ui/parts/findings_panel.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QLabel>

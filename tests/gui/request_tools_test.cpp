@@ -16,9 +16,9 @@
 #include "ui/models/base/roles.h"
 #include "ui/models/message/comparison_model.h"
 #include "ui/models/message/open_document.h"
-#include "ui/pages/collections/collection_model.h"
-#include "ui/pages/collections/collection_panel.h"
 #include "ui/pages/compose/all_versions_window.h"
+#include "ui/pages/compose/collections/collection_model.h"
+#include "ui/pages/compose/collections/collection_panel.h"
 #include "ui/pages/compose/compose_header.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/delivery_bar.h"
@@ -27,13 +27,13 @@
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/compose/response_panel.h"
 #include "ui/pages/compose/target_box.h"
-#include "ui/pages/parts/latency_panel.h"
 #include "ui/pages/traffic/traffic_page.h"
-#include "ui/shell/status_line.h"
+#include "ui/parts/latency_panel.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/title_bar.h"
+#include "ui/workspace/status_line.h"
 
 #include <QApplication>
 #include <QCheckBox>

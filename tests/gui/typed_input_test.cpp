@@ -9,7 +9,7 @@
 #include "ui/models/draft/draft_record_table_model.h"
 #include "ui/models/message/open_document.h"
 #include "ui/models/message/record_table_model.h"
-#include "ui/pages/collections/collection_panel.h"
+#include "ui/pages/compose/collections/collection_panel.h"
 #include "ui/pages/compose/repeat_window.h"
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/compose/target_box.h"

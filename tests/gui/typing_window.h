@@ -6,8 +6,8 @@
 #include "ui/forms/record_composer.h"
 #include "ui/models/base/roles.h"
 #include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/records_window.h"
 #include "ui/pages/compose/request_pane.h"
-#include "ui/pages/parts/records_window.h"
 #include "ui/widgets/message_bar.h"
 #include <QApplication>
 #include <QLineEdit>

@@ -14,7 +14,7 @@ UNTYPED = "def double(number):\n    return 2 * number\n"
 # check, file, faulty text, what the linter reports
 FAULTS = [
     ("clang-tidy", "core/base/a.cpp", NULL_AS_ZERO, "modernize-use-nullptr"),
-    ("clang-tidy", "ui/pages/parts/a.h", NULL_AS_ZERO, "modernize-use-nullptr"),
+    ("clang-tidy", "ui/parts/a.h", NULL_AS_ZERO, "modernize-use-nullptr"),
     ("clang-tidy", "tests/unit/core/base/a_test.cpp", "void Bad_name() {}\n", "readability-identifier-naming"),
     ("clang-tidy", "core/base/a.cpp", "#include <limits.h>\n", "modernize-deprecated-headers"),
     ("ruff", "scripts/a.py", "import os\n", "F401"),

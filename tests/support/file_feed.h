@@ -1,7 +1,7 @@
 #pragma once
 
 #include "tests/unit/ui/models/reading.h"
-#include "ui/pages/parts/investigation_feed.h"
+#include "ui/parts/investigation_feed.h"
 
 #include <filesystem>
 

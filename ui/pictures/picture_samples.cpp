@@ -5,7 +5,7 @@
 #include "core/schema/api_keys.h"
 #include "ui/models/message/open_document.h"
 #include "ui/models/message/record_sets.h"
-#include "ui/pages/parts/exchange_documents.h"
+#include "ui/parts/exchange_documents.h"
 
 #include <QDir>
 #include <QFile>

@@ -4,11 +4,11 @@
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/topics/topic_rows_view.h"
 #include "ui/pages/topics/topics_page.h"
 #include "ui/pictures/picture_tour.h"
 #include "ui/shell/main_window.h"
-#include "ui/timeline/timeline_view.h"
 
 #include <QDir>
 #include <QTableView>

@@ -1,7 +1,7 @@
 #include "ui/shell/clipboard_actions.h"
 
 #include "ui/models/base/copied_text.h"
-#include "ui/shell/actions.h"
+#include "ui/workspace/actions.h"
 #include <QAbstractItemView>
 #include <QAction>
 #include <QApplication>

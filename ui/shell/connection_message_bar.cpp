@@ -1,6 +1,6 @@
 #include "ui/shell/connection_message_bar.h"
 
-#include "ui/pages/cluster/diagnosis_dialog.h"
+#include "ui/parts/diagnosis_dialog.h"
 
 #include <QPushButton>
 

@@ -1,9 +1,9 @@
 #include "ui/shell/file_launcher.h"
 
 #include "ui/pages/cluster/start_page.h"
-#include "ui/shell/actions.h"
-#include "ui/shell/page_controller.h"
-#include "ui/shell/status_line.h"
+#include "ui/workspace/actions.h"
+#include "ui/workspace/page_controller.h"
+#include "ui/workspace/status_line.h"
 
 #include <QFileInfo>
 #include <QMenu>

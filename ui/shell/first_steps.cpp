@@ -8,7 +8,7 @@
 #include "ui/inspector/save_bytes.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/response_panel.h"
-#include "ui/pages/parts/exchange_texts.h"
+#include "ui/parts/exchange_texts.h"
 #include "ui/shell/main_window.h"
 
 #include <QTextStream>

@@ -3,11 +3,11 @@
 #include "core/workbench/workbench.h"
 #include "ui/inspector/comparison_view.h"
 #include "ui/models/base/reading_context.h"
-#include "ui/shell/page.h"
-#include "ui/shell/page_controller.h"
 #include "ui/shell/window_parts.h"
-#include "ui/shell/window_settings.h"
 #include "ui/widgets/hand_sized.h"
+#include "ui/workspace/page.h"
+#include "ui/workspace/page_controller.h"
+#include "ui/workspace/window_settings.h"
 
 #include <QWidget>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/shell/page_controller.h"
+#include "ui/workspace/page_controller.h"
 
 namespace brokerscope {
 

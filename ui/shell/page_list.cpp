@@ -1,13 +1,13 @@
 #include "ui/shell/page_list.h"
 
-#include "ui/shell/cluster_controller.h"
-#include "ui/shell/compose_controller.h"
-#include "ui/shell/files_controller.h"
-#include "ui/shell/groups_controller.h"
-#include "ui/shell/proxy_controller.h"
-#include "ui/shell/reference_controller.h"
-#include "ui/shell/topics_controller.h"
-#include "ui/shell/traffic_controller.h"
+#include "ui/pages/cluster/cluster_controller.h"
+#include "ui/pages/compose/compose_controller.h"
+#include "ui/pages/files/files_controller.h"
+#include "ui/pages/groups/groups_controller.h"
+#include "ui/pages/proxy/proxy_controller.h"
+#include "ui/pages/reference/reference_controller.h"
+#include "ui/pages/topics/topics_controller.h"
+#include "ui/pages/traffic/traffic_controller.h"
 
 namespace brokerscope {
 

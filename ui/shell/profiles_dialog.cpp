@@ -1,7 +1,7 @@
 #include "ui/shell/profiles_dialog.h"
 
 #include "core/workbench/connecting/keychain.h"
-#include "ui/pages/cluster/diagnosis_dialog.h"
+#include "ui/parts/diagnosis_dialog.h"
 #include "ui/shell/secret_prompt.h"
 #include "ui/shell/security_fields.h"
 #include "ui/style/metrics.h"

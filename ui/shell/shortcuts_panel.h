@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/shell/actions.h"
+#include "ui/workspace/actions.h"
 
 #include <QWidget>
 

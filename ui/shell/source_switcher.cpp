@@ -1,6 +1,6 @@
 #include "ui/shell/source_switcher.h"
 
-#include "ui/shell/connection_bar.h"
+#include "ui/workspace/connection_bar.h"
 
 #include <QAction>
 #include <QFileDialog>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "ui/shell/page_controller.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/workspace/page_controller.h"
 
 #include <QPushButton>
 

@@ -5,8 +5,8 @@
 #include "ui/shell/main_window.h"
 #include "ui/shell/profiles_dialog.h"
 #include "ui/shell/secret_prompt.h"
-#include "ui/shell/status_line.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/workspace/status_line.h"
 
 #include <QEvent>
 #include <QUrl>

@@ -4,7 +4,7 @@
 #include "core/topology/cluster_snapshot.h"
 #include "ui/forms/severity_kind.h"
 #include "ui/models/base/value_format.h"
-#include "ui/models/groups/group_health.h"
+#include "ui/parts/group_health.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

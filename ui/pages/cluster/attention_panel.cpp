@@ -2,7 +2,7 @@
 
 #include "ui/models/base/column_model.h"
 #include "ui/models/base/value_format.h"
-#include "ui/pages/parts/titled_panel.h"
+#include "ui/parts/titled_panel.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/plain_table.h"

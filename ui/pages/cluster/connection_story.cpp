@@ -3,7 +3,7 @@
 #include "core/schema/api_keys.h"
 #include "core/topology/version_fallbacks.h"
 #include "ui/models/base/value_format.h"
-#include "ui/pages/parts/exchange_texts.h"
+#include "ui/parts/exchange_texts.h"
 
 #include <QCoreApplication>
 

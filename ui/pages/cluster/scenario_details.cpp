@@ -1,7 +1,7 @@
 #include "ui/pages/cluster/scenario_details.h"
 
 #include "ui/inspector/inspector.h"
-#include "ui/pages/parts/cited_field.h"
+#include "ui/parts/cited_field.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"

@@ -2,7 +2,7 @@
 
 #include "core/workbench/collections/detail/scenario_result.h"
 #include "ui/models/base/reading_context.h"
-#include "ui/pages/parts/exchange_documents.h"
+#include "ui/parts/exchange_documents.h"
 
 #include <QWidget>
 

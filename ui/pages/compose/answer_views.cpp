@@ -2,7 +2,7 @@
 
 #include "ui/inspector/element_table_pane.h"
 #include "ui/models/message/open_document.h"
-#include "ui/pages/parts/exchange_texts.h"
+#include "ui/parts/exchange_texts.h"
 #include "ui/style/icons.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/text_table.h"

@@ -1,7 +1,7 @@
 #include "ui/pages/compose/api_panel.h"
 
 #include "ui/models/base/roles.h"
-#include "ui/pages/parts/api_delegate.h"
+#include "ui/parts/api_delegate.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/search_field.h"

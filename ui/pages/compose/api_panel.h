@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/topology/broker_versions.h"
-#include "ui/models/reference/api_list_model.h"
+#include "ui/parts/api_list_model.h"
 
 #include <QWidget>
 

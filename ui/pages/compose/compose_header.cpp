@@ -2,8 +2,8 @@
 
 #include "core/text/layout_diff.h"
 #include "ui/pages/compose/target_box.h"
-#include "ui/pages/parts/request_draft.h"
-#include "ui/pages/parts/version_story.h"
+#include "ui/parts/request_draft.h"
+#include "ui/parts/version_story.h"
 #include "ui/style/fonts.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"

@@ -3,7 +3,7 @@
 #include "core/workbench/workbench.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/pages/compose/exchange_opener.h"
-#include "ui/pages/request_tabs/request_tab.h"
+#include "ui/pages/compose/tabs/request_tab.h"
 
 #include <QPointer>
 #include <QPushButton>

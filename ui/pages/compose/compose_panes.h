@@ -3,7 +3,7 @@
 #include "core/exchange/detail/message_entities.h"
 #include "ui/models/base/entity_names.h"
 
-#include "ui/pages/parts/preview_pane.h"
+#include "ui/pages/compose/preview_pane.h"
 #include <QPushButton>
 #include <QSplitter>
 #include <QStackedWidget>

@@ -2,8 +2,9 @@
 
 #include "core/workbench/detail/write_outcome.h"
 #include "ui/models/base/pool_work.h"
-#include "ui/pages/collections/collection_panel.h"
+#include "ui/pages/compose/collections/collection_panel.h"
 #include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/history/history_model.h"
 #include "ui/pages/compose/holding_bar.h"
 #include "ui/pages/compose/join_bar.h"
 #include "ui/pages/compose/request_pane.h"
@@ -11,8 +12,7 @@
 #include "ui/pages/compose/send_confirmation.h"
 #include "ui/pages/compose/tab_controller.h"
 #include "ui/pages/compose/target_box.h"
-#include "ui/pages/history/history_model.h"
-#include "ui/pages/parts/exchange_texts.h"
+#include "ui/parts/exchange_texts.h"
 
 #include <QDateTime>
 #include <QPushButton>

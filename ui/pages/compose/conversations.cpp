@@ -6,8 +6,8 @@
 #include "core/topology/node_values.h"
 #include "core/workbench/detail/write_outcome.h"
 #include "ui/models/base/pool_work.h"
-#include "ui/pages/parts/exchange_texts.h"
-#include "ui/pages/parts/request_draft.h"
+#include "ui/parts/exchange_texts.h"
+#include "ui/parts/request_draft.h"
 
 #include <algorithm>
 

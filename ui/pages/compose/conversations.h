@@ -2,7 +2,7 @@
 
 #include "core/conversations/detail/conversation.h"
 #include "core/workbench/workbench.h"
-#include "ui/pages/request_tabs/request_tab.h"
+#include "ui/pages/compose/tabs/request_tab.h"
 
 #include <QObject>
 

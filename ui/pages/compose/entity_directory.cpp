@@ -5,7 +5,7 @@
 #include "ui/models/base/pool_work.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/models/draft/draft_text.h"
-#include "ui/pages/parts/cluster_names.h"
+#include "ui/parts/cluster_names.h"
 
 #include <algorithm>
 

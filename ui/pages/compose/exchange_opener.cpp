@@ -3,7 +3,7 @@
 #include "ui/models/base/pool_work.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/tab_controller.h"
-#include "ui/pages/parts/exchange_texts.h"
+#include "ui/parts/exchange_texts.h"
 #include "ui/widgets/message_bar.h"
 
 namespace brokerscope {

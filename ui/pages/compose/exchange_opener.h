@@ -1,7 +1,7 @@
 #pragma once
 
 #include "ui/models/base/reading_context.h"
-#include "ui/pages/parts/request_draft.h"
+#include "ui/parts/request_draft.h"
 #include <QObject>
 
 namespace brokerscope {

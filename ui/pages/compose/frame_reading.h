@@ -2,7 +2,7 @@
 
 #include "core/value/value_tree.h"
 #include "ui/models/draft/draft_model.h"
-#include "ui/pages/parts/request_draft.h"
+#include "ui/parts/request_draft.h"
 
 #include <QString>
 

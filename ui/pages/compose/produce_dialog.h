@@ -2,7 +2,7 @@
 
 #include "core/topology/cluster_snapshot.h"
 #include "ui/models/draft/draft_header_table_model.h"
-#include "ui/pages/parts/payload_editor.h"
+#include "ui/pages/compose/payload_editor.h"
 
 #include "core/records/partitioner.h"
 #include <QDialog>

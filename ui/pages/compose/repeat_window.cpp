@@ -2,8 +2,8 @@
 
 #include "core/workbench/detail/write_outcome.h"
 #include "ui/models/base/value_format.h"
-#include "ui/pages/parts/exchange_texts.h"
-#include "ui/pages/parts/latency_panel.h"
+#include "ui/parts/exchange_texts.h"
+#include "ui/parts/latency_panel.h"
 #include "ui/widgets/first_size.h"
 #include "ui/widgets/message_bar.h"
 

@@ -3,7 +3,7 @@
 #include "core/workbench/send_request.h"
 #include "ui/models/base/entity_names.h"
 #include "ui/models/base/reading_context.h"
-#include "ui/pages/request_tabs/request_tab_bar.h"
+#include "ui/pages/compose/tabs/request_tab_bar.h"
 
 #include <QFrame>
 #include <QLabel>

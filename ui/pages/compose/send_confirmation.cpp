@@ -11,7 +11,7 @@
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/compose/target_box.h"
-#include "ui/pages/parts/cluster_names.h"
+#include "ui/parts/cluster_names.h"
 #include "ui/widgets/message_bar.h"
 
 #include "core/topology/node_values.h"

@@ -6,7 +6,7 @@
 #include <QSet>
 
 #include "ui/models/base/pool_work.h"
-#include "ui/pages/parts/preview_pane.h"
+#include "ui/pages/compose/preview_pane.h"
 #include <QTimer>
 #include <functional>
 

@@ -7,7 +7,7 @@
 #include "core/value/json_writer.h"
 #include "ui/forms/draft_form.h"
 #include "ui/inspector/inspector.h"
-#include "ui/pages/collections/collection_panel.h"
+#include "ui/pages/compose/collections/collection_panel.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/delivery_bar.h"
 #include "ui/pages/compose/request_pane.h"

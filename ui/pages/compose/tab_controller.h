@@ -1,7 +1,7 @@
 #pragma once
 
-#include "ui/pages/request_tabs/request_tab_bar.h"
-#include "ui/pages/request_tabs/tab_store.h"
+#include "ui/pages/compose/tabs/request_tab_bar.h"
+#include "ui/pages/compose/tabs/tab_store.h"
 
 namespace brokerscope {
 

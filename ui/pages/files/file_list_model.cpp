@@ -3,7 +3,7 @@
 #include "core/capture/capture_paths.h"
 #include "core/exchange/recording_format.h"
 #include "ui/models/base/value_format.h"
-#include "ui/pages/parts/exchange_texts.h"
+#include "ui/parts/exchange_texts.h"
 
 #include <algorithm>
 #include <filesystem>

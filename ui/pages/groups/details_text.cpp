@@ -1,10 +1,10 @@
 #include "ui/pages/groups/details_text.h"
 
 #include "core/text/assignment_text.h"
+#include "ui/pages/groups/timeline/timeline_lanes.h"
 #include "ui/style/member_colours.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/timeline/timeline_lanes.h"
 
 #include <QEvent>
 #include <QScrollBar>

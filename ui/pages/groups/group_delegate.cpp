@@ -1,6 +1,6 @@
 #include "ui/pages/groups/group_delegate.h"
 
-#include "ui/models/groups/group_list_model.h"
+#include "ui/pages/groups/models/group_list_model.h"
 #include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"

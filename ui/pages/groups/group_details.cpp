@@ -1,10 +1,10 @@
 #include "ui/pages/groups/group_details.h"
 
-#include "ui/models/groups/group_health.h"
 #include "ui/pages/groups/details_text.h"
 #include "ui/pages/groups/group_now.h"
+#include "ui/pages/groups/timeline/timeline_lanes.h"
+#include "ui/parts/group_health.h"
 #include "ui/style/metrics.h"
-#include "ui/timeline/timeline_lanes.h"
 
 #include <QBoxLayout>
 #include <QPushButton>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "ui/pages/groups/selection_details.h"
-#include "ui/timeline/timeline_scene.h"
+#include "ui/pages/groups/timeline/timeline_scene.h"
 
 #include <QWidget>
 

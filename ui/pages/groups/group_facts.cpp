@@ -1,7 +1,7 @@
 #include "ui/pages/groups/group_facts.h"
 
 #include "core/text/detail/group_labels.h"
-#include "ui/models/groups/group_words.h"
+#include "ui/parts/group_words.h"
 
 #include <QCoreApplication>
 #include <QStringList>

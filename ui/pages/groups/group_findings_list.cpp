@@ -1,12 +1,12 @@
 #include "ui/pages/groups/group_findings_list.h"
 
 #include "ui/forms/severity_kind.h"
-#include "ui/pages/cluster/diagnosis_dialog.h"
 #include "ui/pages/groups/selection_details.h"
+#include "ui/pages/groups/timeline/timeline_scene.h"
+#include "ui/parts/diagnosis_dialog.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/timeline/timeline_scene.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/status_kind.h"
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/findings/finding.h"
-#include "ui/pages/parts/finding_links.h"
-#include "ui/timeline/group_names.h"
+#include "ui/pages/groups/timeline/group_names.h"
+#include "ui/parts/finding_links.h"
 
 #include <QListWidget>
 

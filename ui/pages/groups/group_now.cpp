@@ -4,10 +4,10 @@
 #include "core/groups/undated_time.h"
 #include "core/text/detail/group_labels.h"
 #include "ui/models/base/value_format.h"
-#include "ui/models/groups/group_health.h"
-#include "ui/models/groups/group_words.h"
-#include "ui/timeline/member_rows.h"
-#include "ui/timeline/timeline_lanes.h"
+#include "ui/pages/groups/timeline/member_rows.h"
+#include "ui/pages/groups/timeline/timeline_lanes.h"
+#include "ui/parts/group_health.h"
+#include "ui/parts/group_words.h"
 
 namespace brokerscope {
 namespace {

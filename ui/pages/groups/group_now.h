@@ -2,8 +2,8 @@
 
 #include "core/findings/finding.h"
 #include "core/groups/timeline_snapshot.h"
-#include "ui/models/groups/lag_model.h"
-#include "ui/timeline/lane_status.h"
+#include "ui/pages/groups/models/lag_model.h"
+#include "ui/pages/groups/timeline/lane_status.h"
 
 #include <QCoreApplication>
 

@@ -1,7 +1,7 @@
 #include "ui/pages/groups/group_picker.h"
 
-#include "ui/models/groups/group_list_model.h"
 #include "ui/pages/groups/group_delegate.h"
+#include "ui/pages/groups/models/group_list_model.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/search_field.h"

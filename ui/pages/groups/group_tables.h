@@ -2,7 +2,7 @@
 
 #include "core/groups/detail/group_lag.h"
 #include "core/groups/timeline_snapshot.h"
-#include "ui/timeline/lane_layout.h"
+#include "ui/pages/groups/timeline/lane_layout.h"
 
 #include <QFrame>
 #include <QTimeZone>

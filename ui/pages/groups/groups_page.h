@@ -1,7 +1,7 @@
 #pragma once
 
 #include "ui/pages/groups/timeline_bar.h"
-#include "ui/pages/parts/investigation_feed.h"
+#include "ui/parts/investigation_feed.h"
 
 #include <QPointer>
 #include <QWidget>

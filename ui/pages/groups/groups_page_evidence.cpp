@@ -7,8 +7,8 @@
 #include "ui/pages/groups/group_details.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
-#include "ui/pages/parts/cited_field.h"
-#include "ui/timeline/timeline_view.h"
+#include "ui/pages/groups/timeline/timeline_view.h"
+#include "ui/parts/cited_field.h"
 
 namespace brokerscope {
 

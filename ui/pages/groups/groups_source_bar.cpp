@@ -2,7 +2,7 @@
 
 #include "core/investigation/detail/cluster_source.h"
 #include "core/workbench/groups/group_watch.h"
-#include "ui/pages/parts/exchange_texts.h"
+#include "ui/parts/exchange_texts.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/job_marker.h"
 

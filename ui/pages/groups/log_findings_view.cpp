@@ -1,8 +1,8 @@
 #include "ui/pages/groups/log_findings_view.h"
 
-#include "ui/pages/groups/log_excerpt_view.h"
 #include "ui/pages/groups/source_texts.h"
-#include "ui/pages/traffic/findings_panel.h"
+#include "ui/parts/findings_panel.h"
+#include "ui/parts/log_excerpt_view.h"
 #include "ui/style/metrics.h"
 
 #include <QPushButton>

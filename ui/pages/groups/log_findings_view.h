@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/pages/parts/investigation_feed.h"
+#include "ui/parts/investigation_feed.h"
 
 #include <QPointer>
 #include <QWidget>

@@ -1,9 +1,9 @@
 #include "ui/pages/groups/member_chip_delegate.h"
 
-#include "ui/models/groups/group_words.h"
+#include "ui/pages/groups/timeline/timeline_lanes.h"
+#include "ui/parts/group_words.h"
 #include "ui/style/member_colours.h"
 #include "ui/style/metrics.h"
-#include "ui/timeline/timeline_lanes.h"
 
 namespace brokerscope {
 

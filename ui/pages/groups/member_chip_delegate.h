@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/groups/timeline_snapshot.h"
-#include "ui/timeline/group_names.h"
+#include "ui/pages/groups/timeline/group_names.h"
 #include "ui/widgets/line_delegate.h"
 
 namespace brokerscope {

@@ -5,7 +5,7 @@
 #include "core/groups/member_names.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
-#include "ui/pages/parts/exchange_texts.h"
+#include "ui/parts/exchange_texts.h"
 
 namespace brokerscope {
 

@@ -7,11 +7,11 @@
 #include "core/text/assignment_text.h"
 #include "core/text/detail/group_labels.h"
 #include "ui/models/base/value_format.h"
-#include "ui/models/groups/group_health.h"
 #include "ui/pages/groups/group_now.h"
-#include "ui/timeline/member_rows.h"
-#include "ui/timeline/time_ticks.h"
-#include "ui/timeline/timeline_lanes.h"
+#include "ui/pages/groups/timeline/member_rows.h"
+#include "ui/pages/groups/timeline/time_ticks.h"
+#include "ui/pages/groups/timeline/timeline_lanes.h"
+#include "ui/parts/group_health.h"
 
 namespace brokerscope {
 namespace {

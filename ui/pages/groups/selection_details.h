@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/findings/finding.h"
-#include "ui/models/groups/group_words.h"
+#include "ui/parts/group_words.h"
 
 namespace brokerscope {
 

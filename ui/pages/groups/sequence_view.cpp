@@ -1,6 +1,6 @@
 #include "ui/pages/groups/sequence_view.h"
 
-#include "ui/pages/parts/exchange_texts.h"
+#include "ui/parts/exchange_texts.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/list_placeholder.h"
 

@@ -1,8 +1,8 @@
 #include "ui/pages/groups/source_texts.h"
 
 #include "ui/models/base/value_format.h"
-#include "ui/pages/parts/exchange_texts.h"
-#include "ui/pages/parts/investigation_feed.h"
+#include "ui/parts/exchange_texts.h"
+#include "ui/parts/investigation_feed.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

@@ -1,7 +1,7 @@
 #include "ui/pages/groups/timeline_bar.h"
 
-#include "ui/models/groups/group_words.h"
 #include "ui/pages/groups/groups_source_bar.h"
+#include "ui/parts/group_words.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/chip_row.h"

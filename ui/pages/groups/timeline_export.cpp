@@ -9,13 +9,13 @@
 #include "core/text/xml_text.h"
 #include "ui/charts/line_chart.h"
 #include "ui/models/base/byte_arrays.h"
-#include "ui/models/groups/group_words.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/groups/timeline_tips.h"
+#include "ui/parts/group_words.h"
 #include "ui/style/fonts.h"
 #include "ui/style/palette.h"
-#include "ui/timeline/timeline_view.h"
 
 #include <QBuffer>
 #include <QCoreApplication>

@@ -4,9 +4,9 @@
 #include "core/schema/schema_registry.h"
 #include "core/text/detail/group_labels.h"
 #include "ui/models/base/value_format.h"
-#include "ui/models/groups/group_words.h"
-#include "ui/timeline/time_ticks.h"
-#include "ui/timeline/timeline_lanes.h"
+#include "ui/pages/groups/timeline/time_ticks.h"
+#include "ui/pages/groups/timeline/timeline_lanes.h"
+#include "ui/parts/group_words.h"
 
 #include <QCoreApplication>
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/groups/timeline_snapshot.h"
-#include "ui/timeline/timeline_frame.h"
-#include "ui/timeline/timeline_view.h"
+#include "ui/pages/groups/timeline/timeline_frame.h"
+#include "ui/pages/groups/timeline/timeline_view.h"
 
 #include <QString>
 #include <QTimeZone>

@@ -2,8 +2,8 @@
 
 #include "core/groups/detail/assignment_explanation.h"
 #include "core/text/assignment_text.h"
-#include "ui/models/groups/group_words.h"
 #include "ui/pages/groups/member_chip_delegate.h"
+#include "ui/parts/group_words.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/text_table.h"
 

@@ -3,7 +3,7 @@
 
 #include "core/base/output_file.h"
 #include "core/input/input_path.h"
-#include "ui/pages/parts/filter_field.h"
+#include "ui/parts/filter_field.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/list_placeholder.h"

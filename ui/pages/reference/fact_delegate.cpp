@@ -1,6 +1,6 @@
 #include "ui/pages/reference/fact_delegate.h"
 
-#include "ui/models/reference/fact_table_model.h"
+#include "ui/pages/reference/fact_table_model.h"
 #include "ui/style/palette.h"
 
 namespace brokerscope {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/models/reference/fact_table_model.h"
+#include "ui/pages/reference/fact_table_model.h"
 
 #include <QWidget>
 

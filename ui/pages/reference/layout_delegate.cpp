@@ -1,7 +1,7 @@
 #include "ui/pages/reference/layout_delegate.h"
 
 #include "ui/models/base/roles.h"
-#include "ui/models/reference/layout_tree_model.h"
+#include "ui/pages/reference/layout_tree_model.h"
 #include "ui/style/palette.h"
 
 namespace brokerscope {

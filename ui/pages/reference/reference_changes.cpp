@@ -1,7 +1,7 @@
 #include "ui/pages/reference/reference_changes.h"
 
-#include "ui/models/reference/reference_tables.h"
 #include "ui/pages/reference/fact_table_view.h"
+#include "ui/pages/reference/reference_tables.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/segmented_control.h"
 

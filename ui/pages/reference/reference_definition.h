@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/schema/schema_registry.h"
-#include "ui/models/reference/layout_tree_model.h"
-#include "ui/models/reference/reference_target.h"
+#include "ui/pages/reference/layout_tree_model.h"
+#include "ui/pages/reference/reference_target.h"
 
 #include <QWidget>
 

@@ -2,8 +2,8 @@
 
 #include "core/schema/definition_choice.h"
 #include "core/schema/definition_releases.h"
-#include "ui/models/reference/reference_tables.h"
-#include "ui/pages/parts/version_story.h"
+#include "ui/pages/reference/reference_tables.h"
+#include "ui/parts/version_story.h"
 #include "ui/style/fonts.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"

@@ -1,6 +1,6 @@
 #include "ui/pages/reference/reference_list.h"
 
-#include "ui/pages/parts/api_delegate.h"
+#include "ui/parts/api_delegate.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/search_field.h"
 

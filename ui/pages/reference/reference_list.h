@@ -1,7 +1,7 @@
 #pragma once
 
-#include "ui/models/reference/api_list_model.h"
-#include "ui/models/reference/reference_list_model.h"
+#include "ui/pages/reference/reference_list_model.h"
+#include "ui/parts/api_list_model.h"
 
 #include <QWidget>
 

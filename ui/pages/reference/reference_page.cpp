@@ -2,7 +2,6 @@
 
 #include "core/schema/overlays.h"
 #include "core/text/lesson.h"
-#include "ui/models/reference/reference_tables.h"
 #include "ui/pages/reference/fact_table_view.h"
 #include "ui/pages/reference/lesson_view.h"
 #include "ui/pages/reference/reference_definition.h"
@@ -10,6 +9,7 @@
 #include "ui/pages/reference/reference_list.h"
 #include "ui/pages/reference/reference_partition.h"
 #include "ui/pages/reference/reference_primitives.h"
+#include "ui/pages/reference/reference_tables.h"
 #include "ui/widgets/kept_sizes.h"
 
 #include <QDataStream>

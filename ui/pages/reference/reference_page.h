@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/schema/schema_registry.h"
-#include "ui/models/reference/reference_target.h"
+#include "ui/pages/reference/reference_target.h"
 
 #include <QByteArray>
 #include <QHash>

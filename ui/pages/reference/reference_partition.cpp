@@ -3,7 +3,7 @@
 #include "core/base/uuid.h"
 #include "core/internal_topics/share_state_replay.h"
 #include "core/schema/overlays.h"
-#include "ui/models/reference/fact_table_model.h"
+#include "ui/pages/reference/fact_table_model.h"
 #include "ui/pages/reference/fact_table_view.h"
 #include "ui/style/fonts.h"
 #include "ui/style/metrics.h"

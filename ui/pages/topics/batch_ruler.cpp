@@ -1,7 +1,7 @@
 #include "ui/pages/topics/batch_ruler.h"
 
-#include "ui/pages/topic_data/topic_words.h"
 #include "ui/pages/topics/fate_colour.h"
+#include "ui/pages/topics/models/topic_words.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/pages/topic_data/topic_rows_model.h"
+#include "ui/pages/topics/models/topic_rows_model.h"
 
 #include "core/records/partitioner.h"
 #include <QLabel>

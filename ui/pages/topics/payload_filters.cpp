@@ -7,8 +7,8 @@
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/message/open_document.h"
-#include "ui/pages/parts/filter_field.h"
 #include "ui/pages/topics/record_filter_bar.h"
+#include "ui/parts/filter_field.h"
 #include "ui/style/icons.h"
 
 #include <set>

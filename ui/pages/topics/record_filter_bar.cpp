@@ -2,7 +2,7 @@
 
 #include "core/internal_topics/group_type.h"
 #include "ui/models/base/value_format.h"
-#include "ui/pages/parts/filter_field.h"
+#include "ui/parts/filter_field.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
 

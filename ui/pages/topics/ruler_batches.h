@@ -1,7 +1,7 @@
 #pragma once
 
-#include "ui/pages/topic_data/topic_rows_model.h"
 #include "ui/pages/topics/batch_ruler.h"
+#include "ui/pages/topics/models/topic_rows_model.h"
 
 namespace brokerscope {
 

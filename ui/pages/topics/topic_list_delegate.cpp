@@ -1,6 +1,6 @@
 #include "ui/pages/topics/topic_list_delegate.h"
 
-#include "ui/pages/topic_data/topic_list_model.h"
+#include "ui/pages/topics/models/topic_list_model.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 

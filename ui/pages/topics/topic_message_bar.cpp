@@ -2,7 +2,7 @@
 
 #include "core/workbench/topics/captured_topics.h"
 #include "ui/models/base/value_format.h"
-#include "ui/pages/topic_data/topic_words.h"
+#include "ui/pages/topics/models/topic_words.h"
 
 #include <QFileInfo>
 #include <QPushButton>

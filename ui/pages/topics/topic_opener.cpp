@@ -1,6 +1,6 @@
 #include "ui/pages/topics/topic_opener.h"
 
-#include "ui/pages/topic_data/topic_directory.h"
+#include "ui/pages/topics/models/topic_directory.h"
 #include "ui/pages/topics/topic_message_bar.h"
 #include "ui/pages/topics/topic_picker.h"
 

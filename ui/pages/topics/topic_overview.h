@@ -2,7 +2,7 @@
 
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
-#include "ui/pages/topic_data/topic_list_model.h"
+#include "ui/pages/topics/models/topic_list_model.h"
 
 #include <QWidget>
 

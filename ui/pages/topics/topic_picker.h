@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/pages/topic_data/topic_list_model.h"
+#include "ui/pages/topics/models/topic_list_model.h"
 
 #include <QWidget>
 

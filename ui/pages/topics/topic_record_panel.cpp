@@ -2,9 +2,9 @@
 
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
-#include "ui/pages/topic_data/topic_words.h"
-#include "ui/pages/topic_state/key_history_panel.h"
+#include "ui/pages/topics/models/topic_words.h"
 #include "ui/pages/topics/ruler_batches.h"
+#include "ui/pages/topics/state/key_history_panel.h"
 #include "ui/pages/topics/tab_row.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"

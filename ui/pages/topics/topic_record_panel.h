@@ -1,7 +1,7 @@
 #pragma once
 
-#include "ui/pages/topic_state/shared_history.h"
 #include "ui/pages/topics/record_inspector.h"
+#include "ui/pages/topics/state/shared_history.h"
 #include "ui/pages/topics/topic_record_reading.h"
 
 class QLabel;

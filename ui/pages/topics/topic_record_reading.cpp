@@ -11,7 +11,7 @@
 #include "core/workbench/topics/record_preview.h"
 #include "core/workbench/topics/topic_record_cursor.h"
 #include "ui/models/base/value_format.h"
-#include "ui/pages/parts/exchange_texts.h"
+#include "ui/parts/exchange_texts.h"
 
 #include <QCoreApplication>
 

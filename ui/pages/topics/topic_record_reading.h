@@ -2,7 +2,7 @@
 
 #include "core/base/cancel_token.h"
 #include "core/value/value_tree.h"
-#include "ui/pages/topic_data/topic_rows_model.h"
+#include "ui/pages/topics/models/topic_rows_model.h"
 
 #include <QString>
 

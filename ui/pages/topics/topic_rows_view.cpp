@@ -1,9 +1,9 @@
 #include "ui/pages/topics/topic_rows_view.h"
 
 #include "ui/models/base/local_zone.h"
-#include "ui/pages/parts/filter_field.h"
 #include "ui/pages/topics/key_placement_label.h"
 #include "ui/pages/topics/topic_row_delegate.h"
+#include "ui/parts/filter_field.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/end_follower.h"
 #include "ui/widgets/font_follower.h"

@@ -2,9 +2,9 @@
 
 #include "core/internal_topics/topic_state.h"
 #include "core/payloads/detail/payload_settings.h"
-#include "ui/pages/topic_data/topic_sources.h"
-#include "ui/pages/topic_state/state_panel.h"
-#include "ui/pages/topic_state/topic_answers_panel.h"
+#include "ui/pages/topics/models/topic_sources.h"
+#include "ui/pages/topics/state/state_panel.h"
+#include "ui/pages/topics/state/topic_answers_panel.h"
 #include "ui/pages/topics/tab_row.h"
 
 #include <QPushButton>

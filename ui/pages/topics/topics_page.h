@@ -5,8 +5,8 @@
 #include "core/workbench/workbench.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
-#include "ui/pages/topic_data/topic_list_model.h"
-#include "ui/pages/topic_data/topic_rows_model.h"
+#include "ui/pages/topics/models/topic_list_model.h"
+#include "ui/pages/topics/models/topic_rows_model.h"
 #include "ui/pages/topics/topic_message_bar.h"
 
 #include <QWidget>

@@ -1,7 +1,7 @@
 // The part of TopicsPage that finds a group's records in __consumer_offsets.
 #include "core/internal_topics/group_type.h"
 #include "core/workbench/groups/group_location.h"
-#include "ui/pages/topic_data/topic_sources.h"
+#include "ui/pages/topics/models/topic_sources.h"
 #include "ui/pages/topics/topic_opener.h"
 #include "ui/pages/topics/topic_picker.h"
 #include "ui/pages/topics/topic_reading_bar.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/pages/parts/assumed_request.h"
+#include "ui/pages/traffic/assumed_request.h"
 
 #include <QWidget>
 

@@ -1,6 +1,6 @@
 #include "ui/pages/traffic/colour_rules_dialog.h"
 
-#include "ui/pages/parts/filter_field.h"
+#include "ui/parts/filter_field.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/tint_box.h"
 

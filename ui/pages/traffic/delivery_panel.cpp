@@ -1,10 +1,10 @@
 #include "ui/pages/traffic/delivery_panel.h"
-#include "ui/pages/parts/filter_field.h"
+#include "ui/parts/filter_field.h"
 
 #include "core/groups/event_evidence.h"
 #include "core/text/assignment_text.h"
 #include "ui/models/base/value_format.h"
-#include "ui/pages/parts/exchange_texts.h"
+#include "ui/parts/exchange_texts.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/legend.h"

@@ -1,8 +1,8 @@
 #include "ui/pages/traffic/exchange_digests.h"
 
 #include "ui/models/base/pool_work.h"
-#include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/traffic/exchange_digest.h"
+#include "ui/parts/exchange_texts.h"
 
 #include <algorithm>
 

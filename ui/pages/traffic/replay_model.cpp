@@ -2,7 +2,7 @@
 
 #include "core/workbench/detail/write_outcome.h"
 #include "ui/models/base/value_format.h"
-#include "ui/pages/parts/exchange_texts.h"
+#include "ui/parts/exchange_texts.h"
 #include "ui/widgets/status_kind.h"
 
 #include <algorithm>

@@ -2,8 +2,8 @@
 
 #include "core/workbench/workbench.h"
 #include "ui/models/base/value_format.h"
-#include "ui/pages/parts/remark_delegate.h"
 #include "ui/pages/traffic/replay_model.h"
+#include "ui/parts/remark_delegate.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"

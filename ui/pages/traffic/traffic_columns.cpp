@@ -1,10 +1,10 @@
 #include "ui/pages/traffic/traffic_columns.h"
 
 #include "core/capture/wire_size.h"
-#include "ui/pages/parts/exchange_texts.h"
-#include "ui/pages/parts/filter_field.h"
 #include "ui/pages/traffic/exchange_brief.h"
 #include "ui/pages/traffic/traffic_model.h"
+#include "ui/parts/exchange_texts.h"
+#include "ui/parts/filter_field.h"
 
 #include <cmath>
 #include <numeric>

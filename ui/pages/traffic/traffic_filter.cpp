@@ -1,7 +1,7 @@
 #include "ui/pages/traffic/traffic_filter.h"
 
-#include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/traffic/filter_texts.h"
+#include "ui/parts/exchange_texts.h"
 
 #include <QCoreApplication>
 

@@ -4,11 +4,11 @@
 #include "core/exchange/detail/rebuilt_exchange.h"
 #include "core/investigation/detail/frame_numbers.h"
 #include "ui/models/base/value_format.h"
-#include "ui/pages/parts/exchange_texts.h"
 #include "ui/pages/traffic/exchange_brief.h"
 #include "ui/pages/traffic/exchange_digest.h"
 #include "ui/pages/traffic/exchange_digests.h"
 #include "ui/pages/traffic/traffic_cells.h"
+#include "ui/parts/exchange_texts.h"
 
 #include <QStringList>
 

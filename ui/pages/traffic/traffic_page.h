@@ -3,10 +3,10 @@
 #include "core/workbench/workbench.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
-#include "ui/pages/parts/assumed_request.h"
-#include "ui/pages/traffic/findings_panel.h"
+#include "ui/pages/traffic/assumed_request.h"
 #include "ui/pages/traffic/traffic_chart.h"
 #include "ui/pages/traffic/traffic_tabs.h"
+#include "ui/parts/findings_panel.h"
 
 #include <QTimer>
 #include <QWidget>

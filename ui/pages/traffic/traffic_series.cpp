@@ -7,8 +7,8 @@
 #include "core/text/assignment_text.h"
 #include "core/topology/node_values.h"
 #include "ui/models/base/value_format.h"
-#include "ui/pages/parts/exchange_texts.h"
-#include "ui/pages/parts/latency_panel.h"
+#include "ui/parts/exchange_texts.h"
+#include "ui/parts/latency_panel.h"
 #include <cmath>
 
 namespace brokerscope {

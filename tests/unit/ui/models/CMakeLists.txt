@@ -3,4 +3,3 @@ if(NOT TARGET ui_models)
 endif()
 # Without Gui, as the folder itself.
 brokerscope_test(FOLDER unit/ui/models QT LINKS ui_models Qt6::Test GTest::gmock_main LABELS ui)
-target_sources(unit_ui_models PRIVATE ${CMAKE_SOURCE_DIR}/tests/unit/core/groups/known_rebalances.cpp)

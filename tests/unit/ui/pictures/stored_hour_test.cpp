@@ -1,11 +1,11 @@
 #include "tests/support/open_source.h"
 #include "ui/pages/groups/group_tables.h"
+#include "ui/pages/groups/groups_link.h"
 #include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pictures/cut_texts.h"
-#include "ui/shell/groups_link.h"
 #include "ui/shell/main_window.h"
 #include "ui/style/application_style.h"
-#include "ui/timeline/timeline_view.h"
 
 #include <QApplication>
 #include <QScrollBar>

@@ -1,4 +1,4 @@
-brokerscope_widget_test(FOLDER unit/ui/shell LINKS ui_shell)
+brokerscope_widget_test(FOLDER unit/ui/shell EXTRA_FOLDER unit/ui/workspace LINKS ui_shell)
 if(TARGET unit_ui_shell)
   add_dependencies(unit_ui_shell bscope)
   target_compile_definitions(unit_ui_shell PRIVATE BROKERSCOPE_BSCOPE="$<TARGET_FILE:bscope>")

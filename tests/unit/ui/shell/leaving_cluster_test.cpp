@@ -1,4 +1,4 @@
-#include "tests/unit/ui/pages/sample_exchanges.h"
+#include "tests/unit/ui/parts/sample_exchanges.h"
 #include "ui/pages/traffic/replay_window.h"
 #include "ui/shell/main_window.h"
 #include "ui/widgets/message_bar.h"

@@ -2,7 +2,7 @@
 
 #include "core/base/error.h"
 #include "ui/shell/window_messages.h"
-#include "ui/shell/window_settings.h"
+#include "ui/workspace/window_settings.h"
 
 #include <QDoubleSpinBox>
 #include <QTest>

@@ -2,15 +2,15 @@
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/message/open_document.h"
-#include "ui/pages/parts/filter_field.h"
+#include "ui/pages/topics/decode_as_dialog.h"
 #include "ui/pages/topics/topic_record_panel.h"
 #include "ui/pages/topics/topic_rows_view.h"
 #include "ui/pages/topics/topics_page.h"
+#include "ui/parts/filter_field.h"
 #include "ui/selection/selection_link.h"
-#include "ui/shell/actions.h"
-#include "ui/shell/decode_as_dialog.h"
-#include "ui/shell/save_dialog.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/workspace/actions.h"
+#include "ui/workspace/save_dialog.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -10,10 +10,10 @@
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
-#include "ui/pages/traffic/findings_panel.h"
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/pages/traffic/traffic_sources.h"
+#include "ui/parts/findings_panel.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QDir>

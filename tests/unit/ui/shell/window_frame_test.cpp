@@ -1,10 +1,10 @@
 #include "ui/pages/cluster/attention_panel.h"
 #include "ui/pages/groups/groups_page.h"
-#include "ui/shell/connection_bar.h"
 #include "ui/shell/connection_message_bar.h"
 #include "ui/shell/history_guard.h"
 #include "ui/shell/main_window.h"
 #include "ui/widgets/first_size.h"
+#include "ui/workspace/connection_bar.h"
 
 #include <QPushButton>
 #include <QScreen>

@@ -1,6 +1,6 @@
 #include "ui/pages/cluster/connection_story.h"
 
-#include "tests/unit/ui/pages/sample_exchanges.h"
+#include "tests/unit/ui/parts/sample_exchanges.h"
 
 #include <gtest/gtest.h>
 

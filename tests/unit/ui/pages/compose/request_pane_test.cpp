@@ -17,7 +17,7 @@
 #include "ui/models/draft/draft_model.h"
 #include "ui/models/message/hidden_bytes.h"
 #include "ui/models/message/open_document.h"
-#include "ui/pages/parts/request_draft.h"
+#include "ui/parts/request_draft.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QClipboard>

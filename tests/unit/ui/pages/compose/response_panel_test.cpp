@@ -1,7 +1,7 @@
 #include "ui/pages/compose/response_panel.h"
 
 #include "tests/unit/ui/models/reading.h"
-#include "tests/unit/ui/pages/sample_exchanges.h"
+#include "tests/unit/ui/parts/sample_exchanges.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/roles.h"

@@ -6,7 +6,7 @@
 #include "ui/pages/files/entry_table_model.h"
 #include "ui/pages/files/file_filter_model.h"
 #include "ui/pages/files/file_list_model.h"
-#include "ui/pages/files/pasted_bytes.h"
+#include "ui/parts/pasted_bytes.h"
 
 #include <QAbstractItemModelTester>
 #include <gmock/gmock.h>

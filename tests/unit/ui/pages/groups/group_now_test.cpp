@@ -4,7 +4,7 @@
 #include "ui/pages/groups/group_now.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
-#include "ui/timeline/timeline_view.h"
+#include "ui/pages/groups/timeline/timeline_view.h"
 
 #include <QScrollBar>
 #include <QTabBar>

@@ -2,7 +2,7 @@
 
 #include "tests/unit/core/groups/known_rebalances.h"
 #include "tests/unit/ui/models/reading.h"
-#include "ui/pages/parts/investigation_feed.h"
+#include "ui/parts/investigation_feed.h"
 
 #include <string>
 #include <utility>

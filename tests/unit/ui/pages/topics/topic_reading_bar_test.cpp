@@ -1,7 +1,7 @@
 #include "ui/pages/topics/topic_reading_bar.h"
 
-#include "ui/pages/topic_data/topic_list_model.h"
-#include "ui/pages/topic_data/topic_words.h"
+#include "ui/pages/topics/models/topic_list_model.h"
+#include "ui/pages/topics/models/topic_words.h"
 #include "ui/style/application_style.h"
 
 #include <QAction>

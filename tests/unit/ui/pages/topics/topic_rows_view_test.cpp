@@ -1,7 +1,7 @@
 #include "ui/pages/topics/topic_rows_view.h"
 
 #include "tests/unit/core/workbench/topics/written_topic.h"
-#include "ui/pages/parts/filter_field.h"
+#include "ui/parts/filter_field.h"
 
 #include <QScrollBar>
 #include <QTableView>

@@ -4,7 +4,7 @@
 #include "core/codec/encoder.h"
 #include "core/exchange/request_frame.h"
 #include "core/value/json_reader.h"
-#include "tests/unit/ui/pages/sample_exchanges.h"
+#include "tests/unit/ui/parts/sample_exchanges.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 #include "ui/pages/traffic/replay_model.h"
 
-#include "tests/unit/ui/pages/sample_exchanges.h"
+#include "tests/unit/ui/parts/sample_exchanges.h"
 #include "ui/widgets/status_kind.h"
 
 #include <QAbstractItemModelTester>

@@ -2,7 +2,7 @@
 
 #include "core/workbench/workbench.h"
 #include "tests/unit/ui/models/reading.h"
-#include "tests/unit/ui/pages/sample_exchanges.h"
+#include "tests/unit/ui/parts/sample_exchanges.h"
 #include "ui/pages/traffic/replay_model.h"
 #include "ui/widgets/message_bar.h"
 

@@ -3,7 +3,7 @@
 #include "core/exchange/exchange_store.h"
 #include "core/investigation/detail/frame_numbers.h"
 #include "tests/unit/ui/models/reading.h"
-#include "tests/unit/ui/pages/sample_exchanges.h"
+#include "tests/unit/ui/parts/sample_exchanges.h"
 #include "ui/pages/traffic/cell_filter.h"
 
 #include <QAbstractItemModelTester>

@@ -1,7 +1,7 @@
 #include "ui/pages/traffic/traffic_page.h"
 
 #include "tests/unit/ui/models/reading.h"
-#include "tests/unit/ui/pages/sample_exchanges.h"
+#include "tests/unit/ui/parts/sample_exchanges.h"
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/elided_label.h"

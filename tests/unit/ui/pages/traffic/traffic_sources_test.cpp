@@ -2,7 +2,7 @@
 
 #include "tests/support/file_feed.h"
 #include "tests/unit/ui/models/reading.h"
-#include "tests/unit/ui/pages/sample_exchanges.h"
+#include "tests/unit/ui/parts/sample_exchanges.h"
 #include "ui/inspector/inspector.h"
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"

@@ -1,0 +1,169 @@
+#include "ui/pages/compose/history/history_panel.h"
+
+#include "tests/support/temporary_path.h"
+#include "tests/unit/ui/models/reading.h"
+#include "tests/unit/ui/parts/sample_exchanges.h"
+#include "ui/models/base/value_format.h"
+#include "ui/pages/compose/history/history_model.h"
+#include "ui/pages/compose/history/request_history.h"
+#include "ui/parts/filter_field.h"
+#include "ui/widgets/list_placeholder.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QAbstractItemModelTester>
+#include <QDateTime>
+#include <QListView>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QTest>
+#include <QThreadPool>
+
+#include <gtest/gtest.h>
+
+namespace brokerscope {
+namespace {
+
+class HistoryPanelTest : public ::testing::Test {
+protected:
+    HistoryPanelTest() { makeHistory(); }
+    ~HistoryPanelTest() override {
+        panel.reset();
+        history.reset();
+        QThreadPool::globalInstance()->waitForDone();
+        std::filesystem::remove_all(folder);
+    }
+
+    void makeHistory() {
+        panel.reset();
+        history = std::make_unique<RequestHistory>(testing::reading(), store);
+        panel = std::make_unique<HistoryPanel>(testing::reading(), *history);
+        history->open(QString::fromStdString((folder / "new" / "history.bsrec").string()));
+        EXPECT_TRUE(QTest::qWaitFor([&] { return history->file() != nullptr; })) << history->problem().toStdString();
+    }
+    void send(Exchange exchange, bool isInternal = false) {
+        exchange.internal = isInternal;
+        exchange.times.wallMs = QDateTime::currentMSecsSinceEpoch();
+        store->append(std::move(exchange));
+        history->takeNew();
+    }
+    bool waitForRows(int rows) {
+        return QTest::qWaitFor([&] { return panel->model().rowCount() == rows && !panel->isSearching(); });
+    }
+    QString textAt(int row, int role = Qt::DisplayRole) const {
+        return panel->model().index(row).data(role).toString();
+    }
+
+    std::filesystem::path folder = temporaryPath("history-panel");
+    std::shared_ptr<ExchangeStore> store = std::make_shared<ExchangeStore>();
+    std::unique_ptr<RequestHistory> history;
+    std::unique_ptr<HistoryPanel> panel;
+};
+
+TEST_F(HistoryPanelTest, WhatIsSentComesAtTheTopAndOutlivesTheProgram) {
+    QAbstractItemModelTester tester(&panel->model(), QAbstractItemModelTester::FailureReportingMode::Fatal);
+    send(testing::heartbeat());
+    send(testing::closedMetadata());
+    send(testing::answeredMetadata(), true);
+    ASSERT_TRUE(waitForRows(2)) << "what the program sends for itself is not kept";
+    EXPECT_EQ(textAt(0), QStringLiteral("Metadata v12"));
+    EXPECT_EQ(textAt(0, HistoryModel::OutcomeRole), QStringLiteral("CONNECTION_CLOSED"));
+    EXPECT_EQ(textAt(0, HistoryModel::TargetRole), QStringLiteral("broker 1 · kafka-1:9092"));
+    EXPECT_EQ(textAt(1), QStringLiteral("Heartbeat v0"));
+    EXPECT_TRUE(panel->status().startsWith(QStringLiteral("2 of max %1 requests").arg(grouped(10'000))))
+        << panel->status().toStdString();
+    // Another run of the program.
+    store = std::make_shared<ExchangeStore>();
+    makeHistory();
+    ASSERT_TRUE(waitForRows(2));
+    EXPECT_EQ(textAt(1), QStringLiteral("Heartbeat v0"));
+}
+
+TEST_F(HistoryPanelTest, AnEmptyListSaysWhy) {
+    const auto* placeholder = panel->findChild<ListPlaceholder*>();
+    EXPECT_TRUE(QTest::qWaitFor(
+        [&] { return placeholder->text().startsWith(u"Sent requests and their responses appear here"); }));
+    send(testing::heartbeat());
+    ASSERT_TRUE(waitForRows(1));
+    panel->setFilterText(QStringLiteral("api:Fetch"));
+    EXPECT_EQ(placeholder->text(), QString()) << "it has not looked yet";
+    ASSERT_TRUE(waitForRows(0));
+    EXPECT_EQ(placeholder->text(), QStringLiteral("No requests match the filter."));
+}
+
+TEST_F(HistoryPanelTest, AFilterFindsWhatItAsksFor) {
+    send(testing::heartbeat());
+    send(testing::closedMetadata());
+    ASSERT_TRUE(waitForRows(2));
+    panel->setFilterText(QStringLiteral("request.groupId:billing"));
+    ASSERT_TRUE(waitForRows(1));
+    EXPECT_EQ(textAt(0), QStringLiteral("Heartbeat v0"));
+    EXPECT_EQ(panel->status(), QStringLiteral("1 of 2 requests"));
+    send(testing::heartbeat());
+    EXPECT_TRUE(waitForRows(2)) << "what comes later is looked at as well";
+    panel->setFilterText(QStringLiteral("api:Heartbeat and ("));
+    EXPECT_FALSE(panel->filter().problem().isEmpty());
+    EXPECT_EQ(panel->status(), panel->filter().problem());
+    panel->setFilterText({});
+    EXPECT_TRUE(waitForRows(3));
+}
+
+TEST_F(HistoryPanelTest, WhatComesIntoAFullHistoryIsLookedAtAsWell) {
+    ASSERT_TRUE(history->file()->setLimits({2, HistoryLimits().bytes}));
+    send(testing::heartbeat());
+    send(testing::closedMetadata());
+    ASSERT_TRUE(waitForRows(2));
+    panel->setFilterText(QStringLiteral("api:Heartbeat"));
+    ASSERT_TRUE(waitForRows(1));
+    const HistoryId before = panel->model().idAt(panel->model().index(0));
+    send(testing::heartbeat());
+    EXPECT_TRUE(QTest::qWaitFor([&] {
+        return panel->model().rowCount() == 1 && panel->model().idAt(panel->model().index(0)) != before;
+    })) << "one went for the one that came";
+}
+
+TEST_F(HistoryPanelTest, AChosenRequestIsReadFromTheFile) {
+    send(testing::heartbeat());
+    ASSERT_TRUE(waitForRows(1));
+    std::shared_ptr<const Exchange> opened;
+    QObject::connect(panel.get(), &HistoryPanel::exchangeWanted,
+                     [&opened](const std::shared_ptr<const Exchange>& exchange, bool) { opened = exchange; });
+    panel->list().setCurrentIndex(panel->model().index(0));
+    panel->openChosen();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return opened != nullptr; }));
+    EXPECT_EQ(*opened->request, *testing::heartbeat().request);
+    EXPECT_EQ(*opened->response, *testing::heartbeat().response);
+}
+
+TEST_F(HistoryPanelTest, RemovingAndClearingTakeThemOutOfTheFile) {
+    for (int i = 0; i < 3; ++i) {
+        send(testing::heartbeat());
+    }
+    ASSERT_TRUE(waitForRows(3));
+    panel->list().setCurrentIndex(panel->model().index(1));
+    panel->removeChosen();
+    panel->removeAll();
+    EXPECT_EQ(panel->model().rowCount(), 0);
+    EXPECT_EQ(panel->messages().cause(), QStringLiteral("3 requests removed."));
+    ASSERT_TRUE(MessageBar::undoAround(&panel->list()));
+    EXPECT_EQ(panel->model().rowCount(), 2);
+    EXPECT_EQ(history->file()->status().count, 3u);
+    panel->messages().clear();
+    EXPECT_FALSE(MessageBar::undoAround(&panel->list()));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return panel->model().keptCount() == 2; }));
+    EXPECT_EQ(panel->model().rowCount(), 2);
+    panel->removeAll();
+    panel.reset();
+    EXPECT_EQ(history->file()->status().count, 0u);
+}
+
+TEST_F(HistoryPanelTest, AnotherProgramThatHasItOpenIsSaid) {
+    RequestHistory second(testing::reading(), store);
+    HistoryPanel shown(testing::reading(), second);
+    second.open(history->path());
+    ASSERT_TRUE(QTest::qWaitFor([&] { return !second.problem().isEmpty(); }));
+    EXPECT_EQ(shown.messages().cause(), second.problem());
+    EXPECT_EQ(shown.status(), QStringLiteral("History is not being saved."));
+}
+
+}  // namespace
+}  // namespace brokerscope

@@ -1,0 +1,36 @@
+#include "ui/pages/groups/timeline/member_rows.h"
+
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+namespace {
+
+void addLife(SharedList<MemberLane>& members, const char* clientId, std::int64_t fromMs,
+             std::int64_t toMs = kStillGoing) {
+    MemberLane lane;
+    lane.clientId = clientId;
+    lane.intervals.emplace_back().span = {fromMs, toMs};
+    members.push_back(lane);
+}
+
+TEST(SharedMemberRows, ASuccessorTakesTheRowOfItsOwnClient) {
+    SharedList<MemberLane> members;
+    addLife(members, "a", 0, 10);
+    addLife(members, "b", 0, 12);
+    addLife(members, "a", 20);
+    addLife(members, "c", 21);
+    addLife(members, "d", 22);
+    members.push_back({});
+    EXPECT_EQ(sharedMemberRows(members), (MemberRows{{0, 2}, {1, 3}, {4}}));
+}
+
+TEST(SharedMemberRows, ThereAreAsManyAsMembersAtOneTime) {
+    SharedList<MemberLane> members;
+    for (int join = 0; join < 5000; ++join) {
+        addLife(members, "app", join, join + 120);
+    }
+    EXPECT_EQ(sharedMemberRows(members).size(), 120U);
+}
+
+}  // namespace
+}  // namespace brokerscope

@@ -1,0 +1,1 @@
+brokerscope_widget_test(FOLDER unit/ui/parts LINKS ui_parts)

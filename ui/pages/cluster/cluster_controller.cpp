@@ -1,0 +1,85 @@
+#include "ui/pages/cluster/cluster_controller.h"
+#include "ui/pages/cluster/scenario_panel.h"
+
+#include <QAction>
+
+namespace brokerscope {
+
+ClusterController::ClusterController(PageContext& context)
+    : PageController(Page::Cluster, ActionId::ShowCluster, context)
+    , m_page(new ClusterPage(context.workbench, context.reading, &context.window)) {
+    ClusterSession* const session = &context.session;
+    on(ActionId::Connect, [this] { m_page->focusAddress(); });
+    connect(session, &ClusterSession::readOnlyChanged, this, [this](bool isReadOnly) {
+        if (isReadOnly && m_page->scenarios() != nullptr) {
+            m_page->scenarios()->stop();
+        }
+    });
+    connect(session, &ClusterSession::addressEntered, m_page, &ClusterPage::setAddress);
+    connect(session, &ClusterSession::connecting, m_page, &ClusterPage::beginConnecting);
+    connect(session, &ClusterSession::stateChanged, m_page, &ClusterPage::setState);
+    connect(session, &ClusterSession::clusterChanged, m_page, &ClusterPage::setCluster);
+    connect(session, &ClusterSession::addressRefused, this, [this](const QString& message, bool isSyntax) {
+        go({id()});
+        m_page->showUnreadableAddress(message, isSyntax);
+    });
+    // Queued: whoever has connected may go straight to another page.
+    connect(
+        session, &ClusterSession::connected, this, [this] { show({}); }, Qt::QueuedConnection);
+    connect(&session->monitor(), &ConnectionMonitor::healthChanged, this, &ClusterController::showAttention);
+    m_refresh.callOnTimeout(this, &ClusterController::showAttention);
+    connect(&m_page->attention(), &AttentionPanel::linkActivated, this, &ClusterController::follow);
+    connect(m_page, &ClusterPage::connectRequested, this, [&context](const QString& bootstrap) {
+        context.workspace.select(SourceId::Live);
+        context.session.connectTo(bootstrap);
+    });
+    connect(m_page, &ClusterPage::profilesRequested, context.actions.action(ActionId::EditProfiles), &QAction::trigger);
+    connect(m_page, &ClusterPage::disconnectRequested, context.actions.action(ActionId::Disconnect), &QAction::trigger);
+    connect(m_page, &ClusterPage::composeWanted, this, [this](int apiKey) { go({Page::Compose, {.apiKey = apiKey}}); });
+    connect(m_page, &ClusterPage::exchangeWanted, this, [this](const std::shared_ptr<const Exchange>& exchange) {
+        go({.page = Page::Traffic, .object = {.exchange = exchange}, .source = SourceId::Live});
+    });
+}
+
+void ClusterController::show(const Location& /*location*/) {
+    const auto& cluster = m_page->view().snapshot;
+    if (isShown() && cluster != nullptr && !cluster->fromController) {
+        Q_EMIT context().session.watchRequested();
+    }
+    showAttention();
+}
+
+void ClusterController::showAttention() {
+    constexpr std::chrono::seconds kRefreshInterval{1};
+    const auto& cluster = m_page->view().snapshot;
+    if (!isShown() || cluster == nullptr) {
+        m_refresh.stop();
+        return;
+    }
+    m_refresh.start(kRefreshInterval);
+    auto items = attentionItems(*cluster, context().workspace.feed(SourceId::Live)->snapshot());
+    if (context().session.monitor().health() != StatusKind::Ok) {
+        std::erase_if(items, [](const AttentionItem& item) { return item.kind < StatusKind::Warning; });
+        items.push_back(
+            {StatusKind::Info, tr("Cluster"), tr("The current state is unknown until all brokers respond")});
+    }
+    m_page->attention().setItems(std::move(items));
+}
+
+void ClusterController::follow(const AttentionItem& item) {
+    Location target{Page::Groups};
+    if (item.link == AttentionItem::Link::None) {
+        return;
+    }
+    if (item.link == AttentionItem::Link::Topic) {
+        target = {Page::Topics, {.topic = item.subject}};
+    } else if (item.link == AttentionItem::Link::Findings) {
+        target = {.page = Page::Traffic, .view = {{QStringLiteral("findings"), true}}};
+    } else if (item.link == AttentionItem::Link::Group) {
+        target.object.group = item.subject;
+    }
+    target.source = SourceId::Live;
+    go(target);
+}
+
+}  // namespace brokerscope

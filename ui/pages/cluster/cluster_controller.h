@@ -1,0 +1,30 @@
+#pragma once
+
+#include "ui/pages/cluster/attention_panel.h"
+#include "ui/pages/cluster/cluster_page.h"
+#include "ui/workspace/page_controller.h"
+
+namespace brokerscope {
+
+// The Cluster page in the workspace.
+class ClusterController : public PageController {
+    Q_OBJECT
+
+public:
+    explicit ClusterController(PageContext& context);
+
+    QWidget& widget() const override { return *m_page; }
+    void restore(const WindowSettings& settings) override { m_page->setAddress(settings.bootstrap); }
+
+protected:
+    void show(const Location& location) override;
+
+private:
+    void showAttention();
+    void follow(const AttentionItem& item);
+
+    ClusterPage* m_page;
+    QTimer m_refresh;  // snapshots may come many times a second
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,489 @@
+#include "ui/pages/compose/collections/collection_panel.h"
+
+#include "core/collections/collection_template.h"
+#include "core/workbench/detail/write_outcome.h"
+#include "ui/models/base/value_format.h"
+#include "ui/pages/compose/collections/collection_model.h"
+#include "ui/parts/exchange_texts.h"
+#include "ui/parts/request_draft.h"
+#include "ui/parts/two_line_delegate.h"
+#include "ui/style/icons.h"
+#include "ui/style/metrics.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/empty_page.h"
+#include "ui/widgets/kept_sizes.h"
+#include "ui/widgets/message_bar.h"
+#include "ui/widgets/remark_row.h"
+#include "ui/widgets/row_keys.h"
+
+#include <QComboBox>
+#include <QDir>
+#include <QFileDialog>
+#include <QHeaderView>
+#include <QMenu>
+#include <QPainter>
+#include <QPushButton>
+#include <QSplitter>
+#include <QStackedWidget>
+#include <QStyledItemDelegate>
+#include <QToolButton>
+#include <QTreeView>
+#include <QVBoxLayout>
+
+namespace brokerscope {
+namespace {
+
+constexpr int kTreeShare = 3;  // of the height, results one
+enum CollectionPage : std::uint8_t { NoFolderPage, NoRequestsPage, RequestsPage };
+
+using ReadResult = Result<std::shared_ptr<const ReadCollection>>;
+struct OpenedText {
+    std::string text;  // of the file
+    std::shared_ptr<const OpenedRequestFile> file;
+};
+using OpenedShared = tl::expected<OpenedText, std::vector<FileRemark>>;
+
+constexpr int kResultKindRole = Qt::UserRole + 1;  // int: StatusKind
+
+// Sentences in a narrow list take as many lines as they need.
+class ResultDelegate : public QStyledItemDelegate {
+public:
+    explicit ResultDelegate(QTreeView& view) : QStyledItemDelegate(&view), m_view(view) {}
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        const auto kind = static_cast<StatusKind>(index.data(kResultKindRole).toInt());
+        paintRemarkRow(*painter, option, {kind, {}});
+        painter->setPen(option.palette.color(QPalette::Text));
+        painter->drawText(option.rect.marginsRemoved(kTextMargins), Qt::TextWordWrap, index.data().toString());
+    }
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        const QRect room = QRect(0, 0, m_view.viewport()->width(), rowHeight()).marginsRemoved(kTextMargins);
+        const QRect text = option.fontMetrics.boundingRect(room, Qt::TextWordWrap, index.data().toString());
+        return {m_view.viewport()->width(), text.marginsAdded(kTextMargins).height()};
+    }
+
+private:
+    static constexpr QMargins kTextMargins{28, 4, 6, 4};  // the icon is at the left
+
+    const QTreeView& m_view;
+};
+
+QString sentenceOf(const FileRemark& remark) {
+    return QString::fromStdString(remark.line());
+}
+
+}  // namespace
+
+CollectionPanel::CollectionPanel(Workbench& workbench, const ReadingContext& context, Composed composed,
+                                 QWidget* parent)
+    : QWidget(parent)
+    , m_workbench(workbench)
+    , m_context(context)
+    , m_composed(std::move(composed))
+    , m_model(new CollectionModel(this))
+    , m_results(new QStandardItemModel(this))
+    , m_pages(new QStackedWidget(this))
+    , m_messages(new MessageBar(this)) {
+    m_messages->setNarrow();
+    m_pages->addWidget(makeEmpty(false));
+    m_pages->addWidget(makeEmpty(true));
+    m_pages->addWidget(makeParts());
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(Metrics::Spacing);
+    auto* margins = new QVBoxLayout;
+    margins->setContentsMargins(Metrics::Spacing, 0, Metrics::Spacing, 0);
+    margins->setSpacing(Metrics::Spacing);
+    margins->addWidget(makeBar());
+    margins->addWidget(m_messages);
+    layout->addLayout(margins);
+    layout->addWidget(m_pages, 1);
+    connect(m_model, &CollectionModel::renameWanted, this,
+            [this](const QString& file, const QString& name) { rename(file.toStdString(), name); });
+    updateRunState();
+}
+
+CollectionPanel::~CollectionPanel() = default;
+
+QWidget* CollectionPanel::makeEmpty(bool isOpen) {
+    auto* empty = new EmptyPage(QStringLiteral("files"), isOpen ? tr("No requests yet") : tr("No collection is open"),
+                                tr("A collection is a folder of text files, one per request. Save requests in it and "
+                                   "run them with assertions on their responses."),
+                                isOpen ? tr("Save request…") : tr("Open folder…"), this);
+    connect(empty, &EmptyPage::actionWanted, this, [this, isOpen] { isOpen ? saveAs() : askForFolder(); });
+    empty->setOtherAction(tr("Template…"));
+    connect(empty, &EmptyPage::otherActionWanted, this,
+            [empty, menu = makeTemplates()] { menu->popup(empty->mapToGlobal(empty->rect().center())); });
+    return empty;
+}
+
+QMenu* CollectionPanel::makeTemplates() {
+    auto* menu = new QMenu(tr("Add template"), this);
+    for (const CollectionTemplate& chain : collectionTemplates()) {
+        menu->addAction(QString::fromStdString(chain.title), this, [this, &chain] { addTemplate(chain); });
+    }
+    return menu;
+}
+
+QWidget* CollectionPanel::makeBar() {
+    auto* bar = new QWidget(this);
+    m_environment = new QComboBox(bar);
+    m_environment->setAccessibleName(tr("Environment"));
+    m_environment->setToolTip(tr("Variables used to load and run the requests"));
+    m_environment->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    connect(m_environment, &QComboBox::activated, this, [this] { read(chosenFile()); });
+    m_run = new QPushButton(bar);
+    connect(m_run, &QPushButton::clicked, this, &CollectionPanel::runOrStop);
+    auto* more = new QToolButton(bar);
+    more->setIcon(icon(QStringLiteral("more")));
+    more->setAutoRaise(true);
+    more->setPopupMode(QToolButton::InstantPopup);
+    more->setToolTip(tr("Collection actions"));
+    more->setAccessibleName(more->toolTip());
+    auto* menu = new QMenu(more);
+    const auto add = [&](const char* iconName, const QString& text, auto handler) {
+        menu->addAction(*iconName != '\0' ? icon(QLatin1String(iconName)) : QIcon(), text, this, handler);
+    };
+    add("open", tr("Open folder…"), [this] { askForFolder(); });
+    menu->addMenu(makeTemplates());
+    add("refresh", tr("Reload"), [this] { read(chosenFile()); });
+    menu->addSeparator();
+    add("compose", tr("Open in form"), [this] { openChosen(); });
+    add("note", tr("Edit assertions and text…"), [this] { editChosen(); });
+    add("", tr("Edit environment variables…"), [this] { editEnvironment(); });
+    add("play", tr("Run this request"), [this] { runChosen(); });
+    add("save", tr("Save request"), [this] { save(); });
+    add("", tr("Save request as…"), [this] { saveAs(); });
+    menu->addSeparator();
+    add("", tr("Rename"), [this] { m_tree->edit(m_tree->currentIndex()); });
+    add("delete", tr("Delete…"), [this] { askToDelete(); });
+    more->setMenu(menu);
+    m_tree->addActions(menu->actions());
+    QAction& remove = *menu->actions().constLast();
+    remove.setShortcutContext(Qt::WidgetShortcut);
+    RowKeys::follow(remove, RowCommand::Remove, *m_tree);
+    m_tree->setContextMenuPolicy(Qt::ActionsContextMenu);
+    auto* layout = new QHBoxLayout(bar);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(Metrics::Spacing);
+    layout->addWidget(m_environment, 1);
+    layout->addStretch(0);
+    layout->addWidget(m_run);
+    layout->addWidget(more);
+    return bar;
+}
+
+QWidget* CollectionPanel::makeParts() {
+    m_tree = new QTreeView(this);
+    m_tree->setModel(m_model);
+    m_tree->setItemDelegate(new TwoLineDelegate({CollectionModel::CornerRole, CollectionModel::SummaryRole,
+                                                 CollectionModel::OutcomeRole, CollectionModel::OutcomeKindRole},
+                                                m_tree));
+    m_tree->setAccessibleName(tr("Collection requests"));
+    m_tree->setHeaderHidden(true);
+    m_tree->setRootIsDecorated(false);
+    m_tree->setIndentation(0);
+    m_tree->setFrameShape(QFrame::NoFrame);
+    m_tree->setEditTriggers(QAbstractItemView::EditKeyPressed);
+    m_tree->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this, &CollectionPanel::showResults);
+    connect(m_tree, &QTreeView::clicked, this, &CollectionPanel::openChosen);
+    connect(m_tree, &QTreeView::activated, this, &CollectionPanel::openChosen);
+    auto* below = new QWidget(this);
+    m_resultTitle = new ElidedLabel({}, ElidedLabel::Rank::Muted, below);
+    m_resultList = new QTreeView(below);
+    m_resultList->setModel(m_results);
+    m_resultList->setAccessibleName(tr("Request results"));
+    m_resultList->setHeaderHidden(true);
+    m_resultList->setRootIsDecorated(false);
+    m_resultList->setIndentation(0);
+    m_resultList->setFrameShape(QFrame::NoFrame);
+    m_resultList->setItemDelegate(new ResultDelegate(*m_resultList));
+    connect(m_resultList->header(), &QHeaderView::sectionResized, m_resultList, &QTreeView::doItemsLayout);
+    m_resultList->setEditTriggers(QAbstractItemView::NoEditTriggers);
+    m_resultList->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_resultList->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+    auto* layout = new QVBoxLayout(below);
+    layout->setContentsMargins(0, Metrics::Spacing, 0, 0);
+    layout->setSpacing(Metrics::Spacing / 2);
+    auto* title = new QHBoxLayout;
+    title->setContentsMargins(Metrics::Margin, 0, Metrics::Margin, 0);
+    title->addWidget(m_resultTitle, 1);
+    auto* edit = new QPushButton(tr("Assertions…"), below);
+    edit->setToolTip(tr("Edit the request file: assertions, captured variables and retries"));
+    connect(edit, &QPushButton::clicked, this, [this] { editText(chosenFile()); });
+    title->addWidget(edit);
+    layout->addLayout(title);
+    layout->addWidget(m_resultList, 1);
+    auto* rows = new QSplitter(Qt::Vertical, this);
+    rows->addWidget(m_tree);
+    rows->addWidget(below);
+    rows->setStretchFactor(0, kTreeShare);
+    rows->setStretchFactor(1, 1);
+    rows->setChildrenCollapsible(false);
+    rows->setHandleWidth(1);
+    keepSizes(*rows, "collection/rows");
+    return rows;
+}
+
+void CollectionPanel::setCluster(const ClusterView& view) {
+    m_view = view;
+}
+
+void CollectionPanel::setState(ClusterState state) {
+    m_state = state;
+}
+
+void CollectionPanel::tell(const Error& error) {
+    m_messages->showMessage(StatusKind::Error, QString::fromStdString(error.text()));
+}
+
+CollectionTerms CollectionPanel::terms(const std::string& file) const {
+    CollectionTerms terms;
+    terms.environment = m_environment->currentData().toString().toStdString();
+    terms.context = collectionContext(m_context.registry(), m_workbench.settings());
+    terms.context.limits = m_context.limits();
+    std::size_t index = 0;
+    const CollectedChain* chain = m_read && !file.empty() ? m_read->chainOf(file, index) : nullptr;
+    // One request is run with the id that the form shows of it. Who begins the chain again begins another run.
+    const bool isFirstRun = chain != nullptr && m_model->outcome(chain->requests.front().file) == nullptr;
+    if (const VariableValue* runId = isFirstRun ? m_read->prepared.variables.find("runId") : nullptr) {
+        terms.handedOn.emplace_back("runId", *runId);
+    }
+    for (std::size_t before = 0; chain != nullptr && before < index; ++before) {
+        if (const CollectedOutcome* outcome = m_model->outcome(chain->requests[before].file)) {
+            const NamedVariables& handedOn = outcome->verdict.handedOn;
+            terms.handedOn.insert(terms.handedOn.end(), handedOn.begin(), handedOn.end());
+        }
+    }
+    return terms;
+}
+
+void CollectionPanel::askForFolder() {
+    const QString path = QFileDialog::getExistingDirectory(this, tr("Open collection"), m_path);
+    if (!path.isEmpty()) {
+        open(path);
+    }
+}
+
+void CollectionPanel::open(const QString& path) {
+    const QString clean = QDir::cleanPath(path);
+    if (clean != m_path) {
+        m_opening.cancel();
+        m_environment->clear();
+        for (const auto& link : m_links) {
+            link->file.reset();
+        }
+        m_path = clean;
+        m_messages->clear();
+    }
+    read();
+}
+
+void CollectionPanel::read(const std::string& choose, bool opensIt) {
+    if (m_path.isEmpty()) {
+        return;
+    }
+    m_reading.start(
+        this,
+        [path = m_path.toStdString(), terms = terms()](const CancelToken& /*cancel*/) {
+            return readCollection(path, terms);
+        },
+        [this, choose, opensIt](const ReadResult& read) {
+            if (read) {
+                takeRead(*read, choose);
+                if (opensIt) {
+                    open(choose);
+                }
+            } else {
+                showNone(read.error());
+            }
+        });
+}
+
+void CollectionPanel::showNone(const Error& error) {
+    m_opening.cancel();
+    m_read.reset();
+    m_model->setCollection(nullptr);
+    m_results->clear();
+    m_pages->setCurrentIndex(NoFolderPage);
+    updateRunState();
+    tell(error);
+}
+
+void CollectionPanel::takeRead(const std::shared_ptr<const ReadCollection>& read, const std::string& choose) {
+    m_read = read;
+    m_model->setCollection(read);
+    m_tree->expandAll();
+    m_pages->setCurrentIndex(m_model->rowCount() == 0 ? NoRequestsPage : RequestsPage);
+    showEnvironments();
+    const QModelIndex chosen = m_model->indexOf(choose);
+    m_tree->setCurrentIndex(chosen.isValid() ? chosen : m_model->index(0, 0, m_model->index(0, 0)));
+    showResults();
+    updateRunState();
+}
+
+void CollectionPanel::showEnvironments() {
+    const bool isFirst = m_environment->count() == 0;
+    const QVariant chosen = isFirst ? m_preferred : m_environment->currentData();
+    m_environment->clear();
+    m_environment->addItem(tr("No environment"), QString());
+    for (const std::string& name : m_read->collection->environments()) {
+        m_environment->addItem(QString::fromStdString(name), QString::fromStdString(name));
+    }
+    m_environment->setCurrentIndex(std::max(m_environment->findData(chosen), 0));
+    m_environment->setEnabled(m_environment->count() > 1);
+    if (isFirst && m_environment->currentIndex() > 0) {
+        read();  // with its variables
+    }
+}
+
+std::string CollectionPanel::chosenFile() const {
+    return m_tree->currentIndex().data(CollectionModel::FileRole).toString().toStdString();
+}
+
+void CollectionPanel::addResult(StatusKind kind, const QString& text) {
+    auto* item = new QStandardItem(text);
+    item->setData(static_cast<int>(kind), kResultKindRole);
+    item->setData(QStringLiteral("%1: %2").arg(statusName(kind), text), Qt::AccessibleTextRole);
+    item->setToolTip(text);
+    m_results->appendRow(item);
+}
+
+void CollectionPanel::addOutcome(const CollectedOutcome& outcome) {
+    for (const ConditionResult& result : outcome.verdict.expectations) {
+        const QString condition = QString::fromStdString(result.condition());
+        addResult(result.ok ? StatusKind::Ok : StatusKind::Error,
+                  result.ok ? condition : tr("%1: %2").arg(condition, QString::fromStdString(result.sentence)));
+    }
+    for (const std::string& problem : outcome.verdict.problems) {
+        addResult(StatusKind::Error, QString::fromStdString(problem));
+    }
+    if (outcome.writeOutcome != WriteOutcome::None) {
+        addResult(StatusKind::Warning, QString::fromUtf8(writeOutcomeText(outcome.writeOutcome)));
+    }
+    for (const FileRemark& remark : outcome.verdict.remarks) {
+        addResult(remark.isError() ? StatusKind::Error : StatusKind::Info, sentenceOf(remark));
+    }
+}
+
+void CollectionPanel::showResults() {
+    m_results->clear();
+    const std::string file = chosenFile();
+    if (!m_read || file.empty()) {
+        m_resultTitle->setText({});
+        return;
+    }
+    if (const CollectedOutcome* outcome = m_model->outcome(file)) {
+        QString title = tr("%1: %2").arg(requestTitle(file), outcomeName(outcome->verdict.outcome));
+        if (outcome->sent) {
+            title += QStringLiteral(" · ") + millisText(outcome->durationMs);
+        }
+        m_resultTitle->setText(title);
+        addOutcome(*outcome);
+        return;
+    }
+    for (const FileRemark& problem : m_read->problemsOf(file)) {
+        addResult(StatusKind::Error, sentenceOf(problem));
+    }
+    m_resultTitle->setText(m_results->rowCount() > 0 ? tr("%1: errors in the file").arg(requestTitle(file))
+                                                     : tr("%1 was not run").arg(requestTitle(file)));
+}
+
+void CollectionPanel::openChosen() {
+    const std::string file = chosenFile();
+    if (m_read && !file.empty()) {
+        open(file);
+    }
+}
+
+void CollectionPanel::open(const std::string& file) {
+    m_opening.start(
+        this,
+        [read = m_read, file, terms = terms(file), versions = m_view.versions](const CancelToken& /*cancel*/) {
+            std::size_t index = 0;
+            const CollectedChain* chain = read->chainOf(file, index);
+            if (chain == nullptr) {
+                return OpenedShared(tl::unexpected<std::vector<FileRemark>>(read->problemsOf(file)));
+            }
+            auto variables = collectionVariables(*read->collection, terms);
+            if (!variables) {
+                return OpenedShared(tl::unexpected<std::vector<FileRemark>>({variables.error()}));
+            }
+            auto opened = openRequestFile(*chain, index, std::move(*variables), terms.context, [&](int apiKey) {
+                return startingVersion(*terms.context.registry, versions.get(), apiKey);
+            });
+            return opened ? OpenedShared(OpenedText{chain->requests[index].content.text(),
+                                                    std::make_shared<const OpenedRequestFile>(std::move(*opened))})
+                          : OpenedShared(tl::unexpected<std::vector<FileRemark>>(std::move(opened.error())));
+        },
+        [this, file](const OpenedShared& opened) {
+            if (opened) {
+                takeOpened({file, opened->text, opened->file->request.clone(), opened->file->scope}, opened->file);
+                return;
+            }
+            m_messages->showMessage(StatusKind::Error,
+                                    opened.error().empty() ? tr("%1 cannot be opened.").arg(requestTitle(file))
+                                                           : sentenceOf(opened.error().front()),
+                                    tr("The form is unchanged. Fix the file and reload the collection."));
+            const std::string faulty = opened.error().empty() ? file : opened.error().front().file;
+            const std::size_t line =
+                opened.error().empty() ? 1 : opened.error().front().place.value_or(TextPlace()).line;
+            connect(m_messages->addAction(tr("Edit…")), &QPushButton::clicked, this,
+                    [this, faulty, line] { editText(faulty, {}, line); });
+            connect(m_messages->addAction(tr("Reload")), &QPushButton::clicked, this, [this, file] {
+                m_messages->clear();
+                read(file);
+            });
+        });
+}
+
+void CollectionPanel::takeOpened(EditedRequest edited, const std::shared_ptr<const OpenedRequestFile>& opened) {
+    const std::string file = edited.path();
+
+    if (!m_messages->offersUndo()) {
+        m_messages->clear();
+    }
+    Q_EMIT requestOpened(opened, file);  // which may set the link of another tab
+    if (std::exchange(m_link->keepsEdits, false)) {
+        return;
+    }
+    m_link->file = std::move(edited);
+    m_link->savedForm = formText();
+    QStringList waiting;
+    for (const StandIn& standIn : opened->standIns) {
+        waiting.append(tr("%1 (set by %2)").arg(QString::fromStdString(standIn.text()), requestTitle(standIn.setBy)));
+    }
+    if (!waiting.isEmpty()) {
+        m_messages->showMessage(
+            StatusKind::Info, tr("Unresolved variables: %1").arg(waiting.join(QStringLiteral(", "))),
+            tr("Run the preceding requests or enter a value. Numeric fields show %1 as a placeholder.")
+                .arg(StandIn::kNumber));
+    }
+    const CollectedOutcome* outcome = m_model->outcome(file);
+    if (outcome != nullptr && outcome->sent) {
+        Q_EMIT answerWanted(*outcome->sent);
+    }
+}
+
+void CollectionPanel::preferEnvironment(const QString& name) {
+    if (std::exchange(m_preferred, name) != name) {
+        m_environment->clear();
+        read();
+    }
+}
+
+VariableScope CollectionPanel::variables() const {
+    return m_read != nullptr
+               ? collectionVariables(*m_read->collection, terms(m_link->file ? m_link->file->path() : std::string()))
+                     .value_or(VariableScope())
+               : VariableScope();
+}
+
+void CollectionPanel::setLink(const std::shared_ptr<CollectionLink>& link) {
+    m_link = link;
+    std::erase_if(m_links, [this](const auto& known) { return known == m_link || known.use_count() == 1; });
+    m_links.push_back(link);
+}
+
+}  // namespace brokerscope

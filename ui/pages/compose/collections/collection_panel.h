@@ -1,0 +1,150 @@
+#pragma once
+
+#include "core/collections/request_opening.h"
+#include "core/workbench/collections/collection_preparation.h"
+#include "core/workbench/collections/collection_task.h"
+#include "core/workbench/workbench.h"
+#include "ui/models/base/pool_work.h"
+#include "ui/models/base/reading_context.h"
+#include "ui/pages/compose/collections/collection_link.h"
+#include "ui/widgets/status_kind.h"
+
+#include <QWidget>
+
+#include <functional>
+#include <memory>
+#include <string>
+
+class QComboBox;
+class QMenu;
+class QPushButton;
+class QStackedWidget;
+class QStandardItemModel;
+class QTreeView;
+
+namespace brokerscope {
+
+class CollectionModel;
+class ElidedLabel;
+class FileChange;
+class MessageBar;
+struct CollectionTemplate;
+struct ReadCollection;
+
+// A folder of request files: its requests as a tree, what came of the chosen one below. Requests are opened for the
+// form and saved from it, renamed, deleted, and run, one or all. Files with errors say where; the others are usable all
+// the same. GUI thread. The workbench must outlive it, and with the registry the work of the pool.
+class CollectionPanel : public QWidget {
+    Q_OBJECT
+
+public:
+    using Composed = std::function<std::optional<ComposedRequest>()>;  // the request in the form, if any
+
+    CollectionPanel(Workbench& workbench, const ReadingContext& context, Composed composed, QWidget* parent = nullptr);
+    ~CollectionPanel() override;
+
+    void setCluster(const ClusterView& view);
+    void setState(ClusterState state);
+    // Another cluster is connected next, or none: a run ends, and what was asked about one is asked anew.
+    void leaveCluster();
+    void open(const QString& path);  // a folder, or one request file
+    void askForFolder();
+    void addTemplate(const CollectionTemplate& chain);  // to the open folder; asks for one where none is
+    void preferEnvironment(const QString& name);        // of the open collection and later ones, where they have it
+    QString path() const { return m_path; }             // empty: none is open
+    void openChosen();
+    VariableScope variables() const;  // of the environment, and what the requests before the open one handed on
+    // Into the file that the form was opened from; asks for one where there is none, and before what the file says is
+    // replaced by something else. A file that has other bytes than it had is left alone.
+    void save();
+    void setLink(const std::shared_ptr<CollectionLink>& link);  // of the tab that is in the form
+    bool hasUnsavedChanges() const { return formText() != m_link->savedForm; }
+    void saveAs();
+    void saveAs(const QString& path);
+    void askToDelete();
+    void run(const QString& file = {});  // empty: all of them
+    void runOrStop();
+    void runChosen();  // nothing happens where no request is chosen
+    void editChosen() { editText(chosenFile()); }
+    void editEnvironment();
+    bool isRunning() const { return m_running.isRunning(); }
+    bool isReading() const { return m_reading.isRunning() || m_opening.isRunning() || m_preparing.isRunning(); }
+
+    CollectionModel& model() const { return *m_model; }
+    QTreeView& tree() const { return *m_tree; }
+    QStandardItemModel& results() const { return *m_results; }
+    MessageBar& messages() const { return *m_messages; }
+    QComboBox& environment() const { return *m_environment; }
+    void setSaveCheck(std::function<bool()> maySave) { m_maySave = std::move(maySave); }  // it reports why not
+
+Q_SIGNALS:
+    void requestOpened(const std::shared_ptr<const brokerscope::OpenedRequestFile>& opened, const std::string& file);
+    void answerWanted(const brokerscope::SendResult& sent);  // of the chosen request, when it was run
+    void connectWanted();
+
+private:
+    QWidget* makeBar();
+    QWidget* makeParts();
+    QWidget* makeEmpty(bool isOpen);
+    QMenu* makeTemplates();
+    QString folderToSaveIn();                                   // empty: none is open, and none was chosen
+    CollectionTerms terms(const std::string& file = {}) const;  // with what the requests before that file handed on
+    void read(const std::string& choose = {}, bool opensIt = false);
+    void editText(const std::string& file, const QString& firstText = {}, std::size_t line = 1);
+    std::string formText() const;  // as a new file would have it
+    void takeRead(const std::shared_ptr<const ReadCollection>& read, const std::string& choose);
+    void showNone(const Error& error);
+    void showEnvironments();
+    void showResults();
+    void addResult(StatusKind kind, const QString& text);
+    void addOutcome(const CollectedOutcome& outcome);
+    std::string chosenFile() const;  // empty: none
+    void open(const std::string& file);
+    void takeOpened(EditedRequest edited, const std::shared_ptr<const OpenedRequestFile>& opened);
+    void askToReplace(const QString& what);
+    void addSaveAs();
+    void saveOver();
+    void saveInto(std::string file, EditedRequest edited, const ComposedRequest& request);
+    void offerUndo(const FileChange& change, std::function<void()> afterwards);
+    void takeEdited(FileChange change);
+    void readSaved(const std::string& file);
+    void rename(const std::string& file, const QString& name);
+    void begin(const std::shared_ptr<const Collection>& collection, const PreparedCollection& prepared);
+    void start(const std::shared_ptr<const Collection>& collection, const PreparedCollection& prepared, bool mayChange);
+    void askForChanges(const std::shared_ptr<const Collection>& collection, const PreparedCollection& prepared);
+    void finishRun();
+    void updateRunState();
+    void tell(const Error& error);
+
+    Workbench& m_workbench;
+    ReadingContext m_context;
+    Composed m_composed;
+    std::function<bool()> m_maySave = [] { return true; };
+    ClusterView m_view;
+    ClusterState m_state = ClusterState::Disconnected;
+    QString m_path;
+    QString m_preferred;
+    std::shared_ptr<const ReadCollection> m_read;
+    std::shared_ptr<CollectionLink> m_link = std::make_shared<CollectionLink>();
+    std::vector<std::shared_ptr<CollectionLink>> m_links{m_link};  // of all tabs
+    LatestWork m_reading;
+    LatestWork m_opening;
+    LatestWork m_preparing;  // a run
+    QString m_question;      // that was asked about a run last
+    LatestPieces<CollectedOutcome> m_running;
+    std::shared_ptr<const Collection> m_runs;  // what runs, or ran last
+    std::size_t m_told = 0;                    // outcomes of it
+    std::size_t m_passed = 0;
+    CancelToken m_stop, m_stopCleanup;  // unlike cancelling its future, these let the run report the request in flight
+    CollectionModel* m_model = nullptr;
+    QStandardItemModel* m_results = nullptr;
+    QStackedWidget* m_pages = nullptr;
+    QComboBox* m_environment = nullptr;
+    QPushButton* m_run = nullptr;
+    MessageBar* m_messages = nullptr;
+    QTreeView* m_tree = nullptr;
+    QTreeView* m_resultList = nullptr;
+    ElidedLabel* m_resultTitle = nullptr;
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,214 @@
+#include "core/topology/cluster_snapshot.h"
+#include "core/workbench/detail/write_outcome.h"
+#include "ui/models/base/value_format.h"
+#include "ui/pages/compose/collections/collection_model.h"
+#include "ui/pages/compose/collections/collection_panel.h"
+#include "ui/style/icons.h"
+#include "ui/widgets/job_board.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QPushButton>
+#include <QTreeView>
+
+namespace brokerscope {
+
+namespace {
+
+std::size_t requestCount(const Collection& collection) {
+    std::size_t count = 0;
+    for (const CollectedChain& chain : collection.chains()) {
+        count += chain.requests.size();
+    }
+    return count;
+}
+
+}  // namespace
+
+void CollectionPanel::runChosen() {
+    if (const std::string file = chosenFile(); !file.empty()) {
+        run(QString::fromStdString(file));
+    }
+}
+
+void CollectionPanel::runOrStop() {
+    if (m_running.isRunning()) {
+        m_stop.cancel();
+    } else {
+        run();
+    }
+}
+
+void CollectionPanel::leaveCluster() {
+    m_preparing.cancel();
+    m_stopCleanup.cancel();
+    m_stop.cancel();
+    if (!m_question.isEmpty() && m_messages->cause() == m_question) {
+        m_messages->clear();
+    }
+    m_question.clear();
+}
+
+// One request is a collection of its own, which begins with what those before it left when they were last run.
+void CollectionPanel::run(const QString& file) {
+    if (!m_read || m_read->collection->isEmpty() || m_running.isRunning()) {
+        return;
+    }
+    if (m_state == ClusterState::Disconnected) {
+        m_messages->showMessage(StatusKind::Info, tr("Nothing was sent: not connected to a cluster."),
+                                tr("Connect to a broker first."));
+        connect(m_messages->addAction(tr("Connect…")), &QPushButton::clicked, this, &CollectionPanel::connectWanted);
+        return;
+    }
+    // Files may have changed since they were read.
+    m_preparing.start(
+        this,
+        [path = file.isEmpty() ? m_path.toStdString() : file.toStdString(),
+         terms = terms(file.toStdString())](const CancelToken& /*cancel*/) { return readCollection(path, terms); },
+        [this, isWhole = file.isEmpty()](const Result<std::shared_ptr<const ReadCollection>>& read) {
+            if (!read) {
+                tell(read.error());
+                return;
+            }
+            if (isWhole) {
+                takeRead(*read, chosenFile());
+            }
+            begin((*read)->collection, (*read)->prepared);
+        });
+}
+
+// Asks about files with errors, then about changes of the cluster; then starts.
+void CollectionPanel::begin(const std::shared_ptr<const Collection>& collection, const PreparedCollection& prepared) {
+    const auto goOn = [this, collection, prepared] {
+        m_messages->clear();
+        PreparedCollection without = prepared;
+        without.problems.clear();
+        begin(collection, without);
+    };
+    if (!prepared.problems.empty()) {
+        m_messages->showMessage(
+            StatusKind::Error,
+            tr("%1 in the files. First: %2")
+                .arg(countText(prepared.problems.size(), tr("error"), tr("errors")),
+                     QString::fromStdString(prepared.problems.front().line())),
+            tr("Nothing was sent. You can skip requests with errors; the rest of their folder is then skipped too."));
+        m_question = m_messages->cause();
+        connect(m_messages->addAction(tr("Run the rest")), &QPushButton::clicked, this, goOn);
+        return;
+    }
+    if (prepared.changes.empty()) {
+        start(collection, prepared, false);
+    } else {
+        askForChanges(collection, prepared);
+    }
+}
+
+void CollectionPanel::askForChanges(const std::shared_ptr<const Collection>& collection,
+                                    const PreparedCollection& prepared) {
+    const CollectionChange& first = prepared.changes.front();
+    const QString sentence =
+        tr("%1: %2.").arg(QString::fromStdString(first.path), QString::fromStdString(first.sentence));
+    if (m_workbench.settings().readOnly) {
+        m_messages->showMessage(StatusKind::Error, sentence, tr("Not allowed in read-only mode. Nothing was sent."));
+        return;
+    }
+    const QString others = countText(prepared.changes.size() - 1, tr("other request"), tr("other requests"));
+    const QString cluster =
+        m_view.snapshot ? QString::fromStdString(m_view.snapshot->answeredBy.toString()) : tr("the cluster");
+    m_messages->showMessage(StatusKind::Warning, sentence,
+                            prepared.changes.size() > 1
+                                ? tr("%1 may also make changes. This run would modify %2.").arg(others, cluster)
+                                : tr("This run would modify %1.").arg(cluster));
+    m_question = m_messages->cause();
+    const QString yes = requestCount(*collection) > 1 ? tr("Run requests") : tr("Run request");
+    QPushButton* sure = m_messages->addAction(yes);
+    sure->setDefault(true);
+    sure->setFocus(Qt::OtherFocusReason);
+    connect(sure, &QPushButton::clicked, this, [this, collection, prepared] {
+        m_tree->setFocus(Qt::OtherFocusReason);  // where the next step is chosen
+        m_messages->clear();
+        start(collection, prepared, true);
+    });
+}
+
+void CollectionPanel::start(const std::shared_ptr<const Collection>& collection, const PreparedCollection& prepared,
+                            bool mayChange) {
+    CollectionRunOptions options;
+    options.variables = prepared.variables;
+    for (const CollectionChange& change : prepared.changes) {
+        if (mayChange) {
+            options.mayChangeBy.insert(change.path);
+        }
+    }
+    m_stop = CancelToken();
+    options.isCancelled = [stop = m_stop] { return stop.isCancelled(); };
+    m_stopCleanup = CancelToken();
+    options.mayCleanUp = [stop = m_stopCleanup] { return !stop.isCancelled(); };
+    m_messages->clear();
+    m_runs = collection;
+    m_told = 0;
+    m_passed = 0;
+    if (requestCount(*collection) > 1) {
+        m_model->clearOutcomes();
+    }
+    if (!collection->chains().empty()) {
+        m_model->setRunning(collection->chains().front().requests.front().file);
+    }
+    m_running.start(
+        this, runCollection(m_workbench, collection, terms().context, std::move(options)),
+        [this](const CollectedOutcome& outcome) {
+            ++m_told;
+            updateRunState();
+            m_passed +=
+                outcome.verdict.outcome == RequestVerdict::Outcome::Passed || outcome.verdict.isUnneeded ? 1 : 0;
+            m_model->setOutcome(outcome);
+            if (outcome.file().file == chosenFile()) {
+                showResults();
+            }
+            if (outcome.sent && m_link->file && m_link->file->path() == outcome.file().file) {
+                Q_EMIT answerWanted(*outcome.sent);
+            }
+            if (outcome.request + 1 < outcome.chain->requests.size()) {
+                m_model->setRunning(outcome.chain->requests[outcome.request + 1].file);
+            }
+        },
+        [this] { finishRun(); });
+    updateRunState();
+}
+
+void CollectionPanel::finishRun() {
+    const std::size_t all = requestCount(*m_runs);
+    const QString sentence = tr("%1 of %2 passed.").arg(m_passed).arg(countText(all, tr("request"), tr("requests")));
+    const bool isGood = m_passed == all;
+    QStringList details;
+    for (const CollectedChain& chain : m_runs->chains()) {
+        for (const CollectedRequest& request : chain.requests) {
+            m_model->endRunning(request.file);
+            const CollectedOutcome* outcome = m_model->outcome(request.file);
+            if (outcome != nullptr && outcome->writeOutcome != WriteOutcome::None && details.isEmpty()) {
+                details.append(tr("%1: %2").arg(QString::fromStdString(request.path),
+                                                QString::fromUtf8(writeOutcomeText(outcome->writeOutcome))));
+            }
+        }
+    }
+    const StatusKind passedKind = details.isEmpty() ? StatusKind::Ok : StatusKind::Warning;
+    if (m_stop.isCancelled() && !isGood) {
+        details.prepend(tr("The run was stopped."));
+    }
+    m_messages->showMessage(isGood ? passedKind : StatusKind::Error, sentence, details.join(u' '));
+    showResults();
+    updateRunState();
+}
+
+void CollectionPanel::updateRunState() {
+    const bool isRunning = m_running.isRunning();
+    tellJob(*this, isRunning ? tr("running collection: %1 of %2").arg(m_told).arg(requestCount(*m_runs)) : QString(),
+            [this] { m_stop.cancel(); });
+    m_run->setText(isRunning ? tr("Stop") : tr("Run all"));
+    m_run->setIcon(icon(isRunning ? QStringLiteral("stop") : QStringLiteral("play")));
+    m_run->setEnabled(isRunning || (m_read != nullptr && !m_read->collection->isEmpty()));
+    m_run->setToolTip(isRunning ? tr("Stop the run and skip the remaining requests")
+                                : tr("Send the requests in order"));
+    m_environment->setVisible(m_read != nullptr);
+}
+
+}  // namespace brokerscope

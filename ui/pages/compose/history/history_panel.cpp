@@ -1,0 +1,346 @@
+#include "ui/pages/compose/history/history_panel.h"
+
+#include "core/capture/exchange_fields.h"
+#include "core/exchange/exchange_info.h"
+#include "ui/models/base/value_format.h"
+#include "ui/pages/compose/history/history_model.h"
+#include "ui/pages/compose/history/request_history.h"
+#include "ui/parts/exchange_texts.h"
+#include "ui/parts/filter_field.h"
+#include "ui/parts/two_line_delegate.h"
+#include "ui/style/icons.h"
+#include "ui/style/metrics.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/job_board.h"
+#include "ui/widgets/list_placeholder.h"
+#include "ui/widgets/message_bar.h"
+#include "ui/widgets/row_keys.h"
+
+#include <QAction>
+#include <QListView>
+#include <QMenu>
+#include <QPushButton>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <tuple>
+
+namespace brokerscope {
+namespace {
+
+constexpr int kHistoryTypingMs = 250;
+constexpr int kHistoryTickMs = 200;
+
+using LoadedExchange = Result<RecordedExchange>;
+
+QString removalText(std::size_t count) {
+    return HistoryPanel::tr("%1 removed.")
+        .arg(countText(count, HistoryPanel::tr("request"), HistoryPanel::tr("requests")));
+}
+
+}  // namespace
+
+HistoryPanel::HistoryPanel(const ReadingContext& context, RequestHistory& history, QWidget* parent)
+    : QWidget(parent)
+    , m_context(context)
+    , m_history(history)
+    , m_model(new HistoryModel(context.registry(), this))
+    , m_list(new QListView(this))
+    , m_filter(new FilterField(tr("Filter: api:Fetch error!=NONE…"), exchangeVocabulary(context.registry()), this))
+    , m_messages(new MessageBar(this)) {
+    m_messages->setNarrow();
+    setUpList();
+    m_typing.setSingleShot(true);
+    m_typing.setInterval(kHistoryTypingMs);
+    m_ticking.setInterval(kHistoryTickMs);
+    connect(m_filter, &QLineEdit::textChanged, &m_typing, qOverload<>(&QTimer::start));
+    connect(m_filter, &FilterField::resultsWanted, m_list, [this] { m_list->setFocus(Qt::ShortcutFocusReason); });
+    connect(&m_typing, &QTimer::timeout, this, &HistoryPanel::search);
+    connect(&m_ticking, &QTimer::timeout, this, &HistoryPanel::updateStatus);
+    connect(&m_history, &RequestHistory::changed, this, &HistoryPanel::takeHistory);
+    connect(m_messages, &MessageBar::cleared, this, &HistoryPanel::finishRemovals);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(Metrics::Spacing);
+    auto* margins = new QVBoxLayout;
+    margins->setContentsMargins(Metrics::Spacing, 0, Metrics::Spacing, 0);
+    margins->setSpacing(Metrics::Spacing);
+    margins->addWidget(m_filter);
+    margins->addWidget(m_messages);
+    layout->addLayout(margins);
+    layout->addWidget(m_list, 1);
+    layout->addWidget(makeFooter());
+    takeHistory();
+}
+
+HistoryPanel::~HistoryPanel() {
+    if (!m_removals.empty()) {
+        std::ignore = m_removedFrom->remove(removedIds());  // nobody is left to tell; they are listed again next time
+    }
+}
+
+void HistoryPanel::setUpList() {
+    m_list->setModel(m_model);
+    m_list->setAccessibleName(tr("History"));
+    m_list->setItemDelegate(new TwoLineDelegate(
+        {HistoryModel::WhenRole, HistoryModel::InfoRole, HistoryModel::OutcomeRole, HistoryModel::OutcomeKindRole},
+        m_list));
+    m_list->setFrameShape(QFrame::NoFrame);
+    m_list->setUniformItemSizes(true);
+    m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+    connect(m_list, &QListView::clicked, this, [this] {
+        if (m_list->selectionModel()->selectedIndexes().size() == 1) {
+            openChosen();
+        }
+    });
+    m_nothing = new ListPlaceholder(*m_list, {});
+    connect(m_list, &QListView::activated, this, &HistoryPanel::openChosen);
+}
+
+QWidget* HistoryPanel::makeFooter() {
+    auto* footer = new QWidget(this);
+    m_status = new ElidedLabel({}, ElidedLabel::Rank::Muted, footer);
+    m_more = new QToolButton(footer);
+    m_more->setIcon(icon(QStringLiteral("more")));
+    m_more->setAutoRaise(true);
+    m_more->setPopupMode(QToolButton::InstantPopup);
+    m_more->setToolTip(tr("History actions"));
+    m_more->setAccessibleName(m_more->toolTip());
+    auto* menu = new QMenu(m_more);
+    menu->addAction(icon(QStringLiteral("compose")), tr("Open in Compose"), this, &HistoryPanel::openChosen);
+    QAction* remove =
+        menu->addAction(icon(QStringLiteral("delete")), tr("Remove from history"), this, &HistoryPanel::removeChosen);
+    remove->setShortcutContext(Qt::WidgetShortcut);
+    RowKeys::follow(*remove, RowCommand::Remove, *m_list);
+    menu->addSeparator();
+    menu->addAction(tr("Clear history"), this, &HistoryPanel::removeAll);
+    m_more->setMenu(menu);
+    m_list->addActions(menu->actions());
+    m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
+    auto* layout = new QHBoxLayout(footer);
+    layout->setContentsMargins(Metrics::Margin, 0, Metrics::Spacing, Metrics::Spacing);
+    layout->addWidget(m_status, 1);
+    layout->addWidget(m_more);
+    return footer;
+}
+
+void HistoryPanel::focusFilter() {
+    m_filter->setFocus(Qt::ShortcutFocusReason);
+    m_filter->selectAll();
+}
+
+void HistoryPanel::setFilterText(const QString& text) {
+    m_filter->setText(text);
+    search();
+}
+
+void HistoryPanel::takeHistory() {
+    const auto& file = m_history.file();
+    m_model->setInfoSource(
+        [file = std::weak_ptr(file), context = m_context.frozen(), names = m_history.topicNames()](HistoryId id) {
+            const auto history = file.lock();
+            auto loaded = history ? history->load(id) : failure(MessageId::Other);
+            if (!loaded) {
+                return QString();
+            }
+            loaded->exchange.topicNames = names ? names : loaded->exchange.topicNames;
+            return QString::fromStdString(exchangeInfo(context.registry(), loaded->exchange, {}, context.limits()))
+                .simplified();
+        });
+    m_model->setList(file ? file->list() : nullptr);
+    const QString problem = m_history.problem();
+    if (!problem.isEmpty() && problem != m_messages->cause()) {
+        tell(problem);
+    }
+    m_more->setEnabled(file != nullptr);
+    // What came meanwhile may pass the filter as well.
+    if (!m_filter->text().trimmed().isEmpty() && !m_searching.isRunning() && newest() != m_newest) {
+        search();
+    }
+    updateStatus();
+}
+
+// By count alone a full history never has a new one.
+HistoryId HistoryPanel::newest() const {
+    const auto list = m_history.file() ? m_history.file()->list() : nullptr;
+    return list && !list->empty() ? list->back().id : HistoryId::None;
+}
+
+void HistoryPanel::tell(const QString& problem) {
+    m_messages->showMessage(StatusKind::Warning, problem);
+    if (!m_history.file() && !m_history.path().isEmpty()) {
+        connect(m_messages->addAction(tr("Retry")), &QPushButton::clicked, this, [this] {
+            m_messages->clear();
+            m_history.open(m_history.path());
+            updateStatus();
+        });
+    }
+}
+
+void HistoryPanel::search() {
+    m_typing.stop();
+    m_ticking.stop();
+    m_searching.cancel();
+    auto filter = Filter::parse(m_filter->text().toStdString(), exchangeVocabulary(m_context.registry()));
+    m_filter->setProblem(filter ? nullptr : &filter.error());
+    const auto& file = m_history.file();
+    if (!filter || !file) {
+        updateStatus();
+        return;
+    }
+    m_searched = m_model->keptCount();
+    m_newest = newest();
+    if (m_filter->text().trimmed().isEmpty()) {
+        m_model->setFound(std::nullopt);
+        updateStatus();
+        return;
+    }
+    m_looked = std::make_shared<Looked>();
+    m_ticking.start();
+    m_searching.start(
+        this,
+        [context = m_context.frozen(), file, filter = std::move(*filter),
+         looked = m_looked](const CancelToken& cancel) {
+            return searchHistory(*file, context.registry(), filter, {}, context.limits(), cancel,
+                                 [&looked](std::uint64_t count) { looked->count = count; });
+        },
+        [this](const HistorySearch& found) { takeFound(found); });
+    updateStatus();
+}
+
+void HistoryPanel::takeFound(const HistorySearch& found) {
+    m_ticking.stop();
+    m_model->setFound(std::set<HistoryId>(found.found.begin(), found.found.end()));
+    takeHistory();
+}
+
+QString HistoryPanel::status() const {
+    return m_status->text();
+}
+
+void HistoryPanel::updateStatus() {
+    const auto& file = m_history.file();
+    tellJob(*this, m_searching.isRunning() ? tr("searching history") : QString(), [this] { setFilterText({}); });
+    m_nothing->setText(m_searching.isRunning() || !file ? QString()
+                       : m_filter->text().trimmed().isEmpty()
+                           ? tr("Sent requests and their responses appear here and are saved between sessions.")
+                           : tr("No requests match the filter."));
+    if (!file) {
+        m_status->setText(m_history.isOpening() ? tr("Loading history…") : tr("History is not being saved."));
+        return;
+    }
+    const HistoryStatus kept = file->status();
+    QString text = tr("%1 of max %2 · %3 of %4")
+                       .arg(grouped(static_cast<std::int64_t>(kept.count)),
+                            countText(kept.limits.count, tr("request"), tr("requests")), bytesCountText(kept.bytes),
+                            bytesCountText(kept.limits.bytes));
+    if (kept.evicted > 0) {
+        text += tr(" · %1 oldest dropped").arg(grouped(static_cast<std::int64_t>(kept.evicted)));
+    }
+    if (m_searching.isRunning()) {
+        text = tr("searched %1 of %2")
+                   .arg(grouped(static_cast<std::int64_t>(m_looked->count)),
+                        countText(m_searched, tr("request"), tr("requests")));
+    } else if (!m_filter->problem().isEmpty()) {
+        text = m_filter->problem();
+    } else if (!m_filter->text().trimmed().isEmpty()) {
+        text = tr("%1 of %2").arg(grouped(m_model->rowCount()), countText(kept.count, tr("request"), tr("requests")));
+    }
+    m_status->setText(text);
+    m_status->setToolTip(tr("%1\nStored in %2, with secrets masked.").arg(text, m_history.path()));
+}
+
+void HistoryPanel::openChosen() {
+    const HistorySummary* summary = m_model->summaryAt(m_list->currentIndex());
+    const auto& file = m_history.file();
+    if (summary == nullptr || !file) {
+        return;
+    }
+    m_loading.start(
+        this, [file, id = summary->id](const CancelToken& /*cancel*/) { return LoadedExchange(file->load(id)); },
+        [this](const LoadedExchange& loaded) {
+            if (loaded) {
+                Q_EMIT exchangeWanted(std::make_shared<const Exchange>(loaded->exchange), loaded->isRequestMasked);
+            } else {
+                tell(QString::fromStdString(loaded.error().text()));
+            }
+        });
+}
+
+void HistoryPanel::removeChosen() {
+    std::vector<HistoryId> ids;
+    for (const QModelIndex& index : m_list->selectionModel()->selectedIndexes()) {
+        ids.push_back(m_model->idAt(index));
+    }
+    remove(std::move(ids));
+}
+
+void HistoryPanel::removeAll() {
+    remove(m_model->unhidden());
+}
+
+void HistoryPanel::remove(std::vector<HistoryId> ids) {
+    if (ids.empty()) {
+        return;
+    }
+    if (m_removals.empty()) {
+        m_messages->showMessage(StatusKind::Info, removalText(ids.size()),
+                                tr("Removal becomes permanent when this message or the history is closed."));
+        connect(m_messages->addUndo(), &QPushButton::clicked, this, &HistoryPanel::undoRemoval);
+    }
+    m_removedFrom = m_history.file();
+    m_model->setHidden(ids, true);
+    m_removals.push_back(std::move(ids));
+    m_list->setFocus();
+    tellRemovals();
+}
+
+void HistoryPanel::hideEvent(QHideEvent* event) {
+    QWidget::hideEvent(event);
+    if (!m_removals.empty()) {
+        m_messages->clear();
+    }
+}
+
+void HistoryPanel::undoRemoval() {
+    m_model->setHidden(m_removals.back(), false);
+    m_removals.pop_back();
+    tellRemovals();
+}
+
+void HistoryPanel::tellRemovals() {
+    if (m_removals.empty()) {
+        m_messages->clear();
+    } else {
+        m_messages->setCause(removalText(removedIds().size()));
+    }
+    updateStatus();
+}
+
+std::vector<HistoryId> HistoryPanel::removedIds() const {
+    std::vector<HistoryId> ids;
+    for (const auto& removal : m_removals) {
+        ids.insert(ids.end(), removal.begin(), removal.end());
+    }
+    return ids;
+}
+
+void HistoryPanel::finishRemovals() {
+    const std::vector<HistoryId> ids = removedIds();
+    if (ids.empty()) {
+        return;
+    }
+    m_removals.clear();
+    whenDone(onPool([file = m_removedFrom, ids] { return file->remove(ids); }), this,
+             [this, ids](const Result<void>& removed) {
+                 if (!removed) {
+                     m_model->setHidden(ids, false);
+                     tell(QString::fromStdString(removed.error().text()));
+                 }
+                 takeHistory();
+             });
+}
+
+}  // namespace brokerscope

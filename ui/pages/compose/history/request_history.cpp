@@ -1,0 +1,97 @@
+#include "ui/pages/compose/history/request_history.h"
+
+#include "core/collections/request_secrets.h"
+#include "core/exchange/detail/experiment.h"
+#include "ui/models/base/pool_work.h"
+#include "ui/models/base/value_format.h"
+
+namespace brokerscope {
+
+RequestHistory::RequestHistory(const ReadingContext& context, std::shared_ptr<const ExchangeStore> store,
+                               QObject* parent)
+    : QObject(parent), m_context(context), m_store(std::move(store)) {}
+
+RequestHistory::~RequestHistory() {
+    takeNew();
+    m_feed.reset();
+}
+
+void RequestHistory::open(const QString& path) {
+    if (m_file || m_isOpening || path.isEmpty()) {
+        return;
+    }
+    m_path = path;
+    m_isOpening = true;
+    m_failure.clear();
+    whenDone(openHistory(path.toStdString(), m_context.registry(), m_context.limits()), this,
+             [this](const OpenedHistory& opened) {
+                 m_isOpening = false;
+                 if (opened) {
+                     feed(*opened);
+                 } else {
+                     m_failure = QString::fromStdString(opened.error().text());
+                 }
+                 Q_EMIT changed();
+             });
+}
+
+void RequestHistory::feed(const std::shared_ptr<ExchangeHistory>& file) {
+    m_file = file;
+    // Many are told as one.
+    m_feed = std::make_unique<HistoryFeed>(m_file, ExchangeQueueLimits{}, [this] {
+        if (!m_isTelling.exchange(true)) {
+            QMetaObject::invokeMethod(
+                this,
+                [this] {
+                    m_isTelling = false;
+                    Q_EMIT changed();
+                },
+                Qt::QueuedConnection);
+        }
+    });
+    takeNew();
+}
+
+void RequestHistory::takeNew() {
+    if (!m_feed) {
+        return;
+    }
+    for (auto& exchange : m_store->since(m_fed)) {
+        m_fed = exchange->id;
+        if (isExperiment(*exchange)) {
+            m_topicNames = exchange->topicNames;
+        }
+        if (exchange->request == nullptr || straySecrets(m_keptOut, *exchange->request, m_context.registry()).empty()) {
+            m_feed->record(std::move(exchange));
+        }
+    }
+}
+
+void RequestHistory::keepOut(const std::vector<ByteBuffer>& secrets) {
+    std::ranges::copy_if(secrets, std::back_inserter(m_keptOut),
+                         [this](const ByteBuffer& secret) { return std::ranges::count(m_keptOut, secret) == 0; });
+}
+
+std::shared_ptr<const TopicNames> RequestHistory::topicNames() const {
+    if (m_topicNames != nullptr) {
+        return m_topicNames;
+    }
+    const auto latest = m_store->find(ExchangeId{m_store->status().appended});
+    return latest != nullptr ? latest->topicNames : nullptr;
+}
+
+QString RequestHistory::problem() const {
+    if (!m_failure.isEmpty()) {
+        return m_failure;
+    }
+    const std::uint64_t lost = m_feed ? m_feed->lost() : 0;
+    if (lost == 0) {
+        return {};
+    }
+    const auto& error = m_file->status().error;
+    const QString count = countText(lost, tr("request was"), tr("requests were"));
+    return error ? tr("%1 not saved: %2").arg(count, QString::fromStdString(error->text()))
+                 : tr("%1 not saved: requests arrived faster than they could be written.").arg(count);
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,79 @@
+#pragma once
+
+#include "core/collections/detail/tab_file.h"
+#include "core/conversations/detail/conversation.h"
+#include "core/workbench/workbench.h"
+#include "ui/models/draft/draft_model.h"
+#include "ui/pages/compose/collections/collection_link.h"
+#include "ui/widgets/tree_view_state.h"
+
+#include <deque>
+
+namespace brokerscope {
+
+using SharedConversation = std::shared_ptr<Conversation>;
+
+// What an exchange means to its conversation.
+struct ConversationReply {
+    SharedConversation conversation;  // null: it belongs to none
+    Conversation::Note note = {};
+    std::uint64_t turnCount = 0;  // of the conversation, after this exchange
+};
+
+struct TabResponse {
+    SendResult result;
+    ConversationReply reply = {};
+    bool isOfEarlierConnection = false;
+};
+
+// A request that a conversation filled in.
+struct ConversationStep {
+    SharedConversation conversation;
+    bool isRoutine = false;  // it only continues what the user has confirmed
+    bool hasEnded = false;
+    bool hasUnsentEdits = false;
+    std::string openedBody = {};
+    std::string sentBody = {};
+
+    // Its member id or transaction is still valid.
+    bool isHeld() const { return !hasEnded && !conversation->holding().empty(); }
+};
+
+// One request of Compose, with all that belongs to it. GUI thread.
+struct RequestTab {
+    static constexpr std::size_t kMaxResponses = 20;
+    static constexpr std::uint64_t kMaxResponseBytes = std::uint64_t{64} * 1024 * 1024;  // the latest two stay anyway
+
+    int apiKey = -1;
+    int version = -1;
+    StoredTab stored;           // for the current tab, as of the last TabController::capture()
+    DraftModel::Content draft;  // null until the tab is first shown
+    TreeViewState formView;
+    std::shared_ptr<CollectionLink> link = std::make_shared<CollectionLink>();
+    std::optional<ConversationStep> step;
+
+    QFuture<Result<SendResult>> sending;
+    std::deque<TabResponse> responses;  // oldest first
+    std::optional<std::size_t> shownResponse;
+    QString placeholder;   // in place of a response
+    int responseView = 0;  // an Inspector::View
+
+    bool isFromExample = false;
+    bool isBlank = false;    // created by New tab: it takes the next API, even one that has a tab already
+    bool isOneShot = false;  // sent on behalf of another page, and reusable afterwards
+    std::uint64_t lastUse = 0;
+
+    // Another request may take its place, because that loses no work.
+    bool isReusable() const;
+    // Selecting its API leads to it. Not so for the spent step of a conversation.
+    bool standsForApi() const;
+    bool isStorable() const;
+    // Makes it the shown one; an exchange that is there already is not added again.
+    void addResponse(const SendResult& result);
+    TabResponse* response() { return shownResponse ? &responses[*shownResponse] : nullptr; }
+    SharedConversation conversation() const { return step ? step->conversation : nullptr; }
+};
+
+using SharedTab = std::shared_ptr<RequestTab>;
+
+}  // namespace brokerscope

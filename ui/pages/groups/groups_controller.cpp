@@ -1,0 +1,303 @@
+#include "ui/pages/groups/groups_controller.h"
+
+#include "core/groups/member_names.h"
+#include "ui/inspector/inspector.h"
+#include "ui/pages/groups/evidence_finder.h"
+#include "ui/pages/groups/group_details.h"
+#include "ui/pages/groups/group_findings_list.h"
+#include "ui/pages/groups/group_tables.h"
+#include "ui/pages/groups/groups_source_bar.h"
+#include "ui/pages/groups/log_findings_view.h"
+#include "ui/pages/groups/models/group_timelines.h"
+#include "ui/pages/groups/rebalance_notifier.h"
+#include "ui/pages/groups/reset_dialog.h"
+#include "ui/pages/groups/sequence_view.h"
+#include "ui/pages/groups/timeline/timeline_view.h"
+#include "ui/parts/findings_panel.h"
+#include "ui/widgets/message_bar.h"
+#include "ui/workspace/object_menu.h"
+#include "ui/workspace/save_dialog.h"
+
+#include <QAction>
+#include <QApplication>
+#include <QTableView>
+#include <QTreeView>
+
+namespace brokerscope {
+
+GroupsController::GroupsController(PageContext& context)
+    : PageController(Page::Groups, ActionId::ShowGroups, context)
+    , m_page(new GroupsPage(context.reading.registry(), &context.window))
+    , m_link(new GroupsLink(context.workbench, context.reading, context.workspace, *m_page, this)) {
+    addActions();
+    addLinks();
+    addRecordLinks();
+    addLogFindingLinks();
+    const ClusterSession* session = &context.session;
+    connect(session, &ClusterSession::leaving, this, [this] { m_link->setCluster({}); });
+    connect(session, &ClusterSession::replaced, m_link, &GroupsLink::forgetCluster);
+    connect(session, &ClusterSession::clusterChanged, this, [this, session](const ClusterView& view) {
+        m_link->setCluster(session->address(), view.snapshot ? view.snapshot->clusterId : std::string());
+    });
+    connect(session, &ClusterSession::watchRequested, m_link, &GroupsLink::startWatching);
+    // Timelines cannot take in old exchanges later.
+    connect(session, &ClusterSession::proxyStarted, m_link, &GroupsLink::startWatching);
+    connect(m_link, &GroupsLink::openRequested, this,
+            [this, &context](const QString& path) { context.workspace.open({path}, id()); });
+    connect(m_link, &GroupsLink::backgroundChanged, &context.status, &StatusLine::setBackground);
+    connect(&context.status, &StatusLine::pauseClicked, this,
+            [this] { m_link->setWatching(!m_page->sourceBar().isWatching()); });
+    connect(m_page, &GroupsPage::loaded, this, &GroupsController::showPending);
+    connect(m_page, &GroupsPage::actionWanted, this, &GroupsController::requestConnect);
+    connect(m_page, &GroupsPage::pathHovered, &context.status, &StatusLine::setPath);
+    connect(m_page, &GroupsPage::rebalanceBegan, this,
+            [this, &context, notifier = new RebalanceNotifier(context.window)](const QString& group,
+                                                                               const QString& message) {
+                QApplication::alert(&context.window);
+                if (context.actions.action(ActionId::NotifyOfRebalances)->isChecked() && group == m_page->group() &&
+                    notifier->notify(message)) {
+                    context.status.setPath(message);
+                }
+            });
+}
+
+void GroupsController::addActions() {
+    on(ActionId::FilterGroups, [this] { m_page->focusFilter(); });
+    on(ActionId::RecordGroups, [this] { m_link->toggleRecording(); });
+    on(ActionId::NextRebalance, [this] { m_page->timeline().goToRebalance(1); });
+    on(ActionId::PreviousRebalance, [this] { m_page->timeline().goToRebalance(-1); });
+    on(ActionId::ResetOffsets, [this] { resetOffsets({id(), {m_page->group()}, selection().timeMs}); });
+    on(ActionId::RecordsOfGroup, [this] { go({Page::Topics, {m_page->group()}}); });
+    connect(m_page, &GroupsPage::recordsWanted, context().actions.action(ActionId::RecordsOfGroup), &QAction::trigger);
+    connect(&m_page->sourceBar(), &GroupsSourceBar::saveRequested, context().actions.action(ActionId::SaveWorkspace),
+            &QAction::trigger);
+    connect(&m_page->sourceBar(), &GroupsSourceBar::resetRequested, context().actions.action(ActionId::ResetOffsets),
+            &QAction::trigger);
+}
+
+void GroupsController::addLinks() {
+    addObjectMenu(m_page->list(), context(), [this] {
+        return Location{.object = {.group = m_page->group(), .groupType = selection().object.groupType}};
+    });
+    addObjectMenu(m_page->timeline(), context(), [this] { return selection(); });
+    for (QTableView* table : m_page->tables().objectTables()) {
+        addObjectMenu(*table, context(), [this, table] {
+            m_page->tables().chooseCurrent(*table);
+            return selection();
+        });
+    }
+    const auto finding = [this] { return findingLocation(m_page->findings().selected(), m_page->timeline().shown()); };
+    addObjectMenu(m_page->findings(), context(), finding);
+    connect(&m_page->findings().links(), &FindingLinks::clicked, this, [this](FindingLinks::Link link) {
+        Finding selected = m_page->findings().selected();
+        if (const TopicRecordPlace* shown = m_page->details().record();
+            shown != nullptr && std::ranges::count(selected.blockingRecords, *shown) > 0) {
+            selected.blockingRecords = {*shown};
+        }
+        go(linkOf(selected, m_page->timeline().shown(), link, id()));
+    });
+    connect(&m_page->tables().sequence(), &SequenceView::arrowActivated, this,
+            [this](quint64 exchange, bool isRequest) {
+                go({id(),
+                    {.group = m_page->group(),
+                     .evidence = EventEvidence{EventSource::Exchange, 0, ExchangeId{exchange}, {}},
+                     .field = isRequest ? QStringLiteral("request") : QStringLiteral("response")}});
+            });
+}
+
+void GroupsController::addLogFindingLinks() {
+    LogFindingsView* view = &m_page->logFindings();
+    connect(m_page, &GroupsPage::allFindingsWanted, this, [this, view] {
+        if (view->isAvailable()) {
+            view->setRequested(true);
+        } else {
+            context().actions.action(ActionId::ShowFindings)->trigger();
+        }
+    });
+    connect(&view->panel().links(), &FindingLinks::clicked, this,
+            [this, view](FindingLinks::Link link) { go(linkOf(view->panel().selected(), nullptr, link, id())); });
+}
+
+void GroupsController::addRecordLinks() {
+    GroupDetails* details = &m_page->details();
+    auto* finder = new EvidenceFinder(context().workbench, context().reading, this);
+    connect(&context().session, &ClusterSession::leaving, finder, &EvidenceFinder::dropPreviewedBatch);
+    connect(finder, &EvidenceFinder::previewed, details, &GroupDetails::setPreview);
+    connect(details, &GroupDetails::previewWanted, this, [this, details, finder](const TopicRecordPlace& record) {
+        finder->cancel();
+        if (m_link->sourceId() == SourceId::Live && context().workbench.settings().noRecords) {
+            details->setPreview({.place = record, .problem = tr("This profile reads records only in Topics.")});
+        } else if (m_link->sourceId() == SourceId::Live) {
+            finder->preview(record);
+        } else {
+            details->setPreview({.place = record,
+                                 .problem = m_page->findings().selected().lines.empty()
+                                                ? tr("Topics shows it if these files contain it.")
+                                                : tr("Topics reads it from the connected cluster.")});
+        }
+    });
+    connect(details, &GroupDetails::recordWanted, this, [this](const TopicRecordPlace& record) {
+        go(recordLocation(record, m_link->file() != nullptr && !m_page->findings().selected().lines.empty()));
+    });
+    connect(details, &GroupDetails::offsetHistoryWanted, this, [this](const TopicRecordPlace& record) {
+        go(offsetHistoryOf({.object = {.group = m_page->group(),
+                                       .topic = QString::fromStdString(record.topic),
+                                       .partition = record.partition}}));
+    });
+}
+
+void GroupsController::setSource(const Source& source) {
+    m_pending.reset();
+    m_link->setSource(source);
+}
+
+Location GroupsController::selection() const {
+    const TimelineSelection& selected = m_page->timeline().selection();
+    Location here{id(), {m_page->group()}, selected.timeMs};
+    if (const SharedTimeline timeline = m_page->timeline().shown()) {
+        const LaneRow row = selected.row.value_or(LaneRow());
+        here.object =
+            memberObject(*timeline, row.kind == LaneKind::Member ? MemberIndex{row.index} : MemberIndex::None);
+        here.object.evidence = m_page->timeline().evidence();
+        if (row.kind == LaneKind::Partition && !timeline->lanes.partitions[row.index].isTask) {
+            here.object.topic = QString::fromStdString(timeline->lanes.partitions[row.index].topic);
+            here.object.partition = timeline->lanes.partitions[row.index].partition;
+        }
+    }
+    return here;
+}
+
+Location GroupsController::location() const {
+    Location here = selection();
+    here.object.evidence.reset();
+    if (const TimelineView& view = m_page->timeline(); view.shown() != nullptr) {
+        here.view[u"from"] = static_cast<qint64>(view.scale().fromMs());
+        here.view[u"to"] = static_cast<qint64>(view.scale().toMs());
+        here.view[u"following"] = view.scale().isFollowing();
+        here.view[u"rebalance"] = static_cast<qint64>(view.selection().rebalance);
+        here.view[u"table"] = static_cast<int>(m_page->tables().table());
+    }
+    return m_pending.value_or(here);
+}
+
+void GroupsController::show(const Location& location) {
+    if (context().workspace.source().isLive()) {
+        m_link->startWatching();
+    }
+    if (!location.object.group.isEmpty()) {
+        m_pending = location;
+        m_pending->view.remove(u"reset");
+        m_page->chooseGroup(location.object.group);
+        showPending();
+    }
+    if (location.view.contains(u"reset")) {
+        resetOffsets(location);
+    }
+}
+
+void GroupsController::showPending() {
+    if (!m_pending || (m_link->file() != nullptr && m_link->file()->isReading())) {
+        return;
+    }
+    const Location target = *m_pending;
+    const bool isThere = m_page->group() == target.object.group && m_page->timeline().shown() != nullptr;
+    if (isThere || m_link->file() != nullptr ||
+        (!m_page->group().isEmpty() && m_page->group() != target.object.group && !m_page->awaitsGroup())) {
+        m_pending.reset();
+    }
+    if (isThere) {
+        m_page->logFindings().setRequested(false);
+        select(target);
+    } else if (m_link->file() != nullptr) {
+        m_page->messages().showMessage(StatusKind::Info,
+                                       tr("This source has no timeline of %1.").arg(target.object.group));
+    }
+}
+
+void GroupsController::select(const Location& location) {
+    TimelineView& view = m_page->timeline();
+    const SharedTimeline timeline = view.shown();
+    const MemberIndex member = location.object.member.isEmpty()
+                                   ? MemberIndex::None
+                                   : findMember(timeline->lanes, location.object.member.toStdString());
+    if (location.timeMs >= 0) {
+        view.selectMoment(location.timeMs, MemberIndex::None);
+    } else if (location.view.contains(u"rebalance")) {
+        view.selectRebalance(static_cast<std::uint32_t>(location.view[u"rebalance"].toInteger()));
+    }
+    const auto partition =
+        std::ranges::find_if(timeline->lanes.partitions, [&object = location.object](const PartitionLane& lane) {
+            return lane.partition == object.partition && lane.topic == object.topic.toStdString();
+        });
+    if (member != MemberIndex::None) {
+        view.selectRow({LaneKind::Member, static_cast<std::uint32_t>(member)});
+    } else if (partition != timeline->lanes.partitions.end()) {
+        view.selectRow(
+            {LaneKind::Partition, static_cast<std::uint32_t>(partition - timeline->lanes.partitions.begin())});
+    }
+    if (location.view.contains(u"table")) {
+        m_page->tables().setTable(static_cast<GroupTables::Table>(location.view[u"table"].toInt()));
+        view.showRange(location.view[u"from"].toInteger(), location.view[u"to"].toInteger());
+        view.setFollowing(location.view[u"following"].toBool() && m_link->file() == nullptr);
+    } else if (!location.object.evidence && m_page->tables().table() >= GroupTables::Table::Evidence) {
+        m_page->tables().setTable(GroupTables::Table::Details);
+    }
+    if (location.object == KafkaObject{location.object.group} && location.timeMs < 0 && location.view.isEmpty()) {
+        // Queued, since the window restores the page's earlier focus.
+        QMetaObject::invokeMethod(
+            this,
+            [&list = m_page->list()] {
+                if (list.isVisible()) {
+                    list.setFocus();
+                }
+            },
+            Qt::QueuedConnection);
+    }
+    if (location.object.evidence) {
+        m_page->askForEvidence(*location.object.evidence, location.object.field);
+    }
+}
+
+void GroupsController::resetOffsets(const Location& location) {
+    if (!context().workspace.source().isLive() || context().session.state() != ClusterState::Connected ||
+        location.object.group.isEmpty()) {
+        m_page->messages().showMessage(StatusKind::Info, tr("To reset offsets, select a group of the live cluster."));
+        return;
+    }
+    OffsetReset reset{location.object.group.toStdString(),
+                      location.timeMs >= 0 ? ResetTarget::AsOf : ResetTarget::Earliest, location.timeMs};
+    if (location.object.partition >= 0) {
+        reset.partitions.emplace(location.object.topic.toStdString(), location.object.partition);
+    }
+    (new ResetDialog(context().workbench, context().reading.registry(), context().session.title(), reset,
+                     m_page->messages()))
+        ->open();
+}
+
+bool GroupsController::addTo(SaveContent& content) {
+    enter({id()});
+    content.locations.push_back(location());
+    content.locations.back().view[u"following"] = false;
+    return m_link->addTo(content);
+}
+
+void GroupsController::addDestinations(std::vector<Destination>& all) {
+    if (m_link->file() != nullptr) {
+        for (const auto& [name, timeline] : m_page->timelines().all()) {
+            const QString group = QString::fromStdString(name);
+            all.push_back(destination(group, tr("group in %1").arg(m_link->file()->name()),
+                                      {.page = id(), .object = {group}, .source = m_link->sourceId()}));
+        }
+    }
+}
+
+Inspector* GroupsController::inspector() const {
+    return &m_page->tables().inspector();
+}
+
+void GroupsController::beforeFind() {
+    inspector()->document() != nullptr ? m_page->tables().setTable(GroupTables::Table::Evidence)
+                                       : m_page->focusFilter();
+}
+
+}  // namespace brokerscope

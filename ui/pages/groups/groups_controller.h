@@ -1,0 +1,43 @@
+#pragma once
+
+#include "ui/pages/groups/groups_link.h"
+#include "ui/pages/groups/groups_page.h"
+#include "ui/workspace/page_controller.h"
+
+namespace brokerscope {
+
+// The Groups page in the workspace. A location names a group, and optionally a member or partition, a time and
+// evidence.
+class GroupsController : public PageController {
+    Q_OBJECT
+
+public:
+    explicit GroupsController(PageContext& context);
+
+    QWidget& widget() const override { return *m_page; }
+    Location location() const override;
+    void addDestinations(std::vector<Destination>& all) override;
+    Inspector* inspector() const override;
+    bool addTo(SaveContent& content) override;
+    void beforeFind() override;
+
+protected:
+    void setSource(const Source& source) override;
+    void show(const Location& location) override;
+
+private:
+    void addActions();
+    void addLinks();
+    void addRecordLinks();
+    void addLogFindingLinks();
+    void showPending();
+    void select(const Location& location);
+    void resetOffsets(const Location& location);
+    Location selection() const;
+
+    GroupsPage* m_page;
+    GroupsLink* m_link;
+    std::optional<Location> m_pending;  // until its timeline is there
+};
+
+}  // namespace brokerscope

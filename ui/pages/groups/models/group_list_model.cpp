@@ -1,0 +1,194 @@
+#include "ui/pages/groups/models/group_list_model.h"
+
+#include "ui/models/base/value_format.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace brokerscope {
+namespace {
+
+constexpr quintptr kHeadingId = 0;  // of a group: its family and one
+
+QString familyTitle(int family) {
+    return QStringList{GroupListModel::tr("Needs attention"), GroupListModel::tr("Healthy"),
+                       GroupListModel::tr("No verdict"), GroupListModel::tr("Empty")}
+        .value(family);
+}
+
+QString groupKeywords(const GroupRow& row) {
+    return QString::fromStdString(row.state + ' ' + std::string(groupTypeName(row.type))).trimmed();
+}
+
+}  // namespace
+
+void GroupListModel::setGroups(std::vector<GroupHealth> groups) {
+    const auto nameOf = [](const GroupHealth& group) -> const std::string& { return group.listing.group; };
+    if (!std::ranges::is_sorted(groups, {}, nameOf)) {
+        std::ranges::stable_sort(groups, {}, nameOf);
+    }
+    const auto doubled = std::ranges::unique(groups, {}, nameOf);
+    groups.erase(doubled.begin(), doubled.end());
+    decltype(m_families) families;
+    for (GroupHealth& group : groups) {
+        families.at(static_cast<std::size_t>(group.section())).push_back(std::move(group));
+    }
+    for (int family = 0; family < static_cast<int>(families.size()); ++family) {
+        merge(family, std::move(families[static_cast<std::size_t>(family)]));
+    }
+}
+
+// Both are sorted, so that one pass finds what went, came and changed.
+void GroupListModel::merge(int family, std::vector<GroupHealth>&& groups) {
+    Family& entries = m_families[static_cast<std::size_t>(family)];
+    const QModelIndex heading = index(family, 0);
+    std::size_t at = 0;
+    for (GroupHealth& group : groups) {
+        const GroupListing& listing = group.listing;
+        while (at < entries.size() && entries[at].listing.group < listing.group) {
+            beginRemoveRows(heading, static_cast<int>(at), static_cast<int>(at));
+            entries.erase(entries.begin() + static_cast<std::ptrdiff_t>(at));
+            endRemoveRows();
+        }
+        const int row = static_cast<int>(at);
+        if (at == entries.size() || entries[at].listing.group != listing.group) {
+            beginInsertRows(heading, row, row);
+            entries.insert(entries.begin() + static_cast<std::ptrdiff_t>(at), std::move(group));
+            endInsertRows();
+        } else if (entries[at] != group) {
+            entries[at] = std::move(group);
+            Q_EMIT dataChanged(index(row, 0, heading), index(row, 0, heading));
+        }
+        ++at;
+    }
+    if (at < entries.size()) {
+        beginRemoveRows(heading, static_cast<int>(at), static_cast<int>(entries.size()) - 1);
+        entries.erase(entries.begin() + static_cast<std::ptrdiff_t>(at), entries.end());
+        endRemoveRows();
+    }
+}
+
+QModelIndex GroupListModel::indexOf(const std::string& group) const {
+    for (int family = 0; family < static_cast<int>(m_families.size()); ++family) {
+        const Family& entries = m_families[static_cast<std::size_t>(family)];
+        const auto found =
+            std::ranges::lower_bound(entries, group, {}, [](const GroupHealth& entry) { return entry.listing.group; });
+        if (found != entries.end() && found->listing.group == group) {
+            return index(static_cast<int>(found - entries.begin()), 0, index(family, 0));
+        }
+    }
+    return {};
+}
+
+const GroupHealth* GroupListModel::entryOf(const QModelIndex& index) const {
+    if (!index.isValid() || index.internalId() == kHeadingId) {
+        return nullptr;
+    }
+    const Family& family = m_families[index.internalId() - 1];
+    return static_cast<std::size_t>(index.row()) < family.size() ? &family[static_cast<std::size_t>(index.row())]
+                                                                 : nullptr;
+}
+
+const GroupListing* GroupListModel::listing(const QModelIndex& index) const {
+    const GroupHealth* entry = entryOf(index);
+    return entry != nullptr ? &entry->listing : nullptr;
+}
+
+int GroupListModel::groupCount() const {
+    std::size_t count = 0;
+    for (const Family& family : m_families) {
+        count += family.size();
+    }
+    return static_cast<int>(count);
+}
+
+QModelIndex GroupListModel::index(int row, int column, const QModelIndex& parent) const {
+    if (row < 0 || column != 0 || row >= rowCount(parent)) {
+        return {};
+    }
+    return createIndex(row, column, parent.isValid() ? static_cast<quintptr>(parent.row()) + 1 : kHeadingId);
+}
+
+QModelIndex GroupListModel::parent(const QModelIndex& child) const {
+    return !child.isValid() || child.internalId() == kHeadingId
+               ? QModelIndex()
+               : createIndex(static_cast<int>(child.internalId() - 1), 0, kHeadingId);
+}
+
+int GroupListModel::rowCount(const QModelIndex& parent) const {
+    if (!parent.isValid()) {
+        return static_cast<int>(m_families.size());
+    }
+    const bool isHeading = parent.internalId() == kHeadingId && parent.column() == 0;
+    return isHeading ? static_cast<int>(m_families[static_cast<std::size_t>(parent.row())].size()) : 0;
+}
+
+int GroupListModel::columnCount(const QModelIndex& /*parent*/) const {
+    return 1;
+}
+
+Qt::ItemFlags GroupListModel::flags(const QModelIndex& index) const {
+    if (!index.isValid()) {
+        return Qt::NoItemFlags;
+    }
+    return entryOf(index) != nullptr ? Qt::ItemIsEnabled | Qt::ItemIsSelectable : Qt::ItemIsEnabled;
+}
+
+QString GroupListModel::toolTip(const GroupHealth& entry) const {
+    const GroupListing& listing = entry.listing;
+    QStringList lines{QString::fromStdString(listing.group), healthSummary(entry), groupKeywords(listing.row)};
+    if (listing.row.coordinator >= 0) {
+        lines.append(tr("coordinator: broker %1").arg(listing.row.coordinator));
+    }
+    lines.append(countText(static_cast<std::uint64_t>(entry.rebalances), tr("rebalance"), tr("rebalances")));
+    if (!listing.row.problem.empty()) {
+        lines.append(QString::fromStdString(listing.row.problem));
+    }
+    return lines.join(QLatin1Char('\n'));
+}
+
+QVariant GroupListModel::data(const QModelIndex& index, int role) const {
+    const GroupHealth* entry = entryOf(index);
+    if (entry == nullptr) {
+        if (index.isValid() && (role == SectionRole || role == OrderRole)) {
+            return index.row();
+        }
+        return index.isValid() && role == Qt::DisplayRole ? QVariant(familyTitle(index.row())) : QVariant();
+    }
+    switch (role) {
+        case Qt::ToolTipRole:
+            return toolTip(*entry);
+        case Qt::AccessibleTextRole:
+            return QStringLiteral("%1, %2").arg(QString::fromStdString(entry->listing.group), healthSummary(*entry));
+        case Qt::DisplayRole:
+        case GroupRole:
+            return QString::fromStdString(entry->listing.group);
+        case SummaryRole:
+            return healthSummary(*entry);
+        case SectionRole:
+            return static_cast<int>(entry->section());
+        case UrgentRole:
+            return isLagUrgent(entry->verdict);
+        case KeywordsRole:
+            return groupKeywords(entry->listing.row);
+        case OrderRole:
+            return QString::fromStdString((isLagUrgent(entry->verdict) ? '0' : '1') + entry->listing.group);
+        default:
+            return {};
+    }
+}
+
+GroupFilterModel::GroupFilterModel(QObject* parent) : WordFilterModel(parent) {
+    setRecursiveFilteringEnabled(true);
+    setSortRole(GroupListModel::OrderRole);
+    sort(0);
+}
+
+QString GroupFilterModel::searchedText(const QModelIndex& row) const {
+    return QStringLiteral("%1 %2 %3")
+        .arg(row.data().toString(), row.data(GroupListModel::KeywordsRole).toString(),
+             row.data(GroupListModel::SummaryRole).toString())
+        .toLower();
+}
+
+}  // namespace brokerscope

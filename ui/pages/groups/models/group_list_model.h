@@ -1,0 +1,65 @@
+#pragma once
+
+#include "ui/models/base/word_filter_model.h"
+#include "ui/parts/group_health.h"
+
+#include <QAbstractItemModel>
+
+#include <array>
+#include <vector>
+
+namespace brokerscope {
+
+// Groups under a heading for each GroupHealth::Section, by name. Two levels; a group that stays keeps its index when
+// the list comes again. GUI thread.
+class GroupListModel : public QAbstractItemModel {
+    Q_OBJECT
+
+public:
+    enum Role : int {
+        GroupRole = Qt::UserRole + 1,  // QString: the group's id; invalid for a heading
+        SummaryRole,                   // QString: healthSummary()
+        SectionRole,                   // int: GroupHealth::Section, of a heading too
+        UrgentRole,                    // bool
+        KeywordsRole,                  // QString: its state and type
+        OrderRole                      // QString: ascends in the order of the list
+    };
+
+    using QAbstractItemModel::QAbstractItemModel;
+
+    // The whole list, in any order. Of two with one name the first counts.
+    void setGroups(std::vector<GroupHealth> groups);
+    QModelIndex indexOf(const std::string& group) const;          // invalid: it is not in the list
+    const GroupListing* listing(const QModelIndex& index) const;  // null: a heading, or no such row
+    int groupCount() const;
+
+    QModelIndex index(int row, int column, const QModelIndex& parent = {}) const override;
+    QModelIndex parent(const QModelIndex& child) const override;
+    int rowCount(const QModelIndex& parent = {}) const override;
+    int columnCount(const QModelIndex& parent = {}) const override;
+    Qt::ItemFlags flags(const QModelIndex& index) const override;
+    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
+
+private:
+    using Family = std::vector<GroupHealth>;  // by name
+
+    const GroupHealth* entryOf(const QModelIndex& index) const;
+    void merge(int family, std::vector<GroupHealth>&& groups);
+    QString toolTip(const GroupHealth& entry) const;
+
+    std::array<Family, 4> m_families;  // in the order of the headings
+};
+
+// Shows groups whose name, state, type or summary contains every word of a text, and the headings that have any. Urgent
+// groups come first.
+class GroupFilterModel : public WordFilterModel {
+    Q_OBJECT
+
+public:
+    explicit GroupFilterModel(QObject* parent = nullptr);
+
+protected:
+    QString searchedText(const QModelIndex& row) const override;
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,58 @@
+#include "ui/pages/groups/timeline/lane_names.h"
+
+#include "ui/pages/groups/timeline/member_rows.h"
+#include "ui/pages/groups/timeline/timeline_lanes.h"
+#include "ui/pages/groups/timeline/timeline_scene.h"
+
+#include <QCoreApplication>
+#include <QFontMetrics>
+
+namespace brokerscope {
+namespace {
+
+QString membersHeading(const TimelineSnapshot& timeline) {
+    const GroupLanes& lanes = timeline.lanes;
+    const auto gone = std::ranges::count_if(lanes.members, [&](const auto& lane) { return hasLeft(lane, timeline); });
+    const auto active = static_cast<std::ptrdiff_t>(lanes.members.size()) - gone;
+    return gone == 0 ? QCoreApplication::translate("Timeline", "Members: %1").arg(active)
+                     : QCoreApplication::translate("Timeline", "Members: %1 active, %2 former").arg(active).arg(gone);
+}
+
+QString partitionsHeading(const TimelineScene& scene) {
+    return (scene.lanes.timeline()->type == GroupType::Streams
+                ? QCoreApplication::translate("Timeline", "Tasks: %1")
+                : QCoreApplication::translate("Timeline", "Partitions: %1"))
+        .arg(scene.layout.partitions().size());
+}
+
+}  // namespace
+
+LaneName laneNameParts(LaneRow row, const TimelineScene& scene) {
+    const GroupLanes& lanes = scene.lanes.timeline()->lanes;
+    switch (row.kind) {
+        case LaneKind::State:
+            return {QCoreApplication::translate("Timeline", "State"), {}, true};
+        case LaneKind::MembersHeading:
+            if (scene.layout.sizes().member < QFontMetrics(scene.smallFont).ascent()) {
+                return {QCoreApplication::translate("Timeline", "%1 (“One row each” shows their names)")
+                            .arg(membersHeading(*scene.lanes.timeline())),
+                        {},
+                        false};
+            }
+            return {membersHeading(*scene.lanes.timeline()), {}, false};
+        case LaneKind::PartitionsHeading:
+            return {partitionsHeading(scene), {}, false};
+        case LaneKind::Member: {
+            const MemberLane& lane = lanes.members[row.index];
+            const QString host = QString::fromStdString(lane.host);
+            return {scene.lanes.memberName(MemberIndex{row.index}), host.startsWith(u'/') ? host.mid(1) : host,
+                    hasLeft(lane, *scene.lanes.timeline())};
+        }
+        case LaneKind::Partition:
+            break;
+    }
+    const PartitionLane& lane = lanes.partitions[row.index];
+    return {scene.words.partition ? scene.words.partition(lane) : QString::number(lane.partition), {}, false};
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,35 @@
+#pragma once
+
+#include "ui/pages/groups/timeline/lane_layout.h"
+#include "ui/widgets/status_kind.h"
+
+#include <QStringList>
+
+#include <span>
+
+namespace brokerscope {
+
+// How one row of a timeline is at present.
+struct LaneStatus {
+    QStringList texts = {};  // alternatives, the longest first
+    StatusKind kind = StatusKind::Neutral;
+    QString lag = {};
+    QString age = {};
+    std::int64_t stalledSinceMs = -1;  // -1: it is not stalled
+};
+
+// The content of the Now column, for the lanes of one snapshot. Times are ms since 1970.
+class LaneStatuses {
+public:
+    LaneStatuses() = default;
+    Q_DISABLE_COPY_MOVE(LaneStatuses)
+    virtual ~LaneStatuses() = default;
+
+    virtual QString title() const = 0;
+    virtual LaneStatus ofRow(LaneRow row, std::int64_t nowMs) const = 0;
+    virtual LaneStatus ofPartitions(std::span<const std::uint32_t> lanes) const = 0;
+    // The partitions that need attention, the worst first.
+    virtual const std::vector<std::uint32_t>& problems() const = 0;
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,116 @@
+#include "ui/pages/groups/timeline/now_column.h"
+
+#include "ui/pages/groups/timeline/timeline_lanes.h"
+#include "ui/style/palette.h"
+
+#include <QCoreApplication>
+#include <QPainter>
+
+namespace brokerscope {
+namespace {
+
+constexpr int kNowInset = 8;
+constexpr int kStallLine = 4;
+constexpr int kNowLeft = Qt::AlignLeft | Qt::AlignVCenter | int{Qt::TextDontClip} | int{Qt::TextSingleLine};
+constexpr int kNowRight = Qt::AlignRight | Qt::AlignVCenter | int{Qt::TextDontClip};
+
+QRect nowCellOf(const QRect& row, const TimelineScene& scene) {
+    const QRect column = scene.frame.nowColumn();
+    return {column.left() + kNowInset, row.top(), column.width() - (2 * kNowInset), row.height()};
+}
+
+void paintLaneStatus(QPainter& painter, const TimelineScene& scene, QRect cell, const LaneStatus& status) {
+    QFont font = scene.smallFont;
+    painter.setFont(font);
+    if (!status.lag.isEmpty()) {
+        for (const auto& [text, widest] : {std::pair(status.lag, "9 999 999"), std::pair(status.age, " 59 min")}) {
+            const QFontMetrics metrics = painter.fontMetrics();
+            const int width =
+                std::max(metrics.horizontalAdvance(QLatin1String(widest)), metrics.horizontalAdvance(text));
+            painter.drawText(QRect(cell.topLeft(), QSize(width, cell.height())), kNowRight, text);
+            cell.setLeft(cell.left() + width + kNowInset);
+        }
+    }
+    if (status.texts.isEmpty()) {
+        return;
+    }
+    const bool isProblem = status.kind >= StatusKind::Warning;
+    font.setBold(isProblem);
+    painter.setFont(font);
+    painter.setPen(isProblem ? statusColour(scene.palette, status.kind) : scene.palette.muted);
+    const QFontMetrics metrics(font);
+    const auto text = std::find_if(status.texts.begin(), status.texts.end() - 1,
+                                   [&](const QString& one) { return metrics.horizontalAdvance(one) <= cell.width(); });
+    painter.drawText(cell, kNowLeft, scene.lanes.elider().elidedLine(*text, metrics, cell.width()));
+}
+
+void paintStall(QPainter& painter, const TimelineScene& scene, const QRect& row, const LaneStatus& status) {
+    const int from = std::max(0, scene.scale.pixelOf(status.stalledSinceMs));
+    const int to = std::min(scene.frame.timeWidth(), scene.scale.pixelOf(scene.nowMs));
+    if (status.stalledSinceMs >= 0 && from < to) {
+        const QRect line(scene.frame.gutter + from, row.bottom() - kStallLine, to - from, kStallLine);
+        painter.fillRect(line.translated(0, -1) & row, scene.palette.surface);
+        painter.fillRect(line & row, statusColour(scene.palette, status.kind));
+    }
+}
+
+}  // namespace
+
+void paintNowHeader(QPainter& painter, const TimelineScene& scene) {
+    if (scene.statuses == nullptr) {
+        return;
+    }
+    const QRect column = scene.frame.nowColumn();
+    painter.fillRect(column.left(), column.top(), 1, column.height(), scene.palette.border);
+    QFont font = scene.smallFont;
+    font.setBold(true);
+    painter.setFont(font);
+    painter.setPen(scene.palette.text);
+    painter.drawText(nowCellOf(scene.frame.ruler(), scene), kNowLeft, scene.statuses->title());
+    paintLaneStatus(painter, scene, nowCellOf(scene.frame.flags(), scene), scene.statuses->ofRow({}, scene.nowMs));
+}
+
+void paintNowCell(QPainter& painter, const TimelineScene& scene, int number) {
+    if (scene.statuses == nullptr) {
+        return;
+    }
+    const LaneRow row = scene.layout.row(number);
+    const QRect rect = scene.frame.rowRect(scene.layout, number);
+    if (row.kind == LaneKind::MembersHeading) {
+        painter.setFont(scene.smallFont);
+        painter.setPen(scene.palette.accent);
+        painter.drawText(nowCellOf(rect, scene), kNowRight,
+                         scene.hasRowPerMember ? QCoreApplication::translate("Timeline", "Shared rows")
+                                               : QCoreApplication::translate("Timeline", "One row each"));
+        return;
+    }
+    const bool hasText =
+        number < scene.layout.firstBandRow() && rect.height() >= QFontMetrics(scene.smallFont).ascent();
+    if (!hasText && scene.statuses->problems().empty()) {
+        return;
+    }
+    const LaneStatus status = scene.statuses->ofRow(row, scene.nowMs);
+    if (hasText) {
+        paintStall(painter, scene, rect, status);
+        painter.setPen(row.kind == LaneKind::Partition ? scene.palette.text : scene.palette.muted);
+        paintLaneStatus(painter, scene, nowCellOf(rect, scene), status);
+    } else if (status.kind >= StatusKind::Warning) {
+        painter.fillRect(scene.frame.nowColumn().left(), rect.top(), kStallLine, rect.height(),
+                         statusColour(scene.palette, status.kind));
+    }
+}
+
+void paintNowOfBand(QPainter& painter, const TimelineScene& scene) {
+    const LaneLayout& layout = scene.layout;
+    const int count = layout.rowCount() - layout.firstBandRow();
+    if (scene.statuses == nullptr || count == 0) {
+        return;
+    }
+    QRect band = scene.frame.rowRect(layout, layout.firstBandRow());
+    band.setHeight(layout.contentHeight() - layout.top(layout.firstBandRow()));
+    painter.setPen(scene.palette.text);
+    paintLaneStatus(painter, scene, nowCellOf(band, scene),
+                    scene.statuses->ofPartitions(std::span(layout.partitions()).last(static_cast<std::size_t>(count))));
+}
+
+}  // namespace brokerscope

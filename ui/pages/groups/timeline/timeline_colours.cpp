@@ -1,0 +1,58 @@
+#include "ui/pages/groups/timeline/timeline_colours.h"
+
+#include "ui/style/palette.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace brokerscope {
+namespace {
+
+enum class Mood : std::uint8_t { Settled, Waiting, Moving, Idle, Gone };
+
+constexpr std::array<std::pair<std::string_view, Mood>, 10> kMoods = {{{"Stable", Mood::Settled},
+                                                                       {"Empty", Mood::Idle},
+                                                                       {"Dead", Mood::Gone},
+                                                                       {"PreparingRebalance", Mood::Waiting},
+                                                                       {"CompletingRebalance", Mood::Moving},
+                                                                       {"Assigning", Mood::Waiting},
+                                                                       {"Reconciling", Mood::Moving},
+                                                                       {"NotReady", Mood::Waiting},
+                                                                       {"Initializing", Mood::Waiting},
+                                                                       {"Unknown", Mood::Idle}}};
+constexpr int kMovingTint = 0;
+
+Mood moodOf(std::string_view state) {
+    const auto found = std::ranges::find(kMoods, state, &std::pair<std::string_view, Mood>::first);
+    return found == kMoods.end() ? Mood::Idle : found->second;
+}
+
+}  // namespace
+
+QColor stateAccent(const Palette& palette, std::string_view state) {
+    switch (moodOf(state)) {
+        case Mood::Settled:
+            return palette.ok;
+        case Mood::Waiting:
+            return palette.warning;
+        case Mood::Moving:
+            return palette.tintFor(kMovingTint);
+        case Mood::Gone:
+            return palette.error;
+        case Mood::Idle:
+            break;
+    }
+    return palette.muted;
+}
+
+QColor stateColour(const Palette& palette, std::string_view state) {
+    constexpr std::array<qreal, 5> kStrengths = {0.13, 0.85, 0.6, 0.05, 0.35};  // by Mood
+    return palette.blend(palette.text, kStrengths.at(static_cast<std::size_t>(moodOf(state))));
+}
+
+QColor textOn(const Palette& palette, const QColor& fill) {
+    return contrastRatio(palette.text, fill) >= contrastRatio(palette.surface, fill) ? palette.text : palette.surface;
+}
+
+}  // namespace brokerscope

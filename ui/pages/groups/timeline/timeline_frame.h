@@ -1,0 +1,71 @@
+#pragma once
+
+#include "ui/pages/groups/timeline/lane_layout.h"
+#include "ui/pages/groups/timeline/time_scale.h"
+
+#include <QPoint>
+#include <QRect>
+#include <QSize>
+
+#include <cstdint>
+#include <optional>
+
+namespace brokerscope {
+
+class TimelineLanes;
+
+// Where the parts of a timeline are in its widget, in device-independent pixels:
+//
+//   day      | ruler                                    | Now
+//            | flags of rebalances                      |
+//            | the state, a row that does not scroll    |
+//   names of | bars of the other rows, from `scroll` on | how each row is
+//   rows     |                                          | at present
+//   legend
+struct TimelineFrame {
+    static constexpr int RightRoom = 4;
+
+    QSize size;
+    int gutter = 150;
+    int scroll = 0;  // of the rows below the first
+    int line = 26;   // height of the ruler, the flags and the legend
+    int nowWidth = 0;
+    bool hasLegend = false;
+
+    int rowsTop() const { return 2 * line; }
+    QRect ruler() const { return {gutter, 0, timeWidth(), line}; }
+    QRect flags() const { return {gutter, line, timeWidth(), line}; }
+    QRect rows() const {
+        return {0, rowsTop(), size.width(), std::max(0, size.height() - rowsTop() - (hasLegend ? line : 0))};
+    }
+    QRect legend() const { return {0, rowsTop() + rows().height(), size.width(), line}; }
+    QRect timeArea() const { return {gutter, rowsTop(), timeWidth(), rows().height()}; }
+    int timeWidth() const { return std::max(1, size.width() - gutter - RightRoom - nowWidth); }
+    QRect nowColumn() const { return {size.width() - nowWidth, 0, nowWidth, rows().bottom() + 1}; }
+    // A whole row, gutter included.
+    QRect rowRect(const LaneLayout& layout, int number) const {
+        return {0, rowsTop() + layout.top(number) - (number == 0 ? 0 : scroll), size.width(), layout.height(number)};
+    }
+};
+
+// What lies under a point.
+struct TimelineHit {
+    enum class Part : std::uint8_t { Ruler, Names, Bars };
+
+    Part part = Part::Bars;
+    std::optional<LaneRow> row;
+    std::int64_t timeMs = 0;  // over the names: that of the left edge
+    int interval = -1;        // position in the row's intervals; of several in one pixel an urgent one, else the first
+    int intervals = 0;        // how many that pixel stands for
+    int sign = -1;            // position among the row's signs, errors before others
+    bool isError = false;     // it is an error sign
+    int rebalance = -1;       // position in rebalances(), over ruler and bars
+
+    bool operator==(const TimelineHit&) const = default;
+};
+
+// Nothing outside of the widget and on the legend. The flags count as the ruler, the Now column as the names.
+std::optional<TimelineHit> hitTest(QPoint point, const TimelineFrame& frame, const LaneLayout& layout,
+                                   const TimeScale& scale, TimelineLanes& lanes);
+
+}  // namespace brokerscope

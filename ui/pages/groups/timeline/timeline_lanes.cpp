@@ -1,0 +1,267 @@
+#include "ui/pages/groups/timeline/timeline_lanes.h"
+
+#include "core/groups/member_names.h"
+#include "core/groups/partition_order.h"
+#include "ui/pages/groups/timeline/member_rows.h"
+
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
+namespace brokerscope {
+namespace {
+
+bool isErrorMark(const LaneMark& mark) {
+    return mark.kind == LaneMark::Kind::Refused || mark.kind == LaneMark::Kind::StaleCommit ||
+           mark.kind == LaneMark::Kind::BackwardCommit || mark.kind == LaneMark::Kind::OffsetReset ||
+           mark.kind == LaneMark::Kind::OffsetsSet;
+}
+
+// Entries are added, and taken back, at the end alone: where the last one is shared, all are.
+template <class List>
+bool isSameTail(const List& now, const List& then) {
+    return now.size() == then.size() && (now.empty() || &now.back() == &then.back());
+}
+
+}  // namespace
+
+void TimelineLanes::setTimeline(SharedTimeline timeline) {
+    m_timeline = std::move(timeline);
+    m_tracks.clear();
+    m_signs.clear();
+    m_hasSigns = false;
+    m_partitionOrder.clear();
+    m_memberRows.reset();
+    m_names.clear();
+    m_silences.reset();
+}
+
+bool TimelineLanes::update(SharedTimeline timeline) {
+    if (timeline == nullptr || m_timeline == nullptr) {
+        const bool changed = timeline != m_timeline;
+        setTimeline(std::move(timeline));
+        return changed;
+    }
+    if (timeline->revision == m_timeline->revision &&
+        isSameTail(timeline->lanes.partitions, m_timeline->lanes.partitions)) {
+        return false;
+    }
+    m_memberRows.reset();
+    std::erase_if(m_tracks, [&](const auto& entry) { return !isSameLane(rowOf(entry.first), *timeline); });
+    const bool sameSigns = isSameTail(m_timeline->lanes.marks, timeline->lanes.marks) &&
+                           isSameTail(m_timeline->violations, timeline->violations);
+    if (!sameSigns) {
+        m_signs.clear();
+        m_hasSigns = false;
+    }
+    m_names.clear();
+    m_silences.reset();
+    m_timeline = std::move(timeline);
+    return true;
+}
+
+// What two timelines share did not change between them.
+bool TimelineLanes::isSameLane(LaneRow row, const TimelineSnapshot& other) const {
+    const auto isShared = [at = row.index](const auto& now, const auto& then) {
+        return at < now.size() && at < then.size() && &now[at] == &then[at];
+    };
+    switch (row.kind) {
+        case LaneKind::Member:
+            return isShared(m_timeline->lanes.members, other.lanes.members);
+        case LaneKind::Partition:
+            return isShared(m_timeline->lanes.partitions, other.lanes.partitions);
+        default:
+            return false;
+    }
+}
+
+std::uint64_t TimelineLanes::keyOf(LaneRow row) {
+    return static_cast<std::uint64_t>(row.kind) << 32U | row.index;
+}
+
+LaneRow TimelineLanes::rowOf(std::uint64_t key) {
+    return {static_cast<LaneKind>(key >> 32U), static_cast<std::uint32_t>(key)};
+}
+
+const LaneTracks& TimelineLanes::tracks(LaneRow row) {
+    const std::uint64_t key = keyOf(row);
+    if (const auto found = m_tracks.find(key); found != m_tracks.end()) {
+        return found->second;
+    }
+    if (m_tracks.size() >= kMostKept) {
+        m_tracks.clear();
+    }
+    LaneTracks tracks;
+    if (m_timeline != nullptr) {
+        const GroupLanes& lanes = m_timeline->lanes;
+        const auto never = [](const auto&) { return false; };
+        if (row.kind == LaneKind::State) {
+            tracks = LaneTracks(lanes.states, never);
+        } else if (row.kind == LaneKind::Member && row.index < lanes.members.size()) {
+            tracks = LaneTracks(lanes.members[row.index].intervals, never);
+        } else if (row.kind == LaneKind::Partition && row.index < lanes.partitions.size()) {
+            tracks = LaneTracks(lanes.partitions[row.index].intervals, [](const OwnershipInterval& interval) {
+                return interval.ownership == Ownership::Unowned;
+            });
+        }
+    }
+    return m_tracks.emplace(key, std::move(tracks)).first->second;
+}
+
+std::span<const LaneSign> TimelineLanes::errors(LaneRow row) {
+    makeSigns();
+    const auto found = m_signs.find(keyOf(row));
+    return found == m_signs.end() ? std::span<const LaneSign>() : found->second.errors;
+}
+
+std::span<const LaneSign> TimelineLanes::signs(LaneRow row) {
+    makeSigns();
+    const auto found = m_signs.find(keyOf(row));
+    return found == m_signs.end() ? std::span<const LaneSign>() : found->second.others;
+}
+
+void TimelineLanes::addSign(LaneRow row, LaneSign sign, bool isError) {
+    Signs& signs = m_signs[keyOf(row)];
+    (isError ? signs.errors : signs.others).push_back(sign);
+}
+
+void TimelineLanes::makeSigns() {
+    if (m_hasSigns || m_timeline == nullptr) {
+        return;
+    }
+    m_hasSigns = true;
+    const auto& marks = m_timeline->lanes.marks;
+    for (std::size_t i = 0; i < marks.size(); ++i) {
+        const LaneRow row = marks[i].member == MemberIndex::None
+                                ? LaneRow{}
+                                : LaneRow{LaneKind::Member, static_cast<std::uint32_t>(marks[i].member)};
+        addSign(row, {marks[i].timeMs, static_cast<std::uint32_t>(i), false}, isErrorMark(marks[i]));
+    }
+    const auto& violations = m_timeline->violations;
+    for (std::size_t i = 0; i < violations.size(); ++i) {
+        const Violation& one = violations[i];
+        LaneRow row;
+        if (one.partition != PartitionIndex::None) {
+            row = {LaneKind::Partition, static_cast<std::uint32_t>(one.partition)};
+        } else if (one.member != MemberIndex::None) {
+            row = {LaneKind::Member, static_cast<std::uint32_t>(one.member)};
+        }
+        addSign(row, {one.timeMs, static_cast<std::uint32_t>(i), true}, true);
+    }
+    for (auto& [key, signs] : m_signs) {
+        std::ranges::stable_sort(signs.errors, {}, &LaneSign::timeMs);
+        std::ranges::stable_sort(signs.others, {}, &LaneSign::timeMs);
+    }
+}
+
+TimelineLanes::Rows TimelineLanes::memberOrder(std::int64_t fromMs, std::int64_t toMs) const {
+    if (m_timeline == nullptr) {
+        return {};
+    }
+    const auto& members = m_timeline->lanes.members;
+    Rows order(members.size());
+    std::iota(order.begin(), order.end(), 0U);
+    std::erase_if(order, [&](std::uint32_t index) {
+        const auto& intervals = members[index].intervals;
+        return intervals.empty() || intervals.front().span.fromMs > toMs || intervals.back().span.toMs < fromMs;
+    });
+    return order;
+}
+
+MemberRows TimelineLanes::memberRows(std::int64_t fromMs, std::int64_t toMs) {
+    if (m_timeline == nullptr) {
+        return {};
+    }
+    const auto& members = m_timeline->lanes.members;
+    if (!m_memberRows) {
+        m_memberRows = sharedMemberRows(members);
+    }
+    MemberRows rows;
+    for (const Rows& row : *m_memberRows) {
+        auto first = std::ranges::partition_point(row, [&](auto one) { return lifeOf(members[one]).toMs < fromMs; });
+        const auto end =
+            std::ranges::partition_point(row, [&](auto one) { return lifeOf(members[one]).fromMs <= toMs; });
+        if (first < end) {
+            rows.emplace_back(first, end);
+        } else if (!hasLeft(members[row.back()], *m_timeline)) {
+            rows.push_back({row.back()});
+        }
+    }
+    return rows;
+}
+
+const QString& TimelineLanes::memberName(MemberIndex member) {
+    const auto [entry, isNew] = m_names.try_emplace(member);
+    if (isNew && m_timeline != nullptr) {
+        entry->second = QString::fromStdString(shortMemberName(m_timeline->lanes, member));
+    }
+    return entry->second;
+}
+
+QString TimelineLanes::memberSuffix(MemberIndex member) {
+    const QString& name = memberName(member);
+    return name.mid(std::max<qsizetype>(0, name.lastIndexOf(u'·')));
+}
+
+std::span<const LaneSpan> TimelineLanes::silences(MemberIndex member) {
+    if (m_timeline == nullptr) {
+        return {};
+    }
+    if (!m_silences) {
+        m_silences.emplace();
+        for (const Rebalance& rebalance : m_timeline->rebalances) {
+            for (const RebalanceTrigger& trigger : rebalance.triggers) {
+                if (trigger.lastAliveMs >= 0) {
+                    (*m_silences)[trigger.member].push_back(
+                        {trigger.lastAliveMs, trigger.timeMs, 0, trigger.certainty});
+                }
+            }
+        }
+    }
+    const auto found = m_silences->find(member);
+    return found == m_silences->end() ? std::span<const LaneSpan>() : found->second;
+}
+
+const TimelineLanes::Rows& TimelineLanes::partitionOrder() {
+    if (m_timeline != nullptr) {
+        orderPartitions(m_timeline->lanes.partitions, m_partitionOrder);
+    }
+    return m_partitionOrder;
+}
+
+int rebalanceBefore(const RebalanceList& rebalances, std::int64_t ms) {
+    const auto after =
+        std::ranges::upper_bound(rebalances, ms, {}, [](const Rebalance& one) { return one.span.fromMs; });
+    return static_cast<int>(after - rebalances.begin()) - 1;
+}
+
+int rebalanceAt(const RebalanceList& rebalances, std::int64_t ms, std::int64_t toleranceMs) {
+    const int last = rebalanceBefore(rebalances, ms + toleranceMs);
+    return last >= 0 && rebalances[static_cast<std::size_t>(last)].span.toMs > ms - toleranceMs ? last : -1;
+}
+
+int rebalanceWithNumber(const RebalanceList& rebalances, std::uint32_t number) {
+    const auto found = std::ranges::lower_bound(rebalances, number, {}, &Rebalance::number);
+    return found != rebalances.end() && found->number == number ? static_cast<int>(found - rebalances.begin()) : -1;
+}
+
+GroupReason departureReason(const IncidentList& incidents, MemberIndex member, std::int64_t endMs) {
+    for (const GroupIncident& incident : std::ranges::equal_range(incidents, endMs, {}, &GroupIncident::timeMs)) {
+        if (incident.kind == GroupIncident::Kind::Departure && incident.member == member) {
+            return incident.reason;
+        }
+    }
+    return GroupReason::Unknown;
+}
+
+int memberTint(const SharedList<MemberLane>& members, MemberIndex member) {
+    // The lanes of a damaged file may replace each other in a circle.
+    for (std::size_t steps = 0; steps < members.size() && static_cast<std::size_t>(member) < members.size() &&
+                                members[static_cast<std::size_t>(member)].replaces != MemberIndex::None;
+         ++steps) {
+        member = members[static_cast<std::size_t>(member)].replaces;
+    }
+    return static_cast<int>(member);
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,468 @@
+#include "ui/pages/groups/timeline/timeline_view.h"
+
+#include "ui/pages/groups/timeline/lane_names.h"
+#include "ui/pages/groups/timeline/time_ticks.h"
+#include "ui/style/fonts.h"
+#include "ui/style/metrics.h"
+#include "ui/style/palette.h"
+
+#include <QAccessible>
+#include <QEvent>
+#include <QPainter>
+#include <QScrollBar>
+#include <QTimeZone>
+
+#include <algorithm>
+#include <utility>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::size_t kFewMembers = 12;  // of more, only those of the time in view have lanes
+// A live view shows all that there is, within these, until somebody chooses another span.
+constexpr std::int64_t kFirstSpanMs = 60'000;
+constexpr std::int64_t kGrownSpanMs = 66 * 60'000;
+constexpr double kRoomAround = 0.04;  // of the time that is shown whole, on both sides
+constexpr int kNarrowGutter = 150;
+constexpr int kWideGutter = 210;
+constexpr int kNowWidth = 222;
+
+}  // namespace
+
+TimelineView::TimelineView(QWidget* parent) : QAbstractScrollArea(parent), m_zone(QTimeZone::systemTimeZone()) {
+    setFocusPolicy(Qt::StrongFocus);
+    setAccessibleName(tr("Timeline"));
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    viewport()->setMouseTracking(true);
+    connect(verticalScrollBar(), &QScrollBar::valueChanged, viewport(), qOverload<>(&QWidget::update));
+    updateSizes();
+}
+
+void TimelineView::setTimeline(const SharedTimeline& timeline, bool isLive, Statuses statuses) {
+    m_statuses = std::move(statuses);
+    m_lanes.setTimeline(timeline);
+    m_partitionsTouched = false;
+    m_layout.setMembersOpen(true);
+    if (m_scale.width() > 1) {
+        m_scale.setWidth(frame().timeWidth());  // the Now column may have come or gone
+    }
+    m_nowMs = timeline != nullptr ? timeline->lastMs : 0;
+    updateLayout();
+    verticalScrollBar()->setValue(0);
+    select({});
+    if (isLive) {
+        m_scale.setFollowing(true, m_nowMs);
+        growSpan();
+        scaleChanged();
+    } else {
+        showAll();
+    }
+}
+
+void TimelineView::refresh(const SharedTimeline& timeline, std::int64_t nowMs, Statuses statuses) {
+    const SharedTimeline before = shown();
+    const bool changed = m_lanes.update(timeline) || statuses != m_statuses;
+    m_statuses = std::move(statuses);
+    if (changed && before != nullptr && timeline != nullptr) {
+        followSelectedPartition(*before);
+    }
+    const std::int64_t last = m_lanes.timeline() != nullptr ? m_lanes.timeline()->lastMs : 0;
+    const std::int64_t now = std::max(nowMs, last);
+    // Less than a pixel is not seen, but the Now column counts seconds.
+    if (!changed && static_cast<double>(now - m_nowMs) < std::clamp(m_scale.msPerPixel(), 1.0, 1000.0)) {
+        return;
+    }
+    m_nowMs = now;
+    m_scale.advance(m_nowMs);
+    if (m_scale.isFollowing()) {
+        if (m_scale.msPerPixel() == m_grownMsPerPixel) {
+            growSpan();
+        }
+        Q_EMIT rangeChanged();
+    }
+    changed ? updateLayout() : updateMembers();
+    viewport()->update();
+}
+
+void TimelineView::setWords(TimelineWords words) {
+    m_words = std::move(words);
+    viewport()->update();
+}
+
+void TimelineView::setZone(const QTimeZone& zone) {
+    m_zone = zone;
+    viewport()->update();
+}
+
+// A partition that only has offsets comes after the timeline's own, so its position can change.
+void TimelineView::followSelectedPartition(const TimelineSnapshot& before) {
+    if (!m_selection.row || m_selection.row->kind != LaneKind::Partition) {
+        return;
+    }
+    const PartitionLane& selected = before.lanes.partitions[m_selection.row->index];
+    const auto& lanes = shown()->lanes.partitions;
+    if (!selected.intervals.empty() && m_selection.row->index < lanes.size()) {
+        return;
+    }
+    const auto found = std::ranges::find_if(lanes, [&selected](const PartitionLane& lane) {
+        return lane.partition == selected.partition && lane.topic == selected.topic;
+    });
+    if (found == lanes.end()) {
+        m_selection.row.reset();
+    } else {
+        m_selection.row->index = static_cast<std::uint32_t>(found - lanes.begin());
+    }
+}
+
+void TimelineView::updateLayout() {
+    if (!m_partitionsTouched) {
+        m_layout.setPartitionsOpen(true);
+    }
+    m_layout.setPartitions(m_lanes.partitionOrder());
+    updateMembers();
+    if (m_layout.sizes().ownRows > 0) {
+        orderPartitionRows();
+    }
+}
+
+void TimelineView::orderPartitionRows() {
+    TimelineLanes::Rows order = m_lanes.partitionOrder();
+    if (const auto ownRows = static_cast<std::size_t>(m_layout.sizes().ownRows); ownRows > 0) {
+        const auto own = std::span(m_statuses->problems()).first(ownRows);
+        std::ranges::stable_partition(order, [own](std::uint32_t lane) { return std::ranges::count(own, lane) > 0; });
+    }
+    m_layout.setPartitions(std::move(order));
+}
+
+void TimelineView::updateMembers() {
+    const bool areMany = m_lanes.timeline() != nullptr && m_lanes.timeline()->lanes.members.size() > kFewMembers;
+    if (m_hasRowPerMember) {
+        m_layout.setMembers(areMany ? m_lanes.memberOrder(m_scale.fromMs(), m_scale.toMs()) : m_lanes.memberOrder());
+    } else {
+        m_layout.setMemberRows(m_lanes.memberRows(m_scale.fromMs(), m_scale.toMs()));
+    }
+    updateSizes();
+}
+
+void TimelineView::setRowPerMember(bool isOn) {
+    m_hasRowPerMember = isOn;
+    updateMembers();
+}
+
+void TimelineView::setLegendVisible(bool isVisible) {
+    m_hasLegend = isVisible;
+    updateSizes();
+}
+
+void TimelineView::updateSizes() {
+    const int height = frame().rows().height() - Metrics::Spacing / 2;
+    LaneCounts counts{.maySqueezeMembers = !m_hasRowPerMember,
+                      .mayBeBand = !m_partitionsTouched || !m_layout.arePartitionsOpen()};
+    counts.members = m_layout.areMembersOpen() ? static_cast<int>(m_layout.members().size()) : 0;
+    if (shown() != nullptr && m_layout.arePartitionsOpen()) {
+        counts.partitions = static_cast<int>(shown()->lanes.partitions.size());
+        counts.problems = m_statuses != nullptr ? static_cast<int>(m_statuses->problems().size()) : 0;
+    }
+    const int ownRows = m_layout.sizes().ownRows;
+    m_layout.setSizes(fittingLaneSizes(height, counts, QFontMetrics(smallFont()).height()));
+    if (m_layout.sizes().ownRows != ownRows) {
+        orderPartitionRows();
+    }
+    verticalScrollBar()->setRange(0, std::max(0, m_layout.contentHeight() - height));
+    verticalScrollBar()->setPageStep(std::max(0, height - m_layout.height(0)));
+    verticalScrollBar()->setSingleStep(rowHeight());
+    viewport()->update();
+}
+
+// Commits from before anything was known of the group itself give nothing to draw.
+std::int64_t TimelineView::dataBeginMs() const {
+    if (m_lanes.timeline() == nullptr) {
+        return m_nowMs;
+    }
+    const auto& states = m_lanes.timeline()->lanes.states;
+    const auto known = std::ranges::find_if(states, [](const StateInterval& one) { return !one.state.empty(); });
+    const auto& members = m_lanes.timeline()->lanes.members;
+    const bool hasMember = !members.empty() && !members.front().intervals.empty();
+    const std::int64_t begin = std::min(known != states.end() ? known->span.fromMs : kStillGoing,
+                                        hasMember ? members.front().intervals.front().span.fromMs : kStillGoing);
+    return begin == kStillGoing ? m_lanes.timeline()->firstMs : begin;
+}
+
+TimelineFrame TimelineView::frame() const {
+    TimelineFrame frame;
+    frame.size = viewport()->size();
+    frame.gutter = std::clamp(frame.size.width() / 6, kNarrowGutter, kWideGutter);
+    frame.line = rowHeight() - 1;
+    frame.nowWidth = m_statuses != nullptr ? std::min(scaledToFont(kNowWidth), frame.size.width() / 3) : 0;
+    frame.hasLegend = m_hasLegend;
+    frame.scroll = verticalScrollBar()->value();
+    return frame;
+}
+
+std::optional<TimelineHit> TimelineView::hitAt(QPoint point) {
+    return hitTest(point, frame(), m_layout, m_scale, m_lanes);
+}
+
+void TimelineView::scaleChanged() {
+    updateMembers();
+    Q_EMIT rangeChanged();
+    if (m_scale.isFollowing() != std::exchange(m_saidFollowing, m_scale.isFollowing())) {
+        Q_EMIT followingChanged(m_saidFollowing);
+    }
+}
+
+void TimelineView::setFollowing(bool following) {
+    m_scale.setFollowing(following, m_nowMs);
+    scaleChanged();
+}
+
+void TimelineView::growSpan() {
+    const std::int64_t seenMs = m_nowMs - dataBeginMs();
+    // By whole minutes, so that what is shown stands still between.
+    m_scale.setSpan(
+        std::clamp((seenMs + seenMs / 10) / kFirstSpanMs * kFirstSpanMs + kFirstSpanMs, kFirstSpanMs, kGrownSpanMs));
+    m_grownMsPerPixel = m_scale.msPerPixel();
+}
+
+void TimelineView::showSpan(std::int64_t ms) {
+    m_grownMsPerPixel = 0;
+    m_scale.setSpan(ms);
+    scaleChanged();
+}
+
+void TimelineView::showRange(std::int64_t fromMs, std::int64_t toMs) {
+    if (fromMs >= 0 && fromMs < toMs) {
+        m_scale.show(fromMs, toMs);
+        scaleChanged();
+    }
+}
+
+void TimelineView::showAll() {
+    const std::int64_t first = dataBeginMs();
+    const auto room = static_cast<std::int64_t>(static_cast<double>(m_nowMs - first) * kRoomAround);
+    m_scale.show(first - room, m_nowMs + room);
+    scaleChanged();
+}
+
+void TimelineView::setPartitionsOpen(bool open) {
+    m_partitionsTouched = true;
+    m_layout.setPartitionsOpen(open);
+    updateSizes();
+}
+
+void TimelineView::select(const TimelineSelection& selection) {
+    if (selection == m_selection) {
+        return;
+    }
+    m_selection = selection;
+    viewport()->update();
+    updateAccessibleText();
+    Q_EMIT selectionChanged(m_selection);
+}
+
+void TimelineView::selectRow(LaneRow row) {
+    TimelineSelection selection = m_selection;
+    selection.row = row;
+    selection.interval = -1;
+    if (const auto number = m_layout.numberOf(row)) {
+        ensureVisible(*number);
+    }
+    select(selection);
+}
+
+void TimelineView::selectMoment(std::int64_t timeMs, MemberIndex member) {
+    if (m_lanes.timeline() == nullptr) {
+        return;
+    }
+    const RebalanceList& rebalances = m_lanes.timeline()->rebalances;
+    const int at = rebalanceBefore(rebalances, timeMs);
+    const std::uint32_t number = at < 0 ? 0 : rebalances[static_cast<std::size_t>(at)].number;
+    if (!m_scale.shows(timeMs)) {
+        const std::int64_t half = (m_scale.toMs() - m_scale.fromMs()) / 2;
+        m_scale.show(timeMs - half, timeMs + half);
+    }
+    scaleChanged();
+    select({std::nullopt, timeMs, -1, number});
+    if (member != MemberIndex::None) {
+        selectRow({LaneKind::Member, static_cast<std::uint32_t>(member)});
+    }
+}
+
+void TimelineView::selectRebalance(std::uint32_t number) {
+    const TimelineSelection selection{std::nullopt, -1, -1, number};
+    if (m_lanes.timeline() != nullptr) {
+        const auto& rebalances = m_lanes.timeline()->rebalances;
+        const int at = rebalanceWithNumber(rebalances, number);
+        if (at >= 0) {
+            const LaneSpan& span = rebalances[static_cast<std::size_t>(at)].span;
+            const std::int64_t to = std::min(span.toMs, m_nowMs);
+            if (!m_scale.shows(span.fromMs) || !m_scale.shows(to)) {
+                // In the middle, at the zoom of now where it fits.
+                const auto shown = static_cast<std::int64_t>(m_scale.width() * m_scale.msPerPixel());
+                const std::int64_t room = std::max(shown, 2 * (to - span.fromMs)) - (to - span.fromMs);
+                m_scale.show(span.fromMs - room / 2, to + room / 2);
+            }
+        }
+    }
+    scaleChanged();
+    select(selection);
+}
+
+void TimelineView::goToRebalance(int step) {
+    if (m_lanes.timeline() == nullptr || m_lanes.timeline()->rebalances.empty()) {
+        return;
+    }
+    const auto& rebalances = m_lanes.timeline()->rebalances;
+    const int last = static_cast<int>(rebalances.size()) - 1;
+    const int current = rebalanceWithNumber(rebalances, m_selection.rebalance);
+    // From nowhere: the one nearest to the middle of the view on that side.
+    int next = current + step;
+    if (current < 0 && m_scale.isFollowing()) {
+        next = last;
+    } else if (current < 0) {
+        const auto after = std::ranges::lower_bound(rebalances, m_scale.msAt(m_scale.width() / 2.0), {},
+                                                    [](const Rebalance& one) { return one.span.fromMs; });
+        next = static_cast<int>(after - rebalances.begin()) - (step < 0 ? 1 : 0);
+    }
+    selectRebalance(rebalances[static_cast<std::size_t>(std::clamp(next, 0, last))].number);
+}
+
+std::optional<EventEvidence> TimelineView::evidence() const {
+    if (m_lanes.timeline() == nullptr || !m_selection.row || m_selection.interval < 0) {
+        return std::nullopt;
+    }
+    const GroupLanes& lanes = m_lanes.timeline()->lanes;
+    const auto at = static_cast<std::size_t>(m_selection.interval);
+    const auto of = [at](const auto& intervals) {
+        return at < intervals.size() ? std::optional(intervals[at].evidence) : std::nullopt;
+    };
+    switch (m_selection.row->kind) {
+        case LaneKind::State:
+            return of(lanes.states);
+        case LaneKind::Member:
+            return of(lanes.members[m_selection.row->index].intervals);
+        case LaneKind::Partition:
+            return of(lanes.partitions[m_selection.row->index].intervals);
+        default:
+            return std::nullopt;
+    }
+}
+
+const Rebalance* TimelineView::currentRebalance() const {
+    if (shown() == nullptr || shown()->rebalances.empty()) {
+        return nullptr;
+    }
+    const RebalanceList& all = shown()->rebalances;
+    const int selected = rebalanceWithNumber(all, m_selection.rebalance);
+    return selected >= 0 ? &all[static_cast<std::size_t>(selected)] : &all.back();
+}
+
+std::optional<std::int64_t> TimelineView::selectedMoment() const {
+    if (m_selection.timeMs >= 0) {
+        return m_selection.timeMs;
+    }
+    const Rebalance* selected = m_selection.rebalance > 0 ? currentRebalance() : nullptr;
+    return selected != nullptr && selected->span.toMs != kStillGoing ? std::optional(selected->span.toMs)
+                                                                     : std::nullopt;
+}
+
+QRect TimelineView::rowRect(LaneRow row) const {
+    const auto number = m_layout.numberOf(row);
+    return number ? frame().rowRect(m_layout, *number) : QRect();
+}
+
+int TimelineView::timeLeft() const {
+    return viewport()->x() + frame().gutter;
+}
+
+int TimelineView::timeRight() const {
+    return timeLeft() + frame().timeWidth();
+}
+
+int TimelineView::xOf(std::int64_t ms) const {
+    return frame().gutter + m_scale.pixelOf(ms);
+}
+
+void TimelineView::ensureVisible(int row) {
+    QScrollBar& bar = *verticalScrollBar();
+    const int top = m_layout.top(row) - m_layout.height(0);
+    if (top < bar.value()) {
+        bar.setValue(top);
+    } else if (top + m_layout.height(row) > bar.value() + bar.pageStep()) {
+        bar.setValue(top + m_layout.height(row) - bar.pageStep());
+    }
+}
+
+void TimelineView::updateAccessibleText() {
+    if (!QAccessible::isActive() || m_lanes.timeline() == nullptr || !m_selection.row) {
+        return;
+    }
+    TimelineHit hit;
+    hit.row = m_selection.row;
+    hit.interval = m_selection.interval;
+    hit.timeMs = m_selection.timeMs;
+    setAccessibleDescription(m_words.toolTip ? m_words.toolTip(hit) : QString());
+}
+
+TimelineScene TimelineView::scene(const TimelineFrame& frame) {
+    // Without a selected rebalance, the page describes the latest.
+    TimelineSelection highlighted = m_selection;
+    if (highlighted.rebalance == 0 && shown() != nullptr && !shown()->rebalances.empty()) {
+        highlighted.rebalance = shown()->rebalances.back().number;
+    }
+    return {.lanes = m_lanes,
+            .layout = m_layout,
+            .scale = m_scale,
+            .frame = frame,
+            .palette = Palette::of(palette()),
+            .words = m_words,
+            .smallFont = smallFont(),
+            .zone = m_zone,
+            .selection = highlighted,
+            .nowMs = m_nowMs,
+            .hoveredMs = m_hoveredMs,
+            .hasFocus = hasFocus(),
+            .hasRowPerMember = m_hasRowPerMember,
+            .statuses = m_statuses.get()};
+}
+
+void TimelineView::paintPicture(QPainter& painter) {
+    const TimelineFrame now = frame();
+    paintTimeline(painter, scene(now));
+}
+
+void TimelineView::paintEvent(QPaintEvent* /*event*/) {
+    QPainter painter(viewport());
+    paintPicture(painter);
+}
+
+void TimelineView::resizeEvent(QResizeEvent* event) {
+    QAbstractScrollArea::resizeEvent(event);
+    // What is shown stays shown: the span fills the new width.
+    const auto span = static_cast<std::int64_t>(m_scale.width() * m_scale.msPerPixel());
+    const std::int64_t from = m_scale.fromMs();
+    const bool isFirst = m_scale.width() <= 1;
+    m_scale.setWidth(frame().timeWidth());
+    if (isFirst) {
+        m_scale.isFollowing() ? growSpan() : showAll();
+    } else if (m_scale.isFollowing()) {
+        m_scale.msPerPixel() == m_grownMsPerPixel ? growSpan() : m_scale.setSpan(span);
+    } else {
+        m_scale.show(from, from + span);
+    }
+    updateMembers();
+    Q_EMIT rangeChanged();
+}
+
+void TimelineView::changeEvent(QEvent* event) {
+    QAbstractScrollArea::changeEvent(event);
+    if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange) {
+        updateSizes();
+    }
+}
+
+QSize TimelineView::sizeHint() const {
+    return {900, 18 * rowHeight()};
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,124 @@
+#include "ui/pages/topics/models/record_lines.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace brokerscope {
+namespace {
+
+constexpr int kMinCommitRun = 3;
+
+bool isListedBefore(const RecordLines::Record& left, const RecordLines::Record& right) {
+    if (left.time != right.time) {
+        return left.time < right.time;
+    }
+    return left.piece != right.piece ? left.piece < right.piece : left.row < right.row;
+}
+
+int lineAfterRun(const RecordLines::Run& run) {
+    return run.line + 1 + (run.isExpanded ? run.count : 0);
+}
+
+}  // namespace
+
+void RecordLines::add(const TopicPiece& piece, std::uint32_t number, std::span<const std::uint32_t> rows) {
+    for (const std::uint32_t index : rows) {
+        const TopicRow& row = piece.rows[index];
+        std::int64_t& latest = m_latest[piece.batchOf(row).partition];
+        latest = std::max(latest, row.timestamp);
+        m_added.push_back({latest, number, index, commitKeyOf(piece, row)});
+    }
+}
+
+std::int32_t RecordLines::commitKeyOf(const TopicPiece& piece, const TopicRow& row) {
+    if (!row.isOrdinaryCommit || row.isFaulty || piece.batchOf(row).isFaulty) {
+        return -1;
+    }
+    const auto [key, isNew] =
+        m_commitKeys.try_emplace(std::string(piece.text(row.about)), static_cast<std::int32_t>(m_commitKeys.size()));
+    if (isNew) {
+        m_groupOfKey.push_back(m_groups.try_emplace(std::string(piece.text(row.group)), m_groups.size()).first->second);
+    }
+    return key->second;
+}
+
+void RecordLines::dropPiecesBefore(std::uint32_t number) {
+    std::erase_if(m_records, [number](const Record& record) { return record.piece < number; });
+}
+
+void RecordLines::setExpanded(const Run& run, bool isExpanded) {
+    std::for_each_n(m_records.begin() + run.first, run.count,
+                    [isExpanded](Record& record) { record.isExpanded = isExpanded; });
+}
+
+void RecordLines::arrange(bool foldsCommits) {
+    if (std::vector<Record> added = std::exchange(m_added, {}); !added.empty()) {
+        if (!std::is_sorted(added.begin(), added.end(), isListedBefore)) {
+            std::sort(added.begin(), added.end(), isListedBefore);
+        }
+        const auto middle = m_records.insert(m_records.end(), added.begin(), added.end());
+        std::inplace_merge(std::upper_bound(m_records.begin(), middle, *middle, isListedBefore), middle,
+                           m_records.end(), isListedBefore);
+    }
+    m_runs.clear();
+    if (foldsCommits && !m_commitKeys.empty()) {
+        findRuns();
+    }
+    m_count = lineOf(static_cast<int>(m_records.size()));
+}
+
+void RecordLines::findRuns() {
+    // The run in which each was last counted.
+    std::vector<int> keyRuns(m_commitKeys.size(), -1);
+    std::vector<int> groupRuns(m_groups.size(), -1);
+    for (std::size_t at = 0; at < m_records.size(); ++at) {
+        Run run{.first = static_cast<int>(at)};
+        for (; at < m_records.size() && m_records[at].commitKey >= 0; ++at) {
+            const auto key = static_cast<std::size_t>(m_records[at].commitKey);
+            run.partitions += std::exchange(keyRuns[key], run.first) != run.first ? 1 : 0;
+            run.groups += std::exchange(groupRuns[m_groupOfKey[key]], run.first) != run.first ? 1 : 0;
+            run.isExpanded = run.isExpanded || m_records[at].isExpanded;
+            ++run.count;
+        }
+        if (run.count >= kMinCommitRun) {
+            run.line = lineOf(run.first);
+            m_runs.push_back(run);
+        }
+    }
+}
+
+RecordLines::Line RecordLines::at(int line) const {
+    const auto next = std::ranges::upper_bound(m_runs, line, {}, &Run::line);
+    if (next == m_runs.begin()) {
+        return {line};
+    }
+    const Run& run = *std::prev(next);
+    if (line >= lineAfterRun(run)) {
+        return {run.first + run.count + line - lineAfterRun(run)};
+    }
+    return {run.first + std::max(line - run.line - 1, 0), &run, line == run.line};
+}
+
+int RecordLines::find(const Record& record) const {
+    const auto [first, last] = std::equal_range(m_records.begin(), m_records.end(), record, isListedBefore);
+    return first == last ? -1 : static_cast<int>(first - m_records.begin());
+}
+
+const RecordLines::Run* RecordLines::runOf(int record) const {
+    return at(lineOf(record)).run;
+}
+
+int RecordLines::lineOf(int record) const {
+    const auto next = std::ranges::upper_bound(m_runs, record, {}, &Run::first);
+    if (next == m_runs.begin()) {
+        return record;
+    }
+    const Run& run = *std::prev(next);
+    const int within = record - run.first;
+    if (within >= run.count) {
+        return lineAfterRun(run) + within - run.count;
+    }
+    return run.isExpanded ? run.line + 1 + within : run.line;
+}
+
+}  // namespace brokerscope

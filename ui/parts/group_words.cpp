@@ -1,0 +1,101 @@
+#include "ui/parts/group_words.h"
+
+#include "core/text/assignment_text.h"
+#include "core/text/detail/group_labels.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
+
+#include <utility>
+
+namespace brokerscope {
+
+EventTextOptions textOptionsIn(const QTimeZone& zone) {
+    EventTextOptions options;
+    options.zone = [zone](std::int64_t ms) {
+        return std::int64_t{1000} * zone.offsetFromUtc(QDateTime::fromMSecsSinceEpoch(ms, QTimeZone::utc()));
+    };
+    return options;
+}
+
+QStringList stringListOf(const std::vector<std::string>& texts) {
+    QStringList list;
+    for (const std::string& text : texts) {
+        list.append(QString::fromStdString(text));
+    }
+    return list;
+}
+
+QString triggerText(const GroupLanes& lanes, const RebalanceTrigger& trigger) {
+    return QString::fromStdString(triggerLabel(lanes, trigger));
+}
+
+QString evidenceShown(const EventEvidence& evidence) {
+    return QString::fromStdString(escapedName(evidenceLabel(evidence)));
+}
+
+QString unownedShown(const MovedPartition& moved, const QString& unknown) {
+    const std::string label = unassignedLabel(moved.unownedMs, moved.atLeastMs, moved.certainty);
+    return label.empty() ? unknown : QString::fromStdString(label);
+}
+
+QString spanText(std::int64_t ms) {
+    return QString::fromStdString(millisecondsText(ms));
+}
+
+QString briefSpanText(std::int64_t ms) {
+    return spanText(ms).section(u' ', 0, 1);
+}
+
+RebalanceStory storyOf(const TimelineSnapshot& timeline, const Rebalance& rebalance, std::int64_t nowMs,
+                       const QTimeZone& zone) {
+    return {QCoreApplication::translate("RebalanceStory", "Rebalance %1").arg(rebalance.number),
+            rebalance.span.toMs == kStillGoing, rebalanceRows(timeline, rebalance, nowMs, textOptionsIn(zone))};
+}
+
+QString memberText(const GroupLanes& lanes, MemberIndex member) {
+    return QString::fromStdString(ownerLabel(lanes, member));
+}
+
+QString membersText(const GroupLanes& lanes, const std::vector<MemberIndex>& members) {
+    if (members.empty()) {
+        return memberText(lanes, MemberIndex::None);
+    }
+    QStringList names;
+    for (const MemberIndex member : members) {
+        names.append(memberText(lanes, member));
+    }
+    return names.join(QStringLiteral(", "));
+}
+
+QString partitionText(const PartitionLane& lane) {
+    return QString::fromStdString(laneLabel(lane));
+}
+
+QString assignmentShown(const SharedAssignment& assignment, GroupType type, std::size_t mostPartitions) {
+    if (!assignment || type != GroupType::Streams || partitionCount(*assignment) == 0) {
+        if (!assignment) {
+            return {};
+        }
+        // A whole range is shorter than its start and a count.
+        const std::string whole = assignmentText(assignment, 0);
+        const std::string start = assignmentText(assignment, mostPartitions);
+        return QString::fromStdString(whole.size() <= start.size() ? whole : start);
+    }
+    QStringList tasks;
+    for (const AssignedTopic& subtopology : *assignment) {
+        const std::string name = escapedName(subtopology.name);
+        for (std::size_t i = 0; i < subtopology.partitions.size() && std::cmp_less(tasks.size(), mostPartitions); ++i) {
+            tasks.append(partitionText({name, subtopology.id, subtopology.role, subtopology.partitions[i], {}, true}));
+        }
+    }
+    const std::size_t more = partitionCount(*assignment) - static_cast<std::size_t>(tasks.size());
+    const QString shown = tasks.join(QLatin1String(", "));
+    return more == 0 ? shown : QCoreApplication::translate("Groups", "%1 and %2 more").arg(shown).arg(more);
+}
+
+QString namesShown(const SharedNames& names) {
+    return names ? stringListOf(*names).join(QStringLiteral(", ")) : QString();
+}
+
+}  // namespace brokerscope

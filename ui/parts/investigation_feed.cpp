@@ -1,0 +1,78 @@
+#include "ui/parts/investigation_feed.h"
+
+#include "core/workbench/groups/detail/watched_cluster.h"
+
+#include <QDateTime>
+
+namespace brokerscope {
+
+InvestigationFeed::InvestigationFeed(const ReadingContext& context, QString name, InvestigationSources sources,
+                                     TextLogOptions logs)
+    : m_context(context)
+    , m_name(std::move(name))
+    , m_investigation(context.registry(), std::move(sources),
+                      {.options = {.limits = context.limits(), .logs = std::move(logs)},
+                       .goal = InvestigationGoal::Views,
+                       .publish = [this](const SharedSnapshot& snapshot) { post(snapshot); }}) {}
+
+InvestigationFeed::~InvestigationFeed() {
+    cancel();
+    if (cluster() != nullptr) {
+        cluster()->setRunning(false);
+    }
+    if (m_thread.joinable()) {
+        m_thread.join();
+    }
+}
+
+void InvestigationFeed::start() {
+    if (m_thread.joinable()) {
+        return;
+    }
+    m_thread = std::thread([this] {
+        m_investigation.run(m_cancel);
+        if (!isLive()) {
+            m_investigation.finish();
+        }
+    });
+}
+
+// Queued calls of an object that is gone are dropped, and the destructor waits for the thread.
+void InvestigationFeed::post(const SharedSnapshot& snapshot) {
+    QMetaObject::invokeMethod(
+        this, [this, snapshot] { setSnapshot(snapshot); }, Qt::QueuedConnection);
+    if (isLive() && !snapshot->news.empty() && !snapshot->files.isReading) {
+        // A burst of records is one repaint.
+        constexpr std::chrono::milliseconds kFrameTime{16};
+        std::this_thread::sleep_for(kFrameTime);
+    }
+}
+
+void InvestigationFeed::setSnapshot(SharedSnapshot snapshot) {
+    const SharedSnapshot before = std::exchange(m_snapshot, std::move(snapshot));
+    Q_EMIT changed(*before);
+}
+
+std::vector<Finding> InvestigationFeed::findings() const {
+    return m_snapshot->findings != nullptr ? *m_snapshot->findings : std::vector<Finding>();
+}
+
+std::int64_t InvestigationFeed::nowMs() const {
+    return isLive() ? QDateTime::currentMSecsSinceEpoch() + m_snapshot->cluster.wallBehindMs : m_snapshot->lastMs;
+}
+
+std::shared_ptr<const ExchangeStore> InvestigationFeed::exchanges() const {
+    return isLive() ? sources().store : files()->exchanges();
+}
+
+WatchedCluster* InvestigationFeed::cluster() const {
+    return dynamic_cast<WatchedCluster*>(sources().cluster.get());
+}
+
+void InvestigationFeed::select(const std::string& group) {
+    if (cluster() != nullptr) {
+        cluster()->select(group);
+    }
+}
+
+}  // namespace brokerscope

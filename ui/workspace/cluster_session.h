@@ -1,0 +1,74 @@
+#pragma once
+
+#include "core/workbench/workbench.h"
+#include "ui/workspace/connection_monitor.h"
+#include "ui/workspace/window_settings.h"
+
+namespace brokerscope {
+
+class ConnectionBar;
+
+// A window's connection to its cluster, which the bar shows and the pages follow. Borrows its arguments. GUI thread.
+class ClusterSession : public QObject {
+    Q_OBJECT
+
+public:
+    ClusterSession(Workbench& workbench, std::shared_ptr<const SchemaRegistry> registry, WindowSettings& settings,
+                   ConnectionBar& bar);
+
+    // "HOST:PORT[,HOST:PORT…]"
+    void connectTo(const QString& bootstrap);
+    // Unless it is connected so. The profile's name, client id and mappings hold for its address alone.
+    void connectAs(const Profile& profile);
+    // Is asked before another cluster replaces this one's group history. True holds the connection back until `retry`.
+    using DiscardGuard = std::function<bool(bool isClusterGone, const std::function<void()>& retry)>;
+    void setDiscardGuard(DiscardGuard guard) { m_guard = std::move(guard); }
+    void disconnectFromCluster();
+    void setReadOnly(bool readOnly);
+
+    bool isReadOnly() const { return m_readOnly; }
+    bool isUnused() const { return m_attempt == 0; }
+    ClusterState state() const { return m_state; }
+    QString title() const;  // the profile's name, else the bootstrap servers; empty: none
+    const QString& address() const { return m_clusterName; }  // that responded first; empty: none
+    ConnectionMonitor& monitor() { return m_monitor; }
+
+Q_SIGNALS:
+    void addressEntered(const QString& bootstrap);
+    void addressRefused(const QString& message, bool isSyntax);
+    void profileChanged(const brokerscope::Profile& profile);
+    void leaving();   // what was meant for this cluster must not reach another
+    void replaced();  // by other bootstrap servers: nothing of it may stand under their name
+    void connecting(const QString& bootstrap);
+    void stateChanged(brokerscope::ClusterState state, const QString& message);
+    void clusterChanged(const brokerscope::ClusterView& view);
+    void connected(const brokerscope::ClusterView& view);  // after every page knows the cluster
+    void connectFailed(const QString& message);
+    void loginSkipped();
+    void watchRequested();  // by the Cluster page, which needs the groups' findings
+    void readOnlyChanged(bool readOnly);
+    // The Proxy page emits these too.
+    void exchangesAppended();
+    void proxyStarted();
+
+private:
+    bool isHeldBack(const Result<ClusterSettings>& next, const std::function<void()>& retry) const;
+    void beginAttempt(ClusterSettings settings);
+    void showState(ClusterState state, const QString& sentence);
+    void showCluster(const ClusterView& view);
+
+    Workbench& m_workbench;
+    std::shared_ptr<const SchemaRegistry> m_registry;
+    WindowSettings& m_settings;
+    ConnectionBar& m_bar;
+    ConnectionMonitor m_monitor;
+    DiscardGuard m_guard = [](bool, const auto&) { return false; };
+    std::string m_clusterId;  // of the last cluster that the pages were given
+    bool m_readOnly = false;
+    ClusterState m_state = ClusterState::Disconnected;
+    QString m_clusterName;
+    std::uint64_t m_attempt = 0;  // results of earlier ones are dropped
+    bool m_announcing = false;    // connected() is due
+};
+
+}  // namespace brokerscope
