@@ -40,8 +40,9 @@ public:
     std::shared_ptr<const ValueTree> tree() const;
     BufferId buffer() const { return m_buffer; }
     void setTitle(const QString& title);  // "Request bytes"; the size is added
-    QWidget* takeExplanation();           // leaves the bytes alone, without their title; the pane keeps it up to date
-    void addToTitle(QWidget* widget);     // at the right end
+    ExplanationPane& explanation() const { return *m_explanation; }
+    QWidget* takeExplanation();        // leaves the bytes alone, without their title; the pane keeps it up to date
+    void addToTitle(QWidget* widget);  // at the right end
     HexView& hexView() { return *m_hex; }
     // Bytes of the message's own buffer that are other than in what it is compared with, ascending; empty: it is not
     // compared, or they are the same.

@@ -36,7 +36,8 @@ FieldTree::FieldTree(ValueTreeModel& model, SelectionLink& link, QWidget* parent
     setModel(&model);
     m_columns = new FieldColumns(*this);
     model.setCompact(true);
-    QAction& showAll = (new MinorRows(*this, IsMinorRole))->showAll();
+    m_minorRows = new MinorRows(*this, IsMinorRole);
+    QAction& showAll = m_minorRows->showAll();
     addAction(&showAll);
     connect(&showAll, &QAction::toggled, this, [this](bool isShown) {
         m_model.setCompact(!isShown);

@@ -16,6 +16,7 @@ class QMenu;
 namespace brokerscope {
 
 class FieldColumns;
+class MinorRows;
 class OpenDocument;
 class ValueTreeModel;
 
@@ -30,6 +31,8 @@ public:
     // Opens what fits on one screen, or what was open in the message before, if that was of the same kind. Null: empty.
     void showDocument(std::shared_ptr<OpenDocument> document);
     void selectNode(const NodeRef& node);
+    FieldColumns& columns() const { return *m_columns; }
+    MinorRows& minorRows() const { return *m_minorRows; }
 
     void addCopyActions(QMenu& menu);  // of the chosen row; none without one
 
@@ -60,6 +63,7 @@ private:
     SelectionLink& m_link;
     Copying m_copying;
     FieldColumns* m_columns = nullptr;
+    MinorRows* m_minorRows = nullptr;
     bool m_quiet = false;    // a change that came from the link
     QString m_lastKind;      // of the last message
     TreeViewState m_before;  // how the last message was left

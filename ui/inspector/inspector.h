@@ -47,6 +47,7 @@ public:
     void setNames(const EntityNames& names);
     // The line above the views, left of their switch: what is shown, how it went and what more is known of it.
     TitleBar& titleBar() const { return *m_bar; }
+    SegmentedControl& viewSwitch() const { return *m_switch; }
     void setEmptyText(const QString& text);  // shown while there is no message
     EmptyPage& emptyPage() const { return *m_empty; }
     void setView(View view);

@@ -25,6 +25,7 @@ public:
     // Null: they are not known yet.
     void setFindings(const std::shared_ptr<const std::vector<Finding>>& all);
     const std::vector<Finding>& findings() const { return m_findings; }
+    QTableView& table() const { return *m_table; }
     QLabel& evidenceLinks() const { return *m_evidence; }
 
     Finding selected() const;  // else the first; without a code: there is none

@@ -4,10 +4,9 @@
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/pages/cluster/cluster_page.h"
-#include "ui/pages/cluster/start_page.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/files/files_page.h"
-#include "ui/pages/groups/groups_link.h"
+#include "ui/pages/groups/groups_controller.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/proxy/proxy_page.h"
 #include "ui/pages/reference/reference_page.h"
@@ -93,7 +92,7 @@ MainWindow::MainWindow(std::shared_ptr<const SchemaRegistry> registry, WindowSet
     setUpLayout(content);
     setUpPages();
     content->addWidget(m_pages, 1);
-    m_launcher = new FileLauncher(*m_pageContext, *findChild<StartPage*>());
+    m_launcher = new FileLauncher(*m_pageContext, cluster().start());
     setUpFrameActions();
     setUpViewActions();
     setUpSourceActions();
@@ -138,7 +137,8 @@ void MainWindow::setUpLayout(QBoxLayout* content) {
     auto* connection = new ConnectionMessageBar(*m_pageContext);
     connect(connection, &ConnectionMessageBar::reconnectRequested, this, [this] { connectTo(m_settings.bootstrap); });
     content->addWidget(connection);
-    content->addWidget(new HistoryGuard(*m_pageContext));
+    m_historyGuard = new HistoryGuard(*m_pageContext);
+    content->addWidget(m_historyGuard);
     layout->addLayout(content, 1, 1);
     layout->addWidget(m_status, 2, 0, 1, 2);
     layout->setRowStretch(1, 1);
@@ -179,7 +179,7 @@ void MainWindow::setUpSourceActions() {
                        [this] { return std::ranges::any_of(m_controllers, &PageController::hasUnsavedChanges); });
     m_actions->on(ActionId::SaveWorkspace, this, [this] {
         auto* dialog = new SaveDialog(*m_pageContext, m_controllers);
-        findChild<HistoryGuard*>()->followSave(*dialog);
+        m_historyGuard->followSave(*dialog);
         dialog->open();
     });
     m_actions->on(ActionId::OpenFiles, this,
@@ -236,10 +236,11 @@ void MainWindow::setUpFrameActions() {
     on(ActionId::Quit, &QApplication::closeAllWindows);
     on(ActionId::ShowAbout, [this] { showAboutBox(*this); });
     on(ActionId::ShowUserGuide, [this] {
-        auto* help = findChild<HelpWindow*>();
-        help = help != nullptr ? help : new HelpWindow(this);
-        help->show();
-        help->activateWindow();
+        if (m_help == nullptr) {
+            m_help = new HelpWindow(this);
+        }
+        m_help->show();
+        m_help->activateWindow();
     });
     on(ActionId::ReadOnly, [this, hasAsked = std::make_shared<bool>(false)] {
         const bool asks = m_session->isReadOnly() && !*hasAsked;
@@ -535,11 +536,11 @@ ComparisonWindow& MainWindow::comparison() {
 }
 
 ReplayWindow& MainWindow::replay() {
-    return findChild<TrafficController*>()->replay();
+    return dynamic_cast<TrafficController&>(controller(Page::Traffic)).replay();
 }
 
 GroupsLink& MainWindow::groupsLink() const {
-    return *controller(Page::Groups).findChild<GroupsLink*>();
+    return dynamic_cast<GroupsController&>(controller(Page::Groups)).link();
 }
 
 ClusterPage& MainWindow::cluster() const {

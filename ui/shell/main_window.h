@@ -18,6 +18,8 @@ class QStackedWidget;
 
 namespace brokerscope {
 
+class HelpWindow;
+class HistoryGuard;
 class MessageActions;
 
 // The frame around the pages: menus, top bar, page rail, status line and appearance. It knows pages as PageControllers.
@@ -116,6 +118,8 @@ private:
     Workspace* m_workspace = nullptr;
     MessageActions* m_messages = nullptr;
     FileLauncher* m_launcher = nullptr;
+    HistoryGuard* m_historyGuard = nullptr;
+    HelpWindow* m_help = nullptr;  // created on first use
 };
 
 }  // namespace brokerscope

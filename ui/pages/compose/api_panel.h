@@ -27,6 +27,7 @@ public:
     void markResponse(int apiKey, bool hasFailed);          // beside the API's name
     void clearMarks();
     void focusFilter();
+    QTreeView& list() const { return *m_view; }
     QSize sizeHint() const override;  // wide enough for the names of almost all requests
 
 Q_SIGNALS:

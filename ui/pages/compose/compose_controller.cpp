@@ -74,8 +74,7 @@ void ComposeController::followSession() {
     connect(session, &ClusterSession::clusterChanged, m_directory, &EntityDirectory::setCluster);
     connect(session, &ClusterSession::clusterChanged, m_page, &ComposePage::setCluster);
     connect(session, &ClusterSession::stateChanged, this, [this, session](ClusterState state) {
-        m_page->findChild<ComposeHeader*>()->setClusterName(state == ClusterState::Disconnected ? QString()
-                                                                                                : session->title());
+        m_page->header().setClusterName(state == ClusterState::Disconnected ? QString() : session->title());
     });
     connect(session, &ClusterSession::loginSkipped, this, [this] { go({id()}); });
     connect(session, &ClusterSession::profileChanged, this,

@@ -121,7 +121,7 @@ void ComposePage::setUpLayout() {
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(columns);
-    setTabOrder(m_apis->findChild<QTreeView*>(), &m_request->form());
+    setTabOrder(&m_apis->list(), &m_request->form());
 }
 
 void ComposePage::setUpConnections() {

@@ -77,6 +77,7 @@ public:
     DraftModel& draft() { return m_draft; }
     TabController& tabs() const { return *m_tabs; }
     RequestTab& tab() const;  // the current one
+    ComposeHeader& header() const { return *m_header; }
     ComposePanes& panes() const { return *m_panes; }
     const EntityNames& names() const { return m_names; }
     ConversationPanel& conversation() const { return *m_conversation; }

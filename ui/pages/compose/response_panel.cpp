@@ -81,7 +81,7 @@ ResponsePanel::ResponsePanel(const ReadingContext& context, QWidget* parent)
     m_meaning->hideCloseButton();
     m_meaning->emphasizeErrors();
     // Six views would leave no room for the broker and the latency.
-    auto* views = m_inspector->titleBar().findChild<SegmentedControl*>();
+    SegmentedControl* views = &m_inspector->viewSwitch();
     views->hideDisabledItems();
     const auto fitViews = [views] { views->setMaximumWidth(views->minimumSizeHint().width() + kViewSwitchPadding); };
     followFont(*views, fitViews);

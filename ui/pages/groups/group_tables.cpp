@@ -1,6 +1,7 @@
 #include "ui/pages/groups/group_tables.h"
 
 #include "core/groups/group_moment.h"
+#include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/explanation_pane.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
@@ -72,7 +73,7 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     m_inspector = new Inspector(registry, this);
     m_inspector->fieldTree().setHeaderHidden(true);
     // Below the timeline there is room for the bytes only.
-    auto* explanation = m_inspector->findChild<ExplanationPane*>();
+    ExplanationPane* explanation = &m_inspector->bytesPane().explanation();
     explanation->hide();
     connect(this, &GroupTables::maximizeToggled, explanation, &QWidget::setVisible);
     m_inspector->setEmptyText(tr("Select a timeline interval and press Enter, or click an evidence link, to see the "

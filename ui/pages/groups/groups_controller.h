@@ -15,6 +15,7 @@ public:
     explicit GroupsController(PageContext& context);
 
     QWidget& widget() const override { return *m_page; }
+    GroupsLink& link() const { return *m_link; }
     Location location() const override;
     void addDestinations(std::vector<Destination>& all) override;
     Inspector* inspector() const override;

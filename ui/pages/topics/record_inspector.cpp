@@ -13,7 +13,7 @@ namespace brokerscope {
 RecordInspector::RecordInspector(const SchemaRegistry& registry, QWidget* parent)
     : Inspector(registry, parent)
     , m_fields(*static_cast<ValueTreeModel*>(fieldTree().model()))
-    , m_minorRows(*fieldTree().findChild<MinorRows*>())
+    , m_minorRows(fieldTree().minorRows())
     , m_explanation(bytesPane().takeExplanation()) {
     titleBar().hide();
     m_minorRows.hideAlso([this](const QModelIndex& index) { return isEnvelope(index); });
@@ -84,7 +84,7 @@ void RecordInspector::applyScope() {
         }
     }
     m_minorRows.update();
-    tree.findChild<FieldColumns*>()->forgetWidths();
+    tree.columns().forgetWidths();
     tree.scrollToTop();
 }
 

@@ -111,7 +111,7 @@ void TrafficController::addLinks() {
     addObjectMenu(
         m_page->table(), context(), [this] { return selectedExchange(); }, m_page->tools().menu());
     const auto finding = [this] { return findingLocation(m_page->findings().selected(), nullptr); };
-    addObjectMenu(*m_page->findings().findChild<QTableView*>(), context(), finding);
+    addObjectMenu(m_page->findings().table(), context(), finding);
     connect(&m_page->findings().links(), &FindingLinks::clicked, this,
             [this](FindingLinks::Link link) { go(linkOf(m_page->findings().selected(), nullptr, link, id())); });
 }
