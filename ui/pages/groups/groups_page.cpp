@@ -45,8 +45,7 @@ constexpr int kLeastListWidth = 200;
 constexpr int kGroupWidth = 1000;
 constexpr int kTimelineShare = 420;
 constexpr int kTablesShare = 200;
-constexpr int kMinTablesHeight = 170;  // less than the evidence inspector asks for: the timeline comes first
-constexpr std::int64_t kProvisionalMs = 60'000;
+constexpr int kMinTablesHeight = 170;     // less than the evidence inspector asks for: the timeline comes first
 constexpr std::int64_t kRefreshMs = 500;  // countdowns
 constexpr std::int64_t kListMs = 5'000;   // verdicts and findings age
 
@@ -267,7 +266,7 @@ void GroupsPage::setFeed(InvestigationFeed* feed) {
         m_feed->disconnect(this);
     }
     // Views first: they must not look at what goes.
-    m_group.clear();
+    m_selection.clear();
     showGroup();
     m_timelines->clear();
     m_picker->setGroups({});
@@ -303,18 +302,18 @@ void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
         takeListings(now.groupsWithLag());
     }
     takeLags(now.newLags);
-    if (now.rebuiltGroups.contains(m_group)) {
+    if (now.rebuiltGroups.contains(m_selection.group())) {
         m_now.reset();  // so that it is shown anew
     }
     m_timelines->take(now.news);
     // Only the history shows which group rebalanced last.
     const PastRecordsStatus& history = now.cluster.history;
-    if (m_isChoiceOurs && history.isComplete && !before.cluster.history.isComplete && !history.isRequested) {
-        m_provisionalUntilMs = nowMs() + kProvisionalMs;
+    if (m_selection.isAutomatic() && history.isComplete && !before.cluster.history.isComplete && !history.isRequested) {
+        m_selection.makeProvisional(nowMs());
         takeListings(now.groupsWithLag());
     }
     if (now.findings != before.findings || now.groups != before.groups) {
-        m_findings->setFindings(now.findingsOf(m_group));
+        m_findings->setFindings(now.findingsOf(m_selection.group()));
         updateShown();
         refreshAll();
     }
@@ -337,7 +336,7 @@ void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
 }
 
 void GroupsPage::showFinished() {
-    if (const auto [group, timeout] = m_timelines->loggedTimeout(); timeout != nullptr && m_isChoiceOurs) {
+    if (const auto [group, timeout] = m_timelines->loggedTimeout(); timeout != nullptr && m_selection.isAutomatic()) {
         m_picker->choose(QString::fromStdString(group));
         m_view->selectMoment(timeout->timeMs, timeout->member);
     }
@@ -372,41 +371,28 @@ void GroupsPage::showFailure(const std::string& message) {
 void GroupsPage::takeListings(const std::vector<GroupListing>& groups) {
     m_hasList = true;
     refreshList();
-    if (m_group.empty() || !m_wanted.isEmpty()) {
-        chooseGroup(m_wanted);
-    }
-    if ((m_wanted.isEmpty() || !m_feed->isLive()) && (m_group.empty() || nowMs() < m_provisionalUntilMs)) {
-        const std::string active = m_timelines->mostActive(groups);
-        const bool hasMembers = std::ranges::any_of(groups, [](const auto& one) { return one.row.members > 0; });
-        if (m_group.empty() || hasMembers) {
-            m_picker->choose(QString::fromStdString(active));
-            m_isChoiceOurs = true;
-            // Consumers that start with the window need a moment to join.
-            m_provisionalUntilMs = hasMembers || !m_feed->isLive() ? 0 : nowMs() + kProvisionalMs;
-        }
+    chooseGroup(QString::fromStdString(m_selection.requested()));
+    const GroupSelection::Listing listing{
+        .isLive = m_feed->isLive(),
+        .hasMembers = std::ranges::any_of(groups, [](const auto& one) { return one.row.members > 0; })};
+    if (m_selection.needsAutomatic(listing, nowMs())) {
+        m_picker->choose(QString::fromStdString(m_timelines->mostActive(groups)));
+        m_selection.markAutomatic(listing, nowMs());
     }
     refreshFacts();
     updateShown();
 }
 
 void GroupsPage::chooseGroup(const QString& group) {
-    m_wanted = group;
-    if (!group.isEmpty() && m_picker->choose(group)) {
-        m_wanted.clear();
-        m_provisionalUntilMs = 0;
-        m_isChoiceOurs = false;
-    }
+    m_selection.request(group.toStdString(), !group.isEmpty() && m_picker->choose(group));
 }
 
 void GroupsPage::showChosen(const QString& group) {
-    if (group.toStdString() == m_group) {
+    if (!m_selection.select(group.toStdString())) {
         return;
     }
-    m_group = group.toStdString();
-    m_provisionalUntilMs = 0;
-    m_isChoiceOurs = false;
     if (m_feed) {
-        m_feed->select(m_group);
+        m_feed->select(m_selection.group());
     }
     showGroup();
 }
@@ -419,12 +405,12 @@ void GroupsPage::showGroup() {
     m_view->setTimeline(current(), isLive, m_now);
     m_view->refresh(current(), nowMs(), m_now);
     m_tables->setTimeline(current());
-    const LagHistory history = m_feed ? m_feed->snapshot().lagOf(m_group) : LagHistory();
+    const LagHistory history = m_feed ? m_feed->snapshot().lagOf(m_selection.group()) : LagHistory();
     showLags(*m_lag, history);
     if (!history.empty()) {
         m_tables->takeLag(history.back());
     }
-    m_findings->setFindings(m_feed ? m_feed->snapshot().findingsOf(m_group) : std::vector<Finding>());
+    m_findings->setFindings(m_feed ? m_feed->snapshot().findingsOf(m_selection.group()) : std::vector<Finding>());
     m_bar->setLive(isLive);
     m_problem.clear();
     refreshAll();
@@ -434,8 +420,9 @@ void GroupsPage::showGroup() {
 
 void GroupsPage::joinLag() {
     m_now.reset();
-    if (const SharedTimeline timeline = m_feed && !m_group.empty() ? m_timelines->timeline(m_group) : nullptr) {
-        const LagHistory lags = m_feed->snapshot().lagOf(m_group);
+    if (const SharedTimeline timeline =
+            m_feed && !m_selection.group().empty() ? m_timelines->timeline(m_selection.group()) : nullptr) {
+        const LagHistory lags = m_feed->snapshot().lagOf(m_selection.group());
         m_now = std::make_shared<const GroupNow>(timeline, lags.empty() ? GroupLag() : lags.back(), m_feed->isLive());
     }
     m_lag->setTrend(m_now != nullptr ? m_now->trend() : QString());
@@ -454,7 +441,7 @@ std::int64_t GroupsPage::nowMs() const {
 }
 
 void GroupsPage::takeChanges(const std::vector<std::string>& groups) {
-    if (!std::ranges::binary_search(groups, m_group)) {
+    if (!std::ranges::binary_search(groups, m_selection.group())) {
         return;
     }
     if (m_now == nullptr) {
@@ -469,14 +456,14 @@ void GroupsPage::takeChanges(const std::vector<std::string>& groups) {
 
 void GroupsPage::takeLags(const std::vector<GroupLag>& lags) {
     for (const GroupLag& lag : lags) {
-        if (lag.group == m_group) {
+        if (lag.group == m_selection.group()) {
             m_tables->takeLag(lag);
             addLagPoint(*m_lag, lag);
             m_lag->setVisible(!m_lag->isHidden() || lag.lag > 0);
         }
     }
-    if (m_now != nullptr && std::ranges::count(lags, m_group, &GroupLag::group) > 0) {
-        takeChanges({m_group});
+    if (m_now != nullptr && std::ranges::count(lags, m_selection.group(), &GroupLag::group) > 0) {
+        takeChanges({m_selection.group()});
     }
 }
 
@@ -525,8 +512,8 @@ void GroupsPage::refreshStory() {
 }
 
 void GroupsPage::refreshFacts() {
-    const GroupListing* listing = model().listing(model().indexOf(m_group));
-    m_bar->setGroup(QString::fromStdString(m_group), groupFacts(listing, current().get()));
+    const GroupListing* listing = model().listing(model().indexOf(m_selection.group()));
+    m_bar->setGroup(QString::fromStdString(m_selection.group()), groupFacts(listing, current().get()));
     const std::string before = std::exchange(m_problem, listing != nullptr ? listing->row.problem : std::string());
     if (m_problem.empty() || !m_sourceBar->isWatching() || !m_feed || !m_feed->isLive()) {
         m_problemBar->clear();
@@ -548,8 +535,8 @@ void GroupsPage::updateShown() {
     const bool hasNews = current() != nullptr;
     m_view->setVisible(hasNews);
     m_noNews->setVisible(!hasNews);
-    m_noNews->setNextStep(m_group.empty() ? tr("Select a group to see its timeline.")
-                                          : tr("No data for this group yet."));
+    m_noNews->setNextStep(m_selection.group().empty() ? tr("Select a group to see its timeline.")
+                                                      : tr("No data for this group yet."));
 }
 
 void GroupsPage::setIdleText(const QString& nextStep, const QString& action) {
@@ -567,7 +554,7 @@ bool GroupsPage::saveAs(TimelineBar::Export kind, const QString& path) {
         return false;
     }
     // What lasts is known to last until now.
-    TimelineSnapshot shown = *m_timelines->timeline(m_group);
+    TimelineSnapshot shown = *m_timelines->timeline(m_selection.group());
     shown.lastMs = m_feed->isLive() ? nowMs() : shown.lastMs;
     const QString problem = saveTimeline(kind, *this, *m_feed, shown, path);
     if (problem.isEmpty()) {

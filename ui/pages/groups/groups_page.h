@@ -1,5 +1,6 @@
 #pragma once
 
+#include "ui/pages/groups/group_selection.h"
 #include "ui/pages/groups/timeline_bar.h"
 #include "ui/parts/investigation_feed.h"
 
@@ -43,9 +44,9 @@ public:
     void setFeed(InvestigationFeed* feed);
     // Chosen as soon as the list has it; empty: none.
     void chooseGroup(const QString& group);
-    QString group() const { return QString::fromStdString(m_group); }
+    QString group() const { return QString::fromStdString(m_selection.group()); }
     void focusFilter();
-    bool awaitsGroup() const { return !m_wanted.isEmpty(); }
+    bool awaitsGroup() const { return !m_selection.requested().empty(); }
     // `field`: a path as in a Citation, or only "request" or "response"; empty: what says most about the group.
     void askForEvidence(const EventEvidence& evidence, const QString& field = {});
     // Answers evidenceWanted(): what it is, and the exchange or record decoded; null where it is not kept any more.
@@ -112,15 +113,11 @@ private:
     std::int64_t nowMs() const;
 
     QPointer<InvestigationFeed> m_feed;
-    std::string m_group;
-    // Until then, an empty group that the page selected gives way to one with members.
-    std::int64_t m_provisionalUntilMs = 0;
-    QString m_wanted;
+    GroupSelection m_selection;
     QString m_evidenceField;
     std::int64_t m_evidenceOffset = -1;
-    QString m_evidenceMember;     // id of the member that the evidence last asked for is about
-    bool m_isChoiceOurs = false;  // nobody asked for this group
-    bool m_hasList = false;       // the feed has said which groups there are
+    QString m_evidenceMember;  // id of the member that the evidence last asked for is about
+    bool m_hasList = false;    // the feed has said which groups there are
     std::int64_t m_refreshedMs = 0;
     std::int64_t m_listedMs = 0;
     bool m_isMoveSelected = false;  // the selected partition is a row of the moves
