@@ -203,7 +203,7 @@ protected:
         open("Next: AddPartitionsToTxn");
         set("v3AndBelowTopics[0].name", name());
         // It is unedited if the topic happens to be the cluster's first.
-        send(m_page.conversation().isRoutineStep() ? nullptr : "Send AddPartitionsToTxn");
+        send(m_page.current().isRoutineStep() ? nullptr : "Send AddPartitionsToTxn");
         EXPECT_THAT(next("Next: Produce", "Send Produce"), EndsWith("-0 @ 2, 1 record"));
     }
     std::string replay() {

@@ -33,7 +33,7 @@ TEST_F(WritePreviews, DroppedOverridesAreListedAndCanBeKept) {
     EXPECT_EQ(page().request().frame(), frame);
     Q_EMIT preview().incrementalRequested();
     ASSERT_TRUE(waitUntil([&] { return preview().sendButton().text() == u"Change 1 setting"; }));
-    EXPECT_EQ(page().sentApiName().toStdString(), "IncrementalAlterConfigs");
+    EXPECT_EQ(page().current().sentApiName().toStdString(), "IncrementalAlterConfigs");
     trigger(m_window, ActionId::PreviousTab);
     EXPECT_TRUE(preview().isHidden());
 }

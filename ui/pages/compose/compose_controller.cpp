@@ -43,7 +43,9 @@ ComposeController::ComposeController(PageContext& context)
     : PageController(Page::Compose, ActionId::ShowCompose, context)
     , m_page(new ComposePage(context.workbench, context.reading, &context.window))
     , m_directory(new EntityDirectory(context.workbench, m_page->draft())) {
-    new ProduceLauncher(context, *m_page);
+    auto* launcher = new ProduceLauncher(context, m_page->tabs(), m_page->response(), m_page->conversation(), m_page);
+    connect(launcher, &ProduceLauncher::sendRequested, m_page, &ComposePage::sendForOtherPage);
+    connect(m_page, &ComposePage::answered, launcher, &ProduceLauncher::linkToRecord);
     followSession();
     addRequestActions();
     addTabActions();

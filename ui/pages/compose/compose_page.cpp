@@ -1,6 +1,5 @@
 #include "ui/pages/compose/compose_page.h"
 
-#include "core/exchange/exchange_annotation.h"
 #include "core/exchange/frame_facts.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
@@ -8,8 +7,6 @@
 #include "ui/forms/draft_form.h"
 #include "ui/forms/draft_tree.h"
 #include "ui/inspector/inspector.h"
-#include "ui/models/base/pool_work.h"
-#include "ui/models/base/value_format.h"
 #include "ui/models/draft/draft_assistance.h"
 #include "ui/pages/compose/api_panel.h"
 #include "ui/pages/compose/collections/collection_panel.h"
@@ -29,15 +26,12 @@
 #include "ui/pages/compose/served_partitions.h"
 #include "ui/pages/compose/tab_controller.h"
 #include "ui/pages/compose/target_box.h"
-#include "ui/parts/cluster_names.h"
-#include "ui/parts/exchange_texts.h"
 #include "ui/parts/version_story.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QApplication>
-#include <QDateTime>
 #include <QPushButton>
 #include <QSplitter>
 #include <QTreeView>
@@ -57,9 +51,10 @@ constexpr int kComposeShare = 4;  // of the width, the list of APIs one
 
 ComposePage::ComposePage(Workbench& workbench, const ReadingContext& context, QWidget* parent)
     : QWidget(parent)
-    , m_workbench(workbench)
     , m_context(context)
-    , m_draft(FieldTexts(context.registry()))
+    , m_current(context, [this] { return editorValues(); })
+    , m_draft(m_current.draft())
+    , m_sender(workbench, m_current, [this] { return reportInvalidInput(); })
     , m_apis(new ApiPanel(context.registry(), this))
     , m_history(new RequestHistory(context, workbench.exchanges(), this))
     , m_historyPanel(new HistoryPanel(context, *m_history, this))
@@ -68,22 +63,17 @@ ComposePage::ComposePage(Workbench& workbench, const ReadingContext& context, QW
     , m_side(new ComposeSide({{tr("APIs"), m_apis}, {tr("History"), m_historyPanel}, {tr("Collection"), m_collection}},
                              this))
     , m_header(new ComposeHeader(context.registry(), this))
-    , m_tools(new RequestTools(*this, workbench, context))
+    , m_delivery(new DeliveryBar(this))
     , m_messages(new MessageBar(this))
     , m_request(new RequestPane(context, m_draft, this))
     , m_response(new ResponsePanel(context, this)) {
-    m_tabs = new TabController(*this);
-    m_opener = new ExchangeOpener(*this, context);
-    m_panes = new ComposePanes(*m_request, *m_response, m_names, this);
+    createParts();
     m_request->form().tree().delegate().setPartitionSource(std::bind_front(&ComposePage::servedPartitions, this));
-    m_confirmation = new SendConfirmation(*this, *m_header, workbench, context,
-                                          [this](RequestTarget target) { return requestTo(std::move(target)); });
-    m_conversation = new ConversationPanel(*this, m_header->sendButton(), workbench, context.registry());
-    connect(m_conversation, &ConversationPanel::responded, m_apis, &ApiPanel::markResponse);
-    connect(m_conversation, &ConversationPanel::cleared, m_apis, &ApiPanel::clearMarks);
-    m_guard = new InputGuard(*this);
     m_collection->setSaveCheck([this] { return !m_guard->blocks(tr("The request was not saved.")); });
+    connect(&workbench, &Workbench::exchangesAppended, m_history, &RequestHistory::takeNew);
     setUpLayout();
+    setUpTabs();
+    setUpSending();
     setUpConnections();
     m_tabs->showApi(api_key::kMetadata);
 }
@@ -91,6 +81,20 @@ ComposePage::ComposePage(Workbench& workbench, const ReadingContext& context, QW
 ComposePage::~ComposePage() {
     m_tabs->store().flush();
     disconnect(qApp, nullptr, m_panes, nullptr);  // the focus moves while the panes are destroyed
+}
+
+void ComposePage::createParts() {
+    m_tabs = new TabController(m_current, *m_request, target(), *m_delivery, m_response->inspector(), this);
+    m_opener = new ExchangeOpener(m_current, *m_tabs, *m_messages, this);
+    m_panes = new ComposePanes(*m_request, *m_response, m_current.names(), this);
+    m_confirmation = new SendConfirmation(m_current, m_sender, *m_tabs, *m_header, *m_panes, *m_messages, *this);
+    m_conversation = new ConversationPanel(
+        m_current, m_sender, {*m_tabs, *m_confirmation, *m_response, *m_messages, m_header->sendButton()}, this);
+    m_guard = new InputGuard(m_draft, *m_request, target(), *m_delivery, *m_messages, *this);
+    m_tools = new RequestTools(m_current, m_sender,
+                               {*m_tabs, *m_guard, *m_confirmation, *m_collection, *m_request, target(), *m_delivery,
+                                *m_response, *m_messages},
+                               this);
 }
 
 void ComposePage::setUpLayout() {
@@ -102,7 +106,7 @@ void ComposePage::setUpLayout() {
     workLayout->setSpacing(Metrics::Spacing / 2);
     workLayout->addWidget(&m_tabs->bar());
     workLayout->addWidget(m_header);
-    workLayout->addWidget(&m_tools->delivery());
+    workLayout->addWidget(m_delivery);
     workLayout->addWidget(m_conversation);
     workLayout->addWidget(m_messages);
     workLayout->addWidget(&m_conversation->joinBar());
@@ -124,31 +128,40 @@ void ComposePage::setUpLayout() {
     setTabOrder(&m_apis->list(), &m_request->form());
 }
 
+void ComposePage::setUpTabs() {
+    connect(m_tabs, &TabController::aboutToLoad, this, [this] {
+        m_messages->clear();
+        m_collection->setLink(tab().link);
+    });
+    connect(m_tabs, &TabController::currentChanged, this, &ComposePage::showTab);
+    connect(m_tabs, &TabController::blankAdded, this, &ComposePage::focusFilter);
+    connect(&m_tabs->store(), &TabStore::failed, this,
+            [this](const QString& message) { m_messages->showMessage(StatusKind::Warning, message); });
+    connect(&m_current, &CurrentTab::responseChanged, this, [this] { showResponse(); });
+    connect(m_opener, &ExchangeOpener::exchangeOpened, this, &ComposePage::exchangeOpened);
+    connect(m_tools, &RequestTools::requestPasted, this, &ComposePage::exchangeOpened);
+}
+
 void ComposePage::setUpConnections() {
+    connect(m_conversation, &ConversationPanel::responded, m_apis, &ApiPanel::markResponse);
+    connect(m_conversation, &ConversationPanel::cleared, m_apis, &ApiPanel::clearMarks);
+    connect(m_conversation, &ConversationPanel::collectionCreated, this,
+            [this](const CollectionTemplate& created) { collectionInSight().addTemplate(created); });
+    connect(m_tools, &RequestTools::conversationSaveRequested, m_conversation, &ConversationPanel::saveAsCollection);
     connect(m_apis, &ApiPanel::apiChosen, this, &ComposePage::chooseApi);
     connect(m_apis, &ApiPanel::apiClicked, &m_conversation->joinBar(), &JoinBar::focusGroup);
     connect(m_historyPanel, &HistoryPanel::exchangeWanted, m_opener, &ExchangeOpener::restoreExchange);
-    connect(&m_workbench, &Workbench::exchangesAppended, m_history, &RequestHistory::takeNew);
     connect(m_apis, &ApiPanel::formRequested, m_request, &RequestPane::focusEditor);
-    connect(m_tabs, &TabController::currentChanged, this, &ComposePage::showTab);
     connect(m_response, &ResponsePanel::stepRequested, this, &ComposePage::stepResponse);
     connect(&target(), &TargetBox::targetChanged, m_request->form().view()->viewport(), qOverload<>(&QWidget::update));
     connect(m_collection, &CollectionPanel::requestOpened, this,
             [this](const auto& opened, const std::string& file) { openFile(opened->request, file); });
-    connect(m_collection, &CollectionPanel::answerWanted, this, [this](const SendResult& sent) {
-        tab().addResponse(sent);
-        showResponse();
-    });
+    connect(m_collection, &CollectionPanel::answerWanted, &m_current, &CurrentTab::showResponse);
     connect(m_collection, &CollectionPanel::connectWanted, this, &ComposePage::connectWanted);
-    connect(m_guard, &InputGuard::metadataWanted, this, [this] {
-        if (m_state == ClusterState::Connected) {
-            m_workbench.refresh();
-        }
-    });
+    connect(m_guard, &InputGuard::metadataWanted, &m_sender, &RequestSender::refreshIfConnected);
     connect(m_header, &ComposeHeader::versionChosen, this, &ComposePage::setVersion);
-    connect(m_header, &ComposeHeader::sendRequested, this, &ComposePage::send);
-    connect(m_header, &ComposeHeader::cancelRequested, this, [this] { tab().sending.cancel(); });
     connect(&m_draft, &DraftModel::draftChanged, this, &ComposePage::updateSendState);
+    connect(m_request, &RequestPane::editingBytesChanged, m_conversation, &ConversationPanel::offerJoin);
     connect(m_request, &RequestPane::editingBytesChanged, this, &ComposePage::editingBytesChanged);
     connect(m_request, &RequestPane::editingBytesChanged, this, &ComposePage::followBytes);
     connect(m_request, &RequestPane::bytesEdited, this, &ComposePage::followBytes);
@@ -156,7 +169,7 @@ void ComposePage::setUpConnections() {
             [this](int apiKey, int version, const std::shared_ptr<DraftPair>& drafts) {
                 openComposed({static_cast<std::int16_t>(apiKey), static_cast<std::int16_t>(version),
                               target().value().toStdString(), std::move(drafts->header), std::move(drafts->body),
-                              std::nullopt, m_tools->delivery().delivery()},
+                              std::nullopt, m_delivery->delivery()},
                              {});
                 m_tabs->keepCurrent();
             });
@@ -177,19 +190,16 @@ void ComposePage::setUpConnections() {
 }
 
 void ComposePage::setCluster(const ClusterView& view) {
-    const bool wasKnown = m_view.versions != nullptr;
-    m_view = view;
-    m_confirmation->setCluster(view);
+    const bool wasKnown = m_current.cluster().versions != nullptr;
+    m_current.setCluster(view);
     m_collection->setCluster(view);
     m_apis->setVersions(view.versions.get());
     m_header->setCluster(view);
-    m_tools->setCluster(view);
-    m_names = entityNames(view.snapshot.get());
-    m_response->setNames(m_names);
-    m_draft.setNames(m_names);
+    m_response->setNames(m_current.names());
+    m_draft.setNames(m_current.names());
     showVersion();
-    if (view.versions && !wasKnown && isUntouched()) {
-        applyVersion(tab().isReusable() ? newestVersion(apiKey()) : version());
+    if (view.versions && !wasKnown && m_current.isUntouched()) {
+        applyVersion(tab().isReusable() ? m_current.newestVersion(apiKey()) : version());
     }
     if (view.versions && m_connectButton) {
         m_messages->clear();  // there is a cluster now; what else is said stays
@@ -197,7 +207,7 @@ void ComposePage::setCluster(const ClusterView& view) {
 }
 
 void ComposePage::setState(ClusterState state) {
-    m_state = state;
+    m_sender.setState(state);
     if (state == ClusterState::Connecting || state == ClusterState::Disconnected) {
         m_confirmation->leaveCluster();
     }
@@ -207,8 +217,8 @@ void ComposePage::setState(ClusterState state) {
     m_collection->setState(state);
 }
 
-RequestTab& ComposePage::tab() const {
-    return *m_tabs->current();
+EditorValues ComposePage::editorValues() const {
+    return {m_request->editedFrame(), target().value(), m_delivery->delivery(), m_delivery->timeout()};
 }
 
 void ComposePage::chooseApi(int apiKey) {
@@ -220,7 +230,7 @@ void ComposePage::chooseApi(int apiKey) {
 void ComposePage::showTab() {
     m_header->setApi(apiKey(), m_draft.version());
     m_apis->choose(apiKey());
-    renewAutomatic();
+    m_sender.renewHeader();
     m_request->clearVersionMarks();
     followBytes();
     m_response->clear({});
@@ -232,13 +242,9 @@ void ComposePage::showTab() {
 void ComposePage::showResponse(bool isNew) {
     m_response->showTab(tab(), m_tabs->bar(), isNew);
     showAge();
-    Q_EMIT responseShown();
-}
-
-void ComposePage::showPlaceholder(const QString& text) {
-    tab().placeholder = text;
-    tab().shownResponse.reset();
-    showResponse();
+    if (const TabResponse* shown = tab().response()) {
+        m_conversation->showReply(shown->reply);
+    }
 }
 
 void ComposePage::stepResponse(int by) {
@@ -251,46 +257,20 @@ void ComposePage::stepResponse(int by) {
 
 ServedPartitions ComposePage::servedPartitions(const QModelIndex& array) const {
     const NodeRef topic = topicOfPartitions(m_draft, array);
-    if (!topic.isValid() || m_view.snapshot == nullptr) {
+    if (!topic.isValid() || m_current.cluster().snapshot == nullptr) {
         return {};
     }
-    return partitionsOnTarget(m_context.registry(), *m_view.snapshot, bodyOf(m_draft.preview()), topic,
+    return partitionsOnTarget(m_context.registry(), *m_current.cluster().snapshot, bodyOf(m_draft.preview()), topic,
                               target().target().value_or(RequestTarget()));
-}
-
-ValueDraft ComposePage::example(int apiKey, int version) {
-    const std::int64_t now = QDateTime::currentMSecsSinceEpoch();
-    if (apiKey == api_key::kProduce) {
-        m_automaticTimes.insert(now);
-    }
-    auto draft = startingDraft({m_view.snapshot.get(), m_draft.offers(), now}, m_context.registry(), apiKey, version);
-    if (draft) {
-        return std::move(*draft);
-    }
-    // A tab needs a draft, also for a version that has no example.
-    const auto layout = m_context.registry().request(apiKey, version, {{}, true});
-    if (!layout) {
-        report(QString::fromStdString(draft.error().text()));
-    }
-    return layout ? ValueDraft::fromDefaults((*layout)->spec) : m_draft.body().clone();
 }
 
 // Requests that modify the cluster keep their example: it must not come to name another topic unnoticed.
 void ComposePage::renewExample() {
-    if (m_draft.isEmpty() || !isUntouched() || m_isIdSpent || !tab().responses.empty() ||
+    if (m_draft.isEmpty() || !m_current.isUntouched() || m_sender.isCorrelationIdUsed() || !tab().responses.empty() ||
         Workbench::isMutating(tab().apiKey) || m_request->isAncestorOf(focusWidget())) {
         return;
     }
     applyVersion(version());
-}
-
-bool ComposePage::isUntouched() const {
-    return tab().isFromExample && !m_draft.canUndo() && !isEditingBytes();
-}
-
-void ComposePage::renewAutomatic() {
-    m_correlationId += std::exchange(m_isIdSpent, false) ? 1 : 0;
-    m_draft.setAutomatic(QString::fromStdString(m_workbench.settings().clientId), m_correlationId);
 }
 
 void ComposePage::setVersion(int version) {
@@ -303,8 +283,8 @@ void ComposePage::setVersion(int version) {
 void ComposePage::applyVersion(int version) {
     m_header->setVersion(version);
     // The example of one version may be refused at another (null topics), so an unedited one is generated again.
-    if (isUntouched()) {
-        m_draft.setDraft(example(apiKey(), version), version);
+    if (m_current.isUntouched()) {
+        m_draft.setDraft(m_current.example(apiKey(), version), version);
     } else {
         m_draft.setVersion(version);
     }
@@ -322,12 +302,8 @@ void ComposePage::stepVersion(int by) {
     }
 }
 
-int ComposePage::newestVersion(int apiKey) const {
-    return startingVersion(m_context.registry(), m_view.versions.get(), apiKey);
-}
-
 void ComposePage::chooseNewestVersion() {
-    setVersion(newestVersion(apiKey()));
+    setVersion(m_current.newestVersion(apiKey()));
 }
 
 void ComposePage::showVersion() {
@@ -344,8 +320,7 @@ void ComposePage::showVersion() {
 }
 
 void ComposePage::openComposed(const ComposedRequest& request, const QString& origin) {
-    m_tabs->open(m_tabs->makeTab(request.clone()));
-    showPlaceholder(origin);
+    m_tabs->openComposed(request, origin);
 }
 
 // A tab with unsaved changes stays. If its file has changed too, that opens beside it.
@@ -368,26 +343,8 @@ void ComposePage::openFile(const ComposedRequest& request, const std::string& fi
     }
     m_tabs->open(opened, old);
     opened->isFromExample = false;  // its version is the file's
-    showPlaceholder(tr("Request loaded from the collection. Edit, save or send it."));
+    m_current.showPlaceholder(tr("Request loaded from the collection. Edit, save or send it."));
     QMetaObject::invokeMethod(&m_tabs->bar(), &RequestTabBar::updateTitles, Qt::QueuedConnection);  // once it is linked
-}
-
-std::optional<ComposedRequest> ComposePage::composed() const {
-    if (m_draft.isEmpty()) {
-        return std::nullopt;
-    }
-    ComposedRequest request;
-    request.apiKey = static_cast<std::int16_t>(tab().apiKey);
-    request.version = static_cast<std::int16_t>(m_draft.version());
-    request.target = m_header->target().value().toStdString();
-    request.delivery = m_tools->delivery().delivery();
-    if (isSentAsBytes()) {
-        request.raw = m_request->frame();
-        return request;
-    }
-    request.header = m_draft.writtenHeader().clone();
-    request.body = m_draft.body().clone();
-    return request;
 }
 
 void ComposePage::setEditingBytes(bool editing) {
@@ -396,10 +353,6 @@ void ComposePage::setEditingBytes(bool editing) {
 
 TargetBox& ComposePage::target() const {
     return m_header->target();
-}
-
-bool ComposePage::isEditingBytes() const {
-    return m_request->isEditingBytes();
 }
 
 void ComposePage::focusFilter() {

@@ -1,14 +1,10 @@
 #pragma once
 
-#include "core/workbench/workbench.h"
-#include "ui/models/draft/draft_model.h"
 #include "ui/pages/compose/exchange_opener.h"
-#include "ui/pages/compose/tabs/request_tab.h"
+#include "ui/pages/compose/tabs/request_sender.h"
 
 #include <QPointer>
 #include <QPushButton>
-
-#include <set>
 
 namespace brokerscope {
 
@@ -18,6 +14,7 @@ class ComposeHeader;
 class ComposePanes;
 class ComposeSide;
 class ConversationPanel;
+class DeliveryBar;
 class HistoryPanel;
 class InputGuard;
 class MessageBar;
@@ -46,27 +43,18 @@ public:
     int version() const;
     void stepVersion(int by);
     void chooseNewestVersion();
-    int newestVersion(int apiKey) const;
-    ValueDraft example(int apiKey, int version);
-    bool isUntouched() const;  // the form has the unedited example
-    void stepResponse(int by);
-    void showResponse(bool isNew = false);
-    void showPlaceholder(const QString& text);
-    void report(const QString& sentence);  // why nothing was sent
     void renewExample();  // with the topics and groups that are known now, unless it was edited or sent
     ExchangeOpener& opener() const { return *m_opener; }
     void openComposed(const ComposedRequest& request, const QString& origin);  // `origin` is shown for a response
-    std::optional<ComposedRequest> composed() const;                           // what is being made, for a request file
+    std::optional<ComposedRequest> composed() const { return m_current.composed(); }
 
     void send();              // asks first if it modifies the cluster; while a request is in flight, cancels that
     void sendForOtherPage();  // a request that was just opened; its tab is reusable afterwards
-    void sendNow(bool isConfirmed);            // without that question
-    std::optional<SendRequest> makeRequest();  // nothing: it cannot be sent, and the page says why
-    QString whatIsChanged() const;             // which topics and groups, where, and of which cluster
-    QString sentApiName() const;  // edited bytes and header fields may name another API than the selected one
+    void sendNow(bool isConfirmed) { m_sender.send(isConfirmed); }               // without that question
+    std::optional<SendRequest> makeRequest() { return m_sender.makeRequest(); }  // nothing: the page says why
     TargetBox& target() const;
     void setEditingBytes(bool editing);
-    bool isEditingBytes() const;
+    bool isEditingBytes() const { return m_current.isEditingBytes(); }
     void focusFilter();
     void showHistory();
     void showCollection();
@@ -74,14 +62,13 @@ public:
     CollectionPanel& collection() const { return *m_collection; }
     RequestHistory& history() const { return *m_history; }  // opened by the owner; follows the workbench's exchanges
     HistoryPanel& historyPanel() const { return *m_historyPanel; }
+    CurrentTab& current() { return m_current; }
     DraftModel& draft() { return m_draft; }
     TabController& tabs() const { return *m_tabs; }
-    RequestTab& tab() const;  // the current one
+    RequestTab& tab() const { return *m_current.tab(); }
     ComposeHeader& header() const { return *m_header; }
     ComposePanes& panes() const { return *m_panes; }
-    const EntityNames& names() const { return m_names; }
     ConversationPanel& conversation() const { return *m_conversation; }
-    SendConfirmation& confirmation() const { return *m_confirmation; }
     InputGuard& inputGuard() const { return *m_guard; }
     RequestTools& tools() const { return *m_tools; }
     RequestPane& request() const { return *m_request; }
@@ -89,9 +76,6 @@ public:
     MessageBar& messages() const { return *m_messages; }
 
 Q_SIGNALS:
-    void sendStarted(const brokerscope::SharedTab& tab);
-    void responseAdded(const brokerscope::SharedTab& tab);
-    void responseShown();
     void answered(const brokerscope::SendResult& result);
     void notSent(const QString& sentence);
     void exchangeOpened();  // its frame has been read
@@ -100,42 +84,39 @@ Q_SIGNALS:
     void connectWanted();
 
 private:
+    void createParts();
     void setUpLayout();
     void setUpConnections();
+    void setUpTabs();
+    void setUpSending();
+    EditorValues editorValues() const;
     void showTab();
+    void showResponse(bool isNew = false);
+    void stepResponse(int by);
     void applyVersion(int version);
     void openFile(const ComposedRequest& request, const std::string& file);
     ServedPartitions servedPartitions(const QModelIndex& array) const;
-    void stampRecords();
+    void report(const QString& sentence);  // why nothing was sent
     bool reportInvalidInput();
-    void renewAutomatic();
     void showVersion();
     void updateSendState();
-    SendRequest requestTo(RequestTarget target) const;
     void followBytes();
-    bool isSentAsBytes() const;
-    void start(SendRequest request);
-    void finish(const SharedTab& sender, const Result<SendResult>& result, const QString& outcome);
     void showUnsent(const SharedTab& sender, const Error& error, const QString& outcome);
+    void showResult(const SharedTab& sender, const QString& outcome, bool isEdited);
     void showAge();
 
-    Workbench& m_workbench;
     ReadingContext m_context;
-    ClusterView m_view;
-    ClusterState m_state = ClusterState::Disconnected;
-    DraftModel m_draft;
-    EntityNames m_names;
-    std::int32_t m_correlationId = 1'000'001;  // apart from those that connections count from 1
-    bool m_isIdSpent = false;                  // it is that of the last request, which is still shown above its answer
-    QPointer<QPushButton> m_connectButton;     // of the message that there is no cluster
-    std::set<std::int64_t> m_automaticTimes;   // record timestamps that the user did not enter
+    CurrentTab m_current;
+    DraftModel& m_draft;
+    RequestSender m_sender;
+    QPointer<QPushButton> m_connectButton;  // of the message that there is no cluster
     ApiPanel* m_apis = nullptr;
     RequestHistory* m_history = nullptr;
     HistoryPanel* m_historyPanel = nullptr;
     CollectionPanel* m_collection = nullptr;
     ComposeSide* m_side = nullptr;
     ComposeHeader* m_header = nullptr;
-    RequestTools* m_tools = nullptr;
+    DeliveryBar* m_delivery = nullptr;
     MessageBar* m_messages = nullptr;
     RequestPane* m_request = nullptr;
     ResponsePanel* m_response = nullptr;
@@ -145,6 +126,7 @@ private:
     ExchangeOpener* m_opener = nullptr;
     ComposePanes* m_panes = nullptr;
     ConversationPanel* m_conversation = nullptr;
+    RequestTools* m_tools = nullptr;
 };
 
 }  // namespace brokerscope

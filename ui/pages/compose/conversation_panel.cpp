@@ -2,16 +2,12 @@
 
 #include "core/workbench/detail/write_outcome.h"
 #include "ui/models/base/pool_work.h"
-#include "ui/pages/compose/collections/collection_panel.h"
-#include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/history/history_model.h"
 #include "ui/pages/compose/holding_bar.h"
 #include "ui/pages/compose/join_bar.h"
-#include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/response_panel.h"
 #include "ui/pages/compose/send_confirmation.h"
 #include "ui/pages/compose/tab_controller.h"
-#include "ui/pages/compose/target_box.h"
 #include "ui/parts/exchange_texts.h"
 
 #include <QDateTime>
@@ -21,33 +17,25 @@
 
 namespace brokerscope {
 
-ConversationPanel::ConversationPanel(ComposePage& page, QPushButton& send, Workbench& workbench,
-                                     const SchemaRegistry& registry)
-    : QWidget(&page)
-    , m_page(page)
-    , m_conversations(workbench, registry)
-    , m_send(send)
-    , m_join(new JoinBar(page.draft(), &page)) {
+ConversationPanel::ConversationPanel(CurrentTab& current, RequestSender& sender, const Parts& parts, QWidget* parent)
+    : QWidget(parent)
+    , m_current(current)
+    , m_parts(parts)
+    , m_conversations(sender.workbench(), current.context().registry())
+    , m_join(new JoinBar(current.draft(), parent)) {
     (new QVBoxLayout(this))->setContentsMargins(0, 0, 0, 0);
     hide();
-    const auto offerJoin = [this] { m_join->setOffered(!m_page.tab().step && !m_page.isEditingBytes()); };
-    connect(&page.tabs(), &TabController::currentChanged, this, offerJoin);
-    connect(&page, &ComposePage::editingBytesChanged, this, offerJoin);
+    connect(&parts.tabs, &TabController::currentChanged, this, &ConversationPanel::offerJoin);
     connect(&m_steps, &StepButtons::selected, this, &ConversationPanel::openStep);
     // Steps that went with a dismissed message return to the response.
     const auto restoreSteps = [this] {
-        if (const TabResponse* shown = m_page.tab().response(); shown != nullptr && m_steps.next() == nullptr) {
+        if (const TabResponse* shown = m_current->response(); shown != nullptr && m_steps.next() == nullptr) {
             offerSteps(shown->reply);
         }
     };
-    connect(&page.messages(), &MessageBar::cleared, this, restoreSteps, Qt::QueuedConnection);
-    connect(&page, &ComposePage::sendStarted, this, &ConversationPanel::followSending);
-    connect(&page, &ComposePage::responseShown, this, [this] {
-        if (const TabResponse* shown = m_page.tab().response()) {
-            showReply(shown->reply);
-        }
-    });
-    connect(&page, &ComposePage::responseAdded, this, &ConversationPanel::takeResponse);
+    connect(&parts.messages, &MessageBar::cleared, this, restoreSteps, Qt::QueuedConnection);
+    connect(&sender, &RequestSender::started, this, &ConversationPanel::followSending);
+    connect(&sender, &RequestSender::finished, this, &ConversationPanel::takeResponse);
     connect(&m_conversations, &Conversations::ended, this, &ConversationPanel::showEnd);
     connect(&m_conversations, &Conversations::endedElsewhere, this, &ConversationPanel::showEndElsewhere);
     connect(&m_conversations, &Conversations::stepsChanged, this, &ConversationPanel::renewSteps);
@@ -56,19 +44,17 @@ ConversationPanel::ConversationPanel(ComposePage& page, QPushButton& send, Workb
     connect(&m_conversations, &Conversations::cleared, this, &ConversationPanel::leaveCluster);
 }
 
-bool ConversationPanel::isRoutineStep() const {
-    const auto& step = m_page.tab().step;
-    return step && step->isRoutine && !step->hasEnded && m_page.target().value() == u"auto" &&
-           m_page.tabs().formFingerprint() == step->openedBody;
+void ConversationPanel::offerJoin() {
+    m_join->setOffered(!m_current->step && !m_current.isEditingBytes());
 }
 
 void ConversationPanel::followSending(const SharedTab& tab) {
     if (auto& step = tab->step) {
-        step->sentBody = m_page.tabs().formFingerprint();
+        step->sentBody = m_current.fingerprint();
     }
     whenDone(
         tab->sending, this, [](const Result<SendResult>& /*result*/) {},
-        [this, tab, sending = tab->sending, request = m_page.request().tree()] {
+        [this, tab, sending = tab->sending, request = m_current.tree()] {
             if (mayHaveBeenSent(sending)) {
                 const QScopedValueRollback responding(m_responding, tab);
                 m_conversations.addCancelled(request, tab->conversation());
@@ -83,20 +69,20 @@ void ConversationPanel::takeResponse(const SharedTab& tab) {
     tab->responses.back().reply = reply;
     noteReply(result, reply);
     m_failure.clear();
-    if (m_page.response().isShowing(*result.exchange)) {
+    if (m_parts.response.isShowing(*result.exchange)) {
         showReply(reply);
         // An editor keeps the focus.
-        if (m_steps.next() != nullptr && window()->focusWidget() == &m_send) {
+        if (m_steps.next() != nullptr && window()->focusWidget() == &m_parts.send) {
             m_steps.next()->setFocus(Qt::OtherFocusReason);
         }
     } else if (reply.note.isNotWritten) {
-        m_page.messages().showMessage(StatusKind::Warning, tr("Produce: not written."),
-                                      QString::fromStdString(reply.note.text));
+        m_parts.messages.showMessage(StatusKind::Warning, tr("Produce: not written."),
+                                     QString::fromStdString(reply.note.text));
     }
 }
 
 void ConversationPanel::leaveCluster(const QStringList& unconfirmedEnds) {
-    for (const SharedTab& tab : m_page.tabs().openAndClosed()) {
+    for (const SharedTab& tab : m_parts.tabs.openAndClosed()) {
         for (TabResponse& response : tab->responses) {
             response.reply.conversation = nullptr;
             response.isOfEarlierConnection = true;
@@ -105,8 +91,8 @@ void ConversationPanel::leaveCluster(const QStringList& unconfirmedEnds) {
     endSteps(nullptr);
     m_steps.withdraw();
     if (!unconfirmedEnds.isEmpty()) {
-        m_page.messages().showMessage(StatusKind::Warning, unconfirmedEnds.join(u'\n'),
-                                      tr("What is still open ends with its timeout."));
+        m_parts.messages.showMessage(StatusKind::Warning, unconfirmedEnds.join(u'\n'),
+                                     tr("What is still open ends with its timeout."));
     }
     Q_EMIT cleared();
 }
@@ -119,7 +105,7 @@ void ConversationPanel::showEnd(const SendResult& result, const ConversationRepl
         return;
     }
     const QString group = QString::fromStdString(reply.conversation->value("group"));
-    MessageBar& bar = m_page.messages();
+    MessageBar& bar = m_parts.messages;
     bar.showMessage(StatusKind::Ok,
                     group.isEmpty() ? tr("The transaction is aborted.") : tr("You have left %1.").arg(group));
     if (!group.isEmpty()) {
@@ -130,7 +116,7 @@ void ConversationPanel::showEnd(const SendResult& result, const ConversationRepl
 }
 
 void ConversationPanel::showEndElsewhere(const SharedConversation& conversation) {
-    if (m_page.confirmation().isAsking()) {
+    if (m_parts.confirmation.isAsking()) {
         return;
     }
     const std::string state = conversation->state();
@@ -138,15 +124,15 @@ void ConversationPanel::showEndElsewhere(const SharedConversation& conversation)
     if (!state.empty()) {
         wording = state == "committed" ? tr("Transaction %1 is committed.") : tr("Transaction %1 is aborted.");
     }
-    m_page.messages().showMessage(state == "committed" ? StatusKind::Info : StatusKind::Warning,
-                                  wording.arg(QString::fromStdString(conversation->value("transaction"))),
-                                  tr("Reported by its coordinator (DescribeTransactions)."));
-    m_steps.offer(m_page.messages(), conversation);
+    m_parts.messages.showMessage(state == "committed" ? StatusKind::Info : StatusKind::Warning,
+                                 wording.arg(QString::fromStdString(conversation->value("transaction"))),
+                                 tr("Reported by its coordinator (DescribeTransactions)."));
+    m_steps.offer(m_parts.messages, conversation);
 }
 
 void ConversationPanel::noteReply(const SendResult& result, const ConversationReply& reply) {
     const bool hasFailed = hasProblem(*result.exchange) || reply.note.isNotWritten ||
-                           writeOutcomeOf(m_page.draft().registry(), result) == WriteOutcome::PossibleDuplicate;
+                           writeOutcomeOf(m_current.draft().registry(), result) == WriteOutcome::PossibleDuplicate;
     if (reply.conversation != nullptr) {
         m_latest = reply.conversation;
     }
@@ -155,7 +141,7 @@ void ConversationPanel::noteReply(const SendResult& result, const ConversationRe
 
 // Their ids are no longer valid. A tab stays for unsent edits, or for the response that ends its conversation.
 void ConversationPanel::endSteps(const SharedConversation& conversation) {
-    TabController& tabs = m_page.tabs();
+    TabController& tabs = m_parts.tabs;
     tabs.capture();
     QList<SharedTab> spent;
     for (const SharedTab& tab : tabs.openAndClosed()) {
@@ -169,7 +155,7 @@ void ConversationPanel::endSteps(const SharedConversation& conversation) {
         }
     }
     if (spent.contains(tabs.current())) {
-        tabs.showApi(m_page.apiKey());
+        tabs.showApi(m_current->apiKey);
     }
     for (const SharedTab& tab : std::as_const(spent)) {
         tabs.close(tab);
@@ -177,10 +163,10 @@ void ConversationPanel::endSteps(const SharedConversation& conversation) {
 }
 
 void ConversationPanel::showReply(const ConversationReply& reply) {
-    MessageBar& bar = m_page.response().outcome();
+    MessageBar& bar = m_parts.response.outcome();
     const QString note = QString::fromStdString(reply.note.text);
     if (reply.note.isNotWritten) {
-        m_page.response().showWarning(tr("Not written: %1").arg(bar.cause()), note);
+        m_parts.response.showWarning(tr("Not written: %1").arg(bar.cause()), note);
     } else if (!note.isEmpty()) {
         bar.setNextStep(note);
     }
@@ -190,7 +176,7 @@ void ConversationPanel::showReply(const ConversationReply& reply) {
 void ConversationPanel::offerSteps(const ConversationReply& reply) {
     // Once it holds nothing, what follows belongs to its last response alone.
     const SharedConversation& conversation = reply.conversation;
-    if (MessageBar& bar = m_page.response().outcome();
+    if (MessageBar& bar = m_parts.response.outcome();
         conversation != nullptr && !bar.isHidden() &&
         (!conversation->holding().empty() || conversation->turnCount() == reply.turnCount)) {
         m_steps.offer(bar, conversation);
@@ -199,7 +185,7 @@ void ConversationPanel::offerSteps(const ConversationReply& reply) {
 
 // Only the buttons: the text is about the response.
 void ConversationPanel::renewSteps(const SharedConversation& conversation) {
-    if (const TabResponse* shown = m_page.tab().response();
+    if (const TabResponse* shown = m_current->response();
         shown != nullptr && shown->reply.conversation == conversation) {
         conversation->holding().empty() ? m_steps.withdraw() : offerSteps(shown->reply);
     }
@@ -208,10 +194,10 @@ void ConversationPanel::renewSteps(const SharedConversation& conversation) {
 void ConversationPanel::openStep(const SharedConversation& conversation, const std::string& step) {
     auto request = m_conversations.request(*conversation, step);
     if (!request) {
-        m_page.messages().showMessage(StatusKind::Error, QString::fromStdString(request.error().text()));
+        m_parts.messages.showMessage(StatusKind::Error, QString::fromStdString(request.error().text()));
         return;
     }
-    TabController& tabs = m_page.tabs();
+    TabController& tabs = m_parts.tabs;
     const SharedTab tab =
         tabs.makeTab({request->apiKey, request->version, "auto", std::nullopt, std::move(request->body), std::nullopt});
     ConversationStep& opened = tab->step.emplace(ConversationStep{conversation, request->isRoutine});
@@ -225,33 +211,32 @@ void ConversationPanel::openStep(const SharedConversation& conversation, const s
         tab->responses = earlier->responses;
     }
     tabs.open(tab, earlier);
-    opened.openedBody = tabs.formFingerprint();
+    opened.openedBody = m_current.fingerprint();
     QHash<QString, QString> origins;
     for (const auto& [path, api] : request->origins) {
         origins.insert(QString::fromStdString(path), tr("from %1").arg(QString::fromStdString(api)));
     }
-    m_page.draft().setOrigins(origins);
-    if (!m_send.isEnabled() || !m_page.confirmation().askIfNeeded()) {
-        m_send.setFocus(Qt::OtherFocusReason);
+    m_current.draft().setOrigins(origins);
+    if (!m_parts.send.isEnabled() || !m_parts.confirmation.askIfNeeded()) {
+        m_parts.send.setFocus(Qt::OtherFocusReason);
     }
 }
 
 void ConversationPanel::showFailure(const SharedConversation& conversation, const QString& message) {
-    if (const TabResponse* shown = m_page.tab().response();
+    if (const TabResponse* shown = m_current->response();
         shown != nullptr && shown->reply.conversation == conversation) {
         const auto& errors = shown->result.exchange->errors.findings;
-        const ErrorCodeInfo* error = errors.empty() ? nullptr : m_page.draft().registry().errorCode(errors[0].code);
+        const ErrorCodeInfo* error = errors.empty() ? nullptr : m_current.draft().registry().errorCode(errors[0].code);
         if (error != nullptr && message.contains(QString::fromStdString(error->name)) && m_steps.next() != nullptr) {
             return;  // the response on screen has this error and its advice
         }
     }
     // A question that is open is not replaced under the user's pointer.
-    if (!m_page.confirmation().isAsking() && std::exchange(m_failure, message) != message) {
+    if (!m_parts.confirmation.isAsking() && std::exchange(m_failure, message) != message) {
         const QString ended = conversation->value("group").empty() ? tr("Your producer has no open transaction.")
                                                                    : tr("You are no longer a member of the group.");
-        m_page.messages().showMessage(StatusKind::Warning, message,
-                                      conversation->holding().empty() ? ended : QString());
-        m_steps.offer(m_page.messages(), conversation);
+        m_parts.messages.showMessage(StatusKind::Warning, message, conversation->holding().empty() ? ended : QString());
+        m_steps.offer(m_parts.messages, conversation);
     }
 }
 
@@ -278,11 +263,11 @@ void ConversationPanel::showHoldings() {
 
 void ConversationPanel::saveAsCollection() {
     if (m_latest == nullptr || m_latest->collection({}).files.empty()) {
-        m_page.messages().showMessage(StatusKind::Info, tr("There is no conversation yet."),
-                                      tr("Start one with JoinGroup, InitProducerId or ListOffsets."));
+        m_parts.messages.showMessage(StatusKind::Info, tr("There is no conversation yet."),
+                                     tr("Start one with JoinGroup, InitProducerId or ListOffsets."));
         return;
     }
-    m_page.collectionInSight().addTemplate(
+    Q_EMIT collectionCreated(
         m_latest->collection(QDateTime::currentDateTime().toString(u"'conversation-'yyyyMMdd-HHmmss").toStdString()));
 }
 

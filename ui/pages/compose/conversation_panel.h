@@ -2,6 +2,7 @@
 
 #include "ui/pages/compose/conversations.h"
 #include "ui/pages/compose/step_buttons.h"
+#include "ui/pages/compose/tabs/request_sender.h"
 
 #include <QWidget>
 
@@ -9,8 +10,10 @@
 
 namespace brokerscope {
 
-class ComposePage;
 class JoinBar;
+class ResponsePanel;
+class SendConfirmation;
+class TabController;
 
 // Makes Compose a conversation: it offers the next requests beside a response and opens them in tabs,
 // and is itself the bars of what the user holds. GUI thread. Workbench and registry must outlive it.
@@ -18,10 +21,18 @@ class ConversationPanel : public QWidget {
     Q_OBJECT
 
 public:
-    ConversationPanel(ComposePage& page, QPushButton& send, Workbench& workbench, const SchemaRegistry& registry);
+    struct Parts {
+        TabController& tabs;
+        SendConfirmation& confirmation;
+        ResponsePanel& response;
+        MessageBar& messages;
+        QPushButton& send;
+    };
 
-    // The form has an unedited step that only continues what the user has confirmed.
-    bool isRoutineStep() const;
+    ConversationPanel(CurrentTab& current, RequestSender& sender, const Parts& parts, QWidget* parent);
+
+    void offerJoin();                                           // unless the tab is a step, or its bytes are edited
+    void showReply(const ConversationReply& reply);             // beside the response on screen
     JoinBar& joinBar() const { return *m_join; }                // for the page to place
     QPushButton* nextButton() const { return m_steps.next(); }  // null: no step is offered
 
@@ -31,13 +42,13 @@ Q_SIGNALS:
     void timelineWanted(const QString& group);
     void responded(int apiKey, bool hasFailed);
     void cleared();
+    void collectionCreated(const brokerscope::CollectionTemplate& collection);
 
 private:
     void followSending(const SharedTab& tab);
     void takeResponse(const SharedTab& tab);
     void noteReply(const SendResult& result, const ConversationReply& reply);
     void endSteps(const SharedConversation& conversation);  // null: of all conversations
-    void showReply(const ConversationReply& reply);
     void offerSteps(const ConversationReply& reply);
     void renewSteps(const SharedConversation& conversation);
     void openStep(const SharedConversation& conversation, const std::string& step);
@@ -47,10 +58,10 @@ private:
     void showHoldings();
     void leaveCluster(const QStringList& unconfirmedEnds);
 
-    ComposePage& m_page;
+    CurrentTab& m_current;
+    Parts m_parts;
     Conversations m_conversations;
     StepButtons m_steps;
-    QPushButton& m_send;
     JoinBar* m_join;
     SharedConversation m_latest;
     SharedTab m_responding;  // while its response is added to its conversation

@@ -1,7 +1,7 @@
 #include "ui/pages/compose/exchange_opener.h"
 
+#include "core/exchange/exchange_annotation.h"
 #include "ui/models/base/pool_work.h"
-#include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/tab_controller.h"
 #include "ui/parts/exchange_texts.h"
 #include "ui/widgets/message_bar.h"
@@ -26,24 +26,24 @@ ComposedRequest requestOfExchange(const Exchange& exchange, const OpenedRequest&
 
 }  // namespace
 
-ExchangeOpener::ExchangeOpener(ComposePage& page, ReadingContext context)
-    : QObject(&page), m_page(page), m_context(std::move(context)) {
-    connect(&page.tabs(), &TabController::currentChanged, this, [this] { m_opening = nullptr; });
+ExchangeOpener::ExchangeOpener(CurrentTab& current, TabController& tabs, MessageBar& messages, QObject* parent)
+    : QObject(parent), m_current(current), m_tabs(tabs), m_messages(messages) {
+    connect(&tabs, &TabController::currentChanged, this, [this] { m_opening = nullptr; });
 }
 
 void ExchangeOpener::openExchange(const std::shared_ptr<const Exchange>& exchange) {
     openFrame(exchange, {}, [this, exchange](const OpenedRequest& /*opened*/) {
-        m_page.showPlaceholder(tr("Request loaded from %1. Edit it or send it again.").arg(wallTimeText(*exchange)));
+        m_current.showPlaceholder(tr("Request loaded from %1. Edit it or send it again.").arg(wallTimeText(*exchange)));
         if (exchange->isRequestMasked) {
-            m_page.messages().showMessage(StatusKind::Warning, tr("Secrets in this request are masked with *."),
-                                          tr("Enter them, or turn on Show secrets in Traffic and reopen the request."));
+            m_messages.showMessage(StatusKind::Warning, tr("Secrets in this request are masked with *."),
+                                   tr("Enter them, or turn on Show secrets in Traffic and reopen the request."));
         }
     });
 }
 
 void ExchangeOpener::openPausedExchange(const std::shared_ptr<const Exchange>& exchange) {
     openFrame(exchange, {}, [this](const OpenedRequest& /*opened*/) {
-        m_page.showPlaceholder(
+        m_current.showPlaceholder(
             tr("Edit the paused request and click Forward edited. Its response appears in Traffic."));
     });
 }
@@ -53,12 +53,11 @@ void ExchangeOpener::restoreExchange(const std::shared_ptr<const Exchange>& exch
     const std::string target = exchange->annotation != nullptr ? exchange->annotation->target : std::string();
     openFrame(exchange, target, [this, exchange, isMasked](const OpenedRequest& opened) {
         const BrokerInfo broker{exchange->brokerId, exchange->broker, std::nullopt, false};
-        m_page.tab().addResponse({exchange, opened.tree, opened.response, broker, {}, {}});
-        m_page.showResponse();
+        m_current.showResponse({exchange, opened.tree, opened.response, broker, {}, {}});
         if (isMasked) {
-            m_page.messages().showMessage(
-                StatusKind::Warning, tr("The history does not store secrets. They are masked with * in this request."),
-                tr("Enter them again before sending."));
+            m_messages.showMessage(StatusKind::Warning,
+                                   tr("The history does not store secrets. They are masked with * in this request."),
+                                   tr("Enter them again before sending."));
         }
     });
 }
@@ -67,11 +66,11 @@ void ExchangeOpener::sendAgain(const std::shared_ptr<const Exchange>& exchange, 
     const std::string target = toItsBroker && exchange->brokerId >= 0 ? std::to_string(exchange->brokerId) : "";
     openFrame(exchange, target, [this, exchange](const OpenedRequest& /*opened*/) {
         if (exchange->isRequestMasked || exchange->saslMechanism) {
-            m_page.report(
+            Q_EMIT failed(
                 tr("The request was not sent: its secrets are masked or belong to another login. To resend secrets "
                    "from this session, turn on Show secrets in Traffic."));
         } else {
-            m_page.sendForOtherPage();
+            Q_EMIT sendRequested();
         }
     });
 }
@@ -79,24 +78,24 @@ void ExchangeOpener::sendAgain(const std::shared_ptr<const Exchange>& exchange, 
 void ExchangeOpener::openFrame(const std::shared_ptr<const Exchange>& exchange, const std::string& target,
                                std::function<void(const OpenedRequest& opened)> then) {
     if (!exchange->request) {
-        m_page.report(rebuiltText(*exchange).isEmpty() ? tr("This exchange has a response but no request.")
+        Q_EMIT failed(rebuiltText(*exchange).isEmpty() ? tr("This exchange has a response but no request.")
                                                        : tr("The log has no body for this request."));
         return;
     }
     m_opening = exchange;
-    whenDone(openRequest(m_context, exchange), this,
+    whenDone(openRequest(m_current.context(), exchange), this,
              [this, exchange, target, then = std::move(then)](const OpenedRequest& opened) {
                  if (m_opening != exchange) {
                      return;  // something else has been chosen meanwhile
                  }
-                 m_page.openComposed(requestOfExchange(*exchange, opened, target), {});
+                 m_tabs.openComposed(requestOfExchange(*exchange, opened, target), {});
                  then(opened);
                  if (const QString rebuilt = rebuiltText(*exchange); !rebuilt.isEmpty()) {
-                     m_page.messages().showMessage(
+                     m_messages.showMessage(
                          StatusKind::Info, tr("This exchange was %1.").arg(rebuilt),
                          tr("Logs omit records and may redact values. Check the request before sending."));
                  }
-                 Q_EMIT m_page.exchangeOpened();
+                 Q_EMIT exchangeOpened();
              });
 }
 

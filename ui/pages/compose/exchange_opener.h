@@ -1,20 +1,21 @@
 #pragma once
 
-#include "ui/models/base/reading_context.h"
 #include "ui/parts/request_draft.h"
 #include <QObject>
 
 namespace brokerscope {
 
-class ComposePage;
+class CurrentTab;
+class MessageBar;
+class TabController;
 
 // Opens the request of an exchange in a tab, as bytes if no form can represent it. It is decoded in the background, and
-// dropped if another tab is selected meanwhile. GUI thread. It is a child of the page.
+// dropped if another tab is selected meanwhile. GUI thread.
 class ExchangeOpener : public QObject {
     Q_OBJECT
 
 public:
-    ExchangeOpener(ComposePage& page, ReadingContext context);
+    ExchangeOpener(CurrentTab& current, TabController& tabs, MessageBar& messages, QObject* parent);
 
     void openExchange(const std::shared_ptr<const Exchange>& exchange);
     void openPausedExchange(const std::shared_ptr<const Exchange>& exchange);
@@ -22,12 +23,18 @@ public:
     void restoreExchange(const std::shared_ptr<const Exchange>& exchange, bool isMasked);
     void sendAgain(const std::shared_ptr<const Exchange>& exchange, bool toItsBroker);
 
+Q_SIGNALS:
+    void exchangeOpened();
+    void failed(const QString& reason);
+    void sendRequested();
+
 private:
     void openFrame(const std::shared_ptr<const Exchange>& exchange, const std::string& target,
                    std::function<void(const OpenedRequest& opened)> then);
 
-    ComposePage& m_page;
-    ReadingContext m_context;
+    CurrentTab& m_current;
+    TabController& m_tabs;
+    MessageBar& m_messages;
     std::shared_ptr<const Exchange> m_opening;  // null: none
 };
 

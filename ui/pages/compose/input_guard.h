@@ -8,15 +8,20 @@
 
 namespace brokerscope {
 
-class ComposePage;
+class DeliveryBar;
+class DraftModel;
+class MessageBar;
+class RequestPane;
+class TargetBox;
 
 // Keeps the request of the Compose page from being sent, saved or exported while any of its editors has invalid input.
-// GUI thread. It is a child of the page.
+// GUI thread.
 class InputGuard : public QObject {
     Q_OBJECT
 
 public:
-    explicit InputGuard(ComposePage& page);
+    InputGuard(DraftModel& draft, RequestPane& request, TargetBox& target, DeliveryBar& delivery, MessageBar& messages,
+               QWidget& parent);
 
     QString problem() const;  // names the first invalid field and what it takes; empty: there is none
     // If there is a problem, shows it after the sentence `outcome`, and selects its field.
@@ -36,7 +41,12 @@ private:
     QStringList unknownTopics() const;
     void followEdit();
 
-    ComposePage& m_page;
+    DraftModel& m_draft;
+    RequestPane& m_request;
+    TargetBox& m_target;
+    DeliveryBar& m_delivery;
+    MessageBar& m_messages;
+    const QWidget& m_parent;
     QStringList m_unknownTopics;
     QTimer m_refreshDelay;
     QString m_outcome;   // of the message that blocks() showed last

@@ -4,12 +4,11 @@
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
 #include "core/value/json_reader.h"
-#include "ui/pages/compose/collections/collection_panel.h"
-#include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/conversation_panel.h"
 #include "ui/pages/compose/produce_dialog.h"
 #include "ui/pages/compose/response_panel.h"
 #include "ui/parts/cluster_names.h"
+#include "ui/parts/request_draft.h"
 #include "ui/widgets/message_bar.h"
 
 #include "ui/pages/compose/tab_controller.h"
@@ -33,14 +32,15 @@ NewRecord recordToResend(const RecordView& record) {
 
 }  // namespace
 
-ProduceLauncher::ProduceLauncher(PageContext& context, ComposePage& page)
-    : QObject(&page), m_context(context), m_page(page) {
+ProduceLauncher::ProduceLauncher(PageContext& context, TabController& tabs, ResponsePanel& response,
+                                 const ConversationPanel& conversation, QObject* parent)
+    : QObject(parent), m_context(context), m_tabs(tabs), m_response(response), m_conversation(conversation) {
     context.produce = std::bind_front(&ProduceLauncher::open, this);
     connect(&context.session, &ClusterSession::clusterChanged, this,
             [this](const ClusterView& view) { m_view = view; });
-    connect(&page, &ComposePage::answered, this, &ProduceLauncher::linkToRecord);
-    connect(&page.tabs(), &TabController::currentChanged, this, [this] {
-        if (const TabResponse* shown = m_page.tab().response(); shown != nullptr && !shown->isOfEarlierConnection) {
+    connect(&tabs, &TabController::currentChanged, this, [this] {
+        if (const TabResponse* shown = m_tabs.current()->response();
+            shown != nullptr && !shown->isOfEarlierConnection) {
             linkToRecord(shown->result);
         }
     });
@@ -89,21 +89,21 @@ void ProduceLauncher::send(const QJsonObject& body) {
         return;
     }
     m_context.workspace.go({Page::Compose});
-    m_page.openComposed({api_key::kProduce, static_cast<std::int16_t>(version), "auto", {}, std::move(read->draft), {}},
+    m_tabs.openComposed({api_key::kProduce, static_cast<std::int16_t>(version), "auto", {}, std::move(read->draft), {}},
                         tr("The record has not been sent yet."));
-    m_page.sendForOtherPage();
+    Q_EMIT sendRequested();
 }
 
 void ProduceLauncher::linkToRecord(const SendResult& result) {
-    MessageBar& outcome = m_page.response().outcome();
+    MessageBar& outcome = m_response.outcome();
     // An address that the user names may be another cluster's.
     if (result.exchange->apiKey != api_key::kProduce || result.response == nullptr || result.routing.empty() ||
-        !m_page.response().isShowing(*result.exchange) || outcome.kind() != StatusKind::Ok) {
+        !m_response.isShowing(*result.exchange) || outcome.kind() != StatusKind::Ok) {
         return;
     }
     const EntityNames names = entityNames(m_view.snapshot.get());
     const auto written = messageEntities(bodyOf(result.response), topicLookup(names)).partitions;
-    if (written.size() != 1 || m_page.conversation().nextButton() != nullptr) {
+    if (written.size() != 1 || m_conversation.nextButton() != nullptr) {
         return;
     }
     const Location record{.page = Page::Topics,

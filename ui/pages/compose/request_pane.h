@@ -53,6 +53,7 @@ public:
     // The edited bytes are other ones than the form's.
     bool hasOwnBytes() const;
     bool isEditingBytes() const { return m_frame != nullptr; }
+    const std::shared_ptr<const ValueTree>& editedFrame() const { return m_frameTree; }  // null: the form is edited
     // Edits these bytes, size prefix included; the tree of a frame brings them along.
     void editFrame(ByteBuffer frame);
     void editFrame(const std::shared_ptr<const ValueTree>& frame);

@@ -18,13 +18,12 @@
 #include "ui/models/message/open_document.h"
 #include "ui/pages/compose/all_versions_window.h"
 #include "ui/pages/compose/collections/collection_panel.h"
-#include "ui/pages/compose/compose_page.h"
-#include "ui/pages/compose/conversation_panel.h"
 #include "ui/pages/compose/delivery_bar.h"
 #include "ui/pages/compose/input_guard.h"
 #include "ui/pages/compose/repeat_window.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/response_panel.h"
+#include "ui/pages/compose/send_confirmation.h"
 #include "ui/pages/compose/tab_controller.h"
 #include "ui/pages/compose/target_box.h"
 #include "ui/style/icons.h"
@@ -87,10 +86,11 @@ std::string typedJson(const DraftModel& draft) {
 }
 
 // Equal for two states of the page that send the same request to the same target.
-auto requestFingerprint(ComposePage& page) {
-    return std::tuple(page.apiKey(), page.version(), typedJson(page.draft()),
-                      page.isEditingBytes() ? page.request().frame() : ByteBuffer(), page.target().value(),
-                      page.tools().delivery().delivery(), page.inputGuard().problem());
+auto requestFingerprint(CurrentTab& current, const InputGuard& guard) {
+    const EditorValues editors = current.editors();
+    return std::tuple(current->apiKey, current.draft().version(), typedJson(current.draft()),
+                      current.isEditingBytes() ? current.frame() : ByteBuffer(), editors.target, editors.delivery,
+                      guard.problem());
 }
 
 Result<ValueDraft> withValues(const ValueDraft& typed, const VariableScope& scope) {
@@ -133,12 +133,13 @@ bool isOfOtherBroker(const SchemaRegistry& registry, const Exchange& exchange) {
 
 }  // namespace
 
-RequestTools::RequestTools(ComposePage& page, Workbench& workbench, const ReadingContext& context)
-    : QPushButton(tr("Tools"), &page)
-    , m_page(page)
-    , m_workbench(workbench)
-    , m_context(context)
-    , m_delivery(new DeliveryBar(&page)) {
+RequestTools::RequestTools(CurrentTab& current, RequestSender& sender, const Parts& parts, QWidget* parent)
+    : QPushButton(tr("Tools"), parent)
+    , m_current(current)
+    , m_sender(sender)
+    , m_parts(parts)
+    , m_workbench(sender.workbench())
+    , m_context(current.context()) {
     setToolTip(tr("Paste, copy, malform or repeat the request, or set its timeout"));
     auto* all = new QMenu(this);
     all->addAction(tr("Reset to example"), this, &RequestTools::resetToExample);
@@ -154,9 +155,9 @@ RequestTools::RequestTools(ComposePage& page, Workbench& workbench, const Readin
                    &RequestTools::sendAtAllVersions);
     all->addAction(brokerscope::icon(QStringLiteral("timing")), tr("Repeat…"), this, &RequestTools::askToRepeat);
     all->addSeparator();
-    all->addAction(tr("Save conversation as collection…"), this, [this] { m_page.conversation().saveAsCollection(); });
+    all->addAction(tr("Save conversation as collection…"), this, &RequestTools::conversationSaveRequested);
     setMenu(all);
-    connect(&page, &ComposePage::answered, this, &RequestTools::remarkOn);
+    connect(&sender, &RequestSender::finished, this, &RequestTools::remarkOn);
 }
 
 void RequestTools::addFaults(QMenu& menu) {
@@ -178,26 +179,26 @@ void RequestTools::showFaults() {
 }
 
 void RequestTools::malform(FrameFault fault) {
-    if (m_page.inputGuard().blocks(tr("The request was not changed."))) {
+    if (m_parts.guard.blocks(tr("The request was not changed."))) {
         return;
     }
-    const auto frame = m_page.request().tree();
+    const auto frame = m_current.tree();
     if (auto bytes = frame ? withFault(m_context.registry(), frame, fault) : std::nullopt) {
-        m_page.messages().clear();
-        m_page.request().editFrame(std::move(*bytes));
+        m_parts.messages.clear();
+        m_parts.request.editFrame(std::move(*bytes));
     } else {
-        m_page.messages().showMessage(
+        m_parts.messages.showMessage(
             StatusKind::Info, tr("Nothing changed: this fault is already applied or does not apply to the request."));
     }
 }
 
 void RequestTools::fillCopies(QMenu& menu) {
     menu.clear();
-    if (!m_page.inputGuard().problem().isEmpty()) {
+    if (!m_parts.guard.problem().isEmpty()) {
         menu.addAction(tr("Correct the invalid input first"))->setEnabled(false);
         return;
     }
-    auto frame = m_page.request().tree();
+    auto frame = m_current.tree();
     if (frame == nullptr) {
         return;
     }
@@ -208,7 +209,7 @@ void RequestTools::fillCopies(QMenu& menu) {
         frame = decodeRequestFrame(m_context.registry(), masked, {}, m_context.limits());
     }
     if (frame->bytes->size() <= kLargestCommandFrame) {
-        const CommandPlace place = commandPlaceOf(m_workbench.settings(), *m_page.composed());
+        const CommandPlace place = commandPlaceOf(m_workbench.settings(), *m_current.composed());
         auto commands =
             isReachedDirectly(m_workbench.settings()) ? toolCommands(frame, place) : std::vector<std::string>();
         commands.insert(commands.begin(), bscopeCommand(frame, place));
@@ -232,22 +233,23 @@ void RequestTools::fillCopies(QMenu& menu) {
 }
 
 void RequestTools::resetToExample() {
-    TabController& tabs = m_page.tabs();
+    TabController& tabs = m_parts.tabs;
     const SharedTab before = tabs.current();
     tabs.open(tabs.exampleTab(before->apiKey, -1), before);
-    m_page.messages().showMessage(StatusKind::Info, tr("The draft was reset to the example."));
-    const QPushButton* undo = m_page.messages().addUndo();
+    m_parts.messages.showMessage(StatusKind::Info, tr("The draft was reset to the example."));
+    const QPushButton* undo = m_parts.messages.addUndo();
     connect(undo, &QPushButton::clicked, this, [&tabs, before] { tabs.open(before, tabs.current()); });
     // From the first edit on, Undo means that edit.
-    connect(&m_page.draft(), &DraftModel::draftChanged, undo, [this, undo] {
-        if (m_page.draft().canUndo() && !undo->isHidden()) {
-            m_page.messages().clear();
+    connect(&m_current.draft(), &DraftModel::draftChanged, undo, [this, undo] {
+        if (m_current.draft().canUndo() && !undo->isHidden()) {
+            m_parts.messages.clear();
         }
     });
 }
 
 void RequestTools::paste() {
-    const PastePlace place{static_cast<std::int16_t>(m_page.apiKey()), static_cast<std::int16_t>(m_page.version())};
+    const PastePlace place{static_cast<std::int16_t>(m_current->apiKey),
+                           static_cast<std::int16_t>(m_current.draft().version())};
     m_pasting.start(
         this,
         [context = m_context.frozen(), text = QGuiApplication::clipboard()->text(), place](const CancelToken&) {
@@ -259,42 +261,42 @@ void RequestTools::paste() {
 
 void RequestTools::takePasted(const Result<PastedRequest>& pasted) {
     if (!pasted) {
-        m_page.messages().showMessage(
+        m_parts.messages.showMessage(
             StatusKind::Error, tr("Cannot paste: %1.").arg(QString::fromStdString(pasted.error().text())),
             tr("Copy hex, a hex dump, a byte literal, base64, JSON, or a line from a broker's request log."));
         return;
     }
     ComposedRequest request = pasted->request.clone();
-    request.target = m_page.composed().value_or(ComposedRequest()).target;
-    request.delivery = m_delivery->delivery();
+    request.target = m_current.composed().value_or(ComposedRequest()).target;
+    request.delivery = m_parts.delivery.delivery();
     if (request.raw) {
         request.apiKey = frameFacts(*request.raw).apiKey.value_or(-1);
     }
-    m_page.openComposed(request, tr("Request pasted. Edit or send it."));
-    m_page.tabs().keepCurrent();
-    if (!m_page.request().areBytesMalformed()) {
-        m_page.setEditingBytes(false);
+    m_parts.tabs.openComposed(request, tr("Request pasted. Edit or send it."));
+    m_parts.tabs.keepCurrent();
+    if (!m_parts.request.areBytesMalformed()) {
+        m_parts.request.setEditingBytes(false);
     }
     QStringList remarks;
     std::ranges::transform(pasted->remarks, std::back_inserter(remarks), &QString::fromStdString);
-    m_page.messages().showMessage(remarks.isEmpty() ? StatusKind::Ok : StatusKind::Warning,
-                                  tr("Pasted %1.").arg(QString::fromStdString(pasted->what)), remarks.join(u'\n'));
-    Q_EMIT m_page.exchangeOpened();
+    m_parts.messages.showMessage(remarks.isEmpty() ? StatusKind::Ok : StatusKind::Warning,
+                                 tr("Pasted %1.").arg(QString::fromStdString(pasted->what)), remarks.join(u'\n'));
+    Q_EMIT requestPasted();
 }
 
-void RequestTools::remarkOn(const SendResult& result) {
+void RequestTools::remarkOn(const SharedTab& /*tab*/, const SendResult& result) {
     if (changesTopics(m_context.registry(), *result.exchange)) {
         QTimer::singleShot(kMetadataSpreadsIn, this, [this] {
-            if (m_view.snapshot != nullptr) {
+            if (m_current.cluster().snapshot != nullptr) {
                 m_workbench.refresh();
             }
         });
     }
     // The form may have moved on to another request, which this advice would send.
-    if (!m_page.response().isShowing(*result.exchange)) {
+    if (!m_parts.response.isShowing(*result.exchange)) {
         return;
     }
-    ResponsePanel& response = m_page.response();
+    ResponsePanel& response = m_parts.response;
     if (result.followers > 0) {
         response.addNote(tr("Sent %1 frames in one write. This is the result of the first; all are in Traffic.")
                              .arg(result.followers + 1));
@@ -303,32 +305,32 @@ void RequestTools::remarkOn(const SendResult& result) {
                             "more than were sent.")
                              .arg(countText(missing, tr("byte"), tr("bytes"))));
     } else if (isOfOtherBroker(m_context.registry(), *result.exchange)) {
-        const bool isRouted = m_page.target().value() == u"auto";
+        const bool isRouted = m_parts.target.value() == u"auto";
         const QPushButton* again =
             response.outcome().addLink(isRouted ? tr("Refresh and send again") : tr("Send to the right broker"));
         connect(again, &QPushButton::clicked, this, [this] {
-            m_page.target().setValue(QStringLiteral("auto"));
+            m_parts.target.setValue(QStringLiteral("auto"));
             refreshAndSend();
         });
     }
 }
 
 void RequestTools::refreshAndSend() {
-    whenDone(m_workbench.refresh(), this, [this, tab = m_page.tabs().current()](const Result<ClusterView>& view) {
-        if (tab != m_page.tabs().current()) {
+    whenDone(m_workbench.refresh(), this, [this, tab = m_current.tab()](const Result<ClusterView>& view) {
+        if (tab != m_current.tab()) {
             return;
         }
         if (view) {
-            m_page.send();
+            Q_EMIT sendRequested();
         } else {
-            m_page.messages().showMessage(StatusKind::Error, QString::fromStdString(view.error().text()));
+            m_parts.messages.showMessage(StatusKind::Error, QString::fromStdString(view.error().text()));
         }
     });
 }
 
 std::optional<SeriesRequest> RequestTools::seriesRequest() {
-    auto composed = m_page.composed();
-    const auto once = composed ? m_page.makeRequest() : std::nullopt;
+    auto composed = m_current.composed();
+    const auto once = composed ? m_sender.makeRequest() : std::nullopt;
     if (!once) {
         return std::nullopt;
     }
@@ -337,11 +339,14 @@ std::optional<SeriesRequest> RequestTools::seriesRequest() {
     return SeriesRequest{std::move(*composed),
                          once->target,
                          once->timeout,
-                         m_view.versions ? apiUsability(m_context.registry(), *m_view.versions, apiKey).usable
-                                         : VersionRange(),
+                         m_current.cluster().versions
+                             ? apiUsability(m_context.registry(), *m_current.cluster().versions, apiKey).usable
+                             : VersionRange(),
                          api != nullptr ? QString::fromStdString(api->name) : tr("API %1").arg(apiKey),
-                         m_page.whatIsChanged(),
-                         [this, opened = requestFingerprint(m_page)] { return opened == requestFingerprint(m_page); }};
+                         m_parts.confirmation.whatIsChanged(),
+                         [this, opened = requestFingerprint(m_current, m_parts.guard)] {
+                             return opened == requestFingerprint(m_current, m_parts.guard);
+                         }};
 }
 
 void RequestTools::sendAtAllVersions() {
@@ -350,15 +355,15 @@ void RequestTools::sendAtAllVersions() {
         return;
     }
     if (series->request.raw) {
-        m_page.messages().showMessage(StatusKind::Info, tr("Edited bytes and previews are tied to one version."),
-                                      tr("Switch to the form of a released version first."));
+        m_parts.messages.showMessage(StatusKind::Info, tr("Edited bytes and previews are tied to one version."),
+                                     tr("Switch to the form of a released version first."));
     } else if (series->versions.isEmpty()) {
-        m_page.messages().showMessage(
+        m_parts.messages.showMessage(
             StatusKind::Info, tr("The client and the broker have no version of %1 in common.").arg(series->name));
     } else {
         series->change += u' ' + tr("Older versions may lack the field that prevents the request from making changes.");
         series->reload = [this] { sendAtAllVersions(); };
-        series->names = m_page.names();
+        series->names = m_current.names();
         allVersions().open(std::move(*series));
         allVersions().startOrStop();
     }
@@ -372,42 +377,44 @@ void RequestTools::askToRepeat() {
 }
 
 void RequestTools::askForDelivery() {
-    m_delivery->show();
-    m_delivery->setFocus(Qt::TabFocusReason);  // which selects what is to be typed over
+    m_parts.delivery.show();
+    m_parts.delivery.setFocus(Qt::TabFocusReason);  // which selects what is to be typed over
 }
 
 void RequestTools::leaveCluster() {
-    for (SeriesWindow* window : m_page.findChildren<SeriesWindow*>(Qt::FindDirectChildrenOnly)) {
-        window->close();
+    for (SeriesWindow* window : std::initializer_list<SeriesWindow*>{m_allVersions, m_repeat}) {
+        if (window != nullptr) {
+            window->close();
+        }
     }
 }
 
 AllVersionsWindow& RequestTools::allVersions() {
     if (m_allVersions == nullptr) {
-        m_allVersions = new AllVersionsWindow(m_workbench, m_context, &m_page);
+        m_allVersions = new AllVersionsWindow(m_workbench, m_context, parentWidget());
     }
     return *m_allVersions;
 }
 
 RepeatWindow& RequestTools::repeat() {
     if (m_repeat == nullptr) {
-        m_repeat = new RepeatWindow(m_workbench, m_context, &m_page);
+        m_repeat = new RepeatWindow(m_workbench, m_context, parentWidget());
     }
     return *m_repeat;
 }
 
 bool RequestTools::askAboutVariables() {
-    DraftModel& draft = m_page.draft();
-    const std::string json = draft.isEmpty() || m_page.isEditingBytes() ? std::string() : typedJson(draft);
+    DraftModel& draft = m_current.draft();
+    const std::string json = draft.isEmpty() || m_current.isEditingBytes() ? std::string() : typedJson(draft);
     if (!hasVariables(json) || json == m_asTyped) {
         return false;
     }
-    const VariableScope scope = m_page.collection().variables();
+    const VariableScope scope = m_parts.collection.variables();
     const auto header = std::make_shared<const Result<ValueDraft>>(withValues(draft.writtenHeader(), scope));
     const auto body = std::make_shared<const Result<ValueDraft>>(*header ? withValues(draft.body(), scope)
                                                                          : tl::unexpected(header->error()));
-    MessageBar& messages = m_page.messages();
-    const QString environment = m_page.collection().environment().currentData().toString();
+    MessageBar& messages = m_parts.messages;
+    const QString environment = m_parts.collection.environment().currentData().toString();
     const QString undo = tr("Undo restores the variables.");
     messages.showMessage(StatusKind::Info, tr("The request contains variables."),
                          *body ? (environment.isEmpty() ? undo : tr("Environment: %1. %2").arg(environment, undo))
@@ -418,12 +425,12 @@ bool RequestTools::askAboutVariables() {
                     if (typedJson(draft) == json && draft.invalidFields().isEmpty()) {
                         draft.adopt((*header)->clone(), (*body)->clone(), draft.version());
                     }
-                    m_page.send();
+                    Q_EMIT sendRequested();
                 });
     }
     connect(messages.addAction(tr("Send as typed")), &QPushButton::clicked, this, [this, json] {
         m_asTyped = json;
-        m_page.send();
+        Q_EMIT sendRequested();
     });
     return true;
 }

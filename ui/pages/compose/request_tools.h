@@ -1,10 +1,9 @@
 #pragma once
 
 #include "core/exchange/frame_fault.h"
-#include "core/workbench/workbench.h"
 #include "ui/inspector/copy_formats.h"
-#include "ui/models/base/reading_context.h"
 #include "ui/pages/compose/series_window.h"
+#include "ui/pages/compose/tabs/request_sender.h"
 
 #include <QPushButton>
 
@@ -13,20 +12,37 @@
 namespace brokerscope {
 
 class AllVersionsWindow;
-class ComposePage;
+class CollectionPanel;
 class DeliveryBar;
+class InputGuard;
 class RepeatWindow;
+class RequestPane;
+class ResponsePanel;
+class SendConfirmation;
+class TabController;
+class TargetBox;
 struct PastedRequest;
 
 // What can be done with the request of the Compose page beside sending it once, as a button with a menu. What comes of
-// it is said in the page's messages. GUI thread. Page, workbench and registry must outlive it.
+// it is said in the page's messages. GUI thread. It borrows its arguments.
 class RequestTools : public QPushButton {
     Q_OBJECT
 
 public:
-    RequestTools(ComposePage& page, Workbench& workbench, const ReadingContext& context);
+    struct Parts {
+        TabController& tabs;
+        InputGuard& guard;
+        const SendConfirmation& confirmation;
+        CollectionPanel& collection;
+        RequestPane& request;
+        TargetBox& target;
+        DeliveryBar& delivery;
+        ResponsePanel& response;
+        MessageBar& messages;
+    };
 
-    void setCluster(const ClusterView& view) { m_view = view; }
+    RequestTools(CurrentTab& current, RequestSender& sender, const Parts& parts, QWidget* parent);
+
     void leaveCluster();    // what was meant for it is not sent to the next one
     void resetToExample();  // the current tab; the message offers Undo
     void paste();           // the clipboard, as readPastedRequest() takes it
@@ -38,26 +54,31 @@ public:
     void askForDelivery();
     // Whether texts of the form have variables, about which it asks: the bytes that are shown are those that are sent.
     bool askAboutVariables();
-    DeliveryBar& delivery() const { return *m_delivery; }  // the page gives it its place
-    AllVersionsWindow& allVersions();                      // made when it is first asked for
-    RepeatWindow& repeat();                                // the same
+    DeliveryBar& delivery() const { return m_parts.delivery; }
+    AllVersionsWindow& allVersions();  // made when it is first asked for
+    RepeatWindow& repeat();            // the same
+
+Q_SIGNALS:
+    void sendRequested();
+    void requestPasted();
+    void conversationSaveRequested();
 
 private:
     void fillCopies(QMenu& menu);
     void addFaults(QMenu& menu);
     void takePasted(const Result<PastedRequest>& pasted);
-    void remarkOn(const SendResult& result);
+    void remarkOn(const SharedTab& tab, const SendResult& result);
     void refreshAndSend();
     std::optional<SeriesRequest> seriesRequest();
 
-    ComposePage& m_page;
+    CurrentTab& m_current;
+    RequestSender& m_sender;
+    Parts m_parts;
     std::string m_asTyped;  // the body as JSON whose variables are to be none
     Workbench& m_workbench;
     ReadingContext m_context;
-    ClusterView m_view;
     LatestWork m_pasting;
     Copying m_copying{this};
-    DeliveryBar* m_delivery;
     QMenu* m_faults = nullptr;
     AllVersionsWindow* m_allVersions = nullptr;
     RepeatWindow* m_repeat = nullptr;

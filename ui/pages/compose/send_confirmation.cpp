@@ -3,15 +3,10 @@
 #include "core/workbench/raw_request.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/pages/compose/compose_header.h"
-#include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/compose_panes.h"
-#include "ui/pages/compose/conversation_panel.h"
-#include "ui/pages/compose/delivery_bar.h"
+#include "ui/pages/compose/request_objects.h"
 #include "ui/pages/compose/request_outcome.h"
-#include "ui/pages/compose/request_pane.h"
-#include "ui/pages/compose/request_tools.h"
 #include "ui/pages/compose/target_box.h"
-#include "ui/parts/cluster_names.h"
 #include "ui/widgets/message_bar.h"
 
 #include "core/topology/node_values.h"
@@ -38,20 +33,23 @@ QString foundText(const FoundTarget& found, const AddressMappings& mappings) {
 
 }  // namespace
 
-SendConfirmation::SendConfirmation(ComposePage& page, ComposeHeader& header, Workbench& workbench,
-                                   const ReadingContext& context, RequestTo requestTo)
-    : QObject(&page)
-    , m_page(page)
+SendConfirmation::SendConfirmation(CurrentTab& current, RequestSender& sender, TabController& tabs,
+                                   ComposeHeader& header, ComposePanes& panes, MessageBar& messages, QWidget& parent)
+    : QObject(&parent)
+    , m_current(current)
+    , m_sender(sender)
+    , m_tabs(tabs)
     , m_header(header)
-    , m_workbench(workbench)
-    , m_context(context)
-    , m_requestTo(std::move(requestTo))
-    , m_pane(page.panes().preview()) {
-    connect(&page.draft(), &DraftModel::draftChanged, this, &SendConfirmation::follow);
-    connect(&page.request(), &RequestPane::bytesEdited, this, &SendConfirmation::follow);
-    connect(&page.target(), &TargetBox::targetChanged, this, &SendConfirmation::follow);
-    connect(&page.tabs(), &TabController::currentChanged, this, &SendConfirmation::withdraw);
-    connect(&page, &ComposePage::sendStarted, this, &SendConfirmation::withdraw);
+    , m_panes(panes)
+    , m_messages(messages)
+    , m_parent(parent)
+    , m_workbench(sender.workbench())
+    , m_context(current.context())
+    , m_pane(panes.preview()) {
+    connect(&current.draft(), &DraftModel::draftChanged, this, &SendConfirmation::follow);
+    connect(&header.target(), &TargetBox::targetChanged, this, &SendConfirmation::follow);
+    connect(&tabs, &TabController::currentChanged, this, &SendConfirmation::withdraw);
+    connect(&sender, &RequestSender::started, this, &SendConfirmation::withdraw);
     connect(&m_pane, &PreviewPane::cancelled, this, &SendConfirmation::withdraw);
     connect(&m_pane, &PreviewPane::incrementalRequested, this, &SendConfirmation::openIncremental);
     connect(&m_pane.sendButton(), &QPushButton::clicked, this, &SendConfirmation::confirm);
@@ -72,11 +70,11 @@ void SendConfirmation::withdraw() {
     m_reading.cancel();
     m_typingPause.stop();
     m_header.endQuestion(&m_pane);
-    if (m_pane.isAncestorOf(m_page.focusWidget())) {
+    if (m_pane.isAncestorOf(m_parent.focusWidget())) {
         m_header.sendButton().setFocus(Qt::OtherFocusReason);
     }
     m_pane.banner().clear();
-    m_page.panes().showPreview(false);
+    m_panes.showPreview(false);
 }
 
 void SendConfirmation::confirm() {
@@ -87,33 +85,33 @@ void SendConfirmation::confirm() {
         m_waivedApis.insert(m_asked.api);
     }
     withdraw();
-    m_page.sendNow(true);
+    m_sender.send(true);
 }
 
 // Its body is that of AlterConfigs, with an operation that defaults to SET.
 void SendConfirmation::openIncremental() {
     const std::int16_t apiKey = m_context.registry().apiByName("IncrementalAlterConfigs")->key;
-    const auto version = static_cast<std::int16_t>(m_page.newestVersion(apiKey));
+    const auto version = static_cast<std::int16_t>(m_current.newestVersion(apiKey));
     auto body = m_context.registry().request(apiKey, version).and_then([this](const auto& layout) {
-        return draftFromJson(layout->spec, toJson(bodyOf(m_page.request().tree())));
+        return draftFromJson(layout->spec, toJson(bodyOf(m_current.tree())));
     });
     if (!body) {
-        m_page.report(QString::fromStdString(body.error().text()));
+        Q_EMIT failed(QString::fromStdString(body.error().text()));
         return;
     }
-    m_page.openComposed({apiKey, version, m_page.target().value().toStdString(), {}, std::move(body->draft), {}}, {});
+    m_tabs.openComposed({apiKey, version, m_header.target().value().toStdString(), {}, std::move(body->draft), {}}, {});
     askIfNeeded();
 }
 
 // The rule of the command line and of read-only mode.
 std::optional<SendConfirmation::Change> SendConfirmation::change() const {
-    const ByteBuffer frame = m_page.request().frame();
+    const ByteBuffer frame = m_current.frame();
     const auto found = changeByRawBytes(m_context.registry(), frame, {{}, true}, m_context.limits());
     if (!found) {
         return std::nullopt;
     }
     if (found->what.empty()) {
-        const QString api = m_page.sentApiName();
+        const QString api = m_current.sentApiName();
         return Change{api, tr("%1 cannot be decoded and may modify the cluster.").arg(api)};
     }
     const QString api = QString::fromStdString(found->subject);
@@ -125,7 +123,7 @@ std::optional<SendConfirmation::Change> SendConfirmation::change() const {
 bool SendConfirmation::askIfNeeded() {
     const auto found = change();
     if (!found || m_workbench.settings().readOnly ||
-        (found->caveat.isEmpty() && (m_waivedApis.contains(found->api) || m_page.conversation().isRoutineStep()))) {
+        (found->caveat.isEmpty() && (m_waivedApis.contains(found->api) || m_current.isRoutineStep()))) {
         return false;
     }
     m_reason.clear();
@@ -135,24 +133,24 @@ bool SendConfirmation::askIfNeeded() {
 
 void SendConfirmation::sendOrAsk() {
     if (!askIfNeeded()) {
-        m_page.sendNow(change() || m_waivedApis.contains(m_page.sentApiName()));
+        m_sender.send(change() || m_waivedApis.contains(m_current.sentApiName()));
     }
 }
 
 void SendConfirmation::askBecause(const QString& reason) {
     m_reason = reason;
-    ask({m_page.sentApiName()});
+    ask({m_current.sentApiName()});
 }
 
 void SendConfirmation::ask(const Change& asked) {
     m_asked = asked;
     m_isAsking = true;
     m_described = {};
-    m_page.messages().clear();
+    m_messages.clear();
     m_pane.waiver().setChecked(false);
     m_pane.waiver().setVisible(asked.caveat.isEmpty());
     m_pane.waiver().setToolTip(tr("Applies to %1 in this window, until it connects again").arg(asked.api));
-    m_page.panes().showPreview(true);
+    m_panes.showPreview(true);
     m_pane.sendButton().setFocus(Qt::OtherFocusReason);
     m_header.beginQuestion(&m_pane);
     follow();
@@ -165,7 +163,7 @@ QString SendConfirmation::question(std::int32_t brokerId) const {
     const QString& fixed = m_reason.isEmpty() ? m_asked.caveat : m_reason;
     return !fixed.isEmpty()
                ? fixed
-               : changeQuestion(m_page.request().tree(), m_asked.api, brokerId, m_page.names(), m_context.limits());
+               : changeQuestion(m_current.tree(), m_asked.api, brokerId, m_current.names(), m_context.limits());
 }
 
 void SendConfirmation::follow() {
@@ -173,12 +171,12 @@ void SendConfirmation::follow() {
     if (!m_isAsking) {
         return;
     }
-    if (!m_page.draft().invalidFields().isEmpty() || !m_page.target().target() ||
+    if (!m_current.draft().invalidFields().isEmpty() || !m_header.target().target() ||
         change() != (m_reason.isEmpty() ? std::optional(m_asked) : std::nullopt)) {
         withdraw();  // this is another request now
         return;
     }
-    const std::pair request(m_page.request().frame(), m_page.target().value());
+    const std::pair request(m_current.frame(), m_header.target().value());
     if (std::exchange(m_described, request) == request) {
         return;
     }
@@ -193,9 +191,9 @@ void SendConfirmation::follow() {
 
 // Nobody has to wait for either; a target that is not found is reported when the request is sent.
 void SendConfirmation::lookUp() {
-    const PreviewSource source{&m_workbench, m_workbench.settings(), m_view,
-                               m_page.target().target().value_or(RequestTarget()),
-                               m_page.tools().delivery().delivery().skipsApiVersions};
+    const PreviewSource source{&m_workbench, m_workbench.settings(), m_current.cluster(),
+                               m_header.target().target().value_or(RequestTarget()),
+                               m_current.editors().delivery.skipsApiVersions};
     m_reading.start(
         this,
         [source, frame = m_described.first](const CancelToken& cancel) { return previewFrames(source, frame, cancel); },
@@ -212,7 +210,7 @@ void SendConfirmation::lookUp() {
     if (source.target.kind == TargetKind::Address || source.isFirstRequest) {
         return;
     }
-    whenDone(m_workbench.findTarget(m_requestTo(source.target)), this,
+    whenDone(m_workbench.findTarget(m_sender.requestTo(source.target)), this,
              [this, lookup = m_lookups](const Result<FoundTarget>& found) {
                  if (found && lookup == m_lookups) {
                      m_brokerId = found->broker.id;
@@ -222,13 +220,19 @@ void SendConfirmation::lookUp() {
              });
 }
 
+QString SendConfirmation::whatIsChanged() const {
+    const auto tree = m_current.tree();
+    const QString objects = tree ? requestObjects(NodeRef::root(tree), m_current.names()) : QString();
+    return (objects.isEmpty() ? QString() : objects + QStringLiteral(". ")) + destination();
+}
+
 QString SendConfirmation::destination(const QString& target) const {
     QStringList addresses;
     for (const Endpoint& address : m_workbench.settings().bootstrap) {
         addresses.append(QString::fromStdString(address.toString()));
     }
     return tr("%1 Cluster: %2.")
-        .arg(target.isEmpty() ? m_page.target().explanation() : target, addresses.join(QLatin1String(", ")));
+        .arg(target.isEmpty() ? m_header.target().explanation() : target, addresses.join(QLatin1String(", ")));
 }
 
 }  // namespace brokerscope

@@ -1,19 +1,18 @@
 #pragma once
 
-#include "core/workbench/workbench.h"
-#include "ui/models/base/reading_context.h"
-
-#include <QSet>
-
 #include "ui/models/base/pool_work.h"
 #include "ui/pages/compose/preview_pane.h"
+#include "ui/pages/compose/tabs/request_sender.h"
+
+#include <QSet>
 #include <QTimer>
-#include <functional>
 
 namespace brokerscope {
 
 class ComposeHeader;
-class ComposePage;
+class ComposePanes;
+class MessageBar;
+class TabController;
 
 // Asks, in place of the response, before Compose sends what modifies the cluster. The question follows edits of the
 // request and its target, so its button always sends what the question describes. GUI thread.
@@ -21,12 +20,10 @@ class SendConfirmation : public QObject {
     Q_OBJECT
 
 public:
-    using RequestTo = std::function<SendRequest(RequestTarget)>;
+    SendConfirmation(CurrentTab& current, RequestSender& sender, TabController& tabs, ComposeHeader& header,
+                     ComposePanes& panes, MessageBar& messages, QWidget& parent);
 
-    SendConfirmation(ComposePage& page, ComposeHeader& header, Workbench& workbench, const ReadingContext& context,
-                     RequestTo requestTo);
-
-    void setCluster(const ClusterView& view) { m_view = view; }
+    void follow();  // an edit of the request
     PreviewPane& pane() const { return m_pane; }
     void withdraw();
     void leaveCluster();  // withdraws the question, and asks about every API again
@@ -36,8 +33,10 @@ public:
     bool isAsking() const { return m_isAsking; }
     // For a change that only the cluster could reveal, such as an internal topic that would be created.
     void askBecause(const QString& reason);
-    // The cluster, and `target` or else the selected one, as sentences.
-    QString destination(const QString& target = {}) const;
+    QString whatIsChanged() const;  // which topics and groups, where, and of which cluster
+
+Q_SIGNALS:
+    void failed(const QString& reason);
 
 private:
     struct Change {
@@ -48,19 +47,23 @@ private:
 
     std::optional<Change> change() const;
     void ask(const Change& asked);
-    void follow();
     void lookUp();
     void confirm();
     void openIncremental();
     QString question(std::int32_t brokerId) const;
+    // The cluster, and `target` or else the selected one, as sentences.
+    QString destination(const QString& target = {}) const;
 
-    ComposePage& m_page;
+    CurrentTab& m_current;
+    RequestSender& m_sender;
+    TabController& m_tabs;
     ComposeHeader& m_header;
+    ComposePanes& m_panes;
+    MessageBar& m_messages;
+    const QWidget& m_parent;
     Workbench& m_workbench;
     ReadingContext m_context;
-    RequestTo m_requestTo;
     PreviewPane& m_pane;
-    ClusterView m_view;
     QSet<QString> m_waivedApis;
     bool m_isAsking = false;
     Change m_asked;

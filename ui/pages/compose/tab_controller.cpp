@@ -4,17 +4,11 @@
 #include "core/schema/detail/struct_rules.h"
 #include "core/text/detail/cell_text.h"
 #include "core/topology/node_values.h"
-#include "core/value/json_writer.h"
 #include "ui/forms/draft_form.h"
 #include "ui/inspector/inspector.h"
-#include "ui/pages/compose/collections/collection_panel.h"
-#include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/delivery_bar.h"
 #include "ui/pages/compose/request_pane.h"
-#include "ui/pages/compose/request_tools.h"
-#include "ui/pages/compose/response_panel.h"
 #include "ui/pages/compose/target_box.h"
-#include "ui/widgets/message_bar.h"
 
 #include <QScopedValueRollback>
 #include <QTreeView>
@@ -48,25 +42,29 @@ std::string requestSubject(const NodeRef& node, const CellText& text) {
 
 }  // namespace
 
-TabController::TabController(ComposePage& page)
-    : QObject(&page)
-    , m_page(page)
-    , m_bar(new RequestTabBar(page.draft().registry(), &page))
-    , m_store(page.draft().registry(), [this] { return collect(); }) {
+TabController::TabController(CurrentTab& current, RequestPane& request, TargetBox& target, DeliveryBar& delivery,
+                             Inspector& response, QWidget* parent)
+    : QObject(parent)
+    , m_current(current)
+    , m_request(request)
+    , m_target(target)
+    , m_delivery(delivery)
+    , m_response(response)
+    , m_bar(new RequestTabBar(current.context().registry(), parent))
+    , m_store(current.context().registry(), [this] { return collect(); }) {
     connect(m_bar, &RequestTabBar::selected, this, &TabController::select);
     connect(m_bar, &RequestTabBar::closeRequested, this, &TabController::close);
     connect(m_bar, &RequestTabBar::newRequested, this, &TabController::addNew);
     connect(m_bar, &RequestTabBar::moved, &m_store, &TabStore::noteChange);
     connect(&m_store, &TabStore::loaded, this, &TabController::restore);
-    connect(&m_store, &TabStore::failed, this,
-            [this](const QString& message) { m_page.messages().showMessage(StatusKind::Warning, message); });
-    connect(&page.draft(), &DraftModel::draftChanged, this, &TabController::followEdit);
-    connect(&page.request(), &RequestPane::bytesEdited, this, &TabController::keepCurrent);
-    connect(&page.target(), &QComboBox::currentTextChanged, this, &TabController::keepCurrent);
+    connect(&current.draft(), &DraftModel::draftChanged, this, &TabController::followEdit);
+    connect(&request, &RequestPane::bytesEdited, this, &TabController::keepCurrent);
+    connect(&target, &QComboBox::currentTextChanged, this, &TabController::keepCurrent);
 }
 
 SharedTab TabController::makeTab(ComposedRequest request) const {
-    if (const ApiInfo* api = m_page.draft().registry().api(request.apiKey); api == nullptr || api->request.isEmpty()) {
+    if (const ApiInfo* api = m_current.draft().registry().api(request.apiKey);
+        api == nullptr || api->request.isEmpty()) {
         request.apiKey = api_key::kMetadata;  // raw bytes need some form to return to
     }
     auto tab = std::make_shared<RequestTab>();
@@ -81,7 +79,7 @@ SharedTab TabController::makeTab(ComposedRequest request) const {
 SharedTab TabController::exampleTab(int apiKey, int version) const {
     ComposedRequest request;
     request.apiKey = static_cast<std::int16_t>(apiKey);
-    request.version = static_cast<std::int16_t>(version >= 0 ? version : m_page.newestVersion(apiKey));
+    request.version = static_cast<std::int16_t>(version >= 0 ? version : m_current.newestVersion(apiKey));
     SharedTab tab = makeTab(std::move(request));
     if (apiKey == api_key::kProduce) {
         tab->placeholder = tr("Enter a topic, then send the request. The example writes only to brokerscope-example.");
@@ -93,7 +91,7 @@ void TabController::open(const SharedTab& tab, SharedTab replaced) {
     capture();
     if (replaced == nullptr) {
         replaced = m_bar->latest([this](const RequestTab& other) {
-            return other.isReusable() && (!other.isBlank || &other == m_current.get());
+            return other.isReusable() && (!other.isBlank || &other == current().get());
         });
     }
     if (replaced == nullptr) {
@@ -109,8 +107,13 @@ void TabController::open(const SharedTab& tab, SharedTab replaced) {
     }
 }
 
+void TabController::openComposed(const ComposedRequest& request, const QString& origin) {
+    open(makeTab(request.clone()));
+    m_current.showPlaceholder(origin);
+}
+
 void TabController::add(const SharedTab& tab) {
-    m_bar->insert(m_bar->tabs().indexOf(m_current) + 1, tab);
+    m_bar->insert(m_bar->tabs().indexOf(current()) + 1, tab);
     select(tab);
 }
 
@@ -120,7 +123,7 @@ void TabController::showApi(int apiKey, int version) {
         return tab.apiKey == apiKey && (version < 0 || tab.version == version) && tab.standsForApi();
     };
     const SharedTab found = m_bar->latest(matches);
-    if (found != nullptr && (found == m_current || !m_current->isBlank)) {
+    if (found != nullptr && (found == current() || !m_current->isBlank)) {
         select(found);
     } else {
         open(exampleTab(apiKey, version));
@@ -128,96 +131,82 @@ void TabController::showApi(int apiKey, int version) {
 }
 
 void TabController::select(SharedTab tab) {
-    if (tab == m_current) {
+    if (tab == current()) {
         return;
     }
     capture();
     m_closed.removeOne(tab);
-    m_current = std::move(tab);
+    m_current.setTab(std::move(tab));
     {
         const QScopedValueRollback loading(m_isLoading, true);
         const StoredTab& stored = m_current->stored;
-        m_page.messages().clear();
-        m_page.collection().setLink(m_current->link);
-        m_page.target().setValue(QString::fromStdString(stored.request->target));
-        m_page.tools().delivery().showDelivery(stored.request->delivery, stored.timeout);
-        loadDraft(*m_current);
+        Q_EMIT aboutToLoad();
+        m_target.setValue(QString::fromStdString(stored.request->target));
+        m_delivery.showDelivery(stored.request->delivery, stored.timeout);
+        loadDraft(*current());
         Q_EMIT currentChanged();
     }
     followEdit();
-    m_bar->setCurrent(m_current);
+    m_bar->setCurrent(current());
 }
 
 void TabController::loadDraft(RequestTab& tab) {
-    DraftModel& model = m_page.draft();
+    DraftModel& model = m_current.draft();
     if (tab.draft != nullptr) {
         model.setContent(tab.draft);
-        tab.formView.restore(*m_page.request().form().view());
+        tab.formView.restore(*m_request.form().view());
         return;
     }
     const auto request = tab.stored.request;
     if (!model.registry().request(tab.apiKey, tab.version, {{}, true})) {
-        tab.version = m_page.newestVersion(tab.apiKey);  // raw bytes may name any
+        tab.version = m_current.newestVersion(tab.apiKey);  // raw bytes may name any
     }
     tab.isFromExample = tab.stored.isExample;
     ValueDraft header =
         request->header ? request->header->clone() : ValueDraft::fromDefaults(*model.registry().spec("RequestHeader"));
     ValueDraft body =
-        request->body && !tab.isFromExample ? request->body->clone() : m_page.example(tab.apiKey, tab.version);
+        request->body && !tab.isFromExample ? request->body->clone() : m_current.example(tab.apiKey, tab.version);
     tab.draft = model.makeContent(std::move(header), std::move(body), tab.version);
     model.setContent(tab.draft);
     if (request->raw) {
-        m_page.request().editFrame(*request->raw);
+        m_request.editFrame(*request->raw);
     }
 }
 
 void TabController::capture() {
-    if (m_current == nullptr) {
+    if (current() == nullptr) {
         return;
     }
-    const DraftModel& draft = m_page.draft();
-    const DeliveryBar& delivery = m_page.tools().delivery();
+    const DraftModel& draft = m_current.draft();
     StoredTab& stored = m_current->stored;
     stored.request = std::make_shared<const ComposedRequest>(
         ComposedRequest{.apiKey = static_cast<std::int16_t>(m_current->apiKey),
                         .version = static_cast<std::int16_t>(draft.version()),
-                        .target = m_page.target().value().toStdString(),
+                        .target = m_target.value().toStdString(),
                         .header = draft.writtenHeader().clone(),
                         .body = draft.body().clone(),
                         .raw = draft.editedBytes() != nullptr ? std::optional(*draft.editedBytes()) : std::nullopt,
-                        .delivery = delivery.delivery()});
-    stored.timeout = delivery.timeout();
-    stored.isExample = m_page.isUntouched();
-    m_current->formView = TreeViewState::of(*m_page.request().form().view(), StableNameRole);
-    m_current->responseView = static_cast<int>(m_page.response().inspector().view());
+                        .delivery = m_delivery.delivery()});
+    stored.timeout = m_delivery.timeout();
+    stored.isExample = m_current.isUntouched();
+    m_current->formView = TreeViewState::of(*m_request.form().view(), StableNameRole);
+    m_current->responseView = static_cast<int>(m_response.view());
     if (auto& step = m_current->step) {
-        const std::string body = formFingerprint();
+        const std::string body = m_current.fingerprint();
         step->hasUnsentEdits = (body != step->openedBody && body != step->sentBody) || !draft.invalidFields().isEmpty();
     }
 }
 
-// With the start of the header, whose fields can make it another request.
-std::string TabController::formFingerprint() const {
-    constexpr std::size_t kApiAndVersionEnd = 8;
-    const auto frame = m_page.request().tree();
-    if (frame == nullptr) {
-        return {};
-    }
-    const std::string_view bytes = asText(*frame->bytes);
-    return m_page.isEditingBytes() ? std::string(bytes)
-                                   : std::string(bytes.substr(0, kApiAndVersionEnd)) + toJson(bodyOf(frame));
-}
-
 void TabController::followEdit() {
-    if (m_isLoading || m_current == nullptr) {
+    if (m_isLoading || current() == nullptr) {
         return;
     }
-    const DraftModel& draft = m_page.draft();
+    const DraftModel& draft = m_current.draft();
     m_current->version = draft.version();
-    const auto frame = m_page.isEditingBytes() ? nullptr : draft.preview();
-    m_current->stored.subject =
-        requestSubject(frame != nullptr ? bodyOf(frame) : NodeRef(), {&draft.registry(), topicLookup(m_page.names())});
-    if (draft.canUndo() && !m_page.isEditingBytes()) {
+    const auto frame = m_current.isEditingBytes() ? nullptr : draft.preview();
+    m_current->stored.subject = requestSubject(frame != nullptr ? bodyOf(frame) : NodeRef(),
+                                               {&draft.registry(), topicLookup(m_current.names())});
+    if (draft.canUndo() && !m_current.isEditingBytes()) {
         keepCurrent();
     } else {
         m_bar->updateTitles();
@@ -226,7 +215,7 @@ void TabController::followEdit() {
 }
 
 void TabController::keepCurrent() {
-    if (!m_isLoading && m_current != nullptr) {
+    if (!m_isLoading && current() != nullptr) {
         m_current->stored.isPreview = false;
         m_current->isBlank = false;
         m_bar->updateTitles();
@@ -236,25 +225,25 @@ void TabController::keepCurrent() {
 
 void TabController::step(int by) {
     const QList<SharedTab>& tabs = m_bar->tabs();
-    select(tabs[(tabs.indexOf(m_current) + by + tabs.size()) % tabs.size()]);
+    select(tabs[(tabs.indexOf(current()) + by + tabs.size()) % tabs.size()]);
 }
 
 void TabController::addNew() {
     keepCurrent();
     add(exampleTab(m_current->apiKey, -1));
     m_current->isBlank = true;
-    m_page.focusFilter();
+    Q_EMIT blankAdded();
 }
 
 void TabController::duplicate() {
     keepCurrent();
     capture();
-    const InvalidFields invalid = m_page.draft().invalidFields();
+    const InvalidFields invalid = m_current.draft().invalidFields();
     const SharedTab copy = makeTab(m_current->stored.request->clone());
     copy->stored = m_current->stored;
     copy->responseView = m_current->responseView;
     add(copy);
-    m_page.draft().setInvalidFields(invalid);
+    m_current.draft().setInvalidFields(invalid);
 }
 
 void TabController::close(SharedTab tab) {
@@ -264,7 +253,7 @@ void TabController::close(SharedTab tab) {
     }
     if (tabs.size() == 1) {
         add(exampleTab(tab->apiKey, -1));
-    } else if (tab == m_current) {
+    } else if (tab == current()) {
         select(m_bar->latest([&tab](const RequestTab& other) { return &other != tab.get(); }));
     }
     discard(tab);
@@ -272,7 +261,7 @@ void TabController::close(SharedTab tab) {
 
 void TabController::closeOthers() {
     for (const SharedTab& tab : QList(m_bar->tabs())) {
-        if (tab != m_current) {
+        if (tab != current()) {
             discard(tab);
         }
     }
@@ -302,7 +291,7 @@ StoredTabs TabController::collect() {
         if (!tab->isStorable()) {
             continue;
         }
-        if (tab == m_current) {
+        if (tab == current()) {
             all.current = all.tabs.size();
         }
         all.tabs.push_back(tab->stored);
@@ -312,7 +301,7 @@ StoredTabs TabController::collect() {
 
 void TabController::restore(const StoredTabs& stored) {
     // The user may have been quicker than the disk.
-    const SharedTab initial = m_current->lastUse == 1 && m_current->isReusable() ? m_current : nullptr;
+    const SharedTab initial = m_current->lastUse == 1 && m_current->isReusable() ? current() : nullptr;
     SharedTab last;
     for (std::size_t i = 0; i < stored.tabs.size(); ++i) {
         const SharedTab tab = makeTab(stored.tabs[i].request->clone());

@@ -1,23 +1,28 @@
 #pragma once
 
+#include "ui/pages/compose/tabs/current_tab.h"
 #include "ui/pages/compose/tabs/request_tab_bar.h"
 #include "ui/pages/compose/tabs/tab_store.h"
 
 namespace brokerscope {
 
-class ComposePage;
+class DeliveryBar;
+class Inspector;
+class RequestPane;
+class TargetBox;
 
 // Opens, closes and stores the tabs of Compose, and points the page's widgets at the current one. After the first
-// open() there always is one. GUI thread. It is a child of the page.
+// open() there always is one. GUI thread.
 class TabController : public QObject {
     Q_OBJECT
 
 public:
-    explicit TabController(ComposePage& page);
+    TabController(CurrentTab& current, RequestPane& request, TargetBox& target, DeliveryBar& delivery,
+                  Inspector& response, QWidget* parent);
 
     RequestTabBar& bar() const { return *m_bar; }
     TabStore& store() { return m_store; }
-    const SharedTab& current() const { return m_current; }
+    const SharedTab& current() const { return m_current.tab(); }
     QList<SharedTab> openAndClosed() const { return m_bar->tabs() + m_closed; }
 
     // Without a body, the tab has the example. It is not opened yet.
@@ -25,6 +30,7 @@ public:
     SharedTab exampleTab(int apiKey, int version) const;  // a negative version: the newest common one
     // Shows a tab in place of `replaced`, else of a reusable one, else after the current one.
     void open(const SharedTab& tab, SharedTab replaced = nullptr);
+    void openComposed(const ComposedRequest& request, const QString& origin);  // `origin` is shown for a response
     // The latest tab of that API, or its example. A negative version stands for any.
     void showApi(int apiKey, int version = -1);
     void select(SharedTab tab);
@@ -36,11 +42,11 @@ public:
     void reopen();
     void keepCurrent();  // it is no longer reusable
     void capture();      // brings the current tab up to date with the widgets
-    // Equal for two states of the form that send the same request, whatever their correlation ids.
-    std::string formFingerprint() const;
 
 Q_SIGNALS:
+    void aboutToLoad();  // the new current tab into the widgets
     void currentChanged();
+    void blankAdded();
 
 private:
     void add(const SharedTab& tab);
@@ -50,9 +56,12 @@ private:
     StoredTabs collect();
     void restore(const StoredTabs& stored);
 
-    ComposePage& m_page;
+    CurrentTab& m_current;
+    RequestPane& m_request;
+    TargetBox& m_target;
+    DeliveryBar& m_delivery;
+    Inspector& m_response;
     RequestTabBar* m_bar;
-    SharedTab m_current;
     QList<SharedTab> m_closed;
     bool m_isLoading = false;
     TabStore m_store;

@@ -1,0 +1,69 @@
+#include "ui/pages/compose/tabs/request_sender.h"
+
+#include "core/schema/api_keys.h"
+#include "tests/unit/ui/models/reading.h"
+
+#include <QSignalSpy>
+
+#include <gtest/gtest.h>
+
+namespace brokerscope {
+namespace {
+
+class RequestSenderTest : public ::testing::Test {
+protected:
+    static constexpr int kVersion = 12;
+    static constexpr std::chrono::milliseconds kTimeout{7'000};
+
+    RequestSenderTest() {
+        m_current.setTab(std::make_shared<RequestTab>());
+        m_current->apiKey = api_key::kMetadata;
+        m_current.draft().setDraft(m_current.example(api_key::kMetadata, kVersion), kVersion);
+        m_sender.setState(ClusterState::Connected);
+    }
+
+    EditorValues m_editors{nullptr, QStringLiteral("controller"), {}, kTimeout};
+    bool m_isInputInvalid = false;
+    Workbench m_workbench{std::make_shared<ExchangeStore>()};
+    CurrentTab m_current{testing::reading(), [this] { return m_editors; }};
+    RequestSender m_sender{m_workbench, m_current, [this] { return m_isInputInvalid; }};
+    QSignalSpy m_started{&m_sender, &RequestSender::started};
+};
+
+TEST_F(RequestSenderTest, RequestHasTheDraftAndTheEditorValues) {
+    const auto request = m_sender.makeRequest();
+    ASSERT_TRUE(request);
+    EXPECT_EQ(request->apiKey, api_key::kMetadata);
+    EXPECT_EQ(request->version, kVersion);
+    EXPECT_EQ(request->target.kind, TargetKind::Controller);
+    EXPECT_EQ(request->timeout, kTimeout);
+    EXPECT_FALSE(request->rawFrame);
+}
+
+TEST_F(RequestSenderTest, EditedBytesReplaceTheDraft) {
+    const QSignalSpy raw(&m_sender, &RequestSender::rawRequestCreated);
+    m_editors.editedFrame = m_current.draft().preview();
+    m_current.draft().setVersion(kVersion - 1);
+    const auto request = m_sender.makeRequest();
+    ASSERT_TRUE(request);
+    EXPECT_EQ(request->rawFrame, *m_editors.editedFrame->bytes);
+    EXPECT_EQ(raw.size(), 1);
+}
+
+TEST_F(RequestSenderTest, InvalidInputIsNotSent) {
+    m_isInputInvalid = true;
+    m_sender.send(true);
+    EXPECT_TRUE(m_started.isEmpty());
+    EXPECT_FALSE(m_sender.isCorrelationIdUsed());
+}
+
+TEST_F(RequestSenderTest, NothingIsSentWithoutACluster) {
+    const QSignalSpy notConnected(&m_sender, &RequestSender::notConnected);
+    m_sender.setState(ClusterState::Disconnected);
+    m_sender.send(true);
+    EXPECT_TRUE(m_started.isEmpty());
+    EXPECT_EQ(notConnected.size(), 1);
+}
+
+}  // namespace
+}  // namespace brokerscope

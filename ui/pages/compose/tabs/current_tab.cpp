@@ -1,0 +1,130 @@
+#include "ui/pages/compose/tabs/current_tab.h"
+
+#include "core/exchange/frame_facts.h"
+#include "core/schema/api_keys.h"
+#include "core/topology/node_values.h"
+#include "core/value/json_writer.h"
+#include "ui/models/draft/draft_records.h"
+#include "ui/parts/cluster_names.h"
+#include "ui/parts/request_draft.h"
+
+#include <QDateTime>
+
+namespace brokerscope {
+
+CurrentTab::CurrentTab(const ReadingContext& context, std::function<EditorValues()> editors)
+    : m_context(context), m_editors(std::move(editors)), m_draft(FieldTexts(context.registry())) {}
+
+void CurrentTab::setCluster(const ClusterView& view) {
+    m_cluster = view;
+    m_names = entityNames(view.snapshot.get());
+}
+
+int CurrentTab::newestVersion(int apiKey) const {
+    return startingVersion(m_context.registry(), m_cluster.versions.get(), apiKey);
+}
+
+ValueDraft CurrentTab::example(int apiKey, int version) {
+    const std::int64_t now = QDateTime::currentMSecsSinceEpoch();
+    if (apiKey == api_key::kProduce) {
+        m_automaticTimes.insert(now);
+    }
+    auto draft =
+        startingDraft({m_cluster.snapshot.get(), m_draft.offers(), now}, m_context.registry(), apiKey, version);
+    if (draft) {
+        return std::move(*draft);
+    }
+    // A tab needs a draft, also for a version that has no example.
+    if (const auto layout = m_context.registry().request(apiKey, version, {{}, true})) {
+        return ValueDraft::fromDefaults((*layout)->spec);
+    }
+    Q_EMIT exampleFailed(QString::fromStdString(draft.error().text()));
+    return m_draft.body().clone();
+}
+
+void CurrentTab::stampRecords() {
+    if (m_tab->apiKey != api_key::kProduce) {
+        return;
+    }
+    const std::int64_t now = QDateTime::currentMSecsSinceEpoch();
+    const bool wasUntouched = isUntouched();
+    restampRecords(m_draft, m_automaticTimes, now, m_context.limits());
+    m_automaticTimes.insert(now);
+    if (wasUntouched) {
+        m_draft.setDraft(m_draft.body().clone(), m_draft.version());  // it remains the example, which is not saved
+    }
+}
+
+bool CurrentTab::isUntouched() const {
+    return m_tab->isFromExample && !m_draft.canUndo() && !isEditingBytes();
+}
+
+// Connections and request files know no preview versions.
+bool CurrentTab::isSentAsBytes() const {
+    return isEditingBytes() ||
+           (m_draft.preview() != nullptr && !m_context.registry().request(m_tab->apiKey, m_draft.version()));
+}
+
+bool CurrentTab::isRoutineStep() const {
+    const auto& step = m_tab->step;
+    return step && step->isRoutine && !step->hasEnded && editors().target == u"auto" &&
+           fingerprint() == step->openedBody;
+}
+
+std::shared_ptr<const ValueTree> CurrentTab::tree() const {
+    return isEditingBytes() ? editors().editedFrame : m_draft.preview();
+}
+
+ByteBuffer CurrentTab::frame() const {
+    const auto decoded = tree();
+    return decoded != nullptr ? *decoded->bytes : ByteBuffer();
+}
+
+QString CurrentTab::sentApiName() const {
+    const int apiKey = frameFacts(frame()).apiKey.value_or(m_tab->apiKey);
+    const ApiInfo* api = m_context.registry().api(apiKey);
+    return api != nullptr ? QString::fromStdString(api->name) : tr("API %1").arg(apiKey);
+}
+
+std::optional<ComposedRequest> CurrentTab::composed() const {
+    if (m_draft.isEmpty()) {
+        return std::nullopt;
+    }
+    ComposedRequest request;
+    request.apiKey = static_cast<std::int16_t>(m_tab->apiKey);
+    request.version = static_cast<std::int16_t>(m_draft.version());
+    request.target = editors().target.toStdString();
+    request.delivery = editors().delivery;
+    if (isSentAsBytes()) {
+        request.raw = frame();
+        return request;
+    }
+    request.header = m_draft.writtenHeader().clone();
+    request.body = m_draft.body().clone();
+    return request;
+}
+
+// With the start of the header, whose fields can make it another request.
+std::string CurrentTab::fingerprint() const {
+    constexpr std::size_t kApiAndVersionEnd = 8;
+    const auto decoded = tree();
+    if (decoded == nullptr) {
+        return {};
+    }
+    const std::string_view bytes = asText(*decoded->bytes);
+    return isEditingBytes() ? std::string(bytes)
+                            : std::string(bytes.substr(0, kApiAndVersionEnd)) + toJson(bodyOf(decoded));
+}
+
+void CurrentTab::showPlaceholder(const QString& text) {
+    m_tab->placeholder = text;
+    m_tab->shownResponse.reset();
+    Q_EMIT responseChanged();
+}
+
+void CurrentTab::showResponse(const SendResult& result) {
+    m_tab->addResponse(result);
+    Q_EMIT responseChanged();
+}
+
+}  // namespace brokerscope

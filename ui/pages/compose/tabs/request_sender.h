@@ -1,0 +1,53 @@
+#pragma once
+
+#include "ui/pages/compose/tabs/current_tab.h"
+
+namespace brokerscope {
+
+// Sends the request of the current tab, and adds the response to that tab, which may no longer be the current one. It
+// has no widgets and asks no questions. GUI thread. It borrows the workbench and the tab.
+class RequestSender : public QObject {
+    Q_OBJECT
+
+public:
+    // `rejectsInput` returns true if the request must not be sent, and then has shown why.
+    RequestSender(Workbench& workbench, CurrentTab& current, std::function<bool()> rejectsInput);
+
+    Workbench& workbench() const { return m_workbench; }
+    ClusterState state() const { return m_state; }
+    void setState(ClusterState state) { m_state = state; }
+    void refreshIfConnected();
+
+    void send(bool isConfirmed);               // only a confirmed request may create topics
+    std::optional<SendRequest> makeRequest();  // nothing: not connected, or the input was rejected
+    SendRequest requestTo(RequestTarget target);
+    // Gives the draft the client id and an unused correlation id.
+    void renewHeader();
+    bool isCorrelationIdUsed() const { return m_isCorrelationIdUsed; }
+
+Q_SIGNALS:
+    void notConnected();
+    void rawRequestCreated();
+    void aboutToSend();
+    void started(const brokerscope::SharedTab& tab);
+    // `outcome` states whether a write may have taken effect; it is empty for other requests.
+    void failed(const brokerscope::SharedTab& tab, const brokerscope::Error& error, const QString& outcome);
+    // `isEdited`: the request has changed since it was sent.
+    void responseAdded(const brokerscope::SharedTab& tab, const QString& outcome, bool isEdited);
+    void finished(const brokerscope::SharedTab& tab, const brokerscope::SendResult& result);  // after responseAdded()
+
+private:
+    void start(SendRequest request);
+    void refreshAfter(const Result<SendResult>& result);
+
+    Workbench& m_workbench;
+    CurrentTab& m_current;
+    std::function<bool()> m_rejectsInput;
+    ClusterState m_state = ClusterState::Disconnected;
+    std::int32_t m_correlationId = 1'000'001;  // apart from those that connections count from 1
+    bool m_isCorrelationIdUsed = false;        // by the last request, which is still shown above its response
+};
+
+bool isBrokerUnreachable(const Error& error);
+
+}  // namespace brokerscope
