@@ -71,6 +71,11 @@ const BrokerInfo* ClusterSnapshot::brokerAt(const Endpoint& endpoint) const {
 }
 
 const TopicInfo* ClusterSnapshot::topic(std::string_view name) const {
+    const auto found = std::ranges::lower_bound(topics, name, {}, &TopicInfo::name);
+    if (found != topics.end() && found->name == name) {
+        return &*found;
+    }
+    // A program may have filled the list in another order.
     return findOrNull(topics, [name](const TopicInfo& topic) { return topic.name == name; });
 }
 
