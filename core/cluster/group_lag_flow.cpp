@@ -21,6 +21,8 @@ namespace brokerscope {
 namespace {
 
 constexpr std::int64_t kLookAgainMs = 100;
+// A lasting error must not keep a poll from reporting all other partitions.
+constexpr int kMaxLagRestarts = 3;
 constexpr std::size_t kMostGroups = 500;  // in one request
 
 }  // namespace
@@ -81,6 +83,20 @@ void GroupLagFlow::avoid(const Endpoint& broker) {
             m_context.home = m_failedBrokers.contains(other) ? m_context.home : other;
         }
     }
+    restart();
+}
+
+bool GroupLagFlow::restartAfterPause() {
+    if (m_restarts == kMaxLagRestarts || m_context.isLate()) {
+        return false;
+    }
+    ++m_restarts;
+    m_isPaused = true;
+    restart();
+    return true;
+}
+
+void GroupLagFlow::restart() {
     for (GroupOffsets& offsets : m_outcome) {
         offsets = {offsets.group, 0, {}, {}};
     }
@@ -91,6 +107,9 @@ void GroupLagFlow::avoid(const Endpoint& broker) {
 }
 
 void GroupLagFlow::brokerFailed(const Question& question, const TransportError& error) {
+    if (error.error.id == MessageId::ConnectionClosed && restartAfterPause()) {
+        return;
+    }
     if (m_context.brokers.size() < 2 || isOfResponse(error) || error.error.id == MessageId::Cancelled) {
         failed(question, error.error.text());
         return;
@@ -442,6 +461,7 @@ void GroupLagFlow::planEnds(const ClusterSnapshot& snapshot) {
 void GroupLagFlow::endsAnswered(const Question& question, const Exchange& exchange) {
     auto listed = listedOffsets(m_context.registry, exchange, m_context.choice, m_context.limits);
     const bool isStable = question.isolation == IsolationLevel::ReadCommitted;
+    bool isRetriable = false;
     tellPartitions(question.partitions, [&](PartitionOffsets& partition) {
         const auto& topic = listed[partition.topic];
         const auto told = topic.find(partition.partition);
@@ -449,10 +469,15 @@ void GroupLagFlow::endsAnswered(const Question& question, const Exchange& exchan
             partition.endProblem = "missing from the ListOffsets response";
         } else if (told->second.errorCode != 0) {
             partition.endProblem = m_context.registry.errorName(told->second.errorCode);
+            const ErrorCodeInfo* error = m_context.registry.errorCode(told->second.errorCode);
+            isRetriable = isRetriable || (error != nullptr && error->retriable);
         } else {
             (isStable ? partition.lastStable : partition.logEnd) = told->second.offset;
         }
     });
+    if (isRetriable) {
+        restartAfterPause();
+    }
 }
 
 }  // namespace brokerscope

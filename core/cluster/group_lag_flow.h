@@ -23,7 +23,8 @@ namespace brokerscope {
 //   -> if those topics are under-replicated: Metadata and DescribeConfigs of __consumer_offsets, which may fail
 //
 // Each step is one round with one request a broker, as far as the versions take several groups. A coordinator that is
-// moving or loading (errors 14, 15, 16) is looked for again every 100 ms until `isLate` says so. Whatever fails
+// moving or loading (errors 14, 15, 16) is looked for again every 100 ms until `isLate` says so. After a
+// retriable error of ListOffsets or a closed connection, the flow starts again, up to three times. Whatever fails
 // concerns the groups or partitions that were asked about, and is reported with them: the flow as a whole has no
 // failure.
 //
@@ -73,6 +74,8 @@ private:
     void addQuestion(Question question);
     std::optional<flow_step::Ask> make(Question& question, const PreparedResult& result);
     void take(const Question& question, const AnsweredResult& result);
+    bool restartAfterPause();  // false: it is too late, or has happened too often
+    void restart();
     void planCommits();
     void planTopics();
     void planIsr(std::int16_t apiKey);
@@ -111,6 +114,7 @@ private:
     bool m_areTopicsAsked = false;
     ReplicaStates m_replicas;
     bool m_isIsrAsked = false;
+    int m_restarts = 0;
 };
 
 }  // namespace brokerscope

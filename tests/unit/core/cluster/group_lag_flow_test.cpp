@@ -34,11 +34,10 @@ public:
         const auto question = *std::exchange(m_asked, std::nullopt);
         follow(m_flow.answered(cutOff(*answerOf(question.first, question.second, json))));
     }
-    void refuse(const std::string& why) {
+    void refuse(const std::string& why, MessageId id = MessageId::Other) {
         ASSERT_TRUE(m_asked);
         m_asked.reset();
-        follow(
-            m_flow.answered(tl::unexpected(TransportError{{MessageId::Other, {why}, std::nullopt, {}}, std::nullopt})));
+        follow(m_flow.answered(tl::unexpected(TransportError{{id, {why}, std::nullopt, {}}, std::nullopt})));
     }
     const std::vector<GroupOffsets>& outcome() const { return m_flow.outcome(); }
     const Json& body() const { return bodies.back(); }
@@ -235,6 +234,7 @@ TEST(GroupLagFlow, WhatFailsIsToldWithItsPartitions) {
     lag.answer(kG1AtB);
     lag.answer(kCommits);
     lag.answer(kTopics);
+    lag.isLate = true;
     lag.answer(endOf(0, -1, 6));
     lag.refuse("gone");
     ASSERT_TRUE(lag.isDone);
@@ -249,6 +249,40 @@ TEST(GroupLagFlow, WhatFailsIsToldWithItsPartitions) {
     EXPECT_EQ(partitions[2].endProblem, "LEADER_NOT_AVAILABLE (5)");
     EXPECT_EQ(partitions[3].topic, "u");
     EXPECT_EQ(partitions[3].endProblem, "the partition does not exist");
+}
+
+void answerUpToTheEnds(ScriptedLag& lag) {
+    lag.answer(kG1AtB);
+    lag.answer(kCommits);
+    lag.answer(kTopics);
+}
+
+TEST(GroupLagFlow, StartsAgainAfterARetriableErrorOrAClosedConnection) {
+    ScriptedLag lag(ofGroups({"g1"}));
+    answerUpToTheEnds(lag);
+    lag.answer(endOf(0, -1, 6));
+    answerUpToTheEnds(lag);
+    lag.refuse("closed", MessageId::ConnectionClosed);
+    answerUpToTheEnds(lag);
+    lag.answer(endOf(0, 9));
+    lag.answer(endOf(1, 8));
+    ASSERT_TRUE(lag.isDone);
+    EXPECT_EQ(lag.waits, 2);
+    EXPECT_EQ(lag.outcome().at(0).totalLag(), 4 + 1);
+}
+
+TEST(GroupLagFlow, ALastingErrorIsRetriedThreeTimesAndADenialNever) {
+    for (const auto& [code, attempts] : {std::pair{6, 4}, std::pair{29, 1}}) {
+        ScriptedLag lag(ofGroups({"g1"}));
+        for (int i = 0; i < attempts; ++i) {
+            answerUpToTheEnds(lag);
+            lag.answer(endOf(0, -1, code));
+        }
+        lag.answer(endOf(1, 8));
+        ASSERT_TRUE(lag.isDone);
+        EXPECT_EQ(lag.outcome().at(0).partitions.at(0).endProblem, SchemaRegistry::embedded().errorName(code));
+        EXPECT_EQ(lag.outcome().at(0).partitions.at(1).lag(), 1);
+    }
 }
 
 TEST(GroupLagFlow, AGroupThatNobodyAnswersAboutIsSaid) {
