@@ -54,7 +54,7 @@ FlowStep CoordinatorTopicFlow::ask() {
         return failed(body.error());
     }
     if (m_hasMetadata) {
-        setField(body->root, isOfGroup() ? "Groups" : "TransactionalIds", arrayOfTexts({m_lookUp.keys.front()}));
+        setField(body->root, isOfGroup() ? "Groups" : "TransactionalIds", arrayOfTexts(m_lookUp.keys));
     }
     return flow_step::Ask{m_broker, apiKey, version, std::move(*body)};
 }
@@ -79,10 +79,15 @@ FlowStep CoordinatorTopicFlow::answered(const AnsweredResult& result) {
         return metadataReceived(body);
     }
     const std::vector<NodeRef> entries = elementsField(body, isOfGroup() ? "groups" : "transactionStates");
-    const std::int64_t code = entries.empty() ? -1 : integerField(entries.front(), "errorCode", 0);
-    const bool isDenied = code == error_code::kGroupAuthorizationFailed || code == kTransactionalIdDenied;
-    const bool isHarmless =
-        std::ranges::find(kOfCoordinator, code) != kOfCoordinator.end() || (isDenied && m_lookUp.keys.size() == 1);
+    const auto isOfCoordinator = [](const NodeRef& entry) {
+        return std::ranges::count(kOfCoordinator, integerField(entry, "errorCode", 0)) > 0;
+    };
+    const auto isDenied = [](const NodeRef& entry) {
+        const std::int64_t code = integerField(entry, "errorCode", 0);
+        return code == error_code::kGroupAuthorizationFailed || code == kTransactionalIdDenied;
+    };
+    const bool isHarmless = std::ranges::any_of(entries, isOfCoordinator) ||
+                            std::cmp_greater_equal(std::ranges::count_if(entries, isDenied), m_lookUp.keys.size());
     return isHarmless ? FlowStep(flow_step::Done{}) : nextBroker();
 }
 

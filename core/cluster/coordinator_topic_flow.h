@@ -10,8 +10,8 @@ namespace brokerscope {
 // Finds out whether a look-up of a coordinator would create the internal topic behind it, without creating it:
 //
 //   Metadata of the topic at `home`   it exists: no
-//   else at each broker in turn       one that coordinates the key shows that the topic exists, hidden by ACLs, or that
-//   DescribeGroups or                 this implementation needs none. One that denies the only key denies its look-up
+//   else at each broker in turn       one that coordinates a key shows that the topic exists, hidden by ACLs, or that
+//   DescribeGroups or                 this implementation needs none. One that denies all keys denies their look-up
 //   DescribeTransactions              too, before anything is created
 class CoordinatorTopicFlow : public Flow {
 public:
