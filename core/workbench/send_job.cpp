@@ -287,7 +287,8 @@ Result<DraftWithRemarks> SendJob::makeBody(const MessageLayout& layout, const Br
 }
 
 Result<void> SendJob::encode(const BrokerVersions* versions) {
-    const auto version = chooseVersion(versions);
+    const auto composed = m_compose ? m_compose(versions, m_request) : Result<void>();
+    const auto version = composed.and_then([&] { return chooseVersion(versions); });
     if (!version) {
         return tl::unexpected(version.error());
     }
@@ -378,7 +379,7 @@ void SendJob::lookUp() {
 }
 
 // Those of the routing and of every frame, where the topic is not known to exist. Without metadata only read-only mode
-// asks for some: else the request is meant to be the first thing that the cluster hears.
+// and our own reads ask for some: else the request is meant to be the first thing that the cluster hears.
 std::vector<CoordinatorLookUp> SendJob::doubtfulLookUps(const LookupFlow& routing) const {
     const ClusterSettings& settings = m_session.settings();
     const ClusterSnapshot* snapshot = m_session.view().snapshot.get();
@@ -386,7 +387,7 @@ std::vector<CoordinatorLookUp> SendJob::doubtfulLookUps(const LookupFlow& routin
     std::vector<CoordinatorLookUp> doubtful;
     const auto consider = [&](std::optional<CoordinatorLookUp> made) {
         if (made && (snapshot != nullptr ? mayBeElsewhere || !topicMadeByLookUp(snapshot, made->coordinator).empty()
-                                         : settings.readOnly)) {
+                                         : settings.readOnly || m_request.isInternal)) {
             doubtful.push_back(std::move(*made));
         }
     };
@@ -532,7 +533,7 @@ void SendJob::answered(const AnsweredResult& result) {
         fail(result.error().error);
         return;
     }
-    const bool isOwnVersion = m_request.isInternal && !m_request.version && !m_request.rawFrame;
+    const bool isOwnVersion = m_request.isInternal && (m_compose || !m_request.version) && !m_request.rawFrame;
     if (isOwnVersion && fallBack(m_session.registry(), m_targetVersions.get(), m_session.settings().schemas, result) &&
         encode(m_targetVersions.get())) {
         m_tokens.clear();

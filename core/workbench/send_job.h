@@ -29,6 +29,9 @@ public:
     void cancel() override;
     // `mayProceed` is called just before the request is handed to its connection; false cancels it.
     void setBeforeSending(std::function<bool()> mayProceed) { m_beforeSending = std::move(mayProceed); }
+    // `compose` sets the request's version and body once the broker's versions are known (null: not negotiated).
+    using Composer = std::function<Result<void>(const BrokerVersions* versions, SendRequest& request)>;
+    void setComposer(Composer compose) { m_compose = std::move(compose); }
 
 private:
     void findGuide();
@@ -82,6 +85,7 @@ private:
     std::optional<AnsweredResult> m_first;  // what came of the first
     ConnectionPool* m_ownPool = nullptr;    // of an unusual delivery
     std::function<bool()> m_beforeSending = {};
+    Composer m_compose = {};
 };
 
 }  // namespace brokerscope

@@ -121,6 +121,8 @@ Q_SIGNALS:
     void exchangesAppended(quint64 lastId);
 
 private:
+    friend class ClusterClient;
+
     void adopt(WorkbenchSession& session);
 
     std::shared_ptr<ExchangeStore> m_store;

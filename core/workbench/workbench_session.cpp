@@ -23,20 +23,6 @@ constexpr std::chrono::milliseconds kExchangeSignalPause{50};
 // A watch polls many times a second, and each signal makes a window lay out its counts.
 constexpr std::chrono::milliseconds kBackgroundSignalPause{1000};
 
-// Lets QFuture::cancel() reach the job.
-template <typename T>
-void cancelWith(WorkbenchSession& session, const WorkbenchSession::Promise<T>& promise,
-                const std::shared_ptr<Job>& job) {
-    auto* const watcher = new QFutureWatcher<T>(&session);
-    QObject::connect(watcher, &QFutureWatcherBase::canceled, &session, [weak = std::weak_ptr(job)] {
-        if (const auto alive = weak.lock()) {
-            alive->cancel();
-        }
-    });
-    QObject::connect(watcher, &QFutureWatcherBase::finished, watcher, &QObject::deleteLater);
-    watcher->setFuture(promise->future());
-}
-
 template <typename T>
 void fulfil(const WorkbenchSession::Promise<T>& promise, T value) {
     promise->addResult(std::move(value));
@@ -92,6 +78,17 @@ WorkbenchSession::WorkbenchSession(std::shared_ptr<ExchangeStore> store) : m_sto
 
 WorkbenchSession::~WorkbenchSession() {
     drop();
+}
+
+void WorkbenchSession::cancelWithFuture(const QFuture<void>& future, const std::shared_ptr<Job>& job) {
+    auto* const watcher = new QFutureWatcher<void>(this);
+    connect(watcher, &QFutureWatcherBase::canceled, this, [weak = std::weak_ptr(job)] {
+        if (const auto alive = weak.lock()) {
+            alive->cancel();
+        }
+    });
+    connect(watcher, &QFutureWatcherBase::finished, watcher, &QObject::deleteLater);
+    watcher->setFuture(future);
 }
 
 const SchemaRegistry& WorkbenchSession::registry() const {
@@ -287,7 +284,7 @@ void WorkbenchSession::reachCluster(const ClusterSettings& settings, const Promi
             job->finish(result ? home : tl::unexpected(result.error()));
         });
     });
-    cancelWith(*this, promise, std::shared_ptr<Job>(job));
+    cancelWithFuture(QFuture<void>(promise->future()), job);
 }
 
 void WorkbenchSession::refresh(const Promise<Result<ClusterView>>& promise) {
@@ -307,13 +304,13 @@ void WorkbenchSession::refresh(const Promise<Result<ClusterView>>& promise) {
                             tr("%n broker(s)", nullptr, static_cast<int>(m_view.snapshot->brokers.size())));
         fulfil<Result<ClusterView>>(promise, m_view);
     });
-    cancelWith(*this, promise, job);
+    cancelWithFuture(QFuture<void>(promise->future()), job);
 }
 
 void WorkbenchSession::askBrokerVersions(const Promise<Result<VersionsJob::AllVersions>>& promise) {
     const auto job = std::make_shared<VersionsJob>(
         *this, [promise](Result<VersionsJob::AllVersions> result) { fulfil(promise, std::move(result)); });
-    cancelWith(*this, promise, job);
+    cancelWithFuture(QFuture<void>(promise->future()), job);
     job->run();
 }
 
@@ -322,7 +319,7 @@ void WorkbenchSession::askGroupOffsets(GroupOffsetsOptions options,
     const auto job = std::make_shared<GroupOffsetsJob>(
         *this, std::move(options),
         [promise](Result<GroupOffsetsJob::AllOffsets> result) { fulfil(promise, std::move(result)); });
-    cancelWith(*this, promise, job);
+    cancelWithFuture(QFuture<void>(promise->future()), job);
     job->run();
 }
 
@@ -348,7 +345,7 @@ void WorkbenchSession::send(const std::shared_ptr<std::vector<SendRequest>>& req
         };
         const auto job = std::make_shared<SendJob>(*this, std::move((*requests)[i]), done);
         job->setBeforeSending(countAsSent);
-        cancelWith(*this, promise, job);
+        cancelWithFuture(QFuture<void>(promise->future()), job);
         job->run();
     }
 }
@@ -360,7 +357,7 @@ void WorkbenchSession::findTarget(SendRequest request, const Promise<Result<Foun
         }));
         promise->finish();
     });
-    cancelWith(*this, promise, job);
+    cancelWithFuture(QFuture<void>(promise->future()), job);
     job->runToTarget();
 }
 
@@ -368,7 +365,7 @@ void WorkbenchSession::check(const CheckOptions& options, const Promise<Result<C
     const auto job = std::make_shared<CheckJob>(
         *this, options, [promise](Result<CheckOutcome> outcome) { promise->addResult(std::move(outcome)); },
         [promise] { promise->finish(); });
-    cancelWith(*this, promise, job);
+    cancelWithFuture(QFuture<void>(promise->future()), job);
     job->run();
 }
 

@@ -11,6 +11,7 @@
 #include <QPromise>
 #include <QThreadPool>
 
+#include <atomic>
 #include <functional>
 #include <memory>
 #include <set>
@@ -64,6 +65,11 @@ public:
     void findCluster(const Found& found);
     void start(std::shared_ptr<Job> job) { m_jobs.insert(std::move(job)); }
     void finished(const std::shared_ptr<Job>& job) { m_jobs.erase(job); }
+    // Lets QFuture::cancel() reach the job.
+    void cancelWithFuture(const QFuture<void>& future, const std::shared_ptr<Job>& job);
+    // Of the reads that nobody asked for, apart from those of a watch. Any thread.
+    void addBackgroundBytes(std::uint64_t bytes) { m_backgroundBytes += bytes; }
+    std::uint64_t backgroundBytes() const { return m_backgroundBytes; }
     // For work that would stall the connections. The session waits for it when it is destroyed.
     QThreadPool& workers() { return m_workers; }
 
@@ -92,6 +98,7 @@ private:
     std::vector<AddressFailure> m_unusable;  // addresses that findHome() tried before it
     std::set<std::shared_ptr<Job>> m_jobs;
     quint64 m_lastExchange = 0;
+    std::atomic<std::uint64_t> m_backgroundBytes = 0;
     bool m_isDropping = false;  // what is cancelled meanwhile is no failure of the cluster
     QThreadPool m_workers;
 };

@@ -63,7 +63,7 @@ MAY_INCLUDE = {
 }
 # folder -> its sub-folders, lowest first: each may include those before it. "." stands for the files directly in the folder.
 SUBFOLDERS = {
-    "core/workbench": [".", "connecting", "tasks", "files", "topics", "state", "groups", "comparison", "preview", "collections", "recordings"],
+    "core/workbench": [".", "client", "connecting", "tasks", "files", "topics", "state", "groups", "comparison", "preview", "collections", "recordings"],
     "ui/models": ["base", "message", "draft"],
     "ui/pages": ["cluster", "compose/collections", "compose/history", "compose/tabs", "compose", "files", "groups/models", "groups/timeline",
                  "groups", "proxy", "reference", "topics/models", "topics/state", "topics", "traffic"],

@@ -1,8 +1,8 @@
 #include "core/workbench/preview/detail/config_effects.h"
 
-#include "core/schema/api_keys.h"
 #include "core/value/overlay_values.h"
-#include "core/workbench/minimal_requests.h"
+
+#include <fmt/ranges.h>
 #include <map>
 
 namespace brokerscope {
@@ -68,25 +68,20 @@ public:
 
     void addRequest(const NodeRef& request) {
         const std::vector<NodeRef> resources = elementsField(request, "resources");
-        std::vector<PreviewBuilder::Read> reads;
-        reads.reserve(resources.size());
+        std::vector<ResourceKey> keys;
+        keys.reserve(resources.size());
         for (const NodeRef& resource : resources) {
-            reads.push_back({query(integerField(resource, "resourceType", 0), m_out.cell(resource, "resourceName"))});
+            keys.push_back({m_out.cell(resource, "resourceName"),
+                            static_cast<std::int32_t>(integerField(resource, "resourceType", 0))});
         }
-        const std::vector<NodeRef> responses = m_out.readEach(api_key::kDescribeConfigs, reads);
+        const auto described = m_out.client().settings(keys).wait();
         for (std::size_t i = 0; i < resources.size(); ++i) {
-            addResource(resources[i], m_out.firstResult(responses[i], "results"));
+            addResource(resources[i], described[i]);
         }
     }
 
 private:
-    static std::string query(std::int64_t type, const std::string& name) {
-        return fmt::format(R"({{"resources":[{{"resourceType":{},"resourceName":{},)"
-                           R"("configurationKeys":null}}],"includeSynonyms":true}})",
-                           type, jsonTextOrNull(name));
-    }
-
-    void addResource(const NodeRef& resource, const NodeRef& described) {
+    void addResource(const NodeRef& resource, const ReadResult<NodeRef>& described) {
         m_resource = m_out.resourceName(resource);
         m_type = integerField(resource, "resourceType", 0);
         const auto known = std::ranges::find(kOverrideSources, m_type, &OverrideSource::resourceType);
@@ -95,7 +90,7 @@ private:
             m_source = kClusterWideSource;
         }
         bool isKnown = m_out.isReadable(described, m_resource);
-        SettingsByName current = isKnown ? settingsByName(described) : SettingsByName();
+        SettingsByName current = isKnown ? settingsByName(*described) : SettingsByName();
         if (!current.empty() && (m_source < 0 || !current.begin()->second.findField("configSource"))) {
             m_out.addProblem("the broker does not report which settings are overrides");
             current.clear();
@@ -223,10 +218,9 @@ private:
         const auto& cluster = m_out.source().view.snapshot;
         if (!std::exchange(m_hasAskedBroker, true) && cluster != nullptr && !cluster->brokers.empty()) {
             const std::string id = std::to_string(cluster->brokers.front().id);
-            const NodeRef result =
-                m_out.firstResult(m_out.read(api_key::kDescribeConfigs, query(kBrokerConfigs, id)), "results");
+            const auto result = m_out.client().settings({{id, kBrokerConfigs}}).waitForOne();
             if (m_out.isReadable(result, "the defaults of broker " + id)) {
-                m_brokerSettings = settingsByName(result);
+                m_brokerSettings = settingsByName(*result);
             }
         }
         const auto found = m_brokerSettings.find(name);
@@ -262,18 +256,11 @@ std::string quotaValueText(const NodeRef& quota) {
     return value ? fmt::format("{}", value->node().real) : kUnknownEffectValue;
 }
 
-EffectValue currentQuota(const NodeRef& response, const std::string& key) {
-    if (!response.isValid()) {
+EffectValue currentQuota(const ReadResult<Quotas>& quotas, const std::string& key) {
+    if (!quotas) {
         return kUnknownEffectValue;
     }
-    for (const NodeRef& entry : elementsField(response, "entries")) {
-        for (const NodeRef& quota : elementsField(entry, "values")) {
-            if (textField(quota, "key") == key) {
-                return quotaValueText(quota);
-            }
-        }
-    }
-    return std::nullopt;
+    return quotas->contains(key) ? fmt::format("{}", quotas->at(key)) : EffectValue();
 }
 
 }  // namespace
@@ -289,52 +276,40 @@ void previewIncrementalAlterConfigs(PreviewBuilder& out, const NodeRef& request)
 
 void previewQuotas(PreviewBuilder& out, const NodeRef& request) {
     const std::vector<NodeRef> entries = elementsField(request, "entries");
-    std::vector<PreviewBuilder::Read> reads;
+    std::vector<QuotaSubject> entities;
     std::vector<std::string> resources;
     for (const NodeRef& entry : entries) {
-        constexpr int kMatchName = 0;
-        constexpr int kMatchDefault = 1;
-        std::vector<std::string> components;
         std::vector<std::string> names;
         for (const NodeRef& entity : elementsField(entry, "entity")) {
             const std::string type = out.cell(entity, "entityType");
             const auto name = textField(entity, "entityName");
-            components.push_back(fmt::format(R"({{"entityType":{},"matchType":{},"match":{}}})", jsonTextOrNull(type),
-                                             name ? kMatchName : kMatchDefault, jsonTextOrNull(name)));
             names.push_back(type + ' ' + name.value_or("<default>"));
             if (!name) {
                 out.warn(fmt::format("<default> stands for every {} without a more specific quota.", type));
             }
         }
-        reads.push_back({fmt::format(R"({{"components":[{}],"strict":true}})", fmt::join(components, ","))});
+        entities.push_back(quotaSubjectOf(entry));
         resources.push_back(fmt::format("{}", fmt::join(names, ", ")));
     }
-    const std::vector<NodeRef> responses = out.readEach(api_key::kDescribeClientQuotas, reads);
+    const auto current = out.client().quotas(entities).wait();
     for (std::size_t i = 0; i < entries.size(); ++i) {
+        out.isReadable(current[i]);
         for (const NodeRef& operation : elementsField(entries[i], "ops")) {
             const std::string key = out.cell(operation, "key");
             const bool isRemoved = boolField(operation, "remove", false);
-            out.addIfChanged({resources[i], key, currentQuota(responses[i], key),
+            out.addIfChanged({resources[i], key, currentQuota(current[i], key),
                               isRemoved ? EffectValue() : quotaValueText(operation)});
         }
     }
 }
 
 void previewFeatures(PreviewBuilder& out, const NodeRef& request) {
-    const NodeRef response = out.read(
-        api_key::kApiVersions, minimalBodyText(MinimalRequests::embedded().find(api_key::kApiVersions, 0, false), {}));
-    const bool isKnown = response.isValid() && integerField(response, "finalizedFeaturesEpoch", -1) >= 0;
-    if (response.isValid() && !isKnown) {
-        out.addProblem("the broker reports no feature levels");
-    }
-    std::map<std::string, std::int64_t> levels;  // a feature that is not listed has level 0
-    for (const NodeRef& feature : isKnown ? elementsField(response, "finalizedFeatures") : std::vector<NodeRef>()) {
-        levels[out.cell(feature, "name")] = integerField(feature, "maxVersionLevel", 0);
-    }
+    auto levels = out.client().featureLevels().waitForOne();
+    const bool isKnown = out.isReadable(levels);
     for (const NodeRef& update : elementsField(request, "featureUpdates")) {
         const std::string name = out.cell(update, "feature");
         const int level = static_cast<int>(integerField(update, "maxVersionLevel", 0));
-        out.addIfChanged({"cluster", name, isKnown ? std::to_string(levels[name]) : kUnknownEffectValue,
+        out.addIfChanged({"cluster", name, isKnown ? std::to_string((*levels)[name]) : kUnknownEffectValue,
                           std::to_string(level), out.source().registry().featureLevelName(name, level).value_or("")});
     }
 }

@@ -1,55 +1,35 @@
 #include "core/workbench/preview/detail/group_effects.h"
 
-#include "core/schema/api_keys.h"
+#include "core/schema/error_codes.h"
+#include "core/topology/coordinator_errors.h"
+
 #include <map>
 
 namespace brokerscope {
 namespace {
-
-constexpr std::int64_t kGroupTypeDisabled = 35;  // UNSUPPORTED_VERSION
-constexpr std::int64_t kNoSuchGroup = 69;
-constexpr std::int16_t kOneGroupOffsetFetch = 3;  // with topic names, and in every release since 0.11
 
 struct PreviewedGroup {
     std::string id;
     EffectValue state = {};
     std::vector<NodeRef> members = {};
     bool isShare = false;
+    bool isUnreachable = false;  // its coordinator, so that another read would only wait again
 };
 
-// Each type of group has its own API, which reports those of other types as missing.
 std::vector<PreviewedGroup> readPreviewedGroups(PreviewBuilder& out, const std::vector<std::string>& ids) {
     std::vector<PreviewedGroup> groups;
-    groups.reserve(ids.size());
-    for (const std::string& id : ids) {
-        groups.push_back({id});
-    }
-    for (const std::int16_t api : {api_key::kDescribeGroups, api_key::kConsumerGroupDescribe,
-                                   api_key::kShareGroupDescribe, api_key::kStreamsGroupDescribe}) {
-        const bool isClassic = api == api_key::kDescribeGroups;
-        std::vector<PreviewedGroup*> asked;
-        std::vector<PreviewBuilder::Read> reads;
-        for (PreviewedGroup& group : groups) {
-            if (!group.state && (isClassic || out.isAdvertised(api))) {
-                asked.push_back(&group);
-                reads.push_back(
-                    {fmt::format(R"({{"{}":[{}]}})", isClassic ? "groups" : "groupIds", jsonTextOrNull(group.id))});
-            }
+    for (const auto& found : out.client().groups(ids)) {
+        PreviewedGroup& group = groups.emplace_back(PreviewedGroup{ids[groups.size()]});
+        if (!found && found.error().code == error_code::kGroupIdNotFound) {
+            continue;
         }
-        const std::vector<NodeRef> responses = out.readEach(api, reads);
-        for (std::size_t i = 0; i < asked.size(); ++i) {
-            const NodeRef result = out.firstResult(responses[i], "groups");
-            const std::int64_t error = result.isValid() ? integerField(result, "errorCode", 0) : 0;
-            if (error == kNoSuchGroup || (error == kGroupTypeDisabled && !isClassic)) {
-                continue;
-            }
-            if (!out.isReadable(result, "group " + asked[i]->id)) {
-                asked[i]->state = kUnknownEffectValue;
-            } else if (textField(result, "groupState") != "Dead") {
-                asked[i]->state = textField(result, "groupState");
-                asked[i]->members = elementsField(result, "members");
-                asked[i]->isShare = api == api_key::kShareGroupDescribe;
-            }
+        if (out.isReadable(found, "group " + group.id)) {
+            group.state = found->state;
+            group.members = found->members;
+            group.isShare = found->type == GroupType::Share;
+        } else {
+            group.state = kUnknownEffectValue;
+            group.isUnreachable = found.error().code == 0 || isCoordinatorTrouble(found.error().code);
         }
     }
     return groups;
@@ -70,26 +50,22 @@ struct PreviewedOffsets {
 
 std::map<std::string, PreviewedOffsets> readPreviewedOffsets(PreviewBuilder& out,
                                                              const std::vector<std::string>& groups, bool isShare) {
-    std::vector<PreviewBuilder::Read> reads;
-    for (const std::string& group : groups) {
-        const std::string query = fmt::format(R"({{"groupId":{},"topics":null}})", jsonTextOrNull(group));
-        reads.push_back({isShare ? fmt::format(R"({{"groups":[{}]}})", query) : query});
-    }
-    const std::vector<NodeRef> responses = isShare ? out.readEach(api_key::kDescribeShareGroupOffsets, reads)
-                                                   : out.readEach(api_key::kOffsetFetch, reads, kOneGroupOffsetFetch);
+    const auto committed = out.client().committedOffsets(groups, isShare).wait();
     std::map<std::string, PreviewedOffsets> all;
     for (std::size_t i = 0; i < groups.size(); ++i) {
-        const NodeRef result = isShare ? out.firstResult(responses[i], "groups") : responses[i];
-        const MessageEntities listed = out.entities(responses[i]);
         PreviewedOffsets& offsets = all[groups[i]];
-        offsets.isKnown = out.isReadable(result, "group " + groups[i]) && listed.isComplete;
-        for (const PartitionEntry& entry : listed.partitions) {
-            const std::int64_t offset = integerField(entry.node, isShare ? "startOffset" : "committedOffset", -1);
-            if (!out.isReadable(entry.node, "topic " + entry.topic)) {
-                offsets.byPartition[{entry.topic, entry.partition}] = kUnknownEffectValue;
-            } else if (offset >= 0) {
-                offsets.byPartition[{entry.topic, entry.partition}] = std::to_string(offset);
-                offsets.metadata[entry.name()] = textField(entry.node, "metadata").value_or("");
+        offsets.isKnown = out.isReadable(committed[i], "group " + groups[i]);
+        if (!offsets.isKnown) {
+            continue;
+        }
+        for (const PartitionOffsets& one : committed[i]->partitions) {
+            if (one.errorCode != 0) {
+                out.addProblem(
+                    fmt::format("topic {}: {}", one.topic, out.source().registry().errorName(one.errorCode)));
+                offsets.byPartition[{one.topic, one.partition}] = kUnknownEffectValue;
+            } else if (one.position() >= 0) {
+                offsets.byPartition[{one.topic, one.partition}] = std::to_string(one.position());
+                offsets.metadata[fmt::format("{}-{}", one.topic, one.partition)] = one.metadata;
             }
         }
     }
@@ -161,7 +137,7 @@ void previewDeleteGroups(PreviewBuilder& out, const NodeRef& request) {
     for (const bool isShare : {false, true}) {
         std::vector<std::string> existing;
         for (const PreviewedGroup& group : groups) {
-            if (group.state && group.isShare == isShare) {
+            if (group.state && !group.isUnreachable && group.isShare == isShare) {
                 existing.push_back(group.id);
             }
         }

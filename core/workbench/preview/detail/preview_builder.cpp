@@ -1,7 +1,5 @@
 #include "core/workbench/preview/detail/preview_builder.h"
 
-#include "core/value/json_text.h"
-#include "core/workbench/detail/await_result.h"
 #include <algorithm>
 
 namespace brokerscope {
@@ -15,100 +13,35 @@ void addPreviewSentence(std::vector<std::string>& all, const std::string& senten
     }
 }
 
-std::string obstacleToReading(const PreviewSource& source) {
+std::optional<Error> obstacleToReading(const PreviewSource& source) {
     if (source.isFirstRequest) {
-        return "nothing is read before a request that skips ApiVersions";
+        return failure(MessageId::Other, {"nothing is read before a request that skips ApiVersions"}).value();
     }
     const Endpoint& address = source.target.address;
     const auto& cluster = source.view.snapshot;
     const bool isOfCluster =
         cluster != nullptr && (cluster->answeredBy == address || cluster->brokerAt(address) != nullptr);
     if (source.target.kind == TargetKind::Address && !isOfCluster) {
-        return address.toString() + " may belong to another cluster";
+        return failure(MessageId::Other, {address.toString() + " may belong to another cluster"}).value();
     }
-    return {};
+    return std::nullopt;
 }
 
 }  // namespace
 
-PreviewBuilder::PreviewBuilder(const PreviewSource& source, CancelToken cancel)
+PreviewBuilder::PreviewBuilder(const PreviewSource& source, const CancelToken& cancel)
     : m_source(source)
-    , m_cancel(std::move(cancel))
-    , m_cells{&source.registry()}
-    , m_obstacle(obstacleToReading(source)) {
+    , m_client(*source.workbench,
+               {.cancel = cancel, .retryPeriod = kBriefRetryPeriod, .obstacle = obstacleToReading(source)})
+    , m_cells{&source.registry()} {
     m_cells.topics = [cluster = source.view.snapshot](const Uuid& id) {
         const TopicInfo* topic = cluster != nullptr && !id.isZero() ? cluster->topic(id) : nullptr;
         return topic != nullptr ? topic->name : std::string();
     };
 }
 
-bool PreviewBuilder::isAdvertised(std::int16_t apiKey) const {
-    return m_source.view.versions == nullptr || m_source.view.versions->api(apiKey) != nullptr;
-}
-
-std::vector<NodeRef> PreviewBuilder::readEach(std::int16_t apiKey, const std::vector<Read>& reads,
-                                              std::optional<std::int16_t> version) {
-    const std::string& api = SchemaRegistry::embedded().api(apiKey)->name;
-    std::vector<NodeRef> responses(reads.size());
-    if (reads.empty() || m_cancel.isCancelled()) {
-        return responses;
-    }
-    if (!m_obstacle.empty() || !isAdvertised(apiKey)) {
-        addProblem(m_obstacle.empty() ? "this listener does not support " + api : m_obstacle);
-        return responses;
-    }
-    std::vector<QFuture<Result<SendResult>>> pending;
-    for (const Read& one : reads) {
-        SendRequest request;
-        request.apiKey = apiKey;
-        request.version = version;
-        request.body = JsonBody{one.body};
-        request.mayChange = false;
-        request.mayMakeTopics = false;
-        request.isInternal = true;
-        if (one.broker) {
-            request.target.kind = TargetKind::Broker;
-            request.target.brokerId = *one.broker;
-        }
-        pending.push_back(m_source.workbench->send(std::move(request)));
-    }
-    for (std::size_t i = 0; i < reads.size(); ++i) {
-        responses[i] = responseBody(api, awaitResult(pending[i], m_cancel));
-    }
-    return responses;
-}
-
-NodeRef PreviewBuilder::responseBody(const std::string& api, const Result<SendResult>& result) {
-    if (!result) {
-        addProblem(api + ": " + result.error().text());
-        return {};
-    }
-    if (const auto failed = failureOf(*result->exchange, result->response.get())) {
-        addProblem(api + ": " + failed->error.text());
-        return {};
-    }
-    const NodeRef body = bodyOf(result->response);
-    return isReadable(body, api) ? body : NodeRef();
-}
-
-NodeRef PreviewBuilder::firstResult(const NodeRef& response, std::string_view array) {
-    if (!response.isValid()) {
-        return {};
-    }
-    const std::vector<NodeRef> results = elementsField(response, array);
-    if (results.empty()) {
-        addProblem(fmt::format("the response has no {}", array));
-        return {};
-    }
-    return results.front();
-}
-
-bool PreviewBuilder::isReadable(const NodeRef& part, const std::string& subject) {
-    if (part.isValid() && integerField(part, "errorCode", 0) != 0) {
-        addProblem(subject + ": " + cell(part, "errorCode"));
-        return false;
-    }
-    return part.isValid();
+void PreviewBuilder::addReadProblem(const ReadError& error, const std::string& subject) {
+    addProblem(error.code != 0 && !subject.empty() ? subject + ": " + error.error.text() : error.text());
 }
 
 void PreviewBuilder::addIfChanged(WriteEffect effect) {
@@ -148,15 +81,6 @@ MessageEntities PreviewBuilder::entities(const NodeRef& body) {
         addProblem("there are too many partitions to list them all");
     }
     return found;
-}
-
-std::string jsonTextOrNull(const std::optional<std::string>& text) {
-    if (!text) {
-        return "null";
-    }
-    std::string json;
-    appendJsonString(json, *text);
-    return json;
 }
 
 std::string countWithNoun(std::int64_t count, std::string_view noun) {

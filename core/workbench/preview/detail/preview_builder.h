@@ -2,8 +2,10 @@
 
 #include "core/text/detail/cell_text.h"
 #include "core/topology/node_values.h"
+#include "core/workbench/client/detail/cluster_client.h"
 #include "core/workbench/preview/detail/write_preview.h"
-#include <fmt/ranges.h>
+
+#include <fmt/format.h>
 
 namespace brokerscope {
 
@@ -11,23 +13,17 @@ namespace brokerscope {
 // For one thread, which it blocks. The source must outlive it.
 class PreviewBuilder {
 public:
-    struct Read {
-        std::string body;                         // JSON
-        std::optional<std::int32_t> broker = {};  // nothing: where the API is routed
-    };
+    PreviewBuilder(const PreviewSource& source, const CancelToken& cancel);
 
-    PreviewBuilder(const PreviewSource& source, CancelToken cancel);
-
-    // The bodies of the responses, in order. One is invalid if it is missing or has a top-level error; that is
-    // recorded.
-    std::vector<NodeRef> readEach(std::int16_t apiKey, const std::vector<Read>& reads,
-                                  std::optional<std::int16_t> version = {});
-    NodeRef read(std::int16_t apiKey, std::string body) { return readEach(apiKey, {{std::move(body)}}).front(); }
-    // The first element of an array in a response; invalid, and recorded, if there is none.
-    NodeRef firstResult(const NodeRef& response, std::string_view array);
-    // Whether this part of a response exists and has no error. An error is recorded.
-    bool isReadable(const NodeRef& part, const std::string& subject);
-    bool isAdvertised(std::int16_t apiKey) const;
+    const ClusterClient& client() const { return m_client; }
+    // Whether an item was read. If not, that is recorded: for `subject` if the error is an error code.
+    template <typename Value>
+    bool isReadable(const ReadResult<Value>& result, const std::string& subject = {}) {
+        if (!result) {
+            addReadProblem(result.error(), subject);
+        }
+        return result.has_value();
+    }
 
     void add(WriteEffect effect) { m_preview.effects.push_back(std::move(effect)); }
     void addIfChanged(WriteEffect effect);
@@ -43,16 +39,14 @@ public:
     WritePreview& preview() { return m_preview; }
 
 private:
-    NodeRef responseBody(const std::string& api, const Result<SendResult>& result);
+    void addReadProblem(const ReadError& error, const std::string& subject);
 
     const PreviewSource& m_source;
-    CancelToken m_cancel;
+    ClusterClient m_client;
     CellText m_cells;
-    std::string m_obstacle;  // why nothing is read; empty: none
     WritePreview m_preview;
 };
 
-std::string jsonTextOrNull(const std::optional<std::string>& text);
 std::string countWithNoun(std::int64_t count, std::string_view noun);  // "1 record", "2 records"
 
 }  // namespace brokerscope

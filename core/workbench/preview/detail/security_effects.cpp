@@ -1,35 +1,33 @@
 #include "core/workbench/preview/detail/security_effects.h"
 
-#include "core/schema/api_keys.h"
+#include "core/schema/error_codes.h"
 #include "core/workbench/preview/detail/scram_credential.h"
+
 #include <set>
 
 namespace brokerscope {
 namespace {
 
-constexpr std::int64_t kLiteralAclPattern = 3;  // the only one in v0
-constexpr std::int64_t kScramUserNotFound = 91;
-
 // The fields of a filter are those of a creation, with a suffix.
-std::vector<NodeRef> readMatchingAcls(PreviewBuilder& out, const std::vector<NodeRef>& acls, const std::string& suffix,
-                                      std::string_view patternField) {
-    std::vector<PreviewBuilder::Read> reads;
+std::vector<ReadResult<std::vector<DescribedAcl>>> readMatchingAcls(PreviewBuilder& out,
+                                                                    const std::vector<NodeRef>& acls,
+                                                                    const std::string& suffix,
+                                                                    std::string_view patternField) {
+    std::vector<AclFields> filters;
+    filters.reserve(acls.size());
     for (const NodeRef& acl : acls) {
-        const auto text = [&](const char* name) { return jsonTextOrNull(textField(acl, name + suffix)); };
-        reads.push_back(
-            {fmt::format(R"({{"resourceTypeFilter":{},"resourceNameFilter":{},"patternTypeFilter":{},)"
-                         R"("principalFilter":{},"hostFilter":{},"operation":{},"permissionType":{}}})",
-                         integerField(acl, "resourceType" + suffix, 0), text("resourceName"),
-                         integerField(acl, patternField, kLiteralAclPattern), text("principal"), text("host"),
-                         integerField(acl, "operation", 0), integerField(acl, "permissionType", 0))});
+        filters.push_back({integerField(acl, "resourceType" + suffix, 0), textField(acl, "resourceName" + suffix),
+                           integerField(acl, patternField, AclFields::kLiteral), textField(acl, "principal" + suffix),
+                           textField(acl, "host" + suffix), integerField(acl, "operation", 0),
+                           integerField(acl, "permissionType", 0)});
     }
-    return out.readEach(api_key::kDescribeAcls, reads);
+    return out.client().acls(filters).wait();
 }
 
 WriteEffect aclRemoval(const PreviewBuilder& out, const NodeRef& resource, std::string_view patternField,
                        const NodeRef& acl) {
     std::string name = out.resourceName(resource);
-    if (integerField(resource, patternField, kLiteralAclPattern) != kLiteralAclPattern) {
+    if (integerField(resource, patternField, AclFields::kLiteral) != AclFields::kLiteral) {
         name += " (" + out.cell(resource, patternField) + ')';
     }
     return {name,
@@ -37,32 +35,28 @@ WriteEffect aclRemoval(const PreviewBuilder& out, const NodeRef& resource, std::
             out.cell(acl, "permissionType"), std::nullopt};
 }
 
-EffectValue currentCredential(PreviewBuilder& out, const NodeRef& user, std::int64_t mechanism) {
-    if (user.isValid() && integerField(user, "errorCode", 0) == kScramUserNotFound) {
+EffectValue currentCredential(PreviewBuilder& out, const ReadResult<std::vector<std::int64_t>>& mechanisms,
+                              std::int64_t mechanism) {
+    if (!mechanisms && mechanisms.error().code == error_code::kResourceNotFound) {
         return std::nullopt;
     }
-    if (!out.isReadable(user, "SCRAM credentials")) {
+    if (!out.isReadable(mechanisms, "SCRAM credentials")) {
         return kUnknownEffectValue;
     }
-    for (const NodeRef& info : elementsField(user, "credentialInfos")) {
-        if (integerField(info, "mechanism", 0) == mechanism) {
-            return kMaskedEffectValue;
-        }
-    }
-    return std::nullopt;
+    return std::ranges::count(*mechanisms, mechanism) > 0 ? kMaskedEffectValue : EffectValue();
 }
 
 }  // namespace
 
 void previewCreateAcls(PreviewBuilder& out, const NodeRef& request) {
     const std::vector<NodeRef> creations = elementsField(request, "creations");
-    const std::vector<NodeRef> responses = readMatchingAcls(out, creations, "", "resourcePatternType");
+    const auto matching = readMatchingAcls(out, creations, "", "resourcePatternType");
     for (std::size_t i = 0; i < creations.size(); ++i) {
         WriteEffect effect = aclRemoval(out, creations[i], "resourcePatternType", creations[i]);
         effect.to = effect.from;
-        if (!responses[i].isValid()) {
+        if (!out.isReadable(matching[i])) {
             effect.from = kUnknownEffectValue;
-        } else if (elementsField(responses[i], "resources").empty()) {
+        } else if (matching[i]->empty()) {
             effect.from.reset();
         }
         out.addIfChanged(std::move(effect));
@@ -71,20 +65,18 @@ void previewCreateAcls(PreviewBuilder& out, const NodeRef& request) {
 
 void previewDeleteAcls(PreviewBuilder& out, const NodeRef& request) {
     const std::vector<NodeRef> filters = elementsField(request, "filters");
-    const std::vector<NodeRef> responses = readMatchingAcls(out, filters, "Filter", "patternTypeFilter");
+    const auto matching = readMatchingAcls(out, filters, "Filter", "patternTypeFilter");
     std::set<std::tuple<std::string, std::string, EffectValue>> listed;  // filters may overlap
     for (std::size_t i = 0; i < filters.size(); ++i) {
-        if (!responses[i].isValid()) {
+        if (!out.isReadable(matching[i])) {
             out.add({textField(filters[i], "resourceNameFilter").value_or("any resource"),
                      "ACLs of " + textField(filters[i], "principalFilter").value_or("any principal"),
                      kUnknownEffectValue, std::nullopt});
             continue;
         }
-        for (const NodeRef& resource : elementsField(responses[i], "resources")) {
-            for (const NodeRef& acl : elementsField(resource, "acls")) {
-                const WriteEffect effect = aclRemoval(out, resource, "patternType", acl);
-                listed.emplace(effect.resource, effect.name, effect.from);
-            }
+        for (const DescribedAcl& acl : *matching[i]) {
+            const WriteEffect effect = aclRemoval(out, acl.resource, "patternType", acl.entry);
+            listed.emplace(effect.resource, effect.name, effect.from);
         }
     }
     for (const auto& [resource, name, permission] : listed) {
@@ -95,17 +87,17 @@ void previewDeleteAcls(PreviewBuilder& out, const NodeRef& request) {
 void previewScramCredentials(PreviewBuilder& out, const NodeRef& request) {
     std::vector<NodeRef> changes = elementsField(request, "deletions");
     std::ranges::copy(elementsField(request, "upsertions"), std::back_inserter(changes));
-    std::vector<PreviewBuilder::Read> reads;
-    reads.reserve(changes.size());
+    std::vector<std::string> users;
+    users.reserve(changes.size());
     for (const NodeRef& change : changes) {
-        reads.push_back({fmt::format(R"({{"users":[{{"name":{}}}]}})", jsonTextOrNull(textField(change, "name")))});
+        users.push_back(textField(change, "name").value_or(""));
     }
-    const std::vector<NodeRef> responses = out.readEach(api_key::kDescribeUserScramCredentials, reads);
+    const auto mechanisms = out.client().scramMechanisms(users).wait();
     for (std::size_t i = 0; i < changes.size(); ++i) {
         const std::int64_t mechanism = integerField(changes[i], "mechanism", 0);
         const auto password = changes[i].findField("saltedPassword");
         WriteEffect effect{"user " + out.cell(changes[i], "name"), out.cell(changes[i], "mechanism"),
-                           currentCredential(out, out.firstResult(responses[i], "results"), mechanism),
+                           currentCredential(out, mechanisms[i], mechanism),
                            password ? kMaskedEffectValue : EffectValue()};
         if (const auto size = saltedPasswordSize(mechanism); password && size && password->content().size() != *size) {
             out.warn(fmt::format(

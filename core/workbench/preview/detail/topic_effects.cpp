@@ -1,48 +1,36 @@
 #include "core/workbench/preview/detail/topic_effects.h"
 
-#include "core/schema/api_keys.h"
+#include "core/schema/error_codes.h"
+
+#include <fmt/ranges.h>
 #include <map>
+#include <set>
 
 namespace brokerscope {
 namespace {
 
-constexpr std::int16_t kListReassignmentsApi = 46;
-constexpr std::int16_t kNoSuchTopic = 3;
-constexpr std::int64_t kLogStartTime = -2;
-constexpr std::int64_t kLogEndTime = -1;
+struct PreviewedLog {
+    std::int64_t start = 0;
+    std::int64_t end = 0;
+};
 
 // The current metadata of the topics that a request names.
 class PreviewedTopics {
 public:
     PreviewedTopics(PreviewBuilder& out, const std::vector<std::string>& names) : m_out(out) {
-        if (names.empty()) {
-            return;
-        }
-        std::vector<std::string> topics;
-        topics.reserve(names.size());
-        for (const std::string& name : names) {
-            topics.push_back(fmt::format(R"({{"name":{}}})", jsonTextOrNull(name)));
-        }
-        const NodeRef response =
-            out.read(api_key::kMetadata,
-                     fmt::format(R"({{"topics":[{}],"allowAutoTopicCreation":false}})", fmt::join(topics, ",")));
-        if (!response.isValid()) {
-            return;
-        }
-        m_cluster = snapshotFromMetadata(response);
-        for (const std::string& name : names) {
-            const TopicInfo* topic = m_cluster.topic(name);
-            if (find(name) == nullptr && !isMissing(name)) {
-                out.addProblem(fmt::format("topic {}: {}", name,
-                                           topic != nullptr ? out.source().registry().errorName(topic->errorCode)
-                                                            : "not in the response"));
+        auto topics = out.client().topics(names).wait();
+        for (std::size_t i = 0; i < names.size(); ++i) {
+            if (!topics[i] && topics[i].error().code == error_code::kUnknownTopicOrPartition) {
+                m_missing.insert(names[i]);
+            } else if (out.isReadable(topics[i], "topic " + names[i])) {
+                m_topics.emplace(names[i], std::move(*topics[i]));
             }
         }
     }
 
     const TopicInfo* find(const std::string& name) const {
-        const TopicInfo* topic = m_cluster.topic(name);
-        return topic != nullptr && topic->errorCode == 0 ? topic : nullptr;
+        const auto found = m_topics.find(name);
+        return found != m_topics.end() ? &found->second : nullptr;
     }
 
     const PartitionInfo* partition(const PartitionEntry& entry) const {
@@ -54,10 +42,7 @@ public:
         return found != topic->partitions.end() && found->index == entry.partition ? &*found : nullptr;
     }
 
-    bool isMissing(const std::string& name) const {
-        const TopicInfo* topic = m_cluster.topic(name);
-        return topic != nullptr && topic->errorCode == kNoSuchTopic;
-    }
+    bool isMissing(const std::string& name) const { return m_missing.contains(name); }
 
     bool warnIfMissing(const std::string& name) const {
         if (isMissing(name)) {
@@ -79,45 +64,41 @@ public:
     }
 
     // By PartitionEntry::name(), without those that cannot be read.
-    std::map<std::string, std::int64_t> offsets(const std::vector<PartitionEntry>& entries, std::int64_t time) const {
-        std::map<std::pair<std::int32_t, std::string>, std::vector<std::string>> byLeaderAndTopic;
+    std::map<std::string, PreviewedLog> logs(const std::vector<PartitionEntry>& entries) const {
+        std::vector<const PartitionEntry*> led;
+        std::vector<PartitionKey> keys;
         for (const PartitionEntry& entry : entries) {
             const PartitionInfo* info = partition(entry);
             if (info != nullptr && info->leader < 0) {
                 m_out.addProblem(entry.name() + " has no leader");
             } else if (info != nullptr) {
-                byLeaderAndTopic[{info->leader, entry.topic}].push_back(
-                    fmt::format(R"({{"partitionIndex":{},"timestamp":{}}})", entry.partition, time));
+                led.push_back(&entry);
+                keys.push_back({entry.topic, info->index});
             }
         }
-        std::vector<PreviewBuilder::Read> reads;
-        reads.reserve(byLeaderAndTopic.size());
-        for (const auto& [key, partitions] : byLeaderAndTopic) {
-            reads.push_back({fmt::format(R"({{"replicaId":-1,"topics":[{{"name":{},"partitions":[{}]}}]}})",
-                                         jsonTextOrNull(key.second), fmt::join(partitions, ",")),
-                             key.first});
-        }
-        std::map<std::string, std::int64_t> found;
-        for (const NodeRef& response : m_out.readEach(api_key::kListOffsets, reads)) {
-            for (const PartitionEntry& entry : m_out.entities(response).partitions) {
-                const std::int64_t offset = integerField(entry.node, "offset", -1);
-                if (m_out.isReadable(entry.node, "topic " + entry.topic) && offset >= 0) {
-                    found[entry.name()] = offset;
-                }
+        const auto startsRead = m_out.client().offsets(keys, kEarliestOffset);
+        const auto ends = m_out.client().offsets(keys, kLatestOffset).wait();
+        const auto starts = startsRead.wait();
+        std::map<std::string, PreviewedLog> found;
+        for (std::size_t i = 0; i < keys.size(); ++i) {
+            const std::string subject = "topic " + keys[i].name;
+            if (!m_out.isReadable(starts[i], subject) || !m_out.isReadable(ends[i], subject)) {
+                continue;
             }
-        }
-        const auto isUnread = [&](const PartitionEntry& entry) {
-            return partition(entry) != nullptr && !found.contains(entry.name());
-        };
-        if (m_out.preview().problems.empty() && std::ranges::any_of(entries, isUnread)) {
-            m_out.addProblem("ListOffsets returned no offset for a partition");
+            // A start that was read again after a fault may be the later of the two.
+            if (starts[i]->offset >= 0 && ends[i]->offset >= 0) {
+                found[led[i]->name()] = {starts[i]->offset, std::max(starts[i]->offset, ends[i]->offset)};
+            } else {
+                m_out.addProblem("ListOffsets returned no offset for a partition");
+            }
         }
         return found;
     }
 
 private:
     PreviewBuilder& m_out;
-    ClusterSnapshot m_cluster;
+    std::map<std::string, TopicInfo> m_topics;
+    std::set<std::string> m_missing;
 };
 
 // Compaction and transaction markers make the records fewer than the offsets.
@@ -147,12 +128,12 @@ std::vector<std::string> topicsToDelete(PreviewBuilder& out, const NodeRef& requ
 
 // What cancelling leaves, by PartitionEntry::name(). Nothing: it cannot be read.
 std::optional<std::map<std::string, std::string>> replicasAfterCancelling(PreviewBuilder& out) {
-    const NodeRef response = out.read(kListReassignmentsApi, R"({"topics":null})");
-    if (!response.isValid()) {
+    const auto response = out.client().reassignments().waitForOne();
+    if (!out.isReadable(response)) {
         return std::nullopt;
     }
     std::map<std::string, std::string> remaining;
-    for (const PartitionEntry& entry : out.entities(response).partitions) {
+    for (const PartitionEntry& entry : out.entities(*response).partitions) {
         std::vector<std::int32_t> replicas = integersField(entry.node, "replicas");
         for (const std::int32_t added : integersField(entry.node, "addingReplicas")) {
             std::erase(replicas, added);
@@ -216,13 +197,12 @@ void previewDeleteTopics(PreviewBuilder& out, const NodeRef& request) {
             }
         }
     }
-    const auto starts = topics.offsets(partitions, kLogStartTime);
-    const auto ends = topics.offsets(partitions, kLogEndTime);
+    const auto logs = topics.logs(partitions);
     std::map<std::string, std::optional<std::uint64_t>> sizes;
     for (const PartitionEntry& entry : partitions) {
         auto& size = sizes.try_emplace(entry.topic, 0).first->second;
-        if (size && starts.contains(entry.name()) && ends.contains(entry.name())) {
-            *size += static_cast<std::uint64_t>(ends.at(entry.name()) - starts.at(entry.name()));
+        if (const auto log = logs.find(entry.name()); size && log != logs.end()) {
+            *size += static_cast<std::uint64_t>(log->second.end - log->second.start);
         } else {
             size.reset();
         }
@@ -239,8 +219,7 @@ void previewDeleteTopics(PreviewBuilder& out, const NodeRef& request) {
 void previewDeleteRecords(PreviewBuilder& out, const NodeRef& request) {
     const MessageEntities wanted = out.entities(request);
     const PreviewedTopics topics(out, wanted.topics);
-    const auto starts = topics.offsets(wanted.partitions, kLogStartTime);
-    const auto ends = topics.offsets(wanted.partitions, kLogEndTime);
+    const auto logs = topics.logs(wanted.partitions);
     for (const PartitionEntry& entry : wanted.partitions) {
         if (topics.warnIfMissing(entry)) {
             continue;
@@ -253,13 +232,13 @@ void previewDeleteRecords(PreviewBuilder& out, const NodeRef& request) {
         }
         WriteEffect effect{"partition " + name, "log start offset", kUnknownEffectValue,
                            deletesAll ? "high watermark" : std::to_string(offset)};
-        if (starts.contains(name) && ends.contains(name)) {
-            const std::int64_t start = starts.at(name);
-            const std::int64_t after = deletesAll ? ends.at(name) : std::max(offset, start);
+        if (logs.contains(name)) {
+            const auto [start, end] = logs.at(name);
+            const std::int64_t after = deletesAll ? end : std::max(offset, start);
             effect.from = std::to_string(start);
             effect.to = std::to_string(after);
-            effect.note = after > ends.at(name) ? fmt::format("rejected while the log ends at {}", ends.at(name))
-                                                : deletedRecordsText(static_cast<std::uint64_t>(after - start));
+            effect.note = after > end ? fmt::format("rejected while the log ends at {}", end)
+                                      : deletedRecordsText(static_cast<std::uint64_t>(after - start));
         }
         out.addIfChanged(std::move(effect));
     }

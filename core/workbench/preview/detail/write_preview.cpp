@@ -14,6 +14,8 @@
 #include "core/workbench/preview/detail/topic_effects.h"
 #include "core/workbench/raw_request.h"
 
+#include <fmt/ranges.h>
+
 namespace brokerscope {
 namespace {
 
