@@ -54,7 +54,9 @@ class Cluster(FakeCluster):
         return {"responses": [{"name": "t", "partitionResponses": [{"index": 0}]}]}
 
     def DescribeConfigs(self, request):
-        return {"results": [{"configs": [{"name": "offsets.topic.replication.factor", "value": str(self.offsets_factor)}]}]}
+        resource = {key: request.body["resources"][0][key] for key in ("resourceType", "resourceName")}
+        configs = [{"name": "offsets.topic.replication.factor", "value": str(self.offsets_factor)}]
+        return {"results": [resource | {"configs": configs}]}
 
 
 class Addresses(unittest.TestCase):

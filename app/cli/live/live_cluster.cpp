@@ -18,6 +18,7 @@
 #include "core/topology/version_fallbacks.h"
 #include "core/workbench/client_settings.h"
 #include "core/workbench/connecting/failure_cause.h"
+#include "core/workbench/detail/await_result.h"
 
 #include <algorithm>
 #include <array>
@@ -155,9 +156,7 @@ int LiveCluster::connect(const CommandContext& context) {
         m_workbench->useCluster(std::move(*settings));
         return kDone;
     }
-    auto connecting = m_workbench->connectToCluster(std::move(*settings));
-    connecting.waitForFinished();
-    const Result<ClusterView> view = connecting.result();
+    const Result<ClusterView> view = awaitResult(m_workbench->connectToCluster(std::move(*settings)));
     if (view) {
         m_view = *view;
         tellFallbacks(context);
@@ -166,9 +165,7 @@ int LiveCluster::connect(const CommandContext& context) {
     }
     const std::string sentence = sentenceOf(view.error());
     if (hasListedVersions() && !isSecurityError(view.error().id)) {
-        auto reaching = m_workbench->reachCluster(*clusterSettings(context));
-        reaching.waitForFinished();
-        if (const Result<ClusterView> reached = reaching.result()) {
+        if (const Result<ClusterView> reached = awaitResult(m_workbench->reachCluster(*clusterSettings(context)))) {
             context.remark("bscope: cluster metadata is unavailable: " + sentence);
             m_view = *reached;
             tellFallbacks(context);
@@ -321,9 +318,7 @@ int LiveCluster::readVersions(const CommandContext& context,
         versions.push_back(m_view.versions);
         return kDone;
     }
-    auto asking = m_workbench->brokerVersions();
-    asking.waitForFinished();
-    const auto answered = asking.result();
+    const auto answered = awaitResult(m_workbench->brokerVersions());
     if (!answered) {
         return fail(context, answered.error());
     }

@@ -6,6 +6,7 @@
 #include "core/internal_topics/fact_list.h"
 #include "core/text/assignment_text.h"
 #include "core/text/json_object.h"
+#include "core/workbench/comparison/detail/state_reads.h"
 #include "core/workbench/comparison/hanging_producers.h"
 #include "core/workbench/state/answer_collector.h"
 #include "core/workbench/state/object_history.h"
@@ -105,11 +106,8 @@ std::optional<std::vector<ProducerTransaction>> hangingOf(const CommandContext& 
     }
     const auto search = std::make_shared<HangingProducers>(*snapshot);
     ToldState told;
-    for (StateQuestion& question : HangingProducers::questions(*snapshot, search)) {
-        auto asking = cluster.workbench().send(std::move(question.request));
-        asking.waitForFinished();
-        takeAnswer(context.registry(), question, asking.result(), told);
-    }
+    readStateQuestions(ClusterClient(cluster.workbench(), {.retryPeriod = kBriefRetryPeriod}), context.registry(),
+                       HangingProducers::questions(*snapshot, search), told);
     for (const std::string& sentence : told.unanswered()) {
         status = context.fail(kDataError, sentence);
     }

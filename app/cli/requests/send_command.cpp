@@ -17,6 +17,7 @@
 #include "core/workbench/raw_request.h"
 
 #include "app/cli/requests/scram_password.h"
+#include "core/workbench/detail/await_result.h"
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <fmt/format.h>
@@ -260,7 +261,7 @@ private:
             requests.push_back(makeRequest(m_plan, version, frame, m_mayMakeTopics));
         }
         auto sending = m_cluster.workbench().sendPipelined(std::move(requests));
-        sending.waitForFinished();
+        std::ignore = awaitResult(sending);
         return sending.results();
     }
 

@@ -1,7 +1,7 @@
 #include "core/workbench/comparison/broker_comparison.h"
 
 #include "core/internal_topics/group_topic_state.h"
-#include "core/workbench/comparison/state_questions.h"
+#include "core/workbench/comparison/detail/state_reads.h"
 #include "core/workbench/topics/batch_bytes.h"
 #include "core/workbench/workbench.h"
 
@@ -22,12 +22,6 @@ constexpr std::ptrdiff_t kGroupsPerComparison = 1000;
 
 bool isGivenUp(const BrokerAsking& asking) {
     return asking.survey.isCancelled && asking.survey.isCancelled();
-}
-
-template <typename Value>
-Result<Value> awaitedResult(QFuture<Result<Value>> future) {
-    future.waitForFinished();
-    return future.isCanceled() ? failure(MessageId::Cancelled) : future.result();
 }
 
 // What no broker lists is not there. Takes the groups out of the survey.
@@ -53,7 +47,7 @@ SurveyedByName groupsOfBothSides(const BrokerAsking& asking, GroupSurveyResult& 
 }
 
 // Share groups commit no offsets.
-Result<std::map<std::string, GroupOffsets>> committedByGroup(Workbench& workbench, const SurveyedRange& told) {
+Result<std::map<std::string, GroupOffsets>> committedByGroup(const BrokerAsking& asking, const SurveyedRange& told) {
     GroupOffsetsOptions asked;
     for (const auto& [name, group] : told) {
         if (group.isThere && group.type != GroupType::Share) {
@@ -64,12 +58,13 @@ Result<std::map<std::string, GroupOffsets>> committedByGroup(Workbench& workbenc
     if (asked.groups.empty()) {
         return offsets;
     }
-    return awaitedResult(workbench.groupOffsets(std::move(asked))).map([&offsets](const auto& answered) {
-        for (const GroupOffsets& each : answered) {
-            offsets[each.group] = each;
-        }
-        return std::move(offsets);
-    });
+    return awaitResult(asking.workbench.groupOffsets(std::move(asked)), asking.survey.isCancelled)
+        .map([&offsets](const auto& answered) {
+            for (const GroupOffsets& each : answered) {
+                offsets[each.group] = each;
+            }
+            return std::move(offsets);
+        });
 }
 
 Result<StateComparison> compareAllGroups(const BrokerAsking& asking, const TopicStateFold::States& states) {
@@ -87,7 +82,7 @@ Result<StateComparison> compareAllGroups(const BrokerAsking& asking, const Topic
     for (auto first = told.begin(); first != told.end();) {
         const SurveyedRange some(first, std::ranges::next(first, kGroupsPerComparison, told.end()));
         first = some.end();
-        const auto offsets = committedByGroup(asking.workbench, some);
+        const auto offsets = committedByGroup(asking, some);
         if (!offsets) {
             return tl::unexpected(offsets.error());
         }
@@ -174,12 +169,10 @@ Result<StateComparison> compareWithBrokers(const BrokerAsking& asking, const Int
     if (asking.snapshot == nullptr) {
         told.unanswered("the broker list is unknown");
     } else {
-        for (StateQuestion& question : stateQuestions(topic.word, states, *asking.snapshot)) {
-            if (isGivenUp(asking)) {
-                return failure(MessageId::Cancelled);
-            }
-            takeAnswer(asking.registry, question, awaitedResult(asking.workbench.send(std::move(question.request))),
-                       told);
+        const ClusterClient client(asking.workbench, {asking.survey.isCancelled, kBriefRetryPeriod});
+        readStateQuestions(client, asking.registry, stateQuestions(topic.word, states, *asking.snapshot), told);
+        if (isGivenUp(asking)) {
+            return failure(MessageId::Cancelled);
         }
         if (asking.snapshot->fromController) {
             told.unanswered("controllers report only part of the state: connect to a broker to compare all of it");

@@ -4,6 +4,7 @@
 #include "core/internal_topics/transaction_state_replay.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
+#include "core/workbench/client/detail/read_plans.h"
 
 #include <algorithm>
 #include <array>
@@ -16,35 +17,20 @@ constexpr std::size_t kMostPartitions = 1000;  // of one request
 // States of TransactionState in which a coordinator will end the transaction.
 constexpr std::array<std::string_view, 4> kOpenStates{"Ongoing", "PrepareCommit", "PrepareAbort", "PrepareEpochFence"};
 
-using PartitionsByTopic = std::map<std::string, std::vector<std::int32_t>>;
-
-std::string producersBody(const PartitionsByTopic& topics) {
-    FactJson json;
-    json.object([&] {
-        json.key("topics").array(topics, [&](const auto& topic) {
-            json.object([&] {
-                json.key("name").text(topic.first);
-                json.key("partitionIndexes").numbers(topic.second);
-            });
-        });
-    });
-    return json.take();
-}
-
 // What each leader is asked about, request by request.
-std::map<std::int32_t, std::vector<PartitionsByTopic>> partitionsByLeader(const ClusterSnapshot& cluster) {
-    std::map<std::int32_t, std::vector<PartitionsByTopic>> leaders;
+std::map<std::int32_t, std::vector<std::vector<PartitionKey>>> partitionsByLeader(const ClusterSnapshot& cluster) {
+    std::map<std::int32_t, std::vector<std::vector<PartitionKey>>> leaders;
     std::map<std::int32_t, std::size_t> counts;
     for (const TopicInfo& topic : cluster.topics) {
         for (const PartitionInfo& partition : topic.partitions) {
             if (partition.leader < 0) {
                 continue;
             }
-            std::vector<PartitionsByTopic>& requests = leaders[partition.leader];
+            std::vector<std::vector<PartitionKey>>& requests = leaders[partition.leader];
             if (counts[partition.leader]++ % kMostPartitions == 0) {
                 requests.emplace_back();
             }
-            requests.back()[topic.name].push_back(partition.index);
+            requests.back().push_back({topic.name, partition.index});
         }
     }
     return leaders;
@@ -89,11 +75,14 @@ std::vector<StateQuestion> HangingProducers::leaderQuestions(const ClusterSnapsh
                                                              Round round) {
     std::vector<StateQuestion> questions;
     for (const auto& [leader, requests] : partitionsByLeader(cluster)) {
-        for (const PartitionsByTopic& topics : requests) {
+        for (const std::vector<PartitionKey>& partitions : requests) {
             questions.push_back(askedOf(
                 brokerTarget(leader), fmt::format("DescribeProducers on broker {}", leader),
-                api_key::kDescribeProducers, producersBody(topics),
+                api_key::kDescribeProducers, describeProducersJson(partitions),
                 [search, round](const NodeRef& body, ToldState&) { return search->takeProducers(round, body); }));
+            for (const auto& [topic, partition] : partitions) {
+                questions.back().partitions.emplace_back(topic, partition);
+            }
         }
     }
     return questions;
@@ -108,7 +97,7 @@ std::vector<StateQuestion> HangingProducers::listQuestions(const ClusterSnapshot
             continue;
         }
         questions.push_back(askedOf(brokerTarget(broker.id), fmt::format("ListTransactions on broker {}", broker.id),
-                                    api_key::kListTransactions, R"({"stateFilters":[],"producerIdFilters":[]})",
+                                    api_key::kListTransactions, listTransactionsJson(),
                                     [search, also, id = broker.id](const NodeRef& body, ToldState& told) {
                                         const std::int64_t code = search->takeList(id, body);
                                         search->tellMissingCoordinators(told);

@@ -10,6 +10,8 @@
 #include "core/schema/error_codes.h"
 #include "core/topology/node_values.h"
 #include "core/value/leaf_value.h"
+#include "core/workbench/client/detail/acl_filter.h"
+#include "core/workbench/client/detail/read_plans.h"
 
 #include <algorithm>
 #include <array>
@@ -251,9 +253,7 @@ StateQuestion aclQuestion(const MetadataImage& image) {
                       said.permissionType)] = {StateObjectKind::Acl, id.toString()};
     }
     StateQuestion question = askedOf(
-        anyTarget(), "DescribeAcls", api_key::kDescribeAcls,
-        R"({"resourceTypeFilter":1,"resourceNameFilter":null,"patternTypeFilter":1,"principalFilter":null,)"
-        R"("hostFilter":null,"operation":1,"permissionType":1})",
+        anyTarget(), "DescribeAcls", api_key::kDescribeAcls, describeAclsJson({}),
         [known = std::move(known)](const NodeRef& body, ToldState& told) { return takeAcls(known, body, told); });
     if (image.acls.empty()) {
         question.meansNothing = {error_code::kSecurityDisabled};
@@ -263,31 +263,27 @@ StateQuestion aclQuestion(const MetadataImage& image) {
 
 // The resources that may have configs of their own, those of a broker apart: it alone knows them.
 void addConfigQuestions(const MetadataImage& image, std::vector<StateQuestion>& questions) {
-    std::vector<std::string> resources;
+    std::vector<ResourceKey> resources;
     const auto ask = [&](RequestTarget target, const std::string& about) {
         questions.push_back(askedOf(std::move(target), "DescribeConfigs of " + about, api_key::kDescribeConfigs,
-                                    fmt::format(R"({{"resources":[{}]}})", fmt::join(resources, ",")), takeConfigs));
+                                    describeConfigsJson(resources, false), takeConfigs));
         resources.clear();
     };
-    const auto resource = [](int type, const std::string& name) {
-        return fmt::format(R"({{"resourceType":{},"resourceName":{},"configurationKeys":null}})", type,
-                           quotedText(name));
-    };
     for (const auto& [name, id] : image.topicIds) {
-        resources.push_back(resource(config_resource::kTopic, name));
+        resources.push_back({name, config_resource::kTopic});
         if (resources.size() == kMostResources) {
             ask(anyTarget(), "topics");
         }
     }
     for (const auto& [key, values] : image.configs) {
         if (key.first != config_resource::kTopic && key.first != config_resource::kBroker) {
-            resources.push_back(resource(key.first, key.second));
+            resources.push_back({key.second, key.first});
         }
     }
-    resources.push_back(resource(config_resource::kBroker, ""));
+    resources.push_back({"", config_resource::kBroker});
     ask(anyTarget(), "resources");
     for (const auto& [id, broker] : image.brokers) {
-        resources.push_back(resource(config_resource::kBroker, std::to_string(id)));
+        resources.push_back({std::to_string(id), config_resource::kBroker});
         ask(brokerTarget(id), fmt::format("broker {}", id));
     }
 }
@@ -302,22 +298,20 @@ std::vector<StateQuestion> metadataQuestions(const ToldState::States& states, co
     }
     const MetadataImage nothing;
     const MetadataImage& image = replay == nullptr ? nothing : replay->image();
-    questions.push_back(askedOf(
-        anyTarget(), "DescribeQuorum", api_key::kDescribeQuorum,
-        fmt::format(R"({{"topics":[{{"topicName":"{}","partitions":[{{"partitionIndex":0}}]}}]}})", kMetadataTopic),
-        takeQuorumLeader));
+    questions.push_back(
+        askedOf(anyTarget(), "DescribeQuorum", api_key::kDescribeQuorum, kDescribeQuorumJson, takeQuorumLeader));
     questions.push_back(askedOf(anyTarget(), "ApiVersions", api_key::kApiVersions, R"({})", takeFeatures));
     questions.back().request.body = MinimalBody{};
     questions.push_back(aclQuestion(image));
     if (cluster.fromController) {
         return questions;
     }
-    questions.push_back(askedOf(anyTarget(), "Metadata", api_key::kMetadata, R"({"topics":null})", takeTopics));
+    questions.push_back(askedOf(anyTarget(), "Metadata", api_key::kMetadata, kAllTopicsJson, takeTopics));
     questions.push_back(askedOf(anyTarget(), "DescribeCluster", api_key::kDescribeCluster,
                                 R"({"endpointType":1,"includeFencedBrokers":true})", takeAllBrokers));
     addConfigQuestions(image, questions);
-    questions.push_back(askedOf(anyTarget(), "DescribeClientQuotas", api_key::kDescribeClientQuotas,
-                                R"({"components":[],"strict":false})", takeQuotas));
+    questions.push_back(
+        askedOf(anyTarget(), "DescribeClientQuotas", api_key::kDescribeClientQuotas, kAllQuotasJson, takeQuotas));
     questions.push_back(askedOf(anyTarget(), "DescribeUserScramCredentials", api_key::kDescribeUserScramCredentials,
                                 R"({"users":null})", takeCredentials));
     questions.back().meansNothing = {error_code::kResourceNotFound};

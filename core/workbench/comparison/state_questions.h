@@ -19,6 +19,8 @@ struct StateQuestion {
     std::function<std::int64_t(const NodeRef& body, ToldState& told)> take;
     // Told by brokers that lack it, and no fault: SECURITY_DISABLED.
     std::vector<std::int64_t> meansNothing = {};
+    // Of DescribeProducers: its topics and partitions, so that they can be requested from a new leader.
+    std::vector<std::pair<std::string, std::int32_t>> partitions = {};
 };
 
 // For the makers of questions: one with a JSON body.

@@ -3,10 +3,9 @@
 #include "core/net/connection_security.h"
 #include "core/security/security_error.h"
 #include "core/topology/detail/cluster_identity.h"
-#include "core/topology/node_values.h"
+#include "core/workbench/client/detail/cluster_client.h"
 #include "core/workbench/client_settings.h"
 #include "core/workbench/connecting/detail/cluster_warnings.h"
-#include "core/workbench/detail/await_result.h"
 #include "core/workbench/workbench.h"
 
 #include <QElapsedTimer>
@@ -101,20 +100,7 @@ ConnectionDiagnosis diagnoseBrokers(Workbench& workbench, const ClusterView& vie
     }
     log.add(ConnectionStep::Brokers, !cause, {{"brokers", std::move(lines)}});
     ConnectionDiagnosis diagnosis = log.finish(std::move(cause));
-    diagnosis.warnings = clusterWarnings(cluster, [&](std::int16_t apiKey, std::string body, std::int32_t brokerId) {
-        SendRequest request;
-        request.apiKey = apiKey;
-        request.body = JsonBody{std::move(body)};
-        request.target.kind = brokerId < 0 || failedBrokers.contains(brokerId) ? TargetKind::Any : TargetKind::Broker;
-        request.target.brokerId = brokerId;
-        request.mayChange = false;
-        request.isInternal = true;
-        if (view.versions == nullptr || view.versions->api(apiKey) == nullptr) {
-            return NodeRef();
-        }
-        const auto sent = awaitResult(workbench.send(std::move(request)), cancel);
-        return sent && !failureOf(*sent->exchange) ? bodyOf(sent->response) : NodeRef();
-    });
+    diagnosis.warnings = clusterWarnings(cluster, ClusterClient(workbench, {cancel, kBriefRetryPeriod}), failedBrokers);
     return diagnosis;
 }
 

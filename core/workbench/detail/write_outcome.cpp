@@ -6,6 +6,7 @@
 #include "core/records/batch_iterator.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
+#include "core/workbench/detail/await_result.h"
 #include "core/workbench/mutation.h"
 #include "core/workbench/workbench.h"
 
@@ -90,7 +91,7 @@ bool mayHaveBeenSent(const QFuture<Result<SendResult>>& sending) {
 std::vector<std::string> disconnectAndListUnknownWrites(Workbench& workbench, const SchemaRegistry& registry) {
     const ExchangeId before{workbench.exchanges()->status().appended};
     workbench.disconnectFromCluster();
-    workbench.refresh().waitForFinished();  // fails at once, but only after the disconnect
+    std::ignore = awaitResult(workbench.refresh());  // fails at once, but only after the disconnect
     const ClusterSettings& settings = workbench.settings();
     std::vector<std::string> lines;
     for (const auto& exchange : workbench.exchanges()->since(before)) {

@@ -7,7 +7,7 @@
 #include "core/schema/error_codes.h"
 #include "core/topology/coordinator_errors.h"
 #include "core/topology/node_values.h"
-#include "core/value/json_text.h"
+#include "core/workbench/client/detail/cluster_client.h"
 #include "core/workbench/detail/write_outcome.h"
 #include "core/workbench/raw_request.h"
 #include "core/workbench/workbench.h"
@@ -20,7 +20,6 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::chrono::milliseconds kReplayPause{1};  // between two looks at what is waited for
 constexpr std::chrono::milliseconds kCoordinatorPause{100};
 constexpr int kMostCoordinatorRetries = 100;  // of a whole replay
 constexpr std::string_view kCorrelationId = "correlationId";
@@ -153,12 +152,7 @@ std::optional<Result<SendResult>> RecordingReplay::wait(SendRequest request) {
         return std::nullopt;  // another cluster may be connected by now
     }
     QFuture<Result<SendResult>> sending = m_workbench.send(std::move(request));
-    while (!sending.isFinished() && !isCancelled()) {
-        std::this_thread::sleep_for(kReplayPause);
-    }
-    if (!sending.isFinished()) {
-        sending.cancel();
-    }
+    std::ignore = awaitResult(sending, m_options.isCancelled);
     m_mayHaveSent = mayHaveBeenSent(sending);
     return sending.resultCount() == 0 ? std::nullopt : std::optional(sending.resultAt(0));
 }
@@ -227,23 +221,9 @@ std::optional<Uuid> RecordingReplay::topicNow(const Uuid& recorded) {
 }
 
 std::optional<Uuid> RecordingReplay::askedTopic(const std::string& name) {
-    SendRequest request;
-    request.apiKey = api_key::kMetadata;
-    request.mayChange = false;
-    std::string body = R"({"topics":[{"name":)";
-    appendJsonString(body, name);
-    request.body = JsonBody{body + R"(}],"allowAutoTopicCreation":false})"};
-    const auto answer = wait(std::move(request));
-    if (!answer || !*answer || (*answer)->response == nullptr) {
-        return std::nullopt;
-    }
-    for (const NodeRef& topic : elementsField(bodyOf((*answer)->response), "topics")) {
-        const Uuid id = uuidField(topic, "topicId");
-        if (textField(topic, "name") == name && !id.isZero()) {
-            return id;
-        }
-    }
-    return std::nullopt;
+    const auto topic =
+        ClusterClient(m_workbench, {m_options.isCancelled, kBriefRetryPeriod}).topics({name}).waitForOne();
+    return topic && !topic->id.isZero() ? std::optional(topic->id) : std::nullopt;
 }
 
 }  // namespace brokerscope

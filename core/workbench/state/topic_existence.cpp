@@ -1,40 +1,25 @@
 #include "core/workbench/state/topic_existence.h"
 
-#include "core/cluster/flow.h"
-#include "core/schema/api_keys.h"
 #include "core/schema/error_codes.h"
-#include "core/topology/node_values.h"
-#include "core/value/json_text.h"
-#include "core/workbench/workbench.h"
+#include "core/workbench/client/detail/cluster_client.h"
 
 #include <algorithm>
 #include <fmt/format.h>
 
 namespace brokerscope {
 
-TopicExistence::Lookup TopicExistence::lookUp(const std::string& name) const {
-    std::string quoted;
-    appendJsonString(quoted, name);
-    SendRequest request;
-    request.apiKey = api_key::kMetadata;
-    request.isInternal = true;
-    request.mayChange = false;  // below version 4 a name creates its topic
-    request.body = JsonBody{fmt::format(R"({{"topics":[{{"name":{}}}],"allowAutoTopicCreation":false}})", quoted)};
-    auto sending = m_workbench.send(std::move(request));
-    sending.waitForFinished();
-    const Result<SendResult> sent = sending.isCanceled() ? failure(MessageId::Cancelled) : sending.result();
-    if (!sent) {
-        return {false, {}, sent.error().text()};
+TopicExistence::Lookup TopicExistence::lookUp(const std::string& name) {
+    if (m_client == nullptr) {
+        m_client = std::make_shared<ClusterClient>(m_workbench, ReadOptions{.retryPeriod = kBriefRetryPeriod});
     }
-    if (const auto failed = failureOf(AnsweredResult(sent->exchange))) {
-        return {false, {}, failed->text()};
+    const auto topic = m_client->topics({name}).waitForOne();
+    if (topic) {
+        return {false, topic->id, {}};
     }
-    const ClusterSnapshot snapshot = snapshotFromMetadata(bodyOf(sent->response));
-    const TopicInfo* topic = snapshot.topic(name);
-    if (topic == nullptr || topic->errorCode == error_code::kUnknownTopicOrPartition) {
+    if (topic.error().code == error_code::kUnknownTopicOrPartition) {
         return {true, {}, {}};
     }
-    return {false, topic->id, topic->errorCode != 0 ? SchemaRegistry::embedded().errorName(topic->errorCode) : ""};
+    return {false, {}, topic.error().error.text()};
 }
 
 bool TopicExistence::mayExist(std::string_view name, const Uuid& id) {

@@ -9,6 +9,7 @@
 
 namespace brokerscope {
 
+class ClusterClient;
 class Workbench;
 
 // Whether topics exist in a cluster. Metadata of all topics leaves out those that the user may not describe, so one
@@ -30,9 +31,10 @@ private:
         Uuid id;
         std::string problem;  // why it is not known
     };
-    Lookup lookUp(const std::string& name) const;
+    Lookup lookUp(const std::string& name);
 
     Workbench& m_workbench;
+    std::shared_ptr<ClusterClient> m_client;  // from the first look-up on
     std::shared_ptr<const ClusterSnapshot> m_snapshot;
     std::map<std::string, Lookup, std::less<>> m_lookups;
 };

@@ -24,7 +24,7 @@ struct TopicBounds {
 // Asks the leaders of the topics' partitions, all at once. Blocks the thread that owns the workbench, the only one that
 // may call it.
 TopicBounds readTopicBounds(Workbench& workbench, const std::vector<const TopicInfo*>& topics);
-// The same in any thread but the network's, with a copy of the workbench's settings.
+// The same in any thread but the network's. `settings` is not used.
 TopicBounds readTopicBoundsWith(Workbench& workbench, const ClusterSettings& settings,
                                 const std::vector<const TopicInfo*>& topics, const CancelToken& cancel);
 

@@ -6,6 +6,7 @@
 #include "core/schema/error_codes.h"
 #include "core/schema/overlays.h"
 #include "core/topology/node_values.h"
+#include "core/workbench/client/detail/read_plans.h"
 
 #include <algorithm>
 #include <climits>
@@ -115,9 +116,7 @@ std::string MetadataLogReading::snapshotBody() const {
 std::optional<SendRequest> MetadataLogReading::next() const {
     switch (m_step) {
         case Step::Quorum:
-            return request(api_key::kDescribeQuorum,
-                           fmt::format(R"({{"topics":[{{"topicName":"{}","partitions":[{{"partitionIndex":0}}]}}]}})",
-                                       kMetadataTopic));
+            return request(api_key::kDescribeQuorum, kDescribeQuorumJson);
         case Step::Fetch:
             return request(api_key::kFetch, fetchBody());
         case Step::Snapshot:

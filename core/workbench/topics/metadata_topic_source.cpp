@@ -1,6 +1,8 @@
 #include "core/workbench/topics/metadata_topic_source.h"
 
 #include "core/records/batch_iterator.h"
+#include "core/workbench/detail/await_result.h"
+#include "core/workbench/workbench.h"
 
 #include <algorithm>
 #include <chrono>
@@ -28,17 +30,15 @@ MetadataTopicSource::MetadataTopicSource(const SchemaRegistry& registry, Send se
     , m_send(std::move(send))
     , m_start(start) {}
 
+MetadataTopicSource::MetadataTopicSource(const SchemaRegistry& registry, Workbench& workbench,
+                                         const ReadingStart& start, const Limits& limits)
+    : MetadataTopicSource(registry, std::bind_front(&Workbench::send, &workbench), start, limits) {}
+
 // Nothing: it was cancelled, or nobody answers any more.
 std::optional<Result<SendResult>> MetadataTopicSource::ask(SendRequest request) const {
-    QFuture<Result<SendResult>> asking = m_send(std::move(request));
-    while (!asking.isFinished()) {
-        if (m_cancel.isCancelled()) {
-            asking.cancel();
-            return std::nullopt;
-        }
-        std::this_thread::sleep_for(kLookAtAnswer);
-    }
-    return asking.resultCount() > 0 ? std::optional(asking.result()) : std::nullopt;
+    const QFuture<Result<SendResult>> asking = m_send(std::move(request));
+    auto result = awaitResult(asking, m_cancel);
+    return asking.isCanceled() ? std::nullopt : std::optional(std::move(result));
 }
 
 void MetadataTopicSource::rest() const {

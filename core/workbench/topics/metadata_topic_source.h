@@ -12,6 +12,8 @@
 
 namespace brokerscope {
 
+class Workbench;
+
 // The records of __cluster_metadata as the leader of the quorum hands them out (MetadataLogReading): where its log does
 // not begin at its beginning, and all is wanted, those of its snapshot first.
 class MetadataTopicSource : public TopicSource {
@@ -22,6 +24,9 @@ public:
     // Borrows the registry.
     MetadataTopicSource(const SchemaRegistry& registry, Send send, const ReadingStart& start,
                         const Limits& limits = {});
+    // Sends through the workbench, which it borrows too.
+    MetadataTopicSource(const SchemaRegistry& registry, Workbench& workbench, const ReadingStart& start,
+                        const Limits& limits);
 
     Step read(TopicRowBuilder& builder) override;
     void tell(TopicReadingStatus& status) const override;

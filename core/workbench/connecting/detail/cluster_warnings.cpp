@@ -1,9 +1,8 @@
 #include "core/workbench/connecting/detail/cluster_warnings.h"
 
-#include "core/cluster/group_requests.h"
-#include "core/schema/api_keys.h"
+#include "core/schema/config_resources.h"
 #include "core/schema/error_codes.h"
-#include "core/topology/node_values.h"
+#include "core/workbench/client/detail/cluster_client.h"
 
 #include <QByteArray>
 
@@ -15,38 +14,24 @@ namespace {
 
 constexpr std::string_view kOffsetsFactorKey = "offsets.topic.replication.factor";
 
-// 0: unknown.
-int offsetsReplicationFactor(std::int32_t brokerId, const SendAndWait& send) {
-    const std::string request =
-        fmt::format(R"({{"resources":[{{"resourceType":4,"resourceName":"{}","configurationKeys":["{}"]}}]}})",
-                    brokerId, kOffsetsFactorKey);
-    for (const NodeRef& result : elementsField(send(api_key::kDescribeConfigs, request, brokerId), "results")) {
-        for (const NodeRef& config : elementsField(result, "configs")) {
-            if (textField(config, "name") == kOffsetsFactorKey) {
-                return QByteArray::fromStdString(textField(config, "value").value_or("")).toInt();
-            }
-        }
-    }
-    return 0;
+// Before v4 Metadata cannot name a topic without creating it, so the list of all topics has to do.
+bool mayOffsetsTopicExist(const ClusterClient& client) {
+    const auto topic = client.topics({std::string(kOffsetsTopic)}).waitForOne();
+    return topic || (topic.error().code != 0 && topic.error().code != error_code::kUnknownTopicOrPartition);
 }
 
-// Before v4 the request could create the topic, so `send` refuses it and the list of all topics has to do.
-bool mayOffsetsTopicExist(const SendAndWait& send) {
-    const std::string request =
-        fmt::format(R"({{"topics":[{{"name":"{}"}}],"allowAutoTopicCreation":false}})", kOffsetsTopic);
-    const std::vector<NodeRef> topics = elementsField(send(api_key::kMetadata, request, kBootstrapNode), "topics");
-    return !topics.empty() && integerField(topics.front(), "errorCode", 0) != error_code::kUnknownTopicOrPartition;
-}
-
-std::optional<FailureCause> offsetsTopicWarning(const ClusterSnapshot& cluster, const SendAndWait& send) {
+std::optional<FailureCause> offsetsTopicWarning(const ClusterSnapshot& cluster, const ClusterClient& client,
+                                                const std::set<std::int32_t>& unreachable) {
     const auto broker = std::ranges::find(cluster.brokers, false, &BrokerInfo::fenced);
     if (broker == cluster.brokers.end() || cluster.topic(kOffsetsTopic) != nullptr) {
         return std::nullopt;
     }
     // Fenced brokers count: the controller places replicas on them too.
     const auto count = std::ssize(cluster.brokers);
-    const int factor = offsetsReplicationFactor(broker->id, send);
-    if (factor <= count || mayOffsetsTopicExist(send)) {
+    const auto setting = client.setting({std::to_string(broker->id), config_resource::kBroker},
+                                        std::string(kOffsetsFactorKey), unreachable.contains(broker->id));
+    const int factor = QByteArray::fromStdString(setting.waitForOne().value_or("")).toInt();
+    if (factor <= count || mayOffsetsTopicExist(client)) {
         return std::nullopt;
     }
     return FailureCause{"OFFSETS_TOPIC_CANNOT_BE_CREATED",
@@ -58,7 +43,8 @@ std::optional<FailureCause> offsetsTopicWarning(const ClusterSnapshot& cluster, 
 
 }  // namespace
 
-std::vector<FailureCause> clusterWarnings(const ClusterSnapshot& cluster, const SendAndWait& send) {
+std::vector<FailureCause> clusterWarnings(const ClusterSnapshot& cluster, const ClusterClient& client,
+                                          const std::set<std::int32_t>& unreachable) {
     std::map<Endpoint, std::vector<std::int32_t>> byAddress;
     for (const BrokerInfo& broker : cluster.brokers) {
         if (!broker.fenced) {
@@ -75,7 +61,7 @@ std::vector<FailureCause> clusterWarnings(const ClusterSnapshot& cluster, const 
                  "give each broker its own address in advertised.listeners."});
         }
     }
-    if (auto warning = offsetsTopicWarning(cluster, send)) {
+    if (auto warning = offsetsTopicWarning(cluster, client, unreachable)) {
         warnings.push_back(std::move(*warning));
     }
     return warnings;

@@ -20,6 +20,13 @@ public:
     static constexpr std::int64_t kLagBytesPerSecond = kBytesPerSecond * 2 / 5;
     static constexpr std::int64_t kRecordBytesPerSecond = kBytesPerSecond * 2 / 5;
 
+    // The Topics page reads all sizes at this interval, unless that would exceed a fifth of the rate.
+    static constexpr std::chrono::seconds kSizesInterval{30};
+    static std::chrono::seconds pauseAfterSizes(std::uint64_t bytes) {
+        const std::chrono::seconds pause(static_cast<std::int64_t>(bytes) / (kBytesPerSecond / 5));
+        return pause > kSizesInterval ? pause : std::chrono::seconds(0);
+    }
+
     explicit ByteBudget(std::uint64_t bytes) : m_capacity(static_cast<double>(bytes)), m_left(m_capacity) {}
 
     // `totalBytes` is all that has been exchanged so far. Spending more than is left leaves no debt.

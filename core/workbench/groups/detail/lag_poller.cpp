@@ -1,7 +1,7 @@
 #include "core/workbench/groups/detail/lag_poller.h"
 
 #include "core/lag/detail/cluster_clock.h"
-#include "core/schema/api_keys.h"
+#include "core/workbench/client/detail/cluster_client.h"
 #include "core/workbench/workbench.h"
 
 #include <utility>
@@ -310,9 +310,9 @@ void LagPoller::takeResponse(ClusterNews& news) {
 
 // On a connection of its own, because the broker forwards it to a controller that may hang.
 void LagPoller::measureClock(const InvestigationSnapshot& latest) {
-    if (m_clockResponse && m_clockResponse->isFinished()) {
-        if (m_clockResponse->resultCount() > 0 && m_clockResponse->result()) {
-            const auto aheadMs = measuredClockOffset(m_registry, *m_clockResponse->result()->exchange, {});
+    if (m_clockResponse && m_clockResponse->future.isFinished()) {
+        if (const auto quorum = m_clockResponse->waitForOne()) {
+            const auto aheadMs = measuredClockOffset(m_registry, *quorum->exchange, {});
             m_clockAheadMs = aheadMs ? std::optional(*aheadMs + latest.cluster.wallBehindMs) : m_clockAheadMs;
         }
         for (auto& [group, state] : m_groups) {
@@ -328,15 +328,11 @@ void LagPoller::measureClock(const InvestigationSnapshot& latest) {
         (!m_clockAheadMs && std::ranges::none_of(latest.newLags, needsClock))) {
         return;
     }
-    SendRequest request;
-    request.apiKey = api_key::kDescribeQuorum;
-    request.body = JsonBody{R"({"topics":[{"topicName":"__cluster_metadata","partitions":[{"partitionIndex":0}]}]})"};
-    request.target.kind = TargetKind::Any;
-    request.timeout = kClockTimeout;
-    request.isInternal = true;
-    request.hasOwnConnection = true;
+    // Not retried, because a command waits for it and can do without.
+    const ClusterClient client(
+        m_workbench, {.retryPeriod = {}, .timeout = kClockTimeout, .isBackground = true, .hasOwnConnection = true});
     m_clockAsked = Clock::now();
-    m_clockResponse = m_workbench.send(std::move(request));
+    m_clockResponse = client.quorum();
 }
 
 void LagPoller::stop(std::int64_t nowMs, ClusterNews& news) {

@@ -3,8 +3,8 @@
 #include "core/groups/detail/lag_status.h"
 #include "core/investigation/detail/investigation_snapshot.h"
 #include "core/lag/detail/lag_query.h"
+#include "core/workbench/client/detail/pending_read.h"
 #include "core/workbench/groups/detail/byte_budget.h"
-#include "core/workbench/send_request.h"
 
 #include <QFuture>
 
@@ -90,7 +90,7 @@ private:
     Clock::time_point m_polled;
     Clock::time_point m_checked;  // whether a reading is urgent
 
-    std::optional<QFuture<Result<SendResult>>> m_clockResponse;
+    std::optional<PendingRead<SendResult>> m_clockResponse;
     std::optional<Clock::time_point> m_clockAsked;
     std::optional<std::int64_t> m_clockAheadMs;
 

@@ -1,9 +1,7 @@
 #include "core/workbench/groups/detail/offset_reset.h"
 
-#include "core/schema/api_keys.h"
 #include "core/schema/error_codes.h"
-#include "core/topology/node_values.h"
-#include "core/workbench/detail/await_result.h"
+#include "core/workbench/client/detail/cluster_client.h"
 #include "core/workbench/groups/detail/past_offsets.h"
 #include "core/workbench/groups/detail/reset_writes.h"
 #include "core/workbench/groups/group_survey.h"
@@ -17,17 +15,6 @@ extern const MessageId kGroupUnanswered;
 }
 
 namespace {
-
-constexpr std::int64_t kLogEndTimestamp = -1;
-constexpr std::int64_t kLogStartTimestamp = -2;
-constexpr std::int64_t kMaxTimestamp = -3;
-constexpr std::int16_t kMaxTimestampSince = 7;  // of ListOffsets (KIP-734)
-
-std::string listOffsetsJson(const std::vector<OffsetChange>& partitions, std::int64_t timestamp) {
-    const auto fields = [timestamp](const OffsetChange&) { return fmt::format(R"(,"timestamp":{})", timestamp); };
-    return fmt::format(R"({{"replicaId":-1,"timeoutMs":30000,"topics":[{}]}})",
-                       resetTopicsJson(partitions, false, fields));
-}
 
 std::string resetRefusal(const SurveyedGroup& group) {
     if (group.type == GroupType::Share) {
@@ -102,6 +89,46 @@ void chooseResetOffset(OffsetChange& change, const OffsetReset& reset, const Lis
     }
 }
 
+// The log ends are read last, so that no other offset lies beyond them.
+Result<void> chooseResetOffsets(const ClusterClient& client, std::vector<OffsetChange>& changes,
+                                const OffsetReset& reset, const PastOffsets& past) {
+    std::vector<OffsetChange*> possible;
+    std::vector<PartitionKey> partitions;
+    for (OffsetChange& change : changes) {
+        if (!change.isImpossible) {
+            possible.push_back(&change);
+            partitions.push_back({change.topic, change.partition});
+        }
+    }
+    std::vector<std::pair<std::int64_t, std::int64_t ListedOffsets::*>> reads{{kEarliestOffset, &ListedOffsets::start}};
+    if (reset.target == ResetTarget::Time) {
+        reads.emplace_back(reset.value, &ListedOffsets::atTime);
+    }
+    reads.emplace_back(kLatestOffset, &ListedOffsets::end);
+    std::vector<ListedOffsets> logs(partitions.size());
+    for (const auto& [timestamp, field] : reads) {
+        const auto offsets = client.offsets(partitions, timestamp).wait();
+        for (std::size_t i = 0; i < partitions.size(); ++i) {
+            if (offsets[i]) {
+                logs[i].*field = offsets[i]->offset;
+            } else if (const ReadError& error = offsets[i].error(); error.code != 0) {
+                return failure(MessageId::Other, {fmt::format("ListOffsets of {}-{}: {}", partitions[i].name,
+                                                              partitions[i].number, error.error.text())});
+            } else {
+                return tl::unexpected<Error>(error.error);
+            }
+        }
+    }
+    for (std::size_t i = 0; i < possible.size(); ++i) {
+        if (logs[i].start >= 0 && logs[i].start <= logs[i].end) {
+            chooseResetOffset(*possible[i], reset, logs[i], past);
+        } else {
+            markImpossible(*possible[i], "its leader did not report the log's offsets");
+        }
+    }
+    return {};
+}
+
 }  // namespace
 
 // The group and the cluster as they are now.
@@ -110,7 +137,8 @@ struct OffsetResetter::Current {
         Uuid topicId;
         std::int64_t leader = -1;
     };
-    ResetPlan plan;  // without changes
+    ClusterClient client;  // knows these leaders
+    ResetPlan plan;        // without changes
     std::map<Partition, OffsetChange::Commit> committed = {};
     std::map<Partition, Leadership> partitions = {};
     std::int32_t coordinator = -1;
@@ -184,27 +212,11 @@ struct OffsetResetter::Current {
     }
 };
 
-Result<SendResult> OffsetResetter::ask(std::int16_t apiKey, const std::string& body) const {
-    if (m_cancel.isCancelled()) {
-        return failure(MessageId::Cancelled);
-    }
-    SendRequest request;
-    request.apiKey = apiKey;
-    request.body = JsonBody{body};
-    request.mayChange = false;
-    request.isInternal = true;
-    auto sent = awaitResult(m_workbench.send(std::move(request)), m_cancel);
-    if (const auto failed = sent ? failureOf(*sent->exchange) : std::nullopt) {
-        return tl::unexpected<Error>(failed->error);
-    }
-    return sent;
-}
-
 Result<OffsetResetter::Current> OffsetResetter::current(const std::string& group) const {
-    const auto metadata =
-        ask(api_key::kMetadata, R"({"topics":null})").map([](const SendResult& sent) { return bodyOf(sent.response); });
+    const ClusterClient client(m_workbench, {m_cancel});
+    const auto metadata = client.cluster().waitForOne();
     if (!metadata) {
-        return tl::unexpected<Error>(metadata.error());
+        return tl::unexpected<Error>(metadata.error().error);
     }
     GroupSurveyOptions survey;
     survey.groups = {group};
@@ -217,73 +229,38 @@ Result<OffsetResetter::Current> OffsetResetter::current(const std::string& group
         return failure(MessageId::Cancelled);
     }
     const SurveyedGroup& described = found.groups.front();
-    Current now{{group,
-                 textField(*metadata, "clusterId").value_or(""),
-                 {},
-                 resetRefusal(described),
-                 described.errorCode == error_code::kGroupIdNotFound}};
+    Current now{
+        client,
+        {group, metadata->clusterId, {}, resetRefusal(described), described.errorCode == error_code::kGroupIdNotFound}};
     if (described.outcome != SurveyOutcome::Told && !now.plan.isNewGroup) {
         const bool isUnanswered = described.outcome == SurveyOutcome::Unanswered;
         return failure(isUnanswered ? message::kGroupUnanswered : MessageId::Other, {described.problem});
     }
     now.coordinator = described.coordinator;
-    for (const NodeRef& topic : elementsField(*metadata, "topics")) {
-        for (const NodeRef& partition : elementsField(topic, "partitions")) {
-            now.partitions[{textField(topic, "name").value_or(""), integerField(partition, "partitionIndex", -1)}] = {
-                uuidField(topic, "topicId"), integerField(partition, "leaderId", -1)};
+    for (const TopicInfo& topic : metadata->topics) {
+        for (const PartitionInfo& partition : topic.partitions) {
+            now.partitions[{topic.name, partition.index}] = {topic.id, partition.leader};
         }
     }
     if (now.plan.isNewGroup || described.type == GroupType::Share) {
         return now;
     }
-    const auto offsets = awaitResult(m_workbench.groupOffsets({{group}, {}, {}}), m_cancel);
-    if (!offsets) {
-        return tl::unexpected<Error>(offsets.error());
+    constexpr std::string_view kUnread = "cannot read the committed offsets: ";
+    const auto offsets = client.committedOffsets({group}).waitForOne();
+    if (m_cancel.isCancelled()) {
+        return failure(MessageId::Cancelled);
     }
-    for (const GroupOffsets& ofGroup : *offsets) {
-        std::int16_t code = ofGroup.errorCode;
-        for (const PartitionOffsets& one : ofGroup.partitions) {
-            code = code != 0 ? code : one.errorCode;
-            now.committed[{one.topic, one.partition}] = {one.committed, one.metadata};
+    if (!offsets) {
+        return failure(offsets.error().code != 0 ? MessageId::Other : message::kGroupUnanswered,
+                       {std::string(kUnread) + offsets.error().error.text()});
+    }
+    for (const PartitionOffsets& one : offsets->partitions) {
+        if (one.errorCode != 0) {
+            return failure(MessageId::Other, {std::string(kUnread) + m_registry.errorName(one.errorCode)});
         }
-        if (code != 0 || !ofGroup.problem.empty()) {
-            return failure(
-                code != 0 ? MessageId::Other : message::kGroupUnanswered,
-                {"cannot read the committed offsets: " + (code != 0 ? m_registry.errorName(code) : ofGroup.problem)});
-        }
+        now.committed[{one.topic, one.partition}] = {one.committed, one.metadata};
     }
     return now;
-}
-
-Result<std::map<OffsetResetter::Partition, std::int64_t>>
-OffsetResetter::listOffsets(const Current& now, const std::vector<OffsetChange>& changes,
-                            std::int64_t timestamp) const {
-    std::map<std::int64_t, std::vector<OffsetChange>> byLeader;
-    for (const OffsetChange& change : changes) {
-        if (!change.isImpossible) {
-            byLeader[now.partitions.at({change.topic, change.partition}).leader].push_back(change);
-        }
-    }
-    std::vector<NodeRef> topics;
-    for (const auto& [leader, led] : byLeader) {
-        const auto response = ask(api_key::kListOffsets, listOffsetsJson(led, timestamp));
-        if (!response) {
-            return tl::unexpected<Error>(response.error());
-        }
-        std::ranges::copy(elementsField(bodyOf(response->response), "topics"), std::back_inserter(topics));
-    }
-    std::map<Partition, std::int64_t> offsets;
-    for (const NodeRef& topic : topics) {
-        for (const NodeRef& one : elementsField(topic, "partitions")) {
-            const Partition partition(textField(topic, "name").value_or(""), integerField(one, "partitionIndex", -1));
-            if (const auto code = static_cast<std::int16_t>(integerField(one, "errorCode", 0)); code != 0) {
-                return failure(MessageId::Other, {fmt::format("ListOffsets of {}-{}: {}", partition.first,
-                                                              partition.second, m_registry.errorName(code))});
-            }
-            offsets[partition] = integerField(one, "offset", -1);
-        }
-    }
-    return offsets;
 }
 
 Result<ResetPlan> OffsetResetter::plan(const OffsetReset& reset) const {
@@ -306,21 +283,8 @@ Result<ResetPlan> OffsetResetter::plan(const OffsetReset& reset) const {
     ResetPlan plan = now->plan;
     std::ranges::transform(*selected, std::back_inserter(plan.changes),
                            [&now](const Partition& one) { return now->changeOf(one); });
-    const auto starts = listOffsets(*now, plan.changes, kLogStartTimestamp);
-    const auto atTime =
-        starts && reset.target == ResetTarget::Time ? listOffsets(*now, plan.changes, reset.value) : starts;
-    const auto ends = atTime ? listOffsets(*now, plan.changes, kLogEndTimestamp) : atTime;
-    if (!ends) {
-        return tl::unexpected<Error>(ends.error());
-    }
-    for (OffsetChange& change : plan.changes) {
-        const Partition key(change.topic, change.partition);
-        if (starts->contains(key) && atTime->contains(key) && ends->contains(key) && starts->at(key) >= 0 &&
-            starts->at(key) <= ends->at(key)) {
-            chooseResetOffset(change, reset, {starts->at(key), ends->at(key), atTime->at(key)}, *past);
-        } else if (!change.isImpossible) {
-            markImpossible(change, "its leader did not report the log's offsets");
-        }
+    if (const auto chosen = chooseResetOffsets(now->client, plan.changes, reset, *past); !chosen) {
+        return tl::unexpected<Error>(chosen.error());
     }
     return plan;
 }
@@ -328,7 +292,7 @@ Result<ResetPlan> OffsetResetter::plan(const OffsetReset& reset) const {
 // The newest timestamp in the partitions of __consumer_offsets that the coordinator leads. The group's records are in
 // one of them, whichever hash the broker uses. Our own clock would be off by the skew between the two machines.
 std::optional<std::int64_t> OffsetResetter::coordinatorTime(const Current& now) const {
-    std::vector<OffsetChange> led;
+    std::vector<PartitionKey> led;
     for (const auto& [partition, leadership] : now.partitions) {
         if (partition.first == kOffsetsTopic && leadership.leader == now.coordinator) {
             led.push_back({partition.first, partition.second});
@@ -337,15 +301,12 @@ std::optional<std::int64_t> OffsetResetter::coordinatorTime(const Current& now) 
     if (led.empty() || now.committed.empty()) {
         return std::nullopt;
     }
-    const auto response = ask(api_key::kListOffsets, listOffsetsJson(led, kMaxTimestamp));
-    if (!response || response->exchange->apiVersion < kMaxTimestampSince || !response->exchange->errors.isEmpty()) {
-        return std::nullopt;
-    }
     std::int64_t newest = -1;
-    for (const NodeRef& topic : elementsField(bodyOf(response->response), "topics")) {
-        for (const NodeRef& partition : elementsField(topic, "partitions")) {
-            newest = std::max(newest, integerField(partition, "timestamp", -1));
+    for (const auto& last : now.client.offsets(led, kMaxTimestampOffset).wait()) {
+        if (!last) {
+            return std::nullopt;
         }
+        newest = std::max(newest, last->timestamp);
     }
     return newest > 0 ? std::optional(newest) : std::nullopt;
 }

@@ -42,10 +42,7 @@ private:
     using Partition = std::pair<std::string, std::int32_t>;
     struct Current;
 
-    Result<SendResult> ask(std::int16_t apiKey, const std::string& body) const;
     Result<Current> current(const std::string& group) const;
-    Result<std::map<Partition, std::int64_t>> listOffsets(const Current& now, const std::vector<OffsetChange>& changes,
-                                                          std::int64_t timestamp) const;
     std::optional<std::int64_t> coordinatorTime(const Current& now) const;
 
     Workbench& m_workbench;

@@ -3,6 +3,7 @@
 
 #include "core/investigation/detail/investigation_snapshot.h"
 #include "core/net/connection.h"
+#include "core/workbench/client/detail/cluster_client.h"
 
 #include <fmt/format.h>
 #include <thread>
@@ -24,7 +25,9 @@ constexpr std::chrono::seconds kTopicGrace{3};
 
 WatchedCluster::WatchedCluster(Workbench& workbench, const SchemaRegistry& registry, const GroupWatchOptions& options,
                                const Limits& limits)
-    : m_poll(options.poll)
+    : m_workbench(workbench)
+    , m_earlierBackgroundBytes(ClusterClient::backgroundBytes(workbench))
+    , m_poll(options.poll)
     , m_paceMs(options.poll.calmMs)
     , m_recordsSinceMs(options.isReadingRecords ? options.recordsSinceMs.value_or(currentTime().wallMs) : -1)
     , m_watch(workbench, registry, options, limits)
@@ -114,7 +117,8 @@ ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chron
     const GroupWatchStatus watch = m_watch.status();
     // The user has asked for a history that comes first.
     const std::uint64_t recordBytes = m_history ? watch.recordBytes + m_history->bytes() : 0;
-    m_budget.update(watch.pollBytes + recordBytes + m_lag.bytes(), Clock::now());
+    const std::uint64_t otherBytes = ClusterClient::backgroundBytes(m_workbench) - m_earlierBackgroundBytes;
+    m_budget.update(watch.pollBytes + recordBytes + m_lag.bytes() + otherBytes, Clock::now());
     if (isAsking) {
         readHistory(latest, attention ? attention->selected : std::string());
     }

@@ -44,6 +44,8 @@ private:
     std::vector<std::string> activity(const GroupWatchStatus& watch);
     std::vector<std::string> notices(const GroupWatchStatus& watch) const;
 
+    const Workbench& m_workbench;
+    std::uint64_t m_earlierBackgroundBytes;  // of other reads, before this watch began
     GroupPollOptions m_poll;
     std::string m_bootstrap;
     std::atomic<std::int64_t> m_paceMs;

@@ -3,8 +3,9 @@
 #include "core/exchange/request_body.h"
 #include "core/exchange/request_frame.h"
 #include "core/schema/api_keys.h"
+#include "core/schema/config_resources.h"
 #include "core/topology/node_values.h"
-#include "core/value/json_text.h"
+#include "core/workbench/client/detail/cluster_client.h"
 #include "core/workbench/detail/await_result.h"
 #include "core/workbench/detail/transient_failure.h"
 
@@ -19,27 +20,9 @@ namespace {
 constexpr std::int16_t kInitProducerIdApiKey = 22;
 constexpr unsigned long kProducerIdBackoffMs = 50;
 
-bool mayUseApi(const ProduceOptions& options, std::int16_t apiKey) {
-    return options.versions == nullptr || options.versions->api(apiKey) != nullptr;
-}
-
-Result<SendResult> sendJsonBody(Workbench& workbench, const ProduceOptions& options, std::int16_t apiKey,
-                                std::string body) {
-    SendRequest request;
-    request.apiKey = apiKey;
-    request.body = JsonBody{std::move(body)};
-    return awaitResult(workbench.send(std::move(request)), options.cancel);
-}
-
 DraftStruct& firstElement(DraftStruct& parent, std::string_view array) {
     auto& elements = std::get<std::unique_ptr<DraftArray>>(parent.fields[parent.spec->find(array)->index])->elements;
     return *std::get<std::unique_ptr<DraftStruct>>(elements.front());
-}
-
-std::string topicAsJson(const std::string& topic) {
-    std::string json;
-    appendJsonString(json, topic);
-    return json;
 }
 
 std::optional<Error> sendFailure(const Result<SendResult>& sent) {
@@ -56,13 +39,15 @@ ProducerIdentity requestProducerId(Workbench& workbench, const ProduceOptions& o
     if (options.acks != -1) {
         return {.obstacle = fmt::format("acks={}", options.acks)};
     }
-    if (!mayUseApi(options, kInitProducerIdApiKey)) {
+    if (options.versions != nullptr && options.versions->api(kInitProducerIdApiKey) == nullptr) {
         return {.obstacle = "the broker does not support InitProducerId"};
     }
     const SchemaRegistry& registry = SchemaRegistry::embedded();
     for (const QDeadlineTimer deadline(workbench.settings().timeout / 2);;) {
-        const auto sent = sendJsonBody(workbench, options, kInitProducerIdApiKey,
-                                       R"({"transactionalId":null,"transactionTimeoutMs":60000})");
+        SendRequest request;
+        request.apiKey = kInitProducerIdApiKey;
+        request.body = JsonBody{R"({"transactionalId":null,"transactionTimeoutMs":60000})"};
+        const auto sent = awaitResult(workbench.send(std::move(request)), options.cancel);
         if (const auto failed = sendFailure(sent)) {
             if (!isTransientFailure(*failed) || deadline.hasExpired()) {
                 return {.obstacle = "InitProducerId failed: " + failed->text()};
@@ -86,21 +71,9 @@ ProducerIdentity requestProducerId(Workbench& workbench, const ProduceOptions& o
 
 std::optional<std::size_t> requestMaxMessageBytes(Workbench& workbench, const ProduceOptions& options,
                                                   const std::string& topic) {
-    if (!mayUseApi(options, api_key::kDescribeConfigs)) {
-        return std::nullopt;
-    }
-    const std::string body = fmt::format(
-        R"({{"resources":[{{"resourceType":2,"resourceName":{},"configurationKeys":["max.message.bytes"]}}]}})",
-        topicAsJson(topic));
-    const auto sent = sendJsonBody(workbench, options, api_key::kDescribeConfigs, body);
-    if (sendFailure(sent)) {
-        return std::nullopt;
-    }
-    const auto config = bodyOf(sent->response).find("results[0].configs[0]");
-    if (!config || textField(*config, "name") != "max.message.bytes") {
-        return std::nullopt;
-    }
-    const std::size_t bytes = QByteArray::fromStdString(textField(*config, "value").value_or("")).toUInt();
+    const ClusterClient client(workbench, {options.cancel, kBriefRetryPeriod});
+    const auto value = client.setting({topic, config_resource::kTopic}, "max.message.bytes").waitForOne();
+    const std::size_t bytes = QByteArray::fromStdString(value.value_or("")).toUInt();
     return bytes > 0 ? std::optional(bytes) : std::nullopt;
 }
 
@@ -108,7 +81,7 @@ QFuture<Result<SendResult>> sendProduce(Workbench& workbench, const ProduceOptio
                                         std::int32_t broker, std::vector<PartitionBatch> batches, int requestsAhead) {
     std::string body =
         fmt::format(R"({{"acks":{},"timeoutMs":{},"topicData":[{{"name":{}}}]}})", options.acks,
-                    std::min<std::int64_t>(workbench.settings().timeout.count(), INT32_MAX), topicAsJson(topic));
+                    std::min<std::int64_t>(workbench.settings().timeout.count(), INT32_MAX), jsonTextOrNull(topic));
     auto addBatches = [batches = std::move(batches)](DraftStruct& root) {
         DraftStruct& topicData = firstElement(root, "topicData");
         std::vector<DraftStruct> partitions;

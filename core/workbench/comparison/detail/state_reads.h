@@ -1,0 +1,12 @@
+#pragma once
+
+#include "core/workbench/client/detail/cluster_client.h"
+#include "core/workbench/comparison/state_questions.h"
+
+namespace brokerscope {
+
+// Reads the responses to the questions into `state`, one question after the other. Blocks.
+void readStateQuestions(const ClusterClient& client, const SchemaRegistry& registry,
+                        const std::vector<StateQuestion>& questions, ToldState& state);
+
+}  // namespace brokerscope
