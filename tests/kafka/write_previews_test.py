@@ -6,6 +6,7 @@ import hashlib
 import json
 import os
 import pty
+import random
 import re
 import subprocess
 import sys
@@ -13,7 +14,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from bscope import Proxy, bscope, command, objects, wait_until
+from bscope import Follower, Proxy, bscope, command, objects, wait_until
 from real_kafka import kafka
 
 VERSION = sys.argv.pop(1)
@@ -156,6 +157,39 @@ class Previews(unittest.TestCase):
         self.check("CreateAcls", {"creations": creations}, acls, 2)
         filters = [ANY_ACL | {"resourceNameFilter": "ab", "patternTypeFilter": pattern} for pattern in ("MATCH", "LITERAL")]
         self.check("DeleteAcls", {"filters": filters}, acls, 2)
+
+    def test_many_acl_filters_match_what_the_broker_matches(self):
+        """Beyond five filters, Brokerscope reads the ACLs once and filters them itself."""
+        rng = random.Random(int(os.environ.get("SEED", "1")))
+        choices = {"resourceType": [2, 3], "resourceName": ["m", "ma", "mab", "*"], "principal": ["User:m", "User:*"]}
+        choices |= {"host": ["*", "10.0.0.1"], "operation": [2, 3], "permissionType": [2, 3]}
+        creations = [
+            {key: rng.choice(values) for key, values in choices.items()} | {"resourcePatternType": rng.choice([3, 4])}
+            for _ in range(150)
+        ]
+        send("CreateAcls", {"creations": creations})
+        self.addCleanup(send, "DeleteAcls", {"filters": [ANY_ACL | {"principalFilter": name} for name in choices["principal"]]})
+        wait_until(lambda: not objects(run("CreateAcls", {"creations": creations}, "--dry-run"))[0]["effects"], "the ACLs")
+
+        def deleted(filters):
+            (preview,) = objects(run("DeleteAcls", {"filters": filters}, "--dry-run"))
+            self.assertTrue(preview["complete"], preview)
+            return {(one["resource"], one["name"], one["from"]) for one in preview["effects"]}
+
+        def any_filter():
+            one = {"patternTypeFilter": rng.choice([1, 2, 2, 3, 4])}
+            for key, values in choices.items():
+                if rng.random() < 0.7:
+                    one[key if key in ANY_ACL else key + "Filter"] = rng.choice(values)
+            return ANY_ACL | one
+
+        matched = 0
+        for _ in range(12):
+            filters = [any_filter() for _ in range(3)]
+            by_broker = deleted(filters)
+            self.assertEqual(deleted(filters * 2), by_broker, filters)
+            matched += len(by_broker)
+        self.assertGreater(matched, 0)
 
     def test_quotas(self):
         def quotas():
@@ -319,6 +353,52 @@ class Previews(unittest.TestCase):
         subprocess.run([*arguments, "--yes", "--record", recording], stdin=terminal, capture_output=True, check=True)
         sent = {one["api"]["name"] for one in objects(bscope("recording", recording, "--to", "json"))}
         self.assertEqual(sent - {"ApiVersions", "DescribeCluster", "Metadata"}, {"AlterConfigs"})
+
+
+class OwnReads(unittest.TestCase):
+    def test_one_transient_fault_changes_no_result(self):
+        create("f")
+        send("OffsetCommit", commit("f", "f", 2, 0))
+        records = json.dumps({"topics": [{"name": "f", "partitions": [{"offset": 3}]}]})
+        describe, reset = ["groups", "describe", "f", "--for", "1ms"], ["groups", "reset", "f", "--to", "earliest"]
+        readers = {
+            ("ListOffsets", "NOT_LEADER_OR_FOLLOWER"): [
+                describe,
+                reset,
+                ["topics", "f"],
+                ["send", "DeleteRecords", "--dry-run", "--body", records],
+            ],
+            ("OffsetFetch", "COORDINATOR_LOAD_IN_PROGRESS"): [
+                describe,
+                reset,
+                ["send", "DeleteGroups", "--dry-run", "--body", '{"groupsNames":["f"]}'],
+            ],
+        }
+
+        def outcome(address, arguments):
+            result = bscope("-b", address, *arguments, "--format", "json")
+            return result.returncode, re.findall(r'"lag":\w+', result.stdout) if arguments is describe else result.stdout
+
+        for (api, error), commands in readers.items():
+            for arguments in commands:
+                expected = outcome(BROKER["bootstrap"], arguments)
+                self.assertTrue(expected[1], arguments)
+                for fault in (f"error {error}", "close"):
+                    rule = f"api:{api} => {fault} count=1"
+                    with self.subTest(rule, command=arguments[:2]), Proxy("-b", BROKER["bootstrap"], rules=[rule]) as proxy:
+                        self.assertEqual(outcome(proxy.address, arguments), expected)
+
+    def test_fetch_reads_the_metadata_log(self):
+        create("in-the-log")
+        fetch = ["-b", BROKER["bootstrap"], "fetch", "__cluster_metadata"]
+        self.assertIn('"name":"in-the-log"', bscope(*fetch, "--format", "json").stdout)
+        self.assertEqual(len(objects(bscope(*fetch, "--from", "-2", "--format", "json"))), 2)
+        beyond = bscope(*fetch, "--from", 10**9)
+        self.assertEqual((beyond.returncode, "OFFSET_OUT_OF_RANGE" in beyond.stderr), (1, True), beyond)
+        with Follower(*fetch, "--follow") as follower:
+            create("followed")
+            follower.wait_until(lambda: "'name': 'followed'" in str(follower.objects), "the new topic")
+        self.assertIn("controllers' log", bscope("-b", BROKER["bootstrap"], "topics", "__cluster_metadata").stderr)
 
 
 class UneditedExamples(unittest.TestCase):

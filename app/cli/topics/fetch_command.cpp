@@ -5,6 +5,9 @@
 #include "app/cli/topics/fetch_from.h"
 #include "app/cli/topics/fetch_printer.h"
 #include "app/cli/topics/fetch_run.h"
+#include "app/cli/topics/metadata_run.h"
+#include "core/log_files/topic_of_file.h"
+#include "core/records/batch_header.h"
 #include "core/workbench/detail/isolation_setting.h"
 
 #include <CLI/CLI.hpp>
@@ -22,7 +25,8 @@ Text output has one record per line: PARTITION:OFFSET, timestamp in epoch millis
 one object per record:
   {"topic":"orders","partition":0,"offset":7,"timestamp":...,"key":"<base64>","value":"<base64>","headers":[],"sequence":-1}
 Records are in order within a partition; partitions are interleaved. Records of internal topics are decoded as in dump
-(--decode). Control records (transaction markers) are never printed.
+(--decode). Control records (transaction markers) are never printed. __cluster_metadata is read from the quorum leader,
+whose controller listener must be reachable.
 
 --print takes kcat's tokens: %t topic, %p partition, %o offset, %T timestamp, %k key, %s value, %K and %S their sizes,
 %h headers, \n and \t. It prints the bytes as they are; only on a terminal are control characters escaped.
@@ -85,6 +89,44 @@ Result<FetchOptions> readFetchOptions(const CommandContext& context, const Fetch
     return fetch;
 }
 
+// The records of a snapshot have no offsets in the log, so they are left out.
+int fetchMetadataLog(const CommandContext& context, LiveCluster& cluster, const FetchOptions& fetch,
+                     const FetchTaker& taker) {
+    int status = kDone;
+    bool hasNotedSnapshot = fetch.from != FetchFrom::Beginning;
+    const auto take = [&](const TopicEntry& entry) {
+        if (entry.checkpoint >= 0) {
+            if (!std::exchange(hasNotedSnapshot, true)) {
+                context.remark(fmt::format("bscope: the log starts at offset {}; `bscope offsets --topic {}` also "
+                                           "reads the snapshot before it",
+                                           entry.checkpoint, kMetadataTopic));
+            }
+            return true;
+        }
+        if (entry.first > entry.end) {
+            status = context.fail(
+                kDataError, fmt::format("{}-0: OFFSET_OUT_OF_RANGE: the log ends at {}", kMetadataTopic, entry.end));
+            return false;
+        }
+        const BatchEntry& batch = entry.entry;
+        if (batch.kind == EntryKind::Batch &&
+            batch.offset + BatchHeader::read(batch.bytes).lastOffsetDelta < entry.first) {
+            return true;
+        }
+        FetchPiece piece;
+        piece.topic = fetch.topic;
+        piece.partition = entry.partition;
+        piece.records = batch.bytes;
+        piece.firstOffset = entry.first;
+        piece.endOffset = entry.end;
+        return taker.take(piece);
+    };
+    // The controller writes a NoOpRecord twice a second, so a follower is never idle: flush at each response.
+    const auto flush = [&taker](std::int64_t, std::int64_t) { taker.idle(); };
+    const int readStatus = runMetadata(context, cluster, fetch, take, taker.idle, flush, StateBeginning::WholeLog);
+    return std::max(readStatus, status);
+}
+
 int runFetch(const CommandContext& context, const FetchCommandOptions& options) {
     const auto format = context.format({"text", "json"});
     if (!format) {
@@ -115,9 +157,10 @@ int runFetch(const CommandContext& context, const FetchCommandOptions& options) 
     }
     context.payloads->useCluster(cluster.workbench(), cluster.view().snapshot.get());
     FetchPrinter printer(context, std::move(printing));
-    const int status = runFetch(
-        context, cluster, *fetch,
-        {[&printer](const FetchPiece& piece) { return printer.print(piece); }, [&printer] { printer.flush(); }});
+    const FetchTaker taker{[&printer](const FetchPiece& piece) { return printer.print(piece); },
+                           [&printer] { printer.flush(); }};
+    const int status = fetch->topic == kMetadataTopic ? fetchMetadataLog(context, cluster, *fetch, taker)
+                                                      : runFetch(context, cluster, *fetch, taker);
     if (status != kDone) {
         return status;
     }

@@ -3,6 +3,7 @@
 #include "app/cli/support/interruption.h"
 #include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"
+#include "core/workbench/detail/await_result.h"
 #include "core/workbench/topics/metadata_log_reading.h"
 
 #include <fmt/format.h>
@@ -32,9 +33,7 @@ public:
         }
         while (auto request = m_reading.next()) {
             std::this_thread::sleep_for(m_reading.pause());
-            auto asking = m_cluster.workbench().send(std::move(*request));
-            asking.waitForFinished();
-            const auto answer = asking.result();
+            const auto answer = awaitResult(m_cluster.workbench().send(std::move(*request)));
             const bool hadOutage = m_reading.outage().has_value();
             const auto piece = answer ? m_reading.take(*answer) : m_reading.takeFailure(answer.error());
             if (!piece) {
@@ -69,6 +68,9 @@ private:
 
     // The first offset that is wanted.
     std::int64_t firstWanted() const {
+        if (m_fetch.from == FetchFrom::BeforeEnd) {
+            return std::max(m_reading.begin(), m_reading.end() - m_fetch.value);
+        }
         return m_fetch.from == FetchFrom::Offset ? m_fetch.value
                : m_fetch.from == FetchFrom::End  ? m_reading.end()
                                                  : m_reading.begin();

@@ -1,6 +1,7 @@
 #include "app/cli/topics/topic_lookup.h"
 
 #include "core/base/nearest_name.h"
+#include "core/log_files/topic_of_file.h"
 #include "core/text/assignment_text.h"
 
 #include <algorithm>
@@ -29,6 +30,8 @@ const TopicInfo* lookUpTopic(const CommandContext& context, const ClusterSnapsho
     std::string cause = "it does not exist, or ACLs hide it";
     if (topic != nullptr) {
         cause = topic->errorCode != 0 ? context.registry().errorName(topic->errorCode) : "it has no partitions";
+    } else if (name == kMetadataTopic) {
+        cause = "it is the controllers' log, which brokers do not list; read it with `bscope fetch`";
     } else {
         std::vector<std::string> names;
         std::ranges::transform(cluster.topics, std::back_inserter(names), &TopicInfo::name);
