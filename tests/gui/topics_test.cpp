@@ -1,6 +1,7 @@
 #include "tests/gui/connected_window.h"
 
 #include "core/base/base64.h"
+#include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
 #include "core/workbench/workbench.h"
 #include "tests/support/open_source.h"
@@ -264,6 +265,45 @@ TEST_F(TopicsOfTheWindow, SizesOutlastAMetadataRefresh) {
     m_window.workbench().refresh();
     ASSERT_TRUE(waitUntil([&] { return !resets.isEmpty(); }));
     EXPECT_TRUE(hasSize());
+}
+
+TEST_F(TopicsOfTheWindow, ALinkOpensItsRecordInANewOrRecreatedTopicOrSaysThatThereIsNone) {
+    WrittenBatch batch;
+    batch.timestamp = QDateTime::currentMSecsSinceEpoch();
+    batch.records = {plainRecord("k", "v")};
+    ASSERT_TRUE(produce(sealed(batch, 0)));
+    ASSERT_FALSE(page().picker().model().indexOf(topic(), TopicOrigin::Cluster).isValid());
+    m_window.workspace().go({Page::Topics, {.topic = topic(), .partition = 0, .offset = 0}});
+    ASSERT_TRUE(waitUntil([&] { return page().rows().selected().isValid(); }));
+    EXPECT_EQ(page().picker().chosen()->name, topic());
+
+    m_window.showPage(Page::Compose);
+    const auto currentId = [this] {
+        const auto body = fmt::format(R"({{"topics":[{{"name":"{}"}}],"allowAutoTopicCreation":false}})", m_topic);
+        return uuidField(elementsField(ask(api_key::kMetadata, 12, body), "topics").at(0), "topicId");
+    };
+    const Uuid oldId = currentId();
+    ask(api_key::kDeleteTopics, 5, fmt::format(R"({{"topicNames":["{}"],"timeoutMs":10000}})", m_topic));
+    ASSERT_TRUE(askUntilGood(
+        kCreateTopicsApi, 7,
+        fmt::format(R"({{"topics":[{{"name":"{}","numPartitions":1,"replicationFactor":1}}]}})", m_topic)));
+    ++batch.timestamp;
+    // Until the broker has replaced its log, the old one accepts records.
+    ASSERT_TRUE(waitUntil([&] {
+        const Uuid id = currentId();
+        return id != oldId && !id.isZero();
+    }));
+    ASSERT_TRUE(produce(sealed(batch, 0)));
+    m_window.workspace().go({Page::Topics, {.topic = topic(), .partition = 0, .offset = 0}});
+    ASSERT_TRUE(waitUntil([&] {
+        return page().rows().selected().isValid() && page().rows().selected().row->timestamp == batch.timestamp;
+    }));
+
+    m_window.showPage(Page::Compose);
+    m_window.workspace().go({Page::Topics, {.topic = QStringLiteral("no-such-topic"), .partition = 0, .offset = 0}});
+    ASSERT_TRUE(waitUntil([&] { return page().messages().cause().startsWith(u"no-such-topic does not exist"); }));
+    EXPECT_EQ(page().picker().chosen(), nullptr);
+    EXPECT_FALSE(page().hasReading());
 }
 
 TEST_F(TopicsOfTheWindow, TheBrokersSayWhatTheirLogDoesAndNotWhatAnotherOneDoes) {

@@ -4,6 +4,7 @@
 #include "core/exchange/frame_facts.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
+#include "core/workbench/detail/await_result.h"
 #include "core/workbench/detail/write_outcome.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/parts/exchange_texts.h"
@@ -206,7 +207,7 @@ QStringList Conversations::endAll() {
     m_heartbeating.clear();
     QStringList unconfirmed;
     for (auto& [what, sending] : sent) {
-        sending.waitForFinished();
+        std::ignore = awaitResult(sending);
         if (const QString problem = problemOf(sending); !problem.isEmpty()) {
             unconfirmed.append(tr("%1: %2").arg(what, problem));
         }

@@ -1,11 +1,10 @@
 #include "ui/pages/compose/entity_directory.h"
 
 #include "core/schema/api_keys.h"
-#include "core/topology/node_values.h"
-#include "ui/models/base/pool_work.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/models/draft/draft_text.h"
 #include "ui/parts/cluster_names.h"
+#include "ui/parts/when_read.h"
 
 #include <algorithm>
 
@@ -25,20 +24,23 @@ bool namesListedEntity(const StructSpec& structure) {
     });
 }
 
-void gatherEntities(const NodeRef& node, EntityOffers& found) {
-    const bool isText = node.kind() == NodeKind::String;
-    if ((isText || node.kind() == NodeKind::Scalar) && node.field() != nullptr && isListedEntity(*node.field()->spec)) {
-        found.byEntity[QString::fromStdString(entityOf(*node.field()->spec))].append(
-            isText ? QString::fromStdString(node.text())
-                   : QString::number(integerField(node.parent(), node.field()->spec->jsonName, -1)));
+EntityOffers groupOffers(const ReadResult<std::vector<GroupOnBroker>>& groups) {
+    EntityOffers found;
+    for (const auto& [group, type] : groups.value_or(std::vector<GroupOnBroker>())) {
+        const QString typeName = QString::fromStdString(type.empty() ? "classic" : type).toLower();
+        found.byEntity[QStringLiteral("groupId")].append(QString::fromStdString(group));
+        found.byEntity[QLatin1String("groupId:") + typeName].append(QString::fromStdString(group));
     }
-    if (isText && node.field() != nullptr && entityOf(*node.field()->spec) == "groupId") {
-        const QString type = QString::fromStdString(textField(node.parent(), "groupType").value_or("classic"));
-        found.byEntity[QLatin1String("groupId:") + type.toLower()].append(QString::fromStdString(node.text()));
+    return found;
+}
+
+EntityOffers transactionOffers(const ReadResult<std::vector<TransactionOnBroker>>& transactions) {
+    EntityOffers found;
+    for (const auto& [id, producerId] : transactions.value_or(std::vector<TransactionOnBroker>())) {
+        found.byEntity[QStringLiteral("transactionalId")].append(QString::fromStdString(id));
+        found.byEntity[QStringLiteral("producerId")].append(QString::number(producerId));
     }
-    for (std::size_t i = 0; i < node.childCount(); ++i) {
-        gatherEntities(node.child(i), found);
-    }
+    return found;
 }
 
 }  // namespace
@@ -65,41 +67,20 @@ void EntityDirectory::askForDraft() {
 }
 
 void EntityDirectory::ask() {
-    if (!m_view.snapshot || !m_view.versions || !m_rest.hasExpired()) {
+    if (!m_view.snapshot || m_view.snapshot->fromController || !m_view.versions || !m_rest.hasExpired()) {
         return;
     }
     m_rest.setRemainingTime(kListsRest);
-    for (const std::int16_t apiKey : {api_key::kListGroups, api_key::kListTransactions}) {
-        if (m_view.versions->api(apiKey) == nullptr) {
-            continue;
-        }
-        for (const BrokerInfo& broker : m_view.snapshot->brokers) {
-            SendRequest request;
-            request.apiKey = apiKey;
-            request.body = JsonBody{"{}"};
-            request.target.kind = TargetKind::Broker;
-            request.target.brokerId = broker.id;
-            request.isInternal = true;
-            whenDone(m_workbench.send(std::move(request)), this,
-                     [this, cluster = m_cluster](const Result<SendResult>& result) { take(result, cluster); });
-        }
-    }
-}
-
-void EntityDirectory::take(const Result<SendResult>& result, std::uint64_t cluster) {
-    if (!result || failureOf(*result->exchange)) {
-        return;
-    }
-    const auto gathering = onPool([answer = result->response] {
-        EntityOffers found;
-        gatherEntities(NodeRef::root(answer), found);
-        return found;
-    });
-    whenDone(gathering, this, [this, cluster](const EntityOffers& found) {
+    const auto take = [this, cluster = m_cluster](const EntityOffers& found) {
         if (cluster == m_cluster && !found.byEntity.isEmpty()) {
             add(found);
         }
-    });
+    };
+    const ClusterClient client = backgroundClient(m_workbench);
+    for (const BrokerInfo& broker : m_view.snapshot->brokers) {
+        whenRead(client.listGroups(broker.id), this, groupOffers, take);
+        whenRead(client.listTransactions(broker.id), this, transactionOffers, take);
+    }
 }
 
 void EntityDirectory::add(const EntityOffers& found) {

@@ -29,7 +29,6 @@ Q_SIGNALS:
 
 private:
     void askForDraft();
-    void take(const Result<SendResult>& result, std::uint64_t cluster);
     void add(const EntityOffers& found);
 
     Workbench& m_workbench;

@@ -150,6 +150,14 @@ void TopicPicker::clear() {
     Q_EMIT chosenChanged();
 }
 
+// If the focus fell to the table, that would select its first row.
+void TopicPicker::deselect() {
+    m_filter->setFocus();
+    m_chosen.clear();
+    m_table->selectionModel()->clear();
+    Q_EMIT chosenChanged();
+}
+
 void TopicPicker::setCluster(const ClusterSnapshot* snapshot) {
     m_model->setCluster(snapshot);
     showRow(indexOfChosen());

@@ -27,6 +27,7 @@ public:
     void showReading(const QString& name, int percent = 0);
     // False: there is no such topic; a filter that hides it is taken away.
     bool choose(const QString& topic, TopicOrigin origin = TopicOrigin::Cluster, const QString& path = {});
+    void deselect();
     // Null: none, or it is gone. A filter that hides it leaves it chosen.
     const ListedTopic* chosen() const;
     TopicListModel& model() const { return *m_model; }

@@ -1,6 +1,7 @@
 #include "ui/pages/topics/topics_page.h"
 
 #include "core/internal_topics/group_type.h"
+#include "core/workbench/groups/detail/byte_budget.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/topics/models/topic_directory.h"
 #include "ui/pages/topics/models/topic_sources.h"
@@ -39,7 +40,6 @@ constexpr int kRecordRowsHeight = 315;
 constexpr int kRecordDetailHeight = 285;
 // Reading on to the end of a long log would push the requested record out of memory.
 constexpr std::uint64_t kMaxOffsetsAfterRecord = 50'000;
-constexpr std::chrono::seconds kSizesInterval{30};
 
 // Stepping through the list reads nothing.
 constexpr std::chrono::milliseconds kSettleTime{200};
@@ -72,10 +72,11 @@ TopicsPage::TopicsPage(Workbench& workbench, const ReadingContext& context, QWid
     auto* sizes = new QTimer(this);
     sizes->callOnTimeout(this, [this] {
         if (isVisible()) {
-            m_directory->refreshSizes();
+            m_directory->expireSizes();
+            m_directory->askSizes();
         }
     });
-    sizes->start(kSizesInterval);
+    sizes->start(ByteBudget::kSizesInterval);
     showTopic();
     updateShown();
 }
@@ -217,6 +218,8 @@ void TopicsPage::setCluster(const ClusterView& view) {
     const auto connection = m_snapshot ? m_workbench.settings().identity : nullptr;
     if (std::exchange(m_connection, connection) != connection) {
         followConnection();
+    } else {
+        followRecreatedTopic();
     }
     updateShown();
 }
@@ -264,35 +267,6 @@ void TopicsPage::showFiles(const QString& name, const QStringList& paths, const 
 bool TopicsPage::chooseTopic(const QString& topic) {
     return m_picker->choose(topic) || m_picker->choose(topic, TopicOrigin::Files) ||
            m_picker->choose(topic, TopicOrigin::Capture);
-}
-
-void TopicsPage::showRecord(const QString& topic, int partition, qint64 offset, const QString& filter, bool isRead) {
-    if (m_opener->defers([=, this] { showRecord(topic, partition, offset, filter, isRead); })) {
-        return;
-    }
-    if ((m_picker->chosen() == nullptr || m_picker->chosen()->name != topic) && !chooseTopic(topic)) {
-        m_messages->showMessage(StatusKind::Info, tr("This source has no records of %1.").arg(topic));
-        updateShown();
-        return;
-    }
-    if (offset >= 0) {
-        m_tabs->setCurrent(TopicTabs::Tab::Records);
-        m_detail->setView(TopicRecordPanel::View::Fields);
-    }
-    if (filter != m_rows->filterBar().query()) {
-        m_rows->setFilterText(filter);
-    }
-    if (isRead || (offset >= 0 && !m_rows->chooseRecord(partition, offset))) {
-        // The state of an internal topic needs the records before.
-        const bool isFromStart = offset < 0 || m_picker->chosen()->isInternal || !m_files.isEmpty();
-        readFrom({partition >= 0 ? std::optional(partition) : std::nullopt,
-                  isFromStart ? FetchFrom::Beginning : FetchFrom::Offset, isFromStart ? 0 : offset});
-        m_isForOneRecord = offset >= 0 && !isFromStart;
-        offset >= 0 ? m_rows->awaitRecord(partition, offset) : m_rows->awaitFirst();
-    }
-    if (offset >= 0) {
-        m_rows->table().setFocus();
-    }
 }
 
 void TopicsPage::showLoadedRecord(int partition, qint64 offset) {
@@ -374,6 +348,7 @@ void TopicsPage::read() {
     m_isOfCluster = m_picker->chosen()->isOfCluster();
     m_tabs->answers().setCluster(m_isOfCluster ? m_snapshot : nullptr, &m_workbench);
     m_start = *start;
+    m_readTopicId = selectedTopicId();
     begin(topicSource(m_workbench, m_context, *m_picker->chosen(), *start), start->follow);
     if (!m_tabs->needsWholeLog() || start->from == FetchFrom::BeforeEnd) {
         m_tabs->setCurrent(TopicTabs::Tab::Records);

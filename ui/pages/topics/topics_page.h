@@ -89,6 +89,10 @@ private:
     void setUpEmpty();
     void connectParts();
     void followConnection();
+    void followRecreatedTopic();
+    Uuid selectedTopicId() const;  // zero: none, or it is not known
+    // True: `follow` runs later, when the files are open or the metadata is current.
+    bool defersLink(const QString& topic, int partition, const std::function<void()>& follow);
     void showTopic();
     void readNewest();
     void showTab();
@@ -127,11 +131,14 @@ private:
     QString m_files;  // the name of the source; empty: the cluster is shown
     QString m_filesNote;
     ReadingStart m_start;  // of the reading
+    Uuid m_readTopicId;
     QString m_bounds;
     QString m_cluster;                                    // the id, or else the address, of the last one
     std::shared_ptr<const ClusterIdentity> m_connection;  // each connect has its own
-    bool m_isOfCluster = false;                           // what is read
-    bool m_isForOneRecord = false;                        // the reading stops soon after it
+    std::uint64_t m_links = 0;                            // counts them; only the latest is followed
+    bool m_isListCurrent = false;
+    bool m_isOfCluster = false;     // what is read
+    bool m_isForOneRecord = false;  // the reading stops soon after it
 };
 
 }  // namespace brokerscope

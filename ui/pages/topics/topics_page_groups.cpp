@@ -2,7 +2,6 @@
 #include "core/internal_topics/group_type.h"
 #include "core/workbench/groups/group_location.h"
 #include "ui/pages/topics/models/topic_sources.h"
-#include "ui/pages/topics/topic_opener.h"
 #include "ui/pages/topics/topic_picker.h"
 #include "ui/pages/topics/topic_reading_bar.h"
 #include "ui/pages/topics/topic_record_panel.h"
@@ -14,11 +13,12 @@ namespace brokerscope {
 
 // Files may have some partitions only, so that the group's cannot be worked out.
 void TopicsPage::showRecordsOf(const QString& group, const QString& filter) {
-    if (m_opener->defers([=, this] { showRecordsOf(group, filter); })) {
+    const QString topic = QString::fromLatin1(kOffsetsTopic.data(), static_cast<qsizetype>(kOffsetsTopic.size()));
+    if (defersLink(topic, -1, [=, this] { showRecordsOf(group, filter); })) {
         return;
     }
-    const QString topic = QString::fromLatin1(kOffsetsTopic.data(), static_cast<qsizetype>(kOffsetsTopic.size()));
     if (!chooseTopic(topic)) {
+        m_picker->deselect();
         m_messages->showMissingOffsets(topic, m_files);
         updateShown();
         return;

@@ -36,7 +36,7 @@ namespace {
 constexpr int kTreeShare = 3;  // of the height, results one
 enum CollectionPage : std::uint8_t { NoFolderPage, NoRequestsPage, RequestsPage };
 
-using ReadResult = Result<std::shared_ptr<const ReadCollection>>;
+using CollectionResult = Result<std::shared_ptr<const ReadCollection>>;
 struct OpenedText {
     std::string text;  // of the file
     std::shared_ptr<const OpenedRequestFile> file;
@@ -289,7 +289,7 @@ void CollectionPanel::read(const std::string& choose, bool opensIt) {
         [path = m_path.toStdString(), terms = terms()](const CancelToken& /*cancel*/) {
             return readCollection(path, terms);
         },
-        [this, choose, opensIt](const ReadResult& read) {
+        [this, choose, opensIt](const CollectionResult& read) {
             if (read) {
                 takeRead(*read, choose);
                 if (opensIt) {

@@ -2,35 +2,20 @@
 
 #include "core/capture/capture_paths.h"
 #include "core/input/input_path.h"
-#include "core/schema/api_keys.h"
 #include "core/topic_files/file_metadata.h"
-#include "core/topology/node_values.h"
-#include "ui/models/base/pool_work.h"
+#include "core/workbench/comparison/detail/state_reads.h"
+#include "core/workbench/groups/detail/byte_budget.h"
 #include "ui/pages/topics/models/topic_sources.h"
+#include "ui/parts/when_read.h"
 
 #include <QDir>
 #include <QFileInfo>
 
 #include <filesystem>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace brokerscope {
 namespace {
-
-constexpr std::int16_t kDescribeLogDirsKey = 35;
-constexpr std::int16_t kListTransactionsKey = 66;
-
-QString transactionIn(const std::shared_ptr<const ValueTree>& answer, std::int64_t producerId) {
-    const NodeRef body = answer != nullptr ? bodyOf(answer) : NodeRef();
-    if (body.isValid()) {
-        for (const NodeRef& state : elementsField(body, "transactionStates")) {
-            if (integerField(state, "producerId", -1) == producerId) {
-                return QString::fromStdString(textField(state, "transactionalId").value_or(std::string()));
-            }
-        }
-    }
-    return {};
-}
 
 // What stands at a path that was opened.
 struct OpenedPath {
@@ -68,40 +53,29 @@ void TopicDirectory::setCluster(std::shared_ptr<const ClusterSnapshot> snapshot)
     }
     ++m_cluster;
     m_sizes = {};
+    m_sizesPause = {};
+    m_hanging.cancel();
     m_transactions.clear();
     m_hasAsked = false;
     m_isFirstPass = true;
 }
 
 void TopicDirectory::refreshSizes() {
-    m_hasAsked = false;
+    m_sizesPause = {};
+    expireSizes();
     askSizes();
 }
 
 void TopicDirectory::askSizes() {
-    if (m_snapshot != nullptr && !m_snapshot->fromController && !std::exchange(m_hasAsked, true)) {
-        askSizesOf(0, std::make_shared<TopicSizes>());
+    if (m_snapshot != nullptr && !m_snapshot->fromController && m_sizesPause.hasExpired() &&
+        !std::exchange(m_hasAsked, true)) {
+        askSizesOf(0, std::make_shared<TopicSizes>(), 0);
     }
 }
 
-void TopicDirectory::ask(std::size_t broker, std::int16_t apiKey, std::string body,
-                         std::function<void(const std::shared_ptr<const ValueTree>& answer)> take) {
-    SendRequest request;
-    request.isInternal = true;
-    request.apiKey = apiKey;
-    request.body = JsonBody{std::move(body)};
-    request.target.kind = TargetKind::Broker;
-    request.target.brokerId = m_snapshot->brokers[broker].id;
-    whenDone(m_workbench.send(std::move(request)), this,
-             [this, asked = m_cluster, take = std::move(take)](const Result<SendResult>& result) {
-                 if (asked == m_cluster) {
-                     take(result ? result->response : nullptr);
-                 }
-             });
-}
-
 // At first each broker's are told as they come, later all together: what is shown does not go meanwhile.
-void TopicDirectory::askSizesOf(std::size_t broker, const std::shared_ptr<const TopicSizes>& before) {
+void TopicDirectory::askSizesOf(std::size_t broker, const std::shared_ptr<const TopicSizes>& before,
+                                std::uint64_t bytes) {
     const bool isEnd = broker >= m_snapshot->brokers.size();
     if (isEnd || m_isFirstPass) {
         m_sizes = *before;
@@ -109,23 +83,20 @@ void TopicDirectory::askSizesOf(std::size_t broker, const std::shared_ptr<const 
     }
     if (isEnd) {
         m_isFirstPass = false;
+        m_sizesPause.setRemainingTime(ByteBudget::pauseAfterSizes(bytes));
         return;
     }
-    ask(broker, kDescribeLogDirsKey, R"({"topics":null})",
-        [this, broker, before](const std::shared_ptr<const ValueTree>& answer) {
-            const auto adding = onPool([before, answer] {
-                auto sizes = std::make_shared<TopicSizes>(*before);
-                if (answer != nullptr) {
-                    sizes->add(bodyOf(answer));
-                }
-                return std::shared_ptr<const TopicSizes>(std::move(sizes));
-            });
-            whenDone(adding, this, [this, broker, asked = m_cluster](const std::shared_ptr<const TopicSizes>& sizes) {
-                if (asked == m_cluster) {
-                    askSizesOf(broker + 1, sizes);
-                }
-            });
-        });
+    const auto add = [before, bytes](const ReadResult<NodeRef>& logDirs) {
+        auto sizes = std::make_shared<TopicSizes>(*before);
+        sizes->add(logDirs.value_or(NodeRef()));
+        return std::pair(std::move(sizes), bytes + (logDirs ? logDirs->span().length : 0));
+    };
+    whenRead(backgroundClient(m_workbench).logDirs(m_snapshot->brokers[broker].id), this, add,
+             [this, broker, asked = m_cluster](const auto& added) {
+                 if (asked == m_cluster) {
+                     askSizesOf(broker + 1, added.first, added.second);
+                 }
+             });
 }
 
 QString TopicDirectory::transactionalId(std::int64_t producerId) {
@@ -141,36 +112,37 @@ void TopicDirectory::askTransactionOf(std::size_t broker, std::int64_t producerI
     if (broker >= m_snapshot->brokers.size()) {
         return;
     }
-    ask(broker, kListTransactionsKey, fmt::format(R"({{"stateFilters":[],"producerIdFilters":[{}]}})", producerId),
-        [this, broker, producerId](const std::shared_ptr<const ValueTree>& answer) {
-            const QString id = transactionIn(answer, producerId);
-            if (id.isEmpty()) {
-                askTransactionOf(broker + 1, producerId);
-                return;
-            }
-            m_transactions[producerId] = id;
-            Q_EMIT transactionNamed();
-        });
+    const auto idOf = [producerId](const ReadResult<std::vector<TransactionOnBroker>>& transactions) {
+        const auto listed = transactions.value_or(std::vector<TransactionOnBroker>());
+        const auto found = std::ranges::find(listed, producerId, &TransactionOnBroker::producerId);
+        return found != listed.end() ? QString::fromStdString(found->transactionalId) : QString();
+    };
+    whenRead(backgroundClient(m_workbench).listTransactions(m_snapshot->brokers[broker].id, {producerId}), this, idOf,
+             [this, broker, producerId, asked = m_cluster](const QString& id) {
+                 if (asked == m_cluster && id.isEmpty()) {
+                     askTransactionOf(broker + 1, producerId);
+                 } else if (asked == m_cluster) {
+                     m_transactions[producerId] = id;
+                     Q_EMIT transactionNamed();
+                 }
+             });
 }
 
-struct TopicDirectory::HangingAsking {
-    std::shared_ptr<HangingProducers> search;
-    std::vector<StateQuestion> questions;
-    std::size_t next = 0;
-    ToldState told;
-};
-
 void TopicDirectory::askGroups() {
-    const auto report = [this](const std::shared_ptr<const ValueTree>& response) {
-        QStringList groups;
-        for (const NodeRef& group :
-             response != nullptr ? elementsField(bodyOf(response), "groups") : std::vector<NodeRef>()) {
-            groups.append(QString::fromStdString(textField(group, "groupId").value_or("")));
+    const auto namesOf = [](const ReadResult<std::vector<GroupOnBroker>>& groups) {
+        QStringList names;
+        for (const GroupOnBroker& listed : groups.value_or(std::vector<GroupOnBroker>())) {
+            names.append(QString::fromStdString(listed.group));
         }
-        Q_EMIT groupsListed(groups);
+        return names;
     };
     for (std::size_t broker = 0; m_snapshot != nullptr && broker < m_snapshot->brokers.size(); ++broker) {
-        ask(broker, api_key::kListGroups, "{}", report);
+        whenRead(backgroundClient(m_workbench).listGroups(m_snapshot->brokers[broker].id), this, namesOf,
+                 [this, asked = m_cluster](const QStringList& names) {
+                     if (asked == m_cluster) {
+                         Q_EMIT groupsListed(names);
+                     }
+                 });
     }
 }
 
@@ -178,30 +150,16 @@ void TopicDirectory::askHanging() {
     if (m_snapshot == nullptr || m_snapshot->fromController) {
         return;
     }
-    const auto asking = std::make_shared<HangingAsking>();
-    asking->search = std::make_shared<HangingProducers>(*m_snapshot);
-    asking->questions = HangingProducers::questions(*m_snapshot, asking->search);
-    askNext(asking);
-}
-
-// One after the other: the order of the questions counts.
-void TopicDirectory::askNext(const std::shared_ptr<HangingAsking>& asking) {
-    if (asking->next == asking->questions.size()) {
-        QStringList problems;
-        for (const std::string& sentence : asking->told.unanswered()) {
-            problems.append(QString::fromStdString(sentence));
-        }
-        Q_EMIT hangingFound({asking->search->found(), problems.join(QStringLiteral("; "))});
-        return;
-    }
-    // A refresh brings another snapshot of the same cluster.
-    whenDone(m_workbench.send(std::move(asking->questions[asking->next].request)), this,
-             [this, asking, asked = m_snapshot->answeredBy](const Result<SendResult>& result) {
-                 if (m_snapshot != nullptr && m_snapshot->answeredBy == asked) {
-                     takeAnswer(m_context.registry(), asking->questions[asking->next++], result, asking->told);
-                     askNext(asking);
-                 }
-             });
+    const auto find = [&workbench = m_workbench, cluster = m_snapshot,
+                       context = m_context.frozen()](const CancelToken& cancel) {
+        const auto search = std::make_shared<HangingProducers>(*cluster);
+        ToldState state;
+        readStateQuestions(ClusterClient(workbench, {cancel, kBriefRetryPeriod}), context.registry(),
+                           HangingProducers::questions(*cluster, search), state);
+        return HangingFound{search->found(),
+                            QString::fromStdString(fmt::format("{}", fmt::join(state.unanswered(), "; ")))};
+    };
+    m_hanging.start(this, find, [this](const HangingFound& found) { Q_EMIT hangingFound(found); });
 }
 
 TopicNameOf TopicDirectory::topicNames() const {

@@ -7,8 +7,10 @@
 #include "core/workbench/topics/captured_topics.h"
 #include "core/workbench/topics/topic_sizes.h"
 #include "core/workbench/workbench.h"
+#include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
 
+#include <QDeadlineTimer>
 #include <QObject>
 
 #include <map>
@@ -37,7 +39,9 @@ public:
     // Null: no cluster. What was asked of another cluster is forgotten; what is known of this one stays.
     void setCluster(std::shared_ptr<const ClusterSnapshot> snapshot);
     void refreshSizes();  // also where they are known
-    void askSizes();      // once a cluster, and again when it has more topics
+    // Once a cluster, and again when it has more topics or after expireSizes(), as far as the budget allows.
+    void askSizes();
+    void expireSizes() { m_hasAsked = false; }
     const TopicSizes& sizes() const { return m_sizes; }
     // The transactional id of a producer, asked once: empty until it is known, and for those that have none.
     QString transactionalId(std::int64_t producerId);
@@ -68,13 +72,8 @@ Q_SIGNALS:
 
 private:
     void readCapture(const QString& path);
-    void askSizesOf(std::size_t broker, const std::shared_ptr<const TopicSizes>& before);
-    struct HangingAsking;
-    void askNext(const std::shared_ptr<HangingAsking>& asking);
+    void askSizesOf(std::size_t broker, const std::shared_ptr<const TopicSizes>& before, std::uint64_t bytes);
     void askTransactionOf(std::size_t broker, std::int64_t producerId);
-    // Asks a broker of the snapshot; nothing comes of one that is of a cluster that was left meanwhile.
-    void ask(std::size_t broker, std::int16_t apiKey, std::string body,
-             std::function<void(const std::shared_ptr<const ValueTree>& answer)> take);
 
     Workbench& m_workbench;
     ReadingContext m_context;
@@ -83,6 +82,8 @@ private:
     TopicSizes m_sizes;
     bool m_hasAsked = false;
     bool m_isFirstPass = true;  // nothing was known before
+    QDeadlineTimer m_sizesPause;
+    LatestWork m_hanging;
     std::map<std::int64_t, QString> m_transactions;
     CancelToken m_listing;
     CancelToken m_cancelCapture;  // the latest

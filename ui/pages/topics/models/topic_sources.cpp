@@ -42,9 +42,7 @@ std::unique_ptr<TopicSource> topicSource(Workbench& workbench, const ReadingCont
         return std::make_unique<SegmentTopicSource>(std::move(segments), wanted, context.limits());
     }
     if (topic.name.toStdString() == kMetadataTopic) {
-        return std::make_unique<MetadataTopicSource>(
-            context.registry(), [&workbench](SendRequest request) { return workbench.send(std::move(request)); }, start,
-            context.limits());
+        return std::make_unique<MetadataTopicSource>(context.registry(), workbench, start, context.limits());
     }
     FetchOptions options;
     options.topic = topic.name.toStdString();
