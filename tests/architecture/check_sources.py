@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Rules for the sources: `check_sources.py includes|subfolders|links|sizes|format|file_map|habits|analysis|hidden_names|schemas_text ROOT`. Prints each break, exits 1 on any."""
+"""Rules for the sources: `check_sources.py includes|subfolders|links|sizes|format|file_map|habits|analysis|own_reads|hidden_names|schemas_text ROOT`. Prints each break, exits 1 on any."""
 import json
 import pathlib
 import re
@@ -8,10 +8,11 @@ import subprocess
 import sys
 
 from qt_headers import qt_module
-from rules import (ANALYSIS, EVERYWHERE, LIBRARY_OF, LIBRARY_OF_TARGET, MAX_CLASSES, MAX_PAGE_CLASSES, MAY_INCLUDE, OWN_TARGETS,
-                   PAGE_MODEL_FOLDERS, PAGES, STANDARD, SUBFOLDERS, SYSTEM, SYSTEM_FOLDERS)
+from rules import (ANALYSIS, EVERYWHERE, LIBRARY_OF, LIBRARY_OF_TARGET, MAX_CLASSES, MAX_PAGE_CLASSES, MAY_INCLUDE, MAY_SEND, OWN_TARGETS,
+                   PAGE_MODEL_FOLDERS, PAGES, PARTS, STANDARD, SUBFOLDERS, SYSTEM, SYSTEM_FOLDERS)
 
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]', re.M)
+PART_OF = {f"core/{name}": rank for rank, names in enumerate(PARTS.values()) for name in names}
 HEADER_LINES, SOURCE_LINES, FUNCTION_LINES = 150, 600, 60
 
 
@@ -63,6 +64,8 @@ def includes(root):
                         yield f"{path}: include \"{name}\" is not written from the root"
                 elif target != folder and target not in folders:
                     yield f"{path}: {folder} may not include {target}"
+                elif PART_OF.get(target, -1) > PART_OF.get(folder, len(PARTS)):
+                    yield f"{path}: {target} is in a later part of the core than {folder}"
             else:
                 library = library_of(name)
                 if library is None:
@@ -213,6 +216,17 @@ def analysis(root):
         for number, line in enumerate(path.read_text().split("\n"), 1):
             if found := used.search(line.split("//")[0]):
                 yield f"{path}:{number}: {found[1]} belongs to core/investigation; show its snapshot instead"
+
+
+def own_reads(root):
+    """Brokerscope's own reads go through ClusterClient, and every wait for a future through awaitResult."""
+    for path in sources(root):
+        name, text = path.relative_to(root).as_posix(), path.read_text()
+        code = re.sub(r"//.*", "", text)
+        if re.search(r"\bSendRequest\b", code) and not name.startswith(tuple(MAY_SEND)):
+            yield f"{path}: read through ClusterClient; only writes and the user's requests use SendRequest (MAY_SEND in rules.py)"
+        if re.search(r"\bwaitForFinished\(\)", code) and "QProcess" not in code and path.name != "await_result.h":
+            yield f"{path}: wait for a future with awaitResult"
 
 
 RAW_TEXT = re.compile(r'R"(\w*)\(.*?\)\1"', re.S)

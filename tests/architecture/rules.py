@@ -61,6 +61,16 @@ MAY_INCLUDE = {
     "app/cli": (OFFLINE + ["core/workbench", "core/proxy"], ["CLI", "nlohmann", "QtCore", "archive"]),
     "app/gui": (["core/workbench", "ui/workspace", "ui/shell", "ui/pictures"], WIDGETS),
 }
+# The parts of the core, lowest first, as docs/architecture.md draws them. No folder includes one of a later part.
+PARTS = {
+    "base": ["base", "input", "notation"],
+    "protocol": ["schema", "value", "codec", "records", "payloads", "document", "query", "topology", "internal_topics", "log_files"],
+    "traffic": ["security", "exchange", "capture", "identify", "log_line_formats"],
+    "analysis": ["groups", "lag", "findings", "text_logs", "topic_files", "investigation"],
+    "requests": ["collections", "conversations"],
+    "text": ["text"],
+    "live": ["net", "cluster", "workbench", "proxy"],
+}
 # folder -> its sub-folders, lowest first: each may include those before it. "." stands for the files directly in the folder.
 SUBFOLDERS = {
     "core/workbench": [".", "client", "connecting", "tasks", "files", "topics", "state", "groups", "comparison", "preview", "collections", "recordings"],
@@ -73,6 +83,20 @@ SUBFOLDERS = {
 PAGES = "ui/pages"
 # The item models of a page are on Qt Core alone, like ui/models.
 PAGE_MODEL_FOLDERS = ["ui/pages/groups/models", "ui/pages/topics/models"]
+# The beginnings of the paths that may name SendRequest. All other code reads through ClusterClient.
+MAY_SEND = [
+    # The mechanism, and the client on top of it.
+    "core/workbench/workbench", "core/workbench/send_", "core/workbench/client/",
+    # The user's own requests.
+    "core/workbench/request_series.", "core/workbench/check_job.", "core/workbench/collections/", "core/workbench/recordings/recording_replay.",
+    "ui/pages/compose/all_versions_window.", "ui/pages/compose/repeat_window.", "ui/pages/compose/series_window.",
+    "ui/pages/compose/conversations.", "ui/pages/compose/send_confirmation.", "ui/pages/compose/tabs/request_sender.",
+    "ui/pages/compose/compose_page.h", "app/cli/requests/send_command.",
+    # Writes.
+    "core/workbench/topics/detail/producer_requests.", "core/workbench/groups/detail/reset_writes.",
+    # Released types that hold a request: the client sends a StateQuestion, and the metadata log is fetched by a planner of its own.
+    "core/workbench/comparison/state_questions.h", "core/workbench/topics/metadata_log_reading.", "core/workbench/topics/metadata_topic_source.",
+]
 # Only core/investigation drives the analysis: the front ends print or paint its snapshots.
 ANALYSIS = ["TimelineSet", "GroupTimeline", "GroupSources", "GroupRows", "GroupWatch", "FindingAnalysis", "FindingTallies",
             "MembershipDetectors", "TextLogs", "KeptGroups", "LagPoller", "LagAnalysis",
