@@ -119,13 +119,11 @@ void ReadJob::lookUp(const ReadItems& items) {
         dispatch(items, true);
         return;
     }
-    std::vector<std::string> names;
-    std::ranges::transform(items, std::back_inserter(names), [](const ReadItem& item) { return item.key.name; });
     ReadPlan plan = brokersPlan();
     if (target == TargetKind::PartitionLeader) {
-        plan = topicsPlan(names);
+        plan = topicsPlan(readNamesOf(items));
     } else if (isCoordinatorTarget(target)) {
-        plan = coordinatorsPlan(target, names);
+        plan = coordinatorsPlan(target, readNamesOf(items));
     }
     const auto done = [self = shared_from_this(), items](const Result<ReadParts>& found) {
         if (!found) {
@@ -227,7 +225,7 @@ void ReadJob::takeResponse(std::int32_t brokerId, ReadItems items, const std::sh
         if (trouble != errors.end()) {
             codeOfAll = trouble->code;
         }
-    } else if (sent->exchange->apiVersion < m_plan.listsSince) {
+    } else if (m_plan.takesLists != nullptr && !m_plan.takesLists(sent->exchange->apiVersion.value_or(0))) {
         m_plan.maxItems = 1;
         dispatch({items.begin() + 1, items.end()}, true);
         items.resize(1);
@@ -321,9 +319,11 @@ void ReadJob::finish(Result<ReadParts> result) {
     const Done done = std::exchange(m_done, nullptr);
     m_session.finished(self);
     // Giving up a request costs its connection, so that happens only if the read is cancelled.
-    for (const std::weak_ptr<Job>& child : result ? std::vector<std::weak_ptr<Job>>() : m_children) {
-        if (const auto running = child.lock()) {
-            running->cancel();
+    if (!result) {
+        for (const std::weak_ptr<Job>& child : m_children) {
+            if (const auto running = child.lock()) {
+                running->cancel();
+            }
         }
     }
     done(std::move(result));

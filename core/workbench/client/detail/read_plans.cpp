@@ -4,6 +4,7 @@
 #include "core/cluster/group_requests.h"
 #include "core/lag/offset_fetch.h"
 #include "core/lag/share_offsets.h"
+#include "core/log_files/topic_of_file.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/config_resources.h"
 #include "core/schema/overlays.h"
@@ -23,10 +24,8 @@ constexpr std::size_t kMaxTopicsPerRead = 5000;
 constexpr std::size_t kMaxResourcesPerRead = 1000;
 constexpr std::size_t kMaxNamesPerRead = 500;  // groups and users
 
-constexpr std::int16_t kCoordinatorListsSince = 4;  // KIP-699
-constexpr std::int16_t kOffsetFetchListsSince = 8;  // KIP-709
-constexpr std::int16_t kOffsetsByTimeSince = 1;     // v0 knows only the times of segments
-constexpr std::int16_t kMaxTimestampSince = 7;      // KIP-734
+constexpr std::int16_t kOffsetsByTimeSince = 1;  // v0 knows only the times of segments
+constexpr std::int16_t kMaxTimestampSince = 7;   // KIP-734
 constexpr std::int32_t kBrokerLoggerResource = 8;
 constexpr ReadPlan::Path kPartitionsPath{"topics", "name", "partitionIndex", "partitions"};
 
@@ -46,13 +45,13 @@ std::vector<ReadKey> readKeysOf(const ReadItems& items) {
     return keys;
 }
 
+}  // namespace
+
 std::vector<std::string> readNamesOf(const ReadItems& items) {
     std::vector<std::string> names;
     std::ranges::transform(items, std::back_inserter(names), [](const ReadItem& item) { return item.key.name; });
     return names;
 }
-
-}  // namespace
 
 ReadPlan topicsPlan(const std::vector<std::string>& topics) {
     const auto body = [](const ReadPlan::Context& at, const ReadItems& items) {
@@ -85,7 +84,7 @@ ReadPlan coordinatorsPlan(TargetKind coordinator, const std::vector<std::string>
             .body = body,
             .path = {"coordinators", "key"},
             .maxItems = kMaxNamesPerRead,
-            .listsSince = kCoordinatorListsSince};
+            .takesLists = asksForManyCoordinators};
 }
 
 ReadPlan offsetsPlan(const std::vector<PartitionKey>& partitions, std::int64_t timestamp) {
@@ -151,7 +150,7 @@ ReadPlan committedOffsetsPlan(const std::vector<std::string>& groups, bool isSha
         return make(at.registry, at.version, at.settings.schemas, readNamesOf(items));
     };
     if (!isShare) {
-        plan.listsSince = kOffsetFetchListsSince;
+        plan.takesLists = asksForManyGroups;
         plan.minVersion = kOffsetFetchAllSince;
         plan.maxVersion = kOffsetFetchNamesUntil;
     }
@@ -176,7 +175,7 @@ ReadPlan credentialsPlan(const std::vector<std::string>& users) {
 ReadPlan quorumPlan() {
     const auto body = [](const ReadPlan::Context&, const ReadItems&) { return JsonBody{kDescribeQuorumJson}; };
     return {api_key::kDescribeQuorum,
-            {{{"__cluster_metadata"}}},
+            {{{std::string(kMetadataTopic)}}},
             body,
             {"topics", "topicName", "partitionIndex", "partitions"}};
 }

@@ -25,6 +25,7 @@ struct ReadItem {
     std::int32_t brokerId = -1;           // for TargetKind::Broker
 };
 using ReadItems = std::vector<ReadItem>;
+std::vector<std::string> readNamesOf(const ReadItems& items);
 
 struct ReadPlan {
     using Body = decltype(SendRequest::body);
@@ -46,8 +47,9 @@ struct ReadPlan {
     ReadItems items;  // equal keys are requested once
     std::function<Result<Body>(const Context&, const ReadItems&)> body;
     Path path = {};
-    std::size_t maxItems = 1;     // in one request
-    std::int16_t listsSince = 0;  // older versions request only the first item, and have no array
+    std::size_t maxItems = 1;  // in one request
+    // Null: all versions do. The others request only the first item, and have no array.
+    bool (*takesLists)(int version) = nullptr;
     std::int16_t minVersion = 0;
     std::int16_t maxVersion = INT16_MAX;
 };
