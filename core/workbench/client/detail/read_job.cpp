@@ -165,9 +165,7 @@ void ReadJob::send(std::int32_t brokerId, const ReadItems& items) {
     request.body = JsonBody();
     request.target = m_routes->targetOf(brokerId);
     request.isInternal = true;
-    // It counts as a write, because a leader epoch above the coordinator's is stored. A comparison names the stored
-    // one.
-    request.mayChange = m_plan.apiKey == api_key::kReadShareGroupState;
+    request.mayChange = m_plan.mayChange;
     request.mayMakeTopics = false;
     request.timeout = m_options.timeout;
     request.hasOwnConnection = m_options.hasOwnConnection;

@@ -195,7 +195,12 @@ ReadPlan wholeResponsesPlan(std::int16_t apiKey, const std::vector<std::string>&
         }
         return JsonBody{text};
     };
-    return {apiKey, std::move(items), body};
+    // That API counts as a write, because a leader epoch above the coordinator's is stored. A comparison sends the
+    // epoch from the log.
+    return {.apiKey = apiKey,
+            .items = std::move(items),
+            .body = body,
+            .mayChange = apiKey == api_key::kReadShareGroupState};
 }
 
 std::string describeConfigsJson(const std::vector<ResourceKey>& resources, bool withSynonyms,

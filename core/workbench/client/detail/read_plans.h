@@ -52,6 +52,7 @@ struct ReadPlan {
     bool (*takesLists)(int version) = nullptr;
     std::int16_t minVersion = 0;
     std::int16_t maxVersion = INT16_MAX;
+    bool mayChange = false;  // as in SendRequest
 };
 
 ReadPlan topicsPlan(const std::vector<std::string>& topics);
