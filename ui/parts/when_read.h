@@ -11,6 +11,7 @@ inline ClusterClient backgroundClient(Workbench& workbench) {
 }
 
 // When a read of one item has ended, runs `convert` with its result on the pool, and calls `take` as whenDone() does.
+// GUI thread. `convert` may outlive `context`, so it must own what it uses.
 template <typename Value, typename Convert, typename Take>
 void whenRead(const PendingRead<Value>& read, QObject* context, Convert convert, Take take) {
     whenDone(read.future, context, [=](const Result<ReadParts>&) {

@@ -8,7 +8,8 @@
 namespace brokerscope {
 
 // Carries out one ReadPlan under the policy that ClusterClient describes. The look-up of a leader or coordinator is a
-// ReadJob too. Network thread only.
+// ReadJob too. Borrows the session, which owns it while it runs. Any thread may create it; all else is for the network
+// thread.
 class ReadJob : public Job, public std::enable_shared_from_this<ReadJob> {
 public:
     // Errors: Cancelled, and NoBroker without a cluster. All others belong to items.
@@ -30,7 +31,7 @@ private:
     // Records an item's result. True: it is to be retried, and the result stands only if nothing better comes.
     bool record(const ReadItem& item, ReadResult<ReadPart> result, bool isRetriable);
     bool isRetriable(const ReadItem& item, std::int16_t code) const;
-    bool mayFailOver();
+    bool mayFailOver();  // may open connections to find that out
     ReadError errorOf(std::int16_t code, std::int32_t brokerId, std::shared_ptr<const SendResult> sent = {}) const;
     void proceed(ReadItems toRetry);
     void finish(Result<ReadParts> result);

@@ -43,6 +43,7 @@ struct ReadPlan {
         std::string_view inner = {};
     };
 
+    // `body` is called in the network thread, for each request. The views in `path` must outlive the plan.
     std::int16_t apiKey = 0;
     ReadItems items;  // equal keys are requested once
     std::function<Result<Body>(const Context&, const ReadItems&)> body;
