@@ -66,11 +66,19 @@ void TopicsPage::showRecord(const QString& topic, int partition, qint64 offset, 
     }
     if (isRead || (offset >= 0 && !m_rows->chooseRecord(partition, offset))) {
         // The state of an internal topic needs the records before.
-        const bool isFromStart = offset < 0 || m_picker->chosen()->isInternal || !m_files.isEmpty();
-        readFrom({partition >= 0 ? std::optional(partition) : std::nullopt,
-                  isFromStart ? FetchFrom::Beginning : FetchFrom::Offset, isFromStart ? 0 : offset});
-        m_isForOneRecord = offset >= 0 && !isFromStart;
-        offset >= 0 ? m_rows->awaitRecord(partition, offset) : m_rows->awaitFirst();
+        const bool isForOneRecord = offset >= 0 && !m_picker->chosen()->isInternal && m_files.isEmpty();
+        ReadingStart start{partition >= 0 ? std::optional(partition) : std::nullopt, FetchFrom::Beginning, 0};
+        if (isForOneRecord) {
+            start.from = FetchFrom::Offset;
+            start.value = offset;
+        }
+        readFrom(start);
+        m_isForOneRecord = isForOneRecord;
+        if (offset >= 0) {
+            m_rows->awaitRecord(partition, offset);
+        } else {
+            m_rows->awaitFirst();
+        }
     }
     if (offset >= 0) {
         m_rows->table().setFocus();
