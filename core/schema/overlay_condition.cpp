@@ -20,6 +20,26 @@ bool isNotEmpty(const OverlayValue& value) {
     return size != nullptr && size->count > 0;
 }
 
+// As Kafka reads a broker's setting: [ "listener.name." LISTENER "." [ MECHANISM "." ] ] NAME. Only the settings of
+// SASL logins take a mechanism.
+bool isUnknownSetting(const OverlayValue& value, const std::vector<OverlayValue>& known) {
+    constexpr std::string_view kListenerPrefix = "listener.name.";
+    const auto* text = std::get_if<std::string>(&value);
+    if (text == nullptr) {
+        return true;
+    }
+    const auto isKnown = [&known](const std::string& name) {
+        return std::ranges::count(known, OverlayValue(name)) > 0;
+    };
+    if (!text->starts_with(kListenerPrefix)) {
+        return !isKnown(*text);
+    }
+    const std::string ofListener = text->substr(text->find('.', kListenerPrefix.size()) + 1);
+    const std::string ofMechanism = ofListener.substr(ofListener.find('.') + 1);
+    const bool takesMechanism = ofMechanism.starts_with("sasl.") || ofMechanism == "connections.max.reauth.ms";
+    return !isKnown(ofListener) && !(takesMechanism && isKnown(ofMechanism));
+}
+
 // One part of a path: "configs", and what stands in its brackets.
 struct PathPart {
     std::string_view name;
@@ -53,6 +73,8 @@ bool OverlayCondition::holdsFor(const OverlayValue& value) const {
             return isNotEmpty(value) == std::get<bool>(values.front());
         case Test::ContainsAny:
             return containsAny(value, values);
+        case Test::UnknownSetting:
+            return isUnknownSetting(value, values);
     }
     return false;
 }

@@ -27,7 +27,7 @@ using ReadOverlayValues = std::function<std::vector<OverlayValue>(const std::str
 
 // One test of the overlays (schemas/README.md, "Overlays").
 struct OverlayCondition {
-    enum class Test : std::uint8_t { In, NotIn, Equals, IsNull, NotEmpty, ContainsAny };
+    enum class Test : std::uint8_t { In, NotIn, Equals, IsNull, NotEmpty, ContainsAny, UnknownSetting };
 
     std::string path;  // "topics[].partitions[].preVote"
     Test test = Test::Equals;

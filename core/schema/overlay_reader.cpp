@@ -1,6 +1,7 @@
 #include "core/schema/overlay_reader.h"
 
 #include "core/base/ascii.h"
+#include "core/schema/detail/struct_rules.h"
 
 #include <algorithm>
 #include <array>
@@ -17,14 +18,15 @@ struct TestWord {
     std::string_view word;
     Test test;
 };
-constexpr std::array<TestWord, 6> kTests{{{"in", Test::In},
+constexpr std::array<TestWord, 7> kTests{{{"in", Test::In},
                                           {"notIn", Test::NotIn},
                                           {"equals", Test::Equals},
                                           {"isNull", Test::IsNull},
                                           {"notEmpty", Test::NotEmpty},
-                                          {"containsAny", Test::ContainsAny}}};
-constexpr std::array<std::string_view, 7> kConditionKeys{"path",   "in",       "notIn",      "equals",
-                                                         "isNull", "notEmpty", "containsAny"};
+                                          {"containsAny", Test::ContainsAny},
+                                          {"unknownSetting", Test::UnknownSetting}}};
+constexpr std::array<std::string_view, 8> kConditionKeys{"path",   "in",       "notIn",       "equals",
+                                                         "isNull", "notEmpty", "containsAny", "unknownSetting"};
 constexpr std::array<std::string_view, 2> kSentinelKeys{"value", "name"};
 
 void checkValues(const SchemaObject& object, std::string_view word, OverlayCondition& condition) {
@@ -93,8 +95,14 @@ OverlayCondition readOverlayCondition(const SchemaObject& object) {
         }
         ++tests;
         condition.test = entry.test;
-        const bool isList = entry.test == Test::In || entry.test == Test::NotIn || entry.test == Test::ContainsAny;
-        if (isList) {
+        const bool takesNames = entry.test == Test::ContainsAny || entry.test == Test::UnknownSetting;
+        if (takesNames && json->is_string()) {
+            const std::vector<std::string>& names = knownNames(json->get<std::string>());
+            if (names.empty()) {
+                object.refuse(entry.word, "expected strings, or the name of a list in structs.json");
+            }
+            condition.values.assign(names.begin(), names.end());
+        } else if (takesNames || entry.test == Test::In || entry.test == Test::NotIn) {
             for (const nlohmann::json& element : object.array(entry.word)) {
                 condition.values.push_back(readOverlayValue(object, entry.word, element));
             }

@@ -12,7 +12,7 @@ from definitions import Definitions, Message, intersect, parse_versions, read
 TARGETS = {"any", "thisBroker", "broker", "controller", "anyController", "groupCoordinator", "transactionCoordinator",
            "shareCoordinator", "partitionLeader"}
 KINDS = {"request", "response", "header", "data", "metadata", "coordinator-key", "coordinator-value"}
-TESTS = {"in", "notIn", "equals", "isNull", "notEmpty", "containsAny"}
+TESTS = {"in", "notIn", "equals", "isNull", "notEmpty", "containsAny", "unknownSetting"}
 SHARED_KEYS = {"message", "path", "field", "type", "kinds", "versions", "when"}
 # Overlay -> keys of its rules beside the shared ones.
 RULE_KEYS = {
