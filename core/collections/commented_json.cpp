@@ -1,5 +1,6 @@
 #include "core/collections/commented_json.h"
 
+#include "core/base/ascii.h"
 #include "core/collections/text_place.h"
 #include "core/value/json_reader_document.h"
 
@@ -108,7 +109,7 @@ const JsonPart* childAt(const JsonPart& part, std::string_view step) {
         return isElement ? &part.children[index] : nullptr;
     }
     const auto found = std::find_if(part.children.begin(), part.children.end(),
-                                    [&](const JsonPart& child) { return child.name == step; });
+                                    [&](const JsonPart& child) { return equalIgnoringCase(child.name, step); });
     return part.kind == JsonPart::Kind::Object && found != part.children.end() ? &*found : nullptr;
 }
 
@@ -142,13 +143,32 @@ Result<std::string> withoutComments(std::string_view text) {
     return plain;
 }
 
+// A comma that follows no value stays, and is a syntax error.
+Result<std::string> strictJson(std::string_view text) {
+    return withoutComments(text).map([](std::string json) {
+        char previous = ',';
+        for (std::size_t at = json.find_first_not_of(kJsonSpace); at < json.size();) {
+            const char current = json[at];
+            const std::size_t next =
+                json.find_first_not_of(kJsonSpace, current == '"' ? endOfString(json, at) : at + 1);
+            const bool followsValue = std::string_view("[{,").find(previous) == std::string_view::npos;
+            if (current == ',' && followsValue && next < json.size() && (json[next] == ']' || json[next] == '}')) {
+                json[at] = ' ';
+            }
+            previous = current;
+            at = next;
+        }
+        return json;
+    });
+}
+
 bool isBlankJson(std::string_view text) {
     const auto plain = withoutComments(text);
     return plain && plain->find_first_not_of(kJsonSpace) == std::string::npos;
 }
 
 Result<CommentedJson> CommentedJson::parse(std::string text, const Limits& limits) {
-    auto plain = withoutComments(text);
+    auto plain = strictJson(text);
     if (!plain) {
         return tl::unexpected(std::move(plain.error()));
     }

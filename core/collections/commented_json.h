@@ -25,7 +25,8 @@ struct JsonPart {
 
 // A JSON text with comments, read so that each of its bytes can be found again:
 //   comment = "//" up to the end of the line | "/*" up to "*/"
-// wherever JSON allows white space. Everything else is JSON as RFC 8259 has it. Immutable.
+// wherever JSON allows white space. A comma may follow the last element or member. Everything else is JSON as RFC 8259
+// has it. Immutable.
 class CommentedJson {
 public:
     // Errors: JsonSyntax with the byte position (an open comment at its beginning), LimitExceeded.
@@ -36,7 +37,7 @@ public:
     std::string_view textOf(const JsonPart& part) const;
     // Of a String: what it says, escapes read.
     std::string stringOf(const JsonPart& part) const;
-    // The text with blanks for its comments: every byte stands where it stood.
+    // The text with blanks for its comments and trailing commas: every byte stands where it stood.
     const std::string& plain() const { return m_plain; }
 
     // The part at a path such as topics[0].name, or the deepest one on the way there.
@@ -50,6 +51,8 @@ private:
 
 // Blanks for comments; strings are left alone. Errors: JsonSyntax for a comment that is not closed.
 Result<std::string> withoutComments(std::string_view text);
+// The same, and blanks for trailing commas, so that errors keep their line and column.
+Result<std::string> strictJson(std::string_view text);
 // Whether a text has nothing but white space and whole comments.
 bool isBlankJson(std::string_view text);
 

@@ -83,15 +83,16 @@ JsonItems splitItems(const CommentedJson& json, const JsonPart& part) {
         item.lead = text.substr(at, begin - at);
         item.body = text.substr(begin, child.end - begin);
         at = child.end;
-        if (!isLast) {
-            const std::size_t comma = json.plain().find(',', at);
-            item.beforeComma = text.substr(at, comma - at);
-            at = comma + 1;
-        }
         const JsonPart* next = isLast ? nullptr : &part.children[i + 1];
         const std::size_t nextBegin = next == nullptr     ? part.end - 1
                                       : next->nameEnd > 0 ? next->nameBegin
                                                           : next->begin;
+        // The last item may have a comma too, which plain() lacks.
+        if (const auto comma = withoutComments(text.substr(at, nextBegin - at)).value_or("").find(',');
+            comma != kNone) {
+            item.beforeComma = text.substr(at, comma);
+            at += comma + 1;
+        }
         item.tail = text.substr(at, tailSize(text.substr(at, nextBegin - at)));
         at += item.tail.size();
         split.items.push_back(std::move(item));

@@ -1,5 +1,6 @@
 #include "core/records/record_json.h"
 
+#include "core/base/written_time.h"
 #include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"
 #include "core/records/crc.h"
@@ -79,6 +80,18 @@ Result<void> readJsonHeaders(const JsonValue& json, RecordJsonForm form, const s
     return read;
 }
 
+Result<std::int64_t> readJsonTimestamp(const JsonValue& json, const std::string& path) {
+    const auto number = integerFromJson(json, -1, kMaxJsonTimestamp, path);
+    const auto* text = json.as<std::string>();
+    if (number || text == nullptr || number.error().id != MessageId::JsonWrongType) {
+        return number;
+    }
+    if (const auto time = readTime(*text); time && !time->isOfAnyDay && time->fromMs >= 0) {
+        return time->fromMs;
+    }
+    return wrongType(path, "an integer or a time such as 2026-12-31T08:00:00Z", json);
+}
+
 Result<NewRecord> readJsonRecord(const JsonValue& json, RecordJsonForm form, const std::string& path,
                                  bool mayHavePartition = false) {
     const auto* members = json.as<JsonValue::Object>();
@@ -97,8 +110,7 @@ Result<NewRecord> readJsonRecord(const JsonValue& json, RecordJsonForm form, con
         } else if (member.name == "headers") {
             read = readJsonHeaders(member.value, form, at, record.headers);
         } else if (member.name == "timestamp" && !member.value.isNull()) {
-            read =
-                integerFromJson(member.value, -1, kMaxJsonTimestamp, at).map([&](auto ms) { record.timestampMs = ms; });
+            read = readJsonTimestamp(member.value, at).map([&](auto ms) { record.timestampMs = ms; });
         } else if (isFetched && (member.name == "masked" || member.name == "notRead")) {
             read = invalidMember(path, member, "allowed: the record's own bytes are missing");
         } else if (member.name != "timestamp" && !(mayHavePartition && member.name == "partition") &&

@@ -4,6 +4,7 @@
 #include "core/base/uuid.h"
 #include "core/schema/field_meaning.h"
 #include "core/text/hex_dump.h"
+#include "core/value/detail/named_numbers.h"
 #include "core/value/detail/node_descriptions.h"
 #include "core/value/json_text.h"
 #include "core/value/overlay_values.h"
@@ -16,11 +17,6 @@ namespace {
 
 // The id of the metadata topic, the one uuid besides zero that means the same in every cluster.
 constexpr std::uint8_t kMetadataTopicLastByte = 1;
-
-// Fields of request headers and of ApiVersions answers.
-bool namesApi(const FieldSpec& field) {
-    return field.type == FieldType::Int16 && (field.jsonName == "apiKey" || field.jsonName == "requestApiKey");
-}
 
 // Cut between characters, not within one.
 std::string shortened(std::string text, std::size_t longest) {
@@ -159,7 +155,7 @@ std::string readableMeaning(const NodeRef& ref, const ReadableOptions& options) 
         node.field->type == FieldType::Float64) {
         return {};
     }
-    if (namesApi(*node.field->spec)) {
+    if (isApiKeyField(*node.field->spec)) {
         const ApiInfo* api = options.registry->api(static_cast<int>(node.integer));
         return api != nullptr ? api->name : "unknown";
     }

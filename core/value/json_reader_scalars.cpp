@@ -77,6 +77,11 @@ Result<DraftValue> realFromJson(const JsonValue& json, const std::string& path) 
             return special.value;
         }
     }
+    if (const auto quoted = parseJson(*text, {}); quoted && quoted->as<std::string>() == nullptr) {
+        if (auto number = realFromJson(*quoted, path)) {
+            return number;
+        }
+    }
     return failureAt(path, MessageId::InvalidValue, {path, shortened(*text), "a number, NaN, Infinity or -Infinity"});
 }
 

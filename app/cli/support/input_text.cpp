@@ -36,24 +36,6 @@ Result<std::string> readText(std::istream& in, const std::string& name, const In
     return text;
 }
 
-// Blanks for comments and trailing commas, so that errors keep their line and column.
-Result<std::string> strictJson(const std::string& text) {
-    return withoutComments(text).map([](std::string json) {
-        bool isInString = false;
-        char previous = ',';
-        for (std::size_t at = 0; at < json.size(); ++at) {
-            if (!isInString && json[at] == ',' && std::string_view("[{,").find(previous) == std::string_view::npos) {
-                const std::size_t next = json.find_first_not_of(" \t\r\n", at + 1);
-                json[at] = next != std::string::npos && (json[next] == ']' || json[next] == '}') ? ' ' : ',';
-            }
-            previous = std::isspace(static_cast<unsigned char>(json[at])) != 0 ? previous : json[at];
-            isInString = isInString != (json[at] == '"');
-            at += isInString && json[at] == '\\' ? 1 : 0;
-        }
-        return json;
-    });
-}
-
 }  // namespace
 
 InputLimit messageInput(const Limits& limits) {

@@ -7,8 +7,10 @@
 
 namespace brokerscope {
 
+bool isApiKeyField(const FieldSpec& field);
 bool isTimeField(const FieldSpec& field);
-// The number that an enum name (in any case) or a date with an optional time stands for in an integer field.
+// The number that a text stands for in an integer field: the name of an enum value, error or API, in any case, or a
+// date with an optional time.
 std::optional<std::int64_t> namedNumber(const FieldSpec& field, std::string_view text, const ZoneOffset& zone = {});
 // What namedNumber() takes: "a time such as …", "one of A, B". Empty: nothing.
 std::string namedNumberChoices(const FieldSpec& field);

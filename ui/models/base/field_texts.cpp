@@ -6,6 +6,7 @@
 #include "core/text/detail/cell_text.h"
 #include "core/text/field_help.h"
 #include "core/text/readable_value.h"
+#include "core/value/detail/named_numbers.h"
 #include "core/value/node_lookup.h"
 #include "core/value/overlay_values.h"
 #include "ui/models/base/value_format.h"
@@ -84,10 +85,6 @@ QString apiText(const SchemaRegistry& registry, std::int64_t key) {
 }
 
 // The definitions call such fields alike: RequestApiKey, ApiKey.
-bool isApiKey(const FieldSpec& field) {
-    return field.type == FieldType::Int16 && std::string_view(field.name).ends_with("ApiKey");
-}
-
 QString bitsText(const BitTable& table, std::int64_t value) {
     QStringList names;
     for (int bit = 0; bit < 64; ++bit) {
@@ -319,7 +316,7 @@ QString FieldTexts::number(const FieldSpec& field, std::int64_t value, int versi
     if (isErrorCode(field)) {
         return errorText(*m_registry, value);
     }
-    if (isApiKey(field)) {
+    if (isApiKeyField(field)) {
         return apiText(*m_registry, value);
     }
     const FieldMeaning* meaning = field.meaning;
@@ -374,7 +371,7 @@ QVariantList FieldTexts::choices(const FieldSpec& field, int version) const {
         for (const ErrorCodeInfo& info : m_registry->errorCodes()) {
             add(info.code, info.name);
         }
-    } else if (isApiKey(field)) {
+    } else if (isApiKeyField(field)) {
         for (const ApiInfo& api : m_registry->apis()) {
             add(api.key, api.name);
         }

@@ -134,11 +134,20 @@ TEST(CommentedJson, ErrorsHaveTheirPlace) {
     const auto open = CommentedJson::parse("{\n  /* open\n}");
     ASSERT_FALSE(open);
     EXPECT_EQ(open.error().where->offset, 4u);
-    const auto comma = CommentedJson::parse("// c\n{\"a\": 1,}");
+    const auto comma = CommentedJson::parse("// c\n{\"a\": 1,,}");
     ASSERT_FALSE(comma);
     EXPECT_EQ(comma.error().where->offset, 13u);
     EXPECT_FALSE(CommentedJson::parse(std::string(100'000, '[')));
     EXPECT_FALSE(CommentedJson::parse("{\"a\": /1}"));
+}
+
+TEST(JsonMerge, TrailingCommasAreReadAndSurviveAnEditElsewhere) {
+    EXPECT_EQ(merged(R"({"a": [1, 2,], "b": ",]" /* , */ ,})", R"({"a":[1,2],"b":",]","c":3})"),
+              R"({"a": [1, 2,], "b": ",]" /* , */ , "c": 3})");
+    EXPECT_EQ(merged("[1, // one\n]", "[]"), "[]");
+    for (const char* invalid : {"[,]", "[1,,]", "{,}", "[1],", R"({"a":,})"}) {
+        EXPECT_FALSE(CommentedJson::parse(invalid)) << invalid;
+    }
 }
 
 }  // namespace

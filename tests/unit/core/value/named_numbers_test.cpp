@@ -29,5 +29,19 @@ TEST(NamedNumbers, NothingIsGuessed) {
     }
 }
 
+TEST(NamedNumbers, JsonTakesErrorNamesApiNamesAndQuotedFractions) {
+    const auto read = [](const char* message, const char* json) {
+        const auto draft = draftFromJson(SchemaRegistry::embedded().spec(message).value(), json);
+        return draft ? draftToJson(draft->draft, -1).text : draft.error().text();
+    };
+    EXPECT_EQ(read("ApiVersionsResponse", R"({"errorCode":"not_coordinator","apiKeys":[{"apiKey":"Fetch"}]})"),
+              R"({"errorCode":16,"apiKeys":[{"apiKey":1}]})");
+    EXPECT_THAT(read("ApiVersionsResponse", R"({"errorCode":"NO_SUCH"})"), ::testing::HasSubstr("an error name"));
+    EXPECT_THAT(read("AlterClientQuotasRequest", R"({"entries":[{"ops":[{"value":"1048576.5"}]}]})"),
+                ::testing::HasSubstr(":1048576.5}"));
+    EXPECT_THAT(read("AlterClientQuotasRequest", R"({"entries":[{"ops":[{"value":"null"}]}]})"),
+                ::testing::HasSubstr("is not a number"));
+}
+
 }  // namespace
 }  // namespace brokerscope
