@@ -8,6 +8,7 @@ import signal
 import struct
 import subprocess
 import tempfile
+import time
 import unittest
 from pathlib import Path
 
@@ -189,6 +190,21 @@ class Produce(unittest.TestCase):
         self.assertEqual(self.written(), LINES * 2)
         self.assertRegex(result.stderr, f"possible duplicate.*lines 1 to 40.*{reason}")
         self.assertTrue(objects(result)[0]["possibleDuplicate"])
+
+    def test_a_resent_batch_with_old_timestamps_is_a_possible_duplicate(self):
+        for hours, errors, is_reported in ((36, [CLOSE], True), (36, [CORRUPT], False), (36, [], False), (0, [CLOSE], False)):
+            with self.subTest(hours=hours, errors=errors):
+                line = b'{"value":"v","timestamp":%d}\n' % ((time.time() - hours * 3600) * 1000)
+                result = self.produce("--input", "json-text", given=line, errors=errors)
+                self.assertEqual(objects(result)[0].get("possibleDuplicate", False), is_reported)
+                self.assertEqual("producer.id.expiration.ms" in result.stderr, is_reported)
+
+    def test_timestamps_are_times_or_milliseconds(self):
+        lines = b'{"timestamp":"2026-03-04T08:00:00Z"}\n{"timestamp":1772611200}\n{"timestamp":1772611201}\n'
+        result = self.produce("--input", "json-text", given=lines)
+        self.assertEqual(self.written("%T"), ["1772611200000", "1772611200", "1772611201"])
+        self.assertRegex(result.stderr, "line 2: timestamp.*If it is in seconds, write 1772611200000")
+        self.assertNotIn("line 3", result.stderr)
 
     def test_a_retry_after_the_append_is_written_once(self):
         self.broker.init_errors = [LOADING]

@@ -23,13 +23,14 @@ bool isPlausibleEpochMs(std::int64_t ms) {
     return ms >= kYear2001Ms && ms < kYear2100Ms;
 }
 
-std::string adviceForNumber(std::string_view digits, std::int64_t number) {
+std::string adviceForNumber(std::string_view prefix, std::int64_t number) {
+    const std::string digits = std::to_string(number);
     constexpr std::size_t kDateDigits = 8;
     constexpr std::int64_t kThousand = 1000;
     if (digits.size() == kDateDigits) {
         const std::string date = fmt::format("{}-{}-{}", digits.substr(0, 4), digits.substr(4, 2), digits.substr(6));
         if (readTime(date)) {
-            return "If it is a date, write @" + date;
+            return fmt::format("If it is a date, write {}{}", prefix, date);
         }
     }
     const std::int64_t fromSeconds = number < INT64_MAX / kThousand ? number * kThousand : 0;
@@ -37,22 +38,26 @@ std::string adviceForNumber(std::string_view digits, std::int64_t number) {
                                    {"microseconds", number / kThousand},
                                    {"nanoseconds", number / kThousand / kThousand}}) {
         if (isPlausibleEpochMs(ms)) {
-            return fmt::format("If it is in {}, write @{} or @{}", unit, ms, utcTime(ms));
+            return fmt::format("If it is in {}, write {}{} or {}{}", unit, prefix, ms, prefix, utcTime(ms));
         }
     }
-    return "Write a time such as @2026-11-30T12:00:00Z";
+    return fmt::format("Write a time such as {}2026-11-30T12:00:00Z", prefix);
 }
 
 }  // namespace
 
-std::string doubtAboutTime(std::string_view option, std::string_view text) {
-    const auto number = text.starts_with('@') ? wholeNumber(text.substr(1)) : std::nullopt;
-    if (!number || *number == 0 || isPlausibleEpochMs(*number)) {
+std::string doubtAboutEpochMs(std::string_view name, std::string_view prefix, std::int64_t number) {
+    if (number <= 0 || isPlausibleEpochMs(number)) {
         return {};
     }
-    const std::string time = utcTime(*number);
-    return fmt::format("{} {} is read as milliseconds since 1970, which is {}. {}", option, text,
-                       time.empty() ? "after the year 9999" : time, adviceForNumber(text.substr(1), *number));
+    const std::string time = utcTime(number);
+    return fmt::format("{} {}{} is read as milliseconds since 1970, which is {}. {}", name, prefix, number,
+                       time.empty() ? "after the year 9999" : time, adviceForNumber(prefix, number));
+}
+
+std::string doubtAboutTime(std::string_view option, std::string_view text) {
+    const auto number = text.starts_with('@') ? wholeNumber(text.substr(1)) : std::nullopt;
+    return doubtAboutEpochMs(option, "@", number.value_or(0));
 }
 
 void warnOfDoubtfulTime(const CommandContext& context, std::string_view option, std::string_view text) {

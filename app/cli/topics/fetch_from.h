@@ -18,6 +18,7 @@ Result<void> readFetchFromOrTail(std::string_view text, FetchOptions& options);
 // For an @NUMBER that is probably not in milliseconds: the time that it is read as, and what may have been meant.
 // Empty for any other text.
 std::string doubtAboutTime(std::string_view option, std::string_view text);
+std::string doubtAboutEpochMs(std::string_view name, std::string_view prefix, std::int64_t number);
 void warnOfDoubtfulTime(const CommandContext& context, std::string_view option, std::string_view text);
 
 // TOPIC or TOPIC:PARTITION. Errors: InvalidValue.

@@ -34,8 +34,9 @@ in Confluent's framing; FILE.avsc and FILE.proto without a prefix. :MESSAGE sele
 registered.
 
 Writes are idempotent, and transient failures are retried for --timeout. Where --acks, ACLs or the broker rule out
-idempotence, a batch without a response is not sent again, and each possible duplicate is a warning. A batch that is too
-large for the topic is split.
+idempotence, a batch without a response is not sent again, and each possible duplicate is a warning. So is a resent batch
+whose timestamps are so old that the broker may have forgotten the producer. A batch that is too large for the topic is
+split.
 
 JSON output has one object per batch written: {"topic":"orders","partition":0,"baseOffset":7,"count":2}, with
 "possibleDuplicate":true after such a warning.

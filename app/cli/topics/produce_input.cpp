@@ -1,5 +1,6 @@
 #include "app/cli/topics/produce_input.h"
 
+#include "app/cli/topics/fetch_from.h"
 #include "core/payloads/detail/json_walker.h"
 #include "core/text/diagnostic_json.h"
 #include "core/value/json_text.h"
@@ -157,6 +158,13 @@ Result<RecordLine> ProduceInput::parseJsonLine(std::string_view line) {
     }
     if (parsed && parsed->isBase64Assumed && !std::exchange(m_hasWarnedOfBase64, true)) {
         warn("not the output of fetch, but keys and values are decoded as base64. For text, use --input json-text");
+    }
+    if (parsed && !m_hasWarnedOfTime) {
+        const std::string doubt = doubtAboutEpochMs("timestamp", "", parsed->record.timestampMs.value_or(0));
+        m_hasWarnedOfTime = !doubt.empty();
+        if (m_hasWarnedOfTime) {
+            warn(doubt);
+        }
     }
     return parsed;
 }

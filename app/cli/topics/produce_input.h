@@ -45,6 +45,7 @@ private:
     LineReader m_lines;
     std::uint64_t m_lineNumber = 0;
     bool m_hasWarnedOfBase64 = false;
+    bool m_hasWarnedOfTime = false;
 };
 
 }  // namespace brokerscope

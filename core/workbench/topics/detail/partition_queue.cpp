@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <fmt/format.h>
 
 namespace brokerscope {
 namespace {
@@ -62,8 +63,11 @@ ProduceErrorRule produceErrorRule(const ProducedBatch& result, bool wasSent) {
 }  // namespace
 
 PartitionQueue::PartitionQueue(ProducerIdentity identity, std::size_t maxBatchBytes,
-                               std::chrono::milliseconds retryTimeout)
-    : m_identity(std::move(identity)), m_maxBatchBytes(maxBatchBytes), m_retryTimeout(retryTimeout) {}
+                               std::chrono::milliseconds retryTimeout, ExpirationSource expiration)
+    : m_identity(std::move(identity))
+    , m_maxBatchBytes(maxBatchBytes)
+    , m_retryTimeout(retryTimeout)
+    , m_expiration(std::move(expiration)) {}
 
 std::size_t PartitionQueue::add(NewRecord&& record, std::uint64_t line) {
     const std::size_t size = record.maxSize();
@@ -114,6 +118,9 @@ ProduceStep PartitionQueue::complete(ProducedBatch& result, bool wasSent) {
     if (m_batchCount == 0) {
         chooseBatch();
     }
+    if (!result.isWritten()) {
+        noteTimestamps();
+    }
     if (mayBeAppended) {
         m_uncertainProducerId = m_uncertainCount == 0 ? m_identity.sequence.producerId : m_uncertainProducerId;
         m_uncertainCount = std::max(m_uncertainCount, m_batchCount);
@@ -159,6 +166,34 @@ bool PartitionQueue::mayRetry() {
     return !m_retryDeadline->hasExpired();
 }
 
+void PartitionQueue::noteTimestamps() {
+    const auto note = [this](const NewRecord& record) {
+        m_oldestUncertainMs = std::min(m_oldestUncertainMs, record.timestampMs.value_or(INT64_MAX));
+    };
+    std::ranges::for_each(m_records, note);
+    for (const Follower& follower : m_followers) {
+        std::ranges::for_each(follower.records, note);
+    }
+}
+
+// A broker expires a producer by the timestamp of its last batch, and then accepts any sequence number.
+std::string PartitionQueue::whyProducerMayBeForgotten() const {
+    using namespace std::chrono;
+    constexpr milliseconds kAssumedExpiration = minutes(10);  // far below the default, because it may have been lowered
+    constexpr int kClockSkewDivisor = 100;
+    const auto expiration = m_expiration();
+    const milliseconds limit = expiration ? *expiration - *expiration / kClockSkewDivisor : kAssumedExpiration;
+    const auto now = duration_cast<milliseconds>(system_clock::now().time_since_epoch());
+    const bool areRecordsOld = m_oldestUncertainMs <= (now - limit).count();
+    // The first attempt and the retries take at most one timeout each.
+    if (!areRecordsOld && 2 * m_retryTimeout < limit) {
+        return {};
+    }
+    return fmt::format("{} (producer.id.expiration.ms {})",
+                       areRecordsOld ? "the records' timestamps are old" : "the timeout is long",
+                       expiration ? fmt::format("is {}", expiration->count()) : "cannot be read");
+}
+
 void PartitionQueue::finish(ProducedBatch& result) {
     BatchSequence& sequence = m_identity.sequence;
     result.count = m_batchCount;
@@ -174,6 +209,8 @@ void PartitionQueue::finish(ProducedBatch& result) {
             result.uncertainty = attempt + ", and idempotence is off: " + m_identity.obstacle;
         } else if (m_uncertainProducerId != sequence.producerId) {
             result.uncertainty = attempt + ", and then the producer id expired";
+        } else if (const std::string reason = whyProducerMayBeForgotten(); !reason.empty()) {
+            result.uncertainty = attempt + ", and the broker may have forgotten the producer: " + reason;
         }
     }
     const auto done = static_cast<std::ptrdiff_t>(result.count + result.abandoned);
@@ -198,6 +235,9 @@ void PartitionQueue::finish(ProducedBatch& result) {
             static_cast<std::int32_t>((std::int64_t{sequence.baseSequence} + done) % BatchHeader::kSequences);
     }
     m_uncertainCount -= std::min(m_uncertainCount, m_batchCount);
+    if (m_uncertainCount == 0 && std::ranges::all_of(m_followers, &Follower::isInFlight)) {
+        m_oldestUncertainMs = INT64_MAX;
+    }
     m_batchCount = 0;
     m_retryDeadline.reset();
 }

@@ -18,8 +18,12 @@ enum class ProduceStep : std::uint8_t {
 // turn, so the broker drops what it has twice. No I/O.
 class PartitionQueue {
 public:
+    // Gives the broker's producer.id.expiration.ms, if that can be read. Called only for a batch that was resent.
+    using ExpirationSource = std::function<std::optional<std::chrono::milliseconds>()>;
+
     // A batch is retried for `retryTimeout` from its first failure.
-    PartitionQueue(ProducerIdentity identity, std::size_t maxBatchBytes, std::chrono::milliseconds retryTimeout);
+    PartitionQueue(ProducerIdentity identity, std::size_t maxBatchBytes, std::chrono::milliseconds retryTimeout,
+                   ExpirationSource expiration);
 
     // Added records wait for release(), so that they do not change a batch between two attempts. Returns the
     // record's maxSize(), the unit of all sizes here.
@@ -59,11 +63,14 @@ private:
     void failFollowers(ProducedBatch& result);
     void chooseBatch();
     bool mayRetry();
+    void noteTimestamps();
+    std::string whyProducerMayBeForgotten() const;  // empty: the broker still knows it
     void finish(ProducedBatch& result);
 
     ProducerIdentity m_identity;  // with the sequence number of the first record
     std::size_t m_maxBatchBytes;
     std::chrono::milliseconds m_retryTimeout;
+    ExpirationSource m_expiration;
     std::optional<QDeadlineTimer> m_retryDeadline;
     std::vector<NewRecord> m_records;
     std::vector<std::uint64_t> m_lines;
@@ -77,6 +84,7 @@ private:
     std::size_t m_uncertainCount = 0;
     std::string m_uncertainCause;
     std::int64_t m_uncertainProducerId = -1;
+    std::int64_t m_oldestUncertainMs = INT64_MAX;  // of the timestamps that the input gave to records in flight
     bool m_followsLoss = false;
     std::vector<Follower> m_followers;
     std::size_t m_followerBytes = 0;

@@ -66,10 +66,19 @@ void ProduceSender::start() {
 void ProduceSender::add(NewRecord&& record, std::int32_t partition, std::uint64_t line) {
     auto& queue = m_partitions[partition].queue;
     if (!queue) {
-        queue.emplace(*m_identity, m_maxBatchBytes, m_workbench.settings().timeout);
+        queue.emplace(*m_identity, m_maxBatchBytes, m_workbench.settings().timeout,
+                      [this, partition] { return producerExpiration(m_partitions[partition].sentTo); });
     }
     m_bufferedBytes += queue->add(std::move(record), line);
     m_mayHaveReady = true;
+}
+
+std::optional<std::chrono::milliseconds> ProduceSender::producerExpiration(std::int32_t brokerId) {
+    const auto [entry, isNew] = m_expirations.try_emplace(brokerId);
+    if (isNew) {
+        entry->second = requestProducerExpiration(m_workbench, m_options, brokerId);
+    }
+    return entry->second;
 }
 
 void ProduceSender::poll() {

@@ -63,6 +63,7 @@ private:
     };
 
     void adopt(const TopicInfo* topic);
+    std::optional<std::chrono::milliseconds> producerExpiration(std::int32_t brokerId);  // the first call blocks
     void startRefresh();
     void takeRefresh();
     void takeResponses();
@@ -84,6 +85,7 @@ private:
     std::size_t m_maxBatchBytes = SIZE_MAX;
     std::vector<Partition> m_partitions;
     std::map<std::int32_t, Broker> m_brokers;
+    std::map<std::int32_t, std::optional<std::chrono::milliseconds>> m_expirations;  // by broker
     TopicProducer::ThrottleHandler m_onThrottle;
     std::size_t m_bufferedBytes = 0;
     bool m_mayHaveReady = false;  // spares poll() a pass over all partitions

@@ -77,6 +77,18 @@ std::optional<std::size_t> requestMaxMessageBytes(Workbench& workbench, const Pr
     return bytes > 0 ? std::optional(bytes) : std::nullopt;
 }
 
+std::optional<std::chrono::milliseconds> requestProducerExpiration(Workbench& workbench, const ProduceOptions& options,
+                                                                   std::int32_t broker) {
+    const ClusterClient client(workbench, {.cancel = options.cancel,
+                                           .retryPeriod = kBriefRetryPeriod,
+                                           .timeout = kBriefRetryPeriod,
+                                           .hasOwnConnection = true});
+    const auto value =
+        client.setting({std::to_string(broker), config_resource::kBroker}, "producer.id.expiration.ms").waitForOne();
+    const std::chrono::milliseconds expiration(QByteArray::fromStdString(value.value_or("")).toLongLong());
+    return expiration.count() > 0 ? std::optional(expiration) : std::nullopt;
+}
+
 QFuture<Result<SendResult>> sendProduce(Workbench& workbench, const ProduceOptions& options, const std::string& topic,
                                         std::int32_t broker, std::vector<PartitionBatch> batches, int requestsAhead) {
     std::string body =

@@ -25,6 +25,9 @@ ProducerIdentity requestProducerId(Workbench& workbench, const ProduceOptions& o
 // The topic's max.message.bytes. Nothing: the broker does not report it.
 std::optional<std::size_t> requestMaxMessageBytes(Workbench& workbench, const ProduceOptions& options,
                                                   const std::string& topic);
+// A broker's producer.id.expiration.ms. Nothing: it cannot be read.
+std::optional<std::chrono::milliseconds> requestProducerExpiration(Workbench& workbench, const ProduceOptions& options,
+                                                                   std::int32_t broker);
 
 // One request with all the batches, which are of different partitions. A broker serves the requests of a connection in
 // turn, so each one ahead adds a timeout.
