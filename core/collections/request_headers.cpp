@@ -9,6 +9,7 @@
 #include "core/collections/variable_text.h"
 #include "core/query/filter_syntax.h"
 #include "core/schema/message_name.h"
+#include "core/value/detail/draft_nulls.h"
 #include "core/value/json_reader.h"
 #include "core/value/json_text.h"
 
@@ -16,6 +17,7 @@
 #include <array>
 #include <charconv>
 #include <fmt/format.h>
+#include <regex>
 
 namespace brokerscope {
 
@@ -100,6 +102,16 @@ Result<void> checkRequestName(const std::string& key, const std::string& value) 
     return {};
 }
 
+// Also one with a misspelled path or a variable. Prose that only mentions a field is none.
+bool looksLikeCondition(std::string_view text) {
+    static const std::regex kCondition(
+        R"(^(some +|while +|until +)?([^ =!]+ *[=!]=|(response|request|header|records|latency|failure)[^ =<>~]* *[=<>~]|)"
+        R"((response|request|header|records)[.\[][^ ]+ +(in|count|exists|absent)\b|records +count\b|)"
+        R"((failure|records) +(exists|absent)$|failure +in +[A-Z_]+(,|$)))");
+    constexpr std::size_t kMaxInspected = 300;  // std::regex recurses for each character
+    return std::regex_search(std::string(text.substr(0, kMaxInspected)), kCondition);
+}
+
 bool isTextField(const FieldSpec& field) {
     return field.type == FieldType::String || field.type == FieldType::Uuid;
 }
@@ -150,7 +162,7 @@ void RequestHeaders::readLine(const HeaderLine& line, bool isSecondPass) {
                      [&](const RequestKeyTable::Row& each) { return equalIgnoringCase(each.key, line.key); });
     const bool isKnown = row != RequestKeyTable::kRows.end();
     const bool isHeaderField = asciiLowered(line.key.substr(0, kHeaderFieldKeys.size())) == kHeaderFieldKeys;
-    if ((isKnown ? row->isSecondPass : isHeaderField) != isSecondPass) {
+    if ((!isKnown || row->isSecondPass) != isSecondPass) {
         return;
     }
     if (!isKnown && !isHeaderField) {
@@ -185,6 +197,16 @@ void RequestHeaders::readLine(const HeaderLine& line, bool isSecondPass) {
 }
 
 void RequestHeaders::noteUnknownKey(const HeaderLine& line) {
+    if (looksLikeCondition(line.value)) {
+        const std::string message =
+            fmt::format(R"(the condition under the unknown key "{}" would not be checked; use "expect")", line.key);
+        m_plan.remarks.push_back({Severity::Warning,
+                                  MessageId::Other,
+                                  {message},
+                                  ByteSpan{BufferId::Main, line.keyAt, line.key.size()},
+                                  {}});
+        return;
+    }
     const std::string nearest = nearestName(line.key, requestKeys());
     m_plan.remarks.push_back(
         {Severity::Note,
@@ -451,8 +473,14 @@ Result<void> RequestHeaders::readHeaderField(const std::string& name, const std:
         }
         member += value;
     }
-    if (const auto draft = requestHeaderDraft(m_context, '{' + member + '}', m_plan.headerVersion); !draft) {
+    const auto draft = requestHeaderDraft(m_context, '{' + member + '}', m_plan.headerVersion);
+    if (!draft) {
         return tl::unexpected(draft.error());
+    }
+    if (const auto valid = refuseUnwritableNulls(draft->root); !valid) {
+        const HeaderLine& at = *line(std::string(kHeaderFieldKeys) + name);
+        m_plan.remarks.push_back({Severity::Warning, valid.error().id, valid.error().arguments,
+                                  ByteSpan{BufferId::Main, at.valueAt, at.value.size()}, valid.error().path});
     }
     m_headerJson += (m_headerJson.empty() ? "" : ",") + member;
     return {};

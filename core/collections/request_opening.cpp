@@ -1,6 +1,7 @@
 #include "core/collections/request_opening.h"
 
 #include "core/collections/chain_run.h"
+#include "core/collections/detail/editable_plan.h"
 #include "core/collections/header_draft.h"
 #include "core/collections/request_draft.h"
 #include "core/collections/variable_text.h"
@@ -74,7 +75,7 @@ RequestPlan planWith(const RequestFile& file, VariableScope& scope, const PlanCo
                      std::vector<StandIn>& standIns) {
     while (true) {
         put(scope, standIns);
-        RequestPlan plan = planRequest(file, scope, context);
+        RequestPlan plan = planForEditing(file, scope, context);
         bool isOther = false;
         for (const Diagnostic& remark : plan.remarks) {
             isOther = (remark.severity == Severity::Error && becomesNumber(file, remark, standIns)) || isOther;

@@ -1,9 +1,11 @@
 #include "core/collections/request_plan.h"
 
+#include "core/collections/detail/editable_plan.h"
 #include "core/collections/request_headers.h"
 #include "core/collections/text_place.h"
 #include "core/collections/variable_text.h"
 #include "core/records/record_json.h"
+#include "core/value/detail/draft_nulls.h"
 
 #include <algorithm>
 
@@ -63,16 +65,17 @@ void planBody(const RequestFile& file, const VariableScope& scope, const PlanCon
     plan.body = std::move(expansion->text);
     const auto spec = plan.apiKey ? bodySpec(plan, context) : tl::unexpected(Error{});
     const auto draft = spec ? bodyFromJson(*spec, *plan.body, context.limits) : tl::unexpected(spec.error());
-    if (draft || !spec) {
+    if (!spec) {
         return;
     }
-    const JsonPart& part = json->nearestPart(draft.error().path);
-    const bool isPending = std::find(expansion->pendingParts.begin(), expansion->pendingParts.end(), part.begin) !=
-                           expansion->pendingParts.end();
-    const bool isAboutName = draft.error().id == MessageId::UnknownField;
-    if (!isPending || isAboutName) {
-        const ByteSpan place = placeOfPart(part, begin, isAboutName);
-        headers.remark(static_cast<std::size_t>(place.offset), static_cast<std::size_t>(place.length), draft.error());
+    for (const Error& error : draft ? unwritableNulls(draft->draft.root) : std::vector{draft.error()}) {
+        const JsonPart& part = json->nearestPart(error.path);
+        const bool isPending = std::ranges::count(expansion->pendingParts, part.begin) > 0;
+        const bool isAboutName = error.id == MessageId::UnknownField;
+        if (!isPending || isAboutName) {
+            plan.remarks.push_back({draft ? Severity::Warning : Severity::Error, error.id, error.arguments,
+                                    placeOfPart(part, begin, isAboutName), error.path});
+        }
     }
 }
 
@@ -83,7 +86,7 @@ bool RequestPlan::hasErrors() const {
                        [](const Diagnostic& remark) { return remark.severity == Severity::Error; });
 }
 
-RequestPlan planRequest(const RequestFile& file, const VariableScope& scope, const PlanContext& context) {
+RequestPlan planForEditing(const RequestFile& file, const VariableScope& scope, const PlanContext& context) {
     RequestPlan plan;
     RequestHeaders headers(file, scope, context, plan);
     headers.read();
@@ -91,6 +94,16 @@ RequestPlan planRequest(const RequestFile& file, const VariableScope& scope, con
     std::stable_sort(plan.remarks.begin(), plan.remarks.end(), [](const Diagnostic& left, const Diagnostic& right) {
         return left.span.offset < right.span.offset;
     });
+    return plan;
+}
+
+RequestPlan planRequest(const RequestFile& file, const VariableScope& scope, const PlanContext& context) {
+    RequestPlan plan = planForEditing(file, scope, context);
+    for (Diagnostic& remark : plan.remarks) {
+        if (remark.severity == Severity::Warning) {
+            remark.severity = Severity::Error;
+        }
+    }
     return plan;
 }
 

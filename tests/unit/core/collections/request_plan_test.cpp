@@ -1,5 +1,6 @@
 #include "core/collections/request_plan.h"
 
+#include "core/collections/detail/editable_plan.h"
 #include "core/collections/text_place.h"
 
 #include <gmock/gmock.h>
@@ -81,10 +82,49 @@ TEST(RequestPlan, RawBytesSayEverything) {
 }
 
 TEST(RequestPlan, UnknownKeysAreNotes) {
-    EXPECT_THAT(remarksOf("api: 3\nexpct: latency < 1s\nowner: me"),
+    EXPECT_THAT(remarksOf("api: 3\nexpct: soon\nowner: me"),
                 ::testing::ElementsAre("f:2:1: note: unknown key \"expct\" has no effect; nearest: expect",
                                        "f:3:1: note: unknown key \"owner\" has no effect"));
     EXPECT_FALSE(planned("api: 3\nowner: me").hasErrors());
+}
+
+TEST(RequestPlan, AConditionUnderAnUnknownKeyIsAnErrorButTheFileOpens) {
+    for (const std::string condition :
+         {"response.errorCode == 99", "latency<1s", "some response.topics[].name ~ a", "response.brokers count 3",
+          "response.brokerz[0] exists", "failure absent", "failure in TIMED_OUT, X", "errorCode != {{code}}",
+          "records count >= 1", "while response.errorCode in 1, 2 for 1s", "response.errorCode = 0"}) {
+        const std::string text = "api: 3\nassert: " + condition;
+        EXPECT_THAT(remarksOf(text), ::testing::ElementsAre(::testing::StartsWith("f:2:1: the condition")))
+            << condition;
+        EXPECT_FALSE(planForEditing(*RequestFile::parse(text), {}, planContext()).hasErrors());
+    }
+    for (const std::string prose :
+         {"requests in flight", "failure in the broker", "latency in ms", "see response.errorCode", "a=1"}) {
+        EXPECT_FALSE(planned("api: 3\ndescription: " + prose).hasErrors()) << prose;
+    }
+}
+
+TEST(RequestPlan, NullIsAnErrorWhereTheWireHasNone) {
+    VariableScope scope;
+    scope.set(VariableLayer::Environment, "none", {"null"});
+    scope.set(VariableLayer::Answer, "later", {});
+    const auto file = [](const std::string& partition) {
+        return "api: DeleteRecords\n\n{\"topics\":[{\"partitions\":[\n" + partition + ",]},],}";
+    };
+    EXPECT_THAT(remarksOf(file(R"({"offset":"{{none}}"})"), scope),
+                ::testing::ElementsAre("f:4:11: topics[0].partitions[0].offset: expected a number, found null"));
+    for (const std::string& text : {file("null"), file(R"({"offset":"{{later}}","partitionIndex":null})"),
+                                    std::string("api: CreateTopics\n\n{\"validateOnly\":null}"),
+                                    std::string("api: ElectLeaders\n\n{\"topicPartitions\":[{\"partitions\":[null]}]}"),
+                                    std::string("api: 3\nHeader.correlationId: null")}) {
+        EXPECT_THAT(remarksOf(text, scope), ::testing::ElementsAre(::testing::EndsWith("found null"))) << text;
+        EXPECT_FALSE(planForEditing(*RequestFile::parse(text), scope, planContext()).hasErrors()) << text;
+    }
+    for (const std::string& text :
+         {file(R"({"Offset":"{{later}}"})"), file(R"({"offset":null,"_overrides":{"offset":{"hex":"ff"}}})"),
+          std::string("api: DeleteRecords\n\n{\"topics\":[{\"name\":null,\"partitions\":null}]}")}) {
+        EXPECT_THAT(remarksOf(text, scope), ::testing::IsEmpty()) << text;
+    }
 }
 
 TEST(RequestPlan, ErrorsHaveLineAndColumn) {
