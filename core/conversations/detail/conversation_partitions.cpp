@@ -176,9 +176,9 @@ void ConversationPartitions::read(std::string_view what, const ConversationTurn&
         m_partitions.clear();
     } else if (what == "producer") {
         m_partitions.clear();
-        const auto topic = std::ranges::find_if(
-            turn.cluster.topics, [](const TopicInfo& one) { return !one.internal && !one.name.starts_with('_'); });
-        m_written.first = m_written.first.empty() && topic != turn.cluster.topics.end() ? topic->name : m_written.first;
+        if (m_written.first.empty()) {
+            m_written.first = "brokerscope-example";  // an example never writes to a topic of the user's
+        }
         add(turn, {m_written.first, {}, m_written.second, {}}).origin.clear();
     } else if (!what.empty()) {
         auto entries = turn.partitionsIn(what == "records" ? turn.request : NodeRef());
