@@ -14,6 +14,7 @@
 #include "core/schema/overlays.h"
 #include "core/topology/node_values.h"
 #include "core/topology/own_versions.h"
+#include "core/value/detail/draft_nulls.h"
 #include "core/workbench/minimal_requests.h"
 #include "core/workbench/raw_request.h"
 
@@ -298,8 +299,8 @@ Result<void> SendJob::encode(const BrokerVersions* versions) {
         return tl::unexpected(layout.error());
     }
     Result<DraftWithRemarks> body = makeBody(**layout, versions);
-    if (!body) {
-        return tl::unexpected(body.error());
+    if (auto valid = body.and_then([](const auto& made) { return refuseUnwritableNulls(made.draft.root); }); !valid) {
+        return valid;
     }
     m_remarks = std::move(body->diagnostics);
     m_version = *version;
@@ -342,7 +343,7 @@ bool SendJob::mayMakeTopics() const {
 // Judged by what goes out: raw bytes and forced fields may hold several requests.
 Result<void> SendJob::refuseChange() const {
     const ClusterSettings& settings = m_session.settings();
-    if (!settings.readOnly && m_request.mayChange) {
+    if (m_endsAtTarget || (!settings.readOnly && m_request.mayChange)) {
         return {};
     }
     const auto change = changeByRawBytes(m_session.registry(), *m_frame.bytes, settings.schemas, settings.limits);
@@ -383,7 +384,7 @@ void SendJob::lookUp() {
 std::vector<CoordinatorLookUp> SendJob::doubtfulLookUps(const LookupFlow& routing) const {
     const ClusterSettings& settings = m_session.settings();
     const ClusterSnapshot* snapshot = m_session.view().snapshot.get();
-    const bool mayBeElsewhere = settings.readOnly && pool() != m_session.pool();
+    const bool mayBeElsewhere = pool() != m_session.pool();
     std::vector<CoordinatorLookUp> doubtful;
     const auto consider = [&](std::optional<CoordinatorLookUp> made) {
         if (made && (snapshot != nullptr ? mayBeElsewhere || !topicMadeByLookUp(snapshot, made->coordinator).empty()

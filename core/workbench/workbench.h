@@ -82,7 +82,7 @@ public:
     QFuture<Result<SendResult>> sendPipelined(std::vector<SendRequest> requests);
 
     // The broker that send() would choose now. The request is not sent, and the look-up makes no internal topic.
-    // Errors: those of send().
+    // Errors: those of send(), except that a write is not refused. May be called from any thread.
     QFuture<Result<FoundTarget>> findTarget(SendRequest request);
 
     // One result a version, in order of API key and version, each as soon as it is there (resultAt waits for it). An

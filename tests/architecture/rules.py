@@ -87,7 +87,8 @@ PAGE_MODEL_FOLDERS = ["ui/pages/groups/models", "ui/pages/topics/models"]
 MAY_SEND = [
     # The mechanism, and the client on top of it.
     "core/workbench/workbench", "core/workbench/send_", "core/workbench/client/",
-    # The user's own requests.
+    # The user's own requests, and their review.
+    "core/workbench/preview/detail/write_gate.", "core/workbench/preview/detail/destinations.",
     "core/workbench/request_series.", "core/workbench/check_job.", "core/workbench/collections/", "core/workbench/recordings/recording_replay.",
     "ui/pages/compose/all_versions_window.", "ui/pages/compose/repeat_window.", "ui/pages/compose/series_window.",
     "ui/pages/compose/conversations.", "ui/pages/compose/send_confirmation.", "ui/pages/compose/tabs/request_sender.",

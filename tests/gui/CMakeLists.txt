@@ -16,3 +16,5 @@ set_tests_properties(${preset}/gui:start-kafka PROPERTIES FIXTURES_SETUP gui-kaf
 set_tests_properties(${preset}/gui:stop-kafka PROPERTIES FIXTURES_CLEANUP gui-kafka)
 
 brokerscope_test(FOLDER gui QT PCH brokerscope_widget_test_pch LINKS ui_pictures Qt6::Test LABELS kafka FIXTURES gui-kafka ENVIRONMENT ${environment})
+# The second cluster.
+target_sources(gui PRIVATE ${CMAKE_SOURCE_DIR}/tests/unit/core/workbench/client/simulated_cluster.cpp)

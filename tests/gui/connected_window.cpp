@@ -82,6 +82,7 @@ std::shared_ptr<const Exchange> ConnectedWindow::sendAndWait(const char* confirm
     });
     QObject::connect(&m_window.compose(), &ComposePage::notSent, &context, [&] { ended = true; });
     m_window.compose().send();
+    waitUntil([this] { return preview().isHidden() || preview().sendButton().isEnabled(); });
     if (confirmation != nullptr && (preview().isHidden() || !clickLast(preview(), QLatin1String(confirmation)))) {
         ADD_FAILURE() << "the page did not ask";
         return nullptr;

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-#include "ui/pages/compose/preview_pane.h"
+#include "ui/pages/compose/compose_panes.h"
 #include <functional>
 
 namespace brokerscope {
@@ -24,7 +24,7 @@ protected:
     // Sends what the Compose page holds and waits for what comes of it; null where nothing was sent.
     std::shared_ptr<const Exchange> sendAndWait(const char* confirmation = nullptr);  // the button that says yes
     void compose(int apiKey, int version);
-    PreviewPane& preview() const { return *m_window.findChild<PreviewPane*>(); }
+    PreviewPane& preview() const { return m_window.findChild<ComposePanes*>()->preview(); }
     // Clicks a byte, and types hexadecimal digits there.
     static void clickByte(HexView& view, std::uint64_t offset);
     static void typeAt(HexView& view, std::uint64_t offset, const char* digits);

@@ -213,8 +213,9 @@ protected:
         chooseEntry(m_page, "Save conversation as collection…");
         EXPECT_TRUE(waitUntil([&] { return !panel.isReading(); }));
         panel.run();
-        EXPECT_TRUE(waitUntil([&] { return panel.messages().findChild<QPushButton*>() != nullptr; }));
-        panel.messages().findChild<QPushButton*>()->click();
+        EXPECT_TRUE(
+            waitUntil([&] { return panel.question().isAsking() && panel.question().sendButton().isEnabled(); }));
+        panel.question().sendButton().click();
         EXPECT_TRUE(QTest::qWaitFor([&] { return panel.messages().cause().contains(u"passed"); }, 60'000));
         return panel.messages().cause().toStdString();
     }

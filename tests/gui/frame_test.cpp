@@ -58,8 +58,8 @@ protected:
         panel.messages().clear();
         chooseEntry(panel, "Run this request");
         EXPECT_TRUE(waitUntil([&] { return !panel.isReading(); }));
-        if (!panel.messages().cause().isEmpty() && panel.messages().kind() == StatusKind::Warning) {
-            EXPECT_TRUE(waitUntil([&] { return panel.messages().isAncestorOf(m_window.focusWidget()); }));
+        if (panel.question().isAsking()) {
+            EXPECT_TRUE(waitUntil([&] { return m_window.focusWidget() == &panel.question().sendButton(); }));
             QTest::keyClick(m_window.focusWidget(), Qt::Key_Return);
         }
         EXPECT_TRUE(
@@ -143,8 +143,8 @@ TEST_F(FrameOfTheWindow, AGroupThatATemplateJoinedIsOffered) {
     chooseEntry(panel, "Join a classic group");
     ASSERT_TRUE(waitUntil([&] { return !panel.isReading(); }));
     panel.run();
-    ASSERT_TRUE(waitUntil([&] { return panel.messages().findChild<QPushButton*>() != nullptr; }));
-    panel.messages().findChild<QPushButton*>()->click();
+    ASSERT_TRUE(waitUntil([&] { return panel.question().isAsking() && panel.question().sendButton().isEnabled(); }));
+    panel.question().sendButton().click();
     ASSERT_TRUE(QTest::qWaitFor([&] { return panel.messages().cause().endsWith(QLatin1String("passed.")); }, 60'000));
     EXPECT_EQ(panel.messages().kind(), StatusKind::Ok) << panel.messages().cause().toStdString();
     goTo("by-hand-", " · group");

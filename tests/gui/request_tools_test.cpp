@@ -196,7 +196,10 @@ TEST_F(ToolsOfARequest, AnOldVersionThatWouldCreateATopicIsNotSentUnasked) {
     choose("Send at all versions");
     ASSERT_TRUE(waitUntil([&] { return !m_tools.allVersions().isRunning(); }));
     EXPECT_EQ(m_tools.allVersions().table().model()->rowCount(), 0);
-    EXPECT_EQ(m_tools.allVersions().messages().kind(), StatusKind::Warning);
+    const PreviewPane& question = *m_tools.allVersions().findChild<PreviewPane*>();
+    ASSERT_TRUE(waitUntil([&] { return question.sendButton().isEnabled(); }));
+    ASSERT_EQ(question.previews().size(), 4U) << "v0 to v3 lack the flag";
+    EXPECT_EQ(question.previews().back().onlyResource(), "topic unwanted");
 }
 
 TEST(WindowWithoutCluster, ADraftIsInItsFileWithoutTheWindowBeingClosed) {

@@ -145,6 +145,8 @@ foreach(version 4.4.0 3.9.2)
   set_tests_properties(${preset}/kafka:write-previews-${version} PROPERTIES TIMEOUT 600 LABELS kafka ENVIRONMENT "${environment}")
 endforeach()
 set_tests_properties(${preset}/kafka:write-previews-3.9.2 PROPERTIES LABELS kafka-full)
+add_test(NAME ${preset}/kafka:write-gate COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/write_gate_test.py)
+set_tests_properties(${preset}/kafka:write-gate PROPERTIES TIMEOUT 900 LABELS kafka ENVIRONMENT "${environment}")
 
 # The program against Kafka's own classes: what is stored and how it is laid out, and fresh random messages both ways. The seed is in
 # the output. They need no broker, but the jars, which scripts/test.sh fetches beforehand.

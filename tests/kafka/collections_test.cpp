@@ -196,11 +196,13 @@ TEST_P(CollectionRuns, NothingThatChangesTheClusterIsSentUnasked) {
     const CliRun readOnly = run({"--read-only", "--yes"});
     EXPECT_EQ(readOnly.status, 2);
     EXPECT_THAT(readOnly.err, HasSubstr("read-only mode"));
-    // What only an answer tells is judged when it is sent.
+    // A flag that only a response tells counts as set. A number is judged when it is sent.
     write("2-create.request",
           "on-failure: continue\napi: Metadata\nset: yes = response.brokers[0].nodeId\n\n{\"topics\": []}\n");
     write("3-auto.request",
           "api: Metadata\n\n{\"topics\": [{\"name\": \"unasked\"}], \"allowAutoTopicCreation\": \"{{yes}}\"}\n");
+    EXPECT_THAT(run().err, HasSubstr("3-auto.request: Metadata changes the cluster"));
+    write("3-auto.request", "api: Fetch\nversion: 12\n\n{\"replicaId\": \"{{yes}}\"}\n");
     const CliRun late = run();
     EXPECT_EQ(late.status, 2) << late.out;
     EXPECT_THAT(late.out, HasSubstr("confirmation required"));

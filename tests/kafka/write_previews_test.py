@@ -377,7 +377,8 @@ class OwnReads(unittest.TestCase):
 
         def outcome(address, arguments):
             result = bscope("-b", address, *arguments, "--format", "json")
-            return result.returncode, re.findall(r'"lag":\w+', result.stdout) if arguments is describe else result.stdout
+            output = re.sub(r'"address":"[^"]*"', "", result.stdout)  # the proxy's
+            return result.returncode, re.findall(r'"lag":\w+', output) if arguments is describe else output
 
         for (api, error), commands in readers.items():
             for arguments in commands:

@@ -192,6 +192,7 @@ void ClusterSession::showCluster(const ClusterView& view) {
     if (m_announcing || answering.isEmpty() || m_clusterName.isEmpty()) {
         m_clusterName = answering;
     }
+    m_view = view;
     Q_EMIT clusterChanged(view);
     if (view.snapshot) {
         m_bar.setCluster(answering, clusterSummary(*m_registry, view));

@@ -31,6 +31,7 @@ public:
     ClusterState state() const { return m_state; }
     QString title() const;  // the profile's name, else the bootstrap servers; empty: none
     const QString& address() const { return m_clusterName; }  // that responded first; empty: none
+    const ClusterView& view() const { return m_view; }        // of the last clusterChanged()
     ConnectionMonitor& monitor() { return m_monitor; }
 
 Q_SIGNALS:
@@ -67,6 +68,7 @@ private:
     bool m_readOnly = false;
     ClusterState m_state = ClusterState::Disconnected;
     QString m_clusterName;
+    ClusterView m_view;
     std::uint64_t m_attempt = 0;  // results of earlier ones are dropped
     bool m_announcing = false;    // connected() is due
 };

@@ -58,6 +58,7 @@ struct RecordingCommandOptions {
     bool internal = false;
     bool replay = false;
     bool verbatim = false;
+    bool isDryRun = false;
     std::string target = "auto";
 };
 
@@ -138,7 +139,7 @@ int useRecording(const CommandContext& context, const RecordingCommandOptions& o
     }
     if (options.replay) {
         return replayRecording(context, {std::move(*file), std::move(*filter), options.target, options.internal,
-                                         options.verbatim, options.verbose, isJson});
+                                         options.verbatim, options.verbose, isJson, options.isDryRun});
     }
     if (options.other.empty()) {
         return listExchanges(context, options, std::move(*file), std::move(*filter), isJson);
@@ -182,6 +183,10 @@ void addRecordingCommand(CLI::App& app, CommandContext& context, CommandAction& 
     auto* diff = command->add_option("--diff", options->other, "Compare with another recording")->type_name("OTHER");
     auto* replay = command->add_flag("--replay", options->replay, "Resend the requests and compare the responses");
     command->add_flag("--verbatim", options->verbatim, "Replay the recorded bytes unchanged, without remapping IDs")
+        ->needs(replay);
+    command
+        ->add_flag("--dry-run", options->isDryRun,
+                   "Print what each replayed write would change, and send none of the requests")
         ->needs(replay);
     command->add_option("--target", options->target, "Replay target: auto, any, controller, a broker ID or HOST:PORT")
         ->needs(replay)

@@ -3,6 +3,7 @@
 #include "app/cli/captures/recording_export.h"
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
+#include "app/cli/live/write_consent.h"
 #include "app/cli/output/difference_output.h"
 #include "app/cli/output/exchange_output.h"
 #include "app/cli/support/counted.h"
@@ -116,22 +117,6 @@ private:
     std::array<std::uint64_t, kVerdicts.size()> m_counts{};
 };
 
-// Whether requests that change the cluster may be sent; asks once for all of them.
-int consentToReplay(const CommandContext& context, const std::vector<ReplayChange>& changes) {
-    if (changes.empty()) {
-        return kDone;
-    }
-    std::string sentence = fmt::format("exchange {}: {}", changes.front().number, changes.front().sentence);
-    if (changes.size() > 1) {
-        sentence += fmt::format("; {} may also change the cluster",
-                                counted(changes.size() - 1, "other request", "other requests"));
-    }
-    if (context.connection.readOnly) {
-        return context.fail(kUsageError, sentence + ": refused in read-only mode");
-    }
-    return mayChangeCluster(context, sentence) ? kDone : kUsageError;
-}
-
 }  // namespace
 
 int replayRecording(const CommandContext& context, ReplayCommand what) {
@@ -149,21 +134,34 @@ int replayRecording(const CommandContext& context, ReplayCommand what) {
     }
     const bool isDamaged = tellRecordingRemarks(context, selection->diagnostics());
     LiveCluster cluster;
-    cluster.workbench().useCluster(*settings);
-    const Interruption interruption;
-    ReplayOptions options(cluster.workbench().settings());
+    ReplayOptions options(*settings);
     options.verbatim = what.isVerbatim;
     options.mask = !context.global.unmask;
     options.target = std::move(*target);
+    // Mapping ids reads from the cluster, and only a preview needs it.
+    const auto planned = [&](bool mapsIds) -> PlannedRequests {
+        ReplayOptions listing = options;
+        listing.verbatim = listing.verbatim || !mapsIds;
+        return [replay = std::make_shared<RecordingReplay>(cluster.workbench(), *selection, context.registry(),
+                                                           listing)] { return replay->nextPlanned(); };
+    };
+    int status = what.isDryRun ? kDone : consentToWrites(context, nullptr, planned(false)).status;
+    if (status == kDone) {
+        status = cluster.connect(context);
+    }
+    if (status != kDone) {
+        return status;
+    }
+    if (what.isDryRun) {
+        return std::max<int>(printDryRun(context, &cluster, planned(true), what.isJson),
+                             isDamaged ? kDataError : kDone);
+    }
+    if (status = consentToWrites(context, &cluster, planned(!context.connection.yes)).status; status != kDone) {
+        return status;
+    }
+    const Interruption interruption;
     options.isCancelled = [&interruption] { return interruption.isAsked(); };
-    const auto changes = RecordingReplay(cluster.workbench(), *selection, context.registry(), options).changes();
-    if (const int status = consentToReplay(context, changes); status != kDone) {
-        return status;
-    }
     options.mayChange = true;
-    if (const int status = cluster.connect(context); status != kDone) {
-        return status;
-    }
     RecordingReplay replay(cluster.workbench(), *selection, context.registry(), std::move(options));
     ReplayPrinter printer(context, what);
     while (const auto outcome = replay.next()) {
@@ -172,7 +170,7 @@ int replayRecording(const CommandContext& context, ReplayCommand what) {
     if (interruption.isAsked()) {
         return context.fail(kNoAnswer, "interrupted; the remaining requests were skipped");
     }
-    const int status = printer.finish();
+    status = printer.finish();
     return status == kDone && isDamaged ? kDataError : status;
 }
 

@@ -19,6 +19,7 @@ struct ReplayCommand {
     bool isVerbatim = false;
     bool isVerbose = false;  // volatile differences are printed too
     bool isJson = false;
+    bool isDryRun = false;
 };
 
 // Sends the recorded requests to the cluster of the connection options and prints what it answers otherwise. 3 where an

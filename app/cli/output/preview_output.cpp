@@ -25,31 +25,63 @@ void appendEffectJson(std::string& out, const WriteEffect& effect) {
     }
 }
 
+void addSentencesJson(JsonObject& object, std::string& out, std::string_view key,
+                      const std::vector<std::string>& sentences) {
+    object.addKey(key);
+    JsonArray array(out);
+    for (const std::string& sentence : sentences) {
+        array.next();
+        appendJsonString(out, shownName(sentence));
+    }
+}
+
+void appendDestinationJson(std::string& out, const WriteDestination& destination) {
+    JsonObject object(out);
+    object.add("address", shownName(destination.address));
+    object.addTextOrNull("clusterId", shownName(destination.clusterId));
+    if (destination.isSameCluster) {
+        object.add("sameCluster", *destination.isSameCluster);
+    } else {
+        object.addNull("sameCluster");
+    }
+}
+
 }  // namespace
 
-std::string writePreviewText(const WritePreview& preview) {
+std::string writePreviewText(const WritePreview& preview, std::string_view titleSuffix) {
     TextColumns table({"RESOURCE", "NAME", "NOW", "AFTER", ""});
     for (const WriteEffect& effect : preview.effects) {
         table.add({escapedName(effect.resource), escapedName(effect.name), escapedName(effect.from.value_or("(none)")),
                    escapedName(effect.to.value_or("(none)")), effect.note});
     }
-    std::string text = preview.effects.empty() ? std::string() : table.text();
+    const std::string origin = preview.origin.label.empty() ? "" : escapedName(preview.origin.label) + ": ";
+    std::string text =
+        fmt::format("{}{} v{}{}\n{}\n{}", origin, preview.api, preview.version, titleSuffix,
+                    escapedName(preview.destination.description), preview.effects.empty() ? "" : table.text());
     for (const std::string& sentence : preview.sentences()) {
         text += escapedName(sentence) + '\n';
     }
-    return text;
+    for (const std::string& caveat : preview.caveats) {
+        text += "Caveat: " + escapedName(caveat) + '\n';
+    }
+    return origin.empty() ? text : text + '\n';
 }
 
-std::string writePreviewJson(const WritePreview& preview, int apiKey, const std::string& api, int version) {
+std::string writePreviewJson(const WritePreview& preview) {
     std::string out;
     {
         JsonObject object(out);
+        if (preview.origin.frame) {
+            object.add("request", *preview.origin.frame);
+        } else if (!preview.origin.label.empty()) {
+            object.add("request", shownName(preview.origin.label));
+        }
         object.addKey("api");
         {
             JsonObject named(out);
-            named.add("key", apiKey);
-            named.add("name", api);
-            named.add("version", version);
+            named.add("key", preview.apiKey);
+            named.add("name", preview.api);
+            named.add("version", preview.version);
         }
         object.addKey("effects");
         {
@@ -59,19 +91,15 @@ std::string writePreviewJson(const WritePreview& preview, int apiKey, const std:
                 appendEffectJson(out, effect);
             }
         }
-        object.addKey("warnings");
-        {
-            JsonArray warnings(out);
-            for (const std::string& warning : preview.warnings) {
-                warnings.next();
-                appendJsonString(out, shownName(warning));
-            }
-        }
+        addSentencesJson(object, out, "warnings", preview.warnings);
         object.add("irreversible", preview.isIrreversible);
         object.add("complete", preview.problems.empty());
         if (!preview.problems.empty()) {
             object.add("problem", shownName(fmt::format("{}", fmt::join(preview.problems, "; "))));
         }
+        addSentencesJson(object, out, "caveats", preview.caveats);
+        object.addKey("destination");
+        appendDestinationJson(out, preview.destination);
     }
     return out;
 }

@@ -4,9 +4,9 @@
 
 namespace brokerscope {
 
-// A table of the effects, then the warnings; each line ends with a line feed.
-std::string writePreviewText(const WritePreview& preview);
-// The object of `send --dry-run`.
-std::string writePreviewJson(const WritePreview& preview, int apiKey, const std::string& api, int version);
+// Whole lines. The first names the request, and ends with `titleSuffix`.
+std::string writePreviewText(const WritePreview& preview, std::string_view titleSuffix);
+// One object, without a line end.
+std::string writePreviewJson(const WritePreview& preview);
 
 }  // namespace brokerscope

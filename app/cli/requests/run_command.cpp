@@ -2,15 +2,16 @@
 
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
+#include "app/cli/live/write_consent.h"
 #include "app/cli/requests/junit_file.h"
 #include "app/cli/requests/run_report.h"
-#include "app/cli/support/counted.h"
 #include "app/cli/support/interruption.h"
 #include "core/base/output_file.h"
 #include "core/collections/collection.h"
 #include "core/collections/environment_file.h"
 #include "core/workbench/collections/collection_preparation.h"
 #include "core/workbench/collections/collection_run.h"
+#include "core/workbench/collections/detail/planned_collection.h"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
@@ -30,10 +31,12 @@ Requests that change the cluster need confirmation on a terminal, and --yes else
 
 Formats: text; json (one object per request).
 The exit status is 1 if an assertion fails, and 3 if an expected response does not arrive or after Ctrl+C.
+With --dry-run it is 1 if something could not be read.
 
 Examples:
   bscope --bootstrap 127.0.0.1:9092 run checks/
   bscope --bootstrap 127.0.0.1:9092 run checks/ --env staging --junit checks.xml
+  bscope --bootstrap 127.0.0.1:9092 run checks/groups/ --set group=billing --dry-run
   bscope --bootstrap 127.0.0.1:9092 run checks/groups/ --set group=billing --yes
   bscope --bootstrap 127.0.0.1:9092 run checks/1-brokers.request --format json)";
 
@@ -42,13 +45,16 @@ struct RunOptions {
     std::string environment;
     std::vector<std::string> assignments;  // NAME=VALUE
     std::string junit;
+    bool isDryRun = false;
 };
 
 // Everything that is known before a broker is asked.
 struct PreparedRun {
-    Collection collection;
+    std::shared_ptr<const Collection> collection;
     CollectionTerms terms;
     PreparedCollection known;
+
+    PlannedRequests requests() const { return plannedCollection(collection, known.variables, terms.context); }
 };
 
 int tellBroken(const CommandContext& context, const std::vector<FileRemark>& problems) {
@@ -70,22 +76,6 @@ int readTerms(const CommandContext& context, const RunOptions& options, Collecti
     return kDone;
 }
 
-// Whether requests that change the cluster may be sent; asks once for all of them.
-int consentTo(const CommandContext& context, const std::vector<CollectionChange>& changes) {
-    if (changes.empty()) {
-        return kDone;
-    }
-    std::string sentence = fmt::format("{}: {}", changes.front().path, changes.front().sentence);
-    if (changes.size() > 1) {
-        sentence += fmt::format("; {} may also change the cluster",
-                                counted(changes.size() - 1, "other request", "other requests"));
-    }
-    if (context.connection.readOnly) {
-        return context.fail(kUsageError, sentence + ": refused in read-only mode");
-    }
-    return mayChangeCluster(context, sentence) ? kDone : kUsageError;
-}
-
 int prepareRun(const CommandContext& context, const RunOptions& options, PreparedRun& run) {
     auto collection = Collection::open(options.path);
     if (!collection) {
@@ -95,7 +85,7 @@ int prepareRun(const CommandContext& context, const RunOptions& options, Prepare
         return context.fail(
             failure(MessageId::Other, {options.path + " contains no request files (NAME.request)"}).value());
     }
-    run.collection = std::move(*collection);
+    run.collection = std::make_shared<const Collection>(std::move(*collection));
     const auto settings = clusterSettings(context);
     if (!settings) {
         return context.fail(settings.error());
@@ -105,11 +95,34 @@ int prepareRun(const CommandContext& context, const RunOptions& options, Prepare
         return status;
     }
     // Nothing is sent from a collection that is broken anywhere.
-    run.known = prepareCollection(run.collection, run.terms);
-    if (const int status = tellBroken(context, run.known.problems); status != kDone) {
-        return status;
+    run.known = prepareCollection(*run.collection, run.terms);
+    return tellBroken(context, run.known.problems);
+}
+
+int previewCollection(const CommandContext& context, const PreparedRun& prepared, bool isJson) {
+    LiveCluster cluster;
+    const int status = cluster.connect(context);
+    return status != kDone ? status : printDryRun(context, &cluster, prepared.requests(), isJson);
+}
+
+CollectionRunOptions consentedOptions(const CommandContext& context, LiveCluster& cluster,
+                                      const WriteConsent& consent) {
+    CollectionRunOptions running;
+    running.mayChange = context.connection.yes;
+    for (const WritePreview& write : consent.writes) {
+        running.mayChangeBy.insert(write.origin.label);
     }
-    return consentTo(context, run.known.changes);
+    running.checkAddress =
+        [&context, check = unlistedAddressCheck({&cluster.workbench(), cluster.workbench().settings(), cluster.view()},
+                                                consent.writes)](const Endpoint& address) {
+            auto checked = check(address);
+            if (checked || !context.connection.yes) {
+                return checked;
+            }
+            warnOfDestination(context, checked.error().text());
+            return Result<void>();
+        };
+    return running;
 }
 
 int runCollection(const CommandContext& context, const RunOptions& options) {
@@ -121,6 +134,12 @@ int runCollection(const CommandContext& context, const RunOptions& options) {
     if (const int status = prepareRun(context, options, prepared); status != kDone) {
         return status;
     }
+    if (options.isDryRun) {
+        return previewCollection(context, prepared, *format == "json");
+    }
+    if (const int status = consentToWrites(context, nullptr, prepared.requests()).status; status != kDone) {
+        return status;
+    }
     if (const auto apart = checkNotInput(options.junit, options.path); !apart) {
         return context.fail(apart.error());
     }
@@ -130,19 +149,19 @@ int runCollection(const CommandContext& context, const RunOptions& options) {
     }
     LiveCluster cluster;
     if (const int status = cluster.connect(context); status != kDone) {
-        junit.write(context, junitOfUnreached(prepared.collection, cluster.failure()));
+        junit.write(context, junitOfUnreached(*prepared.collection, cluster.failure()));
         return status;
     }
-    const Interruption interruption;
-    CollectionRunOptions running;
-    running.variables = prepared.known.variables;
-    running.mayChange = context.connection.yes;
-    for (const CollectionChange& change : prepared.known.changes) {
-        running.mayChangeBy.insert(change.path);
+    const WriteConsent consent = consentToWrites(context, &cluster, prepared.requests());
+    if (consent.status != kDone) {
+        return consent.status;
     }
+    const Interruption interruption;
+    CollectionRunOptions running = consentedOptions(context, cluster, consent);
+    running.variables = prepared.known.variables;
     running.isCancelled = [&interruption] { return interruption.isAsked(); };
     running.mayCleanUp = [] { return true; };
-    CollectionRun run(cluster.workbench(), prepared.collection, prepared.terms.context, std::move(running));
+    CollectionRun run(cluster.workbench(), *prepared.collection, prepared.terms.context, std::move(running));
     RunReport report(context, *format == "json");
     while (const auto outcome = run.next()) {
         report.add(*outcome);
@@ -171,7 +190,11 @@ void addRunCommand(CLI::App& app, CommandContext& context, CommandAction& action
                      "Set a variable, parsed as JSON if possible and as text otherwise (repeatable)")
         ->type_name("NAME=VALUE")
         ->allow_extra_args(false);
-    command->add_option("--junit", options->junit, "Also write the results as JUnit XML")->type_name("FILE");
+    auto* junit =
+        command->add_option("--junit", options->junit, "Also write the results as JUnit XML")->type_name("FILE");
+    command
+        ->add_flag("--dry-run", options->isDryRun, "Print what each write would change, and send none of the requests")
+        ->excludes(junit);
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runCollection(context, *options); }; });
 }

@@ -1,8 +1,8 @@
 #include "app/cli/requests/send_command.h"
 
-#include "app/cli/live/change_consent.h"
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
+#include "app/cli/live/write_consent.h"
 #include "app/cli/output/exchange_output.h"
 #include "app/cli/output/table_output.h"
 #include "app/cli/support/data_fault.h"
@@ -10,14 +10,16 @@
 #include "app/cli/support/input_text.h"
 #include "app/cli/support/interruption.h"
 #include "app/cli/support/message_choice.h"
-#include "core/schema/definition_choice.h"
 #include "core/text/diagnostic_json.h"
 #include "core/topology/own_versions.h"
 #include "core/workbench/detail/write_outcome.h"
 #include "core/workbench/raw_request.h"
 
 #include "app/cli/requests/scram_password.h"
+#include "core/codec/encoder.h"
+#include "core/text/detail/message_table.h"
 #include "core/workbench/detail/await_result.h"
+#include "core/workbench/preview/detail/preview_rules.h"
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <fmt/format.h>
@@ -239,6 +241,9 @@ public:
         if (refused.empty()) {
             return true;
         }
+        if (m_plan.target.kind == TargetKind::Address) {
+            question += " in the cluster of " + m_plan.target.address.toString();
+        }
         m_mayMakeTopics = mayChangeCluster(m_context, question);
         if (!m_mayMakeTopics) {
             m_status = std::max<int>(m_status, kUsageError);
@@ -309,44 +314,41 @@ private:
     int m_status = kDone;
 };
 
-// Versions that are looked at before anything is connected: those that were asked for, else the newest stable one of
-// ours.
-Result<std::vector<std::int16_t>> versionsBeforeConnecting(const CommandContext& context, const SendPlan& plan) {
-    std::vector<std::int16_t> versions;
-    if (plan.raw) {
-        return versions;
+// The request at each version that will be sent, as far as that is known.
+PlannedRequests plannedSend(const SendPlan& plan, const std::vector<std::optional<std::int16_t>>& versions) {
+    std::vector<PlannedRequest> planned;
+    planned.reserve(versions.size());
+    for (const auto& version : versions) {
+        planned.push_back({makeRequest(plan, version, plan.raw ? &*plan.raw : nullptr, false)});
     }
-    if (plan.versions.from) {
-        for (int version = *plan.versions.from; version <= *plan.versions.to; ++version) {
-            versions.push_back(static_cast<std::int16_t>(version));
-        }
-        return versions;
-    }
-    const auto newest = newestStableVersion(context.registry(), plan.apiName + "Request", context.choice());
-    if (!newest) {
-        return tl::unexpected<Error>(newest.error());
-    }
-    versions.push_back(static_cast<std::int16_t>(*newest));
-    return versions;
+    return plannedList(std::move(planned));
 }
 
-// The same once the broker's versions are known.
-std::vector<std::int16_t> versionsAfterConnecting(const CommandContext& context, const SendPlan& plan,
-                                                  const ClusterView& view,
-                                                  const std::vector<std::optional<std::int16_t>>& chosen) {
-    std::vector<std::int16_t> versions;
-    for (const auto& version : chosen) {
-        if (version) {
-            versions.push_back(*version);
-        } else if (!plan.raw && view.versions != nullptr) {
-            const std::int16_t highest =
-                apiUsability(context.registry(), *view.versions, plan.apiKey, context.choice()).highest;
-            if (highest >= 0) {
-                versions.push_back(highest);
-            }
+// A response is printed only after its request has had its effect, so --rows is tried on an empty one first.
+Result<void> checkRows(const CommandContext& context, const SendPlan& plan, const std::string& rows,
+                       const ClusterView& view, const std::vector<std::optional<std::int16_t>>& versions) {
+    const auto check = [&](int apiKey, int version) -> Result<void> {
+        const auto layout = context.registry().response(apiKey, version, context.choice());
+        if (rows.empty() || !layout) {
+            return {};
         }
+        const auto table =
+            MessageTable::of(NodeRef::root(encodeMessage(*layout, ValueDraft::fromDefaults((*layout)->spec))), rows);
+        return table ? Result<void>() : ofOption("--rows", table.error());
+    };
+    Result<void> checked;
+    for (const ByteBuffer& frame : plan.rawFrames) {
+        const FrameFacts header = frameFacts(frame);
+        checked = checked.and_then([&] { return check(header.apiKey.value_or(-1), header.apiVersion.value_or(-1)); });
     }
-    return versions;
+    const int common =
+        view.versions ? apiUsability(context.registry(), *view.versions, plan.apiKey, context.choice()).highest : -1;
+    const OwnVersions own = ownVersions(context.registry(), plan.apiKey, context.choice());
+    for (const auto& version : plan.raw ? std::vector<std::optional<std::int16_t>>() : versions) {
+        checked = checked.and_then(
+            [&] { return check(plan.apiKey, version.value_or(common >= 0 ? common : own.latestStable)); });
+    }
+    return checked;
 }
 
 int sendAll(const SendPlan& plan, const SendOptions& options, const std::vector<std::optional<std::int16_t>>& versions,
@@ -391,17 +393,17 @@ int runSend(const CommandContext& context, const SendOptions& options) {
     if (const auto checked = checkVersions(context, *plan); !checked) {
         return context.fail(checked.error());
     }
-    const auto first = versionsBeforeConnecting(context, *plan);
-    if (!first) {
-        return context.fail(first.error());
+    // Which of all versions are sent is known only after connecting.
+    const PlannedRequests first = plannedSend(*plan, plan->versions.all ? std::vector<std::optional<std::int16_t>>(1)
+                                                                        : versionsOf(context, *plan, {}));
+    const WriteConsent early = options.isDryRun ? WriteConsent{printDryRun(context, nullptr, first, plan->json), {}}
+                                                : consentToWrites(context, nullptr, first);
+    if (early.status != kDone) {
+        return early.status;
     }
     LiveCluster cluster;
-    ChangeConsent consent(context, cluster.workbench(), {plan->apiKey, plan->apiName, plan->body, plan->raw});
-    if (const int status = options.isDryRun ? kDone : consent.check(*first); status != kDone) {
-        return status;
-    }
     std::optional<WriteInterruption> interruption;
-    if (consent.isGiven()) {
+    if (!early.writes.empty()) {
         interruption.emplace(plan->apiName + " was not sent");
     }
     if (const int status = cluster.connect(context); status != kDone) {
@@ -414,20 +416,20 @@ int runSend(const CommandContext& context, const SendOptions& options) {
     if (versions.empty()) {
         return context.fail(kUsageError, "no version of " + plan->apiName + " is supported by both client and broker");
     }
-    consent.setSource({&cluster.workbench(), cluster.workbench().settings(), cluster.view(), plan->target,
-                       context.connection.noNegotiation});
-    const auto negotiated = versionsAfterConnecting(context, *plan, cluster.view(), versions);
-    const auto& sent = negotiated.empty() ? *first : negotiated;
-    if (options.isDryRun) {
-        return consent.printDryRun(sent, plan->json);
+    if (const auto checked = checkRows(context, *plan, options.rows, cluster.view(), versions); !checked) {
+        return context.fail(checked.error());
     }
-    if (const int status = consent.check(sent); status != kDone) {
-        return status;
+    if (options.isDryRun) {
+        return printDryRun(context, &cluster, plannedSend(*plan, versions), plan->json);
+    }
+    const WriteConsent consent = consentToWrites(context, &cluster, plannedSend(*plan, versions));
+    if (consent.status != kDone) {
+        return consent.status;
     }
     // The broker's versions may have revealed a change only now.
     if (const std::string outcome = plan->apiName + " may have been sent and applied"; interruption) {
         interruption->endAtOnce(outcome);
-    } else if (consent.isGiven()) {
+    } else if (!consent.writes.empty()) {
         interruption.emplace(outcome);
     }
     return sendAll(*plan, options, versions, context, cluster);

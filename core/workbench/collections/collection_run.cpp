@@ -1,9 +1,9 @@
 #include "core/workbench/collections/collection_run.h"
 
-#include "core/collections/header_draft.h"
 #include "core/text/diagnostic_json.h"
 #include "core/topology/node_values.h"
 #include "core/value/json_reader.h"
+#include "core/workbench/collections/detail/planned_collection.h"
 #include "core/workbench/detail/write_outcome.h"
 #include "core/workbench/mutation.h"
 #include "core/workbench/planned_job.h"
@@ -190,31 +190,15 @@ void CollectionRun::collect() {
 }
 
 Result<SendRequest> CollectionRun::requestOf(const RequestPlan& plan, std::string_view path) const {
-    SendRequest request;
-    request.apiKey = plan.apiKey.value_or(-1);
-    request.mayChange = m_options.mayChange || m_options.mayChangeBy.contains(path);
-    auto target = RequestTarget::parse(plan.target);
-    if (!target) {
-        return tl::unexpected(target.error());
-    }
-    request.target = std::move(*target);
-    request.delivery = plan.delivery;
-    request.timeout = m_options.timeout;
-    request.hasOwnConnection = plan.hasOwnConnection;
-    if (plan.raw) {
-        request.rawFrame = *plan.raw;
+    auto request = sendRequestOf(plan, m_context);
+    if (!request) {
         return request;
     }
-    request.version = plan.version;
-    if (plan.body) {
-        request.body = JsonBody{*plan.body};
-    }
-    if (plan.header) {
-        auto header = requestHeaderDraft(m_context, *plan.header, plan.headerVersion);
-        if (!header) {
-            return tl::unexpected(header.error());
-        }
-        request.header = std::move(*header);
+    const bool isListed = m_options.mayChangeBy.contains(path);
+    request->mayChange = m_options.mayChange || isListed;
+    request->timeout = m_options.timeout;
+    if (isListed && request->target.kind == TargetKind::Address && m_options.checkAddress) {
+        return m_options.checkAddress(request->target.address).map([&request] { return std::move(*request); });
     }
     return request;
 }

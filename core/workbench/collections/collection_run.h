@@ -32,6 +32,9 @@ struct CollectionRunOptions {
     // before the workbench leaves its cluster.
     std::function<bool()> mayCleanUp = [] { return false; };
     std::chrono::milliseconds timeout{0};  // of each request; 0: that of the settings
+    // Called before a write is sent to HOST:PORT, in the thread of the run. With an error, it is not sent. May be
+    // empty.
+    std::function<Result<void>(const Endpoint&)> checkAddress = {};
 };
 
 // What became of one request of a collection.

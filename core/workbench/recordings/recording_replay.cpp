@@ -9,6 +9,7 @@
 #include "core/topology/node_values.h"
 #include "core/workbench/client/detail/cluster_client.h"
 #include "core/workbench/detail/write_outcome.h"
+#include "core/workbench/preview/detail/write_gate.h"
 #include "core/workbench/raw_request.h"
 #include "core/workbench/workbench.h"
 
@@ -92,6 +93,25 @@ std::optional<ReplayOutcome> RecordingReplay::next() {
         return std::nullopt;
     }
     return replay(m_order[m_next++]);
+}
+
+std::optional<PlannedRequest> RecordingReplay::nextPlanned() {
+    while (m_next < m_order.size()) {
+        const SelectedExchange& selected = m_selection.exchanges()[m_order[m_next++]];
+        const auto captured = m_selection.at(selected);
+        if (!captured || !whyNotSent(captured->exchange, selected.place).empty()) {
+            continue;
+        }
+        m_run = selected.place.entry.run;
+        std::vector<ReplacedValue> replaced;
+        PlannedRequest planned{requestOf(captured->exchange, replaced),
+                               {fmt::format("frame {}", captured->packet()), captured->packet()}};
+        if (!m_options.verbatim) {
+            planned.topicNames = [this](const Uuid& id) { return recordedTopicName(id).value_or(""); };
+        }
+        return planned;
+    }
+    return std::nullopt;
 }
 
 std::string RecordingReplay::whyNotSent(const Exchange& exchange, const RecordedPlace& place) const {
@@ -211,12 +231,17 @@ void RecordingReplay::compare(ReplayOutcome& outcome) {
     outcome.differences = compareExchanges(m_registry, recorded, *outcome.sent->exchange, options);
 }
 
-std::optional<Uuid> RecordingReplay::topicNow(const Uuid& recorded) {
+std::optional<std::string> RecordingReplay::recordedTopicName(const Uuid& recorded) const {
     const auto names = m_selection.topicNames(m_run);
     auto name = names != nullptr ? names->name(recorded) : std::nullopt;
     for (const auto& others : m_options.topicNames) {
         name = name ? name : others->name(recorded);
     }
+    return name;
+}
+
+std::optional<Uuid> RecordingReplay::topicNow(const Uuid& recorded) {
+    const auto name = recordedTopicName(recorded);
     return name ? askedTopic(*name) : std::nullopt;
 }
 

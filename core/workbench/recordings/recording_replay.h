@@ -18,6 +18,7 @@
 namespace brokerscope {
 
 class Workbench;
+struct PlannedRequest;
 enum class WriteOutcome : std::uint8_t;
 
 struct ReplayOptions {
@@ -76,6 +77,8 @@ public:
     std::vector<ReplayChange> changes() const;
     // The next request that is concluded; nothing: all were, or the replay was ended.
     std::optional<ReplayOutcome> next();
+    // Instead of next(), for a review: the next request that would be sent. Only topic ids are mapped by then.
+    std::optional<PlannedRequest> nextPlanned();
 
 private:
     ReplayOutcome replay(std::size_t position);
@@ -84,6 +87,7 @@ private:
     bool isTooEarly(const Exchange& recorded, const Exchange& now) const;
     void send(ReplayOutcome& outcome);
     void compare(ReplayOutcome& outcome);
+    std::optional<std::string> recordedTopicName(const Uuid& recorded) const;
     std::optional<Uuid> topicNow(const Uuid& recorded);
     std::optional<Uuid> askedTopic(const std::string& name);
     std::optional<Result<SendResult>> wait(SendRequest request);

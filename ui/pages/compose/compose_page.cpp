@@ -87,14 +87,14 @@ void ComposePage::createParts() {
     m_tabs = new TabController(m_current, *m_request, target(), *m_delivery, m_response->inspector(), this);
     m_opener = new ExchangeOpener(m_current, *m_tabs, *m_messages, this);
     m_panes = new ComposePanes(*m_request, *m_response, m_current.names(), this);
-    m_confirmation = new SendConfirmation(m_current, m_sender, *m_tabs, *m_header, *m_panes, *m_messages, *this);
+    m_confirmation =
+        new SendConfirmation(m_current, m_sender, *m_tabs, *m_header, m_panes->preview(), *m_messages, *this);
     m_conversation = new ConversationPanel(
         m_current, m_sender, {*m_tabs, *m_confirmation, *m_response, *m_messages, m_header->sendButton()}, this);
     m_guard = new InputGuard(m_draft, *m_request, target(), *m_delivery, *m_messages, *this);
-    m_tools = new RequestTools(m_current, m_sender,
-                               {*m_tabs, *m_guard, *m_confirmation, *m_collection, *m_request, target(), *m_delivery,
-                                *m_response, *m_messages},
-                               this);
+    m_tools = new RequestTools(
+        m_current, m_sender,
+        {*m_tabs, *m_guard, *m_collection, *m_request, target(), *m_delivery, *m_response, *m_messages}, this);
 }
 
 void ComposePage::setUpLayout() {
@@ -112,6 +112,15 @@ void ComposePage::setUpLayout() {
     workLayout->addWidget(&m_conversation->joinBar());
     workLayout->addWidget(new PasswordBar(m_draft, *m_request->form().view(), work));
     workLayout->addWidget(m_panes, 1);
+    // A run needs more room than a response has, and has nothing to do with the current tab.
+    PreviewPane* runQuestion = &m_collection->question();
+    workLayout->addWidget(runQuestion, 1);
+    connect(runQuestion, &PreviewPane::askingChanged, this, [this](bool isAsking) {
+        m_confirmation->withdraw();
+        m_header->setVisible(!isAsking);
+        m_panes->setVisible(!isAsking);
+    });
+    connect(m_tabs, &TabController::currentChanged, runQuestion, &PreviewPane::withdraw);
 
     auto* columns = new QSplitter(Qt::Horizontal, this);
     columns->addWidget(m_side);
@@ -145,6 +154,7 @@ void ComposePage::setUpTabs() {
 void ComposePage::setUpConnections() {
     connect(m_conversation, &ConversationPanel::responded, m_apis, &ApiPanel::markResponse);
     connect(m_conversation, &ConversationPanel::cleared, m_apis, &ApiPanel::clearMarks);
+    connect(m_conversation, &ConversationPanel::cleared, this, [this] { showResponse(); });
     connect(m_conversation, &ConversationPanel::collectionCreated, this,
             [this](const CollectionTemplate& created) { collectionInSight().addTemplate(created); });
     connect(m_tools, &RequestTools::conversationSaveRequested, m_conversation, &ConversationPanel::saveAsCollection);
@@ -204,6 +214,7 @@ void ComposePage::setCluster(const ClusterView& view) {
     if (view.versions && m_connectButton) {
         m_messages->clear();  // there is a cluster now; what else is said stays
     }
+    warnOfTypedAddress();
 }
 
 void ComposePage::setState(ClusterState state) {
@@ -237,6 +248,7 @@ void ComposePage::showTab() {
     m_response->inspector().setView(static_cast<Inspector::View>(tab().responseView));
     showResponse();
     m_panes->showSide(ComposePanes::Request);
+    warnOfTypedAddress();
 }
 
 void ComposePage::showResponse(bool isNew) {

@@ -103,6 +103,7 @@ private:
     void followBytes();
     void showUnsent(const SharedTab& sender, const Error& error, const QString& outcome);
     void showResult(const SharedTab& sender, const QString& outcome, bool isEdited);
+    void warnOfTypedAddress();
     void showAge();
 
     ReadingContext m_context;

@@ -1,4 +1,7 @@
 #include "core/exchange/frame_facts.h"
+#include "core/value/detail/draft_nulls.h"
+#include "core/workbench/preview/detail/preview_rules.h"
+#include "ui/pages/compose/collections/collection_panel.h"
 #include "ui/pages/compose/compose_header.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/compose_panes.h"
@@ -9,6 +12,7 @@
 #include "ui/pages/compose/response_panel.h"
 #include "ui/pages/compose/send_confirmation.h"
 #include "ui/pages/compose/tab_controller.h"
+#include "ui/pages/compose/target_box.h"
 #include "ui/parts/exchange_texts.h"
 #include "ui/widgets/maximize_button.h"
 #include "ui/widgets/message_bar.h"
@@ -75,6 +79,9 @@ void ComposePage::followBytes() {
 }
 
 void ComposePage::send() {
+    if (m_collection->question().isAsking()) {
+        return;  // the tab is out of sight
+    }
     if (QWidget* completions = QApplication::activePopupWidget()) {
         completions->close();  // it would cover the confirmation
     }
@@ -94,6 +101,7 @@ void ComposePage::send() {
 }
 
 void ComposePage::sendForOtherPage() {
+    m_collection->question().withdraw();
     m_tabs->keepCurrent();
     tab().isOneShot = true;
     send();
@@ -108,8 +116,33 @@ bool ComposePage::reportInvalidInput() {
     const bool isBlocked = m_guard->blocks(tr("The request was not sent."));
     if (isBlocked) {
         Q_EMIT notSent(m_messages->cause());
+        return true;
     }
-    return isBlocked;
+    // A request file may have brought such a null into the form.
+    const auto valid = isEditingBytes() ? Result<void>() : refuseUnwritableNulls(m_draft.writtenBody().root);
+    if (!valid) {
+        report(tr("The request was not sent. %1").arg(QString::fromStdString(valid.error().text())));
+    }
+    return !valid;
+}
+
+// Once for each tab and cluster: the address may have been typed while another one was connected.
+void ComposePage::warnOfTypedAddress() {
+    const auto& cluster = m_current.cluster().snapshot;
+    if (cluster == nullptr || std::exchange(tab().shownAtCluster, cluster->answeredBy) == cluster->answeredBy) {
+        return;
+    }
+    const RequestTarget typed = target().target().value_or(RequestTarget());
+    if (typed.kind == TargetKind::Address && typed.address != cluster->answeredBy &&
+        cluster->brokerAt(typed.address) == nullptr) {
+        m_messages->showMessage(
+            StatusKind::Warning,
+            tr("This tab sends to %1, which is not a broker of the connected cluster.").arg(target().value()));
+        connect(m_messages->addAction(tr("Use this cluster")), &QPushButton::clicked, this, [this] {
+            target().setValue(QStringLiteral("auto"));
+            m_messages->clear();
+        });
+    }
 }
 
 void ComposePage::showUnsent(const SharedTab& sender, const Error& error, const QString& outcome) {

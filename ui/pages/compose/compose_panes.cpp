@@ -55,9 +55,11 @@ ComposePanes::ComposePanes(RequestPane& request, ResponsePanel& response, const 
     messages->addWidget(&request);
     auto* right = new QVBoxLayout(new QWidget(messages));
     right->setContentsMargins({});
-    m_preview = new PreviewPane(right->parentWidget());
     right->addWidget(&response);
+    m_preview = new PreviewPane(right->parentWidget());
+    m_preview->titleBar().addAfter(new MaximizeButton(*m_preview));
     right->addWidget(m_preview);
+    connect(m_preview, &PreviewPane::askingChanged, this, &ComposePanes::followQuestion);
     QWidget* explanation = makeExplanation();
     details->addWidget(makeBytes());
     details->addWidget(explanation);
@@ -143,14 +145,12 @@ void ComposePanes::followSides() {
     updateDetails();
 }
 
-void ComposePanes::showPreview(bool isShown) {
-    if (isShown) {
+void ComposePanes::followQuestion(bool isAsking) {
+    if (isAsking) {
         MaximizeButton::restoreAll(*this);
         showSide(Request);
     }
-    m_preview->hide();  // never both, which would enlarge the window
-    m_response.setVisible(!isShown);
-    m_preview->setVisible(isShown);
+    m_response.setVisible(!isAsking);
 }
 
 ComposePanes::Side ComposePanes::side() const {

@@ -3,7 +3,7 @@
 #include "core/exchange/detail/message_entities.h"
 #include "ui/models/base/entity_names.h"
 
-#include "ui/pages/compose/preview_pane.h"
+#include "ui/parts/preview_pane.h"
 #include <QPushButton>
 #include <QSplitter>
 #include <QStackedWidget>
@@ -30,7 +30,6 @@ public:
     void showSide(Side side);
     BytesPane& bytes() const;
     PreviewPane& preview() const { return *m_preview; }
-    void showPreview(bool isShown);  // in place of the response
 
 Q_SIGNALS:
     void recordRequested(const QString& topic, int partition, qint64 offset);
@@ -39,6 +38,7 @@ private:
     QWidget* makeBytes();
     QWidget* makeExplanation();
     void followSides();
+    void followQuestion(bool isAsking);
     void updateDetails();
     NodeRef selectedOffset() const;  // in a partition of the response; invalid: something else is selected
 

@@ -52,6 +52,10 @@ void ConversationPanel::followSending(const SharedTab& tab) {
     if (auto& step = tab->step) {
         step->sentBody = m_current.fingerprint();
     }
+    // As for a response: an address may be another cluster's, which the next steps would not reach.
+    if (m_current.editors().target.contains(u':')) {
+        return;
+    }
     whenDone(
         tab->sending, this, [](const Result<SendResult>& /*result*/) {},
         [this, tab, sending = tab->sending, request = m_current.tree()] {

@@ -26,6 +26,7 @@ private:
     std::size_t count() const override;
     std::size_t inFlight() const override;
     SendRequest request(std::size_t number) const override;
+    bool hasEqualRequests() const override { return true; }
     void clearResults() override;
     void take(const SendResult& result) override;
     void showResults();

@@ -34,7 +34,7 @@ constexpr std::array kApiWordings{
     ApiWording{"OffsetDelete", QT_TRANSLATE_NOOP("RequestOutcome", "Delete committed offsets for %1")},
     ApiWording{"JoinGroup", QT_TRANSLATE_NOOP("RequestOutcome", "Join and rebalance %1")},
     ApiWording{"LeaveGroup", QT_TRANSLATE_NOOP("RequestOutcome", "Remove members from %1")},
-    ApiWording{"InitProducerId", QT_TRANSLATE_NOOP("RequestOutcome", "Take over %1, fencing its producer")},
+    ApiWording{"InitProducerId", QT_TRANSLATE_NOOP("RequestOutcome", "Take over %1, fencing any producer")},
     ApiWording{"ElectLeaders", QT_TRANSLATE_NOOP("RequestOutcome", "Elect leaders for %1")},
     ApiWording{"Metadata", QT_TRANSLATE_NOOP("RequestOutcome", "Auto-create %1 if missing")},
 };

@@ -23,7 +23,6 @@
 #include "ui/pages/compose/repeat_window.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/response_panel.h"
-#include "ui/pages/compose/send_confirmation.h"
 #include "ui/pages/compose/tab_controller.h"
 #include "ui/pages/compose/target_box.h"
 #include "ui/style/icons.h"
@@ -343,7 +342,7 @@ std::optional<SeriesRequest> RequestTools::seriesRequest() {
                              ? apiUsability(m_context.registry(), *m_current.cluster().versions, apiKey).usable
                              : VersionRange(),
                          api != nullptr ? QString::fromStdString(api->name) : tr("API %1").arg(apiKey),
-                         m_parts.confirmation.whatIsChanged(),
+                         m_current.cluster(),
                          [this, opened = requestFingerprint(m_current, m_parts.guard)] {
                              return opened == requestFingerprint(m_current, m_parts.guard);
                          }};
@@ -361,7 +360,6 @@ void RequestTools::sendAtAllVersions() {
         m_parts.messages.showMessage(
             StatusKind::Info, tr("The client and the broker have no version of %1 in common.").arg(series->name));
     } else {
-        series->change += u' ' + tr("Older versions may lack the field that prevents the request from making changes.");
         series->reload = [this] { sendAtAllVersions(); };
         series->names = m_current.names();
         allVersions().open(std::move(*series));

@@ -18,7 +18,6 @@ class InputGuard;
 class RepeatWindow;
 class RequestPane;
 class ResponsePanel;
-class SendConfirmation;
 class TabController;
 class TargetBox;
 struct PastedRequest;
@@ -32,7 +31,6 @@ public:
     struct Parts {
         TabController& tabs;
         InputGuard& guard;
-        const SendConfirmation& confirmation;
         CollectionPanel& collection;
         RequestPane& request;
         TargetBox& target;

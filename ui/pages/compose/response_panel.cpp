@@ -133,6 +133,9 @@ void ResponsePanel::showTab(RequestTab& tab, const RequestTabBar& tabs, bool isN
     showResult(response->result,
                isNew ? QString() : tr("sent %1").arg(historyTimeText(response->result.exchange->times.wallMs)));
     m_isPrevious = response->isOfEarlierConnection;
+    if (m_isPrevious) {
+        addNote(tr("From %1, on an earlier connection.").arg(QString::fromStdString(m_exchange->broker.toString())));
+    }
     showTitle();
 }
 

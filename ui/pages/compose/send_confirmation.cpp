@@ -1,10 +1,7 @@
 #include "ui/pages/compose/send_confirmation.h"
 
 #include "core/workbench/raw_request.h"
-#include "ui/models/base/pool_work.h"
 #include "ui/pages/compose/compose_header.h"
-#include "ui/pages/compose/compose_panes.h"
-#include "ui/pages/compose/request_objects.h"
 #include "ui/pages/compose/request_outcome.h"
 #include "ui/pages/compose/target_box.h"
 #include "ui/widgets/message_bar.h"
@@ -17,44 +14,26 @@
 #include <QPushButton>
 
 namespace brokerscope {
-namespace {
-
-QString foundText(const FoundTarget& found, const AddressMappings& mappings) {
-    QString address = QString::fromStdString(found.broker.endpoint.toString());
-    if (const Endpoint mapped = mappedAddress(mappings, found.broker.endpoint); mapped != found.broker.endpoint) {
-        address = SendConfirmation::tr("%1, mapped from %2").arg(QString::fromStdString(mapped.toString()), address);
-    }
-    if (!found.routing.empty()) {
-        return SendConfirmation::tr("Target: %1 (%2).").arg(address, QString::fromStdString(found.routing));
-    }
-    return found.broker.id < 0 ? SendConfirmation::tr("Target: %1.").arg(address)
-                               : SendConfirmation::tr("Target: %1 (broker %2).").arg(address).arg(found.broker.id);
-}
-
-}  // namespace
 
 SendConfirmation::SendConfirmation(CurrentTab& current, RequestSender& sender, TabController& tabs,
-                                   ComposeHeader& header, ComposePanes& panes, MessageBar& messages, QWidget& parent)
+                                   ComposeHeader& header, PreviewPane& pane, MessageBar& messages, QWidget& parent)
     : QObject(&parent)
     , m_current(current)
     , m_sender(sender)
     , m_tabs(tabs)
     , m_header(header)
-    , m_panes(panes)
     , m_messages(messages)
-    , m_parent(parent)
     , m_workbench(sender.workbench())
     , m_context(current.context())
-    , m_pane(panes.preview()) {
+    , m_pane(pane) {
     connect(&current.draft(), &DraftModel::draftChanged, this, &SendConfirmation::follow);
     connect(&header.target(), &TargetBox::targetChanged, this, &SendConfirmation::follow);
     connect(&tabs, &TabController::currentChanged, this, &SendConfirmation::withdraw);
     connect(&sender, &RequestSender::started, this, &SendConfirmation::withdraw);
-    connect(&m_pane, &PreviewPane::cancelled, this, &SendConfirmation::withdraw);
+    connect(&m_pane, &PreviewPane::askingChanged, this, &SendConfirmation::followAsking);
     connect(&m_pane, &PreviewPane::incrementalRequested, this, &SendConfirmation::openIncremental);
-    connect(&m_pane.sendButton(), &QPushButton::clicked, this, &SendConfirmation::confirm);
-    m_typingPause.setSingleShot(true);
-    m_typingPause.callOnTimeout(this, &SendConfirmation::lookUp);
+    connect(&m_pane, &PreviewPane::focusReleased, &header.sendButton(), qOverload<>(&QWidget::setFocus));
+    connect(&m_pane, &PreviewPane::confirmed, this, &SendConfirmation::confirm);
 }
 
 void SendConfirmation::leaveCluster() {
@@ -62,30 +41,23 @@ void SendConfirmation::leaveCluster() {
     withdraw();
 }
 
-void SendConfirmation::withdraw() {
-    if (!std::exchange(m_isAsking, false)) {
-        return;
+void SendConfirmation::followAsking(bool isAsking) {
+    if (isAsking) {
+        m_header.beginQuestion(&m_pane);
+    } else {
+        m_header.endQuestion(&m_pane);
     }
-    ++m_lookups;
-    m_reading.cancel();
-    m_typingPause.stop();
-    m_header.endQuestion(&m_pane);
-    if (m_pane.isAncestorOf(m_parent.focusWidget())) {
-        m_header.sendButton().setFocus(Qt::OtherFocusReason);
-    }
-    m_pane.banner().clear();
-    m_panes.showPreview(false);
 }
 
 void SendConfirmation::confirm() {
-    if (!m_isAsking) {
-        return;
-    }
     if (m_pane.waiver().isChecked()) {
         m_waivedApis.insert(m_asked.api);
     }
-    withdraw();
     m_sender.send(true);
+}
+
+bool SendConfirmation::hasTypedAddress() const {
+    return m_header.target().target().value_or(RequestTarget()).kind == TargetKind::Address;
 }
 
 // Its body is that of AlterConfigs, with an operation that defaults to SET.
@@ -123,7 +95,8 @@ std::optional<SendConfirmation::Change> SendConfirmation::change() const {
 bool SendConfirmation::askIfNeeded() {
     const auto found = change();
     if (!found || m_workbench.settings().readOnly ||
-        (found->caveat.isEmpty() && (m_waivedApis.contains(found->api) || m_current.isRoutineStep()))) {
+        (found->caveat.isEmpty() && !hasTypedAddress() &&
+         (m_waivedApis.contains(found->api) || m_current.isRoutineStep()))) {
         return false;
     }
     m_reason.clear();
@@ -144,95 +117,47 @@ void SendConfirmation::askBecause(const QString& reason) {
 
 void SendConfirmation::ask(const Change& asked) {
     m_asked = asked;
-    m_isAsking = true;
-    m_described = {};
     m_messages.clear();
     m_pane.waiver().setChecked(false);
-    m_pane.waiver().setVisible(asked.caveat.isEmpty());
+    m_pane.waiver().setVisible(asked.caveat.isEmpty() && !hasTypedAddress());
     m_pane.waiver().setToolTip(tr("Applies to %1 in this window, until it connects again").arg(asked.api));
-    m_panes.showPreview(true);
-    m_pane.sendButton().setFocus(Qt::OtherFocusReason);
-    m_header.beginQuestion(&m_pane);
-    follow();
-    if (m_isAsking) {
-        m_typingPause.start(0);
-    }
-}
-
-QString SendConfirmation::question(std::int32_t brokerId) const {
-    const QString& fixed = m_reason.isEmpty() ? m_asked.caveat : m_reason;
-    return !fixed.isEmpty()
-               ? fixed
-               : changeQuestion(m_current.tree(), m_asked.api, brokerId, m_current.names(), m_context.limits());
+    withdraw();
+    review(0);
 }
 
 void SendConfirmation::follow() {
     constexpr int kTypingPauseMs = 250;
-    if (!m_isAsking) {
+    if (!isAsking()) {
         return;
     }
-    if (!m_current.draft().invalidFields().isEmpty() || !m_header.target().target() ||
+    // A review would log in at each address that arises while one is typed.
+    const bool isNewAddress = hasTypedAddress() && m_header.target().value() != m_described.second;
+    if (!m_current.draft().invalidFields().isEmpty() || !m_header.target().target() || isNewAddress ||
         change() != (m_reason.isEmpty() ? std::optional(m_asked) : std::nullopt)) {
         withdraw();  // this is another request now
-        return;
+    } else if (m_described != std::pair(m_current.frame(), m_header.target().value())) {
+        review(kTypingPauseMs);
     }
-    const std::pair request(m_current.frame(), m_header.target().value());
-    if (std::exchange(m_described, request) == request) {
-        return;
-    }
-    ++m_lookups;
-    m_reading.cancel();
-    m_preview.reset();
-    m_brokerId = -1;
-    m_pane.showQuestion(question(-1), m_asked.api, nullptr);
-    m_pane.destination().setText(destination());
-    m_typingPause.start(kTypingPauseMs);
 }
 
-// Nobody has to wait for either; a target that is not found is reported when the request is sent.
-void SendConfirmation::lookUp() {
-    const PreviewSource source{&m_workbench, m_workbench.settings(), m_current.cluster(),
-                               m_header.target().target().value_or(RequestTarget()),
-                               m_current.editors().delivery.skipsApiVersions};
-    m_reading.start(
-        this,
-        [source, frame = m_described.first](const CancelToken& cancel) { return previewFrames(source, frame, cancel); },
-        [this](const WritePreview& preview) {
-            m_preview = preview;
-            if (!m_reason.isEmpty() && preview.effects.empty()) {
-                m_preview->effects.push_back({"an internal topic"});
-            }
-            if (!m_asked.caveat.isEmpty()) {
-                m_preview->action.clear();
-            }
-            m_pane.showQuestion(question(m_brokerId), m_asked.api, &*m_preview);
-        });
-    if (source.target.kind == TargetKind::Address || source.isFirstRequest) {
-        return;
-    }
-    whenDone(m_workbench.findTarget(m_sender.requestTo(source.target)), this,
-             [this, lookup = m_lookups](const Result<FoundTarget>& found) {
-                 if (found && lookup == m_lookups) {
-                     m_brokerId = found->broker.id;
-                     m_pane.showQuestion(question(m_brokerId), m_asked.api, m_preview ? &*m_preview : nullptr);
-                     m_pane.destination().setText(destination(foundText(*found, m_workbench.settings().resolve)));
-                 }
-             });
-}
-
-QString SendConfirmation::whatIsChanged() const {
-    const auto tree = m_current.tree();
-    const QString objects = tree ? requestObjects(NodeRef::root(tree), m_current.names()) : QString();
-    return (objects.isEmpty() ? QString() : objects + QStringLiteral(". ")) + destination();
-}
-
-QString SendConfirmation::destination(const QString& target) const {
-    QStringList addresses;
-    for (const Endpoint& address : m_workbench.settings().bootstrap) {
-        addresses.append(QString::fromStdString(address.toString()));
-    }
-    return tr("%1 Cluster: %2.")
-        .arg(target.isEmpty() ? m_header.target().explanation() : target, addresses.join(QLatin1String(", ")));
+void SendConfirmation::review(int delayMs) {
+    m_described = {m_current.frame(), m_header.target().value()};
+    const QString fixed = m_reason.isEmpty() ? m_asked.caveat : m_reason;
+    const auto headline = [this, fixed](const std::vector<WritePreview>& previews) {
+        const std::int32_t brokerId = previews.empty() ? -1 : previews.front().destination.brokerId;
+        return fixed.isEmpty()
+                   ? changeQuestion(m_current.tree(), m_asked.api, brokerId, m_current.names(), m_context.limits())
+                   : fixed;
+    };
+    std::vector<PlannedRequest> planned;
+    planned.push_back({m_sender.requestTo(m_header.target().target().value_or(RequestTarget()))});
+    m_pane.ask({.source = {&m_workbench, m_workbench.settings(), m_current.cluster()},
+                .requests = plannedList(std::move(planned)),
+                .button = tr("Send %1").arg(m_asked.api),
+                .headline = headline,
+                .countsEffects = fixed.isEmpty(),
+                .mayConfirmUnread = !hasTypedAddress(),
+                .delayMs = delayMs});
 }
 
 }  // namespace brokerscope

@@ -4,6 +4,7 @@
 #include "ui/forms/whole_number_box.h"
 #include "ui/models/base/field_texts.h"
 #include "ui/models/draft/draft_document.h"
+#include "ui/parts/preview_pane.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
@@ -19,13 +20,15 @@ namespace brokerscope {
 
 SeriesWindow::SeriesWindow(Workbench& workbench, const ReadingContext& context, QWidget* parent)
     : QWidget(parent, Qt::Window)
+    , m_workbench(workbench)
     , m_context(context)
     , m_series(workbench)
     , m_bar(new QHBoxLayout)
     , m_title(new ElidedLabel({}, ElidedLabel::Rank::Heading, this))
     , m_progress(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
     , m_start(new QPushButton(this))
-    , m_messages(new MessageBar(this)) {
+    , m_messages(new MessageBar(this))
+    , m_question(new PreviewPane(this)) {
     m_start->setDefault(true);
     m_bar->addWidget(m_title);
     m_bar->addWidget(m_progress, 1);
@@ -35,6 +38,9 @@ SeriesWindow::SeriesWindow(Workbench& workbench, const ReadingContext& context, 
     rows->setSpacing(Metrics::Spacing);
     rows->addLayout(m_bar);
     rows->addWidget(m_messages);
+    rows->addWidget(m_question, 1);
+    connect(m_question, &PreviewPane::focusReleased, m_start, qOverload<>(&QWidget::setFocus));
+    connect(m_question, &PreviewPane::confirmed, this, [this] { start(true); });
     connect(new QShortcut(QKeySequence::Cancel, this), &QShortcut::activated, this, &QWidget::close);
     connect(m_start, &QPushButton::clicked, this, &SeriesWindow::startOrStop);
     connect(&m_series, &RequestSeries::answered, this, &SeriesWindow::take);
@@ -47,12 +53,14 @@ void SeriesWindow::addControl(const QString& caption, QWidget* control) {
     auto* label = new QLabel(caption, this);
     label->setForegroundRole(QPalette::PlaceholderText);
     control->setAccessibleName(caption);
+    connect(m_question, &PreviewPane::askingChanged, control, &QWidget::setDisabled);
     m_bar->insertWidget(m_bar->indexOf(m_start), label);
     m_bar->insertWidget(m_bar->indexOf(m_start), control);
 }
 
 void SeriesWindow::setContent(QWidget* content) {
     static_cast<QVBoxLayout*>(layout())->addWidget(content, 1);
+    connect(m_question, &PreviewPane::askingChanged, content, &QWidget::setHidden);
 }
 
 void SeriesWindow::setProgress(const QString& text) {
@@ -62,6 +70,7 @@ void SeriesWindow::setProgress(const QString& text) {
 
 void SeriesWindow::open(SeriesRequest request) {
     m_series.stop();
+    m_question->withdraw();
     m_wanted = std::move(request);
     m_title->setText(m_wanted.name);
     m_messages->clear();
@@ -73,6 +82,7 @@ void SeriesWindow::open(SeriesRequest request) {
 
 void SeriesWindow::closeEvent(QCloseEvent* event) {
     m_series.stop();
+    m_question->withdraw();
     QWidget::closeEvent(event);
 }
 
@@ -117,13 +127,27 @@ void SeriesWindow::tellRefusal(const Error& error) {
                                 tr("No further requests were sent."));
         return;
     }
-    m_messages->showMessage(StatusKind::Warning, QString::fromStdString(error.arguments.front() + '.'),
-                            m_wanted.change);
-    connect(m_messages->addAction(tr("Send %1 times").arg(count())), &QPushButton::clicked, this,
-            [this, asked = count()] { start(asked == count()); });
+    ask();
+}
+
+void SeriesWindow::ask() {
+    std::vector<PlannedRequest> planned;
+    for (std::size_t number = 0; number < (hasEqualRequests() ? 1 : count()); ++number) {
+        PlannedRequest& one = planned.emplace_back(PlannedRequest{request(number)});
+        if (!hasEqualRequests()) {
+            one.origin.label = 'v' + std::to_string(one.request.version.value_or(-1));
+        }
+    }
+    const QString headline =
+        (hasEqualRequests() ? tr("Send %1 %2 times?") : tr("Send %1 at %2 versions?")).arg(m_wanted.name).arg(count());
+    m_question->ask({.source = {&m_workbench, m_workbench.settings(), m_wanted.cluster},
+                     .requests = plannedList(std::move(planned)),
+                     .button = tr("Send %1 times").arg(count()),
+                     .headline = [headline](const std::vector<WritePreview>& /*previews*/) { return headline; }});
 }
 
 void SeriesWindow::start(bool mayChange) {
+    m_question->withdraw();
     if (const WholeNumberBox* box = firstInvalidBox(*this)) {
         m_messages->showMessage(StatusKind::Error, tr("Nothing was sent. %1").arg(box->problem()));
         return;

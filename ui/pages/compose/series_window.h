@@ -2,6 +2,7 @@
 
 #include "core/collections/composed_request.h"
 #include "core/workbench/request_series.h"
+#include "core/workbench/workbench.h"
 #include "ui/models/base/entity_names.h"
 #include "ui/models/base/reading_context.h"
 
@@ -16,15 +17,16 @@ namespace brokerscope {
 
 class ElidedLabel;
 class MessageBar;
+class PreviewPane;
 
 // What is sent more than once: a copy of the form, as it was when that was asked for.
 struct SeriesRequest {
     ComposedRequest request;
     RequestTarget target;
     std::chrono::milliseconds timeout{0};
-    VersionRange versions;              // that both sides know
-    QString name;                       // of the API
-    QString change;                     // what it is about and where, in sentences, should it change the cluster
+    VersionRange versions;  // that both sides know
+    QString name;           // of the API
+    ClusterView cluster;
     std::function<bool()> isCurrent;    // Compose still shows this request
     std::function<void()> reload = {};  // opens the window again with the one that it shows
     EntityNames names = {};
@@ -56,14 +58,17 @@ protected:
     virtual std::size_t count() const = 0;
     virtual std::size_t inFlight() const { return 1; }
     virtual SendRequest request(std::size_t number) const = 0;
+    virtual bool hasEqualRequests() const { return false; }
     virtual void clearResults() = 0;
     virtual void take(const SendResult& result) = 0;
 
 private:
     void start(bool mayChange);
     void tellRefusal(const Error& error);
+    void ask();
     void showState();
 
+    Workbench& m_workbench;
     ReadingContext m_context;
     SeriesRequest m_wanted;
     RequestSeries m_series;
@@ -72,6 +77,7 @@ private:
     ElidedLabel* m_progress;
     QPushButton* m_start;
     MessageBar* m_messages;
+    PreviewPane* m_question;
 };
 
 }  // namespace brokerscope

@@ -82,7 +82,7 @@ SharedTab TabController::exampleTab(int apiKey, int version) const {
     request.version = static_cast<std::int16_t>(version >= 0 ? version : m_current.newestVersion(apiKey));
     SharedTab tab = makeTab(std::move(request));
     if (apiKey == api_key::kProduce) {
-        tab->placeholder = tr("Enter a topic, then send the request. The example writes only to brokerscope-example.");
+        tab->placeholder = tr("Enter a topic, then send the request. Unedited, it writes only to brokerscope-example.");
     }
     return tab;
 }

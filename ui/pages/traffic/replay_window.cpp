@@ -1,8 +1,8 @@
 #include "ui/pages/traffic/replay_window.h"
 
-#include "core/workbench/workbench.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/traffic/replay_model.h"
+#include "ui/parts/preview_pane.h"
 #include "ui/parts/remark_delegate.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
@@ -58,7 +58,14 @@ ReplayWindow::ReplayWindow(Workbench& workbench, const ReadingContext& context, 
     layout->setSpacing(Metrics::Spacing);
     layout->addWidget(makeBar());
     layout->addWidget(m_messages);
-    layout->addWidget(makeTables(), 1);
+    QWidget* tables = makeTables();
+    m_question = new PreviewPane(this);
+    layout->addWidget(m_question, 1);
+    layout->addWidget(tables, 1);
+    connect(m_question, &PreviewPane::askingChanged, tables, &QWidget::setHidden);
+    connect(m_question, &PreviewPane::focusReleased, m_start, qOverload<>(&QWidget::setFocus));
+    connect(m_question, &PreviewPane::confirmed, this, [this] { start(true); });
+    connect(m_verbatim, &QCheckBox::toggled, m_question, &PreviewPane::withdraw);
     resize(firstSize(kReplaySize, *this));
     showState();
 }
@@ -108,28 +115,27 @@ void ReplayWindow::setExchanges(Exchanges exchanges, const QString& from) {
     // What the program had sent for itself it sends by itself again.
     std::erase_if(m_exchanges, [](const auto& exchange) { return exchange->internal || !exchange->request; });
     m_from = from;
-    m_isAsking = false;
+    m_question->withdraw();
     m_model->clear();
     m_differences->setOutcome(nullptr);
     m_messages->clear();
     showState();
 }
 
-void ReplayWindow::setCluster(const QString& cluster) {
+void ReplayWindow::setCluster(const QString& cluster, const ClusterView& view) {
+    m_view = view;
     m_cluster = cluster;
     showState();
 }
 
 void ReplayWindow::leaveCluster() {
     m_stop.cancel();
-    if (m_isAsking) {
-        m_isAsking = false;
-        m_messages->clear();
-    }
+    m_question->withdraw();
 }
 
 void ReplayWindow::closeEvent(QCloseEvent* event) {
     m_stop.cancel();  // what nobody sees should not go on
+    m_question->withdraw();
     QWidget::closeEvent(event);
 }
 
@@ -141,6 +147,16 @@ void ReplayWindow::startOrStop() {
     }
 }
 
+ReplayOptions ReplayWindow::options() const {
+    ReplayOptions options(m_workbench.settings());
+    options.verbatim = m_verbatim->isChecked();
+    return options;
+}
+
+ExchangeExport ReplayWindow::requests() const {
+    return {m_exchanges, ExchangeForm::Recording, &m_context.registry(), m_context.limits(), true};
+}
+
 void ReplayWindow::start(bool mayChange) {
     if (m_cluster.isEmpty()) {
         m_messages->showMessage(StatusKind::Info, tr("Nothing was sent: no cluster is connected."),
@@ -149,15 +165,13 @@ void ReplayWindow::start(bool mayChange) {
     }
     m_messages->clear();
     m_model->clear();
-    m_isAsking = false;
-    ReplayOptions options(m_workbench.settings());
-    options.verbatim = m_verbatim->isChecked();
+    m_question->withdraw();
+    ReplayOptions options = this->options();
     options.mayChange = mayChange;
     m_stop = CancelToken();
     options.isCancelled = [stop = m_stop] { return stop.isCancelled(); };
-    ExchangeExport what{m_exchanges, ExchangeForm::Recording, &m_context.registry(), m_context.limits(), true};
     m_replaying.start(
-        this, replayExchanges(m_workbench, std::move(what), std::move(options)),
+        this, replayExchanges(m_workbench, requests(), std::move(options)),
         [this, mayChange](const ReplayPiece& piece) { take(piece, mayChange); }, [this] { finish(); });
     showState();
 }
@@ -166,8 +180,8 @@ void ReplayWindow::take(const ReplayPiece& piece, bool mayChange) {
     if (piece.failure) {
         m_messages->showMessage(StatusKind::Error, QString::fromStdString(piece.failure->text()));
     }
-    if (!piece.changes.empty() && !mayChange) {
-        askForChanges(piece.changes);
+    if (!piece.changes.empty() && !mayChange && !m_stop.isCancelled()) {
+        askForChanges(piece.changes.front());
     }
     if (piece.outcome) {
         m_model->add(*piece.outcome);
@@ -178,25 +192,20 @@ void ReplayWindow::take(const ReplayPiece& piece, bool mayChange) {
     }
 }
 
-void ReplayWindow::askForChanges(const std::vector<ReplayChange>& changes) {
-    m_isAsking = true;
-    const ReplayChange& first = changes.front();
+void ReplayWindow::askForChanges(const ReplayChange& first) {
     const QString sentence = tr("Exchange %1: %2.").arg(first.number).arg(QString::fromStdString(first.sentence));
     if (m_workbench.settings().readOnly) {
         m_messages->showMessage(StatusKind::Error, sentence, tr("Not allowed in read-only mode. Nothing was sent."));
         return;
     }
-    const QString others = countText(changes.size() - 1, tr("other request"), tr("other requests"));
-    m_messages->showMessage(StatusKind::Warning, sentence,
-                            changes.size() > 1
-                                ? tr("%1 may also make changes. Replaying would modify %2.").arg(others, m_cluster)
-                                : tr("Replaying would modify %1.").arg(m_cluster));
-    connect(m_messages->addAction(tr("Replay anyway")), &QPushButton::clicked, this, [this] { start(true); });
+    m_question->ask({{&m_workbench, m_workbench.settings(), m_view},
+                     plannedReplay(m_workbench, requests(), options()),
+                     tr("Replay anyway")});
 }
 
 void ReplayWindow::finish() {
     showState();
-    if (m_isAsking || m_messages->kind() == StatusKind::Error) {
+    if (m_question->isAsking() || m_messages->kind() == StatusKind::Error) {
         return;
     }
     const auto count = [this](ReplayVerdict verdict) { return m_model->count(verdict); };

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/workbench/recordings/replay_task.h"
+#include "core/workbench/workbench.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
 
@@ -14,9 +15,9 @@ namespace brokerscope {
 
 class ElidedLabel;
 class MessageBar;
+class PreviewPane;
 class ReplayDifferenceModel;
 class ReplayModel;
-class Workbench;
 
 // Sends exchanges again to the cluster that the workbench is connected to, and shows which answers are others and in
 // what. What would change the cluster is asked about first. A window of its own. GUI thread. The workbench must outlive
@@ -30,7 +31,7 @@ public:
     // `from` as a heading: "run.bsrec". Ends a replay that is under way.
     void setExchanges(Exchanges exchanges, const QString& from);
     // The cluster as it is called in the window; empty: none is connected.
-    void setCluster(const QString& cluster);
+    void setCluster(const QString& cluster, const ClusterView& view = {});
     // Another cluster is connected next, or none: a replay ends, and what was asked about one is asked anew.
     void leaveCluster();
     void startOrStop();
@@ -50,7 +51,9 @@ private:
     QWidget* makeTables();
     void start(bool mayChange);
     void take(const ReplayPiece& piece, bool mayChange);
-    void askForChanges(const std::vector<ReplayChange>& changes);
+    void askForChanges(const ReplayChange& first);
+    ReplayOptions options() const;
+    ExchangeExport requests() const;
     void finish();
     void showState();
 
@@ -61,7 +64,8 @@ private:
     QString m_cluster;
     LatestPieces<ReplayPiece> m_replaying;
     CancelToken m_stop;  // unlike cancelling its future, this lets the replay report the request in flight
-    bool m_isAsking = false;
+    ClusterView m_view;
+    PreviewPane* m_question = nullptr;
     ReplayModel* m_model = nullptr;
     ReplayDifferenceModel* m_differences = nullptr;
     ElidedLabel* m_title = nullptr;

@@ -280,10 +280,10 @@ ReplayWindow& TrafficController::replay() {
     if (m_replay == nullptr) {
         const ClusterSession* session = &context().session;
         m_replay = std::make_unique<ReplayWindow>(context().workbench, context().reading, &context().window);
-        m_replay->setCluster(session->address());
+        m_replay->setCluster(session->address(), session->view());
         connect(session, &ClusterSession::leaving, m_replay.get(), &ReplayWindow::leaveCluster);
         connect(session, &ClusterSession::clusterChanged, this,
-                [this, session] { m_replay->setCluster(session->address()); });
+                [this, session](const ClusterView& view) { m_replay->setCluster(session->address(), view); });
     }
     return *m_replay;
 }

@@ -135,8 +135,19 @@ PendingRead<TimedOffset> ClusterClient::offsets(const std::vector<PartitionKey>&
     });
 }
 
-PendingRead<NodeRef> ClusterClient::settings(const std::vector<ResourceKey>& resources) const {
-    return start<NodeRef>(settingsPlan(resources, std::nullopt), nodeOfPart);
+PendingRead<NodeRef> ClusterClient::settings(const std::vector<ResourceKey>& resources,
+                                             std::optional<std::int32_t> brokerId) const {
+    ReadPlan plan = settingsPlan(resources, std::nullopt);
+    if (brokerId) {
+        std::ranges::for_each(plan.items, [brokerId](ReadItem& item) {
+            item = {item.key, TargetKind::Broker, *brokerId};
+        });
+    }
+    return start<NodeRef>(std::move(plan), nodeOfPart);
+}
+
+PendingRead<NodeRef> ClusterClient::transactions(const std::vector<std::string>& ids) const {
+    return start<NodeRef>(transactionsPlan(ids), nodeOfPart);
 }
 
 PendingRead<std::string> ClusterClient::setting(const ResourceKey& resource, const std::string& name,

@@ -63,7 +63,9 @@ public:
     // `timestamp`: ms since 1970, kEarliestOffset, kLatestOffset or kMaxTimestampOffset.
     PendingRead<TimedOffset> offsets(const std::vector<PartitionKey>& partitions, std::int64_t timestamp) const;
     // Each resource's entry in the DescribeConfigs response, with synonyms.
-    PendingRead<NodeRef> settings(const std::vector<ResourceKey>& resources) const;
+    // A topic's defaults are those of the broker that responds: `brokerId`, or else any.
+    PendingRead<NodeRef> settings(const std::vector<ResourceKey>& resources,
+                                  std::optional<std::int32_t> brokerId = {}) const;
     // Empty if it has no value. `asksAnyBroker` is for a broker that only its bootstrap address reaches.
     PendingRead<std::string> setting(const ResourceKey& resource, const std::string& name,
                                      bool asksAnyBroker = false) const;
@@ -73,6 +75,8 @@ public:
     PendingRead<GroupOffsets> committedOffsets(const std::vector<std::string>& groups, bool isShare = false) const;
     // For each partition, the body of the DescribeProducers response that describes it.
     PendingRead<NodeRef> producers(const std::vector<PartitionKey>& partitions) const;
+    // Each id's entry in the DescribeTransactions response. An unused one gets TRANSACTIONAL_ID_NOT_FOUND.
+    PendingRead<NodeRef> transactions(const std::vector<std::string>& ids) const;
     PendingRead<std::vector<DescribedAcl>> acls(const std::vector<AclFields>& filters) const;
     PendingRead<Quotas> quotas(const std::vector<QuotaSubject>& entities) const;
     // The numbers of each user's SCRAM mechanisms. A user without any gets RESOURCE_NOT_FOUND.

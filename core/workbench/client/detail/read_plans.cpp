@@ -172,6 +172,19 @@ ReadPlan credentialsPlan(const std::vector<std::string>& users) {
             kMaxNamesPerRead};
 }
 
+ReadPlan transactionsPlan(const std::vector<std::string>& transactionalIds) {
+    const auto body = [](const ReadPlan::Context&, const ReadItems& items) {
+        std::vector<std::string> ids;
+        std::ranges::transform(readNamesOf(items), std::back_inserter(ids), jsonTextOrNull);
+        return JsonBody{fmt::format(R"({{"transactionalIds":[{}]}})", fmt::join(ids, ","))};
+    };
+    return {api_key::kDescribeTransactions,
+            readItemsOf(transactionalIds, TargetKind::TransactionCoordinator),
+            body,
+            {"transactionStates", "transactionalId"},
+            kMaxNamesPerRead};
+}
+
 ReadPlan quorumPlan() {
     const auto body = [](const ReadPlan::Context&, const ReadItems&) { return JsonBody{kDescribeQuorumJson}; };
     return {api_key::kDescribeQuorum,

@@ -66,6 +66,7 @@ ReadPlan settingsPlan(const std::vector<ResourceKey>& resources, const std::opti
 ReadPlan groupsPlan(std::int16_t describeApi, const std::vector<std::string>& groups);
 ReadPlan committedOffsetsPlan(const std::vector<std::string>& groups, bool isShare);
 ReadPlan credentialsPlan(const std::vector<std::string>& users);
+ReadPlan transactionsPlan(const std::vector<std::string>& transactionalIds);
 ReadPlan quorumPlan();
 // One request for each distinct body. An empty text stands for the minimal body, and Auto for any broker.
 ReadPlan wholeResponsesPlan(std::int16_t apiKey, const std::vector<std::string>& bodies,

@@ -1,7 +1,9 @@
 #include "core/workbench/preview/detail/config_effects.h"
 
 #include "core/value/overlay_values.h"
+#include "core/workbench/preview/detail/topic_defaults.h"
 
+#include <algorithm>
 #include <fmt/ranges.h>
 #include <map>
 
@@ -14,6 +16,8 @@ constexpr std::int64_t kBrokerConfigs = 4;
 constexpr std::int64_t kLoggerConfigs = 8;
 constexpr std::int64_t kClusterWideSource = 3;
 constexpr std::int64_t kBuiltInSource = 5;
+constexpr std::int64_t kBrokerOverrideSource = 2;
+constexpr const char* kMinInSyncReplicas = "min.insync.replicas";
 enum class SettingOperation : std::int8_t { Set, Delete, Append, Subtract };
 
 struct OverrideSource {
@@ -21,29 +25,6 @@ struct OverrideSource {
     std::int64_t source;
 };
 constexpr auto kOverrideSources = std::to_array<OverrideSource>({{2, 1}, {4, 2}, {8, 6}, {16, 7}, {32, 8}});
-
-// Brokers do not report these among a topic's synonyms. The first that has a value applies.
-struct CoarseDefault {
-    std::string_view topicSetting;
-    std::string_view brokerSetting;
-    std::int64_t unitMs;
-};
-constexpr auto kCoarseDefaults = std::to_array<CoarseDefault>({
-    {"retention.ms", "log.retention.minutes", 60'000},
-    {"retention.ms", "log.retention.hours", 3'600'000},
-    {"segment.ms", "log.roll.hours", 3'600'000},
-    {"segment.jitter.ms", "log.roll.jitter.hours", 3'600'000},
-});
-
-using SettingsByName = std::map<std::string, NodeRef>;
-
-SettingsByName settingsByName(const NodeRef& resource) {
-    SettingsByName settings;
-    for (const NodeRef& setting : elementsField(resource, "configs")) {
-        settings.emplace(textField(setting, "name").value_or(""), setting);
-    }
-    return settings;
-}
 
 bool isSecretSetting(const NodeRef& setting) {
     const auto value = setting.findField("value");
@@ -75,6 +56,7 @@ public:
                             static_cast<std::int32_t>(integerField(resource, "resourceType", 0))});
         }
         const auto described = m_out.client().settings(keys).wait();
+        m_defaults.emplace(m_out, keys);
         for (std::size_t i = 0; i < resources.size(); ++i) {
             addResource(resources[i], described[i]);
         }
@@ -83,10 +65,11 @@ public:
 private:
     void addResource(const NodeRef& resource, const ReadResult<NodeRef>& described) {
         m_resource = m_out.resourceName(resource);
+        m_name = m_out.cell(resource, "resourceName");
         m_type = integerField(resource, "resourceType", 0);
         const auto known = std::ranges::find(kOverrideSources, m_type, &OverrideSource::resourceType);
         m_source = known != kOverrideSources.end() ? known->source : -1;
-        if (m_type == kBrokerConfigs && m_out.cell(resource, "resourceName").empty()) {
+        if (m_type == kBrokerConfigs && m_name.empty()) {
             m_source = kClusterWideSource;
         }
         bool isKnown = m_out.isReadable(described, m_resource);
@@ -97,17 +80,24 @@ private:
             isKnown = false;
         }
         const SettingsByName wanted = settingsByName(resource);
+        if (wanted.size() < elementsField(resource, "configs").size()) {
+            m_out.warn("A setting is given twice. A broker rejects that, and a controller stores the last value.");
+        }
+        if (m_type == kBrokerConfigs) {
+            m_out.addCaveat("Brokers apply a setting again even if its value is the same, which reloads a key store.");
+        }
         if (m_replacesAll && m_type != kLoggerConfigs) {
             for (const auto& [name, setting] : current) {
                 if (!wanted.contains(name)) {
                     addReset(name, setting);
                 }
             }
-            if (!isKnown) {
+            if (!isKnown || m_out.followsWriteTo(m_resource)) {
                 m_out.add({m_resource, "all other overrides", kUnknownEffectValue, "default", "left out", true});
             }
         }
         for (const auto& [name, setting] : wanted) {
+            addCaveatOf(name);
             if (const auto found = current.find(name); found != current.end()) {
                 addEdit(name, setting, found->second);
             } else {
@@ -140,7 +130,7 @@ private:
         } else if (operationOf(wanted) == SettingOperation::Delete) {
             effect.to = isKnown ? EffectValue() : "default";
         }
-        if (effect.from || effect.to) {
+        if (effect.from || effect.to || m_out.followsWrite()) {
             add(std::move(effect), false);
         }
     }
@@ -165,10 +155,13 @@ private:
             effect.to = kUnknownEffectValue;
         }
         const bool isSecret = isSecretSetting(current) || isSecretSetting(wanted);
-        if (effect.from == effect.to && !isSecret) {
-            if (isOverride(current)) {
-                return;
-            }
+        if (!isOverride(current) && m_type == kTopicConfigs) {
+            std::tie(effect.from, effect.note) = m_defaults->of(m_name, name);
+        }
+        if (effect.from == effect.to && !isSecret && isOverride(current) && !m_out.followsWrite()) {
+            return;
+        }
+        if (effect.from == effect.to && !isSecret && !isOverride(current) && effect.note.empty()) {
             effect.note = "becomes an override";
         }
         add(std::move(effect), isSecret);
@@ -185,49 +178,32 @@ private:
     }
 
     void addReset(const std::string& name, const NodeRef& current) {
-        if (!isOverride(current)) {
+        // What an earlier write may have set and AlterConfigs leaves out is in one row, "all other overrides".
+        if (!isOverride(current) && (m_replacesAll || !m_out.followsWrite())) {
             return;
         }
-        const auto inherited = current.find("synonyms[1]");
-        // A broker's synonym under another name may have another unit.
-        const bool isUsable = inherited && (m_type != kBrokerConfigs || textField(*inherited, "name") == name);
-        add({.resource = m_resource,
-             .name = name,
-             .from = textField(current, "value"),
-             .to = isUsable ? textField(*inherited, "value") : coarseDefault(name),
-             .note = m_replacesAll ? "left out" : "override removed",
-             .isImplicit = m_replacesAll},
-            isSecretSetting(current));
+        WriteEffect effect{
+            m_resource,   name, textField(current, "value"), "default", m_replacesAll ? "left out" : "override removed",
+            m_replacesAll};
+        const auto inherited = current.find(isOverride(current) ? "synonyms[1]" : "synonyms[0]");
+        if (m_type == kTopicConfigs) {
+            const auto [value, note] = m_defaults->of(m_name, name);
+            effect.to = value;
+            effect.note += note.empty() ? "" : "; " + note;
+        } else if (inherited && (m_type != kBrokerConfigs || textField(*inherited, "name") == name)) {
+            effect.to = textField(*inherited, "value");  // a broker's synonym under another name may have another unit
+        }
+        add(std::move(effect), isSecretSetting(current));
     }
 
-    std::string coarseDefault(const std::string& name) {
-        for (const CoarseDefault& row : kCoarseDefaults) {
-            if (m_type != kTopicConfigs || row.topicSetting != name) {
-                continue;
-            }
-            bool isNumber = false;
-            const int count = QByteArray::fromStdString(brokerSetting(std::string(row.brokerSetting))).toInt(&isNumber);
-            if (isNumber) {
-                return std::to_string(count < 0 ? -1 : count * row.unitMs);
-            }
+    void addCaveatOf(const std::string& name) {
+        if (name == kMinInSyncReplicas) {
+            m_out.addCaveat("Writing min.insync.replicas also clears the eligible leader replicas of the partitions.");
         }
-        return "default";
-    }
-
-    std::string brokerSetting(const std::string& name) {
-        const auto& cluster = m_out.source().view.snapshot;
-        if (!std::exchange(m_hasAskedBroker, true) && cluster != nullptr && !cluster->brokers.empty()) {
-            const std::string id = std::to_string(cluster->brokers.front().id);
-            const auto result = m_out.client().settings({{id, kBrokerConfigs}}).waitForOne();
-            if (m_out.isReadable(result, "the defaults of broker " + id)) {
-                m_brokerSettings = settingsByName(*result);
-            }
-        }
-        const auto found = m_brokerSettings.find(name);
-        return found != m_brokerSettings.end() ? m_out.cell(found->second, "value") : std::string();
     }
 
     void add(WriteEffect effect, bool isSecret) {
+        addCaveatOf(effect.name);
         if (isSecret) {
             effect.from = kMaskedEffectValue;
             effect.to = kMaskedEffectValue;
@@ -238,22 +214,54 @@ private:
         if (decidesRetention && effect.from != effect.to && effect.to != "-1") {
             m_out.warnIrreversible("Records that expire under the new settings cannot be restored.");
         }
+        if (effect.name == "unclean.leader.election.enable" && effect.from != effect.to && effect.to != "false") {
+            m_out.warnIrreversible("A partition without a leader may soon get one that lacks records.");
+        }
         m_out.add(std::move(effect));
     }
 
     PreviewBuilder& m_out;
     bool m_replacesAll;
-    bool m_hasAskedBroker = false;
-    SettingsByName m_brokerSettings;
+    std::optional<TopicDefaults> m_defaults;
     // Of the resource that is being added.
     std::string m_resource;
+    std::string m_name;
     std::int64_t m_type = 0;
     std::int64_t m_source = 0;
 };
 
-std::string quotaValueText(const NodeRef& quota) {
+// With eligible leader replicas, Kafka allows min.insync.replicas only for the whole cluster and for topics. It
+// enforces that whenever a request names a level above 0.
+void addEligibleLeaderEffects(PreviewBuilder& out) {
+    std::vector<ResourceKey> keys{{"", kBrokerConfigs}};
+    if (const auto& cluster = out.source().view.snapshot; cluster != nullptr && !cluster->fromController) {
+        for (const BrokerInfo& broker : cluster->brokers) {
+            keys.push_back({std::to_string(broker.id), kBrokerConfigs});
+        }
+    }
+    const auto described = out.client().settings(keys).wait();
+    for (std::size_t i = 0; i < keys.size(); ++i) {
+        const std::string resource = "broker " + (i == 0 ? "<default>" : keys[i].name);
+        if (!out.isReadable(described[i], resource)) {
+            out.add({resource, kMinInSyncReplicas, kUnknownEffectValue, kUnknownEffectValue, {}, true});
+            continue;
+        }
+        const NodeRef setting = settingsByName(*described[i])[kMinInSyncReplicas];
+        if (i == 0 && !setting.isValid()) {
+            out.add(
+                {resource, kMinInSyncReplicas, std::nullopt, kUnknownEffectValue, "the controller's own value", true});
+        } else if (integerField(setting, "configSource", 0) == kBrokerOverrideSource) {
+            out.add(
+                {resource, kMinInSyncReplicas, textField(setting, "value"), std::nullopt, "override removed", true});
+        }
+    }
+    out.addCaveat(
+        "The cluster's min.insync.replicas replaces that of every node, also of offline brokers and in their files.");
+}
+
+std::string quotaValueText(const PreviewBuilder& out, const NodeRef& quota) {
     const auto value = quota.findField("value");
-    return value ? fmt::format("{}", value->node().real) : kUnknownEffectValue;
+    return value && !out.isPending(quota, "value") ? fmt::format("{}", value->node().real) : kUnknownEffectValue;
 }
 
 EffectValue currentQuota(const ReadResult<Quotas>& quotas, const std::string& key) {
@@ -298,7 +306,7 @@ void previewQuotas(PreviewBuilder& out, const NodeRef& request) {
             const std::string key = out.cell(operation, "key");
             const bool isRemoved = boolField(operation, "remove", false);
             out.addIfChanged({resources[i], key, currentQuota(current[i], key),
-                              isRemoved ? EffectValue() : quotaValueText(operation)});
+                              isRemoved ? EffectValue() : quotaValueText(out, operation)});
         }
     }
 }
@@ -311,6 +319,9 @@ void previewFeatures(PreviewBuilder& out, const NodeRef& request) {
         const int level = static_cast<int>(integerField(update, "maxVersionLevel", 0));
         out.addIfChanged({"cluster", name, isKnown ? std::to_string((*levels)[name]) : kUnknownEffectValue,
                           std::to_string(level), out.source().registry().featureLevelName(name, level).value_or("")});
+        if (name == "eligible.leader.replicas.version" && level > 0) {
+            addEligibleLeaderEffects(out);
+        }
     }
 }
 

@@ -1,9 +1,13 @@
 #include "core/workbench/preview/detail/group_effects.h"
 
+#include "core/base/utc_time.h"
 #include "core/schema/error_codes.h"
 #include "core/topology/coordinator_errors.h"
+#include "core/workbench/preview/detail/topic_effects.h"
 
+#include <algorithm>
 #include <map>
+#include <set>
 
 namespace brokerscope {
 namespace {
@@ -12,7 +16,7 @@ struct PreviewedGroup {
     std::string id;
     EffectValue state = {};
     std::vector<NodeRef> members = {};
-    bool isShare = false;
+    GroupType type = GroupType::Unknown;
     bool isUnreachable = false;  // its coordinator, so that another read would only wait again
 };
 
@@ -26,7 +30,7 @@ std::vector<PreviewedGroup> readPreviewedGroups(PreviewBuilder& out, const std::
         if (out.isReadable(found, "group " + group.id)) {
             group.state = found->state;
             group.members = found->members;
-            group.isShare = found->type == GroupType::Share;
+            group.type = found->type;
         } else {
             group.state = kUnknownEffectValue;
             group.isUnreachable = found.error().code == 0 || isCoordinatorTrouble(found.error().code);
@@ -38,19 +42,20 @@ std::vector<PreviewedGroup> readPreviewedGroups(PreviewBuilder& out, const std::
 struct PreviewedOffsets {
     std::map<std::pair<std::string, std::int32_t>, std::string> byPartition;
     std::map<std::string, std::string> metadata;  // of the commits, by PartitionEntry::name()
+    std::set<std::string> hiddenTopics;
     bool isKnown = false;
 
     EffectValue of(const PartitionEntry& entry) const {
         if (const auto found = byPartition.find({entry.topic, entry.partition}); found != byPartition.end()) {
             return found->second;
         }
-        return isKnown ? EffectValue() : kUnknownEffectValue;
+        return isKnown && !hiddenTopics.contains(entry.topic) ? EffectValue() : kUnknownEffectValue;
     }
 };
 
 std::map<std::string, PreviewedOffsets> readPreviewedOffsets(PreviewBuilder& out,
                                                              const std::vector<std::string>& groups, bool isShare) {
-    const auto committed = out.client().committedOffsets(groups, isShare).wait();
+    const auto committed = out.committedOffsets(groups, isShare);
     std::map<std::string, PreviewedOffsets> all;
     for (std::size_t i = 0; i < groups.size(); ++i) {
         PreviewedOffsets& offsets = all[groups[i]];
@@ -72,23 +77,60 @@ std::map<std::string, PreviewedOffsets> readPreviewedOffsets(PreviewBuilder& out
     return all;
 }
 
+// Among a group's offsets, a broker silently leaves out the topics that the user may not describe. Metadata needs the
+// same permission, and reports the denial.
+PreviewedOffsets readOffsetsOfRequest(PreviewBuilder& out, const NodeRef& request, bool isShare) {
+    const std::string group = out.cell(request, "groupId");
+    PreviewedOffsets offsets = readPreviewedOffsets(out, {group}, isShare).at(group);
+    std::vector<std::string> unlisted = out.entities(request).topics;
+    std::erase_if(unlisted, [&offsets](const std::string& topic) {
+        const auto next = offsets.byPartition.lower_bound({topic, 0});
+        return !offsets.isKnown || (next != offsets.byPartition.end() && next->first.first == topic);
+    });
+    const auto topics = out.topics(unlisted);
+    for (std::size_t i = 0; i < unlisted.size(); ++i) {
+        const bool isMissing = !topics[i] && topics[i].error().code == error_code::kUnknownTopicOrPartition;
+        if (!isMissing && !out.isReadable(topics[i], "topic " + unlisted[i])) {
+            offsets.hiddenTopics.insert(unlisted[i]);
+        }
+    }
+    return offsets;
+}
+
+// Old versions of OffsetCommit let the client decide when the offset expires. Empty: the broker decides.
+std::string expiryNote(const NodeRef& request, const NodeRef& partition) {
+    if (const std::int64_t retention = integerField(request, "retentionTimeMs", -1); retention != -1) {
+        return fmt::format("expires after {} ms", retention);
+    }
+    const std::int64_t time = integerField(partition, "commitTimestamp", -1);
+    return time != -1 ? "its retention starts at " + utcTime(time) : std::string();
+}
+
 // A partition without a new offset loses its old one.
 void addOffsetEffects(PreviewBuilder& out, const NodeRef& request, bool isShare) {
     const std::string group = out.cell(request, "groupId");
-    const PreviewedOffsets current = readPreviewedOffsets(out, {group}, isShare).at(group);
+    const PreviewedOffsets current = readOffsetsOfRequest(out, request, isShare);
+    const std::string_view offsetField = isShare ? "startOffset" : "committedOffset";
     for (const PartitionEntry& entry : out.entities(request).partitions) {
         WriteEffect effect{"group " + group, entry.name(), current.of(entry), std::nullopt};
         if (entry.topic == entry.topicId.toString()) {
             out.addProblem(fmt::format("topic ID {} is not in the metadata", entry.topic));
             effect.from = kUnknownEffectValue;
         }
-        if (const auto offset = entry.node.findField(isShare ? "startOffset" : "committedOffset")) {
-            effect.to = std::to_string(offset->node().integer);
+        if (const auto offset = entry.node.findField(offsetField)) {
+            effect.to =
+                out.isPending(entry.node, offsetField) ? kUnknownEffectValue : std::to_string(offset->node().integer);
         }
-        out.addIfChanged(effect);
-        if (const auto old = current.metadata.find(entry.name()); old != current.metadata.end() && effect.to) {
-            out.addIfChanged({effect.resource, entry.name() + " metadata", old->second,
-                              textField(entry.node, "committedMetadata").value_or("")});
+        effect.note = isShare ? "later records are delivered again" : expiryNote(request, entry.node);
+        if (effect.note.empty()) {
+            out.addIfChanged(effect);
+        } else {
+            out.add(effect);
+        }
+        const std::string metadata = textField(entry.node, "committedMetadata").value_or("");
+        if (const auto old = current.metadata.find(entry.name());
+            old != current.metadata.end() && effect.to && old->second != metadata) {
+            out.add({effect.resource, entry.name() + " metadata", old->second, metadata});
         }
     }
 }
@@ -101,9 +143,42 @@ void addRemovedOffsets(PreviewBuilder& out, const std::string& group, const Prev
             out.add({"group " + group, fmt::format("{}-{}", partition.first, partition.second), offset, std::nullopt});
         }
     }
-    if (!offsets.isKnown) {
+    if (!offsets.isKnown || out.followsWriteTo("group " + group) || offsets.hiddenTopics.contains(topic.value_or(""))) {
         out.add({"group " + group, topic.value_or("offsets"), kUnknownEffectValue, std::nullopt});
     }
+}
+
+// A join creates the group. It also converts an empty group, and a live classic group to the consumer protocol.
+WriteEffect joinEffect(const PreviewedGroup& group, const NodeRef& request) {
+    static const std::map<std::string_view, GroupType> kTypes{{"JoinGroupRequest", GroupType::Classic},
+                                                              {"ConsumerGroupHeartbeatRequest", GroupType::Consumer},
+                                                              {"ShareGroupHeartbeatRequest", GroupType::Share},
+                                                              {"StreamsGroupHeartbeatRequest", GroupType::Streams}};
+    const GroupType wanted = kTypes.at(request.tree().layouts.back()->spec->name);
+    WriteEffect effect{"group " + group.id, "type", std::nullopt, std::string(groupTypeName(wanted))};
+    if (!group.state) {
+        return effect;
+    }
+    const bool isUpgrade = group.type == GroupType::Classic && wanted == GroupType::Consumer;
+    const bool isShare = group.type == GroupType::Share || wanted == GroupType::Share;
+    if (group.type == wanted || group.type == GroupType::Unknown || isShare || !(group.members.empty() || isUpgrade)) {
+        return {effect.resource};
+    }
+    effect.from = groupTypeName(group.type);
+    return effect;
+}
+
+void addStreamsTopics(PreviewBuilder& out, const NodeRef& request) {
+    std::vector<std::string> names;
+    for (const NodeRef& subtopology :
+         elementsField(request.findField("topology").value_or(NodeRef()), "subtopologies")) {
+        for (const char* field : {"stateChangelogTopics", "repartitionSourceTopics"}) {
+            for (const NodeRef& topic : elementsField(subtopology, field)) {
+                names.push_back(out.cell(topic, "name"));
+            }
+        }
+    }
+    addCreatedIfMissing(out, names, "internal topic of the topology");
 }
 
 }  // namespace
@@ -123,7 +198,7 @@ void previewShareOffsets(PreviewBuilder& out, const NodeRef& request) {
 
 void previewDeleteShareOffsets(PreviewBuilder& out, const NodeRef& request) {
     const std::string group = out.cell(request, "groupId");
-    const PreviewedOffsets current = readPreviewedOffsets(out, {group}, true).at(group);
+    const PreviewedOffsets current = readOffsetsOfRequest(out, request, true);
     for (const std::string& topic : out.entities(request).topics) {
         addRemovedOffsets(out, group, current, topic);
     }
@@ -137,21 +212,20 @@ void previewDeleteGroups(PreviewBuilder& out, const NodeRef& request) {
     for (const bool isShare : {false, true}) {
         std::vector<std::string> existing;
         for (const PreviewedGroup& group : groups) {
-            if (group.state && !group.isUnreachable && group.isShare == isShare) {
+            if (group.state && !group.isUnreachable && (group.type == GroupType::Share) == isShare) {
                 existing.push_back(group.id);
             }
         }
         offsets.merge(readPreviewedOffsets(out, existing, isShare));
     }
     for (const PreviewedGroup& group : groups) {
-        if (!group.state) {
-            out.warn(fmt::format("Group {} does not exist.", group.id));
+        if (!group.state && out.isRejected(fmt::format("Group {} does not exist.", group.id))) {
             continue;
         }
         if (!group.members.empty()) {
             out.warn(fmt::format("The broker refuses to delete group {} while it has members.", group.id));
         }
-        out.add({"group " + group.id, "state", group.state, std::nullopt});
+        out.add({"group " + group.id, "state", group.state.value_or(kUnknownEffectValue), std::nullopt});
         addRemovedOffsets(out, group.id, offsets[group.id], std::nullopt);
     }
 }
@@ -166,12 +240,47 @@ void previewJoin(PreviewBuilder& out, const NodeRef& request) {
     const auto others = std::ranges::count_if(group.members, [&request](const NodeRef& member) {
         return textField(member, "memberId") != textField(request, "memberId");
     });
-    out.add({"group " + id});
+    out.add(joinEffect(group, request));
+    addStreamsTopics(out, request);
     if (others > 0) {
         out.warn(fmt::format("It has other members ({}): you take {}.", others,
-                             group.isShare ? "records from them"
-                                           : "partitions from them, which nobody processes until you leave"));
+                             group.type == GroupType::Share
+                                 ? "records from them"
+                                 : "partitions from them, which nobody processes until you leave"));
     }
+}
+
+void previewInitProducerId(PreviewBuilder& out, const NodeRef& request) {
+    const auto id = textField(request, "transactionalId");
+    if (!id) {
+        out.add({"cluster", "producer ID", std::nullopt, "new"});
+        return;
+    }
+    WriteEffect effect{"transactional ID " + *id, "state", kUnknownEffectValue, "Empty"};
+    const auto found = out.client().transactions({*id}).waitForOne();
+    bool isNew = !found && found.error().code == error_code::kTransactionalIdNotFound;
+    if (!found && !isNew) {
+        const auto log = out.topics({"__transaction_state"}).front();
+        isNew = !log && log.error().code == error_code::kUnknownTopicOrPartition;
+    }
+    if (isNew && !out.followsWrite()) {
+        effect.from.reset();
+        out.add(std::move(effect));
+        return;
+    }
+    if (found) {
+        effect.from = out.cell(*found, "transactionState");
+        effect.note = fmt::format("fences producer {}, epoch {}", out.cell(*found, "producerId"),
+                                  out.cell(*found, "producerEpoch"));
+    } else if (!isNew) {
+        out.isReadable(found, effect.resource);
+    }
+    out.warnIrreversible(
+        effect.from == "Ongoing"
+            ? "The open transaction is aborted and its producer is fenced, even if the response is "
+              "CONCURRENT_TRANSACTIONS."
+            : "A producer that uses this transactional ID is fenced, and its open transaction is aborted.");
+    out.add(std::move(effect));
 }
 
 }  // namespace brokerscope

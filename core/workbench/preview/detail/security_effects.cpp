@@ -68,7 +68,8 @@ void previewDeleteAcls(PreviewBuilder& out, const NodeRef& request) {
     const auto matching = readMatchingAcls(out, filters, "Filter", "patternTypeFilter");
     std::set<std::tuple<std::string, std::string, EffectValue>> listed;  // filters may overlap
     for (std::size_t i = 0; i < filters.size(); ++i) {
-        if (!out.isReadable(matching[i])) {
+        const bool isRead = out.isReadable(matching[i]);
+        if (!isRead || (out.followsWrite() && matching[i]->empty())) {
             out.add({textField(filters[i], "resourceNameFilter").value_or("any resource"),
                      "ACLs of " + textField(filters[i], "principalFilter").value_or("any principal"),
                      kUnknownEffectValue, std::nullopt});

@@ -18,7 +18,7 @@ struct PreviewedLog {
 class PreviewedTopics {
 public:
     PreviewedTopics(PreviewBuilder& out, const std::vector<std::string>& names) : m_out(out) {
-        auto topics = out.client().topics(names).wait();
+        auto topics = out.topics(names);
         for (std::size_t i = 0; i < names.size(); ++i) {
             if (!topics[i] && topics[i].error().code == error_code::kUnknownTopicOrPartition) {
                 m_missing.insert(names[i]);
@@ -45,16 +45,12 @@ public:
     bool isMissing(const std::string& name) const { return m_missing.contains(name); }
 
     bool warnIfMissing(const std::string& name) const {
-        if (isMissing(name)) {
-            m_out.warn(fmt::format("Topic {} does not exist.", name));
-        }
-        return isMissing(name);
+        return isMissing(name) && m_out.isRejected(fmt::format("Topic {} does not exist.", name));
     }
 
     bool warnIfMissing(const PartitionEntry& entry) const {
         if (find(entry.topic) != nullptr && partition(entry) == nullptr) {
-            m_out.warn(fmt::format("Partition {} does not exist.", entry.name()));
-            return true;
+            return m_out.isRejected(fmt::format("Partition {} does not exist.", entry.name()));
         }
         return warnIfMissing(entry.topic);
     }
@@ -150,7 +146,13 @@ void previewProduce(PreviewBuilder& out, const NodeRef& request) {
     if (written.topics.empty()) {
         out.warn("The request names no topic. Enter one in TopicId, or in Name before v13.");
     }
+    if (textField(request, "transactionalId")) {
+        out.addCaveat("From v12 on, the partitions also join the transaction, which starts it.");
+    }
     for (const PartitionEntry& entry : written.partitions) {
+        if (entry.topic == entry.topicId.toString()) {
+            out.warn(fmt::format("Topic ID {} is not in the metadata of the destination.", entry.topic));
+        }
         const std::int64_t count = recordSetExtent(bytesField(entry.node, "records")).records;
         out.add({"partition " + entry.name(), "new records", std::nullopt,
                  count > 0 ? std::to_string(count) : kUnknownEffectValue});
@@ -161,8 +163,7 @@ void previewCreateTopics(PreviewBuilder& out, const NodeRef& request) {
     const PreviewedTopics topics(out, out.entities(request).topics);
     for (const NodeRef& topic : elementsField(request, "topics")) {
         const std::string name = out.cell(topic, "name");
-        if (topics.find(name) != nullptr) {
-            out.warn(fmt::format("Topic {} exists already.", name));
+        if (topics.find(name) != nullptr && out.isRejected(fmt::format("Topic {} exists already.", name))) {
             continue;
         }
         const EffectValue before = topics.isMissing(name) ? EffectValue() : kUnknownEffectValue;
@@ -175,15 +176,18 @@ void previewCreateTopics(PreviewBuilder& out, const NodeRef& request) {
     }
 }
 
-void previewAutoCreation(PreviewBuilder& out, const NodeRef& request) {
-    const std::vector<std::string> names = out.entities(request).topics;
+void addCreatedIfMissing(PreviewBuilder& out, const std::vector<std::string>& names, const std::string& note) {
     const PreviewedTopics topics(out, names);
     for (const std::string& name : names) {
         if (topics.find(name) == nullptr) {
             out.add({"topic " + name, "partitions", topics.isMissing(name) ? EffectValue() : kUnknownEffectValue,
-                     "default", "if auto.create.topics.enable"});
+                     "default", note});
         }
     }
+}
+
+void previewAutoCreation(PreviewBuilder& out, const NodeRef& request) {
+    addCreatedIfMissing(out, out.entities(request).topics, "if auto.create.topics.enable");
 }
 
 void previewDeleteTopics(PreviewBuilder& out, const NodeRef& request) {
@@ -226,7 +230,8 @@ void previewDeleteRecords(PreviewBuilder& out, const NodeRef& request) {
         }
         const std::string name = entry.name();
         const std::int64_t offset = integerField(entry.node, "offset", 0);
-        const bool deletesAll = offset == -1;
+        const bool isPending = out.isPending(entry.node, "offset");
+        const bool deletesAll = offset == -1 && !isPending;
         if (deletesAll) {
             out.warn("Offset -1 also deletes the records that arrive until the request is sent.");
         }
@@ -240,6 +245,10 @@ void previewDeleteRecords(PreviewBuilder& out, const NodeRef& request) {
             effect.note = after > end ? fmt::format("rejected while the log ends at {}", end)
                                       : deletedRecordsText(static_cast<std::uint64_t>(after - start));
         }
+        if (isPending) {
+            effect.to = kUnknownEffectValue;
+            effect.note.clear();
+        }
         out.addIfChanged(std::move(effect));
     }
 }
@@ -249,10 +258,11 @@ void previewCreatePartitions(PreviewBuilder& out, const NodeRef& request) {
     for (const NodeRef& topic : elementsField(request, "topics")) {
         const std::string name = out.cell(topic, "name");
         const std::int64_t count = integerField(topic, "count", 0);
-        if (const TopicInfo* info = topics.find(name); info != nullptr && count <= std::ssize(info->partitions)) {
-            out.warn(fmt::format("Topic {} has {} already. Count is the new total.", name,
-                                 countWithNoun(std::ssize(info->partitions), "partition")));
-        } else if (!topics.warnIfMissing(name)) {
+        const TopicInfo* info = topics.find(name);
+        const bool isTooFew = info != nullptr && count <= std::ssize(info->partitions) &&
+                              out.isRejected(fmt::format("Topic {} has {} already. Count is the new total.", name,
+                                                         countWithNoun(std::ssize(info->partitions), "partition")));
+        if (!isTooFew && !topics.warnIfMissing(name)) {
             out.add({"topic " + name, "partitions", topics.partitionCount(name), std::to_string(count)});
         }
     }
@@ -275,12 +285,11 @@ void previewReassignments(PreviewBuilder& out, const NodeRef& request) {
             effect.to = replicaListText(integersField(entry.node, "replicas"));
         } else if (isMoving) {
             effect.to = moving->at(entry.name());
-        } else if (moving) {
-            out.warn(fmt::format("Partition {} has no reassignment to cancel.", entry.name()));
+        } else if (moving && out.isRejected(fmt::format("Partition {} has no reassignment to cancel.", entry.name()))) {
             continue;
         }
         if (isMoving) {
-            effect.note = "ends the current reassignment";
+            effect.note = effect.from == effect.to ? "a reassignment is in progress" : "ends the current reassignment";
             out.add(std::move(effect));
         } else {
             out.addIfChanged(std::move(effect));

@@ -13,4 +13,6 @@ void previewDeleteRecords(PreviewBuilder& out, const NodeRef& request);
 void previewCreatePartitions(PreviewBuilder& out, const NodeRef& request);
 void previewReassignments(PreviewBuilder& out, const NodeRef& request);
 
+void addCreatedIfMissing(PreviewBuilder& out, const std::vector<std::string>& names, const std::string& note);
+
 }  // namespace brokerscope

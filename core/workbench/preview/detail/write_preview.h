@@ -1,7 +1,9 @@
 #pragma once
 
-#include "core/base/cancel_token.h"
-#include "core/workbench/workbench.h"
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
 
 namespace brokerscope {
 
@@ -19,41 +21,46 @@ struct WriteEffect {
     EffectValue to = kUnknownEffectValue;
     std::string note = {};
     bool isImplicit = false;  // the request does not name it
+
+    bool operator==(const WriteEffect&) const = default;
+};
+
+// Where a request would go.
+struct WriteDestination {
+    std::string address = kUnknownEffectValue;
+    std::int32_t brokerId = -1;
+    std::string clusterId;              // empty: not known
+    std::optional<bool> isSameCluster;  // as the connected one
+    std::string description;            // "Target: … Cluster: …"
+    std::string warning;                // empty if it is the same cluster
+
+    bool isOtherCluster() const { return !isSameCluster.value_or(true); }
+};
+
+// Which request of a run.
+struct RequestOrigin {
+    std::string label;  // a file, "frame 17" or "v3"; empty: it is the only one
+    std::optional<std::uint64_t> frame = {};
 };
 
 struct WritePreview {
+    RequestOrigin origin;
+    int apiKey = -1;
+    std::string api;
+    int version = -1;
+    std::string change;  // "DeleteTopics changes the cluster (…)"; empty: the request is no write
+    WriteDestination destination;
     std::string action;  // "Change 3 settings"; empty: a count would not describe it, or is not known
     std::vector<WriteEffect> effects;
     std::vector<std::string> warnings;  // sentences
     std::vector<std::string> problems;  // what could not be read, and why
+    std::vector<std::string> caveats;   // sentences on what the effects leave out
     bool isIrreversible = false;        // a warning says why
 
     // The resource of all effects; empty if there are several or none.
     std::string onlyResource() const;
-    // The warnings and problems, and whether nothing changes.
+    // The warnings and problems, and whether nothing changes. Without the destination and the caveats.
     std::vector<std::string> sentences() const;
 };
-
-// The workbench is borrowed, and must outlive the preview.
-struct PreviewSource {
-    Workbench* workbench = nullptr;
-    ClusterSettings settings;
-    ClusterView view;
-    RequestTarget target = {};
-    bool isFirstRequest = false;  // nothing may precede it, so nothing is read
-
-    const SchemaRegistry& registry() const {
-        return settings.registry != nullptr ? *settings.registry : SchemaRegistry::embedded();
-    }
-};
-
-// These block, in any thread. `frames` have their size prefixes. A cancelled result must be discarded.
-WritePreview previewFrames(const PreviewSource& source, ByteView frames, const CancelToken& cancel = {});
-// Without `json`, of the minimal request. Errors: UnknownVersion, and those of bodyFromJson().
-Result<WritePreview> previewBody(const PreviewSource& source, int apiKey, int version,
-                                 const std::optional<std::string>& json);
-
-// Why this API's example must not be sent unedited; empty: it may.
-std::string_view exampleHazard(std::string_view api);
 
 }  // namespace brokerscope

@@ -1,5 +1,6 @@
 #include "tests/unit/ui/parts/sample_exchanges.h"
 #include "ui/pages/traffic/replay_window.h"
+#include "ui/parts/preview_pane.h"
 #include "ui/shell/main_window.h"
 #include "ui/widgets/message_bar.h"
 
@@ -16,10 +17,10 @@ TEST(LeavingACluster, AQuestionAboutItIsNoConsentForTheNext) {
     replay.setExchanges({std::make_shared<const Exchange>(testing::leaveGroup())}, QStringLiteral("run.bsrec"));
     replay.setCluster(QStringLiteral("kafka-1:9092"));
     replay.startOrStop();
-    ASSERT_TRUE(QTest::qWaitFor([&] { return !replay.isRunning() && !replay.messages().nextStep().isEmpty(); }));
-    EXPECT_TRUE(replay.messages().nextStep().contains(QStringLiteral("kafka-1:9092")));
+    const PreviewPane& question = *replay.findChild<PreviewPane*>();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return !replay.isRunning() && question.isAsking(); }));
     window.connectTo(QStringLiteral("127.0.0.1:1"));
-    EXPECT_EQ(replay.messages().cause(), QString());
+    EXPECT_FALSE(question.isAsking());
 }
 
 }  // namespace

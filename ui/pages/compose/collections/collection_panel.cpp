@@ -83,7 +83,8 @@ CollectionPanel::CollectionPanel(Workbench& workbench, const ReadingContext& con
     , m_model(new CollectionModel(this))
     , m_results(new QStandardItemModel(this))
     , m_pages(new QStackedWidget(this))
-    , m_messages(new MessageBar(this)) {
+    , m_messages(new MessageBar(this))
+    , m_question(new PreviewPane(this)) {
     m_messages->setNarrow();
     m_pages->addWidget(makeEmpty(false));
     m_pages->addWidget(makeEmpty(true));
@@ -98,6 +99,9 @@ CollectionPanel::CollectionPanel(Workbench& workbench, const ReadingContext& con
     margins->addWidget(m_messages);
     layout->addLayout(margins);
     layout->addWidget(m_pages, 1);
+    layout->addWidget(m_question, 1);
+    connect(m_environment, &QComboBox::activated, m_question, &PreviewPane::withdraw);
+    connect(m_question, &PreviewPane::focusReleased, m_tree, qOverload<>(&QWidget::setFocus));
     connect(m_model, &CollectionModel::renameWanted, this,
             [this](const QString& file, const QString& name) { rename(file.toStdString(), name); });
     updateRunState();

@@ -4,12 +4,10 @@
 #include "core/workbench/collections/collection_preparation.h"
 #include "core/workbench/collections/collection_task.h"
 #include "core/workbench/workbench.h"
-#include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/pages/compose/collections/collection_link.h"
+#include "ui/parts/preview_pane.h"
 #include "ui/widgets/status_kind.h"
-
-#include <QWidget>
 
 #include <functional>
 #include <memory>
@@ -27,7 +25,6 @@ namespace brokerscope {
 class CollectionModel;
 class ElidedLabel;
 class FileChange;
-class MessageBar;
 struct CollectionTemplate;
 struct ReadCollection;
 
@@ -74,6 +71,7 @@ public:
     QTreeView& tree() const { return *m_tree; }
     QStandardItemModel& results() const { return *m_results; }
     MessageBar& messages() const { return *m_messages; }
+    PreviewPane& question() const { return *m_question; }  // before writes; the page may place it elsewhere
     QComboBox& environment() const { return *m_environment; }
     void setSaveCheck(std::function<bool()> maySave) { m_maySave = std::move(maySave); }  // it reports why not
 
@@ -110,7 +108,7 @@ private:
     void readSaved(const std::string& file);
     void rename(const std::string& file, const QString& name);
     void begin(const std::shared_ptr<const Collection>& collection, const PreparedCollection& prepared);
-    void start(const std::shared_ptr<const Collection>& collection, const PreparedCollection& prepared, bool mayChange);
+    void start(const std::shared_ptr<const Collection>& collection, const VariableScope& variables, bool mayWrite);
     void askForChanges(const std::shared_ptr<const Collection>& collection, const PreparedCollection& prepared);
     void finishRun();
     void updateRunState();
@@ -129,8 +127,8 @@ private:
     std::vector<std::shared_ptr<CollectionLink>> m_links{m_link};  // of all tabs
     LatestWork m_reading;
     LatestWork m_opening;
-    LatestWork m_preparing;  // a run
-    QString m_question;      // that was asked about a run last
+    LatestWork m_preparing;      // a run
+    QString m_problemsQuestion;  // about the errors of a run
     LatestPieces<CollectedOutcome> m_running;
     std::shared_ptr<const Collection> m_runs;  // what runs, or ran last
     std::size_t m_told = 0;                    // outcomes of it
@@ -142,6 +140,7 @@ private:
     QComboBox* m_environment = nullptr;
     QPushButton* m_run = nullptr;
     MessageBar* m_messages = nullptr;
+    PreviewPane* m_question = nullptr;
     QTreeView* m_tree = nullptr;
     QTreeView* m_resultList = nullptr;
     ElidedLabel* m_resultTitle = nullptr;

@@ -1,4 +1,4 @@
-#include "core/topology/cluster_snapshot.h"
+#include "core/workbench/collections/detail/planned_collection.h"
 #include "core/workbench/detail/write_outcome.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/compose/collections/collection_model.h"
@@ -40,12 +40,13 @@ void CollectionPanel::runOrStop() {
 
 void CollectionPanel::leaveCluster() {
     m_preparing.cancel();
+    m_question->withdraw();
     m_stopCleanup.cancel();
     m_stop.cancel();
-    if (!m_question.isEmpty() && m_messages->cause() == m_question) {
+    if (!m_problemsQuestion.isEmpty() && m_messages->cause() == m_problemsQuestion) {
         m_messages->clear();
     }
-    m_question.clear();
+    m_problemsQuestion.clear();
 }
 
 // One request is a collection of its own, which begins with what those before it left when they were last run.
@@ -59,6 +60,7 @@ void CollectionPanel::run(const QString& file) {
         connect(m_messages->addAction(tr("Connect…")), &QPushButton::clicked, this, &CollectionPanel::connectWanted);
         return;
     }
+    m_question->withdraw();
     // Files may have changed since they were read.
     m_preparing.start(
         this,
@@ -91,12 +93,12 @@ void CollectionPanel::begin(const std::shared_ptr<const Collection>& collection,
                 .arg(countText(prepared.problems.size(), tr("error"), tr("errors")),
                      QString::fromStdString(prepared.problems.front().line())),
             tr("Nothing was sent. You can skip requests with errors; the rest of their folder is then skipped too."));
-        m_question = m_messages->cause();
+        m_problemsQuestion = m_messages->cause();
         connect(m_messages->addAction(tr("Run the rest")), &QPushButton::clicked, this, goOn);
         return;
     }
     if (prepared.changes.empty()) {
-        start(collection, prepared, false);
+        start(collection, prepared.variables, false);
     } else {
         askForChanges(collection, prepared);
     }
@@ -111,33 +113,25 @@ void CollectionPanel::askForChanges(const std::shared_ptr<const Collection>& col
         m_messages->showMessage(StatusKind::Error, sentence, tr("Not allowed in read-only mode. Nothing was sent."));
         return;
     }
-    const QString others = countText(prepared.changes.size() - 1, tr("other request"), tr("other requests"));
-    const QString cluster =
-        m_view.snapshot ? QString::fromStdString(m_view.snapshot->answeredBy.toString()) : tr("the cluster");
-    m_messages->showMessage(StatusKind::Warning, sentence,
-                            prepared.changes.size() > 1
-                                ? tr("%1 may also make changes. This run would modify %2.").arg(others, cluster)
-                                : tr("This run would modify %1.").arg(cluster));
-    m_question = m_messages->cause();
-    const QString yes = requestCount(*collection) > 1 ? tr("Run requests") : tr("Run request");
-    QPushButton* sure = m_messages->addAction(yes);
-    sure->setDefault(true);
-    sure->setFocus(Qt::OtherFocusReason);
-    connect(sure, &QPushButton::clicked, this, [this, collection, prepared] {
-        m_tree->setFocus(Qt::OtherFocusReason);  // where the next step is chosen
-        m_messages->clear();
-        start(collection, prepared, true);
-    });
+    m_messages->clear();
+    disconnect(m_question, &PreviewPane::confirmed, this, nullptr);
+    connect(m_question, &PreviewPane::confirmed, this,
+            [this, collection, variables = prepared.variables] { start(collection, variables, true); });
+    m_question->ask({{&m_workbench, m_workbench.settings(), m_view},
+                     plannedCollection(collection, prepared.variables, terms().context),
+                     requestCount(*collection) > 1 ? tr("Run requests") : tr("Run request")});
 }
 
-void CollectionPanel::start(const std::shared_ptr<const Collection>& collection, const PreparedCollection& prepared,
-                            bool mayChange) {
+void CollectionPanel::start(const std::shared_ptr<const Collection>& collection, const VariableScope& variables,
+                            bool mayWrite) {
     CollectionRunOptions options;
-    options.variables = prepared.variables;
-    for (const CollectionChange& change : prepared.changes) {
-        if (mayChange) {
-            options.mayChangeBy.insert(change.path);
+    options.variables = variables;
+    if (mayWrite) {
+        for (const WritePreview& listed : m_question->previews()) {
+            options.mayChangeBy.insert(listed.origin.label);
         }
+        options.checkAddress =
+            unlistedAddressCheck({&m_workbench, m_workbench.settings(), m_view}, m_question->previews());
     }
     m_stop = CancelToken();
     options.isCancelled = [stop = m_stop] { return stop.isCancelled(); };

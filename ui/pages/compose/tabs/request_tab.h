@@ -51,6 +51,7 @@ struct RequestTab {
     TreeViewState formView;
     std::shared_ptr<CollectionLink> link = std::make_shared<CollectionLink>();
     std::optional<ConversationStep> step;
+    Endpoint shownAtCluster;  // that was connected when the tab was last shown
 
     QFuture<Result<SendResult>> sending;
     std::deque<TabResponse> responses;  // oldest first

@@ -4,7 +4,7 @@
 #include "core/schema/config_resources.h"
 #include "core/schema/error_codes.h"
 #include "core/topology/node_values.h"
-#include "core/workbench/preview/detail/write_preview.h"
+#include "core/workbench/preview/detail/write_gate.h"
 #include "tests/unit/core/workbench/client/simulated_cluster.h"
 
 #include <fmt/ranges.h>
@@ -41,7 +41,14 @@ struct ClientScene {
         while (SchemaRegistry::embedded().api(key)->name != api) {
             ++key;
         }
-        return previewBody({&workbench, workbench.settings(), view}, key, version, body).value();
+        std::vector<PlannedRequest> planned(1);
+        planned[0].request.apiKey = static_cast<std::int16_t>(key);
+        planned[0].request.version = version;
+        planned[0].request.body = JsonBody{body};
+        return reviewWrites({&workbench, workbench.settings(), view}, plannedList(std::move(planned)),
+                            ReviewDepth::Effects)
+            .value()
+            .at(0);
     }
 
     SimulatedCluster cluster;
@@ -111,6 +118,12 @@ const std::vector<TypedRead> kTypedReads{
      [](Client client) {
          return shownResults(client.setting({"2", config_resource::kBroker}, "asked.broker").wait(), std::identity());
      }},
+    {"DescribeConfigs", "3",
+     [](Client client) {
+         return textsAt(client.settings({{"t0", config_resource::kTopic}}, 3), "configs[0].value");
+     }},
+    {"DescribeTransactions", "Ongoing",
+     [](Client client) { return textsAt(client.transactions({"g0"}), "transactionState"); }},
     {"DescribeGroups", "Empty,Empty,Empty",
      [](Client client) { return shownResults(client.groups(kReadGroups), &GroupDescription::state); }},
     {"ConsumerGroupDescribe", "Empty,GROUP_ID_NOT_FOUND (69)",
@@ -326,7 +339,7 @@ TEST(LargePreviews, NeedAFewRequestsPerBroker) {
         R"({"entity":[{"entityType":"user","entityName":"u#"}],"ops":[{"key":"producer_byte_rate","value":5}]})";
     const std::vector<Case> cases{
         {"DeleteTopics", 5, R"({"topicNames":)" + numberedList(5000, R"("t#")") + '}', 5000, 1 + 3 * 2},
-        {"DeleteGroups", 2, R"({"groupsNames":)" + numberedList(100, R"("g#")") + '}', 200, 1 + 3 * 2},
+        {"DeleteGroups", 2, R"({"groupsNames":)" + numberedList(100, R"("g#")") + '}', 200, 2 + 3 * 2},
         {"CreateAcls", 3, R"({"creations":)" + numberedList(500, acl) + '}', 500 - 8, 1},
         {"IncrementalAlterConfigs", 1, R"({"resources":)" + numberedList(500, setting) + '}', 500, 1},
         {"AlterClientQuotas", 1, R"({"entries":)" + numberedList(500, quota) + '}', 500 - 1, 1},

@@ -53,6 +53,8 @@ nlohmann::json simulatedAcls(const SimulatedCluster::State& state, const nlohman
 const nlohmann::json kSimulatedResponses = nlohmann::json::parse(R"({
     "ListGroups": {"groups": [{"groupId": "g0", "groupType": "classic"}]},
     "ListTransactions": {"transactionStates": [{"transactionalId": "x", "producerId": 7}]},
+    "DescribeTransactions": {"transactionStates": [{"transactionalId": "g0", "transactionState": "Ongoing"}]},
+    "DeleteTopics": {"responses": []},
     "DescribeLogDirs": {"results": [{"logDir": "/data"}]},
     "DescribeQuorum": {"topics": [{"topicName": "__cluster_metadata", "partitions": [{"leaderId": 2}]}]},
     "ListPartitionReassignments": {"topics": [{"name": "t1"}]},
@@ -145,14 +147,14 @@ SimulatedCluster::Json SimulatedCluster::metadata(const Json& request) const {
         existing.insert("t" + std::to_string(i));
     }
     if (m_state.hasOffsetsTopic) {
-        existing.insert("__consumer_offsets");
+        existing.insert({"__consumer_offsets", "__transaction_state"});
     }
     std::set<std::string> names = request["topics"].is_null() ? existing : std::set<std::string>();
     for (const Json& topic : request["topics"]) {
         EXPECT_FALSE(request.value("allowAutoTopicCreation", true));
         names.insert(topic["name"].get<std::string>());
     }
-    Json response{{"clusterId", "simulated"}, {"controllerId", 1}, {"topics", Json::array()}};
+    Json response{{"clusterId", m_state.clusterId}, {"controllerId", 1}, {"topics", Json::array()}};
     for (int broker = 1; broker <= std::ssize(m_ports); ++broker) {
         if (!m_state.fenced.contains(broker)) {
             response["brokers"].push_back(node(broker));
@@ -222,7 +224,7 @@ SimulatedCluster::Json SimulatedCluster::responseTo(const std::string& api, int 
     } else if (api == "Metadata") {
         response = metadata(request);
     } else if (api == "DescribeCluster") {
-        response = {{"clusterId", "simulated"}};
+        response = {{"clusterId", m_state.clusterId}};
     } else if (api == "ListOffsets" || api == "DescribeProducers") {
         response = ofPartitions(api, broker, request);
     } else if (api == "FindCoordinator" && request.contains("key")) {

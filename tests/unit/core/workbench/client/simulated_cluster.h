@@ -34,6 +34,7 @@ public:
         int faults = 0;
         int rotationAfterFault = 0;
         std::map<std::string, int> requests = {};  // by API
+        std::string clusterId = "simulated";
     };
 
     explicit SimulatedCluster(int brokers = 3);

@@ -4,6 +4,7 @@
 #include "tests/unit/ui/models/reading.h"
 #include "tests/unit/ui/parts/sample_exchanges.h"
 #include "ui/pages/traffic/replay_model.h"
+#include "ui/parts/preview_pane.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QTest>
@@ -22,8 +23,10 @@ protected:
         window.setExchanges({std::make_shared<const Exchange>(std::move(exchange))}, QStringLiteral("run.bsrec"));
         window.setCluster(QStringLiteral("127.0.0.1:9092"));
         window.startOrStop();
-        ASSERT_TRUE(QTest::qWaitFor([this] { return !window.isRunning() && !window.messages().cause().isEmpty(); }));
+        ASSERT_TRUE(QTest::qWaitFor(
+            [this] { return !window.isRunning() && (isAsking() || !window.messages().cause().isEmpty()); }));
     }
+    bool isAsking() const { return window.findChild<PreviewPane*>()->isAsking(); }
 
     Workbench workbench;
     ReplayWindow window{workbench, testing::reading()};
@@ -39,10 +42,10 @@ TEST_F(ReplayWindowTest, WhatWasMaskedIsNotSent) {
 
 TEST_F(ReplayWindowTest, AQuestionAboutAClusterEndsWithIt) {
     replay(testing::leaveGroup());
-    EXPECT_EQ(window.messages().nextStep(), QStringLiteral("Replaying would modify 127.0.0.1:9092."));
+    EXPECT_TRUE(isAsking());
     EXPECT_EQ(window.model().rowCount(), 0);
     window.leaveCluster();
-    EXPECT_EQ(window.messages().cause(), QString());
+    EXPECT_FALSE(isAsking());
 }
 
 }  // namespace

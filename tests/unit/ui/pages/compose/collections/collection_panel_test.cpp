@@ -4,6 +4,7 @@
 #include "tests/unit/ui/models/reading.h"
 #include "ui/pages/compose/collections/collection_file_editor.h"
 #include "ui/pages/compose/collections/collection_model.h"
+#include "ui/parts/preview_pane.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QAbstractItemModelTester>
@@ -270,11 +271,18 @@ TEST_F(CollectionPanelTest, AQuestionAboutAClusterEndsWithIt) {
     panel.setState(ClusterState::Connected);
     panel.run();
     ASSERT_TRUE(settled());
-    EXPECT_TRUE(panel.messages().nextStep().startsWith(QStringLiteral("This run would modify ")))
-        << panel.messages().cause().toStdString();
+    EXPECT_TRUE(panel.question().isAsking()) << panel.messages().cause().toStdString();
     panel.leaveCluster();
-    EXPECT_EQ(panel.messages().cause(), QString());
+    EXPECT_FALSE(panel.question().isAsking());
     EXPECT_FALSE(panel.isRunning());
+}
+
+TEST_F(CollectionPanelTest, AFileThatCannotBeSentStillOpens) {
+    write("2-wrong.request", "api: CreateTopics\nassert: response.throttleTimeMs == 1\n\n{\"validateOnly\":null}\n");
+    openFolder();
+    openRequest("2-wrong.request");
+    EXPECT_NE(opened, nullptr);
+    EXPECT_EQ(panel.tree().currentIndex().data(CollectionModel::OutcomeRole).toString(), QStringLiteral("2 errors"));
 }
 
 TEST_F(CollectionPanelTest, FilesAreRenamedAndDeleted) {

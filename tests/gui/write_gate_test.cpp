@@ -1,0 +1,82 @@
+#include "tests/gui/typing_window.h"
+#include "tests/unit/core/workbench/client/simulated_cluster.h"
+#include "ui/pages/compose/collections/collection_panel.h"
+#include "ui/pages/compose/repeat_window.h"
+#include "ui/pages/compose/request_tools.h"
+#include "ui/pages/compose/response_panel.h"
+#include "ui/pages/compose/target_box.h"
+
+#include <QTemporaryDir>
+#include <fstream>
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+namespace {
+
+class OneGate : public TypingWindow {
+protected:
+    QString otherAddress() const { return QString::fromStdString(m_other.settings().bootstrap.at(0).toString()); }
+
+    void expectOtherClusterFirst(const PreviewPane& question) {
+        ASSERT_TRUE(waitUntil([&] { return question.isAsking() && question.sendButton().isEnabled(); }));
+        EXPECT_THAT(question.banner().cause().toStdString(),
+                    ::testing::StartsWith(otherAddress().toStdString() + " belongs to another cluster (ID simulated)"));
+        EXPECT_NE(question.window()->focusWidget(), &question.sendButton());
+        EXPECT_EQ(m_other.state().requests["DeleteTopics"], 0);
+    }
+
+    testing::SimulatedCluster m_other{1};
+};
+
+TEST_F(OneGate, ComposeAndRepeatNameAnotherClusterFirstEvenAfterAWaiver) {
+    open("DeleteTopics", 5);
+    page().send();
+    preview().waiver().setChecked(true);
+    preview().sendButton().click();
+    ASSERT_TRUE(waitUntil([this] { return !page().current()->responses.empty(); }));
+    page().target().setValue(otherAddress());
+    page().send();
+    EXPECT_FALSE(preview().sendButton().isEnabled());
+    expectOtherClusterFirst(preview());
+    chooseEntry(page().tools(), "Repeat…");
+    page().tools().repeat().times().setValue(2);
+    page().tools().repeat().startOrStop();
+    const PreviewPane& question = *page().tools().repeat().findChild<PreviewPane*>();
+    expectOtherClusterFirst(question);
+    question.sendButton().click();
+    EXPECT_TRUE(waitUntil([this] { return m_other.state().requests["DeleteTopics"] == 2; }));
+}
+
+TEST_F(OneGate, ACollectionListsEveryWrite) {
+    const QTemporaryDir folder;
+    std::ofstream(folder.filePath(QStringLiteral("1.request")).toStdString())
+        << "api: CreateTopics\n\n{\"topics\":[{\"name\":\"gate\"}]}";
+    std::ofstream(folder.filePath(QStringLiteral("2.request")).toStdString())
+        << "api: DeleteTopics\ntarget: " << otherAddress().toStdString() << "\n\n{\"topics\":[{\"name\":\"t0\"}]}";
+    CollectionPanel& panel = page().collection();
+    m_window.showPage(Page::Compose);
+    panel.open(folder.path());
+    ASSERT_TRUE(waitUntil([&] { return !panel.isReading(); }));
+    panel.run();
+    expectOtherClusterFirst(panel.question());
+    const QAbstractItemModel& rows = *panel.question().table().model();
+    ASSERT_EQ(rows.rowCount(), 2);
+    EXPECT_EQ(rows.index(0, 0).data().toString().toStdString(), "topic gate");
+    EXPECT_EQ(rows.index(1, 0).data().toString(), QStringLiteral("topic t0 at ") + otherAddress());
+}
+
+TEST_F(OneGate, AfterAChangeOfClusterATypedAddressAndAnOldResponseAreMarked) {
+    open("ApiVersions", 3);
+    page().target().setValue(fixtureBootstrap());
+    ASSERT_NE(sendAndWait(), nullptr);
+    m_window.connectTo(otherAddress());
+    ASSERT_TRUE(
+        waitUntil([this] { return page().messages().cause().contains(u"not a broker of the connected cluster"); }));
+    EXPECT_TRUE(page().response().isOfEarlierRequest());
+    EXPECT_TRUE(page().response().outcome().nextStep().contains(QStringLiteral("From ") + fixtureBootstrap()));
+    ASSERT_TRUE(clickLast(page().messages(), QStringLiteral("Use this cluster")));
+    EXPECT_EQ(page().target().value().toStdString(), "auto");
+}
+
+}  // namespace
+}  // namespace brokerscope

@@ -1,0 +1,256 @@
+#include "ui/parts/preview_pane.h"
+
+#include "ui/models/base/value_format.h"
+#include "ui/parts/effect_rows.h"
+#include "ui/style/destructive_button.h"
+#include "ui/style/metrics.h"
+#include "ui/widgets/message_bar.h"
+#include "ui/widgets/text_table.h"
+#include "ui/widgets/title_bar.h"
+#include <QBoxLayout>
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <algorithm>
+
+namespace brokerscope {
+namespace {
+
+// The distinct ones of all previews. A run may have many, and the table needs the room.
+template <typename Select>
+QStringList distinctSentences(const std::vector<WritePreview>& previews, const Select& select, qsizetype maxOfRun) {
+    QStringList all;
+    for (const WritePreview& preview : previews) {
+        std::ranges::transform(select(preview), std::back_inserter(all), effectText);
+    }
+    all.removeDuplicates();
+    if (const qsizetype more = all.size() - maxOfRun; more > 0 && previews.size() > 1) {
+        all = all.first(maxOfRun) << PreviewPane::tr("%1 more in the tooltips of the Request column.").arg(more);
+    }
+    return all;
+}
+
+// "No value would change" is about one request, and stands in its row if there are several.
+std::vector<std::string> bannerSentences(const WritePreview& preview) {
+    return preview.effects.empty() && !preview.origin.label.empty() && preview.problems.empty() ? preview.warnings
+                                                                                                : preview.sentences();
+}
+
+}  // namespace
+
+PreviewPane::PreviewPane(QWidget* parent)
+    : QFrame(parent)
+    , m_title(new TitleBar(tr("Before you send"), TitleBar::Height::Panel, this))
+    , m_banner(new MessageBar(this))
+    , m_effects(
+          new TextTable({tr("Resource"), tr("Name"), tr("Now"), tr("After"), tr("Note"), tr("Request")}, 0, 0, this))
+    , m_table(m_effects->makeView(tr("Effects of the request"), this))
+    , m_destination(new QLabel(this))
+    , m_send(new QPushButton(this))
+    , m_cancel(new QPushButton(tr("Cancel"), this))
+    , m_waiver(new QCheckBox(tr("Don't ask again"), this))
+    , m_incremental(new QLabel(this)) {
+    setFrameShape(QFrame::StyledPanel);
+    setAutoFillBackground(true);
+    setBackgroundRole(QPalette::Base);
+    m_banner->hideCloseButton();
+    m_table->setFrameShape(QFrame::NoFrame);
+    m_table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_table->setTextElideMode(Qt::ElideMiddle);
+    m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::Interactive);
+    m_table->horizontalHeader()->moveSection(EffectRequest, 0);
+    m_destination->setTextFormat(Qt::PlainText);
+    m_destination->setWordWrap(true);
+    m_destination->setForegroundRole(QPalette::PlaceholderText);
+    m_send->setDefault(true);
+    m_incremental->setTextFormat(Qt::RichText);
+    m_incremental->setWordWrap(true);
+    m_incremental->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
+    m_incremental->setText(
+        QStringLiteral("<a href='#'>%1</a>").arg(tr("Keep the other settings, with IncrementalAlterConfigs")));
+    m_waiver->hide();
+    m_delay.setSingleShot(true);
+    m_delay.callOnTimeout(this, &PreviewPane::review);
+    connect(m_cancel, &QPushButton::clicked, this, &PreviewPane::withdraw);
+    connect(m_send, &QPushButton::clicked, this, [this] {
+        if (m_isAsking) {
+            withdraw();
+            Q_EMIT confirmed();
+        }
+    });
+    connect(m_incremental, &QLabel::linkActivated, this, &PreviewPane::incrementalRequested);
+    setUpLayout();
+    hide();
+}
+
+void PreviewPane::setUpLayout() {
+    setTabOrder(m_send, m_cancel);
+    auto* buttons = new QHBoxLayout;
+    buttons->addWidget(m_send);
+    buttons->addWidget(m_cancel);
+    buttons->addWidget(m_waiver);
+    buttons->addStretch();
+    auto* footer = new QVBoxLayout;
+    footer->setContentsMargins(Metrics::Spacing, Metrics::Spacing / 2, Metrics::Spacing, Metrics::Spacing);
+    footer->setSpacing(Metrics::Spacing);
+    footer->addWidget(m_incremental);
+    footer->addWidget(m_destination);
+    footer->addLayout(buttons);  // last, so that they stay in place when the preview arrives
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(1, 1, 1, 1);
+    layout->setSpacing(0);
+    layout->addWidget(m_title);
+    layout->addWidget(m_banner);
+    layout->addWidget(m_table, 1);
+    layout->addLayout(footer);
+}
+
+void PreviewPane::ask(WriteQuestion question) {
+    m_question = std::move(question);
+    m_review.cancel();
+    m_previews.clear();
+    m_delay.start(m_question.delayMs);
+    showPreviews(false);
+    if (!std::exchange(m_isAsking, true)) {
+        Q_EMIT askingChanged(true);
+        show();
+        (m_send->isEnabled() ? m_send : m_cancel)->setFocus(Qt::OtherFocusReason);
+    }
+}
+
+void PreviewPane::withdraw() {
+    if (std::exchange(m_isAsking, false)) {
+        m_delay.stop();
+        m_review.cancel();
+        const bool hadFocus = isAncestorOf(window()->focusWidget());
+        hide();
+        m_banner->clear();
+        Q_EMIT askingChanged(false);
+        if (hadFocus) {
+            Q_EMIT focusReleased();
+        }
+    }
+}
+
+void PreviewPane::review() {
+    m_review.start(
+        this,
+        [source = m_question.source, requests = std::move(m_question.requests)](const CancelToken& cancel) {
+            return reviewWrites(source, requests, ReviewDepth::Effects, cancel);
+        },
+        [this](const Result<std::vector<WritePreview>>& previews) {
+            if (!previews) {
+                m_send->setEnabled(false);
+                m_banner->showMessage(StatusKind::Error, tr("Nothing can be sent."),
+                                      effectText(previews.error().text()));
+                return;
+            }
+            const bool wasWaiting = !m_send->isEnabled();
+            m_previews = *previews;
+            showPreviews(true);
+            // A key that is pressed too early must not write to another cluster.
+            if (wasWaiting && window()->focusWidget() == m_cancel && destinationWarnings(m_previews).empty()) {
+                m_send->setFocus(Qt::OtherFocusReason);
+            }
+        });
+}
+
+void PreviewPane::showBanner(bool areRead) {
+    constexpr qsizetype kMaxBannerSentences = 4;
+    QString headline = tr("Send these writes?");
+    if (m_question.headline) {
+        headline = m_question.headline(m_previews);
+    } else if (areRead) {
+        headline = tr("Send %1?").arg(effectText(writeCountsText(m_previews)));
+    }
+    m_send->setText(m_question.button);
+    m_table->setColumnHidden(EffectResource, false);
+    if (m_question.countsEffects && m_previews.size() == 1 && !m_previews[0].action.empty()) {
+        const QString resource = effectText(m_previews[0].onlyResource());
+        m_send->setText(QString::fromStdString(m_previews[0].action));
+        headline = resource.isEmpty() ? tr("%1?").arg(m_send->text()) : tr("%1 of %2?").arg(m_send->text(), resource);
+        m_table->setColumnHidden(EffectResource, !resource.isEmpty());
+    }
+    QStringList lines;
+    std::ranges::transform(destinationWarnings(m_previews), std::back_inserter(lines), effectText);
+    const StatusKind kind = lines.isEmpty() ? StatusKind::Warning : StatusKind::Error;
+    lines << headline
+          << (areRead ? distinctSentences(m_previews, bannerSentences, kMaxBannerSentences).join(u' ')
+                      : tr("Reading the current values…"));
+    m_banner->showMessage(kind, lines.first(), lines.mid(1).join(u'\n').trimmed());
+}
+
+void PreviewPane::showPreviews(bool areRead) {
+    constexpr qsizetype kMaxFooterSentences = 4;
+    showBanner(areRead);
+    const std::size_t omitted = fillEffectRows(*m_effects, m_previews, palette());
+    bool hasValues = false;
+    bool hasImplicit = false;
+    bool isDestructive = false;
+    for (const WritePreview& preview : m_previews) {
+        hasValues =
+            hasValues || std::ranges::any_of(preview.effects, [](const WriteEffect& one) { return !one.name.empty(); });
+        hasImplicit = hasImplicit || std::ranges::any_of(preview.effects, &WriteEffect::isImplicit);
+        isDestructive = isDestructive || preview.isIrreversible || !preview.destination.warning.empty();
+    }
+    for (const int column : {EffectName, EffectFrom, EffectTo}) {
+        m_table->setColumnHidden(column, !hasValues);
+    }
+    m_table->setColumnHidden(EffectNote,
+                             m_effects->findItems({}, Qt::MatchExactly, EffectNote).size() == m_effects->rowCount());
+    m_table->setColumnHidden(EffectRequest, m_previews.empty() || m_previews[0].origin.label.empty());
+    m_table->horizontalHeader()->setVisible(m_effects->rowCount() > 0);
+    fitColumns();
+    m_incremental->setVisible(hasImplicit && m_question.countsEffects && m_previews[0].api == "AlterConfigs");
+    m_send->setEnabled(areRead || m_question.mayConfirmUnread);
+    m_send->setProperty(kDestructiveProperty, isDestructive || hasImplicit);
+    m_send->update();
+
+    QStringList footer = distinctSentences(m_previews, std::mem_fn(&WritePreview::caveats), kMaxFooterSentences);
+    if (omitted > 0) {
+        footer.prepend(tr("%1 more changes are not listed; bscope --dry-run prints all.").arg(omitted));
+    }
+    // Of a run, the tooltips name each broker.
+    const auto isInCluster = [](const WritePreview& preview) { return preview.destination.warning.empty(); };
+    QString destination;
+    if (m_previews.size() == 1) {
+        destination = effectText(m_previews[0].destination.description);
+    } else if (areRead ? std::ranges::any_of(m_previews, isInCluster) : m_question.mayConfirmUnread) {
+        destination = tr("Cluster: %1.").arg(effectText(m_question.source.clusterName()));
+    }
+    m_destination->setText((footer << destination).join(u'\n').trimmed());
+}
+
+// The widest columns give way, so that the new values are never out of sight.
+void PreviewPane::fitColumns() {
+    QHeaderView* header = m_table->horizontalHeader();
+    std::vector<std::pair<int, int>> widths;
+    for (int column = 0; column < EffectColumnCount; ++column) {
+        if (!m_table->isColumnHidden(column)) {
+            const int cells = static_cast<QAbstractItemView*>(m_table)->sizeHintForColumn(column) + 1;
+            widths.emplace_back(std::max(cells, header->sectionSizeHint(column)), column);
+        }
+    }
+    std::ranges::sort(widths);
+    int room = contentsRect().width() - 2 * Metrics::Spacing;
+    int remaining = static_cast<int>(widths.size());
+    for (const auto& [wanted, column] : widths) {
+        const int given = std::min(wanted, room / remaining--);
+        header->resizeSection(column, given);
+        room -= given;
+    }
+}
+
+void PreviewPane::resizeEvent(QResizeEvent* event) {
+    QFrame::resizeEvent(event);
+    fitColumns();
+}
+
+void PreviewPane::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Escape) {
+        withdraw();
+    } else {
+        QFrame::keyPressEvent(event);
+    }
+}
+
+}  // namespace brokerscope
