@@ -21,13 +21,21 @@ const char* expectedInsteadOfNull(const FieldSpec& field, bool isElement) {
     return field.type == FieldType::Float64 || integerLimits(field.type) ? "a number" : nullptr;
 }
 
+// Every request passes here, so a path is built only where there may be something to report.
+bool mayHoldNull(const DraftValue& value) {
+    return std::holds_alternative<DraftNull>(value) || std::holds_alternative<std::unique_ptr<DraftArray>>(value) ||
+           std::holds_alternative<std::unique_ptr<DraftStruct>>(value);
+}
+
 void addNullsOfStruct(const DraftStruct& structure, const std::string& prefix, std::vector<Error>& errors);
 
 void addNullsOfValue(const FieldSpec& field, const DraftValue& value, const std::string& path,
                      std::vector<Error>& errors) {
     if (const auto* array = std::get_if<std::unique_ptr<DraftArray>>(&value)) {
         for (std::size_t i = 0; i < (*array)->elements.size(); ++i) {
-            addNullsOfValue(field, (*array)->elements[i], path + '[' + std::to_string(i) + ']', errors);
+            if (mayHoldNull((*array)->elements[i])) {
+                addNullsOfValue(field, (*array)->elements[i], path + '[' + std::to_string(i) + ']', errors);
+            }
         }
     } else if (const auto* structure = std::get_if<std::unique_ptr<DraftStruct>>(&value)) {
         addNullsOfStruct(**structure, path + '.', errors);
@@ -42,7 +50,7 @@ void addNullsOfStruct(const DraftStruct& structure, const std::string& prefix, s
         const bool hasBytes = std::ranges::any_of(structure.overrides, [&field](const auto& entry) {
             return entry.first == field.index && entry.second.bytes;
         });
-        if (!hasBytes && field.index < structure.fields.size()) {
+        if (!hasBytes && field.index < structure.fields.size() && mayHoldNull(structure.fields[field.index])) {
             addNullsOfValue(field, structure.fields[field.index], prefix + field.jsonName, errors);
         }
     }
