@@ -66,11 +66,15 @@ void TopicDefaults::readFromReplicas() {
             byBroker[broker].insert({names[i], config_resource::kTopic});
         }
     }
+    std::map<std::int32_t, PendingRead<NodeRef>> reads;
     for (const auto& [broker, held] : byBroker) {
-        const std::vector keys(held.begin(), held.end());
-        const auto described = m_out.client().settings(keys, broker).wait();
-        for (std::size_t i = 0; i < keys.size(); ++i) {
-            m_described[keys[i].name].emplace(broker, described[i]);
+        reads.emplace(broker, m_out.client().settings({held.begin(), held.end()}, broker));
+    }
+    for (const auto& [broker, held] : byBroker) {
+        const auto described = reads.at(broker).wait();
+        auto result = described.begin();
+        for (const ResourceKey& topic : held) {
+            m_described[topic.name].emplace(broker, *result++);
         }
     }
 }
