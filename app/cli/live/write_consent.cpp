@@ -14,7 +14,7 @@ namespace {
 Result<std::vector<WritePreview>> reviewFor(const CommandContext& context, LiveCluster* cluster,
                                             const PlannedRequests& requests, ReviewDepth depth) {
     if (cluster != nullptr) {
-        return reviewWrites({&cluster->workbench(), cluster->workbench().settings(), cluster->view()}, requests, depth);
+        return reviewWrites(previewSourceOf(*cluster), requests, depth);
     }
     return clusterSettings(context).and_then([&requests](const ClusterSettings& settings) {
         return reviewWrites({nullptr, settings, {}}, requests, ReviewDepth::Requests);
@@ -36,6 +36,10 @@ std::string changeSummary(const std::vector<WritePreview>& writes) {
 }
 
 }  // namespace
+
+PreviewSource previewSourceOf(LiveCluster& cluster) {
+    return {&cluster.workbench(), cluster.workbench().settings(), cluster.view()};
+}
 
 void warnOfDestination(const CommandContext& context, const std::string& warning) {
     context.streams.err << "bscope: warning: " << escapedName(warning) << '\n';

@@ -10,6 +10,8 @@ struct WriteConsent {
     std::vector<WritePreview> writes;  // that may be sent
 };
 
+PreviewSource previewSourceOf(LiveCluster& cluster);  // which is connected, and is borrowed
+
 // Passes requests through the gate. A command calls it twice. With a null `cluster`, before it connects, it refuses
 // what is invalid, and writes in read-only mode or without a way to consent. Then it asks on a terminal, with the
 // previews, or with --yes warns of a destination in another cluster.

@@ -113,8 +113,7 @@ CollectionRunOptions consentedOptions(const CommandContext& context, LiveCluster
         running.mayChangeBy.insert(write.origin.label);
     }
     running.checkAddress =
-        [&context, check = unlistedAddressCheck({&cluster.workbench(), cluster.workbench().settings(), cluster.view()},
-                                                consent.writes)](const Endpoint& address) {
+        [&context, check = unlistedAddressCheck(previewSourceOf(cluster), consent.writes)](const Endpoint& address) {
             auto checked = check(address);
             if (checked || !context.connection.yes) {
                 return checked;

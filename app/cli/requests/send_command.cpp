@@ -326,7 +326,7 @@ PlannedRequests plannedSend(const SendPlan& plan, const std::vector<std::optiona
 
 // A response is printed only after its request has had its effect, so --rows is tried on an empty one first.
 Result<void> checkRows(const CommandContext& context, const SendPlan& plan, const std::string& rows,
-                       const ClusterView& view, const std::vector<std::optional<std::int16_t>>& versions) {
+                       const PreviewSource& source, const std::vector<std::optional<std::int16_t>>& versions) {
     const auto check = [&](int apiKey, int version) -> Result<void> {
         const auto layout = context.registry().response(apiKey, version, context.choice());
         if (rows.empty() || !layout) {
@@ -341,12 +341,9 @@ Result<void> checkRows(const CommandContext& context, const SendPlan& plan, cons
         const FrameFacts header = frameFacts(frame);
         checked = checked.and_then([&] { return check(header.apiKey.value_or(-1), header.apiVersion.value_or(-1)); });
     }
-    const int common =
-        view.versions ? apiUsability(context.registry(), *view.versions, plan.apiKey, context.choice()).highest : -1;
-    const OwnVersions own = ownVersions(context.registry(), plan.apiKey, context.choice());
     for (const auto& version : plan.raw ? std::vector<std::optional<std::int16_t>>() : versions) {
-        checked = checked.and_then(
-            [&] { return check(plan.apiKey, version.value_or(common >= 0 ? common : own.latestStable)); });
+        checked =
+            checked.and_then([&] { return check(plan.apiKey, version.value_or(source.defaultVersion(plan.apiKey))); });
     }
     return checked;
 }
@@ -416,7 +413,7 @@ int runSend(const CommandContext& context, const SendOptions& options) {
     if (versions.empty()) {
         return context.fail(kUsageError, "no version of " + plan->apiName + " is supported by both client and broker");
     }
-    if (const auto checked = checkRows(context, *plan, options.rows, cluster.view(), versions); !checked) {
+    if (const auto checked = checkRows(context, *plan, options.rows, previewSourceOf(cluster), versions); !checked) {
         return context.fail(checked.error());
     }
     if (options.isDryRun) {

@@ -47,9 +47,10 @@ SurveyedByName groupsOfBothSides(const BrokerAsking& asking, GroupSurveyResult& 
 }
 
 // Share groups commit no offsets.
-Result<std::map<std::string, GroupOffsets>> committedByGroup(const BrokerAsking& asking, const SurveyedRange& told) {
+Result<std::map<std::string, GroupOffsets>> committedByGroup(const BrokerAsking& asking,
+                                                             const SurveyedRange& surveyed) {
     GroupOffsetsOptions asked;
-    for (const auto& [name, group] : told) {
+    for (const auto& [name, group] : surveyed) {
         if (group.isThere && group.type != GroupType::Share) {
             asked.groups.push_back(name);
         }

@@ -1,6 +1,7 @@
 #include "core/workbench/preview/detail/group_effects.h"
 
 #include "core/base/utc_time.h"
+#include "core/internal_topics/transaction_state_replay.h"
 #include "core/schema/error_codes.h"
 #include "core/topology/coordinator_errors.h"
 #include "core/workbench/preview/detail/topic_effects.h"
@@ -89,8 +90,7 @@ PreviewedOffsets readOffsetsOfRequest(PreviewBuilder& out, const NodeRef& reques
     });
     const auto topics = out.topics(unlisted);
     for (std::size_t i = 0; i < unlisted.size(); ++i) {
-        const bool isMissing = !topics[i] && topics[i].error().code == error_code::kUnknownTopicOrPartition;
-        if (!isMissing && !out.isReadable(topics[i], "topic " + unlisted[i])) {
+        if (!isMissingTopic(topics[i]) && !out.isReadable(topics[i], "topic " + unlisted[i])) {
             offsets.hiddenTopics.insert(unlisted[i]);
         }
     }
@@ -258,11 +258,8 @@ void previewInitProducerId(PreviewBuilder& out, const NodeRef& request) {
     }
     WriteEffect effect{"transactional ID " + *id, "state", kUnknownEffectValue, "Empty"};
     const auto found = out.client().transactions({*id}).waitForOne();
-    bool isNew = !found && found.error().code == error_code::kTransactionalIdNotFound;
-    if (!found && !isNew) {
-        const auto log = out.topics({"__transaction_state"}).front();
-        isNew = !log && log.error().code == error_code::kUnknownTopicOrPartition;
-    }
+    const bool isNew = !found && (found.error().code == error_code::kTransactionalIdNotFound ||
+                                  isMissingTopic(out.topics({std::string(kTransactionsTopic)}).front()));
     if (isNew && !out.followsWrite()) {
         effect.from.reset();
         out.add(std::move(effect));

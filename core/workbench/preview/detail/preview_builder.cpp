@@ -1,5 +1,7 @@
 #include "core/workbench/preview/detail/preview_builder.h"
 
+#include "core/schema/error_codes.h"
+
 #include <algorithm>
 
 namespace brokerscope {
@@ -133,6 +135,10 @@ MessageEntities PreviewBuilder::entities(const NodeRef& body) {
         addProblem("there are too many partitions to list them all");
     }
     return found;
+}
+
+bool isMissingTopic(const ReadResult<TopicInfo>& topic) {
+    return !topic && topic.error().code == error_code::kUnknownTopicOrPartition;
 }
 
 std::string countWithNoun(std::int64_t count, std::string_view noun) {

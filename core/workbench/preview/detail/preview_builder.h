@@ -22,9 +22,7 @@ public:
     // The request will not meet the present state, so it must be listed even if it would change nothing now.
     void followEarlierWrite();
     bool followsWrite() const { return m_followsWrite; }
-    bool followsWriteTo(const std::string& resource) const {
-        return m_followsWrite && m_earlierResources.contains(resource);
-    }
+    bool followsWriteTo(const std::string& resource) const { return m_earlierResources.contains(resource); }
     // Warns that the present state makes the broker reject a change. False: an earlier write may alter that.
     bool isRejected(const std::string& reason);
     bool hasPendingValues() const { return m_planned->isPending != nullptr; }
@@ -75,6 +73,7 @@ private:
 
 void addPreviewSentence(std::vector<std::string>& all, const std::string& sentence,
                         const char* more = "There are more warnings.");
+bool isMissingTopic(const ReadResult<TopicInfo>& topic);               // not merely unreadable
 std::string countWithNoun(std::int64_t count, std::string_view noun);  // "1 record", "2 records"
 
 }  // namespace brokerscope

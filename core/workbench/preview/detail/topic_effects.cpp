@@ -1,7 +1,5 @@
 #include "core/workbench/preview/detail/topic_effects.h"
 
-#include "core/schema/error_codes.h"
-
 #include <fmt/ranges.h>
 #include <map>
 #include <set>
@@ -20,7 +18,7 @@ public:
     PreviewedTopics(PreviewBuilder& out, const std::vector<std::string>& names) : m_out(out) {
         auto topics = out.topics(names);
         for (std::size_t i = 0; i < names.size(); ++i) {
-            if (!topics[i] && topics[i].error().code == error_code::kUnknownTopicOrPartition) {
+            if (isMissingTopic(topics[i])) {
                 m_missing.insert(names[i]);
             } else if (out.isReadable(topics[i], "topic " + names[i])) {
                 m_topics.emplace(names[i], std::move(*topics[i]));

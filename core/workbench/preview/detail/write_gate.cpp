@@ -62,9 +62,7 @@ Result<void> encodePlannedBody(const PreviewSource& source, const PlannedRequest
     const SendRequest& request = planned.request;
     const SchemaChoice& choice = source.settings.schemas;
     const OwnVersions own = ownVersions(source.registry(), request.apiKey, choice);
-    const auto& offered = source.view.versions;
-    const int common = offered ? apiUsability(source.registry(), *offered, request.apiKey, choice).highest : -1;
-    encoded.preview.version = request.version.value_or(common >= 0 ? common : own.latestStable);
+    encoded.preview.version = request.version.value_or(source.defaultVersion(request.apiKey));
     // Without negotiation, a version that nobody knows is sent in the form of another.
     std::int16_t version = own.nearest(static_cast<std::int16_t>(encoded.preview.version));
     auto layout = source.registry().request(request.apiKey, version, choice);
@@ -174,6 +172,12 @@ std::string PreviewSource::clusterName() const {
     std::ranges::transform(view.snapshot != nullptr ? std::vector{view.snapshot->answeredBy} : settings.bootstrap,
                            std::back_inserter(addresses), &Endpoint::toString);
     return fmt::format("{}{}", fmt::join(addresses, ", "), clusterId().empty() ? "" : " (ID " + clusterId() + ')');
+}
+
+std::int16_t PreviewSource::defaultVersion(int apiKey) const {
+    const std::int16_t common =
+        view.versions ? apiUsability(registry(), *view.versions, apiKey, settings.schemas).highest : std::int16_t{-1};
+    return common >= 0 ? common : ownVersions(registry(), apiKey, settings.schemas).latestStable;
 }
 
 PlannedRequests plannedList(std::vector<PlannedRequest> requests) {

@@ -37,6 +37,8 @@ struct PreviewSource {
     }
     std::string clusterId() const { return view.snapshot != nullptr ? view.snapshot->clusterId : std::string(); }
     std::string clusterName() const;  // its address and its id
+    // The version that SendJob selects for a request that names none, as far as the view goes.
+    std::int16_t defaultVersion(int apiKey) const;
 };
 
 enum class ReviewDepth : std::uint8_t {
