@@ -23,7 +23,8 @@ struct ReplayPiece {
 // it; so does `options.isCancelled`, after which the outcome of the request in flight still comes. The workbench must
 // outlive the work.
 QFuture<ReplayPiece> replayExchanges(Workbench& workbench, ExchangeExport what, ReplayOptions options);
-// What that would send, for a review: each call gives RecordingReplay::nextPlanned().
+// What that would send, for a review: each call gives RecordingReplay::nextPlanned(), and may block. The workbench
+// and the registry must outlive it.
 std::function<std::optional<PlannedRequest>()> plannedReplay(Workbench& workbench, ExchangeExport what,
                                                              ReplayOptions options);
 

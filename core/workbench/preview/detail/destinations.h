@@ -8,6 +8,7 @@ namespace brokerscope {
 
 // Where the requests of one review would go. A typed address may belong to another cluster, even if the metadata lists
 // it, so it gets a connection of its own and is asked for its cluster id. For one thread, which it blocks.
+// The source must outlive it.
 class Destinations {
 public:
     Destinations(const PreviewSource& source, const CancelToken& cancel) : m_source(source), m_cancel(cancel) {}

@@ -10,7 +10,8 @@ using SettingsByName = std::map<std::string, NodeRef>;
 SettingsByName settingsByName(const NodeRef& resource);  // of a repeated name, the last
 
 // The value that a topic's setting has without an override. Each replica takes it from its own broker, and a broker
-// reports only its own, so all that hold the topic are asked, once and when first needed.
+// reports only its own, so all that hold the topic are asked, once and when first needed. Borrows the builder, and
+// blocks its thread. The source of this rule is ConfigHelper.createTopicConfigEntry in Kafka.
 class TopicDefaults {
 public:
     TopicDefaults(PreviewBuilder& out, const std::vector<ResourceKey>& resources);

@@ -13,6 +13,7 @@ void previewDeleteRecords(PreviewBuilder& out, const NodeRef& request);
 void previewCreatePartitions(PreviewBuilder& out, const NodeRef& request);
 void previewReassignments(PreviewBuilder& out, const NodeRef& request);
 
+// Lists the creation of each topic that is not known to exist.
 void addCreatedIfMissing(PreviewBuilder& out, const std::vector<std::string>& names, const std::string& note);
 
 }  // namespace brokerscope

@@ -55,7 +55,7 @@ Result<std::vector<WritePreview>> reviewWrites(const PreviewSource& source, cons
                                                ReviewDepth depth, const CancelToken& cancel = {});
 
 // For CollectionRunOptions::checkAddress. An address that `listed` does not name is asked for its cluster id, and gets
-// an error unless it belongs to the connected cluster.
+// an error unless it belongs to the connected cluster. The first call for such an address blocks, for up to 10 s.
 std::function<Result<void>(const Endpoint&)> unlistedAddressCheck(PreviewSource source,
                                                                   const std::vector<WritePreview>& listed);
 

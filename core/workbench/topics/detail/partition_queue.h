@@ -18,7 +18,8 @@ enum class ProduceStep : std::uint8_t {
 // turn, so the broker drops what it has twice. No I/O.
 class PartitionQueue {
 public:
-    // Gives the broker's producer.id.expiration.ms, if that can be read. Called only for a batch that was resent.
+    // Gives the broker's producer.id.expiration.ms, if that can be read. Called only for a batch that was resent,
+    // from complete(), which waits for it.
     using ExpirationSource = std::function<std::optional<std::chrono::milliseconds>()>;
 
     // A batch is retried for `retryTimeout` from its first failure.
