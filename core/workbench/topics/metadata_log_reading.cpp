@@ -297,7 +297,9 @@ Result<std::optional<MetadataPiece>> MetadataLogReading::logPiece(const SendResu
     if (m_position == before) {
         return Taken(std::nullopt);
     }
-    return Taken(MetadataPiece{result.response->bytes, records, -1, m_position});
+    // The log grows twice a second, so a later response has records beyond the end that was asked for.
+    const std::int64_t end = m_options.follow ? m_position : std::min(m_position, m_end);
+    return Taken(MetadataPiece{result.response->bytes, records, -1, end});
 }
 
 Result<std::optional<MetadataPiece>> MetadataLogReading::takeSnapshot(const NodeRef& body) {

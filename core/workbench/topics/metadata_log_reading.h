@@ -21,7 +21,7 @@ struct MetadataPiece {
     std::shared_ptr<const ByteBuffer> bytes;  // hold the records
     ByteView records;                         // a record set; its last entry may be cut off
     std::int64_t checkpoint = -1;             // of a snapshot: its end offset; -1: of the log
-    std::int64_t end = 0;                     // of the log: offsets from here on are not committed
+    std::int64_t end = 0;                     // of the log: offsets from here on are not committed, or not wanted
 };
 
 // Reads the log of __cluster_metadata out of a running cluster, whose brokers do not hand it out as a topic:

@@ -67,6 +67,19 @@ TEST_F(MetadataLog, ItIsReadToItsCommittedEnd) {
     EXPECT_EQ(asked(), "nothing");
 }
 
+TEST_F(MetadataLog, RecordsThatAreCommittedDuringTheReadingAreLeftOut) {
+    begin(2);
+    ByteBuffer three;
+    for (const int offset : {0, 1, 2}) {
+        const ByteBuffer batch = oneAt(offset);
+        three.insert(three.end(), batch.begin(), batch.end());
+    }
+    const auto piece = answered("Fetch", 15, fmt::format(kFetched, 0, 3, recordsText(three), ""));
+    ASSERT_TRUE(piece && *piece);
+    EXPECT_EQ((*piece)->end, 2);
+    EXPECT_EQ(asked(), "nothing");
+}
+
 TEST_F(MetadataLog, ALogThatBeginsLaterBeginsWithItsSnapshot) {
     begin(9);
     ASSERT_TRUE(answered("Fetch", 15, fmt::format(kFetched, 0, 9, "null", kAt8)));
