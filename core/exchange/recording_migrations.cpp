@@ -22,7 +22,7 @@ std::optional<ByteBuffer> withTwoEmptyItems(ByteView view) {
     return withEmptyItem(withEmptyItem(view).value_or(ByteBuffer()));
 }
 
-// The next version adds what a flag announces that was never set before.
+// The next version adds a flag or a value that was never written before.
 std::optional<ByteBuffer> keptAsItIs(ByteView payload) {
     return ByteBuffer(payload.begin(), payload.end());
 }
@@ -39,7 +39,8 @@ const RecordingMigrations& RecordingMigrations::own() {
                                                  {RecordingKind::View, 2, withEmptyItem},
                                                  {RecordingKind::View, 3, withTwoEmptyItems},
                                                  {RecordingKind::View, 4, withEmptyItem},
-                                                 {RecordingKind::View, 5, withEmptyItem}});
+                                                 {RecordingKind::View, 5, withEmptyItem},
+                                                 {RecordingKind::View, 6, keptAsItIs}});
     return migrations;
 }
 

@@ -111,8 +111,8 @@ struct LaneMark {
         ClockJump,
         BackwardCommit,
         OffsetReset,
-        OffsetsSet  // forwards, by no member, in a group whose members have left
-
+        OffsetsSet,   // forwards, by no member, in a group whose members have left
+        TopicChanged  // `words` says how: "orders was deleted"
     };
     std::int64_t timeMs = 0;
     Kind kind = Kind::Committed;

@@ -1,4 +1,5 @@
 #include "core/groups/moment_end.h"
+#include "core/groups/detail/incident_recording.h"
 
 #include <fmt/format.h>
 
@@ -233,6 +234,7 @@ void MomentEnd::give(const MemberDelta& delta) {
     const bool isTaking = freedMs >= 0;
     forEach(delta.gainedPending, own(true));
     forEach(delta.targetGained, [&](PartitionIndex index) { m_state.touch(index).next = delta.member; });
+    recordRecreatedTopics(m_state, member.assignment.evidence);
     const bool hasRevoked = !delta.lostPending.empty() && contents(member.now.pendingRevocation).empty();
     m_tracker.memberChanged(delta.member, !delta.gainedPending.empty(), hasRevoked, isTaking ? freedMs : -1);
     const bool isRisen =

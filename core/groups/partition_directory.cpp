@@ -11,11 +11,29 @@ PartitionDirectory::Topic PartitionDirectory::topic(const AssignedTopic& assigne
         }
     }
     const auto named = assigned.name.empty() ? m_byName.end() : m_byName.find({assigned.role, assigned.name});
-    if (named != m_byName.end() && (assigned.id.isZero() || m_topics[named->second].id.isZero())) {
-        complete(named->second, assigned);
-        return Topic{named->second};
+    if (named == m_byName.end()) {
+        return add(assigned);
     }
-    return add(assigned);
+    if (!assigned.id.isZero() && !m_topics[named->second].id.isZero()) {
+        replaceId(named->second, assigned.id);
+    }
+    complete(named->second, assigned);
+    return Topic{named->second};
+}
+
+// The earlier id stays valid, since members may still hold its partitions.
+void PartitionDirectory::replaceId(std::uint32_t number, const Uuid& id) {
+    Entry& entry = m_topics[number];
+    m_byId[{entry.role, id}] = number;
+    m_journal.add([this, number, id, before = entry.id] {
+        m_byId.erase({m_topics[number].role, id});
+        m_topics[number].id = before;
+    });
+    entry.id = id;
+    for (const PartitionIndex lane : entry.lanes) {
+        m_lanes.partitions.change(static_cast<std::size_t>(lane)).topicId = id;
+    }
+    m_recreated.push_back(entry.name);
 }
 
 PartitionDirectory::Topic PartitionDirectory::add(const AssignedTopic& assigned) {
@@ -28,12 +46,7 @@ PartitionDirectory::Topic PartitionDirectory::add(const AssignedTopic& assigned)
     }
     if (!assigned.name.empty()) {
         const std::pair key(assigned.role, assigned.name);
-        const auto before = m_byName.find(key);
-        if (before == m_byName.end()) {
-            m_journal.add([this, key] { m_byName.erase(key); });
-        } else {
-            m_journal.add([this, key, old = before->second] { m_byName[key] = old; });
-        }
+        m_journal.add([this, key] { m_byName.erase(key); });
         m_byName[key] = number;
     }
     return Topic{number};
@@ -56,6 +69,9 @@ void PartitionDirectory::complete(std::uint32_t number, const AssignedTopic& ass
     if (entry.name.empty() && !assigned.name.empty()) {
         entry.name = assigned.name;
         const bool isNew = m_byName.emplace(std::pair(entry.role, entry.name), number).second;
+        if (!isNew) {
+            m_recreated.push_back(entry.name);
+        }
         m_journal.add([this, number, isNew] {
             if (isNew) {
                 m_byName.erase({m_topics[number].role, m_topics[number].name});

@@ -13,7 +13,7 @@
 namespace brokerscope {
 
 // Finds the lane of an assigned partition. Sources name topics by id, by name or by both: one that is named by both
-// brings the two together. A topic that was made anew under its name has other lanes. Not thread safe.
+// brings the two together. A topic that is created again under its name continues in the same lanes. Not thread safe.
 class PartitionDirectory {
 public:
     PartitionDirectory(FoldJournal& journal, GroupLanes& lanes, std::size_t most)
@@ -29,6 +29,8 @@ public:
     // All lanes of the topic as it is now, by name.
     std::vector<PartitionIndex> partitionsOf(const std::string& topic) const;
     bool isFull() const { return m_isFull; }
+    // The names that have come with a new id since the last call.
+    std::vector<std::string> takeRecreated() { return std::exchange(m_recreated, {}); }
 
 private:
     struct Entry {
@@ -39,6 +41,7 @@ private:
     };
 
     Topic add(const AssignedTopic& assigned);
+    void replaceId(std::uint32_t entry, const Uuid& id);
     void complete(std::uint32_t entry, const AssignedTopic& assigned);
 
     FoldJournal& m_journal;
@@ -46,6 +49,7 @@ private:
     std::size_t m_most;
     bool m_isFull = false;
     std::vector<Entry> m_topics;
+    std::vector<std::string> m_recreated;
     std::map<std::pair<TaskRole, Uuid>, std::uint32_t> m_byId;
     std::map<std::pair<TaskRole, std::string>, std::uint32_t> m_byName;  // the latest of the name
     std::unordered_map<std::uint64_t, PartitionIndex> m_partitions;

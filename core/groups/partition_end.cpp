@@ -179,7 +179,7 @@ void MomentEnd::tellOwners(PartitionIndex index) {
         }
         cell.lastOwner = isStill ? cell.lastOwner : owner;
         cell.unownedSinceMs = -1;
-        cell.isTopicGone = false;
+        cell.isTopicGone = cell.isTopicGone && isStill;  // its owner has not noticed the deletion yet
     } else if (isActive && (cell.lastOwner != MemberIndex::None || cell.next != MemberIndex::None) &&
                !cell.isTopicGone && isGiven(index, cell)) {
         if (cell.unownedSinceMs < 0) {

@@ -50,7 +50,11 @@ void SourceViews::take(const GroupEvent& event) {
     if (group.firstSaid[source] < 0 && !isOfOffsets && !std::holds_alternative<SourceBlind>(event.said)) {
         group.firstSaid[source] = event.timeMs;
     }
+    noteCoordinatorChange(m_state, event);
     std::visit([&](const auto& said) { takeSaid(event, said); }, event.said);
+    for (const std::string& change : recordRecreatedTopics(m_state, event.evidence)) {
+        hint(event, GroupReason::MetadataChanged, MemberIndex::None, change, true);
+    }
     applyLogDetails(m_state, m_triggers, event);
     group.lastSaid[source] = event.timeMs;
     updateOpenGaps();
@@ -499,9 +503,12 @@ void SourceViews::takeSaid(const GroupEvent& event, const TopicsChanged& topics)
         words = fmt::format("{} was created", topics.topic);
     }
     hint(event, GroupReason::MetadataChanged, MemberIndex::None, words);
-    if (topics.partitions == 0) {
+    m_state.group.pending.changedTopic = topics.topic;
+    m_state.mark({.kind = LaneMark::Kind::TopicChanged, .words = words, .evidence = event.evidence});
+    if (topics.partitions == 0 || topics.partitionsBefore == 0) {
         for (const PartitionIndex index : m_state.directory.partitionsOf(topics.topic)) {
-            m_state.touch(index).isTopicGone = true;
+            const std::int32_t partition = m_state.lanes.partitions[static_cast<std::size_t>(index)].partition;
+            m_state.touch(index).isTopicGone = partition >= topics.partitions;
         }
     }
 }

@@ -63,7 +63,9 @@ std::string TriggerFinder::words(const TriggerHint& hint) const {
                          hint.words
                    : "unknown trigger";
     }
-    const std::string_view known = kTriggerWords.at(static_cast<std::size_t>(hint.reason));
+    const bool isEitherTimeout = hint.reason == GroupReason::Unknown && hint.lastAliveMs >= 0;
+    const GroupReason reason = isEitherTimeout ? GroupReason::SessionTimeout : hint.reason;
+    const std::string_view known = kTriggerWords.at(static_cast<std::size_t>(reason));
     const std::string sentence = fmt::format(fmt::runtime(known), name);
     return hint.words.empty() ? sentence : fmt::format("{}: {}", sentence, hint.words);
 }

@@ -30,6 +30,12 @@ struct LogLimits {
     bool endsUnseen = false;
 };
 
+// A coordinator took over the group between these times, and started all sessions again.
+struct CoordinatorChange {
+    std::int64_t fromMs = -1;
+    std::int64_t byMs = -1;
+};
+
 // Changes whose effect on a group may come much later.
 struct PendingCauses {
     std::string grownTopic;  // its new partitions are not assigned yet
@@ -38,6 +44,10 @@ struct PendingCauses {
     std::string lostOffsets;                   // describes the deletion, until the group returns
     EventEvidence deletion;
     std::int64_t lastCommitMs = -1;  // by any member: until then there was something to read
+    std::string changedTopic;        // the latest that Metadata showed a change of
+    std::int32_t leaderEpoch = -1;   // of the group's latest record
+    std::int64_t recordMs = -1;      // likewise
+    CoordinatorChange coordinatorChange;
 };
 
 }  // namespace brokerscope

@@ -29,6 +29,15 @@ std::int64_t pollIntervalOf(const TimelineState& state, const MemberCell& member
     return state.isConnect() ? -1 : own > 0 ? own : state.group.now.rebalanceTimeoutMs;
 }
 
+// The last member of the consumer protocol leaves in the moment in which its group becomes classic again.
+SessionLength sessionOf(const TimelineState& state, const MemberCell& member) {
+    if (member.now.sessionTimeoutMs > 0) {
+        return {.timeoutMs = member.now.sessionTimeoutMs};
+    }
+    const bool endsMigration = state.isClassic() && state.group.isMigrating;
+    return state.group.sessions.of(endsMigration ? GroupType::Consumer : state.group.type);
+}
+
 bool hasCommitPause(const TimelineState& state, const MemberCell& member, std::int64_t timeMs) {
     // A background thread may commit up to one interval after the last poll.
     const std::int64_t minMs =
@@ -55,8 +64,7 @@ public:
     MemberSilence(const TimelineState& state, const MemberCell& member, std::int64_t fromMs, std::int64_t toMs)
         : m_state(state)
         , m_member(member)
-        , m_session(member.now.sessionTimeoutMs > 0 ? SessionLength{member.now.sessionTimeoutMs, -1}
-                                                    : state.group.sessions.of(state.group.type))
+        , m_session(sessionOf(state, member))
         , m_pollMs(pollIntervalOf(state, member))
         , m_gapMs(member.longestSilenceMs)
         , m_minMs(fromMs - member.aliveMs)
@@ -95,7 +103,7 @@ public:
         }
         const std::string poll = fmt::format("max.poll.interval.ms {}", m_pollMs);
         const bool isPoll = mayBePoll && fitsPollTimeout();
-        if (fitsSessionTimeout() || (isPoll && fitsSessionAfterLull())) {
+        if (fitsSessionTimeout() || fitsSessionAfterMove() || (isPoll && fitsSessionAfterLull())) {
             if (mayBeQuietTopic()) {
                 return {};
             }
@@ -123,6 +131,19 @@ private:
         return m_gapMs < m_session.timeoutMs && m_maxMs >= minSessionMs() &&
                m_minMs + m_session.timeoutMs / 4 >= minSessionMs() &&
                m_minMs <= m_session.timeoutMs + 2 * m_gapMs + kJitterMs;
+    }
+
+    bool fitsSessionAfterMove() const {
+        const CoordinatorChange& change = m_state.group.pending.coordinatorChange;
+        if (change.byMs <= m_member.aliveMs) {
+            return false;
+        }
+        const std::int64_t minMs = m_member.aliveMs + m_minMs - change.byMs;
+        const std::int64_t maxMs = m_member.aliveMs + m_maxMs - std::max(change.fromMs, m_member.aliveMs);
+        if (m_session.timeoutMs <= 0) {
+            return maxMs >= std::max(kMuchLonger * m_gapMs, kMinSessionSilenceMs) && minMs <= kDefaultMaxSessionMs;
+        }
+        return maxMs >= m_session.timeoutMs - kJitterMs && minMs <= m_session.timeoutMs + kJitterMs;
     }
 
     // It commits only what it has read, and no other member shows that there was anything to read.
@@ -217,6 +238,24 @@ TriggerFinder::Guess inferDeparture(const TimelineState& state, const MemberCell
     return member.heardMs >= 0 ? silence.ofHeartbeats() : silence.ofCommits();
 }
 
+void noteCoordinatorChange(TimelineState& state, const GroupEvent& event) {
+    if (event.leaderEpoch < 0) {
+        return;
+    }
+    PendingCauses& pending = state.group.pending;
+    if (pending.leaderEpoch >= 0 && event.leaderEpoch > pending.leaderEpoch) {
+        pending.coordinatorChange = {.fromMs = pending.recordMs, .byMs = event.timeMs};
+        // Polls and logs mark the move themselves, with its broker.
+        const auto& firstSaid = state.group.firstSaid;
+        if (firstSaid[static_cast<std::size_t>(EventSource::Describe)] < 0 &&
+            firstSaid[static_cast<std::size_t>(EventSource::BrokerLog)] < 0) {
+            state.mark({.kind = LaneMark::Kind::CoordinatorMoved, .words = {}, .evidence = event.evidence});
+        }
+    }
+    pending.leaderEpoch = event.leaderEpoch;
+    pending.recordMs = event.timeMs;
+}
+
 bool mayHaveStalled(const TimelineState& state, const MemberCell& member, std::int64_t timeMs) {
     const std::int64_t pollMs = pollIntervalOf(state, member);
     return pollMs > 0 && timeMs - member.arrivedMs >= pollMs * 9 / 10 &&
@@ -241,6 +280,9 @@ std::vector<MemberIndex> committersOf(TimelineState& state, const Assignment& pa
                 continue;
             }
             const PartitionCell& cell = state.partition(index);
+            if (cell.isTopicGone) {
+                state.touch(index).isTopicGone = false;  // the new topic of that name has it too
+            }
             if (cell.owners.size() == 1 && std::ranges::count(members, cell.owners.front().member) == 0) {
                 members.push_back(cell.owners.front().member);
             }

@@ -9,7 +9,7 @@ class TriggerFinder;
 // A coordinator writes the same records whether a member leaves or times out. What differs is the silence before:
 //
 //   left             too short for either timeout
-//   session timeout  about session.timeout.ms
+//   session timeout  about session.timeout.ms, also if counted from when a new coordinator took over
 //   poll timeout     about max.poll.interval.ms; a static member's session has to expire after that
 //
 // Silence counts only for a member that was active at a steady rate, and not if the others paused too: then the topic
@@ -17,6 +17,9 @@ class TriggerFinder;
 // The member departed between `fromMs` and `toMs`. The reason is Unknown if none or several fit.
 TriggerFinder::Guess inferDeparture(const TimelineState& state, const MemberCell& member, std::int64_t fromMs,
                                     std::int64_t toMs);
+
+// A record of a new leader epoch shows that another coordinator has taken over.
+void noteCoordinatorChange(TimelineState& state, const GroupEvent& event);
 
 // Whether the member's application may have stopped polling for max.poll.interval.ms before `timeMs`.
 bool mayHaveStalled(const TimelineState& state, const MemberCell& member, std::int64_t timeMs);

@@ -180,6 +180,21 @@ void recordReturn(TimelineState& state, const GroupEvent& event) {
     }
 }
 
+std::vector<std::string> recordRecreatedTopics(TimelineState& state, const EventEvidence& evidence) {
+    std::vector<std::string> changes;
+    for (const std::string& topic : state.directory.takeRecreated()) {
+        if (topic != state.group.pending.changedTopic) {
+            changes.push_back(topic + " was deleted and created again");
+            state.mark({.kind = LaneMark::Kind::TopicChanged, .words = changes.back(), .evidence = evidence});
+            // Without Metadata, only a commit or a new owner shows that the new topic has a partition.
+            for (const PartitionIndex index : state.directory.partitionsOf(topic)) {
+                state.touch(index).isTopicGone = true;
+            }
+        }
+    }
+    return changes;
+}
+
 MemberIndex departedOn(TimelineState& state, std::uint32_t connection) {
     const std::size_t back = latestDeparture(state.incidents, [&](MemberIndex one) {
         return connection != 0 && !state.member(one).isPresent && state.member(one).activity.connection == connection;

@@ -21,5 +21,7 @@ void recordReturn(TimelineState& state, const GroupEvent& event);
 
 // The recently departed member whose requests used that connection; None if there is none.
 MemberIndex departedOn(TimelineState& state, std::uint32_t connection);
+// Marks the topics that have come with a new id, unless Metadata has shown that already. Returns the marks' words.
+std::vector<std::string> recordRecreatedTopics(TimelineState& state, const EventEvidence& evidence);
 
 }  // namespace brokerscope

@@ -81,15 +81,32 @@ struct ShrunkIsr {
     std::map<std::string, std::string> topicsBelowMin = {};  // with a description of the worst partition
 };
 
+// A member that has missed several of its usual commits while records wait for it. Numbers of -1 are unknown.
+struct SilentMember {
+    std::string memberId;
+    std::string name;           // its short name
+    std::int64_t commitMs = 0;  // its last commit, in the timeline
+    std::int64_t sinceMs = 0;   // the same by our clock
+    EventEvidence commit = {};
+    std::int64_t usualMs = 0;  // between its commits
+    std::size_t partitions = 0;
+    std::int64_t unread = 0;
+    bool isStuck = false;  // a partition of it has that verdict
+    std::int64_t sessionMs = -1;
+    std::int64_t pollIntervalMs = -1;
+    std::int64_t expiresMs = -1;  // about when the coordinator removes it if it has died
+
+    bool operator==(const SilentMember&) const = default;
+};
+
 struct LagStatus {
     std::vector<PartitionVerdict> partitions = {};  // in the order of GroupLag::partitions
     LagState worst = LagState::Unknown;
-    std::int64_t ageMs = -1;  // the highest; unknown if a partition without an age may have it
-    // Brokers of those partitions that are missing from Metadata. One that only we cannot reach is not among them.
-    std::set<std::int32_t> failedBrokers = {};
+    std::int64_t ageMs = -1;        // the highest; unknown if a partition without an age may have it
     std::int64_t clockAheadMs = 0;  // ours, of the cluster's
     LagNeeds needs = {};
     std::shared_ptr<const ShrunkIsr> shrunkIsr = {};  // null: none is known
+    std::vector<SilentMember> silentMembers = {};
 };
 
 // "orders-3"

@@ -384,7 +384,7 @@ TEST(GroupTimeline, AGroupThatNeverWasIsNotDeleted) {
     EXPECT_EQ(momentOf(*timeline.snapshot(), 2'000).members.size(), 1u);
 }
 
-TEST(GroupTimeline, ATopicMadeAnewHasLanesOfItsOwn) {
+TEST(GroupTimeline, ARecreatedTopicKeepsItsLanesAndIsMarked) {
     GroupStory story(GroupType::Consumer);
     const auto of = [](const char* id) {
         Assignment assignment{{"orders", *Uuid::fromString(id), TaskRole::Active, {0}, {}}};
@@ -397,9 +397,31 @@ TEST(GroupTimeline, ATopicMadeAnewHasLanesOfItsOwn) {
     a.epoch = 3;
     story.at(2'000).member(a).group("Stable", 3, 3);
     const GroupTimeline timeline = timelineOf(story.events());
-    ASSERT_EQ(timeline.lanes().partitions.size(), 2u);
-    EXPECT_EQ(timeline.lanes().partitions[1].topic, "orders");
-    EXPECT_EQ(timeline.lanes().partitions[1].intervals.at(0).span.fromMs, 2'000);
+    ASSERT_EQ(timeline.lanes().partitions.size(), 1u);
+    ASSERT_EQ(timeline.lanes().marks.size(), 1u);
+    EXPECT_EQ(timeline.lanes().marks[0].kind, LaneMark::Kind::TopicChanged);
+    EXPECT_EQ(timeline.lanes().marks[0].timeMs, 2'000);
+}
+
+TEST(GroupTimeline, APartitionThatARecreatedTopicLacksIsNotUnowned) {
+    GroupStory story(GroupType::Consumer);
+    const auto ordersHas = [&story](std::int32_t partitions, std::int32_t before) {
+        TopicsChanged change;
+        change.topic = "orders";
+        change.partitions = partitions;
+        change.partitionsBefore = before;
+        story.say(change);
+    };
+    story.at(1'000).member(coded(has("A", 2, {0, 1}), 0)).group("Stable", 2, 2);
+    story.at(2'000);
+    ordersHas(0, 2);
+    story.at(3'000);
+    ordersHas(1, 0);
+    story.at(4'000).member(coded(has("A", 3, {0}), 0)).group("Stable", 3, 3);
+    story.at(5'000).gone("A").group("Empty", 4, 4);
+    const GroupTimeline timeline = timelineOf(story.events());
+    EXPECT_EQ(laneText(timeline, 0, 0), "A 1000-5000 | none 5000-");
+    EXPECT_EQ(laneText(timeline, 1, 0), "A 1000-4000");
 }
 
 TEST(GroupTimeline, ReconcilingWithAMemberAwayIsNoRebalance) {

@@ -1,0 +1,122 @@
+#include "core/groups/detail/group_activity.h"
+
+#include "core/base/saturated.h"
+#include "core/groups/detail/departures.h"
+#include "core/groups/detail/rebalance_stall.h"
+#include "core/groups/member_names.h"
+
+#include <tuple>
+
+namespace brokerscope {
+namespace {
+
+using ActivityKind = ActivitySpan::Kind;
+
+// The lanes of a file end just after the group's last event, but it stays as it is until the file ends.
+std::int64_t activityEnd(const TimelineSnapshot& timeline, const LaneSpan& span) {
+    return span.toMs > timeline.lastMs ? kStillGoing : span.toMs;
+}
+
+void addPresence(const TimelineSnapshot& timeline, std::vector<ActivitySpan>& spans) {
+    const GroupLanes& lanes = timeline.lanes;
+    for (std::size_t at = 0; at < lanes.states.size(); ++at) {
+        const StateInterval& state = lanes.states[at];
+        if (state.state.empty()) {
+            continue;
+        }
+        const bool isEmpty = state.state == "Empty" || state.state == "Dead";
+        const std::int64_t endMs = activityEnd(timeline, state.span);
+        spans.push_back({isEmpty ? ActivityKind::NoMembers : ActivityKind::Members, state.span.fromMs, endMs});
+        const std::int64_t nextMs = at + 1 < lanes.states.size() ? lanes.states[at + 1].span.fromMs : kStillGoing;
+        if (endMs < nextMs) {
+            spans.push_back({ActivityKind::NoMembers, endMs, nextMs});  // it was deleted
+        }
+    }
+    // A stable group writes nothing but commits.
+    const std::int64_t knownMs = spans.empty() ? timeline.lastMs : spans.front().fromMs;
+    if (!lanes.marks.empty() && lanes.marks.front().kind == LaneMark::Kind::Committed &&
+        lanes.marks.front().timeMs < knownMs) {
+        spans.push_back({ActivityKind::Members, lanes.marks.front().timeMs, knownMs});
+    }
+    for (const BlindInterval& gap : lanes.blind) {
+        if (gap.isTotal || gap.source == EventSource::Describe) {
+            spans.push_back({ActivityKind::Unknown, gap.span.fromMs, activityEnd(timeline, gap.span)});
+        }
+    }
+}
+
+void addDisturbances(const TimelineSnapshot& timeline, std::vector<ActivitySpan>& spans) {
+    for (const Rebalance& rebalance : timeline.rebalances) {
+        spans.push_back({ActivityKind::Rebalance, rebalance.span.fromMs, rebalance.span.toMs});
+        if (const auto stall = rebalanceStall(timeline, rebalance)) {
+            spans.push_back({ActivityKind::Stalled, stall->fromMs, stall->toMs});
+        }
+    }
+    for (const GroupIncident& incident : timeline.incidents) {
+        if (isFailedDeparture(incident) && incident.silentSinceMs >= 0) {
+            spans.push_back({ActivityKind::Silent, incident.silentSinceMs, incident.timeMs});
+        }
+    }
+}
+
+void addLagProblems(const GroupLag& lag, std::vector<ActivitySpan>& spans) {
+    if (lag.status == nullptr) {
+        return;
+    }
+    for (const PartitionVerdict& verdict : lag.status->partitions) {
+        if (verdict.state > LagState::Growing) {
+            const std::int64_t sinceMs = saturatedDifference(lag.timeMs, std::max<std::int64_t>(verdict.stalledMs, 0));
+            spans.push_back({ActivityKind::Stalled, sinceMs, kStillGoing});
+        }
+        if (verdict.pause) {
+            spans.push_back({ActivityKind::Stalled, verdict.pause->fromMs, verdict.pause->toMs});
+        }
+    }
+}
+
+}  // namespace
+
+std::vector<ActivitySpan> groupActivity(const TimelineSnapshot& timeline, const GroupLag& lag) {
+    std::vector<ActivitySpan> spans;
+    addPresence(timeline, spans);
+    addDisturbances(timeline, spans);
+    addLagProblems(lag, spans);
+    for (const SilentMember& silent : stillSilentMembers(timeline, lag)) {
+        if (!silent.isStuck) {
+            spans.push_back({ActivityKind::Silent, silent.sinceMs, kStillGoing});
+        }
+    }
+    std::ranges::sort(spans, {}, [](const ActivitySpan& span) { return std::tie(span.kind, span.fromMs); });
+    std::vector<ActivitySpan> merged;
+    for (const ActivitySpan& span : spans) {
+        if (!merged.empty() && merged.back().kind == span.kind && merged.back().toMs >= span.fromMs) {
+            merged.back().toMs = std::max(merged.back().toMs, span.toMs);
+        } else {
+            merged.push_back(span);
+        }
+    }
+    return merged;
+}
+
+std::vector<SilentMember> stillSilentMembers(const TimelineSnapshot& timeline, const GroupLag& lag) {
+    if (lag.status == nullptr || lag.status->silentMembers.empty()) {
+        return {};
+    }
+    const GroupLanes& lanes = timeline.lanes;
+    std::vector<SilentMember> members = lag.status->silentMembers;
+    const std::int64_t firstMs = std::ranges::min(members, {}, &SilentMember::commitMs).commitMs;
+    std::map<MemberIndex, std::int64_t> latestCommitsMs;
+    for (auto mark = std::ranges::upper_bound(lanes.marks, firstMs, {}, &LaneMark::timeMs); mark != lanes.marks.end();
+         ++mark) {
+        if (mark->kind == LaneMark::Kind::Committed) {
+            latestCommitsMs[mark->member] = mark->timeMs;
+        }
+    }
+    std::erase_if(members, [&](const SilentMember& silent) {
+        const MemberIndex member = findMember(lanes, silent.memberId);
+        return !isPresentAtEnd(timeline, member) || latestCommitsMs[member] > silent.commitMs;
+    });
+    return members;
+}
+
+}  // namespace brokerscope
