@@ -89,6 +89,9 @@ void LagAnalysis::addEvents(std::span<const GroupEvent> events, std::optional<st
         m_clock.trustOurs();
     }
     for (const GroupEvent& event : events) {
+        if (MemberTimeouts::isStatedBy(event) && m_timeouts.size() < TimelineSet::kMost) {
+            m_timeouts[event.group].take(event);
+        }
         const std::int64_t writtenMs = saturatedDifference(event.timeMs, event.clockBehindMs);
         if (event.evidence.source != EventSource::Offsets || !isPlausibleTime(writtenMs)) {
             continue;
@@ -185,7 +188,12 @@ std::shared_ptr<const LagStatus> LagAnalysis::judge(const TimedOffsets& reading,
     settleDepartures(timeline, history, m_departures[offsets.group]);
     ClockOffset clock = m_clock.offset(history.commits.shiftMs);
     clock.aheadMs = std::min(clock.aheadMs, history.commits.maxAheadMs);
-    return std::make_shared<const LagStatus>(judgeLag(reading, history, timeline, clock));
+    auto status = std::make_shared<LagStatus>(judgeLag(reading, history, timeline, clock));
+    MemberTimeouts& timeouts = m_timeouts[offsets.group];
+    timeouts.dropDeparted(timeline);
+    const std::int64_t aheadMs = clock.isKnown ? clock.aheadMs - history.commits.shiftMs : 0;
+    status->silentMembers = silentMembers(timeline, reading, *status, aheadMs, timeouts);
+    return status;
 }
 
 std::vector<GroupLag> LagAnalysis::pastLags(const TimedOffsets& reading) const {

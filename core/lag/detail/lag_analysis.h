@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/lag/detail/lag_verdicts.h"
+#include "core/lag/detail/silent_members.h"
 #include "core/lag/detail/waiting_records.h"
 
 #include <span>
@@ -17,8 +18,8 @@ std::set<std::int64_t> pastLagTimes(std::int64_t nowMs);
 // Not thread safe.
 class LagAnalysis {
 public:
-    // Takes the commits among the records of __consumer_offsets. `seenMs` is our time for a live cluster, and nothing
-    // for a file.
+    // Takes the commits among the records of __consumer_offsets, and the members' timeouts. `seenMs` is our time for a
+    // live cluster, and nothing for a file.
     void addEvents(std::span<const GroupEvent> events, std::optional<std::int64_t> seenMs);
     // Before its records are added again from an earlier time.
     void dropCommits(const std::string& group);
@@ -41,6 +42,7 @@ private:
 
     std::map<std::string, GroupHistory> m_groups;
     std::map<std::string, SettledDepartures> m_departures;
+    std::map<std::string, MemberTimeouts> m_timeouts;
     std::map<std::int32_t, std::int64_t> m_completeSinceMs;  // by partition of __consumer_offsets
     ClusterClock m_clock;
     std::size_t m_partitions = 0;

@@ -110,7 +110,6 @@ private:
 
     void sumUp() {
         m_status.worst = LagState::Unsubscribed;
-        m_status.failedBrokers = m_offsets.offlineBrokers;
         m_status.shrunkIsr = m_offsets.partitions.empty() ? nullptr : m_offsets.partitions.front().commitIsr;
         m_status.clockAheadMs = m_clock.isKnown ? m_clock.aheadMs : 0;
         bool lacksAge = false;

@@ -1,6 +1,8 @@
 #include "core/workbench/groups/detail/lag_poller.h"
 
 #include "core/lag/detail/cluster_clock.h"
+#include "core/lag/detail/progress_verdicts.h"
+#include "core/lag/detail/silent_members.h"
 #include "core/workbench/client/detail/cluster_client.h"
 #include "core/workbench/workbench.h"
 
@@ -43,6 +45,11 @@ bool needsReadings(const InvestigationSnapshot& latest, const std::string& group
     return status != nullptr && status->needs.readings;
 }
 
+// Only a reading shows whether records wait for a member whose commits have stopped.
+bool hasOverdueMember(const TimelineSnapshot& group, std::int64_t nowMs) {
+    return !overdueMembers(group, nowMs, kMinSilentOwnerMs).empty();
+}
+
 // Without usable timestamps, even a healthy group needs a few to get its verdict.
 bool hasFewReadings(const InvestigationSnapshot& latest, const std::string& group) {
     constexpr std::size_t kFewReadings = 4;
@@ -81,7 +88,7 @@ void LagPoller::poll(const InvestigationSnapshot& latest, const GroupAttention& 
     const std::chrono::seconds affordable(m_readPartitions * kPolledBytesPerPartition / ByteBudget::kLagBytesPerSecond);
     const bool isDue = m_checked - m_polled >=
                        (attention.isMinimized ? kMaxPollInterval : std::clamp(affordable, kInterval, kMaxPollInterval));
-    const std::vector<SharedTimeline> turn = nextTurn(latest, isDue);
+    const std::vector<SharedTimeline> turn = nextTurn(latest, isDue, nowMs);
     if (turn.empty()) {
         return;
     }
@@ -122,7 +129,7 @@ void LagPoller::poll(const InvestigationSnapshot& latest, const GroupAttention& 
 }
 
 // Between the regular turns, only groups about which something is new are read.
-std::vector<SharedTimeline> LagPoller::nextTurn(const InvestigationSnapshot& latest, bool isDue) {
+std::vector<SharedTimeline> LagPoller::nextTurn(const InvestigationSnapshot& latest, bool isDue, std::int64_t nowMs) {
     std::vector<SharedTimeline> turn;
     std::multimap<Clock::time_point, SharedTimeline> open;
     std::multimap<Clock::time_point, SharedTimeline> others;
@@ -137,8 +144,8 @@ std::vector<SharedTimeline> LagPoller::nextTurn(const InvestigationSnapshot& lat
             turn.insert(turn.begin(), group);
         } else if (isVisible ? isDue || isNew : (isNew || isYoung) && turn.size() < maxNew) {
             turn.push_back(group);
-        } else if (isDue &&
-                   (state.isStale || needsReadings(latest, group->group) || hasNewNeeds(latest, group->group))) {
+        } else if (isDue && (state.isStale || needsReadings(latest, group->group) ||
+                             hasNewNeeds(latest, group->group) || hasOverdueMember(*group, nowMs))) {
             open.emplace(read, group);
         } else if (isDue) {
             const bool isEmpty = !group->lanes.states.empty() && group->lanes.states.back().state == "Empty";

@@ -68,7 +68,7 @@ private:
     void takeResponse(ClusterNews& news);
     void measureClock(const InvestigationSnapshot& latest);
     bool hasNewNeeds(const InvestigationSnapshot& latest, const std::string& group);
-    std::vector<SharedTimeline> nextTurn(const InvestigationSnapshot& latest, bool isDue);
+    std::vector<SharedTimeline> nextTurn(const InvestigationSnapshot& latest, bool isDue, std::int64_t nowMs);
     void addProbes(const InvestigationSnapshot& latest, const TimelineSnapshot& group, LagQuery& query);
     void probeGroups(const InvestigationSnapshot& latest, const std::vector<SharedTimeline>& groups, bool isDetailed,
                      std::int64_t nowMs);

@@ -172,7 +172,7 @@ TEST_F(LagOfAGroup, OneStuckPartitionLeadsToItsRecord) {
     play({{perSecond(10), perSecond(10)}, {perSecond(10), perSecond(10, 551)}});
     ASSERT_THAT(codes(), ElementsAre("CONSUMER_STUCK"));
     EXPECT_EQ(m_findings[0].message, "No progress in t-1 at offset 5510 for 48 s (lag 490, owner a)");
-    EXPECT_THAT(m_findings[0].advice, HasSubstr("fetch t:1 --from 5510 --max 1"));
+    EXPECT_THAT(m_findings[0].next, HasSubstr("fetch t:1 --from 5510 --max 1"));
 }
 
 TEST_F(LagOfAGroup, OfSeveralStuckPartitionsNoneIsSingledOut) {
