@@ -10,6 +10,7 @@
 
 #include "core/exchange/detail/experiment.h"
 #include "core/findings/detail/analysed_groups.h"
+#include "core/findings/detail/broker_absences.h"
 #include "core/findings/detail/client_libraries.h"
 #include "core/findings/detail/coordinator_activity.h"
 #include "core/findings/detail/evidence_key.h"
@@ -83,6 +84,7 @@ struct FindingAnalysis::Consumers {
     UnansweredRequests unanswered = {};
     CoordinatorActivity coordinators = {};
     LagFindings lags = {};
+    BrokerAbsences absences = {};
     RebuiltEvidence rebuilt = {};
     std::map<std::string, std::string> hints = {};  // by the failure
     // The latest success and the latest request, by client id and API key, which is -1 for any.
@@ -137,6 +139,10 @@ void FindingAnalysis::observeEvents(std::span<const GroupEvent> events) {
 
 void FindingAnalysis::setLag(const GroupLag& lag) {
     m_consumers->lags.set(lag);
+}
+
+void FindingAnalysis::observeBrokers(const TimedOffsets& reading) {
+    m_consumers->absences.observe(reading);
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): the signature is released
@@ -276,6 +282,7 @@ std::vector<Finding> FindingAnalysis::findings() const {
     BrokerOutages outages;
     m_consumers->unanswered.addOutages(outages);
     m_consumers->lags.addOutages(outages);
+    m_consumers->absences.addOutages(outages);
     m_consumers->coordinators.addOutages(m_consumers->timelines, outages);
     m_consumers->unanswered.reportProducers(tallies);
     m_consumers->lags.report(tallies);
@@ -285,7 +292,7 @@ std::vector<Finding> FindingAnalysis::findings() const {
                            m_consumers->lags.latest(group));
     }
     m_consumers->offsets.report(m_consumers->timelines, tallies);
-    outages.report(tallies);
+    outages.report(tallies, m_consumers->timelines);
 
     std::vector<EpisodePart> parts = tallies.episodeParts();
     std::ranges::for_each(parts, [this](EpisodePart& part) { m_consumers->rebuilt.cite(part); });

@@ -9,6 +9,7 @@ namespace brokerscope {
 
 struct GroupLag;
 struct DeliveryReport;
+struct TimedOffsets;
 
 // Finds problems in clients' exchanges and in groups' events, from any source. Streaming, in bounded memory. Borrows
 // the registry. Not thread safe.
@@ -33,6 +34,8 @@ public:
     void setTimeline(SharedTimeline timeline);
     // The group's latest reading, with its verdicts or its problem. One with neither withdraws the previous.
     void setLag(const GroupLag& lag);
+    // Each reading of a group's offsets, for the brokers that it found missing.
+    void observeBrokers(const TimedOffsets& reading);
     // Before any input.
     void setPeriod(FindingPeriod period) { m_tallies.setPeriod(period); }
     // Has no effect: today's leaders do not show which broker failed earlier.

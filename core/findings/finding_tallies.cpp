@@ -162,7 +162,7 @@ EpisodePart FindingTallies::partOf(const FindingKind& kind, const Occurrence& oc
         part.details = {part.latest.detail};
     }
     if (values.reach != nullptr) {
-        part.affectedGroups = values.reach->groups;
+        part.affectedGroups = values.reach->stoppedGroups.value_or(values.reach->groups);
     }
     if (occurrence.blockingRecord) {
         part.blockingRecords = {*occurrence.blockingRecord};

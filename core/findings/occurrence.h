@@ -15,6 +15,8 @@ struct OutageReach {
     std::set<std::string> clientIds = {};  // empty: unknown
     bool mayAffectAll = false;             // its evidence does not say whom
     bool isBrief = false;                  // too short to report, unless it had effects
+    // Those whose own progress stopped during it. Nothing: that was not examined, so any that it reached may have.
+    std::optional<std::set<std::string>> stoppedGroups = {};
 };
 
 // What relates an occurrence to others, and selects its advice. Times are ms since 1970; numbers of -1 are unknown.

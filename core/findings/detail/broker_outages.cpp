@@ -1,9 +1,70 @@
 #include "core/findings/detail/broker_outages.h"
+#include "core/groups/detail/commit_rhythm.h"
+#include "core/groups/detail/departures.h"
+#include "core/groups/group_moment.h"
 
 #include <algorithm>
 
 namespace brokerscope {
 namespace {
+
+// A dead broker is fenced after broker.session.timeout.ms, which is 9 s.
+constexpr std::int64_t kMinFailoverPauseMs = 9'000;
+// A clean handover may cost a consumer one or two commits.
+constexpr std::int64_t kMinHandoverPauseMs = 15'000;
+// How far a group's last commit may be from the start of an outage that stopped it: the fencing, and a poll of ours.
+constexpr std::int64_t kMaxStopDistanceMs = 20'000;
+constexpr std::int64_t kMaxExaminedMs = 120'000;     // clients have failed over by then
+constexpr std::int64_t kMaxRemovalDelayMs = 75'000;  // a session, and a failover
+
+// A rebalance, a departure or a deleted topic stops the commits too.
+bool hasOwnReason(const TimelineSnapshot& timeline, const CommitGap& gap) {
+    const std::size_t next = firstEndingAfter(timeline.rebalances, gap.fromMs - kMinFailoverPauseMs);
+    const auto& marks = timeline.lanes.marks;
+    const auto first = std::ranges::lower_bound(marks, gap.fromMs - kMinFailoverPauseMs, {}, &LaneMark::timeMs);
+    const auto end = std::ranges::upper_bound(first, marks.end(), gap.toMs, {}, &LaneMark::timeMs);
+    return (next < timeline.rebalances.size() && timeline.rebalances[next].span.fromMs <= gap.toMs) ||
+           std::ranges::find(first, end, LaneMark::Kind::TopicChanged, &LaneMark::kind) != end;
+}
+
+// Where no commits are known, as in logs.
+bool haveAllMembersFailed(const TimelineSnapshot& timeline, const LaneSpan& period) {
+    std::set<MemberIndex> failed;
+    for (const GroupIncident& incident : incidentsIn(timeline, {period.fromMs, period.toMs + kMaxRemovalDelayMs})) {
+        if (isFailedDeparture(incident)) {
+            failed.insert(incident.member);
+        }
+    }
+    return !failed.empty() && std::ranges::all_of(membersAt(timeline, period.fromMs), [&failed](const MemberAt& one) {
+        return failed.contains(one.member);
+    });
+}
+
+bool hasStopped(const TimelineSnapshot& timeline, const BrokerOutage& outage) {
+    const LaneSpan period{.fromMs = outage.fromMs,
+                          .toMs = std::min(outage.reach.untilMs, outage.fromMs + kMaxExaminedMs)};
+    const bool isReached = outage.reach.groups.contains(timeline.group);
+    const bool isCutOff = isReached && !outage.mayBeOrderly;
+    const auto gap = longestCommitGap(timeline, period, isCutOff ? kMinFailoverPauseMs : kMinHandoverPauseMs);
+    if (!gap) {
+        return isCutOff || (outage.reach.mayAffectAll && haveAllMembersFailed(timeline, period));
+    }
+    if (!gap->isUnusual || gap->fromMs < outage.fromMs - kMaxStopDistanceMs) {
+        return false;
+    }
+    return isReached || (gap->fromMs <= outage.fromMs + kMaxStopDistanceMs && !hasOwnReason(timeline, *gap));
+}
+
+std::set<std::string> stoppedGroups(const BrokerOutage& outage,
+                                    const std::map<std::string, SharedTimeline>& timelines) {
+    std::set<std::string> groups = outage.offlineGroups;
+    for (const auto& [group, timeline] : timelines) {
+        if (hasStopped(*timeline, outage)) {
+            groups.insert(group);
+        }
+    }
+    return groups;
+}
 
 bool mayBeOneOutage(const BrokerOutage& one, const BrokerOutage& other) {
     const bool areTwoBrokers = one.broker && other.broker
@@ -38,18 +99,27 @@ void BrokerOutages::add(BrokerOutage outage) {
         reach.untilMs = std::max(reach.untilMs, outage.reach.untilMs);
         reach.groups.merge(outage.reach.groups);
         reach.clientIds.merge(outage.reach.clientIds);
+        same->mayBeOrderly = same->mayBeOrderly && outage.mayBeOrderly;
+        same->offlineGroups.merge(outage.offlineGroups);
     } else if (m_outages.size() < kMaxOutages) {
         m_outages.push_back(std::move(outage));
     }
 }
 
-void BrokerOutages::report(FindingTallies& tallies) const {
+void BrokerOutages::report(FindingTallies& tallies, const std::map<std::string, SharedTimeline>& timelines) const {
     for (BrokerOutage outage : m_outages) {
         OccurrenceValues& values = outage.occurrence.values;
         values.onsetMs = outage.fromMs;
         values.untilMs = std::max(values.untilMs, outage.reach.untilMs);
         outage.reach.isBrief =
             outage.reach.isBrief || !tallies.period().overlaps(outage.occurrence.timeMs, values.untilMs);
+        if (outage.code == kOutageCode || outage.code == kShutdownCode) {
+            outage.reach.stoppedGroups = stoppedGroups(outage, timelines);
+        }
+        if (outage.code == kOutageCode && outage.mayBeOrderly && values.isOngoing == false &&
+            outage.reach.stoppedGroups == std::set<std::string>()) {
+            outage.code = "BROKER_UNRESPONSIVE/harmless";
+        }
         values.reach = std::make_shared<const OutageReach>(std::move(outage.reach));
         outage.occurrence.cause = outage.broker ? std::string() : outage.address;
         tallies.hit(outage.code, {.broker = outage.broker}, outage.occurrence);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/findings/finding_tallies.h"
+#include "core/groups/timeline_snapshot.h"
 
 namespace brokerscope {
 
@@ -15,6 +16,8 @@ struct BrokerOutage {
     std::int64_t fromMs = 0;
     OutageReach reach = {};
     Occurrence occurrence = {};
+    bool mayBeOrderly = false;                 // a restart with a clean handover leaves the same evidence
+    std::set<std::string> offlineGroups = {};  // some of their partitions had no leader
 };
 
 // The outages that all sources show. A value.
@@ -25,7 +28,8 @@ public:
     // One that overlaps an earlier one, and may be of the same broker, only widens that. So add the best evidence
     // first.
     void add(BrokerOutage outage);
-    void report(FindingTallies& tallies) const;
+    // The timelines show which groups stopped. An outage that may be orderly is a note if none did, once it is over.
+    void report(FindingTallies& tallies, const std::map<std::string, SharedTimeline>& timelines) const;
 
 private:
     std::vector<BrokerOutage> m_outages;

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "core/base/detail/rounded_duration.h"
-#include "core/base/utc_time.h"
 #include "core/groups/timeline_set.h"
 #include "core/groups/undated_time.h"
 
@@ -18,6 +17,8 @@ constexpr std::int64_t kMinPauseMs = 9'000;
 constexpr std::int64_t kMaxPauseMs = 900'000;  // compaction leaves longer ones
 constexpr std::int64_t kUsualPauseMemoryMs = 300'000;
 constexpr std::uint64_t kMinSteadyWrites = 5;
+// Before Kafka 3.6, the partitions that only lose a follower get a new leader epoch too.
+constexpr std::ptrdiff_t kMaxHandoversPerWitness = 3;
 constexpr std::size_t kMaxPauses = 50;                            // per partition
 constexpr std::int64_t kMaxRecordTimeMs = std::int64_t{1} << 52;  // differences of foreign times must not overflow
 
@@ -128,6 +129,15 @@ std::set<std::string> CoordinatorActivity::groupsWithNewLeader(std::int64_t from
     return groups;
 }
 
+std::ptrdiff_t CoordinatorActivity::cleanHandovers(std::int64_t fromMs, std::int64_t toMs) const {
+    const auto isClean = [fromMs, toMs](const Pause& pause) {
+        return pause.hasNewLeader && pause.toMs - pause.fromMs < kMinPauseMs && pause.toMs > fromMs &&
+               pause.fromMs < toMs;
+    };
+    return std::ranges::count_if(
+        m_partitions, [&isClean](const auto& entry) { return std::ranges::any_of(entry.second.pauses, isClean); });
+}
+
 void CoordinatorActivity::addFailovers(BrokerOutages& outages) const {
     std::vector<const Pause*> pauses;
     for (const auto& [index, partition] : m_partitions) {
@@ -149,18 +159,21 @@ void CoordinatorActivity::addFailovers(BrokerOutages& outages) const {
             return outage.fromMs - one->fromMs <= kMinPauseMs;
         });
         const std::int64_t silentMs = outage.reach.untilMs - outage.fromMs;
-        if (silentMs < kMinPauseMs || (witnesses == 1 && silentMs > kAssumedStallMs)) {
+        // One group may pause for reasons of its own while leaders are elected.
+        const std::ptrdiff_t handovers = cleanHandovers(outage.fromMs, outage.reach.untilMs);
+        const bool isDoubtful = witnesses == 1 ? silentMs > kAssumedStallMs || handovers > 0
+                                               : witnesses * kMaxHandoversPerWitness <= handovers;
+        if (silentMs < kMinPauseMs || isDoubtful) {
             continue;
         }
         outage.reach.groups = groupsWithNewLeader(outage.fromMs, outage.reach.untilMs);
-        outage.occurrence = {
-            .timeMs = outage.fromMs,
-            .evidence = {},
-            .detail = fmt::format("A coordinator wrote nothing for {}, until {}, and was restarted or fenced",
-                                  roundedDuration(silentMs), utcTime(first.toMs)),
-            .isInferred = true,
-            .events = {first.before, first.after},
-            .values = {.isOngoing = false}};
+        outage.occurrence = {.timeMs = outage.fromMs,
+                             .evidence = {},
+                             .detail = fmt::format("A coordinator wrote nothing for {}, and was restarted or fenced",
+                                                   roundedDuration(silentMs)),
+                             .isInferred = true,
+                             .events = {first.before, first.after},
+                             .values = {.isOngoing = false}};
         outages.add(std::move(outage));
     }
 }
@@ -224,11 +237,12 @@ void CoordinatorActivity::addMassExpiry(std::span<const Expiry> expiries, Broker
         .timeMs = outage.reach.untilMs,
         .evidence = {},
         .detail = fmt::format(
-            "A coordinator {}: at {} it removed {} members of {} groups within {}, and the groups formed again", stall,
-            utcTime(outage.reach.untilMs), expiries.size(), outage.reach.groups.size(),
+            "A coordinator {}: it then removed {} members of {} groups within {}, and the groups formed again", stall,
+            expiries.size(), outage.reach.groups.size(),
             roundedDuration(expiries.back().departure->timeMs - outage.reach.untilMs)),
         .isInferred = true,
         .events = first.departure->evidence,
+        .lastedMs = first.pause != nullptr ? outage.reach.untilMs - outage.fromMs : 0,
         .values = {.isOngoing = false}};
     outages.add(std::move(outage));
 }

@@ -52,6 +52,8 @@ private:
 
     void observeRecord(const GroupEvent& event);
     void addFailovers(BrokerOutages& outages) const;
+    std::ptrdiff_t cleanHandovers(std::int64_t fromMs,
+                                  std::int64_t toMs) const;  // partitions that moved without a pause
     std::set<std::string> groupsWithNewLeader(std::int64_t fromMs, std::int64_t toMs) const;
     std::optional<Expiry> expiryOf(const TimelineSnapshot& timeline, const GroupIncident& incident) const;
     void addMassExpiry(std::span<const Expiry> expiries, BrokerOutages& outages) const;

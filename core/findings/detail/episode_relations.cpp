@@ -16,7 +16,7 @@ constexpr std::int64_t kRelationClockErrorMs = 2'000;
 constexpr std::int64_t kMaxYieldDistanceMs = 60'000;
 
 struct EpisodeRelation {
-    enum class Scope : std::uint8_t { Any, Group, Subject, Process, Problem, Outage };
+    enum class Scope : std::uint8_t { Any, Group, Subject, Process, Problem, Outage, Stop };
 
     Selectors causes = {};
     Selectors effects = {};
@@ -44,7 +44,7 @@ Selectors readSelectors(const nlohmann::json& row, const char* key) {
 
 std::vector<EpisodeRelation> readRelations() {
     constexpr auto kScopes =
-        std::to_array<std::string_view>({"any", "group", "subject", "process", "problem", "outage"});
+        std::to_array<std::string_view>({"any", "group", "subject", "process", "problem", "outage", "stop"});
     std::vector<EpisodeRelation> relations;
     for (const KnownError& known : knownErrors()) {
         if (!known.yieldsTo.empty()) {
@@ -99,6 +99,18 @@ std::vector<std::string> outageScopes(const EpisodePart& part, bool isCause) {
     return scopes;
 }
 
+std::vector<std::string> stopScopes(const EpisodePart& part, bool isCause) {
+    const auto& reach = part.latest.values.reach;
+    if (!isCause || reach == nullptr || !reach->stoppedGroups) {
+        return outageScopes(part, isCause);
+    }
+    std::vector<std::string> scopes;
+    for (const std::string& group : *reach->stoppedGroups) {
+        scopes.push_back("group " + group);
+    }
+    return scopes;
+}
+
 // The same problem of one group or, unless both name a group, in one file.
 std::vector<std::string> problemScopes(const EpisodePart& part, bool isCause) {
     const std::string problem(part.code() == "REQUEST_FAILING" ? part.latest.values.error : part.code());
@@ -133,6 +145,8 @@ std::vector<std::string> scopesOf(EpisodeRelation::Scope scope, const EpisodePar
             return problemScopes(part, isCause);
         case Scope::Outage:
             return outageScopes(part, isCause);
+        case Scope::Stop:
+            return stopScopes(part, isCause);
         case Scope::Any:
             break;
     }
@@ -150,7 +164,8 @@ public:
         const auto& reach = cause.latest.values.reach;
         for (const std::string& scope : scopes) {
             // Only the connections to a broker fail for as long as it is away.
-            const std::int64_t endMs = reach != nullptr && scope != scopes.front() ? reach->untilMs : cause.span.toMs;
+            const bool isOfBroker = m_relation.scope == EpisodeRelation::Scope::Outage && scope == scopes.front();
+            const std::int64_t endMs = reach != nullptr && !isOfBroker ? reach->untilMs : cause.span.toMs;
             const Window window{cause.onsetMs - m_relation.beforeMs, endMs + m_relation.afterMs, &cause};
             std::vector<Window>& windows = m_windows[scope];
             if (!windows.empty() && windows.back().toMs >= window.fromMs &&
@@ -173,7 +188,7 @@ public:
             const auto next =
                 std::ranges::upper_bound(windows, m_relation.replaces ? toMs : fromMs, {}, &Window::fromMs);
             const std::int64_t endMs = m_relation.replaces ? fromMs : std::max(fromMs, toMs - kEpisodePartMs);
-            if (next != windows.begin() && std::prev(next)->toMs >= endMs) {
+            if (next != windows.begin() && std::prev(next)->toMs >= endMs && beganWithin(effect, *std::prev(next))) {
                 return std::prev(next)->cause;
             }
         }
@@ -186,6 +201,15 @@ private:
         std::int64_t toMs;
         EpisodePart* cause;
     };
+
+    // A member is removed long after it fell silent. Where its onset is known, that counts.
+    bool beganWithin(const EpisodePart& effect, const Window& window) const {
+        if (m_relation.scope != EpisodeRelation::Scope::Stop || effect.onsetMs == effect.span.fromMs) {
+            return true;
+        }
+        return effect.onsetMs >= window.fromMs &&
+               effect.onsetMs <= window.toMs - m_relation.afterMs + m_relation.beforeMs;
+    }
 
     const EpisodeRelation& m_relation;
     std::map<std::string, std::vector<Window>> m_windows;
@@ -203,7 +227,8 @@ void linkEffect(const EpisodeRelation& relation, EpisodePart& cause, EpisodePart
     if (effect.code() != cause.code()) {
         cause.effects.emplace(effect.code(), effect.span.fromMs);
     }
-    if (cause.latest.values.reach != nullptr && effect.subject.group) {
+    // Looking for a new leader is no loss of progress.
+    if (cause.latest.values.reach != nullptr && effect.subject.group && !isInRelationSet(effect, "connectionEffects")) {
         cause.affectedGroups.insert(*effect.subject.group);
     }
     if (relation.makesNote) {

@@ -4,7 +4,6 @@
 
 #include "core/base/detail/rounded_duration.h"
 #include "core/base/saturated.h"
-#include "core/base/utc_time.h"
 #include "core/groups/undated_time.h"
 
 #include <algorithm>
@@ -19,14 +18,13 @@ constexpr std::int64_t kMinUnexplainedMs = 60'000;
 constexpr double kMinHotShare = 0.6;
 // At low rates a sticky partitioner stays with one partition for long.
 constexpr std::int64_t kMinHotPerHour = 50 * std::int64_t{3'600};
-constexpr std::int64_t kMaxDisturbanceMs = 120'000;  // clients have failed over by then
 
 std::string fetchCommand(const TopicRecordPlace& record) {
     if (suggestedArgument(record.topic).empty()) {
         return {};
     }
-    return fmt::format(" To see the record, run bscope -b BROKER fetch {}:{} --from {} --max 1",
-                       suggestedArgument(record.topic), record.partition, record.offset);
+    return fmt::format("bscope -b BROKER fetch {}:{} --from {} --max 1", suggestedArgument(record.topic),
+                       record.partition, record.offset);
 }
 
 // "0-3,7" of ascending numbers.
@@ -123,7 +121,7 @@ private:
                     stuck.detail.insert(0, stuckSummary(partitions) + (stuck.detail.empty() ? "" : ", "));
                 }
                 stuck.blockingRecord = TopicRecordPlace{row(at).topic, row(at).partition, verdict(at).unreadOffset};
-                stuck.advice = findingKinds().at("CONSUMER_STUCK/cluster").advice + fetchCommand(*stuck.blockingRecord);
+                stuck.next = count == 1 ? fetchCommand(*stuck.blockingRecord) : std::string();
                 m_tallies.hit("CONSUMER_STUCK/cluster", m_subject, stuck);
             }
         }
@@ -277,8 +275,8 @@ void reportTopicsBelowMinIsr(const std::map<std::string, GroupLag>& lags, Findin
 Occurrence pastStall(const std::string& partition, const CommitPause& pause) {
     return {.timeMs = pause.toMs,
             .evidence = {},
-            .detail = fmt::format("{} stayed committed at offset {} for {}, until {}", partition, pause.offset,
-                                  roundedDuration(pause.lengthMs()), utcTime(pause.toMs)),
+            .detail = fmt::format("{} stayed committed at offset {} for {}", partition, pause.offset,
+                                  roundedDuration(pause.lengthMs())),
             .lastedMs = pause.lengthMs(),
             .values = {.isOngoing = false}};
 }
@@ -289,22 +287,6 @@ void LagFindings::set(const GroupLag& lag) {
         return;
     }
     m_lags[lag.group] = lag;
-    if (lag.status == nullptr) {
-        return;
-    }
-    for (auto& [broker, absence] : m_absences) {
-        if (absence.backMs < 0 && absence.groups.contains(lag.group) && !lag.status->failedBrokers.contains(broker)) {
-            absence.backMs = lag.timeMs;
-        }
-    }
-    for (const std::int32_t broker : lag.status->failedBrokers) {
-        Absence& absence = boundedEntry(m_absences, broker);
-        if (absence.groups.empty() || absence.backMs >= 0) {
-            absence = {.firstMs = lag.timeMs};
-        }
-        absence.lastMs = lag.timeMs;
-        absence.groups.insert(lag.group);
-    }
 }
 
 GroupLag LagFindings::latest(const std::string& group) const {
@@ -325,20 +307,6 @@ void LagFindings::addOutages(BrokerOutages& outages) {
     }
     if (m_belowMinIsr) {
         outages.add(*m_belowMinIsr);
-    }
-    for (const auto& [broker, absence] : m_absences) {
-        const std::string detail =
-            absence.backMs < 0 ? fmt::format("Broker {} holds partitions, but is missing from Metadata, as of {}",
-                                             broker, utcTime(absence.lastMs))
-                               : fmt::format("Broker {} was missing from Metadata, and was back at {}", broker,
-                                             utcTime(absence.backMs));
-        outages.add({.broker = broker,
-                     .fromMs = absence.firstMs,
-                     .reach = {std::min(absence.lastMs, absence.firstMs + kMaxDisturbanceMs), absence.groups},
-                     .occurrence = {.timeMs = absence.firstMs,
-                                    .evidence = {},
-                                    .detail = detail,
-                                    .values = {.untilMs = absence.lastMs, .isOngoing = absence.backMs < 0}}});
     }
 }
 

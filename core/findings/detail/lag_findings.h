@@ -8,8 +8,7 @@ namespace brokerscope {
 // For CONSUMER_STUCK/over. `partition` is its name, such as "orders-3".
 Occurrence pastStall(const std::string& partition, const CommitPause& pause);
 
-// Turns the latest verdicts on each group's lag into findings, and notes the brokers that the readings missed. Not
-// thread safe.
+// Turns the latest verdicts on each group's lag into findings. Not thread safe.
 class LagFindings {
 public:
     void set(const GroupLag& lag);
@@ -19,18 +18,10 @@ public:
     void report(FindingTallies& tallies) const;
 
 private:
-    struct Absence {
-        std::int64_t firstMs = 0;
-        std::int64_t lastMs = 0;
-        std::int64_t backMs = -1;  // -1: it lasts
-        std::set<std::string> groups = {};
-    };
-
     std::optional<BrokerOutage> belowMinIsr() const;
 
     std::optional<BrokerOutage> m_belowMinIsr;  // the latest
     std::map<std::string, GroupLag> m_lags;
-    std::map<std::int32_t, Absence> m_absences;  // the latest of each broker
 };
 
 }  // namespace brokerscope

@@ -1,9 +1,9 @@
 #include "core/findings/detail/simultaneous_failures.h"
 
-#include "core/base/utc_time.h"
 #include "core/findings/detail/broker_outages.h"
 #include "core/findings/detail/episode_relations.h"
 #include "core/findings/detail/member_lifetimes.h"
+#include "core/findings/finding_catalog.h"
 #include "core/groups/group_moment.h"
 #include "core/groups/undated_time.h"
 #include <algorithm>
@@ -50,9 +50,9 @@ std::optional<BrokerOutage> simultaneousFailure(std::span<const Episode> failure
     std::ranges::sort(ends, std::greater());
     reach.untilMs = ends[kMinFailedParties - 1];
     const std::string& error = first.latest.values.error;
-    occurrence.detail =
-        fmt::format("{} {} began to fail together at {} ({})", parties, reach.clientIds.empty() ? "groups" : "clients",
-                    utcTime(first.span.fromMs), error.empty() ? first.code() : error);
+    const std::string& symptom = error.empty() ? findingCatalog().at(std::string(first.code())).title : error;
+    occurrence.detail = fmt::format("{} {} began to fail together ({})", parties,
+                                    reach.clientIds.empty() ? "groups" : "clients", symptom);
     return BrokerOutage{.code = "CLUSTER_DISRUPTED", .fromMs = first.onsetMs, .reach = reach, .occurrence = occurrence};
 }
 
@@ -95,7 +95,7 @@ std::vector<EpisodePart> simultaneousFailures(std::vector<EpisodePart>& parts,
         outages.add(std::move(failure));
     }
     FindingTallies tallies;
-    outages.report(tallies);
+    outages.report(tallies, timelines);
     return tallies.episodeParts();
 }
 

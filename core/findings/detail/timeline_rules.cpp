@@ -5,6 +5,8 @@
 #include "core/findings/detail/member_lifetimes.h"
 #include "core/findings/detail/rebalance_loops.h"
 #include "core/groups/detail/assignment_explanation.h"
+#include "core/groups/detail/departures.h"
+#include "core/groups/detail/rebalance_stall.h"
 #include "core/groups/group_moment.h"
 #include "core/groups/member_names.h"
 #include "core/groups/undated_time.h"
@@ -71,6 +73,7 @@ public:
         }
         for (const Rebalance& rebalance : m_timeline.rebalances) {
             checkWaits(rebalance);
+            checkStall(rebalance);
         }
         checkSubscriptions();
         for (std::uint32_t index = 0; index < m_timeline.lanes.members.size() && !m_isStreams; ++index) {
@@ -151,7 +154,7 @@ private:
             checkTimeout(incident);
         } else if (incident.kind == Kind::PollTimeout) {
             m_tallies.hit("POLL_TIMEOUT", subject(incident.member),
-                          occurrence(incident, incident.details + " did not poll in time"));
+                          occurrence(incident, incident.details + " stopped polling"));
         } else if (incident.kind == Kind::DuplicateInstance) {
             const std::string& instance = lane(incident.member).instanceId;
             // The fenced member's own log does not show a second process.
@@ -171,9 +174,20 @@ private:
         } else if (incident.kind == Kind::BackwardCommit && m_timeline.lanes.members.empty() &&
                    !m_timeline.lanes.states.empty() && m_timeline.lanes.states.back().state == "Empty") {
             m_tallies.hit(kCodes.at(Kind::OffsetsReset), subject(), occurrence(incident, incident.details));
+        } else if (incident.kind == Kind::OffsetsLost && followsRequestedDeletion(incident)) {
+            m_tallies.hit("OFFSETS_LOST/deleted", subject(), occurrence(incident, {}));
         } else if (const auto code = kCodes.find(incident.kind); code != kCodes.end()) {
             m_tallies.hit(code->second, subject(), occurrence(incident, incident.details));
         }
+    }
+
+    bool followsRequestedDeletion(const GroupIncident& incident) const {
+        const auto& marks = m_timeline.lanes.marks;
+        const auto later =
+            std::make_reverse_iterator(std::ranges::upper_bound(marks, incident.timeMs, {}, &LaneMark::timeMs));
+        const auto oldest = std::make_reverse_iterator(marks.begin());
+        const auto deletion = std::ranges::find(later, oldest, LaneMark::Kind::Deleted, &LaneMark::kind);
+        return deletion != oldest && wasDeletedOnRequest(m_timeline, deletion->timeMs);
     }
 
     // Departures come in order, so each rebalance is indexed once.
@@ -240,7 +254,7 @@ private:
         std::string_view what = "timed out";
         if (departure.reason == GroupReason::PollTimeout) {
             code = "POLL_TIMEOUT";
-            what = "did not poll in time";
+            what = "stopped polling";
         } else if (departure.isLogged && departure.reason == GroupReason::Fenced) {
             code = "POLL_TIMEOUT/rebalance";
             what = "was removed for not completing a rebalance in time";
@@ -263,7 +277,6 @@ private:
             code = "SESSION_TIMEOUT/static";
         } else if (departure.reason == GroupReason::Unknown) {
             code = "SESSION_TIMEOUT/sessionOrPoll";
-            what = "timed out or stopped polling";
         } else if (m_timeline.type != GroupType::Classic) {
             code = "SESSION_TIMEOUT/brokerSession";
         }
@@ -392,6 +405,21 @@ private:
                                      {stateEvidenceAt(rebalance.span.toMs - 1), stateEvidenceAt(rebalance.span.toMs)},
                                      fmt::format("{} for generation {}", roundedDuration(rebalance.unseenWaitMs),
                                                  rebalance.epochAfter)));
+        }
+    }
+
+    // Where the members' own joins are known, checkWaits() names the late one.
+    void checkStall(const Rebalance& rebalance) {
+        const bool hasJoins = std::ranges::any_of(rebalance.phases, [](const RebalancePhase& phase) {
+            return phase.kind == RebalancePhaseKind::JoinWait && phase.member != MemberIndex::None;
+        });
+        if (const auto stall = hasJoins ? std::nullopt : rebalanceStall(m_timeline, rebalance)) {
+            Occurrence slow =
+                occurrence(stall->toMs, stall->member, {stateEvidenceAt(stall->fromMs), stateEvidenceAt(stall->toMs)},
+                           rebalanceStallText(m_timeline.lanes, *stall));
+            slow.isInferred = stall->isInferred;
+            slow.values = {.onsetMs = stall->fromMs, .isOngoing = false};
+            m_tallies.hit("SLOW_REJOIN/stall", subject(stall->member), slow);
         }
     }
 

@@ -95,8 +95,7 @@ void UnansweredRequests::Silence::add(const ObservedExchange& seen, std::int64_t
 std::string UnansweredRequests::Silence::describe(const Endpoint& address) const {
     return fmt::format("The broker at {} {} for at least {}, and {}", address.toString(),
                        isRefused ? "was unreachable" : "left all requests unanswered", roundedDuration(wait.lengthMs()),
-                       toMs == INT64_MAX ? "no later response from it was seen"
-                                         : "responded again at " + utcTime(toMs));
+                       toMs == INT64_MAX ? "no later response from it was seen" : "then responded again");
 }
 
 void UnansweredRequests::observe(const ObservedExchange& seen) {
@@ -224,7 +223,8 @@ void UnansweredRequests::addOutages(BrokerOutages& outages) const {
                                           .groups = groupsOfClients(m_memberships, silence.clientIds),
                                           .clientIds = silence.clientIds,
                                           .isBrief = isBrief},
-                                .occurrence = wait.occurrence(silence.describe(address), silence.toMs != INT64_MAX)};
+                                .occurrence = wait.occurrence(silence.describe(address), silence.toMs != INT64_MAX),
+                                .mayBeOrderly = silence.isRefused && responding > 1};
             outages.add(std::move(outage));
         }
     }

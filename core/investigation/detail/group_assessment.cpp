@@ -1,6 +1,10 @@
 #include "core/investigation/detail/group_assessment.h"
 
+#include "core/groups/detail/group_activity.h"
+#include "core/groups/detail/rebalance_stall.h"
+#include "core/groups/undated_time.h"
 #include "core/investigation/detail/investigation_snapshot.h"
+#include <tuple>
 
 namespace brokerscope {
 namespace {
@@ -10,23 +14,48 @@ constexpr std::int64_t kRecentVerdictMs = 120'000;
 constexpr int kFlappingPeriods = 5;
 constexpr std::int64_t kFlappingPeriodMs = 120'000;
 
-std::map<std::string, std::string> warningsByGroup(const InvestigationSnapshot& snapshot, std::int64_t sinceMs) {
-    std::map<std::string, std::string> titles;
+constexpr std::int64_t kMaybeOngoingMs = 60'000;  // a finding is over once its subject has worked for that long
+
+struct GroupWarning {
+    const Finding* finding = nullptr;
+    std::optional<std::int64_t> ageMs = {};
+
+    // The lowest is shown. A broker's event never displaces a group's own problem.
+    auto order() const { return std::tuple(ageMs.has_value(), !finding->subject.group, ageMs); }
+};
+
+std::map<std::string, GroupWarning> warningsByGroup(const InvestigationSnapshot& snapshot, std::int64_t nowMs,
+                                                    std::int64_t maxAgeMs) {
+    std::map<std::string, GroupWarning> warnings;
     if (snapshot.findings == nullptr) {
-        return titles;
+        return warnings;
     }
     for (const Finding& finding : *snapshot.findings) {
-        if (finding.severity < Severity::Warning || finding.timeMs < sinceMs) {
+        const GroupWarning warning{.finding = &finding, .ageMs = ageOfFinding(finding, nowMs)};
+        if (finding.severity < Severity::Warning || warning.ageMs > maxAgeMs) {
             continue;
         }
-        if (finding.subject.group) {
-            titles.emplace(*finding.subject.group, finding.title);
-        }
-        for (const std::string& group : finding.affectedGroups) {
-            titles.emplace(group, finding.title);
+        for (const std::string& group :
+             finding.subject.group ? std::vector{*finding.subject.group} : finding.affectedGroups) {
+            GroupWarning& shown = warnings.try_emplace(group, warning).first->second;
+            shown = std::ranges::min(shown, warning, {}, &GroupWarning::order);
         }
     }
-    return titles;
+    return warnings;
+}
+
+void assessPresent(GroupHealth& health, const TimelineSnapshot& timeline, const GroupLag& lag, std::int64_t nowMs) {
+    if (!health.listing.row.problem.empty()) {
+        return;
+    }
+    health.silentMembers = stillSilentMembers(timeline, lag);
+    if (!health.silentMembers.empty()) {
+        health.silentMs = nowMs - health.silentMembers.front().sinceMs;
+    }
+    if (!timeline.rebalances.empty() && timeline.rebalances.back().span.toMs == kStillGoing) {
+        const std::int64_t lengthMs = nowMs - timeline.rebalances.back().span.fromMs;
+        health.rebalancingMs = lengthMs >= kMinRebalanceStallMs && !isUndated(timeline.lastMs) ? lengthMs : -1;
+    }
 }
 
 std::int64_t longestStallMs(const LagStatus& status) {
@@ -42,8 +71,12 @@ std::int64_t longestStallMs(const LagStatus& status) {
 }  // namespace
 
 GroupHealth::Section GroupHealth::section() const {
-    if (isLagProblem(verdict) || rebalanceIntervalMs >= 0 || !finding.empty()) {
-        return Section::Attention;
+    if (isLagProblem(verdict) || rebalanceIntervalMs >= 0 || !silentMembers.empty() || rebalancingMs >= 0 ||
+        (!finding.empty() && !findingAgeMs)) {
+        return Section::Now;
+    }
+    if (!finding.empty()) {
+        return Section::Earlier;
     }
     if (!listing.row.problem.empty()) {
         return Section::NoVerdict;
@@ -52,6 +85,24 @@ GroupHealth::Section GroupHealth::section() const {
         return Section::Empty;
     }
     return verdict == LagState::Ok ? Section::Healthy : Section::NoVerdict;
+}
+
+std::int64_t GroupHealth::rank() const {
+    constexpr std::int64_t kRanksPerSection = std::int64_t{1} << 56;
+    std::int64_t inSection = 0;
+    if (section() == Section::Now && !isLagUrgent(verdict)) {
+        inSection = isLagProblem(verdict) || !silentMembers.empty() ? 1 : 2;
+    } else if (section() == Section::Earlier) {
+        inSection = std::min(findingAgeMs.value_or(0), kRanksPerSection - 1);
+    }
+    return static_cast<std::int64_t>(section()) * kRanksPerSection + inSection;
+}
+
+std::optional<std::int64_t> ageOfFinding(const Finding& finding, std::int64_t nowMs) {
+    const std::int64_t endMs = finding.episodes.empty() ? finding.timeMs : finding.episodes.back().toMs;
+    const std::int64_t ageMs = std::max<std::int64_t>(nowMs - endMs, 0);
+    const bool mayBeOngoing = ageMs < kMaybeOngoingMs || endMs <= 0 || !finding.blockingRecords.empty();
+    return finding.isOngoing.value_or(mayBeOngoing) ? std::nullopt : std::optional(ageMs);
 }
 
 std::int64_t flappingIntervalMs(const TimelineSnapshot& timeline, std::int64_t nowMs) {
@@ -70,8 +121,8 @@ std::int64_t flappingIntervalMs(const TimelineSnapshot& timeline, std::int64_t n
 
 std::vector<GroupHealth> assessGroups(const InvestigationSnapshot& snapshot, std::optional<std::int64_t> liveNowMs) {
     const std::vector<SharedTimeline> timelines = snapshot.timelinesByName();
-    const auto warnings = warningsByGroup(snapshot, liveNowMs ? *liveNowMs - kRecentFindingMs : INT64_MIN);
     const std::int64_t nowMs = liveNowMs.value_or(snapshot.lastMs);
+    const auto warnings = warningsByGroup(snapshot, nowMs, liveNowMs ? kRecentFindingMs : INT64_MAX);
     std::vector<GroupHealth> groups;
     for (GroupListing& listing : snapshot.groupsWithLag()) {
         GroupHealth health{.listing = std::move(listing)};
@@ -86,12 +137,15 @@ std::vector<GroupHealth> assessGroups(const InvestigationSnapshot& snapshot, std
             }
         }
         if (const auto warning = warnings.find(name); warning != warnings.end()) {
-            health.finding = warning->second;
+            health.finding = warning->second.finding->title;
+            health.findingAgeMs = warning->second.ageMs;
         }
         const auto timeline = std::ranges::lower_bound(timelines, name, {}, &TimelineSnapshot::group);
         if (timeline != timelines.end() && (*timeline)->group == name) {
             health.rebalances = static_cast<int>((*timeline)->rebalances.size());
             health.rebalanceIntervalMs = flappingIntervalMs(**timeline, nowMs);
+            // What a file shows of other groups says nothing about this one.
+            assessPresent(health, **timeline, snapshot.latestLag(name), liveNowMs.value_or((*timeline)->lastMs));
         }
         groups.push_back(std::move(health));
     }

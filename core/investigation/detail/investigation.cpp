@@ -5,6 +5,7 @@
 
 #include "core/base/utc_time.h"
 #include "core/internal_topics/group_type.h"
+#include "core/investigation/detail/finding_selection.h"
 #include "core/investigation/detail/frame_numbers.h"
 #include "core/investigation/detail/lag_histories.h"
 #include "core/topology/coordinator_errors.h"
@@ -43,24 +44,11 @@ bool hasClientExchanges(const InvestigationSources& sources) {
                                [](const auto& one) { return one->client != nullptr && !one->internal; });
 }
 
-void fillInBootstrap(std::string& advice, const std::string& bootstrap) {
+void fillInBootstrap(std::string& text, const std::string& bootstrap) {
     constexpr std::string_view kPlaceholder = "-b BROKER";
-    const std::size_t at = advice.find(kPlaceholder);
+    const std::size_t at = text.find(kPlaceholder);
     if (at != std::string::npos && !suggestedArgument(bootstrap).empty()) {
-        advice.replace(at, kPlaceholder.size(), "-b " + suggestedArgument(bootstrap));
-    }
-}
-
-// The exchanges of a cluster are in no file, so their numbers lead nowhere without its store.
-void dropClusterExchanges(Finding& finding) {
-    finding.evidence.clear();
-    std::erase_if(finding.citations, [](const Citation& citation) {
-        return citation.place.exchange != ExchangeId::None && citation.place.feed == 0;
-    });
-    for (const Citation& citation : finding.citations) {
-        if (citation.place.exchange != ExchangeId::None) {
-            finding.evidence.push_back(exchangeNumber(citation.place.exchange));
-        }
+        text.replace(at, kPlaceholder.size(), "-b " + suggestedArgument(bootstrap));
     }
 }
 
@@ -343,6 +331,8 @@ void Investigation::noteRefusals(const std::vector<GroupEvent>& events) {
 void Investigation::addOffsets(const std::vector<TimedOffsets>& rounds) {
     std::vector<GroupLag> superseded;
     for (const TimedOffsets& round : rounds) {
+        m_analysis.observeBrokers(round);
+        m_next.firstReadingMs = std::min(m_next.firstReadingMs, round.timeMs);
         // Half of the commits would date the others wrongly.
         if (!m_next.cluster.isCatchingUp) {
             m_lag.addReading(round, commitsSinceMs(round.offsets.group));
@@ -513,6 +503,7 @@ void Investigation::analyse() {
     noteCompaction();
     std::vector<Finding> findings = m_analysis.findings();
     for (Finding& finding : findings) {
+        fillInBootstrap(finding.next, m_next.cluster.bootstrap);
         fillInBootstrap(finding.advice, m_next.cluster.bootstrap);
     }
     m_next.hasOmittedFindings = findings.size() >= FindingTallies::kMaxTallies;
@@ -527,12 +518,8 @@ void Investigation::analyse() {
 }
 
 void Investigation::setFindings(std::vector<Finding> findings) {
-    if (const std::set<std::string>& groups = m_setup.options.groups; !groups.empty()) {
-        std::erase_if(findings, [&groups](const Finding& one) {
-            const bool isOfSource = (one.code == "NOT_OBSERVED" || one.code == "CLOCK_OFFSET") && !one.subject.group;
-            return !isOfSource &&
-                   std::ranges::none_of(groups, [&one](const std::string& group) { return concernsGroup(one, group); });
-        });
+    if (!m_setup.options.groups.empty()) {
+        keepFindingsOfGroups(findings, m_setup.options.groups);
     }
     // A live view goes on reading, so a verdict that is still open is no finding there.
     if (m_sources.cluster != nullptr && m_setup.goal == Goal::Views) {

@@ -29,11 +29,19 @@ std::vector<Finding> InvestigationSnapshot::findingsOf(const std::string& group)
         std::ranges::copy_if(*findings, std::back_inserter(ofGroup),
                              [&group](const Finding& finding) { return concernsGroup(finding, group); });
     }
+    // A broker's event is context, and comes after the group's own problems.
+    std::ranges::stable_partition(ofGroup, [](const Finding& finding) {
+        return finding.subject.group.has_value() && finding.severity >= Severity::Warning;
+    });
     return ofGroup;
 }
 
 LagHistory InvestigationSnapshot::lagOf(const std::string& group) const {
     return lags != nullptr && lags->contains(group) ? lags->at(group) : LagHistory();
+}
+
+GroupLag InvestigationSnapshot::latestLag(const std::string& group) const {
+    return lags != nullptr && lags->contains(group) ? lags->at(group).back() : GroupLag();
 }
 
 std::string InvestigationSnapshot::failure() const {

@@ -34,10 +34,11 @@ struct InvestigationSnapshot {
     std::shared_ptr<const DeliveryReport> delivery;                 // likewise
     FilesStatus files;
     ClusterStatus cluster;
-    std::int64_t lastMs = 0;            // of the latest event
-    std::uint64_t omittedEvents = 0;    // of groups beyond TimelineSet::kMost
-    std::uint64_t missedExchanges = 0;  // that the store evicted before they were analysed
-    bool hasOmittedFindings = false;    // beyond FindingTallies::kMaxTallies
+    std::int64_t lastMs = 0;                    // of the latest event
+    std::int64_t firstReadingMs = kStillGoing;  // of any lag; each reading shows whether a broker is missing
+    std::uint64_t omittedEvents = 0;            // of groups beyond TimelineSet::kMost
+    std::uint64_t missedExchanges = 0;          // that the store evicted before they were analysed
+    bool hasOmittedFindings = false;            // beyond FindingTallies::kMaxTallies
     bool isFinished = false;
 
     // Since the previous snapshot.
@@ -50,6 +51,7 @@ struct InvestigationSnapshot {
     std::vector<GroupListing> groupsWithLag() const;
     std::vector<Finding> findingsOf(const std::string& group) const;
     LagHistory lagOf(const std::string& group) const;
+    GroupLag latestLag(const std::string& group) const;  // a gap if there is none
 
     // These are messages. Why the cluster cannot be asked, or a file could not be read; empty: neither.
     std::string failure() const;

@@ -107,6 +107,9 @@ ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chron
     attentionLock.unlock();
 
     const std::lock_guard lock(m_mutex);
+    if (!m_firstGroupSeen && latest.groups != nullptr && !latest.groups->empty()) {
+        m_firstGroupSeen = Clock::now();
+    }
     markBusyGroups(latest, attention && !m_isMinimized ? attention->selected : std::string());
     if (attention && attention->visible != m_visible) {
         m_visible = attention->visible;
@@ -252,7 +255,10 @@ std::vector<std::string> WatchedCluster::notices(const GroupWatchStatus& watch) 
     if (!watch.pastProblem.empty()) {
         lines.push_back("not all earlier records were read: " + watch.pastProblem);
     }
-    if (!watch.recordsProblem.empty() && (watch.isTopicRefused || Clock::now() - m_began > kTopicGrace)) {
+    // A cluster without groups has no such topic yet, and nothing to miss.
+    const bool expectsRecords = watch.offsetsPartitions > 0 || m_firstGroupSeen.has_value();
+    const bool isOverdue = expectsRecords && Clock::now() - m_firstGroupSeen.value_or(m_began) > kTopicGrace;
+    if (!watch.recordsProblem.empty() && (watch.isTopicRefused || isOverdue)) {
         lines.push_back("cannot read __consumer_offsets (" + watch.recordsProblem +
                         (watch.isTopicRefused ? "): polling only"
                                               : "): changes between two polls of the coordinator will be missed"));

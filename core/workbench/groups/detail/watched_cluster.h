@@ -71,6 +71,7 @@ private:
     std::set<std::string> m_visible;  // likewise
     Clock::time_point m_began = Clock::now();
     Clock::time_point m_caughtUp = m_began;
+    std::optional<Clock::time_point> m_firstGroupSeen;
     Clock::time_point m_counted = m_began;
     std::uint64_t m_countedRequests = 0;
     std::uint64_t m_countedBytes = 0;
