@@ -88,7 +88,10 @@ std::string_view missingDataLabel(EventSource source) {
 class FactWords {
 public:
     FactWords(const EventTextOptions& options, const TimelineEvent& event)
-        : m_options(options), m_group(event.group), m_source(event.evidence.source) {}
+        : m_options(options)
+        , m_group(event.group)
+        , m_source(event.evidence.source)
+        , m_isInferred(event.certainty == Certainty::Inferred) {}
 
     std::string operator()(const StateChanged& fact) const {
         return fmt::format("state {} -> {}", fact.from.empty() ? "?" : escapedName(fact.from),
@@ -112,8 +115,10 @@ public:
         return text;
     }
     std::string operator()(const MemberDeparted& fact) const {
-        std::string text =
-            triggerLabel(fact.member.reason, memberLabel(fact.member.memberId, fact.clientId, fact.host));
+        // Only a silence that fits both timeouts is inferred without a reason.
+        const bool isEitherTimeout = fact.member.reason == GroupReason::Unknown && m_isInferred && !isTextLog(m_source);
+        std::string text = triggerLabel(isEitherTimeout ? GroupReason::SessionTimeout : fact.member.reason,
+                                        memberLabel(fact.member.memberId, fact.clientId, fact.host));
         if (!fact.member.replacedBy.empty()) {
             text += (fact.member.reason == GroupReason::StaticReplaced ? " by " : ", replaced by ") +
                     name(fact.member.replacedBy);
@@ -232,10 +237,12 @@ private:
     }
     std::string reason(const auto& fact) const {
         const std::string member = rawName(fact.memberId);
-        std::string text = triggerLabel(fact.why, member);
-        text += fact.why == GroupReason::Unknown && member.empty() ? " trigger" : "";
         // Only its words show that the trigger of a finished rebalance is inferred.
         constexpr std::string_view kInferred = " (inferred)";
+        const bool isEitherTimeout = fact.why == GroupReason::Unknown && !member.empty() && !isTextLog(m_source) &&
+                                     (m_isInferred || fact.words.ends_with(kInferred));
+        std::string text = triggerLabel(isEitherTimeout ? GroupReason::SessionTimeout : fact.why, member);
+        text += fact.why == GroupReason::Unknown && member.empty() ? " trigger" : "";
         if (const std::string detail = triggerDetail(fact.words, fact.memberId); !detail.empty()) {
             text += ": " + withMemberName(detail, fact.memberId, member);
         } else if (fact.words.ends_with(kInferred)) {
@@ -262,6 +269,7 @@ private:
     const EventTextOptions& m_options;
     const std::string& m_group;
     EventSource m_source;
+    bool m_isInferred;
 };
 
 }  // namespace

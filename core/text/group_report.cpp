@@ -1,6 +1,7 @@
 #include "core/text/group_report.h"
 
 #include "core/text/assignment_text.h"
+#include "core/text/detail/event_reports.h"
 #include "core/text/detail/group_labels.h"
 #include "core/text/detail/rebalance_rows.h"
 
@@ -48,6 +49,13 @@ std::vector<std::pair<std::int64_t, PartitionIndex>> unownedTimes(const Timeline
     }
     std::ranges::stable_sort(times, std::ranges::greater(), &std::pair<std::int64_t, PartitionIndex>::first);
     return times;
+}
+
+void appendEvents(std::string& out, const std::vector<EventSentence>& events, const EventTextOptions& options) {
+    out += fmt::format("\nEvents, newest first: {}\n", events.size());
+    for (const EventSentence& event : events) {
+        out += fmt::format("  {} {}\n", clockText(event.fromMs, options), escapedName(event.message));
+    }
 }
 
 void appendMembers(std::string& out, const TimelineSnapshot& facts, const EventTextOptions& options) {
@@ -108,7 +116,7 @@ void appendViolations(std::string& out, const TimelineSnapshot& facts, const Eve
 }
 
 void appendLeftOut(std::string& out, const TimelineStatus& status) {
-    out += fmt::format("\nEvents: {}, {} duplicate, {} late, {} stale\n", status.events, status.duplicates,
+    out += fmt::format("\nObservations: {}, {} duplicate, {} late, {} stale\n", status.events, status.duplicates,
                        status.tooLate, status.stale);
     if (status.thinnedIntervals > 0 || status.droppedRebalances > 0 || status.limitMet) {
         out += fmt::format("Dropped to save memory: {} intervals, {} rebalances{}\n", status.thinnedIntervals,
@@ -183,8 +191,13 @@ std::string rebalanceText(const TimelineSnapshot& facts, const Rebalance& rebala
 }
 
 std::string timelineReport(const TimelineSnapshot& facts, const EventTextOptions& options) {
+    return timelineReportWithLag(facts, {}, options);
+}
+
+std::string timelineReportWithLag(const TimelineSnapshot& facts, const GroupLag& lag, const EventTextOptions& options) {
     std::string out = fmt::format("Group {} ({}), {} to {}\n", escapedName(facts.group), groupTypeName(facts.type),
                                   clockText(facts.firstMs, options), clockText(facts.lastMs, options));
+    appendEvents(out, groupEvents(facts, lag), options);
     appendMembers(out, facts, options);
     out += fmt::format("\nRebalances: {}\n", facts.rebalances.size());
     for (const Rebalance& rebalance : facts.rebalances) {

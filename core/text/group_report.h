@@ -14,8 +14,9 @@ namespace brokerscope {
 std::string rebalanceText(const TimelineSnapshot& facts, const Rebalance& rebalance,
                           const EventTextOptions& options = {});
 
-// The whole timeline: blind periods, members with when they came and went, every rebalance, the partitions that were
-// unowned longest, violations with their rules, and what was left out by limits. Plain text; tables keep their columns.
+// The whole timeline: its events, blind periods, members with when they came and went, every rebalance, the partitions
+// that were unowned longest, violations with their rules, and what was left out by limits. Plain text; tables keep
+// their columns.
 std::string timelineReport(const TimelineSnapshot& facts, const EventTextOptions& options = {});
 
 // A rebalance with names in the place of positions, as events have it.

@@ -1,6 +1,7 @@
 #include "core/text/group_report_json.h"
 
 #include "core/text/assignment_text.h"
+#include "core/text/detail/event_reports.h"
 #include "core/text/group_event_json.h"
 #include "core/text/group_event_text.h"
 #include "core/value/json_text.h"
@@ -125,7 +126,7 @@ void addReportStatus(JsonObject& object, std::string& out, const TimelineStatus&
 }
 
 // The object is closed when this returns.
-void appendTimeline(std::string& out, const TimelineSnapshot& facts) {
+void appendTimeline(std::string& out, const TimelineSnapshot& facts, const GroupLag& lag) {
     JsonObject object(out);
     object.add("group", shownName(facts.group));
     object.add("type", groupTypeName(facts.type));
@@ -152,13 +153,22 @@ void appendTimeline(std::string& out, const TimelineSnapshot& facts) {
         addTextOrNull(one, "why", blind.why);
     });
     addReportStatus(object, out, facts.status);
+    addObjects(object, out, "events", groupEvents(facts, lag), [](JsonObject& one, const EventSentence& event) {
+        addTextOrNull(one, "from", eventTime(event.fromMs));
+        addTextOrNull(one, "to", event.toMs == kStillGoing ? std::string() : eventTime(event.toMs));
+        one.add("message", shownName(event.message));
+    });
 }
 
 }  // namespace
 
 std::string timelineJson(const TimelineSnapshot& facts) {
+    return timelineJsonWithLag(facts, {});
+}
+
+std::string timelineJsonWithLag(const TimelineSnapshot& facts, const GroupLag& lag) {
     std::string out;
-    appendTimeline(out, facts);
+    appendTimeline(out, facts, lag);
     return out;
 }
 

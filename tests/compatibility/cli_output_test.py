@@ -29,6 +29,7 @@ FINDING_CODES = ",".join(code for file in sorted(HERE.glob("*/finding_codes.txt"
 # Wrong results of a release, with their right values (docs/compatibility.md).
 CORRECTED = {
     "findings-lag[1].firstTime": "2027-01-01T02:02:58.403Z",
+    "findings-lag[1].next": "bscope -b BROKER fetch entries:0 --from 5 --max 1",
     "groups-watch-lag[16].lag.partitions[0].writeRate": None,
 }
 API_VERSIONS_FRAME = "0000001b00120003000000010006726561646d65000564656d6f04312e3000"

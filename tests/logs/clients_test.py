@@ -21,7 +21,7 @@ DEPARTURES_OF_B = {
 }
 # The warnings and errors, and what the first of them says.
 PROBLEMS = {
-    "kafka-python-2.0": ("POLL_TIMEOUT", "did not poll"),
+    "kafka-python-2.0": ("POLL_TIMEOUT", "stopped polling"),
     "broker-frozen": ("SESSION_TIMEOUT COMMIT_REJECTED", "no response from its coordinator"),
     "coordinator-silent": ("SESSION_TIMEOUT", "for a whole session"),
     "fenced-alone": ("DUPLICATE_INSTANCE_ID", '"count": 1,.*"inferred"'),

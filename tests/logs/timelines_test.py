@@ -153,7 +153,7 @@ class Timelines(StoredLogs):
     def test_several_scenarios_on_one_broker(self):
         for files, group, codes, pattern in [
             ("pod1", "podsn", "POLL_TIMEOUT COMMIT_REJECTED", ""),
-            ("merged", "pods", "POLL_TIMEOUT", "in time Process"),
+            ("merged", "pods", "POLL_TIMEOUT", "stopped polling Process"),
             ("server merged", "podsn", "POLL_TIMEOUT COMMIT_REJECTED", ""),
             ("server rdpydbg", "rdpydbg", "POLL_TIMEOUT", ""),
             ("server rdpy", "rdpy", "POLL_TIMEOUT", ""),

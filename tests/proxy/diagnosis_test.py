@@ -29,7 +29,7 @@ PROBLEMS = {
     "offsets-lost": ("OFFSETS_LOST RECORDS_REPEATED", "offsets.retention.minutes"),
     "partition-not-fetched": ("PARTITION_NOT_FETCHED", "parcels-1 .* 1 min 5[45] s"),
     "paused-848": ("PARTITION_NOT_FETCHED", "-0 was assigned"),
-    "poll-timeout-848": ("POLL_TIMEOUT", "^a did not poll"),
+    "poll-timeout-848": ("POLL_TIMEOUT", "^a stopped polling"),
     "records-skipped": ("RECORDS_SKIPPED", "^145 offsets.*-0 offsets 28 to 100"),
     "restart-loop": ("RESTART_LOOP", "^b keeps leaving.* 7 times"),
     "rewound": ("RECORDS_REPEATED", "-0 offsets 0 to"),
@@ -38,7 +38,7 @@ PROBLEMS = {
     "silent-reset": ("RECORDS_SKIPPED", "^207 offsets.*committed 16, log start 180, resumed at 223"),
     "slow-handler": ("SESSION_TIMEOUT", "Slow processing.*kafkajs: sessionTimeout"),
     "slow-java": ("LAG_GROWING", "from 14 to 97"),
-    "stalled-aiokafka": ("POLL_TIMEOUT", "^stall(·....)? did not poll"),
+    "stalled-aiokafka": ("POLL_TIMEOUT", "^stall(·....)? stopped polling"),
     "stuck-offset": ("CONSUMER_STUCK", "11 times at offset 7"),
     "sync-refused": ("REQUEST_FAILING REBALANCE_STORM", "SyncGroup failed with UNKNOWN_SERVER_ERROR.*max.message.bytes"),
 }

@@ -5,10 +5,9 @@
 #include "app/cli/support/counted.h"
 #include "core/groups/member_names.h"
 #include "core/text/assignment_text.h"
+#include "core/text/detail/event_reports.h"
 #include "core/text/group_event_json.h"
 #include "core/text/group_event_text.h"
-#include "core/text/group_report.h"
-#include "core/text/group_report_json.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -153,15 +152,16 @@ void WatchedGroups::printReports() const {
     std::string out;
     for (const auto& [group, timeline] : m_timelines) {
         const auto lag = m_lags.find(group);
+        const GroupLag latest = lag != m_lags.end() ? lag->second : GroupLag();
         if (m_printing.isJson) {
-            out += timelineJson(*timeline);
+            out += timelineJsonWithLag(*timeline, latest);
             if (lag != m_lags.end()) {
                 out.insert(out.size() - 1, ",\"lag\":" + lagJson(lag->second));
             }
             out += '\n';
         } else {
-            out +=
-                '\n' + timelineReport(*timeline) + (lag != m_lags.end() ? lagReport(lag->second, timeline->type) : "");
+            out += '\n' + timelineReportWithLag(*timeline, latest) +
+                   (lag != m_lags.end() ? lagReport(lag->second, timeline->type) : "");
         }
     }
     m_context.streams.out << out << std::flush;

@@ -18,6 +18,7 @@
 #include "core/text/assignment_text.h"
 #include "core/text/detail/html_report.h"
 #include "core/workbench/groups/detail/log_zone.h"
+#include "core/workbench/groups/detail/snapshot_report.h"
 #include "core/workbench/groups/detail/watched_cluster.h"
 
 #include <QDateTime>
@@ -134,7 +135,7 @@ int writeHtmlReport(const CommandContext& context, const FindingsOptions& option
     if (options.html.empty()) {
         return kDone;
     }
-    const std::string page = htmlReport({source, *snapshot.findings, snapshot.timelinesByName(), snapshot.problems()});
+    const std::string page = htmlReport(htmlReportOf(snapshot, source));
     const auto saved = saveFile(options.html, asBytes(page));
     return saved ? kDone : context.fail(saved.error());
 }

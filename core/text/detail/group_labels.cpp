@@ -1,5 +1,6 @@
 #include "core/text/detail/group_labels.h"
 
+#include "core/groups/detail/departures.h"
 #include "core/groups/member_names.h"
 #include "core/text/assignment_text.h"
 #include "core/text/group_report.h"
@@ -41,7 +42,7 @@ std::string triggerLabel(GroupReason reason, const std::string& member) {
 }
 
 std::string triggerLabel(const GroupLanes& lanes, const RebalanceTrigger& trigger) {
-    return triggerLabel(trigger.reason, shortMemberName(lanes, trigger.member));
+    return triggerLabel(shownReason(trigger), shortMemberName(lanes, trigger.member));
 }
 
 std::string triggerDetail(const std::string& words, const std::string& memberId) {
@@ -64,6 +65,10 @@ std::string triggersLabel(const GroupLanes& lanes, const Rebalance& rebalance, s
         }
     }
     return distinct.size() > maxNamed ? fmt::format("{} and {} more", text, distinct.size() - maxNamed) : text;
+}
+
+std::string countLabel(std::size_t count, std::string_view noun) {
+    return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
 }
 
 std::string_view phaseLabel(RebalancePhaseKind phase) {

@@ -1,11 +1,10 @@
 #include "core/text/detail/html_report.h"
 
 #include "core/base/base64.h"
-#include "core/text/assignment_text.h"
 #include "core/text/detail/finding_text.h"
 #include "core/text/detail/group_labels.h"
+#include "core/text/detail/html_overview.h"
 #include "core/text/detail/rebalance_rows.h"
-#include "core/text/xml_text.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -20,6 +19,7 @@ namespace {
 constexpr std::size_t kMaxHtmlGroups = 200;
 constexpr std::size_t kMaxHtmlRebalances = 2'000;  // the groups share them
 constexpr std::size_t kMaxHtmlDetails = 40'000;    // the rebalances share them: entries of each list of details
+constexpr std::size_t kMaxHtmlEvents = 20;         // of each group
 constexpr std::size_t kMaxTriggersInCell = 3;
 
 constexpr std::string_view kHtmlHead = R"html(<!DOCTYPE html>
@@ -41,21 +41,8 @@ summary { cursor: pointer; } dl { margin: .3em 0; } dt { float: left; clear: lef
 </style>
 )html";
 
-// All text of the report goes through here.
-std::string htmlText(std::string_view text) {
-    return escapedXml(escapedName(text));
-}
-
 std::string mutedParagraph(std::string_view text) {
     return fmt::format("<p class=\"muted\">{}</p>\n", htmlText(text));
-}
-
-// "2026-11-30 10:41:07.204"; empty: not known.
-std::string dateAndTime(std::int64_t timeMs) {
-    std::string time = timeMs == 0 ? std::string() : eventTime(timeMs);
-    std::ranges::replace(time, 'T', ' ');
-    std::erase(time, 'Z');
-    return time;
 }
 
 std::string findingHtml(const Finding& finding) {
@@ -97,7 +84,7 @@ std::string rebalanceHtml(const TimelineSnapshot& timeline, const Rebalance& reb
                                 definitionsHtml(moveRows(timeline.lanes, rebalance, maxDetails), SIZE_MAX);
     return fmt::format("<tr><td>{}</td><td>{}</td><td>{}</td>"
                        "<td><details><summary>{}</summary><dl>{}</dl></details></td><td>{}</td><td>{}</td></tr>\n",
-                       rebalance.number, dateAndTime(rebalance.span.fromMs), durationLabel(rebalance),
+                       rebalance.number, htmlTime(rebalance.span.fromMs), durationLabel(rebalance),
                        htmlText(triggersLabel(timeline.lanes, rebalance, kMaxTriggersInCell)), details,
                        epochChangeLabel(rebalance), movedCountLabel(rebalance));
 }
@@ -126,8 +113,8 @@ std::string groupHeadHtml(const TimelineSnapshot& timeline, const HtmlReport& re
     std::vector<std::string> summary = groupSummary(timeline, timeline.type);
     const std::uint64_t count = timeline.rebalances.size() + timeline.status.droppedRebalances;
     summary.push_back(fmt::format("{} {}", count, count == 1 ? "rebalance" : "rebalances"));
-    if (const std::string from = dateAndTime(timeline.firstMs); !from.empty()) {
-        summary.push_back(fmt::format("{} to {} UTC", from, dateAndTime(timeline.lastMs)));
+    if (const std::string from = htmlTime(timeline.firstMs); !from.empty()) {
+        summary.push_back(fmt::format("{} to {} UTC", from, htmlTime(timeline.lastMs)));
     }
     std::string html = fmt::format("<h2>Group {}</h2>\n<p>{}</p>\n", htmlText(timeline.group),
                                    htmlText(fmt::format("{}", fmt::join(summary, " · "))));
@@ -187,8 +174,17 @@ std::string groupsHtml(const HtmlReport& report) {
                                            "rebalances, are shown.",
                                            total - groups.size(), total));
     }
+    std::vector<HtmlLane> lanes;
     for (const SharedTimeline& timeline : groups) {
-        html += groupHeadHtml(*timeline, report) + rebalanceTableHtml(*timeline, maxRows, maxDetails);
+        const auto lag = report.lags.find(timeline->group);
+        lanes.push_back({.timeline = timeline, .lag = lag != report.lags.end() ? lag->second : GroupLag()});
+    }
+    if (lanes.size() > 1) {
+        html += overviewHtml(lanes, brokerEvents(report.findings, groups), report.brokersKnownMs);
+    }
+    for (const auto& [timeline, lag] : lanes) {
+        html += groupHeadHtml(*timeline, report) + eventsHtml(groupEvents(*timeline, lag, kMaxHtmlEvents), false) +
+                rebalanceTableHtml(*timeline, maxRows, maxDetails);
     }
     return html;
 }
@@ -196,8 +192,8 @@ std::string groupsHtml(const HtmlReport& report) {
 }  // namespace
 
 std::string htmlReport(const HtmlReport& report) {
-    std::string html = fmt::format("{0}<title>{1} – Brokerscope</title></head><body>\n<h1>{1}</h1>\n", kHtmlHead,
-                                   htmlText(report.source));
+    std::string html = fmt::format("{0}{1}<title>{2} – Brokerscope</title></head><body>\n<h1>{2}</h1>\n", kHtmlHead,
+                                   kOverviewStyle, htmlText(report.source));
     html += mutedParagraph("Brokerscope report. Times are in UTC.");
     if (!report.notices.empty()) {
         html += "<h2>Notices</h2>\n<ul>\n";

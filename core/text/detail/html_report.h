@@ -2,6 +2,7 @@
 
 #include "core/base/bytes.h"
 #include "core/findings/finding.h"
+#include "core/groups/detail/group_lag.h"
 #include "core/groups/timeline_snapshot.h"
 
 #include <map>
@@ -16,11 +17,13 @@ struct HtmlReport {
     std::vector<SharedTimeline> timelines;            // null ones are skipped
     std::vector<std::string> notices = {};            // what was not seen or read
     std::map<std::string, ByteBuffer> pictures = {};  // PNG with times in UTC, by group
+    std::map<std::string, GroupLag> lags = {};        // the latest readings
+    std::int64_t brokersKnownMs = kStillGoing;        // since when a missing broker would have been noticed
 };
 
 // One self-contained page without scripts; every text of the report stays text, and times are in UTC. A finding is an
-// element with data-code="CODE", and its advice one with class="advice". Groups with findings come first. The page
-// says how many groups, rebalances and details exceed its limits (docs/limits.md).
+// element with data-code="CODE", and its advice one with class="advice". Several groups also get one time axis. Groups
+// with findings come first. The page says how many groups, rebalances and details exceed its limits (docs/limits.md).
 std::string htmlReport(const HtmlReport& report);
 
 }  // namespace brokerscope

@@ -1,5 +1,6 @@
 #include "core/text/detail/rebalance_rows.h"
 
+#include "core/groups/detail/rebalance_stall.h"
 #include "core/groups/undated_time.h"
 #include "core/text/detail/group_labels.h"
 #include "core/text/group_report.h"
@@ -65,7 +66,8 @@ void addWaitingRows(RebalanceRows& rows, const GroupLanes& lanes, const Rebalanc
     }
 }
 
-void addTimeRows(RebalanceRows& rows, const Rebalance& rebalance, std::int64_t nowMs, const EventTextOptions& options) {
+void addTimeRows(RebalanceRows& rows, const TimelineSnapshot& timeline, const Rebalance& rebalance, std::int64_t nowMs,
+                 const EventTextOptions& options) {
     const LaneSpan& span = rebalance.span;
     rows.push_back({"Started", clockText(span.fromMs, options)});
     if (span.doubtMs >= kLeastToldDoubtMs) {
@@ -74,6 +76,10 @@ void addTimeRows(RebalanceRows& rows, const Rebalance& rebalance, std::int64_t n
     const std::string length =
         span.toMs == kStillGoing ? millisecondsText(lengthUntil(span, nowMs)) + " so far" : durationLabel(rebalance);
     rows.push_back({"Duration", rebalance.isInterrupted ? length + ", interrupted by the next one" : length});
+    if (const auto stall = rebalanceStall(timeline, rebalance); stall && stall->isInferred) {
+        rows.back().text = fmt::format("up to {} (inferred)", millisecondsText(stall->lengthMs()));
+        rows.back().note = "all commits paused for that long; the records show only the end";
+    }
     const auto unread = std::ranges::max_element(rebalance.moved, {}, &MovedPartition::unreadMs);
     if (unread != rebalance.moved.end() && unread->unreadMs >= 0) {
         rows.push_back({"Unread for", "up to " + millisecondsText(unread->unreadMs),
@@ -116,10 +122,6 @@ void addPhaseRows(RebalanceRows& rows, const Rebalance& rebalance, std::int64_t 
     }
 }
 
-std::string_view captionCause(const RebalanceTrigger& trigger) {
-    return reasonLabel(trigger.reason, trigger.member != MemberIndex::None);
-}
-
 }  // namespace
 
 std::string RebalanceRow::fullText() const {
@@ -137,7 +139,7 @@ RebalanceRows rebalanceRows(const TimelineSnapshot& timeline, const Rebalance& r
         addWaitingRows(rows, timeline.lanes, rebalance, nowMs);
     }
     if (!isUndated(rebalance.span.fromMs)) {
-        addTimeRows(rows, rebalance, nowMs, options);
+        addTimeRows(rows, timeline, rebalance, nowMs, options);
     }
     addProtocolRows(rows, rebalance);
     if (rebalance.slowest != MemberIndex::None) {
@@ -176,48 +178,6 @@ RebalanceRows moveRows(const GroupLanes& lanes, const Rebalance& rebalance, std:
                                         ms > 0 ? ", unassigned for up to " + millisecondsText(ms) : "")});
     }
     return rows;
-}
-
-std::vector<std::string> rebalanceCaptions(const TimelineSnapshot& timeline, std::size_t first, std::size_t last) {
-    using CauseCount = std::pair<std::string_view, int>;
-    std::vector<CauseCount> causes;  // in the order of their first occurrence
-    std::set<PartitionIndex> partitions;
-    bool isAtLeast = false;
-    for (std::size_t at = first; at <= last; ++at) {
-        const Rebalance& rebalance = timeline.rebalances[at];
-        for (const RebalanceTrigger& trigger : rebalance.triggers) {
-            const auto known = std::ranges::find(causes, captionCause(trigger), &CauseCount::first);
-            ++(known != causes.end() ? *known : causes.emplace_back(captionCause(trigger), 0)).second;
-        }
-        std::ranges::transform(rebalance.moved, std::inserter(partitions, partitions.end()),
-                               &MovedPartition::partition);
-        isAtLeast = isAtLeast || rebalance.hasRawAssignments || rebalance.hasUnknownOwners;
-    }
-    const std::string moved = isAtLeast && partitions.empty() ? "" : " · " + movedLabel(partitions.size(), isAtLeast);
-    if (first != last) {
-        std::string summary;
-        int triggerCount = 0;
-        for (const auto& [cause, count] : causes) {
-            triggerCount += count;
-            summary += fmt::format("{}{} {}", summary.empty() ? "" : ", ", count, cause);
-        }
-        std::vector<std::string> captions{summary + moved, summary, fmt::format("{} rebalances", last - first + 1)};
-        if (const auto timeouts =
-                std::ranges::find(causes, reasonLabel(GroupReason::SessionTimeout, true), &CauseCount::first);
-            timeouts != causes.end() && causes.size() > 1) {
-            captions.insert(captions.end() - 1, fmt::format("{} {} +{}", timeouts->second, timeouts->first,
-                                                            triggerCount - timeouts->second));
-        }
-        return captions;
-    }
-    const Rebalance& only = timeline.rebalances[first];
-    const RebalanceTrigger trigger = only.triggers.empty() ? RebalanceTrigger() : only.triggers.front();
-    const std::string cause = triggerLabel(timeline.lanes, trigger) +
-                              (only.triggers.size() > 1 ? fmt::format(" +{}", only.triggers.size() - 1) : "");
-    const std::string duration = durationLabel(only);
-    const bool hasDuration = duration != "unknown" && !duration.starts_with("at least");
-    return {cause + moved + (hasDuration ? " · " + duration : ""), cause + moved, cause,
-            std::string(captionCause(trigger))};
 }
 
 }  // namespace brokerscope

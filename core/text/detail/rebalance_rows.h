@@ -31,8 +31,4 @@ std::vector<RebalanceRow> rebalanceRows(const TimelineSnapshot& timeline, const 
 // At most `maxPartitions` are named (0: all).
 std::vector<RebalanceRow> moveRows(const GroupLanes& lanes, const Rebalance& rebalance, std::size_t maxPartitions);
 
-// Captions for the rebalances at the positions `first` to `last`, the longest first:
-// "web·7be0 timed out · 2 moved · 4.2 s", "2 joined, 1 left".
-std::vector<std::string> rebalanceCaptions(const TimelineSnapshot& timeline, std::size_t first, std::size_t last);
-
 }  // namespace brokerscope

@@ -141,13 +141,17 @@ TEST(GroupReport, TheWholeTimeline) {
     const Sample sample;
     const std::string report = timelineReport(sample.facts());
     EXPECT_EQ(report.substr(0, report.find("\nRebalances")),
-              "Group g (consumer), 10:41:07.000 to 10:41:14.000\n\nMembers: 2\n  a c-a /10.0.0.1: 10:41:07.000 to "
+              "Group g (consumer), 10:41:07.000 to 10:41:14.000\n\nEvents, newest first: 2\n"
+              "  10:41:10.000 The group rebalanced for an unknown reason. The rebalance is still in progress.\n"
+              "  10:41:07.200 i-1 joined. 1 partition moved, unowned for up to 1.9 s.\n"
+              "\nMembers: 2\n  a c-a /10.0.0.1: 10:41:07.000 to "
               "now\n  b i-1 /10.0.0.2 instance i-1: history dropped\n");
     EXPECT_EQ(
         report.substr(report.find("\nPartitions")),
         "\nPartitions temporarily unassigned: 1 of 1\n           1.9 s  orders-3\n\nViolations: 1\n  10:41:07.010 "
         "oneOwner: orders-3: a, b\n\nObservation gaps: 1\n  10:41:12.000 to 10:41:13.000, source describe and all "
-        "others: lost\n\nEvents: 9, 0 duplicate, 0 late, 0 stale\nDropped to save memory: 4 intervals, 0 rebalances\n");
+        "others: lost\n\nObservations: 9, 0 duplicate, 0 late, 0 stale\nDropped to save memory: 4 intervals, 0 "
+        "rebalances\n");
 }
 
 // It may have had an owner while nobody looked.

@@ -66,7 +66,7 @@ TEST_F(HtmlReportTest, ShowsSourceNoticesFindingsAndGroupsInThatOrder) {
         at = html.find(part, at);
         ASSERT_NE(at, std::string::npos) << part << '\n' << html;
     }
-    EXPECT_EQ(count(html, "<table"), 1U);
+    EXPECT_EQ(count(html, "<table"), 2U) << "events and rebalances";
     EXPECT_EQ(count(html, "<details>"), 4U);
     EXPECT_THAT(html, Not(HasSubstr("left out")));
 }

@@ -18,6 +18,12 @@ std::string reportOf(const std::vector<GroupEvent>& events) {
 TEST(KnownRebalanceReports, E10OnTheWire) {
     EXPECT_EQ(reportOf(classicOnTheWire()), R"(Group g (classic), 03:01:40.000 to 03:02:10.000
 
+Events, newest first: 4
+  03:02:10.000 h-consumer-A left. The group became empty.
+  03:02:00.000 h-consumer-B left. 3 partitions moved, unowned for up to 2.6 s.
+  03:01:49.500 h-consumer-B joined and took orders 3-5, unowned for up to 32 ms.
+  03:01:40.000 h-consumer-A joined and took orders 0-5.
+
 Members: 2
   A h-consumer-A : 03:01:40.000 to 03:02:10.000
   B h-consumer-B : 03:01:49.500 to 03:02:00.000
@@ -86,12 +92,18 @@ Violations: 0
 
 Observation gaps: 0
 
-Events: 30, 0 duplicate, 0 late, 0 stale
+Observations: 30, 0 duplicate, 0 late, 0 stale
 )");
 }
 
 TEST(KnownRebalanceReports, E10InRecords) {
     EXPECT_EQ(reportOf(classicInRecords()), R"(Group g (classic), 03:01:40.000 to 03:02:10.001
+
+Events, newest first: 4
+  03:02:10.001 h-consumer-A left or timed out. The group became empty.
+  03:02:02.595 h-consumer-B left or timed out. 3 partitions moved.
+  03:01:52.034 h-consumer-B joined and took orders 3-5.
+  03:01:43.000 h-consumer-A joined and took orders 0-5.
 
 Members: 2
   A h-consumer-A : 03:01:43.010 to 03:02:10.001
@@ -142,12 +154,18 @@ Violations: 0
 
 Observation gaps: 0
 
-Events: 13, 0 duplicate, 0 late, 0 stale
+Observations: 13, 0 duplicate, 0 late, 0 stale
 )");
 }
 
 TEST(KnownRebalanceReports, E11) {
     EXPECT_EQ(reportOf(consumerInRecords()), R"(Group g (consumer), 03:01:40.000 to 03:02:30.000
+
+Events, newest first: 4
+  03:02:30.000 h-consumer-A left or timed out. The group became empty.
+  03:02:20.000 h-consumer-B left or timed out. 3 partitions moved, unowned for up to 300 ms.
+  03:02:00.000 h-consumer-B joined and took orders 3-5, unowned for up to 184 ms.
+  03:01:40.000 h-consumer-A joined and took orders 0-5.
 
 Members: 2
   A h-consumer-A : 03:01:40.000 to 03:02:30.000
@@ -208,7 +226,7 @@ Violations: 0
 
 Observation gaps: 0
 
-Events: 19, 0 duplicate, 0 late, 0 stale
+Observations: 19, 0 duplicate, 0 late, 0 stale
 )");
 }
 

@@ -1,0 +1,319 @@
+#include "core/text/detail/rebalance_sentences.h"
+
+#include "core/base/detail/rounded_duration.h"
+#include "core/groups/detail/departures.h"
+#include "core/groups/detail/rebalance_stall.h"
+#include "core/groups/member_names.h"
+#include "core/groups/undated_time.h"
+#include "core/text/assignment_text.h"
+#include "core/text/detail/group_labels.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <array>
+#include <map>
+#include <set>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::int64_t kMaxReplacementPauseMs = 180'000;
+constexpr std::ptrdiff_t kMaxSurge = 200;  // members that joined or left ahead of their counterparts
+constexpr std::size_t kMaxNamedPartitions = 8;
+
+// By GroupReason: what a member did. Departures have the words of reasonLabel().
+constexpr auto kMemberVerbs = std::to_array<std::string_view>(
+    {"", "", "", "", "", "was fenced", "restarted", "changed its subscription", "", "", "", "", "", "rejoined", ""});
+// The same without a member.
+constexpr auto kGroupClauses = std::to_array<std::string_view>(
+    {"the group rebalanced for an unknown reason", "a member joined", "a member left", "a member timed out",
+     "a member stopped polling", "a member was fenced", "a static member restarted", "a subscription changed",
+     "the topics changed", "the configuration changed", "the assignor changed", "the coordinator moved",
+     "the group protocol changed", "the leader rejoined", "a member rejoined"});
+static_assert(kMemberVerbs.size() == static_cast<std::size_t>(GroupReason::Rejoined) + 1);
+static_assert(kGroupClauses.size() == kMemberVerbs.size());
+
+// The triggers of some rebalances that have one reason.
+struct TriggerGroup {
+    GroupReason reason = GroupReason::Unknown;
+    bool isOfMembers = false;
+    std::set<MemberIndex> members = {};
+    std::size_t count = 0;
+    bool isInferred = false;
+
+    std::string label() const { return std::string(reasonLabel(reason, isOfMembers)); }
+};
+
+void addTriggerGroups(std::vector<TriggerGroup>& groups, const Rebalance& rebalance) {
+    for (const RebalanceTrigger& trigger : rebalance.triggers) {
+        const TriggerGroup key{.reason = shownReason(trigger), .isOfMembers = trigger.member != MemberIndex::None};
+        const auto known = std::ranges::find_if(groups, [&key](const TriggerGroup& one) {
+            return one.reason == key.reason && one.isOfMembers == key.isOfMembers;
+        });
+        TriggerGroup& group = known != groups.end() ? *known : groups.emplace_back(key);
+        group.members.insert(trigger.member);
+        ++group.count;
+        group.isInferred = group.isInferred || trigger.certainty == Certainty::Inferred;
+    }
+}
+
+// Failures first.
+std::vector<TriggerGroup> triggerGroups(std::ranges::subrange<RebalanceList::Iterator> rebalances) {
+    std::vector<TriggerGroup> groups;
+    std::ranges::for_each(rebalances, [&groups](const Rebalance& rebalance) { addTriggerGroups(groups, rebalance); });
+    std::ranges::stable_partition(groups, [](const TriggerGroup& group) { return isFailure(group.reason); });
+    return groups;
+}
+
+std::ranges::subrange<RebalanceList::Iterator> rebalancesAt(const TimelineSnapshot& timeline, std::size_t first,
+                                                            std::size_t last) {
+    return {RebalanceList::Iterator(&timeline.rebalances, first),
+            RebalanceList::Iterator(&timeline.rebalances, last + 1)};
+}
+
+std::string triggerClause(const GroupLanes& lanes, const TriggerGroup& group) {
+    const auto reason = static_cast<std::size_t>(group.reason);
+    std::string clause(kGroupClauses.at(reason));
+    if (group.members.size() > 1) {
+        const bool hasOwnVerb = !kMemberVerbs.at(reason).empty();
+        clause = fmt::format("{} members {}", group.members.size(), hasOwnVerb ? "rejoined" : group.label());
+        if (group.reason == GroupReason::Fenced) {
+            clause = fmt::format("{} members were fenced", group.members.size());
+        }
+    } else if (group.isOfMembers) {
+        const std::string verb(kMemberVerbs.at(reason));
+        clause =
+            fmt::format("{} {}", shortMemberName(lanes, *group.members.begin()), verb.empty() ? group.label() : verb);
+    }
+    return group.isInferred ? clause + " (inferred)" : clause;
+}
+
+std::string causeSentence(const GroupLanes& lanes, const std::vector<TriggerGroup>& groups) {
+    std::string text;
+    for (std::size_t at = 0; at < groups.size(); ++at) {
+        if (at > 0) {
+            text += at + 1 == groups.size() ? " and " : ", ";
+        }
+        text += triggerClause(lanes, groups[at]);
+    }
+    // A member's name stays as it is.
+    if (!groups.empty() && !groups.front().isOfMembers) {
+        text.front() = static_cast<char>(std::toupper(text.front()));
+    }
+    return text;
+}
+
+std::string partitionsWere(std::size_t count) {
+    return countLabel(count, "partition") + (count == 1 ? " was" : " were");
+}
+
+// Empty: no member fell silent, or it had no partitions.
+std::string unreadSentence(const TimelineSnapshot& timeline, const Rebalance& rebalance) {
+    std::map<MemberIndex, std::int64_t> silencesMs;
+    for (const RebalanceTrigger& trigger : rebalance.triggers) {
+        if (trigger.lastAliveMs >= 0) {
+            silencesMs[trigger.member] = trigger.timeMs - trigger.lastAliveMs;
+        }
+    }
+    std::set<PartitionIndex> partitions;
+    std::int64_t unreadMs = 0;
+    for (const MovedPartition& move : rebalance.moved) {
+        const auto silence = silencesMs.find(move.from);
+        if (silence != silencesMs.end() || move.unreadMs >= 0) {
+            partitions.insert(move.partition);
+            unreadMs = std::max({unreadMs, move.unreadMs, silence != silencesMs.end() ? silence->second : 0});
+        }
+    }
+    if (partitions.empty() || timeline.type == GroupType::Share || timeline.protocolType == "connect") {
+        return {};
+    }
+    return fmt::format("{} unread for up to {}.", partitionsWere(partitions.size()), roundedDuration(unreadMs));
+}
+
+// The longest time for which a partition was between two owners. Nothing: that is unknown for some, or none moved.
+std::optional<std::int64_t> longestHandoverMs(std::ranges::subrange<RebalanceList::Iterator> rebalances) {
+    std::optional<std::int64_t> longestMs;
+    for (const Rebalance& rebalance : rebalances) {
+        for (const MovedPartition& move : rebalance.moved) {
+            if (move.from == MemberIndex::None || move.to == MemberIndex::None) {
+                continue;
+            }
+            if (move.unownedMs < 0) {
+                return std::nullopt;
+            }
+            longestMs = std::max(longestMs.value_or(0), move.unownedMs);
+        }
+    }
+    return longestMs;
+}
+
+// " and took orders 3-5", if one consumer joined.
+std::string takenClause(const TimelineSnapshot& timeline, const Rebalance& rebalance) {
+    const RebalanceTrigger& trigger = rebalance.triggers.front();
+    if (rebalance.triggers.size() > 1 || trigger.reason != GroupReason::Joined || trigger.member == MemberIndex::None ||
+        timeline.type == GroupType::Streams) {
+        return {};
+    }
+    const auto& intervals = timeline.lanes.members[static_cast<std::size_t>(trigger.member)].intervals;
+    const std::size_t at = firstEndingAfter(intervals, rebalance.span.toMs);
+    if (at == intervals.size() || intervals[at].assigned == nullptr || intervals[at].assigned->empty()) {
+        return {};
+    }
+    const Assignment& assigned = *intervals[at].assigned;
+    const bool hasNames = std::ranges::none_of(assigned, [](const AssignedTopic& topic) { return topic.name.empty(); });
+    const std::size_t count = partitionCount(assigned);
+    const bool isShort = hasNames && count <= kMaxNamedPartitions;
+    return " and took " + (isShort ? assignmentText(intervals[at].assigned) : countLabel(count, "partition"));
+}
+
+std::size_t movedPartitions(std::ranges::subrange<RebalanceList::Iterator> rebalances) {
+    std::set<PartitionIndex> partitions;
+    for (const Rebalance& rebalance : rebalances) {
+        std::ranges::transform(rebalance.moved, std::inserter(partitions, partitions.end()),
+                               &MovedPartition::partition);
+    }
+    return partitions.size();
+}
+
+bool hasUnknownMoves(const Rebalance& rebalance) {
+    return rebalance.hasRawAssignments || rebalance.hasUnknownOwners;
+}
+
+bool isEmptyAfter(const TimelineSnapshot& timeline, const Rebalance& rebalance) {
+    const std::size_t at = firstEndingAfter(timeline.lanes.states, rebalance.span.toMs);
+    return at < timeline.lanes.states.size() && timeline.lanes.states[at].state == "Empty";
+}
+
+// How many more members joined than left. Nothing: it was no step of a deployment. `departed` has those that left in
+// later steps.
+std::optional<std::ptrdiff_t> replacementStep(const Rebalance& rebalance, std::set<MemberIndex>& departed,
+                                              std::size_t& joins) {
+    std::ptrdiff_t growth = 0;
+    for (const RebalanceTrigger& trigger : rebalance.triggers) {
+        const GroupReason reason = shownReason(trigger);
+        if (isFailure(reason) || (reason == GroupReason::Joined && departed.contains(trigger.member))) {
+            return std::nullopt;
+        }
+        if (reason == GroupReason::Joined) {
+            ++growth;
+            ++joins;
+        } else if (trigger.member != MemberIndex::None &&
+                   (reason == GroupReason::Left || reason == GroupReason::Unknown)) {
+            --growth;
+            departed.insert(trigger.member);
+        }
+    }
+    return growth;
+}
+
+}  // namespace
+
+// From the end, because the members that a deployment removes may have joined just before it.
+std::optional<Replacement> replacementEndingAt(const TimelineSnapshot& timeline, std::size_t last) {
+    const RebalanceList& all = timeline.rebalances;
+    std::optional<Replacement> longest;
+    std::set<MemberIndex> departed;
+    std::size_t joins = 0;
+    std::ptrdiff_t surplus = 0;
+    std::ptrdiff_t maxSurplus = 0;
+    for (std::size_t at = last + 1; at-- > 0 && maxSurplus <= kMaxSurge;) {
+        const bool isClose = at == last || all[at + 1].span.fromMs - all[at].span.toMs <= kMaxReplacementPauseMs;
+        const std::size_t changesBefore = joins + departed.size();
+        const auto growth = replacementStep(all[at], departed, joins);
+        if (!isClose || !growth || all[at].span.toMs == kStillGoing || joins + departed.size() == 0 ||
+            isEmptyAfter(timeline, all[at]) || rebalanceStall(timeline, all[at])) {
+            break;
+        }
+        surplus += *growth;
+        maxSurplus = std::max(maxSurplus, std::abs(surplus));
+        if (surplus == 0 && joins > 1 && joins + departed.size() > changesBefore) {
+            longest = {
+                .first = at, .last = last, .members = joins, .isOneByOne = maxSurplus <= 1 && last - at + 1 >= joins};
+        }
+    }
+    return longest;
+}
+
+std::string replacementSentence(const TimelineSnapshot& timeline, const Replacement& replacement) {
+    const auto rebalances = rebalancesAt(timeline, replacement.first, replacement.last);
+    std::string text =
+        fmt::format("{} members were replaced{}", replacement.members, replacement.isOneByOne ? " one by one" : "");
+    if (!isUndated(rebalances.front().span.fromMs)) {
+        text += " in " + roundedDuration(rebalances.back().span.toMs - rebalances.front().span.fromMs);
+    }
+    if (std::ranges::count(triggerGroups(rebalances), GroupReason::Migration, &TriggerGroup::reason) > 0) {
+        text += ", and the group protocol changed";
+    }
+    if (const auto longestMs = longestHandoverMs(rebalances)) {
+        return fmt::format("{}. No partition was unowned for more than {}.", text, roundedDuration(*longestMs));
+    }
+    return fmt::format("{}. That took {}.", text, countLabel(rebalances.size(), "rebalance"));
+}
+
+std::string rebalanceSentence(const TimelineSnapshot& timeline, std::size_t position) {
+    const auto only = rebalancesAt(timeline, position, position);
+    const Rebalance& rebalance = only.front();
+    const std::string cause = causeSentence(timeline.lanes, triggerGroups(only));
+    if (rebalance.span.toMs == kStillGoing) {
+        return cause + ". The rebalance is still in progress.";
+    }
+    if (isEmptyAfter(timeline, rebalance)) {
+        return cause + ". The group became empty.";
+    }
+    if (const std::string unread = unreadSentence(timeline, rebalance); !unread.empty()) {
+        return fmt::format("{}. {}", cause, unread);
+    }
+    if (const auto stall = rebalanceStall(timeline, rebalance)) {
+        return fmt::format("{}. The rebalance {}{}.", cause, rebalanceStallText(timeline.lanes, *stall),
+                           stall->isInferred ? " (inferred)" : "");
+    }
+    const auto handoverMs = longestHandoverMs(only);
+    const std::string unowned = handoverMs > 0 ? ", unowned for up to " + roundedDuration(*handoverMs) : "";
+    if (const std::string taken = takenClause(timeline, rebalance); !taken.empty()) {
+        return fmt::format("{}{}{}.", cause, taken, unowned);
+    }
+    const std::size_t moved = movedPartitions(only);
+    if (moved == 0 || hasUnknownMoves(rebalance)) {
+        return cause + '.';
+    }
+    return fmt::format("{}. {} moved{}.", cause, countLabel(moved, "partition"), unowned);
+}
+
+std::vector<std::string> rebalanceCaptions(const TimelineSnapshot& timeline, std::size_t first, std::size_t last) {
+    const auto rebalances = rebalancesAt(timeline, first, last);
+    std::vector<TriggerGroup> groups = triggerGroups(rebalances);
+    if (groups.empty()) {
+        groups.emplace_back();
+    }
+    std::vector<std::string> named;
+    for (const TriggerGroup& group : groups) {
+        const std::string who =
+            group.count == 1 ? shortMemberName(timeline.lanes, *group.members.begin()) : std::to_string(group.count);
+        named.push_back(group.isOfMembers ? who + ' ' + group.label() : group.label());
+    }
+    const std::string causes = fmt::format("{}", fmt::join(named, ", "));
+    const std::size_t movedCount = movedPartitions(rebalances);
+    const bool isAtLeast = std::ranges::any_of(rebalances, hasUnknownMoves);
+    const std::string moved = isAtLeast && movedCount == 0 ? "" : " · " + movedLabel(movedCount, isAtLeast);
+    const bool hasFailure = isFailure(groups.front().reason);
+    if (first == last) {
+        const Rebalance& only = rebalances.front();
+        const bool isTimed =
+            std::ranges::count(only.phases, RebalancePhaseKind::NotLogged, &RebalancePhase::kind) == 0 &&
+            !only.isUnseen;
+        return {causes + moved + (isTimed ? " · " + durationLabel(only) : ""), causes + moved, causes, named.front(),
+                groups.front().label()};
+    }
+    if (const auto replacement = replacementEndingAt(timeline, last); replacement && replacement->first == first) {
+        return {fmt::format("{} members replaced", replacement->members),
+                fmt::format("{} replaced", replacement->members)};
+    }
+    const std::string count = countLabel(rebalances.size(), "rebalance");
+    if (hasFailure) {
+        return {causes + moved, causes, named.front(), groups.front().label()};
+    }
+    return {causes + moved, causes, count};
+}
+
+}  // namespace brokerscope
