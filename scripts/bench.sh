@@ -20,8 +20,8 @@
 #   groups  processor time and memory of a watch of 1 000 active and of 20 000 idle groups, and of offsets --diff-broker; also of a baseline.
 #   memory  the window's memory while it watches rebalances and commits far beyond the limits of Traffic and of a timeline.
 #   idle    processor time and memory of the idle window on the workload of run.sh, for 20 minutes; --baseline names another brokerscope.
-#   timeline ours alone, offscreen: frames of a group's timeline with 5 000 partitions and 10 000 events, and what the Groups page costs
-#           its thread while such a group lives, and one of 10 000 members; how soon a record of a local broker is on the screen.
+#   timeline ours alone, offscreen: frames of a group's timeline with 5 000 partitions and 10 000 events and of 2 000 groups, and what the
+#           Groups page costs its thread while such a group lives, and one of 10 000 members; how soon a record of a local broker is on the screen.
 #   avro     1 M Avro records from a broker to JSON, beside confluent-kafka with fastavro.
 #   identify how often decode without a name ranks the true message first, or among the first three: test captures and vectors.
 #           The same for the hints on seeded encoding mistakes.

@@ -1,10 +1,11 @@
 // timeline_bench [PARTITIONS [EVENTS]]: how long a group's timeline takes to be folded, and each frame of its picture
 // while it is panned, zoomed and scrolled with all partitions open; 5 000 and 10 000 unless told otherwise. Offscreen;
 // painting is what is measured, by the clock and by the processor: on a busy machine they differ. A screen that shows
-// 60 frames a second leaves 16.7 ms for one.
+// 60 frames a second leaves 16.7 ms for one. Then the same for the view of all groups, with 2 000 of them.
 #include "bench_life.h"
 
 #include "core/groups/group_timeline.h"
+#include "ui/pages/groups/overview/overview_view.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
 
 #include <QApplication>
@@ -26,6 +27,10 @@ namespace {
 
 constexpr int kMembers = 50;
 constexpr int kFrames = 200;
+constexpr int kGroups = 2'000;
+constexpr int kMembersPerGroup = 6;
+constexpr int kPartitionsPerGroup = 24;
+constexpr int kEventsPerGroup = 200;
 
 double millis(const QElapsedTimer& clock) {
     return static_cast<double>(clock.nsecsElapsed()) / 1e6;
@@ -36,7 +41,7 @@ double processorMillis() {
 }
 
 // The longest and the mean of the frames between which `change` is called.
-void measure(TimelineView& view, const char* what, const std::function<void(int)>& change) {
+void measure(TimeView& view, const char* what, const std::function<void(int)>& change) {
     QImage picture(view.viewport()->size(), QImage::Format_ARGB32_Premultiplied);
     double longest = 0;
     double longestOfProcessor = 0;
@@ -56,6 +61,29 @@ void measure(TimelineView& view, const char* what, const std::function<void(int)
     }
     fmt::print("{:10} mean {:6.2f} ms   longest {:6.2f} ms   of the processor {:6.2f} ms\n", what, sum / kFrames,
                longest, longestOfProcessor);
+}
+
+void measureAllGroups() {
+    OverviewView::Content content{.beginMs = kLifeBeginMs};
+    GroupTimeline timeline("g");
+    timeline.append(lifeOf(kMembersPerGroup, kPartitionsPerGroup, kEventsPerGroup));
+    timeline.finish();
+    for (int group = 0; group < kGroups; ++group) {
+        OverviewView::Lane lane{.health = {}, .timeline = timeline.snapshot()};
+        lane.health.listing.group = fmt::format("prod.eu.service-{}", group);
+        content.lanes.push_back(std::move(lane));
+    }
+    fmt::print("{} groups of {} rebalances each\n", kGroups, timeline.rebalances().size());
+    OverviewView view;
+    view.setZone(QTimeZone::utc());
+    view.resize(1400, 800);
+    view.setContent(content, timeline.lastMs(), true);
+    view.showAll();
+    QScrollBar& bar = *view.verticalScrollBar();
+    measure(view, "scrolled", [&](int frame) { bar.setValue(bar.maximum() * frame / kFrames); });
+    measure(view, "zoomed", [&](int frame) { view.showSpan((timeline.lastMs() - kLifeBeginMs) / (1 + (frame % 50))); });
+    view.showAll();
+    measure(view, "updated", [&](int) { view.setContent(content, timeline.lastMs(), false); });
 }
 
 }  // namespace
@@ -89,5 +117,6 @@ int main(int argc, char** argv) {
     });
     measure(view, "zoomed", [&](int frame) { view.showSpan((timeline.lastMs() - kLifeBeginMs) / (1 + frame % 50)); });
     measure(view, "stepped", [&](int) { view.goToRebalance(-1); });
+    measureAllGroups();
     return 0;
 }

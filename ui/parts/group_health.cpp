@@ -28,7 +28,39 @@ QString progressSummary(const GroupHealth& health) {
     return QString::fromStdString(health.listing.row.state);
 }
 
+QString silenceSummary(const GroupHealth& health) {
+    const std::size_t count = health.silentMembers.size();
+    const QString who = count == 1 ? QString::fromStdString(health.silentMembers.front().name)
+                                   : HealthTexts::tr("%L1 members").arg(count);
+    return HealthTexts::tr("%1 silent for %2").arg(who, briefSpanText(health.silentMs));
+}
+
 }  // namespace
+
+QString earlierSummary(const QString& title, std::int64_t ageMs) {
+    constexpr std::int64_t kJustNowMs = 10'000;
+    return ageMs < kJustNowMs ? HealthTexts::tr("just now · %1").arg(title)
+                              : HealthTexts::tr("%1 ago · %2").arg(briefSpanText(ageMs), title);
+}
+
+StatusKind healthKind(const GroupHealth& health) {
+    if (health.section() != GroupHealth::Section::Now) {
+        return StatusKind::Neutral;
+    }
+    return isLagUrgent(health.verdict) ? StatusKind::Error : StatusKind::Warning;
+}
+
+QString overviewSummary(const GroupHealth& health) {
+    const GroupListing& listing = health.listing;
+    if (health.section() == GroupHealth::Section::Now || !listing.row.problem.empty() || listing.row.members <= 0) {
+        return healthSummary(health);
+    }
+    const bool hasLag = listing.lag >= 0 && health.verdictAgeMs < 0;
+    return countText(static_cast<std::uint64_t>(listing.row.members), HealthTexts::tr("member"),
+                     HealthTexts::tr("members")) +
+           QStringLiteral(" · ") +
+           (hasLag ? HealthTexts::tr("lag %1").arg(grouped(listing.lag)) : HealthTexts::tr("lag unknown"));
+}
 
 QString lagStateText(LagState state) {
     switch (state) {
@@ -52,10 +84,15 @@ QString healthSummary(const GroupHealth& health) {
     QStringList parts;
     if (isLagProblem(health.verdict)) {
         parts.append(lagStateText(health.verdict));
+    } else if (!health.silentMembers.empty()) {
+        return silenceSummary(health);
+    } else if (health.rebalancingMs >= 0) {
+        return HealthTexts::tr("rebalancing for %1").arg(briefSpanText(health.rebalancingMs));
     } else if (health.rebalanceIntervalMs >= 0) {
         return HealthTexts::tr("rebalancing every %1").arg(briefSpanText(health.rebalanceIntervalMs));
     } else if (!health.finding.empty()) {
-        return QString::fromStdString(health.finding);
+        const QString title = QString::fromStdString(health.finding);
+        return health.findingAgeMs ? earlierSummary(title, *health.findingAgeMs) : title;
     } else if (health.listing.row.state == kDeletedGroup) {
         return HealthTexts::tr("deleted");
     } else if (health.verdict == LagState::Unknown && health.stalledMs >= kMinBehindMs && health.verdictAgeMs < 0) {

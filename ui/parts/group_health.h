@@ -1,12 +1,16 @@
 #pragma once
 
 #include "core/investigation/detail/group_assessment.h"
+#include "ui/widgets/status_kind.h"
 
 #include <QString>
 
 namespace brokerscope {
 
-QString lagStateText(LagState state);              // "stuck", "no owner"
-QString healthSummary(const GroupHealth& health);  // "stuck · 6 min behind"
+QString lagStateText(LagState state);                              // "stuck", "no owner"
+QString healthSummary(const GroupHealth& health);                  // "stuck · 6 min behind"
+QString overviewSummary(const GroupHealth& health);                // "2 members · lag 4", or its present problem
+StatusKind healthKind(const GroupHealth& health);                  // Neutral unless it has a problem now
+QString earlierSummary(const QString& title, std::int64_t ageMs);  // "5 min ago · Session timeout"
 
 }  // namespace brokerscope

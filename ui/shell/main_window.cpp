@@ -207,7 +207,7 @@ void MainWindow::setUpSession() {
     connect(session, &ClusterSession::exchangesAppended, this, [this] {
         for (const auto& exchange : m_workbench.exchanges()->since(m_counted)) {
             m_counted = exchange->id;
-            m_warnings += hasProblem(*exchange) ? 1 : 0;
+            m_warnings += hasProblem(*exchange) && !exchange->internal ? 1 : 0;
             m_session->monitor().observe(*exchange);
         }
         showStatus();

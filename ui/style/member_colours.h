@@ -4,8 +4,8 @@
 
 namespace brokerscope {
 
-// The colours that stand for the members of a group, in every theme: no grey, and dark enough for white text. Any
-// number is taken; they repeat after twelve.
+// The colours that stand for the members of a group, in every theme: no grey, none like a warning or an error, and dark
+// enough for white text. Any number is taken; they repeat after twelve.
 QColor memberColour(int number);
 
 }  // namespace brokerscope

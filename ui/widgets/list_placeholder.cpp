@@ -5,8 +5,8 @@
 
 namespace brokerscope {
 
-ListPlaceholder::ListPlaceholder(QAbstractItemView& view, const QString& sentence)
-    : QLabel(sentence, view.viewport()), m_view(view) {
+ListPlaceholder::ListPlaceholder(QAbstractItemView& view, const QString& sentence, int fixedRows)
+    : QLabel(sentence, view.viewport()), m_view(view), m_fixedRows(fixedRows) {
     setAlignment(Qt::AlignCenter);
     setWordWrap(true);
     setTextFormat(Qt::PlainText);
@@ -29,7 +29,7 @@ bool ListPlaceholder::eventFilter(QObject* watched, QEvent* event) {
 
 void ListPlaceholder::follow() {
     setGeometry(m_view.viewport()->rect());
-    setVisible(m_view.model()->rowCount() == 0);
+    setVisible(m_view.model()->rowCount() <= m_fixedRows);
 }
 
 }  // namespace brokerscope

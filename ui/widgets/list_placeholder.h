@@ -12,7 +12,8 @@ class ListPlaceholder : public QLabel {
     Q_OBJECT
 
 public:
-    ListPlaceholder(QAbstractItemView& view, const QString& sentence);
+    // The list counts as empty while it has only its `fixedRows`.
+    ListPlaceholder(QAbstractItemView& view, const QString& sentence, int fixedRows = 0);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -21,6 +22,7 @@ private:
     void follow();
 
     QAbstractItemView& m_view;
+    int m_fixedRows;
 };
 
 }  // namespace brokerscope

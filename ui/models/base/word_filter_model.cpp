@@ -18,8 +18,8 @@ void WordFilterModel::setFilterText(const QString& text) {
 
 bool WordFilterModel::filterAcceptsRow(int sourceRow, const QModelIndex& sourceParent) const {
     const QModelIndex row = sourceModel()->index(sourceRow, 0, sourceParent);
-    if (isHeading(row)) {
-        return false;
+    if (isPinned(row) || isHeading(row)) {
+        return isPinned(row);
     }
     if (m_words.isEmpty() || !acceptsAtAll(row)) {
         return acceptsAtAll(row);

@@ -20,6 +20,8 @@ protected:
     virtual QString searchedText(const QModelIndex& row) const = 0;
     // Whether a row is shown if it has the words.
     virtual bool acceptsAtAll(const QModelIndex& /*row*/) const { return true; }
+    // Whether a row is shown whatever the words are.
+    virtual bool isPinned(const QModelIndex& /*row*/) const { return false; }
     virtual bool isHeading(const QModelIndex& row) const {
         return isRecursiveFilteringEnabled() && !row.parent().isValid();
     }

@@ -30,14 +30,16 @@ public:
             return one.leader >= 0 && one.inSync.size() < one.replicas.size();
         });
         addUnknownTopics(cluster);
-        addFindings(groups);
+        const std::int64_t nowMs = QDateTime::currentMSecsSinceEpoch() + groups.cluster.wallBehindMs;
+        addPresentGroups(groups, nowMs);
+        addFindings(groups, nowMs);
         addUnknownGroups(groups);
-        if (m_items.empty()) {
+        if (std::ranges::all_of(m_items, [](const AttentionItem& item) { return item.kind == StatusKind::Neutral; })) {
             const auto existing = static_cast<std::uint64_t>(std::ranges::count_if(*groups.groups, exists));
-            return {{StatusKind::Ok, tr("Cluster"),
-                     tr("No current problems found in %1 and %2")
-                         .arg(countText(cluster.topics.size(), tr("topic"), tr("topics")),
-                              countText(existing, tr("group"), tr("groups")))}};
+            m_items.push_back({StatusKind::Ok, tr("Cluster"),
+                               tr("No current problems found in %1 and %2")
+                                   .arg(countText(cluster.topics.size(), tr("topic"), tr("topics")),
+                                        countText(existing, tr("group"), tr("groups")))});
         }
         std::ranges::stable_sort(m_items, std::greater(), &AttentionItem::kind);
         return std::move(m_items);
@@ -98,33 +100,51 @@ private:
         }
     }
 
-    void addFindings(const InvestigationSnapshot& groups) {
+    // What the list of groups has under Now, and no finding states.
+    void addPresentGroups(const InvestigationSnapshot& groups, std::int64_t nowMs) {
+        for (const GroupHealth& health : assessGroups(groups, nowMs)) {
+            if (!isLagProblem(health.verdict) && (!health.silentMembers.empty() || health.rebalancingMs >= 0)) {
+                m_lines.emplace(health.listing.group, m_items.size());
+                m_items.push_back({StatusKind::Warning, QString::fromStdString(health.listing.group),
+                                   healthSummary(health), Link::Group});
+            }
+        }
+    }
+
+    // One line for each subject: its present problems, or else the latest earlier one.
+    void addFindings(const InvestigationSnapshot& groups, std::int64_t nowMs) {
         if (groups.findings == nullptr) {
             return;
         }
-        const std::int64_t recentMs =
-            QDateTime::currentMSecsSinceEpoch() + groups.cluster.wallBehindMs - kRecentFindingMs;
         std::vector<const Finding*> causes;
         for (const Finding& finding : *groups.findings) {
             const bool isOfClient = finding.subject.clientId && !finding.subject.group;
-            const bool isOver = (finding.subject.group || finding.isOngoing == false) &&
-                                finding.blockingRecords.empty() && finding.timeMs > 0 && finding.timeMs < recentMs;
-            if (finding.severity != Severity::Note && finding.effectOf.empty() && !isOfClient && !isOver) {
+            if (finding.severity != Severity::Note && finding.effectOf.empty() && !isOfClient &&
+                ageOfFinding(finding, nowMs) <= kRecentFindingMs) {
                 causes.push_back(&finding);
             }
         }
-        std::ranges::stable_partition(causes, [](const Finding* one) { return !one->blockingRecords.empty(); });
-        std::map<std::string, std::size_t> lines;  // one for each subject
+        std::ranges::stable_sort(causes, {}, [nowMs](const Finding* one) {
+            return std::pair(ageOfFinding(*one, nowMs), one->blockingRecords.empty());
+        });
         for (const Finding* finding : causes) {
             const auto& group = finding->subject.group;
-            const auto [line, isNew] = lines.try_emplace(group.value_or(subjectText(*finding)), m_items.size());
+            const auto [line, isNew] = m_lines.try_emplace(group.value_or(subjectText(*finding)), m_items.size());
             if (isNew) {
-                m_items.push_back({StatusKind::Warning,
+                m_items.push_back({StatusKind::Neutral,
                                    QString::fromStdString(line->first),
                                    {},
                                    group ? Link::Group : Link::Findings});
             }
-            addToLine(*finding, m_items[line->second]);
+            AttentionItem& item = m_items[line->second];
+            const std::optional<std::int64_t> ageMs = ageOfFinding(*finding, nowMs);
+            if (isNew || !ageMs) {
+                addToLine(*finding, item);
+            }
+            if (isNew && ageMs) {
+                item.kind = StatusKind::Neutral;
+                item.text = earlierSummary(item.text, *ageMs);
+            }
         }
     }
 
@@ -177,6 +197,7 @@ private:
     }
 
     std::vector<AttentionItem> m_items;
+    std::map<std::string, std::size_t> m_lines;  // of the subjects, in `m_items`
 };
 
 }  // namespace

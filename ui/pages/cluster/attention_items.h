@@ -13,7 +13,7 @@ struct InvestigationSnapshot;
 struct AttentionItem {
     enum class Link : std::uint8_t { None, Topic, Group, Groups, Findings };
 
-    StatusKind kind = StatusKind::Info;  // Info: something is unknown
+    StatusKind kind = StatusKind::Info;  // Info: something is unknown; Neutral: it is over
     QString subject;                     // of Link::Topic and Link::Group, its name
     QString text;
     Link link = Link::None;
@@ -23,8 +23,8 @@ struct AttentionItem {
     bool operator==(const AttentionItem&) const = default;
 };
 
-// The problems of brokers, partitions and groups, worst first, and then what is unknown. Never empty: a single Ok item
-// says what was checked.
+// The problems of brokers, partitions and groups, worst first, then what is unknown, and then earlier problems with
+// their ages. Without any of the first two, an Ok item says what was checked.
 std::vector<AttentionItem> attentionItems(const ClusterSnapshot& cluster, const InvestigationSnapshot& groups);
 
 }  // namespace brokerscope

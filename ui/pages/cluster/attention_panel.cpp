@@ -18,11 +18,12 @@ namespace brokerscope {
 namespace {
 
 constexpr int kMaxAttentionRows = 6;
+constexpr int kMaxEarlierRows = 2;  // the brokers need the room
 constexpr int kAttentionTextColumn = 1;
 constexpr int kMaxAttentionSubjectWidth = 420;
 
 QVariant attentionIcon(const AttentionItem* item, int role) {
-    if (role == Qt::DecorationRole) {
+    if (role == Qt::DecorationRole && item->kind != StatusKind::Neutral) {
         return icon(statusIconName(item->kind), statusIconRole(item->kind));
     }
     return role == Qt::AccessibleDescriptionRole ? statusName(item->kind) : QVariant();
@@ -120,8 +121,10 @@ void AttentionPanel::setItems(std::vector<AttentionItem> items) {
 }
 
 void AttentionPanel::fitToItems() {
-    m_table->setFixedHeight(std::clamp(m_model->rowCount(), 1, kMaxAttentionRows) * rowHeight() +
-                            2 * m_table->frameWidth());
+    const auto earlier =
+        static_cast<int>(std::ranges::count(m_model->items(), StatusKind::Neutral, &AttentionItem::kind));
+    const int rows = m_model->rowCount() - std::max(0, earlier - kMaxEarlierRows);
+    m_table->setFixedHeight((std::clamp(rows, 1, kMaxAttentionRows) * rowHeight()) + (2 * m_table->frameWidth()));
     for (int column = 0; column < m_model->columnCount(); ++column) {
         if (column != kAttentionTextColumn) {
             const int width = static_cast<QAbstractItemView*>(m_table)->sizeHintForColumn(column) + Metrics::Margin;

@@ -36,33 +36,32 @@ DetailsText::DetailsText(const QString& accessibleName, QWidget* parent) : QText
     setAccessibleName(accessibleName);
     document()->setDocumentMargin(Metrics::Spacing);
     connect(this, &QTextBrowser::anchorClicked, this, [this](const QUrl& link) {
-        const std::size_t at = link.path().toUInt();
-        if (const auto evidence = at < m_details.rows.size() ? m_details.rows[at].evidence : std::nullopt) {
-            Q_EMIT evidenceWanted(*evidence);
+        if (const std::size_t at = link.path().toUInt(); at < m_links.size()) {
+            Q_EMIT evidenceWanted(EventEvidence(m_links[at]));
         }
     });
 }
 
-void DetailsText::setDetails(SelectionDetails details, SharedTimeline timeline) {
-    if (details.title != m_details.title) {
+void DetailsText::setDetails(std::vector<SelectionDetails> sections, SharedTimeline timeline) {
+    if (sections.empty() || m_sections.empty() || sections.front().title != m_sections.front().title) {
         verticalScrollBar()->setValue(0);
     } else if (hasFocus() && textCursor().hasSelection()) {
         return;  // the user is copying text, or is on a link
     }
-    m_details = std::move(details);
+    m_sections = std::move(sections);
     m_timeline = std::move(timeline);
     showHtml();
 }
 
-QString DetailsText::rowsHtml() const {
+QString DetailsText::rowsHtml(const SelectionDetails& details) {
     const Palette& colours = Palette::of(palette());
     QString html;
-    for (std::size_t at = 0; at < m_details.rows.size(); ++at) {
-        const RebalanceRow& row = m_details.rows[at];
+    for (const RebalanceRow& row : details.rows) {
         QString value = colouredDetail(row.isPressing ? colours.warning : colours.text, detailHtml(row.text));
         if (row.evidence) {
             value = QStringLiteral("<a style='color:%1;text-decoration:none' href='evidence:%2'>%3</a>")
-                        .arg(colours.accent.name(), QString::number(at), detailHtml(row.text));
+                        .arg(colours.accent.name(), QString::number(m_links.size()), detailHtml(row.text));
+            m_links.push_back(*row.evidence);
         } else if (row.member != MemberIndex::None) {
             value.prepend(
                 colouredDetail(memberColour(memberTint(m_timeline->lanes.members, row.member)), QStringLiteral("■ ")));
@@ -76,10 +75,15 @@ QString DetailsText::rowsHtml() const {
 
 void DetailsText::showHtml() {
     const Palette& colours = Palette::of(palette());
-    const QColor advice = m_details.isWarning ? colours.warning : colours.text;
-    const QString html = detailParagraph(m_details.title, QStringLiteral("font-weight:bold")) +
-                         detailParagraph(m_details.lead, {}) + rowsHtml() +
-                         detailParagraph(m_details.advice, QStringLiteral("color:") + advice.name());
+    m_links.clear();
+    QString html;
+    for (const SelectionDetails& details : m_sections) {
+        const QColor advice = details.isWarning ? colours.warning : colours.text;
+        const QString title =
+            html.isEmpty() ? QStringLiteral("font-weight:bold") : QStringLiteral("font-weight:bold;margin-top:10px");
+        html += detailParagraph(details.title, title) + detailParagraph(details.lead, {}) + rowsHtml(details) +
+                detailParagraph(details.advice, QStringLiteral("color:") + advice.name());
+    }
     if (html != std::exchange(m_html, html)) {
         // A countdown must not scroll away what is read.
         const int scrolled = verticalScrollBar()->value();
@@ -89,8 +93,7 @@ void DetailsText::showHtml() {
 }
 
 std::optional<EventEvidence> DetailsText::firstEvidence() const {
-    const auto row = std::ranges::find_if(m_details.rows, [](const auto& one) { return one.evidence.has_value(); });
-    return row == m_details.rows.end() ? std::nullopt : row->evidence;
+    return m_links.empty() ? std::nullopt : std::optional(m_links.front());
 }
 
 void DetailsText::changeEvent(QEvent* event) {

@@ -6,7 +6,7 @@
 
 namespace brokerscope {
 
-// Shows SelectionDetails, with links to their evidence. GUI thread.
+// Shows SelectionDetails one below the other, with links to their evidence. GUI thread.
 class DetailsText : public QTextBrowser {
     Q_OBJECT
 
@@ -14,7 +14,7 @@ public:
     DetailsText(const QString& accessibleName, QWidget* parent);
 
     // `timeline` has the members that the rows name; it may be null if they name none.
-    void setDetails(SelectionDetails details, SharedTimeline timeline);
+    void setDetails(std::vector<SelectionDetails> sections, SharedTimeline timeline);
     std::optional<EventEvidence> firstEvidence() const;
 
 Q_SIGNALS:
@@ -24,10 +24,11 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    QString rowsHtml() const;
+    QString rowsHtml(const SelectionDetails& details);
     void showHtml();
 
-    SelectionDetails m_details;
+    std::vector<SelectionDetails> m_sections;
+    std::vector<EventEvidence> m_links;  // of their rows, in order
     SharedTimeline m_timeline;
     QString m_html;
 };

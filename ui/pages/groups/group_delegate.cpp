@@ -24,17 +24,18 @@ void paintHeading(QPainter& painter, const QStyleOptionViewItem& option, const Q
     painter.drawText(option.rect.adjusted(kLeft, 0, 0, -3), Qt::AlignLeft | Qt::AlignBottom, text);
 }
 
-// Hollow where there is no verdict.
+// Hollow where there is no verdict, or the problem is over.
 void paintDot(QPainter& painter, const QRect& row, const QModelIndex& group, const Palette& palette) {
     const auto section = static_cast<GroupHealth::Section>(group.data(GroupListModel::SectionRole).toInt());
     QColor colour = section == GroupHealth::Section::Healthy ? palette.ok : palette.muted;
-    if (section == GroupHealth::Section::Attention) {
+    if (section <= GroupHealth::Section::Earlier) {
         colour = group.data(GroupListModel::UrgentRole).toBool() ? palette.error : palette.warning;
     }
     const QRectF dot(row.left() + kLeft + 0.5, row.top() + 9.5, kDot - 1, kDot - 1);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(colour);
-    painter.setBrush(section >= GroupHealth::Section::NoVerdict ? QBrush(Qt::NoBrush) : QBrush(colour));
+    const bool isFilled = section == GroupHealth::Section::Now || section == GroupHealth::Section::Healthy;
+    painter.setBrush(isFilled ? QBrush(colour) : QBrush(Qt::NoBrush));
     painter.drawEllipse(dot);
     painter.setRenderHint(QPainter::Antialiasing, false);
 }
@@ -44,9 +45,8 @@ void paintDot(QPainter& painter, const QRect& row, const QModelIndex& group, con
 void GroupDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const {
     const Palette& palette = Palette::of(option.palette);
     painter->save();
-    const QString group = index.data(GroupListModel::GroupRole).toString();
-    if (!index.data(GroupListModel::GroupRole).isValid()) {
-        const QString title = index.data().toString();
+    const QString title = index.data().toString();
+    if (!index.data(GroupListModel::SummaryRole).isValid()) {
         const bool isOpen = option.state.testFlag(QStyle::State_Open);
         if (option.state.testFlag(QStyle::State_HasFocus)) {
             painter->fillRect(option.rect, palette.alternate);
@@ -58,15 +58,18 @@ void GroupDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     }
     const QStyle* style = option.widget != nullptr ? option.widget->style() : QApplication::style();
     style->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
-    paintDot(*painter, option.rect, index, palette);
-    QRect name = option.rect.adjusted(kTextLeft, 4, -Metrics::Spacing, 0);
+    const bool isGroup = index.parent().isValid();
+    if (isGroup) {
+        paintDot(*painter, option.rect, index, palette);
+    }
+    QRect name = option.rect.adjusted(isGroup ? kTextLeft : kLeft, 4, -Metrics::Spacing, 0);
     name.setHeight(kLineRoom);
-    painter->setFont(option.font);
+    QFont font = option.font;
+    font.setBold(!isGroup);
+    painter->setFont(font);
     painter->setPen(palette.text);
-    painter->drawText(name, Qt::AlignLeft | Qt::AlignVCenter,
-                      m_names.elided(group, QFontMetrics(option.font), name.width()));
-    const QRect summary(option.rect.left() + kTextLeft, name.bottom(),
-                        option.rect.width() - kTextLeft - Metrics::Spacing, kLineRoom);
+    painter->drawText(name, Qt::AlignLeft | Qt::AlignVCenter, m_names.elided(title, QFontMetrics(font), name.width()));
+    const QRect summary = name.translated(0, kLineRoom - 1);
     painter->setFont(smallFont());
     painter->setPen(palette.muted);
     painter->drawText(
@@ -77,8 +80,9 @@ void GroupDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
 }
 
 QSize GroupDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
-    const bool isGroup = index.data(GroupListModel::GroupRole).isValid();
-    return {QStyledItemDelegate::sizeHint(option, index).width(), isGroup ? rowHeight() + kLineRoom : rowHeight() + 2};
+    const bool isHeading = !index.parent().isValid() && index.row() > 0;
+    return {QStyledItemDelegate::sizeHint(option, index).width(),
+            isHeading ? rowHeight() + 2 : rowHeight() + kLineRoom};
 }
 
 }  // namespace brokerscope

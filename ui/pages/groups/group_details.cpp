@@ -1,7 +1,9 @@
 #include "ui/pages/groups/group_details.h"
 
+#include "core/groups/member_names.h"
 #include "ui/pages/groups/details_text.h"
 #include "ui/pages/groups/group_now.h"
+#include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
 #include "ui/parts/group_health.h"
 #include "ui/style/metrics.h"
@@ -46,11 +48,10 @@ QString adviceForLag(const LagRow& row, const std::vector<Finding>& findings) {
 
 }  // namespace
 
-GroupDetails::GroupDetails(QWidget* moves, QWidget* parent)
+GroupDetails::GroupDetails(QWidget* parent)
     : QWidget(parent)
-    , m_main(new DetailsText(tr("Details"), this))
-    , m_related(new DetailsText(tr("Related details"), this))
-    , m_moves(moves)
+    , m_events(new EventTable(EventTable::Scope::OneGroup, this))
+    , m_text(new DetailsText(tr("Details"), this))
     , m_findingLinks(makeDetailsFooter(this))
     , m_recordButtons(makeDetailsFooter(this)) {
     setBackgroundRole(QPalette::Base);
@@ -61,18 +62,22 @@ GroupDetails::GroupDetails(QWidget* moves, QWidget* parent)
     connect(history, &QPushButton::clicked, this, [this] { Q_EMIT offsetHistoryWanted(m_record); });
     m_recordButtons->layout()->addWidget(open);
     m_recordButtons->layout()->addWidget(history);
-    connect(m_main, &DetailsText::evidenceWanted, this, &GroupDetails::evidenceWanted);
-    connect(m_related, &DetailsText::evidenceWanted, this, &GroupDetails::evidenceWanted);
+    connect(m_text, &DetailsText::evidenceWanted, this, &GroupDetails::evidenceWanted);
 
+    auto* footer = new QWidget(this);
+    auto* footerLayout = new QHBoxLayout(footer);
+    footerLayout->setContentsMargins(0, 0, 0, 0);
+    footerLayout->addWidget(m_recordButtons);
+    footerLayout->addWidget(m_findingLinks);
     auto* divider = new QFrame(this);
     divider->setFrameShape(QFrame::StyledPanel);
     divider->setFixedWidth(1);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(makeDetailsHalf({m_main, m_findingLinks}, this), 1);
+    layout->addWidget(makeDetailsHalf({m_events}, this), 1);
     layout->addWidget(divider);
-    layout->addWidget(makeDetailsHalf({m_related, m_moves, m_recordButtons}, this), 1);
+    layout->addWidget(makeDetailsHalf({m_text, footer}, this), 1);
     refresh();
 }
 
@@ -92,32 +97,37 @@ void GroupDetails::setPreview(const RecordPreview& preview) {
     }
 }
 
-void GroupDetails::refresh() {
+std::vector<SelectionDetails> GroupDetails::sectionsOfSubject() {
     const GroupNow* group = m_subject.group.get();
     const TimelineSelection& selection = m_subject.selection;
     const LaneRow row = selection.row.value_or(LaneRow());
+    const bool isOfPresent = selection.rebalance == 0 && group != nullptr;
+    if (m_subject.selectedFinding) {
+        return findingSections(*m_subject.selectedFinding);
+    }
+    if (group != nullptr && row.kind == LaneKind::Partition) {
+        return partitionSections(row.index);
+    }
+    if (group != nullptr && row.kind == LaneKind::Member) {
+        return {memberDetails(*group, MemberIndex{row.index}, selection.interval), rebalanceSection()};
+    }
+    if (isOfPresent && !group->problems().empty()) {
+        return partitionSections(group->problems().front());
+    }
+    if (const SilentMember* silent = isOfPresent ? group->firstSilent() : nullptr) {
+        return {memberDetails(*group, findMember(group->timeline()->lanes, silent->memberId), -1)};
+    }
+    if (selection.rebalance == 0 && !m_subject.findings.empty()) {
+        return findingSections(m_subject.findings.front());
+    }
+    return {rebalanceSection()};
+}
+
+void GroupDetails::refresh() {
     const TopicRecordPlace shownRecord = m_record;
-    bool hasMoves = false;
     m_showsRecord = false;
     m_showsFinding = false;
-    if (m_subject.selectedFinding) {
-        showFinding(*m_subject.selectedFinding);
-    } else if (group != nullptr && row.kind == LaneKind::Partition) {
-        showPartition(row.index);
-    } else if (group != nullptr && row.kind == LaneKind::Member) {
-        m_main->setDetails(memberDetails(*group, MemberIndex{row.index}, selection.interval), group->timeline());
-        showRebalance(*m_related);
-    } else if (selection.rebalance == 0 && group != nullptr && !group->problems().empty()) {
-        showPartition(group->problems().front());
-    } else if (selection.rebalance == 0 && !m_subject.findings.empty()) {
-        showFinding(m_subject.findings.front());
-    } else {
-        showRebalance(*m_main);
-        m_related->setDetails({}, nullptr);
-        hasMoves = group != nullptr && !group->timeline()->rebalances.empty();
-    }
-    m_moves->setVisible(hasMoves);
-    m_related->setVisible(!hasMoves);
+    m_text->setDetails(sectionsOfSubject(), m_subject.group != nullptr ? m_subject.group->timeline() : nullptr);
     m_findingLinks->setVisible(m_showsFinding);
     m_recordButtons->setVisible(m_showsRecord);
     if (!m_showsRecord) {
@@ -127,17 +137,17 @@ void GroupDetails::refresh() {
     }
 }
 
-void GroupDetails::showFinding(const Finding& finding) {
+std::vector<SelectionDetails> GroupDetails::findingSections(const Finding& finding) {
     m_showsFinding = true;
-    m_main->setDetails(findingDetails(finding), nullptr);
-    if (const auto& records = finding.blockingRecords; !records.empty()) {
-        showRecord(m_subject.group != nullptr ? m_subject.group->worstOf(records) : records.front(), {});
-    } else {
-        showRebalance(*m_related);
+    const auto& records = finding.blockingRecords;
+    if (records.empty()) {
+        return {findingDetails(finding), rebalanceSection()};
     }
+    return {findingDetails(finding),
+            recordSection(m_subject.group != nullptr ? m_subject.group->worstOf(records) : records.front(), {})};
 }
 
-void GroupDetails::showPartition(std::uint32_t partition) {
+std::vector<SelectionDetails> GroupDetails::partitionSections(std::uint32_t partition) {
     const GroupNow& group = *m_subject.group;
     const bool isSelected = m_subject.selection.row == LaneRow{LaneKind::Partition, partition};
     const int interval = isSelected ? m_subject.selection.interval : -1;
@@ -146,27 +156,25 @@ void GroupDetails::showPartition(std::uint32_t partition) {
     if (row) {
         details.advice = adviceForLag(*row, m_subject.findings);
     }
-    m_main->setDetails(std::move(details), group.timeline());
-    if (row && row->verdict->hasUnread && row->verdict->state >= LagState::Inactive) {
-        showRecord({row->offsets->topic, row->offsets->partition, row->verdict->unreadOffset}, row->verdict->oddity);
-    } else {
-        showRebalance(*m_related);
+    if (!row || !row->verdict->hasUnread || row->verdict->state < LagState::Inactive) {
+        return {details, rebalanceSection()};
     }
+    const TopicRecordPlace next{row->offsets->topic, row->offsets->partition, row->verdict->unreadOffset};
+    return {details, recordSection(next, row->verdict->oddity)};
 }
 
-void GroupDetails::showRecord(const TopicRecordPlace& record, const std::string& oddity) {
+SelectionDetails GroupDetails::recordSection(const TopicRecordPlace& record, const std::string& oddity) {
     if (record != m_record) {
         m_record = record;
         m_preview.reset();
     }
     m_showsRecord = true;
-    m_related->setDetails(recordDetails(record, m_preview ? &*m_preview : nullptr, oddity), nullptr);
+    return recordDetails(record, m_preview ? &*m_preview : nullptr, oddity);
 }
 
-void GroupDetails::showRebalance(DetailsText& text) {
+SelectionDetails GroupDetails::rebalanceSection() const {
     if (m_subject.group == nullptr || m_subject.group->timeline()->rebalances.empty()) {
-        text.setDetails({.lead = m_subject.group == nullptr ? QString() : tr("No rebalances so far.")}, nullptr);
-        return;
+        return {.lead = m_subject.group == nullptr ? QString() : tr("No rebalances so far.")};
     }
     const SharedTimeline& timeline = m_subject.group->timeline();
     const int selected = rebalanceWithNumber(timeline->rebalances, m_subject.selection.rebalance);
@@ -176,15 +184,11 @@ void GroupDetails::showRebalance(DetailsText& text) {
     if (selected < 0) {
         details.title = tr("%1 (the latest)").arg(details.title);
     }
-    text.setDetails(std::move(details), timeline);
-}
-
-bool GroupDetails::showsMoves() const {
-    return !m_moves->isHidden();
+    return details;
 }
 
 QString GroupDetails::plainText() const {
-    return m_main->toPlainText() + u'\n' + m_related->toPlainText();
+    return m_text->toPlainText();
 }
 
 std::optional<EventEvidence> GroupDetails::firstEvidence() const {
@@ -194,7 +198,7 @@ std::optional<EventEvidence> GroupDetails::firstEvidence() const {
             return cited->place;
         }
     }
-    return m_main->firstEvidence() ? m_main->firstEvidence() : m_related->firstEvidence();
+    return m_text->firstEvidence();
 }
 
 }  // namespace brokerscope

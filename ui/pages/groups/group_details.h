@@ -8,9 +8,11 @@
 namespace brokerscope {
 
 class DetailsText;
+class EventTable;
 
-// The Details tab. The left half describes what is selected, or else the group's worst problem or latest rebalance. The
-// right half has what goes with it: the next record, the rebalance, or its moves. GUI thread.
+// The Events tab. The left half lists the group's events. The right half describes what is selected, or else the
+// group's worst problem or latest rebalance, followed by what goes with it: the next record, or the rebalance. GUI
+// thread.
 class GroupDetails : public QWidget {
     Q_OBJECT
 
@@ -23,15 +25,15 @@ public:
         std::int64_t nowMs = 0;
     };
 
-    // Takes ownership of the table of moves.
-    GroupDetails(QWidget* moves, QWidget* parent);
+    explicit GroupDetails(QWidget* parent);
+
+    EventTable& events() const { return *m_events; }
 
     void setFindingLinks(QWidget* links);  // takes ownership, and shows them below a finding
     void setSubject(Subject subject);
     void setPreview(const RecordPreview& preview);  // the response to previewWanted()
 
     const TopicRecordPlace* record() const { return m_showsRecord ? &m_record : nullptr; }  // null: none is shown
-    bool showsMoves() const;
     QString plainText() const;
     std::optional<EventEvidence> firstEvidence() const;
 
@@ -43,19 +45,19 @@ Q_SIGNALS:
 
 private:
     void refresh();
-    void showFinding(const Finding& finding);
-    void showPartition(std::uint32_t partition);
-    void showRecord(const TopicRecordPlace& record, const std::string& oddity);
-    void showRebalance(DetailsText& text);
+    std::vector<SelectionDetails> sectionsOfSubject();
+    std::vector<SelectionDetails> findingSections(const Finding& finding);
+    std::vector<SelectionDetails> partitionSections(std::uint32_t partition);
+    SelectionDetails recordSection(const TopicRecordPlace& record, const std::string& oddity);
+    SelectionDetails rebalanceSection() const;
 
     Subject m_subject;
     TopicRecordPlace m_record;  // the last that was asked for
     std::optional<RecordPreview> m_preview;
     bool m_showsRecord = false;
     bool m_showsFinding = false;
-    DetailsText* m_main;
-    DetailsText* m_related;
-    QWidget* m_moves;
+    EventTable* m_events;
+    DetailsText* m_text;
     QWidget* m_findingLinks;
     QWidget* m_recordButtons;
 };

@@ -1,6 +1,9 @@
 #include "ui/pages/groups/group_now.h"
 
 #include "core/base/saturated.h"
+#include "core/groups/detail/group_activity.h"
+#include "core/groups/detail/rebalance_stall.h"
+#include "core/groups/member_names.h"
 #include "core/groups/undated_time.h"
 #include "core/text/detail/group_labels.h"
 #include "ui/models/base/value_format.h"
@@ -46,6 +49,9 @@ GroupNow::GroupNow(const SharedTimeline& timeline, GroupLag lag, bool isLive)
         return std::tuple(-static_cast<int>(verdict.state), verdict.oddity.empty(),
                           -std::max<std::int64_t>(0, verdict.ageMs), lane);
     });
+    for (const SilentMember& silent : stillSilentMembers(*m_timeline, m_lag)) {
+        m_silent.emplace(findMember(m_timeline->lanes, silent.memberId), silent);
+    }
     const auto& marks = m_timeline->lanes.marks;
     for (std::size_t at = marks.size() - std::min(marks.size(), kMaxSearchedMarks); at < marks.size(); ++at) {
         if (const LaneMark& mark = marks[at]; mark.kind == LaneMark::Kind::Committed) {
@@ -106,6 +112,21 @@ const LaneMark* GroupNow::lastCommit(MemberIndex member) const {
     return found == m_lastCommits.end() ? nullptr : found->second;
 }
 
+const SilentMember* GroupNow::silence(MemberIndex member) const {
+    const auto found = m_silent.find(member);
+    return found == m_silent.end() ? nullptr : &found->second;
+}
+
+const SilentMember* GroupNow::firstSilent() const {
+    const auto found = std::ranges::find_if(m_silent, [](const auto& entry) { return !entry.second.isStuck; });
+    return found == m_silent.end() ? nullptr : &found->second;
+}
+
+std::int64_t GroupNow::silentSinceMs(MemberIndex member) const {
+    const SilentMember* silent = silence(member);
+    return silent != nullptr ? silent->sinceMs : -1;
+}
+
 QString GroupNow::trend() const {
     std::int64_t perHour = 0;
     for (const auto& [lane, row] : m_lagByLane) {
@@ -158,6 +179,11 @@ LaneStatus GroupNow::ofGroup(std::int64_t nowMs) const {
     if (m_timeline->rebalances.empty() || isUndated(last.span.fromMs) || last.span.fromMs >= nowMs) {
         return {{state}};
     }
+    if (const LaneSpan& latest = m_timeline->rebalances.back().span; latest.toMs == kStillGoing) {
+        const bool isLong = nowMs - latest.fromMs >= kMinRebalanceStallMs;
+        return {{tr("rebalancing for %1").arg(elapsedSince(latest.fromMs, nowMs)), state},
+                isLong ? StatusKind::Warning : StatusKind::Neutral};
+    }
     return {{tr("%1 for %2").arg(state, elapsedSince(last.span.fromMs, nowMs)), state}};
 }
 
@@ -184,6 +210,10 @@ LaneStatus GroupNow::ofMember(MemberIndex member, std::int64_t nowMs) const {
         assignments.prepend(assignmentShown(last.assigned, m_timeline->type));
     }
     LaneStatus status;
+    if (const SilentMember* silent = silence(member)) {
+        const QString length = tr("silent for %1").arg(elapsedSince(silent->sinceMs, nowMs));
+        return {{assignments.front() + QStringLiteral(" · ") + length, length}, StatusKind::Warning};
+    }
     if (const LaneMark* commit = lastCommit(member); commit != nullptr && m_isLive) {
         for (const QString& assignment : assignments) {
             status.texts.append(tr("%1 · committed %2 ago").arg(assignment, elapsedSince(commit->timeMs, nowMs)));
@@ -220,7 +250,11 @@ LaneStatus GroupNow::ofPartition(std::uint32_t partition) const {
     if (verdict.ageMs >= 0) {
         status.age = briefSpanText(verdict.ageMs);
     }
-    if (verdict.state != LagState::Ok) {
+    const bool isOwnerSilent = !m_silent.empty() && m_silent.contains(findMember(m_timeline->lanes, verdict.ownerId));
+    if (isOwnerSilent && verdict.hasUnread && !isLagProblem(verdict.state)) {
+        status.texts = {tr("unread")};
+        status.kind = StatusKind::Warning;
+    } else if (verdict.state != LagState::Ok) {
         status.texts = {lagStateText(verdict.state)};
     }
     if (verdict.state > LagState::Growing && verdict.stalledMs >= 0) {

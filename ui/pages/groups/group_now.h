@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/findings/finding.h"
+#include "core/groups/detail/lag_status.h"
 #include "core/groups/timeline_snapshot.h"
 #include "ui/pages/groups/models/lag_model.h"
 #include "ui/pages/groups/timeline/lane_status.h"
@@ -26,12 +27,15 @@ public:
     std::optional<std::uint32_t> laneOf(const std::string& topic, std::int32_t partition) const;
     // Of records that block partitions, that of the worst problem, else the first. There is at least one.
     const TopicRecordPlace& worstOf(const std::vector<TopicRecordPlace>& records) const;
-    const LaneMark* lastCommit(MemberIndex member) const;  // null: none among the latest marks
-    QString trend() const;                                 // "growing by 60/s"; empty: no problem, or not known
+    const LaneMark* lastCommit(MemberIndex member) const;   // null: none among the latest marks
+    const SilentMember* silence(MemberIndex member) const;  // null: it is not silent
+    const SilentMember* firstSilent() const;                // null: none is, other than with a stuck partition
+    QString trend() const;                                  // "growing by 60/s"; empty: no problem, or not known
 
     QString title() const override { return m_isLive ? tr("Now") : tr("At the end"); }
     LaneStatus ofRow(LaneRow row, std::int64_t nowMs) const override;
     LaneStatus ofPartitions(std::span<const std::uint32_t> lanes) const override;
+    std::int64_t silentSinceMs(MemberIndex member) const override;
     const std::vector<std::uint32_t>& problems() const override { return m_problems; }
 
 private:
@@ -48,6 +52,7 @@ private:
     std::unordered_map<std::uint32_t, LagRow> m_lagByLane;
     std::unordered_map<MemberIndex, const LaneMark*> m_lastCommits;
     std::vector<std::uint32_t> m_problems;
+    std::map<MemberIndex, SilentMember> m_silent;
 };
 
 }  // namespace brokerscope

@@ -21,16 +21,16 @@ GroupPicker::GroupPicker(QWidget* parent)
     , m_list(new QTreeView(this)) {
     m_filtered->setSourceModel(m_model);
     setUpList();
-    auto* placeholder = new ListPlaceholder(*m_list, {});
+    auto* placeholder = new ListPlaceholder(*m_list, {}, 1);
     connect(m_filter, &QLineEdit::textChanged, this, [this, placeholder](const QString& text) {
         placeholder->setText(text.isEmpty() ? QString() : tr("No group matches the filter."));
-        m_filtered->setFilterText(text);
-        expand();
+        changeRows([this, &text] { m_filtered->setFilterText(text); });
+        Q_EMIT filterChanged();
     });
     connect(m_filter, &SearchField::resultsWanted, m_list, [this] { m_list->setFocus(Qt::ShortcutFocusReason); });
     connect(m_list, &QTreeView::clicked, this, &GroupPicker::toggle);
     connect(m_list, &QTreeView::activated, this, [this](const QModelIndex& index) {
-        if (index.parent().isValid()) {
+        if (index.parent().isValid() || index.row() == 0) {
             Q_EMIT groupActivated();
         } else if (!m_list->isExpanded(index)) {
             toggle(index);
@@ -38,9 +38,14 @@ GroupPicker::GroupPicker(QWidget* parent)
     });
     connect(m_list->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& index) {
         const QString group = index.data(GroupListModel::GroupRole).toString();
-        if (!group.isEmpty() && !signalsBlocked()) {
-            m_selected = group;
+        if (signalsBlocked() || !index.flags().testFlag(Qt::ItemIsSelectable)) {
+            return;
+        }
+        m_selected = group;
+        if (index.parent().isValid()) {
             Q_EMIT chosen(group);
+        } else {
+            Q_EMIT allGroupsChosen();
         }
     });
     auto* layout = new QVBoxLayout(this);
@@ -73,12 +78,17 @@ void GroupPicker::setGroups(std::vector<GroupHealth> groups) {
     }
     if (groups.empty()) {
         m_selected.clear();
+        m_list->setCurrentIndex({});
     }
+    changeRows([this, &groups] { m_model->setGroups(std::move(groups)); });
+}
+
+// Qt selects a neighbour of a row that the filter hides, or that moves to another section.
+void GroupPicker::changeRows(const std::function<void()>& change) {
     const bool isOnHeading = m_list->currentIndex().isValid() && !m_list->currentIndex().parent().isValid();
-    // A group that changes its section is removed and inserted, and Qt selects a neighbour in between.
     const QSignalBlocker blocker(this);
     m_list->setAutoScroll(false);
-    m_model->setGroups(std::move(groups));
+    change();
     const QModelIndex index = m_filtered->mapFromSource(m_model->indexOf(m_selected.toStdString()));
     if (index != m_list->currentIndex() && !isOnHeading) {
         m_list->setCurrentIndex(index);
@@ -99,6 +109,21 @@ bool GroupPicker::choose(const QString& group) {
     return true;
 }
 
+void GroupPicker::chooseAllGroups() {
+    m_list->setCurrentIndex(m_filtered->mapFromSource(m_model->allGroupsIndex()));
+}
+
+std::vector<GroupHealth> GroupPicker::filteredGroups() const {
+    std::vector<GroupHealth> groups;
+    for (int section = 0; section < m_filtered->rowCount(); ++section) {
+        const QModelIndex heading = m_filtered->index(section, 0);
+        for (int row = 0; row < m_filtered->rowCount(heading); ++row) {
+            groups.push_back(*m_model->entryOf(m_filtered->mapToSource(m_filtered->index(row, 0, heading))));
+        }
+    }
+    return groups;
+}
+
 std::set<std::string> GroupPicker::visibleGroups() const {
     std::set<std::string> groups;
     for (QModelIndex row = m_list->indexAt({0, 0});
@@ -111,19 +136,22 @@ std::set<std::string> GroupPicker::visibleGroups() const {
 
 void GroupPicker::expand() {
     constexpr int kFewEmptyGroups = 5;
-    for (int row = 0; row < m_filtered->rowCount(); ++row) {
+    bool hasProblems = false;
+    for (int row = 1; row < m_filtered->rowCount(); ++row) {
         const QModelIndex heading = m_filtered->index(row, 0);
         const int section = heading.data(GroupListModel::SectionRole).toInt();
-        const bool isFolded = section == static_cast<int>(GroupHealth::Section::Empty) && row > 0 &&
-                              m_filtered->rowCount(heading) > kFewEmptyGroups &&
-                              m_list->currentIndex().parent() != heading;
+        const bool isOfProblems = section <= static_cast<int>(GroupHealth::Section::Earlier);
+        hasProblems = hasProblems || isOfProblems;
+        const bool isClutter = section == static_cast<int>(GroupHealth::Section::Empty) && row > 1 &&
+                               m_filtered->rowCount(heading) > kFewEmptyGroups;
+        const bool isFolded = !isOfProblems && (hasProblems || isClutter) && m_list->currentIndex().parent() != heading;
         const bool isOpen = m_opened.contains(section) ? m_opened.at(section) : !isFolded;
         m_list->setExpanded(heading, isOpen || !m_filter->text().isEmpty());
     }
 }
 
 void GroupPicker::toggle(const QModelIndex& heading) {
-    if (!heading.parent().isValid()) {
+    if (!heading.parent().isValid() && heading.row() > 0) {
         m_opened[heading.data(GroupListModel::SectionRole).toInt()] = !m_list->isExpanded(heading);
         expand();
     }

@@ -2,6 +2,7 @@
 
 #include <QWidget>
 
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -25,6 +26,9 @@ public:
 
     // False: the list does not have it.
     bool choose(const QString& group);
+    void chooseAllGroups();
+    // Those that the filter leaves, folded or not, in the order of the list.
+    std::vector<GroupHealth> filteredGroups() const;
     // Those whose rows are at least partly within the viewport.
     std::set<std::string> visibleGroups() const;
     void focusFilter();
@@ -35,10 +39,13 @@ public:
 Q_SIGNALS:
     // Never empty: a filter or a list that lacks the chosen group leaves it as it is.
     void chosen(const QString& group);
+    void allGroupsChosen();
+    void filterChanged();
     void groupActivated();  // with Enter or a double click
 
 private:
     void setUpList();
+    void changeRows(const std::function<void()>& change);
     void expand();
     void toggle(const QModelIndex& heading);
 

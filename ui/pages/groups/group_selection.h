@@ -19,11 +19,12 @@ public:
 
     const std::string& group() const { return m_group; }          // empty: none
     const std::string& requested() const { return m_requested; }  // not listed yet; empty: none
+    bool isAllGroups() const { return m_isAllGroups; }            // then there is no group()
     bool isAutomatic() const { return m_isAutomatic; }
 
-    // False: it was selected already, and nothing changed.
+    // An empty name selects all groups. False: it was selected already, and nothing changed.
     bool select(const std::string& group);
-    void clear() { m_group.clear(); }  // a request stays for the next source
+    void clear();  // a request stays for the next source
     // A group that is not listed is remembered; an empty name withdraws the request.
     void request(const std::string& group, bool isListed);
 
@@ -38,6 +39,7 @@ private:
 
     std::string m_group;
     std::string m_requested;
+    bool m_isAllGroups = false;
     bool m_isAutomatic = false;
     std::int64_t m_provisionalUntilMs = 0;
 };

@@ -30,12 +30,28 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QSignalBlocker>
+#include <QSplitter>
 #include <QStackedWidget>
 #include <QTabBar>
 #include <QToolButton>
 #include <QVBoxLayout>
 
 namespace brokerscope {
+namespace {
+
+constexpr int kRebalanceTableShare = 600;
+constexpr int kMoveTableShare = 400;
+
+// From the proxy or a capture.
+bool hasMembersRequests(const TimelineSnapshot& timeline) {
+    return std::ranges::any_of(timeline.lanes.members, [](const MemberLane& member) {
+        return std::ranges::any_of(member.intervals, [](const MemberInterval& interval) {
+            return interval.evidence.source == EventSource::Exchange;
+        });
+    });
+}
+
+}  // namespace
 
 GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     : QFrame(parent)
@@ -55,7 +71,7 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     m_moveTable->horizontalHeader()->setStretchLastSection(false);
     m_moveTable->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
     m_moveTable->horizontalHeader()->setSectionResizeMode(m_moves->columnCount() - 1, QHeaderView::ResizeToContents);
-    m_details = new GroupDetails(m_moveTable, this);
+    m_details = new GroupDetails(this);
     m_stack->addWidget(m_details);
     m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_memberTable = makeTable(*m_members, tr("Members"));
@@ -64,7 +80,11 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     m_stack->addWidget(m_memberTable);
     m_stack->addWidget(makeAssignment());
     m_rebalanceTable = makeTable(*m_rebalances, tr("Rebalances"));
-    m_stack->addWidget(m_rebalanceTable);
+    auto* rebalances = new QSplitter(this);
+    rebalances->addWidget(m_rebalanceTable);
+    rebalances->addWidget(m_moveTable);
+    rebalances->setSizes({kRebalanceTableShare, kMoveTableShare});
+    m_stack->addWidget(rebalances);
     m_rebalanceTable->horizontalHeader()->moveSection(RebalanceModel::WhyColumn, RebalanceModel::ColumnCount - 1);
     QTableView* lagTable = makeTable(*m_lag, tr("Lag of each partition"));
     new ListPlaceholder(*lagTable, tr("No offsets available. Offsets are fetched while a cluster is being watched, and "
@@ -103,7 +123,7 @@ void GroupTables::setUpTitle() {
     m_choice->setAccessibleName(tr("Views of the group"));
     m_choice->setDrawBase(false);
     m_choice->setExpanding(false);
-    for (const auto& [table, title] : {std::pair{Table::Details, tr("Details")},
+    for (const auto& [table, title] : {std::pair{Table::Details, tr("Events")},
                                        {Table::Rebalances, tr("Rebalances")},
                                        {Table::Members, tr("Members")},
                                        {Table::Owners, tr("Assignment")},
@@ -226,23 +246,29 @@ void GroupTables::setTimeline(const SharedTimeline& timeline) {
 }
 
 void GroupTables::show(const SharedTimeline& timeline, std::int64_t timeMs, std::uint32_t rebalance) {
-    if (timeline == nullptr || m_timeline == nullptr || timeline->group != m_timeline->group) {
-        m_maximize->setChecked(false);
-    }
+    const int sequenceTab = m_choice->count() - 1;
+    const bool isSameGroup = timeline != nullptr && m_timeline != nullptr && timeline->group == m_timeline->group;
+    const bool hasTraffic =
+        (isSameGroup && m_choice->isTabVisible(sequenceTab)) || (timeline != nullptr && hasMembersRequests(*timeline));
     m_timeline = timeline;
     m_timeMs = timeMs;
     m_rebalance = rebalance;
+    if (!isSameGroup) {
+        m_maximize->setChecked(false);
+    }
+    if (!hasTraffic && table() == Table::Sequence) {
+        setTable(Table::Details);
+    }
+    // Qt 6.4 drops a pending layout if this is called without a change.
+    if (hasTraffic != m_choice->isTabVisible(sequenceTab)) {
+        m_choice->setTabVisible(sequenceTab, hasTraffic);
+    }
     refreshTable();
 }
 
 void GroupTables::refreshTable() {
     m_isShowing = true;
     switch (table()) {
-        case Table::Details:
-            m_moves->show(m_timeline, shownRebalance());
-            m_noMoves->setText(m_moves->areMovesUnknown() ? tr("The sources do not show which partitions moved.")
-                                                          : tr("No partitions moved."));
-            break;
         case Table::Members:
             m_members->show(m_timeline, m_timeMs);
             break;
@@ -256,6 +282,7 @@ void GroupTables::refreshTable() {
         case Table::Sequence:
             m_sequence->showRebalance(m_timeline, shownRebalance());
             break;
+        case Table::Details:
         case Table::Lag:
         case Table::Evidence:
             break;
@@ -279,6 +306,9 @@ const Rebalance* GroupTables::shownRebalance() const {
 
 void GroupTables::showRebalances() {
     m_rebalances->update(m_timeline);
+    m_moves->show(m_timeline, shownRebalance());
+    m_noMoves->setText(m_moves->areMovesUnknown() ? tr("The sources do not show which partitions moved.")
+                                                  : tr("No partitions moved."));
     if (const QModelIndex index = m_rebalances->indexOf(m_rebalance); index.isValid()) {
         m_rebalanceTable->setCurrentIndex(index);
     } else {
@@ -288,7 +318,7 @@ void GroupTables::showRebalances() {
 
 void GroupTables::setTable(Table table) {
     for (int tab = 0; tab < m_choice->count(); ++tab) {
-        if (m_choice->tabData(tab) == static_cast<int>(table)) {
+        if (m_choice->tabData(tab) == static_cast<int>(table) && m_choice->isTabVisible(tab)) {
             m_choice->setCurrentIndex(tab);
         }
     }
@@ -338,7 +368,6 @@ void GroupTables::updateRemark() {
     const QString moment = m_timeline != nullptr ? clockText(m_timeMs, m_zone) : QString();
     switch (table()) {
         case Table::Details:
-            remark = m_details->showsMoves() ? m_moves->summary() : QString();
             break;
         case Table::Members:
             if (m_timeline != nullptr) {

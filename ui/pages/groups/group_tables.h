@@ -37,8 +37,8 @@ class SegmentedControl;
 class TitleBar;
 class WhatIfPanel;
 
-// The tabs below a timeline: details, members, who has what, rebalances, lag, and the raw thing behind an event. Only
-// the table that is seen is made up to date; another one is when it is chosen. GUI thread.
+// The tabs below a timeline: events and details, members, who has what, rebalances, lag, and the raw thing behind an
+// event. Only the table that is seen is made up to date; another one is when it is chosen. GUI thread.
 class GroupTables : public QFrame {
     Q_OBJECT
 

@@ -1,7 +1,9 @@
 #include "ui/pages/groups/groups_controller.h"
 
 #include "core/groups/member_names.h"
+#include "core/schema/api_keys.h"
 #include "ui/inspector/inspector.h"
+#include "ui/pages/groups/all_groups_panel.h"
 #include "ui/pages/groups/evidence_finder.h"
 #include "ui/pages/groups/group_details.h"
 #include "ui/pages/groups/group_findings_list.h"
@@ -9,6 +11,7 @@
 #include "ui/pages/groups/groups_source_bar.h"
 #include "ui/pages/groups/log_findings_view.h"
 #include "ui/pages/groups/models/group_timelines.h"
+#include "ui/pages/groups/overview/overview_view.h"
 #include "ui/pages/groups/rebalance_notifier.h"
 #include "ui/pages/groups/reset_dialog.h"
 #include "ui/pages/groups/sequence_view.h"
@@ -20,10 +23,25 @@
 
 #include <QAction>
 #include <QApplication>
+#include <QJsonArray>
 #include <QTableView>
 #include <QTreeView>
 
 namespace brokerscope {
+namespace {
+
+QJsonObject rangeOf(const TimeView& view) {
+    return {{QStringLiteral("from"), static_cast<qint64>(view.scale().fromMs())},
+            {QStringLiteral("to"), static_cast<qint64>(view.scale().toMs())},
+            {QStringLiteral("following"), view.scale().isFollowing()}};
+}
+
+void restoreRange(TimeView& view, const QJsonObject& range, bool isLive) {
+    view.showRange(range[u"from"].toInteger(), range[u"to"].toInteger());
+    view.setFollowing(range[u"following"].toBool() && isLive);
+}
+
+}  // namespace
 
 GroupsController::GroupsController(PageContext& context)
     : PageController(Page::Groups, ActionId::ShowGroups, context)
@@ -96,6 +114,16 @@ void GroupsController::addLinks() {
         }
         go(linkOf(selected, m_page->timeline().shown(), link, id()));
     });
+    connect(&m_page->allGroups(), &AllGroupsPanel::groupOpened, this, &GroupsController::openFromAllGroups);
+    connect(m_page, &GroupsPage::removalWanted, this, [this](const QString& member) {
+        constexpr int kVersionWithMembers = 3;
+        const QJsonObject body{
+            {QStringLiteral("groupId"), m_page->group()},
+            {QStringLiteral("members"), QJsonArray{QJsonObject{{QStringLiteral("memberId"), member}}}}};
+        go({.page = Page::Compose,
+            .object = {.apiKey = api_key::kLeaveGroup, .version = kVersionWithMembers},
+            .view = {{QStringLiteral("body"), body}}});
+    });
     connect(&m_page->tables().sequence(), &SequenceView::arrowActivated, this,
             [this](quint64 exchange, bool isRequest) {
                 go({id(),
@@ -103,6 +131,14 @@ void GroupsController::addLinks() {
                      .evidence = EventEvidence{EventSource::Exchange, 0, ExchangeId{exchange}, {}},
                      .field = isRequest ? QStringLiteral("request") : QStringLiteral("response")}});
             });
+}
+
+// With the same stretch of time.
+void GroupsController::openFromAllGroups(const QString& group, qint64 timeMs, const QString& member) {
+    Location target{.page = id(), .object = {.group = group, .member = member}, .timeMs = timeMs};
+    target.view = rangeOf(m_page->allGroups().view());
+    target.view[u"table"] = static_cast<int>(GroupTables::Table::Details);
+    go(target);
 }
 
 void GroupsController::addLogFindingLinks() {
@@ -170,10 +206,11 @@ Location GroupsController::selection() const {
 Location GroupsController::location() const {
     Location here = selection();
     here.object.evidence.reset();
-    if (const TimelineView& view = m_page->timeline(); view.shown() != nullptr) {
-        here.view[u"from"] = static_cast<qint64>(view.scale().fromMs());
-        here.view[u"to"] = static_cast<qint64>(view.scale().toMs());
-        here.view[u"following"] = view.scale().isFollowing();
+    if (m_page->showsAllGroups()) {
+        here.view = rangeOf(m_page->allGroups().view());
+        here.view[u"all"] = true;
+    } else if (const TimelineView& view = m_page->timeline(); view.shown() != nullptr) {
+        here.view = rangeOf(view);
         here.view[u"rebalance"] = static_cast<qint64>(view.selection().rebalance);
         here.view[u"table"] = static_cast<int>(m_page->tables().table());
     }
@@ -190,6 +227,10 @@ void GroupsController::show(const Location& location) {
         m_page->chooseGroup(location.object.group);
         showPending();
     }
+    if (location.view.contains(u"all")) {
+        m_pending = location;
+        showPending();
+    }
     if (location.view.contains(u"reset")) {
         resetOffsets(location);
     }
@@ -200,6 +241,12 @@ void GroupsController::showPending() {
         return;
     }
     const Location target = *m_pending;
+    if (target.view.contains(u"all")) {
+        m_pending.reset();
+        m_page->chooseAllGroups();
+        restoreRange(m_page->allGroups().view(), target.view, m_link->file() == nullptr);
+        return;
+    }
     const bool isThere = m_page->group() == target.object.group && m_page->timeline().shown() != nullptr;
     if (isThere || m_link->file() != nullptr ||
         (!m_page->group().isEmpty() && m_page->group() != target.object.group && !m_page->awaitsGroup())) {
@@ -237,8 +284,7 @@ void GroupsController::select(const Location& location) {
     }
     if (location.view.contains(u"table")) {
         m_page->tables().setTable(static_cast<GroupTables::Table>(location.view[u"table"].toInt()));
-        view.showRange(location.view[u"from"].toInteger(), location.view[u"to"].toInteger());
-        view.setFollowing(location.view[u"following"].toBool() && m_link->file() == nullptr);
+        restoreRange(view, location.view, m_link->file() == nullptr);
     } else if (!location.object.evidence && m_page->tables().table() >= GroupTables::Table::Evidence) {
         m_page->tables().setTable(GroupTables::Table::Details);
     }

@@ -31,6 +31,7 @@ private:
     void addLinks();
     void addRecordLinks();
     void addLogFindingLinks();
+    void openFromAllGroups(const QString& group, qint64 timeMs, const QString& member);
     void showPending();
     void select(const Location& location);
     void resetOffsets(const Location& location);

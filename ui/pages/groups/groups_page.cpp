@@ -2,10 +2,10 @@
 #include <QShowEvent>
 
 #include "core/groups/member_names.h"
-#include "core/text/group_report.h"
+#include "core/text/assignment_text.h"
 #include "core/workbench/groups/detail/watched_cluster.h"
 #include "ui/charts/line_chart.h"
-#include "ui/inspector/inspector.h"
+#include "ui/pages/groups/all_groups_panel.h"
 #include "ui/pages/groups/group_details.h"
 #include "ui/pages/groups/group_facts.h"
 #include "ui/pages/groups/group_findings_list.h"
@@ -17,6 +17,8 @@
 #include "ui/pages/groups/log_findings_view.h"
 #include "ui/pages/groups/models/group_list_model.h"
 #include "ui/pages/groups/models/group_timelines.h"
+#include "ui/pages/groups/overview/event_table.h"
+#include "ui/pages/groups/overview/overview_view.h"
 #include "ui/pages/groups/sequence_view.h"
 #include "ui/pages/groups/source_texts.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
@@ -34,6 +36,7 @@
 #include <QTimer>
 #include <QVBoxLayout>
 
+#include <QStackedWidget>
 #include <algorithm>
 #include <utility>
 
@@ -43,11 +46,9 @@ namespace {
 constexpr int kGroupListWidth = 206;
 constexpr int kLeastListWidth = 200;
 constexpr int kGroupWidth = 1000;
-constexpr int kTimelineShare = 420;
-constexpr int kTablesShare = 200;
-constexpr int kMinTablesHeight = 170;     // less than the evidence inspector asks for: the timeline comes first
 constexpr std::int64_t kRefreshMs = 500;  // countdowns
 constexpr std::int64_t kListMs = 5'000;   // verdicts and findings age
+constexpr std::int64_t kFastListMs = 1'000;
 
 // A frame costs milliseconds, so an overview in which nothing happens advances only with each snapshot.
 std::chrono::milliseconds frameInterval(const TimelineView& view) {
@@ -73,7 +74,8 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     , m_messages(new MessageBar(this))
     , m_unlisted(new UnlistedFindingsBar(this))
     , m_logFindings(new LogFindingsView(this))
-    , m_tables(new GroupTables(registry, this))
+    , m_panels(new QStackedWidget(this))
+    , m_events(EventTable::kMaxEvents)
     , m_columns(new QSplitter(Qt::Horizontal, this))
     , m_empty(new EmptyPage(QStringLiteral("groups"), tr("No groups yet"), {}, {}, this))
     , m_ticker(new QTimer(this))
@@ -81,7 +83,11 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
                     "a broker, or open text logs, a capture, a recording or a __consumer_offsets segment."))
     , m_idleAction(tr("Connect…")) {
     m_columns->addWidget(makeList());
-    m_columns->addWidget(makeGroupSide());
+    m_panel = new GroupPanel(registry, *m_sourceBar, this);
+    m_allGroups = new AllGroupsPanel(*m_sourceBar, this);
+    m_panels->addWidget(m_panel);
+    m_panels->addWidget(m_allGroups);
+    m_columns->addWidget(m_panels);
     m_columns->setChildrenCollapsible(false);
     m_columns->setHandleWidth(Metrics::Spacing);
     m_columns->setStretchFactor(1, 1);
@@ -112,7 +118,7 @@ GroupListModel& GroupsPage::model() const {
 }
 
 GroupDetails& GroupsPage::details() const {
-    return m_tables->details();
+    return tables().details();
 }
 
 QTreeView& GroupsPage::list() const {
@@ -125,6 +131,8 @@ QWidget* GroupsPage::makeList() {
     m_picker = new GroupPicker(side);
     m_sourceBar = new GroupsSourceBar(side);
     connect(m_picker, &GroupPicker::chosen, this, &GroupsPage::showChosen);
+    connect(m_picker, &GroupPicker::allGroupsChosen, this, [this] { showChosen({}); });
+    connect(m_picker, &GroupPicker::filterChanged, this, &GroupsPage::refreshList);
     auto* layout = new QVBoxLayout(side);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
@@ -133,102 +141,51 @@ QWidget* GroupsPage::makeList() {
     return side;
 }
 
-QWidget* GroupsPage::makeGroupSide() {
-    auto* side = new QWidget(this);
-    m_bar = new TimelineBar(*m_sourceBar, side);
-    m_findings = new GroupFindingsList(side);
-    m_view = new TimelineView(side);
-    m_noNews = new EmptyPage({}, {}, {}, {}, side);
-    m_lag = new LineChart(tr("Total lag"), side);
-    m_sources = new QLabel(side);
-    m_sources->setTextFormat(Qt::PlainText);
-    m_sources->setForegroundRole(QPalette::PlaceholderText);
-    m_sources->setWordWrap(true);
-    m_tables->setMinimumHeight(kMinTablesHeight);
-    details().setFindingLinks(&m_findings->links());
-    auto* above = new QWidget(side);
-    auto* timeline = new QVBoxLayout(above);
-    timeline->setContentsMargins(0, 0, 0, 0);
-    timeline->setSpacing(Metrics::Spacing / 2);
-    m_problemBar = new MessageBar(above);
-    timeline->addWidget(m_problemBar);
-    timeline->addWidget(m_findings);
-    auto* charts = new QVBoxLayout;
-    charts->setSpacing(0);
-    charts->addWidget(m_view, 1);
-    charts->addWidget(m_noNews, 1);
-    charts->addWidget(m_lag);
-    timeline->addLayout(charts, 1);
-    timeline->addWidget(m_sources);
-    auto* rows = new QSplitter(Qt::Vertical, side);
-    rows->addWidget(above);
-    rows->addWidget(m_tables);
-    rows->setChildrenCollapsible(false);
-    rows->setHandleWidth(Metrics::Spacing);
-    keepSizes(*rows, "groups/rows");
-    rows->setSizes({kTimelineShare, kTablesShare});
-    connect(m_tables, &GroupTables::maximizeToggled, above, &QWidget::setHidden);
-    auto* layout = new QVBoxLayout(side);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(Metrics::Spacing);
-    layout->addWidget(m_bar);
-    layout->addWidget(rows, 1);
-    return side;
-}
-
 void GroupsPage::setUpTimeline() {
-    m_view->setWords(timelineWords(*m_view, [this] { return nowMs(); }));
-    connect(m_bar, &TimelineBar::followWanted, m_view, &TimelineView::setFollowing);
-    connect(m_view, &TimelineView::followingChanged, m_bar, &TimelineBar::setFollowing);
-    connect(m_view, &TimelineView::rangeChanged, m_lag, [this] {
-        if (frameInterval(*m_view) < m_ticker->intervalAsDuration()) {
-            m_ticker->setInterval(frameInterval(*m_view));
+    timeline().setWords(timelineWords(timeline(), [this] { return nowMs(); }));
+    connect(&timeline(), &TimelineView::rangeChanged, this, [this] {
+        if (frameInterval(timeline()) < m_ticker->intervalAsDuration()) {
+            m_ticker->setInterval(frameInterval(timeline()));
         }
-        m_bar->setSpan(m_view->scale().toMs() - m_view->scale().fromMs());
-        m_lag->showTime(m_view->scale().fromMs(), m_view->scale().toMs(), m_view->timeLeft(),
-                        std::max(1, m_view->width() - m_view->timeRight()));
     });
-    connect(m_bar, &TimelineBar::spanWanted, m_view,
-            [this](qint64 ms) { ms > 0 ? m_view->showSpan(ms) : m_view->showAll(); });
-    connect(m_bar, &TimelineBar::recordsWanted, this, [this] { Q_EMIT recordsWanted(group()); });
-    connect(m_bar, &TimelineBar::exportWanted, this, [this](TimelineBar::Export kind) { askToExport(*this, kind); });
-    connect(m_view, &TimelineView::selectionChanged, this, [this] {
-        m_isMoveSelected = false;
-        m_findings->follow(m_view->selection());
+    connect(&bar(), &TimelineBar::recordsWanted, this, [this] { Q_EMIT recordsWanted(group()); });
+    for (const TimelineBar* one : {&bar(), &m_allGroups->bar()}) {
+        connect(one, &TimelineBar::exportWanted, this, [this](TimelineBar::Export kind) { askToExport(*this, kind); });
+    }
+    connect(m_allGroups, &AllGroupsPanel::groupOpened, this,
+            [this](const QString& group, qint64 timeMs, const QString& member) {
+                chooseGroup(group);
+                timeline().setFocus();
+                if (timeMs >= 0 && current() != nullptr) {
+                    timeline().selectMoment(timeMs, findMember(current()->lanes, member.toStdString()));
+                }
+            });
+    connect(&timeline(), &TimelineView::selectionChanged, this, [this] {
+        findings().follow(timeline().selection());
         refreshAll();
         followEvidence();
     });
-    connect(m_view, &TimelineView::evidenceWanted, this, [this] {
-        const TopicRecordPlace* record = m_view->evidence() ? nullptr : details().record();
-        record != nullptr ? Q_EMIT details().recordWanted(*record) : m_tables->setTable(GroupTables::Table::Evidence);
+    connect(&timeline(), &TimelineView::evidenceWanted, this, [this] {
+        const TopicRecordPlace* record = timeline().evidence() ? nullptr : details().record();
+        record != nullptr ? Q_EMIT details().recordWanted(*record) : tables().setTable(GroupTables::Table::Evidence);
     });
 }
 
 void GroupsPage::setUpTables() {
-    connect(m_findings, &GroupFindingsList::findingSelected, this, &GroupsPage::showFinding);
+    connect(&findings(), &GroupFindingsList::findingSelected, this, &GroupsPage::showFinding);
     connect(m_picker, &GroupPicker::groupActivated, this, [this] {
-        m_findings->count() > 0 ? m_findings->setFocus() : m_view->setFocus();
-        m_findings->setCurrentRow(0, QItemSelectionModel::ClearAndSelect);
+        if (showsAllGroups()) {
+            m_allGroups->view().setFocus();
+            return;
+        }
+        findings().count() > 0 ? findings().setFocus() : timeline().setFocus();
+        findings().setCurrentRow(0, QItemSelectionModel::ClearAndSelect);
     });
     connect(&details(), &GroupDetails::evidenceWanted, this,
             [this](const auto& evidence) { askForEvidence(evidence); });
-    connect(m_tables, &GroupTables::stepWanted, m_view, &TimelineView::goToRebalance);
-    connect(m_tables, &GroupTables::legendToggled, m_view, &TimelineView::setLegendVisible);
-    connect(m_tables, &GroupTables::tableChanged, this, &GroupsPage::followEvidence);
-    connect(m_tables, &GroupTables::rebalanceChosen, m_view, &TimelineView::selectRebalance);
-    connect(m_tables, &GroupTables::memberChosen, m_view, [this](std::uint32_t member) {
-        m_view->selectRow({LaneKind::Member, member});
-    });
-    connect(m_tables, &GroupTables::partitionChosen, m_view, [this](std::uint32_t partition) {
-        if (!m_view->rows().arePartitionsOpen()) {
-            m_view->setPartitionsOpen(true);
-        }
-        // The table of moves must not give way to the details of its own row.
-        m_isMoveSelected = m_tables->table() == GroupTables::Table::Details;
-        const QSignalBlocker blocker(m_isMoveSelected ? m_view : nullptr);
-        m_view->selectRow({LaneKind::Partition, partition});
-    });
-    connect(m_tables, &GroupTables::pathHovered, this, &GroupsPage::pathHovered);
+    connect(&details().events(), &EventTable::eventChosen, this, &GroupsPage::selectEvent);
+    connect(&tables(), &GroupTables::tableChanged, this, &GroupsPage::followEvidence);
+    connect(&tables(), &GroupTables::pathHovered, this, &GroupsPage::pathHovered);
     connect(m_timelines, &GroupTimelines::changed, this, &GroupsPage::takeChanges);
     connect(m_timelines, &GroupTimelines::concluded, this, [this](const std::vector<TimelineEvent>& events) {
         for (const TimelineEvent& event : events) {
@@ -243,22 +200,34 @@ void GroupsPage::setUpTables() {
 
 void GroupsPage::showFinding(const Finding& finding) {
     if (m_now != nullptr) {
-        QSignalBlocker blocker(m_view);
-        m_view->selectMoment(finding.timeMs, findMember(current()->lanes, finding.memberId));
+        QSignalBlocker blocker(&timeline());
+        timeline().selectMoment(finding.timeMs, findMember(current()->lanes, finding.memberId));
         const auto record =
             finding.blockingRecords.empty() ? TopicRecordPlace() : m_now->worstOf(finding.blockingRecords);
         if (const auto lane = m_now->laneOf(record.topic, record.partition); lane && record.offset >= 0) {
-            m_view->selectRebalance(0);
-            m_view->selectRow({LaneKind::Partition, *lane});
+            timeline().selectRebalance(0);
+            timeline().selectRow({LaneKind::Partition, *lane});
         }
         blocker.unblock();
-        m_bar->setFollowing(m_view->scale().isFollowing());
-        Q_EMIT m_view->rangeChanged();
+        bar().setFollowing(timeline().scale().isFollowing());
+        Q_EMIT timeline().rangeChanged();
     }
-    m_isMoveSelected = false;
     refreshAll();
-    m_tables->table() == GroupTables::Table::Evidence ? followEvidence()
-                                                      : m_tables->setTable(GroupTables::Table::Details);
+    tables().table() == GroupTables::Table::Evidence ? followEvidence()
+                                                     : tables().setTable(GroupTables::Table::Details);
+}
+
+void GroupsPage::selectEvent(const EventSentence& event) {
+    const MemberIndex member = findMember(current()->lanes, event.memberId);
+    if (const std::int64_t timeMs = momentOfEvent(event); timeMs >= 0) {
+        timeline().selectMoment(timeMs, member);
+        return;
+    }
+    // Without a selection, the details are those of the worst present problem.
+    timeline().selectRebalance(0);
+    if (member != MemberIndex::None) {
+        timeline().selectRow({LaneKind::Member, static_cast<std::uint32_t>(member)});
+    }
 }
 
 void GroupsPage::setFeed(InvestigationFeed* feed) {
@@ -270,13 +239,15 @@ void GroupsPage::setFeed(InvestigationFeed* feed) {
     showGroup();
     m_timelines->clear();
     m_picker->setGroups({});
+    model().setLive(feed != nullptr && feed->isLive());
+    m_allGroups->clear();
     m_hasList = false;
     m_empty->clearProblem();
     m_refreshedMs = 0;
     m_feed = feed;
     m_messages->clear();
-    m_sources->hide();
-    m_sources->setText(feed != nullptr ? feed->name() : QString());
+    m_panel->sources().hide();
+    m_panel->sources().setText(feed != nullptr ? feed->name() : QString());
     if (m_feed) {
         connect(m_feed, &InvestigationFeed::changed, this, &GroupsPage::showSnapshot);
         connect(m_feed, &QObject::destroyed, this, [this] { setFeed(nullptr); });
@@ -292,7 +263,7 @@ void GroupsPage::setFeed(InvestigationFeed* feed) {
             showFinished();
         }
     }
-    m_tables->sequence().setExchanges(m_feed ? m_feed->exchanges() : nullptr);
+    tables().sequence().setExchanges(m_feed ? m_feed->exchanges() : nullptr);
     m_logFindings->setFeed(m_feed);
 }
 
@@ -313,7 +284,8 @@ void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
         takeListings(now.groupsWithLag());
     }
     if (now.findings != before.findings || now.groups != before.groups) {
-        m_findings->setFindings(now.findingsOf(m_selection.group()));
+        findings().setFindings(now.findingsOf(m_selection.group()));
+        timeline().setBrokerEvents(brokerEvents(m_feed->findings(), {}));
         updateShown();
         refreshAll();
     }
@@ -338,17 +310,17 @@ void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
 void GroupsPage::showFinished() {
     if (const auto [group, timeout] = m_timelines->loggedTimeout(); timeout != nullptr && m_selection.isAutomatic()) {
         m_picker->choose(QString::fromStdString(group));
-        m_view->selectMoment(timeout->timeMs, timeout->member);
+        timeline().selectMoment(timeout->timeMs, timeout->member);
     }
-    m_view->showAll();
+    timeline().showAll();
 }
 
 void GroupsPage::showSources() {
-    m_bar->setSources(sourceActivityText(*m_feed));
+    bar().setSources(sourceActivityText(*m_feed));
     const QString files = m_feed->isLive() ? QString() : sourceActivityText(*m_feed);
-    m_sources->setText((files + u' ' + sourceNoticesText(*m_feed)).simplified());
-    const bool isOfOutage = m_feed->isLive() && MessageBar::isReportedOutage(*this, m_sources->text());
-    m_sources->setVisible(!m_sources->text().isEmpty() && !isOfOutage);
+    m_panel->sources().setText((files + u' ' + sourceNoticesText(*m_feed)).simplified());
+    const bool isOfOutage = m_feed->isLive() && MessageBar::isReportedOutage(*this, m_panel->sources().text());
+    m_panel->sources().setVisible(!m_panel->sources().text().isEmpty() && !isOfOutage);
 }
 
 void GroupsPage::showFailure(const std::string& message) {
@@ -387,6 +359,11 @@ void GroupsPage::chooseGroup(const QString& group) {
     m_selection.request(group.toStdString(), !group.isEmpty() && m_picker->choose(group));
 }
 
+void GroupsPage::chooseAllGroups() {
+    m_picker->chooseAllGroups();
+}
+
+// Empty: all groups.
 void GroupsPage::showChosen(const QString& group) {
     if (!m_selection.select(group.toStdString())) {
         return;
@@ -395,38 +372,41 @@ void GroupsPage::showChosen(const QString& group) {
         m_feed->select(m_selection.group());
     }
     showGroup();
+    refreshList();
 }
 
 void GroupsPage::showGroup() {
     const bool isLive = m_feed && (m_feed->isLive() || m_feed->snapshot().files.isFollowing);
+    m_panels->setCurrentWidget(showsAllGroups() ? static_cast<QWidget*>(m_allGroups) : m_panel);
+    m_events.clear();
     joinLag();
-    m_isMoveSelected = false;
-    m_findings->follow({});
-    m_view->setTimeline(current(), isLive, m_now);
-    m_view->refresh(current(), nowMs(), m_now);
-    m_tables->setTimeline(current());
+    findings().follow({});
+    timeline().setBrokerEvents(m_feed ? brokerEvents(m_feed->findings(), {}) : std::vector<EventSentence>());
+    timeline().setTimeline(current(), isLive, m_now);
+    timeline().refresh(current(), nowMs(), m_now);
+    tables().setTimeline(current());
     const LagHistory history = m_feed ? m_feed->snapshot().lagOf(m_selection.group()) : LagHistory();
-    showLags(*m_lag, history);
+    showLags(lag(), history);
     if (!history.empty()) {
-        m_tables->takeLag(history.back());
+        tables().takeLag(history.back());
     }
-    m_findings->setFindings(m_feed ? m_feed->snapshot().findingsOf(m_selection.group()) : std::vector<Finding>());
-    m_bar->setLive(isLive);
+    findings().setFindings(m_feed ? m_feed->snapshot().findingsOf(m_selection.group()) : std::vector<Finding>());
+    bar().setLive(isLive);
     m_problem.clear();
     refreshAll();
     followEvidence();
     updateShown();
+    m_panel->fitTimeline();
 }
 
 void GroupsPage::joinLag() {
     m_now.reset();
-    if (const SharedTimeline timeline =
+    if (const SharedTimeline known =
             m_feed && !m_selection.group().empty() ? m_timelines->timeline(m_selection.group()) : nullptr) {
-        const LagHistory lags = m_feed->snapshot().lagOf(m_selection.group());
-        m_now = std::make_shared<const GroupNow>(timeline, lags.empty() ? GroupLag() : lags.back(), m_feed->isLive());
+        m_now = std::make_shared<const GroupNow>(known, m_feed->snapshot().latestLag(known->group), m_feed->isLive());
     }
-    m_lag->setTrend(m_now != nullptr ? m_now->trend() : QString());
-    m_findings->setTimeline(current());
+    lag().setTrend(m_now != nullptr ? m_now->trend() : QString());
+    findings().setTimeline(current());
 }
 
 SharedTimeline GroupsPage::current() const {
@@ -450,16 +430,16 @@ void GroupsPage::takeChanges(const std::vector<std::string>& groups) {
         return;
     }
     joinLag();
-    m_view->refresh(current(), nowMs(), m_now);
+    timeline().refresh(current(), nowMs(), m_now);
     refreshAll();
 }
 
 void GroupsPage::takeLags(const std::vector<GroupLag>& lags) {
-    for (const GroupLag& lag : lags) {
-        if (lag.group == m_selection.group()) {
-            m_tables->takeLag(lag);
-            addLagPoint(*m_lag, lag);
-            m_lag->setVisible(!m_lag->isHidden() || lag.lag > 0);
+    for (const GroupLag& reading : lags) {
+        if (reading.group == m_selection.group()) {
+            tables().takeLag(reading);
+            addLagPoint(lag(), reading);
+            lag().setVisible(!lag().isHidden() || reading.lag > 0);
         }
     }
     if (m_now != nullptr && std::ranges::count(lags, m_selection.group(), &GroupLag::group) > 0) {
@@ -468,7 +448,7 @@ void GroupsPage::takeLags(const std::vector<GroupLag>& lags) {
 }
 
 void GroupsPage::tick() {
-    m_ticker->setInterval(frameInterval(*m_view));
+    m_ticker->setInterval(frameInterval(timeline()));
     if (!m_feed || !m_feed->isLive()) {
         return;
     }
@@ -476,19 +456,26 @@ void GroupsPage::tick() {
     if (now - m_refreshedMs >= kRefreshMs) {
         m_refreshedMs = now;
         if (m_feed->cluster() != nullptr) {
-            m_feed->cluster()->setVisible(m_picker->visibleGroups());
+            m_feed->cluster()->setVisible(showsAllGroups() ? m_allGroups->view().visibleGroups()
+                                                           : m_picker->visibleGroups());
         }
-        if (now - m_listedMs >= kListMs) {
+        if (now - m_listedMs >= (showsAllGroups() || !m_silence.first.empty() ? kFastListMs : kListMs)) {
             refreshList();
         }
         refreshStory();
     }
-    m_view->refresh(current(), now, m_now);
+    timeline().refresh(current(), now, m_now);
 }
 
 void GroupsPage::refreshList() {
+    if (!m_feed) {
+        return;
+    }
     m_listedMs = m_feed->nowMs();
     m_picker->setGroups(assessGroups(m_feed->snapshot(), m_feed->isLive() ? std::optional(m_listedMs) : std::nullopt));
+    if (showsAllGroups()) {
+        m_allGroups->showGroups(*m_feed, m_picker->filteredGroups());
+    }
 }
 
 void GroupsPage::refreshAll() {
@@ -497,30 +484,52 @@ void GroupsPage::refreshAll() {
     }
     refreshFacts();
     refreshStory();
-    const Rebalance* told = m_view->currentRebalance();
-    m_tables->show(current(), m_view->selectedMoment().value_or(nowMs()), told != nullptr ? told->number : 0);
+    const Rebalance* told = timeline().currentRebalance();
+    tables().show(current(), timeline().selectedMoment().value_or(nowMs()), told != nullptr ? told->number : 0);
 }
 
 void GroupsPage::refreshStory() {
-    GroupDetails::Subject subject{m_now, m_view->selection(), m_findings->findings(), {}, nowMs()};
-    if (m_isMoveSelected) {
-        subject.selection.row.reset();
-    } else if (!m_findings->selectedItems().isEmpty()) {
-        subject.selectedFinding = m_findings->selected();
+    GroupDetails::Subject subject{m_now, timeline().selection(), findings().findings(), {}, nowMs()};
+    if (!findings().selectedItems().isEmpty()) {
+        subject.selectedFinding = findings().selected();
     }
     details().setSubject(std::move(subject));
+    details().events().setEvents(
+        m_now != nullptr ? m_events.eventsOf(m_timelines->timeline(m_selection.group()), m_now->lag(), m_feed->isLive())
+                         : std::vector<EventSentence>());
+    refreshSilence();
+}
+
+void GroupsPage::refreshSilence() {
+    MessageBar& line = m_panel->silenceBar();
+    const SilentMember* silent = m_now != nullptr ? m_now->firstSilent() : nullptr;
+    if (silent == nullptr) {
+        m_silence = {};
+        line.clear();
+        return;
+    }
+    const QString sentence = QString::fromStdString(escapedName(silenceSentence(*silent, nowMs())));
+    if (const std::pair silence(silent->memberId, silent->commitMs); std::exchange(m_silence, silence) == silence) {
+        line.setCause(sentence);
+        return;
+    }
+    line.showMessage(StatusKind::Info, sentence);
+    if (m_feed->isLive()) {
+        connect(line.addLink(tr("Remove member…")), &QPushButton::clicked, this,
+                [this, member = QString::fromStdString(silent->memberId)] { Q_EMIT removalWanted(member); });
+    }
 }
 
 void GroupsPage::refreshFacts() {
     const GroupListing* listing = model().listing(model().indexOf(m_selection.group()));
-    m_bar->setGroup(QString::fromStdString(m_selection.group()), groupFacts(listing, current().get()));
+    bar().setGroup(QString::fromStdString(m_selection.group()), groupFacts(listing, current().get()));
     const std::string before = std::exchange(m_problem, listing != nullptr ? listing->row.problem : std::string());
     if (m_problem.empty() || !m_sourceBar->isWatching() || !m_feed || !m_feed->isLive()) {
-        m_problemBar->clear();
+        m_panel->problemBar().clear();
     } else if (m_problem != before) {
-        m_problemBar->showMessage(StatusKind::Warning,
-                                  tr("Cannot describe the group: %1").arg(QString::fromStdString(m_problem)));
-        m_problemBar->markAsEffect();
+        m_panel->problemBar().showMessage(StatusKind::Warning,
+                                          tr("Cannot describe the group: %1").arg(QString::fromStdString(m_problem)));
+        m_panel->problemBar().markAsEffect();
     }
 }
 
@@ -530,13 +539,13 @@ void GroupsPage::updateShown() {
     m_unlisted->setSnapshot(m_feed && showsGroups ? m_feed->snapshot() : InvestigationSnapshot());
     m_empty->setVisible(showsGroups && isEmpty);
     m_columns->setVisible(showsGroups && !isEmpty);
-    m_empty->setNextStep(m_feed ? noGroupsText(*m_feed, m_hasList, m_sources->text()) : m_idleText);
+    m_empty->setNextStep(m_feed ? noGroupsText(*m_feed, m_hasList, m_panel->sources().text()) : m_idleText);
     m_empty->setAction(!m_feed ? m_idleAction : !m_feed->isLive() && !m_hasList ? tr("Cancel") : QString());
     const bool hasNews = current() != nullptr;
-    m_view->setVisible(hasNews);
-    m_noNews->setVisible(!hasNews);
-    m_noNews->setNextStep(m_selection.group().empty() ? tr("Select a group to see its timeline.")
-                                                      : tr("No data for this group yet."));
+    timeline().setVisible(hasNews);
+    m_panel->noData().setVisible(!hasNews);
+    m_panel->noData().setNextStep(m_selection.group().empty() ? tr("Select a group to see its timeline.")
+                                                              : tr("No data for this group yet."));
 }
 
 void GroupsPage::setIdleText(const QString& nextStep, const QString& action) {
@@ -550,13 +559,10 @@ void GroupsPage::focusFilter() {
 }
 
 bool GroupsPage::saveAs(TimelineBar::Export kind, const QString& path) {
-    if (current() == nullptr) {
+    if (!m_feed || (current() == nullptr && !showsAllGroups())) {
         return false;
     }
-    // What lasts is known to last until now.
-    TimelineSnapshot shown = *m_timelines->timeline(m_selection.group());
-    shown.lastMs = m_feed->isLive() ? nowMs() : shown.lastMs;
-    const QString problem = saveTimeline(kind, *this, *m_feed, shown, path);
+    const QString problem = saveTimeline(kind, *this, path);
     if (problem.isEmpty()) {
         m_messages->showMessage(StatusKind::Ok, tr("Saved %1.").arg(path));
     } else {

@@ -1,38 +1,34 @@
 #pragma once
 
+#include "ui/pages/groups/group_panel.h"
 #include "ui/pages/groups/group_selection.h"
+#include "ui/pages/groups/models/event_cache.h"
 #include "ui/pages/groups/timeline_bar.h"
 #include "ui/parts/investigation_feed.h"
 
 #include <QPointer>
 #include <QWidget>
 
-class QLabel;
 class QSplitter;
+class QStackedWidget;
 class QTimer;
 class QTreeView;
 
 namespace brokerscope {
 
+class AllGroupsPanel;
 class EmptyPage;
 class GroupDetails;
-class GroupFindingsList;
 class GroupListModel;
 class GroupNow;
 class GroupPicker;
-class GroupTables;
 class GroupTimelines;
-class GroupsSourceBar;
-class LineChart;
 class LogFindingsView;
-class MessageBar;
 class OpenDocument;
-class SchemaRegistry;
-class TimelineView;
 class UnlistedFindingsBar;
 
-// The groups of a feed at the left; of the chosen one a timeline, why it rebalanced, who has what, and the raw things
-// behind it. GUI thread. The registry must outlive it.
+// The groups of a feed at the left; at the right all of them on one time axis, or of the chosen one a timeline, its
+// events, who has what, and the raw things behind it. GUI thread. The registry must outlive it.
 class GroupsPage : public QWidget {
     Q_OBJECT
 
@@ -44,6 +40,8 @@ public:
     void setFeed(InvestigationFeed* feed);
     // Chosen as soon as the list has it; empty: none.
     void chooseGroup(const QString& group);
+    void chooseAllGroups();
+    bool showsAllGroups() const { return m_selection.isAllGroups(); }
     QString group() const { return QString::fromStdString(m_selection.group()); }
     void focusFilter();
     bool awaitsGroup() const { return !m_selection.requested().empty(); }
@@ -53,7 +51,7 @@ public:
     void showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document);
     // What stands there without a feed, and its button; the button is actionWanted().
     void setIdleText(const QString& nextStep, const QString& action);
-    // Of the chosen group; nothing is written without one. False: it could not be, and the page says why.
+    // Of what is shown; nothing is written without a timeline. False: it could not be, and the page says why.
     bool saveAs(TimelineBar::Export kind, const QString& path);
 
     GroupListModel& model() const;
@@ -62,13 +60,14 @@ public:
     GroupsSourceBar& sourceBar() const { return *m_sourceBar; }
     MessageBar& messages() const { return *m_messages; }
     InvestigationFeed* feed() const { return m_feed; }
-    LineChart& lag() const { return *m_lag; }
-    TimelineView& timeline() const { return *m_view; }
-    GroupFindingsList& findings() const { return *m_findings; }
+    LineChart& lag() const { return m_panel->lag(); }
+    TimelineView& timeline() const { return m_panel->view(); }
+    GroupFindingsList& findings() const { return m_panel->findings(); }
     LogFindingsView& logFindings() const { return *m_logFindings; }
     GroupDetails& details() const;
-    GroupTables& tables() const { return *m_tables; }
-    TimelineBar& bar() const { return *m_bar; }
+    GroupTables& tables() const { return m_panel->tables(); }
+    TimelineBar& bar() const { return m_panel->bar(); }
+    AllGroupsPanel& allGroups() const { return *m_allGroups; }
 
 Q_SIGNALS:
     // The raw thing behind an event is to be shown: the owner finds it by its id and calls showEvidence().
@@ -78,6 +77,7 @@ Q_SIGNALS:
     void allFindingsWanted();
     // What was written about the group in its topic is to be shown.
     void recordsWanted(const QString& group);
+    void removalWanted(const QString& member);  // the id of one in the chosen group
     void pathHovered(const QString& text);
     // For a notification: "payments-app rebalances: c-3 joined".
     void rebalanceBegan(const QString& group, const QString& sentence);
@@ -88,7 +88,6 @@ protected:
 
 private:
     QWidget* makeList();
-    QWidget* makeGroupSide();
     void setUpTimeline();
     void setUpTables();
     void showSnapshot(const InvestigationSnapshot& before);
@@ -100,10 +99,12 @@ private:
     void takeChanges(const std::vector<std::string>& groups);
     void showChosen(const QString& group);
     void showGroup();
+    void selectEvent(const EventSentence& event);
     void tick();
     void refreshAll();
     void refreshStory();
     void refreshFacts();
+    void refreshSilence();
     void updateShown();
     void refreshList();
     void joinLag();
@@ -120,23 +121,19 @@ private:
     bool m_hasList = false;    // the feed has said which groups there are
     std::int64_t m_refreshedMs = 0;
     std::int64_t m_listedMs = 0;
-    bool m_isMoveSelected = false;  // the selected partition is a row of the moves
     GroupTimelines* m_timelines = nullptr;
     GroupPicker* m_picker = nullptr;
     GroupsSourceBar* m_sourceBar = nullptr;
-    TimelineBar* m_bar = nullptr;
     MessageBar* m_messages = nullptr;
     UnlistedFindingsBar* m_unlisted = nullptr;
     LogFindingsView* m_logFindings = nullptr;
-    TimelineView* m_view = nullptr;
-    LineChart* m_lag = nullptr;     // hidden where no lag was told
-    EmptyPage* m_noNews = nullptr;  // in place of the timeline
-    QLabel* m_sources = nullptr;
-    MessageBar* m_problemBar = nullptr;
+    QStackedWidget* m_panels = nullptr;
+    GroupPanel* m_panel = nullptr;
+    AllGroupsPanel* m_allGroups = nullptr;
     std::string m_problem;  // of the group that is shown; said once, so that it can be dismissed
-    GroupFindingsList* m_findings = nullptr;
-    std::shared_ptr<const GroupNow> m_now;  // null: the group has no timeline
-    GroupTables* m_tables = nullptr;
+    std::pair<std::string, std::int64_t> m_silence;  // likewise: its member id and last commit
+    std::shared_ptr<const GroupNow> m_now;           // null: the group has no timeline
+    EventCache m_events;
     QSplitter* m_columns = nullptr;
     EmptyPage* m_empty = nullptr;
     QTimer* m_ticker = nullptr;

@@ -13,26 +13,26 @@
 namespace brokerscope {
 
 void GroupsPage::showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document) {
-    m_tables->showEvidence(title, document);
-    if (document != nullptr && !selectCitedField(m_tables->inspector(), m_evidenceField)) {
-        selectEvidenceField(m_tables->inspector().fieldTree(), *document, group(), m_evidenceMember, m_evidenceOffset);
+    tables().showEvidence(title, document);
+    if (document != nullptr && !selectCitedField(tables().inspector(), m_evidenceField)) {
+        selectEvidenceField(tables().inspector().fieldTree(), *document, group(), m_evidenceMember, m_evidenceOffset);
     }
 }
 
 void GroupsPage::followEvidence() {
-    const auto evidence = m_view->evidence() ? m_view->evidence() : details().firstEvidence();
-    if (evidence && current() != nullptr && m_tables->table() == GroupTables::Table::Evidence) {
+    const auto evidence = timeline().evidence() ? timeline().evidence() : details().firstEvidence();
+    if (evidence && current() != nullptr && tables().table() == GroupTables::Table::Evidence) {
         askForEvidence(*evidence);
     }
 }
 
 void GroupsPage::askForEvidence(const EventEvidence& evidence, const QString& field) {
-    m_tables->setTable(GroupTables::Table::Evidence);
+    tables().setTable(GroupTables::Table::Evidence);
     MemberIndex member = MemberIndex::None;
-    if (const auto& row = m_view->selection().row; row && row->kind == LaneKind::Member) {
+    if (const auto& row = timeline().selection().row; row && row->kind == LaneKind::Member) {
         member = MemberIndex{row->index};
     }
-    if (const Rebalance* rebalance = m_view->currentRebalance()) {
+    if (const Rebalance* rebalance = timeline().currentRebalance()) {
         const auto trigger = std::ranges::find(rebalance->triggers, evidence, &RebalanceTrigger::evidence);
         member = trigger != rebalance->triggers.end() ? trigger->member : member;
     }

@@ -2,6 +2,7 @@
 #include "core/text/detail/finding_text.h"
 
 #include "core/base/saturated.h"
+#include "core/findings/finding_catalog.h"
 #include "core/groups/member_names.h"
 #include "core/groups/undated_time.h"
 #include "core/text/assignment_text.h"
@@ -83,6 +84,27 @@ void addOffsetDetails(SelectionDetails& details, const LagRow& row, std::int64_t
     }
 }
 
+SelectionDetails silenceDetails(const SilentMember& silent, const MemberLane& lane) {
+    SelectionDetails details{
+        .title = DetailTexts::tr("%1 is silent").arg(QString::fromStdString(silent.name)),
+        .advice = DetailTexts::tr("It may have died, or its handler may be blocked. Check that process.")};
+    addDetail(details, DetailTexts::tr("Host"), QString::fromStdString(lane.host).section(u'/', -1));
+    addDetail(details, DetailTexts::tr("Last commit"), detailTime(silent.commitMs));
+    addEvidenceDetail(details, silent.commit);
+    addDetail(details, DetailTexts::tr("Lag"),
+              DetailTexts::tr("%1 in %2")
+                  .arg(grouped(silent.unread), QString::fromStdString(countLabel(silent.partitions, "partition"))));
+    if (silent.sessionMs > 0) {
+        addDetail(details, DetailTexts::tr("Session"),
+                  DetailTexts::tr("%1 (session.timeout.ms)").arg(spanText(silent.sessionMs)));
+    }
+    if (silent.pollIntervalMs > 0) {
+        addDetail(details, DetailTexts::tr("Poll limit"),
+                  DetailTexts::tr("%1 (max.poll.interval.ms)").arg(spanText(silent.pollIntervalMs)));
+    }
+    return details;
+}
+
 QString findingTitle(const Finding& finding) {
     const QString title = QString::fromStdString(finding.title);
     return finding.certainty == Certainty::Inferred ? DetailTexts::tr("%1 (inferred)").arg(title) : title;
@@ -98,15 +120,24 @@ SelectionDetails findingDetails(const Finding& finding) {
     SelectionDetails details{.title = findingTitle(finding),
                              .lead = QString::fromStdString(finding.message) + u'.',
                              .advice = QString::fromStdString(finding.advice)};
-    if (!finding.next.empty()) {
+    // A button opens the blocking record.
+    if (!finding.next.empty() && finding.blockingRecords.empty()) {
         addDetail(details, DetailTexts::tr("Next"), QString::fromStdString(escapedName(finding.next)));
     }
-    if (finding.timeMs > 0 && !isUndated(finding.timeMs)) {
-        addDetail(details, DetailTexts::tr("Latest"), detailTime(finding.timeMs));
+    if (const auto cause = findingCatalog().find(finding.effectOf); cause != findingCatalog().end()) {
+        details.advice = DetailTexts::tr("Probably an effect of the finding \"%1\": see that first.")
+                             .arg(QString::fromStdString(cause->second.title));
     }
-    if (finding.isOngoing) {
-        addDetail(details, DetailTexts::tr("Status"),
-                  *finding.isOngoing ? DetailTexts::tr("Ongoing") : DetailTexts::tr("Over"));
+    if (finding.timeMs > 0 && !isUndated(finding.timeMs)) {
+        QString time = detailTime(finding.timeMs);
+        if (finding.isOngoing) {
+            time =
+                *finding.isOngoing
+                    ? DetailTexts::tr("since %1")
+                          .arg(detailTime(finding.episodes.empty() ? finding.timeMs : finding.episodes.back().fromMs))
+                    : DetailTexts::tr("%1, over").arg(time);
+        }
+        addDetail(details, DetailTexts::tr("Time"), time);
     }
     if (finding.episodes.size() > 1) {
         addDetail(details, DetailTexts::tr("Episodes"), QString::fromStdString(findingTimeText(finding)));
@@ -116,6 +147,7 @@ SelectionDetails findingDetails(const Finding& finding) {
 
 SelectionDetails rebalanceDetails(const TimelineSnapshot& timeline, const Rebalance& rebalance, std::int64_t nowMs) {
     RebalanceStory story = storyOf(timeline, rebalance, nowMs, QTimeZone::systemTimeZone());
+    story.lines.push_back({.label = DetailTexts::tr("Moves").toStdString(), .text = movesSummary(rebalance)});
     return {.title = story.isRunning ? DetailTexts::tr("%1: in progress").arg(story.title) : story.title,
             .rows = std::move(story.lines)};
 }
@@ -123,6 +155,9 @@ SelectionDetails rebalanceDetails(const TimelineSnapshot& timeline, const Rebala
 SelectionDetails memberDetails(const GroupNow& group, MemberIndex member, int interval) {
     const TimelineSnapshot& timeline = *group.timeline();
     const MemberLane& lane = timeline.lanes.members[static_cast<std::size_t>(member)];
+    if (const SilentMember* silent = group.silence(member); silent != nullptr && interval < 0) {
+        return silenceDetails(*silent, lane);
+    }
     SelectionDetails details{.title = memberOnHost(timeline.lanes, member)};
     if (!lane.intervals.empty()) {
         const MemberInterval& shown =

@@ -1,6 +1,7 @@
 #include "ui/pages/groups/timeline_bar.h"
 
 #include "ui/pages/groups/groups_source_bar.h"
+#include "ui/pages/groups/timeline/time_view.h"
 #include "ui/parts/group_words.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
@@ -15,7 +16,7 @@
 
 namespace brokerscope {
 
-TimelineBar::TimelineBar(const GroupsSourceBar& source, QWidget* parent)
+TimelineBar::TimelineBar(const GroupsSourceBar& source, Scope scope, QWidget* parent)
     : QWidget(parent), m_name(new ElidedLabel({}, ElidedLabel::Rank::Heading, this)), m_facts(new ChipRow(this)) {
     m_name->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
     auto* layout = new QHBoxLayout(this);
@@ -26,7 +27,15 @@ TimelineBar::TimelineBar(const GroupsSourceBar& source, QWidget* parent)
     layout->addWidget(m_facts, 1);
     m_facts->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     addSpans(source);
-    addExport(source);
+    addExport(source, scope);
+}
+
+void TimelineBar::control(TimeView& view) {
+    connect(this, &TimelineBar::followWanted, &view, &TimeView::setFollowing);
+    connect(this, &TimelineBar::spanWanted, &view, [&view](qint64 ms) { ms > 0 ? view.showSpan(ms) : view.showAll(); });
+    connect(&view, &TimeView::followingChanged, this, &TimelineBar::setFollowing);
+    connect(&view, &TimeView::rangeChanged, this,
+            [this, &view] { setSpan(view.scale().toMs() - view.scale().fromMs()); });
 }
 
 QPushButton* TimelineBar::addMenuButton(const QString& text) {
@@ -56,8 +65,9 @@ void TimelineBar::addSpans(const GroupsSourceBar& source) {
     menu->addActions(source.watchActions());
 }
 
-void TimelineBar::addExport(const GroupsSourceBar& source) {
+void TimelineBar::addExport(const GroupsSourceBar& source, Scope scope) {
     m_records = addMenuButton(tr("Offsets"));
+    m_records->setVisible(scope == Scope::OneGroup);
     m_records->menu()->addAction(tr("View in __consumer_offsets"), this, &TimelineBar::recordsWanted);
     m_records->menu()->addAction(source.resetAction());
     m_export = addMenuButton(tr("Share"));
@@ -72,6 +82,9 @@ void TimelineBar::addExport(const GroupsSourceBar& source) {
                                                            {tr("Timeline (JSON)…"), Export::Json},
                                                            {tr("Report (plain text)…"), Export::Report}};
     for (const auto& [text, kind] : kinds) {
+        if (scope == Scope::AllGroups && kind != Export::Html && kind != Export::Png) {
+            continue;
+        }
         connect(menu->addAction(text), &QAction::triggered, this,
                 [this, wanted = kind] { Q_EMIT exportWanted(wanted); });
     }

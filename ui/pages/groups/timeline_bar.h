@@ -12,6 +12,7 @@ namespace brokerscope {
 class ChipRow;
 class ElidedLabel;
 class GroupsSourceBar;
+class TimeView;
 
 // The line above a group's timeline: its name, what it is and how it is, how much time is shown, export. GUI thread.
 class TimelineBar : public QWidget {
@@ -19,9 +20,12 @@ class TimelineBar : public QWidget {
 
 public:
     enum class Export : std::uint8_t { Png, Svg, Json, Report, Html };
+    enum class Scope : std::uint8_t { OneGroup, AllGroups };
 
     // Its menus also offer the actions of the source.
-    TimelineBar(const GroupsSourceBar& source, QWidget* parent);
+    TimelineBar(const GroupsSourceBar& source, Scope scope, QWidget* parent);
+
+    void control(TimeView& view);  // its time range
 
     void setGroup(const QString& name, const QStringList& facts);
     void setSources(const QString& text);  // where the live data comes from: a tooltip
@@ -39,7 +43,7 @@ Q_SIGNALS:
 private:
     QPushButton* addMenuButton(const QString& text);
     void addSpans(const GroupsSourceBar& source);
-    void addExport(const GroupsSourceBar& source);
+    void addExport(const GroupsSourceBar& source, Scope scope);
 
     ElidedLabel* m_name = nullptr;
     ChipRow* m_facts = nullptr;

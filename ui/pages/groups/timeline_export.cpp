@@ -3,14 +3,17 @@
 #include "core/base/control_characters.h"
 #include "core/base/output_file.h"
 #include "core/text/assignment_text.h"
+#include "core/text/detail/event_reports.h"
 #include "core/text/detail/html_report.h"
-#include "core/text/group_report.h"
-#include "core/text/group_report_json.h"
 #include "core/text/xml_text.h"
+#include "core/workbench/groups/detail/snapshot_report.h"
 #include "ui/charts/line_chart.h"
 #include "ui/models/base/byte_arrays.h"
+#include "ui/pages/groups/all_groups_panel.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/models/group_timelines.h"
+#include "ui/pages/groups/overview/overview_view.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/groups/timeline_tips.h"
 #include "ui/parts/group_words.h"
@@ -36,6 +39,14 @@ namespace {
 constexpr qreal kPictureRatio = 2;
 constexpr std::array<const char*, 5> kSuffixes = {"png", "svg", "json", "txt", "html"};
 
+QByteArray encodedPng(const QImage& image) {
+    QByteArray bytes;
+    QBuffer buffer(&bytes);
+    buffer.open(QIODevice::WriteOnly);
+    image.save(&buffer, "PNG");
+    return bytes;
+}
+
 // The time that is in view, with every row, below the group's name and above its lag.
 QByteArray pngOf(const GroupsPage& page, const TimelineSnapshot& timeline, const QTimeZone& zone) {
     constexpr std::size_t kMaxRows = 100;
@@ -46,10 +57,11 @@ QByteArray pngOf(const GroupsPage& page, const TimelineSnapshot& timeline, const
     view.setZone(zone);
     view.setWords(timelineWords(view, [&timeline] { return timeline.lastMs; }));
     view.resize(shown.width(),
-                10 * line + (line + 6) * static_cast<int>(std::min(kMaxRows, shown.rows().members().size() +
+                12 * line + (line + 6) * static_cast<int>(std::min(kMaxRows, shown.rows().members().size() +
                                                                                  shown.rows().partitions().size())));
     view.show();
     view.setLegendVisible(true);
+    view.setBrokerEvents(shown.brokerEvents());
     view.setRowPerMember(shown.hasRowPerMember());
     view.setTimeline(shown.shown(), false, shown.statuses());
     view.refresh(shown.shown(), timeline.lastMs, shown.statuses());
@@ -75,11 +87,7 @@ QByteArray pngOf(const GroupsPage& page, const TimelineSnapshot& timeline, const
     painter.translate(0, title.height());
     view.paintPicture(painter);
     painter.end();
-    QByteArray bytes;
-    QBuffer buffer(&bytes);
-    buffer.open(QIODevice::WriteOnly);
-    image.save(&buffer, "PNG");
-    return bytes;
+    return encodedPng(image);
 }
 
 #ifndef BROKERSCOPE_NO_SVG
@@ -106,14 +114,45 @@ QByteArray htmlPageOf(const GroupsPage& page, const InvestigationFeed& feed, con
     HtmlReport report{.source = feed.name().toStdString(),
                       .findings = feed.snapshot().findingsOf(timeline.group),
                       .timelines = {std::make_shared<const TimelineSnapshot>(timeline)}};
+    report.lags[timeline.group] = feed.snapshot().latestLag(timeline.group);
     report.notices = feed.snapshot().problems();
     const QByteArray png = pngOf(page, timeline, QTimeZone::utc());
     report.pictures[timeline.group].assign(png.begin(), png.end());
     return QByteArray::fromStdString(htmlReport(report));
 }
 
-QByteArray contentOf(TimelineBar::Export kind, const GroupsPage& page, const InvestigationFeed& feed,
-                     const TimelineSnapshot& timeline) {
+// Of the groups that the filter leaves.
+QByteArray allGroupsContent(TimelineBar::Export kind, OverviewView& view, const InvestigationFeed& feed) {
+    if (kind == TimelineBar::Export::Png) {
+        QImage image(view.viewport()->size() * kPictureRatio, QImage::Format_RGB32);
+        image.setDevicePixelRatio(kPictureRatio);
+        QPainter painter(&image);
+        view.paintPicture(painter);
+        painter.end();
+        return encodedPng(image);
+    }
+    std::set<std::string> groups;
+    for (const OverviewView::Lane& lane : view.content().lanes) {
+        groups.insert(lane.health.listing.group);
+    }
+    HtmlReport report = htmlReportOf(feed.snapshot(), feed.name().toStdString());
+    std::erase_if(report.timelines, [&groups](const SharedTimeline& one) { return !groups.contains(one->group); });
+    std::erase_if(report.findings,
+                  [&groups](const Finding& one) { return one.subject.group && !groups.contains(*one.subject.group); });
+    return QByteArray::fromStdString(htmlReport(report));
+}
+
+QByteArray contentOf(TimelineBar::Export kind, const GroupsPage& page) {
+    const InvestigationFeed& feed = *page.feed();
+    if (page.showsAllGroups()) {
+        return allGroupsContent(kind, page.allGroups().view(), feed);
+    }
+    // What lasts is known to last until now.
+    TimelineSnapshot timeline = *page.timelines().timeline(page.group().toStdString());
+    if (feed.isLive()) {
+        timeline.lastMs = std::max(timeline.lastMs, feed.nowMs());
+    }
+    const GroupLag lag = feed.snapshot().latestLag(timeline.group);
     switch (kind) {
         case TimelineBar::Export::Png:
             return pngOf(page, timeline, QTimeZone::systemTimeZone());
@@ -126,18 +165,18 @@ QByteArray contentOf(TimelineBar::Export kind, const GroupsPage& page, const Inv
             return svgOf(page.timeline(), timeline);
 #endif
         case TimelineBar::Export::Json:
-            return QByteArray::fromStdString(timelineJson(timeline) + '\n');
+            return QByteArray::fromStdString(timelineJsonWithLag(timeline, lag) + '\n');
         case TimelineBar::Export::Report:
-            return QByteArray::fromStdString(timelineReport(timeline, textOptionsIn(QTimeZone::systemTimeZone())));
+            return QByteArray::fromStdString(
+                timelineReportWithLag(timeline, lag, textOptionsIn(QTimeZone::systemTimeZone())));
     }
     return {};
 }
 
 }  // namespace
 
-QString saveTimeline(TimelineBar::Export kind, const GroupsPage& page, const InvestigationFeed& feed,
-                     const TimelineSnapshot& timeline, const QString& path) {
-    const auto saved = saveFile(path.toStdString(), viewOf(contentOf(kind, page, feed, timeline)));
+QString saveTimeline(TimelineBar::Export kind, const GroupsPage& page, const QString& path) {
+    const auto saved = saveFile(path.toStdString(), viewOf(contentOf(kind, page)));
     return saved ? QString() : QString::fromStdString(saved.error().text());
 }
 
@@ -147,7 +186,7 @@ QString exportName(TimelineBar::Export kind, const QString& group) {
         const bool isPlain = character.isLetterOrNumber() || QStringLiteral("-_.").contains(character);
         name += isPlain ? character : QLatin1Char('_');
     }
-    return QStringLiteral("%1.%2").arg(name.isEmpty() ? QStringLiteral("group") : name,
+    return QStringLiteral("%1.%2").arg(name.isEmpty() ? QStringLiteral("groups") : name,
                                        QLatin1String(kSuffixes.at(static_cast<std::size_t>(kind))));
 }
 

@@ -3,6 +3,7 @@
 #include "core/groups/undated_time.h"
 #include "core/schema/schema_registry.h"
 #include "core/text/detail/group_labels.h"
+#include "core/text/detail/rebalance_sentences.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/groups/timeline/time_ticks.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
@@ -217,9 +218,9 @@ private:
         }
         const Rebalance& one = m_timeline.rebalances[static_cast<std::size_t>(m_hit.rebalance)];
         const auto at = static_cast<std::size_t>(m_hit.rebalance);
-        m_lines.append(QCoreApplication::translate("TimelineTips", "Rebalance %1: %2")
-                           .arg(QString::number(one.number),
-                                QString::fromStdString(rebalanceCaptions(m_timeline, at, at).front())));
+        m_lines.append(
+            QCoreApplication::translate("TimelineTips", "Rebalance %1: %2")
+                .arg(QString::number(one.number), QString::fromStdString(rebalanceSentence(m_timeline, at))));
     }
 
     const SharedTimeline& m_shared;
@@ -263,9 +264,11 @@ QString markText(const LaneMark& mark) {
             break;
         case LaneMark::Kind::CoordinatorMoved:
             text = mark.broker < 0
-                       ? QCoreApplication::translate("TimelineTips", "no coordinator")
+                       ? QCoreApplication::translate("TimelineTips", "coordinator moved or restarted")
                        : QCoreApplication::translate("TimelineTips", "coordinator moved to broker %1").arg(mark.broker);
             break;
+        case LaneMark::Kind::TopicChanged:
+            return QString::fromStdString(mark.words);
         case LaneMark::Kind::ClockJump:
             text = QCoreApplication::translate("TimelineTips", "clock jump");
             break;

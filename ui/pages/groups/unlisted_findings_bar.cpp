@@ -11,7 +11,8 @@ void UnlistedFindingsBar::setSnapshot(const InvestigationSnapshot& snapshot) {
     const auto isUnlisted = [&groups = snapshot.groups](const Finding& finding) {
         const std::optional<std::string>& group = finding.subject.group;
         if (!group) {
-            return finding.affectedGroups.empty();
+            // The lane of the brokers has their notes.
+            return finding.affectedGroups.empty() && !(finding.subject.broker && finding.severity == Severity::Note);
         }
         return groups != nullptr && !std::ranges::binary_search(*groups, *group, {}, &GroupListing::group);
     };

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/pages/reference/wrapping_delegate.h"
+#include "ui/widgets/wrapping_delegate.h"
 
 namespace brokerscope {
 

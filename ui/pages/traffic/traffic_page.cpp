@@ -299,7 +299,6 @@ void TrafficPage::addCellFilter() {
 
 void TrafficPage::showWarnings() {
     showExchange(nullptr);
-    m_internal->setChecked(true);
     setFilterText(QStringLiteral("warning:true"));
 }
 

@@ -111,7 +111,7 @@ void TrafficSources::countProblems() {
     for (const auto& exchange : m_shown->since(m_counted)) {
         m_counted = exchange->id;
         m_hasClients = m_hasClients || (exchange->client != nullptr && !exchange->internal);
-        m_problems += hasProblem(*exchange) ? 1 : 0;
+        m_problems += hasProblem(*exchange) && !exchange->internal ? 1 : 0;
     }
 }
 

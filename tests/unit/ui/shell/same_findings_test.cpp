@@ -63,8 +63,9 @@ CodesAndAdvice codesAndAdviceOf(const FindingList& findings) {
 }
 
 CodesAndAdvice codesAndAdviceInPage(const QString& path) {
-    static const QRegularExpression kFinding(QStringLiteral(R"re(data-code="(\w+)".*?class="advice">(.*?)</p>)re"),
-                                             QRegularExpression::DotMatchesEverythingOption);
+    static const QRegularExpression kFinding(
+        QStringLiteral(R"re(data-code="(\w+)".*?class="advice">(.*?)(?: Next: <|</p>))re"),
+        QRegularExpression::DotMatchesEverythingOption);
     QFile file(path);
     EXPECT_TRUE(file.open(QIODevice::ReadOnly));
     CodesAndAdvice all;
@@ -179,6 +180,9 @@ protected:
             std::ranges::copy_if(printed, std::back_inserter(ofGroup), [&listing](const nlohmann::json& one) {
                 const auto affected = one.at("affectedGroups").get<std::set<std::string>>();
                 return one.at("subject").at("group") == listing.group || affected.contains(listing.group);
+            });
+            std::ranges::stable_partition(ofGroup, [](const nlohmann::json& one) {
+                return !one.at("subject").at("group").is_null() && one.at("severity") != "note";
             });
             m_groups.chooseGroup(QString::fromStdString(listing.group));
             expectSame(m_groups.findings().findings(), ofGroup);

@@ -228,8 +228,7 @@ TEST_F(OneWorkspace, SavedLogsKeepOnlyTheLinesThatAreEvidence) {
 TEST_F(OneWorkspace, AViewOfVersion1Opens) {
     openTimelines(m_window, {inProject("tests/unit/ui/shell/view-1.bsrec")});
     ASSERT_TRUE(eventually([this] { return m_groups.findings().count() > 0; }));
-    EXPECT_THAT(m_groups.findings().selected().message,
-                ::testing::HasSubstr("did not poll in time, leaving 2 partitions"));
+    EXPECT_THAT(m_groups.findings().selected().message, ::testing::HasSubstr("stopped polling, leaving 2 partitions"));
     EXPECT_GT(m_groups.timeline().selection().timeMs, 0);
 }
 
@@ -303,6 +302,13 @@ TEST_F(OneWorkspace, AViewOfVersion6Opens) {
     const Finding finding = m_groups.logFindings().panel().selected();
     EXPECT_EQ(finding.episodes, (std::vector<FindingEpisode>{{1'772'449'200'000, 1'772'452'740'000, 60}}));
     EXPECT_EQ(finding.isOngoing, true);
+}
+
+TEST_F(OneWorkspace, AViewOfVersion7Opens) {
+    openTimelines(m_window, {inProject("tests/unit/ui/shell/view-7.bsrec")});
+    const auto& marks = m_groups.timeline().shown()->lanes.marks;
+    EXPECT_EQ(m_groups.group(), u"staging");
+    EXPECT_EQ(std::ranges::count(marks, LaneMark::Kind::TopicChanged, &LaneMark::kind), 1);
 }
 
 TEST_F(OneWorkspace, LogFindingsAndGroupsTakeTurns) {

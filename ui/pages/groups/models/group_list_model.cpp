@@ -8,13 +8,9 @@
 namespace brokerscope {
 namespace {
 
-constexpr quintptr kHeadingId = 0;  // of a group: its family and one
+constexpr quintptr kHeadingId = 0;  // of a group: the row of its heading, which is its family and one
 
-QString familyTitle(int family) {
-    return QStringList{GroupListModel::tr("Needs attention"), GroupListModel::tr("Healthy"),
-                       GroupListModel::tr("No verdict"), GroupListModel::tr("Empty")}
-        .value(family);
-}
+constexpr int kRankDigits = 19;
 
 QString groupKeywords(const GroupRow& row) {
     return QString::fromStdString(row.state + ' ' + std::string(groupTypeName(row.type))).trimmed();
@@ -29,6 +25,7 @@ void GroupListModel::setGroups(std::vector<GroupHealth> groups) {
     }
     const auto doubled = std::ranges::unique(groups, {}, nameOf);
     groups.erase(doubled.begin(), doubled.end());
+    const int countBefore = groupCount();
     decltype(m_families) families;
     for (GroupHealth& group : groups) {
         families.at(static_cast<std::size_t>(group.section())).push_back(std::move(group));
@@ -36,12 +33,20 @@ void GroupListModel::setGroups(std::vector<GroupHealth> groups) {
     for (int family = 0; family < static_cast<int>(families.size()); ++family) {
         merge(family, std::move(families[static_cast<std::size_t>(family)]));
     }
+    if (groupCount() != countBefore) {
+        Q_EMIT dataChanged(allGroupsIndex(), allGroupsIndex(), {SummaryRole});
+    }
+}
+
+void GroupListModel::setLive(bool isLive) {
+    m_isLive = isLive;
+    Q_EMIT dataChanged(index(1, 0), index(1, 0), {Qt::DisplayRole});
 }
 
 // Both are sorted, so that one pass finds what went, came and changed.
 void GroupListModel::merge(int family, std::vector<GroupHealth>&& groups) {
     Family& entries = m_families[static_cast<std::size_t>(family)];
-    const QModelIndex heading = index(family, 0);
+    const QModelIndex heading = index(family + 1, 0);
     std::size_t at = 0;
     for (GroupHealth& group : groups) {
         const GroupListing& listing = group.listing;
@@ -74,7 +79,7 @@ QModelIndex GroupListModel::indexOf(const std::string& group) const {
         const auto found =
             std::ranges::lower_bound(entries, group, {}, [](const GroupHealth& entry) { return entry.listing.group; });
         if (found != entries.end() && found->listing.group == group) {
-            return index(static_cast<int>(found - entries.begin()), 0, index(family, 0));
+            return index(static_cast<int>(found - entries.begin()), 0, index(family + 1, 0));
         }
     }
     return {};
@@ -106,21 +111,21 @@ QModelIndex GroupListModel::index(int row, int column, const QModelIndex& parent
     if (row < 0 || column != 0 || row >= rowCount(parent)) {
         return {};
     }
-    return createIndex(row, column, parent.isValid() ? static_cast<quintptr>(parent.row()) + 1 : kHeadingId);
+    return createIndex(row, column, parent.isValid() ? static_cast<quintptr>(parent.row()) : kHeadingId);
 }
 
 QModelIndex GroupListModel::parent(const QModelIndex& child) const {
     return !child.isValid() || child.internalId() == kHeadingId
                ? QModelIndex()
-               : createIndex(static_cast<int>(child.internalId() - 1), 0, kHeadingId);
+               : createIndex(static_cast<int>(child.internalId()), 0, kHeadingId);
 }
 
 int GroupListModel::rowCount(const QModelIndex& parent) const {
     if (!parent.isValid()) {
-        return static_cast<int>(m_families.size());
+        return static_cast<int>(m_families.size()) + 1;
     }
-    const bool isHeading = parent.internalId() == kHeadingId && parent.column() == 0;
-    return isHeading ? static_cast<int>(m_families[static_cast<std::size_t>(parent.row())].size()) : 0;
+    const bool isHeading = parent.internalId() == kHeadingId && parent.column() == 0 && parent.row() > 0;
+    return isHeading ? static_cast<int>(m_families[static_cast<std::size_t>(parent.row() - 1)].size()) : 0;
 }
 
 int GroupListModel::columnCount(const QModelIndex& /*parent*/) const {
@@ -131,7 +136,8 @@ Qt::ItemFlags GroupListModel::flags(const QModelIndex& index) const {
     if (!index.isValid()) {
         return Qt::NoItemFlags;
     }
-    return entryOf(index) != nullptr ? Qt::ItemIsEnabled | Qt::ItemIsSelectable : Qt::ItemIsEnabled;
+    return entryOf(index) != nullptr || index == allGroupsIndex() ? Qt::ItemIsEnabled | Qt::ItemIsSelectable
+                                                                  : Qt::ItemIsEnabled;
 }
 
 QString GroupListModel::toolTip(const GroupHealth& entry) const {
@@ -147,13 +153,26 @@ QString GroupListModel::toolTip(const GroupHealth& entry) const {
     return lines.join(QLatin1Char('\n'));
 }
 
+QVariant GroupListModel::topLevelData(int row, int role) const {
+    if (role == Qt::DisplayRole) {
+        return QStringList{tr("All groups"), m_isLive ? tr("Now") : tr("At the end"),
+                           tr("Earlier"),    tr("Healthy"),
+                           tr("No verdict"), tr("Empty")}
+            .value(row);
+    }
+    if (role == SummaryRole && row == 0) {
+        return countText(static_cast<std::uint64_t>(groupCount()), tr("group"), tr("groups"));
+    }
+    if (role == SectionRole && row > 0) {
+        return row - 1;
+    }
+    return role == OrderRole ? row : QVariant();
+}
+
 QVariant GroupListModel::data(const QModelIndex& index, int role) const {
     const GroupHealth* entry = entryOf(index);
     if (entry == nullptr) {
-        if (index.isValid() && (role == SectionRole || role == OrderRole)) {
-            return index.row();
-        }
-        return index.isValid() && role == Qt::DisplayRole ? QVariant(familyTitle(index.row())) : QVariant();
+        return index.isValid() ? topLevelData(index.row(), role) : QVariant();
     }
     switch (role) {
         case Qt::ToolTipRole:
@@ -172,7 +191,8 @@ QVariant GroupListModel::data(const QModelIndex& index, int role) const {
         case KeywordsRole:
             return groupKeywords(entry->listing.row);
         case OrderRole:
-            return QString::fromStdString((isLagUrgent(entry->verdict) ? '0' : '1') + entry->listing.group);
+            return QString::number(entry->rank()).rightJustified(kRankDigits, u'0') +
+                   QString::fromStdString(entry->listing.group);
         default:
             return {};
     }

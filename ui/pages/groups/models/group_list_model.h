@@ -10,15 +10,15 @@
 
 namespace brokerscope {
 
-// Groups under a heading for each GroupHealth::Section, by name. Two levels; a group that stays keeps its index when
-// the list comes again. GUI thread.
+// The entry for all groups, and then the groups under a heading for each GroupHealth::Section, by name. Two levels; a
+// group that stays keeps its index when the list comes again. GUI thread.
 class GroupListModel : public QAbstractItemModel {
     Q_OBJECT
 
 public:
     enum Role : int {
-        GroupRole = Qt::UserRole + 1,  // QString: the group's id; invalid for a heading
-        SummaryRole,                   // QString: healthSummary()
+        GroupRole = Qt::UserRole + 1,  // QString: the group's id; invalid for the rows at the top level
+        SummaryRole,                   // QString: healthSummary(); invalid for a heading
         SectionRole,                   // int: GroupHealth::Section, of a heading too
         UrgentRole,                    // bool
         KeywordsRole,                  // QString: its state and type
@@ -27,10 +27,14 @@ public:
 
     using QAbstractItemModel::QAbstractItemModel;
 
+    QModelIndex allGroupsIndex() const { return index(0, 0); }
+    void setLive(bool isLive);  // the first heading is "Now", or else "At the end"
+
     // The whole list, in any order. Of two with one name the first counts.
     void setGroups(std::vector<GroupHealth> groups);
     QModelIndex indexOf(const std::string& group) const;          // invalid: it is not in the list
     const GroupListing* listing(const QModelIndex& index) const;  // null: a heading, or no such row
+    const GroupHealth* entryOf(const QModelIndex& index) const;   // likewise
     int groupCount() const;
 
     QModelIndex index(int row, int column, const QModelIndex& parent = {}) const override;
@@ -43,15 +47,16 @@ public:
 private:
     using Family = std::vector<GroupHealth>;  // by name
 
-    const GroupHealth* entryOf(const QModelIndex& index) const;
+    QVariant topLevelData(int row, int role) const;
     void merge(int family, std::vector<GroupHealth>&& groups);
     QString toolTip(const GroupHealth& entry) const;
 
-    std::array<Family, 4> m_families;  // in the order of the headings
+    std::array<Family, 5> m_families;  // in the order of the headings
+    bool m_isLive = true;
 };
 
-// Shows groups whose name, state, type or summary contains every word of a text, and the headings that have any. Urgent
-// groups come first.
+// Shows groups whose name, state, type or summary contains every word of a text, and the headings that have any. The
+// entry for all groups always stays. The worst groups come first.
 class GroupFilterModel : public WordFilterModel {
     Q_OBJECT
 
@@ -60,6 +65,7 @@ public:
 
 protected:
     QString searchedText(const QModelIndex& row) const override;
+    bool isPinned(const QModelIndex& row) const override { return !row.parent().isValid() && row.row() == 0; }
 };
 
 }  // namespace brokerscope

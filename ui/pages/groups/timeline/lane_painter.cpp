@@ -1,5 +1,6 @@
 #include "ui/pages/groups/timeline/lane_painter.h"
 
+#include "core/groups/detail/departures.h"
 #include "ui/pages/groups/timeline/bar_painter.h"
 #include "ui/pages/groups/timeline/lane_names.h"
 #include "ui/pages/groups/timeline/member_rows.h"
@@ -43,6 +44,22 @@ QStringList memberLabels(const MemberInterval& interval, const TimelineScene& sc
     const QString topic = QString::fromStdString(interval.assigned->front().name) + u' ';
     const bool isOneTopic = interval.assigned->size() == 1 && all.startsWith(topic);
     return {all, isOneTopic ? all.mid(topic.size()) : all, counted.arg(count)};
+}
+
+// Empty: it has only a tooltip.
+QString markLabel(const LaneMark& mark) {
+    switch (mark.kind) {
+        case LaneMark::Kind::OffsetReset:
+            return QCoreApplication::translate("Timeline", "offsets reset");
+        case LaneMark::Kind::OffsetsSet:
+            return QCoreApplication::translate("Timeline", "offsets set");
+        case LaneMark::Kind::Deleted:
+            return QCoreApplication::translate("Timeline", "group deleted");
+        case LaneMark::Kind::TopicChanged:
+            return QString::fromStdString(mark.words);
+        default:
+            return {};
+    }
 }
 
 // With a gap to the next row that grows with the row.
@@ -147,9 +164,19 @@ QRect LanePainter::stretchOf(const LaneSpan& span, const QRect& line) const {
     return {m_scene.frame.gutter + from, line.top(), to - from, line.height()};
 }
 
+QVarLengthArray<LaneSpan, 2> LanePainter::silencesOf(MemberIndex member) const {
+    const std::span<const LaneSpan> past = m_scene.lanes.silences(member);
+    QVarLengthArray<LaneSpan, 2> silences(past.begin(), past.end());
+    if (const std::int64_t sinceMs = m_scene.statuses != nullptr ? m_scene.statuses->silentSinceMs(member) : -1;
+        sinceMs >= 0) {
+        silences.append({.fromMs = sinceMs, .toMs = m_scene.nowMs});
+    }
+    return silences;
+}
+
 QRect LanePainter::paintSilent(const QRect& bar, MemberIndex member, const QColor& colour) {
     QRect before = bar;
-    for (const LaneSpan& silence : m_scene.lanes.silences(member)) {
+    for (const LaneSpan& silence : silencesOf(member)) {
         if (const QRect part = stretchOf(silence, bar) & bar; !part.isEmpty()) {
             paintSilence(m_painter, part, colour, m_scene.palette);
             before.setRight(std::min(before.right(), part.left() - 1));
@@ -160,7 +187,7 @@ QRect LanePainter::paintSilent(const QRect& bar, MemberIndex member, const QColo
 
 void LanePainter::paintSilenceLabels(LaneRow row, const QRect& rect) {
     const QFontMetrics metrics(m_scene.smallFont);
-    for (const LaneSpan& silence : m_scene.lanes.silences(MemberIndex{row.index})) {
+    for (const LaneSpan& silence : silencesOf(MemberIndex{row.index})) {
         const QString length =
             m_scene.words.duration ? m_scene.words.duration(silence.toMs - silence.fromMs) : QString();
         const QString text = QCoreApplication::translate("Timeline", "silent for %1").arg(length);
@@ -272,13 +299,11 @@ void LanePainter::paintEnds(LaneRow row, const QRect& rect, int successorX) {
         const bool ends = at + 1 == intervals.size() || !isFollowedBy(span, intervals[at + 1].span);
         if (ends && span.toMs <= timeline.lastMs && scale.shows(span.toMs)) {
             const GroupReason reason = departureReason(timeline.incidents, MemberIndex{row.index}, span.toMs);
-            const bool isFailure = reason == GroupReason::SessionTimeout || reason == GroupReason::PollTimeout ||
-                                   reason == GroupReason::Fenced;
             const int room = at + 1 == intervals.size()
                                  ? successorX
                                  : std::min(m_scene.frame.timeWidth(), scale.pixelOf(intervals[at + 1].span.fromMs));
             paintEnd(rect, scale.pixelOf(span.toMs), m_scene.words.reason ? m_scene.words.reason(reason) : QString(),
-                     isFailure ? m_scene.palette.error : m_scene.palette.muted, room);
+                     isFailure(reason) ? m_scene.palette.error : m_scene.palette.muted, room);
         }
         // At most one look a pixel.
         lastPixel = std::max(lastPixel + 1, scale.pixelOf(span.toMs));
@@ -365,25 +390,20 @@ void LanePainter::paintSigns(LaneRow row, const QRect& rect) {
     const int width = m_scene.frame.timeWidth();
     const auto timeOf = [](const LaneSign& sign) { return sign.timeMs; };
     const auto& marks = m_scene.lanes.timeline()->lanes.marks;
-    int labelledUpTo = 0;
-    const auto labelReset = [&](const LaneSign& sign, int x) {
-        const auto kind = sign.isViolation ? LaneMark::Kind::Refused : marks[sign.position].kind;
-        if (row != LaneRow() || (kind != LaneMark::Kind::OffsetReset && kind != LaneMark::Kind::OffsetsSet)) {
+    std::vector<std::pair<QRect, QString>> labels;
+    const auto labelMark = [&](const LaneSign& sign, int x) {
+        const QString text = row == LaneRow() && !sign.isViolation ? markLabel(marks[sign.position]) : QString();
+        if (text.isEmpty()) {
             return;
         }
-        const QString text =
-            kind == LaneMark::Kind::OffsetReset ? QObject::tr("offsets reset") : QObject::tr("offsets set");
         m_painter.setFont(m_scene.smallFont);
         QRect label(x + 2 * kSignWidth, rect.top(), m_painter.fontMetrics().horizontalAdvance(text) + 8,
                     m_painter.fontMetrics().height());
         if (label.right() > m_scene.frame.gutter + width) {
             label.moveRight(x - kSignWidth);
         }
-        if (label.left() > labelledUpTo) {
-            m_painter.fillRect(label, m_scene.palette.surface);
-            m_painter.setPen(m_scene.palette.text);
-            m_painter.drawText(label, Qt::AlignCenter, text);
-            labelledUpTo = label.right();
+        if (label.left() > (labels.empty() ? 0 : labels.back().first.right())) {
+            labels.emplace_back(label, text);
         }
     };
     onePerPixel(m_scene.lanes.signs(row), m_scene.scale, 0, width, timeOf, [&](std::size_t at, int pixel) {
@@ -393,15 +413,21 @@ void LanePainter::paintSigns(LaneRow row, const QRect& rect) {
         if (isCommit && (m_scene.hasRowPerMember || row == LaneRow())) {
             m_painter.fillRect(x, rect.bottom() - 2, 1, 2, m_scene.palette.muted);
         } else if (!isCommit) {
+            labelMark(sign, x);
             m_painter.fillRect(x, rect.top(), kSignWidth, rect.height(), m_scene.palette.accent);
         }
     });
     onePerPixel(m_scene.lanes.errors(row), m_scene.scale, 0, width, timeOf, [&](std::size_t at, int pixel) {
         const int x = m_scene.frame.gutter + pixel;
-        labelReset(m_scene.lanes.errors(row)[at], x);
+        labelMark(m_scene.lanes.errors(row)[at], x);
         m_painter.fillRect(x, rect.top() + 1, kSignWidth, rect.height() - 2, m_scene.palette.error);
         m_painter.fillRect(x - 2, rect.top() + 1, kSignWidth * 3, 4, m_scene.palette.error);
     });
+    for (const auto& [label, text] : labels) {
+        m_painter.fillRect(label, m_scene.palette.surface);
+        m_painter.setPen(m_scene.palette.text);
+        m_painter.drawText(label, Qt::AlignCenter, text);
+    }
 }
 
 }  // namespace brokerscope

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/groups/group_lanes.h"
 #include "ui/pages/groups/timeline/lane_layout.h"
 #include "ui/widgets/status_kind.h"
 
@@ -28,6 +29,8 @@ public:
     virtual QString title() const = 0;
     virtual LaneStatus ofRow(LaneRow row, std::int64_t nowMs) const = 0;
     virtual LaneStatus ofPartitions(std::span<const std::uint32_t> lanes) const = 0;
+    // Since when a member that is still in the group has missed its commits; -1: it has not.
+    virtual std::int64_t silentSinceMs(MemberIndex member) const = 0;
     // The partitions that need attention, the worst first.
     virtual const std::vector<std::uint32_t>& problems() const = 0;
 };

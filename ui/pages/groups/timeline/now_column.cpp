@@ -9,15 +9,9 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kNowInset = 8;
 constexpr int kStallLine = 4;
 constexpr int kNowLeft = Qt::AlignLeft | Qt::AlignVCenter | int{Qt::TextDontClip} | int{Qt::TextSingleLine};
 constexpr int kNowRight = Qt::AlignRight | Qt::AlignVCenter | int{Qt::TextDontClip};
-
-QRect nowCellOf(const QRect& row, const TimelineScene& scene) {
-    const QRect column = scene.frame.nowColumn();
-    return {column.left() + kNowInset, row.top(), column.width() - (2 * kNowInset), row.height()};
-}
 
 void paintLaneStatus(QPainter& painter, const TimelineScene& scene, QRect cell, const LaneStatus& status) {
     QFont font = scene.smallFont;
@@ -28,7 +22,7 @@ void paintLaneStatus(QPainter& painter, const TimelineScene& scene, QRect cell, 
             const int width =
                 std::max(metrics.horizontalAdvance(QLatin1String(widest)), metrics.horizontalAdvance(text));
             painter.drawText(QRect(cell.topLeft(), QSize(width, cell.height())), kNowRight, text);
-            cell.setLeft(cell.left() + width + kNowInset);
+            cell.setLeft(cell.left() + width + TimelineFrame::NowInset);
         }
     }
     if (status.texts.isEmpty()) {
@@ -66,8 +60,8 @@ void paintNowHeader(QPainter& painter, const TimelineScene& scene) {
     font.setBold(true);
     painter.setFont(font);
     painter.setPen(scene.palette.text);
-    painter.drawText(nowCellOf(scene.frame.ruler(), scene), kNowLeft, scene.statuses->title());
-    paintLaneStatus(painter, scene, nowCellOf(scene.frame.flags(), scene), scene.statuses->ofRow({}, scene.nowMs));
+    painter.drawText(scene.frame.nowCell(scene.frame.ruler()), kNowLeft, scene.statuses->title());
+    paintLaneStatus(painter, scene, scene.frame.nowCell(scene.frame.flags()), scene.statuses->ofRow({}, scene.nowMs));
 }
 
 void paintNowCell(QPainter& painter, const TimelineScene& scene, int number) {
@@ -79,7 +73,7 @@ void paintNowCell(QPainter& painter, const TimelineScene& scene, int number) {
     if (row.kind == LaneKind::MembersHeading) {
         painter.setFont(scene.smallFont);
         painter.setPen(scene.palette.accent);
-        painter.drawText(nowCellOf(rect, scene), kNowRight,
+        painter.drawText(scene.frame.nowCell(rect), kNowRight,
                          scene.hasRowPerMember ? QCoreApplication::translate("Timeline", "Shared rows")
                                                : QCoreApplication::translate("Timeline", "One row each"));
         return;
@@ -93,7 +87,7 @@ void paintNowCell(QPainter& painter, const TimelineScene& scene, int number) {
     if (hasText) {
         paintStall(painter, scene, rect, status);
         painter.setPen(row.kind == LaneKind::Partition ? scene.palette.text : scene.palette.muted);
-        paintLaneStatus(painter, scene, nowCellOf(rect, scene), status);
+        paintLaneStatus(painter, scene, scene.frame.nowCell(rect), status);
     } else if (status.kind >= StatusKind::Warning) {
         painter.fillRect(scene.frame.nowColumn().left(), rect.top(), kStallLine, rect.height(),
                          statusColour(scene.palette, status.kind));
@@ -109,7 +103,7 @@ void paintNowOfBand(QPainter& painter, const TimelineScene& scene) {
     QRect band = scene.frame.rowRect(layout, layout.firstBandRow());
     band.setHeight(layout.contentHeight() - layout.top(layout.firstBandRow()));
     painter.setPen(scene.palette.text);
-    paintLaneStatus(painter, scene, nowCellOf(band, scene),
+    paintLaneStatus(painter, scene, scene.frame.nowCell(band),
                     scene.statuses->ofPartitions(std::span(layout.partitions()).last(static_cast<std::size_t>(count))));
 }
 

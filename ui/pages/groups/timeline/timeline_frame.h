@@ -17,6 +17,7 @@ class TimelineLanes;
 // Where the parts of a timeline are in its widget, in device-independent pixels:
 //
 //   day      | ruler                                    | Now
+//            | events of brokers, if there are any      |
 //            | flags of rebalances                      |
 //            | the state, a row that does not scroll    |
 //   names of | bars of the other rows, from `scroll` on | how each row is
@@ -24,6 +25,7 @@ class TimelineLanes;
 //   legend
 struct TimelineFrame {
     static constexpr int RightRoom = 4;
+    static constexpr int NowInset = 8;
 
     QSize size;
     int gutter = 150;
@@ -31,10 +33,13 @@ struct TimelineFrame {
     int line = 26;   // height of the ruler, the flags and the legend
     int nowWidth = 0;
     bool hasLegend = false;
+    bool hasBrokers = false;
+    bool hasFlags = true;
 
-    int rowsTop() const { return 2 * line; }
+    int rowsTop() const { return line + brokers().height() + flags().height(); }
     QRect ruler() const { return {gutter, 0, timeWidth(), line}; }
-    QRect flags() const { return {gutter, line, timeWidth(), line}; }
+    QRect brokers() const { return {gutter, line, timeWidth(), hasBrokers ? line : 0}; }
+    QRect flags() const { return {gutter, line + brokers().height(), timeWidth(), hasFlags ? line : 0}; }
     QRect rows() const {
         return {0, rowsTop(), size.width(), std::max(0, size.height() - rowsTop() - (hasLegend ? line : 0))};
     }
@@ -42,6 +47,9 @@ struct TimelineFrame {
     QRect timeArea() const { return {gutter, rowsTop(), timeWidth(), rows().height()}; }
     int timeWidth() const { return std::max(1, size.width() - gutter - RightRoom - nowWidth); }
     QRect nowColumn() const { return {size.width() - nowWidth, 0, nowWidth, rows().bottom() + 1}; }
+    QRect nowCell(const QRect& row) const {
+        return {size.width() - nowWidth + NowInset, row.top(), nowWidth - (2 * NowInset), row.height()};
+    }
     // A whole row, gutter included.
     QRect rowRect(const LaneLayout& layout, int number) const {
         return {0, rowsTop() + layout.top(number) - (number == 0 ? 0 : scroll), size.width(), layout.height(number)};

@@ -1,5 +1,6 @@
 #include "ui/pages/groups/timeline/timeline_lanes.h"
 
+#include "core/groups/detail/departures.h"
 #include "core/groups/member_names.h"
 #include "core/groups/partition_order.h"
 #include "ui/pages/groups/timeline/member_rows.h"
@@ -248,7 +249,7 @@ int rebalanceWithNumber(const RebalanceList& rebalances, std::uint32_t number) {
 GroupReason departureReason(const IncidentList& incidents, MemberIndex member, std::int64_t endMs) {
     for (const GroupIncident& incident : std::ranges::equal_range(incidents, endMs, {}, &GroupIncident::timeMs)) {
         if (incident.kind == GroupIncident::Kind::Departure && incident.member == member) {
-            return incident.reason;
+            return shownReason(incident);
         }
     }
     return GroupReason::Unknown;

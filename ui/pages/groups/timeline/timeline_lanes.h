@@ -85,7 +85,7 @@ int rebalanceBefore(const RebalanceList& rebalances, std::int64_t ms);
 // The position of the rebalance with a number; -1: it is not kept (any more).
 int rebalanceWithNumber(const RebalanceList& rebalances, std::uint32_t number);
 
-// Why a member's presence ended at that moment; Unknown if it did not.
+// Why a member's presence ended at that moment, as it is shown; Unknown if it did not.
 GroupReason departureReason(const IncidentList& incidents, MemberIndex member, std::int64_t endMs);
 
 // The number of the colour that a member wears, on all rows: by lane; a static member that came back keeps its own.

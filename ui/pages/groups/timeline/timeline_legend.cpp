@@ -3,6 +3,7 @@
 #include "ui/pages/groups/timeline/bar_painter.h"
 #include "ui/pages/groups/timeline/timeline_colours.h"
 #include "ui/pages/groups/timeline/timeline_scene.h"
+#include "ui/style/fonts.h"
 #include "ui/style/palette.h"
 
 #include <QCoreApplication>
@@ -10,25 +11,31 @@
 
 namespace brokerscope {
 
-void paintLegend(QPainter& painter, const TimelineScene& scene) {
-    constexpr int kInset = 12;
-    constexpr QSize kSwatch(22, 10);
-    const Palette& palette = scene.palette;
-    const QRect line = scene.frame.legend();
+LegendLine::LegendLine(QPainter& painter, const QRect& line, const Palette& palette)
+    : m_painter(painter), m_line(line), m_palette(palette) {
     painter.fillRect(line.left(), line.top(), line.width(), 1, palette.border);
-    painter.setFont(scene.smallFont);
-    int left = kInset;
-    const auto add = [&](const char* label, const auto& paintSwatch) {
-        const QString text = QCoreApplication::translate("Timeline", label);
-        const QRect swatch(QPoint(left, line.top() + (line.height() - kSwatch.height()) / 2), kSwatch);
-        const QRect room(swatch.right() + 6, line.top(), painter.fontMetrics().horizontalAdvance(text) + kInset,
-                         line.height());
-        left = room.right() + 6;
-        if (room.right() <= line.right()) {
-            paintSwatch(swatch);
-            painter.setPen(palette.muted);
-            painter.drawText(room, Qt::AlignLeft | Qt::AlignVCenter, text);
-        }
+}
+
+void LegendLine::add(const QString& text, const std::function<void(const QRect&)>& paintSwatch) {
+    constexpr QSize kSwatch(22, 10);
+    constexpr int kGap = 6;
+    m_painter.setFont(smallFont());
+    const QRect swatch(QPoint(m_left, m_line.top() + ((m_line.height() - kSwatch.height()) / 2)), kSwatch);
+    const QRect room(swatch.right() + kGap, m_line.top(), m_painter.fontMetrics().horizontalAdvance(text) + kInset,
+                     m_line.height());
+    m_left = room.right() + kGap;
+    if (room.right() <= m_line.right()) {
+        paintSwatch(swatch);
+        m_painter.setPen(m_palette.muted);
+        m_painter.drawText(room, Qt::AlignLeft | Qt::AlignVCenter, text);
+    }
+}
+
+void paintLegend(QPainter& painter, const TimelineScene& scene) {
+    const Palette& palette = scene.palette;
+    LegendLine legend(painter, scene.frame.legend(), palette);
+    const auto add = [&legend](const char* label, const auto& paintSwatch) {
+        legend.add(QCoreApplication::translate("Timeline", label), paintSwatch);
     };
     const QColor member = memberColour(0);
     const auto bar = [&](const QColor& colour, Certainty certainty) {

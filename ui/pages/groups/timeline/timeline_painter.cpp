@@ -1,16 +1,15 @@
 #include "ui/pages/groups/timeline/timeline_scene.h"
 
 #include "ui/pages/groups/timeline/bar_painter.h"
+#include "ui/pages/groups/timeline/broker_lane.h"
 #include "ui/pages/groups/timeline/lane_painter.h"
 #include "ui/pages/groups/timeline/now_column.h"
 #include "ui/pages/groups/timeline/rebalance_flags.h"
-#include "ui/pages/groups/timeline/time_ticks.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
 #include "ui/pages/groups/timeline/timeline_legend.h"
 #include "ui/style/palette.h"
 
 #include <QCoreApplication>
-#include <QFontMetrics>
 #include <QPainter>
 
 #include <algorithm>
@@ -20,72 +19,14 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kTickRoom = 28;
 constexpr int kPartialBlindHeight = 3;
 constexpr qreal kBandStrength = 0.13;
-constexpr qreal kGridStrength = 0.6;
 
-// What lies under and over the rows: grid, bands, ruler.
+// What lies under and over the rows: the selected rebalance, and gaps.
 class GroundPainter {
 public:
-    GroundPainter(QPainter& painter, const TimelineScene& scene)
-        : m_painter(painter), m_scene(scene), m_area(scene.frame.timeArea()) {}
-
-    void paintUnder() {
-        const QFontMetrics metrics(m_scene.smallFont);
-        m_ticks = timeTicks(m_scene.scale, m_scene.zone,
-                            metrics.horizontalAdvance(QStringLiteral("00:00:00.000")) + kTickRoom);
-        for (const TimeTick& tick : m_ticks) {
-            m_painter.fillRect(m_area.left() + static_cast<int>(tick.x), m_area.top(), 1, m_area.height(),
-                               m_scene.palette.blend(m_scene.palette.border, kGridStrength));
-        }
-        paintSelectedBand();
-    }
-
-    // Above the bars: what they show is not known to have lasted.
-    void paintGaps() { paintBlind(); }
-
-    void paintRuler() {
-        const QRect ruler(0, 0, m_scene.frame.size.width(), m_scene.frame.line);
-        m_painter.fillRect(ruler.left(), ruler.bottom(), ruler.width(), 1, m_scene.palette.border);
-        m_painter.setFont(m_scene.smallFont);
-        m_painter.setPen(m_scene.palette.muted);
-        m_painter.drawText(QRect(12, 0, m_scene.frame.gutter - 12, ruler.height() - 4),
-                           Qt::AlignLeft | Qt::AlignVCenter, dayText(m_scene.scale.fromMs(), m_scene.zone));
-        m_painter.drawText(QRect(12, ruler.height(), m_scene.frame.gutter - 12, ruler.height()),
-                           Qt::AlignLeft | Qt::AlignVCenter, QCoreApplication::translate("Timeline", "Rebalances"));
-        m_painter.save();
-        m_painter.setClipRect(m_scene.frame.ruler(), Qt::IntersectClip);
-        for (const TimeTick& tick : m_ticks) {
-            const int x = m_area.left() + static_cast<int>(tick.x);
-            m_painter.fillRect(x, ruler.bottom() - 4, 1, 4, m_scene.palette.frame);
-            if (x + 4 + m_painter.fontMetrics().horizontalAdvance(tick.label) <= m_scene.frame.ruler().right()) {
-                m_painter.drawText(QRect(x + 4, 0, 120, ruler.height() - 4), Qt::AlignLeft | Qt::AlignVCenter,
-                                   tick.label);
-            }
-        }
-        m_painter.restore();
-    }
-
-    void paintOver() {
-        const int now = m_scene.scale.pixelOf(m_scene.nowMs);
-        if (m_scene.scale.isFollowing() && now < m_area.width()) {
-            m_painter.fillRect(m_area.left() + now, m_area.top(), 1, m_area.height(), m_scene.palette.accent);
-        }
-        for (const auto& [ms, colour] : {std::pair(m_scene.hoveredMs, m_scene.palette.muted),
-                                         std::pair(m_scene.selection.timeMs, m_scene.palette.accent)}) {
-            if (ms >= 0 && m_scene.scale.shows(ms)) {
-                m_painter.fillRect(m_area.left() + m_scene.scale.pixelOf(ms), m_area.top(), 1, m_area.height(), colour);
-            }
-        }
-    }
-
-private:
-    QRect bandOf(const LaneSpan& span) const {
-        const int from = std::max(0, m_scene.scale.pixelOf(span.fromMs));
-        const int to = std::min(m_area.width(), m_scene.scale.pixelOf(std::min(span.toMs, m_scene.nowMs)) + 1);
-        return {m_area.left() + from, m_area.top(), std::max(0, to - from), m_area.height()};
-    }
+    GroundPainter(const TimeAxis& axis, const TimelineScene& scene)
+        : m_painter(axis.painter()), m_axis(axis), m_scene(scene) {}
 
     void paintSelectedBand() {
         const auto& rebalances = m_scene.lanes.timeline()->rebalances;
@@ -99,8 +40,8 @@ private:
         }
     }
 
-    // Where no source looked, all rows are unknown; where one could not, a strip says so.
-    void paintBlind() {
+    // Above the bars: where no source looked, all rows are unknown; where one could not, a strip says so.
+    void paintGaps() {
         // Those of different sources overlap, and one may reach back behind another.
         for (const bool isTotal : {false, true}) {
             std::map<EventSource, QRect> last;
@@ -111,6 +52,11 @@ private:
                 }
             }
         }
+    }
+
+private:
+    QRect bandOf(const LaneSpan& span) const {
+        return m_axis.stretch(span.fromMs, std::min(span.toMs, m_scene.nowMs), m_scene.frame.timeArea());
     }
 
     void paintBlind(const BlindInterval& blind, QRect band) {
@@ -126,9 +72,8 @@ private:
     }
 
     QPainter& m_painter;
+    const TimeAxis& m_axis;
     const TimelineScene& m_scene;
-    QRect m_area;
-    std::vector<TimeTick> m_ticks;
 };
 
 }  // namespace
@@ -138,11 +83,14 @@ void paintTimeline(QPainter& painter, const TimelineScene& scene) {
     if (scene.lanes.timeline() == nullptr) {
         return;
     }
-    GroundPainter ground(painter, scene);
+    const TimeAxis axis(painter, scene.frame, scene.scale, scene.palette, scene.zone);
+    GroundPainter ground(axis, scene);
     const QRect rows = scene.frame.rows();
     painter.save();
     painter.setClipRect(rows, Qt::IntersectClip);
-    ground.paintUnder();
+    paintBrokerBands(axis, scene.brokerEvents, scene.nowMs);
+    axis.paintGrid();
+    ground.paintSelectedBand();
     LanePainter lanes(painter, scene);
     lanes.paintRow(0);
     const QRect scrolled = rows.adjusted(0, scene.layout.height(0), 0, 0);
@@ -158,9 +106,15 @@ void paintTimeline(QPainter& painter, const TimelineScene& scene) {
     lanes.finish();
     painter.restore();
     ground.paintGaps();
-    ground.paintOver();
+    axis.paintMoment(scene.scale.isFollowing() ? scene.nowMs : -1, scene.palette.accent);
+    axis.paintMoment(scene.hoveredMs, scene.palette.muted);
+    axis.paintMoment(scene.selection.timeMs, scene.palette.accent);
     painter.restore();
-    ground.paintRuler();
+    axis.paintRuler();
+    if (scene.frame.hasBrokers) {
+        paintBrokerLane(axis, scene.brokerEvents, scene.nowMs);
+    }
+    axis.paintName(scene.frame.flags(), QCoreApplication::translate("Timeline", "Rebalances"));
     paintFlags(painter, scene);
     paintNowHeader(painter, scene);
     if (scene.frame.hasLegend) {

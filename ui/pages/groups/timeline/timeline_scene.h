@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/groups/group_lanes.h"
+#include "core/text/detail/event_sentences.h"
 #include "ui/pages/groups/timeline/lane_status.h"
 #include "ui/pages/groups/timeline/timeline_frame.h"
 
@@ -57,6 +58,7 @@ struct TimelineScene {
     bool hasFocus = false;
     bool hasRowPerMember = false;
     const LaneStatuses* statuses = nullptr;  // null: there is no Now column
+    std::span<const EventSentence> brokerEvents = {};
 };
 
 // Paints the ruler and the rows that are in view: at most one mark a pixel and lane, but all errors.

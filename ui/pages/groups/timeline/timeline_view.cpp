@@ -7,34 +7,22 @@
 #include "ui/style/palette.h"
 
 #include <QAccessible>
-#include <QEvent>
 #include <QPainter>
 #include <QScrollBar>
-#include <QTimeZone>
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 namespace brokerscope {
 namespace {
 
 constexpr std::size_t kFewMembers = 12;  // of more, only those of the time in view have lanes
-// A live view shows all that there is, within these, until somebody chooses another span.
-constexpr std::int64_t kFirstSpanMs = 60'000;
-constexpr std::int64_t kGrownSpanMs = 66 * 60'000;
-constexpr double kRoomAround = 0.04;  // of the time that is shown whole, on both sides
-constexpr int kNarrowGutter = 150;
-constexpr int kWideGutter = 210;
-constexpr int kNowWidth = 222;
 
 }  // namespace
 
-TimelineView::TimelineView(QWidget* parent) : QAbstractScrollArea(parent), m_zone(QTimeZone::systemTimeZone()) {
-    setFocusPolicy(Qt::StrongFocus);
+TimelineView::TimelineView(QWidget* parent) : TimeView(parent) {
     setAccessibleName(tr("Timeline"));
-    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    viewport()->setMouseTracking(true);
-    connect(verticalScrollBar(), &QScrollBar::valueChanged, viewport(), qOverload<>(&QWidget::update));
     updateSizes();
 }
 
@@ -43,23 +31,13 @@ void TimelineView::setTimeline(const SharedTimeline& timeline, bool isLive, Stat
     m_lanes.setTimeline(timeline);
     m_partitionsTouched = false;
     m_layout.setMembersOpen(true);
-    if (m_scale.width() > 1) {
-        m_scale.setWidth(frame().timeWidth());  // the Now column may have come or gone
-    }
-    m_nowMs = timeline != nullptr ? timeline->lastMs : 0;
     updateLayout();
     verticalScrollBar()->setValue(0);
+    restart(timeline != nullptr ? timeline->lastMs : 0, isLive);
     select({});
-    if (isLive) {
-        m_scale.setFollowing(true, m_nowMs);
-        growSpan();
-        scaleChanged();
-    } else {
-        showAll();
-    }
 }
 
-void TimelineView::refresh(const SharedTimeline& timeline, std::int64_t nowMs, Statuses statuses) {
+void TimelineView::refresh(const SharedTimeline& timeline, std::int64_t endMs, Statuses statuses) {
     const SharedTimeline before = shown();
     const bool changed = m_lanes.update(timeline) || statuses != m_statuses;
     m_statuses = std::move(statuses);
@@ -67,21 +45,13 @@ void TimelineView::refresh(const SharedTimeline& timeline, std::int64_t nowMs, S
         followSelectedPartition(*before);
     }
     const std::int64_t last = m_lanes.timeline() != nullptr ? m_lanes.timeline()->lastMs : 0;
-    const std::int64_t now = std::max(nowMs, last);
+    const std::int64_t now = std::max(endMs, last);
     // Less than a pixel is not seen, but the Now column counts seconds.
-    if (!changed && static_cast<double>(now - m_nowMs) < std::clamp(m_scale.msPerPixel(), 1.0, 1000.0)) {
+    if (!changed && static_cast<double>(now - nowMs()) < std::clamp(scale().msPerPixel(), 1.0, 1000.0)) {
         return;
     }
-    m_nowMs = now;
-    m_scale.advance(m_nowMs);
-    if (m_scale.isFollowing()) {
-        if (m_scale.msPerPixel() == m_grownMsPerPixel) {
-            growSpan();
-        }
-        Q_EMIT rangeChanged();
-    }
-    changed ? updateLayout() : updateMembers();
-    viewport()->update();
+    advanceTo(now);
+    changed ? updateLayout() : layOutRows();
 }
 
 void TimelineView::setWords(TimelineWords words) {
@@ -89,9 +59,9 @@ void TimelineView::setWords(TimelineWords words) {
     viewport()->update();
 }
 
-void TimelineView::setZone(const QTimeZone& zone) {
-    m_zone = zone;
-    viewport()->update();
+void TimelineView::setBrokerEvents(std::vector<EventSentence> events) {
+    m_brokerEvents = std::move(events);
+    updateSizes();
 }
 
 // A partition that only has offsets comes after the timeline's own, so its position can change.
@@ -119,7 +89,7 @@ void TimelineView::updateLayout() {
         m_layout.setPartitionsOpen(true);
     }
     m_layout.setPartitions(m_lanes.partitionOrder());
-    updateMembers();
+    layOutRows();
     if (m_layout.sizes().ownRows > 0) {
         orderPartitionRows();
     }
@@ -134,19 +104,19 @@ void TimelineView::orderPartitionRows() {
     m_layout.setPartitions(std::move(order));
 }
 
-void TimelineView::updateMembers() {
+void TimelineView::layOutRows() {
     const bool areMany = m_lanes.timeline() != nullptr && m_lanes.timeline()->lanes.members.size() > kFewMembers;
     if (m_hasRowPerMember) {
-        m_layout.setMembers(areMany ? m_lanes.memberOrder(m_scale.fromMs(), m_scale.toMs()) : m_lanes.memberOrder());
+        m_layout.setMembers(areMany ? m_lanes.memberOrder(scale().fromMs(), scale().toMs()) : m_lanes.memberOrder());
     } else {
-        m_layout.setMemberRows(m_lanes.memberRows(m_scale.fromMs(), m_scale.toMs()));
+        m_layout.setMemberRows(m_lanes.memberRows(scale().fromMs(), scale().toMs()));
     }
     updateSizes();
 }
 
 void TimelineView::setRowPerMember(bool isOn) {
     m_hasRowPerMember = isOn;
-    updateMembers();
+    layOutRows();
 }
 
 void TimelineView::setLegendVisible(bool isVisible) {
@@ -163,6 +133,16 @@ void TimelineView::updateSizes() {
         counts.partitions = static_cast<int>(shown()->lanes.partitions.size());
         counts.problems = m_statuses != nullptr ? static_cast<int>(m_statuses->problems().size()) : 0;
     }
+    const LaneSizes full =
+        fittingLaneSizes(std::numeric_limits<int>::max(), counts, QFontMetrics(smallFont()).height());
+    const double rowsHeight =
+        full.state + (2 * full.heading) + (counts.members * full.member) + (counts.partitions * full.partition);
+    const int fixedHeight =
+        frame().rowsTop() + (m_hasLegend ? frame().line : 0) + (2 * frameWidth()) + Metrics::Spacing;
+    const int fullHeight = fixedHeight + static_cast<int>(std::min<double>(rowsHeight, QWIDGETSIZE_MAX / 2.0));
+    if (std::exchange(m_fullHeight, fullHeight) != fullHeight) {
+        updateGeometry();
+    }
     const int ownRows = m_layout.sizes().ownRows;
     m_layout.setSizes(fittingLaneSizes(height, counts, QFontMetrics(smallFont()).height()));
     if (m_layout.sizes().ownRows != ownRows) {
@@ -177,7 +157,7 @@ void TimelineView::updateSizes() {
 // Commits from before anything was known of the group itself give nothing to draw.
 std::int64_t TimelineView::dataBeginMs() const {
     if (m_lanes.timeline() == nullptr) {
-        return m_nowMs;
+        return nowMs();
     }
     const auto& states = m_lanes.timeline()->lanes.states;
     const auto known = std::ranges::find_if(states, [](const StateInterval& one) { return !one.state.empty(); });
@@ -189,59 +169,14 @@ std::int64_t TimelineView::dataBeginMs() const {
 }
 
 TimelineFrame TimelineView::frame() const {
-    TimelineFrame frame;
-    frame.size = viewport()->size();
-    frame.gutter = std::clamp(frame.size.width() / 6, kNarrowGutter, kWideGutter);
-    frame.line = rowHeight() - 1;
-    frame.nowWidth = m_statuses != nullptr ? std::min(scaledToFont(kNowWidth), frame.size.width() / 3) : 0;
+    TimelineFrame frame = basicFrame(m_statuses != nullptr);
     frame.hasLegend = m_hasLegend;
-    frame.scroll = verticalScrollBar()->value();
+    frame.hasBrokers = !m_brokerEvents.empty();
     return frame;
 }
 
 std::optional<TimelineHit> TimelineView::hitAt(QPoint point) {
-    return hitTest(point, frame(), m_layout, m_scale, m_lanes);
-}
-
-void TimelineView::scaleChanged() {
-    updateMembers();
-    Q_EMIT rangeChanged();
-    if (m_scale.isFollowing() != std::exchange(m_saidFollowing, m_scale.isFollowing())) {
-        Q_EMIT followingChanged(m_saidFollowing);
-    }
-}
-
-void TimelineView::setFollowing(bool following) {
-    m_scale.setFollowing(following, m_nowMs);
-    scaleChanged();
-}
-
-void TimelineView::growSpan() {
-    const std::int64_t seenMs = m_nowMs - dataBeginMs();
-    // By whole minutes, so that what is shown stands still between.
-    m_scale.setSpan(
-        std::clamp((seenMs + seenMs / 10) / kFirstSpanMs * kFirstSpanMs + kFirstSpanMs, kFirstSpanMs, kGrownSpanMs));
-    m_grownMsPerPixel = m_scale.msPerPixel();
-}
-
-void TimelineView::showSpan(std::int64_t ms) {
-    m_grownMsPerPixel = 0;
-    m_scale.setSpan(ms);
-    scaleChanged();
-}
-
-void TimelineView::showRange(std::int64_t fromMs, std::int64_t toMs) {
-    if (fromMs >= 0 && fromMs < toMs) {
-        m_scale.show(fromMs, toMs);
-        scaleChanged();
-    }
-}
-
-void TimelineView::showAll() {
-    const std::int64_t first = dataBeginMs();
-    const auto room = static_cast<std::int64_t>(static_cast<double>(m_nowMs - first) * kRoomAround);
-    m_scale.show(first - room, m_nowMs + room);
-    scaleChanged();
+    return hitTest(point, frame(), m_layout, scale(), m_lanes);
 }
 
 void TimelineView::setPartitionsOpen(bool open) {
@@ -277,11 +212,7 @@ void TimelineView::selectMoment(std::int64_t timeMs, MemberIndex member) {
     const RebalanceList& rebalances = m_lanes.timeline()->rebalances;
     const int at = rebalanceBefore(rebalances, timeMs);
     const std::uint32_t number = at < 0 ? 0 : rebalances[static_cast<std::size_t>(at)].number;
-    if (!m_scale.shows(timeMs)) {
-        const std::int64_t half = (m_scale.toMs() - m_scale.fromMs()) / 2;
-        m_scale.show(timeMs - half, timeMs + half);
-    }
-    scaleChanged();
+    reveal(timeMs, timeMs);
     select({std::nullopt, timeMs, -1, number});
     if (member != MemberIndex::None) {
         selectRow({LaneKind::Member, static_cast<std::uint32_t>(member)});
@@ -295,13 +226,7 @@ void TimelineView::selectRebalance(std::uint32_t number) {
         const int at = rebalanceWithNumber(rebalances, number);
         if (at >= 0) {
             const LaneSpan& span = rebalances[static_cast<std::size_t>(at)].span;
-            const std::int64_t to = std::min(span.toMs, m_nowMs);
-            if (!m_scale.shows(span.fromMs) || !m_scale.shows(to)) {
-                // In the middle, at the zoom of now where it fits.
-                const auto shown = static_cast<std::int64_t>(m_scale.width() * m_scale.msPerPixel());
-                const std::int64_t room = std::max(shown, 2 * (to - span.fromMs)) - (to - span.fromMs);
-                m_scale.show(span.fromMs - room / 2, to + room / 2);
-            }
+            reveal(span.fromMs, std::min(span.toMs, nowMs()));
         }
     }
     scaleChanged();
@@ -317,10 +242,10 @@ void TimelineView::goToRebalance(int step) {
     const int current = rebalanceWithNumber(rebalances, m_selection.rebalance);
     // From nowhere: the one nearest to the middle of the view on that side.
     int next = current + step;
-    if (current < 0 && m_scale.isFollowing()) {
+    if (current < 0 && scale().isFollowing()) {
         next = last;
     } else if (current < 0) {
-        const auto after = std::ranges::lower_bound(rebalances, m_scale.msAt(m_scale.width() / 2.0), {},
+        const auto after = std::ranges::lower_bound(rebalances, scale().msAt(scale().width() / 2.0), {},
                                                     [](const Rebalance& one) { return one.span.fromMs; });
         next = static_cast<int>(after - rebalances.begin()) - (step < 0 ? 1 : 0);
     }
@@ -371,18 +296,6 @@ QRect TimelineView::rowRect(LaneRow row) const {
     return number ? frame().rowRect(m_layout, *number) : QRect();
 }
 
-int TimelineView::timeLeft() const {
-    return viewport()->x() + frame().gutter;
-}
-
-int TimelineView::timeRight() const {
-    return timeLeft() + frame().timeWidth();
-}
-
-int TimelineView::xOf(std::int64_t ms) const {
-    return frame().gutter + m_scale.pixelOf(ms);
-}
-
 void TimelineView::ensureVisible(int row) {
     QScrollBar& bar = *verticalScrollBar();
     const int top = m_layout.top(row) - m_layout.height(0);
@@ -412,18 +325,19 @@ TimelineScene TimelineView::scene(const TimelineFrame& frame) {
     }
     return {.lanes = m_lanes,
             .layout = m_layout,
-            .scale = m_scale,
+            .scale = scale(),
             .frame = frame,
             .palette = Palette::of(palette()),
             .words = m_words,
             .smallFont = smallFont(),
-            .zone = m_zone,
+            .zone = zone(),
             .selection = highlighted,
-            .nowMs = m_nowMs,
-            .hoveredMs = m_hoveredMs,
+            .nowMs = nowMs(),
+            .hoveredMs = hoveredMs(),
             .hasFocus = hasFocus(),
             .hasRowPerMember = m_hasRowPerMember,
-            .statuses = m_statuses.get()};
+            .statuses = m_statuses.get(),
+            .brokerEvents = m_brokerEvents};
 }
 
 void TimelineView::paintPicture(QPainter& painter) {
@@ -431,38 +345,8 @@ void TimelineView::paintPicture(QPainter& painter) {
     paintTimeline(painter, scene(now));
 }
 
-void TimelineView::paintEvent(QPaintEvent* /*event*/) {
-    QPainter painter(viewport());
-    paintPicture(painter);
-}
-
-void TimelineView::resizeEvent(QResizeEvent* event) {
-    QAbstractScrollArea::resizeEvent(event);
-    // What is shown stays shown: the span fills the new width.
-    const auto span = static_cast<std::int64_t>(m_scale.width() * m_scale.msPerPixel());
-    const std::int64_t from = m_scale.fromMs();
-    const bool isFirst = m_scale.width() <= 1;
-    m_scale.setWidth(frame().timeWidth());
-    if (isFirst) {
-        m_scale.isFollowing() ? growSpan() : showAll();
-    } else if (m_scale.isFollowing()) {
-        m_scale.msPerPixel() == m_grownMsPerPixel ? growSpan() : m_scale.setSpan(span);
-    } else {
-        m_scale.show(from, from + span);
-    }
-    updateMembers();
-    Q_EMIT rangeChanged();
-}
-
-void TimelineView::changeEvent(QEvent* event) {
-    QAbstractScrollArea::changeEvent(event);
-    if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange) {
-        updateSizes();
-    }
-}
-
 QSize TimelineView::sizeHint() const {
-    return {900, 18 * rowHeight()};
+    return {900, m_fullHeight};
 }
 
 }  // namespace brokerscope

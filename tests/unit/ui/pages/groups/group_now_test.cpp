@@ -81,7 +81,7 @@ TEST_F(StuckGroup, ItsPartitionKeepsARowAndEverythingIsInView) {
     EXPECT_EQ((status.lag + u'|' + status.age + u'|' + status.texts.value(0)).toStdString(), "2|6 min|stuck");
     EXPECT_EQ(m_view.statuses()->ofPartitions(std::span(m_view.rows().partitions()).subspan(1)).texts.value(0),
               u"1\u202f999 ok");
-    EXPECT_EQ(m_page.list().currentIndex().parent().data().toString(), u"Needs attention");
+    EXPECT_EQ(m_page.list().currentIndex().parent().data().toString(), u"Now");
 }
 
 TEST_F(StuckGroup, DetailsHaveTheAdviceAndTheRecordAsPlainText) {
@@ -130,7 +130,7 @@ TEST_F(StuckGroup, AnOldReadingIsMarkedAndAGapRemovesTheVerdicts) {
 
 TEST_F(StuckGroup, NoTabMovesTheTabsOrTheTimeline) {
     auto& tabs = *m_page.tables().findChild<QTabBar*>();
-    ASSERT_EQ(tabs.tabText(0), u"Details");
+    ASSERT_EQ(tabs.tabText(0), u"Events");
     const QPoint place = tabs.mapToGlobal(QPoint());
     for (int tab = 0; tab < tabs.count(); ++tab) {
         tabs.setCurrentIndex(tab);

@@ -156,10 +156,10 @@ TEST_F(GroupsPageTest, tellsTheLatestRebalanceAndTheGroupsFacts) {
                 HasSubstr("Stable|consumer|epoch 17|uniform|coordinator: broker 2"));
     EXPECT_THAT(page.details().plainText().toStdString(), HasSubstr("c-3 joined"));
     EXPECT_EQ(page.tables().table(), GroupTables::Table::Details);
-    EXPECT_EQ(page.tables().moves().summary(), QStringLiteral("4 of 12 moved"));
     page.tables().setTable(GroupTables::Table::Members);
     EXPECT_EQ(page.tables().members().rowCount(), 3);
     page.tables().setTable(GroupTables::Table::Rebalances);
+    EXPECT_EQ(page.tables().moves().summary(), QStringLiteral("4 of 12 moved"));
     EXPECT_EQ(page.tables().rebalances().rowCount(), 2);
     EXPECT_TRUE(QTest::qWaitFor([this] {
         return page.model().indexOf("payments-app").data(Qt::ToolTipRole).toString().contains(u"2 rebalances");

@@ -1,5 +1,5 @@
-#include "ui/pages/reference/wrapping_delegate.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/wrapping_delegate.h"
 
 #include <QStringListModel>
 #include <QTableView>

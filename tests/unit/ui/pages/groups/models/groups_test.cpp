@@ -1,5 +1,6 @@
 #include "tests/unit/ui/models/model_text.h"
 
+#include "core/text/detail/rebalance_sentences.h"
 #include "core/text/group_report.h"
 #include "tests/unit/core/groups/known_rebalances.h"
 #include "tests/unit/ui/models/fetched_records.h"
@@ -56,7 +57,7 @@ TEST_F(GroupListModelTest, groupsThatNeedAttentionComeFirstAndUnknownIsNotHealth
                      {stable("e"), LagState::Stuck, 370'000},
                      {stable("f"), LagState::Ok, 200, 180'000}});
     EXPECT_EQ(testing::modelText(filter),
-              "Needs attention\n  e\n  d\nHealthy\n  b\n  f\nNo verdict\n  a\nEmpty\n  c\n");
+              "All groups\nNow\n  e\n  d\nHealthy\n  b\n  f\nNo verdict\n  a\nEmpty\n  c\n");
     const auto summary = [this](const char* name) {
         return model.indexOf(name).data(GroupListModel::SummaryRole).toString().toStdString();
     };
@@ -77,7 +78,7 @@ TEST_F(GroupListModelTest, aNewListChangesWhatDiffers) {
           listing("c", GroupType::Classic), listing("d", GroupType::Classic, "Stable", 4)});
     EXPECT_EQ(removed.count(), 1);
     EXPECT_EQ(inserted.count(), 2);
-    EXPECT_EQ(changed.count(), 1);
+    EXPECT_EQ(changed.count(), 2) << "b, and the count of all groups";
     ASSERT_TRUE(kept.isValid());
     EXPECT_EQ(kept.data().toString().toStdString(), "b");
     EXPECT_EQ(kept.data(GroupListModel::SummaryRole).toString().toStdString(), "2 members · PreparingRebalance");
@@ -113,7 +114,7 @@ TEST_F(GroupListModelTest, filtersByNameTypeAndState) {
     filter.setFilterText(QStringLiteral("pay share"));
     EXPECT_THAT(testing::modelText(filter), ::testing::Not(HasSubstr("payments")));
     filter.setFilterText(QStringLiteral("empty"));
-    EXPECT_EQ(testing::modelText(filter), "Empty\n  billing\n");
+    EXPECT_EQ(testing::modelText(filter), "All groups\nEmpty\n  billing\n");
 }
 
 TEST(GroupTimelines, keepsTheLatestOfEachGroup) {
@@ -328,7 +329,8 @@ TEST_F(GroupTablesTest, storySaysWhyWhatMovedAndHowLong) {
     EXPECT_THAT(testing::modelText(moves), ::testing::StartsWith("orders-3 | h-consumer-A | h-consumer-B | 184 ms\n"));
     const auto at = static_cast<std::size_t>(joined - timeline->rebalances.begin());
     EXPECT_EQ(rebalanceCaptions(*timeline, at, at).front(), "h-consumer-B joined · 3 moved · 6.6 s");
-    EXPECT_EQ(rebalanceCaptions(*timeline, at, at + 1).front(), "1 joined, 1 left or timed out · 3 moved");
+    EXPECT_EQ(rebalanceCaptions(*timeline, at, at + 1).front(),
+              "h-consumer-B joined, h-consumer-B left or timed out · 3 moved");
 }
 
 TEST(GroupWords, theWindowAndTheReportSayTheSameOfARebalance) {

@@ -1,4 +1,4 @@
-#include "ui/pages/reference/wrapping_delegate.h"
+#include "ui/widgets/wrapping_delegate.h"
 
 #include "ui/style/metrics.h"
 

@@ -1,0 +1,88 @@
+#include "tests/unit/ui/pages/groups/story_feed.h"
+#include "ui/pages/groups/all_groups_panel.h"
+#include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/overview/event_table.h"
+#include "ui/pages/groups/overview/overview_view.h"
+#include "ui/pages/groups/timeline/timeline_view.h"
+
+#include <QTest>
+#include <QTreeView>
+
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+namespace {
+
+using ::testing::ElementsAre;
+
+// A member of "payments" times out. "audit" and "billing" are listed, and nothing else is known of them.
+class AllGroups : public ::testing::Test {
+protected:
+    static constexpr std::int64_t kTimeoutMs = stories::kZero + 107'000;
+
+    void SetUp() override {
+        m_page.resize(1290, 676);
+        m_page.show();
+        ASSERT_TRUE(QTest::qWaitForWindowActive(&m_page));
+        m_page.setFeed(&m_feed);
+        m_feed.list({stories::listingOf("audit", GroupType::Classic, "Empty", 0),
+                     stories::listingOf("billing", GroupType::Consumer, "Stable", 9),
+                     stories::listingOf("payments", GroupType::Consumer, "Stable", 3)});
+        Finding timeout{.code = "SESSION_TIMEOUT", .subject = {.group = "payments"}, .timeMs = kTimeoutMs};
+        m_feed.next.findings = std::make_shared<const std::vector<Finding>>(1, timeout);
+        m_feed.tell("payments", stories::paymentsStory());
+        m_feed.finish();
+        const QRect first = m_page.list().visualRect(m_page.list().model()->index(0, 0));
+        QTest::mouseClick(m_page.list().viewport(), Qt::LeftButton, {}, first.center());
+        ASSERT_TRUE(m_view.isVisible());
+    }
+    void TearDown() override { m_page.setFeed(nullptr); }
+
+    std::vector<std::string> lanes() const {
+        std::vector<std::string> groups;
+        for (const OverviewView::Lane& lane : m_view.content().lanes) {
+            groups.push_back(lane.health.listing.group);
+        }
+        return groups;
+    }
+
+    stories::StoryFeed m_feed{false};
+    GroupsPage m_page{SchemaRegistry::embedded()};
+    OverviewView& m_view = m_page.allGroups().view();
+};
+
+TEST_F(AllGroups, TheWorstComeFirstAndTheFilterApplies) {
+    EXPECT_THAT(lanes(), ElementsAre("payments", "billing", "audit"));
+    EXPECT_EQ(m_view.content().lanes[1].timeline, nullptr) << "it is drawn as unknown";
+    m_page.focusFilter();
+    QTest::keyClicks(m_page.focusWidget(), QStringLiteral("bill"));
+    EXPECT_TRUE(QTest::qWaitFor([this] { return lanes().size() == 1; }));
+    EXPECT_THAT(lanes(), ElementsAre("billing"));
+    EXPECT_TRUE(m_page.allGroups().events().events().empty());
+}
+
+TEST_F(AllGroups, ItsEventsLeaveOutRoutineRebalances) {
+    const std::vector<EventSentence>& events = m_page.allGroups().events().events();
+    ASSERT_EQ(events.size(), 1U);
+    EXPECT_EQ(events[0].group, "payments");
+    EXPECT_THAT(events[0].message, ::testing::StartsWith("app-4 timed out."));
+}
+
+TEST_F(AllGroups, AClickOpensThatGroupAtThatMoment) {
+    const int x = m_view.timeLeft() + static_cast<int>(m_view.scale().pixelOf(kTimeoutMs + 5'000));
+    QTest::mouseClick(m_view.viewport(), Qt::LeftButton, {}, {x, m_view.laneRect(0).center().y()});
+    EXPECT_FALSE(m_page.showsAllGroups());
+    EXPECT_EQ(m_page.group(), u"payments");
+    EXPECT_EQ(m_page.timeline().selection().timeMs, kTimeoutMs);
+}
+
+TEST_F(AllGroups, TheKeyboardOpensAGroup) {
+    m_view.setFocus();
+    for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Down, Qt::Key_Return}) {
+        QTest::keyClick(&m_view, key);
+    }
+    EXPECT_EQ(m_page.group(), u"billing");
+}
+
+}  // namespace
+}  // namespace brokerscope

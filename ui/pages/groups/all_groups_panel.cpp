@@ -1,0 +1,112 @@
+#include "ui/pages/groups/all_groups_panel.h"
+
+#include "core/groups/undated_time.h"
+#include "ui/pages/groups/overview/event_table.h"
+#include "ui/pages/groups/overview/overview_view.h"
+#include "ui/pages/groups/timeline_bar.h"
+#include "ui/parts/investigation_feed.h"
+#include "ui/parts/titled_panel.h"
+#include "ui/style/metrics.h"
+#include "ui/widgets/kept_sizes.h"
+
+#include <QSplitter>
+#include <QVBoxLayout>
+#include <functional>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::size_t kMaxEventsPerGroup = 50;
+constexpr int kLanesShare = 430;
+constexpr int kEventsShare = 200;
+
+// The worst first; of the others, those that rebalanced most.
+void sortLanes(std::vector<OverviewView::Lane>& lanes) {
+    std::ranges::stable_sort(lanes, {}, [](const OverviewView::Lane& lane) {
+        const bool isProblem = lane.health.section() <= GroupHealth::Section::Earlier;
+        const bool isEmpty = lane.health.section() == GroupHealth::Section::Empty;
+        return isProblem || isEmpty ? std::pair(lane.health.rank(), 0)
+                                    : std::pair(GroupHealth().rank(), -lane.health.rebalances);
+    });
+}
+
+}  // namespace
+
+AllGroupsPanel::AllGroupsPanel(const GroupsSourceBar& source, QWidget* parent)
+    : QWidget(parent)
+    , m_bar(new TimelineBar(source, TimelineBar::Scope::AllGroups, this))
+    , m_view(new OverviewView(this))
+    , m_events(new EventTable(EventTable::Scope::AllGroups, this))
+    , m_cache(kMaxEventsPerGroup) {
+    auto* rows = new QSplitter(Qt::Vertical, this);
+    rows->addWidget(m_view);
+    rows->addWidget(new TitledPanel(tr("Events"), m_events, this));
+    rows->setChildrenCollapsible(false);
+    rows->setHandleWidth(Metrics::Spacing);
+    keepSizes(*rows, "groups/all");
+    rows->setSizes({kLanesShare, kEventsShare});
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(Metrics::Spacing);
+    layout->addWidget(m_bar);
+    layout->addWidget(rows, 1);
+    m_bar->control(*m_view);
+    connect(m_view, &OverviewView::groupOpened, this,
+            [this](const QString& group, qint64 timeMs) { Q_EMIT groupOpened(group, timeMs, {}); });
+    connect(m_events, &EventTable::eventChosen, this, [this](const EventSentence& event) {
+        if (!event.group.empty()) {
+            Q_EMIT groupOpened(QString::fromStdString(event.group), momentOfEvent(event),
+                               QString::fromStdString(event.memberId));
+        }
+    });
+}
+
+void AllGroupsPanel::clear() {
+    m_cache.clear();
+    m_hasScale = false;
+    m_view->setContent({}, 0, true);
+    m_events->setEvents({});
+}
+
+void AllGroupsPanel::showGroups(const InvestigationFeed& feed, std::vector<GroupHealth> groups) {
+    const InvestigationSnapshot& snapshot = feed.snapshot();
+    const std::vector<SharedTimeline> timelines = snapshot.timelinesByName();
+    const bool isLive = feed.isLive() || snapshot.files.isFollowing;
+    OverviewView::Content content{.brokerEvents = brokerEvents(feed.findings(), timelines),
+                                  .brokersKnownMs = snapshot.firstReadingMs,
+                                  .beginMs = feed.nowMs(),
+                                  .isLive = isLive};
+    std::vector<EventSentence> events;
+    int problems = 0;
+    for (GroupHealth& health : groups) {
+        problems += health.section() == GroupHealth::Section::Now ? 1 : 0;
+        const auto timeline = std::ranges::lower_bound(timelines, health.listing.group, {}, &TimelineSnapshot::group);
+        OverviewView::Lane lane{.health = std::move(health)};
+        // Records without timestamps have no place on an axis.
+        if (timeline != timelines.end() && (*timeline)->group == lane.health.listing.group &&
+            (*timeline)->firstMs > 0 && !isUndated((*timeline)->firstMs)) {
+            lane.timeline = *timeline;
+            lane.lag = snapshot.latestLag(lane.health.listing.group);
+            content.beginMs = std::min(content.beginMs, lane.timeline->firstMs);
+            std::ranges::move(m_cache.eventsOf(lane.timeline, lane.lag, isLive), std::back_inserter(events));
+        }
+        content.lanes.push_back(std::move(lane));
+    }
+    addCoordinatorMoves(content.brokerEvents, events);
+    std::erase_if(events, std::mem_fn(&EventSentence::isRoutine));
+    std::ranges::copy(content.brokerEvents, std::back_inserter(events));
+    sortLanes(content.lanes);
+    QStringList chips;
+    if (content.lanes.empty()) {
+        chips = {tr("No group matches the filter.")};
+    } else if (problems > 0) {
+        chips = {problems == 1 ? tr("1 needs attention") : tr("%L1 need attention").arg(problems)};
+    }
+    m_bar->setGroup(tr("All groups"), chips);
+    m_bar->setLive(isLive);
+    m_view->setContent(std::move(content), feed.nowMs(), !m_hasScale);
+    m_hasScale = !feed.isReading();
+    m_events->setEvents(std::move(events));
+}
+
+}  // namespace brokerscope

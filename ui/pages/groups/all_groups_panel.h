@@ -1,0 +1,44 @@
+#pragma once
+
+#include "ui/pages/groups/models/event_cache.h"
+
+#include <QWidget>
+
+namespace brokerscope {
+
+class EventTable;
+class GroupsSourceBar;
+class InvestigationFeed;
+class OverviewView;
+class TimelineBar;
+struct GroupHealth;
+
+// What the first entry of the list of groups shows: all of them on one time axis, and their events. It reads nothing of
+// its own. GUI thread.
+class AllGroupsPanel : public QWidget {
+    Q_OBJECT
+
+public:
+    AllGroupsPanel(const GroupsSourceBar& source, QWidget* parent);
+
+    void clear();  // for another source
+    // `groups` are those that the filter leaves, in the order of the list.
+    void showGroups(const InvestigationFeed& feed, std::vector<GroupHealth> groups);
+
+    OverviewView& view() const { return *m_view; }
+    EventTable& events() const { return *m_events; }
+    TimelineBar& bar() const { return *m_bar; }
+
+Q_SIGNALS:
+    // `timeMs` below 0: the present. `member` is a member id, or empty.
+    void groupOpened(const QString& group, qint64 timeMs, const QString& member);
+
+private:
+    TimelineBar* m_bar;
+    OverviewView* m_view;
+    EventTable* m_events;
+    EventCache m_cache;
+    bool m_hasScale = false;  // it was fitted to this source
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,24 @@
+#include "ui/pages/groups/models/event_cache.h"
+
+namespace brokerscope {
+
+std::vector<EventSentence> EventCache::eventsOf(const SharedTimeline& timeline, const GroupLag& lag, bool isLive) {
+    constexpr std::int64_t kMaxStaleMs = 3'000;
+    const RebalanceList& rebalances = timeline->rebalances;
+    const std::tuple shape(rebalances.size(), timeline->incidents.size(), timeline->lanes.states.size(),
+                           rebalances.empty() ? 0 : rebalances.back().span.toMs);
+    Entry& entry = m_entries[timeline->group];
+    const bool isRecent = isLive && shape == entry.shape && timeline->lastMs - entry.lastMs < kMaxStaleMs;
+    if (entry.timeline.lock() != timeline && !isRecent) {
+        entry = {.timeline = timeline,
+                 .shape = shape,
+                 .lastMs = timeline->lastMs,
+                 .events = timelineEvents(*timeline, m_maxPerGroup)};
+    }
+    std::vector<EventSentence> events = lagEvents(*timeline, lag);
+    events.insert(events.end(), entry.events.begin(), entry.events.end());
+    sortNewestFirst(events);
+    return events;
+}
+
+}  // namespace brokerscope

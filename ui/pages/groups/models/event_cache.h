@@ -1,0 +1,31 @@
+#pragma once
+
+#include "core/text/detail/event_sentences.h"
+
+#include <tuple>
+
+namespace brokerscope {
+
+// The latest events of groups. A live timeline changes with every commit, so its sentences are written again only after
+// a rebalance or a departure, or after some seconds.
+class EventCache {
+public:
+    explicit EventCache(std::size_t maxPerGroup) : m_maxPerGroup(maxPerGroup) {}
+
+    // As groupEvents(). `timeline` is not null.
+    std::vector<EventSentence> eventsOf(const SharedTimeline& timeline, const GroupLag& lag, bool isLive);
+    void clear() { m_entries.clear(); }
+
+private:
+    struct Entry {
+        std::weak_ptr<const TimelineSnapshot> timeline;
+        std::tuple<std::size_t, std::size_t, std::size_t, std::int64_t> shape;
+        std::int64_t lastMs = 0;
+        std::vector<EventSentence> events;
+    };
+
+    std::size_t m_maxPerGroup;
+    std::map<std::string, Entry> m_entries;
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,136 @@
+#include "ui/pages/groups/overview/event_table.h"
+
+#include "core/groups/undated_time.h"
+#include "core/text/assignment_text.h"
+#include "ui/forms/severity_kind.h"
+#include "ui/models/base/column_model.h"
+#include "ui/pages/groups/timeline/time_ticks.h"
+#include "ui/style/metrics.h"
+#include "ui/widgets/font_follower.h"
+#include "ui/widgets/list_placeholder.h"
+#include "ui/widgets/plain_table.h"
+#include "ui/widgets/wrapping_delegate.h"
+
+#include <QHeaderView>
+#include <QScrollBar>
+#include <QVBoxLayout>
+
+namespace brokerscope {
+namespace {
+
+using EventColumn = TableColumn<const EventSentence*>;
+
+QString eventClock(const EventSentence* event) {
+    return isUndated(event->fromMs) ? QString()
+                                    : clockText(event->fromMs, QTimeZone::systemTimeZone()).section(u'.', 0, 0);
+}
+
+QVariant eventDate(const EventSentence* event, int role) {
+    const bool isWanted = role == Qt::ToolTipRole && !isUndated(event->fromMs);
+    return isWanted ? momentText(event->fromMs, QTimeZone::systemTimeZone()) : QVariant();
+}
+
+QVariant eventSeverity(const EventSentence* event, int role) {
+    const StatusKind kind = kindOf(event->severity);
+    if (role == Qt::DecorationRole && kind >= StatusKind::Warning) {
+        return icon(statusIconName(kind), statusIconRole(kind));
+    }
+    return role == Qt::AccessibleTextRole ? statusName(kind) : QVariant();
+}
+
+std::vector<EventColumn> eventColumns(EventTable::Scope scope) {
+    const auto message = [scope](const EventSentence* event) {
+        const bool namesGroup = scope == EventTable::Scope::AllGroups && !event->group.empty();
+        return QString::fromStdString(escapedName(namesGroup ? event->group + ": " + event->message : event->message));
+    };
+    return {EventColumn{.title = EventTable::tr("Time"), .text = eventClock, .other = eventDate},
+            EventColumn{.title = EventTable::tr("Severity"),
+                        .text = [](const EventSentence*) { return QString(); },
+                        .other = eventSeverity},
+            EventColumn{.title = EventTable::tr("Event"), .text = message}};
+}
+
+}  // namespace
+
+class EventTable::Model : public ColumnModel<const EventSentence*> {
+public:
+    Model(Scope scope, QObject* parent) : ColumnModel(eventColumns(scope), parent) {}
+
+    const std::vector<EventSentence>& events() const { return m_events; }
+    void setEvents(std::vector<EventSentence> events) {
+        beginResetModel();
+        m_events = std::move(events);
+        endResetModel();
+    }
+
+    int rowCount(const QModelIndex& parent = {}) const override {
+        return parent.isValid() ? 0 : static_cast<int>(m_events.size());
+    }
+    const EventSentence* rowAt(int row) const override { return &m_events.at(static_cast<std::size_t>(row)); }
+
+private:
+    std::vector<EventSentence> m_events;
+};
+
+EventTable::EventTable(Scope scope, QWidget* parent)
+    : QWidget(parent)
+    , m_model(new Model(scope, this))
+    , m_table(makePlainTable(*m_model, tr("Events"), this, DraggedWidths::OfOwner)) {
+    m_table->setFrameShape(QFrame::NoFrame);
+    m_table->setWordWrap(true);
+    m_table->setItemDelegate(new WrappingDelegate(*m_table, *m_table->horizontalHeader()));
+    m_table->horizontalHeader()->hide();
+    followFont(*m_table, [this] {
+        const int clockWidth = m_table->fontMetrics().horizontalAdvance(QStringLiteral("00:00:00"));
+        m_table->horizontalHeader()->setMinimumSectionSize(rowHeight());
+        m_table->setColumnWidth(0, clockWidth + (2 * Metrics::Spacing));
+        m_table->setColumnWidth(1, rowHeight());
+    });
+    new ListPlaceholder(*m_table, tr("No events in what has been read."));
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_table);
+    const auto choose = [this](const QModelIndex& index) {
+        if (index.isValid()) {
+            // A copy, since choosing it may replace the events.
+            Q_EMIT eventChosen(EventSentence(*m_model->rowAt(index.row())));
+        }
+    };
+    connect(m_table, &QTableView::clicked, this, choose);
+    connect(m_table, &QTableView::activated, this, choose);
+    if (scope == Scope::OneGroup) {
+        connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, choose);
+    }
+}
+
+const std::vector<EventSentence>& EventTable::events() const {
+    return m_model->events();
+}
+
+void EventTable::setEvents(std::vector<EventSentence> events) {
+    sortNewestFirst(events, kMaxEvents);
+    if (events == m_model->events()) {
+        return;
+    }
+    const QModelIndex current = m_table->currentIndex();
+    const EventSentence selected = current.isValid() ? *m_model->rowAt(current.row()) : EventSentence();
+    const auto same = std::ranges::find_if(events, [&selected](const EventSentence& event) {
+        return event.fromMs == selected.fromMs && event.group == selected.group && event.memberId == selected.memberId;
+    });
+    const auto row = static_cast<int>(same - events.begin());
+    const int scrolled = m_table->verticalScrollBar()->value();
+    const QSignalBlocker blocker(this);
+    m_model->setEvents(std::move(events));
+    m_table->setCurrentIndex(m_model->index(row, 0));
+    m_table->verticalScrollBar()->setValue(scrolled);
+}
+
+std::int64_t momentOfEvent(const EventSentence& event) {
+    if (event.toMs == kStillGoing) {
+        return -1;
+    }
+    // The next rebalance may begin at the end of this one.
+    return event.memberId.empty() ? std::max(event.fromMs, event.toMs - 1) : event.fromMs;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,300 @@
+#include "ui/pages/groups/overview/overview_view.h"
+
+#include "ui/pages/groups/timeline/bar_painter.h"
+#include "ui/pages/groups/timeline/broker_lane.h"
+#include "ui/pages/groups/timeline/timeline_legend.h"
+#include "ui/parts/group_health.h"
+#include "ui/parts/group_words.h"
+#include "ui/style/fonts.h"
+#include "ui/style/metrics.h"
+#include "ui/style/palette.h"
+
+#include <QKeyEvent>
+#include <QPainter>
+#include <QScrollBar>
+
+#include <utility>
+
+namespace brokerscope {
+namespace {
+
+using SpanKind = ActivitySpan::Kind;
+
+constexpr int kLaneNameInset = 12;
+constexpr int kMinSpanWidth = 3;
+constexpr int kSnapPixels = 4;
+constexpr int kPresenceHeight = 6;
+constexpr int kSpanInset = 4;
+constexpr qreal kPresenceStrength = 0.35;
+constexpr int kLaneTextFlags = Qt::AlignLeft | Qt::AlignVCenter | int{Qt::TextSingleLine};
+
+void paintActivity(QPainter& painter, const QRect& stretch, SpanKind kind, const Palette& palette) {
+    const int thinInset = (stretch.height() - kPresenceHeight) / 2;
+    const QRect thin = stretch.adjusted(0, thinInset, 0, -thinInset);
+    const QRect thick = stretch.adjusted(0, kSpanInset, 0, -kSpanInset);
+    switch (kind) {
+        case SpanKind::NoMembers:
+            painter.fillRect(thin, palette.border);
+            return;
+        case SpanKind::Members:
+            painter.fillRect(thin, palette.blend(palette.ok, kPresenceStrength));
+            return;
+        case SpanKind::Unknown:
+            painter.fillRect(thin, palette.surface);
+            paintBar(painter, thin, {}, Certainty::Blind, palette);
+            return;
+        case SpanKind::Stalled:
+            painter.fillRect(thick, palette.error);
+            return;
+        case SpanKind::Silent:
+            paintSilence(painter, thick, palette.warning, palette);
+            return;
+        case SpanKind::Rebalance:
+            // A long one leaves room for the harm that it did.
+            painter.fillRect(stretch.width() > 2 * kMinSpanWidth ? thin : thick, palette.text);
+            return;
+    }
+}
+
+QString activityName(SpanKind kind) {
+    return QStringList{OverviewView::tr("no members"),    OverviewView::tr("has members"),
+                       OverviewView::tr("unknown"),       OverviewView::tr("stuck or unowned"),
+                       OverviewView::tr("member silent"), OverviewView::tr("rebalance")}
+        .at(static_cast<int>(kind));
+}
+
+void paintActivityLegend(const TimeAxis& axis) {
+    LegendLine legend(axis.painter(), axis.frame().legend(), axis.palette());
+    for (const SpanKind kind : {SpanKind::Rebalance, SpanKind::Silent, SpanKind::Stalled, SpanKind::Members,
+                                SpanKind::NoMembers, SpanKind::Unknown}) {
+        legend.add(activityName(kind), [&axis, kind](QRect swatch) {
+            if (kind == SpanKind::Rebalance) {
+                swatch.setLeft(swatch.right() - kMinSpanWidth);
+            }
+            paintActivity(axis.painter(), swatch.adjusted(0, -kSpanInset, 0, kSpanInset), kind, axis.palette());
+        });
+    }
+}
+
+void paintOverviewStatus(const TimeAxis& axis, const QRect& row, const QString& text, StatusKind kind) {
+    const bool isProblem = kind >= StatusKind::Warning;
+    QFont font = smallFont();
+    font.setBold(isProblem);
+    const QRect cell = axis.frame().nowCell(row);
+    axis.painter().setFont(font);
+    axis.painter().setPen(isProblem ? statusColour(axis.palette(), kind) : axis.palette().muted);
+    axis.painter().drawText(cell, kLaneTextFlags, QFontMetrics(font).elidedText(text, Qt::ElideMiddle, cell.width()));
+}
+
+}  // namespace
+
+OverviewView::OverviewView(QWidget* parent) : TimeView(parent) {
+    setAccessibleName(tr("All groups"));
+}
+
+void OverviewView::setContent(Content content, std::int64_t endMs, bool isNewSource) {
+    QStringList names;
+    for (const Lane& lane : content.lanes) {
+        names.append(QString::fromStdString(lane.health.listing.group));
+    }
+    m_current = m_current < 0 ? -1 : static_cast<int>(names.indexOf(m_names.value(m_current)));
+    if (names != std::exchange(m_names, names)) {
+        m_elider = NameElider(names);
+    }
+    m_content = std::move(content);
+    layOutRows();
+    if (isNewSource) {
+        restart(endMs, m_content.isLive);
+    } else {
+        advanceTo(endMs);
+    }
+}
+
+TimelineFrame OverviewView::frame() const {
+    TimelineFrame overview = basicFrame(true);
+    overview.hasLegend = true;
+    overview.hasBrokers = true;
+    overview.hasFlags = false;
+    return overview;
+}
+
+void OverviewView::layOutRows() {
+    const int height = frame().rows().height();
+    verticalScrollBar()->setRange(0, std::max(0, (static_cast<int>(m_names.size()) * rowHeight()) - height));
+    verticalScrollBar()->setPageStep(height);
+    verticalScrollBar()->setSingleStep(rowHeight());
+}
+
+QRect OverviewView::laneRect(int lane) const {
+    const TimelineFrame now = frame();
+    return {0, now.rowsTop() + (lane * rowHeight()) - now.scroll, now.size.width(), rowHeight()};
+}
+
+std::pair<int, int> OverviewView::lanesInView() const {
+    const TimelineFrame now = frame();
+    const int end = (now.scroll + now.rows().height() + rowHeight() - 1) / rowHeight();
+    return {now.scroll / rowHeight(), std::min(end, static_cast<int>(m_names.size()))};
+}
+
+int OverviewView::laneAt(QPoint point) const {
+    const TimelineFrame now = frame();
+    const int lane = (point.y() - now.rowsTop() + now.scroll) / rowHeight();
+    return now.rows().contains(point) && lane < m_names.size() ? lane : -1;
+}
+
+std::set<std::string> OverviewView::visibleGroups() const {
+    std::set<std::string> groups;
+    for (auto [lane, end] = lanesInView(); lane < end; ++lane) {
+        groups.insert(m_names.at(lane).toStdString());
+    }
+    return groups;
+}
+
+const std::vector<ActivitySpan>& OverviewView::spansOf(int lane) {
+    Lane& shown = m_content.lanes.at(static_cast<std::size_t>(lane));
+    if (!shown.spans) {
+        return shown.spans.emplace(shown.timeline != nullptr ? groupActivity(*shown.timeline, shown.lag)
+                                                             : std::vector<ActivitySpan>());
+    }
+    return *shown.spans;
+}
+
+// The one that is drawn last.
+std::optional<ActivitySpan> OverviewView::spanAt(int lane, int x) {
+    const std::vector<ActivitySpan>& spans = spansOf(lane);
+    const auto found = std::find_if(spans.rbegin(), spans.rend(), [this, x](const ActivitySpan& span) {
+        return x >= xOf(span.fromMs) - kSnapPixels && x <= xOf(std::min(span.toMs, nowMs())) + kSnapPixels;
+    });
+    return found != spans.rend() ? std::optional(*found) : std::nullopt;
+}
+
+void OverviewView::clickAt(QPoint point) {
+    m_current = laneAt(point);
+    if (m_current < 0) {
+        return;
+    }
+    std::int64_t timeMs = -1;
+    if (frame().timeArea().contains(point)) {
+        timeMs = std::min(scale().msAt(point.x() - frame().gutter), nowMs());
+        // What ended a silence or a stall explains it.
+        if (const auto span = spanAt(m_current, point.x()); span && span->kind >= SpanKind::Stalled) {
+            timeMs = span->kind == SpanKind::Rebalance ? span->fromMs : span->toMs;
+        }
+    }
+    Q_EMIT groupOpened(m_names.at(m_current), timeMs == kStillGoing ? -1 : timeMs);
+}
+
+QString OverviewView::toolTipAt(QPoint point) {
+    if (frame().brokers().contains(point)) {
+        return brokerEventsAt(m_content.brokerEvents, scale(), point.x() - frame().gutter);
+    }
+    const int lane = laneAt(point);
+    if (lane < 0) {
+        return {};
+    }
+    QString text = overviewSummary(m_content.lanes.at(static_cast<std::size_t>(lane)).health);
+    if (frame().timeArea().contains(point)) {
+        const ActivitySpan span = spanAt(lane, point.x()).value_or(ActivitySpan());
+        text = activityName(span.kind);
+        if (span.kind >= SpanKind::Stalled) {
+            text = tr("%1 at %2, for %3")
+                       .arg(text, clockText(span.fromMs, zone()), spanText(std::min(span.toMs, nowMs()) - span.fromMs));
+        }
+    }
+    return m_names.at(lane) + u'\n' + text;
+}
+
+void OverviewView::moveCurrent(int lanes) {
+    m_current = std::clamp(m_current + lanes, 0, static_cast<int>(m_names.size()) - 1);
+    QScrollBar& bar = *verticalScrollBar();
+    const int top = m_current * rowHeight();
+    bar.setValue(std::min(top, std::max(bar.value(), top + rowHeight() - bar.pageStep())));
+    const GroupHealth& health = m_content.lanes.at(static_cast<std::size_t>(m_current)).health;
+    setAccessibleDescription(m_names.at(m_current) + QStringLiteral(", ") + overviewSummary(health));
+}
+
+bool OverviewView::runKey(const QKeyEvent& event) {
+    const int page = std::max(1, verticalScrollBar()->pageStep() / rowHeight());
+    const QHash<int, int> steps{{Qt::Key_Up, -1}, {Qt::Key_Down, 1}, {Qt::Key_PageUp, -page}, {Qt::Key_PageDown, page}};
+    if (steps.contains(event.key()) && !m_names.isEmpty()) {
+        moveCurrent(steps.value(event.key()));
+        return true;
+    }
+    if ((event.key() == Qt::Key_Return || event.key() == Qt::Key_Enter) && m_current >= 0) {
+        Q_EMIT groupOpened(m_names.at(m_current), -1);
+        return true;
+    }
+    return TimeView::runKey(event);
+}
+
+void OverviewView::paintLane(const TimeAxis& axis, int lane) {
+    QPainter& painter = axis.painter();
+    const QRect row = laneRect(lane);
+    if (lane == m_current && hasFocus()) {
+        painter.fillRect(row, axis.palette().selection);
+    }
+    paintActivity(painter, axis.stretch(m_content.beginMs, nowMs(), row), SpanKind::Unknown, axis.palette());
+    std::pair<SpanKind, QRect> previous;
+    for (const ActivitySpan& span : spansOf(lane)) {
+        const int minWidth = span.kind >= SpanKind::Stalled ? kMinSpanWidth : 1;
+        const std::pair drawn(span.kind, axis.stretch(span.fromMs, std::min(span.toMs, nowMs()), row, minWidth));
+        if (!drawn.second.isEmpty() && std::exchange(previous, drawn) != drawn) {
+            paintActivity(painter, drawn.second, span.kind, axis.palette());
+        }
+    }
+    const QRect name(kLaneNameInset, row.top(), axis.frame().gutter - kLaneNameInset - Metrics::Spacing, row.height());
+    painter.setFont(smallFont());
+    painter.setPen(axis.palette().text);
+    painter.drawText(name, kLaneTextFlags, m_elider.elided(m_names.at(lane), painter.fontMetrics(), name.width()));
+    const GroupHealth& health = m_content.lanes.at(static_cast<std::size_t>(lane)).health;
+    paintOverviewStatus(axis, row, overviewSummary(health), healthKind(health));
+}
+
+void OverviewView::paintHead(const TimeAxis& axis) const {
+    QPainter& painter = axis.painter();
+    const Palette& colours = axis.palette();
+    const QRect brokers = axis.frame().brokers();
+    const bool areBrokersKnown = m_content.brokersKnownMs <= nowMs();
+    axis.paintRuler();
+    paintActivity(painter, axis.stretch(m_content.beginMs, nowMs(), brokers), SpanKind::Unknown, colours);
+    if (areBrokersKnown) {
+        paintActivity(painter, axis.stretch(m_content.brokersKnownMs, nowMs(), brokers), SpanKind::Members, colours);
+    }
+    paintBrokerLane(axis, m_content.brokerEvents, nowMs());
+    painter.fillRect(0, brokers.bottom(), axis.frame().size.width(), 1, colours.border);
+    const auto ongoing = std::ranges::find(m_content.brokerEvents, kStillGoing, &EventSentence::toMs);
+    if (ongoing != m_content.brokerEvents.end()) {
+        paintOverviewStatus(axis, brokers, QString::fromStdString(ongoing->caption), StatusKind::Warning);
+    } else {
+        paintOverviewStatus(axis, brokers, areBrokersKnown ? tr("none seen missing") : tr("unknown"),
+                            StatusKind::Neutral);
+    }
+    const QRect column = axis.frame().nowColumn();
+    painter.fillRect(column.left(), column.top(), 1, column.height(), colours.border);
+    QFont bold = smallFont();
+    bold.setBold(true);
+    painter.setFont(bold);
+    painter.setPen(colours.text);
+    painter.drawText(axis.frame().nowCell(axis.frame().ruler()), kLaneTextFlags,
+                     m_content.isLive ? tr("Now") : tr("At the end"));
+}
+
+void OverviewView::paintPicture(QPainter& painter) {
+    const TimelineFrame now = frame();
+    const Palette& colours = Palette::of(palette());
+    const TimeAxis axis(painter, now, scale(), colours, zone());
+    painter.fillRect(QRect(QPoint(), now.size), colours.surface);
+    painter.save();
+    painter.setClipRect(now.rows(), Qt::IntersectClip);
+    paintBrokerBands(axis, m_content.brokerEvents, nowMs());
+    axis.paintGrid();
+    for (auto [lane, end] = lanesInView(); lane < end; ++lane) {
+        paintLane(axis, lane);
+    }
+    axis.paintMoment(hoveredMs(), colours.muted);
+    painter.restore();
+    paintHead(axis);
+    paintActivityLegend(axis);
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,73 @@
+#pragma once
+
+#include "core/groups/detail/group_activity.h"
+#include "core/investigation/detail/group_assessment.h"
+#include "core/text/detail/event_sentences.h"
+#include "ui/pages/groups/timeline/time_view.h"
+#include "ui/widgets/name_elider.h"
+
+#include <set>
+
+namespace brokerscope {
+
+class TimeAxis;
+
+// The brokers and any number of groups on one time axis, a lane each. Only the lanes in view are looked at. Beyond the
+// gestures of a TimeView, a click or Enter opens a group, and Up, Down, PgUp and PgDn choose one. GUI thread.
+class OverviewView : public TimeView {
+    Q_OBJECT
+
+public:
+    struct Lane {
+        GroupHealth health;
+        SharedTimeline timeline = {};  // null: nothing is known
+        GroupLag lag = {};
+        std::optional<std::vector<ActivitySpan>> spans = {};  // from when it is first in view
+    };
+    struct Content {
+        std::vector<Lane> lanes = {};                  // in their order
+        std::vector<EventSentence> brokerEvents = {};  // newest first
+        std::int64_t brokersKnownMs = kStillGoing;     // since when a missing broker would have been noticed
+        std::int64_t beginMs = 0;
+        bool isLive = false;
+    };
+
+    explicit OverviewView(QWidget* parent = nullptr);
+
+    // `isNewSource` also resets the scale.
+    void setContent(Content content, std::int64_t endMs, bool isNewSource);
+    using TimeView::advanceTo;
+
+    const Content& content() const { return m_content; }
+    std::set<std::string> visibleGroups() const;
+    QRect laneRect(int lane) const;  // in the viewport, over its whole width
+    void paintPicture(QPainter& painter) override;
+
+Q_SIGNALS:
+    // `timeMs` below 0: the present.
+    void groupOpened(const QString& group, qint64 timeMs);
+
+protected:
+    TimelineFrame frame() const override;
+    std::int64_t dataBeginMs() const override { return m_content.beginMs; }
+    void layOutRows() override;
+    void clickAt(QPoint point) override;
+    QString toolTipAt(QPoint point) override;
+    bool runKey(const QKeyEvent& event) override;
+
+private:
+    std::pair<int, int> lanesInView() const;  // [first, end)
+    int laneAt(QPoint point) const;           // -1: none
+    const std::vector<ActivitySpan>& spansOf(int lane);
+    std::optional<ActivitySpan> spanAt(int lane, int x);
+    void moveCurrent(int lanes);
+    void paintLane(const TimeAxis& axis, int lane);
+    void paintHead(const TimeAxis& axis) const;
+
+    Content m_content;
+    QStringList m_names;
+    NameElider m_elider;
+    int m_current = -1;  // the lane that the keyboard is on
+};
+
+}  // namespace brokerscope
