@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/findings/finding.h"
+#include <map>
 #include <memory>
 #include <set>
 
@@ -17,6 +18,7 @@ struct OutageReach {
     bool isBrief = false;                  // too short to report, unless it had effects
     // Those whose own progress stopped during it. Nothing: that was not examined, so any that it reached may have.
     std::optional<std::set<std::string>> stoppedGroups = {};
+    std::map<std::string, std::int64_t> resumedMs = {};  // of those that were still stopped after `untilMs`
 };
 
 // What relates an occurrence to others, and selects its advice. Times are ms since 1970; numbers of -1 are unknown.

@@ -47,6 +47,7 @@ protected:
 QLabel* makeSentence(QWidget* parent) {
     auto* label = new QLabel(parent);
     label->setWordWrap(true);
+    label->setMinimumWidth(1);  // a long name cannot wrap, and must not widen the window
     label->setTextFormat(Qt::PlainText);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     return label;

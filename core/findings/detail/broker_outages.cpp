@@ -40,9 +40,12 @@ bool haveAllMembersFailed(const TimelineSnapshot& timeline, const LaneSpan& peri
     });
 }
 
+LaneSpan examinedPeriod(const BrokerOutage& outage) {
+    return {.fromMs = outage.fromMs, .toMs = std::min(outage.reach.untilMs, outage.fromMs + kMaxExaminedMs)};
+}
+
 bool hasStopped(const TimelineSnapshot& timeline, const BrokerOutage& outage) {
-    const LaneSpan period{.fromMs = outage.fromMs,
-                          .toMs = std::min(outage.reach.untilMs, outage.fromMs + kMaxExaminedMs)};
+    const LaneSpan period = examinedPeriod(outage);
     const bool isReached = outage.reach.groups.contains(timeline.group);
     const bool isCutOff = isReached && !outage.mayBeOrderly;
     const auto gap = longestCommitGap(timeline, period, isCutOff ? kMinFailoverPauseMs : kMinHandoverPauseMs);
@@ -55,15 +58,20 @@ bool hasStopped(const TimelineSnapshot& timeline, const BrokerOutage& outage) {
     return isReached || (gap->fromMs <= outage.fromMs + kMaxStopDistanceMs && !hasOwnReason(timeline, *gap));
 }
 
-std::set<std::string> stoppedGroups(const BrokerOutage& outage,
-                                    const std::map<std::string, SharedTimeline>& timelines) {
-    std::set<std::string> groups = outage.offlineGroups;
+void findStoppedGroups(BrokerOutage& outage, const std::map<std::string, SharedTimeline>& timelines) {
+    OutageReach& reach = outage.reach;
+    std::set<std::string>& groups = reach.stoppedGroups.emplace(outage.offlineGroups);
     for (const auto& [group, timeline] : timelines) {
-        if (hasStopped(*timeline, outage)) {
-            groups.insert(group);
+        if (!hasStopped(*timeline, outage)) {
+            continue;
+        }
+        groups.insert(group);
+        // A client may need a while to find the new coordinator.
+        const auto gap = longestCommitGap(*timeline, examinedPeriod(outage), kMinFailoverPauseMs);
+        if (gap && gap->toMs > reach.untilMs) {
+            reach.resumedMs[group] = std::min(gap->toMs, reach.untilMs + kMaxRemovalDelayMs);
         }
     }
-    return groups;
 }
 
 bool mayBeOneOutage(const BrokerOutage& one, const BrokerOutage& other) {
@@ -114,7 +122,7 @@ void BrokerOutages::report(FindingTallies& tallies, const std::map<std::string, 
         outage.reach.isBrief =
             outage.reach.isBrief || !tallies.period().overlaps(outage.occurrence.timeMs, values.untilMs);
         if (outage.code == kOutageCode || outage.code == kShutdownCode) {
-            outage.reach.stoppedGroups = stoppedGroups(outage, timelines);
+            findStoppedGroups(outage, timelines);
         }
         if (outage.code == kOutageCode && outage.mayBeOrderly && values.isOngoing == false &&
             outage.reach.stoppedGroups == std::set<std::string>()) {

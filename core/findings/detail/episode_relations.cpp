@@ -207,8 +207,12 @@ private:
         if (m_relation.scope != EpisodeRelation::Scope::Stop || effect.onsetMs == effect.span.fromMs) {
             return true;
         }
-        return effect.onsetMs >= window.fromMs &&
-               effect.onsetMs <= window.toMs - m_relation.afterMs + m_relation.beforeMs;
+        std::int64_t endMs = window.toMs - m_relation.afterMs + m_relation.beforeMs;
+        const auto& reach = window.cause->latest.values.reach;
+        if (const std::string group = effect.subject.group.value_or(""); reach && reach->resumedMs.contains(group)) {
+            endMs = std::max(endMs, reach->resumedMs.at(group));
+        }
+        return effect.onsetMs >= window.fromMs && effect.onsetMs <= endMs;
     }
 
     const EpisodeRelation& m_relation;

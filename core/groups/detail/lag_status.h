@@ -91,7 +91,7 @@ struct SilentMember {
     std::int64_t usualMs = 0;  // between its commits
     std::size_t partitions = 0;
     std::int64_t unread = 0;
-    bool isStuck = false;  // a partition of it has that verdict
+    bool isStuck = false;  // a partition of it has that verdict, and it has outlived its session, if that is known
     std::int64_t sessionMs = -1;
     std::int64_t pollIntervalMs = -1;
     std::int64_t expiresMs = -1;  // about when the coordinator removes it if it has died

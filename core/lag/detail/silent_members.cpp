@@ -158,6 +158,7 @@ std::vector<SilentMember> silentMembers(const TimelineSnapshot& timeline, const 
         if (member.sessionMs > 0) {
             member.expiresMs = sessionStartMs(timeline.lanes, commit.timeMs) + aheadMs + member.sessionMs;
         }
+        member.isStuck = member.isStuck && reading.timeMs > member.expiresMs;
         members.push_back(std::move(member));
     }
     return members;

@@ -127,9 +127,12 @@ std::string groupHeadHtml(const TimelineSnapshot& timeline, const HtmlReport& re
 // Those with findings in the order of their findings, then those that rebalanced most often.
 std::vector<SharedTimeline> groupsByRelevance(const HtmlReport& report) {
     std::map<std::string_view, std::size_t> firstFinding;
-    for (const Finding& finding : report.findings) {
-        if (finding.subject.group) {
-            firstFinding.try_emplace(*finding.subject.group, firstFinding.size());
+    for (const bool isOngoingOnly : {true, false}) {
+        for (const Finding& finding : report.findings) {
+            const bool isOngoing = finding.isOngoing == true && finding.severity >= Severity::Warning;
+            if (finding.subject.group && (isOngoing || !isOngoingOnly)) {
+                firstFinding.try_emplace(*finding.subject.group, firstFinding.size());
+            }
         }
     }
     std::vector<SharedTimeline> groups = report.timelines;

@@ -118,11 +118,13 @@ std::string unreadSentence(const TimelineSnapshot& timeline, const Rebalance& re
     }
     std::set<PartitionIndex> partitions;
     std::int64_t unreadMs = 0;
-    for (const MovedPartition& move : rebalance.moved) {
-        const auto silence = silencesMs.find(move.from);
-        if (silence != silencesMs.end() || move.unreadMs >= 0) {
-            partitions.insert(move.partition);
-            unreadMs = std::max({unreadMs, move.unreadMs, silence != silencesMs.end() ? silence->second : 0});
+    for (const auto* moves : {&rebalance.moved, &rebalance.returned}) {
+        for (const MovedPartition& move : *moves) {
+            const auto silence = silencesMs.find(move.from);
+            if (silence != silencesMs.end() || move.unreadMs >= 0) {
+                partitions.insert(move.partition);
+                unreadMs = std::max({unreadMs, move.unreadMs, silence != silencesMs.end() ? silence->second : 0});
+            }
         }
     }
     if (partitions.empty() || timeline.type == GroupType::Share || timeline.protocolType == "connect") {

@@ -133,10 +133,12 @@ void GroupsController::addLinks() {
             });
 }
 
-// With the same stretch of time.
+// With the same stretch of time, unless an event lies outside it.
 void GroupsController::openFromAllGroups(const QString& group, qint64 timeMs, const QString& member) {
     Location target{.page = id(), .object = {.group = group, .member = member}, .timeMs = timeMs};
-    target.view = rangeOf(m_page->allGroups().view());
+    if (const OverviewView& view = m_page->allGroups().view(); timeMs < 0 || view.scale().shows(timeMs)) {
+        target.view = rangeOf(view);
+    }
     target.view[u"table"] = static_cast<int>(GroupTables::Table::Details);
     go(target);
 }

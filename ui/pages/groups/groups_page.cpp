@@ -152,14 +152,6 @@ void GroupsPage::setUpTimeline() {
     for (const TimelineBar* one : {&bar(), &m_allGroups->bar()}) {
         connect(one, &TimelineBar::exportWanted, this, [this](TimelineBar::Export kind) { askToExport(*this, kind); });
     }
-    connect(m_allGroups, &AllGroupsPanel::groupOpened, this,
-            [this](const QString& group, qint64 timeMs, const QString& member) {
-                chooseGroup(group);
-                timeline().setFocus();
-                if (timeMs >= 0 && current() != nullptr) {
-                    timeline().selectMoment(timeMs, findMember(current()->lanes, member.toStdString()));
-                }
-            });
     connect(&timeline(), &TimelineView::selectionChanged, this, [this] {
         findings().follow(timeline().selection());
         refreshAll();

@@ -87,7 +87,8 @@ void addOffsetDetails(SelectionDetails& details, const LagRow& row, std::int64_t
 SelectionDetails silenceDetails(const SilentMember& silent, const MemberLane& lane) {
     SelectionDetails details{
         .title = DetailTexts::tr("%1 is silent").arg(QString::fromStdString(silent.name)),
-        .advice = DetailTexts::tr("It may have died, or its handler may be blocked. Check that process.")};
+        .advice = DetailTexts::tr(
+            "Check that process. A blocked handler and a crash look the same until the session expires.")};
     addDetail(details, DetailTexts::tr("Host"), QString::fromStdString(lane.host).section(u'/', -1));
     addDetail(details, DetailTexts::tr("Last commit"), detailTime(silent.commitMs));
     addEvidenceDetail(details, silent.commit);

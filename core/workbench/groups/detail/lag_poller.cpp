@@ -3,6 +3,7 @@
 #include "core/lag/detail/cluster_clock.h"
 #include "core/lag/detail/progress_verdicts.h"
 #include "core/lag/detail/silent_members.h"
+#include "core/lag/detail/waiting_records.h"
 #include "core/workbench/client/detail/cluster_client.h"
 #include "core/workbench/workbench.h"
 
@@ -121,7 +122,8 @@ void LagPoller::poll(const InvestigationSnapshot& latest, const GroupAttention& 
         if (showsAge) {
             query.probe(group->group);
         }
-        if (!state.probed || m_checked - *state.probed >= kProbeInterval || hasNewNeeds(latest, group->group)) {
+        if (!state.probed || m_checked - *state.probed >= kProbeInterval || hasNewNeeds(latest, group->group) ||
+            departureProbeTimes(*group) != state.departureTimes) {
             addProbes(latest, *group, query);
         }
     }
@@ -172,6 +174,7 @@ bool LagPoller::hasNewNeeds(const InvestigationSnapshot& latest, const std::stri
 void LagPoller::addProbes(const InvestigationSnapshot& latest, const TimelineSnapshot& group, LagQuery& query) {
     GroupState& state = m_groups[group.group];
     state.probed = Clock::now();
+    state.departureTimes = departureProbeTimes(group);
     query.probeDepartures(group);
     if (!std::exchange(state.hasRates, true)) {
         query.probeRates(group.group);

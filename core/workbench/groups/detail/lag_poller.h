@@ -62,6 +62,7 @@ private:
         bool isKnown = false;  // it has a lag since its last gap
         bool isStale = false;  // its history or the cluster's clock became known after its last reading
         LagNeeds served = {};
+        std::set<std::int64_t> departureTimes = {};  // that were probed last
     };
 
     bool awaitsResponse(const InvestigationSnapshot& latest, ClusterNews& news);

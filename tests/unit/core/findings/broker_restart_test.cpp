@@ -72,6 +72,14 @@ TEST_P(BrokerRestart, ItExplainsATimeoutThatBeganWhileTheWholeGroupStopped) {
     EXPECT_EQ(found("SESSION_TIMEOUT").effectOf, "BROKER_UNRESPONSIVE");
 }
 
+TEST_P(BrokerRestart, ItLastsForAGroupUntilThatCommitsAgain) {
+    const std::int64_t silentSinceMs = m_backMs + m_group.between(10'000, 20'000);
+    m_group.commit(0, kStopMs);
+    m_group.commit(silentSinceMs + kSessionMs, kEndMs, 1);
+    m_group.timeOut(0, silentSinceMs, silentSinceMs + kSessionMs);
+    EXPECT_EQ(found("SESSION_TIMEOUT").effectOf, "BROKER_UNRESPONSIVE");
+}
+
 TEST_P(BrokerRestart, ItDoesNotExplainAMemberThatDiedEarlierThoughTheGroupThenStopped) {
     const std::int64_t deathMs = kStopMs - m_group.between(25'000, 40'000);
     m_group.commit(0, deathMs, 0, 1);

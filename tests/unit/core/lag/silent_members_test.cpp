@@ -26,7 +26,8 @@ protected:
         LagStatus verdicts;
         for (const MemberLane& member : timeline->lanes.members) {
             reading.offsets.partitions.emplace_back().logEnd = hasRecords ? 10 : 0;
-            verdicts.partitions.push_back({.ownerId = member.memberId,
+            verdicts.partitions.push_back({.state = m_verdict,
+                                           .ownerId = member.memberId,
                                            .hasUnread = hasRecords,
                                            .unreadOffset = 0,
                                            .stalledMs = timeMs - kDeathMs});
@@ -40,6 +41,7 @@ protected:
     }
 
     CommittingGroup m_group{GetParam()};
+    LagState m_verdict = LagState::Unknown;
 };
 
 TEST_P(SilentMembers, AKilledMemberIsNamedLongBeforeItsSessionExpires) {
@@ -56,6 +58,13 @@ TEST_P(SilentMembers, ANewCoordinatorPostponesTheRemoval) {
     killFirstMember();
     m_group.mark(kDeathMs + 10'000, LaneMark::Kind::CoordinatorMoved);
     EXPECT_EQ(silentAt(kDeathMs + 30'000).at(0).expiresMs, CommittingGroup::kStartMs + kDeathMs + 10'000 + kSessionMs);
+}
+
+TEST_P(SilentMembers, OnlyOneThatOutlivesItsSessionIsStuck) {
+    killFirstMember();
+    m_verdict = LagState::Stuck;
+    EXPECT_FALSE(silentAt(kDeathMs + 30'000).at(0).isStuck);
+    EXPECT_TRUE(silentAt(kDeathMs + 60'000).at(0).isStuck);
 }
 
 TEST_P(SilentMembers, AHealthyGroupHasNoneAtAnyTime) {

@@ -6,11 +6,14 @@
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/pages/files/files_page.h"
+#include "ui/pages/groups/all_groups_panel.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_link.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/log_findings_view.h"
+#include "ui/pages/groups/overview/event_table.h"
+#include "ui/pages/groups/overview/overview_view.h"
 #include "ui/pages/groups/sequence_view.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/groups/unlisted_findings_bar.h"
@@ -309,6 +312,20 @@ TEST_F(OneWorkspace, AViewOfVersion7Opens) {
     const auto& marks = m_groups.timeline().shown()->lanes.marks;
     EXPECT_EQ(m_groups.group(), u"staging");
     EXPECT_EQ(std::ranges::count(marks, LaneMark::Kind::TopicChanged, &LaneMark::kind), 1);
+}
+
+TEST_F(OneWorkspace, AnEventOfAllGroupsOpensItsGroupWithThatMomentInView) {
+    openTimelines(m_window, {inProject("tests/proxy/scenarios/scene-killed-before-restart.bsrec.zst")});
+    m_groups.chooseAllGroups();
+    AllGroupsPanel& all = m_groups.allGroups();
+    const auto found = std::ranges::find(all.events().events(), "fraud", &EventSentence::group);
+    ASSERT_NE(found, all.events().events().end());
+    const EventSentence timeout = *found;
+    all.view().showRange(timeout.fromMs - 60'000, timeout.fromMs - 50'000);
+    Q_EMIT all.events().eventChosen(timeout);
+    EXPECT_EQ(m_groups.group(), u"fraud");
+    EXPECT_EQ(m_groups.timeline().selection().timeMs, timeout.fromMs);
+    EXPECT_TRUE(m_groups.timeline().scale().shows(timeout.fromMs));
 }
 
 TEST_F(OneWorkspace, LogFindingsAndGroupsTakeTurns) {

@@ -406,5 +406,11 @@ TEST(EndFollowers, GoOnWhenTheTableIsMadeLower) {
     EXPECT_EQ(table.verticalScrollBar()->value(), table.verticalScrollBar()->maximum());
 }
 
+TEST(MessageBarWidth, ALongNameDoesNotRaiseIt) {
+    MessageBar bar;
+    bar.showMessage(StatusKind::Info, QString(200, u'c'));
+    EXPECT_LT(bar.minimumSizeHint().width(), 300);
+}
+
 }  // namespace
 }  // namespace brokerscope

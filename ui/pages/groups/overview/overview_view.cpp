@@ -266,8 +266,7 @@ void OverviewView::paintHead(const TimeAxis& axis) const {
     if (ongoing != m_content.brokerEvents.end()) {
         paintOverviewStatus(axis, brokers, QString::fromStdString(ongoing->caption), StatusKind::Warning);
     } else {
-        paintOverviewStatus(axis, brokers, areBrokersKnown ? tr("none seen missing") : tr("unknown"),
-                            StatusKind::Neutral);
+        paintOverviewStatus(axis, brokers, areBrokersKnown ? tr("none missing") : tr("unknown"), StatusKind::Neutral);
     }
     const QRect column = axis.frame().nowColumn();
     painter.fillRect(column.left(), column.top(), 1, column.height(), colours.border);

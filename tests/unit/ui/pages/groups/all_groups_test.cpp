@@ -3,11 +3,11 @@
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/groups/overview/overview_view.h"
-#include "ui/pages/groups/timeline/timeline_view.h"
 
 #include <QTest>
 #include <QTreeView>
 
+#include <QSignalSpy>
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -68,20 +68,16 @@ TEST_F(AllGroups, ItsEventsLeaveOutRoutineRebalances) {
     EXPECT_THAT(events[0].message, ::testing::StartsWith("app-4 timed out."));
 }
 
-TEST_F(AllGroups, AClickOpensThatGroupAtThatMoment) {
-    const int x = m_view.timeLeft() + static_cast<int>(m_view.scale().pixelOf(kTimeoutMs + 5'000));
+TEST_F(AllGroups, AClickAndTheKeyboardAskForAGroup) {
+    const QSignalSpy opened(&m_page.allGroups(), &AllGroupsPanel::groupOpened);
+    const int x = m_view.timeLeft() + m_view.scale().pixelOf(kTimeoutMs + 5'000);
     QTest::mouseClick(m_view.viewport(), Qt::LeftButton, {}, {x, m_view.laneRect(0).center().y()});
-    EXPECT_FALSE(m_page.showsAllGroups());
-    EXPECT_EQ(m_page.group(), u"payments");
-    EXPECT_EQ(m_page.timeline().selection().timeMs, kTimeoutMs);
-}
-
-TEST_F(AllGroups, TheKeyboardOpensAGroup) {
-    m_view.setFocus();
-    for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Down, Qt::Key_Return}) {
-        QTest::keyClick(&m_view, key);
-    }
-    EXPECT_EQ(m_page.group(), u"billing");
+    QTest::keyClick(&m_view, Qt::Key_Down);
+    QTest::keyClick(&m_view, Qt::Key_Return);
+    ASSERT_EQ(opened.count(), 2);
+    EXPECT_EQ(opened[0][0].toString(), u"payments");
+    EXPECT_EQ(opened[0][1].toLongLong(), kTimeoutMs) << "the start of the rebalance under the pointer";
+    EXPECT_EQ(opened[1][0].toString(), u"billing");
 }
 
 }  // namespace
