@@ -72,7 +72,7 @@ class Lag(unittest.TestCase):
             for stuck in (live, objects(bscope("findings", recording, "--format=json"))[0]):
                 self.assertEqual(stuck["blockingRecords"], [{"topic": self.name, "partition": 0, "offset": 5}])
             self.assertIn("is not valid JSON", live["message"])
-            self.assertIn(f"bscope -b {BROKER['bootstrap']} fetch", live["advice"])
+            self.assertIn(f"bscope -b {BROKER['bootstrap']} fetch", live["next"])
             self.findings((*CLUSTER, "--record", masked := Path(folder) / "masked.bsrec"))
             self.assertEqual([b"{broken" in file.read_bytes() for file in (recording, masked)], [True, False])
             self.assertNotIn("CRC", bscope("groups", "watch", "--file", masked, "--report").stdout)

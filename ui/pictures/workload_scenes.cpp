@@ -57,6 +57,8 @@ void addLargeScenes(PictureTour& tour, MainWindow& window) {
 
 void addWorkloadScenes(PictureTour& tour, MainWindow& window, const QString& logDirectory) {
     addStuckGroupScene(tour, window, QStringLiteral("groups-stuck"), QStringLiteral("invoicing"));
+    tour.addScene(QStringLiteral("groups-all"), [&window] { window.groups().chooseAllGroups(); });
+    tour.addStep([&window] { window.groups().chooseGroup(QStringLiteral("invoicing")); });
     tour.addStep([&window] { Q_EMIT window.groups().findings().links().clicked(FindingLinks::Link::Record); });
     tour.addScene(QStringLiteral("topics-blocking-record"), [] {});
     addTopicScene(tour, window, QStringLiteral("topics-group-offsets"), {.group = QStringLiteral("analytics")});

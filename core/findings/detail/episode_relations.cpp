@@ -207,12 +207,13 @@ private:
         if (m_relation.scope != EpisodeRelation::Scope::Stop || effect.onsetMs == effect.span.fromMs) {
             return true;
         }
-        std::int64_t endMs = window.toMs - m_relation.afterMs + m_relation.beforeMs;
+        std::int64_t endMs = window.toMs - m_relation.afterMs;
         const auto& reach = window.cause->latest.values.reach;
         if (const std::string group = effect.subject.group.value_or(""); reach && reach->resumedMs.contains(group)) {
             endMs = std::max(endMs, reach->resumedMs.at(group));
         }
-        return effect.onsetMs >= window.fromMs && effect.onsetMs <= endMs;
+        // Commits that were queued during the outage arrive just after it.
+        return effect.onsetMs >= window.fromMs && effect.onsetMs <= endMs + m_relation.beforeMs;
     }
 
     const EpisodeRelation& m_relation;

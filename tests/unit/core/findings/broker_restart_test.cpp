@@ -73,8 +73,10 @@ TEST_P(BrokerRestart, ItExplainsATimeoutThatBeganWhileTheWholeGroupStopped) {
 }
 
 TEST_P(BrokerRestart, ItLastsForAGroupUntilThatCommitsAgain) {
-    const std::int64_t silentSinceMs = m_backMs + m_group.between(10'000, 20'000);
+    const std::int64_t silentSinceMs = m_backMs + m_group.between(10'000, 15'000);
     m_group.commit(0, kStopMs);
+    m_group.mark(silentSinceMs - 400, LaneMark::Kind::Committed, MemberIndex{1});  // these two were queued
+    m_group.mark(silentSinceMs, LaneMark::Kind::Committed, MemberIndex{0});
     m_group.commit(silentSinceMs + kSessionMs, kEndMs, 1);
     m_group.timeOut(0, silentSinceMs, silentSinceMs + kSessionMs);
     EXPECT_EQ(found("SESSION_TIMEOUT").effectOf, "BROKER_UNRESPONSIVE");

@@ -318,9 +318,10 @@ TEST_F(OneWorkspace, AnEventOfAllGroupsOpensItsGroupWithThatMomentInView) {
     openTimelines(m_window, {inProject("tests/proxy/scenarios/scene-killed-before-restart.bsrec.zst")});
     m_groups.chooseAllGroups();
     AllGroupsPanel& all = m_groups.allGroups();
-    const auto found = std::ranges::find(all.events().events(), "fraud", &EventSentence::group);
-    ASSERT_NE(found, all.events().events().end());
-    const EventSentence timeout = *found;
+    const std::vector<EventSentence> events = all.events().events();
+    const auto found = std::ranges::find(events, "fraud", &EventSentence::group);
+    ASSERT_NE(found, events.end());
+    const EventSentence& timeout = *found;
     all.view().showRange(timeout.fromMs - 60'000, timeout.fromMs - 50'000);
     Q_EMIT all.events().eventChosen(timeout);
     EXPECT_EQ(m_groups.group(), u"fraud");
