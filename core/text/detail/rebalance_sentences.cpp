@@ -127,10 +127,19 @@ std::string unreadSentence(const TimelineSnapshot& timeline, const Rebalance& re
             }
         }
     }
-    if (partitions.empty() || timeline.type == GroupType::Share || timeline.protocolType == "connect") {
+    std::size_t count = partitions.size();
+    // Logs may lack the moves, and still say what the member had.
+    for (const GroupIncident& incident : incidentsIn(timeline, rebalance.span)) {
+        if (partitions.empty() && isFailedDeparture(incident) && incident.silentSinceMs >= 0) {
+            count += incident.partitions;
+            unreadMs = std::max(unreadMs, incident.timeMs - incident.silentSinceMs);
+        }
+    }
+    if (count == 0 || timeline.type == GroupType::Share || timeline.protocolType == "connect") {
         return {};
     }
-    return fmt::format("{} unread for up to {}.", partitionsWere(partitions.size()), roundedDuration(unreadMs));
+    return fmt::format("{} unread for {} {}.", partitionsWere(count), partitions.empty() ? "at least" : "up to",
+                       roundedDuration(unreadMs));
 }
 
 // The longest time for which a partition was between two owners. Nothing: that is unknown for some, or none moved.

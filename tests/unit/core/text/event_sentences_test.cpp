@@ -66,6 +66,16 @@ TEST_F(EventSentences, AFailureIsNeverPartOfADeployment) {
                                         "2 members were replaced one by one in 31 s. That took 4 rebalances."));
 }
 
+TEST_F(EventSentences, ATimeoutHasItsHarmEvenIfTheMovesAreUnknown) {
+    add(GroupReason::PollTimeout, 0);
+    m_timeline.incidents.push_back({.timeMs = m_nowMs,
+                                    .member = MemberIndex{0},
+                                    .reason = GroupReason::PollTimeout,
+                                    .silentSinceMs = m_nowMs - 20'000,
+                                    .partitions = 2});
+    EXPECT_THAT(messages(), ElementsAre("c-0 stopped polling. 2 partitions were unread for at least 20 s."));
+}
+
 TEST_F(EventSentences, ScalingUpAndDownIsNoDeployment) {
     for (const GroupReason reason : {GroupReason::Joined, GroupReason::Left}) {
         add(reason, 1);
