@@ -81,7 +81,7 @@ TEST_F(KeptRequests, WhatWasSentIsFoundAgainInAnotherRun) {
     this->compose(api_key::kMetadata, 12);
     const auto sent = sendAndWait();
     ASSERT_NE(sent, nullptr);
-    this->compose(api_key::kFindCoordinator, 4);
+    this->compose(api_key::kListGroups, 4);  // a FindCoordinator would ask first on a new broker
     ASSERT_NE(sendAndWait(), nullptr);
     HistoryPanel& panel = compose.historyPanel();
     ASSERT_TRUE(waitUntil([&] { return panel.model().rowCount() == 2; }));
