@@ -132,7 +132,7 @@ QWidget* GroupsPage::makeList() {
     m_sourceBar = new GroupsSourceBar(side);
     connect(m_picker, &GroupPicker::chosen, this, &GroupsPage::showChosen);
     connect(m_picker, &GroupPicker::allGroupsChosen, this, [this] { showChosen({}); });
-    connect(m_picker, &GroupPicker::filterChanged, this, &GroupsPage::refreshList);
+    connect(m_picker, &GroupPicker::filterChanged, this, &GroupsPage::refreshAllGroups);
     auto* layout = new QVBoxLayout(side);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
@@ -364,7 +364,7 @@ void GroupsPage::showChosen(const QString& group) {
         m_feed->select(m_selection.group());
     }
     showGroup();
-    refreshList();
+    refreshAllGroups();
 }
 
 void GroupsPage::showGroup() {
@@ -465,7 +465,11 @@ void GroupsPage::refreshList() {
     }
     m_listedMs = m_feed->nowMs();
     m_picker->setGroups(assessGroups(m_feed->snapshot(), m_feed->isLive() ? std::optional(m_listedMs) : std::nullopt));
-    if (showsAllGroups()) {
+    refreshAllGroups();
+}
+
+void GroupsPage::refreshAllGroups() {
+    if (m_feed && showsAllGroups()) {
         m_allGroups->showGroups(*m_feed, m_picker->filteredGroups());
     }
 }

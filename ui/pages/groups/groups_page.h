@@ -107,6 +107,7 @@ private:
     void refreshSilence();
     void updateShown();
     void refreshList();
+    void refreshAllGroups();  // from the list as it is
     void joinLag();
     void showFinding(const Finding& finding);
     void followEvidence();
