@@ -2,6 +2,7 @@
 
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
+#include <algorithm>
 
 namespace brokerscope {
 namespace {
@@ -38,6 +39,12 @@ void visitFetchedRecords(const SchemaRegistry& registry, const Exchange& exchang
             }
         }
     }
+}
+
+bool hasFetchedTopic(const NodeRef& body, const Exchange& exchange, std::string_view topic) {
+    static const TopicNames kNoNames;
+    return std::ranges::any_of(elementsField(body, "responses"),
+                               [&](const NodeRef& one) { return isTopic(one, exchange, kNoNames, topic); });
 }
 
 }  // namespace brokerscope

@@ -16,4 +16,7 @@ void visitFetchedRecords(const SchemaRegistry& registry, const Exchange& exchang
                          std::string_view topic, const std::function<void(std::int32_t partition, ByteView set)>& take,
                          const SchemaChoice& choice, const Limits& limits);
 
+// Whether `body`, the response of that Fetch, has partitions of the topic.
+bool hasFetchedTopic(const NodeRef& body, const Exchange& exchange, std::string_view topic);
+
 }  // namespace brokerscope

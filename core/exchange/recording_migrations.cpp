@@ -40,7 +40,8 @@ const RecordingMigrations& RecordingMigrations::own() {
                                                  {RecordingKind::View, 3, withTwoEmptyItems},
                                                  {RecordingKind::View, 4, withEmptyItem},
                                                  {RecordingKind::View, 5, withEmptyItem},
-                                                 {RecordingKind::View, 6, keptAsItIs}});
+                                                 {RecordingKind::View, 6, keptAsItIs},
+                                                 {RecordingKind::View, 7, withEmptyItem}});
     return migrations;
 }
 

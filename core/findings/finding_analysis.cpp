@@ -9,14 +9,17 @@
 #include <fmt/format.h>
 
 #include "core/exchange/detail/experiment.h"
+#include "core/exchange/fetched_records.h"
 #include "core/findings/detail/analysed_groups.h"
 #include "core/findings/detail/broker_absences.h"
 #include "core/findings/detail/client_libraries.h"
 #include "core/findings/detail/coordinator_activity.h"
+#include "core/findings/detail/error_detector.h"
 #include "core/findings/detail/evidence_key.h"
 #include "core/findings/detail/lag_findings.h"
 #include "core/findings/detail/offset_follower.h"
 #include "core/findings/detail/rebuilt_evidence.h"
+#include "core/findings/detail/share_drops.h"
 #include "core/findings/detail/timeline_rules.h"
 #include "core/findings/detail/unanswered_requests.h"
 #include "core/topology/node_values.h"
@@ -86,6 +89,8 @@ struct FindingAnalysis::Consumers {
     LagFindings lags = {};
     BrokerAbsences absences = {};
     RebuiltEvidence rebuilt = {};
+    GroupSettings settings = {};
+    std::optional<ShareDrops> drops = {};
     std::map<std::string, std::string> hints = {};  // by the failure
     // The latest success and the latest request, by client id and API key, which is -1 for any.
     std::map<std::pair<std::optional<std::string>, std::int16_t>, std::pair<std::int64_t, std::int64_t>> activity = {};
@@ -93,6 +98,24 @@ struct FindingAnalysis::Consumers {
     const TimelineSnapshot* timelineOf(const std::optional<std::string>& group) const {
         const auto timeline = timelines.find(group.value_or(""));
         return timeline != timelines.end() ? timeline->second.get() : nullptr;
+    }
+
+    // No refusal names it.
+    void nameAssignor(EpisodePart& part) const {
+        const TimelineSnapshot* group = part.code() == kMigrationRefusedCode ? timelineOf(part.subject.group) : nullptr;
+        if (group == nullptr) {
+            return;
+        }
+        std::string assignor;
+        for (const StateInterval& state : group->lanes.states) {
+            if (state.span.fromMs <= part.latest.timeMs && !state.assignor.empty()) {
+                assignor = state.assignor;
+            }
+        }
+        if (part.latest.detail.ends_with('.')) {
+            part.latest.detail.pop_back();
+        }
+        part.latest.detail += assignor.empty() ? "" : ". The group's assignor is " + assignor;
     }
 
     void noteActivity(const ObservedExchange& seen) {
@@ -124,6 +147,7 @@ FindingAnalysis::FindingAnalysis(const SchemaRegistry& registry, const SchemaCho
     , m_limits(limits)
     , m_consumers(new Consumers{{registry, choice, limits}, OffsetFollower(m_tallies)}) {
     m_producers.delivery().setLimits(limits);
+    m_consumers->drops.emplace(registry, choice, limits, m_consumers->settings);
 }
 
 FindingAnalysis::~FindingAnalysis() = default;
@@ -141,6 +165,33 @@ void FindingAnalysis::setLag(const GroupLag& lag) {
     m_consumers->lags.set(lag);
 }
 
+void FindingAnalysis::observeOwnRead(const Exchange& exchange, std::uint32_t feed) {
+    followSettingsAndDrops(exchange, evidenceKey(feed, exchange.id));
+}
+
+void FindingAnalysis::followSettingsAndDrops(const Exchange& exchange, std::uint64_t number) {
+    const std::int16_t api = exchange.apiKey.value_or(-1);
+    if (exchange.response == nullptr || exchange.failure) {
+        return;
+    }
+    if (api == api_key::kFetch) {
+        m_consumers->drops->observeFetch(exchange, number);
+    } else if (api == api_key::kDescribeConfigs || api == api_key::kApiVersions) {
+        m_consumers->settings.take(api, bodyOf(responseTree(m_registry, exchange, m_choice, m_limits)));
+    }
+    if (api == api_key::kDescribeConfigs) {
+        m_consumers->drops->setClusterNames(exchange.topicNames);
+    }
+}
+
+void FindingAnalysis::addShareDrops(GroupLag& lag, const std::string& problem) {
+    m_consumers->drops->addToVerdicts(lag, problem);
+}
+
+const GroupSettings& FindingAnalysis::settings() const {
+    return m_consumers->settings;
+}
+
 void FindingAnalysis::observeBrokers(const TimedOffsets& reading) {
     m_consumers->absences.observe(reading);
 }
@@ -150,6 +201,9 @@ void FindingAnalysis::setUsualCoordinators(std::vector<std::int32_t> /*brokers*/
 
 void FindingAnalysis::add(const Exchange& exchange, std::uint64_t number) {
     m_consumers->groups.add(exchange, number);
+    if (exchange.internal) {
+        followSettingsAndDrops(exchange, number);
+    }
     detect(exchange, number);
 }
 
@@ -244,6 +298,9 @@ void FindingAnalysis::detect(const Exchange& exchange, std::uint64_t number) {
     m_producers.observe(seen);
     m_consumers->offsets.observe(seen);
     m_consumers->libraries.observe(seen);
+    if (exchange.apiKey == api_key::kFetch && hasFetchedTopic(seen.response, exchange, kShareStateTopic)) {
+        m_consumers->drops->observeFetch(exchange, number);
+    }
     m_consumers->noteActivity(seen);
     m_consumers->unanswered.observe(seen);
 }
@@ -286,6 +343,7 @@ std::vector<Finding> FindingAnalysis::findings() const {
     m_consumers->coordinators.addOutages(m_consumers->timelines, outages);
     m_consumers->unanswered.reportProducers(tallies);
     m_consumers->lags.report(tallies);
+    m_consumers->drops->report(tallies);
     m_producers.delivery().tally(tallies);
     for (const auto& [group, timeline] : m_consumers->timelines) {
         applyTimelineRules(*timeline, tallies, m_consumers->offsets.partitionsOf(group),
@@ -295,7 +353,10 @@ std::vector<Finding> FindingAnalysis::findings() const {
     outages.report(tallies, m_consumers->timelines);
 
     std::vector<EpisodePart> parts = tallies.episodeParts();
-    std::ranges::for_each(parts, [this](EpisodePart& part) { m_consumers->rebuilt.cite(part); });
+    std::ranges::for_each(parts, [this](EpisodePart& part) {
+        m_consumers->rebuilt.cite(part);
+        m_consumers->nameAssignor(part);
+    });
     relateEpisodes(parts);
     if (std::vector<EpisodePart> common = simultaneousFailures(parts, m_consumers->timelines); !common.empty()) {
         std::ranges::move(common, std::back_inserter(parts));

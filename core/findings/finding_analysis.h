@@ -8,6 +8,7 @@
 namespace brokerscope {
 
 struct GroupLag;
+class GroupSettings;
 struct DeliveryReport;
 struct TimedOffsets;
 
@@ -34,6 +35,11 @@ public:
     void setTimeline(SharedTimeline timeline);
     // The group's latest reading, with its verdicts or its problem. One with neither withdraws the previous.
     void setLag(const GroupLag& lag);
+    // Brokerscope's own read of settings or of __share_group_state. add() does that too.
+    void observeOwnRead(const Exchange& exchange, std::uint32_t feed);
+    // Before setLag(), for a share group: see ShareDrops.
+    void addShareDrops(GroupLag& lag, const std::string& problem);
+    const GroupSettings& settings() const;
     // Each reading of a group's offsets, for the brokers that it found missing.
     void observeBrokers(const TimedOffsets& reading);
     // Before any input.
@@ -51,6 +57,7 @@ public:
 
 private:
     void detect(const Exchange& exchange, std::uint64_t number);
+    void followSettingsAndDrops(const Exchange& exchange, std::uint64_t number);
     void followBatches(const Exchange& exchange, std::uint64_t number);
     std::string describeMalformed(const Exchange& exchange, const std::string& cause);
 

@@ -1,5 +1,6 @@
 #include "core/groups/assignment_reading.h"
 
+#include "core/groups/detail/member_details.h"
 #include "core/topology/node_values.h"
 
 #include <algorithm>
@@ -103,7 +104,8 @@ bool isSame(const MemberStatus& left, const MemberStatus& right) {
                         status.epoch, status.previousEpoch, status.stateCode, status.isAway, status.undecoded);
     };
     return plain(left) == plain(right) && isSame(left.topics, right.topics) && isSame(left.assigned, right.assigned) &&
-           isSame(left.pendingRevocation, right.pendingRevocation) && isSame(left.target, right.target);
+           isSame(left.pendingRevocation, right.pendingRevocation) && isSame(left.target, right.target) &&
+           isSameContent(left.details, right.details);
 }
 
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #include "core/groups/group_answer.h"
 
 #include "core/groups/assignment_reading.h"
+#include "core/groups/detail/task_reading.h"
 #include "core/groups/rebalance_mode.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/error_codes.h"
@@ -187,6 +188,7 @@ OpenedMember GroupAnswerReader::openMember(const NodeRef& member, const GroupSta
         said.rackId = known->second.status.rackId;
         said.assigned = known->second.status.assigned;
         said.undecoded = known->second.status.undecoded;
+        said.details = known->second.status.details;
         said.isAssignmentRaw = known->second.status.isAssignmentRaw;
         opened.hasKept = known->second.hasKept;
     } else {
@@ -218,6 +220,8 @@ MemberStatus GroupAnswerReader::readMember(GroupType type, const NodeRef& member
     status.target = m_names.named(assignmentField(type, member, "targetAssignment"));
     if (type == GroupType::Consumer) {
         splitByTarget(status);
+    } else if (type == GroupType::Streams) {
+        status.details = detailsOfStreamsMember(member, nullptr);
     }
     return status;
 }

@@ -32,7 +32,7 @@ struct GroupIncident {
     Certainty certainty = Certainty::Observed;
     std::int64_t joinedMs = -1;       // -1: before the observation began
     std::int64_t silentSinceMs = -1;  // of a timeout; with the reason Unknown, either timeout fits
-    std::size_t partitions = 0;       // that it owned
+    std::size_t partitions = 0;       // that it owned; of Kafka Streams, its active tasks
     bool isLogged = false;            // a text log has it
 };
 

@@ -65,6 +65,8 @@ struct MemberLane {
     MemberIndex replaces = MemberIndex::None;  // the lane before, of the same instance id
     std::vector<MemberInterval> intervals;     // ascending; gaps between them: not in the group
     std::string undecoded = {};  // why its subscription or assignment last stayed raw, with sizes; empty: none did
+    std::optional<bool> isClassic = {};  // it uses the classic protocol; nothing: not known
+    SharedMemberDetails details = {};    // the latest
 };
 
 enum class Ownership : std::uint8_t {

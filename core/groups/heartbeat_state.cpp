@@ -1,6 +1,7 @@
 #include "core/groups/heartbeat_state.h"
 
 #include "core/groups/assignment_reading.h"
+#include "core/groups/detail/task_reading.h"
 #include "core/schema/error_codes.h"
 #include "core/topology/node_values.h"
 
@@ -86,6 +87,9 @@ void readRequest(GroupType type, const NodeRef& request, Derived& derived) {
     }
     const auto timeout = static_cast<std::int32_t>(integerField(request, "rebalanceTimeoutMs", -1));
     derived.rebalanceTimeoutMs = timeout >= 0 ? timeout : derived.rebalanceTimeoutMs;
+    if (type == GroupType::Streams) {
+        status.details = detailsOfStreamsMember(request, status.details);
+    }
     const auto owned = ownedIn(type, request, derived.holding);
     derived.saysOwned = owned.has_value();
     if (owned) {

@@ -150,7 +150,8 @@ void HeartbeatSteps::sayAnswered(const GroupExchange& exchange, const Derived* b
         step(MemberStepKind::ToldToTake);
     }
     const bool isNew = before == nullptr || now.sentEpoch == kJoinEpoch || now.changedTold ||
-                       before->status.epoch != now.status.epoch || before->status.isAway != now.status.isAway;
+                       before->status.epoch != now.status.epoch || before->status.isAway != now.status.isAway ||
+                       before->status.details != now.status.details;
     if (isNew) {
         events.say(named(now.status, exchange));
     }

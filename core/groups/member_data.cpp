@@ -2,6 +2,7 @@
 
 #include "core/base/hex.h"
 #include "core/groups/assignment_reading.h"
+#include "core/groups/detail/task_reading.h"
 #include "core/topology/node_values.h"
 #include "core/value/json_reader_document.h"
 
@@ -19,6 +20,7 @@ constexpr std::string_view kSubscriptionPath = "members[].subscription";
 constexpr std::string_view kAssignmentPath = "members[].assignment";
 constexpr int kMetadataVersion = 3;  // the value of GroupMetadata that brokers write
 constexpr std::string_view kSchemaRegistry = "sr";
+constexpr std::string_view kConsumerProtocol = "consumer";
 
 // The structure in a member's bytes as if they stood in the record of a classic group: protocol type and name choose
 // it there alone.
@@ -253,6 +255,9 @@ MemberAssignment MemberData::assignment(std::string_view protocolType, std::stri
     if (const ReadAssignment* reader = readerOf(assignmentReaders(), *structure)) {
         (*reader)(said, NodeRef::root(structure->tree));
         said.isRead = isWhole(*structure);
+        if (said.isRead && protocolType == kConsumerProtocol) {
+            said.details = detailsOfAssignment(*structure, *said.assigned, protocol, m_opener);
+        }
     } else if (auto words = jsonWords(protocolType, bytes)) {
         said.says = std::move(*words);
         said.assigned = shared({});
@@ -280,6 +285,7 @@ void putData(MemberStatus& status, const MemberSubscription& subscription, const
     }
     if (assignment.isRead) {
         status.assigned = assignment.assigned;
+        status.details = assignment.details;
     }
     if (assignment.isRead && assignment.revoked && subscription.owned) {
         Assignment all = assignmentMinus(*subscription.owned, *assignment.assigned);

@@ -36,6 +36,7 @@ struct MemberAssignment {
     bool isRead = false;
     // Set from Connect's version 1 on (KIP-415): a worker owns what its subscription has, plus `assigned`, minus this.
     SharedAssignment revoked = {};
+    SharedMemberDetails details = {};  // of the consumer protocol
 };
 
 // Opens subscription and assignment bytes of classic members. What they are is decided by protocol type and protocol

@@ -8,6 +8,10 @@ namespace brokerscope {
 namespace {
 
 constexpr std::size_t kMinSuffixLength = 4;
+constexpr std::size_t kUuidSuffix = 37;  // with the dash before it
+constexpr std::ptrdiff_t kUuidDashes = 5;
+constexpr std::size_t kUuidBlock = 8;
+constexpr std::string_view kStreamThread = "-StreamThread-";
 
 const std::string& givenName(const MemberLane& lane) {
     return lane.instanceId.empty() ? lane.clientId : lane.instanceId;
@@ -21,16 +25,25 @@ std::string_view distinctPart(const MemberLane& lane) {
     return hasPrefix ? id.substr(prefix + 1) : id;
 }
 
-// Kafka Streams: "app-1-StreamThread-2-consumer" is "app-1 #2".
+bool endsWithUuid(std::string_view name) {
+    return name.size() > kUuidSuffix && name[name.size() - kUuidSuffix] == '-' &&
+           std::count(name.end() - kUuidSuffix, name.end(), '-') == kUuidDashes;
+}
+
+// Kafka Streams: "app-1-StreamThread-2-consumer" is "app-1 #2". Without a client.id, it puts the application id and a
+// UUID before that, of which the first block remains.
 std::string withoutStreamThread(const std::string& name) {
-    constexpr std::string_view kThread = "-StreamThread-";
     constexpr std::string_view kEnd = "-consumer";
-    const std::size_t at = name.rfind(kThread);
-    const std::size_t number = at + kThread.size();
+    const std::size_t at = name.rfind(kStreamThread);
+    const std::size_t number = at + kStreamThread.size();
     if (at == std::string::npos || !name.ends_with(kEnd) || number + kEnd.size() >= name.size()) {
         return name;
     }
-    return name.substr(0, at) + " #" + name.substr(number, name.size() - kEnd.size() - number);
+    std::string process = name.substr(0, at);
+    if (endsWithUuid(process)) {
+        process = process.substr(at - kUuidSuffix + 1, kUuidBlock);
+    }
+    return process + " #" + name.substr(number, name.size() - kEnd.size() - number);
 }
 
 // How much of `own` tells it from the distinct part of another member with the same name.
@@ -116,14 +129,16 @@ std::string shortMemberName(const GroupLanes& lanes, MemberIndex member) {
 }
 
 std::string shortMemberId(const std::string& memberId, const std::string& clientId) {
-    constexpr std::size_t kUuidSuffix = 37;
-    const bool endsWithUuid = memberId.size() > kUuidSuffix && memberId[memberId.size() - kUuidSuffix] == '-' &&
-                              std::count(memberId.end() - kUuidSuffix, memberId.end(), '-') == 5;
     MemberLane lane;
     lane.memberId = memberId;
-    lane.clientId = endsWithUuid ? memberId.substr(0, memberId.size() - kUuidSuffix) : clientId;
+    lane.clientId = endsWithUuid(memberId) ? memberId.substr(0, memberId.size() - kUuidSuffix) : clientId;
     if (lane.clientId.empty() || memberId.empty()) {
         return memberId + lane.clientId;
+    }
+    // The UUID of a Streams process already distinguishes its members.
+    if (const std::size_t thread = lane.clientId.rfind(kStreamThread);
+        thread != std::string::npos && endsWithUuid(std::string_view(lane.clientId).substr(0, thread))) {
+        return withoutStreamThread(lane.clientId);
     }
     return withoutStreamThread(lane.clientId) + "·" + std::string(distinctPart(lane).substr(0, kMinSuffixLength));
 }

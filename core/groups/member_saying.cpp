@@ -14,7 +14,7 @@ GroupReason leaveReason(std::string_view reason) {
 }
 
 std::string_view groupReasonName(GroupReason reason) {
-    static constexpr std::array<std::string_view, 15> kNames = {"unknown",
+    static constexpr std::array<std::string_view, 16> kNames = {"unknown",
                                                                 "joined",
                                                                 "left",
                                                                 "sessionTimeout",
@@ -28,7 +28,8 @@ std::string_view groupReasonName(GroupReason reason) {
                                                                 "coordinatorMoved",
                                                                 "migration",
                                                                 "leaderRejoined",
-                                                                "rejoined"};
+                                                                "rejoined",
+                                                                "probing"};
     return kNames.at(static_cast<std::size_t>(reason));
 }
 

@@ -13,6 +13,9 @@ namespace brokerscope {
 
 using SharedNames = std::shared_ptr<const std::vector<std::string>>;  // ascending; null: not told
 
+struct MemberDetails;
+using SharedMemberDetails = std::shared_ptr<const MemberDetails>;  // null: not told
+
 // What a source may say about one member. What is nothing, null, empty or -1 was not told, and what was known before
 // stays true.
 
@@ -39,6 +42,7 @@ struct MemberStatus {
     bool isAssignmentRaw = false;                   // it has one, and nobody knows what is in it
     std::int32_t rebalanceTimeoutMs = -1;           // a consumer's max.poll.interval.ms
     std::optional<std::int64_t> configOffset = {};  // Connect: how far the config topic was read
+    SharedMemberDetails details = {};
 };
 
 // Why a member is not in the group any more, and why a group rebalances.
@@ -57,7 +61,8 @@ enum class GroupReason : std::uint8_t {
     CoordinatorMoved,
     Migration,
     LeaderRejoined,  // classic: its JoinGroup always starts a rebalance, and nothing else explains this one
-    Rejoined         // classic: another member sent JoinGroup without being asked to
+    Rejoined,        // classic: another member sent JoinGroup without being asked to
+    Probing          // classic Kafka Streams: the leader checks whether warm-up tasks have caught up
 };
 std::string_view groupReasonName(GroupReason reason);  // "sessionTimeout"
 // PollTimeout if the reason in a LeaveGroup is the Java client's for that; else Left.

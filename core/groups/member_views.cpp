@@ -1,6 +1,7 @@
 #include "core/groups/source_views.h"
 
 #include "core/groups/detail/assignment_triggers.h"
+#include "core/groups/detail/group_tasks.h"
 #include "core/groups/detail/incident_recording.h"
 
 #include <fmt/format.h>
@@ -28,6 +29,23 @@ const SharedAssignment& orNothing(const SharedAssignment& assignment) {
 // What is not told is not another.
 bool isOther(const SharedAssignment& told, const SharedAssignment& known) {
     return told && !isSameAssignment(told, known);
+}
+
+// What the lane has of a member beside its intervals.
+void updateLaneDetails(TimelineState& state, MemberIndex index) {
+    const MemberStatus& now = state.member(index).now;
+    const MemberLane& lane = state.lane(index);
+    const std::optional<bool> isClassic = state.isClassic() ? true : now.isClassic;
+    if (lane.undecoded == now.undecoded && lane.isClassic == isClassic && lane.details == now.details) {
+        return;
+    }
+    const auto fields = [&state, index] {
+        MemberLane& changed = state.change(index);
+        return std::tie(changed.undecoded, changed.isClassic, changed.details);
+    };
+    state.journal.add(
+        [fields, before = std::tuple(lane.undecoded, lane.isClassic, lane.details)] { fields() = before; });
+    fields() = std::tie(now.undecoded, isClassic, now.details);
 }
 
 }  // namespace
@@ -107,9 +125,20 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberStatus& status) 
     for (const AssignedTopic& topic : *orNothing(status.assigned)) {
         m_state.directory.learnName(topic);
     }
-    const std::optional<MemberStatus> untold = notToldYet(event, status, index);
-    const MemberStatus& held = untold ? *untold : status;
-    if (!isMemberUsed(event, held, index)) {
+    std::optional<MemberStatus> adjusted = notToldYet(event, status, index);
+    // A JoinGroup lists only partitions: the member keeps its standby tasks.
+    const SharedMemberDetails details = status.details != nullptr ? status.details : cell.now.details;
+    if (SharedAssignment all = withStandbyTasks(status.assigned, details.get()); all != status.assigned) {
+        adjusted.emplace(status).assigned = std::move(all);
+    }
+    const MemberStatus& held = adjusted ? *adjusted : status;
+    const bool isUsed = isMemberUsed(event, held, index);
+    if (isUsed) {
+        cell.now.details = details;
+        m_state.group.now.topology = topologyWith(m_state.group.now.topology, details.get());
+    }
+    updateLaneDetails(m_state, index);
+    if (!isUsed) {
         return;
     }
     checkMember(event, held, index);
@@ -193,10 +222,6 @@ void SourceViews::takeIdentity(const GroupEvent& event, const MemberStatus& stat
     cell.now.isAssignmentRaw = status.isAssignmentRaw || (cell.now.isAssignmentRaw && status.assigned == nullptr);
     if (!status.undecoded.empty()) {
         cell.now.undecoded = status.undecoded;
-    }
-    if (const std::string& before = m_state.lane(index).undecoded; before != cell.now.undecoded) {
-        m_state.journal.add([&state, index, before] { state.change(index).undecoded = before; });
-        m_state.change(index).undecoded = cell.now.undecoded;
     }
     const bool isOtherList = status.topics && cell.now.topics && *status.topics != *cell.now.topics;
     const bool isOtherExpression = status.regularExpression.has_value() && cell.now.regularExpression.has_value() &&

@@ -1,4 +1,5 @@
 #include "core/groups/moment_end.h"
+#include "core/groups/detail/assignment_triggers.h"
 #include "core/groups/detail/incident_recording.h"
 
 #include <fmt/format.h>
@@ -64,6 +65,7 @@ void MomentEnd::conclude() {
     std::vector<MemberDelta> deltas;
     for (const MemberIndex index : m_state.touched) {
         deltas.push_back(deltaOf(index));
+        noteScheduledProbe(m_state, index);
     }
     tellTargets(deltas);
     for (const MemberDelta& delta : deltas) {
@@ -186,7 +188,8 @@ void MomentEnd::forEach(const Assignment& assignment, const std::function<void(P
                 m_state.group.isLimited = true;
                 continue;
             }
-            if (m_state.group.type == GroupType::Streams && !m_state.lane(index).isTask) {
+            const bool isTask = m_state.group.type == GroupType::Streams || topic.role != TaskRole::Active;
+            if (isTask && !m_state.lane(index).isTask) {
                 m_state.change(index).isTask = true;
             }
             visit(index);

@@ -1,5 +1,6 @@
 #include "core/groups/rebalance_tracker.h"
 
+#include "core/groups/detail/assignment_triggers.h"
 #include "core/groups/undated_time.h"
 
 #include <algorithm>
@@ -16,10 +17,23 @@ bool isUnknown(const RebalanceTrigger& trigger) {
 }
 
 // Of a rebalance that no hint explains.
+// A share group assigns nothing until the share coordinator has initialized the partitions.
+bool isFirstShareAssignment(const TimelineState& state) {
+    const auto isNew = [&state](const PartitionLane& lane) {
+        return lane.intervals.empty() || lane.intervals.front().span.fromMs >= state.momentMs;
+    };
+    return state.group.type == GroupType::Share && state.rebalances.size() > 1 &&
+           std::ranges::all_of(state.lanes.partitions, isNew);
+}
+
 RebalanceTrigger fallbackTrigger(TimelineState& state, const TriggerFinder& triggers) {
     if (triggers.asksForSeveralAssignors()) {
         return {GroupReason::AssignorChanged, MemberIndex::None, state.momentMs,
                 Certainty::Inferred,          EventEvidence(),   "members request different assignors"};
+    }
+    if (isFirstShareAssignment(state)) {
+        return {GroupReason::MetadataChanged, MemberIndex::None, state.momentMs,
+                Certainty::Inferred,          EventEvidence(),   "its share partitions were initialized"};
     }
     TriggerHint hint{GroupReason::Unknown, MemberIndex::None, state.momentMs, Certainty::Observed, {}, {}, false};
     if (state.group.stateTold.evidence.line) {
@@ -105,6 +119,9 @@ void RebalanceTracker::begin(const Said& said) {
         return;
     }
     group.open.needsTriggers = true;
+    if (auto probe = takeDueProbe(m_state, said)) {
+        m_triggers.hint(std::move(*probe));
+    }
     Rebalance rebalance;
     rebalance.number = ++group.rebalanceNumber;
     rebalance.span = spanFrom(said, m_state.momentMs);
@@ -336,6 +353,9 @@ void RebalanceTracker::attachTriggers() {
         return trigger.reason == GroupReason::Migration || trigger.reason == GroupReason::SessionTimeout ||
                trigger.reason == GroupReason::PollTimeout;
     });
+    // A probe began it, whoever timed out meanwhile.
+    std::ranges::stable_partition(
+        rebalance.triggers, [](const RebalanceTrigger& trigger) { return trigger.reason == GroupReason::Probing; });
     if (isFirst) {
         const RebalanceTrigger& first = rebalance.triggers.front();
         m_state.concludeSince(

@@ -13,7 +13,7 @@ namespace brokerscope {
 namespace {
 
 // By GroupReason. {} is the member's name.
-constexpr std::array<std::string_view, 15> kTriggerWords = {
+constexpr std::array<std::string_view, 16> kTriggerWords = {
     "{} left or timed out",
     "{} joined",
     "{} left the group",
@@ -29,6 +29,7 @@ constexpr std::array<std::string_view, 15> kTriggerWords = {
     "the group protocol changed",
     "the leader {} rejoined",
     "{} rejoined",
+    "probing rebalance",
 };
 
 // A member comes or goes.

@@ -1,9 +1,8 @@
 #include "core/internal_topics/share_state_replay.h"
 
+#include "core/internal_topics/detail/share_drafts.h"
 #include "core/internal_topics/fact_list.h"
-#include "core/internal_topics/record_drafts.h"
 
-#include <array>
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -11,44 +10,6 @@ namespace {
 
 // apiKey of the keys' definitions.
 constexpr std::int32_t kShareSnapshot = 0;
-
-struct ShareDraft {
-    SharePartitionKey key;
-    SharePartitionState state;
-};
-
-using ShareRow = FieldRow<ShareDraft>;
-
-template <auto Field>
-void setShareNumber(ShareDraft& draft, const FieldValue& value) {
-    auto& field = draft.state.*Field;
-    field = static_cast<std::remove_reference_t<decltype(field)>>(value.number);
-}
-
-template <auto Field>
-void setBatchNumber(ShareDraft& draft, const FieldValue& value) {
-    auto& field = draft.state.batches.back().*Field;
-    field = static_cast<std::remove_reference_t<decltype(field)>>(value.number);
-}
-
-constexpr std::array kShareRows{
-    ShareRow{"groupId", [](ShareDraft& draft, const FieldValue& value) { draft.key.group = value.text(); }},
-    ShareRow{"topicId", [](ShareDraft& draft, const FieldValue& value) { draft.key.topicId = value.uuid(); }},
-    ShareRow{"partition",
-             [](ShareDraft& draft, const FieldValue& value) { draft.key.partition = static_cast<int>(value.number); }},
-    ShareRow{"snapshotEpoch", setShareNumber<&SharePartitionState::snapshotEpoch>},
-    ShareRow{"stateEpoch", setShareNumber<&SharePartitionState::stateEpoch>},
-    ShareRow{"leaderEpoch", setShareNumber<&SharePartitionState::leaderEpoch>},
-    ShareRow{"startOffset", setShareNumber<&SharePartitionState::startOffset>},
-    ShareRow{"deliveryCompleteCount", setShareNumber<&SharePartitionState::deliveryCompleteCount>},
-    ShareRow{"createTimestamp", setShareNumber<&SharePartitionState::createTimestampMs>},
-    ShareRow{"writeTimestamp", setShareNumber<&SharePartitionState::writeTimestampMs>},
-    ShareRow{"stateBatches", [](ShareDraft& draft, const FieldValue&) { draft.state.batches.emplace_back(); }},
-    ShareRow{"stateBatches.firstOffset", setBatchNumber<&ShareBatch::firstOffset>},
-    ShareRow{"stateBatches.lastOffset", setBatchNumber<&ShareBatch::lastOffset>},
-    ShareRow{"stateBatches.deliveryState", setBatchNumber<&ShareBatch::deliveryState>},
-    ShareRow{"stateBatches.deliveryCount", setBatchNumber<&ShareBatch::deliveryCount>},
-};
 
 StateObjectId shareObject(const SharePartitionKey& key) {
     return {StateObjectKind::SharePartition, key.toString()};
@@ -158,7 +119,7 @@ struct ShareStateReplay::Reading {
 };
 
 ShareStateReplay::ShareStateReplay(const TopicRecordReader& reader, std::int32_t partition, const Limits& limits)
-    : CountedState(partition), m_reading(new Reading{{reader, *reader.topicByWord("share"), kShareRows, limits}}) {}
+    : CountedState(partition), m_reading(new Reading{shareDrafts(reader, limits)}) {}
 
 ShareStateReplay::~ShareStateReplay() = default;
 

@@ -44,6 +44,25 @@ std::int64_t timeOf(const BatchEntry& entry) {
     return entry.kind == EntryKind::Batch ? BatchHeader::read(entry.bytes).baseTimestamp : -1;
 }
 
+// As in a live watch, the first session timeouts that a group is seen to have are assumed for its earlier records.
+void backdateSessions(std::vector<GroupEvent>& events) {
+    std::map<std::string_view, std::int64_t> firstRecordsMs;
+    std::map<std::string_view, GroupEvent*> firstSessions;
+    for (GroupEvent& event : events) {
+        if (event.evidence.source == EventSource::Offsets) {
+            std::int64_t& firstMs = firstRecordsMs.try_emplace(event.group, event.timeMs).first->second;
+            firstMs = std::min(firstMs, event.timeMs);
+        } else if (std::holds_alternative<GroupSessions>(event.said)) {
+            firstSessions.try_emplace(event.group, &event);
+        }
+    }
+    for (const auto& [group, sessions] : firstSessions) {
+        if (const auto first = firstRecordsMs.find(group); first != firstRecordsMs.end()) {
+            sessions->timeMs = sessions->earliestMs = std::min(sessions->timeMs, first->second);
+        }
+    }
+}
+
 }  // namespace
 
 // One call of read().
@@ -277,6 +296,7 @@ private:
             return;
         }
         if (needsOrder) {
+            backdateSessions(m_events);
             std::ranges::sort(m_events, isBefore);
             std::ranges::stable_sort(m_offsets, {}, &TimedOffsets::timeMs);
         }

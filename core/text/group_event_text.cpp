@@ -45,10 +45,16 @@ std::string slowestText(const RebalanceFinished& fact, const std::string& name) 
                                                         millisecondsText(longest->ms)));
 }
 
-std::string movedText(const RebalanceFinished& fact) {
-    std::set<std::pair<std::string_view, std::int32_t>> distinct;
+std::string movedName(const GroupTasks& tasks, GroupType type, const NamedPartition& moved) {
+    const auto task = type == GroupType::Streams ? TaskId{moved.topic, moved.partition}
+                                                 : tasks.ofPartition(moved.topic, moved.partition);
+    return task ? escapedName(task->toString()) : partitionLabel(moved.topic, moved.partition);
+}
+
+std::string movedText(const RebalanceFinished& fact, const GroupTasks& tasks, GroupType type) {
+    std::set<std::string> distinct;
     for (const PartitionMove& move : fact.moved) {
-        distinct.emplace(move.partition.topic, move.partition.partition);
+        distinct.insert(movedName(tasks, type, move.partition));
     }
     std::string text = "; " + movedLabel(distinct.size(), fact.hasRawAssignments || fact.hasUnknownOwners);
     if (fact.moved.empty()) {
@@ -58,8 +64,7 @@ std::string movedText(const RebalanceFinished& fact) {
     const auto longest = std::ranges::max_element(fact.moved, {}, length);
     const std::string unassigned = unassignedLabel(longest->unownedMs, longest->atLeastMs, longest->certainty);
     if (!unassigned.empty()) {
-        text += fmt::format(", longest unassigned {} for {}",
-                            partitionLabel(longest->partition.topic, longest->partition.partition), unassigned);
+        text += fmt::format(", longest unassigned {} for {}", movedName(tasks, type, longest->partition), unassigned);
     }
     const std::int64_t unreadMs = std::ranges::max_element(fact.moved, {}, &PartitionMove::unreadMs)->unreadMs;
     return unreadMs < 0 ? text : text + ", unread for up to " + millisecondsText(unreadMs);
@@ -90,6 +95,8 @@ public:
     FactWords(const EventTextOptions& options, const TimelineEvent& event)
         : m_options(options)
         , m_group(event.group)
+        , m_type(event.type)
+        , m_tasks(event.type, options.topology ? options.topology(event.group) : nullptr)
         , m_source(event.evidence.source)
         , m_isInferred(event.certainty == Certainty::Inferred) {}
 
@@ -160,8 +167,8 @@ public:
         if (!duration.empty() && fact.doubtMs >= kLeastToldDoubtMs) {
             duration += fmt::format(" (or up to {} more)", millisecondsText(fact.doubtMs));
         }
-        return fmt::format("rebalance {} ended{}: {}{}{}{}", fact.number, duration, reason(fact), movedText(fact),
-                           slowestText(fact, name(fact.slowestMember)),
+        return fmt::format("rebalance {} ended{}: {}{}{}{}", fact.number, duration, reason(fact),
+                           movedText(fact, m_tasks, m_type), slowestText(fact, name(fact.slowestMember)),
                            isNotLogged ? "; actual start not observed" : "");
     }
     std::string operator()(const TargetComputed& fact) const {
@@ -198,7 +205,7 @@ public:
         return fmt::format(
             "{}offsets {}: {}{}", commit.isTransactional ? "transactional " : "",
             commit.errorCode == 0 ? "committed" : "not committed",
-            commit.offsets ? positions(*commit.offsets) : partitions(commit.partitions),
+            commit.offsets ? positions(*commit.offsets) : assignmentText(commit.partitions, m_options.mostPartitions),
             (commit.memberId.empty() ? "" : " by " + name(commit.memberId)) +
                 (commit.errorCode == 0 ? ""
                                        : fmt::format(": {}", SchemaRegistry::embedded().errorName(commit.errorCode))) +
@@ -251,7 +258,7 @@ private:
         return escapedName(text);
     }
     std::string partitions(const SharedAssignment& assignment) const {
-        return assignmentText(assignment, m_options.mostPartitions);
+        return assignmentLabel(m_tasks, assignment, m_options.mostPartitions);
     }
 
     std::string positions(const std::vector<OffsetsCommitted::Position>& offsets) const {
@@ -268,6 +275,8 @@ private:
 
     const EventTextOptions& m_options;
     const std::string& m_group;
+    GroupType m_type;
+    GroupTasks m_tasks;
     EventSource m_source;
     bool m_isInferred;
 };

@@ -17,6 +17,8 @@ struct EventTextOptions {
     std::function<std::int64_t(std::int64_t timeMs)> zone;
     // What a member is called, by group and member id. Empty: by its member id.
     std::function<std::string(const std::string& group, const std::string& memberId)> memberName = {};
+    // That of a Kafka Streams group with the classic protocol. Empty, or null: its partitions are named.
+    std::function<SharedTopology(const std::string& group)> topology = {};
 };
 
 // `text` with `name` in place of the member id.

@@ -3,6 +3,7 @@
 #include "core/text/assignment_text.h"
 #include "core/text/detail/event_reports.h"
 #include "core/text/detail/group_labels.h"
+#include "core/text/detail/group_situation.h"
 #include "core/text/detail/rebalance_rows.h"
 
 #include <fmt/format.h>
@@ -36,7 +37,7 @@ std::int64_t seenMs(const TimelineSnapshot& facts, const LaneSpan& span) {
 // How long each partition was known to be unowned, the longest first.
 std::vector<std::pair<std::int64_t, PartitionIndex>> unownedTimes(const TimelineSnapshot& facts) {
     std::vector<std::pair<std::int64_t, PartitionIndex>> times;
-    for (std::size_t i = 0; i < facts.lanes.partitions.size(); ++i) {
+    for (const std::uint32_t i : primaryLanes(facts)) {
         std::int64_t sum = 0;
         for (const OwnershipInterval& interval : facts.lanes.partitions[i].intervals) {
             if (interval.ownership == Ownership::Unowned) {
@@ -67,9 +68,11 @@ void appendMembers(std::string& out, const TimelineSnapshot& facts, const EventT
                                          : spanText({lane.intervals.front().span.fromMs,
                                                      lane.intervals.back().span.toMs, 0, Certainty::Observed},
                                                     options);
-        out += fmt::format("  {} {} {}{}: {}\n", escapedName(lane.memberId),
+        const bool isLeftBehind = facts.type == GroupType::Consumer && lane.isClassic == true;
+        out += fmt::format("  {} {} {}{}{}: {}\n", escapedName(lane.memberId),
                            escapedName(ownerLabel(facts.lanes, static_cast<MemberIndex>(i))), escapedName(lane.host),
-                           lane.instanceId.empty() ? "" : " instance " + escapedName(lane.instanceId), presence);
+                           lane.instanceId.empty() ? "" : " instance " + escapedName(lane.instanceId),
+                           isLeftBehind ? " (classic protocol)" : "", presence);
         if (!lane.undecoded.empty()) {
             out += fmt::format("    {}\n", escapedName(lane.undecoded));
         }
@@ -78,7 +81,8 @@ void appendMembers(std::string& out, const TimelineSnapshot& facts, const EventT
 
 void appendUnowned(std::string& out, const TimelineSnapshot& facts) {
     const auto times = unownedTimes(facts);
-    out += fmt::format("\nPartitions temporarily unassigned: {} of {}\n", times.size(), facts.lanes.partitions.size());
+    out += fmt::format("\n{} temporarily unassigned: {} of {}\n", GroupTasks(facts).hasTasks() ? "Tasks" : "Partitions",
+                       times.size(), primaryLanes(facts).size());
     std::ptrdiff_t unmeasured = 0;
     for (const Rebalance& rebalance : facts.rebalances) {
         unmeasured += std::ranges::count_if(rebalance.moved, [](const MovedPartition& moved) {
@@ -90,7 +94,8 @@ void appendUnowned(std::string& out, const TimelineSnapshot& facts) {
     }
     for (std::size_t i = 0; i < std::min(times.size(), kMostUnowned); ++i) {
         out += fmt::format("  {:>14}  {}\n", millisecondsText(times[i].first),
-                           escapedName(laneLabel(facts.lanes.partitions[static_cast<std::size_t>(times[i].second)])));
+                           escapedName(laneLabel(GroupTasks(facts),
+                                                 facts.lanes.partitions[static_cast<std::size_t>(times[i].second)])));
     }
 }
 
@@ -181,8 +186,8 @@ RebalanceFinished finishedOf(const TimelineSnapshot& facts, const Rebalance& reb
 std::string rebalanceText(const TimelineSnapshot& facts, const Rebalance& rebalance, const EventTextOptions& options) {
     std::string out =
         fmt::format("Rebalance {}{}\n", rebalance.number, rebalance.span.toMs == kStillGoing ? ": in progress" : "");
-    for (const auto& rows : {rebalanceRows(facts, rebalance, facts.lastMs, options),
-                             moveRows(facts.lanes, rebalance, options.mostPartitions)}) {
+    for (const auto& rows :
+         {rebalanceRows(facts, rebalance, facts.lastMs, options), moveRows(facts, rebalance, options.mostPartitions)}) {
         for (const RebalanceRow& row : rows) {
             out += fmt::format("  {:<18} {}\n", row.label, escapedName(row.fullText()));
         }
@@ -197,6 +202,9 @@ std::string timelineReport(const TimelineSnapshot& facts, const EventTextOptions
 std::string timelineReportWithLag(const TimelineSnapshot& facts, const GroupLag& lag, const EventTextOptions& options) {
     std::string out = fmt::format("Group {} ({}), {} to {}\n", escapedName(facts.group), groupTypeName(facts.type),
                                   clockText(facts.firstMs, options), clockText(facts.lastMs, options));
+    for (const std::string& line : groupSituation(facts, options)) {
+        out += escapedName(line) + '\n';
+    }
     appendEvents(out, groupEvents(facts, lag), options);
     appendMembers(out, facts, options);
     out += fmt::format("\nRebalances: {}\n", facts.rebalances.size());

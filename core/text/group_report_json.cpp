@@ -2,6 +2,7 @@
 
 #include "core/text/assignment_text.h"
 #include "core/text/detail/event_reports.h"
+#include "core/text/detail/member_json.h"
 #include "core/text/group_event_json.h"
 #include "core/text/group_event_text.h"
 #include "core/value/json_text.h"
@@ -79,18 +80,22 @@ void addStates(JsonObject& object, std::string& out, const GroupLanes& lanes) {
     });
 }
 
-void addMembers(JsonObject& object, std::string& out, const GroupLanes& lanes) {
+void addMembers(JsonObject& object, std::string& out, const TimelineSnapshot& timeline) {
+    const GroupLanes& lanes = timeline.lanes;
     addObjects(object, out, "members", lanes.members, [&](JsonObject& one, const MemberLane& lane) {
         one.add("member", shownName(lane.memberId));
         addTextOrNull(one, "clientId", lane.clientId);
         addTextOrNull(one, "host", lane.host);
         addTextOrNull(one, "instanceId", lane.instanceId);
         addTextOrNull(one, "replaces", memberName(lanes, lane.replaces));
+        addGroupProtocol(one, timeline.type, lane.isClassic);
+        addTaskProgress(one, out, lane.details.get());
         addObjects(one, out, "intervals", lane.intervals, [&](JsonObject& part, const MemberInterval& interval) {
             addSpan(part, interval.span);
             part.add("epoch", numberOrNull(interval.epoch));
             part.add("away", interval.isAway);
             addAssignment(part, out, "assigned", interval.assigned);
+            addActiveTasks(part, out, "assignedActive", GroupTasks(timeline), interval.assigned);
             addAssignment(part, out, "pending", interval.pendingRevocation);
             addAssignment(part, out, "target", interval.target);
         });
@@ -132,8 +137,9 @@ void appendTimeline(std::string& out, const TimelineSnapshot& facts, const Group
     object.add("type", groupTypeName(facts.type));
     addTextOrNull(object, "from", eventTime(facts.firstMs));
     addTextOrNull(object, "to", eventTime(facts.lastMs));
+    addNextProbe(object, facts);
     addStates(object, out, facts.lanes);
-    addMembers(object, out, facts.lanes);
+    addMembers(object, out, facts);
     addPartitions(object, out, facts.lanes);
     addObjects(object, out, "rebalances", facts.rebalances,
                [&](JsonObject& one, const Rebalance& rebalance) { addRebalance(one, out, facts, rebalance); });

@@ -31,6 +31,7 @@ class Findings(unittest.TestCase):
         covered |= {"PARTITION_UNASSIGNED", "RECORDS_EXPIRED", "HOT_PARTITION", "GROUP_STOPPED", "NOT_OBSERVED", "CLOCK_OFFSET"}
         covered |= {"BELOW_MIN_ISR", "CLUSTER_DISRUPTED", "BROKER_SHUTDOWN"}  # see lag_recordings_test.py and tests/logs
         covered |= {"RECORDS_LOST", "RECORDS_DUPLICATED", "RECORDS_REORDERED"}  # see delivery_test.py
+        covered |= {"TASK_RESTORING", "RECORDS_DROPPED", "MIGRATION_REFUSED"}  # see group_kinds_test.py
         covered.add("UNEVEN_ASSIGNMENT")  # see tests/kafka/assignors_test.py
         self.assertEqual(covered | {"OFFSET_RESET", "LAG_SNAPSHOT"}, CATALOG)  # only text logs show these: see tests/logs
         manual = (PROJECT / "docs/findings.md").read_text()

@@ -44,8 +44,8 @@ QString earlierSummary(const QString& title, std::int64_t ageMs) {
 }
 
 StatusKind healthKind(const GroupHealth& health) {
-    if (health.section() != GroupHealth::Section::Now) {
-        return StatusKind::Neutral;
+    if (!health.hasProblem()) {
+        return health.verdict == LagState::Restoring ? StatusKind::Info : StatusKind::Neutral;
     }
     return isLagUrgent(health.verdict) ? StatusKind::Error : StatusKind::Warning;
 }
@@ -72,8 +72,10 @@ QString lagStateText(LagState state) {
             return HealthTexts::tr("stopped");
         case LagState::Unassigned:
             return HealthTexts::tr("no owner");
+        case LagState::Unverified:
+            return HealthTexts::tr("drops not visible");
         default:
-            return QString::fromStdString(std::string(lagVerdict(state)));
+            return QString::fromStdString(std::string(lagCondition(state)));
     }
 }
 
@@ -82,7 +84,7 @@ QString healthSummary(const GroupHealth& health) {
         return HealthTexts::tr("no current data");
     }
     QStringList parts;
-    if (isLagProblem(health.verdict)) {
+    if (isLagProblem(health.verdict) || (health.verdict == LagState::Restoring && !health.hasProblem())) {
         parts.append(lagStateText(health.verdict));
     } else if (!health.silentMembers.empty()) {
         return silenceSummary(health);
@@ -97,6 +99,8 @@ QString healthSummary(const GroupHealth& health) {
         return HealthTexts::tr("deleted");
     } else if (health.verdict == LagState::Unknown && health.stalledMs >= kMinBehindMs && health.verdictAgeMs < 0) {
         return HealthTexts::tr("no progress for %1").arg(briefSpanText(health.stalledMs));
+    } else if (health.verdict == LagState::Unverified) {
+        parts.append(lagStateText(health.verdict));
     } else if (health.listing.row.members > 0) {
         parts.append(countText(static_cast<std::uint64_t>(health.listing.row.members), HealthTexts::tr("member"),
                                HealthTexts::tr("members")));

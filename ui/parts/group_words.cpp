@@ -6,8 +6,6 @@
 #include <QCoreApplication>
 #include <QDateTime>
 
-#include <utility>
-
 namespace brokerscope {
 
 EventTextOptions textOptionsIn(const QTimeZone& zone) {
@@ -68,30 +66,24 @@ QString membersText(const GroupLanes& lanes, const std::vector<MemberIndex>& mem
     return names.join(QStringLiteral(", "));
 }
 
-QString partitionText(const PartitionLane& lane) {
-    return QString::fromStdString(laneLabel(lane));
+QString partitionText(const TimelineSnapshot& timeline, const PartitionLane& lane) {
+    return QString::fromStdString(laneLabel(GroupTasks(timeline), lane));
 }
 
-QString assignmentShown(const SharedAssignment& assignment, GroupType type, std::size_t mostPartitions) {
-    if (!assignment || type != GroupType::Streams || partitionCount(*assignment) == 0) {
-        if (!assignment) {
-            return {};
-        }
-        // A whole range is shorter than its start and a count.
-        const std::string whole = assignmentText(assignment, 0);
-        const std::string start = assignmentText(assignment, mostPartitions);
-        return QString::fromStdString(whole.size() <= start.size() ? whole : start);
+QString assignmentShown(const SharedAssignment& assignment, const TimelineSnapshot& timeline,
+                        std::size_t maxPartitions) {
+    if (!assignment) {
+        return {};
     }
-    QStringList tasks;
-    for (const AssignedTopic& subtopology : *assignment) {
-        const std::string name = escapedName(subtopology.name);
-        for (std::size_t i = 0; i < subtopology.partitions.size() && std::cmp_less(tasks.size(), mostPartitions); ++i) {
-            tasks.append(partitionText({name, subtopology.id, subtopology.role, subtopology.partitions[i], {}, true}));
-        }
-    }
-    const std::size_t more = partitionCount(*assignment) - static_cast<std::size_t>(tasks.size());
-    const QString shown = tasks.join(QLatin1String(", "));
-    return more == 0 ? shown : QCoreApplication::translate("Groups", "%1 and %2 more").arg(shown).arg(more);
+    // A whole range is shorter than its start and a count.
+    const std::string whole = assignmentLabel(GroupTasks(timeline), assignment, 0);
+    const std::string start = assignmentLabel(GroupTasks(timeline), assignment, maxPartitions);
+    return QString::fromStdString(whole.size() <= start.size() ? whole : start);
+}
+
+QString assignedCountText(const Assignment& assignment, const TimelineSnapshot& timeline) {
+    const GroupTasks tasks(timeline);
+    return QString::fromStdString(countLabel(tasks.activeCount(assignment), tasks.noun()));
 }
 
 QString namesShown(const SharedNames& names) {

@@ -36,10 +36,13 @@ inline constexpr int kNamedMemberRole = Qt::UserRole + 100;
 QString memberText(const GroupLanes& lanes, MemberIndex member);
 // "c-1, c-2"; "unassigned".
 QString membersText(const GroupLanes& lanes, const std::vector<MemberIndex>& members);
-// "orders-0", "1-0 standby".
-QString partitionText(const PartitionLane& lane);
-// As assignmentText(), tasks one by one as partitionText() has them; empty where it is not known.
-QString assignmentShown(const SharedAssignment& assignment, GroupType type, std::size_t mostPartitions = 24);
+// "orders-0", "1_0 standby".
+QString partitionText(const TimelineSnapshot& timeline, const PartitionLane& lane);
+// As assignmentLabel(); empty where it is not known.
+QString assignmentShown(const SharedAssignment& assignment, const TimelineSnapshot& timeline,
+                        std::size_t maxPartitions = 24);
+// "3 partitions", or "3 tasks", of which standbys and warm-ups are none.
+QString assignedCountText(const Assignment& assignment, const TimelineSnapshot& timeline);
 QString namesShown(const SharedNames& names);
 
 }  // namespace brokerscope

@@ -2,6 +2,7 @@
 
 #include "core/exchange/broker_log.h"
 #include "core/groups/member_names.h"
+#include "core/internal_topics/detail/share_drafts.h"
 #include "core/schema/api_keys.h"
 #include "ui/parts/filter_field.h"
 #include "ui/parts/findings_panel.h"
@@ -210,6 +211,16 @@ Location timelineOf(const Location& of) {
 Location offsetHistoryOf(const Location& of) {
     const KafkaObject& object = of.object;
     const bool isPartition = object.partition >= 0 && object.offset < 0;
+    if (object.groupType == GroupType::Share) {
+        QString filter = QStringLiteral("group:") + quotedForFilter(object.group);
+        if (isPartition) {
+            filter += QStringLiteral(" topic:%1 key.partition:%2")
+                          .arg(quotedForFilter(object.topic), QString::number(object.partition));
+        }
+        QJsonObject view = filterView(filter);
+        view[u"read"] = true;
+        return {Page::Topics, {.topic = QString::fromUtf8(kShareStateTopic)}, -1, view, of.source};
+    }
     const QString filter = isPartition ? QStringLiteral("key.topic:%1 key.partition:%2")
                                              .arg(quotedForFilter(object.topic), QString::number(object.partition))
                                        : QString();

@@ -136,7 +136,9 @@ int describeGroups(const CommandContext& context, const std::vector<std::string>
         return status;
     }
     status = tellProblems(context, *found, status);
-    const OffsetsByGroup offsets = readGroupOffsets(context, cluster, *found, {observation, !names.empty()}, status);
+    const OffsetsByGroup offsets =
+        readGroupOffsets(context, cluster, *found,
+                         {.observation = observation, .isDetailed = !names.empty(), .checksMigration = true}, status);
     std::string_view separator;
     for (const SurveyedGroup& group : found->groups) {
         if (!group.isThere && !isJson) {
@@ -146,6 +148,8 @@ int describeGroups(const CommandContext& context, const std::vector<std::string>
         if (const auto own = offsets.find(group.group); own != offsets.end()) {
             printed.offsets = &own->second.offsets;
             printed.status = own->second.status.get();
+            printed.timeline = own->second.timeline.get();
+            printed.settings = own->second.settings.get();
         }
         findRecords(cluster, *found, printed);
         context.streams.out << separator << (isJson ? groupJson(printed) + '\n' : groupText(printed));

@@ -2,7 +2,11 @@
 
 #include "app/cli/groups/lag_output.h"
 #include "app/cli/support/text_columns.h"
+#include "core/groups/detail/migration_check.h"
 #include "core/text/assignment_text.h"
+#include "core/text/detail/group_labels.h"
+#include "core/text/detail/group_situation.h"
+#include "core/text/detail/member_json.h"
 #include "core/text/group_event_json.h"
 #include "core/text/json_object.h"
 #include "core/value/json_text.h"
@@ -92,7 +96,19 @@ void addSubscription(JsonObject& object, std::string& out, const MemberStatus& m
     }
 }
 
-void addMember(std::string& out, const MemberStatus& member, GroupType type) {
+GroupTasks tasksOf(const SurveyedGroup& group) {
+    SharedTopology topology = group.status.topology;
+    for (const MemberStatus& member : group.members) {
+        topology = topologyWith(topology, member.details.get());
+    }
+    return {group.type, topology};
+}
+
+std::optional<MigrationCheck> migrationOf(const DescribedForPrint& described) {
+    return described.timeline != nullptr ? checkMigration(*described.timeline, described.settings) : std::nullopt;
+}
+
+void addMember(std::string& out, const MemberStatus& member, GroupType type, const GroupTasks& tasks) {
     JsonObject object(out);
     object.add("memberId", shownName(member.memberId));
     addTextOrNull(object, "instanceId", member.instanceId.value_or(std::string()));
@@ -101,7 +117,10 @@ void addMember(std::string& out, const MemberStatus& member, GroupType type) {
     object.add("epoch", knownNumber(member.epoch));
     addTextOrNull(object, "state", stateOf(member, type));
     addSubscription(object, out, member);
-    addAssignment(object, out, "assignment", member.assigned);
+    addGroupProtocol(object, type, member.isClassic);
+    addAssignment(object, out, "assignment", withStandbyTasks(member.assigned, member.details.get()));
+    addActiveTasks(object, out, "assignmentActive", tasks, member.assigned);
+    addTaskProgress(object, out, member.details.get());
     addAssignment(object, out, "target", member.target);
     if (member.pendingRevocation != nullptr && !member.pendingRevocation->empty()) {
         addAssignment(object, out, "pending", member.pendingRevocation);
@@ -166,19 +185,23 @@ std::string membersText(const SurveyedGroup& group) {
         return "no members\n";
     }
     // As Kafka's own tool calls them; members of classic groups have no target.
+    const bool isMigrating = std::ranges::count(group.members, true, &MemberStatus::isClassic) > 0;
+    const GroupTasks tasks = tasksOf(group);
     TextColumns table({"MEMBER", "INSTANCE", "CLIENT", "HOST", "CURRENT-EPOCH", "SUBSCRIPTION", "CURRENT-ASSIGNMENT",
-                       "TARGET-EPOCH", "TARGET-ASSIGNMENT"});
+                       "TARGET-EPOCH", "TARGET-ASSIGNMENT", isMigrating ? "PROTOCOL" : ""});
     for (const MemberStatus& member : group.members) {
         std::string subscription = member.regularExpression.value_or(std::string());
         for (const std::string& topic : member.topics != nullptr ? *member.topics : std::vector<std::string>()) {
             subscription += (subscription.empty() ? "" : ",") + topic;
         }
-        std::string assigned = member.isAssignmentRaw ? std::string() : assignmentText(member.assigned);
+        std::string assigned = member.isAssignmentRaw
+                                   ? std::string()
+                                   : assignmentLabel(tasks, withStandbyTasks(member.assigned, member.details.get()));
         if (!member.undecoded.empty()) {
             assigned += (assigned.empty() ? "" : "; ") + escapedName(member.undecoded);
         }
         if (member.pendingRevocation != nullptr && !member.pendingRevocation->empty()) {
-            assigned += fmt::format(" (revoking {})", assignmentText(member.pendingRevocation));
+            assigned += fmt::format(" (revoking {})", assignmentLabel(tasks, member.pendingRevocation));
         }
         if (member.isAway.value_or(false)) {
             assigned += " (temporarily left, assignment retained)";
@@ -186,7 +209,8 @@ std::string membersText(const SurveyedGroup& group) {
         table.add({escapedName(member.memberId), orDash(member.instanceId.value_or(std::string())),
                    orDash(member.clientId), orDash(member.host), numberText(member.epoch), orDash(subscription),
                    assigned, member.target == nullptr ? "-" : numberText(group.status.assignmentEpoch),
-                   member.target == nullptr ? "-" : assignmentText(member.target)});
+                   member.target == nullptr ? "-" : assignmentLabel(tasks, member.target),
+                   isMigrating ? orDash(memberProtocol(group.type, member.isClassic)) : ""});
     }
     return table.text();
 }
@@ -242,9 +266,9 @@ std::string groupListText(const GroupSurveyResult& survey, const OffsetsByGroup*
                                        orDash(group.status.assignor), numberText(memberCount(group)),
                                        numberText(group.coordinator)};
         if (lag != nullptr) {
-            const auto& [offsets, status, timeline] = lagOfGroup(*lag, group);
+            const auto& [offsets, status, timeline, settings] = lagOfGroup(*lag, group);
             cells.insert(cells.end(), {numberText(offsets.totalLag()),
-                                       std::string(lagVerdict(status ? status->worst : LagState::Unknown)),
+                                       std::string(lagCondition(status ? status->worst : LagState::Unknown)),
                                        durationCell(status ? status->ageMs : -1)});
         }
         table.add(std::move(cells));
@@ -284,6 +308,13 @@ std::string groupText(const DescribedForPrint& described) {
                                           described.isPartitionInferred ? " (inferred)" : "")});
     }
     std::string text = facts.text() + '\n' + membersText(group);
+    for (const std::string& line :
+         described.timeline != nullptr ? groupSituation(*described.timeline, {}) : std::vector<std::string>()) {
+        text += escapedName(line) + '\n';
+    }
+    if (const auto migration = migrationOf(described)) {
+        text += escapedName(migration->text()) + '\n';
+    }
     return described.offsets != nullptr ? text + '\n' + offsetsText(*described.offsets, described.status, group.type)
                                         : text;
 }
@@ -308,10 +339,11 @@ std::string groupJson(const DescribedForPrint& described) {
             object.addNull("members");
         } else {
             object.addKey("members");
+            const GroupTasks tasks = tasksOf(group);
             JsonArray members(out);
             for (const MemberStatus& member : group.members) {
                 members.next();
-                addMember(out, member, group.type);
+                addMember(out, member, group.type, tasks);
             }
         }
         if (described.offsets == nullptr || !described.offsets->problem.empty()) {
@@ -323,6 +355,12 @@ std::string groupJson(const DescribedForPrint& described) {
                 object.addKey("uncommitted");
                 addOffsets(out, described, true);
             }
+        }
+        if (const auto migration = migrationOf(described)) {
+            object.addJson("migration", migrationJson(*migration));
+        }
+        if (described.timeline != nullptr) {
+            addNextProbe(object, *described.timeline);
         }
         addProblem(object, out, group);
         if (described.offsets != nullptr && !described.offsets->problem.empty()) {

@@ -27,6 +27,8 @@ struct DescribedForPrint {
     const GroupOffsets* offsets = nullptr;
     bool isPartitionInferred = false;   // by the hash of its id: no record was found there
     const LagStatus* status = nullptr;  // of `offsets`
+    const TimelineSnapshot* timeline = nullptr;
+    const GroupSettings* settings = nullptr;
 };
 std::string groupText(const DescribedForPrint& described);
 std::string groupJson(const DescribedForPrint& described);

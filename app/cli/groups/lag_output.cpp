@@ -69,7 +69,7 @@ std::string lagTable(const std::vector<PartitionLag>& partitions, const LagStatu
         if (status != nullptr) {
             const PartitionVerdict& verdict = status->partitions[at];
             cells.insert(cells.end(),
-                         {std::string(lagVerdict(verdict.state)), durationCell(verdict.ageMs),
+                         {std::string(lagCondition(verdict.state)), durationCell(verdict.ageMs),
                           hourlyRateText(verdict.writtenPerHour), hourlyRateText(verdict.readPerHour),
                           durationCell(verdict.catchUpMs), verdict.owner.empty() ? "-" : escapedName(verdict.owner)});
         }
@@ -84,6 +84,9 @@ void addVerdictJson(JsonObject& object, const PartitionVerdict& verdict) {
     object.add("logStart", unlessNegative(verdict.logStart));
     object.add("ageMs", unlessNegative(verdict.ageMs));
     object.add("verdict", lagVerdict(verdict.state));
+    if (lagCondition(verdict.state) != lagVerdict(verdict.state)) {
+        object.add("condition", lagCondition(verdict.state));
+    }
     addTextOrNull(object, "reason", verdict.reason);
     object.add("unreadOffset", unlessNegative(verdict.unreadOffset));
     object.addJson("writeRate", rateJson(verdict.writtenPerHour));

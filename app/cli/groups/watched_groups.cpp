@@ -6,6 +6,7 @@
 #include "core/groups/member_names.h"
 #include "core/text/assignment_text.h"
 #include "core/text/detail/event_reports.h"
+#include "core/text/detail/member_json.h"
 #include "core/text/group_event_json.h"
 #include "core/text/group_event_text.h"
 
@@ -71,6 +72,7 @@ void WatchedGroups::print(const InvestigationSnapshot& snapshot) {
     for (const SharedTimeline& timeline : snapshot.news.changed) {
         m_timelines[timeline->group] = timeline;
     }
+    m_settings = snapshot.settings;
     for (const GroupLag& lag : snapshot.newLags) {
         m_lags[lag.group] = lag;
     }
@@ -130,6 +132,7 @@ void WatchedGroups::printEvents(const std::vector<TimelineEvent>& concluded) {
         const MemberIndex member = findMember(lanes, memberId);
         return member == MemberIndex::None ? memberId : shortMemberName(lanes, member);
     };
+    text.topology = [this](const std::string& group) { return m_timelines.at(group)->topology; };
     std::string out;
     for (const TimelineEvent& event : concluded) {
         if (m_printing.isJson) {
@@ -153,8 +156,12 @@ void WatchedGroups::printReports() const {
     for (const auto& [group, timeline] : m_timelines) {
         const auto lag = m_lags.find(group);
         const GroupLag latest = lag != m_lags.end() ? lag->second : GroupLag();
+        const std::optional<MigrationCheck> migration = checkMigration(*timeline, m_settings.get());
         if (m_printing.isJson) {
             out += timelineJsonWithLag(*timeline, latest);
+            if (migration) {
+                out.insert(out.size() - 1, ",\"migration\":" + migrationJson(*migration));
+            }
             if (lag != m_lags.end()) {
                 out.insert(out.size() - 1, ",\"lag\":" + lagJson(lag->second));
             }
@@ -162,6 +169,7 @@ void WatchedGroups::printReports() const {
         } else {
             out += '\n' + timelineReportWithLag(*timeline, latest) +
                    (lag != m_lags.end() ? lagReport(lag->second, timeline->type) : "");
+            out += migration && !timeline->lanes.members.empty() ? '\n' + escapedName(migration->text()) + '\n' : "";
         }
     }
     m_context.streams.out << out << std::flush;

@@ -39,6 +39,7 @@ private:
     const CommandContext& m_context;
     WatchPrinting m_printing;
     std::map<std::string, SharedTimeline> m_timelines;
+    std::shared_ptr<const GroupSettings> m_settings;
     std::map<std::string, GroupLag> m_lags;
     std::set<std::string> m_printedNotices;
     std::set<std::string> m_introduced;  // groups whose state was printed

@@ -55,7 +55,7 @@ TakeTopicEntry OffsetsSource::ofPartition(const TakeTopicEntry& take) const {
 
 int OffsetsSource::read(const TakeTopicEntry& take, const std::function<void()>& idle) {
     if (isOfFiles()) {
-        return readTopicFiles(m_context, m_options.files, m_fetch.topic, ofPartition(take));
+        return readTopicFiles(m_context, m_options.files, m_fetch.topic, ofPartition(take), {}, keepTopicNames());
     }
     choosePartition();
     return readTopicOfBroker(m_context, *m_cluster, m_fetch, take, idle);
@@ -104,7 +104,7 @@ int OffsetsSource::readState(const StateMoment& moment, StateBeginning beginning
     }
     const auto choose = [&](const FileTopic& files) { return segmentsOf(files, moment, beginning); };
     return readTopicFiles(m_context, inOrderOfOffsets(m_options.files, m_context.limits), m_fetch.topic,
-                          ofPartition(takeCounted), choose);
+                          ofPartition(takeCounted), choose, keepTopicNames());
 }
 
 const MetadataImage* OffsetsSource::fileMetadata() {
@@ -115,12 +115,24 @@ const MetadataImage* OffsetsSource::fileMetadata() {
     return m_metadata == nullptr ? nullptr : &m_metadata->image();
 }
 
+TakeTopicNames OffsetsSource::keepTopicNames() {
+    return [this](const std::shared_ptr<const TopicNames>& names) {
+        const std::scoped_lock lock(m_namesMutex);
+        m_recordedNames = names;
+    };
+}
+
 TopicNameOf OffsetsSource::topicNames() {
     return [this](const Uuid& id) -> std::optional<std::string> {
         if (m_cluster) {
             const auto& snapshot = m_cluster->view().snapshot;
             const TopicInfo* topic = snapshot == nullptr ? nullptr : snapshot->topic(id);
             return topic == nullptr ? std::nullopt : std::optional(topic->name);
+        }
+        if (const std::scoped_lock lock(m_namesMutex); m_recordedNames != nullptr) {
+            if (auto name = m_recordedNames->name(id)) {
+                return name;
+            }
         }
         const MetadataImage* image = fileMetadata();
         const auto topic = image == nullptr ? std::map<Uuid, TopicImage>::const_iterator() : image->topics.find(id);

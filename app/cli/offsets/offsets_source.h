@@ -32,8 +32,8 @@ public:
     // What makes the state at a moment, snapshots first; on a terminal with its progress. Its status.
     int readState(const StateMoment& moment, StateBeginning beginning, const TakeTopicEntry& take);
 
-    // By the metadata of the cluster, or of a copy of __cluster_metadata beside the files, which is read when first
-    // asked. Any thread, once open() connected.
+    // By the metadata of the cluster or the recording, or of a copy of __cluster_metadata beside the files, which is
+    // read when first asked. Any thread, once open() connected.
     TopicNameOf topicNames();
     // Whether it is known which topics there are.
     bool knowsTopics();
@@ -51,12 +51,15 @@ private:
     // Entries of the partition that is wanted, where it is one.
     TakeTopicEntry ofPartition(const TakeTopicEntry& take) const;
     const MetadataImage* fileMetadata();
+    TakeTopicNames keepTopicNames();
 
     const CommandContext& m_context;
     const OffsetsOptions& m_options;
     FetchOptions m_fetch;
     std::optional<LiveCluster> m_cluster;
     std::optional<TopicExistence> m_existence;
+    std::mutex m_namesMutex;
+    std::shared_ptr<const TopicNames> m_recordedNames;  // of the recording or capture that is being read
     std::once_flag m_isMetadataRead;
     std::optional<TopicRecordReader> m_reader;  // of the copy
     std::unique_ptr<MetadataImageReplay> m_metadata;

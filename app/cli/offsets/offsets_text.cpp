@@ -4,6 +4,7 @@
 #include "core/base/ascii.h"
 #include "core/base/control_characters.h"
 #include "core/base/utc_time.h"
+#include "core/internal_topics/detail/share_drafts.h"
 #include "core/internal_topics/group_type.h"
 #include "core/records/control_record.h"
 #include "core/text/diagnostic_json.h"
@@ -27,7 +28,11 @@ OffsetsText::OffsetsText(const CommandContext& context, const OffsetsPrinting& p
     , m_reader(context.limits)
     , m_filter(m_printing.filter,
                {&context.registry(), m_printing.topic, m_printing.decodedAs, context.limits, {}, m_nameOf},
-               {m_printing.decodedAs, m_nameOf, context.choice(), context.limits})
+               {.decodedAs = m_printing.decodedAs,
+                .nameOf = m_nameOf,
+                .choice = context.choice(),
+                .limits = context.limits,
+                .hasInfo = m_printing.decodedAs == kShareStateTopic})
     , m_infoWriter({m_texts.reader(), m_topic, m_nameOf, context.limits}) {}
 
 template <typename Take>

@@ -32,8 +32,8 @@ int tellWrongChecksum(const CommandContext& context, const std::string& topic, s
 }  // namespace
 
 int readTopicFiles(const CommandContext& context, const std::vector<std::string>& paths, const std::string& topic,
-                   const TakeTopicEntry& take,
-                   std::function<std::vector<TopicSegment>(const FileTopic& topic)> choose) {
+                   const TakeTopicEntry& take, std::function<std::vector<TopicSegment>(const FileTopic& topic)> choose,
+                   const TakeTopicNames& takeNames) {
     const TopicNames none;  // exchanges bring their own
     int worst = kDone;
     const auto takeOutput = [&](const CaptureOutput& output) {
@@ -46,6 +46,9 @@ int readTopicFiles(const CommandContext& context, const std::vector<std::string>
             }
         };
         for (const CapturedExchange& captured : output.exchanges) {
+            if (takeNames && captured.exchange.topicNames != nullptr) {
+                takeNames(captured.exchange.topicNames);
+            }
             visitFetchedRecords(context.registry(), captured.exchange, none, topic, takeSet, context.choice(),
                                 context.limits);
         }

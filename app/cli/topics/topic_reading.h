@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/cli/live/live_cluster.h"
+#include "core/exchange/topic_names.h"
 #include "core/records/batch_iterator.h"
 #include "core/topic_files/state_segments.h"
 #include "core/topic_files/topic_state_fold.h"
@@ -14,12 +15,16 @@ namespace brokerscope {
 // What is done with each entry of a topic. False: nothing more is wanted.
 using TakeTopicEntry = std::function<bool(const TopicEntry& entry)>;
 
+// Called before the entries of an exchange, with the names that its file knows.
+using TakeTopicNames = std::function<void(const std::shared_ptr<const TopicNames>& names)>;
+
 // Reads a topic's records from segments, and from Fetch responses in captures and recordings. `choose`: see
 // TopicFileReader.
 // Says on stderr what cannot be read; its status.
 int readTopicFiles(const CommandContext& context, const std::vector<std::string>& paths, const std::string& topic,
                    const TakeTopicEntry& take,
-                   std::function<std::vector<TopicSegment>(const FileTopic& topic)> choose = {});
+                   std::function<std::vector<TopicSegment>(const FileTopic& topic)> choose = {},
+                   const TakeTopicNames& takeNames = {});
 
 // Fetches a topic (runFetch) and says what goes wrong; its status. `idle` is called where nothing is there for now.
 // __cluster_metadata, which is no topic to brokers, is read from the leader of the quorum (MetadataLogReading), its

@@ -4,6 +4,7 @@
 
 #include "core/findings/detail/known_errors.h"
 #include "core/schema/api_keys.h"
+#include "core/schema/error_codes.h"
 #include "core/topology/node_values.h"
 
 #include <algorithm>
@@ -20,6 +21,21 @@ std::string assignorList(const NodeRef& join) {
         names.append(names.empty() ? "" : ",").append(textField(protocol, "name").value_or(""));
     }
     return names;
+}
+
+// The broker's reason. Only its message distinguishes this from a group of another type.
+std::optional<std::string> migrationRefusal(const ObservedExchange& seen, std::int16_t errorCode) {
+    constexpr std::string_view kBecause = " because ";
+    if (seen.exchange.apiKey != api_key::kConsumerGroupHeartbeat || errorCode != error_code::kGroupIdNotFound) {
+        return std::nullopt;
+    }
+    const std::string message = textField(seen.response, "errorMessage").value_or("");
+    const std::size_t at = message.rfind(kBecause);
+    if (!message.starts_with("Cannot upgrade classic group") || at == std::string::npos) {
+        return std::nullopt;
+    }
+    const std::string reason = message.substr(at + kBecause.size());
+    return reason.substr(0, reason.find('.'));
 }
 
 }  // namespace
@@ -58,7 +74,11 @@ void ErrorDetector::observe(const ObservedExchange& seen, const ApiInfo& api) {
                                           info.name == "TRANSACTIONAL_ID_AUTHORIZATION_FAILED" &&
                                           !textField(seen.request, "transactionalId");
         const std::string field = "response." + error.path;
-        if (own != findingKinds().end() && !lacksTransactionalId) {
+        if (const auto reason = migrationRefusal(seen, error.code)) {
+            Occurrence refusal = seen.occurrenceAt(field, *reason);
+            refusal.values = {.error = info.name, .apiKey = api.key};
+            m_tallies.hit(kMigrationRefusedCode, {.group = subject.group}, refusal);
+        } else if (own != findingKinds().end() && !lacksTransactionalId) {
             Occurrence refusal = seen.occurrenceAt(field, fmt::format("{} in {}", info.name, api.name));
             refusal.values = {.error = info.name, .apiKey = api.key};
             m_tallies.hit(own->first, subject, refusal);

@@ -5,6 +5,8 @@
 
 namespace brokerscope {
 
+inline constexpr std::string_view kMigrationRefusedCode = "MIGRATION_REFUSED";
+
 // Turns error codes into findings: those that the catalog lists, and REQUEST_FAILING for any other that is fatal or
 // persists. resources/error_advice.json has the exceptions and the advice. Borrows its arguments. Not thread safe.
 class ErrorDetector {

@@ -19,14 +19,6 @@ constexpr double kMinHotShare = 0.6;
 // At low rates a sticky partitioner stays with one partition for long.
 constexpr std::int64_t kMinHotPerHour = 50 * std::int64_t{3'600};
 
-std::string fetchCommand(const TopicRecordPlace& record) {
-    if (suggestedArgument(record.topic).empty()) {
-        return {};
-    }
-    return fmt::format("bscope -b BROKER fetch {}:{} --from {} --max 1", suggestedArgument(record.topic),
-                       record.partition, record.offset);
-}
-
 // "0-3,7" of ascending numbers.
 std::string numberRanges(const std::vector<std::int32_t>& numbers) {
     std::string text;
@@ -121,7 +113,7 @@ private:
                     stuck.detail.insert(0, stuckSummary(partitions) + (stuck.detail.empty() ? "" : ", "));
                 }
                 stuck.blockingRecord = TopicRecordPlace{row(at).topic, row(at).partition, verdict(at).unreadOffset};
-                stuck.next = count == 1 ? fetchCommand(*stuck.blockingRecord) : std::string();
+                stuck.next = count == 1 ? fetchRecordCommand(*stuck.blockingRecord) : std::string();
                 m_tallies.hit("CONSUMER_STUCK/cluster", m_subject, stuck);
             }
         }
@@ -141,6 +133,11 @@ private:
             Occurrence unassigned = occurrence(at, name, unread(at));
             unassigned.isMinor = !m_hasUnassignedRecords;
             m_tallies.hit("PARTITION_UNASSIGNED", m_subject, unassigned);
+        } else if (one.state == LagState::Restoring) {
+            Occurrence restore = occurrence(at, fmt::format("{} (lag {}{})", one.reason, unread(at),
+                                                            one.isRestoreReported ? ", owner " + one.owner : ""));
+            restore.isInferred = !one.isRestoreReported;
+            m_tallies.hit("TASK_RESTORING", m_subject, restore);
         } else if (one.state == LagState::Blocked) {
             m_tallies.hit("BLOCKED_BY_TRANSACTION/cluster", m_subject,
                           occurrence(at, fmt::format("In {}, {}", name, one.reason)));
@@ -158,6 +155,11 @@ private:
         }
         const std::string name = partitionOfLag(row(at));
         Occurrence past = pastStall(name, *one.pause);
+        if (!one.movedTask.empty()) {
+            past.detail = fmt::format("{} had no commit for {}", one.movedTask, roundedDuration(one.pause->lengthMs()));
+            m_tallies.hit("TASK_RESTORING/over", m_subject, past);
+            return;
+        }
         if (one.deletedInPause > 0) {
             past.value = static_cast<double>(one.deletedInPause);
             past.detail =
@@ -271,6 +273,14 @@ void reportTopicsBelowMinIsr(const std::map<std::string, GroupLag>& lags, Findin
 }
 
 }  // namespace
+
+std::string fetchRecordCommand(const TopicRecordPlace& record) {
+    if (suggestedArgument(record.topic).empty()) {
+        return {};
+    }
+    return fmt::format("bscope -b BROKER fetch {}:{} --from {} --max 1", suggestedArgument(record.topic),
+                       record.partition, record.offset);
+}
 
 Occurrence pastStall(const std::string& partition, const CommitPause& pause) {
     return {.timeMs = pause.toMs,

@@ -5,6 +5,9 @@
 
 namespace brokerscope {
 
+// The bscope command that prints it; empty if the topic's name is unsafe in a shell.
+std::string fetchRecordCommand(const TopicRecordPlace& record);
+
 // For CONSUMER_STUCK/over. `partition` is its name, such as "orders-3".
 Occurrence pastStall(const std::string& partition, const CommitPause& pause);
 

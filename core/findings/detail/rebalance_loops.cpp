@@ -4,6 +4,8 @@
 #include "core/groups/undated_time.h"
 
 #include <algorithm>
+#include <fmt/format.h>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -81,6 +83,48 @@ void reportRebalanceLoops(const TimelineSnapshot& timeline, std::span<const Stor
                         {.group = timeline.group}, occurrence);
         }
     }
+}
+
+void reportRepeatedGenerations(const TimelineSnapshot& timeline, const Rebalance& rebalance, FindingTallies& tallies) {
+    constexpr std::int64_t kGenerationsPerTrigger = 2;
+    const FindingKind& storm = findingKinds().find(kRejoinStorm)->second;
+    const auto& states = timeline.lanes.states;
+    if (rebalance.type != GroupType::Classic) {
+        return;
+    }
+    std::vector<const StateInterval*> rises;
+    for (std::size_t at = firstEndingAfter(states, rebalance.span.fromMs);
+         at < states.size() && states[at].span.fromMs <= rebalance.span.toMs; ++at) {
+        if (states[at].epoch > (rises.empty() ? std::max(rebalance.epochBefore, 0) : rises.back()->epoch)) {
+            rises.push_back(&states[at]);
+        }
+    }
+    bool isStorm = false;
+    for (std::size_t first = 0, last = 0; last < rises.size() && !isStorm; ++last) {
+        while (rises[last]->span.fromMs - rises[first]->span.fromMs > storm.withinMs) {
+            ++first;
+        }
+        // Each member that comes or goes meanwhile has generations of its own.
+        const auto changes = std::ranges::count_if(rebalance.triggers, [&](const RebalanceTrigger& trigger) {
+            return trigger.member != MemberIndex::None && trigger.timeMs > rises[first]->span.fromMs &&
+                   trigger.timeMs <= rises[last]->span.fromMs && trigger.reason != GroupReason::Rejoined &&
+                   trigger.reason != GroupReason::LeaderRejoined;
+        });
+        const std::int64_t generations = std::int64_t{rises[last]->epoch} - rises[first]->epoch + 1;
+        isStorm = std::cmp_greater_equal(generations - kGenerationsPerTrigger * changes, storm.minCount);
+    }
+    if (!isStorm) {
+        return;
+    }
+    const std::int64_t lengthMs = rises.back()->span.fromMs - rises.front()->span.fromMs;
+    Occurrence occurrence{.timeMs = rises.back()->span.fromMs,
+                          .evidence = {},
+                          .detail = fmt::format("{} generations in {}", rises.back()->epoch - rises.front()->epoch + 1,
+                                                roundedDuration(lengthMs)),
+                          .events = {rises.front()->evidence, rises.back()->evidence},
+                          .lastedMs = lengthMs,
+                          .values = {.isOngoing = rebalance.span.toMs == kStillGoing}};
+    tallies.hit("REBALANCE_STORM/generations", {.group = timeline.group}, occurrence);
 }
 
 }  // namespace brokerscope

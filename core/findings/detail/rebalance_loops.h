@@ -19,4 +19,8 @@ struct StormStep {
 // `steps` are in order.
 void reportRebalanceLoops(const TimelineSnapshot& timeline, std::span<const StormStep> steps, FindingTallies& tallies);
 
+// A cooperative rebalance has two generations, and stays open while each revokes something. Reports one that has as
+// many as a storm has rebalances.
+void reportRepeatedGenerations(const TimelineSnapshot& timeline, const Rebalance& rebalance, FindingTallies& tallies);
+
 }  // namespace brokerscope

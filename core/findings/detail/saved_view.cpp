@@ -7,6 +7,7 @@
 #include "core/findings/finding_catalog.h"
 #include "core/findings/group_findings.h"
 #include "core/groups/detail/lag_status.h"
+#include "core/groups/detail/member_details.h"
 #include "core/records/batch_iterator.h"
 
 #include <set>
@@ -127,6 +128,17 @@ auto storedFields(Is<TopicRecordPlace> auto& v) {
 auto storedFields(Is<FindingEpisode> auto& v) {
     return std::tie(v.fromMs, v.toMs, v.count);
 }
+auto storedFields(Is<TaskId> auto& v) {
+    return std::tie(v.subtopology, v.partition);
+}
+auto storedFields(Is<RestoreProgress> auto& v) {
+    return std::tie(v.offset, v.endOffset);
+}
+auto storedFields(Is<MemberDetails> auto& v) {
+    return std::tie(v.progress, v.hasUserData, v.standbyTasks, v.subtopologies, v.nextProbeMs, v.taskProblem);
+}
+// By timeline and member.
+using StoredDetails = std::vector<std::vector<std::pair<std::optional<bool>, SharedMemberDetails>>>;
 using StoredEpisodes = std::vector<std::pair<std::vector<FindingEpisode>, std::optional<bool>>>;  // by finding
 auto furtherFields(Is<GroupLag> auto& v) {
     return std::tie(v.status, v.isInferred);
@@ -135,15 +147,21 @@ auto furtherFields(Is<StoredFinding> auto& v) {
     return std::tie(v.finding.subject.broker, v.finding.firstMs, v.finding.affectedGroups, v.finding.blockingRecords);
 }
 
-constexpr std::tuple kLastStoredValues{LagState::Expired,
-                                       EventSource::ClientLog,
+// By their stored numbers.
+constexpr std::array kStoredLagStates{
+    LagState::Unsubscribed, LagState::Ok,       LagState::Unknown,    LagState::Inactive, LagState::Growing,
+    LagState::Blocked,      LagState::Stopped,  LagState::Unassigned, LagState::Stuck,    LagState::Expired,
+    LagState::Restoring,    LagState::Dropping, LagState::Unverified};
+static_assert(kStoredLagStates.size() == static_cast<std::size_t>(LagState::Expired) + 1);
+
+constexpr std::tuple kLastStoredValues{EventSource::ClientLog,
                                        Certainty::Thinned,
                                        GroupType::Streams,
                                        TaskRole::Warmup,
                                        Ownership::Unknown,
                                        LaneMark::Kind::TopicChanged,
                                        RebalancePhaseKind::NotLogged,
-                                       GroupReason::Rejoined,
+                                       GroupReason::Probing,
                                        GroupRule::AssignedNotInTarget,
                                        GroupIncident::Kind::PollTimeout,
                                        Severity::Error};
@@ -193,6 +211,7 @@ public:
         put(text.size());
         out.putBytes(asBytes(text));
     }
+    void put(LagState state) { put(std::ranges::find(kStoredLagStates, state) - kStoredLagStates.begin()); }
     void put(const Uuid& id) { put(std::string(id.isZero() ? "" : asText(id.bytes))); }
     void put(EventEvidence evidence) {
         if (m_rewrite) {
@@ -268,6 +287,10 @@ public:
         text = asText(m_left.first(size));
         m_left = m_left.subspan(size);
     }
+    void get(LagState& state) {
+        const auto stored = static_cast<std::size_t>(number());
+        state = require(stored < kStoredLagStates.size()) ? kStoredLagStates.at(stored) : LagState::Unknown;
+    }
     void get(Uuid& id) { std::ranges::copy(next<std::string>().substr(0, id.bytes.size()), id.bytes.begin()); }
     void getFurtherFields(auto& items) {
         if (const std::size_t size = count(); size > 0 && require(size == items.size())) {
@@ -342,6 +365,22 @@ Finding migratedFinding(Finding finding) {
     return finding;
 }
 
+// False: they are not those of its members.
+bool addMemberDetails(SavedView& view, const StoredDetails& details) {
+    for (std::size_t at = 0; at < details.size(); ++at) {
+        if (at >= view.timelines.size() || details[at].size() != view.timelines[at]->lanes.members.size()) {
+            return false;
+        }
+        auto timeline = std::make_shared<TimelineSnapshot>(*view.timelines[at]);
+        for (std::size_t member = 0; member < details[at].size(); ++member) {
+            MemberLane& lane = timeline->lanes.members.change(member);
+            std::tie(lane.isClassic, lane.details) = details[at][member];
+        }
+        view.timelines[at] = std::move(timeline);
+    }
+    return true;
+}
+
 }  // namespace
 
 // Earlier versions showed the findings of each timeline, and added the stored ones that had other codes.
@@ -400,6 +439,14 @@ ByteBuffer savedViewPayload(const SavedView& view, const std::function<void(Even
     }
     writer.put(nextSteps);
     writer.put(episodes);
+    StoredDetails details;
+    for (const SharedTimeline& timeline : view.timelines) {
+        auto& ofMembers = details.emplace_back();
+        for (const MemberLane& lane : timeline->lanes.members) {
+            ofMembers.emplace_back(lane.isClassic, lane.details);
+        }
+    }
+    writer.put(details);
     return writer.out.finish();
 }
 
@@ -424,7 +471,9 @@ std::shared_ptr<const SavedView> readSavedView(ByteView payload) {
         Finding& finding = (*view->findings)[index].finding;
         std::tie(finding.episodes, finding.isOngoing) = std::move(episodes[index]);
     }
-    return reader.isValid() ? view : nullptr;
+    StoredDetails details;
+    reader.get(details);
+    return reader.isValid() && addMemberDetails(*view, details) ? view : nullptr;
 }
 
 Result<std::shared_ptr<const SavedView>> savedViewOf(std::shared_ptr<const ByteSource> file) {

@@ -6,6 +6,7 @@
 #include "core/findings/detail/rebalance_loops.h"
 #include "core/groups/detail/assignment_explanation.h"
 #include "core/groups/detail/departures.h"
+#include "core/groups/detail/group_tasks.h"
 #include "core/groups/detail/rebalance_stall.h"
 #include "core/groups/group_moment.h"
 #include "core/groups/member_names.h"
@@ -74,6 +75,7 @@ public:
         for (const Rebalance& rebalance : m_timeline.rebalances) {
             checkWaits(rebalance);
             checkStall(rebalance);
+            reportRepeatedGenerations(m_timeline, rebalance, m_tallies);
         }
         checkSubscriptions();
         for (std::uint32_t index = 0; index < m_timeline.lanes.members.size() && !m_isStreams; ++index) {
@@ -244,9 +246,9 @@ private:
             return fmt::format(" after {} without a heartbeat, in which it kept fetching", roundedDuration(fetchedMs));
         }
         unreadMs = std::max(unreadMs, handover.unreadMs) - fetchedMs;
-        return fmt::format(", leaving {} {} unread for {} {}", departure.partitions,
-                           departure.partitions == 1 ? "partition" : "partitions",
-                           handover.isTakenOver ? "about" : "at least", roundedDuration(unreadMs));
+        return fmt::format(", leaving {} {}{} unread for {} {}", departure.partitions, GroupTasks(m_timeline).noun(),
+                           departure.partitions == 1 ? "" : "s", handover.isTakenOver ? "about" : "at least",
+                           roundedDuration(unreadMs));
     }
 
     void checkTimeout(const GroupIncident& departure) {

@@ -1,4 +1,5 @@
 #include "core/groups/detail/assignment_triggers.h"
+#include "core/groups/detail/member_details.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -8,6 +9,11 @@ namespace {
 
 // Between the two generations of a cooperative rebalance, some partitions are in no assignment.
 constexpr std::int64_t kMinKnownMs = 5'000;
+// A probe is scheduled by the leader's clock, and starts with its next poll.
+constexpr std::int64_t kProbeToleranceMs = 1'000;
+constexpr std::int64_t kMaxProbeDelayMs = 10'000;
+// A record shows only the end of the joins, which may take the default rebalance timeout.
+constexpr std::int64_t kMaxRecordedProbeDelayMs = 300'000;
 
 bool hasTrigger(const TimelineState& state, GroupReason reason) {
     return std::ranges::any_of(
@@ -78,7 +84,7 @@ std::optional<TriggerHint> triggerInStatus(TimelineState& state, const GroupEven
         return std::nullopt;
     }
     for (const AssignedTopic& topic : *status.assigned) {
-        if (topic.name.empty() || topic.partitions.empty() ||
+        if (topic.name.empty() || topic.partitions.empty() || topic.role != TaskRole::Active ||
             state.directory.known(state.directory.topic(topic), topic.partitions.back()) != PartitionIndex::None) {
             continue;
         }
@@ -97,6 +103,40 @@ std::optional<TriggerHint> triggerInStatus(TimelineState& state, const GroupEven
         }
     }
     return std::nullopt;
+}
+
+void noteScheduledProbe(TimelineState& state, MemberIndex member) {
+    const MemberCell& cell = state.member(member);
+    ScheduledProbe& probe = state.group.pending.probe;
+    const std::int64_t dueMs = cell.isPresent && cell.now.details != nullptr ? cell.now.details->nextProbeMs : -1;
+    if (dueMs > state.momentMs && dueMs != probe.dueMs) {
+        probe = {.dueMs = dueMs, .member = member, .evidence = cell.assignment.evidence};
+    } else if (dueMs < 0 && probe.member == member) {
+        probe = {};
+    }
+}
+
+std::optional<TriggerHint> takeDueProbe(TimelineState& state, const Said& began) {
+    ScheduledProbe& probe = state.group.pending.probe;
+    if (!state.isClassic() || !state.present.contains(probe.member) ||
+        probe.dueMs > state.momentMs + kProbeToleranceMs) {
+        return std::nullopt;
+    }
+    std::int64_t earliestMs = state.momentMs - kMaxProbeDelayMs;
+    if (began.evidence.source == EventSource::Offsets) {
+        earliestMs = state.momentMs - kMaxRecordedProbeDelayMs;
+    } else if (began.evidence.source == EventSource::Describe) {
+        earliestMs = began.earliestMs - kMaxProbeDelayMs;
+    }
+    probe.member = MemberIndex::None;
+    if (probe.dueMs < earliestMs) {
+        return std::nullopt;
+    }
+    return TriggerHint{.reason = GroupReason::Probing,
+                       .timeMs = state.momentMs,
+                       .certainty = Certainty::Inferred,
+                       .evidence = probe.evidence,
+                       .words = "Kafka Streams had scheduled it, to check whether its warm-up tasks have caught up"};
 }
 
 }  // namespace brokerscope

@@ -9,4 +9,9 @@ namespace brokerscope {
 std::optional<TriggerHint> triggerInStatus(TimelineState& state, const GroupEvent& event, const MemberStatus& status,
                                            MemberIndex member);
 
+// Remembers the probing rebalance that a member's assignment schedules, or withdraws. Call it at the end of a moment.
+void noteScheduledProbe(TimelineState& state, MemberIndex member);
+// The trigger of a classic rebalance that has just been seen to begin, if a probe was due by then.
+std::optional<TriggerHint> takeDueProbe(TimelineState& state, const Said& began);
+
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/groups/event_evidence.h"
+#include "core/groups/group_lanes.h"
 
 #include <optional>
 #include <string>
@@ -36,6 +37,13 @@ struct CoordinatorChange {
     std::int64_t byMs = -1;
 };
 
+// A probing rebalance of Kafka Streams.
+struct ScheduledProbe {
+    std::int64_t dueMs = -1;
+    MemberIndex member = MemberIndex::None;  // that will start it; None: it is over, or there is none
+    EventEvidence evidence = {};
+};
+
 // Changes whose effect on a group may come much later.
 struct PendingCauses {
     std::string grownTopic;  // its new partitions are not assigned yet
@@ -48,6 +56,7 @@ struct PendingCauses {
     std::int32_t leaderEpoch = -1;   // of the group's latest record
     std::int64_t recordMs = -1;      // likewise
     CoordinatorChange coordinatorChange;
+    ScheduledProbe probe;
 };
 
 }  // namespace brokerscope

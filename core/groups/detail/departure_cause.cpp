@@ -266,7 +266,7 @@ std::vector<MemberIndex> committersOf(TimelineState& state, const Assignment& pa
     const SharedTopology& topology = state.group.now.topology;
     const auto assigned = [&](const AssignedTopic& topic) {
         AssignedTopic task;
-        if (topology && topology->contains(topic.name)) {
+        if (state.group.type == GroupType::Streams && topology && topology->contains(topic.name)) {
             task.name = topology->find(topic.name)->second;
         }
         return task.name.empty() ? topic : task;

@@ -64,11 +64,11 @@ void addLagProblems(const GroupLag& lag, std::vector<ActivitySpan>& spans) {
         return;
     }
     for (const PartitionVerdict& verdict : lag.status->partitions) {
-        if (verdict.state > LagState::Growing) {
+        if (verdict.state >= LagState::Blocked) {
             const std::int64_t sinceMs = saturatedDifference(lag.timeMs, std::max<std::int64_t>(verdict.stalledMs, 0));
             spans.push_back({ActivityKind::Stalled, sinceMs, kStillGoing});
         }
-        if (verdict.pause) {
+        if (verdict.pause && verdict.movedTask.empty()) {
             spans.push_back({ActivityKind::Stalled, verdict.pause->fromMs, verdict.pause->toMs});
         }
     }

@@ -1,5 +1,6 @@
 #include "core/groups/detail/incident_recording.h"
 
+#include "core/groups/detail/group_tasks.h"
 #include "core/groups/detail/log_details.h"
 #include "core/schema/error_codes.h"
 #include "core/topology/coordinator_errors.h"
@@ -61,7 +62,8 @@ void recordDeparture(TimelineState& state, MemberIndex member, bool isTimeout) {
     GroupIncident incident{
         GroupIncident::Kind::Departure, state.momentMs, member, {cell.activity.last, cell.presence.evidence}};
     incident.joinedMs = cell.isLoaded ? -1 : cell.arrivedMs;
-    incident.partitions = cell.now.assigned ? partitionCount(*cell.now.assigned) : 0;
+    const GroupTasks tasks(state.group.type, state.group.now.topology);
+    incident.partitions = cell.now.assigned ? tasks.activeCount(*cell.now.assigned) : 0;
     copyCause(cell, isTimeout, incident);
     state.journal.push(state.incidents, std::move(incident));
 }

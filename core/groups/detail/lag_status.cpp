@@ -9,9 +9,17 @@ namespace brokerscope {
 
 std::string_view lagVerdict(LagState state) {
     static constexpr auto kVerdicts =
-        std::to_array<std::string_view>({"unknown", "ok", "unknown", "unassigned", "growing", "blocked", "unassigned",
-                                         "unassigned", "stuck", "expired"});
+        std::to_array<std::string_view>({"unknown", "ok", "unknown", "unknown", "unassigned", "unknown", "growing",
+                                         "unknown", "blocked", "unassigned", "unassigned", "stuck", "expired"});
+    static_assert(kVerdicts.size() == static_cast<std::size_t>(LagState::Expired) + 1);
     return kVerdicts.at(static_cast<std::size_t>(state));
+}
+
+std::string_view lagCondition(LagState state) {
+    if (state == LagState::Restoring) {
+        return "restoring";
+    }
+    return state == LagState::Dropping ? "dropping" : lagVerdict(state);
 }
 
 std::string partitionOfLag(const PartitionLag& partition) {

@@ -7,21 +7,26 @@
 
 namespace brokerscope {
 
-// Why a partition has lag, from the least to the most urgent. Saved workspaces store the numbers.
+// Why a partition has lag, from the least to the most urgent.
 enum class LagState : std::uint8_t {
     Unsubscribed,  // an old offset of a topic that no member reads any more
     Ok,
+    Unverified,  // a share group keeps up, but whether it drops records cannot be seen
     Unknown,
-    Inactive,  // no members, and too little history to call that a stop
+    Inactive,   // no members, and too little history to call that a stop
+    Restoring,  // a task of Kafka Streams loads its state
     Growing,
-    Blocked,  // by an open transaction
-    Stopped,  // no members, and no commits for unusually long
+    Dropping,  // a share group, at its delivery limit
+    Blocked,   // by an open transaction
+    Stopped,   // no members, and no commits for unusually long
     Unassigned,
     Stuck,
     Expired
 };
 // "ok", "growing", "stuck", "unassigned", "blocked", "expired" or "unknown"
 std::string_view lagVerdict(LagState state);
+// The same, but "restoring" and "dropping" for those two, which JSON has as "unknown".
+std::string_view lagCondition(LagState state);
 bool isLagProblem(LagState state);
 bool isLagUrgent(LagState state);
 
@@ -61,6 +66,8 @@ struct PartitionVerdict {
     bool mayBeOld = false;                  // the oldest unread record is not known to be recent
     bool isRecordUnreadable = false;        // `ageProblem` is a failure, not our choice
     std::optional<CommitPause> pause = {};  // a stall that is over, unless it has the following
+    bool isRestoreReported = false;         // Restoring is no guess
+    std::string movedTask = {};             // that a new owner had for the end of `pause`
     std::int64_t deletedInPause = 0;        // offsets that the commit then jumped over
 };
 

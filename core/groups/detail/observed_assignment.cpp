@@ -48,6 +48,9 @@ PartitionCounts partitionCountsOf(const std::vector<ObservedMember>& members, st
     };
     for (const ObservedMember& member : members) {
         for (const AssignedTopic& topic : *member.partitions) {
+            if (topic.role != TaskRole::Active) {
+                continue;
+            }
             for (const std::int32_t partition : topic.partitions) {
                 include(counts[assignedTopicName(topic)], partition);
             }
@@ -67,9 +70,12 @@ PartitionCounts partitionCountsOf(const std::vector<ObservedMember>& members, st
 void addObservedMember(ObservedAssignment& observed, ObservedMember one, bool hasTopicNames) {
     AssignorGroup& group = observed.group;
     for (const AssignedTopic& topic : *one.partitions) {
+        if (topic.role != TaskRole::Active) {
+            continue;
+        }
         const std::uint32_t index = group.topicIndex(assignedTopicName(topic));
         for (const std::int32_t partition : topic.partitions) {
-            if (topic.role == TaskRole::Active && partition >= 0) {
+            if (partition >= 0) {
                 std::uint32_t& owner = group.owners[index][static_cast<std::size_t>(partition)];
                 observed.ownedTwice += owner != kNoOwner ? 1 : 0;
                 owner = static_cast<std::uint32_t>(group.members.size());

@@ -3,6 +3,7 @@
 #include "core/base/detail/rounded_duration.h"
 #include "core/groups/detail/commit_rhythm.h"
 #include "core/groups/detail/departures.h"
+#include "core/groups/detail/group_tasks.h"
 #include "core/groups/group_moment.h"
 #include "core/groups/member_names.h"
 #include "core/groups/undated_time.h"
@@ -21,7 +22,7 @@ std::size_t ownedPartitions(const TimelineSnapshot& timeline, std::int64_t timeM
     for (const auto& [member, interval] : membersAt(timeline, timeMs)) {
         const SharedAssignment& assigned =
             timeline.lanes.members[static_cast<std::size_t>(member)].intervals[interval].assigned;
-        count += assigned != nullptr ? partitionCount(*assigned) : 0;
+        count += assigned != nullptr ? GroupTasks(timeline).activeCount(*assigned) : 0;
     }
     return count;
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/error.h"
+#include "core/exchange/exchange.h"
 #include "core/groups/group_event.h"
 #include "core/lag/recorded_offsets.h"
 
@@ -38,8 +39,9 @@ struct ClusterStatus {
     std::int64_t commitsSinceMs = -1;        // the events have every commit since then; -1: they may lack any
     bool hasAllLag = false;                  // every group's offsets were read on request
     PastRecordsStatus history = {};
-    std::uint64_t bytesPerSecond = 0;  // of all that the watch exchanges, of late
-    std::string bootstrap = {};        // HOST:PORT, for the commands that advice suggests; empty: not known
+    std::uint64_t bytesPerSecond = 0;    // of all that the watch exchanges, of late
+    std::string shareStateProblem = {};  // "is not permitted": why __share_group_state is not read; empty: it is
+    std::string bootstrap = {};          // HOST:PORT, for the commands that advice suggests; empty: not known
 
     bool operator==(const ClusterStatus&) const = default;
 };
@@ -50,6 +52,7 @@ struct ClusterNews {
     ClusterStatus status;
     std::vector<TimedOffsets> gaps = {};   // groups whose lag is no longer polled, with the reason as their problem
     std::vector<GroupEvent> history = {};  // all records of some groups up to now, in place of those that came before
+    std::vector<std::shared_ptr<const Exchange>> ownReads = {};  // of settings and of __share_group_state
 };
 
 // A live cluster, as an investigation sees it: core/workbench has the sockets.

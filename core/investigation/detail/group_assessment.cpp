@@ -70,9 +70,13 @@ std::int64_t longestStallMs(const LagStatus& status) {
 
 }  // namespace
 
+bool GroupHealth::hasProblem() const {
+    return isLagProblem(verdict) || rebalanceIntervalMs >= 0 || !silentMembers.empty() || rebalancingMs >= 0 ||
+           (!finding.empty() && !findingAgeMs);
+}
+
 GroupHealth::Section GroupHealth::section() const {
-    if (isLagProblem(verdict) || rebalanceIntervalMs >= 0 || !silentMembers.empty() || rebalancingMs >= 0 ||
-        (!finding.empty() && !findingAgeMs)) {
+    if (hasProblem() || verdict == LagState::Restoring) {
         return Section::Now;
     }
     if (!finding.empty()) {

@@ -33,6 +33,7 @@ struct GroupHealth {
     std::int64_t rebalancingMs = -1;                // -1: it is in no long rebalance
 
     bool operator==(const GroupHealth&) const = default;
+    bool hasProblem() const;  // at present; a task that restores is listed with those, but is none
     Section section() const;
     // Ascends from the worst group to the least interesting one. Equal ones go by name.
     std::int64_t rank() const;

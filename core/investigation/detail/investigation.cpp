@@ -8,6 +8,7 @@
 #include "core/investigation/detail/finding_selection.h"
 #include "core/investigation/detail/frame_numbers.h"
 #include "core/investigation/detail/lag_histories.h"
+#include "core/schema/api_keys.h"
 #include "core/topology/coordinator_errors.h"
 
 #include <algorithm>
@@ -172,6 +173,9 @@ void Investigation::takeClusterNews(ClusterNews news, const CancelToken& cancel)
             readFiles(std::exchange(m_history, std::nullopt), cancel);
         }
     }
+    for (const auto& exchange : news.ownReads) {
+        observeOwnRead(*exchange, 0);
+    }
     addHistory(std::move(news.history));
     addOffsets(news.offsets);
     std::vector<GroupLag> gaps;
@@ -278,6 +282,18 @@ void Investigation::observe(const Exchange& exchange, std::uint32_t feed) {
     } else if (readsOnlyEvidence()) {
         m_analysis.observeDelivery(exchange, feed);
     }
+    // A live cluster passes its own.
+    if (exchange.internal && (m_sources.cluster == nullptr || feed > 0)) {
+        observeOwnRead(exchange, feed);
+    }
+}
+
+void Investigation::observeOwnRead(const Exchange& exchange, std::uint32_t feed) {
+    m_analysis.observeOwnRead(exchange, feed);
+    if (exchange.apiKey != api_key::kFetch &&
+        (m_next.settings == nullptr || *m_next.settings != m_analysis.settings())) {
+        m_next.settings = std::make_shared<const GroupSettings>(m_analysis.settings());
+    }
 }
 
 void Investigation::noteTime(std::int64_t timeMs) {
@@ -359,6 +375,9 @@ void Investigation::judgeReadings() {
         const SharedTimeline timeline =
             position != m_positions.end() ? m_next.timelines[position->second] : kUnknownGroup;
         lag.status = m_lag.judge(reading, *timeline);
+        if (timeline->type == GroupType::Share) {
+            m_analysis.addShareDrops(lag, m_next.cluster.shareStateProblem);
+        }
         m_analysis.setLag(lag);
         if (const SharedTimeline corrected = m_lag.corrected(timeline); corrected != timeline) {
             setTimeline(corrected);
@@ -398,26 +417,6 @@ const SharedSnapshot& Investigation::finish() {
     return m_published;
 }
 
-std::string Investigation::undescribedGroups() const {
-    const auto isOpenGap = [](const BlindInterval& gap) {
-        return gap.source == EventSource::Describe && gap.span.toMs == kStillGoing;
-    };
-    std::string first;
-    std::size_t count = 0;
-    // The last snapshots, because finishing a timeline closes its gaps.
-    for (const SharedTimeline& timeline : m_next.timelines) {
-        const auto& gaps = timeline->lanes.blind;
-        const auto gap = std::ranges::find_if(gaps, isOpenGap);
-        if (gap != gaps.end() && count++ == 0) {
-            first = timeline->group + " could not be described: " + gap->why;
-        }
-    }
-    if (count == 0) {
-        return {};
-    }
-    return "Group " + first + (count > 1 ? ". Groups affected: " + std::to_string(count) : "");
-}
-
 void Investigation::countUnobserved() {
     const bool isEmpty = m_timelines.timelines().empty() && m_next.files.exchanges == 0 && !m_hasLoggedProblems &&
                          std::ranges::none_of(m_next.files.logs, &TextLogReport::hasStandaloneConsumer);
@@ -432,7 +431,7 @@ void Investigation::countUnobserved() {
                       ? "The input has no readable Kafka request, group record or known log line"
                       : "The logs have no known error, and no group events to show that a client works";
     } else if (m_sources.cluster != nullptr) {
-        missing = undescribedGroups();
+        missing = m_next.undescribedGroups();  // the last snapshots, because finishing a timeline closes its gaps
     } else if (m_isPeriodObserved == false) {
         missing = "The input has no request, group event or known log line in that period";
     }

@@ -71,6 +71,7 @@ private:
     void takeFileChunk(KeptGroupsPiece chunk);
     void countLogged(const LoggedProblem& problem);
     void observe(const Exchange& exchange, std::uint32_t feed);
+    void observeOwnRead(const Exchange& exchange, std::uint32_t feed);
     void fold(std::vector<GroupEvent> events);
     void addHistory(std::vector<GroupEvent> history);
     std::int64_t liveNowMs() const;
@@ -82,7 +83,6 @@ private:
     bool isWanted(const std::string& group) const;
     void countUnobserved();
     void noteTime(std::int64_t timeMs);
-    std::string undescribedGroups() const;  // as a message; empty: none
     void addOffsets(const std::vector<TimedOffsets>& rounds);
     bool readsOnlyEvidence() const { return m_saved && m_sources.files.saved != nullptr; }
     void restore(const SavedConclusions& saved);

@@ -81,4 +81,23 @@ bool hasGroupData(const TimelineSnapshot& timeline) {
     return !lanes.states.empty() || !lanes.members.empty() || !lanes.marks.empty() || !timeline.incidents.empty();
 }
 
+std::string InvestigationSnapshot::undescribedGroups() const {
+    const auto isOpenGap = [](const BlindInterval& gap) {
+        return gap.source == EventSource::Describe && gap.span.toMs == kStillGoing;
+    };
+    std::string first;
+    std::size_t count = 0;
+    for (const SharedTimeline& timeline : timelines) {
+        const auto& gaps = timeline->lanes.blind;
+        const auto gap = std::ranges::find_if(gaps, isOpenGap);
+        if (gap != gaps.end() && count++ == 0) {
+            first = timeline->group + " could not be described: " + gap->why;
+        }
+    }
+    if (count == 0) {
+        return {};
+    }
+    return "Group " + first + (count > 1 ? ". Groups affected: " + std::to_string(count) : "");
+}
+
 }  // namespace brokerscope

@@ -3,6 +3,7 @@
 #include "core/findings/detail/delivery_report.h"
 #include "core/findings/finding.h"
 #include "core/groups/detail/group_lag.h"
+#include "core/groups/detail/group_settings.h"
 #include "core/groups/timeline_set.h"
 #include "core/investigation/detail/cluster_source.h"
 #include "core/text_logs/text_logs.h"
@@ -32,6 +33,7 @@ struct InvestigationSnapshot {
     std::shared_ptr<const std::map<std::string, LagHistory>> lags;  // null: none
     std::shared_ptr<const std::vector<Finding>> findings;           // null: the sources are not read far enough for any
     std::shared_ptr<const DeliveryReport> delivery;                 // likewise
+    std::shared_ptr<const GroupSettings> settings;                  // null: none are known
     FilesStatus files;
     ClusterStatus cluster;
     std::int64_t lastMs = 0;                    // of the latest event
@@ -55,6 +57,7 @@ struct InvestigationSnapshot {
 
     // These are messages. Why the cluster cannot be asked, or a file could not be read; empty: neither.
     std::string failure() const;
+    std::string undescribedGroups() const;  // empty: none
     std::vector<std::string> exceededLimits() const;
     // Those, and everything else that was not seen or read.
     std::vector<std::string> problems() const;

@@ -1,6 +1,7 @@
 #include "core/lag/detail/lag_verdicts.h"
 
 #include "core/base/detail/rounded_duration.h"
+#include "core/groups/detail/group_tasks.h"
 #include "core/groups/member_names.h"
 #include "core/lag/detail/partition_owners.h"
 
@@ -29,6 +30,7 @@ struct JudgedPartition {
     const ProgressSeries& series;
     const ProgressVerdict& measured;
     PartitionVerdict& status;
+    RestoreProgress restore;
 
     void conclude(LagState state, std::string reason = {}) const {
         status.state = state;
@@ -80,6 +82,29 @@ private:
         const std::int64_t pastShiftMs = m_clock.aheadMs - std::min<std::int64_t>(0, m_history.commits.shiftMs);
         m_activity = m_isAssignOnly ? std::vector<ActivePeriod>(1)
                                     : activePeriods(m_timeline, pastShiftMs, m_history.firstReadingMs);
+        m_ownerChanges = ownerChanges(m_timeline, pastShiftMs, m_history.firstReadingMs);
+    }
+
+    RestoreProgress restoreOf(const PartitionOffsets& offsets, MemberIndex owner) const {
+        const auto task = GroupTasks(m_timeline).ofPartition(offsets.topic, offsets.partition);
+        return task && owner != MemberIndex::None
+                   ? progressOf(m_timeline.lanes.members[static_cast<std::size_t>(owner)], *task)
+                   : RestoreProgress();
+    }
+
+    // A report may be a minute old, so a commit outranks it. Without one, a new owner of a task gets the benefit of the
+    // doubt: a thread that hangs exceeds max.poll.interval.ms.
+    bool isRestoring(const PartitionOffsets& offsets, const ProgressSeries& series, MemberIndex owner) const {
+        if (owner == MemberIndex::None || !GroupTasks(m_timeline).ofPartition(offsets.topic, offsets.partition)) {
+            return false;
+        }
+        const std::int64_t commitMs = m_history.of(offsets.topic, offsets.partition).lastCommitMs(m_clock);
+        const bool hasCommitted = commitMs > series.ownedSinceMs();
+        if (restoreOf(offsets, owner).isBehind()) {
+            return !hasCommitted || m_nowMs - commitMs >= series.overdueMs(kMinStuckRecordMs);
+        }
+        const std::int64_t firstCommitMs = std::max(kMinStuckRecordMs, series.intervalMs) + kMinStillMs;
+        return !hasCommitted && series.ownedSinceMs() > 0 && m_nowMs - series.ownedSinceMs() >= firstCommitMs;
     }
 
     void judgeOwner(MemberIndex owner, const std::vector<std::size_t>& positions) {
@@ -91,12 +116,21 @@ private:
             if (one.intervalMs < 0) {
                 one.intervalMs = m_groupIntervalMs;
             }
+            if (const auto changes = m_ownerChanges.find({offsets.topic, offsets.partition});
+                changes != m_ownerChanges.end()) {
+                one.owners = std::move(changes->second);
+            }
+            one.isRestoring = isRestoring(offsets, one, owner);
         }
         const std::vector<ProgressVerdict> verdicts = judgeProgress(series, m_activity, m_nowMs);
         for (std::size_t at = 0; at < positions.size(); ++at) {
             const PartitionOffsets& offsets = m_offsets.partitions[positions[at]];
-            const JudgedPartition one{offsets, m_history.of(offsets.topic, offsets.partition), series[at], verdicts[at],
-                                      m_status.partitions[positions[at]]};
+            const JudgedPartition one{offsets,
+                                      m_history.of(offsets.topic, offsets.partition),
+                                      series[at],
+                                      verdicts[at],
+                                      m_status.partitions[positions[at]],
+                                      restoreOf(offsets, owner)};
             if (owner != MemberIndex::None) {
                 one.status.owner = shortMemberName(m_timeline.lanes, owner);
                 one.status.ownerId = m_timeline.lanes.members[static_cast<std::size_t>(owner)].memberId;
@@ -239,7 +273,10 @@ private:
         const bool isStuck = progress == Progress::Stuck && m_timeline.type != GroupType::Share;
         // Commits of long ago may seem recent while the clocks are not compared.
         const bool isDated = m_clock.isKnown || one.history.polled().hasChanged();
-        if (progress == Progress::Current) {
+        const bool keepsFailing = isStuck && one.measured.failedStarts > 1;
+        if (one.series.isRestoring && (one.restore.isBehind() || (progress != Progress::Current && !keepsFailing))) {
+            concludeRestoring(one);
+        } else if (progress == Progress::Current) {
             one.conclude(LagState::Ok);
         } else if (progress == Progress::Blocked) {
             one.conclude(LagState::Blocked, transactionText(one));
@@ -258,11 +295,55 @@ private:
                          one.status.catchUpMs >= 0 ? "behind, and catching up" : "behind, but the lag is not growing");
         } else if (progress == Progress::Undated) {
             leaveOpen(one, "how long the records have waited is not known yet");
+        } else if (isNewlyOwned(one)) {
+            leaveOpen(one, fmt::format("{} took it over {} ago, and has not committed yet", one.status.owner,
+                                       roundedDuration(m_nowMs - one.series.ownedSinceMs())));
+            one.status.stalledMs = std::min(one.status.stalledMs, m_nowMs - one.series.ownedSinceMs());
         } else if (progress == Progress::Silent || progress == Progress::Stuck) {
             leaveOpen(one, stallText(one) + (one.series.intervalMs < 0 ? "; its commit interval is not known" : ""));
         } else {
             leaveOpen(one, "it advances, but was not observed for long enough to compare reading with writing");
         }
+    }
+
+    bool isNewlyOwned(const JudgedPartition& one) const {
+        const std::int64_t sinceMs = one.series.ownedSinceMs();
+        return !one.status.owner.empty() && sinceMs <= m_nowMs && sinceMs > m_nowMs - one.measured.stalledMs &&
+               m_nowMs - sinceMs < one.series.overdueMs(kMinSilentOwnerMs);
+    }
+
+    std::string taskName(const JudgedPartition& one) const {
+        const auto task = GroupTasks(m_timeline).ofPartition(one.offsets.topic, one.offsets.partition);
+        return task ? task->toString() : std::string();
+    }
+
+    // Where only the tasks of other subtopologies have had standbys, this one may have no state.
+    bool mayBeStateless(const JudgedPartition& one) const {
+        const auto task = GroupTasks(m_timeline).ofPartition(one.offsets.topic, one.offsets.partition);
+        bool hasOthers = false;
+        for (const PartitionLane& lane : m_timeline.lanes.partitions) {
+            if (lane.role != TaskRole::Active && task && lane.topic == task->subtopology) {
+                return false;
+            }
+            hasOthers = hasOthers || lane.role != TaskRole::Active;
+        }
+        return hasOthers;
+    }
+
+    void concludeRestoring(const JudgedPartition& one) const {
+        const std::int64_t ownedMs = m_nowMs - one.series.ownedSinceMs();
+        const std::string takeover = fmt::format("{} took it over {} ago, and has not committed yet", one.status.owner,
+                                                 roundedDuration(ownedMs));
+        one.status.isRestoreReported = one.restore.isBehind();
+        if (one.status.isRestoreReported) {
+            one.conclude(LagState::Restoring,
+                         fmt::format("{} is restoring: {}", taskName(one), progressText(one.restore)));
+        } else if (mayBeStateless(one)) {
+            one.conclude(LagState::Unknown, takeover);
+        } else {
+            one.conclude(LagState::Restoring, fmt::format("{} is probably restoring: {}", taskName(one), takeover));
+        }
+        one.status.stalledMs = std::min(one.status.stalledMs, ownedMs);
     }
 
     bool mayLearnMore() const {
@@ -344,6 +425,7 @@ private:
             one.status.pause = pause;
         } else if (one.measured.wasStalled) {
             one.status.pause = pause;
+            one.status.movedTask = one.measured.wasStallOfNewOwner ? taskName(one) : std::string();
         } else if (one.history.tracksArrival() && pause->fromMs < one.series.measuredSinceMs) {
             // Rounded, so that partitions share a look-up.
             const std::int64_t middleMs = pause->fromMs + pause->lengthMs() / 2;
@@ -358,6 +440,7 @@ private:
     ClockOffset m_clock;
     PartitionOwners m_group;
     std::vector<ActivePeriod> m_activity;
+    std::map<TopicAndPartition, std::vector<OwnerChange>> m_ownerChanges;
     std::int64_t m_groupIntervalMs = -1;
     std::int64_t m_lastCommitMs = -1;
     std::map<std::string, std::int64_t> m_topicCommitsMs;  // the last one; 0: none was seen

@@ -2,13 +2,15 @@
 
 #include "core/groups/group_moment.h"
 #include "core/lag/detail/cluster_clock.h"
+#include <utility>
 
 namespace brokerscope {
 namespace {
 
 // A task reads the topics of its subtopology, and a connector is no topic.
 std::vector<std::string> topicsReadBy(const TimelineSnapshot& timeline, const AssignedTopic& assigned) {
-    if (timeline.type != GroupType::Streams && timeline.protocolType != "connect") {
+    if (timeline.type != GroupType::Streams && timeline.protocolType != "connect" &&
+        assigned.role == TaskRole::Active) {
         return {assigned.name};
     }
     std::vector<std::string> topics;
@@ -20,6 +22,13 @@ std::vector<std::string> topicsReadBy(const TimelineSnapshot& timeline, const As
         }
     }
     return topics;
+}
+
+// Earlier records have the coordinator's time.
+std::int64_t byOurClock(std::int64_t timeMs, const EventEvidence& evidence, std::int64_t aheadMs,
+                        std::int64_t watchedSinceMs) {
+    const bool isEarlierRecord = evidence.source == EventSource::Offsets && timeMs < watchedSinceMs;
+    return isEarlierRecord ? std::min(timeMs + aheadMs, watchedSinceMs) : timeMs;
 }
 
 }  // namespace
@@ -80,13 +89,10 @@ std::vector<ActivePeriod> activePeriods(const TimelineSnapshot& timeline, std::i
     bool isActive = false;
     bool isFirst = true;
     for (const StateInterval& state : timeline.lanes.states) {
-        std::int64_t timeMs = state.span.fromMs;
-        if (state.state.empty() || !isPlausibleTime(timeMs)) {
+        if (state.state.empty() || !isPlausibleTime(state.span.fromMs)) {
             continue;
         }
-        if (state.evidence.source == EventSource::Offsets && timeMs < watchedSinceMs) {
-            timeMs = std::min(timeMs + aheadMs, watchedSinceMs);
-        }
+        const std::int64_t timeMs = byOurClock(state.span.fromMs, state.evidence, aheadMs, watchedSinceMs);
         const bool hasMembers = state.state != "Empty" && state.state != "Dead";
         if (hasMembers && !isActive) {
             const bool wasRunning =
@@ -99,6 +105,38 @@ std::vector<ActivePeriod> activePeriods(const TimelineSnapshot& timeline, std::i
         isFirst = false;
     }
     return periods;
+}
+
+std::map<TopicAndPartition, std::vector<OwnerChange>> ownerChanges(const TimelineSnapshot& timeline,
+                                                                   std::int64_t aheadMs, std::int64_t watchedSinceMs) {
+    std::map<TopicAndPartition, std::vector<OwnerChange>> all;
+    if (timeline.type == GroupType::Share) {
+        return all;
+    }
+    for (const PartitionLane& lane : timeline.lanes.partitions) {
+        std::vector<OwnerChange> changes;
+        MemberIndex previous = MemberIndex::None;
+        for (const OwnershipInterval& held : lane.intervals) {
+            if (held.owner == MemberIndex::None || !isPlausibleTime(held.span.fromMs)) {
+                continue;
+            }
+            const auto& life = timeline.lanes.members[static_cast<std::size_t>(held.owner)].intervals;
+            const bool hadItBefore = previous == MemberIndex::None && (life.empty() || life.front().wasThere);
+            if (std::exchange(previous, held.owner) != held.owner && !hadItBefore) {
+                changes.push_back({.timeMs = byOurClock(held.span.fromMs, held.evidence, aheadMs, watchedSinceMs)});
+            }
+            if (!changes.empty() && !life.empty()) {
+                changes.back().hasLeft = held.span.toMs <= timeline.lastMs && life.back().span.toMs <= held.span.toMs;
+            }
+        }
+        if (!changes.empty()) {
+            for (TopicAndPartition& key :
+                 assignedPartitionKeys(timeline, {{lane.topic, {}, lane.role, {lane.partition}, {}}})) {
+                all[std::move(key)] = changes;
+            }
+        }
+    }
+    return all;
 }
 
 }  // namespace brokerscope

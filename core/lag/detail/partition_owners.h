@@ -26,4 +26,8 @@ std::vector<TopicAndPartition> assignedPartitionKeys(const TimelineSnapshot& tim
 std::vector<ActivePeriod> activePeriods(const TimelineSnapshot& timeline, std::int64_t aheadMs,
                                         std::int64_t watchedSinceMs);
 
+// The same for the changes of owner of each partition.
+std::map<TopicAndPartition, std::vector<OwnerChange>> ownerChanges(const TimelineSnapshot& timeline,
+                                                                   std::int64_t aheadMs, std::int64_t watchedSinceMs);
+
 }  // namespace brokerscope

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -54,7 +55,7 @@ public:
         for (const ProgressSeries& series : partitions) {
             const ProgressVerdict& verdict = verdicts.emplace_back(measure(series));
             addToOwner(series, verdict);
-            if (verdict.isBehind && !series.commits.isEmpty() && !series.isInOpenTransaction) {
+            if (verdict.isBehind && !series.commits.isEmpty() && !series.isInOpenTransaction && !series.isRestoring) {
                 behind.push_back(&series);
             }
         }
@@ -106,6 +107,9 @@ private:
         for (const ActivePeriod& period : m_activity) {
             verdict.failedStarts += period.fromMs > stalledSinceMs && period.toMs <= m_nowMs ? 1 : 0;
         }
+        const auto failedOwners = std::ranges::count_if(
+            series.owners, [=](const OwnerChange& owner) { return owner.hasLeft && owner.timeMs > stalledSinceMs; });
+        verdict.failedStarts = std::max(verdict.failedStarts, static_cast<int>(failedOwners));
         return verdict;
     }
 
@@ -164,13 +168,13 @@ private:
         if (verdict.failedStarts >= kMinFailedStarts && (series.isSuspect || m_advancedMs <= sinceMs)) {
             return verdict.stalledMs >= kMinStuckRecordMs;
         }
-        const std::int64_t attendedMs = activeMs(sinceMs, m_nowMs);
+        const std::int64_t attendedMs = activeMs(std::max(sinceMs, series.ownedSinceMs()), m_nowMs);
         if (m_isBusy || (!series.isSuspect && attendedMs < unusualWaitMs(series))) {
             return false;
         }
         const bool isOvertaken = m_advancedTwiceSinceMs > sinceMs;
         // The stall is older than what is known of the commits.
-        if (isOvertaken && !series.commits.hasChanged() && m_activeSinceMs < sinceMs) {
+        if (isOvertaken && !series.commits.hasChanged() && std::max(m_activeSinceMs, series.ownedSinceMs()) < sinceMs) {
             return attendedMs >= confirmationMs(series);
         }
         if (series.intervalMs < 0 && !isOvertaken) {
@@ -226,8 +230,18 @@ private:
         verdict.pause = pause;
         const std::int64_t waitingSinceMs = series.ends.firstAbove(pause.offset + 1).timeMs;
         const bool takesTurns = m_trend.isGrowing;
+        std::int64_t fromMs = pause.fromMs;
+        std::int64_t earlierOwnersMs = 0;  // the longest of them
+        for (const OwnerChange& owner : series.owners) {
+            if (owner.timeMs > fromMs && owner.timeMs < pause.toMs) {
+                earlierOwnersMs =
+                    std::max(earlierOwnersMs, activeMs(std::exchange(fromMs, owner.timeMs), owner.timeMs));
+            }
+        }
+        const std::int64_t lastOwnerMs = activeMs(fromMs, pause.toMs);
+        verdict.wasStallOfNewOwner = fromMs > pause.fromMs && lastOwnerMs > earlierOwnersMs;
         verdict.wasStalled =
-            !takesTurns && waitingSinceMs >= 0 && activeMs(pause.fromMs, pause.toMs) >= minMs &&
+            !takesTurns && waitingSinceMs >= 0 && std::max(earlierOwnersMs, lastOwnerMs) >= minMs &&
             pause.toMs - waitingSinceMs >= series.overdueMs(std::max(kMinStuckRecordMs, pause.lengthMs() / 2));
     }
 

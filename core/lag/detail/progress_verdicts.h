@@ -13,6 +13,12 @@ inline constexpr std::int64_t kMinSilentOwnerMs = 60'000;
 // Timestamps track arrival if the newest one is this close to the time of the reading.
 inline constexpr std::int64_t kTimestampToleranceMs = 10'000;
 
+// From when a member owned a partition that another had before, or that it joined for.
+struct OwnerChange {
+    std::int64_t timeMs = 0;
+    bool hasLeft = false;  // that member has left the group since, without handing it over
+};
+
 // What is known of one partition's offsets over time, all by one clock. Times are ms since 1970; -1 is unknown.
 struct ProgressSeries {
     OffsetSeries commits = {};
@@ -21,6 +27,8 @@ struct ProgressSeries {
     bool hasFetchedEnds = false;        // they are known only as of the consumer's own fetches
     std::int64_t intervalMs = -1;       // see CommitIntervals
     std::int64_t risingIntervalMs = -1;
+    std::vector<OwnerChange> owners = {};  // ascending
+    bool isRestoring = false;              // it is not meant to advance yet
 
     // The next record.
     std::int64_t unreadOffset = -1;  // -1: nothing waits
@@ -31,6 +39,7 @@ struct ProgressSeries {
     std::int64_t arrivedByMs = -1;
     std::int64_t likelyArrivalMs = -1;  // counts once the record has been seen waiting
 
+    std::int64_t ownedSinceMs() const { return owners.empty() ? 0 : owners.back().timeMs; }
     // The time after which a commit is overdue, and at least `minMs`.
     std::int64_t overdueMs(std::int64_t minMs) const;
 };
@@ -57,13 +66,14 @@ struct ProgressVerdict {
     std::int64_t waitedMs = -1;     // the next record has, at least
     std::int64_t maxWaitedMs = -1;  // and at most
     std::int64_t stalledMs = -1;    // records have waited without progress
-    int failedStarts = 0;           // of the group since then
+    int failedStarts = 0;           // of the group, or of new owners, since then
     bool isBehind = false;
     double writtenPerMs = -1;
     double readPerMs = -1;
     // The longest pause of the commits, if it is over and was unusual. It was a stall if records waited for a consumer.
     std::optional<CommitPause> pause = {};
     bool wasStalled = false;
+    bool wasStallOfNewOwner = false;
 };
 
 // The verdicts on the partitions of one consumer, whether their offsets come from polls, history or traffic. A slow

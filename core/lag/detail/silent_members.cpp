@@ -2,6 +2,7 @@
 
 #include "core/base/saturated.h"
 #include "core/groups/detail/departures.h"
+#include "core/groups/detail/group_tasks.h"
 #include "core/groups/group_moment.h"
 #include "core/groups/member_names.h"
 
@@ -116,7 +117,7 @@ std::vector<OverdueMember> overdueMembers(const TimelineSnapshot& timeline, std:
     std::set<MemberIndex> owners;
     for (const auto& [member, interval] : membersAt(timeline, timeline.lastMs)) {
         const MemberInterval& state = lanes.members[static_cast<std::size_t>(member)].intervals[interval];
-        if (!state.isAway && state.assigned != nullptr && !state.assigned->empty()) {
+        if (!state.isAway && state.assigned != nullptr && GroupTasks(timeline).activeCount(*state.assigned) > 0) {
             owners.insert(member);
         }
     }

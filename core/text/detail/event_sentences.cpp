@@ -156,6 +156,10 @@ std::string lagProblemSentence(const GroupLag& lag, std::size_t worst, std::size
         case LagState::Stuck:
             return fmt::format("{} has been stuck at offset {} for {}.{}", name, verdict.unreadOffset,
                                stallDurationText(verdict), others);
+        case LagState::Restoring:
+            return verdict.reason + (count > 1 ? ". Other tasks are restoring too." : ".");
+        case LagState::Dropping:
+            return fmt::format("Records of {} are dropped at the delivery limit.{}", name, others);
         case LagState::Blocked:
             return fmt::format("{} is blocked by an open transaction.{}", name, others);
         case LagState::Stopped:
@@ -173,19 +177,23 @@ void addLagProblemEvents(const GroupLag& lag, std::vector<EventSentence>& events
     const std::vector<PartitionVerdict>& verdicts = lag.status->partitions;
     std::map<LagState, std::vector<std::size_t>> byState;
     for (std::size_t at = 0; at < verdicts.size(); ++at) {
-        if (isLagProblem(verdicts[at].state)) {
+        if (verdicts[at].state >= LagState::Restoring) {
             byState[verdicts[at].state].push_back(at);
         }
     }
     for (const auto& [state, positions] : byState) {
         const std::size_t worst =
             std::ranges::max(positions, {}, [&](std::size_t at) { return verdicts[at].stalledMs; });
-        const std::int64_t stalledMs =
-            state == LagState::Growing ? 0 : std::max<std::int64_t>(verdicts[worst].stalledMs, 0);
+        const std::int64_t stalledMs = state == LagState::Growing || state == LagState::Dropping
+                                           ? 0
+                                           : std::max<std::int64_t>(verdicts[worst].stalledMs, 0);
         events.push_back({.fromMs = saturatedDifference(lag.timeMs, stalledMs),
                           .toMs = kStillGoing,
                           .message = lagProblemSentence(lag, worst, positions.size()),
                           .severity = isLagUrgent(state) ? Severity::Error : Severity::Warning});
+        if (!isLagProblem(state)) {
+            events.back().severity = Severity::Note;
+        }
     }
 }
 

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <array>
+#include <fmt/ranges.h>
 #include <unordered_set>
 
 namespace brokerscope {
@@ -17,11 +18,11 @@ namespace {
 constexpr auto kReasonLabels = std::to_array<std::string_view>(
     {"unknown", "joined", "left", "timed out", "stopped polling", "fenced", "static member replaced",
      "subscription changed", "topics changed", "configuration changed", "assignor changed", "coordinator moved",
-     "protocol migration", "leader rejoined", "rejoined"});
+     "protocol migration", "leader rejoined", "rejoined", "probing rebalance"});
 constexpr auto kPhaseLabels = std::to_array<std::string_view>(
     {"awaiting notice (next heartbeat)", "rejoin", "join phase", "SyncGroup", "target assignment",
      "awaiting revocation", "revocation", "awaiting assignment", "not logged"});
-static_assert(kReasonLabels.size() == static_cast<std::size_t>(GroupReason::Rejoined) + 1);
+static_assert(kReasonLabels.size() == static_cast<std::size_t>(GroupReason::Probing) + 1);
 static_assert(kPhaseLabels.size() == static_cast<std::size_t>(RebalancePhaseKind::NotLogged) + 1);
 
 std::size_t movedCount(const Rebalance& rebalance) {
@@ -137,13 +138,47 @@ std::string ownerLabel(const GroupLanes& lanes, MemberIndex member, bool hasUnkn
     return hasUnknownOwners ? "unknown" : "unassigned";
 }
 
-std::string laneLabel(const PartitionLane& lane) {
-    const std::string topic = lane.topic.empty() ? lane.topicId.toString() : lane.topic;
-    if (lane.partition == -1) {
-        return partitionLabel(topic, lane.partition);
+std::string laneLabel(const GroupTasks& tasks, const PartitionLane& lane) {
+    if (const auto task = tasks.ofLane(lane)) {
+        return task->toString() + (lane.role == TaskRole::Active ? "" : " " + std::string(roleLabel(lane.role)));
     }
-    const std::string name = fmt::format("{}{}{}", topic, lane.isTask ? '_' : '-', lane.partition);
-    return lane.role == TaskRole::Active ? name : name + (lane.role == TaskRole::Standby ? " standby" : " warm-up");
+    const std::string topic = lane.topic.empty() ? lane.topicId.toString() : lane.topic;
+    return lane.partition == -1 ? partitionLabel(topic, lane.partition) : fmt::format("{}-{}", topic, lane.partition);
+}
+
+std::string assignmentLabel(const GroupTasks& tasks, const SharedAssignment& assignment, std::size_t max) {
+    const auto all = assignment != nullptr ? tasks.ofAssignment(*assignment) : std::nullopt;
+    if (!all || all->empty()) {
+        return assignmentText(assignment, max);
+    }
+    std::map<TaskRole, std::vector<std::string>> byRole;
+    std::size_t named = 0;
+    for (const AssignedTopic& subtopology : *all) {
+        for (const std::int32_t partition : subtopology.partitions) {
+            if (max == 0 || named++ < max) {
+                byRole[subtopology.role].push_back(escapedName(TaskId{subtopology.name, partition}.toString()));
+            }
+        }
+    }
+    std::string active;
+    std::vector<std::string> others;
+    for (const auto& [role, names] : byRole) {
+        if (role == TaskRole::Active) {
+            active = fmt::format("{}", fmt::join(names, ", "));
+        } else {
+            others.push_back(fmt::format("{} {}", roleLabel(role), fmt::join(names, ", ")));
+        }
+    }
+    std::string text = fmt::format("{}", fmt::join(others, "; "));
+    if (!active.empty()) {
+        text = others.empty() ? active : fmt::format("{} ({})", active, text);
+    }
+    return named > max ? fmt::format("{} and {} more", text, named - max) : text;
+}
+
+std::string_view roleLabel(TaskRole role) {
+    constexpr auto kLabels = std::to_array<std::string_view>({"active", "standby", "warm-up"});
+    return kLabels.at(static_cast<std::size_t>(role));
 }
 
 std::string evidenceLabel(const EventEvidence& evidence) {

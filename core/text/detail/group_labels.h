@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/groups/timeline_snapshot.h"
+#include "core/groups/detail/group_tasks.h"
 
 #include <optional>
 #include <string>
@@ -45,7 +45,10 @@ std::string movesSummary(const Rebalance& rebalance, std::optional<std::size_t> 
 // shortMemberName(); for None "unassigned", or "unknown" where the rebalance lacks some owners.
 std::string ownerLabel(const GroupLanes& lanes, MemberIndex member, bool hasUnknownOwners = false);
 // "orders-0"; a task as Kafka Streams logs it: "1_0 standby".
-std::string laneLabel(const PartitionLane& lane);
+std::string laneLabel(const GroupTasks& tasks, const PartitionLane& lane);
+// As assignmentText(), which also escapes it; tasks as "0_1, 1_1 (standby 1_2; warm-up 1_3)".
+std::string assignmentLabel(const GroupTasks& tasks, const SharedAssignment& assignment, std::size_t max = 0);
+std::string_view roleLabel(TaskRole role);  // "warm-up"
 // evidenceText() without the folders of a log file.
 std::string evidenceLabel(const EventEvidence& evidence);
 // The latest state: {"Stable", "consumer", "epoch 17", "uniform"}. `type` is the group's, which a listing may know

@@ -81,7 +81,7 @@ std::string definitionsHtml(const std::vector<RebalanceRow>& rows, std::size_t m
 
 std::string rebalanceHtml(const TimelineSnapshot& timeline, const Rebalance& rebalance, std::size_t maxDetails) {
     const std::string details = definitionsHtml(rebalanceRows(timeline, rebalance, timeline.lastMs), maxDetails) +
-                                definitionsHtml(moveRows(timeline.lanes, rebalance, maxDetails), SIZE_MAX);
+                                definitionsHtml(moveRows(timeline, rebalance, maxDetails), SIZE_MAX);
     return fmt::format("<tr><td>{}</td><td>{}</td><td>{}</td>"
                        "<td><details><summary>{}</summary><dl>{}</dl></details></td><td>{}</td><td>{}</td></tr>\n",
                        rebalance.number, htmlTime(rebalance.span.fromMs), durationLabel(rebalance),

@@ -154,13 +154,19 @@ RebalanceRows rebalanceRows(const TimelineSnapshot& timeline, const Rebalance& r
     return rows;
 }
 
-RebalanceRows moveRows(const GroupLanes& lanes, const Rebalance& rebalance, std::size_t maxPartitions) {
+RebalanceRows moveRows(const TimelineSnapshot& timeline, const Rebalance& rebalance, std::size_t maxPartitions) {
+    const GroupLanes& lanes = timeline.lanes;
+    const GroupTasks tasks(timeline);
     const std::size_t named = std::min(rebalance.moved.size(), maxPartitions == 0 ? SIZE_MAX : maxPartitions);
     std::map<std::tuple<MemberIndex, MemberIndex, std::string>, std::vector<std::string>> alike;
     for (const MovedPartition& move : std::span(rebalance.moved).first(named)) {
         const auto lane = static_cast<std::size_t>(move.partition);
-        alike[{move.from, move.to, unassignedLabel(move.unownedMs, move.atLeastMs, move.certainty)}].push_back(
-            lane < lanes.partitions.size() ? laneLabel(lanes.partitions[lane]) : "?");
+        auto& names = alike[{move.from, move.to, unassignedLabel(move.unownedMs, move.atLeastMs, move.certainty)}];
+        const std::string name = lane < lanes.partitions.size() ? laneLabel(tasks, lanes.partitions[lane]) : "?";
+        // A task may read several partitions.
+        if (!tasks.hasTasks() || std::ranges::count(names, name) == 0) {
+            names.push_back(name);
+        }
     }
     RebalanceRows rows{{"Moves", movesSummary(rebalance)}};
     for (const auto& [kind, partitions] : alike) {

@@ -29,6 +29,7 @@ std::vector<RebalanceRow> rebalanceRows(const TimelineSnapshot& timeline, const 
 
 // "Moves": their summary, then "a → b: orders-3, orders-4, unassigned for 184 ms" for each distinct kind of move.
 // At most `maxPartitions` are named (0: all).
-std::vector<RebalanceRow> moveRows(const GroupLanes& lanes, const Rebalance& rebalance, std::size_t maxPartitions);
+std::vector<RebalanceRow> moveRows(const TimelineSnapshot& timeline, const Rebalance& rebalance,
+                                   std::size_t maxPartitions);
 
 }  // namespace brokerscope

@@ -23,15 +23,16 @@ constexpr std::ptrdiff_t kMaxSurge = 200;  // members that joined or left ahead 
 constexpr std::size_t kMaxNamedPartitions = 8;
 
 // By GroupReason: what a member did. Departures have the words of reasonLabel().
-constexpr auto kMemberVerbs = std::to_array<std::string_view>(
-    {"", "", "", "", "", "was fenced", "restarted", "changed its subscription", "", "", "", "", "", "rejoined", ""});
+constexpr auto kMemberVerbs =
+    std::to_array<std::string_view>({"", "", "", "", "", "was fenced", "restarted", "changed its subscription", "", "",
+                                     "", "", "", "rejoined", "", ""});
 // The same without a member.
 constexpr auto kGroupClauses = std::to_array<std::string_view>(
     {"the group rebalanced for an unknown reason", "a member joined", "a member left", "a member timed out",
      "a member stopped polling", "a member was fenced", "a static member restarted", "a subscription changed",
      "the topics changed", "the configuration changed", "the assignor changed", "the coordinator moved",
-     "the group protocol changed", "the leader rejoined", "a member rejoined"});
-static_assert(kMemberVerbs.size() == static_cast<std::size_t>(GroupReason::Rejoined) + 1);
+     "the group protocol changed", "the leader rejoined", "a member rejoined", "a probing rebalance was due"});
+static_assert(kMemberVerbs.size() == static_cast<std::size_t>(GroupReason::Probing) + 1);
 static_assert(kGroupClauses.size() == kMemberVerbs.size());
 
 // The triggers of some rebalances that have one reason.
@@ -89,7 +90,8 @@ std::string triggerClause(const GroupLanes& lanes, const TriggerGroup& group) {
     return group.isInferred ? clause + " (inferred)" : clause;
 }
 
-std::string causeSentence(const GroupLanes& lanes, const std::vector<TriggerGroup>& groups) {
+std::string causeSentence(const GroupLanes& lanes, std::vector<TriggerGroup> groups) {
+    std::ranges::stable_partition(groups, [](const TriggerGroup& one) { return one.reason == GroupReason::Probing; });
     std::string text;
     for (std::size_t at = 0; at < groups.size(); ++at) {
         if (at > 0) {
@@ -104,8 +106,17 @@ std::string causeSentence(const GroupLanes& lanes, const std::vector<TriggerGrou
     return text;
 }
 
-std::string partitionsWere(std::size_t count) {
-    return countLabel(count, "partition") + (count == 1 ? " was" : " were");
+// A task of classic Kafka Streams may have several of them.
+std::size_t distinctCount(const TimelineSnapshot& timeline, const std::set<PartitionIndex>& partitions) {
+    const GroupTasks tasks(timeline);
+    if (!tasks.hasTasks()) {
+        return partitions.size();
+    }
+    std::set<std::string> names;
+    for (const PartitionIndex partition : partitions) {
+        names.insert(laneLabel(tasks, timeline.lanes.partitions[static_cast<std::size_t>(partition)]));
+    }
+    return names.size();
 }
 
 // Empty: no member fell silent, or it had no partitions.
@@ -127,7 +138,7 @@ std::string unreadSentence(const TimelineSnapshot& timeline, const Rebalance& re
             }
         }
     }
-    std::size_t count = partitions.size();
+    std::size_t count = distinctCount(timeline, partitions);
     // Logs may lack the moves, and still say what the member had.
     for (const GroupIncident& incident : incidentsIn(timeline, rebalance.span)) {
         if (partitions.empty() && isFailedDeparture(incident) && incident.silentSinceMs >= 0) {
@@ -138,7 +149,8 @@ std::string unreadSentence(const TimelineSnapshot& timeline, const Rebalance& re
     if (count == 0 || timeline.type == GroupType::Share || timeline.protocolType == "connect") {
         return {};
     }
-    return fmt::format("{} unread for {} {}.", partitionsWere(count), partitions.empty() ? "at least" : "up to",
+    return fmt::format("{} {} unread for {} {}.", countLabel(count, GroupTasks(timeline).noun()),
+                       count == 1 ? "was" : "were", partitions.empty() ? "at least" : "up to",
                        roundedDuration(unreadMs));
 }
 
@@ -162,8 +174,7 @@ std::optional<std::int64_t> longestHandoverMs(std::ranges::subrange<RebalanceLis
 // " and took orders 3-5", if one consumer joined.
 std::string takenClause(const TimelineSnapshot& timeline, const Rebalance& rebalance) {
     const RebalanceTrigger& trigger = rebalance.triggers.front();
-    if (rebalance.triggers.size() > 1 || trigger.reason != GroupReason::Joined || trigger.member == MemberIndex::None ||
-        timeline.type == GroupType::Streams) {
+    if (rebalance.triggers.size() > 1 || trigger.reason != GroupReason::Joined || trigger.member == MemberIndex::None) {
         return {};
     }
     const auto& intervals = timeline.lanes.members[static_cast<std::size_t>(trigger.member)].intervals;
@@ -173,18 +184,22 @@ std::string takenClause(const TimelineSnapshot& timeline, const Rebalance& rebal
     }
     const Assignment& assigned = *intervals[at].assigned;
     const bool hasNames = std::ranges::none_of(assigned, [](const AssignedTopic& topic) { return topic.name.empty(); });
-    const std::size_t count = partitionCount(assigned);
-    const bool isShort = hasNames && count <= kMaxNamedPartitions;
-    return " and took " + (isShort ? assignmentText(intervals[at].assigned) : countLabel(count, "partition"));
+    const GroupTasks tasks(timeline);
+    const std::size_t count = tasks.activeCount(assigned);
+    if (hasNames && partitionCount(assigned) <= kMaxNamedPartitions) {
+        return " and took " + assignmentLabel(tasks, intervals[at].assigned);
+    }
+    return count == 0 ? "" : " and took " + countLabel(count, tasks.noun());
 }
 
-std::size_t movedPartitions(std::ranges::subrange<RebalanceList::Iterator> rebalances) {
+std::size_t movedPartitions(const TimelineSnapshot& timeline,
+                            std::ranges::subrange<RebalanceList::Iterator> rebalances) {
     std::set<PartitionIndex> partitions;
     for (const Rebalance& rebalance : rebalances) {
         std::ranges::transform(rebalance.moved, std::inserter(partitions, partitions.end()),
                                &MovedPartition::partition);
     }
-    return partitions.size();
+    return distinctCount(timeline, partitions);
 }
 
 bool hasUnknownMoves(const Rebalance& rebalance) {
@@ -257,7 +272,8 @@ std::string replacementSentence(const TimelineSnapshot& timeline, const Replacem
         text += ", and the group protocol changed";
     }
     if (const auto longestMs = longestHandoverMs(rebalances)) {
-        return fmt::format("{}. No partition was unowned for more than {}.", text, roundedDuration(*longestMs));
+        return fmt::format("{}. No {} was unowned for more than {}.", text, GroupTasks(timeline).noun(),
+                           roundedDuration(*longestMs));
     }
     return fmt::format("{}. That took {}.", text, countLabel(rebalances.size(), "rebalance"));
 }
@@ -284,11 +300,11 @@ std::string rebalanceSentence(const TimelineSnapshot& timeline, std::size_t posi
     if (const std::string taken = takenClause(timeline, rebalance); !taken.empty()) {
         return fmt::format("{}{}{}.", cause, taken, unowned);
     }
-    const std::size_t moved = movedPartitions(only);
+    const std::size_t moved = movedPartitions(timeline, only);
     if (moved == 0 || hasUnknownMoves(rebalance)) {
         return cause + '.';
     }
-    return fmt::format("{}. {} moved{}.", cause, countLabel(moved, "partition"), unowned);
+    return fmt::format("{}. {} moved{}.", cause, countLabel(moved, GroupTasks(timeline).noun()), unowned);
 }
 
 std::vector<std::string> rebalanceCaptions(const TimelineSnapshot& timeline, std::size_t first, std::size_t last) {
@@ -304,7 +320,7 @@ std::vector<std::string> rebalanceCaptions(const TimelineSnapshot& timeline, std
         named.push_back(group.isOfMembers ? who + ' ' + group.label() : group.label());
     }
     const std::string causes = fmt::format("{}", fmt::join(named, ", "));
-    const std::size_t movedCount = movedPartitions(rebalances);
+    const std::size_t movedCount = movedPartitions(timeline, rebalances);
     const bool isAtLeast = std::ranges::any_of(rebalances, hasUnknownMoves);
     const std::string moved = isAtLeast && movedCount == 0 ? "" : " · " + movedLabel(movedCount, isAtLeast);
     const bool hasFailure = isFailure(groups.front().reason);

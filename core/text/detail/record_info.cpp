@@ -14,6 +14,8 @@ namespace brokerscope {
 RecordInfoWriter::RecordInfoWriter(RecordInfoContext context)
     : m_context(std::move(context))
     , m_groupRecords(m_context.reader, m_context.limits)
+    , m_facts(m_context.reader, m_context.limits)
+    , m_opener(m_context.reader.registry(), {}, m_context.limits)
     , m_hasCommits(m_context.topic.topic == kOffsetsTopic) {}
 
 const RecordInfo& RecordInfoWriter::describe(std::int32_t partition, const BatchHeader& batch,
@@ -28,6 +30,7 @@ const RecordInfo& RecordInfoWriter::describe(std::int32_t partition, const Batch
     if (record.offset <= 0 || record.offset - 1 != state.lastOffset) {
         state.commits = CommitInfo(record.offset == 0);
         state.members.ofClassicGroups.clear();
+        state.owners = {};
     }
     state.lastOffset = record.offset;
     m_info.text.clear();
@@ -57,15 +60,26 @@ void RecordInfoWriter::describeData(Partition& state, const BatchHeader& batch, 
     const RecordOutcome outcome = m_hasCommits ? m_groupRecords.read(record, 0, commit) : RecordOutcome::UnknownType;
     if (outcome == RecordOutcome::NoSubject) {
         state.commits = CommitInfo();  // it may have changed any offset
+        state.owners = {};
     }
     if (outcome == RecordOutcome::NoSubject || outcome == RecordOutcome::UnknownType ||
         !isOffsetCommit(commit.key.type)) {
         m_info.text = boundedInfo(templatedInfo(m_context, record, state.members));
+        if (outcome != RecordOutcome::NoSubject && outcome != RecordOutcome::UnknownType) {
+            bool isDoubtful = false;
+            const GroupFact fact =
+                outcome == RecordOutcome::Read ? m_facts.read(commit, nullptr, isDoubtful) : GroupFact();
+            state.owners.take(commit, isDoubtful ? GroupFact() : fact, MemberData(m_opener), state.members,
+                              m_context.nameOf);
+        }
         return;
     }
     commit.isTransactional = batch.isTransactional();
     commit.producerId = batch.producerId;
     state.commits.describeCommit(commit, m_info);
+    if (const std::string* owner = commit.isTombstone ? nullptr : state.owners.ownerOf(commit)) {
+        m_info.text.append(", owner ").append(*owner);
+    }
     // A legal topic name needs no second pass.
     if (commit.key.topic.size() > kMaxTopicLength || !isVerbatimJson(commit.key.topic)) {
         m_info.text = boundedInfo(m_info.text);

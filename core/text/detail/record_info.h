@@ -1,7 +1,10 @@
 #pragma once
 
+#include "core/document/nested_opener.h"
+#include "core/internal_topics/group_fact_reader.h"
 #include "core/internal_topics/group_record_reader.h"
 #include "core/text/detail/commit_info.h"
+#include "core/text/detail/commit_owners.h"
 #include "core/text/detail/templated_info.h"
 
 namespace brokerscope {
@@ -20,9 +23,10 @@ private:
     struct Partition {
         CommitInfo commits;
         SeenMembers members;
+        CommitOwners owners;
         std::int64_t lastOffset = -1;
 
-        std::size_t footprint() const { return commits.footprint() + members.footprint; }
+        std::size_t footprint() const { return commits.footprint() + members.footprint + owners.footprint(); }
     };
 
     void describeControl(Partition& state, const BatchHeader& batch, const RecordView& record);
@@ -30,6 +34,8 @@ private:
 
     RecordInfoContext m_context;
     GroupRecordReader m_groupRecords;
+    GroupFactReader m_facts;
+    NestedOpener m_opener;
     bool m_hasCommits;
     std::map<std::int32_t, Partition> m_partitions;
     std::size_t m_footprint = 0;

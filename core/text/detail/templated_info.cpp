@@ -2,6 +2,7 @@
 
 #include "core/exchange/detail/info_template.h"
 #include "core/groups/member_names.h"
+#include "core/internal_topics/detail/share_drafts.h"
 #include "core/records/record_trees.h"
 #include "core/schema/embedded_text.h"
 #include "core/text/value_summary.h"
@@ -52,16 +53,6 @@ std::string infoRanges(std::vector<std::int32_t> numbers) {
     return text;
 }
 
-// A long client id keeps its last words, so that the line has room for what happened.
-std::string infoMemberName(const std::string& id, const std::string& clientId = {}) {
-    constexpr std::size_t kMaxBytes = 28;
-    constexpr std::size_t kTailBytes = 20;
-    const std::string name = shortMemberId(id, clientId);
-    const std::size_t cut =
-        name != id && name.size() > kMaxBytes ? name.find_first_of(".-_", name.size() - kTailBytes) : std::string::npos;
-    return cut < name.rfind("·") ? "…" + name.substr(cut + 1) : name;
-}
-
 std::vector<std::string> membersOnlyIn(const std::set<std::string>& ids, const std::set<std::string>& others) {
     std::vector<std::string> names;
     for (const std::string& id : ids) {
@@ -70,6 +61,32 @@ std::vector<std::string> membersOnlyIn(const std::set<std::string>& ids, const s
         }
     }
     return names;
+}
+
+// "100 archived after 5 deliveries". Whether a record was rejected or dropped, only the group's limit shows.
+std::string deliveryText(const NodeRef& batch) {
+    const std::int64_t first = integerField(batch, "firstOffset", -1);
+    const std::int64_t last = integerField(batch, "lastOffset", -1);
+    const std::int64_t count = integerField(batch, "deliveryCount", 0);
+    const std::int64_t state = integerField(batch, "deliveryState", -1);
+    const std::string offsets = first == last ? std::to_string(first) : fmt::format("{}–{}", first, last);
+    const std::string after = fmt::format("after {} {}", count, count == 1 ? "delivery" : "deliveries");
+    switch (static_cast<DeliveryState>(state)) {
+        case DeliveryState::Available:
+            return count == 0
+                       ? offsets + " available"
+                       : fmt::format("{} available again, delivery {} was released or timed out", offsets, count);
+        case DeliveryState::Acquired:
+            return fmt::format("{} acquired, delivery {}", offsets, count);
+        case DeliveryState::Acknowledged:
+            return count > 1 ? fmt::format("{} delivered again and acknowledged, delivery {}", offsets, count)
+                             : offsets + " acknowledged";
+        case DeliveryState::Archiving:
+            return fmt::format("{} being archived {}", offsets, after);
+        case DeliveryState::Archived:
+            return fmt::format("{} archived {}", offsets, after);
+    }
+    return fmt::format("{} in state {}", offsets, state);
 }
 
 class TemplatedRecord {
@@ -120,6 +137,12 @@ private:
                                 kMaxInfoSummaryBytes)
                 .text;
         }
+        if (name == "sharePartition") {
+            return fmt::format("{}-{}", topicName(m_key), integerField(m_key, "partition", -1));
+        }
+        if (name == "deliveries") {
+            return deliveries();
+        }
         if (name == "leader") {
             return infoMemberName(textField(m_value, "leader").value_or(""));
         }
@@ -163,6 +186,18 @@ private:
         return infoList(topics, topics.size());
     }
 
+    // What went wrong comes first, so that a long list does not hide it.
+    std::string deliveries() const {
+        std::vector<NodeRef> batches = elementsField(m_value, "stateBatches");
+        std::ranges::stable_sort(batches, {}, [](const NodeRef& batch) {
+            const auto state = static_cast<DeliveryState>(integerField(batch, "deliveryState", -1));
+            return std::pair(state < DeliveryState::Archiving, state == DeliveryState::Acknowledged);
+        });
+        std::vector<std::string> texts;
+        std::ranges::transform(batches, std::back_inserter(texts), deliveryText);
+        return infoList(texts, texts.size());
+    }
+
     std::string member() {
         const std::string id = textField(m_key, "memberId").value_or("");
         const auto clientId = m_value.isValid() ? textField(m_value, "clientId") : std::nullopt;
@@ -203,6 +238,15 @@ private:
 };
 
 }  // namespace
+
+std::string infoMemberName(const std::string& id, const std::string& clientId) {
+    constexpr std::size_t kMaxBytes = 28;
+    constexpr std::size_t kTailBytes = 20;
+    const std::string name = shortMemberId(id, clientId);
+    const std::size_t cut =
+        name != id && name.size() > kMaxBytes ? name.find_first_of(".-_", name.size() - kTailBytes) : std::string::npos;
+    return cut < name.rfind("·") ? "…" + name.substr(cut + 1) : name;
+}
 
 std::string templatedInfo(const RecordInfoContext& context, const RecordView& view, SeenMembers& members) {
     return TemplatedRecord(context, view, members).write();

@@ -24,6 +24,9 @@ struct RecordInfoContext {
     Limits limits;
 };
 
+// A long client id keeps its last words, so that the line has room for what happened.
+std::string infoMemberName(const std::string& id, const std::string& clientId = {});
+
 // The line for a data record, by the templates of resources/record_info.json; never empty. It builds trees of the key
 // and value, and updates `members`. Any thread.
 std::string templatedInfo(const RecordInfoContext& context, const RecordView& view, SeenMembers& members);

@@ -79,7 +79,7 @@ void AllGroupsPanel::showGroups(const InvestigationFeed& feed, std::vector<Group
     std::vector<EventSentence> events;
     int problems = 0;
     for (GroupHealth& health : groups) {
-        problems += health.section() == GroupHealth::Section::Now ? 1 : 0;
+        problems += health.hasProblem() ? 1 : 0;
         const auto timeline = std::ranges::lower_bound(timelines, health.listing.group, {}, &TimelineSnapshot::group);
         OverviewView::Lane lane{.health = std::move(health)};
         // Records without timestamps have no place on an axis.

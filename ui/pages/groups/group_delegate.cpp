@@ -28,7 +28,9 @@ void paintHeading(QPainter& painter, const QStyleOptionViewItem& option, const Q
 void paintDot(QPainter& painter, const QRect& row, const QModelIndex& group, const Palette& palette) {
     const auto section = static_cast<GroupHealth::Section>(group.data(GroupListModel::SectionRole).toInt());
     QColor colour = section == GroupHealth::Section::Healthy ? palette.ok : palette.muted;
-    if (section <= GroupHealth::Section::Earlier) {
+    if (group.data(GroupListModel::NoticeRole).toBool()) {
+        colour = palette.accent;
+    } else if (section <= GroupHealth::Section::Earlier) {
         colour = group.data(GroupListModel::UrgentRole).toBool() ? palette.error : palette.warning;
     }
     const QRectF dot(row.left() + kLeft + 0.5, row.top() + 9.5, kDot - 1, kDot - 1);

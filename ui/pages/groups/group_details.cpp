@@ -34,14 +34,18 @@ QWidget* makeDetailsFooter(QWidget* parent) {
     return footer;
 }
 
+constexpr std::string_view kDroppedCode = "RECORDS_DROPPED";
+
 QString adviceForLag(const LagRow& row, const std::vector<Finding>& findings) {
     static const std::map<LagState, std::string_view> kCodes{
-        {LagState::Growing, "LAG_GROWING"},   {LagState::Blocked, "BLOCKED_BY_TRANSACTION"},
-        {LagState::Stopped, "GROUP_STOPPED"}, {LagState::Unassigned, "PARTITION_UNASSIGNED"},
-        {LagState::Stuck, "CONSUMER_STUCK"},  {LagState::Expired, "RECORDS_EXPIRED"}};
+        {LagState::Growing, "LAG_GROWING"},      {LagState::Blocked, "BLOCKED_BY_TRANSACTION"},
+        {LagState::Stopped, "GROUP_STOPPED"},    {LagState::Unassigned, "PARTITION_UNASSIGNED"},
+        {LagState::Stuck, "CONSUMER_STUCK"},     {LagState::Expired, "RECORDS_EXPIRED"},
+        {LagState::Restoring, "TASK_RESTORING"}, {LagState::Dropping, kDroppedCode}};
     const auto code = kCodes.find(row.verdict->state);
     const auto finding = std::ranges::find_if(findings, [&](const Finding& one) {
-        return code != kCodes.end() && one.code == code->second && one.subject.topic == row.offsets->topic;
+        return code != kCodes.end() && one.code == code->second &&
+               one.subject.topic.value_or(row.offsets->topic) == row.offsets->topic;
     });
     return finding == findings.end() ? QString() : QString::fromStdString(finding->advice);
 }
@@ -144,32 +148,44 @@ std::vector<SelectionDetails> GroupDetails::findingSections(const Finding& findi
         return {findingDetails(finding), rebalanceSection()};
     }
     return {findingDetails(finding),
-            recordSection(m_subject.group != nullptr ? m_subject.group->worstOf(records) : records.front(), {})};
+            recordSection(m_subject.group != nullptr ? m_subject.group->worstOf(records) : records.front(), {},
+                          finding.code == kDroppedCode)};
 }
 
 std::vector<SelectionDetails> GroupDetails::partitionSections(std::uint32_t partition) {
     const GroupNow& group = *m_subject.group;
     const bool isSelected = m_subject.selection.row == LaneRow{LaneKind::Partition, partition};
     const int interval = isSelected ? m_subject.selection.interval : -1;
-    SelectionDetails details = partitionDetails(group, partition, interval);
+    SelectionDetails details =
+        partitionDetails(group, partition, interval, interval >= 0 ? m_subject.selection.timeMs : -1);
     const std::optional<LagRow> row = group.lagOf(partition);
     if (row) {
         details.advice = adviceForLag(*row, m_subject.findings);
     }
-    if (!row || !row->verdict->hasUnread || row->verdict->state < LagState::Inactive) {
+    for (const Finding& finding : m_subject.findings) {
+        for (const TopicRecordPlace& record : finding.blockingRecords) {
+            if (finding.code == kDroppedCode && row && row->verdict->state == LagState::Dropping &&
+                record.topic == row->offsets->topic && record.partition == row->offsets->partition) {
+                return {details, recordSection(record, {}, true)};
+            }
+        }
+    }
+    if (!row || !row->verdict->hasUnread || row->verdict->state < LagState::Inactive ||
+        row->verdict->state == LagState::Restoring) {
         return {details, rebalanceSection()};
     }
     const TopicRecordPlace next{row->offsets->topic, row->offsets->partition, row->verdict->unreadOffset};
-    return {details, recordSection(next, row->verdict->oddity)};
+    return {details, recordSection(next, row->verdict->oddity, false)};
 }
 
-SelectionDetails GroupDetails::recordSection(const TopicRecordPlace& record, const std::string& oddity) {
+SelectionDetails GroupDetails::recordSection(const TopicRecordPlace& record, const std::string& oddity,
+                                             bool isDropped) {
     if (record != m_record) {
         m_record = record;
         m_preview.reset();
     }
     m_showsRecord = true;
-    return recordDetails(record, m_preview ? &*m_preview : nullptr, oddity);
+    return recordDetails(record, m_preview ? &*m_preview : nullptr, oddity, isDropped);
 }
 
 SelectionDetails GroupDetails::rebalanceSection() const {

@@ -48,7 +48,7 @@ private:
     std::vector<SelectionDetails> sectionsOfSubject();
     std::vector<SelectionDetails> findingSections(const Finding& finding);
     std::vector<SelectionDetails> partitionSections(std::uint32_t partition);
-    SelectionDetails recordSection(const TopicRecordPlace& record, const std::string& oddity);
+    SelectionDetails recordSection(const TopicRecordPlace& record, const std::string& oddity, bool isDropped);
     SelectionDetails rebalanceSection() const;
 
     Subject m_subject;

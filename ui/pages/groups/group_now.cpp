@@ -35,12 +35,12 @@ QString elapsedSince(std::int64_t thenMs, std::int64_t nowMs) {
 }  // namespace
 
 GroupNow::GroupNow(const SharedTimeline& timeline, GroupLag lag, bool isLive)
-    : m_timeline(timeline), m_lag(std::move(lag)), m_isLive(isLive) {
+    : m_timeline(timeline), m_lag(std::move(lag)), m_isLive(isLive), m_tasks(lanesOfTasks(*timeline)) {
     if (m_lag.partitions != nullptr) {
         joinLag();
     }
     for (const auto& [lane, row] : m_lagByLane) {
-        if (isLagProblem(row.verdict->state)) {
+        if (isLagProblem(row.verdict->state) || row.verdict->state == LagState::Restoring) {
             m_problems.push_back(lane);
         }
     }
@@ -70,15 +70,80 @@ void GroupNow::joinLag() {
     auto joined = std::make_shared<TimelineSnapshot>(*m_timeline);
     for (std::size_t at = 0; at < m_lag.partitions->size(); ++at) {
         const LagRow row = lagRow(m_lag, at);
-        const LagState state = row.verdict->state;
-        if (const auto lane = lanes.find({row.offsets->topic, row.offsets->partition}); lane != lanes.end()) {
-            m_lagByLane.emplace(lane->second, row);
-        } else if (joined->type == GroupType::Streams ? isLagProblem(state) : state != LagState::Unsubscribed) {
-            m_lagByLane.emplace(static_cast<std::uint32_t>(joined->lanes.partitions.size()), row);
+        const auto task = GroupTasks(*joined).ofPartition(row.offsets->topic, row.offsets->partition);
+        const auto added = static_cast<std::uint32_t>(joined->lanes.partitions.size());
+        if (task && m_tasks.contains(*task)) {
+            addLag(m_tasks.at(*task).front(), row);
+        } else if (const auto lane = lanes.find({row.offsets->topic, row.offsets->partition}); lane != lanes.end()) {
+            addLag(lane->second, row);
+        } else if (row.verdict->state != LagState::Unsubscribed) {
+            addLag(added, row);
             joined->lanes.partitions.push_back({row.offsets->topic, {}, TaskRole::Active, row.offsets->partition, {}});
+            if (task) {
+                m_tasks[*task] = {added};
+            }
         }
     }
     m_timeline = std::move(joined);
+}
+
+void GroupNow::addLag(std::uint32_t lane, LagRow row) {
+    const auto [worst, isFirst] = m_lagByLane.emplace(lane, row);
+    if (isFirst) {
+        return;
+    }
+    const auto urgency = [](const LagRow& one) { return std::pair(one.verdict->state, one.offsets->lag); };
+    if (urgency(row) > urgency(worst->second)) {
+        std::swap(row, worst->second);
+    }
+    m_otherInputs.emplace(lane, row);
+}
+
+// Nothing: that of some input is not known.
+std::optional<std::int64_t> GroupNow::totalLag(std::uint32_t lane) const {
+    std::optional<std::int64_t> total = m_lagByLane.at(lane).offsets->lag;
+    for (auto [other, end] = m_otherInputs.equal_range(lane); other != end && total; ++other) {
+        const std::optional<std::int64_t> lag = other->second.offsets->lag;
+        total = lag ? std::optional(saturatedSum(*total, *lag)) : std::nullopt;
+    }
+    return total;
+}
+
+std::vector<GroupNow::TaskCopy> GroupNow::copiesOf(std::uint32_t lane, std::int64_t timeMs) const {
+    const GroupLanes& lanes = m_timeline->lanes;
+    const auto task = GroupTasks(*m_timeline).ofLane(lanes.partitions[lane]);
+    std::vector<TaskCopy> copies;
+    for (const std::uint32_t index : task ? m_tasks.at(*task) : std::vector<std::uint32_t>()) {
+        const TaskRole role = lanes.partitions[index].role;
+        for (const OwnershipInterval& held : lanes.partitions[index].intervals) {
+            if (held.span.contains(timeMs) && held.owner != MemberIndex::None &&
+                (role != TaskRole::Active || index == lane)) {
+                const MemberLane& member = lanes.members[static_cast<std::size_t>(held.owner)];
+                copies.push_back(
+                    {role, held.owner, timeMs == m_timeline->lastMs ? progressOf(member, *task) : RestoreProgress()});
+            }
+        }
+    }
+    return copies;
+}
+
+// The longest text first. Empty: nothing is being restored, as far as is reported.
+QStringList GroupNow::taskActivity(std::uint32_t lane) const {
+    const std::optional<LagRow> row = lagOf(lane);
+    const bool isRestoring = row && row->verdict->state == LagState::Restoring;
+    for (const TaskCopy& copy : copiesOf(lane, m_timeline->lastMs)) {
+        if (copy.role == TaskRole::Warmup || (copy.role == TaskRole::Active && isRestoring)) {
+            const QString activity = copy.role == TaskRole::Warmup ? tr("warm-up") : tr("restoring");
+            if (!copy.progress.isBehind()) {
+                return copy.role == TaskRole::Warmup ? QStringList{activity}
+                                                     : QStringList{tr("probably restoring"), tr("restoring?")};
+            }
+            const double percent =
+                100.0 * static_cast<double>(copy.progress.offset) / static_cast<double>(copy.progress.endOffset);
+            return {tr("%1 %2%").arg(activity).arg(static_cast<int>(percent)), activity};
+        }
+    }
+    return {};
 }
 
 std::optional<LagRow> GroupNow::lagOf(std::uint32_t partition) const {
@@ -87,6 +152,9 @@ std::optional<LagRow> GroupNow::lagOf(std::uint32_t partition) const {
 }
 
 std::optional<std::uint32_t> GroupNow::laneOf(const std::string& topic, std::int32_t partition) const {
+    if (const auto task = GroupTasks(*m_timeline).ofPartition(topic, partition); task && m_tasks.contains(*task)) {
+        return m_tasks.at(*task).front();
+    }
     const auto& lanes = m_timeline->lanes.partitions;
     for (auto at = static_cast<std::uint32_t>(lanes.size()); at-- > 0;) {
         if (lanes[at].partition == partition && lanes[at].topic == topic) {
@@ -131,7 +199,7 @@ QString GroupNow::trend() const {
     std::int64_t perHour = 0;
     for (const auto& [lane, row] : m_lagByLane) {
         const PartitionVerdict& verdict = *row.verdict;
-        if (!isLagProblem(verdict.state) && verdict.catchUpMs < 0) {
+        if ((!isLagProblem(verdict.state) && verdict.catchUpMs < 0) || verdict.state == LagState::Dropping) {
             continue;
         }
         if (verdict.writtenPerHour < 0 || verdict.readPerHour < 0) {
@@ -202,12 +270,9 @@ LaneStatus GroupNow::ofMember(MemberIndex member, std::int64_t nowMs) const {
     if (last.assigned == nullptr || isUnobserved()) {
         return {{tr("assignment unknown")}};
     }
-    const std::size_t count = partitionCount(*last.assigned);
-    QStringList assignments{m_timeline->type == GroupType::Streams
-                                ? countText(count, tr("task"), tr("tasks"))
-                                : countText(count, tr("partition"), tr("partitions"))};
-    if (count > 0) {
-        assignments.prepend(assignmentShown(last.assigned, m_timeline->type));
+    QStringList assignments{assignedCountText(*last.assigned, *m_timeline)};
+    if (partitionCount(*last.assigned) > 0) {
+        assignments.prepend(assignmentShown(last.assigned, *m_timeline));
     }
     LaneStatus status;
     if (const SilentMember* silent = silence(member)) {
@@ -245,7 +310,7 @@ LaneStatus GroupNow::ofPartition(std::uint32_t partition) const {
         return isKnown ? LaneStatus{{memberText(m_timeline->lanes, intervals.back().owner)}} : LaneStatus();
     }
     const PartitionVerdict& verdict = *row->verdict;
-    const std::optional<std::int64_t> lag = row->offsets->lag;
+    const std::optional<std::int64_t> lag = totalLag(partition);
     LaneStatus status{.kind = kindOfLag(verdict.state), .lag = lag ? grouped(*lag) : QStringLiteral("–")};
     if (verdict.ageMs >= 0) {
         status.age = briefSpanText(verdict.ageMs);
@@ -254,10 +319,13 @@ LaneStatus GroupNow::ofPartition(std::uint32_t partition) const {
     if (isOwnerSilent && verdict.hasUnread && !isLagProblem(verdict.state)) {
         status.texts = {tr("unread")};
         status.kind = StatusKind::Warning;
+    } else if (const QStringList activity = taskActivity(partition);
+               !activity.isEmpty() && !isLagProblem(verdict.state)) {
+        status.texts = activity;
     } else if (verdict.state != LagState::Ok) {
         status.texts = {lagStateText(verdict.state)};
     }
-    if (verdict.state > LagState::Growing && verdict.stalledMs >= 0) {
+    if (verdict.state >= LagState::Blocked && verdict.stalledMs >= 0) {
         status.stalledSinceMs = saturatedDifference(m_lag.timeMs, verdict.stalledMs);
     }
     return status;
@@ -274,7 +342,7 @@ LaneStatus GroupNow::ofPartitions(std::span<const std::uint32_t> lanes) const {
         }
         ++counts[row->verdict->state];
         ageMs = std::max(ageMs, row->verdict->ageMs);
-        if (const std::optional<std::int64_t> own = row->offsets->lag) {
+        if (const std::optional<std::int64_t> own = totalLag(lane)) {
             lag = saturatedSum(lag.value_or(0), std::max<std::int64_t>(0, *own));
         }
     }

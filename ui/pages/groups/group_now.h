@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/findings/finding.h"
+#include "core/groups/detail/group_tasks.h"
 #include "core/groups/detail/lag_status.h"
 #include "core/groups/timeline_snapshot.h"
 #include "ui/pages/groups/models/lag_model.h"
@@ -23,10 +24,17 @@ public:
     // Has lanes also for the partitions that only have offsets. The positions below are those of its lanes.
     const SharedTimeline& timeline() const { return m_timeline; }
     const GroupLag& lag() const { return m_lag; }
-    std::optional<LagRow> lagOf(std::uint32_t partition) const;
+    std::optional<LagRow> lagOf(std::uint32_t partition) const;  // of a task, its worst input
     std::optional<std::uint32_t> laneOf(const std::string& topic, std::int32_t partition) const;
     // Of records that block partitions, that of the worst problem, else the first. There is at least one.
     const TopicRecordPlace& worstOf(const std::vector<TopicRecordPlace>& records) const;
+    // The members that have the task of that lane at a time, in any role. Only the latest time has progress.
+    struct TaskCopy {
+        TaskRole role = TaskRole::Active;
+        MemberIndex member = MemberIndex::None;
+        RestoreProgress progress;
+    };
+    std::vector<TaskCopy> copiesOf(std::uint32_t lane, std::int64_t timeMs) const;
     const LaneMark* lastCommit(MemberIndex member) const;   // null: none among the latest marks
     const SilentMember* silence(MemberIndex member) const;  // null: it is not silent
     const SilentMember* firstSilent() const;                // null: none is, other than with a stuck partition
@@ -40,6 +48,9 @@ public:
 
 private:
     void joinLag();
+    void addLag(std::uint32_t lane, LagRow row);
+    std::optional<std::int64_t> totalLag(std::uint32_t lane) const;
+    QStringList taskActivity(std::uint32_t lane) const;
     bool isUnobserved() const;
     LaneStatus ofGroup(std::int64_t nowMs) const;
     LaneStatus ofMember(MemberIndex member, std::int64_t nowMs) const;
@@ -50,6 +61,8 @@ private:
     GroupLag m_lag;
     bool m_isLive;
     std::unordered_map<std::uint32_t, LagRow> m_lagByLane;
+    std::unordered_multimap<std::uint32_t, LagRow> m_otherInputs;  // of tasks
+    std::map<TaskId, std::vector<std::uint32_t>> m_tasks;
     std::unordered_map<MemberIndex, const LaneMark*> m_lastCommits;
     std::vector<std::uint32_t> m_problems;
     std::map<MemberIndex, SilentMember> m_silent;

@@ -1,11 +1,14 @@
 #include "ui/pages/groups/group_panel.h"
 
+#include "core/text/assignment_text.h"
+#include "core/text/detail/group_situation.h"
 #include "ui/charts/line_chart.h"
 #include "ui/pages/groups/group_details.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/groups/timeline_bar.h"
+#include "ui/parts/group_words.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/kept_sizes.h"
@@ -33,12 +36,16 @@ GroupPanel::GroupPanel(const SchemaRegistry& registry, const GroupsSourceBar& so
     , m_bar(new TimelineBar(source, TimelineBar::Scope::OneGroup, this))
     , m_problemBar(new MessageBar(this))
     , m_silenceBar(new MessageBar(this))
+    , m_situation(new QLabel(this))
     , m_findings(new GroupFindingsList(this))
     , m_view(new TimelineView(this))
     , m_noData(new EmptyPage({}, {}, {}, {}, this))
     , m_lag(new LineChart(tr("Total lag"), this))
     , m_sources(new QLabel(this))
     , m_tables(new GroupTables(registry, this)) {
+    m_situation->setTextFormat(Qt::PlainText);
+    m_situation->setWordWrap(true);
+    m_situation->hide();
     m_sources->setTextFormat(Qt::PlainText);
     m_sources->setForegroundRole(QPalette::PlaceholderText);
     m_sources->setWordWrap(true);
@@ -54,6 +61,7 @@ GroupPanel::GroupPanel(const SchemaRegistry& registry, const GroupsSourceBar& so
     above->setSpacing(Metrics::Spacing / 2);
     above->addWidget(m_problemBar);
     above->addWidget(m_silenceBar);
+    above->addWidget(m_situation);
     above->addWidget(m_findings);
     above->addLayout(charts, 1);
     above->addWidget(m_sources);
@@ -92,6 +100,17 @@ void GroupPanel::connectParts() {
         }
         m_view->selectRow({LaneKind::Partition, partition});
     });
+}
+
+void GroupPanel::showSituation(const TimelineSnapshot* timeline) {
+    QStringList lines;
+    if (timeline != nullptr) {
+        for (const std::string& line : groupSituation(*timeline, textOptionsIn(QTimeZone::systemTimeZone()))) {
+            lines.append(QString::fromStdString(escapedName(line)));
+        }
+    }
+    m_situation->setText(lines.join(u'\n'));
+    m_situation->setVisible(!lines.isEmpty());
 }
 
 void GroupPanel::fitTimeline() {

@@ -16,6 +16,7 @@ class MessageBar;
 class SchemaRegistry;
 class TimelineBar;
 class TimelineView;
+struct TimelineSnapshot;
 
 // The widgets of one group: its bar, messages, findings, timeline and lag, and the tabs below. The tabs get the room
 // that the timeline does not need, until the user drags the handle between them. GUI thread.
@@ -29,6 +30,9 @@ public:
     TimelineBar& bar() const { return *m_bar; }
     MessageBar& problemBar() const { return *m_problemBar; }
     MessageBar& silenceBar() const { return *m_silenceBar; }
+    // What groupSituation() says of it. Null: nothing.
+    void showSituation(const TimelineSnapshot* timeline);
+    QLabel& situation() const { return *m_situation; }
     GroupFindingsList& findings() const { return *m_findings; }
     TimelineView& view() const { return *m_view; }
     EmptyPage& noData() const { return *m_noData; }  // in place of the timeline
@@ -51,6 +55,7 @@ private:
     TimelineBar* m_bar;
     MessageBar* m_problemBar;
     MessageBar* m_silenceBar;
+    QLabel* m_situation;
     GroupFindingsList* m_findings;
     TimelineView* m_view;
     EmptyPage* m_noData;

@@ -1,6 +1,8 @@
 #include "ui/pages/groups/group_tables.h"
 
+#include "core/groups/detail/migration_check.h"
 #include "core/groups/group_moment.h"
+#include "core/text/assignment_text.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/explanation_pane.h"
 #include "ui/inspector/field_tree.h"
@@ -109,11 +111,11 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     layout->setContentsMargins(1, 1, 1, 1);
     layout->setSpacing(0);
     layout->addWidget(m_title);
-    m_lagProblem = new QLabel(this);
-    m_lagProblem->setTextFormat(Qt::PlainText);
-    m_lagProblem->setWordWrap(true);
-    m_lagProblem->setMargin(Metrics::Spacing);
-    layout->addWidget(m_lagProblem);
+    m_note = new QLabel(this);
+    m_note->setTextFormat(Qt::PlainText);
+    m_note->setWordWrap(true);
+    m_note->setMargin(Metrics::Spacing);
+    layout->addWidget(m_note);
     layout->addWidget(m_stack, 1);
     setUpChoices();
     showTable();
@@ -299,6 +301,13 @@ void GroupTables::takeLag(const GroupLag& lag) {
     updateRemark();
 }
 
+void GroupTables::setSettings(std::shared_ptr<const GroupSettings> settings) {
+    if (m_settings != settings) {
+        m_settings = std::move(settings);
+        updateRemark();
+    }
+}
+
 const Rebalance* GroupTables::shownRebalance() const {
     const int at = m_timeline != nullptr ? rebalanceWithNumber(m_timeline->rebalances, m_rebalance) : -1;
     return at < 0 ? nullptr : &m_timeline->rebalances[static_cast<std::size_t>(at)];
@@ -365,6 +374,7 @@ void GroupTables::showAssignment() {
 
 void GroupTables::updateRemark() {
     QString remark;
+    std::string note;
     const QString moment = m_timeline != nullptr ? clockText(m_timeMs, m_zone) : QString();
     switch (table()) {
         case Table::Details:
@@ -378,6 +388,8 @@ void GroupTables::updateRemark() {
                 if (!m_members->assignor().empty()) {
                     remark += QStringLiteral(" · ") + QString::fromStdString(m_members->assignor());
                 }
+                const auto check = checkMigration(*m_timeline, m_settings.get());
+                note = check ? escapedName(check->text()) : "";
             }
             break;
         case Table::Owners:
@@ -393,7 +405,7 @@ void GroupTables::updateRemark() {
             break;
         case Table::Lag:
             remark = m_lag->timeMs() > 0 ? tr("at %1").arg(clockText(m_lag->timeMs(), m_zone)) : tr("not fetched");
-            m_lagProblem->setText(QString::fromStdString(m_lag->problem()));
+            note = m_lag->problem();
             break;
         case Table::Sequence:
             remark = m_rebalance > 0 ? tr("Rebalance %1, without idle heartbeats").arg(m_rebalance) : QString();
@@ -407,7 +419,8 @@ void GroupTables::updateRemark() {
         remark = tr("no data at %1").arg(moment);
     }
     m_title->setFacts(remark);
-    m_lagProblem->setVisible(table() == Table::Lag && !m_lag->problem().empty());
+    m_note->setText(QString::fromStdString(note));
+    m_note->setVisible(!note.empty());
 }
 
 void GroupTables::showEvidence(const LogPlace& line, const std::optional<std::string>& savedText) {

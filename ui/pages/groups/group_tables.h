@@ -23,6 +23,7 @@ namespace brokerscope {
 
 class AssignmentModel;
 class GroupDetails;
+class GroupSettings;
 class Inspector;
 class SequenceView;
 class ListPlaceholder;
@@ -57,6 +58,7 @@ public:
     void show(const SharedTimeline& timeline, std::int64_t timeMs, std::uint32_t rebalance);
     // How far the group is behind now; setTimeline() forgets it.
     void takeLag(const GroupLag& lag);
+    void setSettings(std::shared_ptr<const GroupSettings> settings);  // for the migration check; may be null
     void setTable(Table table);
     Table table() const;
     void setComparison(Comparison comparison);
@@ -121,7 +123,8 @@ private:
     WhatIfPanel* m_whatIf = nullptr;
     GroupLag m_latestLag;
     QPushButton* m_pin = nullptr;
-    QLabel* m_lagProblem = nullptr;
+    QLabel* m_note = nullptr;  // above the table
+    std::shared_ptr<const GroupSettings> m_settings;
     QCheckBox* m_onlyDifferences = nullptr;
     QStackedWidget* m_stack = nullptr;
     QTableView* m_moveTable = nullptr;

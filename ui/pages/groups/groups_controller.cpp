@@ -1,12 +1,13 @@
 #include "ui/pages/groups/groups_controller.h"
 
 #include "core/groups/member_names.h"
-#include "core/schema/api_keys.h"
 #include "ui/inspector/inspector.h"
 #include "ui/pages/groups/all_groups_panel.h"
 #include "ui/pages/groups/evidence_finder.h"
 #include "ui/pages/groups/group_details.h"
 #include "ui/pages/groups/group_findings_list.h"
+#include "ui/pages/groups/group_now.h"
+#include "ui/pages/groups/group_requests.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_source_bar.h"
 #include "ui/pages/groups/log_findings_view.h"
@@ -23,7 +24,7 @@
 
 #include <QAction>
 #include <QApplication>
-#include <QJsonArray>
+#include <QMenu>
 #include <QTableView>
 #include <QTreeView>
 
@@ -87,6 +88,8 @@ void GroupsController::addActions() {
     on(ActionId::ResetOffsets, [this] { resetOffsets({id(), {m_page->group()}, selection().timeMs}); });
     on(ActionId::RecordsOfGroup, [this] { go({Page::Topics, {m_page->group()}}); });
     connect(m_page, &GroupsPage::recordsWanted, context().actions.action(ActionId::RecordsOfGroup), &QAction::trigger);
+    connect(&m_page->bar(), &TimelineBar::deliveriesWanted, this,
+            [this] { go(offsetHistoryOf({.object = {.group = m_page->group(), .groupType = GroupType::Share}})); });
     connect(&m_page->sourceBar(), &GroupsSourceBar::saveRequested, context().actions.action(ActionId::SaveWorkspace),
             &QAction::trigger);
     connect(&m_page->sourceBar(), &GroupsSourceBar::resetRequested, context().actions.action(ActionId::ResetOffsets),
@@ -94,12 +97,12 @@ void GroupsController::addActions() {
 }
 
 void GroupsController::addLinks() {
-    addObjectMenu(m_page->list(), context(), [this] {
+    addGroupMenu(m_page->list(), [this] {
         return Location{.object = {.group = m_page->group(), .groupType = selection().object.groupType}};
     });
-    addObjectMenu(m_page->timeline(), context(), [this] { return selection(); });
+    addGroupMenu(m_page->timeline(), [this] { return selection(); });
     for (QTableView* table : m_page->tables().objectTables()) {
-        addObjectMenu(*table, context(), [this, table] {
+        addGroupMenu(*table, [this, table] {
             m_page->tables().chooseCurrent(*table);
             return selection();
         });
@@ -116,14 +119,11 @@ void GroupsController::addLinks() {
     });
     connect(&m_page->allGroups(), &AllGroupsPanel::groupOpened, this, &GroupsController::openFromAllGroups);
     connect(m_page, &GroupsPage::removalWanted, this, [this](const QString& member) {
-        constexpr int kVersionWithMembers = 3;
-        const QJsonObject body{
-            {QStringLiteral("groupId"), m_page->group()},
-            {QStringLiteral("members"), QJsonArray{QJsonObject{{QStringLiteral("memberId"), member}}}}};
-        go({.page = Page::Compose,
-            .object = {.apiKey = api_key::kLeaveGroup, .version = kVersionWithMembers},
-            .view = {{QStringLiteral("body"), body}}});
+        if (const auto request = removalOf(member)) {
+            go(*request);
+        }
     });
+    m_page->setRemovalCheck([this](const QString& member) { return removalOf(member).has_value(); });
     connect(&m_page->tables().sequence(), &SequenceView::arrowActivated, this,
             [this](quint64 exchange, bool isRequest) {
                 go({id(),
@@ -131,6 +131,43 @@ void GroupsController::addLinks() {
                      .evidence = EventEvidence{EventSource::Exchange, 0, ExchangeId{exchange}, {}},
                      .field = isRequest ? QStringLiteral("request") : QStringLiteral("response")}});
             });
+}
+
+void GroupsController::addGroupMenu(QAbstractScrollArea& view, const std::function<Location()>& selected) {
+    auto* writes = new QMenu(&view);
+    const auto selectedWithWrites = [this, writes, selected] {
+        const Location here = selected();
+        offerWrites(*writes, here.object);
+        return here;
+    };
+    addObjectMenu(view, context(), selectedWithWrites, writes);
+}
+
+void GroupsController::offerWrites(QMenu& menu, const KafkaObject& object) {
+    menu.clear();
+    if (const auto request = removalOf(object.member)) {
+        menu.addAction(tr("Remove member…"), this, [this, request] { go(*request); });
+    }
+    if (liveVersions() == nullptr || !object.member.isEmpty()) {
+        return;
+    }
+    const GroupLag lag = m_page->feed()->snapshot().latestLag(object.group.toStdString());
+    if (const auto request = offsetDeletion(object, lag, *liveVersions())) {
+        menu.addAction(tr("Delete offsets…"), this, [this, request] { go(*request); });
+    }
+}
+
+const BrokerVersions* GroupsController::liveVersions() const {
+    const bool isLive = context().workspace.source().isLive() && context().session.state() == ClusterState::Connected;
+    return isLive && m_page->feed() != nullptr ? context().session.view().versions.get() : nullptr;
+}
+
+std::optional<Location> GroupsController::removalOf(const QString& member) const {
+    const SharedTimeline timeline = m_page->timeline().shown();
+    if (timeline == nullptr || member.isEmpty() || liveVersions() == nullptr) {
+        return std::nullopt;
+    }
+    return memberRemoval(*timeline, findMember(timeline->lanes, member.toStdString()), *liveVersions());
 }
 
 // With the same stretch of time, unless an event lies outside it.
@@ -180,7 +217,8 @@ void GroupsController::addRecordLinks() {
     connect(details, &GroupDetails::offsetHistoryWanted, this, [this](const TopicRecordPlace& record) {
         go(offsetHistoryOf({.object = {.group = m_page->group(),
                                        .topic = QString::fromStdString(record.topic),
-                                       .partition = record.partition}}));
+                                       .partition = record.partition,
+                                       .groupType = selection().object.groupType}}));
     });
 }
 
@@ -197,9 +235,12 @@ Location GroupsController::selection() const {
         here.object =
             memberObject(*timeline, row.kind == LaneKind::Member ? MemberIndex{row.index} : MemberIndex::None);
         here.object.evidence = m_page->timeline().evidence();
-        if (row.kind == LaneKind::Partition && !timeline->lanes.partitions[row.index].isTask) {
-            here.object.topic = QString::fromStdString(timeline->lanes.partitions[row.index].topic);
-            here.object.partition = timeline->lanes.partitions[row.index].partition;
+        if (row.kind == LaneKind::Partition) {
+            const PartitionLane& lane = timeline->lanes.partitions[row.index];
+            if (const std::optional<LagRow> lag = m_page->now()->lagOf(row.index); lag || !lane.isTask) {
+                here.object.topic = QString::fromStdString(lag ? lag->offsets->topic : lane.topic);
+                here.object.partition = lane.partition;
+            }
         }
     }
     return here;
@@ -274,15 +315,11 @@ void GroupsController::select(const Location& location) {
     } else if (location.view.contains(u"rebalance")) {
         view.selectRebalance(static_cast<std::uint32_t>(location.view[u"rebalance"].toInteger()));
     }
-    const auto partition =
-        std::ranges::find_if(timeline->lanes.partitions, [&object = location.object](const PartitionLane& lane) {
-            return lane.partition == object.partition && lane.topic == object.topic.toStdString();
-        });
+    const auto partition = m_page->now()->laneOf(location.object.topic.toStdString(), location.object.partition);
     if (member != MemberIndex::None) {
         view.selectRow({LaneKind::Member, static_cast<std::uint32_t>(member)});
-    } else if (partition != timeline->lanes.partitions.end()) {
-        view.selectRow(
-            {LaneKind::Partition, static_cast<std::uint32_t>(partition - timeline->lanes.partitions.begin())});
+    } else if (partition) {
+        view.selectRow({LaneKind::Partition, *partition});
     }
     if (location.view.contains(u"table")) {
         m_page->tables().setTable(static_cast<GroupTables::Table>(location.view[u"table"].toInt()));

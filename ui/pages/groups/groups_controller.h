@@ -4,6 +4,9 @@
 #include "ui/pages/groups/groups_page.h"
 #include "ui/workspace/page_controller.h"
 
+class QAbstractScrollArea;
+class QMenu;
+
 namespace brokerscope {
 
 // The Groups page in the workspace. A location names a group, and optionally a member or partition, a time and
@@ -29,6 +32,10 @@ protected:
 private:
     void addActions();
     void addLinks();
+    void addGroupMenu(QAbstractScrollArea& view, const std::function<Location()>& selected);
+    void offerWrites(QMenu& menu, const KafkaObject& object);
+    const BrokerVersions* liveVersions() const;  // null: the page does not show a connected cluster
+    std::optional<Location> removalOf(const QString& member) const;
     void addRecordLinks();
     void addLogFindingLinks();
     void openFromAllGroups(const QString& group, qint64 timeMs, const QString& member);

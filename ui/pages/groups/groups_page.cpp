@@ -265,6 +265,7 @@ void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
         takeListings(now.groupsWithLag());
     }
     takeLags(now.newLags);
+    tables().setSettings(now.settings);
     if (now.rebuiltGroups.contains(m_selection.group())) {
         m_now.reset();  // so that it is shown anew
     }
@@ -376,6 +377,7 @@ void GroupsPage::showGroup() {
     timeline().setBrokerEvents(m_feed ? brokerEvents(m_feed->findings(), {}) : std::vector<EventSentence>());
     timeline().setTimeline(current(), isLive, m_now);
     timeline().refresh(current(), nowMs(), m_now);
+    tables().setSettings(m_feed ? m_feed->snapshot().settings : nullptr);
     tables().setTimeline(current());
     const LagHistory history = m_feed ? m_feed->snapshot().lagOf(m_selection.group()) : LagHistory();
     showLags(lag(), history);
@@ -510,15 +512,18 @@ void GroupsPage::refreshSilence() {
         return;
     }
     line.showMessage(StatusKind::Info, sentence);
-    if (m_feed->isLive()) {
+    const QString member = QString::fromStdString(silent->memberId);
+    if (m_feed->isLive() && m_canRemove && m_canRemove(member)) {
         connect(line.addLink(tr("Remove member…")), &QPushButton::clicked, this,
-                [this, member = QString::fromStdString(silent->memberId)] { Q_EMIT removalWanted(member); });
+                [this, member] { Q_EMIT removalWanted(member); });
     }
 }
 
 void GroupsPage::refreshFacts() {
     const GroupListing* listing = model().listing(model().indexOf(m_selection.group()));
     bar().setGroup(QString::fromStdString(m_selection.group()), groupFacts(listing, current().get()));
+    bar().setShareGroup(current() != nullptr && current()->type == GroupType::Share);
+    m_panel->showSituation(current().get());
     const std::string before = std::exchange(m_problem, listing != nullptr ? listing->row.problem : std::string());
     if (m_problem.empty() || !m_sourceBar->isWatching() || !m_feed || !m_feed->isLive()) {
         m_panel->problemBar().clear();

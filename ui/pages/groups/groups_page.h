@@ -51,6 +51,8 @@ public:
     void showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document);
     // What stands there without a feed, and its button; the button is actionWanted().
     void setIdleText(const QString& nextStep, const QString& action);
+    // Tells whether the broker can remove a member of the chosen group, given its id.
+    void setRemovalCheck(std::function<bool(const QString&)> canRemove) { m_canRemove = std::move(canRemove); }
     // Of what is shown; nothing is written without a timeline. False: it could not be, and the page says why.
     bool saveAs(TimelineBar::Export kind, const QString& path);
 
@@ -59,6 +61,7 @@ public:
     QTreeView& list() const;
     GroupsSourceBar& sourceBar() const { return *m_sourceBar; }
     MessageBar& messages() const { return *m_messages; }
+    const GroupNow* now() const { return m_now.get(); }  // not null while a timeline is shown
     InvestigationFeed* feed() const { return m_feed; }
     LineChart& lag() const { return m_panel->lag(); }
     TimelineView& timeline() const { return m_panel->view(); }
@@ -135,6 +138,7 @@ private:
     std::pair<std::string, std::int64_t> m_silence;  // likewise: its member id and last commit
     std::shared_ptr<const GroupNow> m_now;           // null: the group has no timeline
     EventCache m_events;
+    std::function<bool(const QString&)> m_canRemove;
     QSplitter* m_columns = nullptr;
     EmptyPage* m_empty = nullptr;
     QTimer* m_ticker = nullptr;

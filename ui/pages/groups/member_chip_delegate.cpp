@@ -10,7 +10,8 @@ namespace brokerscope {
 QSize MemberChipDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
     QStyleOptionViewItem unlimited = option;
     unlimited.rect = {};
-    return LineDelegate::sizeHint(unlimited, index);
+    const int chipRoom = index.data(kNamedMemberRole).isValid() ? Metrics::Spacing : 0;
+    return LineDelegate::sizeHint(unlimited, index) + QSize(chipRoom, 0);
 }
 
 void MemberChipDelegate::initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const {

@@ -7,6 +7,7 @@
 #include "core/groups/undated_time.h"
 #include "core/text/assignment_text.h"
 #include "core/text/detail/group_labels.h"
+#include "core/text/detail/group_situation.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/groups/group_now.h"
 #include "ui/pages/groups/timeline/member_rows.h"
@@ -63,7 +64,7 @@ QString detailSpan(const LaneSpan& span, const TimelineSnapshot& timeline) {
 void addOffsetDetails(SelectionDetails& details, const LagRow& row, std::int64_t readMs) {
     const PartitionVerdict& verdict = *row.verdict;
     QString committed = row.offsets->done < 0 ? DetailTexts::tr("no offset known") : grouped(row.offsets->done);
-    if (verdict.state > LagState::Growing && verdict.stalledMs >= 0) {
+    if (verdict.state >= LagState::Blocked && verdict.stalledMs >= 0) {
         committed += DetailTexts::tr(", no progress since at least %1")
                          .arg(detailTime(saturatedDifference(readMs, verdict.stalledMs)));
     } else if (verdict.readPerHour > 0) {
@@ -82,6 +83,41 @@ void addOffsetDetails(SelectionDetails& details, const LagRow& row, std::int64_t
     if (verdict.state != LagState::Stuck) {
         addDetail(details, DetailTexts::tr("Reason"), QString::fromStdString(verdict.reason));
     }
+}
+
+// -1: the next rebalance after that time is no probing one.
+std::int64_t probeAfter(const TimelineSnapshot& timeline, std::int64_t timeMs) {
+    const auto next = static_cast<std::size_t>(rebalanceBefore(timeline.rebalances, timeMs)) + 1;
+    if (next >= timeline.rebalances.size()) {
+        return nextProbeMs(timeline);
+    }
+    const Rebalance& rebalance = timeline.rebalances[next];
+    return std::ranges::count(rebalance.triggers, GroupReason::Probing, &RebalanceTrigger::reason) > 0
+               ? rebalance.span.fromMs
+               : -1;
+}
+
+void addTaskDetails(SelectionDetails& details, const GroupNow& group, std::uint32_t partition, std::int64_t timeMs) {
+    const TimelineSnapshot& timeline = *group.timeline();
+    const GroupTasks tasks(timeline);
+    const std::optional<TaskId> task = tasks.ofLane(timeline.lanes.partitions[partition]);
+    if (!task) {
+        return;
+    }
+    for (const GroupNow::TaskCopy& copy : group.copiesOf(partition, timeMs)) {
+        const std::string progress = progressText(copy.progress);
+        if (copy.role != TaskRole::Active) {
+            addDetail(details, copy.role == TaskRole::Warmup ? DetailTexts::tr("Warm-up") : DetailTexts::tr("Standby"),
+                      memberOnHost(timeline.lanes, copy.member) +
+                          QString::fromStdString(progress.empty() ? "" : ", at " + progress),
+                      copy.member);
+        }
+    }
+    if (const std::int64_t probeMs = probeAfter(timeline, timeMs); probeMs >= 0) {
+        addDetail(details, DetailTexts::tr("Group"),
+                  DetailTexts::tr("waits for warm-ups; next probe at %1").arg(detailTime(probeMs)));
+    }
+    addDetail(details, DetailTexts::tr("Reads"), stringListOf(tasks.inputsOf(*task)).join(QStringLiteral(", ")));
 }
 
 SelectionDetails silenceDetails(const SilentMember& silent, const MemberLane& lane) {
@@ -170,7 +206,7 @@ SelectionDetails memberDetails(const GroupNow& group, MemberIndex member, int in
         }
         addDetail(details, DetailTexts::tr("Seen"), life, member);
         const QString assignment =
-            shown.assigned ? assignmentShown(shown.assigned, timeline.type) : DetailTexts::tr("unknown");
+            shown.assigned ? assignmentShown(shown.assigned, timeline) : DetailTexts::tr("unknown");
         addDetail(details, DetailTexts::tr("Assignment"),
                   QStringLiteral("%1 (%2)").arg(assignment, detailSpan(shown.span, timeline)));
         addEvidenceDetail(details, shown.evidence);
@@ -178,14 +214,17 @@ SelectionDetails memberDetails(const GroupNow& group, MemberIndex member, int in
     if (const LaneMark* commit = group.lastCommit(member)) {
         addDetail(details, DetailTexts::tr("Last commit"), detailTime(commit->timeMs));
     }
+    if (isStillClassic(timeline, lane)) {
+        addDetail(details, DetailTexts::tr("Protocol"), DetailTexts::tr("classic: it has not migrated yet"));
+    }
     addDetail(details, DetailTexts::tr("Member ID"), QString::fromStdString(lane.memberId));
     return details;
 }
 
-SelectionDetails partitionDetails(const GroupNow& group, std::uint32_t partition, int interval) {
+SelectionDetails partitionDetails(const GroupNow& group, std::uint32_t partition, int interval, std::int64_t timeMs) {
     const TimelineSnapshot& timeline = *group.timeline();
     const PartitionLane& lane = timeline.lanes.partitions[partition];
-    SelectionDetails details{.title = partitionText(lane)};
+    SelectionDetails details{.title = partitionText(timeline, lane)};
     EventEvidence evidence;
     const std::optional<LagRow> row = group.lagOf(partition);
     if (row) {
@@ -203,6 +242,7 @@ SelectionDetails partitionDetails(const GroupNow& group, std::uint32_t partition
         addDetail(details, DetailTexts::tr("Owner"), owner, shown.owner);
         evidence = shown.evidence;
     }
+    addTaskDetails(details, group, partition, timeMs < 0 ? timeline.lastMs : std::min(timeMs, timeline.lastMs));
     if (row && interval < 0 && row->verdict->lastCommit.offset >= 0) {
         evidence = {.source = EventSource::Offsets, .record = row->verdict->lastCommit};
     }
@@ -210,11 +250,11 @@ SelectionDetails partitionDetails(const GroupNow& group, std::uint32_t partition
     return details;
 }
 
-SelectionDetails recordDetails(const TopicRecordPlace& place, const RecordPreview* preview, const std::string& oddity) {
-    SelectionDetails details{
-        .title =
-            DetailTexts::tr("Next record of partition %1: offset %2").arg(place.partition).arg(grouped(place.offset)),
-        .isWarning = true};
+SelectionDetails recordDetails(const TopicRecordPlace& place, const RecordPreview* preview, const std::string& oddity,
+                               bool isDropped) {
+    const QString title = isDropped ? DetailTexts::tr("Last dropped record of partition %1: offset %2")
+                                    : DetailTexts::tr("Next record of partition %1: offset %2");
+    SelectionDetails details{.title = title.arg(place.partition).arg(grouped(place.offset)), .isWarning = true};
     if (!oddity.empty()) {
         details.advice = DetailTexts::tr("It %1.").arg(QString::fromStdString(oddity));
     }

@@ -30,10 +30,12 @@ QString findingLine(const Finding& finding);
 
 SelectionDetails findingDetails(const Finding& finding);
 SelectionDetails rebalanceDetails(const TimelineSnapshot& timeline, const Rebalance& rebalance, std::int64_t nowMs);
-// `interval` is a position in the lane, or -1 for the present.
+// `interval` is a position in the lane, or -1 for the present; `timeMs` is a moment within it.
 SelectionDetails memberDetails(const GroupNow& group, MemberIndex member, int interval);
-SelectionDetails partitionDetails(const GroupNow& group, std::uint32_t partition, int interval);
+SelectionDetails partitionDetails(const GroupNow& group, std::uint32_t partition, int interval,
+                                  std::int64_t timeMs = -1);
 // `preview` is null while the record is being read.
-SelectionDetails recordDetails(const TopicRecordPlace& place, const RecordPreview* preview, const std::string& oddity);
+SelectionDetails recordDetails(const TopicRecordPlace& place, const RecordPreview* preview, const std::string& oddity,
+                               bool isDropped = false);
 
 }  // namespace brokerscope

@@ -69,6 +69,8 @@ void TimelineBar::addExport(const GroupsSourceBar& source, Scope scope) {
     m_records = addMenuButton(tr("Offsets"));
     m_records->setVisible(scope == Scope::OneGroup);
     m_records->menu()->addAction(tr("View in __consumer_offsets"), this, &TimelineBar::recordsWanted);
+    m_deliveries =
+        m_records->menu()->addAction(tr("View in __share_group_state"), this, &TimelineBar::deliveriesWanted);
     m_records->menu()->addAction(source.resetAction());
     m_export = addMenuButton(tr("Share"));
     QMenu* menu = m_export->menu();
@@ -95,6 +97,10 @@ void TimelineBar::setGroup(const QString& name, const QStringList& facts) {
     m_facts->setChips(facts);
     m_export->setEnabled(!name.isEmpty());
     m_records->setEnabled(!name.isEmpty());
+}
+
+void TimelineBar::setShareGroup(bool isShare) {
+    m_deliveries->setVisible(isShare);
 }
 
 void TimelineBar::setLive(bool isLive) {

@@ -29,7 +29,8 @@ public:
 
     void setGroup(const QString& name, const QStringList& facts);
     void setSources(const QString& text);  // where the live data comes from: a tooltip
-    void setLive(bool isLive);             // false: there is no present moment to follow
+    void setShareGroup(bool isShare);
+    void setLive(bool isLive);  // false: there is no present moment to follow
     void setFollowing(bool following);
     void setSpan(std::int64_t ms);  // that is shown
     const QStringList& facts() const;
@@ -38,6 +39,7 @@ Q_SIGNALS:
     void followWanted(bool following);
     void spanWanted(qint64 ms);  // 0: all of it
     void recordsWanted();
+    void deliveriesWanted();  // of a share group
     void exportWanted(brokerscope::TimelineBar::Export kind);
 
 private:
@@ -51,6 +53,7 @@ private:
     QPushButton* m_span = nullptr;
     std::int64_t m_spanMs = 0;
     QPushButton* m_records = nullptr;
+    QAction* m_deliveries = nullptr;
     QPushButton* m_export = nullptr;
 };
 

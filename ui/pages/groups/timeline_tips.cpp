@@ -1,5 +1,6 @@
 #include "ui/pages/groups/timeline_tips.h"
 
+#include "core/groups/detail/group_tasks.h"
 #include "core/groups/undated_time.h"
 #include "core/schema/schema_registry.h"
 #include "core/text/detail/group_labels.h"
@@ -56,7 +57,7 @@ private:
                               [this](const MemberInterval& interval) { writeMember(interval); });
                 return;
             case LaneKind::Partition:
-                m_lines.append(partitionText(m_lanes.partitions[row.index]));
+                m_lines.append(partitionText(m_timeline, m_lanes.partitions[row.index]));
                 writeSources(m_lanes.partitions[row.index]);
                 writeInterval(m_lanes.partitions[row.index].intervals,
                               [this](const OwnershipInterval& interval) { writeOwnership(interval); });
@@ -108,16 +109,10 @@ private:
 
     // A task has the partition of its number of each topic that its subtopology reads.
     void writeSources(const PartitionLane& lane) {
-        QStringList read;
-        for (const auto& [topic, reader] :
-             m_timeline.topology ? *m_timeline.topology : SharedTopology::element_type()) {
-            if (reader == lane.topic) {
-                read.append(QStringLiteral("%1-%2").arg(QString::fromStdString(topic)).arg(lane.partition));
-            }
-        }
-        if (!read.isEmpty()) {
+        const GroupTasks tasks(m_timeline);
+        if (const auto task = tasks.ofLane(lane); task && !tasks.inputsOf(*task).empty()) {
             m_lines.append(QCoreApplication::translate("TimelineTips", "input partitions: %1")
-                               .arg(read.join(QStringLiteral(", "))));
+                               .arg(stringListOf(tasks.inputsOf(*task)).join(QStringLiteral(", "))));
         }
     }
 
@@ -162,7 +157,7 @@ private:
     }
 
     void writeAssignment(const QString& sentence, const SharedAssignment& assignment) {
-        m_lines.append(sentence.arg(assignment ? assignmentShown(assignment, m_timeline.type)
+        m_lines.append(sentence.arg(assignment ? assignmentShown(assignment, m_timeline)
                                                : QCoreApplication::translate("TimelineTips", "unknown")));
     }
 
@@ -283,8 +278,8 @@ QString timelineTip(const SharedTimeline& timeline, const TimelineHit& hit, std:
 
 TimelineWords timelineWords(const TimelineView& view, const std::function<std::int64_t()>& nowMs) {
     return {.reason = [](GroupReason reason) { return QString::fromUtf8(reasonLabel(reason, true).data()); },
-            .partition = partitionText,
-            .assignment = [&view](const SharedAssignment& held) { return assignmentShown(held, view.shown()->type); },
+            .partition = [&view](const PartitionLane& lane) { return partitionText(*view.shown(), lane); },
+            .assignment = [&view](const SharedAssignment& held) { return assignmentShown(held, *view.shown()); },
             .duration = [](std::int64_t ms) { return spanText(ms); },
             .flag = [&view](std::size_t first,
                             std::size_t last) { return stringListOf(rebalanceCaptions(*view.shown(), first, last)); },

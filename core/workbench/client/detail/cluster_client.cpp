@@ -136,8 +136,9 @@ PendingRead<TimedOffset> ClusterClient::offsets(const std::vector<PartitionKey>&
 }
 
 PendingRead<NodeRef> ClusterClient::settings(const std::vector<ResourceKey>& resources,
-                                             std::optional<std::int32_t> brokerId) const {
-    ReadPlan plan = settingsPlan(resources, std::nullopt);
+                                             std::optional<std::int32_t> brokerId,
+                                             const std::vector<std::string>& names) const {
+    ReadPlan plan = settingsPlan(resources, names);
     if (brokerId) {
         std::ranges::for_each(plan.items, [brokerId](ReadItem& item) {
             item = {item.key, TargetKind::Broker, *brokerId};
@@ -152,7 +153,7 @@ PendingRead<NodeRef> ClusterClient::transactions(const std::vector<std::string>&
 
 PendingRead<std::string> ClusterClient::setting(const ResourceKey& resource, const std::string& name,
                                                 bool asksAnyBroker) const {
-    ReadPlan plan = settingsPlan({resource}, name);
+    ReadPlan plan = settingsPlan({resource}, {name});
     if (asksAnyBroker) {
         plan.items.front().target = TargetKind::Any;
     }

@@ -62,10 +62,10 @@ public:
     PendingRead<TopicInfo> topics(const std::vector<std::string>& names) const;
     // `timestamp`: ms since 1970, kEarliestOffset, kLatestOffset or kMaxTimestampOffset.
     PendingRead<TimedOffset> offsets(const std::vector<PartitionKey>& partitions, std::int64_t timestamp) const;
-    // Each resource's entry in the DescribeConfigs response, with synonyms.
+    // Each resource's entry in the DescribeConfigs response: the settings of `names`, or else all with their synonyms.
     // A topic's defaults are those of the broker that responds: `brokerId`, or else any.
-    PendingRead<NodeRef> settings(const std::vector<ResourceKey>& resources,
-                                  std::optional<std::int32_t> brokerId = {}) const;
+    PendingRead<NodeRef> settings(const std::vector<ResourceKey>& resources, std::optional<std::int32_t> brokerId = {},
+                                  const std::vector<std::string>& names = {}) const;
     // Empty if it has no value. `asksAnyBroker` is for a broker that only its bootstrap address reaches.
     PendingRead<std::string> setting(const ResourceKey& resource, const std::string& name,
                                      bool asksAnyBroker = false) const;

@@ -114,7 +114,7 @@ ReadPlan producersPlan(const std::vector<PartitionKey>& partitions) {
             kMaxResourcesPerRead};
 }
 
-ReadPlan settingsPlan(const std::vector<ResourceKey>& resources, const std::optional<std::string>& setting) {
+ReadPlan settingsPlan(const std::vector<ResourceKey>& resources, const std::vector<std::string>& names) {
     ReadItems items = readItemsOf(resources, TargetKind::Any);
     // Only a broker itself knows its settings and its loggers.
     for (ReadItem& item : items) {
@@ -125,8 +125,8 @@ ReadPlan settingsPlan(const std::vector<ResourceKey>& resources, const std::opti
             item.target = TargetKind::Broker;
         }
     }
-    const auto body = [setting](const ReadPlan::Context&, const ReadItems& requested) {
-        return JsonBody{describeConfigsJson(readKeysOf(requested), !setting, setting)};
+    const auto body = [names](const ReadPlan::Context&, const ReadItems& requested) {
+        return JsonBody{describeConfigsJson(readKeysOf(requested), names.empty(), names)};
     };
     return {api_key::kDescribeConfigs,
             std::move(items),
@@ -217,8 +217,11 @@ ReadPlan wholeResponsesPlan(std::int16_t apiKey, const std::vector<std::string>&
 }
 
 std::string describeConfigsJson(const std::vector<ResourceKey>& resources, bool withSynonyms,
-                                const std::optional<std::string>& setting) {
-    const std::string keys = setting ? '[' + jsonTextOrNull(setting) + ']' : "null";
+                                const std::vector<std::string>& names) {
+    std::vector<std::string> quoted;
+    std::ranges::transform(names, std::back_inserter(quoted),
+                           [](const std::string& name) { return jsonTextOrNull(name); });
+    const std::string keys = names.empty() ? "null" : fmt::format("[{}]", fmt::join(quoted, ","));
     std::vector<std::string> entries;
     for (const auto& [name, type] : resources) {
         entries.push_back(fmt::format(R"({{"resourceType":{},"resourceName":{},"configurationKeys":{}}})", type,

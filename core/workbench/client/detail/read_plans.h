@@ -62,7 +62,7 @@ ReadPlan coordinatorsPlan(TargetKind coordinator, const std::vector<std::string>
 ReadPlan offsetsPlan(const std::vector<PartitionKey>& partitions, std::int64_t timestamp);
 ReadPlan producersPlan(const std::vector<PartitionKey>& partitions);
 // All settings with their synonyms, or only the one that is named.
-ReadPlan settingsPlan(const std::vector<ResourceKey>& resources, const std::optional<std::string>& setting);
+ReadPlan settingsPlan(const std::vector<ResourceKey>& resources, const std::vector<std::string>& names);  // none: all
 ReadPlan groupsPlan(std::int16_t describeApi, const std::vector<std::string>& groups);
 ReadPlan committedOffsetsPlan(const std::vector<std::string>& groups, bool isShare);
 ReadPlan credentialsPlan(const std::vector<std::string>& users);
@@ -78,7 +78,7 @@ inline constexpr const char* kAllQuotasJson = R"({"components":[],"strict":false
 inline constexpr const char* kDescribeQuorumJson =
     R"({"topics":[{"topicName":"__cluster_metadata","partitions":[{"partitionIndex":0}]}]})";
 std::string describeConfigsJson(const std::vector<ResourceKey>& resources, bool withSynonyms,
-                                const std::optional<std::string>& setting = {});
+                                const std::vector<std::string>& names = {});
 std::string describeProducersJson(const std::vector<PartitionKey>& partitions);
 std::string listTransactionsJson(const std::vector<std::int64_t>& producerIds = {});
 std::string jsonTextOrNull(const std::optional<std::string>& text);

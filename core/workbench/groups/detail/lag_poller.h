@@ -25,7 +25,8 @@ struct GroupAttention {
 struct LagSurveyOptions {
     // Nothing: only while a verdict is open, and for at most LagPoller::kMaxObservation.
     std::optional<std::chrono::milliseconds> observation = {};
-    bool isDetailed = false;  // the groups were named, so all their ages and rates are wanted
+    bool isDetailed = false;       // the groups were named, so all their ages and rates are wanted
+    bool checksMigration = false;  // the settings that checkMigration() needs are wanted
 };
 
 // Takes the readings of groups' offsets that their verdicts need. Borrows the workbench, the registry and the budget.

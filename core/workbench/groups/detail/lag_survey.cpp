@@ -3,6 +3,8 @@
 #include "core/investigation/detail/investigation.h"
 #include "core/net/connection.h"
 #include "core/workbench/groups/detail/history_reader.h"
+#include "core/workbench/groups/detail/settings_reader.h"
+#include "core/workbench/groups/detail/share_state_reader.h"
 #include "core/workbench/workbench.h"
 
 #include <fmt/format.h>
@@ -33,8 +35,13 @@ public:
 
     ClusterNews next(const InvestigationSnapshot& latest, std::chrono::milliseconds timeout) override {
         ClusterNews news{std::exchange(m_surveyed, {}), {}, {.history = {.isDeferred = true}}};
+        m_settings.step([this](const std::string&) { return m_options.checksMigration; }, news);
         if (!news.events.empty()) {
             return news;
+        }
+        if (m_settings.hasShareGroups()) {
+            m_shareState.step(news);
+            news.status.shareStateProblem = m_shareState.problem();
         }
         takeVerdicts(latest);
         std::this_thread::sleep_for(timeout);
@@ -43,7 +50,8 @@ public:
             readHistory(*m_watch, *m_history, latest, news);
         }
         // `latest` does not show yet that the history is being read.
-        if (!news.status.history.isLoading || latest.cluster.history.isLoading) {
+        if ((!news.status.history.isLoading || latest.cluster.history.isLoading) && !m_settings.isReading() &&
+            !m_shareState.isLoading()) {
             news.status.hasAllLag = m_lag.readAll(latest, m_options, currentTime().wallMs, news);
         }
         for (const TimedOffsets& reading : news.offsets) {
@@ -52,14 +60,15 @@ public:
         return news;
     }
 
-    Result<LagSurvey> takeResult() {
+    Result<LagSurvey> takeResult(const InvestigationSnapshot& latest) {
         if (const std::optional<Error>& failed = m_lag.failure()) {
             return tl::unexpected(*failed);
         }
         std::size_t open = 0;
         bool lacksHistory = false;
         std::string clock;
-        for (const auto& [group, lag] : m_result.groups) {
+        for (auto& [group, lag] : m_result.groups) {
+            lag.settings = latest.settings;
             if (lag.status != nullptr) {
                 open += lag.status->worst == LagState::Unknown && lag.status->needs.readings ? 1 : 0;
                 lacksHistory = lacksHistory || lag.status->needs.history;
@@ -123,7 +132,8 @@ private:
                      ClusterNews& news) {
         const auto now = ByteBudget::Clock::now();
         const GroupWatchStatus status = watch.status();
-        m_budget.update(status.pollBytes + status.recordBytes + history.bytes() + m_lag.bytes(), now);
+        m_budget.update(status.pollBytes + status.recordBytes + history.bytes() + m_lag.bytes() + m_shareState.bytes(),
+                        now);
         history.step(latest,
                      {.selected = m_options.isDetailed ? m_watched : std::set<std::string>(),
                       .wantsOthers = !m_options.isDetailed,
@@ -146,6 +156,8 @@ private:
     std::vector<GroupEvent> m_surveyed;
     ByteBudget m_budget{ByteBudget::kCommandBytes};
     LagPoller m_lag;
+    SettingsReader m_settings{m_workbench};
+    ShareStateReader m_shareState{m_workbench, currentTime().wallMs - kSurveyedHistoryMs, false};
     std::set<std::string> m_watched;
     std::optional<GroupWatch> m_watch;
     std::optional<HistoryReader> m_history;
@@ -163,7 +175,7 @@ Result<LagSurvey> surveyLag(Workbench& workbench, const SchemaRegistry& registry
     while (!investigation.snapshot()->cluster.hasAllLag) {
         investigation.step(kSurveyStep);
     }
-    return cluster->takeResult();
+    return cluster->takeResult(*investigation.snapshot());
 }
 
 }  // namespace brokerscope

@@ -32,7 +32,9 @@ WatchedCluster::WatchedCluster(Workbench& workbench, const SchemaRegistry& regis
     , m_recordsSinceMs(options.isReadingRecords ? options.recordsSinceMs.value_or(currentTime().wallMs) : -1)
     , m_watch(workbench, registry, options, limits)
     , m_lag(workbench, registry, m_budget)
-    , m_expiry(registry, workbench.exchanges(), limits) {
+    , m_expiry(registry, workbench.exchanges(), limits)
+    , m_settings(workbench)
+    , m_shareState(workbench, m_recordsSinceMs, !options.defersRecords) {
     if (const auto bootstrap = workbench.settings().bootstrap; !bootstrap.empty()) {
         m_bootstrap = bootstrap.front().toString();
     }
@@ -89,6 +91,7 @@ void WatchedCluster::setRunning(bool isRunning) {
     } else {
         std::ranges::move(m_watch.suspend(), std::back_inserter(m_news.events));
         m_lag.stop(nowMs(), m_news);
+        m_shareState.stop();
         if (m_history) {
             m_history->stop();
         }
@@ -121,9 +124,15 @@ ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chron
     // The user has asked for a history that comes first.
     const std::uint64_t recordBytes = m_history ? watch.recordBytes + m_history->bytes() : 0;
     const std::uint64_t otherBytes = ClusterClient::backgroundBytes(m_workbench) - m_earlierBackgroundBytes;
-    m_budget.update(watch.pollBytes + recordBytes + m_lag.bytes() + otherBytes, Clock::now());
+    m_budget.update(watch.pollBytes + recordBytes + m_lag.bytes() + m_shareState.bytes() + otherBytes, Clock::now());
     if (isAsking) {
         readHistory(latest, attention ? attention->selected : std::string());
+        // A command that prints reports has no selection, and no list.
+        const bool reportsAll = attention && latest.groups == nullptr;
+        m_settings.step([&](const std::string& group) { return reportsAll || group == m_selected; }, m_news);
+        if (m_settings.hasShareGroups() && m_recordsSinceMs >= 0 && (attention || survey)) {
+            m_shareState.step(m_news);
+        }
     }
     if (isAsking && attention && !survey && latest.groups) {
         attention->isMinimized = m_isMinimized;
@@ -131,7 +140,8 @@ ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chron
         m_expiry.run(latest, Clock::now().time_since_epoch());
     }
     m_news.status = status();
-    m_news.status.hasAllLag = isAsking && survey && m_lag.readAll(latest, *survey, nowMs(), m_news);
+    const bool isReadingOwn = m_settings.isReading() || m_shareState.isLoading();
+    m_news.status.hasAllLag = isAsking && survey && !isReadingOwn && m_lag.readAll(latest, *survey, nowMs(), m_news);
     return std::exchange(m_news, {});
 }
 
@@ -207,6 +217,7 @@ ClusterStatus WatchedCluster::status() {
                          .missingPast = watch.isTopicRefused ? watch.recordsProblem : watch.pastProblem,
                          .history = historyStatus(watch)};
     status.bootstrap = m_bootstrap;
+    status.shareStateProblem = m_recordsSinceMs >= 0 ? m_shareState.problem() : "is not read";
     if (watch.pastProblem.empty() && watch.recordsProblem.empty() && (!m_history || status.history.isComplete)) {
         status.commitsSinceMs = m_recordsSinceMs;
     }

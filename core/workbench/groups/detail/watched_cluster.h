@@ -4,6 +4,8 @@
 #include "core/workbench/groups/detail/history_reader.h"
 #include "core/workbench/groups/detail/lag_poller.h"
 #include "core/workbench/groups/detail/poll_expiry.h"
+#include "core/workbench/groups/detail/settings_reader.h"
+#include "core/workbench/groups/detail/share_state_reader.h"
 #include "core/workbench/groups/group_watch.h"
 
 namespace brokerscope {
@@ -63,6 +65,8 @@ private:
     std::optional<HistoryReader> m_history;  // nothing: the watch reads it first
     LagPoller m_lag;
     PollExpiry m_expiry;
+    SettingsReader m_settings;
+    ShareStateReader m_shareState;
     std::string m_selected;
     Clock::time_point m_selectedAt;
     ClusterNews m_news;  // not yet returned

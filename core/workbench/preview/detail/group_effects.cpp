@@ -250,6 +250,26 @@ void previewJoin(PreviewBuilder& out, const NodeRef& request) {
     }
 }
 
+void previewLeave(PreviewBuilder& out, const NodeRef& request) {
+    const PreviewedGroup group = readPreviewedGroups(out, {out.cell(request, "groupId")}).front();
+    const bool hasList = request.findField("members").has_value();
+    for (const NodeRef& leaving : hasList ? elementsField(request, "members") : std::vector{request}) {
+        const auto instance = textField(leaving, "groupInstanceId");
+        const std::string name = instance.value_or(out.cell(leaving, "memberId"));
+        const auto found = std::ranges::find_if(group.members, [&](const NodeRef& member) {
+            return instance ? textField(member, "groupInstanceId") == name || textField(member, "instanceId") == name
+                            : textField(member, "memberId") == name;
+        });
+        WriteEffect effect{"group " + group.id, "member " + name, kUnknownEffectValue, std::nullopt};
+        if (found != group.members.end()) {
+            effect.from = fmt::format("{} at {}", out.cell(*found, "clientId"), out.cell(*found, "clientHost"));
+        } else if (group.state != kUnknownEffectValue && !out.followsWrite()) {
+            out.warn(fmt::format("Group {} has no member {}.", group.id, name));
+        }
+        out.add(std::move(effect));
+    }
+}
+
 void previewInitProducerId(PreviewBuilder& out, const NodeRef& request) {
     const auto id = textField(request, "transactionalId");
     if (!id) {

@@ -10,6 +10,7 @@ void previewTransactionalOffsets(PreviewBuilder& out, const NodeRef& request);
 void previewShareOffsets(PreviewBuilder& out, const NodeRef& request);
 void previewDeleteShareOffsets(PreviewBuilder& out, const NodeRef& request);
 void previewDeleteGroups(PreviewBuilder& out, const NodeRef& request);
+void previewLeave(PreviewBuilder& out, const NodeRef& request);
 void previewJoin(PreviewBuilder& out, const NodeRef& request);
 void previewInitProducerId(PreviewBuilder& out, const NodeRef& request);
 

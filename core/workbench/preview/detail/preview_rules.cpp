@@ -93,6 +93,7 @@ AddEffects effectsOfApi(std::string_view api) {
         {"DeleteShareGroupOffsets", previewDeleteShareOffsets},
         {"DeleteGroups", previewDeleteGroups},
         {"JoinGroup", previewJoin},
+        {"LeaveGroup", previewLeave},
         {"ConsumerGroupHeartbeat", previewJoin},
         {"ShareGroupHeartbeat", previewJoin},
         {"StreamsGroupHeartbeat", previewJoin},

@@ -1,6 +1,7 @@
 #include "core/groups/member_data.h"
 
 #include "core/base/hex.h"
+#include "core/groups/detail/member_details.h"
 #include "tests/support/group_event_words.h"
 
 #include <gtest/gtest.h>
@@ -25,6 +26,13 @@ MemberSubscription subscribed(std::string_view type, std::string_view protocol, 
 }
 MemberAssignment assignedBy(std::string_view type, std::string_view protocol, std::string_view bytes) {
     return memberData().assignment(type, protocol, hex(bytes));
+}
+
+TEST(MemberData, AStreamsAssignmentOfAnUnknownVersionKeepsItsPartitions) {
+    const auto read = assignedBy("consumer", "stream", "0000000000010001740000000100000002000000060000006300ff");
+    EXPECT_EQ(words(read.assigned), "t-2");
+    EXPECT_EQ(read.details->taskProblem, "its assignment, of version 99, cannot be decoded");
+    EXPECT_TRUE(read.details->subtopologies.empty());
 }
 
 // C086: a Connect group's data is of Connect's own formats.

@@ -73,6 +73,32 @@ public:
         m_timeline.lanes.states.push_back(stable);
     }
 
+    // Its member was killed, and another has had its partitions for `sinceMs` when the first reading comes.
+    void takeOver(std::int64_t sinceMs, bool isStreams) {
+        m_takeoverMs = kAskedMs - sinceMs;
+        const LaneSpan before{ours(kHistorySinceMs), ours(m_takeoverMs)};
+        const LaneSpan after{before.toMs, kStillGoing};
+        MemberLane survivor = m_timeline.lanes.members[0];
+        survivor.memberId = survivor.clientId = "b";
+        survivor.intervals[0].span = after;
+        m_timeline.lanes.members.change(0).intervals[0].span = before;
+        m_timeline.lanes.members.push_back(survivor);
+        m_timeline.lanes.states.changeBack().span.fromMs = m_timeline.firstMs = before.fromMs;
+        for (std::int32_t partition = 0; partition < m_with.partitions; ++partition) {
+            PartitionLane lane{"t", {}, TaskRole::Active, partition, std::vector<OwnershipInterval>(2)};
+            for (const std::uint32_t owner : {0U, 1U}) {
+                lane.intervals[owner].span = owner == 0 ? before : after;
+                lane.intervals[owner].owner = MemberIndex{owner};
+            }
+            m_timeline.lanes.partitions.push_back(lane);
+        }
+        if (isStreams) {
+            m_timeline.type = GroupType::Classic;
+            m_timeline.topology =
+                std::make_shared<SharedTopology::element_type>(SharedTopology::element_type{{"t", "0"}});
+        }
+    }
+
     // The group's verdict at each of 16 readings.
     std::vector<LagState> observe() {
         std::vector<LagState> verdicts;
@@ -122,6 +148,9 @@ private:
         if (m_workload == Workload::Slow && timeMs > kFaultMs) {
             return std::min(logEnd(timeMs), evenly(kFaultMs + (timeMs - kFaultMs) * 2 / 5));
         }
+        if (m_workload == Workload::KeepingUp && timeMs < m_takeoverMs + m_with.commitMs) {
+            return logEnd(std::min(timeMs, m_takeoverMs - kSessionMs));
+        }
         const bool stops = m_workload == Workload::Hung || (m_workload == Workload::OneStuck && partition == 1);
         return logEnd(stops ? std::min(timeMs, kFaultMs) : timeMs - 300);
     }
@@ -169,6 +198,8 @@ private:
         return offsets;
     }
 
+    static constexpr std::int64_t kSessionMs = 45'000;
+    std::int64_t m_takeoverMs = INT32_MIN;
     Workload m_workload;
     Conditions m_with;
     TimelineSnapshot m_timeline;
@@ -196,6 +227,27 @@ TEST(LagInvariance, AHealthyGroupNeverGetsAWarning) {
             const auto verdicts = SimulatedGroup(workload, conditions).observe();
             EXPECT_TRUE(std::ranges::none_of(verdicts, isLagProblem)) << describeRun(workload, conditions, verdicts);
         }
+    }
+}
+
+TEST(LagInvariance, ANewOwnerIsNotStuckBeforeItsFirstCommitIsDue) {
+    for (unsigned seed = 0; seed < kSeeds; ++seed) {
+        const Conditions conditions = seededConditions(seed);
+        SimulatedGroup group(Workload::KeepingUp, conditions);
+        group.takeOver(1 + (conditions.phaseMs % conditions.commitMs), seed % 2 == 0);
+        const auto verdicts = group.observe();
+        EXPECT_TRUE(std::ranges::none_of(verdicts, isLagUrgent))
+            << describeRun(Workload::KeepingUp, conditions, verdicts);
+    }
+}
+
+TEST(LagInvariance, ANewOwnerThatNeverCommitsIsNeverOk) {
+    for (unsigned seed = 0; seed < kSeeds; ++seed) {
+        const Conditions conditions = seededConditions(seed);
+        SimulatedGroup group(Workload::Hung, conditions);
+        group.takeOver(1 + conditions.phaseMs, seed % 2 == 0);
+        const auto verdicts = group.observe();
+        EXPECT_EQ(std::ranges::count(verdicts, LagState::Ok), 0) << describeRun(Workload::Hung, conditions, verdicts);
     }
 }
 

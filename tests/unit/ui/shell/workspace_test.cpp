@@ -1,5 +1,6 @@
 #include "core/base/output_file.h"
 #include "core/groups/detail/lag_status.h"
+#include "core/groups/detail/observed_assignment.h"
 #include "core/text/group_report_json.h"
 #include "tests/support/open_source.h"
 #include "ui/inspector/explanation_pane.h"
@@ -7,13 +8,16 @@
 #include "ui/inspector/inspector.h"
 #include "ui/pages/files/files_page.h"
 #include "ui/pages/groups/all_groups_panel.h"
+#include "ui/pages/groups/group_details.h"
 #include "ui/pages/groups/group_findings_list.h"
+#include "ui/pages/groups/group_now.h"
 #include "ui/pages/groups/group_tables.h"
 #include "ui/pages/groups/groups_link.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/log_findings_view.h"
 #include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/groups/overview/overview_view.h"
+#include "ui/pages/groups/selection_details.h"
 #include "ui/pages/groups/sequence_view.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/groups/unlisted_findings_bar.h"
@@ -25,6 +29,7 @@
 #include "ui/parts/exchange_texts.h"
 #include "ui/parts/filter_field.h"
 #include "ui/parts/findings_panel.h"
+#include "ui/parts/group_words.h"
 #include "ui/parts/log_excerpt_view.h"
 #include "ui/widgets/title_bar.h"
 #include "ui/workspace/save_dialog.h"
@@ -312,6 +317,56 @@ TEST_F(OneWorkspace, AViewOfVersion7Opens) {
     const auto& marks = m_groups.timeline().shown()->lanes.marks;
     EXPECT_EQ(m_groups.group(), u"staging");
     EXPECT_EQ(std::ranges::count(marks, LaneMark::Kind::TopicChanged, &LaneMark::kind), 1);
+}
+
+TEST_F(OneWorkspace, AViewOfVersion8Opens) {
+    openTimelines(m_window, {inProject("tests/unit/ui/shell/view-8.bsrec")});
+    ASSERT_EQ(m_groups.group(), u"views-new-b");
+    EXPECT_THAT(m_groups.details().plainText().toStdString(),
+                ::testing::HasSubstr("1_3 is restoring: 9,737 of 15,053"));
+    const std::uint32_t lane = m_groups.now()->problems().at(0);
+    EXPECT_EQ(m_groups.now()->ofRow({LaneKind::Partition, lane}, 0).texts.value(0), u"restoring 64%");
+}
+
+TEST_F(OneWorkspace, ATaskHasOneRowWithItsLagInEitherProtocol) {
+    openTimelines(m_window, {inProject("tests/proxy/scenarios/lag-streams-watch.bsrec.zst")});
+    for (const char* group : {"views-new", "views-old"}) {
+        m_workspace.go({Page::Groups, {QLatin1String(group)}});
+        QStringList names;
+        for (const std::uint32_t lane : m_groups.timeline().rows().partitions()) {
+            const SharedTimeline& timeline = m_groups.timeline().shown();
+            names.append(partitionText(*timeline, timeline->lanes.partitions[lane]));
+            EXPECT_TRUE(m_groups.now()->lagOf(lane).has_value()) << group;
+        }
+        names.sort();
+        EXPECT_EQ(names.join(u' '), u"0_0 0_1 0_2 0_3 1_0 1_1 1_2 1_3") << group;
+    }
+}
+
+TEST_F(OneWorkspace, APastMomentOfATaskHasItsStandbysAndTheNextProbe) {
+    openTimelines(m_window, {inProject("tests/proxy/scenarios/lag-streams-watch.bsrec.zst")});
+    m_workspace.go({Page::Groups, {QStringLiteral("views-old")}});
+    const GroupNow& group = *m_groups.now();
+    const std::int64_t timeMs =
+        QDateTime::fromString(QStringLiteral("2027-01-02T11:04:34Z"), Qt::ISODate).toMSecsSinceEpoch();
+    std::multiset<std::string> labels;
+    for (const RebalanceRow& row :
+         partitionDetails(group, *group.laneOf("views-old-by-page-repartition", 1), 0, timeMs).rows) {
+        labels.insert(row.text.starts_with("waits for warm-ups; next probe at") ? "probe" : row.label);
+    }
+    EXPECT_EQ(labels.count("Standby"), 2);
+    EXPECT_EQ(labels.count("probe"), 1);
+    const auto observed = observedAssignment(*group.timeline(), timeMs, group.lag());
+    EXPECT_THAT(observed->group.topics, ::testing::ElementsAre("clicks", "views-old-by-page-repartition"));
+}
+
+TEST_F(OneWorkspace, ASavedMigrationStillNamesItsClassicMembers) {
+    openTimelines(m_window, {inProject("tests/proxy/scenarios/lag-migration-half-done.bsrec.zst")});
+    m_workspace.go({Page::Groups, {QStringLiteral("billing-b")}});
+    MainWindow other(nullptr, {});
+    expectSamePicture(other, save("migration.bsrec"));
+    EXPECT_EQ(other.findChild<GroupPanel*>()->situation().text(),
+              u"Migration: 2 of 3 still classic: billing-2, billing-3.");
 }
 
 TEST_F(OneWorkspace, AnEventOfAllGroupsOpensItsGroupWithThatMomentInView) {

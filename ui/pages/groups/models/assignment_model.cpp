@@ -155,7 +155,7 @@ QString AssignmentModel::ownersAt(const Row& row, std::int64_t timeMs, bool isTa
 QString AssignmentModel::cell(const Row& row, int column) const {
     switch (column) {
         case PartitionColumn:
-            return partitionText(laneOf(row));
+            return partitionText(*m_timeline, laneOf(row));
         case BeforeColumn:
             return ownersAt(row, m_beforeMs, false);
         case AfterColumn:

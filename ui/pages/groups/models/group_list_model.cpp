@@ -188,6 +188,8 @@ QVariant GroupListModel::data(const QModelIndex& index, int role) const {
             return static_cast<int>(entry->section());
         case UrgentRole:
             return isLagUrgent(entry->verdict);
+        case NoticeRole:
+            return entry->section() == GroupHealth::Section::Now && !entry->hasProblem();
         case KeywordsRole:
             return groupKeywords(entry->listing.row);
         case OrderRole:

@@ -21,6 +21,7 @@ public:
         SummaryRole,                   // QString: healthSummary(); invalid for a heading
         SectionRole,                   // int: GroupHealth::Section, of a heading too
         UrgentRole,                    // bool
+        NoticeRole,                    // bool: it is listed under Now, but has no problem
         KeywordsRole,                  // QString: its state and type
         OrderRole                      // QString: ascends in the order of the list
     };

@@ -1,5 +1,6 @@
 #include "ui/pages/groups/models/members_model.h"
 
+#include "core/text/detail/group_situation.h"
 #include "ui/models/base/copied_text.h"
 #include "ui/models/base/value_format.h"
 #include "ui/parts/group_words.h"
@@ -42,6 +43,20 @@ QString memberState(GroupType type, const MemberInterval& as, const TargetDiffer
     }
     return state.isEmpty() ? waits.join(QStringLiteral(", "))
                            : QStringLiteral("%1 · %2").arg(state, waits.join(QStringLiteral(", ")));
+}
+
+// "web-1 (static, classic)"
+QString markedName(const TimelineSnapshot& timeline, MemberIndex member) {
+    const MemberLane& lane = timeline.lanes.members[static_cast<std::size_t>(member)];
+    QStringList marks;
+    if (!lane.instanceId.empty()) {
+        marks.append(MembersModel::tr("static"));
+    }
+    if (isStillClassic(timeline, lane)) {
+        marks.append(MembersModel::tr("classic"));
+    }
+    const QString name = memberText(timeline.lanes, member);
+    return marks.isEmpty() ? name : QStringLiteral("%1 (%2)").arg(name, marks.join(QStringLiteral(", ")));
 }
 
 }  // namespace
@@ -100,8 +115,7 @@ QString MembersModel::cell(const MemberAt& row, int column) const {
     const MemberInterval& as = intervalOf(row);
     switch (column) {
         case MemberColumn:
-            return lane.instanceId.empty() ? memberText(m_timeline->lanes, row.member)
-                                           : tr("%1 (static)").arg(memberText(m_timeline->lanes, row.member));
+            return markedName(*m_timeline, row.member);
         case HostColumn: {
             const QString host = QString::fromStdString(lane.host);
             return host.startsWith(QLatin1Char('/')) ? host.mid(1) : host;
@@ -111,12 +125,13 @@ QString MembersModel::cell(const MemberAt& row, int column) const {
         case StateColumn:
             return memberState(m_timeline->type, as, targetDifference(row.member, as));
         case CountColumn:
-            return as.assigned ? grouped(static_cast<std::int64_t>(partitionCount(*as.assigned))) : QStringLiteral("–");
+            return as.assigned ? grouped(static_cast<std::int64_t>(GroupTasks(*m_timeline).activeCount(*as.assigned)))
+                               : QStringLiteral("–");
         case CurrentColumn:
-            return sizeOf(as.assigned) > 0 || lane.undecoded.empty() ? assignmentShown(as.assigned, m_timeline->type)
+            return sizeOf(as.assigned) > 0 || lane.undecoded.empty() ? assignmentShown(as.assigned, *m_timeline)
                                                                      : QString::fromStdString(lane.undecoded);
         case TargetColumn:
-            return as.target ? assignmentShown(as.target, m_timeline->type) : QStringLiteral("–");
+            return as.target ? assignmentShown(as.target, *m_timeline) : QStringLiteral("–");
         case TopicsColumn:
             return namesShown(as.topics);
         default:
@@ -130,7 +145,7 @@ QVariant MembersModel::wholeValue(const MemberAt& row, int column) const {
     }
     const SharedAssignment& assignment = column == TargetColumn ? intervalOf(row).target : intervalOf(row).assigned;
     if ((column == CurrentColumn || column == TargetColumn) && sizeOf(assignment) > 0) {
-        return assignmentShown(assignment, m_timeline->type, partitionCount(*assignment));
+        return assignmentShown(assignment, *m_timeline, partitionCount(*assignment));
     }
     return {};
 }
@@ -139,7 +154,7 @@ QString MembersModel::toolTip(const MemberAt& row) const {
     const MemberInterval& as = intervalOf(row);
     QStringList lines{tr("member ID: %1").arg(QString::fromStdString(laneOf(row).memberId))};
     if (as.pendingRevocation && !as.pendingRevocation->empty()) {
-        lines.append(tr("pending revocation: %1").arg(assignmentShown(as.pendingRevocation, m_timeline->type)));
+        lines.append(tr("pending revocation: %1").arg(assignmentShown(as.pendingRevocation, *m_timeline)));
     }
     lines.append(
         as.span.certainty == Certainty::Observed
@@ -186,6 +201,9 @@ QVariant MembersModel::headerData(int section, Qt::Orientation orientation, int 
     }
     if (role != Qt::DisplayRole) {
         return {};
+    }
+    if (section == CountColumn && m_timeline != nullptr && GroupTasks(*m_timeline).hasTasks()) {
+        return tr("Tasks");
     }
     return QStringList{tr("Member"), tr("Host"),        isClassic() ? tr("Generation") : tr("Epoch"),
                        tr("State"),  tr("Partitions"),  tr("Assignment"),

@@ -57,7 +57,7 @@ QString MovesModel::cell(const MovedPartition& move, int column) const {
     };
     switch (column) {
         case PartitionColumn:
-            return partitionText(lanes.partitions[static_cast<std::size_t>(move.partition)]);
+            return partitionText(*m_timeline, lanes.partitions[static_cast<std::size_t>(move.partition)]);
         case FromColumn:
             return owner(move.from);
         case ToColumn:

@@ -7,6 +7,7 @@
 
 #include <QPainter>
 
+#include <QCoreApplication>
 #include <algorithm>
 
 namespace brokerscope {
@@ -21,14 +22,18 @@ void BandLabels::addRow(const PartitionLane& lane, const QRect& row) {
     const int line = QFontMetrics(m_scene.smallFont).height();
     const int bandTop = m_topics.empty() ? row.top() : m_topics.front().rect.top();
     const int minY = m_numbers.empty() ? bandTop + line / 3 : m_numbers.back().second + line;
+    const std::optional<TaskId> task = GroupTasks(*m_scene.lanes.timeline()).ofLane(lane);
     if (row.center().y() >= minY && row.center().y() + line / 2 <= m_scene.frame.rows().bottom()) {
-        m_numbers.emplace_back(lane.partition, row.center().y());
+        m_numbers.emplace_back(task ? task->toString() : std::to_string(lane.partition), row.center().y());
     }
-    const PartitionLane* above = m_topics.empty() ? nullptr : m_topics.back().first;
-    if (above != nullptr && above->topic == lane.topic && above->topicId == lane.topicId) {
+    std::string name = lane.topic.empty() ? lane.topicId.toString() : lane.topic;
+    if (task) {
+        name = QCoreApplication::translate("Timeline", "subtopology ").toStdString() + task->subtopology;
+    }
+    if (!m_topics.empty() && m_topics.back().name == name) {
         m_topics.back().rect.setBottom(row.bottom());
     } else {
-        m_topics.push_back({&lane, row});
+        m_topics.push_back({std::move(name), row});
     }
 }
 
@@ -68,19 +73,19 @@ void BandLabels::paint(QPainter& painter) const {
     painter.setPen(m_scene.palette.muted);
     for (const auto& [partition, y] : m_numbers) {
         painter.drawText(QRect(0, y, m_scene.frame.gutter - 2 * kBandInset, 1),
-                         Qt::AlignRight | Qt::AlignVCenter | int{Qt::TextDontClip}, QString::number(partition));
+                         Qt::AlignRight | Qt::AlignVCenter | int{Qt::TextDontClip}, QString::fromStdString(partition));
     }
     painter.setPen(m_scene.palette.text);
     for (const TopicRows& topic : m_topics) {
         if (&topic != &m_topics.front()) {
-            painter.fillRect(0, topic.rect.top(), topic.rect.width(), 1, m_scene.palette.border);
+            painter.fillRect(0, topic.rect.top(), m_scene.frame.gutter + m_scene.frame.timeWidth(), 1,
+                             m_scene.palette.border);
         }
         const QRect room(kTopicInset, topic.rect.top(), m_scene.frame.gutter - 2 * kTopicInset - kBandInset,
                          topic.rect.height());
-        const std::string name = topic.first->topic.empty() ? topic.first->topicId.toString() : topic.first->topic;
         if (room.height() >= metrics.ascent()) {
             painter.drawText(room, kFlags,
-                             m_scene.lanes.elider().elided(QString::fromStdString(name), metrics, room.width()));
+                             m_scene.lanes.elider().elided(QString::fromStdString(topic.name), metrics, room.width()));
         }
     }
 }

@@ -28,14 +28,14 @@ private:
         QRect rect;
     };
     struct TopicRows {
-        const PartitionLane* first = nullptr;
+        std::string name;
         QRect rect;
     };
 
     const TimelineScene& m_scene;
     std::vector<Block> m_blocks;
     std::vector<TopicRows> m_topics;
-    std::vector<std::pair<int, int>> m_numbers;  // partitions that have room for their number, with its y
+    std::vector<std::pair<std::string, int>> m_numbers;  // of the partitions or tasks that have room for it, with its y
 };
 
 }  // namespace brokerscope

@@ -1,5 +1,6 @@
 #include "ui/pages/groups/timeline/lane_names.h"
 
+#include "core/text/detail/group_situation.h"
 #include "ui/pages/groups/timeline/member_rows.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
 #include "ui/pages/groups/timeline/timeline_scene.h"
@@ -19,9 +20,8 @@ QString membersHeading(const TimelineSnapshot& timeline) {
 }
 
 QString partitionsHeading(const TimelineScene& scene) {
-    return (scene.lanes.timeline()->type == GroupType::Streams
-                ? QCoreApplication::translate("Timeline", "Tasks: %1")
-                : QCoreApplication::translate("Timeline", "Partitions: %1"))
+    return (GroupTasks(*scene.lanes.timeline()).hasTasks() ? QCoreApplication::translate("Timeline", "Tasks: %1")
+                                                           : QCoreApplication::translate("Timeline", "Partitions: %1"))
         .arg(scene.layout.partitions().size());
 }
 
@@ -44,9 +44,11 @@ LaneName laneNameParts(LaneRow row, const TimelineScene& scene) {
             return {partitionsHeading(scene), {}, false};
         case LaneKind::Member: {
             const MemberLane& lane = lanes.members[row.index];
-            const QString host = QString::fromStdString(lane.host);
-            return {scene.lanes.memberName(MemberIndex{row.index}), host.startsWith(u'/') ? host.mid(1) : host,
-                    hasLeft(lane, *scene.lanes.timeline())};
+            QString beside = QString::fromStdString(lane.host).section(u'/', lane.host.starts_with('/') ? 1 : 0);
+            if (isStillClassic(*scene.lanes.timeline(), lane)) {
+                beside = QCoreApplication::translate("Timeline", "classic");
+            }
+            return {scene.lanes.memberName(MemberIndex{row.index}), beside, hasLeft(lane, *scene.lanes.timeline())};
         }
         case LaneKind::Partition:
             break;

@@ -6,6 +6,7 @@
 #include "ui/pages/groups/timeline/member_rows.h"
 #include "ui/pages/groups/timeline/timeline_colours.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
+#include "ui/parts/group_words.h"
 #include "ui/style/palette.h"
 
 #include <QCoreApplication>
@@ -31,19 +32,14 @@ QStringList memberLabels(const MemberInterval& interval, const TimelineScene& sc
     if (!interval.assigned || interval.assigned->empty()) {
         return {};
     }
-    const std::size_t count = partitionCount(*interval.assigned);
-    const QString counted = scene.lanes.timeline()->type == GroupType::Streams
-                                ? (count == 1 ? QCoreApplication::translate("Timeline", "%1 task")
-                                              : QCoreApplication::translate("Timeline", "%1 tasks"))
-                                : (count == 1 ? QCoreApplication::translate("Timeline", "%1 partition")
-                                              : QCoreApplication::translate("Timeline", "%1 partitions"));
+    const QString counted = assignedCountText(*interval.assigned, *scene.lanes.timeline());
     if (!scene.words.assignment) {
-        return {counted.arg(count)};
+        return {counted};
     }
     const QString all = scene.words.assignment(interval.assigned);
     const QString topic = QString::fromStdString(interval.assigned->front().name) + u' ';
     const bool isOneTopic = interval.assigned->size() == 1 && all.startsWith(topic);
-    return {all, isOneTopic ? all.mid(topic.size()) : all, counted.arg(count)};
+    return {all, isOneTopic ? all.mid(topic.size()) : all, counted};
 }
 
 // Empty: it has only a tooltip.
@@ -335,9 +331,11 @@ void LanePainter::paintPartition(LaneRow row, const QRect& rect) {
         return;
     }
     // Several owners share the height.
-    const int whole = m_isInBand ? rect.height() : barHeight(rect);
+    int whole = m_isInBand ? rect.height() : barHeight(rect);
+    const int reserved = m_isInBand ? 0 : paintStandbys(row, rect);
+    whole -= reserved;
     const int height = std::max(1, whole / count);
-    const int top = rect.top() + (rect.height() - height * count) / 2;
+    const int top = rect.top() + (rect.height() - reserved - height * count) / 2;
     for (int track = 0; track < count; ++track) {
         tracks.runs(static_cast<std::size_t>(track), m_scene.scale, 0, rightEdge(), m_runs);
         const QRect line(rect.left(), top + track * height, rect.width(), height);
@@ -345,6 +343,30 @@ void LanePainter::paintPartition(LaneRow row, const QRect& rect) {
             paintOwnership(row, run, barOf(run, line, height));
         }
     }
+}
+
+int LanePainter::paintStandbys(LaneRow row, const QRect& rect) {
+    const GroupLanes& lanes = m_scene.lanes.timeline()->lanes;
+    int height = 0;
+    for (const std::uint32_t index : m_scene.lanes.taskLanes(row.index)) {
+        const PartitionLane& lane = lanes.partitions[index];
+        if (lane.role == TaskRole::Active || index == row.index) {
+            continue;
+        }
+        const LaneTracks& tracks = m_scene.lanes.tracks({LaneKind::Partition, index});
+        for (std::size_t track = 0; track < tracks.count() && height + kStripe <= rect.height() / 3; ++track) {
+            height += kStripe;
+            const QRect line(rect.left(), rect.bottom() - height, rect.width(), kStripe);
+            tracks.runs(track, m_scene.scale, 0, rightEdge(), m_runs);
+            for (const PixelRun& run : m_runs) {
+                if (const MemberIndex owner = lane.intervals[run.first].owner; owner != MemberIndex::None) {
+                    m_painter.fillRect(barOf(run, line, kStripe - 1).translated(0, 1),
+                                       memberColour(memberTint(lanes.members, owner)));
+                }
+            }
+        }
+    }
+    return height;
 }
 
 void LanePainter::paintOwnership(LaneRow row, const PixelRun& run, const QRect& bar) {

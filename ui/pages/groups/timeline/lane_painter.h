@@ -32,6 +32,8 @@ private:
     // The text stands between `x` and `roomTo`, on either side.
     void paintEnd(const QRect& rect, int x, const QString& text, const QColor& colour, int roomTo);
     void paintPartition(LaneRow row, const QRect& rect);
+    // Strips at the bottom of a task's row, also for warm-ups. Returns their height.
+    int paintStandbys(LaneRow row, const QRect& rect);
     void paintOwnership(LaneRow row, const PixelRun& run, const QRect& bar);
     void paintSigns(LaneRow row, const QRect& rect);
     QVarLengthArray<LaneSpan, 2> silencesOf(MemberIndex member) const;

@@ -32,6 +32,7 @@ void TimelineLanes::setTimeline(SharedTimeline timeline) {
     m_signs.clear();
     m_hasSigns = false;
     m_partitionOrder.clear();
+    m_tasks = m_timeline != nullptr ? lanesOfTasks(*m_timeline) : decltype(m_tasks)();
     m_memberRows.reset();
     m_names.clear();
     m_silences.reset();
@@ -58,6 +59,7 @@ bool TimelineLanes::update(SharedTimeline timeline) {
     m_names.clear();
     m_silences.reset();
     m_timeline = std::move(timeline);
+    m_tasks = lanesOfTasks(*m_timeline);
     return true;
 }
 
@@ -143,7 +145,7 @@ void TimelineLanes::makeSigns() {
         const Violation& one = violations[i];
         LaneRow row;
         if (one.partition != PartitionIndex::None) {
-            row = {LaneKind::Partition, static_cast<std::uint32_t>(one.partition)};
+            row = shownRow({LaneKind::Partition, static_cast<std::uint32_t>(one.partition)});
         } else if (one.member != MemberIndex::None) {
             row = {LaneKind::Member, static_cast<std::uint32_t>(one.member)};
         }
@@ -227,7 +229,27 @@ const TimelineLanes::Rows& TimelineLanes::partitionOrder() {
     if (m_timeline != nullptr) {
         orderPartitions(m_timeline->lanes.partitions, m_partitionOrder);
     }
+    if (!m_tasks.empty()) {
+        std::erase_if(m_partitionOrder, [this](std::uint32_t lane) { return !taskLanes(lane).empty(); });
+        Rows tasks;
+        std::ranges::transform(m_tasks, std::back_inserter(tasks),
+                               [](const auto& task) { return task.second.front(); });
+        m_partitionOrder.insert(m_partitionOrder.begin(), tasks.begin(), tasks.end());
+    }
     return m_partitionOrder;
+}
+
+std::span<const std::uint32_t> TimelineLanes::taskLanes(std::uint32_t lane) const {
+    if (m_tasks.empty() || lane >= m_timeline->lanes.partitions.size()) {
+        return {};
+    }
+    const auto task = GroupTasks(*m_timeline).ofLane(m_timeline->lanes.partitions[lane]);
+    return task ? m_tasks.at(*task) : std::span<const std::uint32_t>();
+}
+
+LaneRow TimelineLanes::shownRow(LaneRow row) const {
+    const auto shared = row.kind == LaneKind::Partition ? taskLanes(row.index) : std::span<const std::uint32_t>();
+    return shared.empty() ? row : LaneRow{row.kind, shared.front()};
 }
 
 int rebalanceBefore(const RebalanceList& rebalances, std::int64_t ms) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/groups/detail/group_tasks.h"
 #include "core/groups/timeline_snapshot.h"
 #include "ui/pages/groups/timeline/group_names.h"
 #include "ui/pages/groups/timeline/lane_layout.h"
@@ -50,8 +51,12 @@ public:
     QString memberSuffix(MemberIndex member);       // "·49a5"; the whole name where it has none
     // From a member's last heartbeat or commit to the timeout of its session, ascending.
     std::span<const LaneSpan> silences(MemberIndex member);
-    // By topic, role and partition; kept while it stays right.
+    // By topic and partition; kept while it stays right. A task has one row, and comes first.
     const Rows& partitionOrder();
+    // The lanes that share the row of `lane`, that of the row first: a task's inputs, standbys and warm-ups. Empty: it
+    // is no task.
+    std::span<const std::uint32_t> taskLanes(std::uint32_t lane) const;
+    LaneRow shownRow(LaneRow row) const;  // the row in which that lane is drawn
 
 private:
     struct Signs {
@@ -69,6 +74,7 @@ private:
     SharedTimeline m_timeline;
     bool m_hasSigns = false;
     Rows m_partitionOrder;
+    std::map<TaskId, Rows> m_tasks;
     std::optional<MemberRows> m_memberRows;
     GroupNames m_elider;
     std::unordered_map<std::uint64_t, LaneTracks> m_tracks;

@@ -2,6 +2,7 @@
 
 #include "ui/pages/groups/timeline/bar_painter.h"
 #include "ui/pages/groups/timeline/timeline_colours.h"
+#include "ui/pages/groups/timeline/timeline_lanes.h"
 #include "ui/pages/groups/timeline/timeline_scene.h"
 #include "ui/style/fonts.h"
 #include "ui/style/palette.h"
@@ -42,6 +43,10 @@ void paintLegend(QPainter& painter, const TimelineScene& scene) {
         return [&, colour, certainty](const QRect& rect) { paintBar(painter, rect, colour, certainty, palette); };
     };
     add(QT_TRANSLATE_NOOP("Timeline", "assigned (a colour per member)"), bar(member, Certainty::Observed));
+    if (GroupTasks(*scene.lanes.timeline()).hasTasks()) {
+        add(QT_TRANSLATE_NOOP("Timeline", "standby or warm-up"),
+            [&](const QRect& rect) { painter.fillRect(rect.adjusted(0, rect.height() - 2, 0, 0), member); });
+    }
     add(QT_TRANSLATE_NOOP("Timeline", "inferred"), bar(member, Certainty::Inferred));
     add(QT_TRANSLATE_NOOP("Timeline", "no partitions"),
         [&](const QRect& rect) { paintIdleBar(painter, rect, member, palette); });

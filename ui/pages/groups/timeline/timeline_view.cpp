@@ -72,6 +72,10 @@ void TimelineView::followSelectedPartition(const TimelineSnapshot& before) {
     const PartitionLane& selected = before.lanes.partitions[m_selection.row->index];
     const auto& lanes = shown()->lanes.partitions;
     if (!selected.intervals.empty() && m_selection.row->index < lanes.size()) {
+        if (const LaneRow row = m_lanes.shownRow(*m_selection.row); row != m_selection.row) {
+            m_selection.row = row;
+            m_selection.interval = -1;
+        }
         return;
     }
     const auto found = std::ranges::find_if(lanes, [&selected](const PartitionLane& lane) {
@@ -130,7 +134,7 @@ void TimelineView::updateSizes() {
                       .mayBeBand = !m_partitionsTouched || !m_layout.arePartitionsOpen()};
     counts.members = m_layout.areMembersOpen() ? static_cast<int>(m_layout.members().size()) : 0;
     if (shown() != nullptr && m_layout.arePartitionsOpen()) {
-        counts.partitions = static_cast<int>(shown()->lanes.partitions.size());
+        counts.partitions = static_cast<int>(m_layout.partitions().size());
         counts.problems = m_statuses != nullptr ? static_cast<int>(m_statuses->problems().size()) : 0;
     }
     const LaneSizes full =
@@ -197,9 +201,9 @@ void TimelineView::select(const TimelineSelection& selection) {
 
 void TimelineView::selectRow(LaneRow row) {
     TimelineSelection selection = m_selection;
-    selection.row = row;
+    selection.row = m_lanes.shownRow(row);
     selection.interval = -1;
-    if (const auto number = m_layout.numberOf(row)) {
+    if (const auto number = m_layout.numberOf(*selection.row)) {
         ensureVisible(*number);
     }
     select(selection);

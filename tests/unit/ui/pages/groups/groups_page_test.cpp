@@ -361,7 +361,7 @@ TEST_F(GroupsPageTest, tipsOfTasksNameTheTopicsTheyRead) {
     hit.row = LaneRow{LaneKind::Partition, 0};
     hit.interval = 0;
     const SharedTimeline timeline = timelineOf(story.events()).snapshot();
-    EXPECT_EQ(partitionText(timeline->lanes.partitions[0]), QStringLiteral("0_3"));
+    EXPECT_EQ(partitionText(*timeline, timeline->lanes.partitions[0]), QStringLiteral("0_3"));
     EXPECT_THAT(timelineTip(timeline, hit, kZero + 1000, QTimeZone("UTC")).toStdString(),
                 HasSubstr("\ninput partitions: lines-3, more-3\nm\n"));
 }
