@@ -149,7 +149,7 @@ Document::Holding Document::holdingOf(const DocumentPart& part, const NodeRef& n
     if (isMessage || (parent.isValid() && parent.field() == &RecordFormats::embedded().recordsField())) {
         const NodeRef batch = part.kind == PartKind::Records ? part.owner.parent() : NodeRef();
         if (batch.isValid() && (numberOf(batch, "attributes") & kControlBit) != 0) {
-            return name == "value" ? Holding::ControlValue : Holding::Nothing;
+            return name == "value" ? Holding::ControlValue : Holding::ControlKey;
         }
         if (part.topic != nullptr || m_context.payloads == nullptr) {
             return part.topic != nullptr ? Holding::KeyOrValue : Holding::Nothing;
@@ -175,6 +175,8 @@ Document::PartPointer Document::make(const DocumentPart& part, const NodeRef& no
             return openEntry(part, node.parent(), PartKind::RecordSet);
         case Holding::ControlValue:
             return openControl(node);
+        case Holding::ControlKey:
+            return openControlKey(node);
         case Holding::KeyOrValue:
             return openKeyOrValue(part, node);
         case Holding::Structure:
@@ -236,6 +238,23 @@ Document::PartPointer Document::openPayload(const DocumentPart& part, const Node
     PartPointer made = partOf(PartKind::Payload, payloadTree(payload, node.tree().bytes, contentSpan(node).offset));
     made->name = payload->title();
     made->buffer = payload->inflated != nullptr ? addBuffer(payload->inflated) : part.buffer;
+    return made;
+}
+
+// Null: it is malformed, which the value reports.
+Document::PartPointer Document::openControlKey(const NodeRef& node) const {
+    constexpr std::size_t kVersionBytes = 2;
+    const auto control = readControlRecord(recordViewOf(node.parent()));
+    const auto layout = registryOf(m_context).layout("ControlRecordTypeSchema", 0);
+    if (!control || !layout) {
+        return nullptr;
+    }
+    const ByteSpan key = contentSpan(node);
+    PartPointer made = partOf(PartKind::RecordKey,
+                              decodeWithin(*layout, node.tree().bytes,
+                                           {key.buffer, key.offset + kVersionBytes, kVersionBytes}, m_context.limits));
+    made->name = control->name;
+    made->prefixes.push_back({"version", {BufferId::Main, key.offset, kVersionBytes}, control->keyVersion});
     return made;
 }
 

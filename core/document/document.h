@@ -66,6 +66,7 @@ private:
         Records,
         Messages,
         ControlValue,
+        ControlKey,
         KeyOrValue,
         Payload,
         Structure
@@ -78,6 +79,7 @@ private:
     PartPointer openKeyOrValue(const DocumentPart& part, const NodeRef& node) const;
     PartPointer openPayload(const DocumentPart& part, const NodeRef& node);
     PartPointer openControl(const NodeRef& node) const;
+    PartPointer openControlKey(const NodeRef& node) const;
     PartPointer openStructure(const DocumentPart& part, const NodeRef& node) const;
     BufferId addBuffer(std::shared_ptr<const ByteBuffer> bytes);
 

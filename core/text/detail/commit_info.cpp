@@ -47,7 +47,7 @@ void CommitInfo::describeCommit(const GroupRecord& record, RecordInfo& info) {
         appendCommitChange(record, previous, info);
     }
     if (record.isTransactional) {
-        appendCommitNumber(info.text, ", pending in transaction of producer ", record.producerId);
+        appendCommitNumber(info.text, ", in transaction of producer ", record.producerId);
         addPending(record, entry->second, commit, footprint);
     } else {
         entry->second = commit;

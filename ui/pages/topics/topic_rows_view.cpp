@@ -40,6 +40,7 @@ TopicRowsView::TopicRowsView(QWidget* parent)
     connect(&filter(), &SearchField::resultsWanted, m_table, [this] { m_table->setFocus(Qt::ShortcutFocusReason); });
     // With a filter rows come later than pieces: from the pool.
     connect(m_model, &TopicRowsModel::lookedOn, this, &TopicRowsView::selectAwaited);
+    connect(m_model, &TopicRowsModel::lookedOn, this, &TopicRowsView::restoreSelection);
     connect(m_model, &TopicRowsModel::lookedOn, this, &TopicRowsView::fitColumns);
 }
 
@@ -62,11 +63,24 @@ void TopicRowsView::setUpTable() {
     connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, [this] { m_fitting.start(); });
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this] {
         m_awaited = Awaited::Nothing;
+        m_hidden = {};
         reportSelection();
+    });
+    connect(m_model, &QAbstractItemModel::modelAboutToBeReset, this, [this] {
+        if (m_selected.isValid()) {
+            m_hidden = m_selected;
+        }
     });
     connect(m_model, &QAbstractItemModel::dataChanged, this, &TopicRowsView::reportSelection);
     connect(m_model, &QAbstractItemModel::modelReset, this, &TopicRowsView::reportSelection);
     connect(m_table, &QTableView::clicked, this, &TopicRowsView::toggleRun);
+}
+
+void TopicRowsView::restoreSelection() {
+    if (m_hidden.isValid() && m_awaited == Awaited::Nothing && m_model->waitingCount() == 0 &&
+        m_model->reveal(m_hidden).isValid()) {
+        choose(std::exchange(m_hidden, {}));
+    }
 }
 
 void TopicRowsView::reportSelection() {
@@ -141,6 +155,7 @@ void TopicRowsView::begin(TopicRowContext context, bool isFollowing, int partiti
     m_isComplete = false;
     m_widths.clear();
     m_model->begin(std::move(context));
+    m_hidden = {};
     Q_EMIT placeChosen({});
     m_filter->begin();
 }

@@ -55,6 +55,7 @@ private:
     void setUpTable();
     void fitColumns();
     void selectAwaited();
+    void restoreSelection();
     void reportSelection();
     void toggleRun(const QModelIndex& heading);
 
@@ -67,6 +68,7 @@ private:
     QTimer m_fitting;
     std::map<int, int> m_widths;  // by column; they only grow during a reading
     TopicRowsModel::Place m_selected;
+    TopicRowsModel::Place m_hidden;  // was selected when the filter changed, and is not listed again yet
     Awaited m_awaited = Awaited::Nothing;
     std::pair<int, qint64> m_awaitedRecord;
     bool m_isComplete = false;

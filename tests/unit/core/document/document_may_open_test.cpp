@@ -64,12 +64,12 @@ TEST(DocumentMayOpen, MessagesWithinACompressedOne) {
         << "the messages within have nothing to open";
 }
 
-TEST(DocumentMayOpen, TheValueOfAControlRecordAndNotItsKey) {
+TEST(DocumentMayOpen, TheKeyAndValueOfAControlRecord) {
     Document document(recordSet(testing::kC039_0), {});
     const DocumentPart* records = document.open(document.root(), nodeIn(document.root(), "batches[0].records"));
     ASSERT_NE(records, nullptr);
     EXPECT_TRUE(document.mayOpen(*records, nodeIn(*records, "records[0].value")));
-    EXPECT_FALSE(document.mayOpen(*records, nodeIn(*records, "records[0].key")));
+    EXPECT_TRUE(document.mayOpen(*records, nodeIn(*records, "records[0].key")));
 }
 
 TEST(DocumentMayOpen, BytesThatTheOverlaysHaveSelectorsFor) {

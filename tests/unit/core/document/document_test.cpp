@@ -124,7 +124,9 @@ TEST(Document, ControlRecordsAreOpenedAsSuchInEveryTopic) {
     EXPECT_EQ(value->kind, PartKind::ControlValue);
     EXPECT_EQ(value->name, "COMMIT");
     EXPECT_EQ(jsonOf(value), "{\"coordinatorEpoch\":12}");
-    EXPECT_EQ(document.open(*records, at(*records, "records[0].key")), nullptr);
+    const DocumentPart* key = document.open(*records, at(*records, "records[0].key"));
+    ASSERT_NE(key, nullptr);
+    EXPECT_EQ(jsonOf(key), "{\"type\":1}");
 }
 
 TEST(Document, StructuresWithinStructuresKnowWhatTheOuterOnesTold) {

@@ -1,6 +1,9 @@
 #include "ui/pages/topics/models/record_lines.h"
 
+#include "core/internal_topics/fact_slot.h"
+
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 namespace brokerscope {
@@ -21,17 +24,24 @@ int lineAfterRun(const RecordLines::Run& run) {
 
 }  // namespace
 
-void RecordLines::add(const TopicPiece& piece, std::uint32_t number, std::span<const std::uint32_t> rows) {
-    for (const std::uint32_t index : rows) {
+void RecordLines::add(const TopicPiece& piece, std::uint32_t number, std::span<const Match> rows) {
+    for (const auto& [index, outcomes] : rows) {
         const TopicRow& row = piece.rows[index];
-        std::int64_t& latest = m_latest[piece.batchOf(row).partition];
+        const TopicBatch& batch = piece.batchOf(row);
+        std::int64_t& latest = m_latest[batch.partition];
         latest = std::max(latest, row.timestamp);
-        m_added.push_back({latest, number, index, commitKeyOf(piece, row)});
+        const bool isMarker = batch.isControl && batch.transaction != 0 && row.info.size > 0 && !batch.isFaulty;
+        (outcomes == kAnyOutcome ? m_added : m_undecided)
+            .push_back({latest, number, index, commitKeyOf(piece, row), batch.transaction, outcomes, isMarker});
+        m_dependsOnOutcomes = m_dependsOnOutcomes || outcomes != kAnyOutcome;
     }
 }
 
 std::int32_t RecordLines::commitKeyOf(const TopicPiece& piece, const TopicRow& row) {
-    if (!row.isOrdinaryCommit || row.isFaulty || piece.batchOf(row).isFaulty) {
+    const TopicBatch& batch = piece.batchOf(row);
+    const bool isTransactionalCommit = batch.transaction != 0 && !batch.isControl && row.info.size > 0 &&
+                                       isOffsetCommit(row.typeId) && !row.isTombstone && !row.isBackwardCommit;
+    if ((!row.isOrdinaryCommit && !isTransactionalCommit) || row.isFaulty || batch.isFaulty) {
         return -1;
     }
     const auto [key, isNew] =
@@ -43,7 +53,9 @@ std::int32_t RecordLines::commitKeyOf(const TopicPiece& piece, const TopicRow& r
 }
 
 void RecordLines::dropPiecesBefore(std::uint32_t number) {
-    std::erase_if(m_records, [number](const Record& record) { return record.piece < number; });
+    for (std::vector<Record>* records : {&m_records, &m_undecided}) {
+        std::erase_if(*records, [number](const Record& record) { return record.piece < number; });
+    }
 }
 
 void RecordLines::setExpanded(const Run& run, bool isExpanded) {
@@ -51,7 +63,21 @@ void RecordLines::setExpanded(const Run& run, bool isExpanded) {
                     [isExpanded](Record& record) { record.isExpanded = isExpanded; });
 }
 
-void RecordLines::arrange(bool foldsCommits) {
+void RecordLines::applyOutcomes(const TransactionStates& states) {
+    const auto isListed = [&states](const Record& record) {
+        return (record.outcomes & bitOf(states.of(record.transaction))) != 0;
+    };
+    std::erase_if(m_records, std::not_fn(isListed));
+    std::ranges::copy_if(m_undecided, std::back_inserter(m_added), isListed);
+    std::erase_if(m_undecided, [&](const Record& record) {
+        return isListed(record) || states.of(record.transaction) != TransactionState::Pending;
+    });
+}
+
+void RecordLines::arrange(bool foldsCommits, const TransactionStates& states) {
+    if (m_dependsOnOutcomes) {
+        applyOutcomes(states);
+    }
     if (std::vector<Record> added = std::exchange(m_added, {}); !added.empty()) {
         if (!std::is_sorted(added.begin(), added.end(), isListedBefore)) {
             std::sort(added.begin(), added.end(), isListedBefore);
@@ -62,25 +88,33 @@ void RecordLines::arrange(bool foldsCommits) {
     }
     m_runs.clear();
     if (foldsCommits && !m_commitKeys.empty()) {
-        findRuns();
+        findRuns(states);
     }
     m_count = lineOf(static_cast<int>(m_records.size()));
 }
 
-void RecordLines::findRuns() {
+void RecordLines::findRuns(const TransactionStates& states) {
+    const auto folds = [&states](const Record& record) {
+        return (record.commitKey >= 0 || record.isMarker) &&
+               (record.transaction == 0 || states.of(record.transaction) == TransactionState::Committed);
+    };
     // The run in which each was last counted.
     std::vector<int> keyRuns(m_commitKeys.size(), -1);
     std::vector<int> groupRuns(m_groups.size(), -1);
     for (std::size_t at = 0; at < m_records.size(); ++at) {
         Run run{.first = static_cast<int>(at)};
-        for (; at < m_records.size() && m_records[at].commitKey >= 0; ++at) {
+        for (; at < m_records.size() && folds(m_records[at]); ++at) {
+            run.isExpanded = run.isExpanded || m_records[at].isExpanded;
+            ++run.count;
+            if (m_records[at].isMarker) {
+                ++run.markers;
+                continue;
+            }
             const auto key = static_cast<std::size_t>(m_records[at].commitKey);
             run.partitions += std::exchange(keyRuns[key], run.first) != run.first ? 1 : 0;
             run.groups += std::exchange(groupRuns[m_groupOfKey[key]], run.first) != run.first ? 1 : 0;
-            run.isExpanded = run.isExpanded || m_records[at].isExpanded;
-            ++run.count;
         }
-        if (run.count >= kMinCommitRun) {
+        if (run.count - run.markers >= kMinCommitRun) {
             run.line = lineOf(run.first);
             m_runs.push_back(run);
         }

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workbench/topics/topic_piece.h"
+#include "core/workbench/topics/transaction_states.h"
 
 #include <map>
 #include <span>
@@ -8,16 +8,29 @@
 
 namespace brokerscope {
 
-// The lines of a topic's table: the records of all partitions merged by time, with runs of ordinary commits folded.
-// Within a partition the order stays that of the log, whatever the timestamps. Not thread safe.
+// The lines of a topic's table: the records of all partitions merged by time, with runs of ordinary commits and of
+// committed transactions folded. Within a partition the order stays that of the log, whatever the timestamps. Not
+// thread safe.
 class RecordLines {
 public:
+    // A bit for each TransactionState.
+    using Outcomes = std::uint8_t;
+    static constexpr Outcomes kAnyOutcome = 0xff;
+    static Outcomes bitOf(TransactionState state) { return static_cast<Outcomes>(1U << static_cast<unsigned>(state)); }
+    // A row of a piece, which is listed while its transaction is in one of these states.
+    struct Match {
+        std::uint32_t row = 0;
+        Outcomes outcomes = kAnyOutcome;
+    };
     struct Record {
         std::int64_t time = 0;    // the highest timestamp of its partition so far
         std::uint32_t piece = 0;  // counted from the start of the reading
         std::uint32_t row = 0;
-        std::int32_t commitKey = -1;  // numbers the group and partition of an ordinary commit; -1: it is none
-        bool isExpanded = false;      // a run is expanded if any of its records is
+        std::int32_t commitKey = -1;  // numbers the group and partition of a commit that may fold; -1: it is none
+        TransactionNumber transaction = 0;
+        Outcomes outcomes = kAnyOutcome;
+        bool isMarker = false;    // of a transaction with commits
+        bool isExpanded = false;  // a run is expanded if any of its records is
     };
     struct Run {
         int first = 0;  // in records()
@@ -25,6 +38,7 @@ public:
         int line = 0;        // of its heading
         int partitions = 0;  // counted once for each group
         int groups = 0;
+        int markers = 0;  // included in `count`
         bool isExpanded = false;
     };
     struct Line {
@@ -34,11 +48,11 @@ public:
     };
 
     // After any of these four, call arrange() before anything else. Pieces are added in the order of their numbers.
-    void add(const TopicPiece& piece, std::uint32_t number, std::span<const std::uint32_t> rows);
+    void add(const TopicPiece& piece, std::uint32_t number, std::span<const Match> rows);
     void dropPiecesBefore(std::uint32_t number);
     void setExpanded(const Run& run, bool isExpanded);
     void clear() { *this = {}; }
-    void arrange(bool foldsCommits);
+    void arrange(bool foldsCommits, const TransactionStates& states);
 
     const std::vector<Record>& records() const { return m_records; }
     int count() const { return m_count; }
@@ -49,10 +63,13 @@ public:
 
 private:
     std::int32_t commitKeyOf(const TopicPiece& piece, const TopicRow& row);
-    void findRuns();
+    void applyOutcomes(const TransactionStates& states);
+    void findRuns(const TransactionStates& states);
 
     std::vector<Record> m_records;
     std::vector<Record> m_added;
+    std::vector<Record> m_undecided;  // not listed while their transactions are pending
+    bool m_dependsOnOutcomes = false;
     std::vector<Run> m_runs;
     int m_count = 0;
     std::map<std::int32_t, std::int64_t> m_latest;  // by partition

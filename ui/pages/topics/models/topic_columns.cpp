@@ -32,7 +32,9 @@ public:
     static QString partition(const TopicLine& line) { return QString::number(line.piece.batchOf(line.row).partition); }
     static QString key(const TopicLine& line) { return text(line, line.row.about); }
     static QString value(const TopicLine& line) { return text(line, line.row.says); }
-    static QString transaction(const TopicLine& line) { return transactionWord(line.state); }
+    static QString transaction(const TopicLine& line) {
+        return line.heading == nullptr ? transactionWord(line.state) : QString();
+    }
     static QString fullType(const TopicLine& line) { return QString::fromStdString(line.piece.typeOf(line.row)); }
 
     static QString offset(const TopicLine& line) {
@@ -55,9 +57,16 @@ public:
         }
         const bool endsOnOtherDay = QDateTime::fromMSecsSinceEpoch(line.row.timestamp).date() !=
                                     QDateTime::fromMSecsSinceEpoch(line.lastTimestamp).date();
+        const auto markers = static_cast<std::uint64_t>(line.heading->markers);
+        const QString transactions =
+            markers == 0
+                ? QString()
+                : QStringLiteral(", ") + countText(markers, tr("committed transaction"), tr("committed transactions"));
         return tr("%1 %2 commits to %3, until %4")
-            .arg(line.heading->isExpanded ? QStringLiteral("▾") : QStringLiteral("▸"), grouped(line.heading->count),
-                 countText(static_cast<std::uint64_t>(line.heading->partitions), tr("partition"), tr("partitions")),
+            .arg(line.heading->isExpanded ? QStringLiteral("▾") : QStringLiteral("▸"),
+                 grouped(line.heading->count - line.heading->markers),
+                 countText(static_cast<std::uint64_t>(line.heading->partitions), tr("partition"), tr("partitions")) +
+                     transactions,
                  clock(line.lastTimestamp, endsOnOtherDay));
     }
 
@@ -84,9 +93,7 @@ public:
         const auto ifOrdinary = [](const TopicContents& topic) { return !topic.isInternal; };
         const auto ifMerged = [](const TopicContents& topic) { return topic.partitions.size() > 1; };
         const auto ifGroups = [](const TopicContents& topic) { return !topic.groups.empty(); };
-        const auto ifTransactions = [](const TopicContents& topic) {
-            return topic.hasTransactions && !topic.isInternal;
-        };
+        const auto ifTransactions = [](const TopicContents& topic) { return topic.hasTransactions; };
         const auto fullTime = [](const TopicLine& line) { return momentText(line.row.timestamp); };
         const QString zone = zoneText(QDateTime::currentDateTime());
         return {

@@ -1,10 +1,10 @@
 #include "ui/pages/topics/models/topic_rows_model.h"
 
+#include "ui/pages/topics/models/row_matches.h"
 #include "ui/pages/topics/models/topic_words.h"
 
 #include <QDateTime>
 #include <algorithm>
-#include <numeric>
 
 namespace brokerscope {
 namespace {
@@ -91,8 +91,8 @@ void TopicRowsModel::look() {
     if (m_filter.isEmpty()) {
         changeLines([this] {
             while (m_filteredPieces < m_pieces.size()) {
-                std::vector<std::uint32_t> all(m_pieces[m_filteredPieces]->rows.size());
-                std::iota(all.begin(), all.end(), 0U);
+                std::vector<RecordLines::Match> all(m_pieces[m_filteredPieces]->rows.size());
+                std::ranges::generate(all, [row = 0U]() mutable { return RecordLines::Match{row++}; });
                 show(std::move(all));
             }
         });
@@ -114,7 +114,7 @@ void TopicRowsModel::look() {
             TopicRowFields fields(context);
             Found found;
             for (const SharedTopicPiece& piece : pieces) {
-                found.push_back(matchingRows(filter, *piece, fields, cancel));
+                found.push_back(rowMatches(filter, *piece, fields, cancel));
             }
             return found;
         },
@@ -134,10 +134,10 @@ void TopicRowsModel::take(std::size_t first, const Found& found) {
     look();
 }
 
-void TopicRowsModel::show(std::vector<std::uint32_t> rows) {
+void TopicRowsModel::show(std::vector<RecordLines::Match> rows) {
     const TopicPiece& piece = *m_pieces[m_filteredPieces];
     if (m_group) {
-        std::erase_if(rows, [&](std::uint32_t row) { return piece.text(piece.rows[row].group) != *m_group; });
+        std::erase_if(rows, [&](const auto& match) { return piece.text(piece.rows[match.row].group) != *m_group; });
     }
     m_lines.add(piece, m_gonePieces + static_cast<std::uint32_t>(m_filteredPieces++), rows);
 }
@@ -171,7 +171,7 @@ void TopicRowsModel::changeLines(const std::function<void()>& edit) {
         }
     }
     edit();
-    m_lines.arrange(m_foldsCommits);
+    m_lines.arrange(m_foldsCommits, m_transactions);
     std::map<int, int> newRows;
     for (const auto& [row, before] : tracked) {
         const int record = m_lines.find(before.first);

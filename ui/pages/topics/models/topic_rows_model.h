@@ -99,12 +99,12 @@ protected:
     QVariant rowData(const TopicLine& line, int role) const override;
 
 private:
-    using Found = std::vector<std::vector<std::uint32_t>>;
+    using Found = std::vector<std::vector<RecordLines::Match>>;
 
     void noteContents(const TopicPiece& piece);
     void look();
     void take(std::size_t first, const Found& found);
-    void show(std::vector<std::uint32_t> rows);
+    void show(std::vector<RecordLines::Match> rows);
     void evict();
     // Applies `edit` to the lines and notifies the views; selected records stay selected.
     void changeLines(const std::function<void()>& edit);

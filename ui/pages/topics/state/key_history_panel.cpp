@@ -58,7 +58,6 @@ void KeyHistoryPanel::setUpTable() {
     m_table->horizontalHeader()->setStretchLastSection(false);
     followFont(*this, [this] { fitColumns(); });
     m_table->horizontalHeader()->setSectionResizeMode(KeyRecordModel::SaysColumn, QHeaderView::Stretch);
-    m_table->horizontalHeader()->setSectionResizeMode(KeyRecordModel::HolderColumn, QHeaderView::Stretch);
     m_table->setColumnHidden(KeyRecordModel::HolderColumn, true);
     connect(m_table, &QTableView::activated, this, [this](const QModelIndex& index) {
         if (m_place.isValid()) {
@@ -75,11 +74,12 @@ void KeyHistoryPanel::fitColumns() {
     const auto fit = [&](int column, const char* text) {
         m_table->setColumnWidth(column, metrics.horizontalAdvance(QLatin1String(text)) + Metrics::CellRoom);
     };
-    fit(KeyRecordModel::TimeColumn, "2000-00-00 00:00:00.000 UTC");
+    fit(KeyRecordModel::TimeColumn, m_model->isOfOneDay() ? "00:00:00.000" : "2000-00-00 00:00:00.000 UTC");
+    fit(KeyRecordModel::HolderColumn, "consumer-1·0000 on 10.10.10.10");
     fit(KeyRecordModel::RecordColumn, "18:1 000 000");
     const bool hasTransactions = std::ranges::any_of(
         m_model->records().records, [](const KeyRecord& record) { return record.transaction.has_value(); });
-    fit(KeyRecordModel::EffectColumn, hasTransactions ? "set by producer 1000, committed at 1 204" : "reassigned");
+    fit(KeyRecordModel::EffectColumn, hasTransactions ? "committed at 1 000 000" : "reassigned");
 }
 
 void KeyHistoryPanel::say(const QString& sentence) {

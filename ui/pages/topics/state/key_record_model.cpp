@@ -5,6 +5,7 @@
 #include "ui/models/base/value_format.h"
 #include "ui/pages/topics/models/copied_record.h"
 
+#include <QDateTime>
 #include <algorithm>
 
 namespace brokerscope {
@@ -39,7 +40,7 @@ QString effectText(const KeyRecord& record) {
                          : transaction.isCommitted
                              ? KeyRecordModel::tr("committed at %1").arg(grouped(transaction.marker))
                              : KeyRecordModel::tr("aborted at %1").arg(grouped(transaction.marker));
-    return KeyRecordModel::tr("%1 by producer %2, %3").arg(word).arg(transaction.producerId).arg(fate);
+    return record.change.effect == RecordEffect::Removes ? word + QStringLiteral(", ") + fate : fate;
 }
 
 // "c-3 (app-4) at host9"
@@ -79,11 +80,21 @@ int KeyRecordModel::columnCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : ColumnCount;
 }
 
+bool KeyRecordModel::isOfOneDay() const {
+    const auto dayOf = [](const KeyRecord& record) {
+        return QDateTime::fromMSecsSinceEpoch(record.change.timestampMs).date();
+    };
+    const auto& records = m_records.records;
+    return !records.empty() && records.front().change.timestampMs > 0 &&
+           dayOf(records.front()) == dayOf(records.back());
+}
+
 QString KeyRecordModel::text(const KeyRecord& record, int column) const {
     const TopicRow* row = record.record.row;
     switch (column) {
         case TimeColumn:
-            return momentText(record.change.timestampMs);
+            return isOfOneDay() ? momentText(record.change.timestampMs).section(u' ', 1, 1)
+                                : momentText(record.change.timestampMs);
         case RecordColumn:
             return QString::fromStdString(placeText(record.change.record));
         case EffectColumn:
@@ -123,6 +134,9 @@ QVariant KeyRecordModel::data(const QModelIndex& index, int role) const {
         case Qt::DisplayRole:
             return text(record, index.column());
         case Qt::ToolTipRole: {
+            if (index.column() == TimeColumn) {
+                return momentText(record.change.timestampMs);
+            }
             if (index.column() != HolderColumn || record.change.holders.empty()) {
                 return text(record, index.column());
             }

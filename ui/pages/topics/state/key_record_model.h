@@ -24,6 +24,7 @@ public:
     void setRecords(KeyRecords records, std::int64_t chosen, TopicRowContext context);
     void clear() { setRecords({}, -1, {}); }
     const KeyRecords& records() const { return m_records; }
+    bool isOfOneDay() const;  // then the times have no date
     QModelIndex indexOf(std::int64_t offset) const;
 
     int rowCount(const QModelIndex& parent = {}) const override;

@@ -60,7 +60,8 @@ StatePanel::StatePanel(QWidget* parent)
     layout->addWidget(m_moments);
     layout->addWidget(tables, 1);
     connect(m_comparison, &SegmentedControl::currentIndexChanged, this, &StatePanel::work);
-    connect(m_moments, &MomentBar::offsetWanted, this, &StatePanel::goTo);
+    connect(m_moments, &MomentBar::offsetWanted, this,
+            [this](std::int64_t offset) { goTo(offset, std::abs(offset - m_offset) != 1); });
     connect(m_moments, &MomentBar::textWanted, this, &StatePanel::goToText);
     connect(m_moments, &MomentBar::markWanted, this, &StatePanel::mark);
 }
@@ -147,7 +148,7 @@ void StatePanel::show(const TopicRowsModel::Place& place, const TopicRowContext&
     m_place = place;
     m_context = context;
     m_moments->setProblem({});
-    goTo(place.row->offset);
+    goTo(place.row->offset, false);
 }
 
 void StatePanel::showEvent(QShowEvent* event) {
@@ -215,8 +216,12 @@ void StatePanel::take(const std::shared_ptr<const RecordedState>& moment, const 
     showMomentFacts();
     const std::optional<StateObjectId> kept = m_chosen;
     m_objects->setMoment(*moment);
-    const QModelIndex again = kept && moment->differences.empty() ? m_objects->indexOf(*kept) : QModelIndex();
-    m_objectTable->setCurrentIndex(again.isValid() ? again : m_objects->index(0, 0));
+    QModelIndex again = kept ? m_objects->indexOf(*kept) : QModelIndex();
+    // A step shows what its record changed. After a jump, another object could be mistaken for the chosen one.
+    if (!kept || (!m_hasJumped && (!again.isValid() || !moment->differences.empty()))) {
+        again = m_objects->index(0, 0);
+    }
+    m_objectTable->setCurrentIndex(again);
     showObject();
 }
 
@@ -254,7 +259,8 @@ void StatePanel::showMomentFacts() {
     m_bar->setFacts(facts.join(QStringLiteral(" · ")));
 }
 
-void StatePanel::goTo(std::int64_t offset) {
+void StatePanel::goTo(std::int64_t offset, bool isJump) {
+    m_hasJumped = isJump;
     m_offset = offset;
     work();
 }
@@ -271,7 +277,7 @@ void StatePanel::goToText(const QString& text) {
                                       : tr("Offsets %1 to %2 are loaded.")
                                             .arg(grouped(m_history->firstOffset()), grouped(m_history->lastOffset())));
         if (isThere) {
-            goTo(offset);
+            goTo(offset, true);
         }
         return;
     }
@@ -292,7 +298,7 @@ void StatePanel::goToTime(const WrittenTime& time) {
         [this](std::int64_t offset) {
             const bool isThere = offset >= m_history->firstOffset();
             m_moments->setProblem(isThere ? QString() : tr("No loaded record is at or before that time."));
-            isThere ? goTo(offset) : showMomentFacts();
+            isThere ? goTo(offset, true) : showMomentFacts();
         });
 }
 

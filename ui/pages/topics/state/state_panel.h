@@ -51,7 +51,7 @@ private:
     void work();
     void take(const std::shared_ptr<const RecordedState>& moment, const QString& failure);
     void showMomentFacts();
-    void goTo(std::int64_t offset);
+    void goTo(std::int64_t offset, bool isJump);
     void goToText(const QString& text);
     void goToTime(const WrittenTime& time);
     void mark();
@@ -63,6 +63,7 @@ private:
     std::shared_ptr<SharedHistory> m_shared;
     std::shared_ptr<PartitionHistory> m_history;  // null: not made yet
     std::shared_ptr<const RecordedState> m_moment;
+    bool m_hasJumped = false;               // to m_offset: it was entered, or is not the adjacent record
     std::optional<StateObjectId> m_chosen;  // the object that was looked at last
     std::int64_t m_offset = -1;
     std::optional<std::int64_t> m_mark;  // an offset of the same partition

@@ -76,11 +76,11 @@ TEST_F(OffsetsInfo, OnlyACommittedTransactionThatIsNotOvertakenApplies) {
     writeRecords({commit(40)});
     write(markerBatch(7, true));
     writeRecords({commit(50)});
-    EXPECT_THAT(lines(), ElementsAre("t-0: 10, pending in transaction of producer 7",
+    EXPECT_THAT(lines(), ElementsAre("t-0: 10, in transaction of producer 7",
                                      "Producer 7 committed its transaction: 1 offset applies",
-                                     "t-0: 10 → 20, pending in transaction of producer 7",
+                                     "t-0: 10 → 20, in transaction of producer 7",
                                      "Producer 7 aborted its transaction: 1 offset is discarded",
-                                     "t-0: 10 → 30, pending in transaction of producer 7", "t-0: 10 → 40",
+                                     "t-0: 10 → 30, in transaction of producer 7", "t-0: 10 → 40",
                                      "Producer 7 committed its transaction", "t-0: 40 → 50"));
 }
 

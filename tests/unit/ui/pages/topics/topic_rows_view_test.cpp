@@ -62,6 +62,19 @@ TEST_F(TopicRowsViewTest, FollowsWhatAFilterLetsThrough) {
     EXPECT_TRUE(isAtEnd());
 }
 
+TEST_F(TopicRowsViewTest, TheSelectionSurvivesAFilterThatHidesIt) {
+    appendRecords(300);
+    view.table().setCurrentIndex(view.model().index(120, 0));
+    for (const char* filter : {"offset>100", "offset<50", ""}) {
+        view.setFilterText(QLatin1String(filter));
+        ASSERT_TRUE(QTest::qWaitFor([&] { return view.model().waitingCount() == 0; }));
+        const bool isHidden = view.model().rowCount() == 50;
+        EXPECT_EQ(view.selected().isValid() ? view.selected().row->offset : -1, isHidden ? -1 : 120) << filter;
+    }
+    QCoreApplication::processEvents();
+    EXPECT_TRUE(view.table().viewport()->rect().intersects(view.table().visualRect(view.table().currentIndex())));
+}
+
 TEST_F(TopicRowsViewTest, WhoScrolledUpStaysThere) {
     appendRecords(100);
     ASSERT_TRUE(isAtEnd());

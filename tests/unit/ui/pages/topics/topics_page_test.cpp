@@ -342,6 +342,27 @@ TEST_F(TopicsPageTest, TheStateIsComparedWithAMoment) {
     EXPECT_THAT(field.toolTip().toStdString(), HasSubstr("10:41:07"));
 }
 
+TEST_F(TopicsPageTest, TheChosenGroupSurvivesAnotherMoment) {
+    WrittenBatch batch;
+    batch.records = {commitRecord("search", "orders", 0, 3)};
+    logs.write("__consumer_offsets-18", sealed(batch, 2));
+    openLogs();
+    readTopic(QStringLiteral("__consumer_offsets"));
+    page.tabs().setCurrent(TopicTabs::Tab::State);
+    StatePanel& state = page.tabs().state();
+    page.rows().table().setCurrentIndex(rows().index(0, 0));
+    const auto isAt = [&](const char* offset) { return state.titleBar().heading().endsWith(QLatin1String(offset)); };
+    ASSERT_TRUE(QTest::qWaitFor([&] { return isAt("@ 0"); }));
+    QTest::keyClicks(&state.moments().field(), QStringLiteral("2\r"));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return isAt("@ 2"); }));
+    EXPECT_EQ(state.objects().index(0, 0).data().toString(), u"search");
+    for (const QTableView* table : state.findChildren<QTableView*>()) {
+        if (table->model() == &state.objects()) {
+            EXPECT_EQ(table->currentIndex().siblingAtColumn(0).data().toString(), u"payments");
+        }
+    }
+}
+
 TEST_F(TopicsPageTest, WhoCommittedAnOffset) {
     WrittenBatch batch;
     batch.records = {commitRecord("payments", "orders", 1, 57)};

@@ -137,6 +137,39 @@ TEST_F(TopicRowsModelTest, OrdinaryCommitsFoldAndABackwardOneDoesNot) {
     EXPECT_EQ(offsets(model), "0 1 2 3 4 5 6 7");
 }
 
+TEST_F(TopicRowsModelTest, CommittedTransactionsFoldAndTheFilterFollowsEachMarker) {
+    TopicRowsModel model;
+    const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
+    TopicRowBuilder builder(SchemaRegistry::embedded(), {.decodedAs = "__consumer_offsets", .hasInfo = true});
+    model.begin({&SchemaRegistry::embedded(), "__consumer_offsets", "__consumer_offsets"});
+    const auto add = [&](const WrittenBatch& batch) {
+        addBatch(builder, 0, sealed(batch, m_offset++));
+        model.append({builder.take()});
+        EXPECT_TRUE(QTest::qWaitFor([&] { return model.waitingCount() == 0; }));
+    };
+    const auto commit = [&] { add(transactionalBatch(5, {commitRecord("g", "orders", 0, m_offset)})); };
+    for (const bool isCommitted : {true, true, true, false}) {
+        commit();
+        add(markerBatch(5, isCommitted));
+    }
+    commit();
+    EXPECT_EQ(offsets(model), "0 6 7 8");
+    EXPECT_TRUE(model.index(0, TopicRowsModel::InfoColumn)
+                    .data()
+                    .toString()
+                    .startsWith(u"▸ 3 commits to 1 partition, 3 committed transactions"));
+    EXPECT_EQ(model.index(1, TopicRowsModel::TransactionColumn).data().toString(), u"aborted");
+    filter(model, "abort");
+    EXPECT_EQ(offsets(model), "6 7");
+    add(markerBatch(5, false));
+    EXPECT_EQ(offsets(model), "6 7 8 9");
+    filter(model, "pending");
+    commit();
+    EXPECT_EQ(offsets(model), "10");
+    add(markerBatch(5, true));
+    EXPECT_EQ(offsets(model), "");
+}
+
 TEST_F(TopicRowsModelTest, BytesAreALimitToo) {
     const SharedTopicPiece first = nextPiece();
     TopicRowsModel model({.rows = 1000, .bytes = first->footprint() + 1}, nullptr);
