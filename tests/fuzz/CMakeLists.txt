@@ -74,6 +74,7 @@ brokerscope_fuzz(NAME topic_state LINKS core_internal_topics)
 brokerscope_fuzz(NAME group_events LINKS core_text core_findings)
 brokerscope_fuzz(NAME saved_view LINKS core_text core_findings)
 brokerscope_fuzz(NAME text_log LINKS core_text_logs core_text core_findings)
+brokerscope_fuzz(NAME offset_file LINKS core_lag)
 brokerscope_fuzz(NAME record_json LINKS core_text)
 # These libraries have Qt.
 if(TARGET core_workbench)

@@ -5,10 +5,12 @@ import json
 import signal
 import subprocess
 import sys
+import tempfile
 import time
 import unittest
 import uuid
 from datetime import datetime
+from pathlib import Path
 
 from bscope import Proxy, bscope, command, objects, wait_until
 from real_kafka import kafka
@@ -69,6 +71,27 @@ class Reset(unittest.TestCase):
         self.assertEqual(self.committed(), [4, None])
         self.plan("--as-of", restored.stderr.split()[-1], "--yes", status=0)
         self.assertEqual(self.committed(), [9, 9])
+
+    def test_another_groups_offsets_are_copied(self):
+        self.plan("--topic", self.name + ":1", "--to", "8", "--yes", status=0)
+        source, self.name, topic = self.name, self.name + "-copy", self.name
+        self.assertEqual(self.plan("--from-group", source, "--topic", topic + ":1"), [(1, None, 8)])
+        self.plan("--from-group", source, "--yes", status=0)
+        self.assertEqual(self.plan("--to", "0"), [(0, 4, 0), (1, 8, 0)])
+        self.refused("group nobody does not exist", "--from-group", "nobody")
+
+    def test_a_plan_and_an_export_are_read_from_a_file(self):
+        path = Path(self.enterContext(tempfile.TemporaryDirectory())) / "offsets"
+        path.write_text(self.reset("--topic", self.name, "--to", "7").stdout)
+        self.plan("--from-file", path, "--yes", status=0)
+        self.assertEqual(self.committed(), [7, 7])
+        path.write_text(f"other,{self.name},0,1\n{self.name},{self.name},1,2\n")
+        self.assertEqual(self.plan("--from-file", path), [(1, 7, 2)])
+        path.write_text(f"{self.name},0,1\n{self.name},1,11\n")
+        self.refused("offset 11 is beyond the log end", "--from-file", path)
+        path.write_text(f"{self.name},0,1\n{self.name},1,x\n")
+        self.refused('line 2: the offset "x"', "--from-file", path)
+        self.assertEqual(self.committed(), [7, 7])
 
     def test_a_number_that_is_not_in_milliseconds_is_refused(self):
         for number, advice in {

@@ -3,6 +3,7 @@
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/support/exit_status.h"
+#include "app/cli/support/input_text.h"
 #include "app/cli/support/interruption.h"
 #include "app/cli/topics/fetch_from.h"
 #include "core/base/utc_time.h"
@@ -28,6 +29,11 @@ Result<OffsetReset> parseReset(const std::string& group, const ResetArguments& a
         }
         reset.partitions.emplace(named.topic, named.partition.value_or(-1));
     }
+    if (!arguments.fromGroup.empty() || !arguments.fromFile.empty()) {
+        reset.target = arguments.fromFile.empty() ? ResetTarget::Group : ResetTarget::File;
+        reset.otherGroup = arguments.fromGroup;
+        return reset;
+    }
     const std::string& to = arguments.to;
     if (const std::string doubt = doubtAboutTime(to.empty() ? "--as-of" : "--to", to + arguments.asOf);
         !doubt.empty()) {
@@ -50,6 +56,24 @@ Result<OffsetReset> parseReset(const std::string& group, const ResetArguments& a
                                     to.empty() ? "" : "earliest, latest, an offset, +N, -N, or ")});
     }
     return reset;
+}
+
+// Returns the exit status.
+int readOffsetFile(const CommandContext& context, const std::string& path, OffsetReset& reset) {
+    const auto bytes = readInput(path, context.streams.in, {"size of a file of offsets", kMaxOffsetFileBytes});
+    if (!bytes) {
+        return context.fail(bytes.error());
+    }
+    auto offsets = parseOffsetFile(*bytes, reset.group);
+    if (!offsets) {
+        return context.fail(kDataError,
+                            escapedName(fmt::format("{}: {}. Nothing was reset", path, offsets.error().text())));
+    }
+    if (!offsets->notice.empty()) {
+        context.remark(escapedName(fmt::format("bscope: {}: {}", path, offsets->notice)));
+    }
+    reset.fileOffsets = std::move(offsets->offsets);
+    return kDone;
 }
 
 bool hasTime(const OffsetReset& reset) {
@@ -138,9 +162,14 @@ int reportReset(const CommandContext& context, const ResetPlan& plan, const Rese
 }  // namespace
 
 int resetGroup(const CommandContext& context, const std::string& group, const ResetArguments& arguments, bool isJson) {
-    const auto reset = parseReset(group, arguments);
+    auto reset = parseReset(group, arguments);
     if (!reset) {
         return context.fail(reset.error());
+    }
+    if (reset->target == ResetTarget::File) {
+        if (const int status = readOffsetFile(context, arguments.fromFile, *reset); status != kDone) {
+            return status;
+        }
     }
     WriteInterruption interruption("nothing was reset");
     LiveCluster cluster;

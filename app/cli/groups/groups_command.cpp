@@ -32,15 +32,17 @@ list      every group in the cluster, as described by its coordinator. --lag add
 describe  each GROUP: members, current and target assignments, committed offsets and lag (log end offset minus
           committed offset). Share groups do not commit offsets: their start offset is shown, with the lag that the
           coordinator reports. Each partition has the age of its oldest unread record, the rates of writing and
-          reading, and a verdict: ok, growing, stuck, unassigned, blocked, expired or unknown. While a verdict is open, it
-          and list --lag read the offsets again for up to 15 s; --for sets that time for all verdicts
+          reading, and a verdict: ok, growing, stuck, unassigned, blocked, expired, restoring, dropping or unknown. While
+          a verdict is open, it and list --lag read the offsets again for up to 15 s; --for sets that time for all
+          verdicts. For a classic group it says whether the broker would migrate it online to the consumer protocol
 watch     events in the named groups (default: all), one per line, until Ctrl+C or for the duration of --for: members
           joining and leaving and why, rebalances with their duration and partition moves, how long partitions were
           unassigned, commits, and observation gaps. Times are UTC
 reset     the committed offsets of a GROUP without members. It prints old and new offsets, and applies them with --yes
           or after confirmation. If one partition's new offset is unknown or outside its log, nothing is applied.
           @TIME is epoch milliseconds or ISO 8601, in UTC unless it has a zone. The last message says whether the reset
-          was applied, was not, or may have been, and how to undo it
+          was applied, was not, or may have been, and how to undo it. --from-file reads the plan that --format json
+          prints, or rows of [group,]topic,partition,offset, which kafka-consumer-groups --export writes
 simulate  explains the assignment of a GROUP, live or from --file, and shows who would get what with another --assignor,
           number of --members or --partitions, how many partitions would move, and how many would pause. It changes
           nothing. Without GROUP it needs no cluster
@@ -141,11 +143,11 @@ Result<std::set<EventSource>> ignoredSources(const GroupsOptions& options) {
 // The sentence about options that the action does not take; empty: none.
 std::string groupsMisuse(const GroupsOptions& options) {
     const ResetArguments& reset = options.reset;
-    if (options.action == "reset" && (options.groups.size() != 1 || reset.to.empty() == reset.asOf.empty())) {
-        return "groups reset takes one GROUP, and either --to or --as-of";
+    if (options.action == "reset" && (options.groups.size() != 1 || reset.sourceCount() != 1)) {
+        return "groups reset takes one GROUP, and one of --to, --as-of, --from-group and --from-file";
     }
-    if (options.action != "reset" && !(reset.topics.empty() && reset.to.empty() && reset.asOf.empty())) {
-        return "--topic, --to and --as-of apply only to groups reset";
+    if (options.action != "reset" && !(reset.topics.empty() && reset.sourceCount() == 0)) {
+        return "--topic, --to, --as-of, --from-group and --from-file apply only to groups reset";
     }
     const bool isSimulation = options.action == "simulate";
     if (isSimulation ? options.groups.size() > 1 : !options.simulation.isEmpty()) {
@@ -381,6 +383,12 @@ void addGroupsCommand(CLI::App& app, CommandContext& context, CommandAction& act
         ->type_name("POSITION");
     command->add_option("--as-of", options->reset.asOf, "Reset to the offsets that were committed then")
         ->type_name("@TIME");
+    command->add_option("--from-group", options->reset.fromGroup, "Reset to the offsets of this group")
+        ->type_name("GROUP");
+    command
+        ->add_option("--from-file", options->reset.fromFile,
+                     "Reset to the offsets in a JSON plan or a CSV file; - is stdin")
+        ->type_name("FILE");
     options->simulation.addOptions(*command);
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runGroups(context, *options); }; });

@@ -1,6 +1,7 @@
 #include "core/log_line_formats/detail/csv_layout.h"
 
 #include "core/base/ascii.h"
+#include "core/base/detail/csv_cells.h"
 #include "core/log_line_formats/detail/keyed_values.h"
 #include "core/log_line_formats/detail/log_time.h"
 
@@ -16,25 +17,6 @@ constexpr auto kMessageColumns =
     std::to_array<std::string_view>({"message", "@message", "_raw", "msg", "log", "line", "content", "text", "body",
                                      "textpayload", "logmessage", "logentry", "_source.message"});
 
-// The quote that ends a cell whose text starts at `from`; npos: none.
-std::size_t cellEnd(std::string_view row, std::size_t from) {
-    std::size_t quote = row.find('"', from);
-    while (quote != std::string_view::npos && row.substr(quote + 1).starts_with('"')) {
-        quote = row.find('"', quote + 2);
-    }
-    return quote;
-}
-
-// With their quotes.
-std::vector<std::string_view> rawCells(std::string_view row, char separator) {
-    std::vector<std::string_view> cells;
-    for (std::size_t end = 0; end != std::string_view::npos; row.remove_prefix(end + 1)) {
-        end = row.find(separator, row.starts_with('"') ? cellEnd(row, 1) : 0);
-        cells.push_back(row.substr(0, end));
-    }
-    return cells;
-}
-
 // A date or a clock time alone is recognized under a header in any language.
 std::string columnKey(const std::string& name, const std::string& text) {
     constexpr std::size_t kMaxClockBytes = 18;
@@ -49,26 +31,14 @@ std::string columnKey(const std::string& name, const std::string& text) {
     return hasYear && (midnight.form == LogTime::Form::NoZone || midnight.needsDateOrder) ? "date" : name;
 }
 
-std::string cellText(std::string_view cell) {
-    if (!cell.starts_with('"')) {
-        return std::string(cell);
-    }
-    std::string text;
-    for (std::size_t at = 1; at < cell.size(); ++at) {
-        at += cell[at] == '"' ? 1 : 0;
-        text += cell.substr(at, 1);
-    }
-    return text;
-}
-
 }  // namespace
 
 std::optional<CsvLayout> CsvLayout::fromHeader(std::string_view line) {
     for (const char separator : {',', ';', '\t', '|'}) {
         CsvLayout layout;
         layout.m_separator = separator;
-        for (const std::string_view cell : rawCells(line, separator)) {
-            const std::string name = asciiLowered(cellText(withoutIndent(cell)));
+        for (const std::string_view cell : csvCells(line, separator)) {
+            const std::string name = asciiLowered(csvCellText(withoutIndent(cell)));
             layout.m_names.push_back(name.substr(0, name.find_last_not_of(' ') + 1));
         }
         const std::vector<std::string>& names = layout.m_names;
@@ -85,23 +55,23 @@ std::optional<CsvLayout> CsvLayout::fromHeader(std::string_view line) {
 }
 
 bool CsvLayout::endsInCell(std::string_view line, bool wasOpen) const {
-    const std::size_t closed = wasOpen ? cellEnd(line, 0) : 0;
+    const std::size_t closed = wasOpen ? csvCellEnd(line, 0) : 0;
     if (closed == std::string_view::npos) {
         return true;
     }
-    const std::string_view last = rawCells(line.substr(wasOpen ? closed + 1 : 0), m_separator).back();
-    return last.starts_with('"') && cellEnd(last, 1) == std::string_view::npos;
+    const std::string_view last = csvCells(line.substr(wasOpen ? closed + 1 : 0), m_separator).back();
+    return last.starts_with('"') && csvCellEnd(last, 1) == std::string_view::npos;
 }
 
 std::string CsvLayout::toJson(std::string_view row) const {
-    const std::vector<std::string_view> cells = rawCells(row, m_separator);
+    const std::vector<std::string_view> cells = csvCells(row, m_separator);
     if (cells.size() <= m_message) {
         return std::string(row);
     }
     const std::size_t surplus = cells.size() - std::min(cells.size(), m_names.size());
     nlohmann::json object = nlohmann::json::object();
     for (std::size_t column = 0; column + surplus < cells.size(); ++column) {
-        std::string text = cellText(cells[column > m_message ? column + surplus : column]);
+        std::string text = csvCellText(cells[column > m_message ? column + surplus : column]);
         for (std::size_t more = 1; column == m_message && more <= surplus; ++more) {
             text.append(1, m_separator).append(cells[column + more]);
         }

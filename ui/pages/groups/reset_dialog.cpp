@@ -11,6 +11,9 @@
 #include <QComboBox>
 #include <QDateTime>
 #include <QDialogButtonBox>
+#include <QFile>
+#include <QFileDialog>
+#include <QFileInfo>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLayout>
@@ -116,6 +119,9 @@ ResetDialog::ResetDialog(Workbench& workbench, const SchemaRegistry& registry, c
     , m_number(new QLineEdit(this))
     , m_time(new QLineEdit(this))
     , m_timeAsRead(new QLabel(this))
+    , m_group(new QLineEdit(this))
+    , m_file(new QLineEdit(this))
+    , m_browse(new QPushButton(tr("Browse…"), this))
     , m_topic(new QLineEdit(this))
     , m_changes(new TextTable({tr("Partition"), tr("Current"), tr("New"), tr("Change"), tr("Note")}, 1, 4, this))
     , m_messages(new MessageBar(this)) {
@@ -148,7 +154,7 @@ ResetDialog::ResetDialog(Workbench& workbench, const SchemaRegistry& registry, c
 
 QLayout* ResetDialog::makeTarget() {
     m_target->addItems({tr("Log start"), tr("Log end"), tr("Offset"), tr("Shift by"), tr("First record since"),
-                        tr("What was committed at")});
+                        tr("What was committed at"), tr("Offsets of group"), tr("Offsets in file")});
     m_target->setCurrentIndex(static_cast<int>(m_reset.target));
     m_target->setAccessibleName(tr("Reset to"));
     m_number->setAccessibleName(tr("Offset or shift"));
@@ -161,30 +167,72 @@ QLayout* ResetDialog::makeTarget() {
     if (resetTimeOf(m_time->text()) != time.toMSecsSinceEpoch()) {
         m_time->setText(time.toOffsetFromUtc(time.offsetFromUtc()).toString(Qt::ISODateWithMs));
     }
+    m_group->setAccessibleName(tr("Other group"));
+    m_file->setAccessibleName(tr("File of offsets"));
+    m_browse->setAutoDefault(false);
+    connect(m_browse, &QPushButton::clicked, this, &ResetDialog::chooseFile);
     m_topic->setPlaceholderText(tr("All with committed offsets"));
     m_topic->setAccessibleName(tr("Topic"));
     for (const auto& [topic, partition] : m_reset.partitions) {
         m_topic->setText(QString::fromStdString(topic) + u':' + QString::number(partition));
     }
     connect(m_target, &QComboBox::currentIndexChanged, this, &ResetDialog::preview);
-    connect(m_time, &QLineEdit::textChanged, this, &ResetDialog::preview);
-    connect(m_number, &QLineEdit::textChanged, this, &ResetDialog::preview);
-    connect(m_topic, &QLineEdit::textChanged, this, &ResetDialog::preview);
+    for (const QLineEdit* field : {m_time, m_number, m_group, m_file, m_topic}) {
+        connect(field, &QLineEdit::textChanged, this, &ResetDialog::preview);
+    }
     auto* row = new QHBoxLayout;
     for (QWidget* part : QWidgetList{new QLabel(tr("Reset to"), this), m_target, m_number, m_time, m_timeAsRead,
-                                     new QLabel(tr("Topic"), this), m_topic}) {
+                                     m_group, m_file, m_browse, new QLabel(tr("Topic"), this), m_topic}) {
         row->addWidget(part);
     }
     return row;
 }
 
+void ResetDialog::chooseFile() {
+    if (const QString path = QFileDialog::getOpenFileName(this, tr("Offsets in file"), m_file->text());
+        !path.isEmpty()) {
+        m_file->setText(path);
+    }
+}
+
+bool ResetDialog::readSource(OffsetReset& reset) {
+    if (reset.target == ResetTarget::Group) {
+        reset.otherGroup = m_group->text().toStdString();
+        m_messages->showMessage(StatusKind::Info, tr("Enter the group whose offsets are to be copied."));
+        return !reset.otherGroup.empty();
+    }
+    QFile file(m_file->text());
+    if (!QFileInfo(file).isFile()) {
+        m_messages->showMessage(StatusKind::Info,
+                                tr("Select a plan that bscope groups reset --format json has printed, "
+                                   "or the CSV file of kafka-consumer-groups --export."));
+        return false;
+    }
+    if (!file.open(QIODevice::ReadOnly)) {
+        m_messages->showMessage(StatusKind::Error, tr("Cannot read the file: %1.").arg(file.errorString()));
+        return false;
+    }
+    auto offsets = parseOffsetFile(file.read(kMaxOffsetFileBytes + 1).toStdString(), reset.group);
+    if (!offsets) {
+        m_messages->showMessage(StatusKind::Error,
+                                tr("Cannot use the file: %1.").arg(QString::fromStdString(offsets.error().text())));
+        return false;
+    }
+    reset.fileOffsets = std::move(offsets->offsets);
+    m_fileNotice = offsets->notice;
+    return true;
+}
+
 void ResetDialog::preview() {
     OffsetReset reset{m_reset.group, static_cast<ResetTarget>(m_target->currentIndex())};
     const bool takesNumber = reset.target == ResetTarget::Offset || reset.target == ResetTarget::Shift;
-    const bool takesTime = reset.target >= ResetTarget::Time;
+    const bool takesTime = reset.target == ResetTarget::Time || reset.target == ResetTarget::AsOf;
     const auto time = resetTimeOf(m_time->text());
     m_number->setVisible(takesNumber);
     m_time->setVisible(takesTime);
+    m_group->setVisible(reset.target == ResetTarget::Group);
+    m_file->setVisible(reset.target == ResetTarget::File);
+    m_browse->setVisible(reset.target == ResetTarget::File);
     m_timeAsRead->setVisible(takesTime && time);
     m_timeAsRead->setText(QStringLiteral("= ") + QString::fromStdString(utcTime(time.value_or(0))));
     bool isValid = true;
@@ -197,6 +245,7 @@ void ResetDialog::preview() {
                                  hasPartition ? partition : -1);
     }
     m_work.cancel();
+    m_fileNotice.clear();
     showPlan(ResetPlan());
     if (takesTime && !time) {
         m_messages->showMessage(StatusKind::Info, tr("Enter a time such as 2026-11-30 10:41:07."));
@@ -206,6 +255,9 @@ void ResetDialog::preview() {
         m_messages->showMessage(StatusKind::Info, reset.target == ResetTarget::Offset
                                                       ? tr("Enter an offset.")
                                                       : tr("Enter a whole number, such as -100."));
+        return;
+    }
+    if (reset.isCopy() && !readSource(reset)) {
         return;
     }
     m_messages->showMessage(StatusKind::Info, tr("Reading offsets…"));
@@ -243,8 +295,10 @@ void ResetDialog::showPlan(const Result<ResetPlan>& plan) {
         m_messages->showMessage(StatusKind::Warning, tr("This window is read-only."),
                                 tr("Cancel, and switch off Read-only in the top bar."));
     } else if (std::ranges::any_of(shown.changes, &OffsetChange::isImpossible)) {
-        m_messages->showMessage(StatusKind::Warning,
-                                tr("Partitions marked ? cannot be reset, and keep their offsets."));
+        m_messages->showMessage(StatusKind::Warning, tr("Partitions marked ? cannot be reset, and keep their offsets."),
+                                m_fileNotice.empty() ? QString() : resetSentence(m_fileNotice));
+    } else if (!m_fileNotice.empty()) {
+        m_messages->showMessage(StatusKind::Info, resetSentence(m_fileNotice));
     }
     updateApply();
 }
@@ -271,7 +325,8 @@ void ResetDialog::reject() {
 }
 
 void ResetDialog::setApplying(bool isApplying) {
-    for (QWidget* part : QWidgetList{m_target, m_number, m_time, m_topic, m_view, m_refresh, m_apply}) {
+    for (QWidget* part :
+         QWidgetList{m_target, m_number, m_time, m_group, m_file, m_browse, m_topic, m_view, m_refresh, m_apply}) {
         part->setEnabled(!isApplying);
     }
 }

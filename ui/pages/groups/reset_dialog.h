@@ -28,6 +28,9 @@ public:
 
 private:
     QLayout* makeTarget();
+    void chooseFile();
+    // Fills in the other group or the file's offsets. False: a message says what is missing.
+    bool readSource(OffsetReset& reset);
     void preview();
     void showPlan(const Result<ResetPlan>& plan);
     void updateApply();
@@ -41,12 +44,16 @@ private:
     OffsetReset m_reset;
     MessageBar& m_outcome;
     ResetPlan m_plan;
+    std::string m_fileNotice;
     LatestWork m_work;
     CancelToken m_applying;
     QComboBox* m_target;
     QLineEdit* m_number;
     QLineEdit* m_time;
     QLabel* m_timeAsRead;
+    QLineEdit* m_group;
+    QLineEdit* m_file;
+    QPushButton* m_browse;
     QLineEdit* m_topic;
     TextTable* m_changes;
     MessageBar* m_messages;

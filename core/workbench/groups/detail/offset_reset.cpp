@@ -59,7 +59,7 @@ void chooseResetOffset(OffsetChange& change, const OffsetReset& reset, const Lis
                        const PastOffsets& past) {
     std::int64_t& to = change.to.offset;
     change.wasOutsideLog = change.from.offset >= 0 && (change.from.offset < log.start || change.from.offset > log.end);
-    if (reset.target == ResetTarget::AsOf) {
+    if (reset.target == ResetTarget::AsOf || reset.isCopy()) {
         restoreCommit(change, past);
     } else if (reset.target == ResetTarget::Time) {
         to = log.atTime < 0 ? log.end : log.atTime;
@@ -82,6 +82,8 @@ void chooseResetOffset(OffsetChange& change, const OffsetReset& reset, const Lis
                                            log.start));
     } else if (to > log.end) {
         markImpossible(change, fmt::format("offset {} is beyond the log end, {}", to, log.end));
+    } else if (to < 0 && change.from.offset >= 0 && reset.isCopy()) {
+        change.note = "its offset is deleted; auto.offset.reset will apply";
     } else if (to == change.from.offset && reset.target != ResetTarget::AsOf) {
         change.to.metadata = change.from.metadata;  // it still describes this offset
     } else if (to == change.from.offset && change.to != change.from) {
@@ -201,6 +203,12 @@ struct OffsetResetter::Current {
             std::ranges::transform(committed, out(), keyOf);
             std::ranges::transform(past.committed, out(), keyOf);
         }
+        if (reset.isCopy()) {
+            std::erase_if(selected, [&past](const Partition& one) { return !past.committed.contains(one); });
+            if (selected.empty()) {
+                return failure(MessageId::Other, {"the source has no offsets for those partitions"});
+            }
+        }
         if (selected.empty()) {
             return failure(MessageId::Other,
                            {!plan.refusal.empty() ? plan.refusal
@@ -263,16 +271,47 @@ Result<OffsetResetter::Current> OffsetResetter::current(const std::string& group
     return now;
 }
 
+// Empty for a target that is computed from the log.
+Result<PastOffsets> OffsetResetter::givenOffsets(const OffsetReset& reset, const Current& now) const {
+    if (reset.target == ResetTarget::AsOf) {
+        const auto count =
+            std::ranges::count_if(now.partitions, [](const auto& one) { return one.first.first == kOffsetsTopic; });
+        return readPastOffsets(m_workbench, m_registry, reset.group, static_cast<std::int32_t>(count), reset.value,
+                               m_cancel);
+    }
+    PastOffsets given;
+    for (const auto& [partition, offset] : reset.fileOffsets) {
+        given.committed[partition].offset = offset;
+    }
+    if (reset.target != ResetTarget::Group) {
+        return given;
+    }
+    const auto other = current(reset.otherGroup);
+    if (!other && other.error().id == MessageId::Other) {
+        return failure(MessageId::Other,
+                       {fmt::format("the source group {}: {}", reset.otherGroup, other.error().text())});
+    }
+    if (!other) {
+        return tl::unexpected<Error>(other.error());
+    }
+    for (const auto& [partition, commit] : other->committed) {
+        if (commit.offset >= 0) {
+            given.committed[partition].offset = commit.offset;
+            given.committed[partition].metadata = commit.metadata;
+        }
+    }
+    if (given.committed.empty()) {
+        return failure(MessageId::Other,
+                       {fmt::format("the source group {} {}", reset.otherGroup,
+                                    other->plan.isNewGroup ? "does not exist"
+                                                           : "has no committed offsets, or ACLs hide their topics")});
+    }
+    return given;
+}
+
 Result<ResetPlan> OffsetResetter::plan(const OffsetReset& reset) const {
     const auto now = current(reset.group);
-    const auto past = now.and_then([&](const Current& cluster) -> Result<PastOffsets> {
-        const auto count =
-            std::ranges::count_if(cluster.partitions, [](const auto& one) { return one.first.first == kOffsetsTopic; });
-        return reset.target != ResetTarget::AsOf
-                   ? PastOffsets()
-                   : readPastOffsets(m_workbench, m_registry, reset.group, static_cast<std::int32_t>(count),
-                                     reset.value, m_cancel);
-    });
+    const auto past = now.and_then([&](const Current& cluster) { return givenOffsets(reset, cluster); });
     const auto selected = past.and_then([&](const PastOffsets& then) { return now->select(reset, then); });
     if (!selected) {
         return tl::unexpected<Error>(selected.error());

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
+#include "core/lag/detail/offset_file.h"
 #include "core/workbench/groups/detail/reset_plan.h"
 #include "core/workbench/workbench.h"
 
@@ -8,21 +9,30 @@
 
 namespace brokerscope {
 
+struct PastOffsets;
+
 enum class ResetTarget : std::uint8_t {
     Earliest,
     Latest,
     Offset,
     Shift,  // by a number of offsets, within the log
     Time,   // the first record at or after it
-    AsOf    // what was committed at that time
+    AsOf,   // what was committed at that time
+    Group,  // what another group has committed
+    File
 };
 
 struct OffsetReset {
     std::string group;
     ResetTarget target = ResetTarget::Earliest;
     std::int64_t value = 0;  // times are ms since 1970
-    // Partition -1: all of the topic. Empty: those that the group has offsets for, or had at that time.
+    // Partition -1: all of the topic. Empty: those that the group has offsets for, or had at that time; or
+    // those of the other group or the file.
     std::set<std::pair<std::string, std::int32_t>> partitions = {};
+    std::string otherGroup = {};
+    FileOffsets fileOffsets = {};
+
+    bool isCopy() const { return target == ResetTarget::Group || target == ResetTarget::File; }
 };
 
 // Plans and applies resets of a group's committed offsets. Both block the calling thread, which must not be the network
@@ -43,6 +53,7 @@ private:
     struct Current;
 
     Result<Current> current(const std::string& group) const;
+    Result<PastOffsets> givenOffsets(const OffsetReset& reset, const Current& now) const;
     std::optional<std::int64_t> coordinatorTime(const Current& now) const;
 
     Workbench& m_workbench;
