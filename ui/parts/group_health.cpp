@@ -84,7 +84,9 @@ QString healthSummary(const GroupHealth& health) {
         return HealthTexts::tr("no current data");
     }
     QStringList parts;
-    if (isLagProblem(health.verdict) || (health.verdict == LagState::Restoring && !health.hasProblem())) {
+    const bool isNoteworthy =
+        health.verdict == LagState::Restoring || (health.verdict == LagState::Unverified && health.finding.empty());
+    if (isLagProblem(health.verdict) || (isNoteworthy && !health.hasProblem())) {
         parts.append(lagStateText(health.verdict));
     } else if (!health.silentMembers.empty()) {
         return silenceSummary(health);
@@ -99,8 +101,6 @@ QString healthSummary(const GroupHealth& health) {
         return HealthTexts::tr("deleted");
     } else if (health.verdict == LagState::Unknown && health.stalledMs >= kMinBehindMs && health.verdictAgeMs < 0) {
         return HealthTexts::tr("no progress for %1").arg(briefSpanText(health.stalledMs));
-    } else if (health.verdict == LagState::Unverified) {
-        parts.append(lagStateText(health.verdict));
     } else if (health.listing.row.members > 0) {
         parts.append(countText(static_cast<std::uint64_t>(health.listing.row.members), HealthTexts::tr("member"),
                                HealthTexts::tr("members")));
