@@ -15,6 +15,12 @@ const Fact* factOfType(const GroupFact& fact) {
 
 }  // namespace
 
+bool CommitOwners::follows(std::int16_t recordType) {
+    const auto type = static_cast<GroupRecordType>(recordType);
+    return type == GroupRecordType::GroupMetadata || type == GroupRecordType::ConsumerCurrent ||
+           type == GroupRecordType::StreamsCurrent || type == GroupRecordType::StreamsTopology;
+}
+
 void CommitOwners::take(const GroupRecord& record, const GroupFact& fact, const MemberData& data,
                         const SeenMembers& seen, const TopicNameOf& nameOf) {
     const auto type = static_cast<GroupRecordType>(record.key.type);
@@ -63,7 +69,10 @@ CommitOwners::Group& CommitOwners::groupOf(std::string_view name) {
 
 void CommitOwners::assign(Group& group, const Owner& owner, const SharedAssignment& assignment,
                           const TopicNameOf& nameOf) {
-    for (const AssignedTopic& topic : assignment != nullptr ? *assignment : Assignment()) {
+    if (assignment == nullptr) {
+        return;
+    }
+    for (const AssignedTopic& topic : *assignment) {
         if (topic.role != TaskRole::Active) {
             continue;
         }

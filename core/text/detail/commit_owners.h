@@ -11,7 +11,9 @@ namespace brokerscope {
 // record names no member. Not thread safe.
 class CommitOwners {
 public:
-    // A record that is no offset commit, with its value. `seen` has the members' client ids.
+    // Whether take() uses records of that type, so that others need not be decoded.
+    static bool follows(std::int16_t recordType);
+    // Such a record, with its value. `seen` has the members' client ids.
     void take(const GroupRecord& record, const GroupFact& fact, const MemberData& data, const SeenMembers& seen,
               const TopicNameOf& nameOf);
     // The short name of the member that owned the commit's partition. Null: none is known to.

@@ -65,7 +65,8 @@ void RecordInfoWriter::describeData(Partition& state, const BatchHeader& batch, 
     if (outcome == RecordOutcome::NoSubject || outcome == RecordOutcome::UnknownType ||
         !isOffsetCommit(commit.key.type)) {
         m_info.text = boundedInfo(templatedInfo(m_context, record, state.members));
-        if (outcome != RecordOutcome::NoSubject && outcome != RecordOutcome::UnknownType) {
+        if (outcome != RecordOutcome::NoSubject && outcome != RecordOutcome::UnknownType &&
+            CommitOwners::follows(commit.key.type)) {
             bool isDoubtful = false;
             const GroupFact fact =
                 outcome == RecordOutcome::Read ? m_facts.read(commit, nullptr, isDoubtful) : GroupFact();
