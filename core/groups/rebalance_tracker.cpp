@@ -16,7 +16,6 @@ bool isUnknown(const RebalanceTrigger& trigger) {
             !trigger.evidence.line);
 }
 
-// Of a rebalance that no hint explains.
 // A share group assigns nothing until the share coordinator has initialized the partitions.
 bool isFirstShareAssignment(const TimelineState& state) {
     const auto isNew = [&state](const PartitionLane& lane) {
@@ -26,6 +25,7 @@ bool isFirstShareAssignment(const TimelineState& state) {
            std::ranges::all_of(state.lanes.partitions, isNew);
 }
 
+// Of a rebalance that no hint explains.
 RebalanceTrigger fallbackTrigger(TimelineState& state, const TriggerFinder& triggers) {
     if (triggers.asksForSeveralAssignors()) {
         return {GroupReason::AssignorChanged, MemberIndex::None, state.momentMs,

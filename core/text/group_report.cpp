@@ -68,11 +68,10 @@ void appendMembers(std::string& out, const TimelineSnapshot& facts, const EventT
                                          : spanText({lane.intervals.front().span.fromMs,
                                                      lane.intervals.back().span.toMs, 0, Certainty::Observed},
                                                     options);
-        const bool isLeftBehind = facts.type == GroupType::Consumer && lane.isClassic == true;
         out += fmt::format("  {} {} {}{}{}: {}\n", escapedName(lane.memberId),
                            escapedName(ownerLabel(facts.lanes, static_cast<MemberIndex>(i))), escapedName(lane.host),
                            lane.instanceId.empty() ? "" : " instance " + escapedName(lane.instanceId),
-                           isLeftBehind ? " (classic protocol)" : "", presence);
+                           isStillClassic(facts, lane) ? " (classic protocol)" : "", presence);
         if (!lane.undecoded.empty()) {
             out += fmt::format("    {}\n", escapedName(lane.undecoded));
         }

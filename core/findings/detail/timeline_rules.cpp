@@ -246,9 +246,9 @@ private:
             return fmt::format(" after {} without a heartbeat, in which it kept fetching", roundedDuration(fetchedMs));
         }
         unreadMs = std::max(unreadMs, handover.unreadMs) - fetchedMs;
+        const std::string_view plural = departure.partitions == 1 ? "" : "s";
         return fmt::format(", leaving {} {}{} unread for {} {}", departure.partitions, GroupTasks(m_timeline).noun(),
-                           departure.partitions == 1 ? "" : "s", handover.isTakenOver ? "about" : "at least",
-                           roundedDuration(unreadMs));
+                           plural, handover.isTakenOver ? "about" : "at least", roundedDuration(unreadMs));
     }
 
     void checkTimeout(const GroupIncident& departure) {

@@ -25,7 +25,10 @@ std::optional<TaskId> GroupTasks::ofLane(const PartitionLane& lane) const {
 
 std::vector<std::string> GroupTasks::inputsOf(const TaskId& task) const {
     std::vector<std::string> inputs;
-    for (const auto& [topic, reader] : m_topology != nullptr ? *m_topology : SharedTopology::element_type()) {
+    if (m_topology == nullptr) {
+        return inputs;
+    }
+    for (const auto& [topic, reader] : *m_topology) {
         if (reader == task.subtopology) {
             inputs.push_back(fmt::format("{}-{}", topic, task.partition));
         }

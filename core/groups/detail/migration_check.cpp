@@ -87,7 +87,8 @@ std::optional<MigrationCheck> checkMigration(const TimelineSnapshot& timeline, c
     if (timeline.type != GroupType::Classic) {
         return std::nullopt;
     }
-    const GroupSettings known = settings != nullptr ? *settings : GroupSettings();
+    static const GroupSettings kNone;
+    const GroupSettings& known = settings != nullptr ? *settings : kNone;
     MigrationCheck check;
     const auto protocols = known.ofBrokers(group_setting::kProtocols);
     if (protocols && asciiLowered(*protocols).find("consumer") == std::string::npos) {

@@ -296,8 +296,7 @@ private:
         } else if (progress == Progress::Undated) {
             leaveOpen(one, "how long the records have waited is not known yet");
         } else if (isNewlyOwned(one)) {
-            leaveOpen(one, fmt::format("{} took it over {} ago, and has not committed yet", one.status.owner,
-                                       roundedDuration(m_nowMs - one.series.ownedSinceMs())));
+            leaveOpen(one, takeoverText(one));
             one.status.stalledMs = std::min(one.status.stalledMs, m_nowMs - one.series.ownedSinceMs());
         } else if (progress == Progress::Silent || progress == Progress::Stuck) {
             leaveOpen(one, stallText(one) + (one.series.intervalMs < 0 ? "; its commit interval is not known" : ""));
@@ -330,20 +329,23 @@ private:
         return hasOthers;
     }
 
+    std::string takeoverText(const JudgedPartition& one) const {
+        return fmt::format("{} took it over {} ago, and has not committed yet", one.status.owner,
+                           roundedDuration(m_nowMs - one.series.ownedSinceMs()));
+    }
+
     void concludeRestoring(const JudgedPartition& one) const {
-        const std::int64_t ownedMs = m_nowMs - one.series.ownedSinceMs();
-        const std::string takeover = fmt::format("{} took it over {} ago, and has not committed yet", one.status.owner,
-                                                 roundedDuration(ownedMs));
         one.status.isRestoreReported = one.restore.isBehind();
         if (one.status.isRestoreReported) {
             one.conclude(LagState::Restoring,
                          fmt::format("{} is restoring: {}", taskName(one), progressText(one.restore)));
         } else if (mayBeStateless(one)) {
-            one.conclude(LagState::Unknown, takeover);
+            one.conclude(LagState::Unknown, takeoverText(one));
         } else {
-            one.conclude(LagState::Restoring, fmt::format("{} is probably restoring: {}", taskName(one), takeover));
+            one.conclude(LagState::Restoring,
+                         fmt::format("{} is probably restoring: {}", taskName(one), takeoverText(one)));
         }
-        one.status.stalledMs = std::min(one.status.stalledMs, ownedMs);
+        one.status.stalledMs = std::min(one.status.stalledMs, m_nowMs - one.series.ownedSinceMs());
     }
 
     bool mayLearnMore() const {

@@ -34,8 +34,11 @@ std::vector<std::string> classicMembers(const TimelineSnapshot& timeline) {
 std::vector<std::string> warmingTasks(const TimelineSnapshot& timeline) {
     std::vector<std::string> tasks;
     for (const PartitionLane& lane : timeline.lanes.partitions) {
+        if (lane.role != TaskRole::Warmup) {
+            continue;
+        }
         for (const OwnershipInterval& held : lane.intervals) {
-            if (lane.role != TaskRole::Warmup || held.span.toMs <= timeline.lastMs || held.owner == MemberIndex::None) {
+            if (held.span.toMs <= timeline.lastMs || held.owner == MemberIndex::None) {
                 continue;
             }
             const TaskId task{lane.topic, lane.partition};
@@ -54,24 +57,16 @@ bool isStillClassic(const TimelineSnapshot& timeline, const MemberLane& member) 
     return timeline.type == GroupType::Consumer && member.isClassic == true;
 }
 
-std::string migrationProgressLabel(const TimelineSnapshot& timeline) {
-    const std::size_t count = classicMembers(timeline).size();
-    return count == 0 ? "" : fmt::format("{} of {} still classic", count, membersAt(timeline, timeline.lastMs).size());
-}
-
-std::string nextProbeLabel(const TimelineSnapshot& timeline, const EventTextOptions& options) {
-    const std::int64_t dueMs = nextProbeMs(timeline);
-    return dueMs < 0 ? "" : "next probe at " + clockText(dueMs, options).substr(0, kClockWithoutMs);
-}
-
 std::vector<std::string> groupSituation(const TimelineSnapshot& timeline, const EventTextOptions& options) {
     std::vector<std::string> lines;
-    if (const std::string progress = migrationProgressLabel(timeline); !progress.empty()) {
-        lines.push_back(fmt::format("Migration: {}: {}.", progress, listedNames(classicMembers(timeline))));
+    if (const std::vector<std::string> classic = classicMembers(timeline); !classic.empty()) {
+        lines.push_back(fmt::format("Migration: {} of {} still classic: {}.", classic.size(),
+                                    membersAt(timeline, timeline.lastMs).size(), listedNames(classic)));
     }
-    if (const std::string probe = nextProbeLabel(timeline, options); !probe.empty()) {
+    if (const std::int64_t dueMs = nextProbeMs(timeline); dueMs >= 0) {
         lines.push_back(
-            fmt::format("Waits for warm-ups; {}. A task moves once its new instance has caught up.", probe));
+            fmt::format("Waits for warm-ups; next probe at {}. A task moves once its new instance has caught up.",
+                        clockText(dueMs, options).substr(0, kClockWithoutMs)));
     }
     if (const std::vector<std::string> warming = warmingTasks(timeline); !warming.empty()) {
         lines.push_back(fmt::format("Waits for warm-ups: {}. A task moves once its new instance has caught up.",

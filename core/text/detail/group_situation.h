@@ -6,15 +6,11 @@
 namespace brokerscope {
 
 // What the latest state of a group means for a Streams application or a migration, one message each, not escaped:
-// "2 of 3 members still use the classic protocol: a, b", "Waits for warm-ups; next probe at 11:05:04". Of the options
+// "Migration: 2 of 3 still classic: a, b", "Waits for warm-ups; next probe at 11:05:04". Of the options
 // only the zone applies.
 std::vector<std::string> groupSituation(const TimelineSnapshot& timeline, const EventTextOptions& options);
 
 // Whether it is a member of a consumer group that uses the classic protocol.
 bool isStillClassic(const TimelineSnapshot& timeline, const MemberLane& member);
-// "2 of 3 still classic"; empty: it is no consumer group with such members.
-std::string migrationProgressLabel(const TimelineSnapshot& timeline);
-// "next probe at 11:05:04"; empty: none is scheduled.
-std::string nextProbeLabel(const TimelineSnapshot& timeline, const EventTextOptions& options);
 
 }  // namespace brokerscope

@@ -149,8 +149,8 @@ std::string unreadSentence(const TimelineSnapshot& timeline, const Rebalance& re
     if (count == 0 || timeline.type == GroupType::Share || timeline.protocolType == "connect") {
         return {};
     }
-    return fmt::format("{} {} unread for {} {}.", countLabel(count, GroupTasks(timeline).noun()),
-                       count == 1 ? "was" : "were", partitions.empty() ? "at least" : "up to",
+    const std::string subject = countLabel(count, GroupTasks(timeline).noun()) + (count == 1 ? " was" : " were");
+    return fmt::format("{} unread for {} {}.", subject, partitions.empty() ? "at least" : "up to",
                        roundedDuration(unreadMs));
 }
 
