@@ -14,7 +14,7 @@ namespace brokerscope {
 using SharedNames = std::shared_ptr<const std::vector<std::string>>;  // ascending; null: not told
 
 struct MemberDetails;
-using SharedMemberDetails = std::shared_ptr<const MemberDetails>;  // null: not told
+using SharedMemberDetails = std::shared_ptr<const MemberDetails>;  // null: not reported
 
 // What a source may say about one member. What is nothing, null, empty or -1 was not told, and what was known before
 // stays true.

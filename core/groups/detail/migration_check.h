@@ -13,7 +13,7 @@ struct MigrationCheck {
     std::string loss;                    // what a conversion would discard; empty: nothing
 
     std::optional<bool> isPossible() const;
-    std::string text() const;  // "Online migration to the consumer protocol: not possible. …"
+    std::string text() const;  // "Online migration to the consumer protocol is not possible: …"
 };
 
 // For the group's latest members. Nothing: it is no classic group. `settings` may be null.

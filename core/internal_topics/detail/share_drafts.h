@@ -7,7 +7,7 @@ namespace brokerscope {
 
 inline constexpr std::string_view kShareStateTopic = "__share_group_state";
 
-// ShareBatch::deliveryState.
+// ShareBatch::deliveryState, with the numbers that the broker writes (KIP-932).
 enum class DeliveryState : std::int8_t { Available, Acquired, Acknowledged, Archiving, Archived };
 
 // What one ShareSnapshot or ShareUpdate says.

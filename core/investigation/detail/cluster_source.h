@@ -40,7 +40,7 @@ struct ClusterStatus {
     bool hasAllLag = false;                  // every group's offsets were read on request
     PastRecordsStatus history = {};
     std::uint64_t bytesPerSecond = 0;    // of all that the watch exchanges, of late
-    std::string shareStateProblem = {};  // "is not permitted": why __share_group_state is not read; empty: it is
+    std::string shareStateProblem = {};  // "is not read": why __share_group_state is not read; empty: it is
     std::string bootstrap = {};          // HOST:PORT, for the commands that advice suggests; empty: not known
 
     bool operator==(const ClusterStatus&) const = default;

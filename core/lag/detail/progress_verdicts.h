@@ -13,7 +13,7 @@ inline constexpr std::int64_t kMinSilentOwnerMs = 60'000;
 // Timestamps track arrival if the newest one is this close to the time of the reading.
 inline constexpr std::int64_t kTimestampToleranceMs = 10'000;
 
-// From when a member owned a partition that another had before, or that it joined for.
+// From when a member owned a partition that another had before, or that it joined for, in ms since 1970.
 struct OwnerChange {
     std::int64_t timeMs = 0;
     bool hasLeft = false;  // that member has left the group since, without handing it over

@@ -20,7 +20,7 @@ void addActiveTasks(JsonObject& object, std::string& out, std::string_view key, 
 void addTaskProgress(JsonObject& object, std::string& out, const MemberDetails* details);
 // "nextProbe", a time, if one is scheduled.
 void addNextProbe(JsonObject& object, const TimelineSnapshot& timeline);
-// {"possible","obstacles","unknown"}
+// {"possible","obstacles","unknown"}, and "loss" if there is one.
 std::string migrationJson(const MigrationCheck& check);
 
 }  // namespace brokerscope

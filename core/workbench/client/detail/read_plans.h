@@ -61,8 +61,8 @@ ReadPlan brokersPlan();  // Metadata without topics
 ReadPlan coordinatorsPlan(TargetKind coordinator, const std::vector<std::string>& keys);
 ReadPlan offsetsPlan(const std::vector<PartitionKey>& partitions, std::int64_t timestamp);
 ReadPlan producersPlan(const std::vector<PartitionKey>& partitions);
-// All settings with their synonyms, or only the one that is named.
-ReadPlan settingsPlan(const std::vector<ResourceKey>& resources, const std::vector<std::string>& names);  // none: all
+// All settings with their synonyms, or only those that are named.
+ReadPlan settingsPlan(const std::vector<ResourceKey>& resources, const std::vector<std::string>& names);
 ReadPlan groupsPlan(std::int16_t describeApi, const std::vector<std::string>& groups);
 ReadPlan committedOffsetsPlan(const std::vector<std::string>& groups, bool isShare);
 ReadPlan credentialsPlan(const std::vector<std::string>& users);

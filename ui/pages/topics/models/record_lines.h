@@ -17,7 +17,7 @@ public:
     using Outcomes = std::uint8_t;
     static constexpr Outcomes kAnyOutcome = 0xff;
     static Outcomes bitOf(TransactionState state) { return static_cast<Outcomes>(1U << static_cast<unsigned>(state)); }
-    // A row of a piece, which is listed while its transaction is in one of these states.
+    // A row that passes the filter, and is listed while its transaction is in one of these states.
     struct Match {
         std::uint32_t row = 0;
         Outcomes outcomes = kAnyOutcome;
