@@ -11,6 +11,9 @@
 #include <set>
 
 namespace brokerscope {
+namespace message {
+extern const MessageId kBatchInOldProduce;
+}
 namespace {
 
 // Java writes the length of any string as a positive int16, and refuses longer ones in compact form too.
@@ -219,12 +222,24 @@ private:
         } else if (const auto* bytes = std::get_if<ByteBuffer>(&content);
                    bytes != nullptr && (field.type == FieldType::Bytes || field.type == FieldType::Records)) {
             m_contentBytes += bytes->size();
+            checkMagic(field, *bytes);
         } else {
             const bool fits = (field.type == FieldType::Float64 && std::holds_alternative<double>(content)) ||
                               (field.type == FieldType::Uuid && std::holds_alternative<Uuid>(content));
             if (!fits) {
                 wrongType(field, expectedKind(field.type), content);
             }
+        }
+    }
+
+    // Produce takes magic 0 up to v1, magic 1 at v2 and record batches from v3.
+    void checkMagic(const FieldLayout& field, ByteView records) {
+        constexpr std::size_t kMagicAt = 16;
+        constexpr int kLastVersionWithMessages = 2;
+        if (field.type == FieldType::Records && m_layout.version <= kLastVersionWithMessages &&
+            m_layout.spec->name == "ProduceRequest" && records.size() > kMagicAt && records[kMagicAt] == 2) {
+            report(Severity::Note, message::kBatchInOldProduce,
+                   {std::to_string(m_layout.version), m_layout.version == kLastVersionWithMessages ? "1" : "0"});
         }
     }
 

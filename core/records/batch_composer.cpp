@@ -1,5 +1,6 @@
 #include "core/records/batch_composer.h"
 
+#include "core/codec/byte_writer.h"
 #include "core/codec/encoder.h"
 #include "core/records/batch_iterator.h"
 #include "core/records/crc.h"
@@ -78,19 +79,33 @@ void computeBatch(DraftStruct& batch) {
 
 using Checksum = std::uint32_t (*)(ByteView);
 
-// The checksum covers what follows it from `skipped` bytes on.
-std::shared_ptr<const ValueTree> encodeWithCrc(const std::shared_ptr<const MessageLayout>& layout, ValueDraft& draft,
-                                               Checksum checksum, std::size_t skipped) {
-    std::shared_ptr<const ValueTree> tree = encodeMessage(layout, draft);
-    DraftFields fields(draft.root);
-    const auto crc = NodeRef::root(tree).findField("crc");
-    if (!fields.isUntouched("crc") || !crc) {
-        return tree;
+// Where a field of a batch or message begins. The fields before it have fixed sizes.
+std::size_t positionOfField(const MessageLayout& layout, const DraftStruct& draft, std::string_view name) {
+    std::size_t position = 0;
+    for (const FieldLayout& field : layout.root->fields) {
+        if (field.spec->jsonName == name) {
+            break;
+        }
+        const auto raw = std::ranges::find_if(draft.overrides, [&field](const auto& entry) {
+            return entry.first == field.spec->index && entry.second.bytes;
+        });
+        position += raw != draft.overrides.end() ? raw->second.bytes->size() : fixedSize(field.type);
     }
-    const std::size_t end = tree->bytes->size() - draft.trailing.size();
-    const std::size_t first = std::min<std::size_t>(crc->span().end() + skipped, end);
-    fields.set("crc", std::int64_t{checksum(ByteView(*tree->bytes).subspan(first, end - first))});
-    return encodeMessage(layout, draft);
+    return position;
+}
+
+// Sets an untouched checksum, which covers all that follows it.
+ByteBuffer encodeWithCrc(const MessageLayout& layout, ValueDraft& draft, Checksum checksum) {
+    ByteBuffer bytes = encodeBytes(layout, draft);
+    if (DraftFields fields(draft.root); fields.isUntouched("crc")) {
+        const std::size_t at = positionOfField(layout, draft.root, "crc");
+        const std::size_t first = at + sizeof(std::uint32_t);
+        const std::uint32_t crc =
+            checksum(ByteView(bytes).subspan(first, bytes.size() - draft.trailing.size() - first));
+        fields.set("crc", std::int64_t{crc});
+        ByteWriter::storeFixed(bytes.data() + at, crc, sizeof(crc));
+    }
+    return bytes;
 }
 
 constexpr std::size_t kCountSize = 4;
@@ -98,9 +113,10 @@ constexpr std::size_t kCountSize = 4;
 // The same batch with its records as compressed bytes: the fields before them stand alike in both definitions.
 ValueDraft compressedDraft(const ValueDraft& whole, CompressionType type, const CompressionForm& form) {
     const RecordFormats& formats = RecordFormats::embedded();
-    const std::shared_ptr<const ValueTree> plain = encodeMessage(formats.batch(), whole);
-    const auto node = NodeRef::root(plain).findField("records");
-    const ByteView records = node ? plain->view(node->node()) : ByteView();
+    const ByteBuffer plain = encodeBytes(*formats.batch(), whole);
+    const ByteView records = ByteView(plain)
+                                 .first(plain.size() - whole.trailing.size())
+                                 .subspan(positionOfField(*formats.batch(), whole.root, "records"));
     ValueDraft draft = ValueDraft::fromDefaults(formats.batchHeader()->spec);
     const std::uint32_t shared = whole.root.spec->find("records")->index;
     for (std::uint32_t i = 0; i < shared && i < whole.root.fields.size(); ++i) {
@@ -119,18 +135,29 @@ ValueDraft compressedDraft(const ValueDraft& whole, CompressionType type, const 
     return draft;
 }
 
+// Computes all but the checksum, and compresses. Returns the layout that the draft then has.
+const std::shared_ptr<const MessageLayout>& completeBatch(ValueDraft& draft, const CompressionForm& form) {
+    computeBatch(draft.root);
+    const auto codec = compressionOf(static_cast<int>(DraftFields(draft.root).integer("attributes")));
+    if (!codec || *codec == CompressionType::None) {
+        return RecordFormats::embedded().batch();
+    }
+    draft = compressedDraft(draft, *codec, form);
+    return RecordFormats::embedded().batchHeader();
+}
+
 }  // namespace
 
 std::shared_ptr<const ValueTree> composeBatch(const ValueDraft& draft, const CompressionForm& form) {
     ValueDraft whole = draft.clone();
-    computeBatch(whole.root);
-    const auto codec = compressionOf(static_cast<int>(DraftFields(whole.root).integer("attributes")));
-    const RecordFormats& formats = RecordFormats::embedded();
-    if (!codec || *codec == CompressionType::None) {
-        return encodeWithCrc(formats.batch(), whole, crc32c, 0);
-    }
-    ValueDraft compressed = compressedDraft(whole, *codec, form);
-    return encodeWithCrc(formats.batchHeader(), compressed, crc32c, 0);
+    const auto& layout = completeBatch(whole, form);
+    encodeWithCrc(*layout, whole, crc32c);
+    return encodeMessage(layout, whole);
+}
+
+ByteBuffer composeBatchBytes(ValueDraft draft, const CompressionForm& form) {
+    const auto& layout = completeBatch(draft, form);
+    return encodeWithCrc(*layout, draft, crc32c);
 }
 
 ByteBuffer composeMessages(const std::vector<ValueDraft>& messages, int magic) {
@@ -141,8 +168,8 @@ ByteBuffer composeMessages(const std::vector<ValueDraft>& messages, int magic) {
         DraftFields fields(draft.root);
         fields.compute("magic", magic);
         fields.compute("offset", number++);
-        const auto tree = encodeWithCrc(RecordFormats::embedded().message(magic), draft, crc32Ieee, 0);
-        set.insert(set.end(), tree->bytes->begin(), tree->bytes->end());
+        const ByteBuffer bytes = encodeWithCrc(*RecordFormats::embedded().message(magic), draft, crc32Ieee);
+        set.insert(set.end(), bytes.begin(), bytes.end());
     }
     return set;
 }

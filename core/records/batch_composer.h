@@ -23,6 +23,8 @@ namespace brokerscope {
 // A draft of RecordFormats::batch(). The tree is that of RecordFormats::batch(), or of batchHeader() where the records
 // are compressed.
 std::shared_ptr<const ValueTree> composeBatch(const ValueDraft& draft, const CompressionForm& form = {});
+// The bytes of that tree alone, which is several times faster.
+ByteBuffer composeBatchBytes(ValueDraft draft, const CompressionForm& form = {});
 
 // Drafts of RecordFormats::message(): a set of magic 0 or 1.
 ByteBuffer composeMessages(const std::vector<ValueDraft>& messages, int magic);

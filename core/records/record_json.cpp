@@ -1,9 +1,11 @@
 #include "core/records/record_json.h"
 
 #include "core/base/written_time.h"
+#include "core/codec/byte_writer.h"
 #include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"
 #include "core/records/crc.h"
+#include "core/records/detail/message_set.h"
 #include "core/value/json_reader_document.h"
 #include "core/value/json_reader_scalars.h"
 
@@ -16,6 +18,7 @@ namespace {
 
 constexpr std::array<std::string_view, 7> kFetchOnlyMembers{"topic",   "partition",  "offset",      "sequence",
                                                             "decoded", "keyPayload", "valuePayload"};
+constexpr int kBatchMagic = 2;
 constexpr std::int64_t kMaxJsonTimestamp = INT64_MAX - 1;  // so that the difference from -1 fits
 
 tl::unexpected<Error> invalidMember(const std::string& path, const JsonMember& member, std::string expected) {
@@ -125,16 +128,27 @@ Result<NewRecord> readJsonRecord(const JsonValue& json, RecordJsonForm form, con
 }
 
 Result<ByteBuffer> batchOfJsonRecords(const JsonValue& json, const std::string& path,
-                                      CompressionType compression = CompressionType::None) {
+                                      CompressionType compression = CompressionType::None, int magic = kBatchMagic) {
     std::vector<NewRecord> records;
     for (const JsonValue& element : *json.as<JsonValue::Array>()) {
-        auto record = readJsonRecord(element, RecordJsonForm::Written, fmt::format("{}[{}]", path, records.size()));
+        const std::string at = fmt::format("{}[{}]", path, records.size());
+        auto record = readJsonRecord(element, RecordJsonForm::Written, at);
         if (!record) {
             return tl::unexpected(std::move(record.error()));
         }
+        if (magic < kBatchMagic && !record->headers.empty()) {
+            return invalidMember(at, {"headers", {}}, "allowed before magic 2");
+        }
+        if (magic == 0 && record->timestampMs) {
+            return invalidMember(at, {"timestamp", {}}, "allowed before magic 1");
+        }
         records.push_back(std::move(*record));
     }
-    return records.empty() ? ByteBuffer() : batchOfRecords(records, compression);
+    if (records.empty()) {
+        return ByteBuffer();
+    }
+    return magic == kBatchMagic ? batchOfRecords(records, compression)
+                                : messageSetOfRecords(records, magic, compression);
 }
 
 // The positions are those of RecordBatchHeader.
@@ -160,10 +174,10 @@ Result<void> setBatchField(ByteBuffer& batch, const JsonMember& member, const st
         });
     } else if (member.name == "transactional" && member.value.as<bool>() != nullptr) {
         write(22, 1, (batch[22] & ~0x10U) | (*member.value.as<bool>() ? 0x10U : 0U));
-    } else if (member.name != "batch" && member.name != "compression") {
+    } else if (member.name != "batch" && member.name != "compression" && member.name != "magic") {
         read = invalidMember(
             path, member,
-            "batch, compression, crc, producerId, producerEpoch, baseSequence or transactional (true or false)");
+            "batch, compression, crc, magic, producerId, producerEpoch, baseSequence or transactional (true or false)");
     }
     if (member.name != "crc") {
         write(17, 4, crc32c(ByteView(batch).subspan(21)));
@@ -188,6 +202,35 @@ Result<CompressionType> compressionOfJson(const JsonValue::Object& members, bool
     return wrongType(path + ".compression", "none, gzip, snappy, lz4 or zstd", member->value);
 }
 
+// A "crc" replaces that of the first message, which is the wrapper of a compressed set.
+Result<ByteBuffer> setMessageSetFields(ByteBuffer set, const JsonValue::Object& members, const std::string& path) {
+    for (const JsonMember& member : members) {
+        if (member.name == "crc" && !set.empty()) {
+            const auto crc = integerFromJson(member.value, -1, UINT32_MAX, path + ".crc");
+            if (!crc) {
+                return tl::unexpected(crc.error());
+            }
+            ByteWriter::storeFixed(set.data() + BatchHeader::kLengthEnd, static_cast<std::uint64_t>(*crc),
+                                   sizeof(std::uint32_t));
+        } else if (member.name != "batch" && member.name != "compression" && member.name != "magic") {
+            return invalidMember(path, member,
+                                 "batch, compression, crc or magic, which are all that a message set has");
+        }
+    }
+    return set;
+}
+
+Result<std::int64_t> magicOfJson(const JsonValue::Object& members, bool isList, const std::string& path) {
+    const auto member = std::ranges::find(members, "magic", &JsonMember::name);
+    if (member == members.end()) {
+        return kBatchMagic;
+    }
+    if (!isList) {
+        return invalidMember(path, *member, "allowed for a batch in base64");
+    }
+    return integerFromJson(member->value, 0, kBatchMagic, path + ".magic");
+}
+
 Result<ByteBuffer> recordsOfJson(const JsonValue& json, const std::string& path) {
     const auto* members = json.as<JsonValue::Object>();
     if (members == nullptr) {
@@ -196,8 +239,13 @@ Result<ByteBuffer> recordsOfJson(const JsonValue& json, const std::string& path)
     const JsonValue& inner = std::ranges::find(*members, "batch", &JsonMember::name)->value;
     const bool isList = inner.as<JsonValue::Array>() != nullptr;
     const auto compression = compressionOfJson(*members, isList, path);
-    if (!compression) {
-        return tl::unexpected(compression.error());
+    const auto magic = magicOfJson(*members, isList, path);
+    if (!compression || !magic) {
+        return tl::unexpected(compression ? magic.error() : compression.error());
+    }
+    if (*magic < kBatchMagic) {
+        return batchOfJsonRecords(inner, path + ".batch", *compression, static_cast<int>(*magic))
+            .and_then([&](ByteBuffer set) { return setMessageSetFields(std::move(set), *members, path); });
     }
     std::optional<ByteBuffer> decoded;
     auto batch = isList ? batchOfJsonRecords(inner, path + ".batch", *compression)

@@ -11,6 +11,7 @@ namespace brokerscope {
 // For an idempotent producer, either form is the "batch" of an object that sets its header fields:
 //   {"producerId":7, "producerEpoch":0, "baseSequence":0, "transactional":true, "batch":[…]}
 // That object also takes the "compression" of a list, and a "crc" to write instead of the right one.
+// With "magic" 0 or 1, the list becomes a message set, as Produce v0 to v2 carry it.
 Result<DraftWithRemarks> bodyFromJson(std::shared_ptr<const MessageSpec> spec, std::string_view json,
                                       const Limits& limits = {});
 
