@@ -1,4 +1,4 @@
-#include "core/cluster/topic_ids.h"
+#include "core/topology/topic_ids.h"
 
 #include "core/schema/field_meaning.h"
 
