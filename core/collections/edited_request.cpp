@@ -1,5 +1,6 @@
 #include "core/collections/edited_request.h"
 
+#include "core/base/ascii.h"
 #include "core/base/file_byte_source.h"
 #include "core/collections/request_file_changes.h"
 #include "core/collections/request_writing.h"
@@ -7,6 +8,11 @@
 #include <filesystem>
 
 namespace brokerscope {
+namespace {
+
+constexpr std::string_view kExpectKey = "expect";
+
+}  // namespace
 
 bool EditedRequest::isUnchanged() const {
     std::error_code code;
@@ -24,6 +30,23 @@ bool EditedRequest::isUnchanged() const {
 
 Result<std::vector<std::string>> EditedRequest::save(const std::string& path, const ComposedRequest& now,
                                                      const SchemaRegistry& registry) {
+    return saveWithAssertions(path, now, assertions(), registry);
+}
+
+std::vector<std::string> EditedRequest::assertions() const {
+    std::vector<std::string> values;
+    const auto file = RequestFile::parse(m_text);
+    for (const HeaderLine& line : file ? file->headers() : std::vector<HeaderLine>()) {
+        if (equalIgnoringCase(line.key, kExpectKey)) {
+            values.emplace_back(line.value);
+        }
+    }
+    return values;
+}
+
+Result<std::vector<std::string>> EditedRequest::saveWithAssertions(const std::string& path, const ComposedRequest& now,
+                                                                   const std::vector<std::string>& assertions,
+                                                                   const SchemaRegistry& registry) {
     NewRequestFile written;
     if (m_text.empty()) {
         written = newRequestFile(now, registry);
@@ -34,6 +57,9 @@ Result<std::vector<std::string>> EditedRequest::save(const std::string& path, co
         }
         written.file = std::move(*file);
         written.lost = writeRequest(written.file, now, {&m_request, &m_scope}, registry);
+    }
+    if (assertions != this->assertions()) {
+        written.file.setHeaders(kExpectKey, assertions);
     }
     if (const auto saved = saveRequestFile(path, written.file); !saved) {
         return tl::unexpected<Error>(saved.error());

@@ -31,6 +31,12 @@ public:
     // everything is as before then.
     Result<std::vector<std::string>> save(const std::string& path, const ComposedRequest& now,
                                           const SchemaRegistry& registry);
+    // The same, but the `expect` lines become `assertions`.
+    Result<std::vector<std::string>> saveWithAssertions(const std::string& path, const ComposedRequest& now,
+                                                        const std::vector<std::string>& assertions,
+                                                        const SchemaRegistry& registry);
+    std::vector<std::string> assertions() const;  // the values of its `expect` lines, as they are written
+
     EditedRequest clone() const { return {m_path, m_text, m_request.clone(), m_scope}; }
 
 private:

@@ -28,7 +28,7 @@ TEST(StoredTabFormats, EveryReleasedDraftBecomesATab) {
 TEST(StoredTabFormats, Format1) {
     const StoredTabs stored =
         TabFile(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/tabs_format_1.jsonl", SchemaRegistry::embedded()).load({});
-    ASSERT_EQ(stored.tabs.size(), 2U);
+    ASSERT_EQ(stored.tabs.size(), 3U);
     EXPECT_EQ(stored.current, 1U);
     EXPECT_TRUE(stored.tabs[0].isExample);
     EXPECT_EQ(stored.tabs[0].request->version, 8);
@@ -37,6 +37,9 @@ TEST(StoredTabFormats, Format1) {
     EXPECT_EQ(request.target, "1");
     EXPECT_TRUE(request.delivery.skipsApiVersions);
     EXPECT_EQ(draftToJson(request.body.value(), -1).text, R"({"groups":["billing"]})");
+    EXPECT_THAT(stored.tabs[2].assertions, ::testing::ElementsAre("response.errorCode == NONE"));
+    EXPECT_EQ(stored.tabs[2].inputs.at(0).path, "authBytes");
+    EXPECT_TRUE(stored.tabs[2].hasOmissions);
 }
 
 TEST(StoredTabFormats, TheTabsOfA97491c4) {

@@ -2,7 +2,7 @@
 
 #include "core/base/output_file.h"
 #include "core/collections/detail/draft_line.h"
-#include "core/collections/request_secrets.h"
+#include "core/collections/detail/tab_secrets.h"
 #include "core/value/json_text.h"
 
 #include <algorithm>
@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <fstream>
+#include <utility>
 
 namespace brokerscope {
 
@@ -57,12 +58,29 @@ std::string lineOfTab(const StoredTab& tab) {
         appendJsonString(json, text);
         return json;
     };
+    const auto list = [](std::string_view name, const std::vector<std::string>& items) {
+        return items.empty() ? std::string() : fmt::format(R"("{}":[{}],)", name, fmt::join(items, ","));
+    };
+    std::vector<std::string> assertions;
+    std::ranges::transform(tab.assertions, std::back_inserter(assertions), quoted);
+    std::vector<std::string> inputs;
+    for (const StoredInput& input : tab.inputs) {
+        inputs.push_back(fmt::format(R"({{"path":{},"text":{},"reason":{},"format":{}}})", quoted(input.path),
+                                     quoted(input.text), quoted(input.reason), input.format));
+    }
+    const std::string optional =
+        list("expect", assertions) + list("inputs", inputs) + (tab.hasOmissions ? R"("omitted":true,)" : "");
     const ComposedRequest& request = *tab.request;
     return fmt::format(
         R"({{"subject":{},"target":{},"pieces":{},"skipApiVersions":{},"timeoutMs":{},"example":{},"preview":{},{})",
         quoted(tab.subject), quoted(request.target), quoted(request.delivery.pace.toString()),
         request.delivery.skipsApiVersions, tab.timeout.count(), tab.isExample, tab.isPreview,
-        lineOfDraft(request).substr(1));
+        optional + lineOfDraft(request).substr(1));
+}
+
+std::size_t elementCount(const CommentedJson& line, std::string_view name) {
+    const JsonPart& part = line.nearestPart(name);
+    return part.kind == JsonPart::Kind::Array ? part.children.size() : 0;
 }
 
 Result<StoredTab> tabOfLine(const CommentedJson& line, const SchemaRegistry& registry) {
@@ -74,11 +92,21 @@ Result<StoredTab> tabOfLine(const CommentedJson& line, const SchemaRegistry& reg
     return draftOfLine(line, registry).map([&](ComposedRequest request) {
         request.target = text("target");
         request.delivery = {WritePace::parse(text("pieces"), "pieces").value_or(WritePace()), flag("skipApiVersions")};
-        return StoredTab{.request = std::make_shared<const ComposedRequest>(std::move(request)),
-                         .subject = text("subject"),
-                         .timeout = std::chrono::milliseconds(tabNumber(line, "timeoutMs")),
-                         .isExample = flag("example"),
-                         .isPreview = flag("preview")};
+        StoredTab tab{.request = std::make_shared<const ComposedRequest>(std::move(request)),
+                      .subject = text("subject"),
+                      .timeout = std::chrono::milliseconds(tabNumber(line, "timeoutMs")),
+                      .isExample = flag("example"),
+                      .isPreview = flag("preview"),
+                      .hasOmissions = flag("omitted")};
+        for (std::size_t i = 0; i < elementCount(line, "expect"); ++i) {
+            tab.assertions.push_back(text(fmt::format("expect[{}]", i)));
+        }
+        for (std::size_t i = 0; i < elementCount(line, "inputs"); ++i) {
+            const std::string at = fmt::format("inputs[{}].", i);
+            tab.inputs.push_back({text(at + "path"), text(at + "text"), text(at + "reason"),
+                                  static_cast<int>(tabNumber(line, at + "format"))});
+        }
+        return tab;
     });
 }
 
@@ -97,6 +125,7 @@ StoredTabs TabFile::load(const std::string& draftsPath) {
     const TabLines stored = readTabLines(m_path);
     StoredTabs loaded;
     m_known.clear();
+    m_unreadable.clear();
     if (stored.format > kTabFileFormat) {
         loaded.problems.push_back(newerTabFormat(m_path));
         return loaded;
@@ -122,9 +151,17 @@ StoredTabs TabFile::load(const std::string& draftsPath) {
             loaded.tabs.push_back(std::move(*tab));
         } else {
             loaded.problems.push_back(fmt::format("{}:{}: {}", m_path, number, tab.error().text()));
+            loaded.hasUnreadableLines = true;
+            m_unreadable.push_back(line);
         }
     }
     return loaded;
+}
+
+void TabFile::discardUnreadable() {
+    for (std::string& line : std::exchange(m_unreadable, {})) {
+        m_known.push_back({std::move(line), {}});
+    }
 }
 
 Result<void> TabFile::save(const StoredTabs& tabs) {
@@ -142,10 +179,11 @@ Result<void> TabFile::save(const StoredTabs& tabs) {
     std::vector<std::string> lines;
     std::size_t current = 0;
     for (std::size_t i = 0; i < tabs.tabs.size(); ++i) {
-        if (!secretsOf(*tabs.tabs[i].request, m_registry).empty()) {
+        const auto storable = tabWithoutSecrets(tabs.tabs[i], m_registry);
+        if (!storable) {
             continue;
         }
-        const std::string line = lineOfTab(tabs.tabs[i]);
+        const std::string line = lineOfTab(*storable);
         known.push_back({line, line});
         if (removeTabLine(changedElsewhere, line)) {
             continue;

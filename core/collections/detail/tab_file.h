@@ -12,17 +12,32 @@ namespace brokerscope {
 //   {"subject":"","target":"auto","pieces":"","skipApiVersions":false,"timeoutMs":0,"example":false,"preview":false,…}
 // The remaining keys of a tab are those of a draft (draft_file.h).
 
+// A tab may also have "expect":["response.errorCode == NONE"], "inputs":[{"path":…,"text":…,"reason":…,"format":0}] and
+// "omitted":true.
+
+// Text that was entered and is no value of its field.
+struct StoredInput {
+    std::string path;  // empty: the whole body, as JSON
+    std::string text;
+    std::string reason;
+    int format = 0;
+};
+
 struct StoredTab {
     std::shared_ptr<const ComposedRequest> request;  // with header and body
     std::string subject;                             // for its title
     std::chrono::milliseconds timeout{0};            // 0: the default
     bool isExample = false;                          // the unedited example, which is generated again
     bool isPreview = false;                          // the next request may replace it
+    std::vector<std::string> assertions = {};
+    std::vector<StoredInput> inputs = {};
+    bool hasOmissions = false;  // a secret, or input that may hold one, was left out
 };
 
 struct StoredTabs {
     std::vector<StoredTab> tabs;
-    std::size_t current = 0;            // may be out of range
+    std::size_t current = 0;  // may be out of range
+    bool hasUnreadableLines = false;
     std::vector<std::string> problems;  // "FILE:2: why"
 };
 
@@ -33,9 +48,12 @@ public:
 
     // If the file does not exist, each draft in `draftsPath` becomes a tab. That file is never changed.
     StoredTabs load(const std::string& draftsPath);
-    // Writes what changed since the last load or save, so that other windows' tabs and unreadable lines stay. Tabs with
-    // a secret are left out. Errors: FileUnwritable; Other if the file has a newer format.
+    // Writes what changed since the last load or save, so that other windows' tabs and unreadable lines stay. Secrets
+    // are left out, and their fields become inputs without text. Errors: FileUnwritable; Other if the file has a newer
+    // format.
     Result<void> save(const StoredTabs& tabs);
+    // The next save removes the lines that the last load could not read.
+    void discardUnreadable();
 
 private:
     struct KnownLine {
@@ -46,6 +64,7 @@ private:
     std::string m_path;
     const SchemaRegistry& m_registry;
     std::vector<KnownLine> m_known;
+    std::vector<std::string> m_unreadable;
 };
 
 }  // namespace brokerscope

@@ -45,17 +45,44 @@ TEST_F(TabFileTest, TwoWindowsKeepEachOthersChanges) {
     EXPECT_EQ(storedSubjects(), "aadc");
 }
 
-TEST_F(TabFileTest, ASecretIsNotStored) {
-    ASSERT_TRUE(m_file.save(tabs({"a"}, "SaslAuthenticateRequest", R"({"authBytes":"cHc="})")));
-    EXPECT_EQ(storedSubjects(), "");
+TEST_F(TabFileTest, ATabIsStoredWithoutItsSecret) {
+    StoredTabs stored = tabs({"a"}, "SaslAuthenticateRequest", R"({"authBytes":"AGFsaWNlAGh1bnRlcjI="})");
+    stored.tabs[0].inputs.push_back({"", R"({"authBytes":"hunter2)", "unfinished"});
+    ASSERT_TRUE(m_file.save(stored));
+    std::ifstream file(m_path);
+    const std::string text(std::istreambuf_iterator<char>(file), {});
+    EXPECT_THAT(text, ::testing::Not(::testing::ContainsRegex("hunter2|AGFsaWNl")));
+    const StoredTab tab = m_file.load({}).tabs.at(0);
+    EXPECT_TRUE(tab.hasOmissions);
+    ASSERT_EQ(tab.inputs.size(), 1U);
+    EXPECT_EQ(tab.inputs[0].path, "authBytes");
+    EXPECT_EQ(tab.inputs[0].text, "");
 }
 
-TEST_F(TabFileTest, AnUnreadableLineIsReportedAndStays) {
+TEST_F(TabFileTest, AssertionsAndUnfinishedInputAreStored) {
+    StoredTabs stored = tabs({"a"});
+    stored.tabs[0].assertions = {"response.errorCode == NONE", R"(response.name == "a\"b")"};
+    stored.tabs[0].inputs.push_back({"generationId", "1,0\n", "no number", 2});
+    ASSERT_TRUE(m_file.save(stored));
+    const StoredTab tab = m_file.load({}).tabs.at(0);
+    EXPECT_EQ(tab.assertions, stored.tabs[0].assertions);
+    ASSERT_EQ(tab.inputs.size(), 1U);
+    EXPECT_EQ(tab.inputs[0].text, "1,0\n");
+    EXPECT_EQ(tab.inputs[0].format, 2);
+    EXPECT_FALSE(tab.hasOmissions);
+}
+
+TEST_F(TabFileTest, AnUnreadableLineIsReportedAndStaysUntilItIsDiscarded) {
     std::ofstream(m_path) << "{\"format\":1}\n{\"apiKey\":";
     EXPECT_THAT(m_file.load({}).problems, ::testing::ElementsAre(::testing::StartsWith(m_path + ":2: ")));
     ASSERT_TRUE(m_file.save(tabs({"a"})));
     EXPECT_EQ(storedSubjects(), "a");
-    EXPECT_EQ(m_file.load({}).problems.size(), 1U);
+    const StoredTabs stored = m_file.load({});
+    EXPECT_EQ(stored.problems.size(), 1U);
+    m_file.discardUnreadable();
+    ASSERT_TRUE(m_file.save(stored));
+    EXPECT_THAT(m_file.load({}).problems, ::testing::IsEmpty());
+    EXPECT_EQ(storedSubjects(), "a");
 }
 
 TEST_F(TabFileTest, ANewerFormatIsNotOverwritten) {
