@@ -103,6 +103,11 @@ Result<RecordingFile> RecordingFile::open(const std::string& path) {
     return opened;
 }
 
+bool isRecordingLocked(const Error& error) {
+    return error.id == MessageId::FileUnwritable && !error.arguments.empty() &&
+           error.arguments.back() == kOtherRecorder;
+}
+
 RecordingFile::RecordingFile(RecordingFile&& other) noexcept
     : m_path(std::move(other.m_path))
     , m_file(std::exchange(other.m_file, -1))

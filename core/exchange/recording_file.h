@@ -44,4 +44,7 @@ private:
     std::uint64_t m_size = 0;
 };
 
+// Whether RecordingFile::open() failed because another process has the file open.
+bool isRecordingLocked(const Error& error);
+
 }  // namespace brokerscope

@@ -17,4 +17,8 @@ using OpenedHistory = Result<std::shared_ptr<ExchangeHistory>>;
 QFuture<OpenedHistory> openHistory(const std::string& path, const SchemaRegistry& registry, const Limits& limits = {},
                                    const HistoryLimits& kept = {});
 
+// The same for a history that several programs may use at once. While another one has `path` open, this one gets a file
+// of its own beside it, such as "history-2.bsrec". Whoever opens `path` next moves those requests into it.
+QFuture<OpenedHistory> openSharedHistory(const std::string& path, const SchemaRegistry& registry, const Limits& limits);
+
 }  // namespace brokerscope
