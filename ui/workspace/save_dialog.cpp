@@ -98,7 +98,7 @@ void SaveDialog::describe() {
     }
     if (!source.files.logs.empty() || !view.logLines.empty()) {
         parts.append(
-            tr("the log lines that are evidence, with recognizable credentials masked, and the paths of their files"));
+            tr("the log lines that are evidence, with recognizable credentials masked, and the names of their files"));
     }
     m_summary->setText(!m_save->isEnabled() ? tr("This source has no timelines or exchanges to save.")
                                             : tr("The file will hold:\n•  %1\n\nNames of hosts, topics, groups and "

@@ -7,6 +7,8 @@
 #include "core/log_line_formats/detail/log_secrets.h"
 #include "core/records/batch_header.h"
 
+#include <utility>
+
 namespace brokerscope {
 
 namespace {
@@ -44,12 +46,58 @@ void addCitedBatches(SavedView& view, const TopicSegment& segment, const std::se
     }
 }
 
+// Its file name, with as many folders as tell it from the other paths.
+std::string shortLogName(const std::string& path, const std::set<std::string>& paths) {
+    for (std::size_t at = path.find_last_of("/\\"); at != std::string::npos && at > 0;
+         at = path.find_last_of("/\\", at - 1)) {
+        const auto isAlike = [&](const std::string& other) {
+            return other != path && (other.ends_with(path.substr(at)) || other == path.substr(at + 1));
+        };
+        if (std::ranges::none_of(paths, isAlike)) {
+            return path.substr(at + 1);
+        }
+    }
+    return path;
+}
+
+// The folders of the sender's machine are not handed on. Returns the new name of each path.
+std::map<std::string, std::string> shortenLogNames(SavedView& view, std::set<std::string> paths) {
+    std::vector<LogPlace*> places;
+    const auto addPlaces = [&](Finding& finding) {
+        for (LogPlace& place : finding.lines) {
+            places.push_back(&place);
+            paths.insert(place.file);
+        }
+    };
+    std::ranges::for_each(view.trafficFindings, addPlaces);
+    if (view.findings) {
+        std::ranges::for_each(*view.findings, addPlaces, &StoredFinding::finding);
+    }
+    std::map<std::string, std::string> names;
+    for (const std::string& path : paths) {
+        names[path] = shortLogName(path, paths);
+    }
+    for (LogPlace* place : places) {
+        place->file = names.at(place->file);
+    }
+    for (auto& [place, text] : std::exchange(view.logLines, {})) {
+        if (const auto name = names.find(place.first); name != names.end()) {
+            view.logLines[{name->second, place.second}] = std::move(text);
+        }
+    }
+    return names;
+}
+
 }  // namespace
 
 ByteBuffer viewPayloadWithEvidence(SavedView view, const ViewEvidence& evidence) {
     std::map<std::string, std::map<std::uint64_t, std::size_t>> lines;
     std::set<RecordPlace> records;
+    std::set<std::string> logPaths;
     savedViewPayload(view, [&](const EventEvidence& cited) {
+        if (cited.line) {
+            logPaths.insert(cited.line->file);
+        }
         // The lines of a view that was saved before have no hash: their paths are of another machine.
         if (cited.line && cited.line->hash != 0) {
             lines[cited.line->file][cited.line->number] = cited.line->hash;
@@ -86,7 +134,16 @@ ByteBuffer viewPayloadWithEvidence(SavedView view, const ViewEvidence& evidence)
     if (view.findings) {
         std::ranges::for_each(*view.findings, renumber, &StoredFinding::finding);
     }
+    const auto logNames = shortenLogNames(view, std::move(logPaths));
+    // The writer tells shared values apart by their address, so each place gets one lasting copy.
+    std::map<const LogPlace*, std::shared_ptr<const LogPlace>> renamed;
     return savedViewPayload(view, [&](EventEvidence& cited) {
+        if (cited.line) {
+            auto& copy = renamed[cited.line.get()];
+            copy =
+                copy ? copy : std::make_shared<LogPlace>(LogPlace{logNames.at(cited.line->file), cited.line->number});
+            cited.line = copy;
+        }
         if (const auto id = static_cast<std::uint64_t>(storedExchangeId(cited.exchange)); id != 0) {
             cited.exchange = ExchangeId{evidence.isLive && cited.feed > 0 ? id + kNotSaved : renumbered(id)};
         }

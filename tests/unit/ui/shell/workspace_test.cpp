@@ -100,7 +100,11 @@ protected:
         ASSERT_TRUE(eventually(
             [&] { return other.groups().group() == m_groups.group() && !other.groupsLink().file()->isReading(); }));
         EXPECT_EQ(other.page(), Page::Groups);
-        EXPECT_EQ(timelineJson(*other.groups().timeline().shown()), timelineJson(*m_groups.timeline().shown()));
+        QString expected = QString::fromStdString(timelineJson(*m_groups.timeline().shown()));
+        for (const QString& folder : {m_folder.path() + u'/', inProject("resources/samples/")}) {
+            expected.remove(folder);  // logs are saved by their names
+        }
+        EXPECT_EQ(timelineJson(*other.groups().timeline().shown()), expected.toStdString());
         EXPECT_EQ(other.groups().timeline().selection(), m_groups.timeline().selection());
         EXPECT_TRUE(eventually([&] { return other.groups().findings().count() == m_groups.findings().count(); }));
     }
@@ -226,6 +230,7 @@ TEST_F(OneWorkspace, SavedLogsKeepOnlyTheLinesThatAreEvidence) {
     ASSERT_TRUE(eventually([this] { return m_groups.findings().count() > 0; }));
     const QString path = save("logs.bsrec");
     EXPECT_FALSE(fileBytes(path).contains("hunter2"));
+    EXPECT_FALSE(fileBytes(path).contains(m_folder.path().toUtf8()));
     QFile::remove(log);
     MainWindow other(nullptr, {});
     expectSamePicture(other, path);
