@@ -63,8 +63,11 @@ void ReferenceList::setUpView() {
     fitNumbers();
     openSections(false);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex& current) {
-        if (const auto target =
+        if (auto target =
                 ReferenceTarget::fromText(current.siblingAtColumn(0).data(ReferenceListModel::TargetRole).toString())) {
+            if (target->kind == ReferenceTarget::Kind::ErrorCodes) {
+                target->number = m_model->errorCodeNamed(m_filter->text().trimmed());
+            }
             Q_EMIT chosen(*target);
         }
     });

@@ -51,11 +51,15 @@ ReferenceListModel::ReferenceListModel(const SchemaRegistry& registry, QObject* 
 
 void ReferenceListModel::addLookUps() {
     Section section{tr("Lookup"), {}};
+    QString errors = tr("Error codes");
+    for (const ErrorCodeInfo& error : m_registry.errorCodes()) {
+        errors += u' ' + QString::fromStdString(error.name);
+    }
     section.entries.push_back({{ReferenceKind::ErrorCodes, {}, -1},
                                tr("Error codes"),
                                QString::number(m_registry.errorCodes().size()),
                                {},
-                               {}});
+                               errors.toLower()});
     QStringList primitives;
     for (const PrimitiveType& type : primitiveTypes()) {
         primitives.append(QString::fromStdString(primitiveName(type)).toLower());
@@ -178,6 +182,14 @@ QModelIndex ReferenceListModel::indexOf(const ReferenceTarget& target) const {
         }
     }
     return {};
+}
+
+int ReferenceListModel::errorCodeNamed(const QString& start) const {
+    const auto& errors = m_registry.errorCodes();
+    const auto found = std::ranges::find_if(errors, [name = start.toUpper().toStdString()](const ErrorCodeInfo& error) {
+        return !name.empty() && error.name.starts_with(name);
+    });
+    return found == errors.end() ? -1 : found->code;
 }
 
 QModelIndex ReferenceListModel::indexOfSection(ReferenceTarget::Kind kind) const {

@@ -26,6 +26,7 @@ public:
     QModelIndex indexOf(const ReferenceTarget& target) const;  // invalid: it is not listed
     // The section that holds the entries of a kind, the first of them; invalid: none does.
     QModelIndex indexOfSection(ReferenceTarget::Kind kind) const;
+    int errorCodeNamed(const QString& start) const;  // the first whose name starts so, or -1
 
     QModelIndex index(int row, int column, const QModelIndex& parent = {}) const override;
     QModelIndex parent(const QModelIndex& child) const override;

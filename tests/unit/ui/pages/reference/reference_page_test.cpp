@@ -168,6 +168,13 @@ TEST_F(ReferencePageTest, ARecordTypeLeadsToItsDefinition) {
     EXPECT_THAT(page.definition().header().facts().toStdString(), HasSubstr("record type 3"));
 }
 
+TEST_F(ReferencePageTest, TheFilterFindsAnErrorCodeByItsName) {
+    page.focusFilter();
+    QTest::keyClicks(page.focusWidget(), QStringLiteral("NOT_LEADER_OR_FOLLOWER"));
+    QTest::keyClick(page.focusWidget(), Qt::Key_Down);
+    EXPECT_EQ(page.errorCodes().chosenNumber(), 6);
+}
+
 TEST_F(ReferencePageTest, TheListChoosesAndFilters) {
     page.focusFilter();
     QTest::keyClicks(page.focusWidget(), QStringLiteral("leavegroup"));
