@@ -172,8 +172,8 @@ private:
     void number() {
         const FieldType type = m_node.field != nullptr ? m_node.field->type : FieldType::Int32;
         if (type == FieldType::Bool) {
-            add(m_bytes, fmt::format("boolean: {} is {}; 0 is false, anything else true", m_bytes[0],
-                                     m_bytes[0] != 0 ? "true" : "false"));
+            add(m_bytes,
+                fmt::format("boolean: {} is {}", m_bytes[0], m_bytes[0] != 0 ? "true, as is anything but 0" : "false"));
             return;
         }
         if (type == FieldType::Float64) {

@@ -4,6 +4,7 @@
 #include "core/base/hex.h"
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
+#include "core/records/compression_type.h"
 #include "core/schema/api_keys.h"
 #include "tests/unit/ui/models/reading.h"
 #include "ui/forms/draft_form.h"
@@ -142,28 +143,39 @@ void printScrolling(const char* title, QAbstractScrollArea& view) {
     });
 }
 
-void typeInLargeRequest() {
-    Workbench workbench;
-    ComposePage page(workbench, testing::reading());
-    page.resize(1280, 800);
-    page.show();
-    DraftModel& draft = page.draft();
-    QString names;
-    for (int topic = 0; topic < 10'000; ++topic) {
-        names += QStringLiteral("payments.settled.%1\n").arg(topic);
-    }
-    draft.addLines(draft.indexOfPath(QStringLiteral("topics")), names);
-    const QString path = QStringLiteral("topics[5000].name");
+void printTyping(const char* title, ComposePage& page, const QString& path) {
     page.request().form().goTo(path);
     const auto type = [&page](int /*frame*/) {
         QKeyEvent key(QEvent::KeyPress, Qt::Key_X, {}, QStringLiteral("x"));
         QApplication::sendEvent(page.focusWidget(), &key);
     };
-    page.request().form().findChild<QTreeView*>()->setFocus();
+    page.request().form().view()->setFocus();
     type(0);  // which opens the editor
     const std::size_t before = page.request().frame().size();
-    printFrames("keystroke in a request of 10 000 elements", type);
+    printFrames(title, type);
     fmt::print("  the keys added {} bytes to its {}\n", page.request().frame().size() - before, before);
+}
+
+void typeInLargeRequests() {
+    Workbench workbench;
+    ComposePage page(workbench, testing::reading());
+    page.resize(1280, 800);
+    page.show();
+    DraftModel& draft = page.draft();
+    QString lines;
+    for (int line = 0; line < 10'000; ++line) {
+        lines += QStringLiteral("payments.settled.%1\n").arg(line);
+    }
+    draft.addLines(draft.indexOfPath(QStringLiteral("topics")), lines);
+    printTyping("keystroke in a request of 10 000 elements", page, QStringLiteral("topics[5000].name"));
+
+    page.chooseApi(api_key::kProduce);
+    const QString batch = QStringLiteral("topicData[0].partitionData[0].records[0].");
+    draft.addLines(draft.indexOfPath(batch + QStringLiteral("records")), lines);
+    printTyping("keystroke in a batch of 10 000 records", page, batch + QStringLiteral("records[5000].value"));
+    draft.setData(draft.indexOfPath(batch + QStringLiteral("compression")), static_cast<int>(CompressionType::Zstd));
+    printTyping("the same with zstd", page, batch + QStringLiteral("records[5001].value"));
+    printScrolling("scrolling its records", *page.request().form().view());
 }
 
 // ListGroups v0: a million groups with ids of 100 bytes.
@@ -283,7 +295,7 @@ int main(int argc, char** argv) {
     applyStyle(application, Theme::Light, kStandardFontSize);
     const int status = openSegment(QString::fromLocal8Bit(argv[1]));
     filterExchanges(std::strtoull(argv[2], nullptr, 10));
-    typeInLargeRequest();
+    typeInLargeRequests();
     scrollLargeAnswer();
     return status;
 }

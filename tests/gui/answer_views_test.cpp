@@ -10,9 +10,13 @@
 #include "ui/pages/compose/response_panel.h"
 #include "ui/widgets/text_table.h"
 
+#include "ui/forms/draft_json_view.h"
+#include "ui/forms/json_editor.h"
+#include "ui/pages/compose/request_pane.h"
 #include "ui/widgets/search_field.h"
 #include <QAbstractItemModelTester>
 #include <QClipboard>
+#include <QHeaderView>
 #include <QTableView>
 #include <QTest>
 
@@ -43,6 +47,27 @@ TEST_F(ViewsOfAnAnswer, AnArrayIsATableWhoseCellsAreFields) {
     chooseEntry(m_views.table(), "Copy all rows as CSV");
     EXPECT_EQ(QGuiApplication::clipboard()->text().toStdString(),
               "ApiKey,MinVersion,MaxVersion\nDeleteAcls,1,3\nCreateAcls,1,3\n");
+}
+
+TEST_F(ViewsOfAnAnswer, ANarrowTableFoldsConstantColumnsAndCutsNoTitle) {
+    compose(api_key::kListOffsets, 8);
+    m_window.compose().request().setShowingJson(true);
+    m_window.compose().request().json().editor().setPlainText(QStringLiteral(
+        R"({"topics":[{"name":"no-such-topic-with-a-long-name","partitions":[{"partitionIndex":0},{"partitionIndex":1}]}]})"));
+    m_window.resize(1366, 768);
+    ASSERT_NE(sendAndWait(), nullptr);
+    m_inspector.setView(m_views.tableView());
+    const QTableView& table = m_views.table().table();
+    const QHeaderView& header = *table.horizontalHeader();
+    ASSERT_TRUE(waitUntil([&] { return table.model()->rowCount() == 2 && header.hiddenSectionCount() > 0; }));
+    for (int column = 0; column < header.count(); ++column) {
+        const QString title = table.model()->headerData(column, Qt::Horizontal).toString();
+        if (header.isSectionHidden(column)) {
+            EXPECT_EQ(table.model()->index(0, column).data(), table.model()->index(1, column).data());
+        } else {
+            EXPECT_GT(header.sectionSize(column), header.fontMetrics().horizontalAdvance(title)) << title.toStdString();
+        }
+    }
 }
 
 TEST_F(ViewsOfAnAnswer, ItIsComparedWithTheOneBeforeAndTimed) {

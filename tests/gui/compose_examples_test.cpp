@@ -1,10 +1,10 @@
 #include "tests/gui/connected_window.h"
 
+#include "core/records/batch_header.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
 #include "ui/forms/draft_form.h"
 #include "ui/inspector/inspector.h"
-#include "ui/models/draft/draft_records.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/response_panel.h"
@@ -51,8 +51,9 @@ protected:
         ASSERT_TRUE(QTest::qWaitFor([this] { return m_window.topics().chooseTopic(m_topic); }, 60'000));
     }
     std::int64_t recordTime() {
-        const auto batches = batchesOf(recordsFields(m_page.draft(), 1).value(0), {});
-        return batches.empty() ? -1 : draftInteger(batches.front().head.root, "baseTimestamp");
+        const DraftModel& draft = m_page.draft();
+        const NodeRef records = draft.node(draft.indexOfPath(QStringLiteral("topicData[0].partitionData[0].records")));
+        return BatchHeader::read(records.content()).baseTimestamp;
     }
 
     ComposePage& m_page = m_window.compose();
@@ -85,13 +86,10 @@ TEST_F(ComposeExamples, ProduceWritesItsRecordStampedAtSendTime) {
     open(api_key::kProduce);
     const QTreeView& form = *m_page.request().form().view();
     EXPECT_FALSE(form.isExpanded(m_page.draft().index(0, 0))) << "the header";
-    EXPECT_TRUE(form.isExpanded(recordsFields(m_page.draft(), 1).value(0).parent()));
+    EXPECT_TRUE(form.isExpanded(
+        m_page.draft().indexOfPath(QStringLiteral("topicData[0].partitionData[0].records[0].records"))));
     set("topicData[0].topicId", m_topic);
-    for (QLineEdit* edit : m_page.findChildren<QLineEdit*>()) {
-        if (edit->accessibleName() == u"Record value") {
-            QTest::keyClicks(edit, QStringLiteral("!"));
-        }
-    }
+    set("topicData[0].partitionData[0].records[0].records[0].value", QByteArray("Hello, Kafka!"));
     const std::int64_t opened = recordTime();
     ASSERT_TRUE(waitUntil([opened] { return QDateTime::currentMSecsSinceEpoch() > opened; }));
     // A new partition rejects writes until its leader is ready.
@@ -110,10 +108,7 @@ TEST_F(ComposeExamples, ProduceWritesItsRecordStampedAtSendTime) {
 
 TEST_F(ComposeExamples, ATimestampThatTheUserEnteredIsSent) {
     open(api_key::kProduce);
-    const QModelIndex field = recordsFields(m_page.draft(), 1).value(0);
-    auto batches = batchesOf(field, {});
-    setDraftField(batches.at(0).head.root, "baseTimestamp", std::int64_t{1234});
-    setBatches(m_page.draft(), field, batches);
+    set("topicData[0].partitionData[0].records[0].records[0].timestamp", 1234);
     set("topicData[0].partitionData[0].index", 99);
     m_page.sendNow(true);
     EXPECT_EQ(recordTime(), 1234);

@@ -35,6 +35,8 @@
 #include <QTest>
 #include <QUuid>
 
+#include "ui/pages/compose/compose_header.h"
+#include "ui/pages/compose/step_row.h"
 #include "ui/pages/compose/tab_controller.h"
 #include <gmock/gmock.h>
 
@@ -430,8 +432,20 @@ TEST_F(ComposeConversation, ATransactionCommitsAndIsReplayed) {
 
 TEST_F(ComposeConversation, ATransactionIsAborted) {
     beginTransaction();
+    const qsizetype tabs = m_page.tabs().bar().tabs().size();
     EXPECT_TRUE(end("Abort"));
-    EXPECT_EQ(textField(bodyOf(m_page.request().tree()), "transactionalId"), std::nullopt);
+    EXPECT_EQ(m_page.apiKey(), key("EndTxn"));
+    EXPECT_THAT(outcome(), HasSubstr(": abort, producer "));
+    EXPECT_EQ(m_page.tabs().bar().tabs().size(), tabs);
+    EXPECT_THAT(m_page.tabs().bar().title(m_page.tab()).toStdString(), StartsWith("Transaction · talk-"));
+    QStringList steps;
+    for (const SharedTab& step : stepsOfTab(m_page.tabs().current())) {
+        steps.append(QString::fromStdString(m_window.registry().api(step->apiKey)->name));
+    }
+    EXPECT_EQ(steps.join(u' ').toStdString(), "InitProducerId AddPartitionsToTxn Produce EndTxn");
+    Q_EMIT m_page.header().steps().selected(2);
+    EXPECT_THAT(outcome(), EndsWith("-0 @ 2, 1 record"));
+    EXPECT_EQ(m_page.tabs().bar().tabs().size(), tabs);
     EXPECT_TRUE(transactionBecomes("CompleteAbort"));
 }
 
@@ -542,7 +556,7 @@ TEST_F(ComposeConversation, ATransactionThatAnotherClientAbortsIsNoLongerShownAs
     ask(key("EndTxn"), 3, abort.c_str());
     ASSERT_TRUE(waitUntil([this] { return bar() == nullptr; }));
     EXPECT_EQ(m_page.messages().cause().toStdString(), "Transaction " + m_name + " is aborted.");
-    EXPECT_EQ(textField(bodyOf(m_page.request().tree()), "transactionalId"), std::nullopt);
+    EXPECT_FALSE(m_page.tab().step->isHeld());
 }
 
 TEST_F(ComposeConversation, AWriteInFlightIsUnknownAfterADisconnect) {
@@ -581,7 +595,7 @@ TEST_F(ComposeConversation, AdviceStaysWithItsResponseAndClaimsNoRebalance) {
     m_page.chooseApi(api_key::kJoinGroup);
     EXPECT_EQ(advice(), "");
     EXPECT_NE(formJson(), own);
-    m_page.tabs().step(-1);
+    Q_EMIT m_page.header().steps().selected(0);
     EXPECT_EQ(formJson(), own);
 }
 

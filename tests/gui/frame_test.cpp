@@ -4,6 +4,7 @@
 #include "core/schema/api_keys.h"
 #include "tests/support/file_feed.h"
 #include "ui/forms/draft_tree.h"
+#include "ui/pages/compose/assertion_list.h"
 #include "ui/pages/compose/collections/collection_model.h"
 #include "ui/pages/compose/collections/collection_panel.h"
 #include "ui/pages/compose/compose_page.h"
@@ -132,7 +133,7 @@ TEST_F(FrameOfTheWindow, AMalformedRequestComesBackSoAndIsToldWhatToExpect) {
     panel.saveAs(m_folder.filePath(QStringLiteral("cut.request")));
     ASSERT_TRUE(waitUntil([&] { return !panel.isReading(); }));
     EXPECT_EQ(runChosen(panel), "0 of 1 request passed.");
-    const QString told = panel.results().index(0, 0).data().toString();
+    const QString told = page.assertions().model()->index(1, 0).data().toString();
     EXPECT_EQ(told.count(QStringLiteral("is malformed")), 1) << told.toStdString();
     EXPECT_TRUE(told.contains(QStringLiteral("expect: failure == CONNECTION_CLOSED"))) << told.toStdString();
 }

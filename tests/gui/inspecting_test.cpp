@@ -182,7 +182,7 @@ TEST_F(Inspecting, RowsAndOffsetsAreChosenAndBytesCopied) {
     EXPECT_EQ(hexOf(m_request).options(), hexOf(m_answer).options());
     m_answer.goToPath(QStringLiteral("header.correlationId"));
     QTimer::singleShot(0, &m_window, [this] {
-        chooseEntry(m_answer.bytesPane(), "Copy as base64");
+        chooseEntry(m_answer.bytesPane(), "Base64");
         QApplication::activePopupWidget()->close();
     });
     press(Qt::Key_C, Qt::ShiftModifier);

@@ -1,13 +1,9 @@
 #include "core/codec/decoder.h"
 #include "core/records/record_reader.h"
 #include "tests/gui/typing_window.h"
-#include "ui/forms/blob_editor.h"
+#include "ui/forms/bytes_editor.h"
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
-#include "ui/forms/record_detail.h"
-#include "ui/forms/structure_dialog.h"
-#include "ui/models/draft/draft_header_table_model.h"
-#include "ui/models/draft/draft_record_table_model.h"
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/compose/target_box.h"
 #include "ui/widgets/segmented_control.h"
@@ -132,7 +128,7 @@ protected:
         check(samples, oracle, [&](const QString& text) -> TypedValue {
             enter(text);
             typeIntoField("timeoutMs", QStringLiteral("9"));
-            const NodeRef records = send(kRecordsPath, "Batch 0");
+            const NodeRef records = send(kRecordsPath, "records[0]");
             BatchEntry entry;
             if (!records.isValid() || !BatchIterator(records.content()).next(entry)) {
                 return std::nullopt;
@@ -212,35 +208,36 @@ TEST_F(RandomTyping, Records) {
     const auto key = [](const RecordView& record) { return std::string(asText(record.key.bytes)); };
     const auto value = [](const RecordView& record) { return std::string(asText(record.value.bytes)); };
     const auto offset = [](const RecordView& record) { return std::to_string(record.offset); };
-    const auto into = [](QWidget& editor) { return [&editor](const QString& text) { type(editor, text); }; };
-    const auto cell = [](QTableView& table, int row, int column) {
-        return [&table, row, column](const QString& text) {
-            typeIntoCell(table, table.model()->index(row, column), text);
+    const auto into = [this](const char* path) {
+        return [this, at = kRecordsPath + std::string(path)](const QString& text) { typeIntoField(at.c_str(), text); };
+    };
+    const auto intoValueAs = [this](BytesEditor::Form format) {
+        return [this, format](const QString& text) {
+            page().request().form().goTo(QLatin1String(kValuePath));
+            QTest::keyClick(&form(), Qt::Key_F2);
+            auto* editor = qobject_cast<BytesEditor*>(form().indexWidget(field(kValuePath)));
+            ASSERT_NE(editor, nullptr);
+            type(*editor->focusProxy(), {});
+            editor->setForm(format);
+            type(*editor->focusProxy(), text);
+            QTest::keyClick(editor, Qt::Key_Return);
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::MetaCall);
         };
     };
-    checkRecord(kTextSamples, verbatim, into(named<QLineEdit>(page(), "Record value")), value);
-
-    RecordComposer& composer = openRecords();
-    checkRecord(kTextSamples, verbatim, cell(composer.records(), 0, DraftRecordTableModel::KeyColumn), key);
-    checkRecord(kNumberSamples, integerIn(INT32_MIN, INT32_MAX),
-                cell(composer.records(), 0, DraftRecordTableModel::OffsetColumn), offset);
-    const QAbstractItemModel& fields = *composer.fields().model();
-    const int baseOffset =
-        fields.match(fields.index(0, 0), Qt::DisplayRole, QStringLiteral("BaseOffset")).value(0).row();
-    checkRecord(kNumberSamples, integerIn(INT64_MIN, INT64_MAX), cell(composer.fields(), baseOffset, 1), offset);
-
-    BlobEditor& blob = composer.detail().value();
-    checkRecord(kTextSamples, verbatim, into(blob.textEdit()), value);
-    blob.findChild<SegmentedControl*>()->setCurrentIndex(1);
-    checkRecord(kHexSamples, hexPairs, into(blob.textEdit()), value);
-    blob.findChild<SegmentedControl*>()->setCurrentIndex(2);
+    checkRecord(kTextSamples, verbatim, intoValueAs(BytesEditor::Form::Text), value);
+    checkRecord(kTextSamples, verbatim, into("[0].records[0].key"), key);
+    checkRecord(kNumberSamples, integerIn(INT32_MIN, INT32_MAX), into("[0].records[0].more.offsetDelta"), offset);
+    checkRecord(kNumberSamples, integerIn(INT64_MIN, INT64_MAX), into("[0].more.baseOffset"), offset);
+    checkRecord(kHexSamples, hexPairs, intoValueAs(BytesEditor::Form::Hex), value);
     const auto base64 = [](const QString& text) {
         return text.contains(u'!') ? std::nullopt : TypedValue(QByteArray::fromBase64(text.toLatin1()).toStdString());
     };
-    checkRecord({QStringLiteral("aG##"), QStringLiteral("!|Zm9v").split(u'|')}, base64, into(blob.textEdit()), value);
+    checkRecord({QStringLiteral("aG##"), QStringLiteral("!|Zm9v").split(u'|')}, base64,
+                intoValueAs(BytesEditor::Form::Base64), value);
 
-    composer.detail().headerModel().add(0);
-    checkRecord(kTextSamples, verbatim, cell(composer.detail().headers(), 0, 0), [](const RecordView& record) {
+    page().draft().setData(field(kValuePath), QByteArray("x"));
+    page().draft().addElement(field("topicData[0].partitionData[0].records[0].records[0].headers"));
+    checkRecord(kTextSamples, verbatim, into("[0].records[0].headers[0].key"), [](const RecordView& record) {
         RecordHeaderView header;
         RecordHeaders(record).next(header);
         return std::string(header.key);
@@ -273,11 +270,12 @@ TEST_F(RandomTyping, TargetTimeoutAndTransportOptions) {
 }
 
 TEST_F(RandomTyping, TheVersionOfAnEmbeddedStructure) {
-    StructureDialog dialog(m_window.registry(), {QStringLiteral("ConsumerProtocolSubscription")}, {});
-    check({QStringLiteral("2"), kNumberSamples.insertions}, integerIn(0, 3), [&](const QString& text) {
-        type(*dialog.findChild<QAbstractSpinBox*>(), text);
-        const bool accepts = dialog.findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok)->isEnabled();
-        return accepts ? TypedValue(std::to_string(dialog.bytes().at(1))) : std::nullopt;
+    open("JoinGroup", 5);
+    check({QStringLiteral("2"), kNumberSamples.insertions}, integerIn(INT16_MIN, INT16_MAX), [&](const QString& text) {
+        typeIntoField("protocols[0].metadata.version", text);
+        const ByteView bytes = page().draft().node(field("protocols[0].metadata")).content();
+        return blocker().empty() ? TypedValue(std::to_string(readInteger(FieldType::Int16, bytes.data())))
+                                 : std::nullopt;
     });
 }
 

@@ -1,26 +1,26 @@
 #include "tests/gui/connected_window.h"
 
-#include "ui/forms/blob_editor.h"
 #include "ui/forms/draft_form.h"
-#include "ui/forms/record_composer.h"
-#include "ui/forms/record_detail.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/roles.h"
-#include "ui/models/draft/draft_batch_field_model.h"
-#include "ui/models/draft/draft_batch_list_model.h"
-#include "ui/models/draft/draft_batch_reader.h"
-#include "ui/models/draft/draft_record_table_model.h"
 #include "ui/pages/compose/compose_page.h"
-#include "ui/pages/compose/records_window.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/response_panel.h"
-#include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/problem_list.h"
 
+#include "core/records/record_reader.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
+#include "ui/forms/draft_json_view.h"
+#include "ui/forms/json_editor.h"
+#include "ui/inspector/field_delegate.h"
+#include "ui/inspector/field_tree.h"
+#include "ui/pages/compose/assertion_list.h"
+#include "ui/pages/compose/collections/collection_panel.h"
+#include "ui/pages/compose/compose_header.h"
+#include "ui/pages/compose/exchange_opener.h"
+#include "ui/pages/compose/tab_controller.h"
 
 #include <QDateTime>
 #include <QPlainTextEdit>
@@ -29,6 +29,8 @@
 #include <QTest>
 #include <QTreeView>
 
+#include <QMenu>
+#include <QTemporaryDir>
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -58,29 +60,39 @@ protected:
         return sendAndWait("Send Metadata") != nullptr && answer("topics[0].errorCode") == 0;
     }
 
-    // A Produce request for the topic, with its records open in the composer.
+    // A Produce request for the topic, with one new batch.
     void beginProduce() {
         compose(api_key::kProduce, kByName);
         set("acks", -1);
         set("timeoutMs", 5000);
         set("topicData[0].name", m_topic);
         set(kRecords, QByteArray());
-        openRecords();
-        auto* empty = composer().findChild<EmptyPage*>();
-        ASSERT_TRUE(empty != nullptr && empty->isVisible());
-        QTest::mouseClick(empty->findChild<QPushButton*>(), Qt::LeftButton);
+        press("", Qt::Key_Insert);
     }
-
-    void openRecords() {
-        m_window.compose().request().form().goTo(QLatin1String(kRecords));
-        QTest::keyClick(m_window.compose().request().form().view(), Qt::Key_Return);
-        ASSERT_TRUE(records().isVisible());
+    std::string inBatch(const char* path) { return kRecords + std::string(path); }
+    void press(const char* path, Qt::Key key, Qt::KeyboardModifiers modifiers = {}) {
+        m_window.compose().request().form().goTo(QString::fromStdString(inBatch(path)));
+        QTest::keyClick(m_window.compose().request().form().view(), key, modifiers);
     }
-
+    void type(const char* path, const char* text) {
+        press(path, Qt::Key_F2);
+        const QTreeView& form = *m_window.compose().request().form().view();
+        QWidget* editor = form.indexWidget(form.currentIndex());
+        ASSERT_NE(editor, nullptr) << path;
+        QWidget* line = editor->focusProxy() != nullptr ? editor->focusProxy() : editor;
+        QTest::keyClick(line, Qt::Key_A, Qt::ControlModifier);
+        QTest::keyClicks(line, QString::fromLatin1(text));
+        QTest::keyClick(editor, Qt::Key_Return);
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::MetaCall);
+    }
+    std::string shown(const char* path) {
+        return at(inBatch(path).c_str()).siblingAtColumn(TreeColumn::Value).data().toString().toStdString();
+    }
     // Producing changes the cluster: the page asks each time.
     std::shared_ptr<const Exchange> produce() { return sendAndWait("Send Produce"); }
 
-    std::vector<DraftBatch> fetched() {
+    // "key=value" of each record, and " name:value" of its headers.
+    std::vector<std::string> fetched() {
         compose(api_key::kFetch, kByName);
         set("maxWaitMs", 0);
         set("minBytes", 0);
@@ -97,7 +109,21 @@ protected:
         }
         const auto node =
             NodeRef::root(m_window.compose().response().inspector().tree()).find("responses[0].partitions[0].records");
-        return node ? readDraftBatches(node->content(), {}) : std::vector<DraftBatch>();
+        std::vector<std::string> records;
+        RecordReader reader;
+        BatchIterator batches(node ? node->content() : ByteView());
+        for (BatchEntry entry; batches.next(entry);) {
+            for (reader.open(entry); reader.next();) {
+                const RecordView& record = reader.record();
+                records.push_back(std::string(record.key.isNull ? "null" : asText(record.key.bytes)) + '=' +
+                                  std::string(asText(record.value.bytes)));
+                RecordHeaders headers(record);
+                for (RecordHeaderView header; headers.next(header);) {
+                    records.back() += ' ' + std::string(header.key) + ':' + std::string(asText(header.value.bytes));
+                }
+            }
+        }
+        return records;
     }
 
     std::int64_t answer(const char* path) {
@@ -110,91 +136,61 @@ protected:
     void set(const char* path, const QVariant& value) {
         EXPECT_TRUE(draft().setData(at(path).siblingAtColumn(TreeColumn::Value), value)) << path;
     }
-    RecordsWindow& records() { return m_window.compose().request().records(); }
-    RecordComposer& composer() { return records().composer(); }
-    void type(BlobEditor& editor, const char* text) { QTest::keyClicks(&editor.textEdit(), QString::fromLatin1(text)); }
-    QModelIndex field(const char* name, int column) {
-        const DraftBatchFieldModel& fields = composer().fieldModel();
-        for (int row = 0; row < fields.rowCount(); ++row) {
-            if (fields.index(row, 0).data().toString() == QLatin1String(name)) {
-                return fields.index(row, column);
-            }
-        }
-        return {};
-    }
-    void setByHand(const char* name, const QString& value) {
-        EXPECT_TRUE(composer().fieldModel().setData(field(name, DraftBatchFieldModel::ValueColumn), value)) << name;
-    }
-
     QString m_topic;
 };
 
-std::string text(const DraftStruct& record, const char* field) {
-    const auto* bytes = std::get_if<ByteBuffer>(&draftField(record, field));
-    return bytes != nullptr ? std::string(asText(*bytes)) : std::string("null");
-}
-
 TEST_F(ProducingWindow, ComposedRecordsArriveAtTheBroker) {
     beginProduce();
-    type(composer().detail().key(), "first");
-    type(composer().detail().value(), "hello");
-    records().activateWindow();
-    composer().records().setFocus();
-    ASSERT_TRUE(waitUntil([this] { return composer().records().hasFocus(); }));
-    QTest::keyClick(&composer().records(), Qt::Key_Insert);
-    type(composer().detail().value(), "second record");
+    type("[0].records[0].key", "first");
+    type("[0].records[0].value", "hello");
+    press("[0].records[0].value", Qt::Key_Insert);
+    press("[0].records[1].key", Qt::Key_N, Qt::AltModifier);
+    type("[0].records[1].value", "second record");
+    press("[0].records[1].headers", Qt::Key_Insert);
+    type("[0].records[1].headers[0].key", "trace");
+    type("[0].records[1].headers[0]", "ab");
     EXPECT_THAT(std::string(asText(*hexOf(m_window.compose().request()).bytes())),
                 ::testing::HasSubstr("second record"));
     ASSERT_TRUE(produce());
     EXPECT_EQ(answer("responses[0].partitionResponses[0].errorCode"), 0);
-    const std::vector<DraftBatch> batches = fetched();
-    ASSERT_EQ(batches.size(), 1U);
-    ASSERT_EQ(batches[0].recordCount(), 2);
-    EXPECT_EQ(text(batches[0].record(0), "key"), "first");
-    EXPECT_EQ(text(batches[0].record(0), "value"), "hello");
-    EXPECT_EQ(text(batches[0].record(1), "key"), "null");
-    EXPECT_EQ(text(batches[0].record(1), "value"), "second record");
+    EXPECT_THAT(fetched(), ::testing::ElementsAre("first=hello", "null=second record trace:ab"));
 }
 
 TEST_F(ProducingWindow, EveryCodecArrivesAtTheBroker) {
     beginProduce();
-    type(composer().detail().value(), "packed");
+    type("[0].records[0].value", "packed");
     for (int codec = 0; codec < 5; ++codec) {
-        setByHand("Compression", QString::number(codec));
-        m_window.showPage(Page::Compose);
+        set(inBatch("[0].compression").c_str(), codec);
         ASSERT_TRUE(produce());
         EXPECT_EQ(answer("responses[0].partitionResponses[0].errorCode"), 0) << codec;
     }
-    int count = 0;
-    for (const DraftBatch& batch : fetched()) {
-        count += batch.format == DraftBatch::kRaw || batch.recordCount() == 1 ? 1 : 0;
-    }
-    EXPECT_EQ(count, 5);
+    EXPECT_EQ(fetched(), std::vector<std::string>(5, "null=packed"));
 }
 
 TEST_F(ProducingWindow, AWrongChecksumIsRefusedByTheBroker) {
     beginProduce();
-    type(composer().detail().value(), "damaged");
-    setByHand("Crc", QStringLiteral("0x12345678"));
-    ASSERT_TRUE(waitUntil([&] { return !records().set().isReadingRemarks(); }));
-    const QAbstractItemModel& found = *records().problems().model();
-    ASSERT_EQ(found.rowCount(), 1);
-    EXPECT_THAT(found.index(0, 0).data().toString().toStdString(), ::testing::HasSubstr("stored 12345678"));
+    type("[0].records[0].value", "damaged");
+    type("[0].crc", "0x12345678");
+    ASSERT_EQ(draft().problems().size(), 1U);
+    EXPECT_THAT(draft().problems().front().text(), ::testing::HasSubstr("stored 0x12345678"));
+    const auto& overrides = *m_window.compose().header().findChild<QPushButton*>(QStringLiteral("overrides"));
+    EXPECT_EQ(overrides.text().toStdString(), "1 override");
+    EXPECT_EQ(m_window.compose().header().sendButton().text().toStdString(), "Send anyway");
     ASSERT_TRUE(produce());
     EXPECT_EQ(answer("responses[0].partitionResponses[0].errorCode"), kCorruptMessage);
     EXPECT_TRUE(fetched().empty());
+
     // Computed again, the same batch is taken.
     compose(api_key::kProduce, kByName);
-    openRecords();
-    EXPECT_TRUE(composer().fieldModel().setData(field("Crc", DraftBatchFieldModel::HandColumn), Qt::Unchecked,
-                                                Qt::CheckStateRole));
+    press("[0].crc", Qt::Key_Backspace, Qt::ControlModifier);
+    EXPECT_TRUE(overrides.isHidden());
     ASSERT_TRUE(produce());
     EXPECT_EQ(answer("responses[0].partitionResponses[0].errorCode"), 0);
 }
 
 TEST_F(ProducingWindow, EditedBytesBecomeTheFormAndAreSent) {
     beginProduce();
-    type(composer().detail().value(), "hello");
+    type("[0].records[0].value", "hello");
     ComposePage& page = m_window.compose();
     page.setEditingBytes(true);
     HexView& hex = hexOf(page.request());
@@ -203,12 +199,71 @@ TEST_F(ProducingWindow, EditedBytesBecomeTheFormAndAreSent) {
     page.setEditingBytes(false);
     ASSERT_FALSE(page.isEditingBytes()) << page.request().messages().cause().toStdString();
     // The checksum that was right is wrong now, and kept: nothing was dropped.
-    EXPECT_EQ(records().set().count(), 1);
-    EXPECT_EQ(text(records().set().batch(0).record(0), "value"), "Jello");
+    EXPECT_EQ(shown("[0].records[0].value"), "Jello");
+    EXPECT_THAT(shown("[0].crc"), ::testing::EndsWith("overridden"));
     ASSERT_TRUE(produce());
     EXPECT_EQ(answer("responses[0].partitionResponses[0].errorCode"), kCorruptMessage);
     draft().undo();
-    EXPECT_EQ(text(records().set().batch(0).record(0), "value"), "hello");
+    EXPECT_EQ(shown("[0].records[0].value"), "hello");
+}
+
+TEST_F(ProducingWindow, ARequestFromTrafficBecomesATestThatPassesAndThenFails) {
+    beginProduce();
+    ComposePage& page = m_window.compose();
+    const auto captured = produce();
+    ASSERT_NE(captured, nullptr);
+    const SharedTab first = page.tabs().current();
+    page.opener().openExchange(captured);
+    ASSERT_TRUE(waitUntil([&] { return page.tabs().current() != first; }));
+    Inspector& response = page.response().inspector();
+    const auto expect = [&](const char* path) {
+        QMenu menu;
+        Q_EMIT response.fieldTree().menuOpening(menu, *NodeRef::root(response.tree()).find(path));
+        chooseEntry(menu, "Expect this value");
+    };
+    const auto row = [&](int at) { return page.assertions().model()->index(at, 0).data().toString().toStdString(); };
+    const auto mark = [&](const char* path) {
+        return response.fieldTree().delegate().marks().value(QLatin1String(path)).text.toStdString();
+    };
+    constexpr const char* kError = "responses[0].partitionResponses[0].errorCode";
+    constexpr const char* kOffset = "responses[0].partitionResponses[0].baseOffset";
+    ASSERT_NE(response.tree(), nullptr) << "the captured response";
+    expect(kError);
+    expect(kOffset);
+    EXPECT_EQ(row(0), "2 of 2 assertions met");
+
+    ASSERT_TRUE(produce());
+    EXPECT_EQ(row(0), "1 of 2 assertions met");
+    EXPECT_EQ(row(1), "BaseOffset is 1, expected 0");
+    EXPECT_EQ(mark(kError), "✓ expected");
+    EXPECT_EQ(mark(kOffset), "✗ expected 0");
+
+    const QTemporaryDir folder;
+    CollectionPanel& panel = page.collection();
+    triggerAndNameFile(m_window, ActionId::SaveRequest, folder.filePath(QStringLiteral("produce.request")));
+    ASSERT_TRUE(waitUntil([&] { return !panel.isReading() && !panel.path().isEmpty(); }));
+    EXPECT_THAT(page.tab().link->file->text(),
+                ::testing::HasSubstr(std::string("expect: response.") + kError + " == NONE\n"));
+    panel.run();
+    ASSERT_TRUE(waitUntil([&] { return panel.question().isAsking() && panel.question().sendButton().isEnabled(); }));
+    panel.question().sendButton().click();
+    ASSERT_TRUE(waitUntil([&] { return panel.messages().cause() == u"0 of 1 request passed."; }));
+    EXPECT_EQ(row(0), "Run: failed · 1 of 2 assertions met");
+    EXPECT_EQ(row(1), "BaseOffset is 2, expected 0");
+}
+
+TEST_F(ProducingWindow, ABodyThatNamesItsTopicIsSentAtAVersionWithIds) {
+    m_window.workbench().refresh();
+    compose(api_key::kProduce, kByName + 1);
+    ComposePage& page = m_window.compose();
+    page.request().setShowingJson(true);
+    page.request().json().editor().setPlainText(
+        QStringLiteral(
+            R"({"acks":1,"timeoutMs":5000,"topicData":[{"name":"%1","partitionData":[{"records":[{"value":"x"}]}]}]})")
+            .arg(m_topic));
+    ASSERT_TRUE(waitUntil([&] { return draft().problems().empty(); }));
+    ASSERT_TRUE(produce());
+    EXPECT_EQ(answer("responses[0].partitionResponses[0].errorCode"), 0);
 }
 
 TEST_F(ProducingWindow, EditedBytesOutliveALookAtAnotherApi) {

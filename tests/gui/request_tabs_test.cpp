@@ -88,7 +88,7 @@ TEST_F(RequestTabs, ANewPartitionStartsFromItsNeighbour) {
     EXPECT_GT(number("topics[0].partitions[1].partitionMaxBytes"), 0);
     const NodeRef offset = page().draft().node(field("topics[0].partitions[1].fetchOffset"));
     EXPECT_EQ(offset.node().integer, 258);
-    EXPECT_EQ(rowBytes(page().draft().preview(), offset, false, false).size(), 8);
+    EXPECT_EQ(rowBytes(*page().draft().document(), offset, false).size(), 8);
 }
 
 TEST_F(RequestTabs, AllPartitionsAreAskedAboutADate) {

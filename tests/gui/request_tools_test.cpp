@@ -82,9 +82,8 @@ protected:
 TEST_F(ToolsOfARequest, WhatIsCopiedInAnyShapeIsPastedAsTheSameForm) {
     m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("header.clientId")), QStringLiteral("{\"b'"));
     const ByteBuffer frame = m_page.request().frame();
-    for (const char* entry :
-         {"Copy as hex", "Copy as hex dump", "Copy as base64", "Copy as C array", "Copy as Java array",
-          "Copy as Go slice", "Copy as Python bytes", "Copy message as test vector"}) {
+    for (const char* entry : {"Hex", "Hex dump", "Base64", "C array", "Java array", "Go slice", "Python bytes",
+                              "Test vector of the message"}) {
         choose(entry);
         m_page.setVersion(4);
         m_page.chooseApi(api_key::kHeartbeat);
@@ -214,6 +213,31 @@ TEST(WindowWithoutCluster, ADraftIsInItsFileWithoutTheWindowBeingClosed) {
     MainWindow tomorrow(nullptr, settings);
     ASSERT_TRUE(QSignalSpy(&tomorrow.compose().tabs().store(), &TabStore::loaded).wait());
     EXPECT_EQ(tomorrow.compose().request().frame(), today.compose().request().frame());
+}
+
+TEST(WindowWithoutCluster, UnfinishedJsonSurvivesARestart) {
+    const QTemporaryDir folder;
+    WindowSettings settings;
+    settings.dataFolder = folder.path();
+    const QString unfinished = QStringLiteral(R"({"groupId":"billing","generationId":)");
+    MainWindow today(nullptr, settings);
+    today.show();
+    today.showPage(Page::Compose);
+    today.compose().chooseApi(api_key::kHeartbeat);
+    today.compose().request().setShowingJson(true);
+    today.compose().request().json().editor().setPlainText(unfinished);
+    ASSERT_TRUE(QTest::qWaitFor(
+        [&] {
+            QFile file(folder.filePath(QStringLiteral("tabs.jsonl")));
+            return file.open(QIODevice::ReadOnly) && file.readAll().contains("billing");
+        },
+        20'000));
+    MainWindow tomorrow(nullptr, settings);
+    ASSERT_TRUE(QSignalSpy(&tomorrow.compose().tabs().store(), &TabStore::loaded).wait());
+    tomorrow.show();
+    tomorrow.showPage(Page::Compose);
+    const JsonEditor& editor = tomorrow.compose().request().json().editor();
+    EXPECT_TRUE(QTest::qWaitFor([&] { return editor.isVisible() && editor.toPlainText() == unfinished; }));
 }
 
 TEST_F(ToolsOfARequest, AClientInstanceIdIsSentKeptAndRun) {
@@ -384,7 +408,7 @@ TEST_F(ToolsOfARequest, ADeliveryGoesWithItsRequest) {
     ComposedRequest request = *m_page.composed();
     request.delivery = {{7, std::chrono::milliseconds(1)}, true};
     m_page.openComposed(request, {});
-    choose("Copy as bscope command");
+    choose("bscope command");
     EXPECT_TRUE(QApplication::clipboard()->text().contains(u"--pieces '7 every 1ms' --no-negotiation"));
     request.delivery = {};
     m_page.openComposed(request, {});
@@ -393,7 +417,7 @@ TEST_F(ToolsOfARequest, ADeliveryGoesWithItsRequest) {
 
 TEST_F(ToolsOfARequest, ACommandHasTheBytesWhereJsonWouldGiveOthers) {
     const auto copied = [this] {
-        choose("Copy as bscope command");
+        choose("bscope command");
         return QApplication::clipboard()->text().toStdString();
     };
     DraftModel& draft = m_page.draft();

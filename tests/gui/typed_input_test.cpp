@@ -1,12 +1,8 @@
 #include "tests/gui/typing_window.h"
-#include "ui/forms/blob_editor.h"
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
-#include "ui/forms/record_detail.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/records_pane.h"
-#include "ui/models/draft/draft_batch_list_model.h"
-#include "ui/models/draft/draft_record_table_model.h"
 #include "ui/models/message/open_document.h"
 #include "ui/models/message/record_table_model.h"
 #include "ui/pages/compose/collections/collection_panel.h"
@@ -72,7 +68,7 @@ TEST_F(TypedInput, ANewTopicIsNotTakenForItsPrefix) {
     produceTo(known);
     const QString added = known + QStringLiteral("-test");
     typeIntoField("topicData[0].topicId", added);
-    type(named<QLineEdit>(page(), "Record value"), QStringLiteral("paid"));
+    typeIntoField(kValuePath, QStringLiteral("paid"));
     expectBlockedBy("TopicId");
     produceTo(createTopic(added));
     EXPECT_EQ(shown("topicData[0].name"), added.toStdString());
@@ -153,28 +149,20 @@ TEST_F(TypedInput, InvalidJsonStaysUntilItIsDiscarded) {
 
 TEST_F(TypedInput, InvalidTextFollowsItsRecord) {
     open("Produce", 9);
-    RecordComposer& composer = openRecords();
-    DraftRecordTableModel& records = composer.recordModel();
-    typeIntoCell(composer.records(), records.index(0, DraftRecordTableModel::TimeColumn), QStringLiteral("1,067"));
-    records.add(0, 2);
-    records.move(2, -1);
-    composer.batchModel().duplicate(0);
-    records.remove(1, 1);
-    page().request().records().close();
-    expectBlockedBy("Batch 1, record 1, timestampDelta");
+    DraftModel& draft = page().draft();
+    const auto inBatch = [this](const char* path) { return field((kRecordsPath + std::string(path)).c_str()); };
+    typeIntoField("topicData[0].partitionData[0].records[0].records[0].timestamp", QStringLiteral("1,067"));
+    draft.addElements(inBatch("[0].records"), 2);
+    draft.move(inBatch("[0].records[0]"), 1);
+    draft.duplicate(inBatch("[0]"));
+    draft.removeElement(inBatch("[0].records[1]"));
+    expectBlockedBy("Timestamp in topicData[0].partitionData[0].records[1].records[1]");
 
-    openRecords().chooseBatch(1);
-    const QModelIndex cell = records.index(1, DraftRecordTableModel::TimeColumn);
+    const QModelIndex cell = inBatch("[1].records[1].timestamp");
     EXPECT_EQ(cell.data().toString(), QStringLiteral("1,067"));
-    composer.records().setCurrentIndex(cell);
-    QTest::keyClick(&composer.records(), Qt::Key_Escape);
-    EXPECT_EQ(cell.data().toString(), QStringLiteral("+0"));
+    QTest::keyClick(&form(), Qt::Key_Escape);
+    EXPECT_EQ(cell.data().toString(), QStringLiteral("now"));
     EXPECT_EQ(blocker(), "");
-
-    composer.batchModel().add(1, 0);
-    composer.chooseBatch(2);
-    typeIntoCell(composer.fields(), composer.fields().model()->index(0, 1), QStringLiteral("12"));
-    expectBlockedBy("from 0 to 7");
 }
 
 TEST_F(TypedInput, EveryWayToSendOrSaveIsBlocked) {
@@ -266,14 +254,13 @@ TEST_F(TypedInput, ADecodedStructureIsCopiedWholeWithItsSecretsMasked) {
 TEST_F(TypedInput, ALongValueIsSentAndCopiedWhole) {
     open("Produce", 13);
     const std::string value = std::string(40'000, 'x') + "\tend";
-    auto& line = named<QLineEdit>(page(), "Record value");
-    line.selectAll();
-    line.insert(QString::fromStdString(value));
+    page().request().form().goTo(QLatin1String(kValuePath));
+    QGuiApplication::clipboard()->setText(QString::fromStdString(value));
+    QTest::keyClick(&form(), Qt::Key_V, Qt::ControlModifier);
     const QString topic = createTopic();
     produceTo(topic);
     EXPECT_GT(copy(form(), field(kRecordsPath)).size(), 3 * value.size());
-    QTableView& composed = openRecords().records();
-    EXPECT_TRUE(copy(composed, composed.model()->index(0, DraftRecordTableModel::ValueColumn)) == value);
+    EXPECT_TRUE(copy(form(), field(kValuePath)) == value);
 
     SelectionLink link;
     RecordsPane pane(link);

@@ -3,10 +3,8 @@
 #include "core/schema/api_keys.h"
 #include "tests/gui/connected_window.h"
 #include "ui/forms/draft_form.h"
-#include "ui/forms/record_composer.h"
 #include "ui/models/base/roles.h"
 #include "ui/pages/compose/compose_page.h"
-#include "ui/pages/compose/records_window.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/widgets/message_bar.h"
 #include <QApplication>
@@ -23,6 +21,7 @@ class TypingWindow : public ConnectedWindow {
 protected:
     static constexpr const char* kOffsetPath = "topics[0].partitions[0].fetchOffset";
     static constexpr const char* kRecordsPath = "topicData[0].partitionData[0].records";
+    static constexpr const char* kValuePath = "topicData[0].partitionData[0].records[0].records[0].value";
 
     // Replaces the text of an editor, key by key. QTest::keyClicks() takes only ASCII.
     static void type(QWidget& editor, const QString& text) {
@@ -70,12 +69,7 @@ protected:
 
     void typeIntoField(const char* path, const QString& text, Qt::Key end = Qt::Key_Return) {
         page().request().form().goTo(QLatin1String(path));
-        typeIntoCell(form(), field(path), text, end);
-    }
-
-    RecordComposer& openRecords() {
-        page().request().records().edit(field(kRecordsPath));
-        return page().request().records().composer();
+        typeIntoCell(form(), form().currentIndex(), text, end);
     }
 
     // Why the request cannot be sent; empty: it can.

@@ -8,6 +8,7 @@
 #include "tests/support/temporary_path.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/draft/draft_model.h"
+#include "ui/pages/compose/assertion_list.h"
 #include "ui/pages/compose/collections/collection_model.h"
 #include "ui/pages/compose/collections/collection_panel.h"
 #include "ui/pages/compose/compose_page.h"
@@ -273,14 +274,14 @@ TEST_F(KeptRequests, ACollectionIsRunAndARequestChangedAndSaved) {
     EXPECT_EQ(outcome("1-brokers.request"), QStringLiteral("passed"));
     EXPECT_EQ(outcome("2-versions.request"), QStringLiteral("failed"));
     EXPECT_EQ(outcome("3-coordinator.request"), QStringLiteral("passed"));
-    panel.tree().setCurrentIndex(panel.model().indexOf(fileOf("2-versions.request")));
-    EXPECT_TRUE(
-        panel.results().index(0, 0).data().toString().startsWith(QStringLiteral("response.apiKeys count < 3: ")))
-        << panel.results().index(0, 0).data().toString().toStdString();
-    panel.openChosen();
     ASSERT_TRUE(waitUntil([&] { return m_window.compose().apiKey() == api_key::kApiVersions; }));
     EXPECT_EQ(m_window.compose().version(), 3);
     EXPECT_NE(m_window.compose().response().inspector().tree(), nullptr) << "the answer of the run";
+    const QAbstractItemModel& results = *m_window.compose().assertions().model();
+    EXPECT_EQ(results.index(0, 0).data().toString().toStdString(), "Run: failed · 0 of 1 assertion met");
+    EXPECT_TRUE(results.index(1, 0).data().toString().endsWith(u"expected count < 3"))
+        << results.index(1, 0).data().toString().toStdString();
+    EXPECT_EQ(panel.messages().cause(), QStringLiteral("2 of 3 requests passed."));
     picture(QStringLiteral("collection"), m_window);
 
     panel.tree().setCurrentIndex(panel.model().indexOf(fileOf("1-brokers.request")));

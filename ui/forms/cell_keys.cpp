@@ -42,19 +42,6 @@ void pasteIntoCell(QAbstractItemView& view, const QModelIndex& cell) {
     }
 }
 
-class CellKeyFilter : public QObject {
-public:
-    explicit CellKeyFilter(QAbstractItemView& view) : QObject(&view), m_view(view) {}
-
-    bool eventFilter(QObject* /*watched*/, QEvent* event) override {
-        return event->type() == QEvent::KeyPress &&
-               handleCellKey(m_view, m_view.currentIndex(), *static_cast<QKeyEvent*>(event));
-    }
-
-private:
-    QAbstractItemView& m_view;
-};
-
 }  // namespace
 
 bool discardInvalidInput(const QModelIndex& cell) {
@@ -78,10 +65,6 @@ bool handleCellKey(QAbstractItemView& view, const QModelIndex& cell, const QKeyE
         return true;
     }
     return key.matches(QKeySequence::Cancel) && discardInvalidInput(cell);
-}
-
-void installCellKeys(QAbstractItemView& view) {
-    view.installEventFilter(new CellKeyFilter(view));
 }
 
 }  // namespace brokerscope

@@ -12,7 +12,4 @@ bool discardInvalidInput(const QModelIndex& cell);
 // text goes through the cell's editor, as typed text does. False: the key is none of these.
 bool handleCellKey(QAbstractItemView& view, const QModelIndex& cell, const QKeyEvent& key);
 
-// Applies handleCellKey() to the current cell of the view from now on.
-void installCellKeys(QAbstractItemView& view);
-
 }  // namespace brokerscope

@@ -5,7 +5,6 @@
 #include "ui/forms/cell_keys.h"
 #include "ui/forms/field_editors.h"
 #include "ui/forms/row_bytes.h"
-#include "ui/forms/structure_dialog.h"
 #include "ui/models/base/roles.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/style/fonts.h"
@@ -62,10 +61,14 @@ void describeField(FieldCell& cell, const QModelIndex& row, RowKind kind) {
 
 void describeValue(FieldCell& cell, const QModelIndex& row, RowKind kind) {
     const auto editor = static_cast<EditorKind>(row.data(EditorRole).toInt());
-    cell.framed = editor != EditorKind::None && editor != EditorKind::Bool && row.data(InVersionRole).toBool();
+    cell.framed = editor != EditorKind::None && editor != EditorKind::Bool && row.data(InVersionRole).toBool() &&
+                  !row.data(HasEmbeddedRole).toBool();
     const bool isField = kind == RowKind::Field || kind == RowKind::Element;
     cell.muted = kind == RowKind::Section || kind == RowKind::Tags || row.data(IsNullRole).toBool() ||
-                 (isField && !row.data(TouchedRole).toBool());
+                 row.data(IsPlaceholderRole).toBool() || (isField && !row.data(TouchedRole).toBool());
+    if (cell.framed && isChoiceCell(row)) {
+        cell.text += QStringLiteral(" ▾");
+    }
     if (row.data(InvalidInputRole).isValid()) {
         cell.isError = true;
         cell.muted = cell.disabled = false;
@@ -104,7 +107,6 @@ QString iconOf(DraftDelegate::Button button) {
         case DraftDelegate::Button::Add:
             return QStringLiteral("add");
         case DraftDelegate::Button::Structure:
-        case DraftDelegate::Button::Records:
             return QStringLiteral("table");
         case DraftDelegate::Button::Null:
             return QStringLiteral("null");
@@ -113,6 +115,7 @@ QString iconOf(DraftDelegate::Button button) {
         case DraftDelegate::Button::Remove:
             return QStringLiteral("remove");
         case DraftDelegate::Button::AllPartitions:
+        case DraftDelegate::Button::Format:
         case DraftDelegate::Button::None:
             break;
     }
@@ -123,10 +126,10 @@ QString helpOf(DraftDelegate::Button button) {
     switch (button) {
         case DraftDelegate::Button::Add:
             return DraftDelegate::tr("Add (Insert)");
-        case DraftDelegate::Button::Records:
-            return DraftDelegate::tr("Edit records (Return)");
+        case DraftDelegate::Button::Format:
+            return DraftDelegate::tr("Enter text, hex, a file, or JSON with a schema");
         case DraftDelegate::Button::Structure:
-            return DraftDelegate::tr("Edit as a form (Return)");
+            return DraftDelegate::tr("Replace the bytes with a structure");
         case DraftDelegate::Button::Null:
             return DraftDelegate::tr("Toggle null (Alt+N)");
         case DraftDelegate::Button::Default:
@@ -168,20 +171,17 @@ QList<DraftDelegate::Button> DraftDelegate::buttonsOf(const QModelIndex& index) 
     const QModelIndex row = index.siblingAtColumn(TreeColumn::Field);
     const auto* model = qobject_cast<const DraftModel*>(index.model());
     const auto kind = static_cast<RowKind>(row.data(RowKindRole).toInt());
-    const bool hovered = m_hovered.isValid() && m_hovered == row && partitionLink(index).isEmpty();
+    const bool hovered = m_hovered.isValid() && m_hovered == row && linkText(index).isEmpty();
     if (model == nullptr || !row.data(InVersionRole).toBool()) {
         return buttons;
     }
-    if (model->isArray(row) || model->canHoldTags(row)) {
+    if (model->isArray(row) || model->canHoldTags(row) || model->holdsRecords(row)) {
         buttons.append(Button::Add);
     }
-    if (model->holdsRecords(row)) {
-        buttons.append(Button::Records);
-    } else if (row.data(EditorRole).toInt() == static_cast<int>(EditorKind::Bytes) &&
-               !StructureDialog::structuresOf(*model, row).isEmpty()) {
+    if (!row.data(HasEmbeddedRole).toBool() && !row.data(EmbeddableRole).toStringList().isEmpty()) {
         buttons.append(Button::Structure);
     }
-    if (row.data(NullableRole).toBool()) {
+    if (row.data(NullableRole).toBool() && blobFormatOfCell(row) == BlobFormat::None) {
         buttons.append(Button::Null);
     }
     if (hovered && kind == RowKind::Field && row.data(TouchedRole).toBool()) {
@@ -205,12 +205,28 @@ DraftDelegate::Button DraftDelegate::buttonAt(const QPoint& point, const QRect& 
             return buttons[i];
         }
     }
-    const QString link = partitionLink(index);
-    return !link.isEmpty() && linkRect(cell, index, link).contains(point) ? Button::AllPartitions : Button::None;
+    const QString link = linkText(index);
+    if (link.isEmpty() || !linkRect(cell, index, link).contains(point)) {
+        return Button::None;
+    }
+    return blobFormatOfCell(index) == BlobFormat::None ? Button::AllPartitions : Button::Format;
 }
 
-QString DraftDelegate::partitionLink(const QModelIndex& index) const {
-    return index.column() == TreeColumn::Value ? servedPartitions(index).label : QString();
+QString DraftDelegate::linkText(const QModelIndex& index) const {
+    if (index.column() != TreeColumn::Value) {
+        return {};
+    }
+    switch (blobFormatOfCell(index)) {
+        case BlobFormat::Text:
+            return tr("text ▾");
+        case BlobFormat::Json:
+            return tr("JSON ▾");
+        case BlobFormat::Hex:
+            return tr("hex ▾");
+        case BlobFormat::None:
+            break;
+    }
+    return servedPartitions(index).label;
 }
 
 // It stays in place when more buttons appear under the mouse, so those are left out beside it.
@@ -233,8 +249,14 @@ void DraftDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
         const NodeRef node = model->node(row);
         // A big-endian number changes at its end.
         const auto elide = node.isValid() && node.kind() == NodeKind::Scalar ? Qt::ElideLeft : Qt::ElideRight;
-        paintRowBytes(*painter, option.rect, palette,
-                      rowBytes(model->preview(), node, isExpanded, model->showsSecrets()), elide, m_texts);
+        if (node.isValid()) {
+            QList<RowByte> bytes = rowBytes(*model->document(), node, isExpanded);
+            if (const QModelIndex value = model->valueIndex(row);
+                isExpanded && tree->isRowHidden(value.row(), row) && value != row) {
+                bytes += rowBytes(*model->document(), model->node(value), false);
+            }
+            paintRowBytes(*painter, option.rect, palette, bytes, elide, m_texts);
+        }
         return;
     }
     const QList<Button> buttons = buttonsOf(index);
@@ -252,14 +274,15 @@ void DraftDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
         contents.setLeft(contents.left() + 22);
     }
     const QRect focusFrame = option.rect.adjusted(1, 1, contents.right() - option.rect.right() - 5, -3);
-    if (const QString link = partitionLink(index); !link.isEmpty()) {
+    if (const QString link = linkText(index); !link.isEmpty()) {
         const QRect place = linkRect(option.rect, index, link);
-        painter->setPen(palette.accent);
+        const bool isFormat = blobFormatOfCell(index) != BlobFormat::None;
+        painter->setPen(isFormat && !hovered ? palette.muted : palette.accent);
         m_texts.paint(*painter, place, Qt::AlignLeft, link, smallFont());
         contents.setRight(place.left());
         const NodeRef array = static_cast<const DraftModel*>(index.model())->node(index);
         // The row of a single element would seem to show its partition.
-        if (!array.isNull()) {
+        if (!isFormat && array.isValid() && !array.isNull() && !(cell.framed && array.childCount() == 1)) {
             cell.text = array.childCount() == 1 ? QString() : QString::number(array.childCount());
         }
     }
@@ -270,8 +293,7 @@ void DraftDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     }
     for (qsizetype i = 0; i < buttons.size(); ++i) {
         const bool isNull = buttons[i] == Button::Null && index.siblingAtColumn(0).data(IsNullRole).toBool();
-        const bool strong = isNull || buttons[i] == Button::Add || buttons[i] == Button::Records ||
-                            buttons[i] == Button::Structure || hovered;
+        const bool strong = isNull || buttons[i] == Button::Add || buttons[i] == Button::Structure || hovered;
         icon(iconOf(buttons[i]), strong ? IconRole::Accent : IconRole::Muted)
             .paint(painter, buttonRect(option.rect, i).adjusted(3, 3, -3, -3));
     }

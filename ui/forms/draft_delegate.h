@@ -18,13 +18,13 @@ using PartitionSource = std::function<ServedPartitions(const QModelIndex& array)
 
 // Paints the rows of a DraftModel and makes an editor when one is asked for: by the field's type, its enumeration or
 // what the cluster knows. An editor that has text commits on every keystroke, so that the bytes follow. On the row
-// under the mouse small buttons add an element or a tag, open the records and switch null; `buttonAt` says which one a
-// point hits.
+// under the mouse small buttons add an element or a tag, insert a structure and switch null; `buttonAt` says which one
+// a point hits.
 class DraftDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
 public:
-    enum class Button { None, Add, Records, Structure, Null, Default, Remove, AllPartitions };
+    enum class Button { None, Add, Format, Structure, Null, Default, Remove, AllPartitions };
 
     using QStyledItemDelegate::QStyledItemDelegate;
 
@@ -56,7 +56,8 @@ protected:
 private:
     QList<Button> buttonsOf(const QModelIndex& index) const;
     QRect buttonRect(const QRect& cell, qsizetype position) const;
-    QString partitionLink(const QModelIndex& index) const;  // empty: the cell has none
+    // The partitions of a list, or the format of a key or value. Empty: the cell has no link.
+    QString linkText(const QModelIndex& index) const;
     QRect linkRect(const QRect& cell, const QModelIndex& index, const QString& link) const;
 
     QPersistentModelIndex m_hovered;

@@ -2,7 +2,6 @@
 
 #include "ui/forms/draft_tree.h"
 #include "ui/forms/severity_kind.h"
-#include "ui/forms/single_record_bar.h"
 #include "ui/models/base/roles.h"
 #include "ui/models/base/value_format.h"
 #include "ui/style/metrics.h"
@@ -31,9 +30,6 @@ DraftForm::DraftForm(DraftModel& model, QWidget* parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_tree, 1);
-    auto* record = new SingleRecordBar(model, this);
-    connect(record, &SingleRecordBar::recordsWanted, this, &DraftForm::recordsWanted);
-    layout->addWidget(record);
     layout->addWidget(m_refusal);
     layout->addWidget(m_problems);
     m_refusal->setContentsMargins(Metrics::Margin, 2, Metrics::Margin, 2);
@@ -42,7 +38,7 @@ DraftForm::DraftForm(DraftModel& model, QWidget* parent)
     setUpProblems();
     connect(m_tree, &DraftTree::rowSelected, this, &DraftForm::rowSelected);
     connect(m_tree, &DraftTree::rowHovered, this, &DraftForm::rowHovered);
-    connect(m_tree, &DraftTree::recordsWanted, this, &DraftForm::recordsWanted);
+    connect(m_tree, &DraftTree::blobEditorRequested, this, &DraftForm::blobEditorRequested);
     connect(&model, &DraftModel::editRefused, this, [this](const QModelIndex& /*index*/, const QString& reason) {
         m_refusal->setText(reason);
         m_refusal->show();
@@ -61,11 +57,19 @@ void DraftForm::setUpProblems() {
             [this] { m_problems->setFixedHeight(m_problems->heightFor(kProblemsShown)); });
 }
 
+// The path of a field of a record would fill a line.
+QString DraftForm::placeOfPath(const QString& path) const {
+    const QModelIndex row = m_model.indexOfPath(path);
+    const bool isEmbedded = row.isValid() && (m_model.row(row).embedding != nullptr || isBatch(m_model.row(row)) ||
+                                              m_model.holdsRecords(row));
+    return isEmbedded ? row.data().toString() : path;
+}
+
 void DraftForm::updateProblems() {
     m_refusal->hide();
     QList<ProblemList::Problem> shown;
     for (const InvalidField& field : m_model.invalidFields()) {
-        shown.append({StatusKind::Error, tr("%1: %2").arg(field.path, field.input.reason), field.path});
+        shown.append({StatusKind::Error, tr("%1: %2").arg(placeOfPath(field.path), field.input.reason), field.path});
     }
     const auto& problems = m_model.problems();
     for (const Diagnostic& problem : problems) {
@@ -80,7 +84,8 @@ void DraftForm::updateProblems() {
         const QString path = QString::fromStdString(problem.path);
         const QString sentence = QString::fromStdString(problem.text());
         shown.append({kindOf(problem.severity),
-                      path.isEmpty() || sentence.startsWith(path) ? sentence : path + QStringLiteral(": ") + sentence,
+                      path.isEmpty() || sentence.startsWith(path) ? sentence
+                                                                  : placeOfPath(path) + QStringLiteral(": ") + sentence,
                       path});
     }
     m_problems->setProblems(shown);

@@ -13,7 +13,7 @@ class ElidedLabel;
 class ProblemList;
 
 // The form of a request: a tree whose cells are edited in place, and the list of problems below it. Keyboard first: F2,
-// Return or typing edits, Return on records opens their composer, Space switches a bool, Insert adds an element, Ctrl+D
+// Return or typing edits, Space switches a bool, Insert adds an element, Ctrl+D
 // duplicates, Delete removes, Alt+Up and Alt+Down move, Alt+N switches null, Ctrl+Backspace returns to the default,
 // Ctrl+Z and Ctrl+Shift+Z undo and redo. GUI thread. The model is not owned and must outlive it.
 class DraftForm : public QWidget {
@@ -33,11 +33,12 @@ Q_SIGNALS:
     // The preview's node of the row that is current or under the mouse; invalid where it has no bytes.
     void rowSelected(const brokerscope::NodeRef& node);
     void rowHovered(const brokerscope::NodeRef& node);
-    void recordsWanted(const QModelIndex& field);  // to be composed
+    void blobEditorRequested(const QModelIndex& cell);  // the larger editor, for a key or value
 
 private:
     void setUpProblems();
     void updateProblems();
+    QString placeOfPath(const QString& path) const;
 
     DraftModel& m_model;
     DraftTree* m_tree;

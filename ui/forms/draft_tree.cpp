@@ -1,9 +1,10 @@
 #include "ui/forms/draft_tree.h"
 
+#include "ui/forms/bytes_editor.h"
 #include "ui/forms/cell_keys.h"
 #include "ui/forms/draft_delegate.h"
+#include "ui/forms/field_editors.h"
 #include "ui/forms/row_bytes.h"
-#include "ui/forms/structure_dialog.h"
 #include "ui/forms/whole_number_box.h"
 #include "ui/models/base/byte_arrays.h"
 #include "ui/models/base/roles.h"
@@ -18,6 +19,7 @@
 #include <QGuiApplication>
 #include <QMenu>
 
+#include <QComboBox>
 #include <algorithm>
 #include <utility>
 #include <variant>
@@ -40,6 +42,21 @@ QModelIndex partitionsAround(const DraftModel& model, const QModelIndex& row) {
     for (int i = 0; i < std::min(model.rowCount(row.parent()), kMaxOpenedRows); ++i) {
         if (topicOfPartitions(model, row.siblingAtRow(i)).isValid()) {
             return row.siblingAtRow(i);
+        }
+    }
+    return {};
+}
+
+bool isBlobCell(const DraftModel& /*model*/, const QModelIndex& row) {
+    return blobFormatOfCell(row) != BlobFormat::None;
+}
+
+// The tag section of the structure that a row is, or is a field of; invalid: the version has none there.
+QModelIndex tagsAround(const DraftModel& model, const QModelIndex& row) {
+    for (const QModelIndex& structure : {row, row.parent()}) {
+        const QModelIndex last = model.index(model.rowCount(structure) - 1, 0, structure);
+        if (model.canHoldTags(last) && last.data(InVersionRole).toBool()) {
+            return last;
         }
     }
     return {};
@@ -82,7 +99,8 @@ const QList<DraftTree::Command>& DraftTree::commands() {
          [](DraftTree& t, Row r) { t.applyToAll(r); }},
         {RowCommand::AddMany, tr("Add multiple…"), [](Model m, Row r) { return m.isArray(r); },
          [](DraftTree& t, Row r) { t.addMany(r); }},
-        {RowCommand::PasteLines, tr("Paste lines as elements"), [](Model m, Row r) { return m.takesElements(r); },
+        {RowCommand::PasteLines, tr("Paste lines as elements"),
+         [](Model m, Row r) { return m.takesElements(r) && !m.holdsRecords(r); },
          [](DraftTree& t, Row r) { t.m_model.addLines(r, QGuiApplication::clipboard()->text()); }},
         {RowCommand::Duplicate, tr("Duplicate"), [](Model m, Row r) { return m.isElement(r); },
          [](DraftTree& t, Row r) { t.openNew(t.m_model.duplicate(r)); }},
@@ -103,11 +121,17 @@ const QList<DraftTree::Command>& DraftTree::commands() {
              return r.data(TouchedRole).toBool() && r.data(RowKindRole).toInt() == static_cast<int>(RowKind::Field);
          },
          [](DraftTree& t, Row r) { t.m_model.resetToDefault(r); }},
-        {QKeySequence(Qt::Key_Return), tr("Edit records…"), [](Model m, Row r) { return m.holdsRecords(r); },
-         [](DraftTree& t, Row r) { Q_EMIT t.recordsWanted(r); }},
-        {QKeySequence(Qt::Key_Return), tr("Edit embedded structure…"),
-         [](Model m, Row r) { return !StructureDialog::structuresOf(m, r).isEmpty(); },
+        {QKeySequence(Qt::SHIFT | Qt::Key_F2), tr("Edit as JSON or with a schema…"), isBlobCell,
+         [](DraftTree& t, Row r) { Q_EMIT t.blobEditorRequested(r.siblingAtColumn(TreeColumn::Value)); }},
+        {QKeySequence(), tr("Load from a file…"), isBlobCell, [](DraftTree& t, Row r) { t.loadFile(r); }},
+        {QKeySequence(Qt::Key_F2), tr("Edit as bytes"),
+         [](Model /*m*/, Row r) { return r.data(HasEmbeddedRole).toBool(); },
+         [](DraftTree& t, Row r) { t.editCell(r); }},
+        {QKeySequence(Qt::SHIFT | Qt::Key_F2), tr("Replace with a structure…"),
+         [](Model /*m*/, Row r) { return !r.data(EmbeddableRole).toStringList().isEmpty(); },
          [](DraftTree& t, Row r) { t.askForStructure(r); }},
+        {QKeySequence(), tr("Add tagged field…"), [](Model m, Row r) { return tagsAround(m, r).isValid(); },
+         [](DraftTree& t, Row r) { t.addTag(tagsAround(t.m_model, r)); }},
         {RowCommand::WriteLength, tr("Override length or count…"), [](Model m, Row r) { return m.hasLength(r); },
          [](DraftTree& t, Row r) { t.askForLength(r); }},
         {QKeySequence(QKeySequence::Undo), tr("Undo"), [](Model m, Row /*r*/) { return m.canUndo(); },
@@ -123,11 +147,11 @@ DraftTree::DraftTree(DraftModel& model, QWidget* parent)
     m_columns = new FieldColumns(*this);
     m_columns->setBytesColumn([] { return std::pair(rowBytesWidth(kMinRowBytes), rowBytesWidth(kMaxRowBytes)); });
     model.setCompact(true);
-    auto* minor = new MinorRows(*this, IsMinorRole);
-    addAction(&minor->showAll());
-    connect(&minor->showAll(), &QAction::toggled, &model, [&model](bool isShown) { model.setCompact(!isShown); });
-    connect(&model, &DraftModel::draftChanged, minor, &MinorRows::update);
-    minor->update();
+    m_minor = new MinorRows(*this, IsMinorRole);
+    addAction(&m_minor->showAll());
+    connect(&m_minor->showAll(), &QAction::toggled, &model, [&model](bool isShown) { model.setCompact(!isShown); });
+    connect(&model, &DraftModel::draftChanged, m_minor, &MinorRows::update);
+    m_minor->update();
     setItemDelegate(m_delegate);
     connect(m_delegate, &DraftDelegate::editorOpened, &model, &DraftModel::endTyping);
     setEditTriggers(DoubleClicked | SelectedClicked | EditKeyPressed | AnyKeyPressed);
@@ -161,23 +185,44 @@ void DraftTree::setUpReset() {
 }
 
 // The header is right as it is, and stays closed.
-void DraftTree::openFirstRows() {
-    QModelIndexList pending{QModelIndex()};
+void DraftTree::openFirstRows(const QModelIndex& top) {
+    QModelIndexList pending{top};
     for (int opened = 0; !pending.isEmpty() && opened < kMaxOpenedRows;) {
         const QModelIndex parent = pending.takeFirst();
         expand(parent);
         opened += m_model.rowCount(parent);
         for (int row = parent.isValid() ? 0 : 1; row < std::min(m_model.rowCount(parent), kMaxOpenedRows); ++row) {
             const QModelIndex child = m_model.index(row, 0, parent);
-            if (!m_model.canHoldTags(child) && child.data(InVersionRole).toBool()) {
+            if (!m_model.canHoldTags(child) && child.data(InVersionRole).toBool() &&
+                !child.data(StartsCollapsedRole).toBool()) {
                 pending.append(child);
             }
         }
     }
 }
 
+void DraftTree::showOnly(const QString& path) {
+    removeAction(&m_minor->showAll());
+    const auto narrow = [this, path] {
+        const QModelIndex row = m_model.indexOfPath(path);
+        setRootIndex(row.parent());
+        for (int other = 0; other < m_model.rowCount(row.parent()); ++other) {
+            setRowHidden(other, row.parent(), other != row.row());
+        }
+        expand(row);
+    };
+    delete std::exchange(m_minor, nullptr);
+    connect(&m_model, &QAbstractItemModel::modelReset, this, narrow);
+    narrow();
+}
+
 void DraftTree::goTo(const QModelIndex& index) {
     if (!index.isValid()) {
+        return;
+    }
+    if (const QModelIndex row = index.siblingAtColumn(TreeColumn::Field);
+        m_model.valueIndex(row.parent()) == row && row.data(IsMinorRole).toBool()) {
+        goTo(row.parent());  // which shows its value
         return;
     }
     for (QModelIndex above = index.parent(); above.isValid(); above = above.parent()) {
@@ -190,13 +235,15 @@ void DraftTree::goTo(const QModelIndex& index) {
 // Opens what it passes, except the header. Invalid at either end.
 QModelIndex DraftTree::nextField(bool isForward) {
     for (QModelIndex row = currentIndex().siblingAtColumn(TreeColumn::Field); row.isValid();) {
-        if (isForward && row != m_model.index(0, 0)) {
+        if (isForward && row != m_model.index(0, 0) && !row.data(StartsCollapsedRole).toBool()) {
             expand(row);
         }
         row = isForward ? indexBelow(row) : indexAbove(row);
         const QModelIndex value = row.siblingAtColumn(TreeColumn::Value);
         const bool isEmptyList = m_model.takesElements(row) && !m_model.hasChildren(row);
-        if (isEmptyList || value.flags().testAnyFlags(Qt::ItemIsEditable | Qt::ItemIsUserCheckable)) {
+        const bool hasValue = value.flags().testAnyFlags(Qt::ItemIsEditable | Qt::ItemIsUserCheckable) &&
+                              !row.data(HasEmbeddedRole).toBool();
+        if (isEmptyList || hasValue) {
             return value;
         }
     }
@@ -210,6 +257,10 @@ QModelIndex DraftTree::moveCursor(CursorAction action, Qt::KeyboardModifiers mod
 
 // The first row is the header, which is current only if the body has no field.
 void DraftTree::selectFirstField() {
+    if (rootIndex().isValid()) {
+        goTo(indexAt({}));
+        return;
+    }
     goTo(m_model.index(0, 0));
     goTo(nextField(true));
 }
@@ -248,7 +299,7 @@ void DraftTree::dataChanged(const QModelIndex& first, const QModelIndex& last, c
 
 void DraftTree::currentChanged(const QModelIndex& current, const QModelIndex& previous) {
     QTreeView::currentChanged(current, previous);
-    Q_EMIT rowSelected(m_model.node(current));
+    Q_EMIT rowSelected(m_model.node(m_model.valueIndex(current)));
 }
 
 void DraftTree::setHoveredRow(const QModelIndex& index) {
@@ -302,7 +353,8 @@ void DraftTree::askForLength(const QModelIndex& field) {
     const NodeRef node = m_model.node(field);
     int right = node.isValid() ? -1 : 0;
     if (node.isValid() && !node.isNull()) {
-        right = static_cast<int>(node.kind() == NodeKind::Array ? node.childCount() : node.content().size());
+        const bool isLength = node.kind() != NodeKind::Array && node.kind() != NodeKind::Scalar;
+        right = static_cast<int>(isLength ? std::ssize(node.content()) : node.node().integer);
     }
     if (const auto length = askForInteger(this, tr("Override length or count"), tr("Prefix value (-1 for null):"),
                                           right, INT32_MIN, INT32_MAX)) {
@@ -311,17 +363,68 @@ void DraftTree::askForLength(const QModelIndex& field) {
 }
 
 void DraftTree::askForStructure(const QModelIndex& field) {
-    const QPersistentModelIndex value(field.siblingAtColumn(TreeColumn::Value));
-    const QByteArray bytes = value.data(Qt::EditRole).toByteArray();
-    auto* dialog =
-        new StructureDialog(m_model.registry(), StructureDialog::structuresOf(m_model, field), viewOf(bytes), this);
-    dialog->draft().setOffers(m_model.offers());
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QDialog::accepted, this, [this, dialog, value] {
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    for (const QString& name : field.data(EmbeddableRole).toStringList()) {
+        menu->addAction(name, this, [this, row = QPersistentModelIndex(field), name] {
+            if (m_model.setData(row, name, EmbeddableRole)) {
+                openNew(row);
+            }
+        });
+    }
+    menu->popup(viewport()->mapToGlobal(visualRect(field.siblingAtColumn(TreeColumn::Value)).bottomLeft()));
+}
+
+void DraftTree::askForFormat(const QModelIndex& row) {
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    const QPersistentModelIndex cell(row.siblingAtColumn(TreeColumn::Value));
+    using enum BytesEditor::Form;
+    for (const auto& [form, name] : {std::pair{Text, tr("Text")}, {Hex, tr("Hex")}, {Base64, tr("Base64")}}) {
+        menu->addAction(name, this, [this, cell, form = form] {
+            editCell(cell);
+            if (auto* editor = qobject_cast<BytesEditor*>(indexWidget(cell))) {
+                editor->setForm(form);
+            }
+        });
+    }
+    menu->addAction(tr("JSON or a schema…"), this, [this, cell] { Q_EMIT blobEditorRequested(cell); });
+    menu->addAction(tr("File…"), this, [this, cell] { loadFile(cell); });
+    menu->addSeparator();
+    menu->addAction(tr("Null"), this, [this, cell] { m_model.setNull(cell, true); });
+    menu->popup(viewport()->mapToGlobal(visualRect(cell).bottomRight()) - QPoint(menu->sizeHint().width(), 0));
+}
+
+void DraftTree::loadFile(const QModelIndex& row) {
+    const QPersistentModelIndex cell(row.siblingAtColumn(TreeColumn::Value));
+    QString failure;
+    if (const auto bytes = BytesEditor::askForFile(this, failure)) {
         m_model.endTyping();
-        m_model.setData(value, arrayOf(dialog->bytes()));
-    });
-    dialog->open();
+        m_model.setData(cell, *bytes);
+    } else if (!failure.isEmpty()) {
+        Q_EMIT m_model.editRefused(cell, failure);
+    }
+}
+
+void DraftTree::editCell(const QModelIndex& row) {
+    setCurrentIndex(row.siblingAtColumn(TreeColumn::Value));
+    QTreeView::edit(currentIndex(), AllEditTriggers, nullptr);
+}
+
+bool DraftTree::edit(const QModelIndex& index, EditTrigger trigger, QEvent* event) {
+    // A stray key must not replace a whole batch.
+    if (index.data(HasEmbeddedRole).toBool() && !index.data(InvalidInputRole).isValid() && trigger != AllEditTriggers) {
+        return false;
+    }
+    const bool isMultiLine = (trigger == EditKeyPressed || trigger == DoubleClicked) &&
+                             index.column() == TreeColumn::Value && isBlobCell(m_model, index) &&
+                             blobFormatOfCell(index) != BlobFormat::Hex && !index.data(InvalidInputRole).isValid() &&
+                             index.data(Qt::EditRole).toByteArray().contains('\n');
+    if (isMultiLine) {
+        Q_EMIT blobEditorRequested(index);
+        return true;
+    }
+    return QTreeView::edit(index, trigger, event);
 }
 
 // The first cell of a new row that can be edited.
@@ -332,9 +435,9 @@ void DraftTree::openNew(const QModelIndex& index) {
     if (m_model.rowCount(index.parent()) == 2) {
         expand(index.siblingAtRow(0));
     }
-    expand(index);
+    openFirstRows(index);
     QModelIndex cell = index;
-    if (m_model.isArray(index) || (index.siblingAtColumn(TreeColumn::Value).flags() & Qt::ItemIsEditable) == 0) {
+    if (m_model.hasChildren(index) && !m_model.valueIndex(index).data(IsMinorRole).toBool()) {
         for (int row = 0; row < m_model.rowCount(index); ++row) {
             const QModelIndex child = m_model.index(row, 0, index);
             if ((child.siblingAtColumn(TreeColumn::Value).flags() & Qt::ItemIsEditable) != 0 &&
@@ -411,8 +514,8 @@ void DraftTree::mousePressEvent(QMouseEvent* event) {
         case DraftDelegate::Button::AllPartitions:
             addAllPartitions(row);
             return;
-        case DraftDelegate::Button::Records:
-            Q_EMIT recordsWanted(row);
+        case DraftDelegate::Button::Format:
+            askForFormat(row);
             return;
         case DraftDelegate::Button::Structure:
             askForStructure(row);
@@ -429,6 +532,13 @@ void DraftTree::mousePressEvent(QMouseEvent* event) {
         case DraftDelegate::Button::None:
             break;
     }
+    if (event->button() == Qt::LeftButton && index.column() == TreeColumn::Value && isChoiceCell(index)) {
+        editCell(row);
+        if (auto* choices = qobject_cast<QComboBox*>(indexWidget(index))) {
+            choices->showPopup();
+        }
+        return;
+    }
     QTreeView::mousePressEvent(event);
 }
 
@@ -438,20 +548,6 @@ void DraftTree::mouseMoveEvent(QMouseEvent* event) {
     const bool onButton =
         index.isValid() && m_delegate->buttonAt(event->pos(), visualRect(index), index) != DraftDelegate::Button::None;
     viewport()->setCursor(onButton ? Qt::PointingHandCursor : Qt::ArrowCursor);
-}
-
-// Records open where other fields are edited; as hex they are edited by F2.
-void DraftTree::mouseDoubleClickEvent(QMouseEvent* event) {
-    const QModelIndex index = indexAt(event->pos());
-    if (index.column() == TreeColumn::Value && m_model.holdsRecords(index)) {
-        Q_EMIT recordsWanted(index.siblingAtColumn(TreeColumn::Field));
-        return;
-    }
-    if (index.column() == TreeColumn::Value && !StructureDialog::structuresOf(m_model, index).isEmpty()) {
-        askForStructure(index);
-        return;
-    }
-    QTreeView::mouseDoubleClickEvent(event);
 }
 
 bool DraftTree::viewportEvent(QEvent* event) {

@@ -9,6 +9,7 @@ namespace brokerscope {
 
 class DraftDelegate;
 class FieldColumns;
+class MinorRows;
 
 // The tree of a form: keys and buttons that change a draft's arrays, nulls, defaults and tags. GUI thread; the model
 // outlives it.
@@ -20,14 +21,17 @@ public:
 
     void goTo(const QModelIndex& index);
     void selectFirstField();
+    void showOnly(const QString& path);  // that row and those below it
+    using QTreeView::edit;
     DraftDelegate& delegate() const { return *m_delegate; }
 
 Q_SIGNALS:
     void rowSelected(const brokerscope::NodeRef& node);
     void rowHovered(const brokerscope::NodeRef& node);
-    void recordsWanted(const QModelIndex& field);  // to be composed
+    void blobEditorRequested(const QModelIndex& cell);
 
 protected:
+    bool edit(const QModelIndex& index, EditTrigger trigger, QEvent* event) override;
     void dataChanged(const QModelIndex& first, const QModelIndex& last, const QList<int>& roles) override;
     void currentChanged(const QModelIndex& current, const QModelIndex& previous) override;
     QModelIndex moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers) override;
@@ -37,7 +41,6 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
-    void mouseDoubleClickEvent(QMouseEvent* event) override;
     bool viewportEvent(QEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
@@ -50,7 +53,7 @@ private:
 
     void setUpReset();
     QModelIndex nextField(bool isForward);
-    void openFirstRows();
+    void openFirstRows(const QModelIndex& top = {});
     void sizeColumns();
     void setHoveredRow(const QModelIndex& index);
     void setNullOf(const QModelIndex& index);
@@ -61,11 +64,15 @@ private:
     void addTag(const QModelIndex& tags);
     void askForLength(const QModelIndex& field);
     void askForStructure(const QModelIndex& field);
+    void askForFormat(const QModelIndex& row);
+    void loadFile(const QModelIndex& row);
+    void editCell(const QModelIndex& row);
     void openNew(const QModelIndex& index);
 
     DraftModel& m_model;
     DraftDelegate* m_delegate;
     FieldColumns* m_columns;
+    MinorRows* m_minor = nullptr;
     TreeViewState m_beforeReset;
     const MessageSpec* m_shown = nullptr;  // the message whose rows were open
 };

@@ -114,7 +114,7 @@ QWidget* makeListChoice(QWidget* parent, const QModelIndex& index, const Edited&
 QWidget* makeEntity(QWidget* parent, const QModelIndex& index, const Edited& edited) {
     const auto* model = qobject_cast<const DraftModel*>(index.model());
     const bool isUuid = static_cast<EditorKind>(index.data(EditorRole).toInt()) == EditorKind::Uuid;
-    const QStringList names = model != nullptr ? fieldCompletions(*model, index) : QStringList();
+    const QStringList names = model != nullptr ? fieldCompletions(*model, model->valueIndex(index)) : QStringList();
     if (names.isEmpty() && isUuid) {
         return makeUuid(parent, index, edited);
     }
@@ -177,12 +177,27 @@ QWidget* makeFieldEditor(QWidget* parent, const QModelIndex& index, const Edited
     return editor;
 }
 
+BlobFormat blobFormatOfCell(const QModelIndex& index) {
+    return static_cast<BlobFormat>(index.data(BlobFormatRole).toInt());
+}
+
+bool isChoiceCell(const QModelIndex& index) {
+    return static_cast<EditorKind>(index.data(EditorRole).toInt()) == EditorKind::ListChoice &&
+           index.siblingAtColumn(TreeColumn::Value).data(Qt::EditRole).typeId() == QMetaType::LongLong;
+}
+
 void fillFieldEditor(QWidget* editor, const QModelIndex& index) {
     const auto invalid = asInvalidInput(index.data(InvalidInputRole));
-    const bool isInvalid = invalid && !invalid->cells.isValid();
+    const bool isInvalid = invalid.has_value();
     const QString text = isInvalid ? invalid->text : index.data(EditTextRole).toString();
-    const QVariant value = isInvalid || !text.isEmpty() ? QVariant(text) : index.data(Qt::EditRole);
+    const QVariant value = isInvalid || !text.isEmpty() || index.data(IsPlaceholderRole).toBool()
+                               ? QVariant(text)
+                               : index.data(Qt::EditRole);
     if (auto* bytes = qobject_cast<BytesEditor*>(editor)) {
+        if (const BlobFormat format = blobFormatOfCell(index);
+            format == BlobFormat::Text || format == BlobFormat::Json) {
+            bytes->setForm(BytesEditor::Form::Text);
+        }
         isInvalid ? bytes->setInvalidInput(*invalid) : bytes->setBytes(value.toByteArray());
     } else if (auto* combo = qobject_cast<QComboBox*>(editor)) {
         const bool isByData = combo->property("isEnumeration").toBool() || !combo->isEditable();

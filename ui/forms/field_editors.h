@@ -1,5 +1,6 @@
 #pragma once
 
+#include "ui/models/base/roles.h"
 #include <QModelIndex>
 #include <QWidget>
 #include <functional>
@@ -10,6 +11,9 @@ namespace brokerscope {
 
 // The editor for a cell; null for a cell that has none. `edited` is called when its value changes, also by filling it.
 QWidget* makeFieldEditor(QWidget* parent, const QModelIndex& index, const std::function<void()>& edited);
+BlobFormat blobFormatOfCell(const QModelIndex& index);
+bool isChoiceCell(const QModelIndex& index);  // a number that is only selected by its name, such as a codec
+
 // Between the editor and the model's edit value.
 void fillFieldEditor(QWidget* editor, const QModelIndex& index);
 // Text as it was typed, for the model to judge; the number of a choice; bytes, or an InvalidInput in their place.

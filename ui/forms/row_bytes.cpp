@@ -4,6 +4,7 @@
 #include "core/value/node_lookup.h"
 #include "core/value/overlay_values.h"
 #include "ui/models/message/byte_intervals.h"
+#include "ui/models/message/open_document.h"
 #include "ui/style/fonts.h"
 #include "ui/style/palette.h"
 
@@ -16,21 +17,22 @@ constexpr int kRowByteInset = 3;
 
 }  // namespace
 
-QList<RowByte> rowBytes(const std::shared_ptr<const ValueTree>& frame, const NodeRef& node, bool isExpanded,
-                        bool showsSecrets) {
+QList<RowByte> rowBytes(const OpenDocument& document, const NodeRef& node, bool isExpanded) {
     if (!node.isValid()) {
         return {};
     }
     const std::uint64_t begin = node.span().offset;
+    const bool hasOnlyPrefix = isExpanded && node.kind() != NodeKind::Scalar;  // a count of records is a scalar
     const std::uint64_t end =
-        std::min(isExpanded ? node.prefixSpan().end() : node.span().end(), begin + kMaxRowBytes + 1);
-    const bool mayHide = !showsSecrets && mayHoldSecrets(*frame);
+        std::min(hasOnlyPrefix ? node.prefixSpan().end() : node.span().end(), begin + kMaxRowBytes + 1);
+    const DocumentPart* part = document.partOf(node);
+    const bool mayHide = part != nullptr && document.mayHide(*part);
     QList<RowByte> bytes;
-    for (const ByteInterval& run : byteIntervals(frame, begin, end)) {
+    for (const ByteInterval& run : byteIntervalsOf(node, begin, end)) {
         const bool isPrefix = run.part != AnnotationPart::Value && run.part != AnnotationPart::Gap;
-        const bool isMasked = mayHide && !isPrefix && isHidden(deepestNodeAt(node, run.offset));
+        const bool isMasked = mayHide && !isPrefix && document.hides(deepestNodeAt(node, run.offset));
         for (std::uint64_t at = run.offset; at < std::min(run.offset + run.size, end); ++at) {
-            const std::string digits = isMasked ? "**" : toHex(ByteView(*frame->bytes).subspan(at, 1));
+            const std::string digits = isMasked ? "**" : toHex(ByteView(*node.tree().bytes).subspan(at, 1));
             bytes.append({QString::fromStdString(digits), run.tint, isPrefix});
         }
     }

@@ -9,6 +9,7 @@
 
 namespace brokerscope {
 
+class OpenDocument;
 struct Palette;
 
 // The bytes beside a row of a form.
@@ -21,10 +22,9 @@ struct RowByte {
     bool isPrefix = false;
 };
 
-// The first bytes of `node`, a node of `frame`: at most one more than kMaxRowBytes. An expanded row has only its
+// The first bytes of `node`, a node of `document`: at most one more than kMaxRowBytes. An expanded row has only its
 // prefix, since its children show the rest.
-QList<RowByte> rowBytes(const std::shared_ptr<const ValueTree>& frame, const NodeRef& node, bool isExpanded,
-                        bool showsSecrets);
+QList<RowByte> rowBytes(const OpenDocument& document, const NodeRef& node, bool isExpanded);
 int rowBytesWidth(int count);  // in pixels, with room for an ellipsis
 void paintRowBytes(QPainter& painter, const QRect& cell, const Palette& palette, const QList<RowByte>& bytes,
                    Qt::TextElideMode elide, ShapedTexts& texts);

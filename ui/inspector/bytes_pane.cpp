@@ -317,13 +317,19 @@ void BytesPane::showMenu(const QPoint& position) {
     }
     const bool isMasked = !hiddenBytes(*m_document, m_buffer, copied.offset, copied.end()).empty();
     QMenu menu(this);
-    for (const CopyFormat format : byteCopyFormats()) {
-        menu.addAction(copyFormatName(format, isMasked), this, [this, document = m_document, copied, format] {
-            m_copying.copyBytes(*document, copied, format);
-        });
+    const bool isField = m_framed.isValid() && Document::span(*m_document->partOf(m_framed), m_framed) == copied;
+    QList<CopyFormat> formats = byteCopyFormats();
+    if (isField) {
+        formats = nodeCopyFormats(holdsHidden(*m_document, NodeRef::root(m_document->message())));
+        formats.removeOne(CopyFormat::Value);
     }
-    menu.addAction(isMasked ? tr("Save bytes, secrets masked…") : tr("Save bytes…"), this,
-                   [this, copied] { saveBytes(copied); });
+    const auto copy = [this, document = m_document, field = isField ? m_framed : NodeRef(), copied](CopyFormat format) {
+        field.isValid() ? m_copying.copyNode(*document, field, {}, format)
+                        : m_copying.copyBytes(*document, copied, format);
+    };
+    QMenu& copies = addCopyMenu(menu, formats, isMasked, copy);
+    copies.addSeparator();
+    copies.addAction(tr("File…"), this, [this, copied] { saveBytes(copied); });
     menu.addSeparator();
     addLayoutMenu(menu);
     menu.addSeparator();

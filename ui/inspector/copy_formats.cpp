@@ -13,6 +13,7 @@
 #include <QCoreApplication>
 #include <QGuiApplication>
 
+#include <QMenu>
 #include <iterator>
 
 namespace brokerscope {
@@ -31,24 +32,29 @@ QList<CopyFormat> byteCopyFormats() {
             CopyFormat::JavaArray, CopyFormat::GoSlice, CopyFormat::PythonBytes};
 }
 
-QString copyFormatName(CopyFormat format, bool isMasked) {
-    static constexpr const char* kNames[] = {QT_TRANSLATE_NOOP("CopyFormat", "Copy value"),
-                                             QT_TRANSLATE_NOOP("CopyFormat", "Copy path"),
-                                             QT_TRANSLATE_NOOP("CopyFormat", "Copy as JSON"),
-                                             QT_TRANSLATE_NOOP("CopyFormat", "Copy as Kafka JSON"),
-                                             QT_TRANSLATE_NOOP("CopyFormat", "Copy as hex"),
-                                             QT_TRANSLATE_NOOP("CopyFormat", "Copy as hex dump"),
-                                             QT_TRANSLATE_NOOP("CopyFormat", "Copy as base64"),
-                                             QT_TRANSLATE_NOOP("CopyFormat", "Copy as C array"),
-                                             QT_TRANSLATE_NOOP("CopyFormat", "Copy as Java array"),
-                                             QT_TRANSLATE_NOOP("CopyFormat", "Copy as Go slice"),
-                                             QT_TRANSLATE_NOOP("CopyFormat", "Copy as Python bytes"),
-                                             QT_TRANSLATE_NOOP("CopyFormat", "Copy message as test vector")};
+QString copyFormatName(CopyFormat format) {
+    static constexpr const char* kNames[] = {
+        QT_TRANSLATE_NOOP("CopyFormat", "Copy"),         QT_TRANSLATE_NOOP("CopyFormat", "Path"),
+        QT_TRANSLATE_NOOP("CopyFormat", "JSON"),         QT_TRANSLATE_NOOP("CopyFormat", "Kafka JSON"),
+        QT_TRANSLATE_NOOP("CopyFormat", "Hex"),          QT_TRANSLATE_NOOP("CopyFormat", "Hex dump"),
+        QT_TRANSLATE_NOOP("CopyFormat", "Base64"),       QT_TRANSLATE_NOOP("CopyFormat", "C array"),
+        QT_TRANSLATE_NOOP("CopyFormat", "Java array"),   QT_TRANSLATE_NOOP("CopyFormat", "Go slice"),
+        QT_TRANSLATE_NOOP("CopyFormat", "Python bytes"), QT_TRANSLATE_NOOP("CopyFormat", "Test vector of the message")};
     static_assert(std::size(kNames) == static_cast<std::size_t>(CopyFormat::TestVector) + 1);
-    const QString name = QCoreApplication::translate("CopyFormat", kNames[static_cast<int>(format)]);
-    return isMasked && format != CopyFormat::Path
-               ? QCoreApplication::translate("CopyFormat", "%1, secrets masked").arg(name)
-               : name;
+    return QCoreApplication::translate("CopyFormat", kNames[static_cast<int>(format)]);
+}
+
+QMenu& addCopyMenu(QMenu& menu, const QList<CopyFormat>& formats, bool isMasked,
+                   const std::function<void(CopyFormat)>& copy) {
+    auto* copies = new QMenu(isMasked ? QCoreApplication::translate("CopyFormat", "Copy as (secrets masked)")
+                                      : QCoreApplication::translate("CopyFormat", "Copy as"),
+                             &menu);
+    for (const CopyFormat format : formats) {
+        QMenu& into = format == CopyFormat::Value ? menu : *copies;
+        into.addAction(copyFormatName(format), &menu, [copy, format] { copy(format); });
+    }
+    menu.addMenu(copies);
+    return *copies;
 }
 
 namespace {

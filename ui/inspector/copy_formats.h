@@ -8,6 +8,8 @@
 
 #include <functional>
 
+class QMenu;
+
 namespace brokerscope {
 
 class OpenDocument;
@@ -32,8 +34,10 @@ enum class CopyFormat {
 // of the whole message, and only offered where nothing in it is hidden.
 QList<CopyFormat> nodeCopyFormats(bool isMasked = false);
 QList<CopyFormat> byteCopyFormats();
-// "Copy as C array", or "Copy as C array, secrets masked", translated.
-QString copyFormatName(CopyFormat format, bool isMasked = false);
+// Adds these formats to a submenu "Copy as", and returns it. Value is an item "Copy" before it.
+QMenu& addCopyMenu(QMenu& menu, const QList<CopyFormat>& formats, bool isMasked,
+                   const std::function<void(CopyFormat)>& copy);
+QString copyFormatName(CopyFormat format);  // "C array", translated
 
 // JSON has what Kafka's leaves out, unknown tags and overrides; Kafka's own has not. What a document hides is "***" in
 // values and JSON, and "*" in the place of each byte. `value` is the node's own text.

@@ -14,6 +14,7 @@
 #include <QGuiApplication>
 #include <QHeaderView>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QShortcut>
 #include <QVBoxLayout>
 
@@ -23,7 +24,7 @@ namespace {
 
 constexpr int kMeasuredElements = 100;
 constexpr int kMaxColumnLetters = 32;
-constexpr int kMaxParentTitleLetters = 8;
+constexpr int kMaxFoldedRows = 1000;  // of more, the cells are not compared
 
 }  // namespace
 
@@ -33,14 +34,18 @@ ElementTablePane::ElementTablePane(const SchemaRegistry& registry, Inspector& in
     , m_filter(new SearchField(tr("Filter rows"), this))
     , m_arrays(new QComboBox(this))
     , m_status(new QLabel(this))
+    , m_constants(new QLabel(this))
     , m_table(makePlainTable(*m_model, tr("Array elements"), this))
     , m_copies(new QMenu(this)) {
     m_filter->setToolTip(tr("Words, or tests of columns: retention -DEFAULT_CONFIG offset>100. Times are in UTC."));
     m_arrays->setAccessibleName(tr("Rows"));
     m_arrays->setToolTip(tr("The array whose elements are the rows"));
     m_arrays->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_status->setWordWrap(true);
-    m_status->setMargin(Metrics::Spacing / 2);
+    for (QLabel* line : {m_status, m_constants}) {
+        line->setWordWrap(true);
+        line->setMargin(Metrics::Spacing / 2);
+    }
+    m_constants->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_copies->addAction(tr("Copy all rows"), this, [this] { copyRows('\t', false); });
     m_copies->addAction(tr("Copy all rows as CSV"), this, [this] { copyRows(',', false); });
     m_copies->addAction(tr("Copy selected rows"), this, [this] { copyRows('\t', true); });
@@ -57,6 +62,7 @@ ElementTablePane::ElementTablePane(const SchemaRegistry& registry, Inspector& in
     layout->setSpacing(0);
     layout->addLayout(tools);
     layout->addWidget(m_table, 1);
+    layout->addWidget(m_constants);
     layout->addWidget(m_status);
     setAutoFillBackground(true);
     setBackgroundRole(QPalette::Base);
@@ -80,7 +86,6 @@ void ElementTablePane::setUpTable() {
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
     QHeaderView* header = m_table->horizontalHeader();
     header->setStretchLastSection(false);
-    header->setTextElideMode(Qt::ElideLeft);
     followFont(*this, [this] { QMetaObject::invokeMethod(this, &ElementTablePane::fitColumns, Qt::QueuedConnection); });
     header->setResizeContentsPrecision(kMeasuredElements);
     header->setSortIndicator(-1, Qt::AscendingOrder);
@@ -133,20 +138,53 @@ void ElementTablePane::refresh() {
     showRows();
 }
 
-// The keys of parents repeat in every row, so their titles give way to the values.
-void ElementTablePane::fitColumns() {
-    const int letter = fontMetrics().averageCharWidth();
-    const int maxWidth = std::max(kMaxColumnLetters * letter, width() / 3);
-    for (int column = 0; column < m_model->columnCount(); ++column) {
-        const auto& columns = m_model->table()->columns();
-        const MessageTable::Column& one = columns[static_cast<std::size_t>(column)];
-        int title = m_table->horizontalHeader()->fontMetrics().horizontalAdvance(QString::fromStdString(one.name));
-        if (one.level < columns.back().level) {
-            title = std::min(title, kMaxParentTitleLetters * letter);
-        }
-        const int cells = static_cast<QAbstractItemView*>(m_table)->sizeHintForColumn(column) + 1;
-        m_table->setColumnWidth(column, std::max(title + Metrics::CellRoom + 2, std::min(cells, maxWidth)));
+bool ElementTablePane::isConstant(int column) const {
+    const int rows = m_model->rowCount();
+    if (rows < 2 || rows > kMaxFoldedRows || column == m_model->sortColumn()) {
+        return false;
     }
+    const QString first = copiedText(m_model->index(0, column));
+    for (int row = 1; row < rows; ++row) {
+        if (copiedText(m_model->index(row, column)) != first) {
+            return false;
+        }
+    }
+    return true;
+}
+
+void ElementTablePane::fitColumns() {
+    const int maxWidth = std::max(kMaxColumnLetters * fontMetrics().averageCharWidth(), width() / 3);
+    const QHeaderView& header = *m_table->horizontalHeader();
+    for (int column = 0; column < m_model->columnCount(); ++column) {
+        m_table->showColumn(column);
+        const QString name = m_model->headerData(column, Qt::Horizontal).toString();
+        const int title = column == m_model->sortColumn()
+                              ? header.sectionSizeHint(column)
+                              : header.fontMetrics().horizontalAdvance(name) + Metrics::CellRoom + 2;
+        const int cells = static_cast<QAbstractItemView*>(m_table)->sizeHintForColumn(column) + 1;
+        m_table->setColumnWidth(column, std::max(title, std::min(cells, maxWidth)));
+    }
+    foldColumns();
+}
+
+// Until the table fits, columns with one value in all rows move into a line below it.
+void ElementTablePane::foldColumns() {
+    QStringList folded;
+    for (int column = 0; column < m_model->columnCount(); ++column) {
+        m_table->showColumn(column);
+    }
+    const QHeaderView& header = *m_table->horizontalHeader();
+    const int room = width() - m_table->verticalScrollBar()->sizeHint().width();
+    for (int column = 0; column < m_model->columnCount() && header.length() > room; ++column) {
+        if (header.hiddenSectionCount() + 1 < header.count() && isConstant(column)) {
+            const QString value = m_model->index(0, column).data().toString();
+            folded.append(m_model->headerData(column, Qt::Horizontal).toString() + u' ' +
+                          (value.isEmpty() ? tr("empty") : fontMetrics().elidedText(value, Qt::ElideRight, room / 2)));
+            m_table->hideColumn(column);
+        }
+    }
+    m_constants->setText(tr("In all rows: %1").arg(folded.join(QStringLiteral(" · "))));
+    m_constants->setVisible(!folded.isEmpty());
 }
 
 void ElementTablePane::resizeEvent(QResizeEvent* event) {
@@ -159,6 +197,7 @@ void ElementTablePane::showRows() {
     if (table == nullptr) {
         m_areColumnsSized = false;
         m_status->hide();
+        m_constants->hide();
         return;
     }
     const QString all = countText(table->rowCount(), tr("row"), tr("rows"));
@@ -177,6 +216,7 @@ void ElementTablePane::showRows() {
     if (const int sorted = m_model->sortColumn(); sorted >= 0) {
         m_table->setColumnWidth(sorted, std::max(m_table->columnWidth(sorted), header->sectionSizeHint(sorted)));
     }
+    foldColumns();
     if (m_table->hasFocus()) {
         m_table->setCurrentIndex(m_model->index(0, m_column));
     }

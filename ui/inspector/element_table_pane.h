@@ -40,6 +40,8 @@ private:
     void addCellActions();
     void showRows();
     void fitColumns();
+    void foldColumns();
+    bool isConstant(int column) const;
     void expandCell(const QModelIndex& index);
     void filterByCell(const QString& relation);
     void copyRows(char separator, bool onlySelected);
@@ -49,6 +51,7 @@ private:
     SearchField* m_filter;
     QComboBox* m_arrays;
     QLabel* m_status;
+    QLabel* m_constants;
     QTableView* m_table;
     QMenu* m_copies;
     std::string m_message;

@@ -209,9 +209,6 @@ QString ExplanationPane::fieldHtml(const Palette& palette) const {
     if (m_node.parent().isValid()) {
         html += messageRemarksHtml(root, m_span, palette);
     }
-    if (!parts.empty() && !isHidden(parts.back())) {
-        html += readingsHtml(parts.back().readings, palette);
-    }
     return html;
 }
 

@@ -11,7 +11,7 @@ class OpenDocument;
 class SchemaRegistry;
 struct Palette;
 
-// How the selected bytes say what they say: what each part of the field means, what the bytes could mean by themselves,
+// How the selected bytes say what they say: what each part of a field means, or what a free selection could mean,
 // and the remarks on them. GUI thread.
 class ExplanationPane : public QTextBrowser {
     Q_OBJECT

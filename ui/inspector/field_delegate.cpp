@@ -2,7 +2,9 @@
 
 #include "core/base/diagnostic.h"
 #include "ui/models/base/roles.h"
+#include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
+#include "ui/style/palette.h"
 #include "ui/widgets/remark_row.h"
 
 #include <QHeaderView>
@@ -85,7 +87,18 @@ void FieldDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     }
     const FieldCell cell = cellOf(index, hovered);
     paintFieldGround(*painter, option, cell);
-    paintFieldContents(*painter, option.rect, option, cell, m_texts);
+    QRect contents = option.rect;
+    const auto mark = m_marks.isEmpty() || index.column() != TreeColumn::Value
+                          ? m_marks.end()
+                          : m_marks.find(index.data(PathRole).toString());
+    if (mark != m_marks.end()) {
+        const Palette& palette = Palette::of(option.palette);
+        const QString text = QFontMetrics(smallFont()).elidedText(mark->text, Qt::ElideRight, contents.width() * 3 / 5);
+        painter->setPen(mark->isGood ? palette.ok : palette.error);
+        m_texts.paint(*painter, contents.adjusted(0, 0, -Metrics::Spacing, 0), Qt::AlignRight, text, smallFont());
+        contents.setRight(contents.right() - m_texts.width(text, smallFont()) - Metrics::Spacing);
+    }
+    paintFieldContents(*painter, contents, option, cell, m_texts);
 }
 
 QSize FieldDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {

@@ -15,6 +15,15 @@ class FieldDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
 
+    // A note at the right of a value, such as whether it was expected.
+    struct Mark {
+        QString text;
+        bool isGood = false;
+    };
+    using Marks = QHash<QString, Mark>;  // by PathRole
+    void setMarks(Marks marks) { m_marks = std::move(marks); }
+    const Marks& marks() const { return m_marks; }
+
     void setHovered(const QModelIndex& index) { m_hovered = index; }
     const QPersistentModelIndex& hovered() const { return m_hovered; }
 
@@ -23,6 +32,7 @@ public:
 
 private:
     QPersistentModelIndex m_hovered;
+    Marks m_marks;
     mutable ShapedTexts m_texts;
 };
 

@@ -189,9 +189,12 @@ void FieldTree::showHover(const LinkedSelection& selection, const QObject* origi
     setHoveredRow(index);
 }
 
+FieldDelegate& FieldTree::delegate() const {
+    return *static_cast<FieldDelegate*>(itemDelegate());
+}
+
 void FieldTree::setHoveredRow(const QModelIndex& index) {
-    auto* delegate = static_cast<FieldDelegate*>(itemDelegate());
-    delegate->setHovered(index.siblingAtColumn(0));
+    delegate().setHovered(index.siblingAtColumn(0));
     viewport()->update();
 }
 
@@ -226,10 +229,15 @@ void FieldTree::addCopyActions(QMenu& menu) {
         return;
     }
     const bool isMasked = holdsHidden(*m_model.document(), m_model.node(currentIndex()));
-    for (const CopyFormat format :
-         nodeCopyFormats(holdsHidden(*m_model.document(), NodeRef::root(m_model.document()->message())))) {
-        menu.addAction(copyFormatName(format, isMasked), this, [this, format] { copy(static_cast<int>(format)); });
-    }
+    const auto formats =
+        nodeCopyFormats(holdsHidden(*m_model.document(), NodeRef::root(m_model.document()->message())));
+    QMenu& copies = addCopyMenu(menu, formats, isMasked, [this](CopyFormat format) { copy(static_cast<int>(format)); });
+    copies.addSeparator();
+    copies.addAction(tr("File…"), this, [this] {
+        const NodeRef node = m_model.node(currentIndex());
+        const DocumentPart* part = m_model.document()->partOf(node);
+        Q_EMIT saveWanted(part != nullptr ? Document::span(*part, node) : ByteSpan());
+    });
 }
 
 void FieldTree::contextMenuEvent(QContextMenuEvent* event) {
@@ -239,11 +247,6 @@ void FieldTree::contextMenuEvent(QContextMenuEvent* event) {
     QMenu menu(this);
     Q_EMIT menuOpening(menu, m_model.node(currentIndex()));
     addCopyActions(menu);
-    menu.addAction(tr("Save bytes…"), this, [this] {
-        const NodeRef node = m_model.node(currentIndex());
-        const DocumentPart* part = m_model.document()->partOf(node);
-        Q_EMIT saveWanted(part != nullptr ? Document::span(*part, node) : ByteSpan());
-    });
     menu.addSeparator();
     menu.addAction(tr("Expand all"), this,
                    [this] { open({currentIndex().siblingAtColumn(0)}, kMostRowsOpened, kMostRowsOpened); });

@@ -16,6 +16,7 @@ class QMenu;
 namespace brokerscope {
 
 class FieldColumns;
+class FieldDelegate;
 class MinorRows;
 class OpenDocument;
 class ValueTreeModel;
@@ -31,6 +32,7 @@ public:
     // Opens what fits on one screen, or what was open in the message before, if that was of the same kind. Null: empty.
     void showDocument(std::shared_ptr<OpenDocument> document);
     void selectNode(const NodeRef& node);
+    FieldDelegate& delegate() const;
     FieldColumns& columns() const { return *m_columns; }
     MinorRows& minorRows() const { return *m_minorRows; }
 

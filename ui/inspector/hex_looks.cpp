@@ -44,6 +44,9 @@ HexMark::Severity severityOf(Severity severity) {
 }
 
 void addMark(std::vector<HexMark>& marks, const Diagnostic& remark, std::uint64_t from, std::uint64_t to) {
+    if (remark.id == MessageId::OffsetsNotAssigned) {
+        return;  // true of every Produce request, and it would underline all of its records
+    }
     const ByteSpan& span = remark.span;
     if (span.length > 0 && span.offset < to && span.end() > from) {
         marks.push_back({span.offset, span.length, severityOf(remark.severity)});

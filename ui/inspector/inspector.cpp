@@ -75,12 +75,6 @@ void Inspector::setUpViews() {
 
 void Inspector::setUpActions() {
     m_tree->addActions(m_navigator->actions());
-    auto* copies = new QMenu(tr("Copy field"), this);
-    connect(copies, &QMenu::aboutToShow, this, [this, copies] {
-        copies->clear();
-        m_tree->addCopyActions(*copies);
-    });
-    m_bytes->addAction(copies->menuAction());
     m_firstError = new QAction(tr("Go to first error"), this);
     m_firstError->setEnabled(false);
     connect(m_firstError, &QAction::triggered, this, &Inspector::goToFirstError);

@@ -1,11 +1,12 @@
 #include "ui/parts/request_draft.h"
 
+#include "core/base/base64.h"
 #include "core/codec/encoder.h"
+#include "core/records/detail/message_set.h"
 #include "core/value/json_reader.h"
 #include "core/workbench/minimal_requests.h"
 #include "ui/models/base/byte_arrays.h"
 #include "ui/models/base/pool_work.h"
-#include "ui/models/draft/draft_batch.h"
 
 #include <algorithm>
 
@@ -35,14 +36,11 @@ void leaveToTheForm(ValueDraft& header, const MessageLayout& body) {
 
 // Produce takes message format 0 up to v1, 1 at v2 and record batches from v3.
 QString exampleRecords(int produceVersion, std::int64_t timeMs) {
-    DraftBatch batch = DraftBatch::empty(2, timeMs);
-    DraftStruct record = batch.newRecord();
     const std::string_view value = "Hello, Kafka";
-    setDraftField(record, "key", DraftNull{});
-    setDraftField(record, "value", ByteBuffer(value.begin(), value.end()));
-    batch.insertRecord(0, std::move(record));
-    const auto tree = composeDraftBatch(withFormat(batch, std::clamp(produceVersion - 1, 0, 2)).batch);
-    return QString::fromLatin1(arrayOf(*tree->bytes).toBase64());
+    const std::array records{NewRecord{{}, ByteBuffer(value.begin(), value.end()), {}, timeMs}};
+    const int magic = std::clamp(produceVersion - 1, 0, 2);
+    return QString::fromStdString(
+        toBase64(magic == 2 ? batchOfRecords(records) : messageSetOfRecords(records, magic, CompressionType::None)));
 }
 
 RequestVariables exampleVariables(const ExampleSource& source, int version) {

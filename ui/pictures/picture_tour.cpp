@@ -2,7 +2,6 @@
 
 #include "core/schema/api_keys.h"
 #include "ui/forms/draft_form.h"
-#include "ui/forms/record_composer.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/comparison_window.h"
@@ -10,10 +9,9 @@
 #include "ui/inspector/message_navigator.h"
 #include "ui/inspector/records_pane.h"
 #include "ui/inspector/save_bytes.h"
-#include "ui/models/draft/draft_record_table_model.h"
+#include "ui/models/draft/draft_model.h"
 #include "ui/models/message/record_table_model.h"
 #include "ui/pages/compose/compose_page.h"
-#include "ui/pages/compose/records_window.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/compose/response_panel.h"
 #include "ui/pages/files/batch_list_model.h"
@@ -55,8 +53,8 @@ namespace brokerscope {
 
 namespace {
 
-constexpr QSize kSideWindowSize{1280, 860};            // whatever the screen is
-constexpr std::int64_t kComposedTime = 1796007706683;  // ms since 1970
+constexpr QSize kSideWindowSize{1280, 860};  // whatever the screen is
+const QString kTourBatch = QStringLiteral("topicData[0].partitionData[0].records[0].");
 constexpr int kHeartbeat = 12;
 constexpr int kCreateTopics = 19;
 constexpr int kDescribeConfigs = 32;
@@ -172,46 +170,25 @@ void PictureTour::addWindowScene(const QString& name, QWidget& window, std::func
 
 // The records of a Produce request: as they should be, and with a checksum that is set by hand.
 void PictureTour::makeComposerSteps() {
-    RecordsWindow& window = m_window.compose().request().records();
-    window.resize(kSideWindowSize);
-    addScene(
-        QStringLiteral("compose-records"), [this] { composeRecords(); }, &window);
-    addScene(
-        QStringLiteral("compose-records-wrong"),
-        [&window] {
-            window.set().change(0, {}, [](DraftBatch& batch) {
-                setDraftField(batch.head.root, "crc", std::int64_t{0x12345678});
-                setDraftField(batch.head.root, "lastOffsetDelta", std::int64_t{7});
-            });
-        },
-        &window);
-    addScene(QStringLiteral("compose-produce"), [&window] { window.hide(); });
+    addScene(QStringLiteral("compose-records"), [this] { composeRecords(); });
+    addScene(QStringLiteral("compose-records-wrong"), [this] {
+        DraftModel& draft = m_window.compose().draft();
+        draft.setData(draft.indexOfPath(kTourBatch + QStringLiteral("compression")),
+                      static_cast<int>(CompressionType::Zstd));
+        draft.setData(draft.indexOfPath(kTourBatch + QStringLiteral("crc")), QStringLiteral("0x12345678"));
+        m_window.compose().request().form().goTo(kTourBatch + QStringLiteral("crc"));
+    });
 }
 
 void PictureTour::composeRecords() {
     m_window.compose().chooseApi(api_key::kProduce);
     DraftModel& draft = m_window.compose().draft();
-    const QString records = QStringLiteral("topicData[0].partitionData[0].records");
-    m_window.compose().request().form().goTo(records);
-    RecordsWindow& window = m_window.compose().request().records();
-    window.edit(draft.indexOfPath(records));
-    window.set().replace(0, DraftBatch::empty(2, kComposedTime));
-    window.set().insert(1, DraftBatch::empty(1));
-    window.set().change(0, {}, [](DraftBatch& batch) {
-        constexpr std::array kValues{"{\"order\":4711,\"state\":\"paid\"}", "{\"order\":4712,\"state\":\"open\"}",
-                                     "{\"order\":4713,\"state\":\"paid\"}"};
-        for (std::size_t i = 0; i < kValues.size(); ++i) {
-            DraftStruct record = batch.newRecord();
-            const ByteView value = asBytes(std::string_view(kValues[i]));
-            setDraftField(record, "key", ByteBuffer{'o', '-', static_cast<std::uint8_t>('1' + i)});
-            setDraftField(record, "value", ByteBuffer(value.begin(), value.end()));
-            setDraftField(record, "timestampDelta", static_cast<std::int64_t>(40 * i));
-            batch.insertRecord(static_cast<int>(i), std::move(record));
-        }
-        batch.insertRecord(static_cast<int>(kValues.size()), batch.newRecord());
-    });
-    window.composer().chooseBatch(0);
-    window.composer().records().setCurrentIndex(window.composer().recordModel().index(1, 4));
+    const QString record = kTourBatch + QStringLiteral("records[0].");
+    draft.setData(draft.indexOfPath(record + QStringLiteral("key")), QByteArray("o-1"));
+    draft.setData(draft.indexOfPath(record + QStringLiteral("value")), QByteArray(R"({"order":4711})"));
+    draft.addLines(draft.indexOfPath(record + QStringLiteral("headers")), QStringLiteral("trace\tab"));
+    m_window.compose().request().form().goTo(record + QStringLiteral("headers[0]"));
+    m_window.compose().request().form().goTo(record + QStringLiteral("value"));
 }
 
 // A Fetch answer: its records as a table, and one of them in its decompressed batch.

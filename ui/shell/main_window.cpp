@@ -207,7 +207,6 @@ void MainWindow::setUpSession() {
     connect(session, &ClusterSession::exchangesAppended, this, [this] {
         for (const auto& exchange : m_workbench.exchanges()->since(m_counted)) {
             m_counted = exchange->id;
-            m_warnings += hasProblem(*exchange) && !exchange->internal ? 1 : 0;
             m_session->monitor().observe(*exchange);
         }
         showStatus();
@@ -406,7 +405,7 @@ void MainWindow::showStatus() {
     const QString opened = shown.status().isEmpty() ? files : shown.status();
     m_status->setStatus(m_workbench.exchanges()->status());
     m_status->setOpened(opened);
-    m_status->setWarnings(opened.isEmpty() ? m_warnings : shown.warnings());
+    m_status->setWarnings(opened.isEmpty() ? 0 : shown.warnings());
     const bool awaitsRecovery = !m_session->monitor().message().isEmpty();
     m_session->monitor().setPolling(m_session->state() == ClusterState::Connected &&
                                     (page() == Page::Cluster || page() == Page::Topics || awaitsRecovery));

@@ -106,7 +106,6 @@ private:
     std::unique_ptr<ClusterSession> m_session;
     std::unique_ptr<PageContext> m_pageContext;
     std::vector<std::unique_ptr<PageController>> m_controllers;
-    std::uint64_t m_warnings = 0;
     ExchangeId m_counted = ExchangeId::None;
     KeptSizes* m_sizes = nullptr;
     Actions* m_actions = nullptr;

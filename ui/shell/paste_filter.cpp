@@ -1,5 +1,6 @@
 #include "ui/shell/paste_filter.h"
 #include "core/investigation/detail/pasted_text.h"
+#include "core/notation/read_notation.h"
 #include "core/text_logs/text_logs.h"
 
 #include <QApplication>
@@ -12,6 +13,15 @@ namespace {
 
 bool isAddressField(const QObject* object) {
     return object != nullptr && object->objectName() == u"address";
+}
+
+// An address list has a dot or a colon unless it is one short name, and the id of a container has 12 hex digits.
+bool clipboardHoldsBytes() {
+    constexpr qsizetype kMinByteLetters = 20;
+    const QString text = QApplication::clipboard()->text().trimmed();
+    const bool mayBeAddress =
+        !text.contains(u'\n') && (text.contains(u'.') || text.contains(u':') || text.contains(u'-'));
+    return text.size() >= kMinByteLetters && !mayBeAddress && readNotation(text.toStdString(), {}).has_value();
 }
 
 bool clipboardHoldsLog() {
@@ -36,7 +46,7 @@ bool PasteFilter::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() != QEvent::KeyPress || !static_cast<QKeyEvent*>(event)->matches(QKeySequence::Paste)) {
         return false;
     }
-    if (isAddressField(watched) && !clipboardHoldsLog()) {
+    if (isAddressField(watched) && !clipboardHoldsLog() && !clipboardHoldsBytes()) {
         return false;
     }
     event->ignore();

@@ -17,6 +17,7 @@ namespace brokerscope {
 namespace {
 
 constexpr std::chrono::seconds kRememberedEvery{3};
+constexpr int kNewWindowOffset = 48;
 
 }  // namespace
 
@@ -109,6 +110,11 @@ void WindowSet::offerProfiles(MainWindow& window) {
 Result<MainWindow*> WindowSet::show(const Profile& profile, MainWindow& from) {
     remember(from);
     return open(profile).map([&from](MainWindow* window) {
+        // A new window has the stored geometry, and would seem to have replaced the tabs of the one below it.
+        if (window != &from && !window->isVisible() && !from.isUnused()) {
+            window->setWindowState(Qt::WindowNoState);
+            window->setGeometry(from.geometry().adjusted(kNewWindowOffset, kNewWindowOffset, 0, 0));
+        }
         window->show();
         window->raise();
         window->activateWindow();

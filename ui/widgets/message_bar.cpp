@@ -25,6 +25,7 @@ namespace {
 
 constexpr int kMessageBarWidth = 3;
 constexpr const char* kOutageProperty = "reportedOutage";
+constexpr const char* kUndoBarProperty = "undoBar";
 
 class MessageButton : public QPushButton {
 public:
@@ -161,9 +162,14 @@ void MessageBar::takeUndoKey() {
     new QShortcut(QKeySequence::Undo, parentWidget(), this, [this] { undoAround(parentWidget()); });
 }
 
+void MessageBar::takeUndoOf(QWidget& panel) {
+    panel.setProperty(kUndoBarProperty, QVariant::fromValue(this));
+}
+
 bool MessageBar::undoAround(const QWidget* widget) {
     for (; widget != nullptr; widget = widget->parentWidget()) {
-        const auto* bar = widget->findChild<MessageBar*>({}, Qt::FindDirectChildrenOnly);
+        const auto* bar = widget->property(kUndoBarProperty).value<MessageBar*>();
+        bar = bar != nullptr ? bar : widget->findChild<MessageBar*>({}, Qt::FindDirectChildrenOnly);
         if (bar != nullptr && bar->m_undo != nullptr) {
             bar->m_undo->click();
             return true;

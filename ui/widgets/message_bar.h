@@ -39,6 +39,7 @@ public:
     bool offersUndo() const { return m_undo != nullptr; }
     // Presses that button of the bar of the nearest panel around `widget` that offers it. False: none does, or null.
     static bool undoAround(const QWidget* widget);
+    void takeUndoOf(QWidget& panel);  // it is the bar of that panel, wherever it is placed
     // In a dialog, which the window's Undo does not reach: the key for undoing presses that button.
     void takeUndoKey();
     void setCause(const QString& cause);        // other words for what is shown, said to nobody anew

@@ -43,6 +43,10 @@ void ProblemList::setProblems(const QList<Problem>& problems) {
     fitRows();
 }
 
+QVariant ProblemList::placeOf(const QModelIndex& row) {
+    return row.data(kPlaceRole);
+}
+
 void ProblemList::fitRows() {
     const int room = width() - kRoomBesideSentence;
     for (int row = 0; row < m_items->rowCount(); ++row) {

@@ -23,6 +23,7 @@ public:
     explicit ProblemList(QWidget* parent = nullptr);
 
     void setProblems(const QList<Problem>& problems);
+    static QVariant placeOf(const QModelIndex& row);
     // So high that this many are seen at once, and no higher than what there is.
     int heightFor(int problems) const;
 

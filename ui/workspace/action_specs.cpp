@@ -9,10 +9,12 @@ namespace {
 
 constexpr int kCheckable = ActionSpec::kCheckable;
 constexpr int kNewSection = ActionSpec::kNewSection;
+constexpr int kUnlisted = ActionSpec::kUnlisted;
 
 constexpr MenuSpec kFileMenu{QT_TR_NOOP("&File")};
 constexpr MenuSpec kFileOpenInMenu{QT_TR_NOOP("Open in"), &kFileMenu};
 constexpr MenuSpec kFileOpenRecentMenu{QT_TR_NOOP("Open recent"), &kFileMenu};
+constexpr MenuSpec kFileExportMenu{QT_TR_NOOP("Export"), &kFileMenu};
 constexpr MenuSpec kEditMenu{QT_TR_NOOP("&Edit")};
 constexpr MenuSpec kEditFilterMenu{QT_TR_NOOP("Filter"), &kEditMenu};
 constexpr MenuSpec kViewMenu{QT_TR_NOOP("&View")};
@@ -42,19 +44,16 @@ constexpr std::array kActionSpecs{
                "Open log folder…"},
     ActionSpec{ActionId::ClearRecentFiles, &kFileOpenRecentMenu, QT_TR_NOOP("Clear recent files"), "", ""},
     ActionSpec{ActionId::AddFiles, &kFileMenu, QT_TR_NOOP("Add files to source…"), "add", "", kNewSection},
-    ActionSpec{ActionId::SaveWorkspace, &kFileMenu, QT_TR_NOOP("Save…"), "save", ""},
+    ActionSpec{ActionId::SaveWorkspace, &kFileMenu, QT_TR_NOOP("Save source…"), "save", "", kUnlisted, "Save…"},
     ActionSpec{ActionId::ReloadSource, &kFileMenu, QT_TR_NOOP("Reload files"), "refresh", ""},
     ActionSpec{ActionId::CloseSource, &kFileMenu, QT_TR_NOOP("Close files"), "close", "Ctrl+Shift+W"},
     ActionSpec{ActionId::OpenCollection, &kFileMenu, QT_TR_NOOP("Open collection…"), "open", "", kNewSection},
-    ActionSpec{ActionId::SaveRequest, &kFileMenu, QT_TR_NOOP("Save request"), "save", "Ctrl+S", 0,
-               "Save to the collection"},
-    ActionSpec{ActionId::SaveRequestAs, &kFileMenu, QT_TR_NOOP("Save request as…"), "", "Ctrl+Shift+S", 0,
-               "Save to the collection as…"},
-    ActionSpec{ActionId::SaveRecording, &kFileMenu, QT_TR_NOOP("Save traffic as recording…"), "save", "", kNewSection,
+    ActionSpec{ActionId::SaveRequest, &kFileMenu, QT_TR_NOOP("Save"), "save", "Ctrl+S", 0, "Save to the collection"},
+    ActionSpec{ActionId::SaveRecording, &kFileExportMenu, QT_TR_NOOP("Export traffic as recording…"), "export", "", 0,
                "Save as a recording…"},
-    ActionSpec{ActionId::ExportTraffic, &kFileMenu, QT_TR_NOOP("Export traffic…"), "export", "", 0,
+    ActionSpec{ActionId::ExportTraffic, &kFileExportMenu, QT_TR_NOOP("Export traffic as…"), "export", "", 0,
                "Export what is shown as…"},
-    ActionSpec{ActionId::SaveBytes, &kFileMenu, QT_TR_NOOP("Save selected bytes…"), "save", "", 0,
+    ActionSpec{ActionId::SaveBytes, &kFileExportMenu, QT_TR_NOOP("Export selected bytes…"), "export", "", 0,
                "Save the chosen bytes…"},
     ActionSpec{ActionId::EditSettings, &kFileMenu, QT_TR_NOOP("Settings…"), "settings", "Ctrl+,", kNewSection,
                "Limits…"},
@@ -143,7 +142,7 @@ constexpr std::array kActionSpecs{
     ActionSpec{ActionId::EditJson, &kRequestMenu, QT_TR_NOOP("Switch between form and JSON"), "", "Ctrl+Shift+B", 0,
                "Edit as JSON, or in the form"},
     ActionSpec{ActionId::ResetToExample, &kRequestMenu, QT_TR_NOOP("Reset to example"), "", ""},
-    ActionSpec{ActionId::ShowRequestTools, &kRequestMenu, QT_TR_NOOP("Request tools…"), "copy", "Ctrl+Shift+E", 0,
+    ActionSpec{ActionId::ShowRequestTools, &kRequestMenu, QT_TR_NOOP("Request actions…"), "copy", "Ctrl+Shift+E", 0,
                "Tools of the request…"},
     ActionSpec{ActionId::MalformRequest, &kRequestMenu, QT_TR_NOOP("Malform request…"), "warning", "Ctrl+Shift+A", 0,
                "Malform the request…"},
@@ -164,6 +163,8 @@ constexpr std::array kActionSpecs{
     ActionSpec{ActionId::PreviousTab, &kRequestTabsMenu, QT_TR_NOOP("Previous tab"), "", "Ctrl+PgUp"},
     ActionSpec{ActionId::ShowCollection, &kRequestCollectionMenu, QT_TR_NOOP("Show collection"), "files", "Ctrl+J", 0,
                "Collection"},
+    ActionSpec{ActionId::SaveRequestAs, &kRequestCollectionMenu, QT_TR_NOOP("Save request as…"), "", "Ctrl+Shift+S", 0,
+               "Save to the collection as…"},
     ActionSpec{ActionId::RunCollection, &kRequestCollectionMenu, QT_TR_NOOP("Run or stop collection"), "play", "", 0,
                "Run the collection, or stop"},
     ActionSpec{ActionId::RunRequest, &kRequestCollectionMenu, QT_TR_NOOP("Run selected request"), "play", "F6", 0,

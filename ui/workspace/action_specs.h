@@ -14,6 +14,7 @@ struct MenuSpec {
 struct ActionSpec {
     static constexpr int kCheckable = 1;
     static constexpr int kNewSection = 2;  // a separator precedes the action, or the submenu that it opens
+    static constexpr int kUnlisted = 4;    // its menu does not show it, but its shortcut and the search do
 
     ActionId id = ActionId::Connect;
     const MenuSpec* menu = nullptr;

@@ -52,7 +52,9 @@ Actions::Actions(QWidget& window) : QObject(&window), m_menuBar(new QMenuBar(&wi
         if ((spec.flags & ActionSpec::kNewSection) != 0) {
             menuFor(m_menus.contains(spec.menu) ? *spec.menu : *spec.menu->parent).addSeparator();
         }
-        menuFor(*spec.menu).addAction(action);
+        if ((spec.flags & ActionSpec::kUnlisted) == 0) {
+            menuFor(*spec.menu).addAction(action);
+        }
         window.addAction(action);
         m_actions.emplace(spec.id, action);
     }

@@ -2,6 +2,8 @@
 
 #include <Qt>
 
+#include <cstdint>
+
 namespace brokerscope {
 
 // What the models of trees, drafts and API lists say beyond the text of a cell. They say meanings; views choose
@@ -35,7 +37,13 @@ enum Role : int {
     EntityRole,   // QString: entityType, empty where there is none
     // InvalidInput, or an invalid QVariant where the cell has none. Setting the latter discards it.
     InvalidInputRole,
-    EditTextRole,  // QString: what an editor shows in place of EditRole, such as a date; empty: nothing else
+    EditTextRole,    // QString: what an editor shows in place of EditRole, such as a date; empty: nothing else
+    BlobFormatRole,  // int: BlobFormat
+    // QStringList: the structures that a bytes field may hold. Setting one name replaces the bytes by that structure.
+    EmbeddableRole,
+    HasEmbeddedRole,      // bool: the rows below it are the content of its bytes
+    IsPlaceholderRole,    // bool: its text says what to enter, and its editor begins empty
+    StartsCollapsedRole,  // bool: a form does not expand it by itself
     // API lists.
     ApiKeyRole,       // int; invalid for a family
     ApiVersionsRole,  // QString: "0-13"
@@ -50,6 +58,9 @@ enum class RowKind { Section, Field, Element, Range, Tags, UnknownTag, Gap, Rema
 enum class Loss { None, Dropped, Refused };
 
 enum class EditorKind { None, Bool, Integer, Real, Text, Uuid, Bytes, Enumeration, Entity, ListChoice };
+
+// How the key or value of a record or header is shown. None: the row is something else.
+enum class BlobFormat : std::uint8_t { None, Text, Json, Hex };
 
 // What a list is, where null and emptiness have a meaning of their own.
 enum class ListChoice : int { Null, Empty, Elements };

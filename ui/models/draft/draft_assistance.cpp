@@ -5,6 +5,7 @@
 #include "core/text/readable_value.h"
 #include "core/value/detail/draft_elements.h"
 #include "core/value/detail/element_key.h"
+#include "ui/models/draft/batch_form.h"
 #include "ui/models/draft/draft_rows.h"
 
 #include <map>
@@ -105,6 +106,7 @@ bool applyToNeighbours(DraftModel& model, const QModelIndex& field) {
         elements.push_back(cloneValue(*model.storedValue(*element)));
         if (DraftStruct* structure = structIn(elements.back())) {
             structure->fields[row.field->index] = cloneValue(*model.storedValue(row));
+            forgetEncoding(*structure);
         }
     }
     return model.setElements(field.parent().parent(), std::move(elements));

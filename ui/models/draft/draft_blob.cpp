@@ -35,23 +35,6 @@ QString emptyWord() {
 
 }  // namespace
 
-QVariant blobOf(const DraftValue& value) {
-    const auto* bytes = std::get_if<ByteBuffer>(&value);
-    return bytes == nullptr ? QVariant() : QVariant(arrayOf(*bytes));
-}
-
-DraftValue draftBlob(const QVariant& bytes) {
-    if (!bytes.isValid()) {
-        return DraftNull{};
-    }
-    const QByteArray content = bytes.toByteArray();
-    return ByteBuffer(content.begin(), content.end());
-}
-
-bool isBlobNull(const DraftValue& value) {
-    return !std::holds_alternative<ByteBuffer>(value);
-}
-
 bool isReadableText(ByteView bytes) {
     const bool isPrintable = std::ranges::all_of(bytes, [](std::uint8_t code) {
         return (code >= 0x20 && code != 0x7f) || code == '\t' || code == '\n' || code == '\r';
@@ -80,6 +63,15 @@ QString blobText(const DraftValue& value) {
                                : QString::fromStdString(distinctText(text.toStdString()));
     text = visibleText(text, true).replace(QLatin1Char('\n'), QChar(0x21b5));
     return isCut ? text + QChar(0x2026) : text;
+}
+
+BlobFormat blobFormat(const DraftValue& value) {
+    const auto* held = std::get_if<ByteBuffer>(&value);
+    const ByteView bytes = held != nullptr ? ByteView(*held) : ByteView();
+    if (!isReadableText(bytes.first(wholeCharacters(bytes, kJudgedBytes)))) {
+        return BlobFormat::Hex;
+    }
+    return bytes.size() <= kJudgedBytes && isJson(bytes) ? BlobFormat::Json : BlobFormat::Text;
 }
 
 bool isEditableText(ByteView bytes) {

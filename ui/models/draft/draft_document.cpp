@@ -1,5 +1,7 @@
 #include "ui/models/draft/draft_document.h"
 
+#include "core/schema/detail/struct_rules.h"
+#include "core/topology/topic_ids.h"
 #include "core/value/draft_emptiness.h"
 #include "core/value/draft_rebind.h"
 
@@ -13,20 +15,20 @@ constexpr std::size_t kPreviewNodes = 100'000;  // 3 MB
 
 }  // namespace
 
-DraftDocument::DraftDocument(const SchemaRegistry& registry, ValueDraft header, ValueDraft body, int version)
-    : m_registry(registry), m_header(std::move(header)), m_body(std::move(body)), m_version(version) {
+DraftDocument::DraftDocument(const SchemaRegistry& registry, ValueDraft header, ValueDraft body, int version,
+                             std::shared_ptr<const DraftContext> context)
+    : m_context(std::move(context)), m_registry(registry), m_version(version) {
+    replace(std::move(header), std::move(body));
     findLayouts();
 }
 
 Result<std::shared_ptr<const MessageLayout>> DraftDocument::knownBody(int version) const {
-    return m_body.spec->apiKey ? m_registry.request(*m_body.spec->apiKey, version, {{}, true})
-                               : m_registry.layout(m_body.spec->name, version);
+    return m_registry.request(m_body.spec->apiKey.value_or(-1), version, {{}, true});
 }
 
 Result<std::shared_ptr<const MessageLayout>> DraftDocument::knownHeader(int version) const {
-    // A structure that is no request gets a header only so that it has a preview.
-    if (m_header.headerVersion || !m_body.spec->apiKey) {
-        return m_registry.requestHeader(m_header.headerVersion.value_or(1));
+    if (m_header.headerVersion) {
+        return m_registry.requestHeader(*m_header.headerVersion);
     }
     return m_registry.requestHeaderVersion(m_body.spec->apiKey.value_or(-1), version, {{}, true})
         .and_then([this](int headerVersion) { return m_registry.requestHeader(headerVersion); });
@@ -55,7 +57,15 @@ void DraftDocument::findLayouts() {
     const auto header = knownHeader(m_version);
     const auto body = knownBody(m_version);
     m_headerLayout = header ? bind(m_header, *header) : nullptr;
+    // Another release's definition has no place for expanded values.
+    const bool rebinds = m_isExpanded && body && !m_body.spec->validVersions.contains((*body)->version);
+    if (rebinds) {
+        m_body = collapsedBody(m_body);
+    }
     m_bodyLayout = body ? bind(m_body, *body) : nullptr;
+    if (rebinds) {
+        expandBody(m_body, m_version, *m_context);
+    }
     changed();
 }
 
@@ -67,8 +77,8 @@ void DraftDocument::setVersion(int version) {
 std::optional<ValueDraft> DraftDocument::carriedBody(int version, const TopicIdMapping& topics) const {
     const auto layout = knownBody(version);
     const bool needsNewerFields = layout && version > m_body.spec->validVersions.max;
-    ValueDraft body = needsNewerFields ? rebindDraft(m_body, (*layout)->spec) : m_body.clone();
-    return carryOverValues(body, m_version, version, topics) ? std::optional(std::move(body)) : std::nullopt;
+    ValueDraft carried = needsNewerFields ? rebindDraft(body(), (*layout)->spec) : m_body.clone();
+    return carryOverValues(carried, m_version, version, topics) ? std::optional(std::move(carried)) : std::nullopt;
 }
 
 void DraftDocument::setAutomatic(std::string clientId, std::int32_t correlationId) {
@@ -80,24 +90,50 @@ void DraftDocument::setAutomatic(std::string clientId, std::int32_t correlationI
 void DraftDocument::replace(ValueDraft header, ValueDraft body) {
     m_header = std::move(header);
     m_body = std::move(body);
+    if (m_context != nullptr) {
+        expandBody(m_body, m_version, *m_context);
+    }
     changed();
 }
 
 void DraftDocument::changed() {
+    m_isExpanded = m_context != nullptr && encodeBatches(m_body, m_context->nowMs);
+    m_collapsed.reset();
     m_filledHeader = nullptr;
     m_writtenBody.reset();
     m_isBodyWritten = false;
     m_preview = nullptr;
-    m_problems = nullptr;
+    m_opened = nullptr;
+    m_problems.reset();
     m_remarks.reset();
+}
+
+const ValueDraft& DraftDocument::body() const {
+    if (m_isExpanded && !m_collapsed) {
+        m_collapsed = collapsedBody(m_body);
+    }
+    return m_collapsed ? *m_collapsed : m_body;
+}
+
+bool DraftDocument::resolvesTopicNames() const {
+    return std::ranges::any_of(m_body.spec->structs, [this](const auto& structure) {
+        const FieldSpec* name = fieldOfEntity(*structure, "topicName");
+        return name != nullptr && !name->versions.contains(m_version) &&
+               fieldOfEntity(*structure, "topicId") != nullptr;
+    });
 }
 
 const ValueDraft& DraftDocument::writtenBody() const {
     if (!m_isBodyWritten) {
-        m_writtenBody = withNullsAsEmpty(m_body, m_version);
+        m_writtenBody = withNullsAsEmpty(body(), m_version);
+        m_unknownTopics.clear();
+        if (m_context != nullptr && resolvesTopicNames()) {
+            m_writtenBody = m_writtenBody ? std::move(*m_writtenBody) : body().clone();
+            m_unknownTopics = fillTopicIds(m_writtenBody->root, m_version, m_context->cluster.get());
+        }
         m_isBodyWritten = true;
     }
-    return m_writtenBody ? *m_writtenBody : m_body;
+    return m_writtenBody ? *m_writtenBody : body();
 }
 
 const ValueDraft& DraftDocument::filledHeader() const {
@@ -134,12 +170,25 @@ std::shared_ptr<const ValueTree> DraftDocument::preview() const {
     return m_preview;
 }
 
-const std::vector<Diagnostic>& DraftDocument::problems() const {
-    if (m_problems == nullptr) {
-        m_problems = std::make_unique<std::vector<Diagnostic>>();
+const std::shared_ptr<OpenDocument>& DraftDocument::opened() const {
+    if (m_opened == nullptr && preview() != nullptr) {
+        // Only what the form has as rows is opened, and SyncGroup does not name its protocol type before v5.
+        DocumentContext context = m_context->document();
+        context.nested.group = [](const std::string& fact) {
+            return fact == "protocolType" ? std::vector<OverlayValue>{std::string("consumer")}
+                                          : std::vector<OverlayValue>();
+        };
+        m_opened = std::make_shared<OpenDocument>(preview(), std::move(context));
+    }
+    return m_opened;
+}
+
+const FormProblems& DraftDocument::problems() const {
+    if (!m_problems) {
+        std::vector<Diagnostic>& found = m_problems.emplace().diagnostics;
         if (m_headerLayout != nullptr) {
-            *m_problems = validateDraft(*m_headerLayout, filledHeader());
-            for (Diagnostic& problem : *m_problems) {
+            found = validateDraft(*m_headerLayout, filledHeader());
+            for (Diagnostic& problem : found) {
                 problem.path = problem.path.empty() ? "header" : "header." + problem.path;
             }
         }
@@ -147,23 +196,27 @@ const std::vector<Diagnostic>& DraftDocument::problems() const {
         const int usual =
             m_registry.requestHeaderVersion(m_body.spec->apiKey.value_or(-1), m_version, {{}, true}).value_or(-1);
         if (m_header.headerVersion && std::min<int>(*m_header.headerVersion, 2) != std::min(usual, 2)) {
-            m_problems->push_back({Severity::Warning,
-                                   MessageId::Other,
-                                   {"brokers expect header v" + std::to_string(usual) + " here"},
-                                   {},
-                                   "header"});
+            found.push_back({Severity::Warning,
+                             MessageId::Other,
+                             {"brokers expect header v" + std::to_string(usual) + " here"},
+                             {},
+                             "header"});
         }
         if (m_bodyLayout != nullptr) {
             std::vector<Diagnostic> ofBody = validateDraft(*m_bodyLayout, writtenBody());
-            std::ranges::move(ofBody, std::back_inserter(*m_problems));
+            std::ranges::move(ofBody, std::back_inserter(found));
+            found.insert(found.begin(), m_unknownTopics.begin(), m_unknownTopics.end());
         }
+        const Limits limits = m_context->document().limits;
+        m_problems->add(m_header, "header", limits);
+        m_problems->add(m_body, {}, limits);
     }
     return *m_problems;
 }
 
 const PathRemarks& DraftDocument::remarks() const {
     if (!m_remarks) {
-        m_remarks.emplace(problems());
+        m_remarks.emplace(problems().diagnostics);
     }
     return *m_remarks;
 }

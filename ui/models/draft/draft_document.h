@@ -4,7 +4,10 @@
 #include "core/schema/schema_registry.h"
 #include "core/value/detail/draft_moves.h"
 #include "core/value/value_draft.h"
+#include "ui/models/draft/draft_problems.h"
+#include "ui/models/draft/embedded_values.h"
 #include "ui/models/draft/path_remarks.h"
+#include "ui/models/message/open_document.h"
 
 #include <memory>
 #include <optional>
@@ -17,11 +20,13 @@ namespace brokerscope {
 // as they would be sent, and the problems. What follows is made when asked for and kept until changed() is called.
 class DraftDocument {
 public:
-    DraftDocument(const SchemaRegistry& registry, ValueDraft header, ValueDraft body, int version);
+    // With a context the body is expanded (embedded_values.h). Without one, there is neither opened() nor problems().
+    DraftDocument(const SchemaRegistry& registry, ValueDraft header, ValueDraft body, int version,
+                  std::shared_ptr<const DraftContext> context = nullptr);
 
     ValueDraft& header() { return m_header; }
-    ValueDraft& body() { return m_body; }
-    const ValueDraft& body() const { return m_body; }
+    ValueDraft& expandedBody() { return m_body; }
+    const ValueDraft& body() const;  // collapsed
     int version() const { return m_version; }
     // True when the drafts' own definitions have that version; otherwise setVersion() binds them to other releases'
     // definitions, which makes every pointer into the drafts stale.
@@ -34,15 +39,18 @@ public:
     void replace(ValueDraft header, ValueDraft body);
     void changed();
 
-    // As the version writes it (withNullsAsEmpty).
+    // As the version writes it (withNullsAsEmpty), with the ids of topics that have only a name.
     const ValueDraft& writtenBody() const;
+    bool resolvesTopicNames() const;  // the version has topic ids where others have names
     // With api key, version, correlation and client id filled in where they are untouched.
     const ValueDraft& filledHeader() const;
     const MessageLayout* layout(bool ofHeader) const;  // null: no such version
     int layoutVersion(bool ofHeader) const;
     std::shared_ptr<const ValueTree> preview() const;  // null where the version has no layout
-    const std::vector<Diagnostic>& problems() const;   // header paths begin with "header."
-    const PathRemarks& remarks() const;                // the same by path
+    // The preview with what has been opened of it; null as that.
+    const std::shared_ptr<OpenDocument>& opened() const;
+    const FormProblems& problems() const;  // header paths begin with "header."
+    const PathRemarks& remarks() const;    // the same by path
 
 private:
     void findLayouts();
@@ -52,6 +60,7 @@ private:
     Result<std::shared_ptr<const MessageLayout>> knownHeader(int version) const;
     Result<std::shared_ptr<const MessageLayout>> knownBody(int version) const;
 
+    std::shared_ptr<const DraftContext> m_context;
     const SchemaRegistry& m_registry;
     ValueDraft m_header;
     ValueDraft m_body;
@@ -60,11 +69,15 @@ private:
     std::int32_t m_correlationId = 0;
     std::shared_ptr<const MessageLayout> m_headerLayout;
     std::shared_ptr<const MessageLayout> m_bodyLayout;
+    bool m_isExpanded = false;
+    mutable std::optional<ValueDraft> m_collapsed;
     mutable std::unique_ptr<ValueDraft> m_filledHeader;
     mutable std::optional<ValueDraft> m_writtenBody;  // nothing: as it is, or not asked for
+    mutable std::vector<Diagnostic> m_unknownTopics;
     mutable bool m_isBodyWritten = false;
     mutable std::shared_ptr<const ValueTree> m_preview;
-    mutable std::unique_ptr<std::vector<Diagnostic>> m_problems;
+    mutable std::shared_ptr<OpenDocument> m_opened;
+    mutable std::optional<FormProblems> m_problems;
     mutable std::optional<PathRemarks> m_remarks;
 };
 

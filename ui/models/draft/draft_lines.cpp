@@ -1,5 +1,6 @@
 #include "ui/models/draft/draft_lines.h"
 
+#include "ui/models/draft/batch_form.h"
 #include "ui/models/draft/draft_text.h"
 
 #include <QCoreApplication>
@@ -13,6 +14,20 @@ struct DraftLineWords {
     Q_DECLARE_TR_FUNCTIONS(DraftLines)
 };
 
+// The text before the first tab is the key.
+DraftValue keyAndValueOfLine(const StructSpec& spec, const QString& line) {
+    auto made = std::make_unique<DraftStruct>(makeStruct(spec));
+    const qsizetype tab = line.indexOf(u'\t');
+    const auto set = [&](std::string_view name, const QString& text) {
+        setDraftField(*made, name, *draftValueFrom(*spec.find(name), text.toUtf8()));
+    };
+    if (tab >= 0) {
+        set("key", line.left(tab));
+    }
+    set("value", line.mid(tab + 1));
+    return made;
+}
+
 Result<DraftValue> structureOfLine(const StructSpec& spec, int version, const QString& line) {
     std::vector<const FieldSpec*> fields;
     for (const FieldSpec& field : spec.fields) {
@@ -21,6 +36,9 @@ Result<DraftValue> structureOfLine(const StructSpec& spec, int version, const QS
         }
     }
     const QStringList cells = line.split(u'\t');
+    if (&spec == &recordFormSpec() || &spec == &recordHeaderSpec()) {
+        return keyAndValueOfLine(spec, line);
+    }
     if (cells.size() > std::ssize(fields)) {
         return failure(
             MessageId::Other,

@@ -3,10 +3,14 @@
 #include "core/value/detail/element_key.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/draft/draft_model_state.h"
+#include <QDateTime>
 
 namespace brokerscope {
 DraftModel::DraftModel(FieldTexts texts, QObject* parent)
-    : QAbstractItemModel(parent), m_state(std::make_shared<State>(std::move(texts))) {}
+    : QAbstractItemModel(parent), m_state(std::make_shared<State>(std::move(texts), std::make_shared<DraftContext>())) {
+    context().document = [known = &registry()] { return DocumentContext{.registry = known}; };
+    context().setNow(QDateTime::currentMSecsSinceEpoch());
+}
 
 DraftModel::~DraftModel() = default;
 
@@ -28,18 +32,18 @@ void DraftModel::setDraft(ValueDraft header, ValueDraft body, int version) {
 
 void DraftModel::State::start(ValueDraft header, ValueDraft body, int version) {
     rows = nullptr;
-    document = std::make_unique<DraftDocument>(texts.registry(), std::move(header), std::move(body), version);
+    document = std::make_unique<DraftDocument>(texts.registry(), std::move(header), std::move(body), version, context);
     document->setAutomatic(clientId.toStdString(), correlationId);
     resetRows();
     editedBytes = nullptr;
     origins.clear();
-    folding.foldsBody = document->body().trailing.empty();
+    folding.foldsBody = document->expandedBody().trailing.empty();
     undo.clear();
     redo.clear();
 }
 
 DraftModel::Content DraftModel::makeContent(ValueDraft header, ValueDraft body, int version) const {
-    auto content = std::make_shared<State>(m_state->texts);
+    auto content = std::make_shared<State>(m_state->texts, m_state->context);
     content->start(std::move(header), std::move(body), version);
     return content;
 }
@@ -101,7 +105,7 @@ void DraftModel::setVersion(int version) {
 // Undo steps are kept as they are: they are bound to the definition that they were made with.
 void DraftModel::State::resetRows() {
     typedIn = nullptr;
-    rows = std::make_unique<DraftRows>(document->header(), document->body());
+    rows = std::make_unique<DraftRows>(document->header(), document->expandedBody());
 }
 
 int DraftModel::version() const {
@@ -125,8 +129,12 @@ void DraftModel::setOffers(EntityOffers offers) {
 }
 
 void DraftModel::setNames(const EntityNames& names) {
+    const bool areOtherTopics = m_state->names.topicById != names.topicById;
     m_state->names = names;
     m_state->texts = FieldTexts(registry(), names);
+    if (areOtherTopics && !isEmpty() && m_state->document->resolvesTopicNames()) {
+        announce();  // a name may have found its id
+    }
     for (const InvalidField& field : invalidFields()) {
         const QModelIndex row = indexOfPath(field.path);
         if (row.data(EntityRole).toString() == u"topicId" &&
@@ -162,7 +170,12 @@ std::shared_ptr<const ValueTree> DraftModel::preview() const {
 
 const std::vector<Diagnostic>& DraftModel::problems() const {
     static const std::vector<Diagnostic> kNone;
-    return isEmpty() ? kNone : m_state->document->problems();
+    return isEmpty() ? kNone : m_state->document->problems().diagnostics;
+}
+
+const std::vector<std::string>& DraftModel::overrides() const {
+    static const std::vector<std::string> kNone;
+    return isEmpty() ? kNone : m_state->document->problems().overrides;
 }
 
 // Rows and nodes.
@@ -172,6 +185,10 @@ DraftRow* DraftModel::rowOf(const QModelIndex& index) const {
         return static_cast<DraftRow*>(index.internalPointer());
     }
     return m_state->rows != nullptr ? &m_state->rows->root() : nullptr;
+}
+
+QModelIndex DraftModel::valueIndex(const QModelIndex& index) const {
+    return index.isValid() ? indexOfRow(&m_state->valueRow(*rowOf(index)), index.column()) : index;
 }
 
 DraftRow* DraftModel::elementOf(const QModelIndex& index) const {
@@ -220,13 +237,21 @@ void DraftModel::setOrigins(const QHash<QString, QString>& origins) {
 }
 
 QString DraftModel::compactText(DraftRow& row, int column) const {
+    if (const auto name = column == TreeColumn::Field ? m_state->embeddedName(row) : std::nullopt) {
+        return *name;
+    }
+    if (DraftRow& value = m_state->valueRow(row); &value != &row && column == TreeColumn::Value) {
+        return withMeaning(compactText(value, column), overrideText(row));
+    }
     QString plain = text(row, column);
-    if (!m_state->folding.isCompact || column > TreeColumn::Value) {
+    const bool isSummary = hasEmbedded(row) || isBatch(row) ||
+                           (row.embedding != nullptr && isBatch(*row.embedding) && row.structure != nullptr);
+    if (!m_state->folding.isCompact || column > TreeColumn::Value || isSummary) {
         return plain;
     }
     const DraftRow* only = m_state->folding.foldedChild(*m_state->rows, row);
     const QString label = only != nullptr || row.kind == RowKind::Element
-                              ? m_state->texts.label(nodeOf(only != nullptr ? *only : row))
+                              ? m_state->texts.label(m_state->nodeOf(only != nullptr ? *only : row))
                               : QString();
     if (column == TreeColumn::Field) {
         return only != nullptr                                ? plain + text(*only, column)
@@ -237,8 +262,8 @@ QString DraftModel::compactText(DraftRow& row, int column) const {
     if (only != nullptr) {
         return withMeaning(label.isEmpty() ? valueText(*only) : label, overrideText(row));
     }
-    if (const NodeRef value = label.isEmpty() ? NodeRef() : elementValue(nodeOf(row)); value.isValid()) {
-        return valueText(*m_state->rows->find(value.path()));
+    if (const NodeRef value = label.isEmpty() ? NodeRef() : elementValue(m_state->nodeOf(row)); value.isValid()) {
+        return valueText(*m_state->rowOf(value));
     }
     const auto origin = m_state->origins.isEmpty()
                             ? m_state->origins.end()
@@ -251,55 +276,6 @@ QString DraftModel::compactText(DraftRow& row, int column) const {
 
 QModelIndex DraftModel::indexOfPath(const QString& path) const {
     return isEmpty() ? QModelIndex() : indexOfRow(m_state->rows->find(path.toStdString()));
-}
-
-QModelIndex DraftModel::indexOf(const NodeRef& previewNode) const {
-    if (isEmpty() || !previewNode.isValid() || previewNode.kind() == NodeKind::Size ||
-        previewNode.kind() == NodeKind::Frame) {
-        return {};
-    }
-    DraftRow* row = m_state->rows->find(previewNode.path());
-    if (row != nullptr && previewNode.kind() == NodeKind::Tags) {
-        for (const auto& child : m_state->rows->childrenOf(*row)) {
-            if (child->kind == RowKind::Tags) {
-                return indexOfRow(child.get());
-            }
-        }
-    }
-    return indexOfRow(row);
-}
-
-NodeRef DraftModel::node(const QModelIndex& index) const {
-    return index.isValid() ? nodeOf(*rowOf(index)) : NodeRef();
-}
-
-NodeRef DraftModel::nodeOf(const DraftRow& row) const {
-    if (row.kind == RowKind::Section) {
-        const NodeRef frame = NodeRef::root(preview());
-        const std::size_t part = row.isHeader ? 1 : 2;
-        return frame.isValid() && frame.childCount() > part ? frame.child(part) : NodeRef();
-    }
-    const NodeRef above = nodeOf(*row.parent);
-    if (!above.isValid()) {
-        return {};
-    }
-    if (row.kind == RowKind::Element) {
-        return row.position < above.childCount() ? above.child(row.position) : NodeRef();
-    }
-    if (row.kind == RowKind::Field) {
-        return above.findField(row.field->jsonName).value_or(NodeRef());
-    }
-    for (std::size_t i = 0; i < above.childCount(); ++i) {
-        const NodeRef child = above.child(i);
-        const DraftTag* tag = m_state->rows->unknownTag(row);
-        const bool same = row.kind == RowKind::Tags ? child.kind() == NodeKind::Tags
-                                                    : child.kind() == NodeKind::UnknownTag && tag != nullptr &&
-                                                          child.node().integer == tag->tag;
-        if (same) {
-            return child;
-        }
-    }
-    return {};
 }
 
 QModelIndex DraftModel::index(int row, int column, const QModelIndex& parent) const {

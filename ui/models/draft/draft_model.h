@@ -10,10 +10,13 @@
 
 namespace brokerscope {
 
-// An editable request: header and body, with every field of any version. Roles mark those that the selected version
-// lacks. Each edit emits draftChanged() once. Text that a field cannot hold becomes its InvalidInput; what Kafka would
-// refuse is a problem. Untouched header fields follow the message: api key, version, and what setAutomatic() gave.
-// The value of the header's own row is its version; -1: the one that belongs to the request.
+class OpenDocument;
+struct DraftContext;
+
+// An editable request: header and body, with every field of any version, down to records and subscriptions. Roles mark
+// those that the selected version lacks. Each edit emits draftChanged() once. Text that a field cannot hold becomes its
+// InvalidInput; what Kafka would refuse is a problem. Untouched header fields follow the message: api key, version, and
+// what setAutomatic() gave. The value of the header's own row is its version; -1: the one that belongs to the request.
 // Bytes, tints and remarks of rows come from the preview: the draft encoded as a frame. GUI thread.
 class DraftModel : public QAbstractItemModel {
     Q_OBJECT
@@ -40,6 +43,8 @@ public:
     void setAutomatic(const QString& clientId, std::int32_t correlationId);  // for untouched header fields
     void setCompact(bool isCompact);  // as ValueTreeModel::setCompact(); an array then also stands for its only element
     void setOrigins(const QHash<QString, QString>& origins);  // by path; each is shown until its row changes
+    DraftContext& context() const;                            // shared by all contents
+    void stampRecords(std::int64_t nowMs);                    // for records without a timestamp; not an undo step
     void setOffers(EntityOffers offers);
     const EntityOffers& offers() const;
     void setNames(const EntityNames& names);  // a topic's id then takes a name too, and each follows the other
@@ -52,11 +57,14 @@ public:
     const ValueDraft& writtenBody() const;             // as the version says it: what is sent
     ValueDraft header() const;                         // with its automatic fields filled in
     const ValueDraft& writtenHeader() const;           // as it was written: automatic fields are untouched
+    std::shared_ptr<OpenDocument> document() const;    // the preview, with the batches and structures that have rows
     std::shared_ptr<const ValueTree> preview() const;  // the draft as a frame, encoded on demand; null while empty
     NodeRef node(const QModelIndex& index) const;      // in the preview; invalid where the row has no bytes
     QModelIndex indexOf(const NodeRef& previewNode) const;
+    QModelIndex valueIndex(const QModelIndex& index) const;  // of the field below it that a row edits, else itself
     QModelIndex indexOfPath(const QString& path) const;
     const std::vector<Diagnostic>& problems() const;     // of header and body; paths as PathRole gives them
+    const std::vector<std::string>& overrides() const;   // the paths of those that are overrides
     InvalidFields invalidFields() const;                 // the request must not be sent while there are any
     void setInvalidFields(const InvalidFields& fields);  // replaces them, within the current undo step
 
@@ -97,7 +105,6 @@ public:
     // strings, bool, qlonglong or double as well, QByteArray for bytes; IsNullRole a bool.
     bool setData(const QModelIndex& index, const QVariant& value, int role = Qt::EditRole) override;
     QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-    QHash<int, QByteArray> roleNames() const override;
 
 Q_SIGNALS:
     void draftChanged();
@@ -109,7 +116,6 @@ Q_SIGNALS:
 private:
     DraftRow* rowOf(const QModelIndex& index) const;
     QModelIndex indexOfRow(const DraftRow* row, int column = 0) const;
-    NodeRef nodeOf(const DraftRow& row) const;
     DraftRow* elementOf(const QModelIndex& index) const;
     void setUnfolded(DraftRow& array, bool isUnfolded);
     QString compactText(DraftRow& row, int column) const;
@@ -117,6 +123,8 @@ private:
     void remember(const DraftRow* typedIn = nullptr);
     void announce();
     bool assign(DraftRow& row, DraftValue value);
+    bool setValue(DraftRow& row, const QVariant& value);
+    bool embed(DraftRow& row, const QString& structure);
     bool setListChoice(const QModelIndex& index, ListChoice choice);
     bool setHeaderVersion(int version);
     void followTopic(const DraftRow& edited);
@@ -124,21 +132,13 @@ private:
     bool setTagBytes(DraftRow& row, const QVariant& value);
     void setInvalidInput(DraftRow& row, const std::optional<InvalidInput>& input);
     void restore(ValueDraft header, ValueDraft body, int version, const InvalidFields& invalid = {});
-    const FieldOverride* overrideOf(const DraftRow& row) const;
-    void takeBackBytes(DraftRow& row);
-    void dropOverride(DraftRow& row);
     QString overrideText(const DraftRow& row) const;
 
-    const DraftValue* shownValue(const DraftRow& row, DraftValue& holder) const;
     QString text(const DraftRow& row, int column) const;
     QString valueText(const DraftRow& row) const;
     QString copiedValue(const DraftRow& row) const;
     bool isSecret(const DraftRow& row) const;
-    QString typeText(const DraftRow& row) const;
-    ListChoice listChoiceOf(const DraftRow& row) const;
-    EditorKind editorOf(const DraftRow& row) const;
-    QVariant editValue(const DraftRow& row) const;
-    QVariant editorData(const DraftRow& row, int role) const;
+    bool isMinor(const DraftRow& row) const;
     QVariant draftData(const DraftRow& row, int role) const;
     QVariant remarks(const DraftRow& row, int role) const;
     QString toolTip(const DraftRow& row, int column) const;

@@ -1,5 +1,3 @@
-#include "core/exchange/detail/message_entities.h"
-#include "core/records/batch_header.h"
 #include "core/schema/default_value.h"
 #include "core/schema/field_meaning.h"
 #include "core/value/detail/draft_elements.h"
@@ -45,6 +43,12 @@ QVariantList headerVersions(const SchemaRegistry& registry) {
     return choices;
 }
 
+bool leadsToRecords(const StructSpec& structure) {
+    return std::ranges::any_of(structure.fields, [](const FieldSpec& field) {
+        return field.structure != nullptr ? leadsToRecords(*field.structure) : field.type == FieldType::Records;
+    });
+}
+
 QString rowName(const DraftRows& rows, const DraftRow& row) {
     switch (row.kind) {
         case RowKind::Section:
@@ -76,19 +80,44 @@ QString emptyMeaning(const DraftDocument& document, const DraftRow& row, const D
     return label != nullptr ? QString::fromStdString(*label) : QString();
 }
 
+// Where a row edits the value of one of its children, that child answers these.
+bool isRoleOfValue(int role) {
+    constexpr auto kRoles = std::to_array<int>({Qt::EditRole, kCopyRole, EditTextRole, EditorRole, IsNullRole,
+                                                NullableRole, EntityRole, InvalidInputRole, BlobFormatRole, LeastRole,
+                                                GreatestRole, ChoicesRole, IsPlaceholderRole, OwnRemarksRole});
+    return std::ranges::count(kRoles, role) > 0;
+}
+
+// Empty: the number is edited as it is.
+QString numberEditText(const FieldSpec& field, const QVariant& value) {
+    if (field.type == FieldType::UInt32 && isComputedField(field)) {
+        return checksumText(value.toLongLong());
+    }
+    return draftTimeText(field, value.toLongLong());
+}
+
 }  // namespace
 
 // What is shown and sent: the value, what stands automatically in the header, or the default. `holder` keeps a default.
-const DraftValue* DraftModel::shownValue(const DraftRow& row, DraftValue& holder) const {
-    const DraftValue* stored = m_state->rows->value(row);
+const DraftValue* DraftModel::State::shownValue(const DraftRow& row, DraftValue& holder) const {
+    const DraftValue* stored = rows->value(row);
     if (isTouched(stored)) {
         return stored;
     }
     if (row.isHeader && row.kind == RowKind::Field && row.parent->kind == RowKind::Section) {
-        const DraftValue& filled = m_state->document->filledHeader().root.fields[row.field->index];
+        const DraftValue& filled = document->filledHeader().root.fields[row.field->index];
         if (isTouched(&filled)) {
             return &filled;
         }
+    }
+    if (const NodeRef node = row.field != nullptr && row.field->type == FieldType::Uuid ? nodeOf(row) : NodeRef();
+        node.isValid() && node.kind() == NodeKind::Uuid) {
+        holder = Uuid::fromBytes(node.content());  // it may be that of a topic's name
+        return &holder;
+    }
+    if (const auto computed = computedValue(row)) {
+        holder = *computed;
+        return &holder;
     }
     holder = row.kind == RowKind::Element ? blankElement(*row.field) : defaultValue(*row.field);
     return &holder;
@@ -103,12 +132,12 @@ QString DraftModel::valueText(const DraftRow& row) const {
         return shownText(row.invalid->text);
     }
     if (row.kind == RowKind::Section) {
-        const QString version = QStringLiteral("v%1").arg(m_state->document->layoutVersion(row.isHeader));
+        const QString version = QStringLiteral("v%1").arg(m_state->versionOf(row));
         if (row.isHeader) {
             return withMeaning(version, writtenHeader().headerVersion ? tr("manual") : QString());
         }
         const QString message = QString::fromStdString(rows.message(row).name) + QLatin1Char(' ') + version;
-        const std::size_t more = m_state->document->body().trailing.size();
+        const std::size_t more = body().trailing.size();
         return more == 0 ? message
                          : withMeaning(message, tr("and %1 more").arg(countText(more, tr("byte"), tr("bytes"))));
     }
@@ -116,41 +145,31 @@ QString DraftModel::valueText(const DraftRow& row) const {
         return brokerscope::bytesText(rows.unknownTag(row)->bytes);
     }
     if (row.kind == RowKind::Tags) {
-        const NodeRef tags = nodeOf(row);
+        const NodeRef tags = m_state->nodeOf(row);
         const std::uint64_t count = tags.isValid() ? tags.childCount() : 0;
         return withMeaning(count == 0 ? tr("none") : countText(count, tr("tagged field"), tr("tagged fields")),
                            overrideText(row));
     }
-    if (const NodeRef element = row.kind == RowKind::Element && isStructure(row) ? nodeOf(row) : NodeRef();
+    if (const auto text = m_state->embeddedText(row)) {
+        return withMeaning(*text, overrideText(row));
+    }
+    if (const NodeRef element = row.kind == RowKind::Element && isStructure(row) ? m_state->nodeOf(row) : NodeRef();
         element.isValid()) {
         return m_state->texts.value(element);  // which one it is, also while it is closed
     }
-    if (const NodeRef node = nodeOf(row);
-        node.isValid() && node.kind() == NodeKind::Bytes && !consumerStructureLabel(registry(), node).empty()) {
-        return withMeaning(m_state->texts.value(node), overrideText(row));
-    }
-    if (const NodeRef node = nodeOf(row);
-        node.isValid() && node.kind() == NodeKind::Records && node.content().size() >= BatchHeader::kSize) {
-        if (const BatchHeader batch = BatchHeader::read(node.content()); batch.magic == 2 && batch.producerId >= 0) {
-            return withMeaning(tr("sequence %1, producer %2, epoch %3")
-                                   .arg(batch.baseSequence)
-                                   .arg(batch.producerId)
-                                   .arg(batch.producerEpoch),
-                               overrideText(row));
-        }
-    }
     DraftValue holder;
-    const DraftValue& value = *shownValue(row, holder);
-    const bool isList = editorOf(row) == EditorKind::ListChoice;
-    if (isList && std::holds_alternative<DraftNull>(value) &&
-        writesNullAsEmpty(*row.field, m_state->document->layoutVersion(row.isHeader))) {
+    const DraftValue& value = *m_state->shownValue(row, holder);
+    if (const auto* id = std::get_if<Uuid>(&value); id != nullptr && id->isZero() && m_state->asksForTopic(row)) {
+        return withMeaning(tr("topic name"), overrideText(row));
+    }
+    const bool isList = m_state->editorOf(row) == EditorKind::ListChoice && row.field->isArray;
+    if (isList && std::holds_alternative<DraftNull>(value) && writesNullAsEmpty(*row.field, m_state->versionOf(row))) {
         const DraftValue written = std::make_unique<DraftArray>();
         return withMeaning(draftText(m_state->texts, *row.field, written, -1),
                            emptyMeaning(*m_state->document, row, written));
     }
-    const QString shown =
-        withMeaning(draftText(m_state->texts, *row.field, value, m_state->document->layoutVersion(row.isHeader)),
-                    emptyMeaning(*m_state->document, row, value));
+    const QString shown = withMeaning(draftText(m_state->texts, *row.field, value, m_state->versionOf(row)),
+                                      emptyMeaning(*m_state->document, row, value));
     return withMeaning(shown, overrideText(row));
 }
 
@@ -161,14 +180,18 @@ QString DraftModel::copiedValue(const DraftRow& row) const {
     if (row.invalid != nullptr && row.kind != RowKind::Section) {
         return row.invalid->text;
     }
-    const QVariant value = editorOf(row) != EditorKind::ListChoice ? editValue(row) : QVariant();
+    const QVariant value = m_state->editorOf(row) != EditorKind::ListChoice ? m_state->editValue(row) : QVariant();
+    if (const BlobFormat format = m_state->blobFormatOf(row);
+        format == BlobFormat::Text || format == BlobFormat::Json) {
+        return QString::fromUtf8(value.toByteArray());
+    }
     if (value.typeId() == QMetaType::QByteArray) {
         return copiedHex(viewOf(value.toByteArray()));
     }
     return value.isValid() ? value.toString() : withoutGrouping(valueText(row).section(QChar(kMeaningSeparator), 0, 0));
 }
 
-QString DraftModel::typeText(const DraftRow& row) const {
+QString DraftModel::State::typeText(const DraftRow& row) const {
     if (row.kind == RowKind::Section) {
         return {};
     }
@@ -178,10 +201,12 @@ QString DraftModel::typeText(const DraftRow& row) const {
     if (row.kind == RowKind::UnknownTag) {
         return tr("unknown tag");
     }
-    const QString type = draftType(*row.field, row.kind == RowKind::Element, m_state->layoutOf(row));
-    const QString versions = row.kind == RowKind::Field
-                                 ? versionsText(row.field->versions, m_state->rows->message(row).validVersions)
-                                 : QString();
+    if (const NodeRef node = row.embedding != nullptr ? nodeOf(row) : NodeRef(); node.isValid()) {
+        return texts.type(node);
+    }
+    const QString type = draftType(*row.field, row.kind == RowKind::Element, layoutOf(row));
+    const QString versions =
+        row.kind == RowKind::Field ? versionsText(row.field->versions, rows->message(row).validVersions) : QString();
     return versions.isEmpty() ? type : type + QStringLiteral(" · ") + versions;
 }
 
@@ -192,16 +217,17 @@ QString DraftModel::text(const DraftRow& row, int column) const {
         case TreeColumn::Value:
             return valueText(row);
         case TreeColumn::Type:
-            return m_state->absenceText(row).isEmpty() ? typeText(row) : m_state->absenceText(row);
+            return m_state->absenceText(row).isEmpty() ? m_state->typeText(row) : m_state->absenceText(row);
         case kDraftBytesColumn:
             return {};
         default:
-            return m_state->absenceText(row).isEmpty() && nodeOf(row).isValid() ? spanText(nodeOf(row).span(), column)
-                                                                                : QString();
+            return m_state->absenceText(row).isEmpty() && m_state->nodeOf(row).isValid()
+                       ? spanText(m_state->nodeOf(row).span(), column)
+                       : QString();
     }
 }
 
-EditorKind DraftModel::editorOf(const DraftRow& row) const {
+EditorKind DraftModel::State::editorOf(const DraftRow& row) const {
     if (row.kind == RowKind::Section && row.isHeader) {
         return EditorKind::ListChoice;
     }
@@ -211,41 +237,46 @@ EditorKind DraftModel::editorOf(const DraftRow& row) const {
     if (row.kind != RowKind::Field && row.kind != RowKind::Element) {
         return EditorKind::None;
     }
-    const bool isList = row.kind == RowKind::Field && row.field->isArray;
-    if (isList && !listChoices(*row.field, m_state->document->layoutVersion(row.isHeader)).isEmpty()) {
+    if (!batchChoices(row).isEmpty()) {
         return EditorKind::ListChoice;
     }
-    return editorFor(m_state->texts, *row.field, row.kind == RowKind::Element);
+    const bool isList = row.kind == RowKind::Field && row.field->isArray;
+    if (isList && !listChoices(*row.field, versionOf(row)).isEmpty()) {
+        return EditorKind::ListChoice;
+    }
+    return editorFor(texts, *row.field, row.kind == RowKind::Element);
 }
 
 // An empty list that says what null does in other versions counts as that.
-ListChoice DraftModel::listChoiceOf(const DraftRow& row) const {
+ListChoice DraftModel::State::listChoiceOf(const DraftRow& row) const {
     DraftValue holder;
     const DraftValue& value = *shownValue(row, holder);
     const auto* array = std::get_if<std::unique_ptr<DraftArray>>(&value);
     if (array != nullptr && !(*array)->elements.empty()) {
         return ListChoice::Elements;
     }
-    const bool isNull =
-        array == nullptr || writesNullAsEmpty(*row.field, m_state->document->layoutVersion(row.isHeader));
+    const bool isNull = array == nullptr || writesNullAsEmpty(*row.field, versionOf(row));
     return isNull ? ListChoice::Null : ListChoice::Empty;
 }
 
-QVariant DraftModel::editValue(const DraftRow& row) const {
+QVariant DraftModel::State::editValue(const DraftRow& row) const {
     if (row.kind == RowKind::Section && row.isHeader) {
-        return int{writtenHeader().headerVersion.value_or(-1)};
+        return int{document->header().headerVersion.value_or(-1)};
     }
-    if (const DraftTag* tag = m_state->rows->unknownTag(row)) {
+    if (const DraftTag* tag = rows->unknownTag(row)) {
         return arrayOf(tag->bytes);
     }
-    if (editorOf(row) == EditorKind::ListChoice) {
+    if (editorOf(row) == EditorKind::ListChoice && row.field->isArray) {
         return static_cast<int>(listChoiceOf(row));
     }
     DraftValue holder;
+    if (hasEmbedded(row) && !rows->isNull(row)) {
+        return arrayOf(collapsedBytes(*shownValue(row, holder)));
+    }
     return row.field != nullptr ? draftEditValue(*row.field, *shownValue(row, holder)) : QVariant();
 }
 
-QVariant DraftModel::editorData(const DraftRow& row, int role) const {
+QVariant DraftModel::State::editorData(const DraftRow& row, int role) const {
     switch (role) {
         case EditorRole:
             return static_cast<int>(editorOf(row));
@@ -256,14 +287,12 @@ QVariant DraftModel::editorData(const DraftRow& row, int role) const {
         }
         case ChoicesRole:
             if (row.kind == RowKind::Section && row.isHeader) {
-                return headerVersions(registry());
+                return headerVersions(texts.registry());
             }
             if (editorOf(row) == EditorKind::ListChoice) {
-                return listChoices(*row.field, m_state->document->layoutVersion(row.isHeader));
+                return row.field->isArray ? listChoices(*row.field, versionOf(row)) : batchChoices(row);
             }
-            return row.field != nullptr
-                       ? m_state->texts.choices(*row.field, m_state->document->layoutVersion(row.isHeader))
-                       : QVariantList();
+            return row.field != nullptr ? texts.choices(*row.field, versionOf(row)) : QVariantList();
         default:
             return row.field != nullptr ? QString::fromStdString(entityOf(*row.field)) : QString();
     }
@@ -276,8 +305,9 @@ QVariant DraftModel::draftData(const DraftRow& row, int role) const {
         case LossRole:
             return static_cast<int>(m_state->lossOf(row));
         case TouchedRole:
-            return row.kind == RowKind::UnknownTag || row.kind == RowKind::Element || overrideOf(row) != nullptr ||
-                   row.invalid != nullptr || isTouched(m_state->rows->value(row));
+            return row.kind == RowKind::UnknownTag || row.kind == RowKind::Element ||
+                   m_state->overrideOf(row) != nullptr || row.invalid != nullptr ||
+                   isTouched(m_state->rows->value(row));
         case NullableRole:
             return m_state->isNullable(row);
         case InvalidInputRole:
@@ -286,6 +316,22 @@ QVariant DraftModel::draftData(const DraftRow& row, int role) const {
             return m_state->rows->isNull(row);
         case RowKindRole:
             return static_cast<int>(row.kind);
+        case BlobFormatRole:
+            return static_cast<int>(m_state->blobFormatOf(row));
+        case EmbeddableRole: {
+            QStringList names;
+            for (const auto& spec : m_state->embeddable(row)) {
+                names.append(QString::fromStdString(spec->name));
+            }
+            return names;
+        }
+        case HasEmbeddedRole:
+            return hasEmbedded(row);
+        case IsPlaceholderRole:
+            return row.invalid == nullptr && m_state->asksForTopic(row) &&
+                   m_state->editValue(row).toString().toStdString() == Uuid().toString();
+        case StartsCollapsedRole:
+            return isMoreSpec(row.structure) || isRecordHeader(row);
         default:
             return QString::fromStdString(m_state->rows->path(row));
     }
@@ -328,7 +374,7 @@ QVariant DraftModel::remarks(const DraftRow& row, int role) const {
 }
 
 QVariant DraftModel::nodeData(const DraftRow& row, int role) const {
-    const NodeRef node = nodeOf(row);
+    const NodeRef node = m_state->nodeOf(row);
     if (!node.isValid()) {
         return role == TintRole ? QVariant(-1) : QVariant();
     }
@@ -338,46 +384,55 @@ QVariant DraftModel::nodeData(const DraftRow& row, int role) const {
     return static_cast<qulonglong>(role == OffsetRole ? node.span().offset : node.span().length);
 }
 
+bool DraftModel::isMinor(const DraftRow& row) const {
+    if (row.kind == RowKind::Field && row.embedding == nullptr && m_state->overrideOf(row) == nullptr &&
+        &m_state->valueRow(*row.parent) == &row) {
+        return true;
+    }
+    if (row.kind == RowKind::Section || row.kind == RowKind::Element || m_state->overrideOf(row) != nullptr) {
+        return false;
+    }
+    const bool isUnused = row.kind == RowKind::Tags
+                              ? !m_state->nodeOf(row).isValid() || m_state->nodeOf(row).span().length <= 1
+                              : !m_state->isInVersion(row);
+    return isUnused && remarks(row, RemarkCountRole).toInt() == 0 && m_state->lossOf(row) != Loss::Refused &&
+           m_state->rows->invalidFields(row).isEmpty();
+}
+
 QVariant DraftModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) {
         return {};
     }
-    const DraftRow& row = *rowOf(index);
+    const DraftRow& row = isRoleOfValue(role) ? m_state->valueRow(*rowOf(index)) : *rowOf(index);
     const bool isValue = index.column() == TreeColumn::Value;
     switch (role) {
         case Qt::DisplayRole:
             return compactText(*rowOf(index), index.column());
         case StableNameRole:
             return text(row, TreeColumn::Field);
-        case IsMinorRole: {
-            if (row.kind == RowKind::Section || row.kind == RowKind::Element) {
-                return row.isHeader && !body().spec->apiKey;
-            }
-            const bool isUnused = row.kind == RowKind::Tags ? !nodeOf(row).isValid() || nodeOf(row).span().length <= 1
-                                                            : !m_state->isInVersion(row);
-            return isUnused && remarks(row, RemarkCountRole).toInt() == 0 && m_state->lossOf(row) != Loss::Refused &&
-                   m_state->rows->invalidFields(row).isEmpty();
-        }
+        case IsMinorRole:
+            return isMinor(row);
         case Qt::ToolTipRole:
             return toolTip(row, index.column());
         case kCopyRole:
             return copiedValue(row);
         case EditTextRole:
-            return row.field != nullptr ? draftTimeText(*row.field, editValue(row).toLongLong()) : QString();
+            return row.field != nullptr && !hasEmbedded(row) ? numberEditText(*row.field, m_state->editValue(row))
+                                                             : QString();
         case HelpRole:
             return rowHelp(*m_state->rows, row);
         case Qt::EditRole:
-            return isValue ? editValue(row) : QVariant();
+            return isValue ? m_state->editValue(row) : QVariant();
         case Qt::CheckStateRole: {
-            const bool box = isValue && editorOf(row) == EditorKind::Bool && !m_state->rows->isNull(row);
-            return box ? QVariant(editValue(row).toBool() ? Qt::Checked : Qt::Unchecked) : QVariant();
+            const bool box = isValue && m_state->editorOf(row) == EditorKind::Bool && !m_state->rows->isNull(row);
+            return box ? QVariant(m_state->editValue(row).toBool() ? Qt::Checked : Qt::Unchecked) : QVariant();
         }
         case EditorRole:
         case LeastRole:
         case GreatestRole:
         case ChoicesRole:
         case EntityRole:
-            return editorData(row, role);
+            return m_state->editorData(row, role);
         case InVersionRole:
         case LossRole:
         case TouchedRole:
@@ -385,6 +440,11 @@ QVariant DraftModel::data(const QModelIndex& index, int role) const {
         case IsNullRole:
         case RowKindRole:
         case InvalidInputRole:
+        case BlobFormatRole:
+        case EmbeddableRole:
+        case HasEmbeddedRole:
+        case IsPlaceholderRole:
+        case StartsCollapsedRole:
         case PathRole:
             return draftData(row, role);
         case SeverityRole:
@@ -405,7 +465,7 @@ Qt::ItemFlags DraftModel::flags(const QModelIndex& index) const {
     if (!index.isValid() || index.column() != TreeColumn::Value) {
         return flags;
     }
-    const EditorKind editor = editorOf(*rowOf(index));
+    const EditorKind editor = m_state->editorOf(m_state->valueRow(*rowOf(index)));
     if (editor == EditorKind::Bool) {
         return flags | Qt::ItemIsUserCheckable;
     }
@@ -420,15 +480,18 @@ QVariant DraftModel::headerData(int section, Qt::Orientation orientation, int ro
     return section >= 0 && section <= kDraftBytesColumn ? QVariant(titles[section]) : QVariant();
 }
 
-QHash<int, QByteArray> DraftModel::roleNames() const {
-    QHash<int, QByteArray> names = QAbstractItemModel::roleNames();
-    names.insert(PathRole, QByteArrayLiteral("path"));
-    names.insert(LossRole, QByteArrayLiteral("loss"));
-    return names;
+int DraftModel::State::versionOf(const DraftRow& row) const {
+    if (row.embedding == nullptr) {
+        return document->layoutVersion(row.isHeader);
+    }
+    return isBatch(*row.embedding) ? kBatchFormat : embeddedVersion(*rows->structureOf(*row.embedding));
 }
 
 bool DraftModel::State::isInVersion(const DraftRow& row) const {
-    const int version = document->layoutVersion(row.isHeader);
+    if (row.embedding != nullptr && isBatch(*row.embedding)) {
+        return isInShape(*row.field, shapeOf(row)) && isInVersion(*row.parent);
+    }
+    const int version = versionOf(row);
     if (row.kind == RowKind::Section) {
         const MessageLayout* layout = document->layout(row.isHeader);
         return layout != nullptr && !layout->unknownBody;
@@ -466,9 +529,11 @@ QString DraftModel::State::absenceText(const DraftRow& row) const {
     if (const MessageLayout* layout = document->layout(row.isHeader); layout != nullptr && layout->unknownBody) {
         return tr("unknown");
     }
+    if (!isInVersion(row) && row.embedding != nullptr && isBatch(*row.embedding)) {
+        return tr("not in this format");
+    }
     if (!isInVersion(row)) {
-        return row.kind == RowKind::Section ? tr("unknown version")
-                                            : tr("not in v%1").arg(document->layoutVersion(row.isHeader));
+        return row.kind == RowKind::Section ? tr("unknown version") : tr("not in v%1").arg(versionOf(row));
     }
     return {};
 }
@@ -487,8 +552,37 @@ Loss DraftModel::State::lossOf(const DraftRow& row) const {
     return row.field->ignorable ? Loss::Dropped : Loss::Refused;
 }
 
+// Metadata may name a topic beside a zero id, which then is no gap to fill.
+bool DraftModel::State::asksForTopic(const DraftRow& row) const {
+    const DraftRow* name =
+        row.kind == RowKind::Field && row.field->type == FieldType::Uuid ? rows->topicCounterpart(row) : nullptr;
+    return name != nullptr && isInVersion(row);
+}
+
+// A record's header stands for its value. On the way to records, a compact form saves two rows: a topic or partition
+// stands for its name or number.
+DraftRow& DraftModel::State::valueRow(DraftRow& row) const {
+    if (isRecordHeader(row)) {
+        return *rows->childrenOf(row).back();
+    }
+    if (!folding.isCompact || row.field == nullptr || row.field->structure == nullptr || row.embedding != nullptr ||
+        !leadsToRecords(*row.field->structure)) {
+        return row;
+    }
+    DraftRow* element = row.kind == RowKind::Element ? &row : folding.foldedChild(*rows, row);
+    if (element == nullptr) {
+        return row;
+    }
+    for (const auto& child : rows->childrenOf(*element)) {
+        if (child->kind == RowKind::Field && isInVersion(*child)) {
+            return child->structure == nullptr && !brokerscope::isArray(*child) ? *child : row;
+        }
+    }
+    return row;
+}
+
 bool DraftModel::State::isNullable(const DraftRow& row) const {
-    return row.kind == RowKind::Field && row.field->nullableVersions.contains(document->layoutVersion(row.isHeader));
+    return row.kind == RowKind::Field && row.field->nullableVersions.contains(versionOf(row));
 }
 
 }  // namespace brokerscope

@@ -48,7 +48,11 @@ bool DraftModel::assign(DraftRow& row, DraftValue value) {
         return false;
     }
     row.invalid.reset();
-    if (!brokerscope::isArray(row) && !isStructure(row)) {
+    if (auto* bytes = std::get_if<ByteBuffer>(&value); bytes != nullptr && row.kind == RowKind::Field) {
+        value = expandedValue(m_state->rows->message(row), *row.field, m_state->rows->path(row), std::move(*bytes),
+                              version(), context());
+    }
+    if (!brokerscope::isArray(row) && !isStructure(row) && structIn(value) == nullptr) {
         *stored = std::move(value);
         return true;
     }
@@ -76,7 +80,10 @@ bool DraftModel::setData(const QModelIndex& index, const QVariant& value, int ro
     if (!index.isValid()) {
         return false;
     }
-    DraftRow& row = *rowOf(index);
+    DraftRow& row = m_state->valueRow(*rowOf(index));
+    if (role == EmbeddableRole) {
+        return embed(row, value.toString());
+    }
     if (role == InvalidInputRole) {
         setInvalidInput(row, asInvalidInput(value));
         return true;
@@ -96,12 +103,26 @@ bool DraftModel::setData(const QModelIndex& index, const QVariant& value, int ro
     if (row.kind == RowKind::Section) {
         return row.isHeader && setHeaderVersion(value.toInt());
     }
-    if (editorOf(row) == EditorKind::ListChoice) {
+    if (m_state->editorOf(row) == EditorKind::ListChoice && row.field->isArray) {
         return setListChoice(index, static_cast<ListChoice>(value.toInt()));
     }
-    if ((row.kind != RowKind::Field && row.kind != RowKind::Element) || brokerscope::isArray(row) || isStructure(row)) {
+    return m_state->editorOf(row) != EditorKind::None && setValue(row, value);
+}
+
+bool DraftModel::embed(DraftRow& row, const QString& structure) {
+    const auto specs = m_state->embeddable(row);
+    const auto spec = std::ranges::find(specs, structure.toStdString(), &MessageSpec::name);
+    if (spec == specs.end()) {
         return false;
     }
+    remember();
+    m_state->takeBackBytes(row);
+    assign(row, blankEmbedded(*spec));
+    announce();
+    return true;
+}
+
+bool DraftModel::setValue(DraftRow& row, const QVariant& value) {
     const bool isTopicId = entityOf(*row.field) == "topicId";
     const QString text = isTopicId ? value.toString().trimmed() : QString();
     const QString id = isTopicId ? m_state->names.topicById.key(text) : QString();
@@ -114,7 +135,7 @@ bool DraftModel::setData(const QModelIndex& index, const QVariant& value, int ro
         return false;
     }
     remember(&row);
-    takeBackBytes(row);
+    m_state->takeBackBytes(row);
     assign(row, std::move(*made));
     followTopic(row);
     announce();
@@ -125,7 +146,7 @@ bool DraftModel::setData(const QModelIndex& index, const QVariant& value, int ro
 void DraftModel::followTopic(const DraftRow& edited) {
     const auto& names = m_state->names.topicById;
     if (DraftRow* other = names.isEmpty() ? nullptr : m_state->rows->topicCounterpart(edited)) {
-        const QString text = editValue(edited).toString();
+        const QString text = m_state->editValue(edited).toString();
         assign(*other, edited.field->type == FieldType::Uuid
                            ? DraftValue(DraftText{names.value(text).toStdString()})
                            : DraftValue(Uuid::fromString(names.key(text).toStdString()).value_or(Uuid())));
@@ -144,21 +165,21 @@ bool DraftModel::setHeaderVersion(int version) {
     }
     header.headerVersion = version >= 0 ? std::optional(static_cast<std::int16_t>(version)) : std::nullopt;
     const InvalidFields invalid = invalidFields();
-    adopt(std::move(header), body().clone(), this->version());
+    adopt(std::move(header), m_state->document->expandedBody().clone(), this->version());
     setInvalidFields(invalid);
     return true;
 }
 
 bool DraftModel::setListChoice(const QModelIndex& index, ListChoice choice) {
     DraftRow& row = *rowOf(index);
-    if (choice == listChoiceOf(row)) {
+    if (choice == m_state->listChoiceOf(row)) {
         return false;
     }
     if (choice == ListChoice::Elements) {
         return addElements(index, 1);
     }
     remember();
-    takeBackBytes(row);
+    m_state->takeBackBytes(row);
     const bool done =
         assign(row, choice == ListChoice::Null ? DraftValue(DraftNull{}) : DraftValue(std::make_unique<DraftArray>()));
     announce();
@@ -178,7 +199,7 @@ bool DraftModel::setTagBytes(DraftRow& row, const QVariant& value) {
         return false;
     }
     remember(&row);
-    takeBackBytes(row);
+    m_state->takeBackBytes(row);
     row.invalid.reset();
     m_state->rows->unknownTag(row)->bytes = std::get<ByteBuffer>(std::move(*made));
     announce();
@@ -186,12 +207,12 @@ bool DraftModel::setTagBytes(DraftRow& row, const QVariant& value) {
 }
 
 bool DraftModel::setNull(const QModelIndex& index, bool null) {
-    DraftRow* row = index.isValid() ? rowOf(index) : nullptr;
+    DraftRow* row = index.isValid() ? &m_state->valueRow(*rowOf(index)) : nullptr;
     if (row == nullptr || row->kind != RowKind::Field || m_state->rows->isNull(*row) == null) {
         return false;
     }
     remember();
-    takeBackBytes(*row);
+    m_state->takeBackBytes(*row);
     DraftValue value = DraftNull{};
     if (!null) {
         value = row->field->isArray ? DraftValue(std::make_unique<DraftArray>()) : blankElement(*row->field);
@@ -204,12 +225,13 @@ bool DraftModel::setNull(const QModelIndex& index, bool null) {
 bool DraftModel::resetToDefault(const QModelIndex& index) {
     DraftRow* row = index.isValid() ? rowOf(index) : nullptr;
     const DraftValue* stored = row != nullptr && row->kind == RowKind::Field ? m_state->rows->value(*row) : nullptr;
-    const bool isOverridden = row != nullptr && (overrideOf(*row) != nullptr || row->invalid != nullptr);
+    const bool isOverridden = row != nullptr && (m_state->overrideOf(*row) != nullptr || row->invalid != nullptr);
     if (!isOverridden && (stored == nullptr || std::holds_alternative<std::monostate>(*stored))) {
         return false;
     }
     remember();
-    dropOverride(*row);
+    m_state->takeBackBytes(*row);
+    m_state->dropOverride(*row);
     const bool done = assign(*row, std::monostate{});
     announce();
     return done;
@@ -235,7 +257,7 @@ bool DraftModel::insert(DraftRow& array, std::size_t at, std::vector<DraftValue>
     if (values.empty() || m_state->rows->materialized(array) == nullptr) {
         return false;
     }
-    takeBackBytes(array);
+    m_state->takeBackBytes(array);
     setUnfolded(array, true);
     beginInsertRows(indexOfRow(&array), static_cast<int>(at), static_cast<int>(at + values.size()) - 1);
     m_state->rows->insertElements(array, at, std::move(values));
@@ -253,7 +275,7 @@ bool DraftModel::addElements(const QModelIndex& array, int count) {
     DraftRow& row = *rowOf(array);
     const DraftValue* stored = storedValue(row);
     auto values =
-        nextElements(*row.field, stored != nullptr ? arrayIn(*stored) : nullptr, static_cast<std::size_t>(count));
+        nextFormElements(*row.field, stored != nullptr ? arrayIn(*stored) : nullptr, static_cast<std::size_t>(count));
     return insert(row, m_state->rows->childCount(row), std::move(values));
 }
 
@@ -267,7 +289,7 @@ bool DraftModel::setElements(const QModelIndex& array, std::vector<DraftValue> e
         return false;
     }
     remember();
-    takeBackBytes(row);
+    m_state->takeBackBytes(row);
     const bool done = assign(row, std::make_unique<DraftArray>(DraftArray{std::move(elements)}));
     announce();
     return done;
@@ -278,11 +300,11 @@ bool DraftModel::takesElements(const QModelIndex& index) const {
 }
 
 bool DraftModel::addLines(const QModelIndex& array, const QString& text) {
-    if (!takesElements(array)) {
+    if (!takesElements(array) || holdsRecords(array)) {
         return false;
     }
     DraftRow& row = *rowOf(array);
-    auto values = elementsOfLines(*row.field, version(), text);
+    auto values = elementsOfLines(*row.field, m_state->versionOf(row), text);
     if (!values || values->empty()) {
         Q_EMIT editRefused(array, values ? tr("No lines to paste.") : QString::fromStdString(values.error().text()));
         return false;
@@ -329,7 +351,7 @@ bool DraftModel::move(const QModelIndex& element, int by) {
         return false;
     }
     remember();
-    takeBackBytes(array);
+    m_state->takeBackBytes(array);
     const QModelIndex parent = indexOfRow(&array);
     beginMoveRows(parent, from, from, parent, by > 0 ? to + 1 : to);
     m_state->rows->moveElement(array, static_cast<std::size_t>(from), static_cast<std::size_t>(to));
@@ -344,7 +366,7 @@ bool DraftModel::removeElement(const QModelIndex& elementOrTag) {
         return false;
     }
     remember();
-    takeBackBytes(*row->parent);
+    m_state->takeBackBytes(*row->parent);
     DraftRow& above = *row->parent;
     const std::size_t at = row->position;
     const bool isTag = row->kind == RowKind::UnknownTag;
@@ -366,7 +388,7 @@ QModelIndex DraftModel::addTag(const QModelIndex& tags, std::uint32_t tag, const
         return {};
     }
     remember();
-    takeBackBytes(row);
+    m_state->takeBackBytes(row);
     m_state->rows->childCount(row);
     const std::size_t at = m_state->rows->positionForTag(row, tag);
     beginInsertRows(indexOfRow(&row), static_cast<int>(at), static_cast<int>(at));
@@ -387,9 +409,9 @@ bool DraftModel::canRedo() const {
 // A step between versions leads back to the version of then, and forth again.
 DraftModel::State::Snapshot DraftModel::State::now(bool withVersion) const {
     return {document->header().clone(),
-            document->body().clone(),
+            document->expandedBody().clone(),
             withVersion ? std::optional(document->version()) : std::nullopt,
-            heldBytes(document->body().root) + (editedBytes ? editedBytes->size() : 0),
+            heldBytes(document->expandedBody().root) + (editedBytes ? editedBytes->size() : 0),
             editedBytes,
             rows->invalidFields(rows->root())};
 }
@@ -465,7 +487,7 @@ void DraftModel::restore(ValueDraft header, ValueDraft body, int version, const 
     m_state->document->replace(std::move(header), std::move(body));
     m_state->document->setVersion(version);
     m_state->resetRows();
-    m_state->folding.foldsBody = m_state->document->body().trailing.empty();
+    m_state->folding.foldsBody = m_state->document->expandedBody().trailing.empty();
     m_state->rows->markInvalid(invalid);
     endResetModel();
     if (version != before) {

@@ -24,9 +24,8 @@ void DraftModel::setInvalidFields(const InvalidFields& fields) {
 }
 
 void DraftModel::setInvalidInput(DraftRow& row, const std::optional<InvalidInput>& input) {
-    // Every keystroke is committed, so the field holds a prefix of the text by now: the 1 of "1,067". The record
-    // composer reverts its own cells.
-    if (input && !input->cells.isValid() && row.invalid == nullptr && m_state->typedIn == &row) {
+    // Every keystroke is committed, so the field holds a prefix of the text by now: the 1 of "1,067".
+    if (input && row.invalid == nullptr && m_state->typedIn == &row && !hasEmbedded(row)) {
         m_state->revertTyping(row);
         if (DraftRow* counterpart = m_state->rows->topicCounterpart(row)) {
             m_state->revertTyping(*counterpart);
@@ -39,12 +38,16 @@ void DraftModel::setInvalidInput(DraftRow& row, const std::optional<InvalidInput
 
 void DraftModel::State::revertTyping(DraftRow& row) {
     DraftRows before(undo.back().header, undo.back().body);
+    takeBackBytes(row);
     // A row is only a position, so it also finds its value in a copy of the drafts.
     if (DraftTag* tag = rows->unknownTag(row)) {
         *tag = *before.unknownTag(row);
     } else if (DraftValue* stored = rows->materialized(row)) {
         const DraftValue* value = before.value(row);
-        *stored = value != nullptr ? cloneValue(*value) : DraftValue();
+        // A structure that hex digits have replaced has no rows to return to.
+        if (value == nullptr || structIn(*value) == nullptr) {
+            *stored = value != nullptr ? cloneValue(*value) : DraftValue();
+        }
     }
 }
 

@@ -25,9 +25,8 @@ auto findOverride(DraftStruct& structure, const DraftRow& row) {
 
 }  // namespace
 
-const FieldOverride* DraftModel::overrideOf(const DraftRow& row) const {
-    const DraftStruct* structure =
-        canBeOverridden(row) ? std::as_const(*m_state->rows).structureOf(*row.parent) : nullptr;
+const FieldOverride* DraftModel::State::overrideOf(const DraftRow& row) const {
+    const DraftStruct* structure = canBeOverridden(row) ? std::as_const(*rows).structureOf(*row.parent) : nullptr;
     if (structure == nullptr) {
         return nullptr;
     }
@@ -35,26 +34,29 @@ const FieldOverride* DraftModel::overrideOf(const DraftRow& row) const {
     return found != structure->overrides.end() ? &found->second : nullptr;
 }
 
-void DraftModel::dropOverride(DraftRow& row) {
-    DraftStruct* structure = overrideOf(row) != nullptr ? m_state->rows->structureOf(*row.parent, true) : nullptr;
+void DraftModel::State::dropOverride(DraftRow& row) const {
+    DraftStruct* structure = overrideOf(row) != nullptr ? rows->structureOf(*row.parent, true) : nullptr;
     if (structure != nullptr) {
         structure->overrides.erase(findOverride(*structure, row));
     }
 }
 
 // Bytes that stand for a field, or for one that it lies in, would hide what is edited.
-void DraftModel::takeBackBytes(DraftRow& row) {
+void DraftModel::State::takeBackBytes(DraftRow& row) const {
     for (DraftRow* above = &row; above != nullptr && above->parent != nullptr; above = above->parent) {
         const FieldOverride* told = overrideOf(*above);
         if (told != nullptr && told->bytes) {
             dropOverride(*above);
+        }
+        if (isBatch(*above)) {
+            forgetEncoding(*rows->structureOf(*above, true));
         }
     }
 }
 
 // How a field is written otherwise than its value says.
 QString DraftModel::overrideText(const DraftRow& row) const {
-    const FieldOverride* told = overrideOf(row);
+    const FieldOverride* told = m_state->overrideOf(row);
     if (told == nullptr) {
         return {};
     }
@@ -86,6 +88,11 @@ bool DraftModel::holdsRecords(const QModelIndex& index) const {
 
 bool DraftModel::hasLength(const QModelIndex& index) const {
     const DraftRow* row = index.isValid() ? rowOf(index) : nullptr;
+    // A message set has no count, and raw bytes have no length.
+    const bool isOfBatch = row != nullptr && row->parent != nullptr && isBatch(*row->parent);
+    if (isOfBatch && m_state->shapeOf(*row) != BatchShape::Batch) {
+        return false;
+    }
     return row != nullptr && row->kind == RowKind::Field &&
            (row->field->isArray || (row->field->type != FieldType::Struct && fixedSize(row->field->type) == 0));
 }
@@ -97,8 +104,8 @@ bool DraftModel::setWrittenLength(const QModelIndex& index, std::int64_t length)
     }
     remember();
     DraftRow& row = *rowOf(index);
-    takeBackBytes(row);
-    dropOverride(row);
+    m_state->takeBackBytes(row);
+    m_state->dropOverride(row);
     FieldOverride told;
     (row.field->isArray ? told.count : told.length) = length;
     structure->overrides.emplace_back(overrideIndex(row), std::move(told));

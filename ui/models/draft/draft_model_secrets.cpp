@@ -12,6 +12,9 @@ void DraftModel::showSecrets(bool shown) {
     if (shown != m_state->showsSecrets) {
         Q_EMIT layoutAboutToBeChanged();
         m_state->showsSecrets = shown;
+        if (const auto opened = document()) {
+            opened->showSecrets(shown);
+        }
         Q_EMIT layoutChanged();
         Q_EMIT secretsShown();
     }
@@ -23,6 +26,9 @@ bool DraftModel::showsSecrets() const {
 
 // Conditions of the rules look at the preview. A value that is not in that counts as a secret if it may be one.
 bool DraftModel::isSecret(const DraftRow& row) const {
+    if (row.embedding != nullptr) {
+        return row.field != nullptr && row.field->type == FieldType::Bytes && m_state->hidesBlob(m_state->nodeOf(row));
+    }
     const bool mayBe =
         row.kind == RowKind::UnknownTag ||
         (row.kind == RowKind::Field && row.field->meaning != nullptr && !row.field->meaning->secrets.empty());
@@ -34,7 +40,7 @@ bool DraftModel::isSecret(const DraftRow& row) const {
     }
     const DraftValue* value = row.kind == RowKind::Field ? m_state->rows->value(row) : nullptr;
     const bool hasValue = value != nullptr && !isDefault(*row.field, *value) && !m_state->rows->isNull(row);
-    const NodeRef node = nodeOf(row);
+    const NodeRef node = m_state->nodeOf(row);
     return node.isValid() ? isHidden(node) && (hasValue || node.span().end() > node.prefixSpan().end()) : hasValue;
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "ui/models/draft/batch_form.h"
 #include "ui/models/draft/draft_document.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/models/draft/draft_rows.h"
@@ -23,7 +24,8 @@ struct DraftModel::State {
         InvalidFields invalid;
     };
 
-    explicit State(FieldTexts fieldTexts) : texts(std::move(fieldTexts)) {}
+    State(FieldTexts fieldTexts, std::shared_ptr<DraftContext> shared)
+        : texts(std::move(fieldTexts)), context(std::move(shared)) {}
     Snapshot now(bool withVersion) const;
     // As the newest step to go back; the oldest ones give way where they are many, or hold much together.
     void keep(Snapshot step);
@@ -32,13 +34,47 @@ struct DraftModel::State {
     void revertTyping(DraftRow& row);  // to its value in the newest undo step
 
     // What the selected version makes of a row.
+    int versionOf(const DraftRow& row) const;  // of its message or embedded structure
     bool isInVersion(const DraftRow& row) const;
     const FieldLayout* layoutOf(const DraftRow& row) const;
     QString absenceText(const DraftRow& row) const;  // why the row has no bytes; empty: it has
     Loss lossOf(const DraftRow& row) const;
+    bool asksForTopic(const DraftRow& row) const;
+    DraftRow& valueRow(DraftRow& row) const;  // whose value the row shows and edits; mostly itself
     bool isNullable(const DraftRow& row) const;
+    QVariant editorData(const DraftRow& row, int role) const;
+    QVariant editValue(const DraftRow& row) const;
+    EditorKind editorOf(const DraftRow& row) const;
+    ListChoice listChoiceOf(const DraftRow& row) const;
+    QString typeText(const DraftRow& row) const;
+    const DraftValue* shownValue(const DraftRow& row, DraftValue& holder) const;
+
+    // Between rows and the nodes of the preview (draft_model_nodes.cpp).
+    NodeRef nodeOf(const DraftRow& row) const;
+    NodeRef embeddedNodeOf(const DraftRow& row) const;
+    NodeRef nodeInBatch(const DraftRow& row) const;
+    NodeRef openedRoot(const NodeRef& node) const;
+    DraftRow* rowOf(const NodeRef& node) const;
+    DraftRow* rowInBatch(DraftRow& field, const NodeRef& node) const;
+    void openBelow(const DraftRow& row) const;
+
+    // Rows of batches and embedded structures (draft_model_embedded.cpp). Nothing: as for any other row.
+    BatchShape shapeOf(const DraftRow& row) const;  // of a batch, or of a row in one
+    std::optional<QString> embeddedName(DraftRow& row) const;
+    std::optional<QString> embeddedText(const DraftRow& row) const;
+    std::optional<QString> batchFieldText(const DraftRow& row) const;
+    QString batchSummary(const DraftRow& row) const;
+    std::optional<std::int64_t> computedValue(const DraftRow& row) const;  // of an untouched field
+    bool hidesBlob(const NodeRef& node) const;
+    BlobFormat blobFormatOf(const DraftRow& row) const;
+    std::vector<std::shared_ptr<const MessageSpec>> embeddable(const DraftRow& row) const;
+
+    const FieldOverride* overrideOf(const DraftRow& row) const;
+    void dropOverride(DraftRow& row) const;
+    void takeBackBytes(DraftRow& row) const;
 
     FieldTexts texts;
+    std::shared_ptr<DraftContext> context;
     EntityOffers offers;
     EntityNames names;
     QString clientId;
@@ -53,5 +89,8 @@ struct DraftModel::State {
     bool showsSecrets = false;
     const DraftRow* typedIn = nullptr;  // typing on in one row is one undo step
 };
+
+// The values of a batch's field that is selected from a list; empty for any other field.
+QVariantList batchChoices(const DraftRow& row);
 
 }  // namespace brokerscope

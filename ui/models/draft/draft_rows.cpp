@@ -1,6 +1,10 @@
 #include "ui/models/draft/draft_rows.h"
 
+#include "core/records/record_formats.h"
+#include "core/value/json_reader_overrides.h"
+#include "ui/models/draft/batch_form.h"
 #include "ui/models/draft/draft_text.h"
+#include "ui/models/draft/embedded_values.h"
 
 #include <algorithm>
 #include <charconv>
@@ -36,13 +40,24 @@ std::optional<std::size_t> takeIndex(std::string_view& path) {
 }  // namespace
 
 bool isArray(const DraftRow& row) {
-    return row.kind == RowKind::Field && row.field->isArray;
+    return row.kind == RowKind::Field && (row.field->isArray || row.field->type == FieldType::Records);
+}
+
+bool isBatch(const DraftRow& row) {
+    return row.kind == RowKind::Element && row.structure == &batchFormSpec();
+}
+
+bool isRecordHeader(const DraftRow& row) {
+    return row.kind == RowKind::Element && row.structure == &recordHeaderSpec();
+}
+
+bool hasEmbedded(const DraftRow& row) {
+    return row.kind == RowKind::Field &&
+           (row.field->type == FieldType::Records || (row.field->type == FieldType::Bytes && row.structure != nullptr));
 }
 
 bool isStructure(const DraftRow& row) {
-    return row.kind == RowKind::Section ||
-           ((row.kind == RowKind::Element || (row.kind == RowKind::Field && !row.field->isArray)) &&
-            row.field->type == FieldType::Struct);
+    return row.kind == RowKind::Section || (row.field != nullptr && row.structure != nullptr && !isArray(row));
 }
 
 DraftRows::DraftRows(ValueDraft& header, ValueDraft& body) : m_header(header), m_body(body) {
@@ -60,11 +75,22 @@ DraftRow& DraftRows::add(DraftRow& parent, RowKind kind, const FieldSpec* field,
     row->field = field;
     row->structure = structure;
     row->isHeader = parent.isHeader;
+    row->embedding = isBatch(parent) || (hasEmbedded(parent) && isStructure(parent)) ? &parent : parent.embedding;
     parent.children.push_back(std::move(row));
+    forgetChildren(*parent.children.back());
     return *parent.children.back();
 }
 
+void DraftRows::addElement(DraftRow& array) {
+    const FieldSpec* field = array.field->type == FieldType::Records ? &batchListField() : array.field;
+    add(array, RowKind::Element, field, field->structure);
+}
+
 const MessageSpec& DraftRows::message(const DraftRow& row) const {
+    if (row.embedding != nullptr) {
+        return isBatch(*row.embedding) ? *RecordFormats::embedded().batch()->spec
+                                       : *static_cast<const EmbeddedSpec*>(row.embedding->structure)->message;
+    }
     return row.isHeader ? *m_header.spec : *m_body.spec;
 }
 
@@ -88,7 +114,7 @@ void DraftRows::populate(DraftRow& row) {
     } else if (isArray(row)) {
         const DraftArray* array = held<DraftArray>(const_cast<DraftValue*>(value(row)));
         for (std::size_t i = 0; array != nullptr && i < array->elements.size(); ++i) {
-            add(row, RowKind::Element, row.field, row.field->structure);
+            addElement(row);
         }
     } else if (isStructure(row) && !isNull(row)) {
         populateStruct(row, *row.structure);
@@ -97,11 +123,11 @@ void DraftRows::populate(DraftRow& row) {
 
 void DraftRows::populateStruct(DraftRow& row, const StructSpec& structure) {
     for (const FieldSpec& field : structure.fields) {
-        if (!isTaggedSomewhere(field)) {
+        if (!isTaggedSomewhere(field) && isInAnyShape(field)) {
             add(row, RowKind::Field, &field, field.structure);
         }
     }
-    if (!message(row).flexibleVersions.isEmpty()) {
+    if (!message(row.children.empty() ? row : *row.children.front()).flexibleVersions.isEmpty()) {
         add(row, RowKind::Tags, nullptr, &structure);
     }
 }
@@ -205,7 +231,7 @@ void DraftRows::insertElements(DraftRow& row, std::size_t at, std::vector<DraftV
     elements.insert(elements.begin() + static_cast<std::ptrdiff_t>(at), std::make_move_iterator(values.begin()),
                     std::make_move_iterator(values.end()));
     for (std::size_t i = 0; i < count; ++i) {
-        add(row, RowKind::Element, row.field, row.field->structure);
+        addElement(row);
     }
     std::rotate(row.children.begin() + static_cast<std::ptrdiff_t>(at),
                 row.children.end() - static_cast<std::ptrdiff_t>(count), row.children.end());
@@ -270,6 +296,10 @@ void DraftRows::removeUnknownTag(DraftRow& tags, std::size_t position) {
 void DraftRows::forgetChildren(DraftRow& row) {
     row.children.clear();
     row.populated = false;
+    if (row.kind == RowKind::Field && row.field->type == FieldType::Bytes) {
+        const DraftStruct* embedded = structureOf(row, false);
+        row.structure = embedded != nullptr ? embedded->spec : nullptr;
+    }
 }
 
 std::string DraftRows::path(const DraftRow& row) const {
@@ -301,7 +331,7 @@ DraftRow* DraftRows::childNamed(DraftRow& row, std::string_view name) {
             return child.get();
         }
         if (child->kind == RowKind::Tags) {
-            if (name == "_unknownTags") {
+            if (name == "_unknownTags" || name == kTagSectionName) {
                 return child.get();
             }
             if (DraftRow* tagged = childNamed(*child, name)) {

@@ -22,6 +22,7 @@ struct DraftRow {
     std::size_t number = 0;                 // what an element is called; follows `position` once a change is complete
     const FieldSpec* field = nullptr;       // of Field and Element rows
     const StructSpec* structure = nullptr;  // whose fields the children of a Section, a structure or its Tags are
+    DraftRow* embedding = nullptr;          // the batch or the bytes field that it lies in
     bool isHeader = false;                  // under the header's section
     bool populated = false;
     std::unique_ptr<InvalidInput> invalid;  // null: the row shows its value
@@ -52,7 +53,7 @@ public:
     const DraftStruct* structureOf(const DraftRow& row) const;
     const DraftTag* unknownTag(const DraftRow& row) const;
     DraftTag* unknownTag(DraftRow& row);
-    const MessageSpec& message(const DraftRow& row) const;
+    const MessageSpec& message(const DraftRow& row) const;  // whose field it is
 
     // Element rows of an array: changes the draft and the rows together. `row` is an array's row.
     void insertElements(DraftRow& row, std::size_t at, std::vector<DraftValue> values);
@@ -81,6 +82,7 @@ private:
     DraftRow* childNamed(DraftRow& row, std::string_view name);
     DraftRow* childNumbered(DraftRow& row, std::size_t number);
     DraftRow& add(DraftRow& parent, RowKind kind, const FieldSpec* field, const StructSpec* structure);
+    void addElement(DraftRow& array);
     static void renumber(DraftRow& row, std::size_t from);
 
     ValueDraft& m_header;
@@ -90,6 +92,10 @@ private:
 
 // A row that stands for one structure: not an array of them.
 bool isStructure(const DraftRow& row);
-bool isArray(const DraftRow& row);
+bool isArray(const DraftRow& row);  // a `records` field is one, of batches
+bool isBatch(const DraftRow& row);
+bool isRecordHeader(const DraftRow& row);
+// A `records` field, or a bytes field that is expanded to a structure.
+bool hasEmbedded(const DraftRow& row);
 
 }  // namespace brokerscope

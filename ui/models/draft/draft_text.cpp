@@ -288,6 +288,10 @@ QString draftType(const FieldSpec& field, bool element, const FieldLayout* layou
     return typeText(element ? shown.elementWireTypeName() : shown.wireTypeName());
 }
 
+QString checksumText(std::int64_t crc) {
+    return QString::asprintf("0x%08x", static_cast<std::uint32_t>(crc));
+}
+
 QString draftTimeText(const FieldSpec& field, std::int64_t ms) {
     constexpr std::int64_t kMsPerMinute = 60'000;
     constexpr std::int64_t kStartOfYear9999 = 253'370'764'800'000;

@@ -37,6 +37,8 @@ QVariantList listChoices(const FieldSpec& field, int version);
 // "compact nullable string"; `layout` is null where the chosen version lacks the field.
 QString draftType(const FieldSpec& field, bool element, const FieldLayout* layout);
 
+QString checksumText(std::int64_t crc);  // "0x0000abcd"
+
 // The local time, as draftValueFrom() reads it; empty if the field or the number is no time.
 QString draftTimeText(const FieldSpec& field, std::int64_t ms);
 

@@ -13,9 +13,8 @@ namespace brokerscope {
 // in its place, and the request cannot be sent until it is corrected or discarded.
 struct InvalidInput {
     QString text;
-    QString reason;       // a sentence
-    int format = 0;       // for bytes: the BytesEditor::Form that the text was entered in
-    QVariant cells = {};  // for a `records` field that was edited in the record composer: its InvalidCells
+    QString reason;  // a sentence
+    int format = 0;  // for bytes: the BytesEditor::Form that the text was entered in
 };
 
 struct InvalidField {

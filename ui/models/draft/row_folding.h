@@ -13,9 +13,10 @@ struct RowFolding {
 
     bool isFolded(const DraftRow& row) const {
         return isCompact && row.parent != nullptr &&
-               (row.kind == RowKind::Section ? foldsBody && !row.isHeader
-                                             : row.kind == RowKind::Element && row.parent != unfolded &&
-                                                   row.parent->children.size() == 1 && isStructure(row));
+               (row.kind == RowKind::Section
+                    ? foldsBody && !row.isHeader
+                    : row.kind == RowKind::Element && row.parent != unfolded && row.parent->children.size() == 1 &&
+                          isStructure(row) && !isRecordHeader(row));
     }
     // Null: it has none.
     DraftRow* foldedChild(DraftRows& rows, DraftRow& row) const {

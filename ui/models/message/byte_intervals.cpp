@@ -80,9 +80,13 @@ private:
 
 std::vector<ByteInterval> byteIntervals(const std::shared_ptr<const ValueTree>& tree, std::uint64_t begin,
                                         std::uint64_t end) {
+    return byteIntervalsOf(NodeRef::root(tree), begin, end);
+}
+
+std::vector<ByteInterval> byteIntervalsOf(const NodeRef& node, std::uint64_t begin, std::uint64_t end) {
     IntervalCollector collector(begin, end);
-    if (const NodeRef root = NodeRef::root(tree); root.isValid() && begin < end) {
-        collector.visit(root);
+    if (node.isValid() && begin < end) {
+        collector.visit(node);
     }
     return collector.take();
 }

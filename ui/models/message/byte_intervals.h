@@ -26,5 +26,6 @@ struct ByteInterval {
 // so a window of a message of any size costs what it shows.
 std::vector<ByteInterval> byteIntervals(const std::shared_ptr<const ValueTree>& tree, std::uint64_t begin,
                                         std::uint64_t end);
+std::vector<ByteInterval> byteIntervalsOf(const NodeRef& node, std::uint64_t begin, std::uint64_t end);  // within it
 
 }  // namespace brokerscope

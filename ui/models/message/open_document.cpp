@@ -133,18 +133,29 @@ void OpenDocument::open(const NodeRef& node) {
         const std::scoped_lock lock(shared->mutex);
         return shared->document.open(*part, node);
     });
-    whenDone(opening, this, [this, node](const DocumentPart* part) { take(node, part); });
+    whenDone(opening, this, [this, node](const DocumentPart* part) {
+        take(node, part);
+        Q_EMIT opened(node);
+    });
+}
+
+const DocumentPart* OpenDocument::openNow(const NodeRef& node) {
+    if (!wasOpened(node) && mayOpen(node)) {
+        const std::scoped_lock lock(m_shared->mutex);
+        take(node, m_shared->document.open(*partOf(node), node));
+        QMetaObject::invokeMethod(
+            this, [this, node] { Q_EMIT opened(node); }, Qt::QueuedConnection);
+    }
+    return openedAt(node);
 }
 
 void OpenDocument::take(const NodeRef& node, const DocumentPart* part) {
     const Place place = placeOf(node);
     m_underWay.erase(place);
-    m_opened.emplace(place, part);
-    if (part != nullptr) {
+    if (m_opened.emplace(place, part).second && part != nullptr) {
         m_parts.push_back(part);
         m_partOfTree.emplace(part->tree.get(), part);
     }
-    Q_EMIT opened(node);
 }
 
 std::vector<BufferId> OpenDocument::buffers() const {

@@ -48,6 +48,8 @@ public:
     bool wasOpened(const NodeRef& node) const;  // also where nothing lies there
     // Has an effect once a node. opened() follows, always later than this call.
     void open(const NodeRef& node);
+    // The same on this thread, for a request that is being edited. Returns openedAt().
+    const DocumentPart* openNow(const NodeRef& node);
 
     // Fields of the message that hold error codes other than NONE, in wire order; not all where there are many. Empty
     // until they are set, before the document is shown.

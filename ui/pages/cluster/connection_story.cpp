@@ -63,7 +63,8 @@ std::vector<StoryStep> connectionStory(const SchemaRegistry& registry, const Exc
     std::vector<StoryStep> steps;
     std::set<ConnectionId> begun;
     for (const auto& exchange : store.since(before, kMostSteps)) {
-        if (!exchange->internal) {
+        // Leaving the previous cluster cancels its requests.
+        if (!exchange->internal || (exchange->failure && exchange->failure->error.id == MessageId::Cancelled)) {
             continue;
         }
         // Others that waited for the same connection know its time as well.

@@ -1,6 +1,8 @@
 #include "ui/pages/compose/compose_header.h"
 
 #include "core/text/layout_diff.h"
+#include "ui/models/base/value_format.h"
+#include "ui/pages/compose/step_row.h"
 #include "ui/pages/compose/target_box.h"
 #include "ui/parts/request_draft.h"
 #include "ui/parts/version_story.h"
@@ -53,7 +55,8 @@ ComposeHeader::ComposeHeader(const SchemaRegistry& registry, QWidget* parent)
     , m_title(new ElidedLabel({}, ElidedLabel::Rank::Heading, this))
     , m_slider(new VersionSlider(this))
     , m_version(new QLabel(this))
-    , m_target(new TargetBox(this)) {
+    , m_target(new TargetBox(this))
+    , m_steps(new StepRow(this)) {
     followFont(*this, [this] { m_version->setFont(headingFont()); });
     m_slider->setMaximumWidth(kSliderWidth);
     connect(m_slider, &VersionSlider::versionChanged, this, [this](int version) {
@@ -69,18 +72,31 @@ ComposeHeader::ComposeHeader(const SchemaRegistry& registry, QWidget* parent)
     layout->addWidget(m_slider, kSliderStretch);
     layout->addWidget(m_version);
     layout->addSpacing(Metrics::Spacing);
+    layout->addWidget(m_steps);
     layout->addStretch(1);
     layout->addWidget(m_cancel);
     layout->addWidget(m_target);
+    layout->addWidget(m_overrides);
     layout->addWidget(m_send);
 }
 
 void ComposeHeader::addTools(QWidget& tools) {
-    static_cast<QHBoxLayout*>(layout())->insertWidget(layout()->indexOf(m_send), &tools);
+    static_cast<QHBoxLayout*>(layout())->insertWidget(layout()->indexOf(m_overrides), &tools);
     setTabOrder(m_target, &tools);
 }
 
+void ComposeHeader::setOverrideCount(std::size_t count) {
+    m_overrides->setText(countText(count, tr("override"), tr("overrides")));
+    m_overrides->setVisible(count > 0);
+}
+
 void ComposeHeader::setUpSend() {
+    m_overrides = new QPushButton(icon(QStringLiteral("warning"), IconRole::Warning), {}, this);
+    m_overrides->setFlat(true);
+    m_overrides->setObjectName(QStringLiteral("overrides"));
+    m_overrides->setToolTip(tr("Go to the next field that is not written as its value says, or not computed"));
+    m_overrides->hide();
+    connect(m_overrides, &QPushButton::clicked, this, &ComposeHeader::overridesClicked);
     m_send = new QPushButton(this);
     m_send->setDefault(true);
     m_send->setObjectName(QStringLiteral("send"));

@@ -11,6 +11,7 @@ namespace brokerscope {
 
 class ElidedLabel;
 struct VersionStory;
+class StepRow;
 class TargetBox;
 class VersionSlider;
 
@@ -27,6 +28,7 @@ public:
     void setCluster(const ClusterView& view);  // without versions: not connected
     void setClusterName(const QString& name);  // that requests go to; empty: none
     void setSendState(SendState state);
+    void setOverrideCount(std::size_t count);
     int version() const;
     void setVersion(int version);
     // What the edited bytes ask for in place of the form; nothing: no bytes are edited, or they say nothing.
@@ -37,6 +39,7 @@ public:
     // another one has begun. The button is not looked into.
     void beginQuestion(const QObject* button);
     void endQuestion(const QObject* button);
+    StepRow& steps() const { return *m_steps; }
     void addTools(QWidget& tools);  // before Send
     QPushButton& sendButton() const { return *m_send; }
     TargetBox& target() const { return *m_target; }
@@ -45,6 +48,7 @@ Q_SIGNALS:
     void versionChosen(int version);
     void sendRequested();
     void cancelRequested();
+    void overridesClicked();
 
 private:
     void setUpSend();
@@ -63,6 +67,8 @@ private:
     VersionSlider* m_slider = nullptr;
     QLabel* m_version = nullptr;
     TargetBox* m_target = nullptr;
+    StepRow* m_steps = nullptr;
+    QPushButton* m_overrides = nullptr;
     QPushButton* m_send = nullptr;
     QPushButton* m_cancel = nullptr;
     QString m_clusterName;

@@ -37,6 +37,11 @@
 #include <QTreeView>
 #include <QVBoxLayout>
 
+#include "core/workbench/detail/write_outcome.h"
+#include "ui/models/base/value_format.h"
+#include "ui/pages/compose/assertion_list.h"
+#include "ui/pages/compose/collections/collection_model.h"
+#include "ui/pages/compose/history/history_model.h"
 #include "ui/pages/compose/password_bar.h"
 #include "ui/widgets/maximize_button.h"
 #include <utility>
@@ -85,12 +90,15 @@ ComposePage::~ComposePage() {
 
 void ComposePage::createParts() {
     m_tabs = new TabController(m_current, *m_request, target(), *m_delivery, m_response->inspector(), this);
+    m_assertions = new AssertionList(m_current, m_response->inspector(), [this] { return m_collection->variables(); });
+    m_response->inspector().addBelowTitle(&m_response->outcome());  // above the assertions
     m_opener = new ExchangeOpener(m_current, *m_tabs, *m_messages, this);
     m_panes = new ComposePanes(*m_request, *m_response, m_current.names(), this);
     m_confirmation =
         new SendConfirmation(m_current, m_sender, *m_tabs, *m_header, m_panes->preview(), *m_messages, *this);
     m_conversation = new ConversationPanel(
-        m_current, m_sender, {*m_tabs, *m_confirmation, *m_response, *m_messages, m_header->sendButton()}, this);
+        m_current, m_sender,
+        {*m_tabs, *m_confirmation, *m_response, *m_messages, m_header->sendButton(), m_header->steps()}, this);
     m_guard = new InputGuard(m_draft, *m_request, target(), *m_delivery, *m_messages, *this);
     m_tools = new RequestTools(
         m_current, m_sender,
@@ -109,6 +117,7 @@ void ComposePage::setUpLayout() {
     workLayout->addWidget(m_delivery);
     workLayout->addWidget(m_conversation);
     workLayout->addWidget(m_messages);
+    workLayout->addWidget(&m_collection->messages());
     workLayout->addWidget(&m_conversation->joinBar());
     workLayout->addWidget(new PasswordBar(m_draft, *m_request->form().view(), work));
     workLayout->addWidget(m_panes, 1);
@@ -144,10 +153,19 @@ void ComposePage::setUpTabs() {
     });
     connect(m_tabs, &TabController::currentChanged, this, &ComposePage::showTab);
     connect(m_tabs, &TabController::blankAdded, this, &ComposePage::focusFilter);
-    connect(&m_tabs->store(), &TabStore::failed, this,
-            [this](const QString& message) { m_messages->showMessage(StatusKind::Warning, message); });
+    connect(&m_tabs->store(), &TabStore::failed, this, [this](const QString& message, bool canDiscard) {
+        m_messages->showMessage(StatusKind::Warning, message);
+        if (canDiscard) {
+            connect(m_messages->addAction(tr("Discard it")), &QPushButton::clicked, this, [this] {
+                m_tabs->store().discardUnreadable();
+                m_messages->clear();
+            });
+        }
+    });
     connect(&m_current, &CurrentTab::responseChanged, this, [this] { showResponse(); });
     connect(m_opener, &ExchangeOpener::exchangeOpened, this, &ComposePage::exchangeOpened);
+    connect(m_assertions, &AssertionList::edited, m_tabs, &TabController::keepCurrent);
+    connect(m_collection, &CollectionPanel::linkChanged, this, [this] { m_assertions->refresh(); });
     connect(m_tools, &RequestTools::requestPasted, this, &ComposePage::exchangeOpened);
 }
 
@@ -166,7 +184,7 @@ void ComposePage::setUpConnections() {
     connect(&target(), &TargetBox::targetChanged, m_request->form().view()->viewport(), qOverload<>(&QWidget::update));
     connect(m_collection, &CollectionPanel::requestOpened, this,
             [this](const auto& opened, const std::string& file) { openFile(opened->request, file); });
-    connect(m_collection, &CollectionPanel::answerWanted, &m_current, &CurrentTab::showResponse);
+    connect(m_collection, &CollectionPanel::outcomeShown, this, &ComposePage::showOutcome);
     connect(m_collection, &CollectionPanel::connectWanted, this, &ComposePage::connectWanted);
     connect(m_guard, &InputGuard::metadataWanted, &m_sender, &RequestSender::refreshIfConnected);
     connect(m_header, &ComposeHeader::versionChosen, this, &ComposePage::setVersion);
@@ -203,6 +221,7 @@ void ComposePage::setCluster(const ClusterView& view) {
     const bool wasKnown = m_current.cluster().versions != nullptr;
     m_current.setCluster(view);
     m_collection->setCluster(view);
+    m_historyPanel->model().setCluster(view.snapshot);
     m_apis->setVersions(view.versions.get());
     m_header->setCluster(view);
     m_response->setNames(m_current.names());
@@ -253,10 +272,26 @@ void ComposePage::showTab() {
 
 void ComposePage::showResponse(bool isNew) {
     m_response->showTab(tab(), m_tabs->bar(), isNew);
+    m_assertions->refresh(isNew);
     showAge();
     if (const TabResponse* shown = tab().response()) {
         m_conversation->showReply(shown->reply);
     }
+}
+
+void ComposePage::showOutcome(const CollectedOutcome& outcome) {
+    if (outcome.sent) {
+        m_current.showResponse({.result = *outcome.sent, .verdict = outcome.verdict});
+        m_assertions->refresh(true);
+        return;
+    }
+    QStringList lines{tr("Run: %1").arg(outcomeName(outcome.verdict.outcome))};
+    std::ranges::transform(outcome.verdict.problems, std::back_inserter(lines), &QString::fromStdString);
+    for (const FileRemark& remark : outcome.verdict.remarks) {
+        lines.append(QString::fromStdString(remark.line()));
+    }
+    lines.append(QString::fromUtf8(writeOutcomeText(outcome.writeOutcome)));
+    m_current.showPlaceholder(visibleText(lines.join(u'\n').trimmed(), true));
 }
 
 void ComposePage::stepResponse(int by) {
@@ -337,8 +372,8 @@ void ComposePage::openComposed(const ComposedRequest& request, const QString& or
 
 // A tab with unsaved changes stays. If its file has changed too, that opens beside it.
 void ComposePage::openFile(const ComposedRequest& request, const std::string& file) {
-    SharedTab old = m_tabs->bar().latest(
-        [&file](const RequestTab& tab) { return tab.link->file && tab.link->file->path() == file; });
+    SharedTab old =
+        m_tabs->latest([&file](const RequestTab& tab) { return tab.link->file && tab.link->file->path() == file; });
     const SharedTab opened = m_tabs->makeTab(request.clone());
     if (old != nullptr) {
         m_tabs->select(old);

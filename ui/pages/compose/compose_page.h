@@ -9,6 +9,7 @@
 namespace brokerscope {
 
 class ApiPanel;
+class AssertionList;
 class CollectionPanel;
 class ComposeHeader;
 class ComposePanes;
@@ -25,6 +26,7 @@ class ResponsePanel;
 class SendConfirmation;
 class TabController;
 class TargetBox;
+struct CollectedOutcome;
 struct ServedPartitions;
 
 // Edits and sends a request of any API and shows its response. GUI thread. Workbench and registry must outlive it.
@@ -73,6 +75,7 @@ public:
     RequestTools& tools() const { return *m_tools; }
     RequestPane& request() const { return *m_request; }
     ResponsePanel& response() const { return *m_response; }
+    AssertionList& assertions() const { return *m_assertions; }
     MessageBar& messages() const { return *m_messages; }
 
 Q_SIGNALS:
@@ -92,6 +95,7 @@ private:
     EditorValues editorValues() const;
     void showTab();
     void showResponse(bool isNew = false);
+    void showOutcome(const CollectedOutcome& outcome);
     void stepResponse(int by);
     void applyVersion(int version);
     void openFile(const ComposedRequest& request, const std::string& file);
@@ -128,6 +132,7 @@ private:
     ComposePanes* m_panes = nullptr;
     ConversationPanel* m_conversation = nullptr;
     RequestTools* m_tools = nullptr;
+    AssertionList* m_assertions = nullptr;
 };
 
 }  // namespace brokerscope

@@ -27,6 +27,7 @@ namespace brokerscope {
 void ComposePage::setUpSending() {
     connect(m_header, &ComposeHeader::sendRequested, this, &ComposePage::send);
     connect(m_header, &ComposeHeader::cancelRequested, this, [this] { tab().sending.cancel(); });
+    connect(m_header, &ComposeHeader::overridesClicked, m_request, &RequestPane::showNextOverride);
     connect(m_tools, &RequestTools::sendRequested, this, &ComposePage::send);
     connect(m_opener, &ExchangeOpener::sendRequested, this, &ComposePage::sendForOtherPage);
     connect(m_request, &RequestPane::bytesEdited, m_confirmation, &SendConfirmation::follow);
@@ -60,6 +61,7 @@ void ComposePage::setUpSending() {
 }
 
 void ComposePage::updateSendState() {
+    m_header->setOverrideCount(isEditingBytes() ? 0 : m_draft.overrides().size());
     if (tab().sending.isRunning()) {
         m_header->setSendState(ComposeHeader::SendState::InFlight);
         return;
@@ -115,7 +117,7 @@ bool ComposePage::reportInvalidInput() {
     }
     const bool isBlocked = m_guard->blocks(tr("The request was not sent."));
     if (isBlocked) {
-        Q_EMIT notSent(m_messages->cause());
+        Q_EMIT notSent(tr("The request was not sent. %1").arg(m_guard->problem()));
         return true;
     }
     // A request file may have brought such a null into the form.

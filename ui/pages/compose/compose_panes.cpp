@@ -26,6 +26,9 @@ namespace {
 
 constexpr int kRequestShare = 5'300;
 constexpr int kResponseShare = 4'700;
+constexpr int kUpperShare = 6'850;
+constexpr int kLowerShare = 3'150;
+constexpr int kUpperShareOfBytes = 4'200;
 
 QGridLayout* makePaneGrid() {
     auto* pane = new QFrame;
@@ -69,23 +72,23 @@ ComposePanes::ComposePanes(RequestPane& request, ResponsePanel& response, const 
     }
     messages->setSizes({kRequestShare, kResponseShare});
     details->setSizes({kRequestShare, kResponseShare});
-    setStretchFactor(0, 1);
-    setStretchFactor(1, 0);
     keepSizes(*messages, "compose/sides");
     keepSizes(*details, "compose/details");
     keepSizes(*this, "compose/rows");
     followSides();
-    const auto fitHexRows = [this] {
-        const int wanted =
-            m_title->minimumHeight() + m_request.bytes().hexView().sizeHint().height() + Metrics::Spacing / 2;
-        setSizes({wanted, wanted});  // the upper panes stretch
-    };
-    fitHexRows();
-    followFont(*this, [this, fitHexRows] {
-        if (isVisible()) {
-            QTimer::singleShot(0, this, fitHexRows);
-        }
-    });
+    setSizes({kUpperShare, kLowerShare});
+    connect(&request, &RequestPane::editingBytesChanged, this, &ComposePanes::enlargeBytes);
+}
+
+// While bytes are edited they are the request, and the fields only describe them.
+void ComposePanes::enlargeBytes(bool isEditing) {
+    if (isEditing && m_formSizes.isEmpty()) {
+        m_formSizes = sizes();
+        setSizes({kUpperShareOfBytes, kUpperShare + kLowerShare - kUpperShareOfBytes});
+    } else if (!isEditing && !m_formSizes.isEmpty()) {
+        const QList<int> before = std::exchange(m_formSizes, {});
+        setSizes(before.contains(0) ? QList{kUpperShare, kLowerShare} : before);
+    }
 }
 
 QWidget* ComposePanes::makeBytes() {

@@ -39,6 +39,7 @@ private:
     QWidget* makeExplanation();
     void followSides();
     void followQuestion(bool isAsking);
+    void enlargeBytes(bool isEditing);
     void updateDetails();
     NodeRef selectedOffset() const;  // in a partition of the response; invalid: something else is selected
 
@@ -51,6 +52,7 @@ private:
     QStackedWidget* m_explanations;
     QPushButton* m_record;
     PreviewPane* m_preview = nullptr;
+    QList<int> m_formSizes;  // while bytes are edited
 };
 
 }  // namespace brokerscope

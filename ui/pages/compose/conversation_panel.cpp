@@ -1,18 +1,20 @@
 #include "ui/pages/compose/conversation_panel.h"
 
 #include "core/workbench/detail/write_outcome.h"
+#include "ui/inspector/inspector.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/pages/compose/history/history_model.h"
 #include "ui/pages/compose/holding_bar.h"
 #include "ui/pages/compose/join_bar.h"
 #include "ui/pages/compose/response_panel.h"
 #include "ui/pages/compose/send_confirmation.h"
+#include "ui/pages/compose/step_row.h"
 #include "ui/pages/compose/tab_controller.h"
 #include "ui/parts/exchange_texts.h"
+#include "ui/parts/request_draft.h"
 
 #include <QDateTime>
 #include <QPushButton>
-#include <QScopedValueRollback>
 #include <QVBoxLayout>
 
 namespace brokerscope {
@@ -26,6 +28,8 @@ ConversationPanel::ConversationPanel(CurrentTab& current, RequestSender& sender,
     (new QVBoxLayout(this))->setContentsMargins(0, 0, 0, 0);
     hide();
     connect(&parts.tabs, &TabController::currentChanged, this, &ConversationPanel::offerJoin);
+    connect(&parts.tabs, &TabController::currentChanged, this, &ConversationPanel::showSteps);
+    connect(&parts.row, &StepRow::selected, this, &ConversationPanel::selectStep);
     connect(&m_steps, &StepButtons::selected, this, &ConversationPanel::openStep);
     // Steps that went with a dismissed message return to the response.
     const auto restoreSteps = [this] {
@@ -60,14 +64,12 @@ void ConversationPanel::followSending(const SharedTab& tab) {
         tab->sending, this, [](const Result<SendResult>& /*result*/) {},
         [this, tab, sending = tab->sending, request = m_current.tree()] {
             if (mayHaveBeenSent(sending)) {
-                const QScopedValueRollback responding(m_responding, tab);
                 m_conversations.addCancelled(request, tab->conversation());
             }
         });
 }
 
 void ConversationPanel::takeResponse(const SharedTab& tab) {
-    const QScopedValueRollback responding(m_responding, tab);
     const SendResult result = tab->responses.back().result;
     const ConversationReply reply = m_conversations.add(result, tab->conversation());
     tab->responses.back().reply = reply;
@@ -83,6 +85,7 @@ void ConversationPanel::takeResponse(const SharedTab& tab) {
         m_parts.messages.showMessage(StatusKind::Warning, tr("Produce: not written."),
                                      QString::fromStdString(reply.note.text));
     }
+    showSteps();
 }
 
 void ConversationPanel::leaveCluster(const QStringList& unconfirmedEnds) {
@@ -104,7 +107,19 @@ void ConversationPanel::leaveCluster(const QStringList& unconfirmedEnds) {
 void ConversationPanel::showEnd(const SendResult& result, const ConversationReply& reply) {
     noteReply(result, reply);
     m_failure.clear();
-    renewSteps(reply.conversation);
+    if (auto drafts = draftsOfFrame(m_current.draft().registry(), result.request);
+        drafts && reply.conversation != nullptr && !m_parts.confirmation.isAsking()) {
+        const Exchange& exchange = *result.exchange;
+        const SharedTab tab = m_parts.tabs.makeTab({exchange.apiKey.value_or(-1), exchange.apiVersion.value_or(0),
+                                                    "auto", std::nullopt, std::move(drafts->body), std::nullopt});
+        tab->step = {.conversation = reply.conversation, .hasEnded = reply.conversation->holding().empty()};
+        tab->addResponse(result);
+        tab->responses.back().reply = reply;
+        addStep(tab, false);
+        m_parts.response.inspector().focusView();
+    } else {
+        renewSteps(reply.conversation);
+    }
     if (reply.conversation == nullptr || !reply.conversation->holding().empty() || hasProblem(*result.exchange)) {
         return;
     }
@@ -143,27 +158,68 @@ void ConversationPanel::noteReply(const SendResult& result, const ConversationRe
     Q_EMIT responded(result.exchange->apiKey.value_or(-1), hasFailed);
 }
 
-// Their ids are no longer valid. A tab stays for unsent edits, or for the response that ends its conversation.
+// Their ids are no longer valid.
 void ConversationPanel::endSteps(const SharedConversation& conversation) {
-    TabController& tabs = m_parts.tabs;
-    tabs.capture();
-    QList<SharedTab> spent;
-    for (const SharedTab& tab : tabs.openAndClosed()) {
-        auto& step = tab->step;
-        if (step && (conversation == nullptr || step->conversation == conversation)) {
-            step->hasEnded = true;
-            const bool awaitsOutcome = tab == m_responding || (!step->sentBody.empty() && !tab->shownResponse);
-            if (tab->isReusable() && !awaitsOutcome) {
-                spent.append(tab);
-            }
+    for (const SharedTab& tab : m_parts.tabs.openAndClosed()) {
+        if (tab->step && (conversation == nullptr || tab->step->conversation == conversation)) {
+            tab->step->hasEnded = true;
         }
     }
-    if (spent.contains(tabs.current())) {
-        tabs.showApi(m_current->apiKey);
+    showSteps();
+}
+
+// It takes the place of an earlier step of its API. `dropsEnded`: the conversation begins another round.
+void ConversationPanel::addStep(const SharedTab& step, bool dropsEnded) {
+    TabController& tabs = m_parts.tabs;
+    tabs.capture();
+    const SharedConversation conversation = step->conversation();
+    SharedTab sibling = tabs.latest([&](const RequestTab& other) { return other.conversation() == conversation; });
+    if (sibling == nullptr) {
+        sibling = tabs.latest([&](const RequestTab& other) {
+            return !other.responses.empty() && other.responses.back().reply.conversation == conversation;
+        });
     }
-    for (const SharedTab& tab : std::as_const(spent)) {
-        tabs.close(tab);
+    const auto isSpent = [&](const RequestTab& other) {
+        if (!other.step || other.step->hasUnsentEdits || other.sending.isRunning()) {
+            return false;
+        }
+        if (other.conversation() != conversation) {
+            return !other.step->isHeld();
+        }
+        return other.apiKey == step->apiKey || (dropsEnded && other.step->hasEnded);
+    };
+    const SharedTab earlier = tabs.latest([&](const RequestTab& other) {
+        return other.apiKey == step->apiKey && other.conversation() == conversation && isSpent(other);
+    });
+    if (earlier != nullptr) {
+        step->link->assertions = earlier->link->assertions;
+        step->responses.insert(step->responses.begin(), earlier->responses.begin(), earlier->responses.end());
+        step->shownResponse = step->shownResponse ? std::optional(step->responses.size() - 1) : std::nullopt;
     }
+    sibling != nullptr ? tabs.addStep(step, sibling, isSpent) : tabs.open(step);
+    step->step->openedBody = m_current.fingerprint();
+    showSteps();
+}
+
+void ConversationPanel::showSteps() {
+    QList<StepRow::Step> shown;
+    const QList<SharedTab> steps = stepsOfTab(m_current.tab());
+    for (const SharedTab& step : steps.size() > 1 ? steps : QList<SharedTab>()) {
+        StepRow::Step& added = shown.emplace_back();
+        added.name = QString::fromStdString(m_current.draft().registry().api(step->apiKey)->name);
+        if (const TabResponse* response = step->response()) {
+            const bool hasFailed = hasProblem(*response->result.exchange) || response->reply.note.isNotWritten;
+            added.outcome = hasFailed ? StatusKind::Error : StatusKind::Ok;
+        }
+    }
+    m_parts.row.setSteps(shown, steps.indexOf(m_current.tab()));
+}
+
+void ConversationPanel::selectStep(qsizetype position) {
+    if (const SharedTab step = stepsOfTab(m_current.tab()).value(position)) {
+        m_parts.tabs.select(step);
+    }
+    showSteps();
 }
 
 void ConversationPanel::showReply(const ConversationReply& reply) {
@@ -204,18 +260,10 @@ void ConversationPanel::openStep(const SharedConversation& conversation, const s
     TabController& tabs = m_parts.tabs;
     const SharedTab tab =
         tabs.makeTab({request->apiKey, request->version, "auto", std::nullopt, std::move(request->body), std::nullopt});
-    ConversationStep& opened = tab->step.emplace(ConversationStep{conversation, request->isRoutine});
+    tab->step = {conversation, request->isRoutine};
     tab->placeholder = tr("Filled in from the conversation. Check it, then send it.");
-    tabs.capture();
-    const SharedTab earlier = tabs.bar().latest([&](const RequestTab& other) {
-        return other.apiKey == tab->apiKey && other.step && other.step->conversation == conversation &&
-               !other.step->hasUnsentEdits && !other.sending.isRunning();
-    });
-    if (earlier != nullptr) {
-        tab->responses = earlier->responses;
-    }
-    tabs.open(tab, earlier);
-    opened.openedBody = m_current.fingerprint();
+    addStep(tab, true);
+
     QHash<QString, QString> origins;
     for (const auto& [path, api] : request->origins) {
         origins.insert(QString::fromStdString(path), tr("from %1").arg(QString::fromStdString(api)));

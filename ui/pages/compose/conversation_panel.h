@@ -13,9 +13,10 @@ namespace brokerscope {
 class JoinBar;
 class ResponsePanel;
 class SendConfirmation;
+class StepRow;
 class TabController;
 
-// Makes Compose a conversation: it offers the next requests beside a response and opens them in tabs,
+// Makes Compose a conversation: it offers the next requests beside a response and opens them as steps of one tab,
 // and is itself the bars of what the user holds. GUI thread. Workbench and registry must outlive it.
 class ConversationPanel : public QWidget {
     Q_OBJECT
@@ -27,6 +28,7 @@ public:
         ResponsePanel& response;
         MessageBar& messages;
         QPushButton& send;
+        StepRow& row;
     };
 
     ConversationPanel(CurrentTab& current, RequestSender& sender, const Parts& parts, QWidget* parent);
@@ -52,6 +54,9 @@ private:
     void offerSteps(const ConversationReply& reply);
     void renewSteps(const SharedConversation& conversation);
     void openStep(const SharedConversation& conversation, const std::string& step);
+    void addStep(const SharedTab& step, bool dropsEnded);
+    void showSteps();
+    void selectStep(qsizetype position);
     void showFailure(const SharedConversation& conversation, const QString& message);
     void showEnd(const SendResult& result, const ConversationReply& reply);
     void showEndElsewhere(const SharedConversation& conversation);
@@ -64,8 +69,7 @@ private:
     StepButtons m_steps;
     JoinBar* m_join;
     SharedConversation m_latest;
-    SharedTab m_responding;  // while its response is added to its conversation
-    QString m_failure;       // of the heartbeats, as it was last shown
+    QString m_failure;  // of the heartbeats, as it was last shown
 };
 
 }  // namespace brokerscope

@@ -32,13 +32,25 @@ ExchangeOpener::ExchangeOpener(CurrentTab& current, TabController& tabs, Message
 }
 
 void ExchangeOpener::openExchange(const std::shared_ptr<const Exchange>& exchange) {
-    openFrame(exchange, {}, [this, exchange](const OpenedRequest& /*opened*/) {
-        m_current.showPlaceholder(tr("Request loaded from %1. Edit it or send it again.").arg(wallTimeText(*exchange)));
+    openFrame(exchange, {}, [this, exchange](const OpenedRequest& opened) {
+        if (opened.response != nullptr) {
+            showOriginal(exchange, opened, true);
+        } else {
+            m_current.showPlaceholder(
+                tr("Request loaded from %1. Edit it or send it again.").arg(wallTimeText(*exchange)));
+        }
         if (exchange->isRequestMasked) {
             m_messages.showMessage(StatusKind::Warning, tr("Secrets in this request are masked with *."),
                                    tr("Enter them, or turn on Show secrets in Traffic and reopen the request."));
         }
     });
+}
+
+void ExchangeOpener::showOriginal(const std::shared_ptr<const Exchange>& exchange, const OpenedRequest& opened,
+                                  bool isCaptured) {
+    const BrokerInfo broker{exchange->brokerId, exchange->broker, std::nullopt, false};
+    m_current.showResponse(
+        {.result = {exchange, opened.tree, opened.response, broker, {}, {}}, .isCaptured = isCaptured});
 }
 
 void ExchangeOpener::openPausedExchange(const std::shared_ptr<const Exchange>& exchange) {
@@ -52,8 +64,7 @@ void ExchangeOpener::restoreExchange(const std::shared_ptr<const Exchange>& exch
     // Only here: the target of somebody's recording is of another cluster.
     const std::string target = exchange->annotation != nullptr ? exchange->annotation->target : std::string();
     openFrame(exchange, target, [this, exchange, isMasked](const OpenedRequest& opened) {
-        const BrokerInfo broker{exchange->brokerId, exchange->broker, std::nullopt, false};
-        m_current.showResponse({exchange, opened.tree, opened.response, broker, {}, {}});
+        showOriginal(exchange, opened, false);
         if (isMasked) {
             m_messages.showMessage(StatusKind::Warning,
                                    tr("The history does not store secrets. They are masked with * in this request."),

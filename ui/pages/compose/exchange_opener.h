@@ -29,6 +29,7 @@ Q_SIGNALS:
     void sendRequested();
 
 private:
+    void showOriginal(const std::shared_ptr<const Exchange>& exchange, const OpenedRequest& opened, bool isCaptured);
     void openFrame(const std::shared_ptr<const Exchange>& exchange, const std::string& target,
                    std::function<void(const OpenedRequest& opened)> then);
 

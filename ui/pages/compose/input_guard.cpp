@@ -70,7 +70,13 @@ bool InputGuard::blocks(const QString& outcome) {
     }
     m_outcome = outcome + u' ';
     m_reported = found.message;
-    m_messages.showMessage(StatusKind::Error, m_outcome + m_reported);
+    if (found.editor == &m_request.json().editor()) {
+        // The view shows the problem already.
+        m_request.json().messages().showMessage(StatusKind::Error, m_draft.invalidFields().front().input.reason,
+                                                outcome);
+    } else {
+        m_messages.showMessage(StatusKind::Error, m_outcome + m_reported);
+    }
     if (!found.path.isEmpty()) {
         m_request.form().goTo(found.path);
     }

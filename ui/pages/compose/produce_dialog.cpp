@@ -1,8 +1,11 @@
 #include "ui/pages/compose/produce_dialog.h"
 
 #include "core/base/base64.h"
-#include "ui/forms/list_tools.h"
-#include "ui/forms/record_tables.h"
+#include "core/value/json_reader.h"
+#include "ui/forms/draft_tree.h"
+#include "ui/models/base/byte_arrays.h"
+#include "ui/models/draft/embedded_values.h"
+#include "ui/pages/compose/payload_dialog.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/first_size.h"
@@ -12,18 +15,18 @@
 #include <QComboBox>
 #include <QDateTime>
 #include <QDialogButtonBox>
-#include <QGridLayout>
-#include <QHeaderView>
 #include <QJsonArray>
+#include <QJsonDocument>
 #include <QJsonObject>
-#include <QLabel>
 #include <QPushButton>
 #include <QShortcut>
+#include <QVBoxLayout>
 
 namespace brokerscope {
 namespace {
 
 constexpr int kPartitionByKey = -1;
+const QString kBatchPath = QStringLiteral("topicData[0].partitionData[0].records");
 
 QJsonObject singleBatchBody(const TopicInfo& topic, int partition, ByteView batch) {
     constexpr int kAllReplicas = -1;
@@ -44,8 +47,7 @@ ProduceDialog::ProduceDialog(const ReadingContext& context, TopicInfo topic, int
                              QWidget* parent)
     : QDialog(parent)
     , m_topic(std::move(topic))
-    , m_batch(context)
-    , m_headers(m_batch)
+    , m_draft(FieldTexts(context.registry()))
     , m_partition(new QComboBox(this))
     , m_messages(new MessageBar(this)) {
     constexpr QSize kSize(760, 620);
@@ -55,8 +57,10 @@ ProduceDialog::ProduceDialog(const ReadingContext& context, TopicInfo topic, int
     if (original != nullptr) {
         withHeaders.headers = original->headers;
     }
-    m_batch.setBytes(batchOfRecords({&withHeaders, 1}));
-    m_headers.showRecord(0, 0);
+    withHeaders.timestampMs = m_draft.context().nowMs;  // which is renewed at the end
+    const auto spec = *context.registry().spec("ProduceRequest");
+    const QJsonDocument body(singleBatchBody(m_topic, 0, batchOfRecords({&withHeaders, 1})));
+    m_draft.setDraft(std::move(draftFromJson(spec, body.toJson().toStdString())->draft), spec->validVersions.max);
 
     auto* destination = new QHBoxLayout;
     destination->addWidget(new ElidedLabel(QString::fromStdString(m_topic.name), ElidedLabel::Rank::Heading, this), 1);
@@ -65,7 +69,7 @@ ProduceDialog::ProduceDialog(const ReadingContext& context, TopicInfo topic, int
     layout->addLayout(destination);
     m_key = new PayloadEditor(context, m_topic.name, RecordSide::Key, original, this);
     layout->addWidget(m_key);
-    layout->addWidget(makeHeaders());
+    layout->addWidget(makeHeaders(context));
     m_value = new PayloadEditor(context, m_topic.name, RecordSide::Value, original, this);
     layout->addWidget(m_value, 1);
     layout->addWidget(m_messages);
@@ -104,32 +108,21 @@ void ProduceDialog::setPartitioner(std::optional<Partitioner> partitioner) {
     }
 }
 
-QWidget* ProduceDialog::makeHeaders() {
-    constexpr int kVisibleRows = 3;
-    auto* section = new QWidget(this);
-    QTableView* table = makeRecordTable(m_headers, tr("Record headers"), section);
-    table->setFrameShape(QFrame::StyledPanel);
-    table->setFixedHeight(headerHeight() + kVisibleRows * rowHeight() + 2 * table->frameWidth());
-    table->horizontalHeader()->setStretchLastSection(false);
-    table->horizontalHeader()->setSectionResizeMode(DraftHeaderTableModel::ValueColumn, QHeaderView::Stretch);
-    fitColumn(*table, DraftHeaderTableModel::KeyColumn, QStringLiteral("kafka_dlt-exception-message"));
-    const auto add = [this, table] {
-        if (const int row = m_headers.rowCount(); m_headers.add(row)) {
-            table->setCurrentIndex(m_headers.index(row, DraftHeaderTableModel::KeyColumn));
-            table->edit(table->currentIndex());
-        }
-    };
-    const auto remove = [this, table] { m_headers.remove(table->currentIndex().row()); };
-    auto* tools = new ListTools(*table,
-                                {{QStringLiteral("add"), tr("Add header"), RowCommand::Add, add},
-                                 {QStringLiteral("delete"), tr("Remove header"), RowCommand::Remove, remove}},
-                                section);
-    auto* layout = new QGridLayout(section);
-    layout->setContentsMargins({});
-    layout->addWidget(new QLabel(tr("Headers"), section), 0, 0);
-    layout->addWidget(tools, 0, 1, Qt::AlignRight);
-    layout->addWidget(table, 1, 0, 1, 2);
-    return section;
+ProduceDialog::~ProduceDialog() {
+    delete m_headers;  // before its model
+}
+
+QWidget* ProduceDialog::makeHeaders(const ReadingContext& context) {
+    constexpr int kVisibleRows = 5;
+    m_headers = new DraftTree(m_draft, this);
+    m_headers->setAccessibleName(tr("Record headers"));
+    m_headers->setHeaderHidden(true);
+    m_headers->setFrameShape(QFrame::StyledPanel);
+    m_headers->setFixedHeight((kVisibleRows * rowHeight()) + (2 * m_headers->frameWidth()));
+    m_headers->showOnly(kBatchPath + QStringLiteral("[0].records[0].headers"));
+    connect(m_headers, &DraftTree::blobEditorRequested, this,
+            [this, context](const QModelIndex& cell) { openPayloadDialog(context, m_draft, cell, this); });
+    return m_headers;
 }
 
 QWidget* ProduceDialog::makeButtons() {
@@ -153,14 +146,16 @@ void ProduceDialog::finish(const PayloadEditor::Bytes& key, const PayloadEditor:
     if (isHidden()) {
         return;  // cancelled while it was encoding
     }
-    if (const auto& invalid = m_batch.invalidCells().inputs; !invalid.empty()) {
-        m_messages->showMessage(StatusKind::Error, tr("A header is invalid."), invalid.begin()->second.reason);
+    if (const InvalidFields invalid = m_draft.invalidFields(); !invalid.isEmpty()) {
+        m_messages->showMessage(StatusKind::Error, tr("A header is invalid."), invalid.front().input.reason);
         return;
     }
-    DraftBatch batch = m_batch.batch(0).clone();
-    setDraftField(batch.head.root, "baseTimestamp", static_cast<std::int64_t>(QDateTime::currentMSecsSinceEpoch()));
-    setDraftField(batch.record(0), "key", key ? DraftValue(*key) : DraftValue(DraftNull{}));
-    setDraftField(batch.record(0), "value", value ? DraftValue(*value) : DraftValue(DraftNull{}));
+    for (const auto& [name, bytes] : {std::pair{"key", &key}, std::pair{"value", &value}}) {
+        const QModelIndex row =
+            m_draft.indexOfPath(kBatchPath + QStringLiteral("[0].records[0].") + QLatin1String(name));
+        *bytes ? m_draft.setData(row, arrayOf(**bytes)) : m_draft.setNull(row, true);
+    }
+    m_draft.stampRecords(QDateTime::currentMSecsSinceEpoch());
     int partition = m_partition->currentData().toInt();
     if (partition == kPartitionByKey) {
         partition =
@@ -168,7 +163,7 @@ void ProduceDialog::finish(const PayloadEditor::Bytes& key, const PayloadEditor:
                 : 0;
     }
     QDialog::accept();
-    Q_EMIT composed(singleBatchBody(m_topic, partition, *composeDraftBatch(batch)->bytes));
+    Q_EMIT composed(singleBatchBody(m_topic, partition, m_draft.node(m_draft.indexOfPath(kBatchPath)).content()));
 }
 
 }  // namespace brokerscope

@@ -1,15 +1,17 @@
 #pragma once
 
 #include "core/topology/cluster_snapshot.h"
-#include "ui/models/draft/draft_header_table_model.h"
 #include "ui/pages/compose/payload_editor.h"
 
 #include "core/records/partitioner.h"
+#include "ui/models/draft/draft_model.h"
 #include <QDialog>
 
 class QComboBox;
 
 namespace brokerscope {
+
+class DraftTree;
 
 // Asks for one record: its key, headers, value and partition. It sends nothing, and deletes itself when it is closed.
 // GUI thread.
@@ -22,6 +24,8 @@ public:
     ProduceDialog(const ReadingContext& context, TopicInfo topic, int partition, const NewRecord* original,
                   QWidget* parent);
 
+    ~ProduceDialog() override;
+
     // The one that fits the topic's keys. Nothing: none does, so it uses Java's with a warning.
     void setPartitioner(std::optional<Partitioner> partitioner);
     MessageBar& messages() const { return *m_messages; }
@@ -32,14 +36,14 @@ Q_SIGNALS:
 
 private:
     void setUpPartitions(int partition);
-    QWidget* makeHeaders();
+    QWidget* makeHeaders(const ReadingContext& context);
     QWidget* makeButtons();
     void finish(const PayloadEditor::Bytes& key, const PayloadEditor::Bytes& value);
 
     TopicInfo m_topic;
     Partitioner m_partitioner = Partitioner::Java;
-    DraftRecordSet m_batch;  // one record, which holds the headers
-    DraftHeaderTableModel m_headers;
+    DraftModel m_draft;  // a Produce request with one record, of which the dialog shows the headers
+    DraftTree* m_headers = nullptr;
     QComboBox* m_partition;
     MessageBar* m_messages;
     PayloadEditor* m_key = nullptr;

@@ -1,9 +1,9 @@
 #include "ui/pages/compose/request_outcome.h"
 
+#include "core/records/record_reader.h"
 #include "core/topology/node_values.h"
 #include "ui/models/base/field_texts.h"
 #include "ui/models/base/value_format.h"
-#include "ui/models/draft/draft_batch_reader.h"
 #include "ui/pages/compose/request_objects.h"
 
 #include <QCoreApplication>
@@ -49,13 +49,19 @@ QString produceQuestion(const NodeRef& body, const EntityNames& names, const Lim
     QStringList partitions;
     std::uint64_t count = 0;
     bool isCounted = true;
+    RecordReader reader(limits);
     for (const NodeRef& topic : elementsField(body, "topicData")) {
         for (const NodeRef& partition : elementsField(topic, "partitionData")) {
             partitions.append(QString::fromStdString(elementLabel(partition, topicLookup(names))));
             const auto records = partition.findField("records");
-            for (const DraftBatch& batch : readDraftBatches(records ? records->content() : ByteView(), limits)) {
-                count += static_cast<std::uint64_t>(batch.recordCount());
-                isCounted = isCounted && batch.format != DraftBatch::kRaw;
+            BatchIterator iterator(records ? records->content() : ByteView());
+            for (BatchEntry entry; iterator.next(entry);) {
+                for (reader.open(entry); reader.next();) {
+                    ++count;
+                }
+                isCounted = isCounted &&
+                            std::ranges::count(reader.takeRemarks(), Severity::Error, &Diagnostic::severity) == 0 &&
+                            (entry.kind == EntryKind::Batch || entry.kind == EntryKind::Message);
             }
         }
     }

@@ -9,7 +9,6 @@
 #include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
-#include "ui/forms/record_composer.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/change_marks.h"
@@ -18,10 +17,11 @@
 #include "ui/inspector/message_navigator.h"
 #include "ui/inspector/node_link.h"
 #include "ui/models/base/value_format.h"
+#include "ui/models/draft/embedded_values.h"
 #include "ui/models/message/open_document.h"
 #include "ui/models/message/value_tree_model.h"
 #include "ui/pages/compose/frame_reading.h"
-#include "ui/pages/compose/records_window.h"
+#include "ui/pages/compose/payload_dialog.h"
 #include "ui/parts/titled_panel.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
@@ -58,6 +58,7 @@ RequestPane::RequestPane(const ReadingContext& context, DraftModel& draft, QWidg
     , m_bytes(new BytesPane(context.registry(), m_link, this))
     , m_navigator(new MessageNavigator(context.registry(), *m_bytes, m_link))
     , m_messages(new MessageBar(this)) {
+    draft.context().document = [context] { return context.document(); };
     setUpLeft();
     setUpSecrets();
     setUpBytes();
@@ -98,10 +99,11 @@ void RequestPane::setUpLeft() {
     connect(&m_draft, &DraftModel::versionChanged, this, &RequestPane::showPreview);
     connect(&m_draft, &QAbstractItemModel::modelReset, this, &RequestPane::showPreview);
     connect(m_form, &DraftForm::rowSelected, this,
-            [this](const NodeRef& node) { m_link.select(linkedTo(node), m_form); });
+            [this](const NodeRef& node) { m_link.select(selectionOfRow(node), m_form); });
     connect(m_form, &DraftForm::rowHovered, this,
-            [this](const NodeRef& node) { m_link.hover(linkedTo(node), m_form); });
-    connect(m_form, &DraftForm::recordsWanted, this, [this](const QModelIndex& field) { records().edit(field); });
+            [this](const NodeRef& node) { m_link.hover(selectionOfRow(node), m_form); });
+    connect(m_form, &DraftForm::blobEditorRequested, this,
+            [this](const QModelIndex& cell) { openPayloadDialog(m_context.ofCluster(), m_draft, cell, this); });
 }
 
 void RequestPane::setUpSecrets() {
@@ -147,8 +149,7 @@ std::vector<ByteBuffer> RequestPane::secretsAstray() const {
 }
 
 // Null: nothing is shown.
-void RequestPane::showDocument(const std::shared_ptr<const ValueTree>& frame) {
-    const auto document = frame != nullptr ? std::make_shared<OpenDocument>(frame, m_context.document()) : nullptr;
+void RequestPane::showDocument(const std::shared_ptr<OpenDocument>& document) {
     if (document != nullptr) {
         document->showSecrets(m_draft.showsSecrets());
         document->hideAlso(m_stray);
@@ -161,15 +162,12 @@ void RequestPane::showDocument(const std::shared_ptr<const ValueTree>& frame) {
     updateSecretsButton();
 }
 
-RecordsWindow& RequestPane::records() {
-    if (m_records == nullptr) {
-        m_records = new RecordsWindow(m_context, m_draft, this);
-        // It edits the form, which is not sent while bytes are edited.
-        connect(this, &RequestPane::editingBytesChanged, &m_records->composer(), &QWidget::setDisabled);
-        m_records->bytes().hexView().setOptions(m_bytes->hexView().options());
-        connect(&m_records->bytes(), &BytesPane::optionsChosen, m_bytes, &BytesPane::optionsChosen);
+LinkedSelection RequestPane::selectionOfRow(const NodeRef& node) const {
+    if (!node.isValid()) {
+        return {};
     }
-    return *m_records;
+    const LinkedSelection linked = m_draft.document()->linkedTo(node);
+    return linked.isEmpty() ? LinkedSelection{node.span(), std::nullopt} : linked;
 }
 
 void RequestPane::setUpBytes() {
@@ -235,10 +233,11 @@ bool RequestPane::mayLeaveEditor() {
     }
     showForm();
     const QString& path = invalid.front().path;
-    m_messages->showMessage(StatusKind::Warning,
-                            path.isEmpty() ? tr("The JSON is invalid.") : tr("Invalid value for %1.").arg(path),
-                            tr("Correct or discard it before switching views."));
-    connect(m_messages->addAction(tr("Discard invalid input")), &QPushButton::clicked, this,
+    MessageBar& bar = path.isEmpty() ? m_json->messages() : *m_messages;
+    bar.showMessage(path.isEmpty() ? StatusKind::Error : StatusKind::Warning,
+                    path.isEmpty() ? invalid.front().input.reason : tr("Invalid value for %1.").arg(path),
+                    tr("Correct or discard it before switching views."));
+    connect(bar.addAction(tr("Discard invalid input")), &QPushButton::clicked, this,
             [this] { m_draft.adopt(m_draft.writtenHeader().clone(), m_draft.body().clone(), m_draft.version()); });
     return false;
 }
@@ -432,7 +431,11 @@ void RequestPane::showPreview() {
     if (!isEditingBytes()) {
         const auto preview = m_draft.preview();
         markVersionChange(m_bytes->document() != nullptr ? m_bytes->document()->message() : nullptr, preview);
-        showDocument(preview);
+        showDocument(m_draft.document());
+        // The parts of the new document may have other numbers.
+        if (const auto& selected = m_link.selection().node; selected && selected->tree > 0) {
+            m_link.select(selectionOfRow(m_draft.node(m_draft.valueIndex(m_form->view()->currentIndex()))), m_form);
+        }
     }
 }
 
@@ -495,7 +498,7 @@ void RequestPane::showFrame(const std::shared_ptr<const ValueTree>& frame) {
             StatusKind::Info, tr("These bytes contain %1 complete frames, sent in one write.").arg(frames),
             tr("The fields show the first frame, whose size prefix is correct. Traffic lists each frame."));
     }
-    showDocument(frame);
+    showDocument(std::make_shared<OpenDocument>(frame, m_context.document()));
     Q_EMIT bytesEdited();
 }
 
@@ -503,9 +506,20 @@ void RequestPane::followLink(const LinkedSelection& selection, const QObject* or
     if (origin == m_form || isEditingBytes()) {
         return;
     }
-    const QModelIndex index = m_draft.indexOf(nodeOf(m_draft.preview(), selection));
-    if (index.isValid()) {
-        m_form->goTo(index.data(Role::PathRole).toString());
+    if (const auto document = m_draft.document()) {
+        m_form->goTo(document->nodeOf(selection));
+    }
+}
+
+void RequestPane::showNextOverride() {
+    setShowingJson(false);
+    const std::vector<std::string>& paths = m_draft.overrides();
+    const QModelIndex current = m_form->view()->currentIndex().siblingAtColumn(TreeColumn::Field);
+    const auto shown = std::ranges::find(
+        paths, current, [this](const std::string& path) { return m_draft.indexOfPath(QString::fromStdString(path)); });
+    if (!paths.empty()) {
+        m_form->goTo(QString::fromStdString(paths.end() - shown > 1 ? shown[1] : paths.front()));
+        m_form->setFocus();
     }
 }
 

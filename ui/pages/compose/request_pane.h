@@ -23,7 +23,7 @@ class DraftModel;
 class FieldTree;
 class MessageBar;
 class MessageNavigator;
-class RecordsWindow;
+class OpenDocument;
 class SegmentedControl;
 class TitledPanel;
 class ValueTreeModel;
@@ -70,11 +70,11 @@ public:
     BytesPane& bytes() const { return *m_bytes; }
     QWidget& bytesBox() const { return *m_bytesBox; }  // those with their tools, for the owner to place
     void focusEditor();
+    void showNextOverride();  // in the form
     MessageNavigator& navigator() const { return *m_navigator; }
     bool isKeyboardInBytes() const;  // or in what they say, or in the line that finds in them
     DraftForm& form() const { return *m_form; }
     DraftJsonView& json() const { return *m_json; }
-    RecordsWindow& records();  // made when it is first asked for
     MessageBar& messages() const { return *m_messages; }
     SelectionLink& link() { return m_link; }
     // Changes to the edited bytes; nothing while the form is edited.
@@ -104,7 +104,8 @@ private:
     void ask(const FrameReading& reading);
     void showForm();
     void showPreview();
-    void showDocument(const std::shared_ptr<const ValueTree>& frame);
+    void showDocument(const std::shared_ptr<OpenDocument>& document);
+    LinkedSelection selectionOfRow(const NodeRef& node) const;
     void markVersionChange(const std::shared_ptr<const ValueTree>& before, const std::shared_ptr<const ValueTree>& now);
     std::shared_ptr<const ValueTree> decoded(ByteBuffer frame) const;
     void changeBytes(ByteBuffer frame, std::optional<std::uint64_t> typedAt = std::nullopt);
@@ -137,7 +138,6 @@ private:
     BytesPane* m_bytes = nullptr;
     MessageNavigator* m_navigator = nullptr;
     MessageBar* m_messages = nullptr;
-    RecordsWindow* m_records = nullptr;  // null: not needed yet
 };
 
 }  // namespace brokerscope

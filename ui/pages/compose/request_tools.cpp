@@ -34,6 +34,7 @@
 #include <QMenu>
 #include <QTimer>
 
+#include <QPushButton>
 #include <algorithm>
 #include <tuple>
 
@@ -133,17 +134,21 @@ bool isOfOtherBroker(const SchemaRegistry& registry, const Exchange& exchange) {
 }  // namespace
 
 RequestTools::RequestTools(CurrentTab& current, RequestSender& sender, const Parts& parts, QWidget* parent)
-    : QPushButton(tr("Tools"), parent)
+    : QToolButton(parent)
     , m_current(current)
     , m_sender(sender)
     , m_parts(parts)
     , m_workbench(sender.workbench())
     , m_context(current.context()) {
+    setText(tr("Request actions"));
+    setIcon(brokerscope::icon(QStringLiteral("more")));
+    setAutoRaise(true);
+    setPopupMode(InstantPopup);
     setToolTip(tr("Paste, copy, malform or repeat the request, or set its timeout"));
     auto* all = new QMenu(this);
     all->addAction(tr("Reset to example"), this, &RequestTools::resetToExample);
     all->addAction(tr("Paste request"), this, &RequestTools::paste);
-    QMenu* copies = all->addMenu(brokerscope::icon(QStringLiteral("copy")), tr("Copy"));
+    QMenu* copies = all->addMenu(brokerscope::icon(QStringLiteral("copy")), tr("Copy as"));
     connect(copies, &QMenu::aboutToShow, this, [this, copies] { fillCopies(*copies); });
     all->addSeparator();
     m_faults = all->addMenu(brokerscope::icon(QStringLiteral("warning")), tr("Malform"));
@@ -205,6 +210,7 @@ void RequestTools::fillCopies(QMenu& menu) {
     const auto masked = std::make_shared<const ByteBuffer>(maskedRequests(m_context.registry(), *frame->bytes));
     const bool isMasked = *masked != *frame->bytes || !hiddenSpans(NodeRef::root(frame)).empty();
     if (isMasked) {
+        menu.addAction(tr("Secrets are masked"))->setEnabled(false);
         frame = decodeRequestFrame(m_context.registry(), masked, {}, m_context.limits());
     }
     if (frame->bytes->size() <= kLargestCommandFrame) {
@@ -214,8 +220,7 @@ void RequestTools::fillCopies(QMenu& menu) {
         commands.insert(commands.begin(), bscopeCommand(frame, place));
         for (const std::string& command : commands) {
             const QString line = QString::fromStdString(command);
-            const QString name = isMasked ? tr("Copy as %1 command, secrets masked") : tr("Copy as %1 command");
-            menu.addAction(name.arg(line.section(u' ', 0, 0)), this,
+            menu.addAction(tr("%1 command").arg(line.section(u' ', 0, 0)), this,
                            [line] { QGuiApplication::clipboard()->setText(line); });
         }
         menu.addSeparator();
@@ -224,7 +229,7 @@ void RequestTools::fillCopies(QMenu& menu) {
         const NodeRef node =
             format == CopyFormat::Json || format == CopyFormat::KafkaJson ? bodyOf(frame) : NodeRef::root(frame);
         if (node.isValid() && format != CopyFormat::Value && format != CopyFormat::Path) {
-            menu.addAction(copyFormatName(format, isMasked), this, [this, frame, node, format] {
+            menu.addAction(copyFormatName(format), this, [this, frame, node, format] {
                 m_copying.copyNode(OpenDocument(frame, m_context.document()), node, {}, format);
             });
         }

@@ -5,7 +5,7 @@
 #include "ui/pages/compose/series_window.h"
 #include "ui/pages/compose/tabs/request_sender.h"
 
-#include <QPushButton>
+#include <QToolButton>
 
 #include <optional>
 
@@ -24,7 +24,7 @@ struct PastedRequest;
 
 // What can be done with the request of the Compose page beside sending it once, as a button with a menu. What comes of
 // it is said in the page's messages. GUI thread. It borrows its arguments.
-class RequestTools : public QPushButton {
+class RequestTools : public QToolButton {
     Q_OBJECT
 
 public:

@@ -59,7 +59,7 @@ QString errorAdvice(const ReadingContext& context, const SendResult& result) {
     }
     const std::int16_t code = exchange.errors.findings.front().code;
     if (code == kTransactionalIdDenied && exchange.apiKey == api_key::kProduce) {
-        return ResponsePanel::tr("The batch is transactional, but TransactionalId is null. Set it, or select Tools > "
+        return ResponsePanel::tr("The batch is transactional, but TransactionalId is null. Set it, or select Request > "
                                  "Reset to example for a plain Produce.");
     }
     return QString::fromStdString(errorText(code).text + ' ' + errorText(code).hint);
@@ -130,8 +130,9 @@ void ResponsePanel::showTab(RequestTab& tab, const RequestTabBar& tabs, bool isN
         return;
     }
     offerBaselines(tab, position, tabs);
+    const QString when = response->isCaptured ? tr("captured %1") : tr("sent %1");
     showResult(response->result,
-               isNew ? QString() : tr("sent %1").arg(historyTimeText(response->result.exchange->times.wallMs)));
+               isNew ? QString() : when.arg(historyTimeText(response->result.exchange->times.wallMs)));
     m_isPrevious = response->isOfEarlierConnection;
     if (m_isPrevious) {
         addNote(tr("From %1, on an earlier connection.").arg(QString::fromStdString(m_exchange->broker.toString())));
@@ -153,7 +154,7 @@ void ResponsePanel::offerBaselines(const RequestTab& tab, std::size_t shown, con
     const std::size_t count = tab.responses.size();
     for (std::size_t back = 1; back < count; ++back) {
         const SendResult& other = tab.responses[(shown + count - back) % count].result;
-        offer(other, tr("%1 v%2")
+        offer(other, (tab.responses[(shown + count - back) % count].isCaptured ? tr("captured %1 v%2") : tr("%1 v%2"))
                          .arg(apiText(m_context.registry(), *other.exchange))
                          .arg(other.exchange->apiVersion.value_or(-1)));
     }
@@ -206,7 +207,7 @@ void ResponsePanel::showDocument(const std::shared_ptr<OpenDocument>& document) 
 void ResponsePanel::showMeaning(const SendResult& result) {
     const SchemaRegistry& registry = m_context.registry();
     const Exchange& exchange = *result.exchange;
-    const QString info = responseHeadline(registry, result, m_names);
+    const QString info = visibleText(responseHeadline(registry, result, m_names));
     const QString outcome = outcomeText(registry, exchange);
     const WriteOutcome write = writeOutcomeOf(registry, result);
     const QString writeText = QString::fromUtf8(writeOutcomeText(write));

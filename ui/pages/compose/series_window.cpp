@@ -1,5 +1,6 @@
 #include "ui/pages/compose/series_window.h"
 
+#include "core/topology/topic_ids.h"
 #include "core/workbench/workbench.h"
 #include "ui/forms/whole_number_box.h"
 #include "ui/models/base/field_texts.h"
@@ -98,11 +99,13 @@ SendRequest SeriesWindow::requestAt(int version) const {
         DraftDocument document(m_context.registry(), composed.header->clone(), composed.body->clone(),
                                composed.version);
         if (auto carried = document.carriedBody(version, topicIdMapping(m_wanted.names))) {
-            document.body() = std::move(*carried);
+            document.expandedBody() = std::move(*carried);
         }
         document.setVersion(version);
         made.version = static_cast<std::int16_t>(version);
-        made.body = document.writtenBody().clone();
+        ValueDraft body = document.writtenBody().clone();
+        fillTopicIds(body.root, version, m_wanted.cluster.snapshot.get());
+        made.body = std::move(body);
         made.header = document.header().clone();
     }
     return made;

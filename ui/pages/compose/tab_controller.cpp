@@ -4,6 +4,7 @@
 #include "core/schema/detail/struct_rules.h"
 #include "core/text/detail/cell_text.h"
 #include "core/topology/node_values.h"
+#include "ui/forms/bytes_editor.h"
 #include "ui/forms/draft_form.h"
 #include "ui/inspector/inspector.h"
 #include "ui/pages/compose/delivery_bar.h"
@@ -18,6 +19,16 @@ namespace brokerscope {
 namespace {
 
 constexpr qsizetype kMaxClosedTabs = 30;
+
+InvalidFields invalidFieldsOf(const std::vector<StoredInput>& inputs) {
+    InvalidFields fields;
+    for (const StoredInput& input : inputs) {
+        fields.append({QString::fromStdString(input.path),
+                       {QString::fromStdString(input.text), QString::fromStdString(input.reason),
+                        std::clamp(input.format, 0, static_cast<int>(BytesEditor::Form::Text))}});
+    }
+    return fields;
+}
 
 // The first name in a request: its group, topic or resource.
 std::string requestSubject(const NodeRef& node, const CellText& text) {
@@ -99,6 +110,8 @@ void TabController::open(const SharedTab& tab, SharedTab replaced) {
         return;
     }
     tab->isBlank = replaced->isBlank;
+    tab->otherSteps = std::exchange(replaced->otherSteps, {});
+    tab->stepNumber = replaced->stepNumber;
     m_bar->insert(m_bar->tabs().indexOf(replaced), tab);
     select(tab);
     discard(replaced);
@@ -122,12 +135,47 @@ void TabController::showApi(int apiKey, int version) {
     const auto matches = [=](const RequestTab& tab) {
         return tab.apiKey == apiKey && (version < 0 || tab.version == version) && tab.standsForApi();
     };
-    const SharedTab found = m_bar->latest(matches);
+    const SharedTab found = latest(matches);
     if (found != nullptr && (found == current() || !m_current->isBlank)) {
         select(found);
     } else {
         open(exampleTab(apiKey, version));
     }
+}
+
+QList<SharedTab> TabController::openAndClosed() const {
+    QList<SharedTab> all;
+    for (const SharedTab& tab : m_bar->tabs() + m_closed) {
+        all += stepsOfTab(tab);
+    }
+    return all;
+}
+
+SharedTab TabController::latest(const std::function<bool(const RequestTab&)>& matches) const {
+    SharedTab found;
+    for (const SharedTab& tab : m_bar->tabs()) {
+        for (const SharedTab& step : stepsOfTab(tab)) {
+            if (matches(*step) && (found == nullptr || step->lastUse >= found->lastUse)) {
+                found = step;
+            }
+        }
+    }
+    return found;
+}
+
+SharedTab TabController::ownerOf(const SharedTab& step) const {
+    return m_bar->latest(
+        [&step](const RequestTab& tab) { return &tab == step.get() || tab.otherSteps.contains(step); });
+}
+
+void TabController::addStep(const SharedTab& step, const SharedTab& sibling,
+                            const std::function<bool(const RequestTab&)>& isSpent) {
+    const SharedTab owner = ownerOf(sibling);
+    step->stepNumber = stepsOfTab(owner).back()->stepNumber + 1;
+    owner->otherSteps.append(step);
+    select(step);
+    step->otherSteps.removeIf([&isSpent](const SharedTab& other) { return isSpent(*other); });
+    m_bar->updateTitles();
 }
 
 void TabController::select(SharedTab tab) {
@@ -136,6 +184,12 @@ void TabController::select(SharedTab tab) {
     }
     capture();
     m_closed.removeOne(tab);
+    if (const SharedTab owner = ownerOf(tab); owner != nullptr && owner != tab) {
+        tab->otherSteps = std::exchange(owner->otherSteps, {});
+        std::ranges::replace(tab->otherSteps, tab, owner);
+        m_bar->insert(m_bar->tabs().indexOf(owner), tab);
+        m_bar->remove(owner);
+    }
     m_current.setTab(std::move(tab));
     {
         const QScopedValueRollback loading(m_isLoading, true);
@@ -170,6 +224,12 @@ void TabController::loadDraft(RequestTab& tab) {
     model.setContent(tab.draft);
     if (request->raw) {
         m_request.editFrame(*request->raw);
+    } else {
+        model.setInvalidFields(invalidFieldsOf(tab.stored.inputs));
+    }
+    if (std::exchange(tab.stored.hasOmissions, false)) {
+        tab.placeholder =
+            tr("Secrets, and unfinished input that may hold one, were not stored with this tab. Enter them again.");
     }
 }
 
@@ -189,6 +249,12 @@ void TabController::capture() {
                         .delivery = m_delivery.delivery()});
     stored.timeout = m_delivery.timeout();
     stored.isExample = m_current.isUntouched();
+    stored.assertions = m_current->link->assertions;
+    stored.inputs.clear();
+    for (const auto& [path, input] : draft.invalidFields()) {
+        stored.inputs.push_back(
+            {path.toStdString(), input.text.toStdString(), input.reason.toStdString(), input.format});
+    }
     m_current->formView = TreeViewState::of(*m_request.form().view(), StableNameRole);
     m_current->responseView = static_cast<int>(m_response.view());
     if (auto& step = m_current->step) {
@@ -238,12 +304,11 @@ void TabController::addNew() {
 void TabController::duplicate() {
     keepCurrent();
     capture();
-    const InvalidFields invalid = m_current.draft().invalidFields();
     const SharedTab copy = makeTab(m_current->stored.request->clone());
     copy->stored = m_current->stored;
+    copy->link->assertions = copy->stored.assertions;
     copy->responseView = m_current->responseView;
     add(copy);
-    m_current.draft().setInvalidFields(invalid);
 }
 
 void TabController::close(SharedTab tab) {
@@ -288,13 +353,15 @@ StoredTabs TabController::collect() {
     capture();
     StoredTabs all;
     for (const SharedTab& tab : m_bar->tabs()) {
-        if (!tab->isStorable()) {
-            continue;
+        const std::size_t first = all.tabs.size();
+        for (const SharedTab& step : stepsOfTab(tab)) {
+            if (step->isStorable()) {
+                all.tabs.push_back(step->stored);
+            }
         }
-        if (tab == current()) {
-            all.current = all.tabs.size();
+        if (tab == current() && all.tabs.size() > first) {
+            all.current = first;
         }
-        all.tabs.push_back(tab->stored);
     }
     return all;
 }
@@ -306,6 +373,7 @@ void TabController::restore(const StoredTabs& stored) {
     for (std::size_t i = 0; i < stored.tabs.size(); ++i) {
         const SharedTab tab = makeTab(stored.tabs[i].request->clone());
         tab->stored = stored.tabs[i];
+        tab->link->assertions = tab->stored.assertions;
         m_bar->insert(static_cast<qsizetype>(i), tab);
         if (i <= stored.current) {
             last = tab;

@@ -23,7 +23,9 @@ public:
     RequestTabBar& bar() const { return *m_bar; }
     TabStore& store() { return m_store; }
     const SharedTab& current() const { return m_current.tab(); }
-    QList<SharedTab> openAndClosed() const { return m_bar->tabs() + m_closed; }
+    QList<SharedTab> openAndClosed() const;  // with all steps
+    // As RequestTabBar::latest(), among all steps of the open tabs.
+    SharedTab latest(const std::function<bool(const RequestTab&)>& matches) const;
 
     // Without a body, the tab has the example. It is not opened yet.
     SharedTab makeTab(ComposedRequest request) const;
@@ -33,8 +35,11 @@ public:
     void openComposed(const ComposedRequest& request, const QString& origin);  // `origin` is shown for a response
     // The latest tab of that API, or its example. A negative version stands for any.
     void showApi(int apiKey, int version = -1);
-    void select(SharedTab tab);
-    void step(int by);  // around the ends
+    // Shows it as the last step of the tab that has `sibling`, without the steps that `isSpent`.
+    void addStep(const SharedTab& step, const SharedTab& sibling,
+                 const std::function<bool(const RequestTab&)>& isSpent);
+    void select(SharedTab tab);  // a step takes the place of the one that its tab shows
+    void step(int by);           // around the ends
     void addNew();
     void duplicate();
     void close(SharedTab tab);
@@ -50,6 +55,7 @@ Q_SIGNALS:
 
 private:
     void add(const SharedTab& tab);
+    SharedTab ownerOf(const SharedTab& step) const;  // the step in the tab bar; null: it is not open
     void discard(const SharedTab& tab);
     void loadDraft(RequestTab& tab);
     void followEdit();

@@ -46,10 +46,7 @@ TrafficController::TrafficController(PageContext& context)
     connect(&m_page->sources(), &TrafficSources::grew, this, &TrafficController::selectPending);
     connect(&m_page->tools().changes(), &QUndoStack::indexChanged, &m_page->inspector().navigator().changes(),
             &QUndoStack::clear);
-    connect(&context.status, &StatusLine::warningsClicked, this, [this] {
-        go({.page = id(), .source = isShown() ? SourceId::Current : SourceId::Live});
-        m_page->showWarnings();
-    });
+    connect(&context.status, &StatusLine::warningsClicked, m_page, &TrafficPage::showWarnings);
     connect(&context.workspace, &Workspace::changed, this, [this, &context] {
         if (context.workspace.source().isLive() && !isShown()) {
             enter({id()});  // the proxy's traffic is analysed while the page is hidden

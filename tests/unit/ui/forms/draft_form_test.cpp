@@ -1,7 +1,6 @@
 #include "ui/forms/draft_form.h"
 
 #include "tests/support/decoding.h"
-#include "ui/forms/blob_editor.h"
 #include "ui/forms/bytes_editor.h"
 #include "ui/forms/whole_number_box.h"
 #include "ui/models/base/roles.h"
@@ -359,18 +358,6 @@ TEST(BytesEditor, ManyBytesAreNotWrittenOut) {
     editor.setBytes(QByteArray("hi"));
     EXPECT_FALSE(line->isReadOnly());
     EXPECT_EQ(line->text(), QStringLiteral("68 69"));
-}
-
-TEST(BlobEditor, OfManyBytesTheBeginningIsShown) {
-    BlobEditor editor(QStringLiteral("Value"));
-    const QByteArray many(BytesEditor::kLongest + 1, 'x');
-    editor.setBytes(many);
-    EXPECT_TRUE(editor.textEdit().isReadOnly());
-    EXPECT_LT(editor.textEdit().toPlainText().size(), 20'000);
-    EXPECT_EQ(editor.bytes().toByteArray(), many);
-    editor.setBytes(QByteArray("hi"));
-    EXPECT_FALSE(editor.textEdit().isReadOnly());
-    EXPECT_EQ(editor.textEdit().toPlainText(), QStringLiteral("hi"));
 }
 
 TEST_F(DraftFormTest, typingReplacesANumberAndHalfOfOneIsRemarkedOn) {

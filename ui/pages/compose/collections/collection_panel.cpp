@@ -9,23 +9,16 @@
 #include "ui/parts/two_line_delegate.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/elided_label.h"
 #include "ui/widgets/empty_page.h"
-#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/remark_row.h"
 #include "ui/widgets/row_keys.h"
 
 #include <QComboBox>
 #include <QDir>
 #include <QFileDialog>
-#include <QHeaderView>
 #include <QMenu>
-#include <QPainter>
 #include <QPushButton>
-#include <QSplitter>
 #include <QStackedWidget>
-#include <QStyledItemDelegate>
 #include <QToolButton>
 #include <QTreeView>
 #include <QVBoxLayout>
@@ -33,7 +26,6 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kTreeShare = 3;  // of the height, results one
 enum CollectionPage : std::uint8_t { NoFolderPage, NoRequestsPage, RequestsPage };
 
 using CollectionResult = Result<std::shared_ptr<const ReadCollection>>;
@@ -42,31 +34,6 @@ struct OpenedText {
     std::shared_ptr<const OpenedRequestFile> file;
 };
 using OpenedShared = tl::expected<OpenedText, std::vector<FileRemark>>;
-
-constexpr int kResultKindRole = Qt::UserRole + 1;  // int: StatusKind
-
-// Sentences in a narrow list take as many lines as they need.
-class ResultDelegate : public QStyledItemDelegate {
-public:
-    explicit ResultDelegate(QTreeView& view) : QStyledItemDelegate(&view), m_view(view) {}
-
-    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        const auto kind = static_cast<StatusKind>(index.data(kResultKindRole).toInt());
-        paintRemarkRow(*painter, option, {kind, {}});
-        painter->setPen(option.palette.color(QPalette::Text));
-        painter->drawText(option.rect.marginsRemoved(kTextMargins), Qt::TextWordWrap, index.data().toString());
-    }
-    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        const QRect room = QRect(0, 0, m_view.viewport()->width(), rowHeight()).marginsRemoved(kTextMargins);
-        const QRect text = option.fontMetrics.boundingRect(room, Qt::TextWordWrap, index.data().toString());
-        return {m_view.viewport()->width(), text.marginsAdded(kTextMargins).height()};
-    }
-
-private:
-    static constexpr QMargins kTextMargins{28, 4, 6, 4};  // the icon is at the left
-
-    const QTreeView& m_view;
-};
 
 QString sentenceOf(const FileRemark& remark) {
     return QString::fromStdString(remark.line());
@@ -81,14 +48,13 @@ CollectionPanel::CollectionPanel(Workbench& workbench, const ReadingContext& con
     , m_context(context)
     , m_composed(std::move(composed))
     , m_model(new CollectionModel(this))
-    , m_results(new QStandardItemModel(this))
     , m_pages(new QStackedWidget(this))
     , m_messages(new MessageBar(this))
     , m_question(new PreviewPane(this)) {
-    m_messages->setNarrow();
+    m_messages->takeUndoOf(*this);
     m_pages->addWidget(makeEmpty(false));
     m_pages->addWidget(makeEmpty(true));
-    m_pages->addWidget(makeParts());
+    m_pages->addWidget(makeTree());
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
@@ -177,7 +143,7 @@ QWidget* CollectionPanel::makeBar() {
     return bar;
 }
 
-QWidget* CollectionPanel::makeParts() {
+QWidget* CollectionPanel::makeTree() {
     m_tree = new QTreeView(this);
     m_tree->setModel(m_model);
     m_tree->setItemDelegate(new TwoLineDelegate({CollectionModel::CornerRole, CollectionModel::SummaryRole,
@@ -190,44 +156,9 @@ QWidget* CollectionPanel::makeParts() {
     m_tree->setFrameShape(QFrame::NoFrame);
     m_tree->setEditTriggers(QAbstractItemView::EditKeyPressed);
     m_tree->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this, &CollectionPanel::showResults);
     connect(m_tree, &QTreeView::clicked, this, &CollectionPanel::openChosen);
     connect(m_tree, &QTreeView::activated, this, &CollectionPanel::openChosen);
-    auto* below = new QWidget(this);
-    m_resultTitle = new ElidedLabel({}, ElidedLabel::Rank::Muted, below);
-    m_resultList = new QTreeView(below);
-    m_resultList->setModel(m_results);
-    m_resultList->setAccessibleName(tr("Request results"));
-    m_resultList->setHeaderHidden(true);
-    m_resultList->setRootIsDecorated(false);
-    m_resultList->setIndentation(0);
-    m_resultList->setFrameShape(QFrame::NoFrame);
-    m_resultList->setItemDelegate(new ResultDelegate(*m_resultList));
-    connect(m_resultList->header(), &QHeaderView::sectionResized, m_resultList, &QTreeView::doItemsLayout);
-    m_resultList->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    m_resultList->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_resultList->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
-    auto* layout = new QVBoxLayout(below);
-    layout->setContentsMargins(0, Metrics::Spacing, 0, 0);
-    layout->setSpacing(Metrics::Spacing / 2);
-    auto* title = new QHBoxLayout;
-    title->setContentsMargins(Metrics::Margin, 0, Metrics::Margin, 0);
-    title->addWidget(m_resultTitle, 1);
-    auto* edit = new QPushButton(tr("Assertions…"), below);
-    edit->setToolTip(tr("Edit the request file: assertions, captured variables and retries"));
-    connect(edit, &QPushButton::clicked, this, [this] { editText(chosenFile()); });
-    title->addWidget(edit);
-    layout->addLayout(title);
-    layout->addWidget(m_resultList, 1);
-    auto* rows = new QSplitter(Qt::Vertical, this);
-    rows->addWidget(m_tree);
-    rows->addWidget(below);
-    rows->setStretchFactor(0, kTreeShare);
-    rows->setStretchFactor(1, 1);
-    rows->setChildrenCollapsible(false);
-    rows->setHandleWidth(1);
-    keepSizes(*rows, "collection/rows");
-    return rows;
+    return m_tree;
 }
 
 void CollectionPanel::setCluster(const ClusterView& view) {
@@ -309,7 +240,6 @@ void CollectionPanel::showNone(const Error& error) {
     m_opening.cancel();
     m_read.reset();
     m_model->setCollection(nullptr);
-    m_results->clear();
     m_pages->setCurrentIndex(NoFolderPage);
     updateRunState();
     tell(error);
@@ -323,7 +253,6 @@ void CollectionPanel::takeRead(const std::shared_ptr<const ReadCollection>& read
     showEnvironments();
     const QModelIndex chosen = m_model->indexOf(choose);
     m_tree->setCurrentIndex(chosen.isValid() ? chosen : m_model->index(0, 0, m_model->index(0, 0)));
-    showResults();
     updateRunState();
 }
 
@@ -346,54 +275,6 @@ std::string CollectionPanel::chosenFile() const {
     return m_tree->currentIndex().data(CollectionModel::FileRole).toString().toStdString();
 }
 
-void CollectionPanel::addResult(StatusKind kind, const QString& text) {
-    auto* item = new QStandardItem(text);
-    item->setData(static_cast<int>(kind), kResultKindRole);
-    item->setData(QStringLiteral("%1: %2").arg(statusName(kind), text), Qt::AccessibleTextRole);
-    item->setToolTip(text);
-    m_results->appendRow(item);
-}
-
-void CollectionPanel::addOutcome(const CollectedOutcome& outcome) {
-    for (const ConditionResult& result : outcome.verdict.expectations) {
-        const QString condition = QString::fromStdString(result.condition());
-        addResult(result.ok ? StatusKind::Ok : StatusKind::Error,
-                  result.ok ? condition : tr("%1: %2").arg(condition, QString::fromStdString(result.sentence)));
-    }
-    for (const std::string& problem : outcome.verdict.problems) {
-        addResult(StatusKind::Error, QString::fromStdString(problem));
-    }
-    if (outcome.writeOutcome != WriteOutcome::None) {
-        addResult(StatusKind::Warning, QString::fromUtf8(writeOutcomeText(outcome.writeOutcome)));
-    }
-    for (const FileRemark& remark : outcome.verdict.remarks) {
-        addResult(remark.isError() ? StatusKind::Error : StatusKind::Info, sentenceOf(remark));
-    }
-}
-
-void CollectionPanel::showResults() {
-    m_results->clear();
-    const std::string file = chosenFile();
-    if (!m_read || file.empty()) {
-        m_resultTitle->setText({});
-        return;
-    }
-    if (const CollectedOutcome* outcome = m_model->outcome(file)) {
-        QString title = tr("%1: %2").arg(requestTitle(file), outcomeName(outcome->verdict.outcome));
-        if (outcome->sent) {
-            title += QStringLiteral(" · ") + millisText(outcome->durationMs);
-        }
-        m_resultTitle->setText(title);
-        addOutcome(*outcome);
-        return;
-    }
-    for (const FileRemark& problem : m_read->problemsOf(file)) {
-        addResult(StatusKind::Error, sentenceOf(problem));
-    }
-    m_resultTitle->setText(m_results->rowCount() > 0 ? tr("%1: errors in the file").arg(requestTitle(file))
-                                                     : tr("%1 was not run").arg(requestTitle(file)));
-}
-
 void CollectionPanel::openChosen() {
     const std::string file = chosenFile();
     if (m_read && !file.empty()) {
@@ -401,7 +282,7 @@ void CollectionPanel::openChosen() {
     }
 }
 
-void CollectionPanel::open(const std::string& file) {
+void CollectionPanel::open(const std::string& file, bool isQuiet) {
     m_opening.start(
         this,
         [read = m_read, file, terms = terms(file), versions = m_view.versions](const CancelToken& /*cancel*/) {
@@ -421,9 +302,12 @@ void CollectionPanel::open(const std::string& file) {
                                                     std::make_shared<const OpenedRequestFile>(std::move(*opened))})
                           : OpenedShared(tl::unexpected<std::vector<FileRemark>>(std::move(opened.error())));
         },
-        [this, file](const OpenedShared& opened) {
+        [this, file, isQuiet](const OpenedShared& opened) {
             if (opened) {
-                takeOpened({file, opened->text, opened->file->request.clone(), opened->file->scope}, opened->file);
+                takeOpened({file, opened->text, opened->file->request.clone(), opened->file->scope}, opened->file,
+                           isQuiet);
+            }
+            if (opened || isQuiet) {
                 return;
             }
             m_messages->showMessage(StatusKind::Error,
@@ -442,31 +326,32 @@ void CollectionPanel::open(const std::string& file) {
         });
 }
 
-void CollectionPanel::takeOpened(EditedRequest edited, const std::shared_ptr<const OpenedRequestFile>& opened) {
+void CollectionPanel::takeOpened(EditedRequest edited, const std::shared_ptr<const OpenedRequestFile>& opened,
+                                 bool isQuiet) {
     const std::string file = edited.path();
-
-    if (!m_messages->offersUndo()) {
+    if (!m_messages->offersUndo() && !isQuiet) {
         m_messages->clear();
     }
     Q_EMIT requestOpened(opened, file);  // which may set the link of another tab
-    if (std::exchange(m_link->keepsEdits, false)) {
-        return;
+    const bool keepsEdits = std::exchange(m_link->keepsEdits, false);
+    if (!keepsEdits) {
+        m_link->assertions = edited.assertions();
+        m_link->file = std::move(edited);
+        m_link->savedForm = formText();
+        Q_EMIT linkChanged();
     }
-    m_link->file = std::move(edited);
-    m_link->savedForm = formText();
+    if (const CollectedOutcome* outcome = m_model->outcome(file); outcome != nullptr && (!keepsEdits || isQuiet)) {
+        Q_EMIT outcomeShown(*outcome);
+    }
     QStringList waiting;
     for (const StandIn& standIn : opened->standIns) {
         waiting.append(tr("%1 (set by %2)").arg(QString::fromStdString(standIn.text()), requestTitle(standIn.setBy)));
     }
-    if (!waiting.isEmpty()) {
+    if (!waiting.isEmpty() && !keepsEdits && !isQuiet) {
         m_messages->showMessage(
             StatusKind::Info, tr("Unresolved variables: %1").arg(waiting.join(QStringLiteral(", "))),
             tr("Run the preceding requests or enter a value. Numeric fields show %1 as a placeholder.")
                 .arg(StandIn::kNumber));
-    }
-    const CollectedOutcome* outcome = m_model->outcome(file);
-    if (outcome != nullptr && outcome->sent) {
-        Q_EMIT answerWanted(*outcome->sent);
     }
 }
 

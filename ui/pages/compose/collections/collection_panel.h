@@ -17,18 +17,16 @@ class QComboBox;
 class QMenu;
 class QPushButton;
 class QStackedWidget;
-class QStandardItemModel;
 class QTreeView;
 
 namespace brokerscope {
 
 class CollectionModel;
-class ElidedLabel;
 class FileChange;
 struct CollectionTemplate;
 struct ReadCollection;
 
-// A folder of request files: its requests as a tree, what came of the chosen one below. Requests are opened for the
+// A folder of request files: its requests as a tree, with their outcomes. Requests are opened for the
 // form and saved from it, renamed, deleted, and run, one or all. Files with errors say where; the others are usable all
 // the same. GUI thread. The workbench must outlive it, and with the registry the work of the pool.
 class CollectionPanel : public QWidget {
@@ -69,20 +67,21 @@ public:
 
     CollectionModel& model() const { return *m_model; }
     QTreeView& tree() const { return *m_tree; }
-    QStandardItemModel& results() const { return *m_results; }
-    MessageBar& messages() const { return *m_messages; }
+    MessageBar& messages() const { return *m_messages; }   // the page may place it elsewhere
     PreviewPane& question() const { return *m_question; }  // before writes; the page may place it elsewhere
     QComboBox& environment() const { return *m_environment; }
     void setSaveCheck(std::function<bool()> maySave) { m_maySave = std::move(maySave); }  // it reports why not
 
 Q_SIGNALS:
     void requestOpened(const std::shared_ptr<const brokerscope::OpenedRequestFile>& opened, const std::string& file);
-    void answerWanted(const brokerscope::SendResult& sent);  // of the chosen request, when it was run
+    // Of the request in the form, when it was run.
+    void outcomeShown(const brokerscope::CollectedOutcome& outcome);
+    void linkChanged();  // the tab has the assertions of its file now
     void connectWanted();
 
 private:
     QWidget* makeBar();
-    QWidget* makeParts();
+    QWidget* makeTree();
     QWidget* makeEmpty(bool isOpen);
     QMenu* makeTemplates();
     QString folderToSaveIn();                                   // empty: none is open, and none was chosen
@@ -93,12 +92,9 @@ private:
     void takeRead(const std::shared_ptr<const ReadCollection>& read, const std::string& choose);
     void showNone(const Error& error);
     void showEnvironments();
-    void showResults();
-    void addResult(StatusKind kind, const QString& text);
-    void addOutcome(const CollectedOutcome& outcome);
-    std::string chosenFile() const;  // empty: none
-    void open(const std::string& file);
-    void takeOpened(EditedRequest edited, const std::shared_ptr<const OpenedRequestFile>& opened);
+    std::string chosenFile() const;                            // empty: none
+    void open(const std::string& file, bool isQuiet = false);  // a quiet one leaves the message as it is
+    void takeOpened(EditedRequest edited, const std::shared_ptr<const OpenedRequestFile>& opened, bool isQuiet);
     void askToReplace(const QString& what);
     void addSaveAs();
     void saveOver();
@@ -135,15 +131,12 @@ private:
     std::size_t m_passed = 0;
     CancelToken m_stop, m_stopCleanup;  // unlike cancelling its future, these let the run report the request in flight
     CollectionModel* m_model = nullptr;
-    QStandardItemModel* m_results = nullptr;
     QStackedWidget* m_pages = nullptr;
     QComboBox* m_environment = nullptr;
     QPushButton* m_run = nullptr;
     MessageBar* m_messages = nullptr;
     PreviewPane* m_question = nullptr;
     QTreeView* m_tree = nullptr;
-    QTreeView* m_resultList = nullptr;
-    ElidedLabel* m_resultTitle = nullptr;
 };
 
 }  // namespace brokerscope

@@ -10,9 +10,11 @@
 #include "ui/widgets/save_path.h"
 
 #include <QComboBox>
+#include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QTreeView>
 
 namespace brokerscope {
@@ -35,6 +37,20 @@ void warnOfSaved(MessageBar& messages, const std::vector<std::string>& lost, boo
     } else if (!ofSecret.isEmpty()) {
         messages.showMessage(StatusKind::Warning, CollectionPanel::tr("Saved. The file contains a secret."), ofSecret);
     }
+}
+
+// "list-offsets.request", or "list-offsets-2.request" if that exists.
+QString unusedRequestPath(const QDir& folder, const ApiInfo* api) {
+    static const QRegularExpression kInnerCapital(QStringLiteral("(?<=[a-z])([A-Z])"));
+    const QString name = QString::fromStdString(api != nullptr ? api->name : "bytes")
+                             .replace(kInnerCapital, QStringLiteral("-\\1"))
+                             .toLower();
+    QString file = name + QLatin1String(kRequestSuffix.data(), kRequestSuffix.size());
+    for (int number = 2; folder.exists(file); ++number) {
+        file =
+            QStringLiteral("%1-%2").arg(name).arg(number) + QLatin1String(kRequestSuffix.data(), kRequestSuffix.size());
+    }
+    return folder.filePath(file);
 }
 
 // What the file would lose that no one sees in the form; empty: nothing.
@@ -111,7 +127,7 @@ void CollectionPanel::saveOver() {
 void CollectionPanel::saveInto(std::string file, EditedRequest edited, const ComposedRequest& request) {
     FileChange change(file);
     const bool isOtherFile = !m_link->file || m_link->file->path() != file;
-    const auto lost = edited.save(file, request, m_context.registry());
+    const auto lost = edited.saveWithAssertions(file, request, m_link->assertions, m_context.registry());
     if (!lost) {
         tell(lost.error());
         return;
@@ -175,12 +191,10 @@ void CollectionPanel::saveAs() {
     if (!m_maySave()) {
         return;
     }
-    const QString folder = folderToSaveIn();
-    if (folder.isEmpty()) {
-        return;
-    }
-    const QString first =
-        m_link->file ? QString::fromStdString(m_link->file->path()) : folder + QStringLiteral("/new.request");
+    const auto request = m_composed();
+    const ApiInfo* api = request ? m_context.registry().api(request->apiKey) : nullptr;
+    const QDir folder(m_path.isEmpty() ? QDir::homePath() : folderToSaveIn());
+    const QString first = m_link->file ? QString::fromStdString(m_link->file->path()) : unusedRequestPath(folder, api);
     const QString path =
         askForSavePath(this, {tr("Save request"), first, tr("Requests (*.request)"), QStringLiteral("request")});
     if (!path.isEmpty()) {
@@ -287,7 +301,11 @@ void CollectionPanel::askToDelete() {
 
 std::string CollectionPanel::formText() const {
     const auto request = m_composed();
-    return request ? newRequestFile(*request, m_context.registry()).file.text() : std::string();
+    std::string text = request ? newRequestFile(*request, m_context.registry()).file.text() : std::string();
+    for (const std::string& assertion : m_link->assertions) {
+        text += '\n' + assertion;
+    }
+    return text;
 }
 
 void CollectionPanel::editText(const std::string& file, const QString& firstText, std::size_t line) {

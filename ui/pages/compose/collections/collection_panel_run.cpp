@@ -155,11 +155,8 @@ void CollectionPanel::start(const std::shared_ptr<const Collection>& collection,
             m_passed +=
                 outcome.verdict.outcome == RequestVerdict::Outcome::Passed || outcome.verdict.isUnneeded ? 1 : 0;
             m_model->setOutcome(outcome);
-            if (outcome.file().file == chosenFile()) {
-                showResults();
-            }
-            if (outcome.sent && m_link->file && m_link->file->path() == outcome.file().file) {
-                Q_EMIT answerWanted(*outcome.sent);
+            if (m_link->file && m_link->file->path() == outcome.file().file) {
+                Q_EMIT outcomeShown(outcome);
             }
             if (outcome.request + 1 < outcome.chain->requests.size()) {
                 m_model->setRunning(outcome.chain->requests[outcome.request + 1].file);
@@ -174,10 +171,14 @@ void CollectionPanel::finishRun() {
     const QString sentence = tr("%1 of %2 passed.").arg(m_passed).arg(countText(all, tr("request"), tr("requests")));
     const bool isGood = m_passed == all;
     QStringList details;
+    std::string failed;
     for (const CollectedChain& chain : m_runs->chains()) {
         for (const CollectedRequest& request : chain.requests) {
             m_model->endRunning(request.file);
             const CollectedOutcome* outcome = m_model->outcome(request.file);
+            if (outcome != nullptr && failed.empty() && isFailure(outcome->verdict.outcome)) {
+                failed = request.file;
+            }
             if (outcome != nullptr && outcome->writeOutcome != WriteOutcome::None && details.isEmpty()) {
                 details.append(tr("%1: %2").arg(QString::fromStdString(request.path),
                                                 QString::fromUtf8(writeOutcomeText(outcome->writeOutcome))));
@@ -189,7 +190,15 @@ void CollectionPanel::finishRun() {
         details.prepend(tr("The run was stopped."));
     }
     m_messages->showMessage(isGood ? passedKind : StatusKind::Error, sentence, details.join(u' '));
-    showResults();
+    // The response pane has the details of the first failure, else of the selected request.
+    if (const QModelIndex row = m_model->indexOf(failed); row.isValid()) {
+        m_tree->setCurrentIndex(row);
+    }
+    if (const std::string shown = chosenFile(); m_model->outcome(shown) != nullptr &&
+                                                !(m_link->file && m_link->file->path() == shown) &&
+                                                !m_stop.isCancelled()) {
+        open(shown, true);
+    }
     updateRunState();
 }
 

@@ -183,7 +183,14 @@ QVariant HistoryModel::data(const QModelIndex& index, int role) const {
         case TargetRole:
             return historyTarget(*summary);
         case InfoRole:
-            return infoOf(summary->id).isEmpty() ? historyTarget(*summary) : infoOf(summary->id);
+            if (infoOf(summary->id).isEmpty()) {
+                return historyTarget(*summary);
+            }
+            if (m_cluster != nullptr && m_cluster->brokerAt(summary->broker) == nullptr &&
+                m_cluster->answeredBy != summary->broker) {
+                return QString::fromStdString(summary->broker.toString()) + QStringLiteral(" · ") + infoOf(summary->id);
+            }
+            return infoOf(summary->id);
         case OutcomeRole:
             return historyOutcome(m_registry, *summary);
         case OutcomeKindRole:

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/exchange/exchange_history.h"
+#include "core/topology/cluster_snapshot.h"
 
 #include <QAbstractListModel>
 
@@ -32,6 +33,8 @@ public:
     void setInfoSource(std::function<QString(HistoryId)> read) { m_readInfo = std::move(read); }
     void setList(const ExchangeHistory::List& list);
     // Shows these alone; nothing: all.
+    // Rows of requests to any other cluster name their broker.
+    void setCluster(std::shared_ptr<const ClusterSnapshot> cluster) { m_cluster = std::move(cluster); }
     void setFound(std::optional<std::set<HistoryId>> found);
     void setHidden(const std::vector<HistoryId>& ids, bool isHidden);  // whatever is found
     std::vector<HistoryId> unhidden() const;                           // found or not, the newest first
@@ -54,6 +57,7 @@ private:
     std::function<QString(HistoryId)> m_readInfo;
     mutable std::map<HistoryId, QString> m_infos;
     std::set<HistoryId> m_hidden;
+    std::shared_ptr<const ClusterSnapshot> m_cluster;
     std::vector<HistoryId> m_rows;  // the newest first
 };
 

@@ -146,8 +146,9 @@ void HistoryPanel::takeHistory() {
                 return QString();
             }
             loaded->exchange.topicNames = names ? names : loaded->exchange.topicNames;
-            return QString::fromStdString(exchangeInfo(context.registry(), loaded->exchange, {}, context.limits()))
-                .simplified();
+            return visibleText(
+                QString::fromStdString(exchangeInfo(context.registry(), loaded->exchange, {}, context.limits()))
+                    .simplified());
         });
     m_model->setList(file ? file->list() : nullptr);
     const QString problem = m_history.problem();
@@ -248,8 +249,15 @@ void HistoryPanel::updateStatus() {
     } else if (!m_filter->text().trimmed().isEmpty()) {
         text = tr("%1 of %2").arg(grouped(m_model->rowCount()), countText(kept.count, tr("request"), tr("requests")));
     }
+    const QString path =
+        m_history.file() != nullptr ? QString::fromStdString(m_history.file()->path()) : m_history.path();
+    QString tip = tr("%1\nStored in %2, with secrets masked.").arg(text, path);
+    if (path != m_history.path()) {
+        text = tr("%1 of this process").arg(text);
+        tip += tr("\nAnother Brokerscope has the main history open. These requests join it at the next start.");
+    }
     m_status->setText(text);
-    m_status->setToolTip(tr("%1\nStored in %2, with secrets masked.").arg(text, m_history.path()));
+    m_status->setToolTip(tip);
 }
 
 void HistoryPanel::openChosen() {

@@ -4,7 +4,7 @@
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
 #include "core/value/json_writer.h"
-#include "ui/models/draft/draft_records.h"
+#include "ui/models/draft/embedded_values.h"
 #include "ui/parts/cluster_names.h"
 #include "ui/parts/request_draft.h"
 
@@ -17,6 +17,7 @@ CurrentTab::CurrentTab(const ReadingContext& context, std::function<EditorValues
 
 void CurrentTab::setCluster(const ClusterView& view) {
     m_cluster = view;
+    m_draft.context().cluster = view.snapshot;
     m_names = entityNames(view.snapshot.get());
 }
 
@@ -27,7 +28,7 @@ int CurrentTab::newestVersion(int apiKey) const {
 ValueDraft CurrentTab::example(int apiKey, int version) {
     const std::int64_t now = QDateTime::currentMSecsSinceEpoch();
     if (apiKey == api_key::kProduce) {
-        m_automaticTimes.insert(now);
+        m_draft.context().setNow(now);
     }
     auto draft =
         startingDraft({m_cluster.snapshot.get(), m_draft.offers(), now}, m_context.registry(), apiKey, version);
@@ -40,19 +41,6 @@ ValueDraft CurrentTab::example(int apiKey, int version) {
     }
     Q_EMIT exampleFailed(QString::fromStdString(draft.error().text()));
     return m_draft.body().clone();
-}
-
-void CurrentTab::stampRecords() {
-    if (m_tab->apiKey != api_key::kProduce) {
-        return;
-    }
-    const std::int64_t now = QDateTime::currentMSecsSinceEpoch();
-    const bool wasUntouched = isUntouched();
-    restampRecords(m_draft, m_automaticTimes, now, m_context.limits());
-    m_automaticTimes.insert(now);
-    if (wasUntouched) {
-        m_draft.setDraft(m_draft.body().clone(), m_draft.version());  // it remains the example, which is not saved
-    }
 }
 
 bool CurrentTab::isUntouched() const {
@@ -122,8 +110,9 @@ void CurrentTab::showPlaceholder(const QString& text) {
     Q_EMIT responseChanged();
 }
 
-void CurrentTab::showResponse(const SendResult& result) {
-    m_tab->addResponse(result);
+void CurrentTab::showResponse(TabResponse response) {
+    m_tab->addResponse(response.result);
+    m_tab->responses.back() = std::move(response);
     Q_EMIT responseChanged();
 }
 

@@ -3,8 +3,6 @@
 #include "ui/models/base/reading_context.h"
 #include "ui/pages/compose/tabs/request_tab.h"
 
-#include <set>
-
 namespace brokerscope {
 
 // What the editors of Compose hold beside the draft.
@@ -35,7 +33,6 @@ public:
     const EntityNames& names() const { return m_names; }
     int newestVersion(int apiKey) const;
     ValueDraft example(int apiKey, int version);
-    void stampRecords();  // renews the record timestamps that the user did not enter
 
     bool isEditingBytes() const { return editors().editedFrame != nullptr; }
     bool isUntouched() const;  // the form has the unedited example
@@ -49,7 +46,7 @@ public:
     std::string fingerprint() const;
 
     void showPlaceholder(const QString& text);  // in place of a response
-    void showResponse(const SendResult& result);
+    void showResponse(TabResponse response);
 
 Q_SIGNALS:
     void responseChanged();
@@ -62,7 +59,6 @@ private:
     DraftModel m_draft;
     ClusterView m_cluster;
     EntityNames m_names;
-    std::set<std::int64_t> m_automaticTimes;
 };
 
 }  // namespace brokerscope

@@ -5,6 +5,7 @@
 #include "core/workbench/raw_request.h"
 #include "ui/models/base/pool_work.h"
 
+#include <QDateTime>
 #include <QTimer>
 
 namespace brokerscope {
@@ -79,7 +80,7 @@ void RequestSender::send(bool isConfirmed) {
     }
     if (!m_current.isEditingBytes()) {
         renewHeader();
-        m_current.stampRecords();
+        m_current.draft().stampRecords(QDateTime::currentMSecsSinceEpoch());
     }
     if (auto request = makeRequest()) {
         m_isCorrelationIdUsed = true;

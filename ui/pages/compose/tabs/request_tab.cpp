@@ -5,7 +5,7 @@
 namespace brokerscope {
 
 bool RequestTab::isReusable() const {
-    if (sending.isRunning()) {
+    if (sending.isRunning() || !otherSteps.isEmpty()) {
         return false;
     }
     return step ? !step->isHeld() && !step->hasUnsentEdits : stored.isPreview;
@@ -17,6 +17,13 @@ bool RequestTab::standsForApi() const {
 
 bool RequestTab::isStorable() const {
     return !step || (standsForApi() && !step->isHeld());
+}
+
+QList<SharedTab> stepsOfTab(const SharedTab& tab) {
+    QList<SharedTab> steps = tab->otherSteps;
+    steps.append(tab);
+    std::ranges::sort(steps, {}, &RequestTab::stepNumber);
+    return steps;
 }
 
 void RequestTab::addResponse(const SendResult& result) {

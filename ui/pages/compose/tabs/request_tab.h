@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/collections/chain_run.h"
 #include "core/collections/detail/tab_file.h"
 #include "core/conversations/detail/conversation.h"
 #include "core/workbench/workbench.h"
@@ -7,6 +8,7 @@
 #include "ui/pages/compose/collections/collection_link.h"
 #include "ui/widgets/tree_view_state.h"
 
+#include <QList>
 #include <deque>
 
 namespace brokerscope {
@@ -24,6 +26,8 @@ struct TabResponse {
     SendResult result;
     ConversationReply reply = {};
     bool isOfEarlierConnection = false;
+    bool isCaptured = false;                     // it came with a request that was opened from Traffic
+    std::optional<RequestVerdict> verdict = {};  // of the collection run that sent it
 };
 
 // A request that a conversation filled in.
@@ -39,6 +43,9 @@ struct ConversationStep {
     bool isHeld() const { return !hasEnded && !conversation->holding().empty(); }
 };
 
+struct RequestTab;
+using SharedTab = std::shared_ptr<RequestTab>;
+
 // One request of Compose, with all that belongs to it. GUI thread.
 struct RequestTab {
     static constexpr std::size_t kMaxResponses = 20;
@@ -51,6 +58,9 @@ struct RequestTab {
     TreeViewState formView;
     std::shared_ptr<CollectionLink> link = std::make_shared<CollectionLink>();
     std::optional<ConversationStep> step;
+    // A conversation has one place in the tab bar. The step that is in that place owns the others.
+    QList<SharedTab> otherSteps;
+    int stepNumber = 0;
     Endpoint shownAtCluster;  // that was connected when the tab was last shown
 
     QFuture<Result<SendResult>> sending;
@@ -75,6 +85,6 @@ struct RequestTab {
     SharedConversation conversation() const { return step ? step->conversation : nullptr; }
 };
 
-using SharedTab = std::shared_ptr<RequestTab>;
+QList<SharedTab> stepsOfTab(const SharedTab& tab);  // the tab and its other steps, in their order
 
 }  // namespace brokerscope

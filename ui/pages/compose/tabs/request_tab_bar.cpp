@@ -111,6 +111,24 @@ SharedTab RequestTabBar::latest(const std::function<bool(const RequestTab&)>& ma
 }
 
 QString RequestTabBar::title(const RequestTab& tab) const {
+    const auto elided = [this](const QString& name) {
+        return fontMetrics().elidedText(shownText(name), Qt::ElideMiddle,
+                                        kMaxSubjectLetters * fontMetrics().averageCharWidth());
+    };
+    if (!tab.otherSteps.isEmpty()) {
+        const auto step =
+            std::ranges::find_if(tab.otherSteps, [](const SharedTab& other) { return other->step.has_value(); });
+        const SharedConversation conversation =
+            tab.step || step == tab.otherSteps.end() ? tab.conversation() : (*step)->conversation();
+        for (const auto& [variable, text] : {std::pair{"transaction", tr("Transaction · %1")},
+                                             {"group", tr("Group · %1")},
+                                             {"producerId", tr("Producer · %1")}}) {
+            if (const std::string value = conversation != nullptr ? conversation->value(variable) : "";
+                !value.empty()) {
+                return text.arg(elided(QString::fromStdString(value)));
+            }
+        }
+    }
     const ApiInfo* api = m_registry.api(tab.apiKey);
     QString text = api != nullptr ? QString::fromStdString(api->name) : tr("API %1").arg(tab.apiKey);
     const auto& file = tab.link->file;
@@ -123,8 +141,7 @@ QString RequestTabBar::title(const RequestTab& tab) const {
         text += tr(" v%1").arg(tab.version);
     }
     if (!subject.isEmpty()) {
-        text += QStringLiteral(" · ") + fontMetrics().elidedText(shownText(subject), Qt::ElideMiddle,
-                                                                 kMaxSubjectLetters * fontMetrics().averageCharWidth());
+        text += QStringLiteral(" · ") + elided(subject);
     }
     return text;
 }

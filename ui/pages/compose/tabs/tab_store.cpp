@@ -33,13 +33,19 @@ void TabStore::open(const QString& dataFolder) {
         m_lockPath = path + QStringLiteral(".lock");
         Q_EMIT loaded(tabs);
         if (!tabs.problems.empty()) {
-            Q_EMIT failed(tr("Cannot restore a tab: %1").arg(QString::fromStdString(tabs.problems.front())));
+            Q_EMIT failed(tr("Cannot restore a tab: %1").arg(QString::fromStdString(tabs.problems.front())),
+                          tabs.hasUnreadableLines);
         }
     });
 }
 
 void TabStore::noteChange() {
     m_delay.start(kTabSaveDelayMs);
+}
+
+void TabStore::discardUnreadable() {
+    m_writer.start([file = m_file] { file->discardUnreadable(); });
+    flush();
 }
 
 void TabStore::flush() {

@@ -19,11 +19,12 @@ public:
 
     void open(const QString& dataFolder);  // loaded() follows; nothing is written before
     void noteChange();
+    void discardUnreadable();
     void flush();  // the changes are in the file once this object is destroyed
 
 Q_SIGNALS:
     void loaded(const brokerscope::StoredTabs& tabs);
-    void failed(const QString& message);
+    void failed(const QString& message, bool canDiscard = false);
 
 private:
     void save();

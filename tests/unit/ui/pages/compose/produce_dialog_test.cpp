@@ -15,6 +15,7 @@
 #include <QTest>
 
 #include "core/workbench/topics/detail/key_placement.h"
+#include "ui/forms/draft_tree.h"
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -83,10 +84,12 @@ protected:
 TEST_F(ProduceDialogTest, ANewRecordHasTheLatestSchemaAndThePartitionOfItsKey) {
     open("orders");
     key().setPlainText(QStringLiteral("k"));
-    auto& headers = static_cast<DraftHeaderTableModel&>(*m_dialog->findChild<QTableView*>()->model());
-    headers.add(0);
-    headers.setData(headers.index(0, DraftHeaderTableModel::KeyColumn), QStringLiteral("trace"));
-    headers.setData(headers.index(0, DraftHeaderTableModel::ValueColumn), QByteArray("1"));
+    auto& form = *m_dialog->findChild<DraftTree*>();
+    auto& draft = *qobject_cast<DraftModel*>(form.model());
+    form.selectFirstField();
+    QTest::keyClick(&form, Qt::Key_Insert);
+    draft.setData(form.currentIndex(), QStringLiteral("trace"));
+    draft.setData(form.currentIndex().parent(), QByteArray("1"));
     value().setPlainText(QStringLiteral(R"({"amount": "three"})"));
     ASSERT_THAT(refusal(), HasSubstr("amount"));
     value().setPlainText(QStringLiteral(R"({"amount": 3})"));

@@ -1,13 +1,13 @@
 #include "ui/pages/compose/request_pane.h"
 
 #include "core/base/hex.h"
+#include "core/records/record_json.h"
 #include "tests/support/decoding.h"
 #include "tests/unit/ui/models/model_text.h"
 #include "tests/unit/ui/models/reading.h"
 #include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
-#include "ui/forms/structure_dialog.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/find_bar.h"
@@ -243,14 +243,52 @@ TEST_F(RequestPaneTest, anotherLengthChangesThePrefixAlone) {
 TEST_F(RequestPaneTest, aSubscriptionIsWrittenAsWhatItIs) {
     model.setDraft(ValueDraft::fromDefaults(SchemaRegistry::embedded().spec("JoinGroupRequest").value()), 5);
     model.addElement(at("protocols"));
-    EXPECT_TRUE(StructureDialog::structuresOf(model, at("groupId")).isEmpty());
-    const QStringList structures = StructureDialog::structuresOf(model, at("protocols[0].metadata"));
-    ASSERT_FALSE(structures.isEmpty());
-    StructureDialog dialog(model.registry(), structures, *fromHex("0000 00000001 0001 61 ffffffff"));
-    ASSERT_TRUE(dialog.draft().setData(dialog.draft().indexOfPath(QStringLiteral("topics[0]")), QStringLiteral("bc")));
-    EXPECT_EQ(dialog.bytes(), *fromHex("0000 00000001 0002 6263 ffffffff"));
-    EXPECT_EQ(StructureDialog(model.registry(), structures, {}).bytes(),
-              *fromHex("0003 00000000 ffffffff 00000000 ffffffff ffff"));
+    const auto bytes = [this] { return toHex(model.node(at("protocols[0].metadata")).content()); };
+    EXPECT_TRUE(at("groupId").data(EmbeddableRole).toStringList().isEmpty());
+    const QStringList structures = at("protocols[0].metadata").data(EmbeddableRole).toStringList();
+    ASSERT_TRUE(model.setData(at("protocols[0].metadata"), structures.value(0), EmbeddableRole));
+    EXPECT_EQ(bytes(), "000300000000ffffffff00000000ffffffffffff");
+    model.setData(value("protocolType"), QStringLiteral("consumer"));
+    model.setData(value("protocols[0].metadata"), QStringLiteral("0000 00000001 0001 61 ffffffff"));
+    ASSERT_TRUE(model.setData(value("protocols[0].metadata.topics[0]"), QStringLiteral("bc")));
+    EXPECT_EQ(bytes(), "00000000000100026263ffffffff");
+    EXPECT_FALSE(at("protocols[0].metadata.rackId").data(InVersionRole).toBool());
+    EXPECT_EQ(offsetOf("protocols[0].metadata.version") + 2, offsetOf("protocols[0].metadata.topics"));
+    model.setData(value("protocols[0].metadata.version"), 2);
+    EXPECT_EQ(bytes(), "00020000000100026263ffffffff00000000ffffffff");
+    model.undo();
+    EXPECT_EQ(bytes(), "00000000000100026263ffffffff");
+}
+
+TEST_F(RequestPaneTest, aCompressedRecordLeadsToItsBytesAndBack) {
+    const auto spec = SchemaRegistry::embedded().spec("ProduceRequest").value();
+    model.setDraft(std::move(bodyFromJson(spec, R"({"topicData":[{"partitionData":[{"records":
+        {"compression":"gzip","batch":[{"key":"k","value":"one"},{"value":"two"}]}}]}]})")
+                                 ->draft),
+                   9);
+    const QString second = QStringLiteral("topicData[0].partitionData[0].records[0].records[1].value");
+    pane.form().goTo(second);
+    HexView& hex = pane.bytes().hexView();
+    EXPECT_NE(pane.bytes().buffer(), BufferId::Main);
+    EXPECT_EQ(asText(*hex.bytes()).substr(hex.framed().offset, hex.framed().length), "\x06two");
+    model.setData(model.indexOfPath(second), QByteArray("three"));
+    EXPECT_EQ(asText(*hex.bytes()).substr(hex.framed().offset, hex.framed().length), "\x0athree");
+    Q_EMIT hex.byteSelected(asText(*hex.bytes()).find('k'));
+    EXPECT_EQ(pane.form().view()->currentIndex().data(PathRole).toString().toStdString(),
+              "topicData[0].partitionData[0].records[0].records[0].key");
+}
+
+TEST_F(RequestPaneTest, anOverriddenTagSectionIsVisibleAndCounted) {
+    ByteBuffer frame = pane.frame();
+    frame.back() = 5;
+    pane.editFrame(frame);
+    pane.setEditingBytes(false);
+    ASSERT_FALSE(pane.isEditingBytes());
+    ASSERT_EQ(model.overrides().size(), 1U);
+    EXPECT_FALSE(model.problems().empty());
+    const QModelIndex tags = at(model.overrides().front().c_str());
+    EXPECT_FALSE(pane.form().view()->isRowHidden(tags.row(), tags.parent()));
+    EXPECT_THAT(tags.siblingAtColumn(TreeColumn::Value).data().toString().toStdString(), HasSubstr("written as 05"));
 }
 
 class SecretInRequestPane : public RequestPaneTest {

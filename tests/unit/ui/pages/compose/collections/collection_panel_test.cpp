@@ -81,7 +81,6 @@ protected:
         }
         FAIL() << text.toStdString();
     }
-    QString result(int row) const { return panel.results().index(row, 0).data().toString(); }
 
     std::filesystem::path folder = temporaryPath("collection-panel");
     Workbench workbench;
@@ -101,12 +100,11 @@ TEST_F(CollectionPanelTest, AFolderIsATreeAndBrokenFilesSayWhere) {
     EXPECT_EQ(first.data(CollectionModel::OutcomeRole).toString(), QString());
     choose("2-wrong.request");
     EXPECT_EQ(panel.tree().currentIndex().data(CollectionModel::OutcomeRole).toString(), QStringLiteral("1 error"));
-    EXPECT_TRUE(result(0).contains(QStringLiteral("2-wrong.request:2:9: "))) << result(0).toStdString();
-    choose("3-bytes.request");
-    EXPECT_EQ(panel.results().rowCount(), 1);
+    openRequest("3-bytes.request");
+    EXPECT_EQ(panel.messages().kind(), StatusKind::Error);
     openRequest("2-wrong.request");
     EXPECT_EQ(opened, nullptr);
-    EXPECT_EQ(panel.messages().kind(), StatusKind::Error);
+    EXPECT_TRUE(panel.messages().cause().contains(u"2-wrong.request:2:9: ")) << panel.messages().cause().toStdString();
     openRequest("1-brokers.request");
     ASSERT_NE(opened, nullptr) << "the others can be used";
     EXPECT_EQ(opened->request.apiKey, 3);
@@ -323,7 +321,7 @@ TEST_F(CollectionPanelTest, EverySampleLineIsOneThatFilesMayHave) {
     write("4-join.request", "api: JoinGroup\r\n\r\n{\"groupId\": \"\u00a0\"}\r\n");
     openFolder();
     openRequest("4-join.request");
-    press(QStringLiteral("Assertions…"));
+    panel.editChosen();
     auto& editor = *panel.findChild<CollectionFileEditor*>();
     std::string lines;
     for (QAction* sample : editor.findChild<QMenu*>()->actions()) {
@@ -334,13 +332,13 @@ TEST_F(CollectionPanelTest, EverySampleLineIsOneThatFilesMayHave) {
     editor.accept();
     ASSERT_TRUE(settled());
     EXPECT_EQ(textOf("4-join.request"), "api: JoinGroup\r\n" + lines + "\r\n{\"groupId\": \"\u00a0\"}\r\n");
-    EXPECT_EQ(result(0).toStdString(), "");
+    EXPECT_EQ(panel.tree().currentIndex().data(CollectionModel::OutcomeRole).toString().toStdString(), "");
     EXPECT_NE(opened, nullptr) << "the form follows its file";
 }
 
 TEST_F(CollectionPanelTest, TheEditorLosesNeitherItsTextNorThatOfAnotherProgram) {
     openFolder();
-    press(QStringLiteral("Assertions…"));
+    panel.editChosen();
     auto& editor = *panel.findChild<CollectionFileEditor*>();
     QTest::keyClicks(editor.findChild<QPlainTextEdit*>(), QStringLiteral("#"));
     write("1-brokers.request", "api: Fetch\n");
@@ -355,7 +353,7 @@ TEST_F(CollectionPanelTest, ChangesOfTheFormAreAskedAboutBeforeItsFileIsEdited) 
     openRequest("1-brokers.request");
     composed = opened->request.clone();
     composed->target = "controller";
-    press(QStringLiteral("Assertions…"));
+    panel.editChosen();
     ASSERT_EQ(panel.findChild<QPlainTextEdit*>(), nullptr);
     press(QStringLiteral("Save changes"));
     ASSERT_NE(panel.findChild<QPlainTextEdit*>(), nullptr);

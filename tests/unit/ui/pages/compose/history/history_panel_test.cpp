@@ -156,10 +156,10 @@ TEST_F(HistoryPanelTest, RemovingAndClearingTakeThemOutOfTheFile) {
     EXPECT_EQ(history->file()->status().count, 0u);
 }
 
-TEST_F(HistoryPanelTest, AnotherProgramThatHasItOpenIsSaid) {
+TEST_F(HistoryPanelTest, AHistoryThatCannotBeOpenedIsReported) {
     RequestHistory second(testing::reading(), store);
     HistoryPanel shown(testing::reading(), second);
-    second.open(history->path());
+    second.open(history->path() + QStringLiteral("/below-a-file"));
     ASSERT_TRUE(QTest::qWaitFor([&] { return !second.problem().isEmpty(); }));
     EXPECT_EQ(shown.messages().cause(), second.problem());
     EXPECT_EQ(shown.status(), QStringLiteral("History is not being saved."));
