@@ -88,7 +88,7 @@ protected:
         page().sendNow(true);
         EXPECT_TRUE(waitUntil([&] { return frame != nullptr || !blocked.isEmpty(); }));
         if (frame == nullptr) {
-            EXPECT_THAT(page().messages().cause().toStdString(), ::testing::HasSubstr(name));
+            EXPECT_THAT(shownBlocker(), ::testing::HasSubstr(name));
             return {};
         }
         return findPath(NodeRef::root(frame), path);

@@ -217,9 +217,10 @@ TEST_F(ProducingWindow, ARequestFromTrafficBecomesATestThatPassesAndThenFails) {
     ASSERT_TRUE(waitUntil([&] { return page.tabs().current() != first; }));
     Inspector& response = page.response().inspector();
     const auto expect = [&](const char* path) {
-        QMenu menu;
+        QWidget owner;
+        QMenu menu(&owner);
         Q_EMIT response.fieldTree().menuOpening(menu, *NodeRef::root(response.tree()).find(path));
-        chooseEntry(menu, "Expect this value");
+        chooseEntry(owner, "Expect this value");
     };
     const auto row = [&](int at) { return page.assertions().model()->index(at, 0).data().toString().toStdString(); };
     const auto mark = [&](const char* path) {

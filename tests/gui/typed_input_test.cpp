@@ -142,7 +142,7 @@ TEST_F(TypedInput, InvalidJsonStaysUntilItIsDiscarded) {
     open("Fetch", 12);
     EXPECT_EQ(page().request().json().editor().toPlainText(), QStringLiteral("{} x"));
     page().request().setShowingJson(false);
-    ASSERT_TRUE(clickLast(page().request().messages(), QStringLiteral("Discard invalid input")));
+    ASSERT_TRUE(clickLast(page().request().json().messages(), QStringLiteral("Discard invalid input")));
     EXPECT_TRUE(page().request().json().editor().isReadable());
     EXPECT_EQ(blocker(), "");
 }

@@ -3,6 +3,7 @@
 #include "core/schema/api_keys.h"
 #include "tests/gui/connected_window.h"
 #include "ui/forms/draft_form.h"
+#include "ui/forms/draft_json_view.h"
 #include "ui/models/base/roles.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/request_pane.h"
@@ -73,7 +74,12 @@ protected:
     }
 
     // Why the request cannot be sent; empty: it can.
-    std::string blocker() { return page().makeRequest() ? std::string() : page().messages().cause().toStdString(); }
+    std::string blocker() { return page().makeRequest() ? std::string() : shownBlocker(); }
+    // A problem of the JSON is shown in its view.
+    std::string shownBlocker() {
+        const MessageBar& json = page().request().json().messages();
+        return (json.isVisible() ? QStringLiteral("JSON: ") + json.cause() : page().messages().cause()).toStdString();
+    }
 };
 
 }  // namespace brokerscope

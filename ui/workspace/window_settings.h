@@ -25,7 +25,7 @@ struct WindowSettings {
     QStringList recentFiles;             // absolute paths, the latest first
     Theme theme = Theme::System;
     Limits limits;
-    HexOptions hex;
+    HexOptions hex{.columns = 0};
     ChangedShortcuts shortcuts;
     int fontSize = 0;  // pixels of plain text; 0: as the desktop has it
     // Where what was sent and what is being written is kept; empty: nowhere. Not remembered: whoever starts the window

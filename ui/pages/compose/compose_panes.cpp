@@ -26,9 +26,8 @@ namespace {
 
 constexpr int kRequestShare = 5'300;
 constexpr int kResponseShare = 4'700;
-constexpr int kUpperShare = 6'850;
-constexpr int kLowerShare = 3'150;
-constexpr int kUpperShareOfBytes = 4'200;
+constexpr double kLowerShare = 0.315;
+constexpr double kLowerShareOfBytes = 0.58;
 
 QGridLayout* makePaneGrid() {
     auto* pane = new QFrame;
@@ -76,19 +75,26 @@ ComposePanes::ComposePanes(RequestPane& request, ResponsePanel& response, const 
     keepSizes(*details, "compose/details");
     keepSizes(*this, "compose/rows");
     followSides();
-    setSizes({kUpperShare, kLowerShare});
-    connect(&request, &RequestPane::editingBytesChanged, this, &ComposePanes::enlargeBytes);
+    connect(this, &QSplitter::splitterMoved, this, [this] { m_isDragged = true; });
+    connect(&request, &RequestPane::editingBytesChanged, this, &ComposePanes::fitRows);
+    followFont(*this, [this] { QTimer::singleShot(0, this, &ComposePanes::fitRows); });
 }
 
-// While bytes are edited they are the request, and the fields only describe them.
-void ComposePanes::enlargeBytes(bool isEditing) {
-    if (isEditing && m_formSizes.isEmpty()) {
-        m_formSizes = sizes();
-        setSizes({kUpperShareOfBytes, kUpperShare + kLowerShare - kUpperShareOfBytes});
-    } else if (!isEditing && !m_formSizes.isEmpty()) {
-        const QList<int> before = std::exchange(m_formSizes, {});
-        setSizes(before.contains(0) ? QList{kUpperShare, kLowerShare} : before);
+void ComposePanes::resizeEvent(QResizeEvent* event) {
+    QSplitter::resizeEvent(event);
+    fitRows();
+}
+
+// The hex pane has eight rows or its share, which is larger while the bytes are what is edited.
+void ComposePanes::fitRows() {
+    if (m_isDragged) {
+        return;
     }
+    const int eightRows =
+        m_title->minimumHeight() + m_request.bytes().hexView().sizeHint().height() + (Metrics::Spacing / 2);
+    const double share = m_request.isEditingBytes() ? kLowerShareOfBytes : kLowerShare;
+    const int lower = std::max(eightRows, qRound(share * height()));
+    setSizes({std::max(1, height() - handleWidth() - lower), lower});
 }
 
 QWidget* ComposePanes::makeBytes() {

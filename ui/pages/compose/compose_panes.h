@@ -34,12 +34,15 @@ public:
 Q_SIGNALS:
     void recordRequested(const QString& topic, int partition, qint64 offset);
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
     QWidget* makeBytes();
     QWidget* makeExplanation();
     void followSides();
     void followQuestion(bool isAsking);
-    void enlargeBytes(bool isEditing);
+    void fitRows();
     void updateDetails();
     NodeRef selectedOffset() const;  // in a partition of the response; invalid: something else is selected
 
@@ -52,7 +55,7 @@ private:
     QStackedWidget* m_explanations;
     QPushButton* m_record;
     PreviewPane* m_preview = nullptr;
-    QList<int> m_formSizes;  // while bytes are edited
+    bool m_isDragged = false;
 };
 
 }  // namespace brokerscope

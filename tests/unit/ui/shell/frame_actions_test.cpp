@@ -250,7 +250,7 @@ TEST_F(WindowFrame, SettingsApplyWhenAccepted) {
             box->setCurrentText(QStringLiteral("32"));
         }
     }
-    EXPECT_EQ(m_window.settings().hex.columns, 16);
+    EXPECT_EQ(m_window.settings().hex.columns, 0);
     dialog->accept();
     EXPECT_EQ(m_window.settings().hex.columns, 32);
     EXPECT_EQ(m_window.settings().fontSize, 0) << "still that of the system";
