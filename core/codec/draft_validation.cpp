@@ -133,13 +133,28 @@ private:
         return nullptr;
     }
 
+    static bool isTopicKey(const FieldSpec& field) {
+        const std::string_view entity = field.meaning != nullptr ? field.meaning->entity : std::string_view();
+        return field.entityType == "topicName" || entity == "topicName" || entity == "topicId";
+    }
+
+    // Then the topic's other key, its name or its id, is no loss.
+    static bool sendsTopicKey(const StructLayout& layout, const DraftStruct& value) {
+        return std::ranges::any_of(value.spec->fields, [&](const FieldSpec& field) {
+            return isTopicKey(field) && layoutOf(layout, value, field) != nullptr &&
+                   field.index < value.fields.size() && !isDefault(field, value.fields[field.index]);
+        });
+    }
+
     void checkField(const StructLayout& layout, const DraftStruct& value, const FieldSpec& field) {
         const FieldOverride* told = overrideOf(value, field.index);
         static const DraftValue kUntouched;
         const DraftValue& content = field.index < value.fields.size() ? value.fields[field.index] : kUntouched;
         const FieldLayout* found = layoutOf(layout, value, field);
         if (found == nullptr) {
-            checkAbsent(field, content, told);
+            if (!field.ignorable || !isTopicKey(field) || !sendsTopicKey(layout, value)) {
+                checkAbsent(field, content, told);
+            }
         } else if (told == nullptr || !told->bytes) {
             checkValue(*found, content);
             checkPrefix(*found, told);

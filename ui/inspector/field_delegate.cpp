@@ -93,7 +93,10 @@ void FieldDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                           : m_marks.find(index.data(PathRole).toString());
     if (mark != m_marks.end()) {
         const Palette& palette = Palette::of(option.palette);
-        const QString text = QFontMetrics(smallFont()).elidedText(mark->text, Qt::ElideRight, contents.width() * 3 / 5);
+        // The value comes first: without room for both, the mark is its sign alone.
+        const int room =
+            contents.width() - option.fontMetrics.horizontalAdvance(index.data().toString()) - Metrics::CellRoom;
+        const QString text = m_texts.width(mark->text, smallFont()) <= room ? mark->text : mark->text.left(1);
         painter->setPen(mark->isGood ? palette.ok : palette.error);
         m_texts.paint(*painter, contents.adjusted(0, 0, -Metrics::Spacing, 0), Qt::AlignRight, text, smallFont());
         contents.setRight(contents.right() - m_texts.width(text, smallFont()) - Metrics::Spacing);

@@ -11,6 +11,16 @@
 namespace brokerscope {
 namespace {
 
+void clearSecretFields(const NodeRef& node, DraftStruct& structure, std::vector<StoredInput>& inputs);
+
+void clearSecretElements(const NodeRef& node, const DraftArray& array, std::vector<StoredInput>& inputs) {
+    for (std::size_t i = 0; i < array.elements.size(); ++i) {
+        if (DraftStruct* element = structIn(array.elements[i])) {
+            clearSecretFields(node.isValid() ? node.child(i) : node, *element, inputs);
+        }
+    }
+}
+
 void clearSecretFields(const NodeRef& node, DraftStruct& structure, std::vector<StoredInput>& inputs) {
     structure.unknownTags.clear();
     std::erase_if(structure.overrides, [](const auto& entry) { return entry.second.bytes.has_value(); });
@@ -20,11 +30,7 @@ void clearSecretFields(const NodeRef& node, DraftStruct& structure, std::vector<
         if (DraftStruct* inner = structIn(value)) {
             clearSecretFields(child, *inner, inputs);
         } else if (const DraftArray* array = arrayIn(value)) {
-            for (std::size_t i = 0; i < array->elements.size(); ++i) {
-                if (DraftStruct* element = structIn(array->elements[i])) {
-                    clearSecretFields(child.isValid() ? child.child(i) : child, *element, inputs);
-                }
-            }
+            clearSecretElements(child, *array, inputs);
         } else if (child.isValid() && !child.content().empty() && isHidden(child)) {
             value = blankElement(field);
             inputs.push_back({child.path(), {}, "Secrets are not stored. Enter it again."});

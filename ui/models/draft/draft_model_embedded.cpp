@@ -105,7 +105,12 @@ bool DraftModel::State::hidesBlob(const NodeRef& node) const {
 }
 
 BlobFormat DraftModel::State::blobFormatOf(const DraftRow& row) const {
-    return isBlobRow(row) ? blobFormat(*rows->value(row)) : BlobFormat::None;
+    if (!isBlobRow(row)) {
+        return BlobFormat::None;
+    }
+    const bool hasInvalidHex =
+        row.invalid != nullptr && !row.invalid->text.isEmpty() && row.invalid->format == InvalidInput::kHexFormat;
+    return hasInvalidHex ? BlobFormat::Hex : blobFormat(*rows->value(row));
 }
 
 std::optional<std::int64_t> DraftModel::State::computedValue(const DraftRow& row) const {

@@ -12,6 +12,8 @@ namespace brokerscope {
 // Text that was entered into a field and is not a value of it. It is stored beside the field's previous value and shown
 // in its place, and the request cannot be sent until it is corrected or discarded.
 struct InvalidInput {
+    static constexpr int kHexFormat = 0;
+
     QString text;
     QString reason;  // a sentence
     int format = 0;  // for bytes: the BytesEditor::Form that the text was entered in

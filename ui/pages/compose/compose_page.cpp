@@ -281,7 +281,11 @@ void ComposePage::showResponse(bool isNew) {
 
 void ComposePage::showOutcome(const CollectedOutcome& outcome) {
     if (outcome.sent) {
-        m_current.showResponse({.result = *outcome.sent, .verdict = outcome.verdict});
+        RequestVerdict verdict = outcome.verdict;
+        if (m_collection->hasUnsavedChanges()) {
+            verdict.problems.push_back(tr("The file was sent, without this tab's unsaved changes.").toStdString());
+        }
+        m_current.showResponse({.result = *outcome.sent, .verdict = std::move(verdict)});
         m_assertions->refresh(true);
         return;
     }

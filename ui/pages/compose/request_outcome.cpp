@@ -45,6 +45,20 @@ QString shortList(const QStringList& items) {
                                      : first;
 }
 
+// False: some of the records cannot be read.
+bool addRecordCount(RecordReader& reader, ByteView records, std::uint64_t& count) {
+    bool isWhole = true;
+    BatchIterator iterator(records);
+    for (BatchEntry entry; iterator.next(entry);) {
+        for (reader.open(entry); reader.next();) {
+            ++count;
+        }
+        const bool hasErrors = std::ranges::count(reader.takeRemarks(), Severity::Error, &Diagnostic::severity) > 0;
+        isWhole = isWhole && !hasErrors && (entry.kind == EntryKind::Batch || entry.kind == EntryKind::Message);
+    }
+    return isWhole;
+}
+
 QString produceQuestion(const NodeRef& body, const EntityNames& names, const Limits& limits) {
     QStringList partitions;
     std::uint64_t count = 0;
@@ -54,15 +68,7 @@ QString produceQuestion(const NodeRef& body, const EntityNames& names, const Lim
         for (const NodeRef& partition : elementsField(topic, "partitionData")) {
             partitions.append(QString::fromStdString(elementLabel(partition, topicLookup(names))));
             const auto records = partition.findField("records");
-            BatchIterator iterator(records ? records->content() : ByteView());
-            for (BatchEntry entry; iterator.next(entry);) {
-                for (reader.open(entry); reader.next();) {
-                    ++count;
-                }
-                isCounted = isCounted &&
-                            std::ranges::count(reader.takeRemarks(), Severity::Error, &Diagnostic::severity) == 0 &&
-                            (entry.kind == EntryKind::Batch || entry.kind == EntryKind::Message);
-            }
+            isCounted = addRecordCount(reader, records ? records->content() : ByteView(), count) && isCounted;
         }
     }
     const QString records = OutcomeTexts::tr("records");

@@ -126,7 +126,9 @@ void ResponsePanel::showTab(RequestTab& tab, const RequestTabBar& tabs, bool isN
     m_position->parentWidget()->setVisible(m_older->isEnabled() || m_newer->isEnabled());
     const TabResponse* response = tab.response();
     if (response == nullptr) {
-        clear(tab.placeholder.isEmpty() ? tr("Send the request to see its response.") : tab.placeholder);
+        clear(tab.placeholder.isEmpty()
+                  ? tr("Send the request to see its response.\nRight-click a field of it to make a test.")
+                  : tab.placeholder);
         return;
     }
     offerBaselines(tab, position, tabs);

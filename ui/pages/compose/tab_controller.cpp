@@ -93,7 +93,7 @@ SharedTab TabController::exampleTab(int apiKey, int version) const {
     request.version = static_cast<std::int16_t>(version >= 0 ? version : m_current.newestVersion(apiKey));
     SharedTab tab = makeTab(std::move(request));
     if (apiKey == api_key::kProduce) {
-        tab->placeholder = tr("Enter a topic, then send the request. Unedited, it writes only to brokerscope-example.");
+        tab->placeholder = tr("Send the request to write its records to the topic that you enter.");
     }
     return tab;
 }

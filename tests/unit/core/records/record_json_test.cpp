@@ -73,6 +73,15 @@ TEST(RecordJson, AMessageSetRefusesWhatItCannotCarry) {
     }
 }
 
+TEST(RecordJson, ATopicWithNameAndIdHasNoNoteAtAnyVersion) {
+    const auto spec = *SchemaRegistry::embedded().spec("ProduceRequest");
+    const auto both = bodyFromJson(spec, R"({"topicData":[{"name":"t","topicId":"pWCSqGQpSJ2cUIPScwcUlQ"}]})");
+    EXPECT_TRUE(validateDraft(*MessageLayout::make(spec, 7), both->draft).empty());
+    EXPECT_TRUE(validateDraft(*MessageLayout::make(spec, 13), both->draft).empty());
+    const auto name = bodyFromJson(spec, R"({"topicData":[{"name":"t"}]})");
+    EXPECT_EQ(validateDraft(*MessageLayout::make(spec, 13), name->draft).size(), 1U);
+}
+
 TEST(RecordJson, ABatchInAnOldProduceIsKeptWithANote) {
     const std::string batch = R"([{"value":"v","timestamp":5}])";
     const auto codes = [](const std::string& records, int version) {

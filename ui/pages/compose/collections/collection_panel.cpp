@@ -52,6 +52,7 @@ CollectionPanel::CollectionPanel(Workbench& workbench, const ReadingContext& con
     , m_messages(new MessageBar(this))
     , m_question(new PreviewPane(this)) {
     m_messages->takeUndoOf(*this);
+    connect(m_messages, &MessageBar::cleared, this, [this] { m_showsPlainSummary = false; });
     m_pages->addWidget(makeEmpty(false));
     m_pages->addWidget(makeEmpty(true));
     m_pages->addWidget(makeTree());

@@ -79,7 +79,11 @@ Q_SIGNALS:
     void linkChanged();  // the tab has the assertions of its file now
     void connectWanted();
 
+protected:
+    void hideEvent(QHideEvent* event) override;
+
 private:
+    void runSaved(const QString& file);
     QWidget* makeBar();
     QWidget* makeTree();
     QWidget* makeEmpty(bool isOpen);
@@ -129,6 +133,7 @@ private:
     std::shared_ptr<const Collection> m_runs;  // what runs, or ran last
     std::size_t m_told = 0;                    // outcomes of it
     std::size_t m_passed = 0;
+    bool m_showsPlainSummary = false;   // of a run, without details that must stay
     CancelToken m_stop, m_stopCleanup;  // unlike cancelling its future, these let the run report the request in flight
     CollectionModel* m_model = nullptr;
     QStackedWidget* m_pages = nullptr;

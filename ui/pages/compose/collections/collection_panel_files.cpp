@@ -193,12 +193,17 @@ void CollectionPanel::saveAs() {
     }
     const auto request = m_composed();
     const ApiInfo* api = request ? m_context.registry().api(request->apiKey) : nullptr;
-    const QDir folder(m_path.isEmpty() ? QDir::homePath() : folderToSaveIn());
+    // The file's folder becomes the collection, which the whole home folder must not.
+    const QDir folder(m_path.isEmpty() ? QDir::home().filePath(QStringLiteral("kafka-requests")) : folderToSaveIn());
+    const bool isNewFolder = !folder.exists() && QDir().mkdir(folder.path());
     const QString first = m_link->file ? QString::fromStdString(m_link->file->path()) : unusedRequestPath(folder, api);
     const QString path =
         askForSavePath(this, {tr("Save request"), first, tr("Requests (*.request)"), QStringLiteral("request")});
     if (!path.isEmpty()) {
         saveAs(path);
+    }
+    if (isNewFolder) {
+        QDir().rmdir(folder.path());  // unless the file is in it
     }
 }
 

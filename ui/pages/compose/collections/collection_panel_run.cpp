@@ -7,6 +7,7 @@
 #include "ui/widgets/job_board.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QHideEvent>
 #include <QPushButton>
 #include <QTreeView>
 
@@ -49,8 +50,33 @@ void CollectionPanel::leaveCluster() {
     m_problemsQuestion.clear();
 }
 
-// One request is a collection of its own, which begins with what those before it left when they were last run.
 void CollectionPanel::run(const QString& file) {
+    const std::string edited = m_link->file ? m_link->file->path() : std::string();
+    const bool isRun = file.isEmpty() ? m_model->indexOf(edited).isValid() : file.toStdString() == edited;
+    if (edited.empty() || !isRun || !hasUnsavedChanges()) {
+        runSaved(file);
+        return;
+    }
+    m_messages->showMessage(StatusKind::Warning, tr("This tab has unsaved changes, but a run sends its file."));
+    connect(m_messages->addAction(tr("Save and run")), &QPushButton::clicked, this, [this, file] {
+        save();
+        if (!hasUnsavedChanges()) {
+            runSaved(file);
+        }
+    });
+    connect(m_messages->addAction(tr("Run the file")), &QPushButton::clicked, this, [this, file] { runSaved(file); });
+}
+
+// The result of a run does not stay above other work.
+void CollectionPanel::hideEvent(QHideEvent* event) {
+    QWidget::hideEvent(event);
+    if (!event->spontaneous() && m_showsPlainSummary) {
+        m_messages->clear();
+    }
+}
+
+// One request is a collection of its own, which begins with what those before it left when they were last run.
+void CollectionPanel::runSaved(const QString& file) {
     if (!m_read || m_read->collection->isEmpty() || m_running.isRunning()) {
         return;
     }
@@ -190,6 +216,7 @@ void CollectionPanel::finishRun() {
         details.prepend(tr("The run was stopped."));
     }
     m_messages->showMessage(isGood ? passedKind : StatusKind::Error, sentence, details.join(u' '));
+    m_showsPlainSummary = details.isEmpty();
     // The response pane has the details of the first failure, else of the selected request.
     if (const QModelIndex row = m_model->indexOf(failed); row.isValid()) {
         m_tree->setCurrentIndex(row);

@@ -32,9 +32,9 @@ public:
     // `read` runs in the pool, for the rows that are shown.
     void setInfoSource(std::function<QString(HistoryId)> read) { m_readInfo = std::move(read); }
     void setList(const ExchangeHistory::List& list);
-    // Shows these alone; nothing: all.
     // Rows of requests to any other cluster name their broker.
     void setCluster(std::shared_ptr<const ClusterSnapshot> cluster) { m_cluster = std::move(cluster); }
+    // Shows these alone; nothing: all.
     void setFound(std::optional<std::set<HistoryId>> found);
     void setHidden(const std::vector<HistoryId>& ids, bool isHidden);  // whatever is found
     std::vector<HistoryId> unhidden() const;                           // found or not, the newest first

@@ -360,6 +360,18 @@ TEST_F(CollectionPanelTest, ChangesOfTheFormAreAskedAboutBeforeItsFileIsEdited) 
     EXPECT_TRUE(panel.findChild<QPlainTextEdit*>()->toPlainText().contains(u"target: controller"));
 }
 
+TEST_F(CollectionPanelTest, ARunAsksAboutUnsavedChanges) {
+    openFolder();
+    openRequest("1-brokers.request");
+    composed = opened->request.clone();
+    composed->target = "controller";
+    panel.run();
+    EXPECT_TRUE(panel.messages().cause().contains(u"unsaved changes"));
+    press(QStringLiteral("Save and run"));
+    EXPECT_NE(textOf("1-brokers.request").find("target: controller"), std::string::npos);
+    EXPECT_TRUE(panel.messages().cause().contains(u"not connected"));
+}
+
 TEST_F(CollectionPanelTest, AFolderWithoutRequestsHasItsEnvironments) {
     write("new/environments/staging.json", "{\"group\": \"audit\"}\n");
     panel.preferEnvironment(QStringLiteral("staging"));
