@@ -1,6 +1,7 @@
 #include "core/net/token_sources.h"
 
 #include "core/net/detail/await_source.h"
+#include "core/net/detail/child_process.h"
 #include "core/net/detail/token_endpoint_trust.h"
 #include "core/security/config_text.h"
 #include "core/security/detail/redaction.h"
@@ -12,7 +13,6 @@
 #include <QJsonObject>
 #include <QNetworkAccessManager>
 #include <QNetworkReply>
-#include <QProcess>
 
 #include <fmt/format.h>
 
@@ -25,22 +25,16 @@ constexpr qsizetype kQuotedErrorBytes = 300;
 // The command line may hold secrets, so messages name its key.
 Result<std::string> commandOutput(const std::string& command, const std::string& key, const TokenWait& wait,
                                   const QProcessEnvironment& environment = QProcessEnvironment::systemEnvironment()) {
-    QProcess process;
-    process.setProcessEnvironment(environment);
+    detail::ChildProcess process(detail::groupForPrompts(), environment);
     process.setStandardInputFile(QProcess::nullDevice());
-#ifdef Q_OS_WIN
-    process.startCommand(QString::fromStdString(command));
-#else
-    process.start(QStringLiteral("/bin/sh"), {QStringLiteral("-c"), QString::fromStdString(command)});
-#endif
+    process.startCommandLine(QString::fromStdString(command));
     QByteArray errors;
     QObject::connect(&process, &QProcess::readyReadStandardError, &process,
                      [&] { errors = (errors + process.readAllStandardError()).left(kQuotedErrorBytes); });
     std::string problem = awaitSource(
         process, [&process] { return process.state() == QProcess::NotRunning; }, wait, kMaxTokenSourceBytes);
     if (!problem.empty()) {
-        process.kill();
-        process.waitForFinished();
+        process.end();
     } else if (process.error() != QProcess::UnknownError) {
         problem = process.errorString().toStdString();
     } else if (process.exitCode() != 0) {

@@ -43,7 +43,7 @@ MAY_INCLUDE = {
     "core/investigation": (OFFLINE, []),
     "core/net": (OFFLINE, ["QtCore", "QtNetwork"]),
     "core/cluster": (OFFLINE + ["core/net"], ["QtCore", "QtNetwork"]),
-    "core/workbench": (CORE, ["QtCore", "QtNetwork", "keychain"]),
+    "core/workbench": (CORE, ["QtCore", "QtNetwork", "keychain", "yaml"]),
     "core/proxy": (CORE, ["QtCore", "QtNetwork"]),
     "ui/style": ([], WIDGETS),
     "ui/widgets": (["ui/style"], WIDGETS),
@@ -73,7 +73,7 @@ PARTS = {
 }
 # folder -> its sub-folders, lowest first: each may include those before it. "." stands for the files directly in the folder.
 SUBFOLDERS = {
-    "core/workbench": [".", "client", "connecting", "tasks", "files", "topics", "state", "groups", "comparison", "preview", "collections", "recordings"],
+    "core/workbench": ["config", ".", "client", "connecting", "tasks", "files", "topics", "state", "groups", "comparison", "preview", "collections", "recordings"],
     "ui/models": ["base", "message", "draft"],
     "ui/pages": ["cluster", "compose/collections", "compose/history", "compose/tabs", "compose", "files", "groups/models", "groups/timeline",
                  "groups/overview", "groups", "proxy", "reference", "topics/models", "topics/state", "topics", "traffic"],
@@ -111,7 +111,7 @@ EVERYWHERE = ["fmt", "tl"]
 
 # First part of an <include> -> library name as above, beside the class headers of Qt (qt_headers.py).
 LIBRARY_OF = {
-    "nlohmann": "nlohmann", "archive.h": "archive", "archive_entry.h": "archive", "fmt": "fmt", "tl": "tl", "CLI": "CLI", "openssl": "openssl", "qt6keychain": "keychain",
+    "nlohmann": "nlohmann", "archive.h": "archive", "archive_entry.h": "archive", "fmt": "fmt", "tl": "tl", "CLI": "CLI", "openssl": "openssl", "qt6keychain": "keychain", "yaml.h": "yaml",
     "QtCore": "QtCore", "QtGui": "QtGui", "QtWidgets": "QtWidgets", "QtNetwork": "QtNetwork",
     "zstd.h": "zstd", "lz4frame.h": "lz4", "snappy.h": "snappy", "snappy-sinksource.h": "snappy", "zlib.h": "zlib", "isa-l": "isal", "google": "protobuf",
     "qcustomplot.h": "qcustomplot", "QtSvg": "QtSvg", "QtSvgWidgets": "QtSvg", "QtConcurrent": "QtConcurrent", "QtTest": "QtTest", "QtMath": "QtCore",
@@ -124,6 +124,7 @@ LIBRARY_OF_TARGET = {
     "brokerscope::isal": ["isal"], "brokerscope::protobuf": ["protobuf"], "CLI11::CLI11": ["CLI"], "Qt6::Core": ["QtCore"], "Qt6::Network": ["QtNetwork"],
     "Qt6::Gui": ["QtGui"], "Qt6::Widgets": ["QtWidgets"], "Qt6::Svg": ["QtSvg"],
     "QCustomPlotQt6::QCustomPlotQt6": ["qcustomplot"], "OpenSSL::SSL": ["openssl"], "OpenSSL::Crypto": ["openssl"], "qt6keychain": ["keychain"],
+    "brokerscope::yaml": ["yaml"],
 }
 # Targets of the build that are no libraries of others.
 OWN_TARGETS = {"Threads::Threads", "${CMAKE_DL_LIBS}", "crypt32", "ws2_32", "brokerscope_embedded", "brokerscope_unoptimized", "brokerscope_config", "brokerscope_qt_config",
@@ -139,4 +140,4 @@ source_location span sstream stack stdexcept streambuf string string_view system
 typeinfo unordered_map unordered_set utility valarray variant vector version""".split())
 SYSTEM = {"dlfcn.h", "fcntl.h", "io.h", "share.h", "sys/file.h", "sys/resource.h", "sys/stat.h", "sys/ioctl.h", "sys/select.h", "termios.h", "unistd.h", "windows.h", "wincred.h", "wincrypt.h",
           "arm_acle.h", "intrin.h", "malloc.h", "poll.h", "nmmintrin.h", "sys/auxv.h"}
-SYSTEM_FOLDERS = {"app/cli", "app/gui", "core/base", "core/exchange", "core/input", "core/records", "core/security", "core/workbench"}
+SYSTEM_FOLDERS = {"app/cli", "app/gui", "core/base", "core/exchange", "core/input", "core/net", "core/records", "core/security", "core/workbench"}

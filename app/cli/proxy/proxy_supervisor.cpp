@@ -4,11 +4,11 @@
 #include "app/cli/support/counted.h"
 #include "core/base/output_file.h"
 #include "core/security/security_error.h"
+#include "core/workbench/detail/user_command.h"
 
 #include <QDeadlineTimer>
 #include <QFile>
 #include <QFileInfo>
-#include <QProcess>
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -123,13 +123,11 @@ void ProxySupervisor::runCommand() {
     auto environment = QProcessEnvironment::systemEnvironment();
     environment.insert(QStringLiteral("BROKERSCOPE_BOOTSTRAP"),
                        QString::fromStdString(m_proxy.status().bootstrap.toString()));
-    QProcess process;
-    process.setProcessEnvironment(environment);
+    UserCommand process(UserCommand::Group::Inherited, environment);
     process.setProcessChannelMode(QProcess::ForwardedChannels);
     process.setInputChannelMode(QProcess::ForwardedInputChannel);
     m_hasStartedCommand = true;
-    process.start(words.front(), words.mid(1));
-    if (!process.waitForStarted(-1)) {
+    if (!process.startProgram(words)) {
         fail(kUsageError,
              fmt::format("cannot run {}: {}", m_options.command.front(), process.errorString().toStdString()));
         return;
@@ -142,8 +140,7 @@ void ProxySupervisor::runCommand() {
         process.terminate();
     }
     if (!process.waitForFinished(kTerminateGraceMs)) {
-        process.kill();
-        process.waitForFinished();
+        process.end();
     }
     m_outcome.status = process.exitCode() + (process.exitStatus() == QProcess::CrashExit ? kSignalStatusBase : 0);
 }

@@ -2,14 +2,9 @@
 
 #include "core/base/detail/rounded_duration.h"
 #include "core/schema/api_keys.h"
+#include "core/workbench/detail/user_command.h"
 #include <QDeadlineTimer>
-#include <QProcess>
-#include <csignal>
 #include <fmt/format.h>
-
-#ifdef Q_OS_UNIX
-#include <unistd.h>
-#endif
 
 namespace brokerscope {
 namespace {
@@ -39,18 +34,13 @@ public:
                 fmt::format("cannot run {}: {}", m_program.command.front(), m_process.errorString().toStdString());
             return m_claims;
         }
-        [[maybe_unused]] const qint64 group = m_process.processId();
         feed();
         wait(m_program.timeout);
         if (m_process.state() != QProcess::NotRunning) {
             m_claims.problem = fmt::format("the program was ended: it still ran {} after its last line (see --wait)",
                                            roundedDuration(m_program.timeout.count()));
         }
-#ifdef Q_OS_UNIX
-        ::kill(-static_cast<pid_t>(group), SIGKILL);
-#endif
-        m_process.kill();
-        m_process.waitForFinished();
+        m_process.end();
         collect();
         readReport(m_line);
         conclude();
@@ -61,15 +51,11 @@ private:
     bool start() {
         QStringList words;
         std::ranges::transform(m_program.command, std::back_inserter(words), &QString::fromStdString);
-        auto environment = QProcessEnvironment::systemEnvironment();
+        auto environment = m_process.processEnvironment();
         environment.insert(QStringLiteral("BROKERSCOPE_BOOTSTRAP"), QString::fromStdString(m_program.bootstrap));
         environment.insert(QStringLiteral("BROKERSCOPE_TOPIC"), QString::fromStdString(m_program.topic));
         m_process.setProcessEnvironment(environment);
-#ifdef Q_OS_UNIX
-        m_process.setChildProcessModifier([] { ::setpgid(0, 0); });
-#endif
-        m_process.start(words.front(), words.mid(1));
-        return m_process.waitForStarted(-1) && m_process.processId() > 0;
+        return m_process.startProgram(words);
     }
 
     // The first value goes alone, until the program shows that it is ready.
@@ -139,7 +125,7 @@ private:
     const ExchangeStore& m_traffic;
     const CancelToken& m_cancel;
     ExchangeId m_lastSeen;
-    QProcess m_process;
+    UserCommand m_process{UserCommand::Group::Own};
     ProducerClaims m_claims;
     std::map<std::string, bool> m_reports;
     QByteArray m_line;  // incomplete
