@@ -122,22 +122,27 @@ QString iconOf(DraftDelegate::Button button) {
     return {};
 }
 
-QString helpOf(DraftDelegate::Button button) {
+QString helpOf(DraftDelegate::Button button, const QObject& view) {
+    const auto withKeys = [&view](const QString& help, RowCommand command) {
+        const QString keys = RowKeys::of(command, view).toString(QKeySequence::NativeText);
+        return keys.isEmpty() ? help : DraftDelegate::tr("%1 (%2)").arg(help, keys);
+    };
     switch (button) {
         case DraftDelegate::Button::Add:
-            return DraftDelegate::tr("Add (Insert)");
+            return withKeys(DraftDelegate::tr("Add"), RowCommand::Add);
         case DraftDelegate::Button::Format:
             return DraftDelegate::tr("Enter text, hex, a file, or JSON with a schema");
         case DraftDelegate::Button::Structure:
             return DraftDelegate::tr("Replace the bytes with a structure");
         case DraftDelegate::Button::Null:
-            return DraftDelegate::tr("Toggle null (Alt+N)");
+            return withKeys(DraftDelegate::tr("Toggle null"), RowCommand::SwitchNull);
         case DraftDelegate::Button::Default:
-            return DraftDelegate::tr("Reset to default (Ctrl+Backspace)");
+            return withKeys(DraftDelegate::tr("Reset to default"), RowCommand::ResetToDefault);
         case DraftDelegate::Button::Remove:
-            return DraftDelegate::tr("Remove (Delete)");
+            return withKeys(DraftDelegate::tr("Remove"), RowCommand::Remove);
         case DraftDelegate::Button::AllPartitions:
-            return DraftDelegate::tr("List exactly the partitions that the target can serve (Alt+A)");
+            return withKeys(DraftDelegate::tr("List exactly the partitions that the target can serve"),
+                            RowCommand::AllPartitions);
         case DraftDelegate::Button::None:
             break;
     }
@@ -148,7 +153,8 @@ QString helpOf(DraftDelegate::Button button) {
 
 bool DraftDelegate::helpEvent(QHelpEvent* event, QAbstractItemView* view, const QStyleOptionViewItem& option,
                               const QModelIndex& index) {
-    QString help = event->type() == QEvent::ToolTip ? helpOf(buttonAt(event->pos(), option.rect, index)) : QString();
+    QString help =
+        event->type() == QEvent::ToolTip ? helpOf(buttonAt(event->pos(), option.rect, index), *view) : QString();
     // A long value leaves no room for its origin.
     const QString note = index.data().toString().section(QChar(FieldCell::kPartSeparator), 1);
     if (const QString tip = index.data(Qt::ToolTipRole).toString();

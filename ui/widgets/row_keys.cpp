@@ -1,5 +1,6 @@
 #include "ui/widgets/row_keys.h"
 
+#include "ui/widgets/default_keys.h"
 #include "ui/widgets/topmost.h"
 
 #include <QAction>
@@ -83,7 +84,7 @@ QKeySequence RowKeys::of(RowCommand command, const QObject& part) {
     const RowKeys* keys = rowKeysAbove(part);
     return keys != nullptr && keys->m_keys.contains(command)
                ? keys->m_keys.at(command)
-               : QKeySequence::fromString(QLatin1String(kRowCommands.at(static_cast<std::size_t>(command)).usual));
+               : defaultKeys(kRowCommands.at(static_cast<std::size_t>(command)).usual);
 }
 
 void RowKeys::follow(QAction& action, RowCommand command, QWidget& part) {

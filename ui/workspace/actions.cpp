@@ -1,6 +1,7 @@
 #include "ui/workspace/actions.h"
 
 #include "ui/style/icons.h"
+#include "ui/widgets/default_keys.h"
 #include "ui/widgets/row_keys.h"
 #include "ui/workspace/action_specs.h"
 
@@ -14,15 +15,14 @@ namespace brokerscope {
 
 namespace {
 
-// On macOS Qt reads Ctrl as Cmd, and Meta as the Control key.
-QKeySequence portableKeys(const char* text) {
-#ifdef Q_OS_MACOS
-    // Cmd+H hides the application, and Cmd+M minimizes the window.
-    if (const QLatin1String keys(text); keys == QLatin1String("Ctrl+H") || keys == QLatin1String("Ctrl+M")) {
-        return {Qt::MetaModifier | static_cast<Qt::Key>(keys.back().toLatin1())};
+// Windows redoes with Ctrl+Y, which is offered beside the default unless the user has given it to something else.
+void addSystemRedoKeys(QAction& redo, const ChangedShortcuts& changed) {
+    const QKeySequence system(QKeySequence::Redo);
+    const auto isSystem = [&system](const QString& text) { return QKeySequence(text) == system; };
+    if (!redo.shortcut().isEmpty() && redo.shortcut() != system && std::ranges::none_of(changed, isSystem) &&
+        redo.shortcut() == QKeySequence(redo.objectName())) {
+        redo.setShortcuts({redo.shortcut(), system});
     }
-#endif
-    return QKeySequence::fromString(QLatin1String(text), QKeySequence::PortableText);
 }
 
 // On macOS these move to the application menu. Qt would guess the roles from the labels.
@@ -39,7 +39,7 @@ Actions::Actions(QWidget& window) : QObject(&window), m_menuBar(new QMenuBar(&wi
     auto* themes = new QActionGroup(this);
     for (const ActionSpec& spec : actionSpecs()) {
         auto* action = new QAction(tr(spec.label), this);
-        action->setShortcut(portableKeys(spec.shortcut));
+        action->setShortcut(defaultKeys(spec.shortcut));
         action->setCheckable((spec.flags & ActionSpec::kCheckable) != 0);
         action->setMenuRole(menuRoleOf(spec.id));
         action->setObjectName(QLatin1String(spec.shortcut));  // for addShortcutToTip()
@@ -89,11 +89,11 @@ std::vector<Shortcut> Actions::shortcuts() const {
     std::vector<Shortcut> all;
     for (const ActionSpec& spec : actionSpecs()) {
         all.push_back({QString::fromUtf8(spec.settingsKey), tr(spec.menu->title).remove(u'&'), tr(spec.label),
-                       portableKeys(spec.shortcut), action(spec.id)->shortcut()});
+                       defaultKeys(spec.shortcut), action(spec.id)->shortcut()});
     }
     for (const RowKeys::Spec& spec : RowKeys::specs()) {
-        all.push_back({QString::fromUtf8(spec.settingsKey), tr("Rows"), RowKeys::tr(spec.name),
-                       portableKeys(spec.usual), RowKeys::of(spec.command, *this)});
+        all.push_back({QString::fromUtf8(spec.settingsKey), tr("Rows"), RowKeys::tr(spec.name), defaultKeys(spec.usual),
+                       RowKeys::of(spec.command, *this)});
     }
     return all;
 }
@@ -101,7 +101,7 @@ std::vector<Shortcut> Actions::shortcuts() const {
 void Actions::setShortcuts(const ChangedShortcuts& changed) {
     const auto keysOf = [&changed](const char* settingsKey, const char* usual) {
         const auto stored = changed.constFind(QString::fromUtf8(settingsKey));
-        return stored != changed.cend() ? QKeySequence::fromString(*stored) : portableKeys(usual);
+        return stored != changed.cend() ? QKeySequence::fromString(*stored) : defaultKeys(usual);
     };
     // A stored shortcut may have become another action's default since; Qt would then trigger neither.
     const auto isTaken = [&changed](const QKeySequence& keys) {
@@ -112,6 +112,7 @@ void Actions::setShortcuts(const ChangedShortcuts& changed) {
         const bool yields = !changed.contains(QString::fromUtf8(spec.settingsKey)) && isTaken(keys);
         action(spec.id)->setShortcut(yields ? QKeySequence() : keys);
     }
+    addSystemRedoKeys(*action(ActionId::RedoChange), changed);
     for (const RowKeys::Spec& spec : RowKeys::specs()) {
         m_rowKeys->set(spec.command, keysOf(spec.settingsKey, spec.usual));
     }
