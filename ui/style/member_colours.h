@@ -4,8 +4,10 @@
 
 namespace brokerscope {
 
-// The colours that stand for the members of a group, in every theme: no grey, none like a warning or an error, and dark
-// enough for white text. Any number is taken; they repeat after twelve.
+// The colours that stand for the members of a group, in every theme: no grey, none like a warning or an error, and
+// distinct for the three common kinds of colour blindness. Any number is taken; they repeat after twelve.
 QColor memberColour(int number);
+// Black or white. On a member's colour its contrast is at least 7:1.
+QColor memberLabelColour(const QColor& ground);
 
 }  // namespace brokerscope

@@ -1,8 +1,9 @@
 #include "ui/pages/groups/timeline/band_labels.h"
 
-#include "ui/pages/groups/timeline/timeline_colours.h"
+#include "ui/pages/groups/timeline/bar_painter.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
 #include "ui/pages/groups/timeline/timeline_scene.h"
+#include "ui/style/member_colours.h"
 #include "ui/style/palette.h"
 
 #include <QPainter>
@@ -62,12 +63,12 @@ void BandLabels::paint(QPainter& painter) const {
     constexpr int kFlags = Qt::AlignLeft | Qt::AlignVCenter | int{Qt::TextDontClip};
     for (const Block& block : m_blocks) {
         if (block.rect.height() >= metrics.ascent()) {
-            painter.setPen(textOn(m_scene.palette, memberColour(memberTint(members, block.owner))));
             const QString& name = m_scene.lanes.memberName(block.owner);
-            const QRect room = block.rect.adjusted(kBandInset, 0, 0, 0);
-            painter.drawText(room, kFlags,
+            const QRect room = block.rect.adjusted(kBandInset, 1, 0, 0);
+            paintMemberLabel(painter, room,
                              metrics.horizontalAdvance(name) <= room.width() ? name
-                                                                             : m_scene.lanes.memberSuffix(block.owner));
+                                                                             : m_scene.lanes.memberSuffix(block.owner),
+                             memberColour(memberTint(members, block.owner)));
         }
     }
     painter.setPen(m_scene.palette.muted);

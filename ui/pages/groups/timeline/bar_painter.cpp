@@ -1,5 +1,6 @@
 #include "ui/pages/groups/timeline/bar_painter.h"
 
+#include "ui/style/member_colours.h"
 #include "ui/style/palette.h"
 
 #include <QLine>
@@ -46,6 +47,13 @@ QRect paintChip(QPainter& painter, const QRect& line, const QColor& colour) {
     const QRect chip(line.left(), line.top() + (line.height() - kChip) / 2, kChip, kChip);
     painter.fillRect(chip, colour);
     return chip;
+}
+
+void paintMemberLabel(QPainter& painter, const QRect& room, const QString& text, const QColor& colour) {
+    constexpr int kFlags = Qt::AlignLeft | Qt::AlignVCenter | int{Qt::TextDontClip};
+    painter.fillRect(painter.boundingRect(room, kFlags, text).intersected(room), colour);
+    painter.setPen(memberLabelColour(colour));
+    painter.drawText(room, kFlags, text);
 }
 
 void paintGap(QPainter& painter, const QRect& rect, const QColor& colour) {

@@ -29,5 +29,7 @@ QRect paintChip(QPainter& painter, const QRect& line, const QColor& colour);
 
 // A dashed line through the middle of the rectangle.
 void paintGap(QPainter& painter, const QRect& rect, const QColor& colour);
+// On the member's full colour, so that the contrast holds on a paler bar too.
+void paintMemberLabel(QPainter& painter, const QRect& room, const QString& text, const QColor& colour);
 
 }  // namespace brokerscope

@@ -149,8 +149,13 @@ void LanePainter::paintLabel(const QRect& bar, const QStringList& texts, const Q
         texts, [&](const QString& one) { return metrics.horizontalAdvance(one) + 2 * kLabelRoom <= bar.width(); });
     if (text != texts.end() && bar.height() >= metrics.ascent()) {
         m_painter.setFont(m_scene.smallFont);
-        m_painter.setPen(textOn(m_scene.palette, ground));
-        m_painter.drawText(bar.adjusted(kLabelRoom, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, *text);
+        const QRect room = bar.adjusted(kLabelRoom, 0, 0, 0);
+        if (ground == m_scene.palette.surface) {
+            m_painter.setPen(m_scene.palette.text);
+            m_painter.drawText(room, Qt::AlignLeft | Qt::AlignVCenter, *text);
+        } else {
+            paintMemberLabel(m_painter, room, *text, ground);
+        }
     }
 }
 
@@ -342,7 +347,35 @@ void LanePainter::paintPartition(LaneRow row, const QRect& rect) {
         for (const PixelRun& run : m_runs) {
             paintOwnership(row, run, barOf(run, line, height));
         }
+        paintOwnerBorders(row, line);
     }
+}
+
+// Colour alone does not separate two owners for everybody. `line` has been painted from m_runs.
+void LanePainter::paintOwnerBorders(LaneRow row, const QRect& line) {
+    constexpr int kMinBorderedSize = 4;
+    const auto& intervals = m_scene.lanes.timeline()->lanes.partitions[row.index].intervals;
+    std::vector<OwnedBar> bars;
+    auto above = m_barsAbove.begin();
+    for (const PixelRun& run : m_runs) {
+        const OwnedBar own{intervals[run.first].owner, barOf(run, line, line.height())};
+        const QRect& bar = own.rect;
+        if (intervals[run.first].ownership != Ownership::Owned || run.isUrgent || bar.width() < kMinBorderedSize) {
+            continue;
+        }
+        if (!bars.empty() && bars.back().owner != own.owner && bars.back().rect.right() + 1 >= bar.left()) {
+            m_painter.fillRect(bar.left(), bar.top(), 1, bar.height(), m_scene.palette.surface);
+        }
+        above = std::find_if(above, m_barsAbove.end(),
+                             [&bar](const OwnedBar& one) { return one.rect.right() >= bar.left(); });
+        for (auto one = above; one != m_barsAbove.end() && one->rect.left() <= bar.right(); ++one) {
+            if (one->owner != own.owner && bar.height() >= kMinBorderedSize) {
+                m_painter.fillRect(one->rect.translated(0, 1).intersected(bar), m_scene.palette.surface);
+            }
+        }
+        bars.push_back(own);
+    }
+    m_barsAbove = std::move(bars);
 }
 
 int LanePainter::paintStandbys(LaneRow row, const QRect& rect) {

@@ -21,6 +21,11 @@ public:
     void finish() { m_band.paint(m_painter); }  // after the last row
 
 private:
+    struct OwnedBar {
+        MemberIndex owner;
+        QRect rect;
+    };
+
     void paintName(LaneRow row, const QRect& rect);
     void paintHeading(LaneRow row, const QRect& rect);
     void paintStates(const QRect& rect);
@@ -34,6 +39,7 @@ private:
     void paintPartition(LaneRow row, const QRect& rect);
     // Strips at the bottom of a task's row, also for warm-ups. Returns their height.
     int paintStandbys(LaneRow row, const QRect& rect);
+    void paintOwnerBorders(LaneRow row, const QRect& line);
     void paintOwnership(LaneRow row, const PixelRun& run, const QRect& bar);
     void paintSigns(LaneRow row, const QRect& rect);
     QVarLengthArray<LaneSpan, 2> silencesOf(MemberIndex member) const;
@@ -49,6 +55,7 @@ private:
     const TimelineScene& m_scene;
     std::vector<PixelRun> m_runs;
     BandLabels m_band;
+    std::vector<OwnedBar> m_barsAbove;
     bool m_isInBand = false;  // the row that is being painted
 };
 

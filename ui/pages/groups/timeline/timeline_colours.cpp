@@ -51,8 +51,4 @@ QColor stateColour(const Palette& palette, std::string_view state) {
     return palette.blend(palette.text, kStrengths.at(static_cast<std::size_t>(moodOf(state))));
 }
 
-QColor textOn(const Palette& palette, const QColor& fill) {
-    return contrastRatio(palette.text, fill) >= contrastRatio(palette.surface, fill) ? palette.text : palette.surface;
-}
-
 }  // namespace brokerscope

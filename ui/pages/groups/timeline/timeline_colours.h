@@ -18,7 +18,5 @@ struct Palette;
 QColor stateColour(const Palette& palette, std::string_view state);
 // The same as a status colour, for dots and text outside the chart.
 QColor stateAccent(const Palette& palette, std::string_view state);
-// Text that can be read upon a fill: the palette's text or surface, whichever stands out more.
-QColor textOn(const Palette& palette, const QColor& fill);
 
 }  // namespace brokerscope
