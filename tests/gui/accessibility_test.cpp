@@ -1,5 +1,8 @@
 #include "tests/gui/connected_window.h"
 
+#include "tests/support/spoken_step.h"
+#include "ui/forms/draft_tree.h"
+#include "ui/hexview/hex_view.h"
 #include "ui/pages/compose/answer_views.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/request_pane.h"
@@ -78,6 +81,34 @@ TEST_F(AccessibleWindow, EveryWidgetThatTakesTheFocusHasAName) {
                 << described(*widget) << " on " << pageName(page).toStdString();
         }
     }
+}
+
+// Orca takes a border for a window, and ignores the focus in a window that is not active.
+TEST_F(AccessibleWindow, NoControlIsInsideABorder) {
+    for (const Page page : kPages) {
+        m_window.showPage(page);
+        for (QWidget* widget : focusableWidgets(m_window)) {
+            for (auto* part = QAccessible::queryAccessibleInterface(widget); part != nullptr; part = part->parent()) {
+                EXPECT_NE(part->role(), QAccessible::Border) << described(*widget);
+            }
+        }
+    }
+}
+
+TEST_F(AccessibleWindow, FieldsAndBytesAreSpokenWithTheirValues) {
+    m_window.showPage(Page::Compose);
+    const QAccessibleInterface* form = QAccessible::queryAccessibleInterface(m_window.findChild<DraftTree*>());
+    QStringList cells;
+    for (int index = 0; index < form->childCount(); ++index) {
+        cells.append(form->child(index)->text(QAccessible::Name));
+    }
+    EXPECT_TRUE(cells.contains(u"AllowAutoTopicCreation: false")) << cells.join(u'|').toStdString();
+    m_window.findChild<Actions*>()->action(ActionId::FocusBytes)->trigger();
+    auto* bytes = qobject_cast<HexView*>(m_window.focusWidget());
+    ASSERT_NE(bytes, nullptr);
+    bytes->goTo(0);
+    QTest::keyClick(bytes, Qt::Key_Right);
+    EXPECT_EQ(testing::spokenStep(*bytes), "byte 1: 00, size");
 }
 
 TEST_F(AccessibleWindow, WhatActionsBringUpHasNames) {

@@ -1,1 +1,1 @@
-brokerscope_ui_library(FOLDER ui/hexview LINKS core_base ui_style)
+brokerscope_ui_library(FOLDER ui/hexview LINKS core_base ui_style ui_widgets)

@@ -3,8 +3,8 @@
 #include "ui/hexview/hex_painter.h"
 #include "ui/style/fonts.h"
 #include "ui/style/palette.h"
+#include "ui/widgets/accessible_steps.h"
 
-#include <QAccessible>
 #include <QEvent>
 #include <QPainter>
 #include <QScrollBar>
@@ -21,6 +21,7 @@ constexpr int RowsOfHint = 8;
 }  // namespace
 
 HexView::HexView(QWidget* parent) : QAbstractScrollArea(parent) {
+    enableSpokenSteps(*this);
     setFont(monospaceFont());
     setFocusPolicy(Qt::StrongFocus);
     setAccessibleName(tr("Bytes"));
@@ -206,14 +207,20 @@ void HexView::selectionMoved(const HexSelection& before) {
 }
 
 void HexView::updateAccessibleText() {
-    if (!QAccessible::isActive() || m_selection.isEmpty()) {
+    if (m_selection.isEmpty()) {
+        speakStep(*this, {});
         return;
     }
     const std::uint64_t cursor = m_selection.cursor();
     const QString byte = highlightsFor(cursor, cursor + 1).hides(cursor)
                              ? tr("hidden")
                              : QStringLiteral("%1").arg((*m_bytes)[cursor], 2, 16, QLatin1Char('0'));
-    setAccessibleDescription(tr("byte %1: %2").arg(cursor).arg(byte));
+    QStringList parts{tr("byte %1: %2").arg(cursor).arg(byte), m_fieldNames ? m_fieldNames(cursor) : QString()};
+    if (m_selection.length() > 1) {
+        parts.append(tr("%1 bytes selected").arg(m_selection.length()));
+    }
+    parts.removeAll(QString());
+    speakStep(*this, parts.join(u", "));
 }
 
 QRect HexView::byteRect(std::uint64_t offset, HexColumn column) const {

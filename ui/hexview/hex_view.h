@@ -35,6 +35,8 @@ public:
     const Bytes& bytes() const { return m_bytes; }
     void setHighlights(HexHighlights highlights);
     void setHighlightSource(HighlightSource source);
+    // For screen readers: the field that a byte belongs to; empty: none.
+    void setFieldNames(std::function<QString(std::uint64_t offset)> names) { m_fieldNames = std::move(names); }
 
     void setOptions(const HexOptions& options);
     const HexOptions& options() const { return m_options; }
@@ -109,6 +111,7 @@ private:
     Bytes m_bytes;
     HexHighlights m_highlights;
     HighlightSource m_source;
+    std::function<QString(std::uint64_t)> m_fieldNames;
     mutable HexHighlights m_sourced;  // of [m_sourcedFrom, m_sourcedTo)
     mutable std::uint64_t m_sourcedFrom = 0;
     mutable std::uint64_t m_sourcedTo = 0;

@@ -175,6 +175,7 @@ void HexView::focusInEvent(QFocusEvent* event) {
         m_column = HexColumn::Text;
     }
     QAbstractScrollArea::focusInEvent(event);
+    updateAccessibleText();
     viewport()->update();
 }
 

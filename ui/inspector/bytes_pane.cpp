@@ -70,6 +70,10 @@ QWidget* BytesPane::takeExplanation() {
 void BytesPane::setUpHex() {
     m_hex->setFrameShape(QFrame::NoFrame);
     m_hex->setContextMenuPolicy(Qt::CustomContextMenu);
+    m_hex->setFieldNames([this](std::uint64_t offset) {
+        const NodeRef node = nodeAt(offset);
+        return node.isValid() ? QString::fromStdString(node.name()) : QString();
+    });
     connect(m_hex, &HexView::byteSelected, this, &BytesPane::selectByte);
     connect(m_hex, &HexView::byteHovered, this, &BytesPane::hoverByte);
     connect(m_hex, &HexView::rangeSelected, this, &BytesPane::showRange);

@@ -7,6 +7,7 @@
 #include "ui/models/base/copied_text.h"
 #include "ui/models/base/diagnostic_counts.h"
 #include "ui/models/base/field_tint.h"
+#include "ui/models/base/spoken_field.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/models/draft/draft_model_state.h"
@@ -408,6 +409,8 @@ QVariant DraftModel::data(const QModelIndex& index, int role) const {
     switch (role) {
         case Qt::DisplayRole:
             return compactText(*rowOf(index), index.column());
+        case Qt::AccessibleTextRole:
+            return spokenField(index);
         case StableNameRole:
             return text(row, TreeColumn::Field);
         case IsMinorRole:

@@ -4,6 +4,7 @@
 #include "ui/models/base/copied_text.h"
 #include "ui/models/base/field_tint.h"
 #include "ui/models/base/roles.h"
+#include "ui/models/base/spoken_field.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/copied_values.h"
 #include "ui/models/message/hidden_bytes.h"
@@ -270,7 +271,7 @@ QVariant ValueTreeModel::data(const QModelIndex& index, int role) const {
             // A view may show the sentence in its first column, over all others.
             return row.remark != nullptr ? QVariant(QStringLiteral("%1: %2").arg(remarkText(row, TreeColumn::Field),
                                                                                  remarkText(row, TreeColumn::Value)))
-                                         : QVariant();
+                                         : spokenField(index);
         case RowKindRole:
             return static_cast<int>(kindOf(row));
         case StableNameRole:

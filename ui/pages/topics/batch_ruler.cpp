@@ -4,6 +4,7 @@
 #include "ui/pages/topics/models/topic_words.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
+#include "ui/widgets/accessible_steps.h"
 
 #include <QEvent>
 #include <QHelpEvent>
@@ -25,6 +26,7 @@ constexpr qreal kOutlineStrength = 0.55;
 }  // namespace
 
 BatchRuler::BatchRuler(QWidget* parent) : QWidget(parent) {
+    enableSpokenSteps(*this);
     setFocusPolicy(Qt::StrongFocus);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setAccessibleName(tr("Batches around the selected record"));
@@ -42,9 +44,9 @@ void BatchRuler::setBatches(std::vector<RulerBatch> batches, int current) {
     m_batches = std::move(batches);
     m_current = current;
     layOut();
-    setAccessibleDescription(m_current >= 0 ? batchSentence(m_batches[static_cast<std::size_t>(m_current)].head(),
-                                                            m_batches[static_cast<std::size_t>(m_current)].state)
-                                            : QString());
+    speakStep(*this, m_current >= 0 ? batchSentence(m_batches[static_cast<std::size_t>(m_current)].head(),
+                                                    m_batches[static_cast<std::size_t>(m_current)].state)
+                                    : QString());
     update();
 }
 

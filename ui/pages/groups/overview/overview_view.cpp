@@ -8,6 +8,7 @@
 #include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
+#include "ui/widgets/accessible_steps.h"
 
 #include <QKeyEvent>
 #include <QPainter>
@@ -89,6 +90,7 @@ void paintOverviewStatus(const TimeAxis& axis, const QRect& row, const QString& 
 }  // namespace
 
 OverviewView::OverviewView(QWidget* parent) : TimeView(parent) {
+    enableSpokenSteps(*this);
     setAccessibleName(tr("All groups"));
 }
 
@@ -210,7 +212,7 @@ void OverviewView::moveCurrent(int lanes) {
     const int top = m_current * rowHeight();
     bar.setValue(std::min(top, std::max(bar.value(), top + rowHeight() - bar.pageStep())));
     const GroupHealth& health = m_content.lanes.at(static_cast<std::size_t>(m_current)).health;
-    setAccessibleDescription(m_names.at(m_current) + QStringLiteral(", ") + overviewSummary(health));
+    speakStep(*this, m_names.at(m_current) + QStringLiteral(", ") + overviewSummary(health));
 }
 
 bool OverviewView::runKey(const QKeyEvent& event) {

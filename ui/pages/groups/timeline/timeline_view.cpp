@@ -5,8 +5,8 @@
 #include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
+#include "ui/widgets/accessible_steps.h"
 
-#include <QAccessible>
 #include <QPainter>
 #include <QScrollBar>
 
@@ -19,9 +19,20 @@ namespace {
 
 constexpr std::size_t kFewMembers = 12;  // of more, only those of the time in view have lanes
 
+int lastIntervalOf(const GroupLanes& lanes, LaneRow row) {
+    std::size_t count = lanes.states.size();
+    if (row.kind == LaneKind::Member) {
+        count = lanes.members[row.index].intervals.size();
+    } else if (row.kind == LaneKind::Partition) {
+        count = lanes.partitions[row.index].intervals.size();
+    }
+    return static_cast<int>(count) - 1;
+}
+
 }  // namespace
 
 TimelineView::TimelineView(QWidget* parent) : TimeView(parent) {
+    enableSpokenSteps(*this);
     setAccessibleName(tr("Timeline"));
     updateSizes();
 }
@@ -311,14 +322,22 @@ void TimelineView::ensureVisible(int row) {
 }
 
 void TimelineView::updateAccessibleText() {
-    if (!QAccessible::isActive() || m_lanes.timeline() == nullptr || !m_selection.row) {
+    const TimelineSnapshot* timeline = m_lanes.timeline().get();
+    if (timeline == nullptr || !m_words.toolTip) {
+        speakStep(*this, {});
         return;
     }
-    TimelineHit hit;
-    hit.row = m_selection.row;
-    hit.interval = m_selection.interval;
-    hit.timeMs = m_selection.timeMs;
-    setAccessibleDescription(m_words.toolTip ? m_words.toolTip(hit) : QString());
+    TimelineHit hit{.row = m_selection.row, .timeMs = m_selection.timeMs, .interval = m_selection.interval};
+    if (!hit.row) {
+        hit.rebalance = rebalanceWithNumber(timeline->rebalances, m_selection.rebalance);
+    } else if (hit.row->kind == LaneKind::MembersHeading || hit.row->kind == LaneKind::PartitionsHeading) {
+        const QString heading = hit.row->kind == LaneKind::MembersHeading ? tr("Members") : tr("Partitions");
+        speakStep(*this, tr("%1: press Space to expand or collapse").arg(heading));
+        return;
+    } else if (m_selection.timeMs < 0) {
+        hit.interval = lastIntervalOf(timeline->lanes, *hit.row);
+    }
+    speakStep(*this, m_words.toolTip(hit).replace(u'\n', QStringLiteral(". ")));
 }
 
 TimelineScene TimelineView::scene(const TimelineFrame& frame) {

@@ -1,5 +1,6 @@
 #include "ui/pages/topics/batch_ruler.h"
 
+#include "tests/support/spoken_step.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
 
 #include <QSignalSpy>
@@ -65,8 +66,8 @@ TEST(BatchRuler, KeysAndClicksGoFromBatchToBatch) {
     ruler.resize(600, ruler.sizeHint().height());
     ruler.show();
     ruler.setBatches({{piece, 0, {}}, {piece, 1, {}}, {piece, 2, {}}}, 1);
-    EXPECT_THAT(ruler.accessibleDescription().toStdString(), ::testing::HasSubstr("offsets 10 to 11"));
-    EXPECT_THAT(ruler.accessibleDescription().toStdString(), ::testing::HasSubstr("8 preceding offsets removed"));
+    EXPECT_THAT(testing::spokenStep(ruler), ::testing::HasSubstr("offsets 10 to 11"));
+    EXPECT_THAT(testing::spokenStep(ruler), ::testing::HasSubstr("8 preceding offsets removed"));
     QList<quint32> rows;
     QObject::connect(&ruler, &BatchRuler::batchChosen, &ruler,
                      [&rows](const SharedTopicPiece&, quint32 row) { rows.append(row); });

@@ -1,7 +1,9 @@
 #include "ui/pages/groups/timeline/timeline_view.h"
 
+#include "tests/support/spoken_step.h"
 #include "tests/unit/core/groups/known_rebalances.h"
 #include "ui/pages/groups/timeline/timeline_colours.h"
+#include "ui/pages/groups/timeline_tips.h"
 #include "ui/style/application_style.h"
 #include "ui/style/palette.h"
 
@@ -50,6 +52,18 @@ protected:
     GroupTimeline timeline = timelineOf(consumerInRecords());
     TimelineView view;
 };
+
+TEST_F(TimelineViewTest, speaksEachStep) {
+    view.setWords(timelineWords(view, [this] { return timeline.lastMs(); }));
+    view.goToRebalance(-1);
+    EXPECT_THAT(testing::spokenStep(view), ::testing::StartsWith("Rebalance "));
+    std::set<std::string> steps;
+    for (const int key : {Qt::Key_Down, Qt::Key_Down, Qt::Key_Down, Qt::Key_Down, Qt::Key_Down, Qt::Key_Down}) {
+        press(key);
+        EXPECT_TRUE(steps.insert(testing::spokenStep(view)).second) << testing::spokenStep(view);
+    }
+    EXPECT_THAT(steps, ::testing::Contains(::testing::HasSubstr("member ID: ")));
+}
 
 TEST_F(TimelineViewTest, showsAllOfWhatHappened) {
     EXPECT_TRUE(view.scale().shows(timeline.firstMs()));
