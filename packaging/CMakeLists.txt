@@ -8,6 +8,8 @@ elseif(APPLE AND TARGET brokerscope)
   set(bin_dir Brokerscope.app/Contents/MacOS)
   set(data_dir Brokerscope.app/Contents/Resources)
   set(doc_dir ${data_dir})
+  # Before install(TARGETS), which would otherwise put the whole bundle where a plain program goes.
+  set_target_properties(brokerscope PROPERTIES MACOSX_BUNDLE ON)
 else()
   set(bin_dir ${CMAKE_INSTALL_BINDIR})
   set(data_dir ${CMAKE_INSTALL_DATADIR}/brokerscope)

@@ -9,73 +9,115 @@ on:
 permissions:
   contents: read
 
+defaults:
+  run:
+    shell: bash
+
+# An artifact named package-* has been started once. No platform waits for another.
 jobs:
   linux:
     runs-on: ubuntu-latest
     container: debian:12
     steps:
-      - run: apt-get update && apt-get install -y git ca-certificates
-      - uses: actions/checkout@v4
+      - run: apt-get update && apt-get install -y git ca-certificates curl bzip2
+      - uses: actions/checkout@v5
       - run: .ci/run
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
+      - name: Install micromamba
+        run: curl -fsSL https://micro.mamba.pm/api/micromamba/linux-64/latest | tar -xj -C /usr/local bin/micromamba
       - run: scripts/package.sh linux
-      - uses: actions/upload-artifact@v4
+      - run: packaging/start_package.sh build/packages/*.deb build/packages/*.tar.xz
+      - uses: actions/upload-artifact@v6
         with:
-          name: linux
+          name: package-linux
           path: build/packages/
 
-  native:
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          - { name: windows, runner: windows-2022, triplet: x64-windows-static-md }
-          - { name: macos, runner: macos-15, triplet: arm64-osx }
-    name: ${{ matrix.name }}
-    runs-on: ${{ matrix.runner }}
-    defaults:
-      run:
-        shell: bash
+  windows-build:
+    runs-on: ubuntu-latest
+    container: debian:12
     env:
+      XDG_CACHE_HOME: /var/cache/packaging
+    steps:
+      - run: apt-get update && apt-get install -y git ca-certificates zstd
+      - uses: actions/checkout@v5
+      # The month is in the key, so that the libraries get Debian's security updates.
+      - id: libraries
+        run: echo "key=mingw-$(date +%Y-%m)-${{ hashFiles('packaging/windows/*', 'packaging/debian_sources.sh') }}" >>"$GITHUB_OUTPUT"
+      - uses: actions/cache/restore@v5
+        with:
+          path: /var/cache/packaging/brokerscope/mingw/prefix
+          key: ${{ steps.libraries.outputs.key }}-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: ${{ steps.libraries.outputs.key }}-
+      - run: scripts/package.sh windows
+      - if: ${{ !cancelled() }}
+        uses: actions/cache/save@v5
+        with:
+          path: /var/cache/packaging/brokerscope/mingw/prefix
+          key: ${{ steps.libraries.outputs.key }}-${{ github.run_id }}-${{ github.run_attempt }}
+      - uses: actions/upload-artifact@v6
+        with:
+          name: unstarted-windows
+          path: build/packages/
+          retention-days: 1
+
+  windows:
+    needs: windows-build
+    runs-on: windows-2022
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/download-artifact@v7
+        with:
+          name: unstarted-windows
+          path: build/packages
+      - run: packaging/start_package.sh build/packages/*.zip build/packages/*.exe
+      - uses: actions/upload-artifact@v6
+        with:
+          name: package-windows
+          path: build/packages/
+
+  macos:
+    runs-on: macos-15
+    env:
+      VCPKG_ROOT: ${{ github.workspace }}/build/vcpkg
       VCPKG_BINARY_SOURCES: clear;files,${{ github.workspace }}/build/vcpkg-cache,readwrite
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
+      - uses: actions/checkout@v5
         with:
           repository: microsoft/vcpkg
           path: build/vcpkg
           fetch-depth: 0  # the baseline of vcpkg.json is an older commit
-      - uses: actions/cache@v4
+      - uses: actions/cache/restore@v5
         with:
           path: build/vcpkg-cache
-          key: vcpkg-${{ matrix.triplet }}-${{ github.run_id }}
-          restore-keys: vcpkg-${{ matrix.triplet }}-
-      - if: matrix.name == 'windows'
-        uses: ilammy/msvc-dev-cmd@v1
-      # Visual Studio's environment sets VCPKG_ROOT to its own copy, so ours must come after it.
-      - run: echo "VCPKG_ROOT=$GITHUB_WORKSPACE/build/vcpkg" >>"$GITHUB_ENV"
-      - if: matrix.name == 'macos'
-        run: brew install autoconf autoconf-archive automake libtool
-      - run: cmake --preset native -DVCPKG_TARGET_TRIPLET=${{ matrix.triplet }} -DBROKERSCOPE_TESTS=ON
-      - run: cmake --build --preset native
-      - run: ctest --test-dir build/native --output-on-failure --no-tests=error -R unit/core
-      - run: cpack --config build/native/CPackConfig.cmake -B build/packages
-      - uses: actions/upload-artifact@v4
+          key: vcpkg-macos-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: vcpkg-macos-
+      - run: brew install autoconf autoconf-archive automake libtool
+      - run: cmake --preset macos -DBROKERSCOPE_TESTS=ON
+      - if: ${{ !cancelled() }}
+        uses: actions/cache/save@v5
         with:
-          name: ${{ matrix.name }}
+          path: build/vcpkg-cache
+          key: vcpkg-macos-${{ github.run_id }}-${{ github.run_attempt }}
+      - run: cmake --build --preset macos
+      - run: ctest --test-dir build/macos --output-on-failure --no-tests=error -R unit/core
+      - run: cpack --config build/macos/CPackConfig.cmake -B build/packages
+      - run: packaging/start_package.sh build/packages/*.dmg
+      - uses: actions/upload-artifact@v6
+        with:
+          name: package-macos
           path: build/packages/brokerscope-*
 
+  # The draft gets the packages of the platforms that passed.
   release:
-    if: github.ref_type == 'tag'
-    needs: [linux, native]
+    if: ${{ !cancelled() && github.ref_type == 'tag' && contains(needs.*.result, 'success') }}
+    needs: [linux, windows, macos]
     runs-on: ubuntu-latest
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v7
         with:
+          pattern: package-*
           merge-multiple: true
       - run: sha256sum --check ./*.sha256
       - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --draft --verify-tag --notes 'See CHANGELOG.md.' ./*

@@ -12,7 +12,9 @@ DOCUMENTS = ROOT / sys.argv[3]
 PRIVATE = ROOT / "lib/brokerscope"
 MAX_GLIBC_MINOR = 28
 GLIBC = re.compile(r"ld-linux|lib(c|m|dl|rt|pthread|resolv|util)\.so")
-PLUGINS = ("platforms/libqxcb.so", "platforms/libqoffscreen.so", "platformthemes/*", "platforminputcontexts/*", "tls/*openssl*")
+PLUGINS = ("platforms/libqxcb.so", "platforms/libqoffscreen.so", "platforms/libqwayland.so",
+           "wayland-shell-integration/libxdg-shell.so", "wayland-decoration-client/libbradient.so",
+           "platformthemes/*", "platforminputcontexts/*", "tls/*openssl*")
 LOADED_LATER = ("libsecret-1.so.0",)
 # These packages have no licence text; Debian has that of the same library.
 DEBIAN_LICENSES = {"libfreetype6": "libfreetype6", "libgcc": "libgcc-s1", "libstdcxx": "libstdc++6"}
@@ -74,8 +76,12 @@ def main() -> None:
         # DT_RPATH, unlike DT_RUNPATH, also applies to the libraries' own dependencies and to Qt's plugins.
         output("patchelf", "--force-rpath", "--set-rpath", "$ORIGIN/../lib/brokerscope", program)
         add_dependencies(program, copied)
-    for plugin in (file for pattern in PLUGINS for file in (PREFIX / "lib/qt6/plugins").glob(pattern)):
-        add_library(plugin, str(plugin.relative_to(PREFIX / "lib/qt6")), copied)
+    for pattern in PLUGINS:
+        plugins = list((PREFIX / "lib/qt6/plugins").glob(pattern))
+        if not plugins:
+            sys.exit(f"Qt has no plugin {pattern}")
+        for plugin in plugins:
+            add_library(plugin, str(plugin.relative_to(PREFIX / "lib/qt6")), copied)
     for name in LOADED_LATER:
         add_library(PREFIX / "lib" / name, name, copied)
     add_notices(set(copied.values()))

@@ -14,7 +14,7 @@ install_binaries() {
   local wheels=(python3 -m pip install --quiet --no-deps --no-compile --only-binary :all: --target "$prefix/wheels") compiler
   rm -rf "$prefix"
   CONDA_OVERRIDE_OSX=14.4 micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge \
-    --platform osx-arm64 libcxx libarchive zstd lz4-c zlib openssl
+    --platform osx-arm64 libcxx libarchive zstd lz4-c zlib openssl yaml
   python3 -m venv "$cache/venv"
   PATH=$cache/venv/bin:$PATH
   "${wheels[@]}" "$zig"

@@ -3,7 +3,7 @@ if(NOT TARGET brokerscope)
   return()
 endif()
 set_target_properties(
-  brokerscope PROPERTIES MACOSX_BUNDLE ON OUTPUT_NAME Brokerscope MACOSX_BUNDLE_SHORT_VERSION_STRING ${PROJECT_VERSION}
+  brokerscope PROPERTIES OUTPUT_NAME Brokerscope MACOSX_BUNDLE_SHORT_VERSION_STRING ${PROJECT_VERSION}
                          MACOSX_BUNDLE_INFO_PLIST ${CMAKE_CURRENT_LIST_DIR}/Info.plist.in)
 install(FILES icons/brokerscope.icns man/bscope.1 DESTINATION ${data_dir})
 

@@ -43,17 +43,21 @@ set(CPACK_NSIS_MUI_ICON ${CMAKE_CURRENT_SOURCE_DIR}/icons/brokerscope.ico)
 set(CPACK_NSIS_INSTALLED_ICON_NAME brokerscope.exe)
 if(CMAKE_CROSSCOMPILING)
   # Debian's NSIS can make the installer itself a 64-bit program.
-  set(CPACK_NSIS_DEFINES "Target amd64-unicode")
+  set(CPACK_NSIS_DEFINES "Target amd64-unicode\n")
 endif()
+cmake_path(NATIVE_PATH CMAKE_CURRENT_LIST_DIR script_dir)
+string(APPEND CPACK_NSIS_DEFINES "!addincludedir \"${script_dir}\"\n!include user_path.nsh")
 set(CPACK_NSIS_MANIFEST_DPI_AWARE ON)
 set(CPACK_NSIS_COMPRESSOR "/SOLID lzma")
 set(CPACK_NSIS_EXTRA_INSTALL_COMMANDS [[
   WriteRegStr SHCTX "Software\Classes\.bsrec" "" "Brokerscope.Recording"
   WriteRegStr SHCTX "Software\Classes\Brokerscope.Recording" "" "Brokerscope recording"
   WriteRegStr SHCTX "Software\Classes\Brokerscope.Recording\shell\open\command" "" '"$INSTDIR\brokerscope.exe" "%1"'
+  !insertmacro OfferUserPath
 ]])
 set(CPACK_NSIS_EXTRA_UNINSTALL_COMMANDS [[
   DeleteRegKey SHCTX "Software\Classes\.bsrec"
   DeleteRegKey SHCTX "Software\Classes\Brokerscope.Recording"
   DeleteRegKey SHCTX "Software\Brokerscope contributors"
+  !insertmacro RemoveFromUserPath
 ]])

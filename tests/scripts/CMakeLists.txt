@@ -5,7 +5,7 @@ endif()
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 
-foreach(suite systems selection)
+foreach(suite systems selection macos_bundle)
   add_test(NAME ${preset}/scripts:${suite} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
   set_tests_properties(${preset}/scripts:${suite} PROPERTIES TIMEOUT 600
                        ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/scripts/testing;BUILD_DIR=${CMAKE_BINARY_DIR}")
