@@ -28,16 +28,21 @@ block()
             FILES_MATCHING PATTERN *.h PATTERN *.inc PATTERN *.inl)
   endforeach()
 
-  # The package defines the targets of Compression.cmake and Protobuf.cmake again. It names files without their folders.
+  # The package defines the targets of Compression.cmake, Protobuf.cmake and Yaml.cmake again. It names files without their folders.
   get_directory_property(dependencies IMPORTED_TARGETS)
   list(FILTER dependencies INCLUDE REGEX "^brokerscope::")
   set(dependency_imports "")
+  set(live_imports "")
   foreach(dependency IN LISTS dependencies)
     get_property(links TARGET ${dependency} PROPERTY INTERFACE_LINK_LIBRARIES)
     list(TRANSFORM links REPLACE "^.*/" "")
     list(PREPEND links ${dependency})
     list(JOIN links " " arguments)
-    string(APPEND dependency_imports "_brokerscope_import(${arguments})\n")
+    if(dependency STREQUAL "brokerscope::yaml")
+      string(APPEND live_imports "_brokerscope_import(${arguments})")
+    else()
+      string(APPEND dependency_imports "_brokerscope_import(${arguments})\n")
+    endif()
   endforeach()
 
   configure_file(cmake/BrokerscopeConfig.cmake.in ${generated_dir}/BrokerscopeConfig.cmake @ONLY)

@@ -53,9 +53,12 @@ void addConnectionOptions(CLI::App& app, ConnectionOptions& options) {
         ->group(kConnection)
         ->type_name("HOST:PORT");
     app.add_option("-F,--config,--command-config", options.config,
-                   "Client configuration file for Kafka's tools or kcat: TLS, SASL, bootstrap servers")
+                   "Client configuration: properties of Kafka, kcat, Spring or Quarkus, YAML, JSON, variables or JAAS")
         ->group(kConnection)
         ->type_name("FILE");
+    app.add_option("--config-profile", options.configProfile, "Select one of several profiles in the configuration")
+        ->group(kConnection)
+        ->type_name("NAME");
     app.add_option("-X", options.properties, "Set a client property; overrides --config (repeatable)")
         ->group(kConnection)
         ->type_name("KEY=VALUE")

@@ -26,7 +26,8 @@ QString helpText() {
         "\n"
         "  --bootstrap HOST:PORT[,…]    bootstrap servers; connects to the first that responds\n"
         "  --profile NAME               connect with a saved profile\n"
-        "  --config FILE                connect with a client configuration file for Kafka's tools or kcat\n"
+        "  --config FILE                connect with a client configuration: properties, YAML, JSON or variables\n"
+        "  --config-profile NAME        with --config: select one of several profiles in the file\n"
         "  --page NAME                  open on cluster, compose, traffic, groups, topics, files, reference or proxy\n"
         "  --theme NAME                 colour theme: light, dark, high-contrast-light, high-contrast-dark or system\n"
         "  --schemas PATH               additional message definitions: a folder, jar or source checkout (repeatable)\n"
@@ -49,6 +50,7 @@ void addOptions(QCommandLineParser& parser) {
     parser.addOptions({{QStringLiteral("bootstrap"), {}, QStringLiteral("addresses")},
                        {QStringLiteral("profile"), {}, QStringLiteral("name")},
                        {QStringLiteral("config"), {}, QStringLiteral("file")},
+                       {QStringLiteral("config-profile"), {}, QStringLiteral("name")},
                        {QStringLiteral("page"), {}, QStringLiteral("name")},
                        {QStringLiteral("theme"), {}, QStringLiteral("theme")},
                        {QStringLiteral("schemas"), {}, QStringLiteral("path")},
@@ -95,6 +97,9 @@ QString contradiction(const CommandLine& line) {
     if (!line.profile.isEmpty() && !line.config.isEmpty()) {
         return text("--profile cannot be used with --config: a profile has its own settings.");
     }
+    if (!line.configProfile.isEmpty() && line.config.isEmpty()) {
+        return text("--config-profile requires --config.");
+    }
     if (line.isUnattended() && line.bootstrap.isEmpty() && line.profile.isEmpty() && line.config.isEmpty()) {
         return text("--first-steps and --pictures require a broker: use --bootstrap HOST:PORT.");
     }
@@ -127,6 +132,7 @@ CommandLine parseCommandLine(const QStringList& arguments) {
     line.bootstrap = parser.value(QStringLiteral("bootstrap"));
     line.profile = parser.value(QStringLiteral("profile"));
     line.config = parser.value(QStringLiteral("config"));
+    line.configProfile = parser.value(QStringLiteral("config-profile"));
     line.schemas = parser.values(QStringLiteral("schemas"));
     line.files = parser.positionalArguments();
     line.firstSteps = parser.isSet(QStringLiteral("first-steps"));

@@ -16,6 +16,7 @@ struct CommandLine {
     QString bootstrap;
     QString profile;
     QString config;
+    QString configProfile;
     std::optional<Theme> theme;
     std::optional<Page> page;
     QStringList schemas;

@@ -5,7 +5,7 @@
 #include "app/gui/platform_remarks.h"
 #include "app/gui/stored_settings.h"
 #include "app/gui/termination.h"
-#include "core/workbench/connecting/profile_import.h"
+#include "core/workbench/connecting/detail/config_import.h"
 #include "ui/pictures/tour_runner.h"
 #include "ui/shell/first_steps.h"
 #include "ui/shell/main_window.h"
@@ -45,9 +45,16 @@ Result<Profile> profileOf(const CommandLine& line) {
     if (line.config.isEmpty()) {
         return line.profile.isEmpty() ? Profile() : loadProfile(profilesPath(), line.profile);
     }
-    return importConfigFile({}, line.config).map([&line](ImportedProfile imported) {
-        imported.profile.name = QFileInfo(line.config).completeBaseName();
-        imported.profile.bootstrap = line.bootstrap.isEmpty() ? imported.profile.bootstrap : line.bootstrap;
+    detail::ConfigAnswers answers;
+    for (const auto& [key, value] :
+         {std::pair{"bootstrap.servers", line.bootstrap}, {detail::kConfigProfileKey, line.configProfile}}) {
+        if (!value.isEmpty()) {
+            answers[key] = value.toStdString();
+        }
+    }
+    return detail::importConfig({}, {.path = line.config}, answers).map([&line](ImportedProfile imported) {
+        const QFileInfo file(line.config);
+        imported.profile.name = file.completeBaseName().isEmpty() ? file.fileName() : file.completeBaseName();
         return imported.profile;
     });
 }

@@ -136,8 +136,13 @@ Result<ClientConfig::Entry> resolvedEntry(const ClientConfig& config, std::strin
 }  // namespace
 
 Result<ClientConfig> ClientConfig::parse(std::string_view bytes, const std::string& name, const std::string& folder) {
+    return fromProperties(propertiesInTheirDialect(configTextAsUtf8(bytes)), name, folder);
+}
+
+Result<ClientConfig> ClientConfig::fromProperties(const std::vector<Property>& properties, const std::string& name,
+                                                  const std::string& folder) {
     ClientConfig config;
-    for (const Property& property : propertiesInTheirDialect(configTextAsUtf8(bytes))) {
+    for (const Property& property : properties) {
         const std::string place = fmt::format("{}:{}", name, property.line);
         if (isOfKind(property.key, ConfigKeyKind::Command)) {
             config.m_warnings.push_back(

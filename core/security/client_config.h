@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/error.h"
+#include "core/security/properties.h"
 
 #include <map>
 #include <set>
@@ -29,6 +30,9 @@ public:
     // dropped with a warning. References to config providers stay as they are. Errors: BadConfig.
     static Result<ClientConfig> parse(std::string_view bytes, const std::string& name, const std::string& folder = {});
     static Result<ClientConfig> load(const std::string& path);
+    // As parse(), for entries that another syntax gave.
+    static Result<ClientConfig> fromProperties(const std::vector<Property>& properties, const std::string& name,
+                                               const std::string& folder = {});
 
     // A setting that the user typed, in either dialect; it may be a command. Errors: BadConfig.
     Result<void> set(std::string_view key, std::string value, const std::string& place);
@@ -47,6 +51,7 @@ public:
     const Entry* find(std::string_view key) const;  // null: not set
     std::string text(std::string_view key, std::string_view fallback = {}) const;
     const std::vector<std::string>& warnings() const { return m_warnings; }
+    void addWarning(std::string warning) { m_warnings.push_back(std::move(warning)); }
 
     // Of canonical keys. Unsupported ones count as secret, since nobody knows what they hold.
     static bool isSupported(std::string_view key);

@@ -1,4 +1,5 @@
-brokerscope_library(FOLDER core/workbench LINKS core_capture core_cluster core_collections core_investigation QT)
+brokerscope_library(FOLDER core/workbench LINKS core_capture core_cluster core_collections core_investigation
+                    PRIVATE_LINKS brokerscope::yaml QT)
 brokerscope_system_sources(connecting/keychain_windows.cpp)
 if(NOT WIN32)
   # Its package cannot be loaded twice.

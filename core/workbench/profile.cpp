@@ -9,6 +9,7 @@
 #include "core/security/detail/registry_settings.h"
 #include "core/workbench/client_settings.h"
 #include "core/workbench/detail/isolation_setting.h"
+#include "core/workbench/detail/profile_answers.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -149,7 +150,8 @@ std::vector<Diagnostic> Profile::warnings() const {
 }
 
 Result<ClientConfig> Profile::clientConfig() const {
-    auto merged = config.isEmpty() ? ClientConfig() : ClientConfig::load(config.toStdString());
+    auto merged =
+        config.isEmpty() ? ClientConfig() : detail::loadAnsweredConfig(config.toStdString(), detail::answersOf(*this));
     ClientConfig own;
     for (const auto* values : {&properties, &secretValues}) {
         for (const auto& [key, value] : values->asKeyValueRange()) {

@@ -78,6 +78,7 @@ brokerscope_fuzz(NAME offset_file LINKS core_lag)
 brokerscope_fuzz(NAME record_json LINKS core_text)
 # These libraries have Qt.
 if(TARGET core_workbench)
+  brokerscope_fuzz(NAME config_forms LINKS core_workbench)
   brokerscope_fuzz(NAME topic_rows LINKS core_workbench)
   brokerscope_fuzz(NAME fault_rules LINKS core_proxy)
   brokerscope_fuzz(NAME proxy LINKS core_proxy core_findings)

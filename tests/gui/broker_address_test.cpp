@@ -40,6 +40,7 @@ protected:
         ASSERT_TRUE(waitUntil([&] { return !connected.isEmpty(); }));
         EXPECT_NE(listGroups().value().response, nullptr);
         EXPECT_EQ(monitor->health(), StatusKind::Ok);
+        EXPECT_EQ(m_window.unsavedMappings(), QStringList{broker + u'=' + broker});
         EXPECT_TRUE(waitUntil([&] { return groups.cause().isEmpty(); }));
     }
 

@@ -162,6 +162,41 @@ class Addresses(unittest.TestCase):
             self.assertIn("advertised.listeners", producer.communicate("a\n", 120)[1])
             self.assertEqual(producer.returncode, 3)
 
+    def offered_mappings(self, *addresses):
+        """What diagnose offers; it must then pass with them."""
+        found = diagnose("-b", ",".join(addresses))
+        self.assertEqual(found["cause"], "ADVERTISED_LISTENER_UNREACHABLE")
+        mappings = found["by_name"]["brokers"]["details"].get("mappings", [])
+        for mapping in mappings:
+            self.assertIn(mapping, found["next"])
+        if mappings:
+            self.assertTrue(diagnose("-b", addresses[0], *(f"--resolve={mapping}" for mapping in mappings))["ok"])
+        return mappings
+
+    def test_one_mapping_is_offered_for_ports_that_the_bootstrap_host_publishes(self):
+        cluster = self.cluster("id", 3)
+        cluster.advertised = {node: ("127.0.0.2", cluster.port(node)) for node in cluster.servers}
+        self.assertEqual(self.offered_mappings(cluster.address), ["127.0.0.2:*=127.0.0.1:*"])
+
+    def test_brokers_are_found_among_the_bootstrap_addresses_by_their_ids(self):
+        cluster = self.cluster("id", 3)
+        cluster.advertised = {node: self.closed_address() for node in cluster.servers}
+        addresses = {node: f"127.0.0.1:{cluster.port(node)}" for node in (3, 1, 2)}
+        expected = [f"127.0.0.1:{cluster.advertised[node][1]}={address}" for node, address in addresses.items()]
+        self.assertCountEqual(self.offered_mappings(*addresses.values()), expected)
+        self.assertEqual(self.offered_mappings(addresses[1], addresses[2]), [])
+
+    def test_no_mapping_is_offered_that_is_not_verified(self):
+        cluster, other = self.cluster("id", 2), self.cluster("other-id", 2)
+        for second in (other.port(2), cluster.port(1)):
+            cluster.advertised = {1: ("127.0.0.2", cluster.port(1)), 2: ("127.0.0.3", second)}
+            self.assertEqual(self.offered_mappings(cluster.address), [])
+        self.assertEqual(other.used(), set())
+        # Without ApiVersions v5, only DescribeConfigs could show a broker's id, and these brokers do not report it.
+        cluster.apis["ApiVersions"] = (18, 0, 4)
+        cluster.advertised[2] = ("127.0.0.3", cluster.port(2))
+        self.assertEqual(self.offered_mappings(cluster.address), [])
+
     def producer(self, address):
         pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
         arguments = command("-b", address, *NO_TIMEOUT, "produce", "t", "--yes", "--format", "json")

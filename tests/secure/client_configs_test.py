@@ -38,6 +38,9 @@ PRINCIPALS = {
     "provider.properties": "ANONYMOUS",
     "two-keys.properties": "alice",
     "unsecured.conf": "admin",
+    "application.yml": "alice",
+    "quarkus.properties": "alice",
+    "variables.env": "alice",
 }
 token_requests = []
 
@@ -118,6 +121,20 @@ class ClientConfigs(unittest.TestCase):
         for name, principal in PRINCIPALS.items():
             with self.subTest(name):
                 self.assertEqual(self.principal(name, LAB_PW="alice-secret"), principal)
+
+    def test_a_profile_is_selected_on_the_command_line(self):
+        file = self.folder / "profiles.properties"
+        file.write_text((self.folder / "quarkus.properties").read_text() + "%dev.kafka.bootstrap.servers=localhost:1\n")
+        self.assertRegex(self.failure(file.name), "BAD_CONFIG: .* several profiles")
+        self.assertIn("${LAB_PW}", diagnose("-F", file, "--config-profile", "prod")["message"])
+        self.assertTrue(diagnose("-F", file, "--config-profile", "prod", settings={"sasl.password": "alice-secret"})["ok"])
+
+    def test_a_configuration_is_not_decoded_as_bytes(self):
+        text = f'sasl.jaas.config={PLAIN_MODULE} username="alice" password="alice-secret";'
+        for arguments in (("decode", text), ("records", text), ("decode", "--file", self.folder / "variables.env")):
+            result = bscope(*arguments)
+            self.assertEqual((result.returncode, result.stdout), (2, ""))
+            self.assertIn("--config", result.stderr)
 
     def test_a_missing_ca_file_is_named(self):
         self.assertIn("BAD_CONFIG: Cannot read pki/nope.pem", self.failure("https-ca-missing.conf"))

@@ -2,6 +2,7 @@
 
 #include "ui/parts/diagnosis_dialog.h"
 
+#include <QAction>
 #include <QPushButton>
 
 namespace brokerscope {
@@ -53,21 +54,29 @@ void ConnectionMessageBar::showOutage() {
 }
 
 void ConnectionMessageBar::showAddressProblem(const ConnectionMonitor::AddressProblem& problem) {
-    showMessage(problem.severity, problem.message,
-                problem.isReplaced
-                    ? tr("Check the port forward, or reconnect to use the new cluster.")
-                    : tr("Check the broker and its advertised.listeners, or add an address mapping to a profile."));
     if (problem.isReplaced) {
+        showMessage(problem.severity, problem.message,
+                    tr("Check the port forward, or reconnect to use the new cluster."));
         connect(addAction(tr("Reconnect")), &QPushButton::clicked, this, &ConnectionMessageBar::reconnectRequested);
-    } else if (!problem.mapping.isEmpty()) {
-        connect(
-            addAction(tr("Use the bootstrap address")), &QPushButton::clicked, this, [this, mapping = problem.mapping] {
-                m_context.session.monitor().addMapping(mapping);
-                Q_EMIT reconnectRequested();
-                showMessage(StatusKind::Ok, tr("Using the bootstrap address for the broker until this window closes."),
-                            tr("To keep it, add this address mapping to a profile: %1").arg(mapping));
-            });
+    } else if (problem.mappings.isEmpty()) {
+        showMessage(problem.severity, problem.message,
+                    tr("Check the broker and its advertised.listeners, or add an address mapping to a profile."));
+    } else {
+        showMessage(
+            problem.severity, problem.message,
+            tr("Correct advertised.listeners, or use the address mapping %1.").arg(problem.mappings.join(u", ")));
+        connect(addAction(tr("Use the bootstrap address")), &QPushButton::clicked, this,
+                [this, mappings = problem.mappings] { useMappings(mappings); });
     }
+}
+
+void ConnectionMessageBar::useMappings(const QStringList& mappings) {
+    const QString text = tr("Using the address mapping %1 until this window closes.").arg(mappings.join(u", "));
+    m_context.session.monitor().addMappings(mappings);
+    Q_EMIT reconnectRequested();
+    showMessage(StatusKind::Ok, text);
+    connect(addAction(tr("Save in a profile…")), &QPushButton::clicked,
+            m_context.actions.action(ActionId::EditProfiles), &QAction::trigger);
 }
 
 }  // namespace brokerscope

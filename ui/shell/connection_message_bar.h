@@ -19,6 +19,7 @@ Q_SIGNALS:
 private:
     void refresh();
     void showOutage();
+    void useMappings(const QStringList& mappings);
     void showAddressProblem(const ConnectionMonitor::AddressProblem& problem);
 
     PageContext& m_context;

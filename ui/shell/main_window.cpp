@@ -1,6 +1,5 @@
 #include "ui/shell/main_window.h"
 
-#include "core/workbench/connecting/profile_import.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/pages/cluster/cluster_page.h"
@@ -25,6 +24,7 @@
 #include "ui/shell/source_switcher.h"
 #include "ui/style/application_style.h"
 #include "ui/style/fonts.h"
+#include "ui/widgets/accessible_steps.h"
 #include "ui/widgets/first_size.h"
 #include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/page_focus.h"
@@ -70,6 +70,7 @@ MainWindow::MainWindow(std::shared_ptr<const SchemaRegistry> registry, WindowSet
     , m_settings(std::move(settings))
     , m_context(*m_registry, m_settings.limits)
     , m_workbench(std::make_shared<ExchangeStore>(kKeptOfARun)) {
+    installAccessibleViews();
     setWindowIcon(applicationIcon());
     setObjectName(QStringLiteral("window"));
     m_sizes = new KeptSizes(m_settings.layouts, *this);
@@ -167,11 +168,11 @@ void MainWindow::setUpPages() {
     });
     connect(m_workspace, &Workspace::navigated, this, &MainWindow::showLocation);
     connect(m_quickGo, &QuickGo::destinationsWanted, this, &MainWindow::updateDestinations);
-    connect(m_quickGo, &QuickGo::explanationWanted, this, [this](const QString& error) {
-        m_workspace->go({.page = Page::Files, .view = {{QStringLiteral("text"), error}}});
-    });
+    connect(m_quickGo, &QuickGo::explanationWanted, m_workspace, &Workspace::openText);
+    connect(m_workspace, &Workspace::configPasted, this,
+            [this](const QString& text) { Q_EMIT importWanted({.text = text}); });
     new ClipboardActions(*m_pages, *m_actions);
-    new PasteFilter(*this);
+    new PasteFilter(*this, *m_workspace, *m_quickGo);
 }
 
 void MainWindow::setUpSourceActions() {
@@ -444,7 +445,7 @@ bool MainWindow::isUnused() const {
 
 void MainWindow::openFiles(const QStringList& paths) {
     if (paths.size() == 1 && !isPipePath(paths.front().toStdString()) && isClientConfigFile(paths.front())) {
-        Q_EMIT importWanted(paths.front());
+        Q_EMIT importWanted({.path = paths.front()});
         return;
     }
     m_workspace->open(paths);
@@ -470,7 +471,7 @@ void MainWindow::dropEvent(QDropEvent* event) {
         openFiles(paths);
     } else if (event->mimeData()->hasText()) {
         event->acceptProposedAction();
-        m_workspace->go({.page = Page::Files, .view = {{QStringLiteral("text"), event->mimeData()->text()}}});
+        m_workspace->openText(event->mimeData()->text());
     }
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/workbench/connecting/detail/config_import.h"
 #include "core/workbench/workbench.h"
 #include "ui/inspector/comparison_view.h"
 #include "ui/models/base/reading_context.h"
@@ -66,6 +67,7 @@ public:
     ReferencePage& reference() const;
     ProxyPage& proxy() const;
     GroupsLink& groupsLink() const;
+    QStringList unsavedMappings() const { return m_session->monitor().mappings(); }
     StatusLine& statusLine() const { return *m_status; }
     ComparisonWindow& comparison();  // made when it is first asked for
     ReplayWindow& replay();          // the same
@@ -74,7 +76,7 @@ Q_SIGNALS:
     void connected(const brokerscope::ClusterView& view);
     void connectFailed(const QString& sentence);
     void profilesWanted();
-    void importWanted(const QString& clientConfigFile);
+    void importWanted(const brokerscope::detail::ConfigSource& source);
 
 protected:
     void changeEvent(QEvent* event) override;

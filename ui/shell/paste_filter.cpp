@@ -2,11 +2,14 @@
 #include "core/investigation/detail/pasted_text.h"
 #include "core/notation/read_notation.h"
 #include "core/text_logs/text_logs.h"
+#include "ui/shell/config_questions.h"
+#include "ui/workspace/workspace.h"
 
 #include <QApplication>
 #include <QClipboard>
 #include <QComboBox>
 #include <QKeyEvent>
+#include <QLineEdit>
 
 namespace brokerscope {
 namespace {
@@ -33,7 +36,12 @@ bool clipboardHoldsLog() {
 
 }  // namespace
 
-PasteFilter::PasteFilter(QWidget& window) : QObject(&window) {
+PasteFilter::PasteFilter(QWidget& window, Workspace& workspace, QLineEdit& search) : QObject(&window) {
+    QList<QLineEdit*> fields = window.findChildren<QLineEdit*>(QStringLiteral("address"));
+    fields.append(&search);
+    for (QLineEdit* field : fields) {
+        divertConfigText(*field, [&workspace](const QString& text) { workspace.openText(text); });
+    }
     connect(qApp, &QApplication::focusChanged, this, [this](QWidget* /*before*/, QWidget* focused) {
         auto* box = qobject_cast<QComboBox*>(focused);
         if (((box != nullptr && !box->isEditable()) || isAddressField(focused)) && focused->window() == parent()) {
@@ -46,7 +54,8 @@ bool PasteFilter::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() != QEvent::KeyPress || !static_cast<QKeyEvent*>(event)->matches(QKeySequence::Paste)) {
         return false;
     }
-    if (isAddressField(watched) && !clipboardHoldsLog() && !clipboardHoldsBytes()) {
+    if (isAddressField(watched) && !clipboardHoldsLog() && !clipboardHoldsBytes() &&
+        !detail::isConfigText(QApplication::clipboard()->text().toStdString())) {
         return false;
     }
     event->ignore();

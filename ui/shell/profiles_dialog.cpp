@@ -2,6 +2,7 @@
 
 #include "core/workbench/connecting/keychain.h"
 #include "ui/parts/diagnosis_dialog.h"
+#include "ui/shell/config_questions.h"
 #include "ui/shell/secret_prompt.h"
 #include "ui/shell/security_fields.h"
 #include "ui/style/metrics.h"
@@ -13,12 +14,14 @@
 #include <QCheckBox>
 #include <QClipboard>
 #include <QDialogButtonBox>
+#include <QDropEvent>
 #include <QFileDialog>
 #include <QFormLayout>
 #include <QGuiApplication>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QMenu>
+#include <QMimeData>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollArea>
@@ -92,6 +95,7 @@ ProfilesDialog::ProfilesDialog(QString path, QString bootstrap, QWidget* parent)
     , m_firstBootstrap(std::move(bootstrap))
     , m_messages(new MessageBar(this)) {
     setWindowTitle(tr("Profiles"));
+    setAcceptDrops(true);
     m_messages->takeUndoKey();
     auto* layout = new QGridLayout(this);
     layout->setSpacing(Metrics::Margin);
@@ -179,6 +183,9 @@ QWidget* ProfilesDialog::makeFields() {
     }
     // The last row takes the spare height.
     m_schemas->setMaximumHeight(QWIDGETSIZE_MAX);
+    for (QLineEdit* edit : {m_name, m_bootstrap}) {
+        divertConfigText(*edit, [this](const QString& text) { importAsNew({.text = text}); });
+    }
     connect(m_name, &QLineEdit::textChanged, this, &ProfilesDialog::takeFields);
     connect(m_colour, &QComboBox::activated, this, &ProfilesDialog::takeFields);
     return m_fields;
@@ -209,12 +216,13 @@ QWidget* ProfilesDialog::makeButtons() {
 
 QPushButton* ProfilesDialog::makeImportButton() {
     auto* button = new QPushButton(tr("Import…"), this);
-    button->setToolTip(tr("Import settings from a Java client.properties or kcat configuration"));
+    button->setToolTip(
+        tr("Import the configuration of a Kafka client or application: properties, YAML, JSON or variables"));
     auto* menu = new QMenu(button);
     menu->addAction(tr("From file…"), this, [this] {
         if (const QString path = QFileDialog::getOpenFileName(this, tr("Import client configuration"));
             !path.isEmpty()) {
-            importFile(path);
+            importConfig({.path = path});
         }
     });
     menu->addAction(tr("From clipboard"), this, [this] { importText(QGuiApplication::clipboard()->text()); });
@@ -222,21 +230,67 @@ QPushButton* ProfilesDialog::makeImportButton() {
     return button;
 }
 
-void ProfilesDialog::importFileAsNew(const QString& path) {
-    if (m_save->isEnabled() && !m_name->text().isEmpty()) {
+void ProfilesDialog::importAsNew(const detail::ConfigSource& source) {
+    if (m_save->isEnabled() && (!m_name->text().isEmpty() || !m_resolve->toPlainText().isEmpty())) {
         addNew();
     }
-    importFile(path);
-}
-
-void ProfilesDialog::importFile(const QString& path) {
-    takeFields();
-    takeImported(importConfigFile(m_profiles.value(m_shown), path));
+    // The address of the window's cluster must not get another cluster's login unasked.
+    m_bootstrap->clear();
+    importConfig(source);
 }
 
 void ProfilesDialog::importText(const QString& text) {
-    takeFields();
-    takeImported(importConfigText(m_profiles.value(m_shown), text));
+    importConfig({.text = text});
+}
+
+void ProfilesDialog::importConfig(const detail::ConfigSource& source) {
+    m_messages->clear();
+    withConfigAnswers(*this, source, {}, [this, source](const detail::ConfigAnswers& answers) {
+        takeFields();
+        takeImported(detail::importConfig(m_profiles.value(m_shown), source, answers));
+    });
+}
+
+void ProfilesDialog::dragEnterEvent(QDragEnterEvent* event) {
+    event->setAccepted(event->mimeData()->hasText() && event->source() == nullptr);
+}
+
+void ProfilesDialog::dropEvent(QDropEvent* event) {
+    const QString path = event->mimeData()->urls().value(0).toLocalFile();
+    importAsNew({.path = path, .text = event->mimeData()->text()});
+}
+
+void ProfilesDialog::keyPressEvent(QKeyEvent* event) {
+    if (event->matches(QKeySequence::Paste)) {
+        importAsNew({.text = QGuiApplication::clipboard()->text()});
+    } else {
+        QDialog::keyPressEvent(event);
+    }
+}
+
+void ProfilesDialog::addMappings(const QString& bootstrap, const QStringList& mappings) {
+    if (mappings.isEmpty() || !m_save->isEnabled()) {
+        return;
+    }
+    if (m_bootstrap->text() != bootstrap) {
+        addNew();
+    }
+    QStringList all = filledLines(*m_resolve) + mappings;
+    all.removeDuplicates();
+    m_resolve->setPlainText(all.join(u'\n'));
+    if (m_name->text().isEmpty()) {
+        m_name->setText(unusedName(bootstrap));
+    }
+}
+
+QString ProfilesDialog::unusedName(const QString& bootstrap) const {
+    const QString host = bootstrap.section(u',', 0, 0);
+    QString name = host;
+    for (int number = host.isEmpty() ? 1 : 2;
+         name.isEmpty() || std::ranges::count(m_profiles, name, &Profile::name) > 0; ++number) {
+        name = QStringLiteral("%1 (%2)").arg(host, QString::number(number)).trimmed();
+    }
+    return name;
 }
 
 void ProfilesDialog::takeImported(const Result<ImportedProfile>& imported) {
@@ -252,22 +306,22 @@ void ProfilesDialog::takeImported(const Result<ImportedProfile>& imported) {
         addNew();
         profile.id = m_profiles[m_shown].id;
     }
-    const QString host = profile.bootstrap.section(u',', 0, 0);
-    for (int number = 1; profile.name.isEmpty(); ++number) {
-        const QString name = number == 1 && !host.isEmpty()
-                                 ? host
-                                 : QStringLiteral("%1 (%2)").arg(host, QString::number(number)).trimmed();
-        profile.name = std::ranges::count(m_profiles, name, &Profile::name) == 0 ? name : QString();
+    if (profile.name.isEmpty()) {
+        profile.name = unusedName(profile.bootstrap);
     }
     const int row = std::exchange(m_shown, -1);
     m_profiles[row] = profile;
     showProfile(row);
     takeFields();
-    m_messages->showMessage(imported->warnings.isEmpty() ? StatusKind::Ok : StatusKind::Warning,
-                            profile.config.isEmpty()
-                                ? tr("Imported. Secrets will be stored in the system keychain.")
-                                : tr("Imported. The file is read on each connect; its secrets are not copied."),
+    QString outcome = tr("Imported.");
+    if (!profile.config.isEmpty()) {
+        outcome = tr("Imported. The file is read on each connect; its secrets are not copied.");
+    } else if (!profile.secretValues.isEmpty()) {
+        outcome = tr("Imported. Secrets will be stored in the system keychain.");
+    }
+    m_messages->showMessage(imported->warnings.isEmpty() ? StatusKind::Ok : StatusKind::Warning, outcome,
                             imported->warnings.join(u'\n'));
+    m_connect->setFocus();
 }
 
 void ProfilesDialog::testConnection() {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workbench/connecting/profile_import.h"
+#include "core/workbench/connecting/detail/config_import.h"
 
 #include <QDialog>
 
@@ -26,8 +26,10 @@ public:
     ProfilesDialog(QString path, QString bootstrap, QWidget* parent = nullptr);
 
     void choose(const QString& name);
-    // As a new profile unless the selected one has no name yet.
-    void importFileAsNew(const QString& path);
+    // To the selected profile if it has those bootstrap servers, else to a new one.
+    void addMappings(const QString& bootstrap, const QStringList& mappings);
+    // As a new profile unless the selected one has no name yet. What the configuration leaves open is asked first.
+    void importAsNew(const detail::ConfigSource& source);
     // Into the selected profile.
     void importText(const QString& text);
     MessageBar& messages() const { return *m_messages; }
@@ -36,13 +38,19 @@ Q_SIGNALS:
     void saved(const QList<brokerscope::Profile>& profiles);
     void connectWanted(const brokerscope::Profile& profile);  // the dialog stays: whoever connects closes it
 
+protected:
+    void dragEnterEvent(QDragEnterEvent* event) override;
+    void dropEvent(QDropEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+
 private:
     QWidget* makeList();
     QWidget* makeFields();
     QWidget* makeButtons();
     QPushButton* makeImportButton();
-    void importFile(const QString& path);
+    void importConfig(const detail::ConfigSource& source);
     void takeImported(const Result<ImportedProfile>& imported);
+    QString unusedName(const QString& bootstrap) const;
     void testConnection();
     void updateKeychain();
     void add(const Profile& profile);

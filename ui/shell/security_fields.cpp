@@ -1,6 +1,7 @@
 #include "ui/shell/security_fields.h"
 
 #include "core/security/client_config.h"
+#include "core/workbench/detail/profile_answers.h"
 #include "ui/style/icons.h"
 
 #include <QAction>
@@ -120,7 +121,7 @@ void SecurityFields::addRow(const Spec& spec) {
 
 void SecurityFields::addConfigRows() {
     m_config = addTextRow(tr("Client configuration"), true);
-    m_config->setPlaceholderText(tr("Optional: client.properties or a kcat file"));
+    m_config->setPlaceholderText(tr("Optional: client.properties, application.yml, .env, …"));
     connect(m_config, &QLineEdit::editingFinished, this, &SecurityFields::readConfigFile);
     m_providerSources = new QLabel;
     m_providerSources->setObjectName(QStringLiteral("config.providers"));
@@ -150,13 +151,19 @@ QLineEdit* SecurityFields::addTextRow(const QString& label, bool isPath) {
 void SecurityFields::readConfigFile() {
     m_fromFile.clear();
     const QString path = m_config->text().trimmed();
+    Profile own;
+    store(own);
     const ClientConfig config =
-        path.isEmpty() ? ClientConfig() : ClientConfig::load(path.toStdString()).value_or(ClientConfig());
+        detail::readConfigFile(path.toStdString(), detail::answersOf(own)).value_or(detail::ConfigReading()).config;
     for (const auto& [key, entry] : config.entries()) {
         m_fromFile.insert(QString::fromStdString(key),
                           isSecretSetting(QString::fromStdString(key), QString::fromStdString(entry.value))
                               ? QStringLiteral("••••")
                               : QString::fromStdString(entry.value));
+    }
+    const QString hostCheck = QStringLiteral("ssl.endpoint.identification.algorithm");
+    if (m_fromFile.contains(hostCheck) && m_fromFile[hostCheck].isEmpty()) {
+        m_fromFile[hostCheck] = QStringLiteral("none");
     }
     updateRows();
     showProviderSources();

@@ -78,7 +78,7 @@ Result<MainWindow*> WindowSet::open(const Profile& profile) {
         offerProfiles(*window);
         connect(window, &MainWindow::profilesWanted, this, [this, window] { askForProfile(*window); });
         connect(window, &MainWindow::importWanted, this,
-                [this, window](const QString& path) { askForProfile(*window).importFileAsNew(path); });
+                [this, window](const detail::ConfigSource& source) { askForProfile(*window).importAsNew(source); });
     }
     if (!profile.name.isEmpty()) {
         withSecrets(*window, profile, [window](const Profile& complete) {
@@ -91,10 +91,11 @@ Result<MainWindow*> WindowSet::open(const Profile& profile) {
 
 void WindowSet::offerProfiles(MainWindow& window) {
     const auto profiles = loadProfiles(m_profilesFile);
-    std::vector<StartPage::Entry> entries{
-        {profiles ? QStringLiteral("add") : QStringLiteral("warning"), tr("Manage profiles…"),
-         profiles ? tr("Save a connection; set up TLS and SASL") : QString::fromStdString(profiles.error().text()),
-         [this, &window] { askForProfile(window); }}};
+    std::vector<StartPage::Entry> entries{{profiles ? QStringLiteral("add") : QStringLiteral("warning"),
+                                           tr("Manage profiles…"),
+                                           profiles ? tr("Set up TLS and SASL, or paste a client's configuration here")
+                                                    : QString::fromStdString(profiles.error().text()),
+                                           [this, &window] { askForProfile(window); }}};
     for (const Profile& profile : profiles.value_or(QList<Profile>())) {
         entries.push_back({pageIcon(Page::Cluster), profile.name,
                            profile.bootstrap.isEmpty() ? profile.config : profile.bootstrap, [this, &window, profile] {
@@ -130,6 +131,7 @@ ProfilesDialog& WindowSet::askForProfile(MainWindow& window) {
     auto* dialog = new ProfilesDialog(m_profilesFile, window.settings().bootstrap, &window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->choose(window.settings().profile.name);
+    dialog->addMappings(window.settings().bootstrap, window.unsavedMappings());
     connect(dialog, &ProfilesDialog::saved, this, [this](const QList<Profile>& profiles) {
         for (MainWindow* one : m_open) {
             offerProfiles(*one);

@@ -1,8 +1,8 @@
 #include "ui/workspace/connection_monitor.h"
 
 #include "core/topology/detail/cluster_identity.h"
+#include "core/workbench/connecting/detail/mapping_search.h"
 #include "core/workbench/connecting/failure_cause.h"
-#include "ui/models/base/pool_work.h"
 
 #include <QDateTime>
 #include <QElapsedTimer>
@@ -31,6 +31,8 @@ void ConnectionMonitor::reset() {
     m_isDown = false;
     m_timer.setInterval(kPollInterval);
     m_addressProblem.reset();
+    m_mappingSearch.cancel();
+    m_hasSearchedMappings = false;
     Q_EMIT addressProblemChanged();
 }
 
@@ -137,7 +139,8 @@ std::optional<ConnectionMonitor::AddressProblem> ConnectionMonitor::findAddressP
                           .arg(problem.address);
     problem.message = QString::fromStdString(text);
     if (m_snapshot->brokerAt(address) != nullptr) {
-        problem.mapping = QString::fromStdString(identity.bootstrapMapping().value_or(""));
+        std::ranges::transform(identity.workingMappings(), std::back_inserter(problem.mappings),
+                               &QString::fromStdString);
     }
     return problem;
 }
@@ -148,12 +151,32 @@ void ConnectionMonitor::checkAddresses() {
         Q_EMIT addressProblemChanged();
         Q_EMIT healthChanged();
     }
+    if (m_addressProblem && !m_addressProblem->isReplaced && !std::exchange(m_hasSearchedMappings, true)) {
+        const auto search = [settings = m_workbench.settings()](const CancelToken& cancel) {
+            detail::searchBrokerMappings(settings, cancel);
+            return true;
+        };
+        m_mappingSearch.start(this, search, [this](bool /*isDone*/) { checkAddresses(); });
+    }
 }
 
-void ConnectionMonitor::addMapping(const QString& mapping) {
-    if (const auto parsed = parseAddressMapping({}, mapping.toStdString())) {
-        m_mappings[m_workbench.settings().bootstrap][parsed->first] = parsed->second;
+void ConnectionMonitor::addMappings(const QStringList& mappings) {
+    for (const QString& mapping : mappings) {
+        if (const auto parsed = parseAddressMapping({}, mapping.toStdString())) {
+            m_mappings[m_workbench.settings().bootstrap][parsed->first] = parsed->second;
+        }
     }
+}
+
+QStringList ConnectionMonitor::mappings() const {
+    ClusterSettings own;
+    own.bootstrap = m_workbench.settings().bootstrap;
+    applyMappings(own);
+    QStringList texts;
+    for (const auto& [from, to] : own.resolve) {
+        texts.append(QString::fromStdString(addressMappingText(from, to)));
+    }
+    return texts;
 }
 
 void ConnectionMonitor::applyMappings(ClusterSettings& settings) const {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/workbench/workbench.h"
+#include "ui/models/base/pool_work.h"
 #include "ui/widgets/status_kind.h"
 
 #include <QTimer>
@@ -23,7 +24,7 @@ public:
         QString address;
         QString summary;
         QString message;
-        QString mapping;          // to the bootstrap address; empty: that would not help
+        QStringList mappings;     // to the bootstrap hosts, for all brokers; empty: none is known
         bool isReplaced = false;  // the bootstrap address itself leads to another cluster now
 
         bool operator==(const AddressProblem&) const = default;
@@ -46,7 +47,8 @@ public:
     const std::optional<AddressProblem>& addressProblem() const { return m_addressProblem; }
 
     // For every later connection to the present bootstrap servers.
-    void addMapping(const QString& mapping);
+    void addMappings(const QStringList& mappings);
+    QStringList mappings() const;
     void applyMappings(ClusterSettings& settings) const;
 
 Q_SIGNALS:
@@ -67,6 +69,8 @@ private:
     bool m_isPollInFlight = false;
     std::optional<AddressProblem> m_addressProblem;
     QTimer m_addressTimer;
+    LatestWork m_mappingSearch;
+    bool m_hasSearchedMappings = false;
     std::map<std::vector<Endpoint>, AddressMappings> m_mappings;  // by bootstrap servers
 };
 

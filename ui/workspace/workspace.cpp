@@ -1,5 +1,6 @@
 #include "ui/workspace/workspace.h"
 
+#include "core/workbench/config/detail/config_reader.h"
 #include "ui/widgets/job_board.h"
 
 #include <QDir>
@@ -175,6 +176,14 @@ void Workspace::close(SourceId id) {
 void Workspace::select(SourceId id) {
     go({.page = showsSource(m_page) || id == SourceId::Live ? m_page : m_sources.at(id).firstPage(m_page),
         .source = id});
+}
+
+void Workspace::openText(const QString& text) {
+    if (detail::isConfigText(text.toStdString())) {
+        Q_EMIT configPasted(text);
+    } else {
+        go({.page = Page::Files, .view = {{QStringLiteral("text"), text}}});
+    }
 }
 
 void Workspace::go(Location location) {

@@ -38,12 +38,16 @@ public:
     bool isOpening() const { return !m_requests.empty(); }
     void close(SourceId id);  // of the live cluster, the files that were added
 
+    // Pasted or dropped text: a client configuration is offered for import, and anything else is identified on Files.
+    void openText(const QString& text);
+
     void go(Location location);
     void select(SourceId id);
     bool canGo(int direction) const { return !(direction < 0 ? m_back : m_forward).empty(); }
     void step(int direction);  // -1: back, 1: forward
 
 Q_SIGNALS:
+    void configPasted(const QString& text);
     void pipeFailed(const QString& message);
     void navigated(const brokerscope::Location& location);
     void changed();  // the sources, the current one, or the history

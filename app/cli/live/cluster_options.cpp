@@ -4,6 +4,7 @@
 #include "app/cli/support/standard_output.h"
 #include "core/security/security_error.h"
 #include "core/workbench/client_settings.h"
+#include "core/workbench/config/detail/config_reader.h"
 #include "core/workbench/profile.h"
 
 #include <array>
@@ -15,19 +16,8 @@ namespace brokerscope {
 
 namespace {
 
-// In the order of precedence: the profile's, --config, -X.
-Result<ClientConfig> mergedClientConfig(const Profile& profile, const ConnectionOptions& options) {
-    auto config = profile.clientConfig();
-    const auto file = options.config.empty() ? ClientConfig() : ClientConfig::load(options.config);
-    if (!config || !file) {
-        return config ? file : config;
-    }
-    for (const auto& [key, value] :
-         {std::pair{"bootstrap.servers", profile.bootstrap}, {"client.id", profile.clientId}}) {
-        if (!value.isEmpty()) {
-            std::ignore = config->set(key, value.toStdString(), "profile");
-        }
-    }
+// The settings of -X, which are also answers to the questions about a --config file.
+Result<ClientConfig> givenProperties(const ConnectionOptions& options, detail::ConfigAnswers& answers) {
     ClientConfig given;
     for (const std::string& property : options.properties) {
         const std::size_t equals = property.find_first_of("=: ");
@@ -38,9 +28,47 @@ Result<ClientConfig> mergedClientConfig(const Profile& profile, const Connection
         if (!set) {
             return tl::unexpected(set.error());
         }
+        answers[property.substr(0, equals)] = property.substr(equals + 1);
+    }
+    for (const auto& [key, entry] : given.entries()) {
+        answers[key] = entry.value;
+    }
+    return given;
+}
+
+// In the order of precedence: the profile's, --config, -X.
+Result<ClientConfig> mergedClientConfig(Profile profile, const ConnectionOptions& options) {
+    detail::ConfigAnswers answers;
+    const auto given = givenProperties(options, answers);
+    if (!options.bootstrap.empty()) {
+        answers["bootstrap.servers"] = options.bootstrap;
+    }
+    if (!options.configProfile.empty()) {
+        if (options.config.empty() && profile.config.isEmpty()) {
+            return securityError(message::kBadConfig, "--config-profile needs a file", "Add --config FILE.");
+        }
+        answers[detail::kConfigProfileKey] = options.configProfile;
+        if (options.config.empty()) {
+            profile.properties[QLatin1String(detail::kConfigProfileKey)] =
+                QString::fromStdString(options.configProfile);
+        }
+    }
+    auto config = profile.clientConfig();
+    const auto file = options.config.empty() ? ClientConfig() : detail::loadAnsweredConfig(options.config, answers);
+    if (!config || !given) {
+        return config ? given : config;
+    }
+    if (!file) {
+        return file;
+    }
+    for (const auto& [key, value] :
+         {std::pair{"bootstrap.servers", profile.bootstrap}, {"client.id", profile.clientId}}) {
+        if (!value.isEmpty()) {
+            std::ignore = config->set(key, value.toStdString(), "profile");
+        }
     }
     config->merge(*file);
-    config->merge(given);
+    config->merge(*given);
     return config;
 }
 

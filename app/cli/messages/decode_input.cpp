@@ -1,5 +1,6 @@
 #include "app/cli/messages/decode_input.h"
 
+#include "app/cli/support/input_bytes.h"
 #include "app/cli/support/input_text.h"
 #include "core/base/hex.h"
 #include "core/capture/capture_paths.h"
@@ -19,10 +20,14 @@ Result<NotationReadings> readDecodeInput(const CommandContext& context, std::spa
                        {words.empty() ? "no input; specify BYTES or --file" : "specify BYTES or --file, not both"});
     }
     if (file.empty()) {
-        if (auto size = sizeInErrorText(fmt::format("{}", fmt::join(words, " ")))) {
+        const std::string text = fmt::format("{}", fmt::join(words, " "));
+        if (const auto accepted = refuseConfigText(text); !accepted) {
+            return tl::unexpected(accepted.error());
+        }
+        if (auto size = sizeInErrorText(text)) {
             return NotationReadings{std::move(*size)};
         }
-        auto readings = readNotation(fmt::format("{}", fmt::join(words, " ")), context.limits);
+        auto readings = readNotation(text, context.limits);
         // Hex may be split between the two digits of a byte.
         auto digits = fromHex(fmt::format("{}", fmt::join(words, "")));
         if (readings || !digits) {
@@ -36,6 +41,9 @@ Result<NotationReadings> readDecodeInput(const CommandContext& context, std::spa
             if (format != ExchangeFormat::None &&
                 (format != ExchangeFormat::TcpdumpText || countTcpdumpPackets(content) > 1)) {
                 return failure(MessageId::FileUnreadable, {file, messageText(MessageId::FileIsCapture, {})});
+            }
+            if (const auto accepted = refuseConfigText(content); !accepted) {
+                return tl::unexpected(accepted.error());
             }
             if (auto size = sizeInErrorText(content)) {
                 return NotationReadings{std::move(*size)};

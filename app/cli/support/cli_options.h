@@ -23,6 +23,7 @@ struct ConnectionOptions {
     std::string bootstrap;
     std::optional<std::string> profile;
     std::string config;
+    std::string configProfile;
     std::vector<std::string> properties;  // KEY=VALUE of -X
     std::string keyLog;
     std::string timeout = "30s";

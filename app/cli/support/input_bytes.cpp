@@ -2,12 +2,24 @@
 
 #include "core/base/hex.h"
 #include "core/notation/read_notation.h"
+#include "core/workbench/config/detail/config_reader.h"
 
 #include <algorithm>
 
 namespace brokerscope {
 
+Result<void> refuseConfigText(std::string_view text) {
+    if (detail::isConfigText(text)) {
+        return failure(MessageId::Other,
+                       {"this is a client configuration, not bytes; connect with: bscope --config FILE diagnose"});
+    }
+    return {};
+}
+
 Result<ByteBuffer> readBytesText(const CommandContext& context, std::string_view text) {
+    if (const auto accepted = refuseConfigText(text); !accepted) {
+        return tl::unexpected(accepted.error());
+    }
     auto digits = fromHex(text);
     auto readings = readNotation(text, context.limits);
     if (!readings) {

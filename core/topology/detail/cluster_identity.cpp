@@ -102,15 +102,22 @@ bool ClusterIdentity::isEveryBrokerUnusable() const {
            });
 }
 
-std::optional<std::string> ClusterIdentity::bootstrapMapping() const {
+std::vector<std::string> ClusterIdentity::workingMappings() const {
     const std::lock_guard lock(m_mutex);
     if (!m_cluster || m_cluster->brokers.size() != 1) {
-        return std::nullopt;
+        return m_verifiedMappings;
     }
     const Endpoint& advertised = m_cluster->brokers.front().endpoint;
     const Endpoint working = mappedAddress(m_mappings, m_cluster->answeredBy);
-    return mappedAddress(m_mappings, advertised) != working ? std::optional(addressMappingText(advertised, working))
-                                                            : std::nullopt;
+    if (mappedAddress(m_mappings, advertised) == working) {
+        return {};
+    }
+    return {addressMappingText(advertised, working)};
+}
+
+void ClusterIdentity::setVerifiedMappings(std::vector<std::string> mappings) {
+    const std::lock_guard lock(m_mutex);
+    m_verifiedMappings = std::move(mappings);
 }
 
 std::string ClusterIdentity::withMapping(const Endpoint& address) const {
@@ -125,16 +132,24 @@ std::string ClusterIdentity::advertisement(const Endpoint& address) const {
 }
 
 std::string ClusterIdentity::mappingAdvice(const Endpoint& address) const {
-    const auto mapping = m_cluster->brokerAt(address) != nullptr ? bootstrapMapping() : std::nullopt;
-    return fmt::format("advertised.listeners, or map the address: --resolve {}.",
-                       mapping.value_or(address.toString() + "=HOST:PORT"));
+    std::vector<std::string> mappings = workingMappings();
+    if (mappings.empty() || m_cluster->brokerAt(address) == nullptr) {
+        mappings = {address.toString() + "=HOST:PORT"};
+    }
+    std::string options;
+    for (const std::string& mapping : mappings) {
+        const bool needsQuotes = mapping.find('*') != std::string::npos;
+        options += needsQuotes ? fmt::format(" --resolve '{}'", mapping) : " --resolve " + mapping;
+    }
+    return fmt::format("advertised.listeners, or map the address:{}.", options);
 }
 
 ClusterIdentity::Explanation ClusterIdentity::explainUnreachable(const Endpoint& address) const {
     const std::lock_guard lock(m_mutex);
     // A broker that has just stopped stays in the metadata for some seconds.
     return {fmt::format("{} is reachable, but {}", m_cluster->answeredBy.toString(), advertisement(address)),
-            (m_cluster->brokers.size() > 1 ? "If that broker is running, correct " : "Correct ") +
+            (m_cluster->brokers.size() > 1 && m_verifiedMappings.empty() ? "If that broker is running, correct "
+                                                                         : "Correct ") +
                 mappingAdvice(address)};
 }
 

@@ -54,8 +54,10 @@ public:
     // Every broker's address has a problem. A bootstrap server responded, so waiting for a failover will not help.
     bool isEveryBrokerUnusable() const;
 
-    // For a single broker: the mapping of its advertised address to the bootstrap address, unless that is in effect.
-    std::optional<std::string> bootstrapMapping() const;
+    // The mappings that lead to every broker, as --resolve takes them: those that were verified, or for a single broker
+    // that of its advertised address to the bootstrap address, unless it is in effect. Empty: none is known.
+    std::vector<std::string> workingMappings() const;
+    void setVerifiedMappings(std::vector<std::string> mappings);
     // These three require a learn() before.
     Explanation explainUnreachable(const Endpoint& address) const;
     Error clusterMismatch(const Endpoint& address, const std::string& foundId) const;
@@ -70,6 +72,7 @@ private:
     const AddressMappings m_mappings;
     mutable std::recursive_mutex m_mutex;
     std::optional<ClusterSnapshot> m_cluster;  // without topics
+    std::vector<std::string> m_verifiedMappings;
     std::set<Endpoint> m_reached;
     std::map<Endpoint, Problem> m_problems;
 };

@@ -6,6 +6,7 @@
 #include "core/workbench/client/detail/cluster_client.h"
 #include "core/workbench/client_settings.h"
 #include "core/workbench/connecting/detail/cluster_warnings.h"
+#include "core/workbench/connecting/detail/mapping_search.h"
 #include "core/workbench/workbench.h"
 
 #include <QElapsedTimer>
@@ -72,13 +73,17 @@ ConnectionStep stepAfter(ConnectionStep last, const SecuritySettings& security, 
 }
 
 ConnectionDiagnosis diagnoseBrokers(Workbench& workbench, const ClusterView& view, StepLog& log,
-                                    const CancelToken& cancel) {
+                                    const std::vector<Endpoint>& allBootstrap, const CancelToken& cancel) {
     const ClusterSnapshot& cluster = *view.snapshot;
     std::vector<std::string> lines;
     std::optional<FailureCause> cause;
     std::set<std::int32_t> failedBrokers;
     using AllVersions = std::vector<std::shared_ptr<const BrokerVersions>>;
-    for (const auto& broker : awaitResult(workbench.brokerVersions(), cancel).value_or(AllVersions())) {
+    const AllVersions versions = awaitResult(workbench.brokerVersions(), cancel).value_or(AllVersions());
+    ClusterSettings searched = workbench.settings();
+    searched.bootstrap = allBootstrap;
+    detail::searchBrokerMappings(searched, cancel);
+    for (const auto& broker : versions) {
         const std::string address = broker->endpoint.toString();
         const BrokerInfo* advertised = cluster.broker(broker->brokerId);
         const bool isFenced = advertised != nullptr && advertised->fenced;
@@ -98,7 +103,11 @@ ConnectionDiagnosis diagnoseBrokers(Workbench& workbench, const ClusterView& vie
                      explanation.evidence + ": " + own.message, explanation.nextStep};
         }
     }
-    log.add(ConnectionStep::Brokers, !cause, {{"brokers", std::move(lines)}});
+    StepDetails details{{"brokers", std::move(lines)}};
+    if (auto mappings = workbench.settings().identity->workingMappings(); cause && !mappings.empty()) {
+        details.emplace_back("mappings", std::move(mappings));
+    }
+    log.add(ConnectionStep::Brokers, !cause, std::move(details));
     ConnectionDiagnosis diagnosis = log.finish(std::move(cause));
     diagnosis.warnings = clusterWarnings(cluster, ClusterClient(workbench, {cancel, kBriefRetryPeriod}), failedBrokers);
     return diagnosis;
@@ -133,7 +142,9 @@ Result<StepDetails> checkDns(const ClusterSettings& settings) {
     return details;
 }
 
-ConnectionDiagnosis diagnoseAddress(ClusterSettings settings, const CancelToken& cancel) {
+ConnectionDiagnosis diagnoseAddress(ClusterSettings settings, const Endpoint& address, const CancelToken& cancel) {
+    const std::vector<Endpoint> allBootstrap = std::exchange(settings.bootstrap, {address});
+    settings.negotiate = true;
     StepLog log;
     for (const auto& [step, check] :
          {std::pair{ConnectionStep::Config, &checkConfig}, {ConnectionStep::Dns, &checkDns}}) {
@@ -165,7 +176,7 @@ ConnectionDiagnosis diagnoseAddress(ClusterSettings settings, const CancelToken&
             {{"clusterId", cluster.clusterId},
              {"brokers", std::ssize(cluster.brokers)},
              {"topics", std::ssize(cluster.topics)}});
-    return diagnoseBrokers(workbench, *view, log, cancel);
+    return diagnoseBrokers(workbench, *view, log, allBootstrap, cancel);
 }
 
 }  // namespace
@@ -179,10 +190,7 @@ ConnectionDiagnosis diagnoseConnection(const Result<ClusterSettings>& settings, 
     std::optional<ConnectionDiagnosis> furthest;
     std::vector<std::string> unusable;
     for (const Endpoint& address : settings->bootstrap) {
-        ClusterSettings one = *settings;
-        one.bootstrap = {address};
-        one.negotiate = true;
-        ConnectionDiagnosis diagnosis = diagnoseAddress(std::move(one), cancel);
+        ConnectionDiagnosis diagnosis = diagnoseAddress(*settings, address, cancel);
         if (diagnosis.steps.back().step == ConnectionStep::Brokers || cancel.isCancelled()) {
             furthest = std::move(diagnosis);
             break;

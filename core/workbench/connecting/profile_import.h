@@ -12,7 +12,8 @@ struct ImportedProfile {
     QStringList warnings;
 };
 
-// The profile refers to the file, where the secrets stay. Errors: BadConfig, also for what could not be honoured.
+// The profile refers to the file, where the secrets stay. Errors: BadConfig, also for what could not be honoured
+// and for what the file leaves open, such as a placeholder.
 Result<ImportedProfile> importConfigFile(Profile profile, const QString& path);
 // The settings become the profile's properties, and the secrets its secretValues. Errors: the same.
 Result<ImportedProfile> importConfigText(Profile profile, const QString& text);

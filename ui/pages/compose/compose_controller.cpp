@@ -113,6 +113,7 @@ void ComposeController::addRequestActions() {
     whenShown(ActionId::NewestVersion, [this] { m_page->chooseNewestVersion(); });
     whenShown(ActionId::ResetToExample, [this] { m_page->tools().resetToExample(); });
     on(ActionId::PasteRequest, [this] { m_page->tools().paste(); });
+    connect(&m_page->tools(), &RequestTools::configPasted, &context().workspace, &Workspace::configPasted);
     on(ActionId::ShowRequestTools, [this] { m_page->tools().showMenu(); });
     on(ActionId::FilterApis, [this] { m_page->focusFilter(); });
     on(ActionId::MalformRequest, [this] { m_page->tools().showFaults(); });

@@ -14,6 +14,7 @@
 #include "core/topology/node_values.h"
 #include "core/value/draft_json.h"
 #include "core/value/overlay_values.h"
+#include "core/workbench/config/detail/config_reader.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/compose/all_versions_window.h"
@@ -252,11 +253,16 @@ void RequestTools::resetToExample() {
 }
 
 void RequestTools::paste() {
+    const QString text = QGuiApplication::clipboard()->text();
+    if (detail::isConfigText(text.toStdString())) {
+        Q_EMIT configPasted(text);
+        return;
+    }
     const PastePlace place{static_cast<std::int16_t>(m_current->apiKey),
                            static_cast<std::int16_t>(m_current.draft().version())};
     m_pasting.start(
         this,
-        [context = m_context.frozen(), text = QGuiApplication::clipboard()->text(), place](const CancelToken&) {
+        [context = m_context.frozen(), text, place](const CancelToken&) {
             return std::make_shared<const Result<PastedRequest>>(
                 readPastedRequest(context.registry(), text.toStdString(), place, context.limits()));
         },

@@ -59,6 +59,7 @@ public:
 Q_SIGNALS:
     void sendRequested();
     void requestPasted();
+    void configPasted(const QString& text);
     void conversationSaveRequested();
 
 private:

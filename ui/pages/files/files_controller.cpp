@@ -7,13 +7,17 @@
 #include "ui/pages/files/file_view.h"
 
 #include <QAction>
+#include <QClipboard>
+#include <QGuiApplication>
 
 namespace brokerscope {
 
 FilesController::FilesController(PageContext& context)
     : PageController(Page::Files, ActionId::ShowFiles, context)
     , m_page(new FilesPage(context.reading, &context.window)) {
-    on(ActionId::PasteHex, [this] { m_page->paste(); });
+    context.actions.on(ActionId::PasteHex, this,
+                       [&context] { context.workspace.openText(QGuiApplication::clipboard()->text()); });
+    connect(m_page, &FilesPage::pasteRequested, context.actions.action(ActionId::PasteHex), &QAction::trigger);
     connect(m_page, &FilesPage::pathHovered, &context.status, &StatusLine::setPath);
     connect(m_page, &FilesPage::statusChanged, this, &PageController::statusChanged);
     connect(m_page, &FilesPage::openRequested, context.actions.action(ActionId::OpenFiles), &QAction::trigger);

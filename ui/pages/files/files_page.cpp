@@ -26,7 +26,6 @@
 #include "ui/widgets/search_field.h"
 
 #include <QCheckBox>
-#include <QClipboard>
 #include <QComboBox>
 #include <QGuiApplication>
 #include <QHeaderView>
@@ -96,7 +95,7 @@ QWidget* FilesPage::makeBar() {
     layout->setSpacing(Metrics::Spacing);
     auto* paste = new QPushButton(icon(QStringLiteral("bytes")), tr("Paste bytes"), bar);
     paste->setToolTip(tr("Identify the bytes on the clipboard: hex, a dump, a list, an escaped string or base64"));
-    connect(paste, &QPushButton::clicked, this, &FilesPage::paste);
+    connect(paste, &QPushButton::clicked, this, &FilesPage::pasteRequested);
     layout->addWidget(paste);
     layout->addWidget(makeCandidates());
     m_count = new ElidedLabel({}, ElidedLabel::Rank::Muted, bar);
@@ -403,10 +402,6 @@ void FilesPage::showCandidate(int index) {
     }
     m_view->showDocument(m_pastedTitle, facts.join(QStringLiteral(" · ")),
                          std::make_shared<OpenDocument>(candidate.tree, std::move(context)));
-}
-
-void FilesPage::paste() {
-    openText(QGuiApplication::clipboard()->text());
 }
 
 void FilesPage::cancelListing() {

@@ -45,7 +45,6 @@ public:
     void open(const QStringList& paths);
     void openText(const QString& hex);        // shown a little later
     void setPaths(const QStringList& paths);  // in place of those that are listed
-    void paste();
     // Ends what is read in the background.
     void cancel();
     // Ends the listing of what was opened; what was found of it so far is listed.
@@ -65,6 +64,7 @@ public:
     QString shownName() const;  // of the selected file; empty: none
 
 Q_SIGNALS:
+    void pasteRequested();
     void statusChanged();
     void openRequested();
     void filePasted(const QString& path);  // pasted text is a log or a capture, which this path names

@@ -1,0 +1,42 @@
+#pragma once
+
+#include "core/security/client_config.h"
+
+#include <optional>
+
+// The one reader of the files in which people keep a Kafka login (docs/security.md): Kafka's and librdkafka's
+// properties, Spring's and Quarkus's properties and YAML, JSON, variables, Docker Compose files and JAAS files.
+// It waits for the disk; any thread.
+namespace brokerscope::detail {
+
+// Selects one of a file's profiles, as an answer and among a Profile's properties.
+inline constexpr const char* kConfigProfileKey = "config.profile";
+
+// What the user has set apart from the file, by canonical key. A secret's value may be empty.
+using ConfigAnswers = std::map<std::string, std::string, std::less<>>;
+
+// What a file leaves open. It is answered by setting `key`.
+struct ConfigQuestion {
+    std::string key;
+    std::string problem;                    // without a final period, and without secrets
+    std::vector<std::string> choices = {};  // empty: any text
+
+    Error error() const;  // BadConfig, for where nobody can be asked
+};
+
+struct ConfigReading {
+    ClientConfig config;                          // without the answers; empty while the profile is open
+    std::optional<ConfigQuestion> question = {};  // the first one; do not connect while there is any
+};
+
+// `name` and `folder` are those of ClientConfig::parse(). Errors: BadConfig, also for a form that is not read.
+Result<ConfigReading> readConfigText(std::string_view bytes, const std::string& name, const std::string& folder,
+                                     const ConfigAnswers& answers);
+Result<ConfigReading> readConfigFile(const std::string& path, const ConfigAnswers& answers);
+// A question is an error here.
+Result<ClientConfig> loadAnsweredConfig(const std::string& path, const ConfigAnswers& answers);
+
+// Whether a text is a configuration, which may hold secrets, and not a log or a notation of bytes. It may be invalid.
+bool isConfigText(std::string_view bytes);
+
+}  // namespace brokerscope::detail

@@ -1,0 +1,39 @@
+#pragma once
+
+#include "core/workbench/config/detail/yaml_entries.h"
+
+namespace brokerscope::detail {
+
+inline constexpr std::size_t kMaxFlatConfigBytes = 1U << 18U;
+inline constexpr std::size_t kMaxConfigKeyBytes = 256;  // a longer one is no connection setting
+
+enum class ConfigSyntax : std::uint8_t { Properties, Variables, Yaml, Json, Jaas };
+
+// Entries that apply together: a Spring document, the keys of a Quarkus profile, or a Compose service's environment.
+struct ConfigSection {
+    std::string condition;  // such as "prod", "dev,test" or "prod & !cloud"; empty: always
+    ConfigDocument entries;
+};
+
+// A file of any syntax as keys and values, both as written. A later section overrides an earlier one.
+struct FlatConfig {
+    ConfigSyntax syntax = ConfigSyntax::Properties;
+    bool hasShellPlaceholders = false;  // ${NAME:-default} instead of ${NAME:default}
+    std::vector<ConfigSection> sections = {};
+};
+
+// As UTF-8 with "\n" as the line end, and without the fence of a Markdown code block. The functions below take this.
+std::string plainConfigText(std::string_view bytes);
+
+// By content; the file's name only settles what is valid both as YAML and as properties.
+ConfigSyntax configSyntaxOf(std::string_view text, const std::string& name);
+
+// Errors: BadConfig, for invalid syntax, a text above the max, and the forms that hold no client's settings, such as a
+// Kubernetes Secret. Those are named, with what to do.
+Result<FlatConfig> flattenConfig(std::string_view text, const std::string& name);
+
+// Whether the text is a JAAS file, an API key file or a Kubernetes Secret: a login whose secrets have no key to be
+// recognized by.
+bool isLoginFile(std::string_view text);
+
+}  // namespace brokerscope::detail

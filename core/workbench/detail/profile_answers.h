@@ -1,0 +1,23 @@
+#pragma once
+
+#include "core/workbench/config/detail/config_reader.h"
+#include "core/workbench/profile.h"
+
+namespace brokerscope::detail {
+
+// What a profile's own fields answer of the questions about its client configuration.
+inline ConfigAnswers answersOf(const Profile& profile) {
+    ConfigAnswers answers;
+    for (const QString& key : profile.secrets) {
+        answers[key.toStdString()];
+    }
+    for (const auto& [key, value] : profile.properties.asKeyValueRange()) {
+        answers[key.toStdString()] = value.toStdString();
+    }
+    if (!profile.bootstrap.isEmpty()) {
+        answers["bootstrap.servers"] = profile.bootstrap.toStdString();
+    }
+    return answers;
+}
+
+}  // namespace brokerscope::detail

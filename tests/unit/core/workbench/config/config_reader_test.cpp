@@ -1,0 +1,315 @@
+#include "core/workbench/config/detail/config_reader.h"
+
+#include "core/security/security_settings.h"
+#include "core/workbench/connecting/detail/config_import.h"
+
+#include <QFile>
+#include <QScopeGuard>
+#include <QTemporaryDir>
+
+#include <fmt/ranges.h>
+#include <gmock/gmock.h>
+
+namespace brokerscope::detail {
+namespace {
+
+using ::testing::AllOf;
+using ::testing::HasSubstr;
+using ::testing::Not;
+
+// "ADDRESS PROTOCOL USER:PASSWORD", "? KEY [CHOICES] PROBLEM", or "! ERROR".
+std::string readingOf(std::string_view text, const ConfigAnswers& answers = {}) {
+    const auto reading = readConfigText(text, "f", {}, answers);
+    if (reading && reading->question) {
+        const ConfigQuestion& question = *reading->question;
+        return fmt::format("? {} [{}] {}", question.key, fmt::join(question.choices, " "), question.problem);
+    }
+    const auto config = reading.and_then([](const ConfigReading& one) { return one.config.resolved(); });
+    if (!config) {
+        return "! " + config.error().text();
+    }
+    return fmt::format("{} {} {}:{}", config->text("bootstrap.servers"), config->text("security.protocol"),
+                       config->text("sasl.username"), config->text("sasl.password"));
+}
+
+std::string withJaas(std::string text) {
+    return text.replace(text.find("JAAS;"), 4,
+                        "org.apache.kafka.common.security.plain.PlainLoginModule required username='u' password='p'");
+}
+
+auto setVariable(const char* name, const char* value) {
+    qputenv(name, value);
+    return qScopeGuard([name] { qunsetenv(name); });
+}
+
+QString writeConfig(const QTemporaryDir& folder, const char* name, const std::string& text) {
+    QFile file(folder.filePath(QLatin1String(name)));
+    EXPECT_TRUE(file.open(QIODevice::WriteOnly));
+    file.write(QByteArray::fromStdString(text));
+    return file.fileName();
+}
+
+const std::vector<std::string> kFormsOfOneLogin{
+    withJaas("server.port=80\nspring.kafka.bootstrap-servers=b:1\nspring.kafka.security.protocol=SASL_SSL\n"
+             "spring.kafka.properties[sasl.mechanism]=PLAIN\nspring.kafka.properties.sasl.jaas.config=JAAS;\n"
+             "server.ssl.key-store=web.p12\nspring.security.user.password=other\n"),
+    withJaas(
+        "spring:\n  kafka:\n    bootstrapServers:\n    - b:1\n    security: {protocol: SASL_SSL}\n    properties:\n"
+        "      \"[sasl.mechanism]\": PLAIN  # comment\n      sasl:\n        jaas:\n          config: >\n"
+        "            JAAS;\n  application:\n    name: @project.name@\n"),
+    "spring:\n  kafka:\n    bootstrap-servers: b:1\n    security.protocol: SASL_SSL\n    properties.sasl.mechanism: "
+    "PLAIN\n"
+    "    jaas:\n      enabled: true\n      login-module: x.security.plain.PlainLoginModule\n      options:\n"
+    "        username: u\n        password: p\n",
+    withJaas("spring.kafka.bootstrap-servers=other:1\nspring.cloud.stream.kafka.binder.brokers=b:1\n"
+             "spring.cloud.stream.kafka.binder.configuration.security.protocol=SASL_SSL\n"
+             "spring.cloud.stream.kafka.binder.configuration.sasl.mechanism=PLAIN\n"
+             "spring.cloud.stream.kafka.binder.configuration.sasl.jaas.config=JAAS;\n"),
+    withJaas("%prod.kafka.bootstrap.servers=b:1\nkafka.security.protocol=SSL\nkafka.sasl.mechanism=PLAIN\n"
+             "%prod.mp.messaging.incoming.security-events.security.protocol=SASL_SSL\n"
+             "%prod.mp.messaging.connector.smallrye-kafka.sasl.jaas.config=JAAS;\nkafka.sasl.mechanism=PLAIN\n"
+             "%prod.mp.messaging.incoming.security-events.topic=t\n%prod.kafka.security.protocol=SASL_SSL\n"
+             "kafka.security.protocol=\n"),
+    "# comment\nexport KAFKA_BROKERS=\"b:1\"\r\nKAFKA_SECURITY_PROTOCOL=SASL_SSL # "
+    "comment\nKAFKA_SASL_MECHANISM='PLAIN'\n"
+    "KAFKA_USERNAME=u\nSECRET=p\nKAFKA_PASSWORD=$SECRET\nKAFKA_SSL_CA_LOCATION=\nDB_PASSWORD=other\n",
+    withJaas("SPRING_KAFKA_BOOTSTRAPSERVERS=b:1\nSPRING_KAFKA_SECURITY_PROTOCOL=SASL_SSL\n"
+             "SPRING_KAFKA_PROPERTIES_SASL_MECHANISM=PLAIN\nSPRING_KAFKA_PROPERTIES_SASL_JAAS_CONFIG=\"JAAS;\"\n"),
+    "// comment\n{\n\t\"bootstrap.servers\":[\"b:1\"], \"security.protocol\":\"SASL_SSL\", "
+    "\"sasl.mechanism\":\"PLAIN\",\n"
+    "\t\"sasl\": {\"username\":\"u\",\"password\":\"\\u0070\"},\n}\n",
+    "x-kafka: &login\n  KAFKA_SECURITY_PROTOCOL: SASL_SSL\n  KAFKA_SASL_MECHANISM: PLAIN\n  KAFKA_SASL_USERNAME: "
+    "other\n"
+    "services:\n  app:\n    environment:\n      KAFKA_SASL_USERNAME: u\n      <<: *login\n"
+    "      KAFKA_SASL_PASSWORD: ${UNSET_BY_TEST:-p}\n      KAFKA_BOOTSTRAP_SERVERS: b:1\n"
+    "  tool:\n    environment:\n      - KAFKA_BOOTSTRAP_SERVERS=app:9092\n",
+    "shop:\n  events:\n    props:\n      bootstrap.servers: b:1\n      security.protocol: SASL_SSL\n"
+    "      sasl.mechanism: PLAIN\n      sasl.username: u\n      sasl.password: p\n",
+};
+
+TEST(ConfigReader, EveryFormGivesTheSameLogin) {
+    for (const std::string& text : kFormsOfOneLogin) {
+        EXPECT_EQ(readingOf(text), "b:1 SASL_SSL u:p") << text;
+        EXPECT_TRUE(isConfigText(text)) << text;
+        std::string fenced = "```yaml\n" + text + "```\n";
+        std::ranges::replace(fenced, '\n', '\r');
+        EXPECT_EQ(readingOf(fenced), "b:1 SASL_SSL u:p") << text;
+    }
+    EXPECT_EQ(readingOf(R"({"sasl.username":"\ud83d\ude00","security.protocol":"SSL"})"), " SSL \xf0\x9f\x98\x80:");
+}
+
+TEST(ConfigReader, KafkasOwnFilesAreTakenAsTheyAreWritten) {
+    const auto variable = setVariable("secret", "other");
+    EXPECT_EQ(
+        readingOf("bootstrap.servers: b:1\nsecurity.protocol: SASL_SSL\nsasl.username: 'u\nsasl.password: a${secret}\n"
+                  "kafka.security.protocol=PLAINTEXT\nbasic.auth.user.info={{ KEY }}\n"),
+        "b:1 SASL_SSL 'u:a${secret}");
+    EXPECT_EQ(readingOf("bootstrap.servers=b:1\nkafka.bootstrap.servers=c:1\nproducer.security.protocol=SSL\n"),
+              "b:1  :");
+}
+
+TEST(ConfigReader, SpringsPrecedenceDoesNotDependOnTheOrder) {
+    const std::string client = "spring.kafka.consumer.properties.security.protocol=SASL_SSL\n"
+                               "spring.kafka.consumer.security.protocol=SASL_PLAINTEXT\n";
+    const std::string common =
+        "spring.kafka.properties.security.protocol=SSL\nspring.kafka.security.protocol=PLAINTEXT\n"
+        "spring.kafka.bootstrap-servers[0]=a:1\nspring.kafka.bootstrap-servers[1]=b:1\n";
+    EXPECT_EQ(readingOf(common), "a:1,b:1 SSL :");
+    EXPECT_THAT(readingOf(client + common), HasSubstr("? config.profile [default consumer]"));
+    EXPECT_EQ(readingOf(client + common, {{kConfigProfileKey, "consumer"}}), "a:1,b:1 SASL_SSL :");
+}
+
+TEST(ConfigReader, SpringsStoresBecomeKafkas) {
+    const auto reading = readConfigText("spring.kafka.security.protocol=SSL\nspring.kafka.ssl.key-store-password=k\n"
+                                        "spring.kafka.ssl.trust-store-location=file:///certs/t.jks\n"
+                                        "spring.kafka.properties.schema.registry.ssl.truststore.type=X\n",
+                                        "f", {}, {});
+    ASSERT_TRUE(reading && !reading->question);
+    const TlsSettings tls = securitySettings(reading->config).value().tls.value();
+    EXPECT_EQ(reading->config.text("ssl.truststore.location"), "/certs/t.jks");
+    EXPECT_EQ(tls.identity.password, "k");
+}
+
+TEST(ConfigReader, ProfilesThatDifferAreAQuestion) {
+    const std::string yaml =
+        "spring:\n  kafka:\n    bootstrap-servers: b:1\n---\nspring.config.activate.on-profile: prod | qa\n"
+        "spring.kafka.security.protocol: SSL\n---\nspring.profiles: quiet\nlogging.level: off\n";
+    EXPECT_THAT(readingOf(yaml), HasSubstr("? config.profile [default prod] "));
+    EXPECT_EQ(readingOf(yaml, {{kConfigProfileKey, "qa"}}), "b:1 SSL :");
+    EXPECT_EQ(readingOf(yaml, {{kConfigProfileKey, "quiet,prod"}}), "b:1 SSL :");
+    EXPECT_EQ(readingOf(yaml, {{kConfigProfileKey, "default"}}), "b:1  :");
+    EXPECT_THAT(readingOf(yaml, {{kConfigProfileKey, "live"}}),
+                HasSubstr("no profile \"live\". Use one of: default, prod"));
+    EXPECT_EQ(readingOf("spring.profiles.active: prod\n" + yaml), "b:1 SSL :");
+    EXPECT_THAT(
+        readingOf(
+            "kafka.bootstrap.servers=b:1\n#---\nspring.config.activate.on-profile=!dev\nkafka.security.protocol=SSL"),
+        HasSubstr("[default dev]"));
+    // The address may come from -b, so a profile without one is not passed over.
+    EXPECT_THAT(
+        readingOf(
+            "kafka.security.protocol=SSL\n%dev.kafka.security.protocol=PLAINTEXT\n%dev.kafka.bootstrap.servers=b:1"),
+        HasSubstr("[default dev]"));
+}
+
+TEST(ConfigReader, ActiveProfilesBringTheirGroupsAndIncludes) {
+    const std::string secure = "spring.kafka.bootstrap-servers=b:1\n#---\nspring.config.activate.on-profile=secure\n"
+                               "spring.kafka.security.protocol=SSL\n";
+    for (const char* activation :
+         {"spring.profiles.active=prod\nspring.profiles.group.prod[0]=a\nspring.profiles.group.a=secure\n",
+          "spring.profiles.include=secure\n", "spring.profiles.active=${UNSET_BY_TEST:secure}\n"}) {
+        EXPECT_EQ(readingOf(activation + secure), "b:1 SSL :") << activation;
+    }
+    EXPECT_EQ(readingOf("spring.profiles.group.prod=secure\n" + secure, {{kConfigProfileKey, "prod"}}), "b:1 SSL :");
+    EXPECT_THAT(readingOf("spring.profiles.active=${UNSET_BY_TEST}\n" + secure), HasSubstr("? config.profile"));
+}
+
+TEST(ConfigReader, VerificationIsOffOnlyIfTheFrameworkTurnsItOffAndThenVisibly) {
+    const auto imported = [](const char* prefix) {
+        const QString text =
+            QStringLiteral("spring.kafka.security.protocol=SSL\n%1ssl.endpoint.identification.algorithm=");
+        return importConfigText({}, text.arg(QLatin1String(prefix))).value();
+    };
+    const QString key = QStringLiteral("ssl.endpoint.identification.algorithm");
+    EXPECT_FALSE(imported("spring.kafka.").profile.properties.contains(key));
+    EXPECT_EQ(imported("spring.kafka.properties.").profile.properties.value(key), u"none");
+    EXPECT_THAT(imported("spring.kafka.properties.").warnings.value(0).toStdString(), HasSubstr("certificates off"));
+}
+
+TEST(ConfigReader, APlaceholderForTheWholeLoginIsAskedForOnlyIfItIsUsed) {
+    const std::string text =
+        "kafka.sasl.mechanism=PLAIN\nkafka.sasl.jaas.config=${UNSET_BY_TEST}\n"
+        "quarkus.openshift.env.mapping.KAFKA_SSL_TRUSTSTORE_PASSWORD.from-secret=s\nkafka.security.protocol=";
+    EXPECT_EQ(readingOf(text + "PLAINTEXT"), " PLAINTEXT :");
+    EXPECT_THAT(readingOf(text + "SASL_SSL"), HasSubstr("? sasl.password"));
+}
+
+TEST(ConfigReader, SecurityIsNeverDroppedInSilence) {
+    for (const char* line :
+         {"spring.kafka.ssl.bundle=b", "kafka.api.secret=hunter2", "spring.kafka.ssl=true",
+          "kafka.tls-configuration-name=t", "spring.kafka.security.protocl=SSL", "shop.security.protocol=SSL",
+          "shop.sasl.mechanism=PLAIN", "spring.kafka.properties.sasl.password=hunter2",
+          "spring.kafka.ssl.trust-store-location=t"}) {
+        const std::string text = std::string("spring.kafka.bootstrap-servers=b:1\n") + line;
+        EXPECT_THAT(readingOf(text),
+                    AllOf(HasSubstr("? security.protocol [SASL_SSL"), HasSubstr("f:2: "), Not(HasSubstr("hunter2"))));
+        EXPECT_THAT(readingOf(text, {{"security.protocol", "PLAINTEXT"}}), ::testing::StartsWith("b:1 ")) << line;
+    }
+    EXPECT_THAT(readingOf("contexts:\n  dev:\n    brokers: [b:1]\n    tls:\n      enabled: true\n"),
+                HasSubstr("contexts.dev.tls.enabled"));
+    EXPECT_EQ(readingOf("kafka.bootstrap.servers=b:1\nkafka.ssl.enabled=false\nserver.ssl.enabled=true\nspring.mail."
+                        "sasl.enable=true"),
+              "b:1  :");
+}
+
+TEST(ConfigReader, PlaceholdersComeFromTheEnvironmentTheFileOrTheirDefault) {
+    const std::string text =
+        "kafka.bootstrap.servers=${TEST_HOST:${app.host:c}}:1\napp.host=b\napp.protocol=SASL_SSL\n"
+        "kafka.security.protocol=${app.protocol}\nkafka.sasl.mechanism=PLAIN\nkafka.client.id=${random.uuid}\n"
+        "kafka.sasl.jaas.config=M required username=\"${TEST_USER:-1}\" password=\"${test.secret}\";\n";
+    EXPECT_THAT(readingOf(text), AllOf(HasSubstr("? sasl.password"), HasSubstr("f:7"), HasSubstr("${test.secret}")));
+    EXPECT_THAT(readingOf(text, {{"sasl.password", ""}}), ::testing::StartsWith("b:1 SASL_SSL -1:"));
+    const auto host = setVariable("TEST_HOST", "a");
+    const auto secret = setVariable("TEST_SECRET", "p\"");
+    EXPECT_EQ(readingOf(text), "a:1 SASL_SSL -1:p\"");
+    const ImportedProfile imported = importConfig({}, {.text = QString::fromStdString(text)}, {}).value();
+    EXPECT_EQ(imported.profile.secretValues.value(QStringLiteral("sasl.password")), u"${environment:TEST_SECRET}");
+    EXPECT_THAT(imported.warnings.join(u' ').toStdString(), HasSubstr("environment variable TEST_SECRET"));
+}
+
+TEST(ConfigReader, KafkasReferencesKeepTheirMeaning) {
+    const auto host = setVariable("TEST_HOST", "b:1");
+    EXPECT_EQ(
+        readingOf("kafka.config.providers=myEnv\nkafka.bootstrap.servers=${myEnv:TEST_HOST}\n"
+                  "kafka.config.providers.myEnv.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider"),
+        "b:1  :");
+}
+
+TEST(ConfigReader, UnfilledPlaceholdersAreAQuestion) {
+    for (const char* value : {"{{ CLUSTER_API_SECRET }}", "<password>", "${KAFKA_PASSWORD}"}) {
+        EXPECT_THAT(readingOf(std::string("security.protocol=SASL_SSL\nsasl.password=") + value),
+                    AllOf(HasSubstr("? sasl.password"), HasSubstr(value)));
+    }
+    for (const char* value : {"@secret@", "{cipher}hunter2", "${aes-gcm-nopadding::hunter2}", "${a}"}) {
+        EXPECT_THAT(
+            readingOf(std::string("a=${b}${b}\nb=${a}${a}\nkafka.security.protocol=SASL_SSL\nkafka.sasl.password=") +
+                      value),
+            AllOf(HasSubstr("? sasl.password"), Not(HasSubstr("hunter2"))));
+    }
+}
+
+TEST(ConfigReader, AJaasFileLeavesTheProtocolOpen) {
+    const std::string jaas =
+        "/*\nKafkaClient { Old required; };\n*/\nKafkaClient {\n"
+        "  x.security.scram.ScramLoginModule required\n  username=\"u\"\n  password=\"p};\";\n};\n";
+    EXPECT_TRUE(isConfigText(jaas));
+    EXPECT_THAT(readingOf(jaas), HasSubstr("? security.protocol"));
+    EXPECT_THAT(readingOf(jaas, {{"security.protocol", "SASL_SSL"}}), HasSubstr("? sasl.mechanism"));
+    EXPECT_EQ(readingOf(jaas, {{"security.protocol", "SASL_SSL"}, {"sasl.mechanism", "SCRAM-SHA-512"}}), "  u:p};");
+    const QTemporaryDir folder;
+    const QString options =
+        QStringLiteral("-Xmx1g -Djava.security.auth.login.config=") + writeConfig(folder, "j", jaas);
+    const auto variable = setVariable("KAFKA_OPTS", qPrintable(options));
+    const std::string beside = "security.protocol=SASL_SSL\nsasl.mechanism=SCRAM-SHA-512\n";
+    EXPECT_EQ(readingOf(beside), " SASL_SSL u:p};");
+    EXPECT_EQ(readingOf(beside + "sasl.username=own"), " SASL_SSL own:");
+}
+
+TEST(ConfigReader, OtherFormsAreNamed) {
+    for (const auto& [text, name] : std::map<std::string, std::string>{
+             {"=== key ===\n\nAPI key:\nk\n\nAPI secret:\nhunter2\n", "Confluent Cloud API key file"},
+             {"apiVersion: v1\nkind: Secret\ndata:\n  password: hunter2\n", "Kubernetes Secret"},
+             {"KafkaServer {\n  PlainLoginModule required user_a=\"hunter2\";\n};",
+              "without a complete KafkaClient section"},
+             {"services:\n  k:\n    environment:\n      KAFKA_ADVERTISED_LISTENERS: A://localhost:2\n"
+              "  ui:\n    environment:\n      KAFKA_BROKERS: k:1\n",
+              "is published: A://localhost:2"},
+             {"kafka:\n  bootstrap-servers: b:1\n password: [hunter2\n", "f:3: invalid YAML"},
+             {"My file\nkafka:\n  bootstrap-servers: b:1\n  security:\n    protocol: SSL\n", "f:2: invalid YAML"},
+             {"{\n\"bootstrap.servers\": hunter2}", "f:2:"}}) {
+        EXPECT_THAT(readingOf(text), AllOf(::testing::StartsWith("! "), HasSubstr(name), Not(HasSubstr("hunter2"))));
+        EXPECT_TRUE(isConfigText(text)) << text;
+    }
+}
+
+TEST(ConfigReader, HostileFilesEndAtALimit) {
+    std::string laughs = "a0: &a0\n  - x\n";
+    std::string profiles;
+    for (int number = 1; number < 40; ++number) {
+        laughs += fmt::format("a{0}: &a{0} [*a{1}, *a{1}]\n", number, number - 1);
+        profiles += fmt::format("%p{0}.kafka.bootstrap.servers=b:{0}\n", number);
+    }
+    EXPECT_THAT(readingOf(laughs), HasSubstr("too many values"));
+    EXPECT_THAT(readingOf("a:\n  " + std::string(100'000, '[')), HasSubstr("more than 32 levels"));
+    EXPECT_THAT(readingOf(profiles), HasSubstr("more than 32 profiles"));
+    EXPECT_THAT(readingOf("a:\n  b: " + std::string(300'000, 'x')), HasSubstr("larger than 262144 bytes"));
+    EXPECT_THAT(readingOf("kafka.bootstrap.servers=b:1\n" + std::string(300'000, '#')),
+                HasSubstr("larger than 262144 bytes"));
+}
+
+TEST(ConfigReader, LogsBytesAndBodiesAreNoConfigurations) {
+    for (const char* text : {"0000000a0012000000000001ffff", "b:1,kafka:9092", "Invalid url in bootstrap.servers: x",
+                             "[2026-01-02 03:04:05,000] INFO ProducerConfig values:\n\tbootstrap.servers = [b:1]\n",
+                             R"({"brokers":[{"host":"kafka","port":1}],"configs":[{"name":"sasl.jaas.config"}]})"}) {
+        EXPECT_FALSE(isConfigText(text)) << text;
+    }
+}
+
+TEST(ConfigReader, AProfileStoresTheAnswersAboutItsFile) {
+    const QTemporaryDir folder;
+    const QString path = writeConfig(folder, "application.properties",
+                                     "kafka.bootstrap.servers=a:1\n%prod.kafka.bootstrap.servers=b:1\n"
+                                     "%prod.kafka.security.protocol=SASL_PLAINTEXT\nkafka.sasl.mechanism=PLAIN\n"
+                                     "kafka.sasl.username=u\nkafka.sasl.password=${UNSET_BY_TEST}\n");
+    writeConfig(folder, "application-qa.yml", "");
+    EXPECT_THAT(importConfigFile({}, path).error().text(), HasSubstr("--config-profile: default, prod"));
+    const auto imported =
+        importConfig({}, {.path = path}, {{kConfigProfileKey, "prod"}, {"sasl.password", "p"}}).value();
+    EXPECT_THAT(imported.warnings.join(u' ').toStdString(), HasSubstr("without application-qa.yml"));
+    EXPECT_EQ(imported.profile.bootstrap, u"b:1");
+    EXPECT_EQ(imported.profile.properties.keys(), QStringList{QLatin1String(kConfigProfileKey)});
+    EXPECT_EQ(securitySettings(imported.profile.clientConfig().value()).value().sasl->password, "p");
+}
+
+}  // namespace
+}  // namespace brokerscope::detail

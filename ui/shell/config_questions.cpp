@@ -1,0 +1,59 @@
+#include "ui/shell/config_questions.h"
+
+#include <QInputDialog>
+#include <QLabel>
+
+namespace brokerscope {
+
+void withConfigAnswers(QWidget& parent, const detail::ConfigSource& source, const detail::ConfigAnswers& answers,
+                       const std::function<void(const detail::ConfigAnswers&)>& done) {
+    const auto reading = detail::readConfig(source, answers);
+    if (!reading || !reading->question) {
+        done(answers);
+        return;
+    }
+    const detail::ConfigQuestion& question = *reading->question;
+    const QString key = QString::fromStdString(question.key);
+    const QString prompt = question.key == detail::kConfigProfileKey ? QInputDialog::tr("Profile") : key;
+    auto* dialog = new QInputDialog(&parent);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(QInputDialog::tr("Import configuration"));
+    dialog->setLabelText(QStringLiteral("%1.\n\n%2:").arg(QString::fromStdString(question.problem), prompt));
+    if (question.choices.empty()) {
+        dialog->setTextEchoMode(ClientConfig::isSecret(question.key) ? QLineEdit::Password : QLineEdit::Normal);
+    } else {
+        QStringList choices;
+        std::ranges::transform(question.choices, std::back_inserter(choices), &QString::fromStdString);
+        dialog->setOption(QInputDialog::UseListViewForComboBoxItems);
+        dialog->setComboBoxItems(choices);
+    }
+    dialog->findChild<QLabel*>()->setWordWrap(true);
+    QObject::connect(
+        dialog, &QInputDialog::textValueSelected, &parent,
+        [&parent, source, answers, done, key](const QString& value) {
+            detail::ConfigAnswers more = answers;
+            if (!value.isEmpty()) {
+                more[key.toStdString()] = value.toStdString();
+            }
+            withConfigAnswers(parent, source, more, done);
+        },
+        Qt::QueuedConnection);
+    dialog->open();
+}
+
+// textEdited comes before textChanged, so `before` is still the earlier text.
+void divertConfigText(QLineEdit& field, const std::function<void(const QString&)>& take) {
+    const auto before = std::make_shared<QString>(field.text());
+    QObject::connect(&field, &QLineEdit::textEdited, &field, [&field, before, take](const QString& edited) {
+        const QString text = edited;  // setText() changes the argument
+        const bool isTyped = std::abs(text.size() - before->size()) <= 1;
+        const QString inserted = text.startsWith(*before) ? text.mid(before->size()) : text;
+        if (!isTyped && detail::isConfigText(inserted.toStdString())) {
+            field.setText(QString(*before));
+            take(inserted);
+        }
+    });
+    QObject::connect(&field, &QLineEdit::textChanged, &field, [&field, before] { *before = field.text(); });
+}
+
+}  // namespace brokerscope
