@@ -7,6 +7,7 @@
 #include "core/schema/api_keys.h"
 
 #include <algorithm>
+#include <set>
 
 namespace brokerscope {
 namespace {
@@ -30,7 +31,17 @@ bool isPartitionNumber(const FieldSpec& field) {
 
 bool namesTheSame(const FieldSpec& a, const FieldSpec& b) {
     return a.jsonName == b.jsonName || (!a.entityType.empty() && a.entityType == b.entityType) ||
-           (isPartitionNumber(a) && isPartitionNumber(b));
+           (isPartitionNumber(a) && isPartitionNumber(b)) || (a.jsonName == "name" && b.jsonName == "user");
+}
+
+bool isOfUsers(const FieldLayout& list) {
+    return list.structure->fields.front().spec->jsonName == "user";
+}
+
+bool namesTopic(const StructLayout* layout) {
+    return layout != nullptr && std::ranges::any_of(layout->fields, [](const FieldLayout& field) {
+               return !field.isArray && field.spec->entityType == "topicName";
+           });
 }
 
 // The part of the request that one structure of the response is about: a structure, or an element of a list of keys.
@@ -40,14 +51,39 @@ struct RequestPart {
     const StructLayout* layout = nullptr;
     const DraftStruct* structure = nullptr;
 
-    const FieldLayout* listFor(const FieldLayout& responseList) const {
-        const FieldLayout* first = nullptr;
-        for (const FieldLayout& field : fields()) {
-            if (field.isArray && (first == nullptr || field.spec->jsonName == responseList.spec->jsonName)) {
-                first = &field;
+    // The elements of the list with the name of `responseList`, or else of the first list. Users have several.
+    std::vector<RequestPart> partsFor(const FieldLayout& responseList) const {
+        auto source = std::ranges::find_if(fields(), [&responseList](const FieldLayout& field) {
+            return field.spec->jsonName == responseList.spec->jsonName;
+        });
+        if (source == fields().end()) {
+            source = std::ranges::find_if(fields(), &FieldLayout::isArray);
+        }
+        std::vector<RequestPart> parts;
+        for (auto field = source; field != fields().end() && (field == source || isOfUsers(responseList)); ++field) {
+            if (const auto* list = std::get_if<std::unique_ptr<DraftArray>>(&structure->fields[field->spec->index])) {
+                addElements(*field, **list, responseList, parts);
             }
         }
-        return first;
+        return parts;
+    }
+
+    static void addElements(const FieldLayout& field, const DraftArray& list, const FieldLayout& responseList,
+                            std::vector<RequestPart>& parts) {
+        // AlterReplicaLogDirs has its topics inside of folders, and its response has not.
+        const bool isDeeper = namesTopic(responseList.structure) && field.structure != nullptr &&
+                              !namesTopic(field.structure) &&
+                              std::ranges::any_of(field.structure->fields, namesTopic, &FieldLayout::structure);
+        for (const DraftValue& element : list.elements) {
+            const auto* inner = std::get_if<std::unique_ptr<DraftStruct>>(&element);
+            const RequestPart part = inner != nullptr ? RequestPart{&field, nullptr, field.structure, inner->get()}
+                                                      : RequestPart{&field, &element};
+            if (isDeeper) {
+                std::ranges::copy(part.partsFor(responseList), std::back_inserter(parts));
+            } else {
+                parts.push_back(part);
+            }
+        }
     }
 
     std::span<const FieldLayout> fields() const {
@@ -57,6 +93,15 @@ struct RequestPart {
 
 void copyIdentity(const RequestPart& part, const StructLayout& layout, DraftStruct& response) {
     for (const FieldLayout& field : layout.fields) {
+        if (field.isArray && field.spec->jsonName == "entity") {
+            auto entity = std::make_unique<DraftArray>();
+            for (const RequestPart& component : part.partsFor(field)) {
+                auto copy = std::make_unique<DraftStruct>(makeStruct(*field.structure->spec));
+                copyIdentity(component, *field.structure, *copy);
+                entity->elements.emplace_back(std::move(copy));
+            }
+            response.fields[field.spec->index] = std::move(entity);
+        }
         if (field.isArray || field.structure != nullptr || field.spec->jsonName.starts_with("error") ||
             field.spec->jsonName == "timestamp") {
             continue;
@@ -68,7 +113,8 @@ void copyIdentity(const RequestPart& part, const StructLayout& layout, DraftStru
         for (const FieldLayout& source : part.fields()) {
             const DraftValue& value = part.structure->fields[source.spec->index];
             if (!source.isArray && source.type == field.type && field.type != FieldType::Records &&
-                namesTheSame(*source.spec, *field.spec) && !std::holds_alternative<DraftNull>(value)) {
+                namesTheSame(*source.spec, *field.spec) &&
+                (field.nullable || !std::holds_alternative<DraftNull>(value))) {
                 response.fields[field.spec->index] = cloneValue(value);
                 break;
             }
@@ -114,22 +160,18 @@ public:
 
 private:
     bool fillList(const RequestPart& part, const FieldLayout& list, DraftValue& target) const {
-        const FieldLayout* source = part.listFor(list);
-        const auto* requested =
-            source != nullptr ? std::get_if<std::unique_ptr<DraftArray>>(&part.structure->fields[source->spec->index])
-                              : nullptr;
-        if (requested == nullptr) {
-            return false;
-        }
         bool hasCode = false;
         auto entries = std::make_unique<DraftArray>();
-        for (const DraftValue& element : (*requested)->elements) {
-            const auto* structure = std::get_if<std::unique_ptr<DraftStruct>>(&element);
+        std::set<std::string> users;
+        for (const RequestPart& requested : part.partsFor(list)) {
             auto entry = std::make_unique<DraftStruct>(makeStruct(*list.structure->spec));
-            hasCode |= fill(structure != nullptr ? RequestPart{source, nullptr, source->structure, structure->get()}
-                                                 : RequestPart{source, &element},
-                            *list.structure, *entry);
-            entries->elements.emplace_back(std::move(entry));
+            hasCode |= fill(requested, *list.structure, *entry);
+            // A user has one result for all of its credentials.
+            const FieldSpec& first = *list.structure->fields.front().spec;
+            const auto* user = std::get_if<DraftText>(&entry->fields[first.index]);
+            if (!isOfUsers(list) || user == nullptr || users.insert(user->bytes).second) {
+                entries->elements.emplace_back(std::move(entry));
+            }
         }
         target = std::move(entries);
         return hasCode;

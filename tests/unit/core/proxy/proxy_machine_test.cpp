@@ -10,6 +10,7 @@
 #include "core/value/json_reader.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -384,6 +385,76 @@ TEST(ErrorResponse, IsValidAtEveryVersionOfTheClientsApis) {
             const auto response = decodeResponseFrame(schemas(), key, version, frame);
             EXPECT_THAT(response->diagnostics, IsEmpty());
             EXPECT_EQ(summarizeErrors(bodyOf(response)).findings.at(0).code, 7);
+        }
+    }
+}
+
+// Two elements in every list, and a text of its own in every string.
+std::string filledJson(const StructLayout& layout, int& count) {
+    std::vector<std::string> members;
+    for (const FieldLayout& field : layout.fields) {
+        const auto value = [&]() -> std::string {
+            if (field.structure != nullptr) {
+                return filledJson(*field.structure, count);
+            }
+            return fmt::format(fmt::runtime(field.type == FieldType::String ? R"("name-{}")" : "{}"), ++count % 100);
+        };
+        const bool isFilled =
+            field.structure != nullptr || field.type == FieldType::String || field.type == FieldType::Int32;
+        if (isFilled) {
+            members.push_back(fmt::format(R"("{}":{})", field.spec->jsonName,
+                                          field.isArray ? fmt::format("[{},{}]", value(), value()) : value()));
+        }
+    }
+    return fmt::format("{{{}}}", fmt::join(members, ","));
+}
+
+// Of the entries that have an error code, or have such entries below them. Returns the number of error codes.
+int expectNamedEntries(const NodeRef& structure) {
+    int codes = 0;
+    std::vector<NodeRef> keys;
+    for (std::size_t at = 0; at < structure.childCount(); ++at) {
+        const NodeRef child = structure.child(at);
+        if (child.field() != nullptr && child.kind() == NodeKind::Scalar && isErrorCode(*child.field())) {
+            ++codes;
+        } else if (child.kind() == NodeKind::String && !child.name().ends_with("ErrorMessage") &&
+                   child.name() != "Metadata") {
+            keys.push_back(child);
+        } else {
+            codes += expectNamedEntries(child);
+        }
+    }
+    if (structure.elementIndex() >= 0 && !keys.empty() && codes > 0) {
+        EXPECT_FALSE(keys.front().content().empty()) << keys.front().path();
+    }
+    return codes;
+}
+
+TEST(ErrorResponse, NamesEveryEntryOfEveryRequest) {
+    const std::map<std::string, int> codesByApi{
+        {"AlterUserScramCredentials", 4}, {"AlterReplicaLogDirs", 8}, {"AlterClientQuotas", 2}, {"Produce", 4}};
+    for (const ApiInfo& api : schemas().apis()) {
+        // The results of the first are folders, which a request does not name. Only controllers sent the second.
+        const bool isSkipped = api.name == "DescribeLogDirs" || api.name == "LeaderAndIsr";
+        for (int version = api.request.min; version <= api.request.max && !isSkipped; ++version) {
+            SCOPED_TRACE(fmt::format("{} v{}", api.name, version));
+            const auto layout = schemas().request(api.key, version);
+            if (!layout || (*layout)->unknownBody) {
+                continue;
+            }
+            int count = 0;
+            const auto request =
+                decodeRequestFrame(schemas(), std::make_shared<const ByteBuffer>(
+                                                  requestOf(api.key, version, 9, filledJson(*(*layout)->root, count))));
+            const FrameBytes frame = errorResponse(schemas(), {}, *request, 7);
+            ASSERT_NE(frame, nullptr);
+            const NodeRef response = bodyOf(decodeResponseFrame(schemas(), api.key, version, frame));
+            const int codes = expectNamedEntries(response);
+            EXPECT_GE(codes, codesByApi.contains(api.name) ? codesByApi.at(api.name) : 1);
+            if (api.name == "AlterClientQuotas") {
+                EXPECT_EQ(response.find("entries[1].entity[1].entityName").value().text(),
+                          bodyOf(request).find("entries[1].entity[1].entityName").value().text());
+            }
         }
     }
 }
