@@ -55,8 +55,8 @@ LogTime dateBefore(std::string_view text, std::int64_t nowMs, DateOrder order) {
     text.remove_suffix(text.ends_with('T') ? 1 : 0);
     for (std::size_t index = words.size(); index-- > 0;) {
         separator = text.empty() ? ' ' : text.back();
-        text = text.substr(0, text.find_last_not_of(" -/.,@_:;\t\"") + 1);
-        words.at(index) = text.substr(text.find_last_of(" -/.,;:[(|\"=\t<>") + 1);
+        text = text.substr(0, text.find_last_not_of(" -/.,@_:;\t\"[]()|") + 1);
+        words.at(index) = text.substr(text.find_last_of(" -/.,;:[]()|\"=\t<>") + 1);
         text.remove_suffix(words.at(index).size());
     }
     const int first = smallNumber(words[0]);
