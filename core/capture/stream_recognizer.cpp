@@ -19,6 +19,11 @@ constexpr std::uint64_t kLargestHello = 1048576;
 constexpr std::size_t kMostAwaited = 256;
 constexpr std::size_t kGreeting = 4;
 
+// Other protocols have zeros at the same place in both directions, so an equal correlation id of 0 shows nothing.
+bool canBePaired(const RequestCheck& check) {
+    return check.correlationId != 0 || check.hasTextClientId;
+}
+
 }  // namespace
 
 StreamRecognizer::StreamRecognizer(const SchemaRegistry& registry, std::uint64_t frameLimit,
@@ -62,7 +67,8 @@ void StreamRecognizer::gap(std::size_t side, const StreamGap& gap) {
     m_held.push_back({side, gap, {}, gap.offset, PacketStamp{gap.packet, gap.timeNs}});
     Run& run = m_runs[side];
     const RequestCheck check = run.isFromStart ? checkRequest(m_registry, run.bytes, m_frameLimit) : RequestCheck();
-    const auto cutRequest = check.look == RequestLook::Begins ? std::optional(check.correlationId) : run.cutRequest;
+    const auto cutRequest =
+        check.look == RequestLook::Begins && canBePaired(check) ? std::optional(check.correlationId) : run.cutRequest;
     run = {};
     run.cutRequest = cutRequest;
 }
@@ -156,7 +162,8 @@ StreamRecognizer::Answer StreamRecognizer::beginsAsKafka(std::size_t side) const
             case RequestLook::Vague:
                 break;
         }
-        if ((check.hasTrailingBytes && check.hasTextClientId) || isAnswered(side, check.correlationId) ||
+        if ((check.hasTrailingBytes && check.hasTextClientId) ||
+            ((isComplete || canBePaired(check)) && isAnswered(side, check.correlationId)) ||
             (isComplete && vague == kEnoughVague)) {
             return Answer::Yes;
         }
