@@ -84,7 +84,9 @@ Result<Topics> segmentsBelow(const std::string& path, const CancelToken& cancel,
         return tl::unexpected<Error>(folder.error());
     }
     Topics topics;
-    addFolder(topics, *folder, true, limits);
+    // A log directory is no partition, though it has a checkpoint of its own.
+    const bool isLogDirectory = std::ranges::count(folder->files, "meta.properties", &ListedFile::name) > 0;
+    addFolder(topics, *folder, !isLogDirectory, limits);
     for (const std::string& partition : folder->partitions) {
         const auto below = cancel.isCancelled() ? Result<LogFolder>(LogFolder()) : readLogFolder(partition, limits);
         // What is about to be deleted, or is none of this broker's yet, is no part of the topic.
