@@ -90,17 +90,20 @@ void CoordinatorActivity::observeRecord(const GroupEvent& event) {
         wasSteady && pauseMs >= std::max(kMinPauseMs, partition.usualPauseMs * 3 / 2) && pauseMs <= kMaxPauseMs;
     const bool hasNewLeader = partition.writes > 0 && event.leaderEpoch > partition.leaderEpoch;
     std::deque<Pause>& pauses = partition.pauses;
-    if (hasNewLeader && !pauses.empty() && partition.lastMs - pauses.back().toMs <= kMaxThawMs &&
-        pauses.back().isUnusual) {
-        pauses.back().hasNewLeader = true;  // a broker that thaws writes the waiting commits before it is fenced
+    const bool isCommit = std::holds_alternative<OffsetsCommitted>(event.said);
+    // A broker that thaws writes the waiting commits before it is fenced, and their senders go on at its successor.
+    const bool followsThaw = !pauses.empty() && pauses.back().isUnusual && pauses.back().endsWithCommit &&
+                             partition.lastMs - pauses.back().toMs <= kMaxThawMs && pauseMs <= kAssumedStallMs;
+    if (hasNewLeader && followsThaw) {
+        pauses.back().hasNewLeader = true;
     } else if (isUnusual || hasNewLeader) {
-        pauses.push_back({partition.lastMs, event.timeMs, partition.last, event.evidence, isUnusual, hasNewLeader});
+        pauses.push_back(
+            {partition.lastMs, event.timeMs, partition.last, event.evidence, isUnusual, hasNewLeader, isCommit});
     }
     if (pauses.size() > kMaxPauses) {
         pauses.pop_front();
     }
-    const bool isUsual = partition.isLastCommit && event.leaderEpoch == partition.leaderEpoch &&
-                         std::holds_alternative<OffsetsCommitted>(event.said);
+    const bool isUsual = partition.isLastCommit && event.leaderEpoch == partition.leaderEpoch && isCommit;
     if (isUsual &&
         (pauseMs >= partition.usualPauseMs || event.timeMs - partition.usualPauseEndMs > kUsualPauseMemoryMs)) {
         partition.usualPauseMs = pauseMs;
@@ -110,7 +113,7 @@ void CoordinatorActivity::observeRecord(const GroupEvent& event) {
     partition.lastMs = event.timeMs;
     partition.leaderEpoch = event.leaderEpoch;
     partition.last = event.evidence;
-    partition.isLastCommit = std::holds_alternative<OffsetsCommitted>(event.said);
+    partition.isLastCommit = isCommit;
 }
 
 std::set<std::string> CoordinatorActivity::groupsWithNewLeader(std::int64_t fromMs, std::int64_t toMs) const {

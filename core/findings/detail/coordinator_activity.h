@@ -29,6 +29,7 @@ private:
         EventEvidence after;
         bool isUnusual = false;
         bool hasNewLeader = false;
+        bool endsWithCommit = false;
     };
     struct Partition {
         std::int64_t lastMs = 0;
