@@ -20,7 +20,7 @@ from logs import NOW, assignment, batch, sized, string, subscription
 FACTOR, MAX_RATIO, RUNS = 10, 15, 3
 TOPIC = "orders"
 GENERATION_MS, JOIN_MS, SESSION_MS = 20_000, 1_000, 10_000
-HEARTBEAT, JOIN_GROUP, SYNC_GROUP, OFFSET_COMMIT = 12, 11, 14, 8
+FETCH, HEARTBEAT, JOIN_GROUP, SYNC_GROUP, OFFSET_COMMIT = 1, 12, 11, 14, 8
 COMMANDS = {"findings": ["findings"], "report": ["groups", "watch", "--report", "--file"]}
 
 
@@ -163,14 +163,33 @@ def exchanges(one):
 
 
 def write_capture(path, size):
-    """A pcap file of raw IP packets, with one connection per client."""
-    max_payload, client_port, broker_port, syn, syn_ack, push_ack = 60_000, 10_000, 9092, 0x02, 0x12, 0x18
+    """One connection per client."""
     frames = []
     for correlation_id, exchange in enumerate(each for one in generations(size) for each in exchanges(one)):
         member, api, sent_ms, answered_ms, request, response = exchange
         header = struct.pack(">hhi", api, 2 if api == OFFSET_COMMIT else 0, correlation_id) + string(member.client)
         frames.append((sent_ms, member.connection, False, sized(header + request)))
         frames.append((answered_ms, member.connection, True, sized(struct.pack(">i", correlation_id) + response)))
+    write_frames(path, frames)
+
+
+def write_scan(path, size):
+    """One connection fetches the partitions singly, twice, without a session (Fetch v4)."""
+    frames, partitions = [], size.partitions
+    for number in range(2 * partitions):
+        offset, partition, time_ms = number // partitions, struct.pack(">i", number % partitions), NOW + 2 * number
+        header = struct.pack(">hhi", FETCH, 4, number) + string("scanner")
+        asked = array([string(TOPIC) + array([partition + struct.pack(">qi", offset, 1 << 20)])])
+        records = sized(batch(offset, b"key", b"value", timestamp=NOW))
+        fetched = array([string(TOPIC) + array([partition + struct.pack(">hqqi", 0, 2, 2, 0) + records])])
+        frames.append((time_ms, 0, False, sized(header + struct.pack(">iiiib", -1, 500, 1, 1 << 20, 0) + asked)))
+        frames.append((time_ms + 1, 0, True, sized(struct.pack(">ii", number, 0) + fetched)))
+    write_frames(path, frames)
+
+
+def write_frames(path, frames):
+    """A pcap file of raw IP packets. A frame is its time, its connection, whether it is a response, and its bytes."""
+    max_payload, client_port, broker_port, syn, syn_ack, push_ack = 60_000, 10_000, 9092, 0x02, 0x12, 0x18
     sequences = {}
 
     def packet(time_ms, connection, is_response, flags, payload=b""):
@@ -192,6 +211,7 @@ def write_capture(path, size):
 
 
 WRITERS = {"log": write_log, "capture": write_capture, "segment": write_segment}
+SCANS = {"scan": write_scan}
 
 
 def write_inputs(folder, dimension, source):
@@ -200,7 +220,7 @@ def write_inputs(folder, dimension, source):
     large = replace(usual, **{dimension: getattr(usual, dimension) * FACTOR})
     paths = [folder / f"{source}-{dimension}-{getattr(size, dimension)}" for size in (usual, large)]
     for path, size in zip(paths, (usual, large), strict=True):
-        WRITERS[source](path, size)
+        (WRITERS | SCANS)[source](path, size)
     return paths
 
 
@@ -216,7 +236,7 @@ def check_ratios(bscope, folder):
     worst = 0
     print(f"{'grows in':<11}{'source':<9}{'command':<9}{'usual':>9}{f'{FACTOR} times':>10}{'ratio':>7}")
     for dimension in USUAL_SIZES:
-        for source in WRITERS:
+        for source in WRITERS | SCANS if dimension == "partitions" else WRITERS:
             paths = write_inputs(folder, dimension, source)
             for name, arguments in COMMANDS.items():
                 runs = [[processor_seconds([bscope, *arguments, str(path)]) for path in paths] for _ in range(RUNS)]

@@ -16,6 +16,9 @@ namespace {
 
 constexpr std::size_t kMaxFollowedPartitions = 100'000;
 constexpr std::int64_t kSweepMs = 1'000;
+// A reader that fetches very many partitions one by one is swept less often, so that the work stays linear.
+constexpr std::size_t kFreelySwept = 500;
+constexpr std::size_t kMaxSweptPerNamed = 4;
 constexpr std::int64_t kGapAftermathMs = 10'000;
 constexpr std::int64_t kMaxOffset = std::int64_t{1} << 60;  // differences of foreign offsets must not overflow
 // A consumer that closes releases what it has prefetched, so a second delivery is normal.
@@ -247,16 +250,14 @@ void OffsetFollower::observeFetchRequest(const ObservedExchange& seen, Reader& r
         reader.cursors.clear();
         reader.sessionGapMs = seen.sentMs;
     } else if (epoch <= 0) {
-        for (auto& [partition, cursor] : reader.cursors) {
-            cursor.isInSession = false;
-            cursor.expected = hasGap ? -1 : cursor.expected;
-        }
+        ++reader.session;
+        reader.gaps += hasGap ? 1 : 0;
     }
     for (const NodeRef& topic : elementsField(seen.request, "forgottenTopicsData")) {
         for (const std::int32_t partition : integersField(topic, "partitions")) {
             if (const auto cursor = reader.cursors.find({seen.topicOf(topic).value_or(""), partition});
                 cursor != reader.cursors.end()) {
-                cursor->second.isInSession = false;
+                cursor->second.session = 0;
             }
         }
     }
@@ -265,12 +266,16 @@ void OffsetFollower::observeFetchRequest(const ObservedExchange& seen, Reader& r
         [&](const std::string& topic, const NodeRef& partition, PartitionField field) {
             const auto [entry, isNew] = reader.cursors.try_emplace({topic, partitionField(partition, "partition")});
             m_cursors += isNew ? 1 : 0;
+            ++reader.namedSinceSweep;
+            if (std::exchange(entry->second.gaps, reader.gaps) != reader.gaps) {
+                entry->second.expected = -1;
+            }
             entry->second.fetch.offset = offsetField(partition, "fetchOffset");
             // The next request shows where omitted records ended.
             if (Cursor& cursor = entry->second; cursor.expected >= 0 && cursor.fetch.offset <= cursor.fetch.maxNext) {
                 cursor.expected = std::max(cursor.expected, cursor.fetch.offset);
             }
-            entry->second.isInSession = true;
+            entry->second.session = reader.session;
             entry->second.named = {seen.sentMs, seen.number, field};
         });
 }
@@ -296,14 +301,18 @@ void OffsetFollower::observeFetchResponse(const ObservedExchange& seen, Reader& 
                          readRecordEnds(seen.exchange, partition, fetch);
                          advance(seen, entry->first, entry->second, field);
                      });
-    if (seen.sentMs - reader.sweptMs < kSweepMs) {
+    const bool isScan =
+        reader.sessionEpoch <= 0 && reader.cursors.size() > kMaxSweptPerNamed * reader.namedSinceSweep + kFreelySwept;
+    if (seen.sentMs - reader.sweptMs < kSweepMs || isScan) {
         return;
     }
+    reader.namedSinceSweep = 0;
     reader.sweptMs = seen.sentMs;
     for (const auto& [partition, cursor] : reader.cursors) {
         if (Followed& one = followed(seen, cursor.group, partition); one.reader == seen.exchange.connection) {
-            const PartitionField lacking{cursor.isInSession ? FieldKind::None : FieldKind::Topics};
-            one.progress.passedOver({seen.sentMs, seen.number, lacking}, cursor.isInSession);
+            const bool isInSession = cursor.session == reader.session;
+            const PartitionField lacking{isInSession ? FieldKind::None : FieldKind::Topics};
+            one.progress.passedOver({seen.sentMs, seen.number, lacking}, isInSession);
         }
     }
 }

@@ -29,8 +29,9 @@ private:
         PartitionFetch fetch;
         std::int64_t expected = -1;  // the next fetch offset; -1: unknown
         std::optional<std::string> group;
-        bool isInSession = false;
-        SeenAt named;  // the latest request with its offset
+        std::uint64_t session = 0;  // the reader's when it was last named; 0: it was forgotten since
+        std::uint64_t gaps = 0;     // likewise
+        SeenAt named;               // the latest request with its offset
     };
     // A classic group's generations: could a member outside this traffic have read its partitions?
     struct Generations {
@@ -47,6 +48,10 @@ private:
         bool hasGap = false;            // in the correlation ids since its last Fetch
         std::int64_t sessionGapMs = 0;  // when requests of its fetch session were last missing
         std::int64_t sweptMs = 0;
+        // Counters, so that a full fetch need not visit the cursors that it leaves out.
+        std::uint64_t session = 1;  // each full fetch starts one
+        std::uint64_t gaps = 0;     // before full fetches
+        std::size_t namedSinceSweep = 0;
     };
 
     Followed& followed(const ObservedExchange& seen, const std::optional<std::string>& group,
