@@ -20,6 +20,7 @@
 #include "ui/pages/traffic/traffic_chart.h"
 #include "ui/pages/traffic/traffic_delegate.h"
 #include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/traffic/traffic_series.h"
 #include "ui/style/application_style.h"
 #include "ui/style/fonts.h"
 #include "ui/widgets/plain_table.h"
@@ -243,6 +244,40 @@ void measureChart(TrafficModel& model) {
     measure(QStringLiteral("range cleared"), [&] { model.setTimeRange({}); });
 }
 
+// Produce v3 and Fetch v4 in turns, each with 100 bytes of records for one of 20 topics.
+void compareCharts(std::size_t count) {
+    constexpr int kTopics = 20;
+    constexpr int kPairs = 3;
+    const std::string records = "00000064" + std::string(200, '0');
+    std::vector<std::shared_ptr<const Exchange>> exchanges;
+    for (std::size_t number = 0; number < count; ++number) {
+        const std::string topic = "00000001 0009" + toHex(asBytes(fmt::format("orders-{:02}", number / 2 % kTopics)));
+        const bool isFetch = number % 2 != 0;
+        ByteBuffer frame = *fromHex(
+            isFetch
+                ? "00000000 00000001 00000000" + topic + "00000001 00000000 0000" + std::string(40, '0') + records
+                : "00000000 0000 0003 00000001 0003617070 ffff ffff 00007530" + topic + "00000001 00000000" + records);
+        fitFrameSize(frame);
+        Exchange exchange = sample(number);
+        exchange.apiKey = isFetch ? api_key::kFetch : api_key::kProduce;
+        exchange.apiVersion = isFetch ? 4 : 3;
+        (isFetch ? exchange.response : exchange.request) = std::make_shared<const ByteBuffer>(std::move(frame));
+        exchanges.push_back(std::make_shared<const Exchange>(std::move(exchange)));
+    }
+    const auto timeOf = [&exchanges](TrafficGrouping grouping) {
+        QElapsedTimer clock;
+        clock.start();
+        trafficSeries(SchemaRegistry::embedded(), exchanges, TrafficMeasure::Bytes, grouping, {});
+        return millis(clock);
+    };
+    for (int pair = 0; pair < kPairs; ++pair) {
+        const double byApi = timeOf(TrafficGrouping::Api);
+        const double byTopic = timeOf(TrafficGrouping::Topic);
+        fmt::print("chart of records by API {:.0f} ms, by topic {:.0f} ms: {:.1f} times\n", byApi, byTopic,
+                   byTopic / byApi);
+    }
+}
+
 void filterExchanges(std::size_t count) {
     const std::int64_t before = residentBytes();
     const auto store = std::make_shared<ExchangeStore>(ExchangeStoreLimits{count, std::uint64_t{1} << 40});
@@ -295,6 +330,7 @@ int main(int argc, char** argv) {
     applyStyle(application, Theme::Light, kStandardFontSize);
     const int status = openSegment(QString::fromLocal8Bit(argv[1]));
     filterExchanges(std::strtoull(argv[2], nullptr, 10));
+    compareCharts(std::strtoull(argv[2], nullptr, 10));
     typeInLargeRequests();
     scrollLargeAnswer();
     return status;

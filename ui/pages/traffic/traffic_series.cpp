@@ -1,8 +1,6 @@
 #include "ui/pages/traffic/traffic_series.h"
 
-#include "core/exchange/detail/message_entities.h"
 #include "core/exchange/detail/rebuilt_exchange.h"
-#include "core/exchange/topic_names.h"
 #include "core/schema/api_keys.h"
 #include "core/text/assignment_text.h"
 #include "core/topology/node_values.h"
@@ -129,27 +127,16 @@ void TrafficGroups::add(std::string_view key, const Exchange& exchange, double s
 }
 
 void TrafficGroups::addTopics(const Exchange& exchange) {
-    const auto nameOf = [&exchange](const Uuid& id) {
-        return exchange.topicNames ? exchange.topicNames->name(id).value_or("") : "";
-    };
-    // An incremental Fetch names its topics only in the response.
-    const bool isFetch = exchange.apiKey == api_key::kFetch || exchange.apiKey == api_key::kShareFetch;
-    const auto tree = (isFetch && exchange.response ? responseTree : requestTree)(m_registry, exchange, {}, {});
-    const MessageEntities entities = messageEntities(bodyOf(tree), nameOf);
-    std::map<std::string, double> bytes;
-    for (const std::string& topic : entities.topics) {
-        bytes[topic] = 1;
+    readTopicBytes(m_registry, exchange, m_topics);
+    // Each counts one byte more, so that topics without records have equal shares.
+    double total = 0;
+    for (const TopicBytes& one : m_topics) {
+        total += static_cast<double>(one.recordBytes + 1);
     }
-    auto total = static_cast<double>(bytes.size());
-    for (const PartitionEntry& partition : entities.partitions) {
-        const auto size = static_cast<double>(bytesField(partition.node, "records").size());
-        bytes[partition.topic] += size;
-        total += size;
+    for (const auto& [topic, bytes] : m_topics) {
+        add(topic, exchange, static_cast<double>(bytes + 1) / total);
     }
-    for (const auto& [topic, size] : bytes) {
-        add(topic, exchange, size / std::max(1.0, total));
-    }
-    if (bytes.empty()) {
+    if (m_topics.empty()) {
         add({}, exchange);
     }
 }

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
-#include "core/exchange/exchange.h"
+#include "core/exchange/detail/topic_bytes.h"
 #include "ui/charts/time_chart.h"
 #include "ui/widgets/legend.h"
 #include <map>
@@ -36,6 +36,7 @@ private:
     std::vector<QString> m_names;
     std::vector<std::string> m_keys;
     std::vector<Share> m_shares;
+    std::vector<TopicBytes> m_topics;
 };
 
 // Whether a broker holds such a request by design: a fetch, or a step of a rebalance.
