@@ -1,6 +1,6 @@
 #include "app/cli/requests/producer_verdict.h"
 
-#include "core/records/committed_view.h"
+#include "core/records/control_record.h"
 #include "core/records/record_reader.h"
 #include "core/topology/node_values.h"
 #include <fmt/format.h>
@@ -11,31 +11,36 @@ namespace {
 
 constexpr std::size_t kMaxNamedValues = 3;
 
-// Nothing: the response does not have the whole log.
+// In the order of the log. Nothing: the response does not have all of it. A committed reader would stop at the first
+// open transaction, so the Fetch reads uncommitted, and the markers decide here.
 std::optional<std::vector<std::string>> committedValues(const SendResult& fetch) {
     const NodeRef partition = bodyOf(fetch.response).find("responses[0].partitions[0]").value_or(NodeRef());
-    std::vector<AbortedTransaction> aborted;
-    for (const NodeRef& one : elementsField(partition, "abortedTransactions")) {
-        aborted.push_back({integerField(one, "producerId", -1), integerField(one, "firstOffset", -1)});
-    }
-    CommittedView view(std::move(aborted));
-    std::vector<std::string> values;
+    using ValuesByOffset = std::map<std::int64_t, std::string>;
+    ValuesByOffset committed;
+    std::map<std::int64_t, ValuesByOffset> open;  // by producer id
     std::int64_t lastOffset = -1;
     RecordReader reader;
     BatchIterator entries(bytesField(partition, "records"));
     for (BatchEntry entry; entries.next(entry);) {
         for (reader.open(entry); reader.next();) {
             const RecordView& record = reader.record();
+            const BatchHeader& header = reader.header();
             lastOffset = record.offset;
-            const auto marker = readControlRecord(record);
-            const auto control = reader.header().isControl() && marker ? std::optional(*marker) : std::nullopt;
-            const std::string_view value = asText(record.value.bytes);
-            if (view.visit(reader.header(), control) == CommittedState::Visible) {
-                values.emplace_back(value.substr(0, value.find_last_not_of("\r\n") + 1));
+            ValuesByOffset& values = header.isTransactional() ? open[header.producerId] : committed;
+            if (!header.isControl()) {
+                const std::string_view value = asText(record.value.bytes);
+                values[record.offset] = value.substr(0, value.find_last_not_of("\r\n") + 1);
+                continue;
             }
+            if (const auto marker = readControlRecord(record); marker && marker->type == ControlRecord::kCommit) {
+                committed.insert(values.begin(), values.end());
+            }
+            open.erase(header.producerId);
         }
     }
-    const std::int64_t end = integerField(partition, "lastStableOffset", -1);
+    std::vector<std::string> values;
+    std::ranges::transform(committed, std::back_inserter(values), &ValuesByOffset::value_type::second);
+    const std::int64_t end = integerField(partition, "highWatermark", -1);
     return end >= 0 && lastOffset >= end - 1 ? std::optional(values) : std::nullopt;
 }
 
