@@ -126,7 +126,12 @@ std::uint64_t FrameWalk<Sink>::body(const Result<std::shared_ptr<const MessageLa
         fail(layout.error().id, layout.error().arguments, layout.error().path);
         return finish(nullptr);
     }
-    return finish(read(*layout, false) ? layout->get() : nullptr);
+    const bool hasSpareBytes = hasLibrdkafkaSpareBytes(**layout, rest());
+    const bool isRead = read(*layout, false);
+    if (hasSpareBytes) {
+        diagnose(Severity::Note, brokerscope::message::kLibrdkafkaSpareBytes, {}, m_at, m_end - m_at, {});
+    }
+    return finish(isRead && !hasSpareBytes ? layout->get() : nullptr);
 }
 
 template <class Sink>

@@ -157,9 +157,15 @@ void Walk<Sink>::readBlob(const FieldLayout& field, bool nullAllowed) {
     }
     const auto length = static_cast<std::uint32_t>(prefix.length);
     if (prefix.length > m_reader.left()) {
-        m_sink.blob(&field, kind, start, prefix.size, prefix.size, false);
-        remark(Severity::Error, MessageId::LengthBeyondEnd,
-               {std::to_string(prefix.length), std::to_string(m_reader.left())}, start, prefix.size, true);
+        // What is there of a batch can still be read.
+        constexpr std::uint32_t kMagicAt = 16;
+        const auto left = static_cast<std::uint32_t>(m_reader.left());
+        const bool hasBatch =
+            kind == NodeKind::Records && left > kMagicAt && m_reader.view(m_reader.at(), left)[kMagicAt] == 2;
+        m_reader.skip(hasBatch ? left : 0);
+        m_sink.blob(&field, kind, start, prefix.size, m_reader.at() - start, false);
+        remark(Severity::Error, MessageId::LengthBeyondEnd, {std::to_string(prefix.length), std::to_string(left)},
+               start, prefix.size, true);
         m_failed = true;
         return;
     }

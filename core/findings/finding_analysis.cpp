@@ -4,10 +4,11 @@
 #include "core/findings/detail/episode_findings.h"
 #include "core/findings/detail/episode_relations.h"
 #include "core/findings/detail/simultaneous_failures.h"
-#include "core/identify/detail/encoding_repair.h"
+#include "core/identify/detail/hints.h"
 #include "core/schema/api_keys.h"
 #include <fmt/format.h>
 
+#include "core/codec/detail/response_variant.h"
 #include "core/exchange/detail/experiment.h"
 #include "core/exchange/fetched_records.h"
 #include "core/findings/detail/analysed_groups.h"
@@ -69,6 +70,12 @@ std::optional<std::string> whyMalformed(const Exchange& exchange) {
         return exchange.failure->text();
     }
     return exchange.malformed ? std::optional(exchange.malformed->text()) : std::nullopt;
+}
+
+bool hasSpareBytes(const ValueTree& request) {
+    return std::ranges::any_of(request.diagnostics, [](const NodeDiagnostic& one) {
+        return one.diagnostic.id == message::kLibrdkafkaSpareBytes;
+    });
 }
 
 ObservedExchange observedRequest(const Exchange& exchange, std::uint64_t number, NodeRef request) {
@@ -229,9 +236,9 @@ void FindingAnalysis::observeDelivery(const Exchange& exchange, std::uint32_t fe
 }
 
 void FindingAnalysis::followBatches(const Exchange& exchange, std::uint64_t number) {
-    const bool hasBatches = exchange.apiKey == api_key::kProduce || exchange.apiKey == api_key::kFetch ||
-                            exchange.apiKey == api_key::kShareFetch;
-    if (hasBatches && exchange.request != nullptr && !exchange.malformed &&
+    const bool tellsOfLogs = exchange.apiKey == api_key::kProduce || exchange.apiKey == api_key::kFetch ||
+                             exchange.apiKey == api_key::kShareFetch || exchange.apiKey == api_key::kMetadata;
+    if (tellsOfLogs && exchange.request != nullptr && !exchange.malformed &&
         (!exchange.internal || isBrokerSideProduce(exchange))) {
         ObservedExchange seen =
             observedRequest(exchange, number, bodyOf(requestTree(m_registry, exchange, m_choice, m_limits)));
@@ -281,6 +288,8 @@ void FindingAnalysis::detect(const Exchange& exchange, std::uint64_t number) {
     if (auto cause = whyMalformed(exchange)) {
         m_tallies.hit("MALFORMED_FRAME", {seen.clientId},
                       seen.occurrenceAt(malformedField(exchange), describeMalformed(exchange, *cause)));
+    } else if (request->unread > 0 && hasSpareBytes(*request)) {
+        m_tallies.hit("MALFORMED_FRAME/spareBytes", {seen.clientId}, seen.occurrence());
     }
     if (!exchange.apiKey || m_registry.api(*exchange.apiKey) == nullptr || !seen.request.isValid() ||
         request->hasErrors()) {
@@ -319,9 +328,9 @@ std::string FindingAnalysis::describeMalformed(const Exchange& exchange, const s
     if (!hints.contains(text) && hints.size() < kMaxSearches) {
         const auto request = requestTree(m_registry, exchange, m_choice, m_limits);
         const EncodingRepairs repairs =
-            isOfRequest ? findRepairs(m_registry, request)
-                        : findResponseRepairs(m_registry, responseTree(m_registry, exchange, m_choice, m_limits),
-                                              request.get());
+            isOfRequest ? findSharedHints(m_registry, request)
+                        : findSharedHints(m_registry, responseTree(m_registry, exchange, m_choice, m_limits),
+                                          responseLayoutFor(m_registry, request.get()));
         hints[text] = repairs.empty() ? "" : "; hint: " + repairs.front().message;
     }
     return text + (hints.contains(text) ? hints.at(text) : "");

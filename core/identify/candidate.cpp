@@ -21,16 +21,17 @@ std::string Candidate::description() const {
                 ? ""
                 : fmt::format(" with {} framing",
                               kind == PayloadFraming::Kind::Confluent ? "Schema Registry" : payload->framing.name());
-        return payload->json.empty() && framed.empty()
-                   ? "unknown bytes"
-                   : fmt::format("key or value{}: {}{}", framed, name, isComplete() ? "" : ", with errors");
+        if (payload->json.empty() && framed.empty()) {
+            return "unknown bytes";
+        }
+        return fmt::format("key or value{}: {}{}", framed, name, isComplete() ? "" : ", with errors");
     }
     static constexpr std::array<std::string_view, 6> kFramings{
         "", ", without size prefix", ", body only", ", with its int16 prefix", "", ", in a TCP packet"};
     const std::string versions =
         minVersion < version ? fmt::format(" v{}-{}", minVersion, version) : fmt::format(" v{}", version);
     return fmt::format("{}{}{}{}{}", name, name == "RecordSet" ? "" : versions,
-                       kFramings.at(static_cast<std::size_t>(framing)), isComplete() ? "" : ", with errors",
+                       kFramings.at(static_cast<std::size_t>(framing)), tree->hasErrors() ? ", with errors" : "",
                        isGuess ? " (guess)" : "");
 }
 

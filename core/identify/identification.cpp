@@ -178,21 +178,21 @@ std::optional<Outcome> identifyPacket(const IdentifyContext& context, ByteView b
 
 // Among guesses, of which there may be none.
 void rankPayload(std::vector<Candidate>& candidates, Candidate payload, ByteView bytes) {
+    constexpr double kMaxCostOverRaw = 1.25;
     if (!payload.isGuess) {
         candidates = {std::move(payload)};
         return;
     }
-    // A frame has the first byte of an API key or a correlation id there.
-    if (payload.payload->schemaId() % 256 != 0) {
-        std::erase_if(candidates, [](const Candidate& each) {
-            return each.framing == Framing::Frame && each.note.empty() && !each.tree->diagnostics.empty();
-        });
+    const bool hasSize = bytes.size() > kFrameSizeBytes &&
+                         readInteger(FieldType::Int32, bytes.data()) == std::ssize(bytes.subspan(kFrameSizeBytes));
+    bool isBest = !hasSize || hasOwnEvidence(payload);
+    if (!candidates.empty()) {
+        const Candidate& rival = candidates.front();
+        const bool isAnchored = rival.framing == Framing::Records || (rival.framing == Framing::Frame && hasSize);
+        // A layout that merely decodes has no more evidence than the framing.
+        isBest = rival.cost > payload.cost && (!isAnchored || payload.payload->schema != nullptr);
     }
-    const bool isBest =
-        candidates.empty() || (candidates[0].cost > payload.cost &&
-                               !(candidates[0].framing == Framing::Frame &&
-                                 (candidates[0].tree->diagnostics.empty() || !candidates[0].note.empty())));
-    if (isBest && (payload.payload->schema != nullptr || payload.cost < 1.25 * rawCost(bytes))) {
+    if (isBest && (payload.payload->schema != nullptr || payload.cost < kMaxCostOverRaw * rawCost(bytes))) {
         candidates.insert(candidates.begin(), std::move(payload));
     }
 }

@@ -4,10 +4,14 @@
 #include "core/base/text_scan.h"
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
+#include "core/exchange/sasl_token.h"
+#include "core/identify/detail/other_readings.h"
 #include "core/identify/plausibility.h"
+#include "core/notation/notation_text.h"
 #include "core/records/batch_crc.h"
 #include "core/records/record_trees.h"
 #include "core/schema/api_keys.h"
+#include "core/topology/node_values.h"
 
 #include <algorithm>
 #include <cmath>
@@ -29,6 +33,7 @@ constexpr std::uint64_t kMaxDecodedBytes = 268'435'456;
 // In bits, as all costs.
 constexpr double kMaxBehindBest = 40;
 constexpr double kErrorCost = 24;  // what treeCost() adds for one
+constexpr double kByteCost = 8;
 constexpr double kMissingFramingCost = 4;
 constexpr double kOlderVersionCost = 0.01;  // among equals, the newest version comes first
 
@@ -89,6 +94,51 @@ bool looksLikePayload(const Candidate& candidate, double raw) {
            (std::ranges::any_of(tree.nodes, isMisread) || (isShort && candidate.cost > raw));
 }
 
+// What a frame that is shorter than its size costs beside treeCost(). If its size foretells where it fails, that is no
+// second error, and the length that it fails at is an ordinary value. Any four bytes are a large size.
+double cutCost(const ValueTree& frame) {
+    constexpr double kUsualSizeBits = 10;
+    constexpr double kUnreadByteBits = 6;
+    const std::int64_t size = readInteger(FieldType::Int32, frame.bytes->data());
+    const double sizeCost = 2 * std::max(0.0, std::log2(static_cast<double>(size)) - kUsualSizeBits);
+    if (!endsEarly(frame)) {
+        return sizeCost;
+    }
+    const Diagnostic& last = frame.diagnostics.back().diagnostic;
+    if (last.id != MessageId::LengthBeyondEnd && last.id != MessageId::CountBeyondEnd) {
+        return sizeCost - kErrorCost;
+    }
+    const auto length = notation::parseNumber<std::int64_t>(last.arguments.front(), 10);
+    const bool isForetold = length && *length <= size + std::int64_t{kFrameSizeBytes} - std::int64_t(last.span.end());
+    return isForetold ? sizeCost - kErrorCost - kUnreadByteBits * static_cast<double>(last.span.length) : sizeCost;
+}
+
+// The bytes after it, such as a line break, are one error and no evidence against it.
+bool endsAtItsSize(const ValueTree& frame) {
+    return frame.unread > 0 && frame.diagnostics.size() == 2 &&
+           frame.diagnostics.back().diagnostic.id == MessageId::BytesLeft &&
+           static_cast<std::size_t>(readInteger(FieldType::Int32, frame.bytes->data())) + kFrameSizeBytes +
+                   frame.unread ==
+               frame.bytes->size();
+}
+
+// Loggers cut at a fixed length, which is most often within the records.
+bool endsInBatch(const ValueTree& tree) {
+    const Node& last = tree.nodes.back();
+    return last.kind == NodeKind::Records && last.size > last.prefixSize && endsEarly(tree);
+}
+
+// A Produce request is not, since a response with a small correlation id and a topic has the same start.
+bool isCertain(const Candidate& candidate) {
+    if (candidate.isGuess || candidate.framing != Framing::Frame) {
+        return false;
+    }
+    const NodeRef header = NodeRef::root(candidate.tree).child(1);
+    const std::string clientId = textField(header, "clientId").value_or("");
+    return !clientId.empty() && isPlainText(asBytes(clientId)) &&
+           integerField(header, "requestApiKey", 0) != api_key::kProduce;
+}
+
 class CandidateSearch {
 public:
     CandidateSearch(const IdentifyContext& context, SharedBytes bytes, std::string_view name, bool isTruncated)
@@ -100,12 +150,19 @@ public:
         const std::int64_t size =
             m_bytes->size() < kFrameSizeBytes ? 0 : readInteger(FieldType::Int32, m_bytes->data());
         m_isWholeFrame = size >= kLeastFrameSize && kFrameSizeBytes + static_cast<std::size_t>(size) == m_bytes->size();
+        m_isCutFrame = size + std::int64_t{kFrameSizeBytes} > std::ssize(*m_bytes);
         m_mayBeFrame = size >= kLeastFrameSize && static_cast<std::uint64_t>(size) <= context.limits.frame;
     }
 
     std::vector<Candidate> run() {
         if (m_mayBeFrame) {
             tryRequest(Framing::Frame);
+            tryPlainToken();
+        }
+        // A size prefix and a header with a client id are facts, whatever the body is.
+        if (m_name.empty() && !m_found.empty() && isCertain(m_found.front())) {
+            tryRepairs();
+            return ranked();
         }
         tryRequest(Framing::Header);
         tryRecords();
@@ -120,6 +177,7 @@ public:
             }
             tryVersioned();
             tryMirrorMaker();
+            tryLoneRecord();
             tryRepairs();
         }
         return ranked();
@@ -142,7 +200,8 @@ private:
             layout.spec->name, layout.version, layout.version, framing, std::move(tree), 0, isGuess, 0, all(), {},
             std::move(note)};
         // Without a size prefix or a request header, any definition fits the first few bytes.
-        const bool isAnchored = !isGuess || framing == Framing::Frame || framing == Framing::Header;
+        const bool isAnchored =
+            !isGuess || framing == Framing::Frame || framing == Framing::Header || endsInBatch(*candidate.tree);
         const bool isHeaderOnly = layout.spec->type == MessageType::Header;
         // A first number that equals the length of the rest is a size.
         if (isHeaderOnly || (m_isWholeFrame && framing != Framing::Frame) || !isWanted(candidate.name) ||
@@ -151,7 +210,12 @@ private:
         }
         candidate.cost = treeCost(m_context.registry, candidate.tree) + extraCost +
                          definitionCost(m_context.registry, *layout.spec) - kOlderVersionCost * layout.version;
-        const bool isNamedFrame = !isGuess && m_isWholeFrame;
+        if (framing == Framing::Frame && m_isCutFrame) {
+            candidate.cost += cutCost(*candidate.tree);
+        } else if (framing == Framing::Frame && endsAtItsSize(*candidate.tree)) {
+            candidate.cost -= kErrorCost + kByteCost;
+        }
+        const bool isNamedFrame = (!isGuess && m_isWholeFrame) || isCertain(candidate);
         // An exact fit is rarely an accident where it spans a whole frame or many bytes, however odd the values are.
         const bool isLongFit = (framing == Framing::Frame && m_isWholeFrame) || m_bytes->size() > kMaxAccidentalFit;
         const double allowance = !candidate.isComplete() ? 0 : isLongFit ? 2 * m_rawCost : 12;
@@ -178,6 +242,36 @@ private:
         // The key and the version are paid for as the choice of the definition; a cut frame is not wrong twice.
         const double paid = std::log2(int16At(*m_bytes, at) + 1.0) + std::log2(int16At(*m_bytes, at + 2) + 1.0) + 6;
         add(std::move(tree), framing, (framing == Framing::Frame ? 0 : kMissingFramingCost) - paid, !isNamed);
+    }
+
+    // A client that got SaslHandshake v0 sends "authorization id NUL user NUL password" as a frame without a header.
+    void tryPlainToken() {
+        constexpr std::int64_t kMaxTokenBytes = 4096;
+        const ByteView token = ByteView(*m_bytes).subspan(kFrameSizeBytes);
+        const auto isControl = [](std::uint8_t byte) { return byte > 0 && byte < ' ' && byte != '\n'; };
+        const bool isToken = std::ranges::count(token, 0) == 2 && token.back() != 0 && token[1] != 0 &&
+                             std::ranges::none_of(token, isControl) && mayBeSaslToken(m_context.registry, *m_bytes);
+        // One that is cut or has a line break is masked too, if it starts as nearly all do.
+        const bool isDamaged =
+            isToken && token[0] == 0 && readInteger(FieldType::Int32, m_bytes->data()) <= kMaxTokenBytes;
+        if (m_name.empty() && ((isToken && m_isWholeFrame) || isDamaged)) {
+            m_found = {{.name = "SaslToken",
+                        .framing = Framing::Frame,
+                        .tree = decodeMessage(saslTokenLayout(), m_bytes, m_context.limits),
+                        .isGuess = !m_isWholeFrame,
+                        .span = all(),
+                        .note = "a SASL PLAIN token without a Kafka header, as sent after SaslHandshake v0"}};
+        }
+    }
+
+    // Its length must be that of the bytes, and all its fields must fill it.
+    void tryLoneRecord() {
+        const auto layout = m_context.registry.layout("Record", 2).value_or(nullptr);
+        const SharedTree tree = layout != nullptr ? decodeMessage(layout, m_bytes, m_context.limits) : nullptr;
+        if (tree != nullptr && isWanted("Record") && tree->diagnostics.empty() && tree->unread == 0 &&
+            integerField(NodeRef::root(tree), "attributes", -1) == 0) {
+            m_found.push_back({"Record", 2, 2, Framing::Body, tree, m_rawCost / 2, true, 0, all()});
+        }
     }
 
     void tryApi(const ApiInfo& api) {
@@ -280,7 +374,7 @@ private:
         constexpr double kRepairCost = 12;
         const auto isGood = [this](const Candidate& one) { return one.isComplete() && 2 * one.cost < m_rawCost; };
         for (const auto& [tree, layout] : std::ranges::any_of(m_found, isGood) ? Failures() : m_failed) {
-            const EncodingRepairs repairs = findRepairs(m_context.registry, tree, layout);
+            const EncodingRepairs repairs = searchRepairs(m_context.registry, tree, layout).repairs;
             if (repairs.empty()) {
                 continue;
             }
@@ -362,6 +456,7 @@ private:
     bool m_isTruncated;
     std::uint64_t m_decodedBytes = 0;
     bool m_isWholeFrame = false;
+    bool m_isCutFrame = false;  // if it is a frame
     bool m_mayBeFrame = false;
     std::vector<Candidate> m_found;
     Failures m_failed;

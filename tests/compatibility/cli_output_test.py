@@ -28,6 +28,9 @@ DELIVERY = "../../proxy/delivery"
 FINDING_CODES = ",".join(code for file in sorted(HERE.glob("*/finding_codes.txt")) for code in file.read_text().split())
 # Wrong results of a release, with their right values (docs/compatibility.md).
 CORRECTED = {
+    "decode-repair[1]": '{"hex":"0000001300000007000002001200000004000000000000","hint":{"kind":"missingPlusOne","offset":10,'
+    '"path":"apiKeys","message":"apiKeys: the count at byte 10 is 1, but a compact array stores the count plus one '
+    '(verified to the end of the message)"}}',
     "findings-lag[1].firstTime": "2027-01-01T02:02:58.403Z",
     "findings-lag[1].next": "bscope -b BROKER fetch entries:0 --from 5 --max 1",
     "groups-watch-lag[16].lag.partitions[0].writeRate": None,

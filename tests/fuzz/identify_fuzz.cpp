@@ -1,6 +1,6 @@
 // Any text or file: read in every notation, identified, and given hints as a failed decode.
 #include "core/identify/decode_hints.h"
-#include "core/identify/detail/encoding_repair.h"
+#include "core/identify/detail/hints.h"
 #include "core/identify/identification.h"
 #include "core/notation/read_notation.h"
 
@@ -17,8 +17,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     }
     const Identification found = identify(context, std::move(*readings));
     for (const Candidate& candidate : found.candidates) {
-        for (const EncodingRepair& repair : findRepairs(context.registry, candidate.tree)) {
-            if (repair.repaired->hasErrors() || repair.span.end() > candidate.tree->bytes->size()) {
+        for (const EncodingRepair& repair : findHints(context, candidate.tree)) {
+            if ((repair.repaired != nullptr && repair.repaired->hasErrors()) ||
+                repair.span.end() > candidate.tree->bytes->size()) {
                 std::abort();
             }
         }

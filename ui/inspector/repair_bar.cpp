@@ -1,5 +1,6 @@
 #include "ui/inspector/repair_bar.h"
 
+#include "core/identify/detail/hints.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/message/open_document.h"
 #include "ui/models/message/record_sets.h"
@@ -36,7 +37,8 @@ void RepairBar::followDocument() {
                          request = document->context().nested.request](const CancelToken& cancel) {
         return cancel.isCancelled()
                    ? EncodingRepairs()
-                   : findResponseRepairs(registry, message, request.isValid() ? &request.tree() : nullptr);
+                   : findHints({registry}, message,
+                               responseLayoutFor(registry, request.isValid() ? &request.tree() : nullptr));
     };
     m_search.start(this, search, [this](const EncodingRepairs& repairs) {
         m_repairs = repairs;
@@ -56,12 +58,13 @@ void RepairBar::showHint() {
     LinkedSelection bytes;
     bytes.span = {BufferId::Main, std::min(repair.span.offset, size - 1),
                   std::max<std::uint64_t>(repair.span.length, 1)};
-    if (size > 0) {
+    if (size > 0 && repair.kind != kSearchLimitHint) {
         m_inspector.link()->select(bytes, this);
     }
     // A repair moves the bytes that are hidden by their position.
-    if (m_original->alsoHidden().empty()) {
-        connect(addAction(tr("Show repaired")), &QPushButton::clicked, this, &RepairBar::showRepaired);
+    if (repair.repaired != nullptr && m_original->alsoHidden().empty()) {
+        connect(addAction(repair.changesBytes ? tr("Show repaired") : tr("Show this reading")), &QPushButton::clicked,
+                this, &RepairBar::showRepaired);
     }
     if (m_repairs.size() > 1) {
         connect(addLink(tr("Next hint")), &QPushButton::clicked, this, [this] {
@@ -76,7 +79,9 @@ void RepairBar::showRepaired() {
     m_repaired = std::make_shared<OpenDocument>(repair.repaired, m_original->context());
     m_inspector.setDocument(m_repaired);
     m_inspector.goToPath(QString::fromStdString(repair.path));
-    showMessage(StatusKind::Warning, tr("Repaired message: these are not the original bytes."),
+    showMessage(StatusKind::Warning,
+                repair.changesBytes ? tr("Repaired message: these are not the original bytes.")
+                                    : tr("Another reading of the same bytes."),
                 QString::fromStdString(repair.message));
     connect(addAction(tr("Show original")), &QPushButton::clicked, this,
             [this] { m_inspector.setDocument(m_original); });

@@ -7,9 +7,10 @@
 #include "app/cli/support/count_option.h"
 #include "app/cli/support/message_choice.h"
 #include "app/cli/support/payload_session.h"
-#include "core/identify/decode_hints.h"
+#include "core/identify/detail/hints.h"
 #include "core/identify/detail/payload_candidates.h"
 #include "core/identify/message_candidates.h"
+#include "core/text/detail/hint_text.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -158,12 +159,35 @@ std::optional<int> printFrames(const CommandContext& context, const DecodeOrder&
     return status;
 }
 
-int printRepaired(const CommandContext& context, const ValueTree& tree, const EncodingRepairs& repairs) {
-    if (repairs.empty() && tree.hasErrors()) {
-        return context.fail(kDataError, "no single repair makes this message decode");
+int printRepaired(const CommandContext& context, const ValueTree& tree, const EncodingRepairs& hints,
+                  const std::string& format) {
+    const auto best = std::ranges::find_if(hints, &EncodingRepair::changesBytes);
+    for (auto hint = hints.begin(); hint != hints.end() && hint <= best; ++hint) {
+        context.remark("hint: " + hint->message);
     }
-    context.remark(repairs.empty() ? "nothing was repaired" : "hint: " + repairs.front().message);
-    context.line(toHex(repairs.empty() ? *tree.bytes : *repairs.front().repaired->bytes));
+    if (best == hints.end() && tree.hasErrors()) {
+        if (!hints.empty() && hints.front().repaired != nullptr) {
+            return context.fail(
+                kDataError, "nothing was repaired: the bytes decode as they are, if they are read as the hint says");
+        }
+        const bool isLimited = std::ranges::count(hints, kSearchLimitHint, &EncodingRepair::kind) > 0;
+        return context.fail(kDataError, isLimited ? "no repair was found within the limits"
+                                                  : "no single repair makes this message decode");
+    }
+    if (best == hints.end()) {
+        context.remark("nothing was repaired");
+    }
+    std::string out = toHex(best == hints.end() ? *tree.bytes : *best->repaired->bytes);
+    if (format == "json") {
+        out = fmt::format(R"({{"hex":"{}","hint":)", out);
+        if (best == hints.end()) {
+            out += "null";
+        } else {
+            appendHintJson(out, *best);
+        }
+        out += '}';
+    }
+    context.line(out);
     return kDone;
 }
 
@@ -192,29 +216,28 @@ int runNamedDecode(const CommandContext& context, const DecodeOptions& options, 
     if (!attempt.tree) {
         return context.fail(attempt.tree.error());
     }
-    const EncodingRepairs repairs =
-        attempt.reading->truncated
-            ? EncodingRepairs()
-            : candidateRepairs(context,
-                               {.name = order.name, .version = order.version.value_or(0), .tree = *attempt.tree});
+    NamedDecode asked{order.name, order.version.value_or(0), Framing::Frame};
+    if (!options.frame) {
+        asked.framing = isVersioned ? Framing::Versioned : Framing::Body;
+    }
+    const EncodingRepairs hints = attempt.reading->truncated
+                                      ? EncodingRepairs()
+                                      : findNamedHints({context.registry(), context.choice(), context.limits}, asked,
+                                                       attempt.bytes, *attempt.tree);
     if (options.repair) {
-        return printRepaired(context, **attempt.tree, repairs);
+        return printRepaired(context, **attempt.tree, hints, format);
     }
     if (const auto status =
             options.frame && !attempt.fits() ? printFrames(context, order, *attempt.bytes, format) : std::nullopt) {
         return *status;
     }
-    const int status = printDecoded(context, *attempt.tree, format, repairs);
-    if ((!attempt.fits() || !repairs.empty()) && !attempt.reading->truncated) {
-        const NamedDecode asked{order.name, order.version.value_or(0),
-                                options.frame ? Framing::Frame
-                                : isVersioned ? Framing::Versioned
-                                              : Framing::Body};
-        context.streams.out.flush();
-        for (const std::string& hint :
-             decodeHints({context.registry(), context.choice(), context.limits}, asked, attempt.bytes)) {
-            context.remark("hint: " + hint);
-        }
+    const int status = printDecoded(context, *attempt.tree, format, hints);
+    context.streams.out.flush();
+    for (const EncodingRepair& hint : hints) {
+        context.remark("hint: " + hint.message);
+    }
+    if (hints.empty() && !attempt.fits() && !attempt.reading->truncated) {
+        context.remark("no other version and no single repair makes these bytes decode");
     }
     return status;
 }
@@ -246,7 +269,8 @@ int runDecode(const CommandContext& context, const DecodeOptions& options) {
     if (options.repair) {
         return found.candidates.empty()
                    ? context.fail(kDataError, "no Kafka message fits these bytes; specify NAME and --version")
-                   : printRepaired(context, *found.candidates[0].tree, candidateRepairs(context, found.candidates[0]));
+                   : printRepaired(context, *found.candidates[0].tree, candidateRepairs(context, found.candidates[0]),
+                                   *format);
     }
     return printIdentification(context, found, *format);
 }
@@ -264,7 +288,8 @@ void addDecodeCommand(CLI::App& app, CommandContext& context, CommandAction& act
     command->add_flag("--frame", options->frame, "The bytes start with the size prefix and header");
     command->add_option("--file", options->file, "Read the bytes from a file, or - for standard input")->type_name("F");
     command->add_flag("--hex", options->hex, "Read the file as text, never as binary");
-    command->add_flag("--repair", options->repair, "Print the hex of the message after the best repair");
+    command->add_flag("--repair", options->repair,
+                      "Print the hex of the message after the best repair; in JSON as {hex, hint}");
     context.payloads->addOptions(*command);
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runDecode(context, *options); }; });

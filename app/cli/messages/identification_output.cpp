@@ -3,7 +3,7 @@
 
 #include "app/cli/output/tree_output.h"
 #include "core/base/hex.h"
-#include "core/identify/decode_hints.h"
+#include "core/identify/detail/hints.h"
 #include "core/text/decode_answer.h"
 #include "core/text/detail/payload_text.h"
 #include "core/text/hex_dump.h"
@@ -99,10 +99,15 @@ int printIdentification(const CommandContext& context, const Identification& fou
         format == "kafka-json" ? context.remark(text) : context.line(text);
     };
     say("Notation: " + found.reading().description());
+    const auto isHint = [&](const std::string& note) {
+        return std::ranges::any_of(candidateRepairs(context, found.candidates[0]),
+                                   [&note](const EncodingRepair& hint) { return hint.message.starts_with(note); });
+    };
     for (const std::string& note : found.notes) {
-        const bool isHint = !found.candidates.empty() && note == found.candidates[0].note &&
-                            !candidateRepairs(context, found.candidates[0]).empty();
-        say((isHint ? "hint: " : "Note: ") + note);
+        // The repair by which a candidate was ranked is among its hints.
+        if (leading == 0 || note != found.candidates[0].note || !isHint(note)) {
+            say("Note: " + note);
+        }
     }
     if (leading == 0) {
         say(found.notKafka ? "Not Kafka: " + *found.notKafka
@@ -116,9 +121,7 @@ int printIdentification(const CommandContext& context, const Identification& fou
         say("Identified: " + found.describe(found.candidates[i]));
         status = std::max(status, printDecoded(context, found.candidates[i].tree, format));
         for (const EncodingRepair& repair : candidateRepairs(context, found.candidates[i])) {
-            if (std::ranges::count(found.notes, repair.message) == 0) {
-                say("hint: " + repair.message);
-            }
+            say("hint: " + repair.message);
             status = kDataError;
         }
     }
@@ -129,9 +132,8 @@ int printIdentification(const CommandContext& context, const Identification& fou
 }
 
 EncodingRepairs candidateRepairs(const CommandContext& context, const Candidate& candidate) {
-    return findRepairs(
-        context.registry(), candidate.tree,
-        context.registry().layout(candidate.name, candidate.version, context.choice()).value_or(nullptr));
+    return findHints({context.registry(), context.choice(), context.limits}, candidate.tree,
+                     context.registry().layout(candidate.name, candidate.version, context.choice()).value_or(nullptr));
 }
 
 }  // namespace brokerscope

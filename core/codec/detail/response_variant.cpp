@@ -17,4 +17,10 @@ std::optional<ResponseVariant> responseVariant(const SchemaRegistry& registry, c
     return ResponseVariant{*layout, "the Kafka 4.0 format, without LeaderEpoch"};
 }
 
+bool hasLibrdkafkaSpareBytes(const MessageLayout& layout, ByteView body) {
+    constexpr std::size_t kBodyBytes = 7;
+    return body.size() == kBodyBytes && layout.spec->name == "MetadataRequest" && layout.root->flexible &&
+           fitsPlainly(layout, body.first(sizeof(std::int32_t)), 0) && body.front() == 0;
+}
+
 }  // namespace brokerscope

@@ -15,4 +15,12 @@ struct ResponseVariant {
 std::optional<ResponseVariant> responseVariant(const SchemaRegistry& registry, const SchemaChoice& choice,
                                                const MessageLayout& standard, ByteView body);
 
+// librdkafka asks for all topics with an int32 count of 0 where the count is compact. A broker reads these four zeros
+// as the whole request, and ignores the rest.
+bool hasLibrdkafkaSpareBytes(const MessageLayout& layout, ByteView body);
+
+namespace message {
+extern const MessageId kLibrdkafkaSpareBytes;
+}
+
 }  // namespace brokerscope

@@ -57,6 +57,12 @@ std::string BatchAttempt::field() const {
     return fmt::format("request.topicData[{}].partitionData[{}].records", topicIndex, partitionIndex);
 }
 
+bool FetchedBatch::isAsOldAs(const BatchAttempt& batch) const {
+    constexpr std::int64_t kMaxClockSkewMs = 1'000;
+    return hasAppendTime ? maxTimestamp >= batch.sentMs - kMaxClockSkewMs
+                         : maxTimestamp >= 0 && maxTimestamp == batch.maxTimestamp;
+}
+
 BatchAttempt::Outcome outcomeOfProduceError(std::int16_t code) {
     switch (code) {
         case NoProduceError:

@@ -57,6 +57,7 @@ struct BatchAttempt {
     std::uint64_t contentHash = 0;
     std::int64_t sentMs = 0;
     std::int64_t doneMs = 0;
+    std::int64_t maxTimestamp = -1;
     std::optional<double> meanAgeMs = {};  // of its records when it was sent; nothing: their timestamps are implausible
     Outcome outcome = Outcome::Unconfirmed;
     std::int16_t errorCode = 0;
@@ -64,6 +65,7 @@ struct BatchAttempt {
     std::int64_t earliestOffset = -1;  // at which it can have been written; -1: unknown
     bool isSequenceTaken = false;      // a batch with other records was acknowledged with its sequence
     bool hasResponse = false;
+    bool mayHaveCopy = false;  // an equal batch was acknowledged at another offset
     bool isTransactional = false;
     bool mayRestamp = false;  // its client may give a retry new timestamps
     bool isAltered = false;   // by the proxy
@@ -98,6 +100,7 @@ struct BatchDelivery {
     std::int64_t minBytes = -1;
     std::int64_t maxWaitMs = -1;
     bool readsCommitted = false;
+    bool isProbe = false;  // it shows the log, but delivers nothing
 };
 
 // A batch in a Fetch response.
@@ -108,7 +111,13 @@ struct FetchedBatch {
     std::uint32_t crc = 0;
     Uuid topicId = {};                              // zero: unknown, or the proxy altered the response
     std::optional<std::uint64_t> contentHash = {};  // nothing: it was not needed, or records were compacted away
+    std::int64_t maxTimestamp = -1;
+    bool hasAppendTime = false;  // the broker set its timestamps
     std::vector<BatchDelivery> deliveries = {};
+
+    bool isOf(const BatchAttempt& batch) const { return crc == batch.crc || contentHash == batch.contentHash; }
+    // Whether its timestamps rule out that equal records were written long before that batch was sent.
+    bool isAsOldAs(const BatchAttempt& batch) const;
 };
 
 }  // namespace brokerscope

@@ -77,18 +77,20 @@ void DeliveryAnalysis::observe(const ObservedExchange& seen) {
     } else if ((api == api_key::kFetch || api == api_key::kShareFetch) && seen.request.isValid() &&
                seen.response.isValid()) {
         observeFetch(seen);
+    } else if (api == api_key::kMetadata && seen.response.isValid()) {
+        m_logs.observeMetadata(seen);
     }
 }
 
 PartitionLedger* DeliveryAnalysis::ledgerOf(const PartitionKey& key) {
     return m_ledgers.size() < kMaxLedgers || m_ledgers.contains(key)
-               ? &m_ledgers.try_emplace(key, m_retries[key.first]).first->second
+               ? &m_ledgers.try_emplace(key, m_retries[key.log]).first->second
                : nullptr;
 }
 
 void DeliveryAnalysis::observeProduce(const ObservedExchange& seen) {
     const Exchange& exchange = seen.exchange;
-    std::map<PartitionKey, NodeRef> responses;
+    std::map<std::pair<std::string, std::int32_t>, NodeRef> responses;
     for (const NodeRef& topic : elementsField(seen.response, "responses")) {
         const std::string name = seen.topicOf(topic).value_or("");
         for (const NodeRef& partition : elementsField(topic, "partitionResponses")) {
@@ -106,13 +108,14 @@ void DeliveryAnalysis::observeProduce(const ObservedExchange& seen) {
                        .isAltered = hasNoteWithCode(exchange, "PROXY_ALTERED"),
                        .isExperiment = isExperiment(exchange)};
     for (const NodeRef& topic : elementsField(seen.request, "topicData")) {
-        PartitionKey key{seen.topicOf(topic).value_or(""), -1};
+        PartitionKey key{seen.topicOf(topic).value_or("")};
         batch.topicId = uuidField(topic, "topicId");
+        key.log = m_logs.numberOf(exchange, key.topic, batch.topicId);
         batch.topicIndex = static_cast<std::uint32_t>(topic.elementIndex());
         for (const NodeRef& partition : elementsField(topic, "partitionData")) {
-            key.second = static_cast<std::int32_t>(integerField(partition, "index", -1));
+            key.partition = static_cast<std::int32_t>(integerField(partition, "index", -1));
             batch.partitionIndex = static_cast<std::uint32_t>(partition.elementIndex());
-            setBatchOutcome(batch, responses[key]);
+            setBatchOutcome(batch, responses[{key.topic, key.partition}]);
             // From Produce v3 on there is one batch per partition.
             if (BatchEntry entry; BatchIterator(bytesField(partition, "records")).next(entry)) {
                 observeBatch(seen, key, batch, entry);
@@ -123,7 +126,7 @@ void DeliveryAnalysis::observeProduce(const ObservedExchange& seen) {
 
 void DeliveryAnalysis::observeBatch(const ObservedExchange& seen, const PartitionKey& key, BatchAttempt batch,
                                     const BatchEntry& entry) {
-    const std::pair producer(key.first, seen.clientId.value_or(""));
+    const std::pair producer(key.topic, seen.clientId.value_or(""));
     PartitionLedger* ledger = ledgerOf(key);
     const bool hasRoom = ledger != nullptr && (m_producers.size() < kMaxDeliveryRows || m_producers.contains(producer));
     if (!hasRoom || entry.kind != EntryKind::Batch || !readBatchContent(*m_reader, entry, m_content)) {
@@ -132,7 +135,8 @@ void DeliveryAnalysis::observeBatch(const ObservedExchange& seen, const Partitio
     }
     const BatchHeader& header = m_reader->header();
     batch.serial = ++m_serial;
-    batch.partition = key.second;
+    batch.partition = key.partition;
+    batch.maxTimestamp = header.maxTimestamp;
     batch.sequence = {header.producerId, header.producerEpoch, header.baseSequence, header.recordsCount};
     batch.crc = header.crc;
     batch.contentHash = m_content.hash;
@@ -148,21 +152,28 @@ void DeliveryAnalysis::observeBatch(const ObservedExchange& seen, const Partitio
     }
     DeliveryRow& row = m_settled.rows[batch.producer];
     row.acks = integerField(seen.request, "acks", -1);
-    if (row.acks == 0) {
-        row.unknown.proven += m_content.records.size();
-        for (DeliveryCount* count : {&row.lost, &row.duplicated, &row.reordered}) {
-            count->possible += m_content.records.size();
-        }
-    } else {
-        addBatch(*ledger, std::make_shared<BatchAttempt>(batch));
+    if (isCounted(batch)) {
+        m_countedProducers.insert(batch.producer);
     }
+    if (row.acks != 0) {
+        addBatch(*ledger, std::make_shared<BatchAttempt>(batch));
+    } else if (isCounted(batch)) {
+        row.unknown.proven += m_content.records.size();
+        for (DeliveryCount* open : {&row.lost, &row.duplicated, &row.reordered}) {
+            open->possible += m_content.records.size();
+        }
+    }
+}
+
+bool DeliveryAnalysis::isCounted(const BatchAttempt& batch) const {
+    return m_tallies.period().overlaps(batch.sentMs, batch.sentMs);
 }
 
 void DeliveryAnalysis::addBatch(PartitionLedger& ledger, const SharedBatch& batch) {
     DeliveryRow& row = m_settled.rows[batch->producer];
     const PartitionLedger::Added added = ledger.addProduced(batch, m_content);
     const bool isAcknowledged = batch->outcome == BatchAttempt::Outcome::Acknowledged;
-    if (isAcknowledged && !added.isRepeatedAck) {
+    if (isAcknowledged && !added.isRepeatedAck && isCounted(*batch)) {
         row.acknowledged += m_content.records.size();
         addProducerTimes(row, *batch, batch->doneMs, 0);
         if (batch->meanAgeMs) {
@@ -190,22 +201,27 @@ void DeliveryAnalysis::observeFetch(const ObservedExchange& seen) {
     if (integerField(seen.request.findField("replicaState").value_or(seen.request), "replicaId", -1) >= 0) {
         return;
     }
-    const BatchDelivery delivery{seen.clientId.value_or(""),
-                                 seen.number,
-                                 seen.sentMs,
-                                 seen.doneMs,
-                                 integerField(seen.request, "minBytes", -1),
-                                 integerField(seen.request, "maxWaitMs", -1),
-                                 integerField(seen.request, "isolationLevel", 0) == 1};
+    BatchDelivery delivery{seen.clientId.value_or(""),
+                           seen.number,
+                           seen.sentMs,
+                           seen.doneMs,
+                           integerField(seen.request, "minBytes", -1),
+                           integerField(seen.request, "maxWaitMs", -1),
+                           integerField(seen.request, "isolationLevel", 0) == 1};
+    // Brokerscope looks at single records without waiting, such as for the age of a lag. That is no consumer.
+    const auto& software = seen.exchange.clientSoftware;
+    delivery.isProbe = delivery.maxWaitMs == 0 && software != nullptr && software->starts_with("brokerscope ");
     for (const NodeRef& topic : elementsField(seen.response, "responses")) {
         const std::string name = seen.topicOf(topic).value_or("");
         const Uuid id = hasNoteWithCode(seen.exchange, "PROXY_ALTERED") ? Uuid() : uuidField(topic, "topicId");
         for (const NodeRef& partition : elementsField(topic, "partitions")) {
             const ByteView set = bytesField(partition, "records");
+            if (set.empty()) {
+                continue;
+            }
             if (PartitionLedger* ledger =
-                    set.empty()
-                        ? nullptr
-                        : ledgerOf({name, static_cast<std::int32_t>(integerField(partition, "partitionIndex", -1))})) {
+                    ledgerOf({name, m_logs.numberOf(seen.exchange, name, id),
+                              static_cast<std::int32_t>(integerField(partition, "partitionIndex", -1))})) {
                 observeFetched(*ledger, set, id, delivery);
             }
         }
@@ -222,11 +238,13 @@ void DeliveryAnalysis::observeFetched(PartitionLedger& ledger, ByteView set, con
             return;
         }
         FetchedBatch fetched{delivery.number, entry.offset, header.lastOffsetDelta + 1, header.crc, topicId};
+        fetched.maxTimestamp = header.maxTimestamp;
+        fetched.hasAppendTime = header.timestampType() == TimestampType::LogAppendTime;
         if (header.recordsCount == fetched.count && ledger.needsContent(fetched) &&
             readBatchContent(*m_reader, entry, m_content)) {
             fetched.contentHash = m_content.hash;
         }
-        if (ledger.advanceConsumer(delivery.consumer, entry.offset)) {
+        if (!delivery.isProbe && ledger.advanceConsumer(delivery.consumer, entry.offset)) {
             fetched.deliveries = {delivery};
         }
         if (const SharedBatch batch = ledger.addFetched(fetched); batch != nullptr && !fetched.deliveries.empty()) {
@@ -237,6 +255,9 @@ void DeliveryAnalysis::observeFetched(PartitionLedger& ledger, ByteView set, con
 }
 
 void DeliveryAnalysis::measure(const BatchAttempt& batch, const BatchDelivery& delivery) {
+    if (!isCounted(batch)) {
+        return;
+    }
     const std::pair key(batch.producer, delivery.consumer);
     if (m_consumers.size() >= kMaxDeliveryRows && !m_consumers.contains(key)) {
         ++m_settled.skippedBatches;
@@ -255,6 +276,12 @@ void DeliveryAnalysis::measure(const BatchAttempt& batch, const BatchDelivery& d
     row.readsCommitted = delivery.readsCommitted;
 }
 
+void DeliveryAnalysis::count(const BatchVerdict& verdict, DeliveryReport& report) const {
+    if (isCounted(*verdict.batch)) {
+        countVerdict(verdict, report);
+    }
+}
+
 void DeliveryAnalysis::limitMemory(std::size_t added) {
     m_addedSinceCheck += added;
     if (m_addedSinceCheck < kLedgerCheckInterval) {
@@ -268,7 +295,7 @@ void DeliveryAnalysis::limitMemory(std::size_t added) {
     for (auto& [key, ledger] : m_ledgers) {
         if (total > kMaxLedgerEntries && ledger.size() > kMaxLedgerEntries / 2 / m_ledgers.size()) {
             for (const BatchVerdict& verdict : ledger.trim()) {
-                countVerdict(verdict, m_settled);
+                count(verdict, m_settled);
                 tallyVerdict(verdict, m_settled.rows[verdict.batch->producer], m_tallies);
             }
         }
@@ -291,14 +318,14 @@ DeliveryReport DeliveryAnalysis::report() const {
     DeliveryReport report = m_settled;
     for (const auto& [key, ledger] : m_ledgers) {
         for (const BatchVerdict& verdict : ledger.verdicts()) {
-            countVerdict(verdict, report);
+            count(verdict, report);
         }
     }
     const std::vector<DeliveryRow> producers = std::exchange(report.rows, {});
     for (const auto& [name, index] : m_producers) {
         auto consumer = m_consumers.lower_bound({index, ""});
         const auto end = m_consumers.lower_bound({index + 1, ""});
-        if (consumer == end) {
+        if (consumer == end && m_countedProducers.contains(index)) {
             report.rows.push_back(producers[index]);
         }
         for (; consumer != end; ++consumer) {

@@ -1,12 +1,13 @@
 #pragma once
 
 #include "core/findings/detail/delivery_verdicts.h"
+#include "core/findings/detail/topic_logs.h"
 #include "core/findings/observed_exchange.h"
 
 namespace brokerscope {
 
-// Follows batches from Produce to Fetch, with a ledger for each partition, within the limits of docs/limits.md. Borrows
-// the tallies. Not thread safe.
+// Follows batches from Produce to Fetch, with a ledger for each partition, within the limits of docs/limits.md. It
+// counts those that were sent in the period of the tallies, which it borrows. Not thread safe.
 class DeliveryAnalysis {
 public:
     explicit DeliveryAnalysis(FindingTallies& tallies) : m_tallies(tallies) {}
@@ -19,7 +20,12 @@ public:
     DeliveryReport report() const;
 
 private:
-    using PartitionKey = std::pair<std::string, std::int32_t>;
+    struct PartitionKey {
+        std::string topic;
+        std::uint64_t log = 0;  // see TopicLogs
+        std::int32_t partition = -1;
+        auto operator<=>(const PartitionKey&) const = default;
+    };
 
     void observeProduce(const ObservedExchange& seen);
     void observeBatch(const ObservedExchange& seen, const PartitionKey& key, BatchAttempt batch,
@@ -29,16 +35,20 @@ private:
     void observeFetched(PartitionLedger& ledger, ByteView set, const Uuid& topicId, const BatchDelivery& delivery);
     void measure(const BatchAttempt& batch, const BatchDelivery& delivery);
     PartitionLedger* ledgerOf(const PartitionKey& key);  // null: there are too many
+    bool isCounted(const BatchAttempt& batch) const;
+    void count(const BatchVerdict& verdict, DeliveryReport& report) const;
     void limitMemory(std::size_t added);
 
     FindingTallies& m_tallies;
     std::unique_ptr<RecordReader> m_reader = std::make_unique<RecordReader>();
     BatchContent m_content;
-    std::map<std::string, TopicRetries> m_retries;
+    TopicLogs m_logs;
+    std::map<std::uint64_t, TopicRetries> m_retries;
     std::map<PartitionKey, PartitionLedger> m_ledgers;
     DeliveryReport m_settled;  // a row per producer, without the verdicts that the ledgers still have
     std::map<std::pair<std::string, std::string>, std::size_t> m_producers;  // those rows, by topic and client id
     std::map<std::pair<std::size_t, std::string>, DeliveryRow> m_consumers;  // only their times and settings
+    std::set<std::size_t> m_countedProducers;
     std::uint64_t m_serial = 0;
     std::size_t m_addedSinceCheck = 0;
 };

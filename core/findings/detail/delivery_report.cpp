@@ -47,8 +47,10 @@ DeliveryRow::Stage DeliveryRow::longestStage() const {
 std::string DeliveryRow::headline() const {
     constexpr std::array kPlaces{"before the producer sends", "in the write", "with no Fetch open", "in a held Fetch"};
     const auto longest = stages.at(longestStage()).meanMs();
-    const std::string loss =
-        lost.proven > 0 ? fmt::format("{} of {} acknowledged records lost; ", lost.proven, acknowledged) : "";
+    const std::string loss = lost.proven > 0
+                                 ? fmt::format("{}{} of {} acknowledged records lost; ",
+                                               lost.possible > 0 ? "at least " : "", lost.proven, acknowledged)
+                                 : "";
     return longest ? fmt::format("{}{:.0f} of {:.0f} ms pass {}", loss, *longest, totalMs(), kPlaces.at(longestStage()))
                    : "no write was acknowledged";
 }

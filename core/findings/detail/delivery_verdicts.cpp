@@ -35,6 +35,8 @@ FateMeaning meaningOf(BatchVerdict::Fate fate) {
                     "RECORDS_LOST/overwritten"};
         case Fate::MayBeOverwritten:
             return {&DeliveryRow::lost, false, "frame {0} has other records at this offset", "RECORDS_LOST/otherLog"};
+        case Fate::MayBeTruncated:
+            return {&DeliveryRow::lost, false, "may be lost: frame {0} shows that the log was truncated"};
         case Fate::Duplicated:
             return {&DeliveryRow::duplicated, true, "written twice, first @ {1}", "RECORDS_DUPLICATED"};
         case Fate::MayBeDuplicated:

@@ -30,6 +30,23 @@ SharedBatch findLatestBatch(const std::map<std::int64_t, SharedBatch>& written, 
     return nullptr;
 }
 
+// The first entry that may have `offset` or a later one.
+template <typename Batches, typename Count>
+auto firstReaching(Batches& batches, std::int64_t offset, Count countOf) {
+    const auto next = batches.lower_bound(offset);
+    const bool reaches = next != batches.begin() && std::prev(next)->first + countOf(std::prev(next)->second) > offset;
+    return reaches ? std::prev(next) : next;
+}
+
+std::int32_t countOfWritten(const SharedBatch& batch) {
+    return batch->sequence.count;
+}
+
+// Without its content, only its count can tell.
+bool hasOtherRecords(const FetchedBatch& fetched, const BatchAttempt& batch) {
+    return fetched.contentHash ? fetched.contentHash != batch.contentHash : fetched.count != batch.sequence.count;
+}
+
 BatchFate fateOfReplaced(const BatchAttempt& written, const Uuid& topicId) {
     const bool isSameLog = topicId != Uuid() && topicId == written.topicId;
     return isSameLog && !written.isAltered ? BatchFate::Overwritten : BatchFate::MayBeOverwritten;
@@ -103,34 +120,91 @@ void PartitionLedger::checkSequence(const SharedBatch& batch) {
 
 // An equal batch may be a retry after a response that came too late for the client.
 void PartitionLedger::checkRepetition(const SharedBatch& batch, const BatchContent& content) {
+    // A broker that has forgotten a producer takes its retry for a new batch.
+    SequenceKey& last = boundedEntry(m_lastSequences, batch->sequence.producerId, kMaxLedgerPeers);
+    const bool isOldSequence = batch->isIdempotent() && batch->sequence <= last;
+    last = std::max(last, batch->sequence);
+    const auto isCopy = [&batch](const BatchAttempt& one) {
+        return one.offset < batch->offset && one.hasSequenceOf(*batch) && one.crc == batch->crc;
+    };
+    if (const SharedBatch first = isOldSequence ? findLatestBatch(m_written, kMaxSearchedBatches, isCopy) : nullptr) {
+        batch->mayHaveCopy = first->mayHaveCopy = true;
+        // Each record counts once, however many copies it has.
+        if (!m_suspects.contains(first->serial)) {
+            suspect({BatchFate::Duplicated, batch, first, first->offset});
+        }
+        return;
+    }
     const SharedBatch late = findLatestBatch(m_written, kRecentBatches, [&batch](const BatchAttempt& one) {
         const bool wasLate = std::min(one.doneMs, batch->sentMs) - one.sentMs >= kMinRequestTimeoutMs;
         return wasLate && one.contentHash == batch->contentHash && (one.crc == batch->crc || batch->mayRestamp) &&
                one.producer == batch->producer && one.outcome == BatchOutcome::Acknowledged;
     });
     if (m_retries.noteAcknowledged(*batch, content) || late != nullptr) {
+        batch->mayHaveCopy = true;
         suspect({BatchFate::MayBeDuplicated, batch, late});
+    }
+    if (late != nullptr) {
+        late->mayHaveCopy = true;
     }
 }
 
-void PartitionLedger::addWritten(const SharedBatch& batch, Added& added) {
-    SharedBatch& known = m_written[batch->offset];
-    const bool isSame = known != nullptr && known->contentHash == batch->contentHash;
-    if (known != nullptr && !isSame && batch->hasSequenceOf(*known) && batch->brokerHash == known->brokerHash) {
-        suspect({BatchFate::Discarded, batch, known});
+bool PartitionLedger::isSuspectedLost(const BatchAttempt& batch) const {
+    const auto known = m_suspects.find(batch.serial);
+    return known != m_suspects.end() && known->second.isLoss();
+}
+
+void PartitionLedger::suspectLoss(BatchVerdict verdict) {
+    const SharedBatch batch = verdict.batch;
+    if (batch->mayHaveCopy && verdict.fate == BatchFate::Overwritten) {
+        verdict.fate = BatchFate::MayBeTruncated;
+    }
+    const bool isKnown = isSuspectedLost(*batch) && m_suspects.at(batch->serial).fate <= verdict.fate;
+    if (batch->outcome == BatchOutcome::Acknowledged && !isKnown) {
+        m_wasCutBack = m_wasCutBack || verdict.fate != BatchFate::Discarded;
+        m_lost.emplace(batch->offset, batch);
+        suspect(std::move(verdict));
+    }
+}
+
+// A broker writes at the end of its log. If others had these offsets, the log was cut back, and all that it had behind
+// them is gone too.
+void PartitionLedger::checkReplaced(const SharedBatch& batch) {
+    const std::int64_t end = batch->offset + batch->sequence.count;
+    auto one = firstReaching(m_written, batch->offset, countOfWritten);
+    if (one == m_written.end() || one->first >= end) {
         return;
     }
-    if (known != nullptr && !isSame && known->outcome == BatchOutcome::Acknowledged) {
-        suspect({fateOfReplaced(*known, batch->isAltered ? Uuid() : batch->topicId), known, batch});
+    while (one != m_written.end()) {
+        const SharedBatch& known = one->second;
+        if (one->first < end || known->doneMs <= batch->sentMs) {
+            suspectLoss({fateOfReplaced(*known, batch->isAltered ? Uuid() : batch->topicId), known, batch});
+            one = m_written.erase(one);
+        } else {
+            ++one;
+        }
+    }
+    m_fetched.erase(m_fetched.upper_bound(batch->offset), m_fetched.end());
+}
+
+void PartitionLedger::addWritten(const SharedBatch& batch, Added& added) {
+    const auto entry = m_written.find(batch->offset);
+    const SharedBatch known = entry != m_written.end() ? entry->second : nullptr;
+    const bool isSame = known != nullptr && known->contentHash == batch->contentHash;
+    if (known != nullptr && !isSame && batch->hasSequenceOf(*known) && batch->brokerHash == known->brokerHash &&
+        !isSuspectedLost(*known)) {
+        suspectLoss({BatchFate::Discarded, batch, known});
+        return;
+    }
+    if (!isSame) {
+        checkReplaced(batch);
     }
     added.isRepeatedAck = isSame && batch->hasSequenceOf(*known) && known->outcome == BatchOutcome::Acknowledged;
-    known = batch;
+    m_written[batch->offset] = batch;
     // Other records that were fetched before may be those of a log that was truncated since.
     if (const auto early = m_fetched.extract(batch->offset)) {
         const FetchedBatch& fetched = early.mapped();
-        const bool isRelated = fetched.crc == batch->crc || fetched.contentHash == batch->contentHash ||
-                               m_suspects.contains(batch->serial);
-        if (isRelated && confirm(batch, fetched)) {
+        if ((fetched.isOf(*batch) || m_suspects.contains(batch->serial)) && confirm(batch, fetched)) {
             added.deliveries = fetched.deliveries;
         }
     }
@@ -251,12 +325,63 @@ bool PartitionLedger::needsContent(const FetchedBatch& fetched) const {
     if (written != m_written.end()) {
         return written->second->crc != fetched.crc;
     }
-    return !m_written.empty() && fetched.offset > m_written.begin()->first && !m_fetched.contains(fetched.offset);
+    const bool isAmongWritten = !m_written.empty() && fetched.offset + fetched.count > m_written.begin()->first;
+    const auto known = m_fetched.find(fetched.offset);
+    return (isAmongWritten || !m_records.empty()) && (known == m_fetched.end() || known->second.crc != fetched.crc);
+}
+
+// What the log holds is not lost, whatever was concluded before.
+void PartitionLedger::withdrawLoss(const FetchedBatch& fetched) {
+    const auto [first, end] = m_lost.equal_range(fetched.offset);
+    const auto lost = std::find_if(first, end, [&fetched](const auto& one) { return fetched.isOf(*one.second); });
+    const auto written = m_written.find(fetched.offset);
+    if (lost == end ||
+        (written != m_written.end() && written->second != lost->second && fetched.isOf(*written->second))) {
+        return;
+    }
+    const SharedBatch batch = lost->second;
+    m_lost.erase(lost);
+    m_suspects.erase(batch->serial);
+    if (batch->mayHaveCopy) {
+        suspect({BatchFate::MayBeDuplicated, batch});
+    }
+    if (written != m_written.end() && written->second != batch) {
+        suspectLoss({.fate = BatchFate::MayBeOverwritten, .batch = written->second, .fetch = fetched.number});
+    }
+    m_written[fetched.offset] = batch;
+}
+
+// Of the acknowledged batches that share offsets with it, but are not it.
+void PartitionLedger::checkOverlapped(const FetchedBatch& fetched) {
+    bool isTruncated = false;
+    auto one = firstReaching(m_written, fetched.offset, countOfWritten);
+    for (; fetched.contentHash && one != m_written.end() && one->first < fetched.offset + fetched.count; ++one) {
+        const BatchAttempt& written = *one->second;
+        const auto open = m_suspects.find(written.serial);
+        if ((one->first == fetched.offset && fetched.isOf(written)) ||
+            (open != m_suspects.end() && open->second.fate <= BatchFate::Overwritten)) {
+            continue;
+        }
+        // Some implementations of the broker regroup records.
+        const bool isSameRange = one->first == fetched.offset && fetched.count == written.sequence.count;
+        const BatchFate fate = fateOfReplaced(written, isSameRange ? fetched.topicId : Uuid());
+        suspectLoss({.fate = fate, .batch = one->second, .fetch = fetched.number});
+        isTruncated = isTruncated || fate == BatchFate::Overwritten;
+    }
+    for (std::size_t tried = 0; isTruncated && one != m_written.end() && tried < kMaxSearchedBatches; ++one, ++tried) {
+        suspectLoss({.fate = BatchFate::MayBeTruncated, .batch = one->second, .fetch = fetched.number});
+    }
 }
 
 SharedBatch PartitionLedger::addFetched(const FetchedBatch& fetched) {
+    withdrawLoss(fetched);
+    checkOverlapped(fetched);
     if (const auto written = m_written.find(fetched.offset); written != m_written.end()) {
         return confirm(written->second, fetched) ? written->second : nullptr;
+    }
+    if (const auto old = m_fetched.find(fetched.offset); old != m_fetched.end() && old->second.crc != fetched.crc) {
+        m_wasCutBack = true;
+        m_fetched.erase(old);
     }
     if (const auto [known, isNew] = m_fetched.try_emplace(fetched.offset, fetched);
         !isNew && known->second.deliveries.size() < kMaxLedgerPeers) {
@@ -270,28 +395,19 @@ SharedBatch PartitionLedger::addFetched(const FetchedBatch& fetched) {
 
 // Whether the log has that batch at its offset. Either way it may settle a suspicion.
 bool PartitionLedger::confirm(const SharedBatch& written, const FetchedBatch& fetched) {
-    const auto isFetched = [&fetched](const BatchAttempt& one) {
-        return one.crc == fetched.crc || one.contentHash == fetched.contentHash;
-    };
     const auto open = m_suspects.find(written->serial);
     if (open != m_suspects.end() && open->second.fate == BatchFate::MayBeDiscarded) {
         BatchVerdict& verdict = open->second;
-        if (isFetched(*verdict.other)) {
+        if (fetched.isOf(*verdict.other)) {
             verdict.fate = BatchFate::Discarded;
             verdict.fetch = fetched.number;
             verdict.other->offset = fetched.offset;
-        } else if (isFetched(*written)) {
+        } else if (fetched.isOf(*written)) {
             verdict.other->isSequenceTaken = false;
             m_suspects.erase(open);
         }
-    } else if (open == m_suspects.end() && fetched.contentHash && !isFetched(*written) &&
-               written->outcome == BatchOutcome::Acknowledged) {
-        // Some implementations of the broker regroup records.
-        suspect({.fate = fateOfReplaced(*written, fetched.count == written->sequence.count ? fetched.topicId : Uuid()),
-                 .batch = written,
-                 .fetch = fetched.number});
     }
-    return isFetched(*written);
+    return fetched.isOf(*written);
 }
 
 // An unconfirmed batch is written if a Fetch shows it, and is not if other batches have all the offsets up to a later
@@ -302,9 +418,9 @@ std::int64_t PartitionLedger::placeOf(const BatchAttempt& batch, Claims& claimed
     }
     auto fetched = m_fetched.lower_bound(batch.earliestOffset);
     for (std::size_t tried = 0; fetched != m_fetched.end() && tried < kMaxSearchedBatches; ++fetched, ++tried) {
-        const bool isSame =
-            fetched->second.crc == batch.crc || (fetched->second.contentHash == batch.contentHash &&
-                                                 !m_retries.hasEqualRecords() && batch.earliestOffset > 0);
+        const bool isSame = fetched->second.crc == batch.crc ||
+                            (fetched->second.contentHash == batch.contentHash && !m_retries.hasEqualRecords() &&
+                             (batch.earliestOffset > 0 || fetched->second.isAsOldAs(batch)));
         if (isSame && !m_written.contains(fetched->first) && claimed.emplace(batch.partition, fetched->first).second) {
             return fetched->first;
         }
@@ -317,7 +433,7 @@ std::int64_t PartitionLedger::placeOf(const BatchAttempt& batch, Claims& claimed
             next += written->second->sequence.count;
         } else if (fetched = m_fetched.find(next);
                    fetched != m_fetched.end() &&
-                   (fetched->second.contentHash != batch.contentHash || claimed.contains({batch.partition, next}))) {
+                   (hasOtherRecords(fetched->second, batch) || claimed.contains({batch.partition, next}))) {
             next += fetched->second.count;
         } else if (m_written.upper_bound(next) != m_written.end() && !batch.hasResponse) {
             return kPlaceUnknown;  // it may have arrived late
@@ -325,7 +441,7 @@ std::int64_t PartitionLedger::placeOf(const BatchAttempt& batch, Claims& claimed
             break;
         }
     }
-    return hasLater ? kNotWritten : kPlaceUnknown;
+    return hasLater && !m_wasCutBack ? kNotWritten : kPlaceUnknown;
 }
 
 std::vector<BatchVerdict> PartitionLedger::judge(const RetriedRecord& record, const Placements& places,
@@ -339,11 +455,12 @@ std::vector<BatchVerdict> PartitionLedger::judge(const RetriedRecord& record, co
         const SharedBatch& batch = attempt->first;
         const auto suspect = batch->ledger->m_suspects.find(batch->serial);
         const BatchFate fate = suspect != batch->ledger->m_suspects.end() ? suspect->second.fate : BatchFate::Unknown;
-        const std::int64_t place = fate == BatchFate::MayBeDiscarded ? kPlaceUnknown : places.at(batch.get());
-        if (place >= 0 && fate != BatchFate::Discarded && fate != BatchFate::Overwritten &&
-            distinct.emplace(batch->partition, place + attempt->second).second) {
+        const bool isLost = fate == BatchFate::Discarded || fate == BatchFate::Overwritten;
+        const std::int64_t place =
+            !isLost && batch->ledger->isSuspectedLost(*batch) ? kPlaceUnknown : places.at(batch.get());
+        if (place >= 0 && !isLost && distinct.emplace(batch->partition, place + attempt->second).second) {
             copies.emplace_back(place + attempt->second, batch);
-        } else if (place == kPlaceUnknown && (batch == last || !batch->hasSequenceOf(*last))) {
+        } else if (place == kPlaceUnknown && (batch == last || !batch->hasSequenceOf(*last) || m_wasCutBack)) {
             ++possibleCopies;
         }
         if (batch != last) {
@@ -370,9 +487,9 @@ std::vector<BatchVerdict> PartitionLedger::judge(const RetriedRecord& record, co
     return verdicts;
 }
 
-// A discarded retry loses only the records that no earlier attempt has written.
+// A retry loses only the records that no earlier attempt has written.
 BatchVerdict PartitionLedger::withoutRescued(BatchVerdict verdict) {
-    if (verdict.fate != BatchFate::Discarded && verdict.fate != BatchFate::MayBeDiscarded) {
+    if (!verdict.isLoss()) {
         return verdict;
     }
     for (const auto& [attempt, records] : verdict.batch->earlier) {
@@ -380,8 +497,10 @@ BatchVerdict PartitionLedger::withoutRescued(BatchVerdict verdict) {
         const std::int64_t place = attempt->ledger->placeOf(*attempt, claimed);
         if (place >= 0) {
             verdict.records -= std::min(verdict.records, records);
-        } else if (place == kPlaceUnknown) {
+        } else if (place == kPlaceUnknown && verdict.fate == BatchFate::Discarded) {
             verdict.fate = BatchFate::MayBeDiscarded;
+        } else if (place == kPlaceUnknown && verdict.fate == BatchFate::Overwritten) {
+            verdict.fate = BatchFate::MayBeTruncated;
         }
     }
     return verdict;
@@ -449,6 +568,7 @@ std::vector<BatchVerdict> PartitionLedger::trim() {
         m_records.pop_front();
     }
     dropHalf(m_suspects);
+    std::erase_if(m_lost, [this](const auto& one) { return !m_suspects.contains(one.second->serial); });
     dropHalf(m_written);
     dropHalf(m_fetched);
     return settled;

@@ -16,6 +16,7 @@ struct BatchVerdict {
         MayBeDiscarded,    // the same, if `other` was written
         Overwritten,       // acknowledged, but the same log has other records at their offset
         MayBeOverwritten,  // the same, unless that is another cluster or a recreated topic
+        MayBeTruncated,    // acknowledged behind an offset that was overwritten
         Duplicated,        // `other` wrote them first
         MayBeDuplicated,
         Reordered,  // behind `other`
@@ -33,6 +34,8 @@ struct BatchVerdict {
     std::int64_t offset = -1;  // of Duplicated: the first copy
     std::uint64_t records = 0;
     std::uint64_t fetch = 0;  // the exchange that proves it; 0: none does
+
+    bool isLoss() const { return fate <= Fate::MayBeTruncated; }  // proven or not
 };
 
 // Follows the batches of one partition by content and offset. Only records with a failed attempt are followed singly,
@@ -85,6 +88,11 @@ private:
     void checkSequence(const SharedBatch& batch);
     void checkRepetition(const SharedBatch& batch, const BatchContent& content);
     void addWritten(const SharedBatch& batch, Added& added);
+    void checkReplaced(const SharedBatch& batch);
+    void suspectLoss(BatchVerdict verdict);
+    bool isSuspectedLost(const BatchAttempt& batch) const;
+    void withdrawLoss(const FetchedBatch& fetched);
+    void checkOverlapped(const FetchedBatch& fetched);
     bool confirm(const SharedBatch& written, const FetchedBatch& fetched);
     void suspect(BatchVerdict verdict);
     std::int64_t placeOf(const BatchAttempt& batch, Claims& claimed) const;
@@ -98,9 +106,12 @@ private:
     std::deque<RetriedRecord> m_records;
     std::map<std::uint64_t, BatchVerdict> m_suspects;      // about whole batches, by serial
     std::map<SequenceKey, SharedBatch> m_failedSequences;  // until that or a later one is acknowledged
+    std::multimap<std::int64_t, SharedBatch> m_lost;       // suspects, by their acknowledged offset
+    std::map<std::int64_t, SequenceKey> m_lastSequences;   // the highest that was written, by producer id
     std::map<ConnectionId, Newest> m_newest;
     std::map<std::string, std::int64_t> m_consumers;
     SharedBatch m_latest;
+    bool m_wasCutBack = false;  // perhaps; then the order of offsets no longer places a batch
 };
 
 }  // namespace brokerscope

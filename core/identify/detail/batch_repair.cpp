@@ -16,10 +16,22 @@ constexpr auto kRecordVarints =
     std::to_array<std::string_view>({"length", "timestampDelta", "offsetDelta", "keyLength", "valueLength",
                                      "headersCount", "headerKeyLength", "headerValueLength", "every varint"});
 
-// Copies records, reading one kind of their varints, or all, without zigzag.
+// Copies records, reading one kind of their varints, or all, without zigzag; or their timestamps as single bytes.
 class RecordRecoder {
 public:
-    enum Role : std::uint8_t { Length, Timestamp, Offset, Key, Value, Headers, HeaderKey, HeaderValue, All, Neither };
+    enum Role : std::uint8_t {
+        Length,
+        Timestamp,
+        Offset,
+        Key,
+        Value,
+        Headers,
+        HeaderKey,
+        HeaderValue,
+        All,
+        TimestampByte,
+        Neither
+    };
 
     RecordRecoder(ByteView batch, Role plain) : m_batch(batch), m_plain(plain) {}
 
@@ -53,6 +65,14 @@ private:
     std::int64_t copyVarint(Role role, std::int64_t min) {
         const bool isPlain = m_plain == role || m_plain == All;
         SignedVarint read = readVarlong(m_batch.subspan(m_at));
+        if (m_plain == TimestampByte && role == Timestamp && m_at < m_batch.size()) {
+            const std::uint8_t byte = m_batch[m_at];
+            if (read.size != 1 && m_firstPlain.length == 0) {
+                m_firstPlain = {BufferId::Main, m_at, 1};
+            }
+            read.value = (byte >> 1U) ^ -(byte & 1);
+            read.size = 1;
+        }
         if (isPlain) {
             const std::uint64_t doubled = static_cast<std::uint64_t>(read.value) * 2;
             read.value = static_cast<std::int64_t>(read.value < 0 ? ~doubled : doubled);
@@ -84,6 +104,31 @@ private:
     ByteSpan m_firstPlain;
     bool m_fits = true;
 };
+
+std::optional<RepairedBatches> repairVarints(ByteView batch, std::size_t offset) {
+    for (std::size_t role = 0; role < RecordRecoder::Neither; ++role) {
+        RecordRecoder recoder(batch, static_cast<RecordRecoder::Role>(role));
+        auto bytes = recoder.recode();
+        if (!bytes) {
+            continue;
+        }
+        ByteSpan span = recoder.firstPlain();
+        span.offset += offset;
+        if (role == RecordRecoder::TimestampByte) {
+            return RepairedBatches{{"varintAsByte", span, "records",
+                                    fmt::format("timestampDelta is written as one byte, first at byte {}: it is a "
+                                                "varlong, which takes two bytes from 64 on",
+                                                span.offset)},
+                                   std::move(*bytes)};
+        }
+        return RepairedBatches{
+            {"missingZigzag", span, "records",
+             fmt::format("{} is written without zigzag, first at byte {}: a record stores n as 2n, and -1 as 1",
+                         kRecordVarints.at(role), span.offset)},
+            std::move(*bytes)};
+    }
+    return std::nullopt;
+}
 
 // Of the batch that `rest` starts with, which is at `offset`. Sets `size` to its true size; 0: that is unknown.
 std::optional<RepairedBatches> repairBatch(ByteView rest, std::size_t offset, std::size_t& size) {
@@ -122,19 +167,7 @@ std::optional<RepairedBatches> repairBatch(ByteView rest, std::size_t offset, st
     }
     const bool isValid =
         header.compression() != CompressionType::None || RecordRecoder(batch, RecordRecoder::Neither).recode();
-    for (std::size_t role = 0; !isValid && role < kRecordVarints.size(); ++role) {
-        RecordRecoder recoder(batch, static_cast<RecordRecoder::Role>(role));
-        if (auto bytes = recoder.recode()) {
-            ByteSpan span = recoder.firstPlain();
-            span.offset += offset;
-            return RepairedBatches{
-                {"missingZigzag", span, "records",
-                 fmt::format("{} is written without zigzag, first at byte {}: a record stores n as 2n, and -1 as 1",
-                             kRecordVarints.at(role), span.offset)},
-                std::move(*bytes)};
-        }
-    }
-    return std::nullopt;
+    return isValid ? std::nullopt : repairVarints(batch, offset);
 }
 
 }  // namespace

@@ -15,16 +15,18 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::size_t kMaxRepairedBytes = 16'777'216;
 constexpr std::uint64_t kMaxRepairSteps = 5'000'000;
 constexpr std::size_t kMaxConfirmedBytes = 67'108'864;
 constexpr std::size_t kMaxConfirmations = 200;
 constexpr std::size_t kMaxListedRepairs = 3;
 constexpr double kMaxRepairBehindBest = 10;  // bits
 constexpr double kFurtherPlaceCost = 1;
+constexpr std::uint64_t kMaxSurplusBytes = 8;
+constexpr double kSurplusCost = 3;
+constexpr std::uint64_t kDecodedBytesPerStep = 4;
 
 // In bits. A mistake in the framing of flexible versions is more frequent than one in a certain field.
-double mistakeCost(const Mistake& mistake, const ByteSplice& first) {
+double mistakeCost(const Mistake& mistake, const ByteSplice& first, int version) {
     if (mistake.kind == Mistake::Kind::WrongWidth) {
         return first.length == 2 * first.bytes.size() || 2 * first.length == first.bytes.size() ? 5 : 8;
     }
@@ -32,7 +34,13 @@ double mistakeCost(const Mistake& mistake, const ByteSplice& first) {
         const bool wasAddedLater = static_cast<const FieldSpec*>(mistake.part)->versions.min > 0;
         return wasAddedLater ? 2 : 4;
     }
-    return mistake.kind == Mistake::Kind::OtherVersionField ? 2 : 0;
+    if (mistake.kind == Mistake::Kind::OtherVersionField) {
+        // Encoders confuse neighbouring versions.
+        const auto& versions = static_cast<const FieldSpec*>(mistake.part)->versions;
+        const int distance = std::max(versions.min - version, version - versions.max);
+        return 4 * std::clamp(distance, 1, 4) - 2;
+    }
+    return 0;
 }
 
 class RepairSearch {
@@ -58,7 +66,7 @@ public:
         }
     }
 
-    EncodingRepairs run() {
+    RepairResult run() {
         if (m_layouts.back() == nullptr || m_layouts.back()->unknownBody || m_start > m_tree->bytes->size()) {
             return {};
         }
@@ -77,7 +85,7 @@ public:
                 best.push_back(std::move(repair));
             }
         }
-        return best;
+        return {std::move(best), m_isExhaustive, m_steps};
     }
 
 private:
@@ -89,6 +97,9 @@ private:
         const auto following = static_cast<std::int64_t>(bytes.size() - m_start);
         const std::int64_t size = m_hasSize ? readInteger(FieldType::Int32, bytes.data()) : following;
         if (size != following) {
+            if (following - size == static_cast<std::int64_t>(m_tree->unread)) {
+                removeSurplus();
+            }
             const bool countsItself = size == std::ssize(bytes);
             confirm({countsItself ? "sizeCountsItself" : "wrongSize",
                      {BufferId::Main, 0, kFrameSizeBytes},
@@ -98,6 +109,12 @@ private:
                     {});
             return;
         }
+        // A valid message that a limit has cut needs no repair.
+        const auto isLimit = [](const NodeDiagnostic& one) { return one.diagnostic.id == MessageId::LimitExceeded; };
+        if (std::ranges::any_of(m_tree->diagnostics, isLimit) && walk.fits({})) {
+            return;
+        }
+        removeSurplus();
         const std::vector<Mistake> candidates = walk.candidates();
         std::set<std::tuple<Mistake::Kind, const void*, std::uint32_t>> seen;
         for (Mistake mistake : candidates) {
@@ -111,6 +128,23 @@ private:
         }
         std::for_each(candidates.rbegin(), candidates.rend(),
                       [&](const Mistake& one) { attempt(walk, one, kFurtherPlaceCost); });
+        m_steps += walk.steps();
+    }
+
+    void removeSurplus() {
+        const auto isLeftOver = [](const NodeDiagnostic& one) { return one.diagnostic.id == MessageId::BytesLeft; };
+        const std::uint64_t count = m_tree->unread;
+        if (count == 0 || count > kMaxSurplusBytes || std::ranges::none_of(m_tree->diagnostics, isLeftOver)) {
+            return;
+        }
+        const std::size_t end = m_tree->bytes->size() - count;
+        const ByteSplice surplus{end, count};
+        confirm({.kind = "surplusBytes",
+                 .span = {BufferId::Main, end, count},
+                 .message = fmt::format("the message ends at byte {}, with {} {} too many after it", end, count,
+                                        count == 1 ? "byte" : "bytes"),
+                 .cost = kSurplusCost + droppedCost(ByteView(*m_tree->bytes).subspan(end))},
+                {&surplus, 1});
     }
 
     // A mistake in a function that many fields share shows first at the first of those fields.
@@ -134,10 +168,11 @@ private:
         const bool isWithinLimits =
             walk.steps() < kMaxRepairSteps &&
             m_confirmed.size() < std::min(kMaxConfirmations, kMaxConfirmedBytes / (m_tree->bytes->size() + 1));
+        m_isExhaustive = m_isExhaustive && isWithinLimits;
         if (isWithinLimits && walk.fits(mistake) && !walk.splices().empty() &&
             m_confirmed.emplace(mistake.kind, mistake.part, mistake.offset, walk.splices().size()).second) {
             EncodingRepair repair = walk.describe();
-            repair.cost = cost + mistakeCost(mistake, walk.splices().front());
+            repair.cost = cost + mistakeCost(mistake, walk.splices().front(), m_layouts.back()->version);
             for (const ByteSplice& splice : walk.splices()) {
                 if (mistake.kind == Mistake::Kind::OtherVersionField) {
                     repair.cost += droppedCost(ByteView(*m_tree->bytes).subspan(splice.offset, splice.length));
@@ -194,6 +229,7 @@ private:
         if (m_hasSize) {
             fitFrameSize(bytes);
         }
+        m_steps += bytes.size() / kDecodedBytesPerStep;
         repair.repaired = decode(std::make_shared<const ByteBuffer>(std::move(bytes)));
         if (decodes(*repair.repaired)) {
             repair.cost += m_isRecordSet ? 0 : treeCost(m_registry, repair.repaired);
@@ -222,6 +258,8 @@ private:
     std::size_t m_start;
     bool m_hasSize = false;
     bool m_isRecordSet = false;
+    bool m_isExhaustive = true;
+    std::uint64_t m_steps = 0;
     std::set<std::tuple<Mistake::Kind, const void*, std::size_t, std::size_t>> m_confirmed;
     std::set<std::tuple<Mistake::Kind, bool, Mistake::Reach, bool, FieldType>> m_helpers;
     EncodingRepairs m_found;
@@ -233,36 +271,15 @@ bool mayHaveRepair(const Diagnostic& diagnostic) {
     return diagnostic.severity != Severity::Note || diagnostic.id == MessageId::BatchPartial;
 }
 
-EncodingRepairs findRepairs(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& tree,
-                            std::shared_ptr<const MessageLayout> body) {
-    const auto isLimit = [](const NodeDiagnostic& one) { return one.diagnostic.id == MessageId::LimitExceeded; };
-    if (tree == nullptr || tree->nodes.empty() || tree->layouts.empty() || tree->descriptions != nullptr ||
-        tree->bytes->size() > kMaxRepairedBytes || std::ranges::any_of(tree->diagnostics, isLimit)) {
+RepairResult searchRepairs(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& tree,
+                           std::shared_ptr<const MessageLayout> body) {
+    if (tree->nodes.empty() || tree->layouts.empty()) {
         return {};
     }
-    EncodingRepairs repairs = RepairSearch(registry, tree, std::move(body)).run();
-    std::vector<Diagnostic> diagnostics;
-    if (!repairs.empty() && !tree->hasErrors()) {
-        diagnostics = recordSetsRemarks(NodeRef::root(tree), {});
+    if (tree->bytes->size() > kMaxRepairedBytes) {
+        return {.isExhaustive = false};
     }
-    std::ranges::transform(tree->diagnostics, std::back_inserter(diagnostics), &NodeDiagnostic::diagnostic);
-    std::erase_if(diagnostics, std::not_fn(mayHaveRepair));
-    for (EncodingRepair& repair : repairs) {
-        if (!diagnostics.empty()) {
-            repair.diagnostic = std::ranges::max(diagnostics, {}, &Diagnostic::severity);
-        }
-    }
-    return repairs;
-}
-
-EncodingRepairs findResponseRepairs(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& response,
-                                    const ValueTree* request) {
-    const MessageLayout* asked =
-        request != nullptr && !request->layouts.empty() ? request->layouts.back().get() : nullptr;
-    return findRepairs(registry, response,
-                       asked != nullptr
-                           ? registry.response(asked->spec->apiKey.value_or(-1), asked->version).value_or(nullptr)
-                           : nullptr);
+    return RepairSearch(registry, tree, std::move(body)).run();
 }
 
 }  // namespace brokerscope

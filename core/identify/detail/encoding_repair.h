@@ -13,27 +13,34 @@ struct ByteSplice {
     ByteBuffer bytes = {};
 };
 
-// One mistake of an encoder, which explains why a message does not decode.
+// A hint: one mistake of an encoder, or another reading, which explains why a message does not decode.
 struct EncodingRepair {
     std::string_view kind = {};  // "missingPlusOne"; docs/implementers.md lists them
     ByteSpan span = {};          // of its first occurrence in the original bytes; empty where bytes are missing
     std::string path = {};
     std::string message = {};
-    std::shared_ptr<const ValueTree> repaired = {};
-    double cost = 0;             // see treeCost()
-    Diagnostic diagnostic = {};  // that it explains
+    std::shared_ptr<const ValueTree> repaired = {};  // null: the hint was not verified by a decode
+    double cost = 0;                                 // see treeCost()
+    Diagnostic diagnostic = {};                      // that it explains
+    bool changesBytes = true;
 };
 
 using EncodingRepairs = std::vector<EncodingRepair>;
 
 // Whether a repair may explain it.
 bool mayHaveRepair(const Diagnostic& diagnostic);
-// The repairs that make a message or its batches decode, best first; none for a valid one. `body` is its layout, which
-// is needed only for a response whose header does not decode. docs/limits.md bounds the search. Any thread.
-EncodingRepairs findRepairs(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& tree,
-                            std::shared_ptr<const MessageLayout> body = nullptr);
-// The same for the response to that request, which may be null.
-EncodingRepairs findResponseRepairs(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& response,
-                                    const ValueTree* request);
+
+inline constexpr std::size_t kMaxRepairedBytes = 16'777'216;
+
+struct RepairResult {
+    EncodingRepairs repairs = {};
+    bool isExhaustive = true;  // no limit ended the search
+    std::uint64_t steps = 0;   // fields and bytes that it went through
+};
+
+// The repairs that make a message or its batches decode, best first; none for a valid one. `body` is as for
+// findHints(), which is what users get. docs/limits.md bounds the search. Any thread.
+RepairResult searchRepairs(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& tree,
+                           std::shared_ptr<const MessageLayout> body = nullptr);
 
 }  // namespace brokerscope

@@ -56,6 +56,11 @@ std::optional<Candidate> payloadCandidate(const Limits& limits, const std::share
     return candidate;
 }
 
+bool hasOwnEvidence(const Candidate& payload) {
+    return !payload.isGuess || payload.payload->schema != nullptr ||
+           (!payload.payload->json.empty() && payload.payload->error() == nullptr);
+}
+
 Candidate unknownBytes(ByteView bytes) {
     const auto copy = std::make_shared<const ByteBuffer>(bytes.begin(), bytes.end());
     const auto payload = std::make_shared<Payload>();

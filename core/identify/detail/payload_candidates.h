@@ -17,4 +17,8 @@ Candidate unknownBytes(ByteView bytes);
 // the text is neither. A bare number counts only if its bytes start another protocol.
 std::optional<NotationReading> sizeInErrorText(std::string_view text);
 
+// Whether more speaks for a payload than registry framing, which every frame and batch imitates: a known schema, or a
+// body that decodes.
+bool hasOwnEvidence(const Candidate& payload);
+
 }  // namespace brokerscope

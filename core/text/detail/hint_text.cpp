@@ -2,6 +2,7 @@
 #include "core/text/json_object.h"
 
 #include "core/exchange/exchange.h"
+#include "core/identify/detail/hints.h"
 #include "core/text/diagnostic_json.h"
 #include "core/value/json_builder.h"
 #include <algorithm>
@@ -13,14 +14,23 @@ EncodingRepairs exchangeRepairs(const SchemaRegistry& registry, const Exchange& 
         return {};
     }
     const auto request = requestTree(registry, exchange, {}, {});
-    EncodingRepairs repairs = findRepairs(registry, request);
+    EncodingRepairs repairs = findSharedHints(registry, request);
     for (EncodingRepair& repair : repairs) {
         repair.path.insert(0, std::string(kRequestPath) + (repair.path.empty() ? "" : "."));
         repair.message.insert(0, "request, ");
     }
-    std::ranges::move(findResponseRepairs(registry, responseTree(registry, exchange, {}, {}), request.get()),
-                      std::back_inserter(repairs));
+    std::ranges::move(
+        findSharedHints(registry, responseTree(registry, exchange, {}, {}), responseLayoutFor(registry, request.get())),
+        std::back_inserter(repairs));
     return repairs;
+}
+
+void appendHintJson(std::string& out, const EncodingRepair& hint) {
+    JsonObject object(out);
+    object.add("kind", hint.kind);
+    object.add("offset", hint.span.offset);
+    object.add("path", hint.path);
+    object.add("message", hint.message);
 }
 
 void appendHintedDiagnostic(std::string& out, const Diagnostic& diagnostic, const EncodingRepairs& repairs) {
@@ -29,11 +39,7 @@ void appendHintedDiagnostic(std::string& out, const Diagnostic& diagnostic, cons
     for (const EncodingRepair& repair : repairs) {
         if (repair.diagnostic.id == diagnostic.id && repair.diagnostic.span == diagnostic.span) {
             hints += hints.empty() ? "" : ",";
-            JsonObject hint(hints);
-            hint.add("kind", repair.kind);
-            hint.add("offset", repair.span.offset);
-            hint.add("path", repair.path);
-            hint.add("message", repair.message);
+            appendHintJson(hints, repair);
         }
     }
     if (!hints.empty()) {

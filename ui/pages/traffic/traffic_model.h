@@ -43,10 +43,10 @@ public:
 
     // Shows the exchanges of another store. Without `frames`, they are numbered by their ids.
     void setStore(std::shared_ptr<const ExchangeStore> store, std::shared_ptr<const FrameNumbers> frames = {});
+    std::pair<std::shared_ptr<const ExchangeStore>, std::shared_ptr<const FrameNumbers>> source() const;
     std::uint64_t frameOf(const Exchange& exchange) const;
     QString info(const Exchange& exchange) const;  // its note and summary
-    // Takes over what is new in the store.
-    void append();
+    void append();                                 // takes over what is new in the store
     // Shows what the filter lets through; words are looked for in every column, in any case.
     void setFilter(TrafficFilter filter);
     // Calls `done` once every exchange that the store has now is filtered, at once if it is; with false if the filter

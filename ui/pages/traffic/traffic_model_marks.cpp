@@ -60,6 +60,10 @@ std::shared_ptr<const Exchange> TrafficModel::withMarks(const Row& exchange) con
                : exchange;
 }
 
+std::pair<std::shared_ptr<const ExchangeStore>, std::shared_ptr<const FrameNumbers>> TrafficModel::source() const {
+    return {m_store, m_frames};
+}
+
 void TrafficModel::setDelivery(const DeliveryReport* report) {
     std::map<ExchangeId, QString> notes;
     if (report != nullptr) {

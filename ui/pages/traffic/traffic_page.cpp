@@ -8,6 +8,7 @@
 #include "ui/models/message/open_document.h"
 #include "ui/pages/traffic/assumed_request_box.h"
 #include "ui/pages/traffic/cell_filter.h"
+#include "ui/pages/traffic/delivery_in_range.h"
 #include "ui/pages/traffic/exchange_brief.h"
 #include "ui/pages/traffic/traffic_model.h"
 #include "ui/pages/traffic/traffic_sources.h"
@@ -216,10 +217,11 @@ void TrafficPage::setUpAnalysis() {
         m_model->setTimeRange({});
         setFilterText(filter);
     });
-    connect(m_sources, &TrafficSources::findingsChanged, this, [this] {
+    auto* delivery = new DeliveryInRange(m_context.registry(), *m_model, m_tabs->delivery());
+    connect(m_sources, &TrafficSources::findingsChanged, this, [this, delivery] {
         const InvestigationFeed* feed = m_sources->feed();
         const auto report = feed != nullptr ? feed->snapshot().delivery : std::make_shared<const DeliveryReport>();
-        m_tabs->delivery().setReport(report);
+        delivery->setWholeReport(report);
         // The exchanges of files beside a cluster are not in this list.
         m_model->setDelivery(feed != nullptr && feed->isLive() && feed->sources().files.hasExchanges() ? nullptr
                                                                                                        : report.get());

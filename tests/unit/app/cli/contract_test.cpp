@@ -52,10 +52,11 @@ TEST(Contract, KafkaJsonOfMalformedBytesIsExplained) {
         runBscope({"decode", "MetadataRequest", "--version", "1", "000000010005616263", "--format", "kafka-json"});
     EXPECT_EQ(run.status, 1);
     EXPECT_EQ(run.out, "{\"topics\":[{}]}\n");
-    EXPECT_EQ(run.err, "bscope: error at byte 4, topics[0].name: length 5 > 3 bytes left\n");
+    const std::string error = "bscope: error at byte 4, topics[0].name: length 5 > 3 bytes left\n";
+    EXPECT_EQ(run.err, error + "hint: the bytes may be cut: they end within the message (a guess)\n");
     const CliRun quiet = runBscope(
         {"--quiet", "decode", "MetadataRequest", "--version", "1", "000000010005616263", "--format", "kafka-json"});
-    EXPECT_EQ(quiet.err, run.err);
+    EXPECT_EQ(quiet.err, error);
 }
 
 TEST(Contract, AReleaseWithoutADefinitionHasACodeOfItsOwn) {

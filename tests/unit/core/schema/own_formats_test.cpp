@@ -14,8 +14,8 @@ TEST(OwnFormats, AllTextsLoadInAllTheirVersions) {
                     "ConnectAssignment", "ConnectSubscription", "CooperativeStickyAssignorUserData",
                     "GroupMetadataValueWithMemberVersions", "Message", "MirrorCheckpointKey", "MirrorCheckpointValue",
                     "MirrorHeartbeatKey", "MirrorHeartbeatValue", "MirrorOffsetSyncKey", "MirrorOffsetSyncValue",
-                    "OffsetIndex", "ProducerSnapshotFile", "ReadShareGroupStateSummaryResponseKafka40", "RecordBatch",
-                    "RecordBatchHeader", "RecordSet", "ShareGroupMetadataValueKafka40",
+                    "OffsetIndex", "ProducerSnapshotFile", "ReadShareGroupStateSummaryResponseKafka40", "Record",
+                    "RecordBatch", "RecordBatchHeader", "RecordSet", "ShareGroupMetadataValueKafka40",
                     "ShareGroupPartitionMetadataValueKafka40", "ShareGroupStatePartitionMetadataValueKafka40",
                     "ShareSnapshotValueWithoutTimestamps", "ShareUpdateValueKafka40", "StickyAssignorUserData",
                     "StreamsAssignmentInfo", "TimeIndex", "TransactionIndex"));

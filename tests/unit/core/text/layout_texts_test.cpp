@@ -203,7 +203,7 @@ TEST(FieldHelp, WhatIsSaidOfOneMessageIsSaidThereAndNowhereElse) {
     for (const auto& [path, text] : glossary.items()) {
         unused.insert(path);
     }
-    std::vector specs{registry.layout("RecordBatch", 2).value()->spec};
+    std::vector specs{registry.layout("RecordBatch", 2).value()->spec, registry.layout("Record", 2).value()->spec};
     for (std::size_t i = 0; i < registry.definitions().size(); ++i) {
         specs.push_back(registry.definition(i).value());
     }

@@ -94,6 +94,27 @@ TEST_F(TrafficOverTime, ALostRecordLeadsToItsExchanges) {
                 ::testing::HasSubstr("lost: the sequence of frame 7"));
 }
 
+TEST_F(TrafficOverTime, DeliveryCountsTheBatchesOfTheTimeRange) {
+    constexpr qint64 kSecondBatchMs = 1'798'885'236'991;
+    constexpr qint64 kFourthBatchMs = 1'798'885'237'063;
+    openSource(m_window, {QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/faults/data/damaged/truncated.pcap")},
+               Page::Traffic);
+    auto& tabs = *m_traffic.findChild<TrafficTabs*>();
+    tabs.selector().setCurrentIndex(TrafficTabs::DeliveryTab);
+    const auto shows = [&tabs](std::uint64_t acknowledged, std::uint64_t lost) {
+        return holdsSoon([&] {
+            const DeliveryRow* row = tabs.delivery().rowAt(0);
+            return row != nullptr && row->acknowledged == acknowledged && row->lost.proven == lost;
+        });
+    };
+    EXPECT_TRUE(shows(40, 15));
+    m_traffic.model().setTimeRange(std::pair(kSecondBatchMs, kFourthBatchMs));
+    ASSERT_TRUE(shows(10, 10));
+    EXPECT_EQ(exchangeNumber(*tabs.delivery().rowAt(0)->lost.exchanges.begin()), 24U);
+    m_traffic.model().setTimeRange({});
+    EXPECT_TRUE(shows(40, 15));
+}
+
 TEST_F(TrafficOverTime, AGrowingCaptureIsFollowed) {
     QFile file(m_folder.filePath(QStringLiteral("growing.pcap")));
     expectFollowed(file);
