@@ -291,14 +291,15 @@ void DraftTree::contextMenuEvent(QContextMenuEvent* event) {
     const QPersistentModelIndex kept(row);
     QMenu menu(this);
     for (const Command& command : commands()) {
-        if (command.applies(m_model, row)) {
-            QAction* action = menu.addAction(command.name, this, [this, kept, run = command.run] {
-                if (kept.isValid()) {
-                    run(*this, kept);
-                }
-            });
-            action->setShortcut(command.keysIn(*this));
+        if (!command.applies(m_model, row)) {
+            continue;
         }
+        QAction* action = menu.addAction(command.name, this, [this, kept, run = command.run] {
+            if (kept.isValid()) {
+                run(*this, kept);
+            }
+        });
+        action->setShortcut(command.keysIn(*this));
     }
     menu.addSeparator();
     menu.addActions(actions());

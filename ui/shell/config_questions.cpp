@@ -44,9 +44,9 @@ void withConfigAnswers(QWidget& parent, const detail::ConfigSource& source, cons
 // textEdited comes before textChanged, so `before` is still the earlier text.
 void divertConfigText(QLineEdit& field, const std::function<void(const QString&)>& take) {
     const auto before = std::make_shared<QString>(field.text());
-    QObject::connect(&field, &QLineEdit::textEdited, &field, [&field, before, take](const QString& edited) {
-        const QString text = edited;  // setText() changes the argument
+    QObject::connect(&field, &QLineEdit::textEdited, &field, [&field, before, take](const QString& text) {
         const bool isTyped = std::abs(text.size() - before->size()) <= 1;
+        // A copy, since setText() changes the argument.
         const QString inserted = text.startsWith(*before) ? text.mid(before->size()) : text;
         if (!isTyped && detail::isConfigText(inserted.toStdString())) {
             field.setText(QString(*before));

@@ -57,6 +57,14 @@ bool isActive(const std::string& condition, const std::vector<std::string>& prof
            });
 }
 
+void addProfiles(const std::string& list, std::vector<std::string>& profiles) {
+    for (std::string& added : splitList(list, ",")) {
+        if (profiles.size() < kMaxConfigProfiles && std::ranges::count(profiles, added) == 0) {
+            profiles.push_back(std::move(added));
+        }
+    }
+}
+
 // With those that Spring's includes and groups, and Quarkus's parent, activate too.
 std::vector<std::string> withAddedProfiles(const PlacedEntries& entries, std::vector<std::string> profiles) {
     for (std::size_t index = 0; index < std::min(profiles.size(), kMaxConfigProfiles); ++index) {
@@ -64,13 +72,8 @@ std::vector<std::string> withAddedProfiles(const PlacedEntries& entries, std::ve
         for (const PlacedEntry& placed : entries) {
             const bool adds = placed.dotted == group || placed.dotted == "spring.profiles.include" ||
                               placed.dotted == "quarkus.config.profile.parent";
-            if (!adds || !isActive(placed.condition, profiles)) {
-                continue;
-            }
-            for (std::string& added : splitList(placed.entry.value, ",")) {
-                if (profiles.size() < kMaxConfigProfiles && std::ranges::count(profiles, added) == 0) {
-                    profiles.push_back(std::move(added));
-                }
+            if (adds && isActive(placed.condition, profiles)) {
+                addProfiles(placed.entry.value, profiles);
             }
         }
     }

@@ -57,10 +57,12 @@ const std::vector<std::string> kFormsOfOneLogin{
         "spring:\n  kafka:\n    bootstrapServers:\n    - b:1\n    security: {protocol: SASL_SSL}\n    properties:\n"
         "      \"[sasl.mechanism]\": PLAIN  # comment\n      sasl:\n        jaas:\n          config: >\n"
         "            JAAS;\n  application:\n    name: @project.name@\n"),
-    "spring:\n  kafka:\n    bootstrap-servers: b:1\n    security.protocol: SASL_SSL\n    properties.sasl.mechanism: "
-    "PLAIN\n"
-    "    jaas:\n      enabled: true\n      login-module: x.security.plain.PlainLoginModule\n      options:\n"
-    "        username: u\n        password: p\n",
+    std::string(
+        "spring:\n  kafka:\n    bootstrap-servers: b:1\n    security.protocol: SASL_SSL\n    "
+        "properties.sasl.mechanism: "
+        "PLAIN\n"
+        "    jaas:\n      enabled: true\n      login-module: x.security.plain.PlainLoginModule\n      options:\n"
+        "        username: u\n        password: p\n"),
     withJaas("spring.kafka.bootstrap-servers=other:1\nspring.cloud.stream.kafka.binder.brokers=b:1\n"
              "spring.cloud.stream.kafka.binder.configuration.security.protocol=SASL_SSL\n"
              "spring.cloud.stream.kafka.binder.configuration.sasl.mechanism=PLAIN\n"
