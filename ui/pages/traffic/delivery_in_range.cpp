@@ -15,7 +15,8 @@ DeliveryInRange::DeliveryInRange(const SchemaRegistry& registry, const TrafficMo
 }
 
 void DeliveryInRange::setWholeReport(std::shared_ptr<const DeliveryReport> report) {
-    m_isStale = std::exchange(m_whole, report) != report || m_isStale;
+    m_isStale = m_isStale || m_whole != report;
+    m_whole = std::move(report);
     update();
 }
 

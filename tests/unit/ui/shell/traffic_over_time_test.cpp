@@ -99,8 +99,10 @@ TEST_F(TrafficOverTime, DeliveryCountsTheBatchesOfTheTimeRange) {
     constexpr qint64 kFourthBatchMs = 1'798'885'237'063;
     openSource(m_window, {QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/faults/data/damaged/truncated.pcap")},
                Page::Traffic);
+    ASSERT_TRUE(holdsSoon([this] { return !m_traffic.sources().isReading() && m_chart.isCurrent() && rows() > 0; }));
     auto& tabs = *m_traffic.findChild<TrafficTabs*>();
     tabs.selector().setCurrentIndex(TrafficTabs::DeliveryTab);
+    ASSERT_TRUE(tabs.delivery().isVisible());
     const auto shows = [&tabs](std::uint64_t acknowledged, std::uint64_t lost) {
         return holdsSoon([&] {
             const DeliveryRow* row = tabs.delivery().rowAt(0);
@@ -109,7 +111,7 @@ TEST_F(TrafficOverTime, DeliveryCountsTheBatchesOfTheTimeRange) {
     };
     EXPECT_TRUE(shows(40, 15));
     m_traffic.model().setTimeRange(std::pair(kSecondBatchMs, kFourthBatchMs));
-    ASSERT_TRUE(shows(10, 10));
+    ASSERT_TRUE(shows(10, 10)) << tabs.delivery().table().model()->index(0, DeliveryPanel::Acknowledged).data().toInt();
     EXPECT_EQ(exchangeNumber(*tabs.delivery().rowAt(0)->lost.exchanges.begin()), 24U);
     m_traffic.model().setTimeRange({});
     EXPECT_TRUE(shows(40, 15));
