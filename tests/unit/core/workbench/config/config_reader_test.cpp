@@ -72,21 +72,22 @@ const std::vector<std::string> kFormsOfOneLogin{
              "%prod.mp.messaging.connector.smallrye-kafka.sasl.jaas.config=JAAS;\nkafka.sasl.mechanism=PLAIN\n"
              "%prod.mp.messaging.incoming.security-events.topic=t\n%prod.kafka.security.protocol=SASL_SSL\n"
              "kafka.security.protocol=\n"),
-    "# comment\nexport KAFKA_BROKERS=\"b:1\"\r\nKAFKA_SECURITY_PROTOCOL=SASL_SSL # "
-    "comment\nKAFKA_SASL_MECHANISM='PLAIN'\n"
-    "KAFKA_USERNAME=u\nSECRET=p\nKAFKA_PASSWORD=$SECRET\nKAFKA_SSL_CA_LOCATION=\nDB_PASSWORD=other\n",
+    std::string("# comment\nexport KAFKA_BROKERS=\"b:1\"\r\nKAFKA_SECURITY_PROTOCOL=SASL_SSL # "
+                "comment\nKAFKA_SASL_MECHANISM='PLAIN'\n"
+                "KAFKA_USERNAME=u\nSECRET=p\nKAFKA_PASSWORD=$SECRET\nKAFKA_SSL_CA_LOCATION=\nDB_PASSWORD=other\n"),
     withJaas("SPRING_KAFKA_BOOTSTRAPSERVERS=b:1\nSPRING_KAFKA_SECURITY_PROTOCOL=SASL_SSL\n"
              "SPRING_KAFKA_PROPERTIES_SASL_MECHANISM=PLAIN\nSPRING_KAFKA_PROPERTIES_SASL_JAAS_CONFIG=\"JAAS;\"\n"),
-    "// comment\n{\n\t\"bootstrap.servers\":[\"b:1\"], \"security.protocol\":\"SASL_SSL\", "
-    "\"sasl.mechanism\":\"PLAIN\",\n"
-    "\t\"sasl\": {\"username\":\"u\",\"password\":\"\\u0070\"},\n}\n",
-    "x-kafka: &login\n  KAFKA_SECURITY_PROTOCOL: SASL_SSL\n  KAFKA_SASL_MECHANISM: PLAIN\n  KAFKA_SASL_USERNAME: "
-    "other\n"
-    "services:\n  app:\n    environment:\n      KAFKA_SASL_USERNAME: u\n      <<: *login\n"
-    "      KAFKA_SASL_PASSWORD: ${UNSET_BY_TEST:-p}\n      KAFKA_BOOTSTRAP_SERVERS: b:1\n"
-    "  tool:\n    environment:\n      - KAFKA_BOOTSTRAP_SERVERS=app:9092\n",
-    "shop:\n  events:\n    props:\n      bootstrap.servers: b:1\n      security.protocol: SASL_SSL\n"
-    "      sasl.mechanism: PLAIN\n      sasl.username: u\n      sasl.password: p\n",
+    std::string("// comment\n{\n\t\"bootstrap.servers\":[\"b:1\"], \"security.protocol\":\"SASL_SSL\", "
+                "\"sasl.mechanism\":\"PLAIN\",\n"
+                "\t\"sasl\": {\"username\":\"u\",\"password\":\"\\u0070\"},\n}\n"),
+    std::string(
+        "x-kafka: &login\n  KAFKA_SECURITY_PROTOCOL: SASL_SSL\n  KAFKA_SASL_MECHANISM: PLAIN\n  KAFKA_SASL_USERNAME: "
+        "other\n"
+        "services:\n  app:\n    environment:\n      KAFKA_SASL_USERNAME: u\n      <<: *login\n"
+        "      KAFKA_SASL_PASSWORD: ${UNSET_BY_TEST:-p}\n      KAFKA_BOOTSTRAP_SERVERS: b:1\n"
+        "  tool:\n    environment:\n      - KAFKA_BOOTSTRAP_SERVERS=app:9092\n"),
+    std::string("shop:\n  events:\n    props:\n      bootstrap.servers: b:1\n      security.protocol: SASL_SSL\n"
+                "      sasl.mechanism: PLAIN\n      sasl.username: u\n      sasl.password: p\n"),
 };
 
 TEST(ConfigReader, EveryFormGivesTheSameLogin) {
