@@ -11,6 +11,7 @@
 #include "core/identify/detail/payload_candidates.h"
 #include "core/identify/message_candidates.h"
 #include "core/text/detail/hint_text.h"
+#include "core/text/json_object.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -177,15 +178,19 @@ int printRepaired(const CommandContext& context, const ValueTree& tree, const En
     if (best == hints.end()) {
         context.remark("nothing was repaired");
     }
-    std::string out = toHex(best == hints.end() ? *tree.bytes : *best->repaired->bytes);
+    const std::string hex = toHex(best == hints.end() ? *tree.bytes : *best->repaired->bytes);
+    std::string out;
     if (format == "json") {
-        out = fmt::format(R"({{"hex":"{}","hint":)", out);
+        JsonObject object(out);
+        object.add("hex", hex);
         if (best == hints.end()) {
-            out += "null";
+            object.addNull("hint");
         } else {
+            object.addKey("hint");
             appendHintJson(out, *best);
         }
-        out += '}';
+    } else {
+        out = hex;
     }
     context.line(out);
     return kDone;

@@ -99,13 +99,11 @@ int printIdentification(const CommandContext& context, const Identification& fou
         format == "kafka-json" ? context.remark(text) : context.line(text);
     };
     say("Notation: " + found.reading().description());
-    const auto isHint = [&](const std::string& note) {
-        return std::ranges::any_of(candidateRepairs(context, found.candidates[0]),
-                                   [&note](const EncodingRepair& hint) { return hint.message.starts_with(note); });
-    };
+    const EncodingRepairs firstHints = leading > 0 ? candidateRepairs(context, found.candidates[0]) : EncodingRepairs();
     for (const std::string& note : found.notes) {
         // The repair by which a candidate was ranked is among its hints.
-        if (leading == 0 || note != found.candidates[0].note || !isHint(note)) {
+        const auto hasNote = [&note](const EncodingRepair& hint) { return hint.message.starts_with(note); };
+        if (std::ranges::none_of(firstHints, hasNote)) {
             say("Note: " + note);
         }
     }
@@ -120,7 +118,7 @@ int printIdentification(const CommandContext& context, const Identification& fou
     for (std::size_t i = 0; i < leading; ++i) {
         say("Identified: " + found.describe(found.candidates[i]));
         status = std::max(status, printDecoded(context, found.candidates[i].tree, format));
-        for (const EncodingRepair& repair : candidateRepairs(context, found.candidates[i])) {
+        for (const EncodingRepair& repair : i == 0 ? firstHints : candidateRepairs(context, found.candidates[i])) {
             say("hint: " + repair.message);
             status = kDataError;
         }
