@@ -256,7 +256,8 @@ void forgetEncoding(DraftStruct& batch) {
 std::vector<DraftValue> nextFormElements(const FieldSpec& array, const DraftArray* existing, std::size_t count) {
     const bool areBatches = array.type == FieldType::Records;
     const bool startsBlank = areBatches || array.structure == &recordHeaderSpec();
-    auto elements = nextElements(areBatches ? batchListField() : array, startsBlank ? nullptr : existing, count);
+    const FieldSpec& list = areBatches ? batchListField() : array;
+    auto elements = nextElements(list, startsBlank ? nullptr : existing, count);
     for (const DraftValue& element : elements) {
         if (areBatches) {
             auto records = nextElements(*batchFormSpec().find("records"), nullptr, 1);

@@ -250,9 +250,10 @@ QString DraftModel::compactText(DraftRow& row, int column) const {
         return plain;
     }
     const DraftRow* only = m_state->folding.foldedChild(*m_state->rows, row);
-    const QString label = only != nullptr || row.kind == RowKind::Element
-                              ? m_state->texts.label(m_state->nodeOf(only != nullptr ? *only : row))
-                              : QString();
+    QString label;
+    if (only != nullptr || row.kind == RowKind::Element) {
+        label = m_state->texts.label(m_state->nodeOf(only != nullptr ? *only : row));
+    }
     if (column == TreeColumn::Field) {
         return only != nullptr                                ? plain + text(*only, column)
                : row.kind == RowKind::Section && row.isHeader ? tr("Header")
