@@ -30,6 +30,7 @@ constexpr std::size_t kMaxAccidentalFit = 32;  // bytes
 constexpr std::ptrdiff_t kMaxAccidentalLengths = 5;
 // Megabytes of zeros fit hundreds of definitions for most of their length: the search ends after so many bytes.
 constexpr std::uint64_t kMaxDecodedBytes = 268'435'456;
+constexpr std::int64_t kMaxPaddedBytes = 16'384;  // zeros that stand in for a missing end
 // In bits, as all costs.
 constexpr double kMaxBehindBest = 40;
 constexpr double kErrorCost = 24;  // what treeCost() adds for one
@@ -94,23 +95,49 @@ bool looksLikePayload(const Candidate& candidate, double raw) {
            (std::ranges::any_of(tree.nodes, isMisread) || (isShort && candidate.cost > raw));
 }
 
+// Zeros are the shortest values. With them in place of the missing end, a layout must not need more than the frame's
+// size, and one that needs exactly that size is the likeliest.
+double missingEndCost(const SharedTree& frame, std::int64_t size, const Limits& limits) {
+    constexpr double kInexactCost = 4;
+    if (size > kMaxPaddedBytes || NodeRef::root(frame).childCount() < 3) {
+        return kInexactCost;
+    }
+    ByteBuffer padded = *frame->bytes;
+    padded.resize(kFrameSizeBytes + static_cast<std::size_t>(size));
+    const std::uint64_t start = NodeRef::root(frame).child(2).span().offset;
+    const ByteSpan body{BufferId::Main, start, padded.size() - start};
+    const auto whole =
+        decodeWithin(frame->layouts.back(), std::make_shared<const ByteBuffer>(std::move(padded)), body, limits);
+    if (endsEarly(*whole)) {
+        return kErrorCost;
+    }
+    return whole->unread == 0 ? 0 : kInexactCost;
+}
+
 // What a frame that is shorter than its size costs beside treeCost(). If its size foretells where it fails, that is no
 // second error, and the length that it fails at is an ordinary value. Any four bytes are a large size.
-double cutCost(const ValueTree& frame) {
+double cutCost(const SharedTree& frame, const Limits& limits) {
     constexpr double kUsualSizeBits = 10;
     constexpr double kUnreadByteBits = 6;
-    const std::int64_t size = readInteger(FieldType::Int32, frame.bytes->data());
+    constexpr double kTextSavingBits = 2;  // per byte, as in a whole string
+    const std::int64_t size = readInteger(FieldType::Int32, frame->bytes->data());
     const double sizeCost = 2 * std::max(0.0, std::log2(static_cast<double>(size)) - kUsualSizeBits);
-    if (!endsEarly(frame)) {
+    if (!endsEarly(*frame)) {
         return sizeCost;
     }
-    const Diagnostic& last = frame.diagnostics.back().diagnostic;
+    const double cost = sizeCost - kErrorCost + missingEndCost(frame, size, limits);
+    const Diagnostic& last = frame->diagnostics.back().diagnostic;
     if (last.id != MessageId::LengthBeyondEnd && last.id != MessageId::CountBeyondEnd) {
-        return sizeCost - kErrorCost;
+        return cost;
     }
     const auto length = notation::parseNumber<std::int64_t>(last.arguments.front(), 10);
-    const bool isForetold = length && *length <= size + std::int64_t{kFrameSizeBytes} - std::int64_t(last.span.end());
-    return isForetold ? sizeCost - kErrorCost - kUnreadByteBits * static_cast<double>(last.span.length) : sizeCost;
+    if (!length || *length > size + std::int64_t{kFrameSizeBytes} - std::int64_t(last.span.end())) {
+        return sizeCost;
+    }
+    const ByteView rest = ByteView(*frame->bytes).subspan(last.span.end());
+    const bool isText = last.id == MessageId::LengthBeyondEnd && size <= kMaxPaddedBytes && isPlainText(rest);
+    return cost - kUnreadByteBits * static_cast<double>(last.span.length) -
+           (isText ? kTextSavingBits * static_cast<double>(rest.size()) : 0);
 }
 
 // The bytes after it, such as a line break, are one error and no evidence against it.
@@ -211,7 +238,7 @@ private:
         candidate.cost = treeCost(m_context.registry, candidate.tree) + extraCost +
                          definitionCost(m_context.registry, *layout.spec) - kOlderVersionCost * layout.version;
         if (framing == Framing::Frame && m_isCutFrame) {
-            candidate.cost += cutCost(*candidate.tree);
+            candidate.cost += cutCost(candidate.tree, m_context.limits);
         } else if (framing == Framing::Frame && endsAtItsSize(*candidate.tree)) {
             candidate.cost -= kErrorCost + kByteCost;
         }
@@ -238,7 +265,13 @@ private:
         }
         // A response has its correlation id where a request has key and version: all small ids read as Produce.
         const std::size_t at = framing == Framing::Frame ? kFrameSizeBytes : 0;
-        const bool isNamed = !tree->hasErrors() || (int16At(*m_bytes, at) != 0 && framing == Framing::Frame);
+        bool isNamed = !tree->hasErrors() || framing == Framing::Frame;
+        if (int16At(*m_bytes, at) == api_key::kProduce) {
+            // A response of zeros is a valid Produce request without a client id and topics.
+            isNamed = !tree->hasErrors() && std::ranges::any_of(tree->nodes, [](const Node& node) {
+                return node.kind == NodeKind::String && node.size > node.prefixSize;
+            });
+        }
         // The key and the version are paid for as the choice of the definition; a cut frame is not wrong twice.
         const double paid = std::log2(int16At(*m_bytes, at) + 1.0) + std::log2(int16At(*m_bytes, at + 2) + 1.0) + 6;
         add(std::move(tree), framing, (framing == Framing::Frame ? 0 : kMissingFramingCost) - paid, !isNamed);
@@ -342,7 +375,7 @@ private:
 
     // It fits if zeros in place of the missing end make it whole.
     void addTruncated(Candidate candidate) {
-        constexpr std::size_t kPadding = 16'384;
+        constexpr std::size_t kPadding = kMaxPaddedBytes;
         ByteBuffer padded = *m_bytes;
         padded.resize(padded.size() + kPadding);
         const auto whole =

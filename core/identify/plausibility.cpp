@@ -53,7 +53,9 @@ double integerCost(const SchemaRegistry& registry, const FieldLayout& field, std
         return meaning->enumeration->find(value) != nullptr ? 1.5 : width + 10;
     }
     if (name == "throttleTimeMs") {
-        return value == 0 ? 0.1 : 8 + plainIntegerCost(value, width);
+        constexpr std::int64_t kMaxUsualThrottleMs = 3'600'000;
+        const double rarity = value > kMaxUsualThrottleMs ? kErrorBits : 8;
+        return value == 0 ? 0.1 : rarity + plainIntegerCost(value, width);
     }
     if (name == "port") {
         return value >= 80 && value <= UINT16_MAX ? 11 : value == -1 ? 4 : 10 + plainIntegerCost(value, width);

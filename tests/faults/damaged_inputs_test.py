@@ -43,6 +43,20 @@ class Identification(unittest.TestCase):
                 best, status = identified("--file", DATA / name)
                 self.assertEqual((best["name"], status), expected)
 
+    def test_the_size_and_the_text_of_a_cut_frame_are_evidence(self):
+        for frame, name in {
+            # Only this layout ends after the stated 44 bytes. Produce has the same start, and needs more.
+            "0000002c71fd87c90000000100086b61666b612d676f00000001000000030000ffffffffffffffff00000000000000": "ListOffsetsResponse",
+            # It ends within a member id.
+            "0000002f115644430000000000000000196f704242367a6a6932546a7a645a6a4a4f": "ConsumerGroupHeartbeatResponse",
+        }.items():
+            with self.subTest(name):
+                self.assertEqual(identified(frame)[0]["name"], name)
+
+    def test_a_response_of_zeros_is_not_named_a_produce_request(self):
+        text = bscope("decode", "0000001600000003" + "00" * 18).stdout
+        self.assertRegex(text, r"Identified: .*\(guess\)")
+
     def test_a_cut_body_shows_the_start_of_its_batch(self):
         self.assertRegex(bscope("decode", "--file", DATA / "f1-cut-fetch-body.txt").stdout, "offsets 60 to 89")
 
