@@ -11,6 +11,7 @@
 #include "core/schema/release_facts.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <filesystem>
 #include <fmt/format.h>
@@ -55,6 +56,25 @@ struct SchemaRegistry::Impl {
     mutable std::vector<ApiInfo> apis;
     mutable std::once_flag overlaysOnce;
     mutable std::optional<Overlays> overlays;
+    // Every frame needs a header, and a look-up by name takes a quarter of the time of a small frame.
+    struct CachedHeader {
+        std::once_flag once;
+        Result<std::shared_ptr<const MessageLayout>> layout;
+    };
+    using CachedHeaders = std::array<CachedHeader, 3>;  // by version
+    mutable CachedHeaders requestHeaders;
+    mutable CachedHeaders responseHeaders;
+
+    static Result<std::shared_ptr<const MessageLayout>> header(const SchemaRegistry& registry, CachedHeaders& cache,
+                                                               std::string_view name, int version) {
+        const auto lookUp = [&] { return registry.layout(name, version, {{}, true}); };
+        if (version < 0 || version >= std::ssize(cache)) {
+            return lookUp();
+        }
+        CachedHeader& cached = cache[static_cast<std::size_t>(version)];
+        std::call_once(cached.once, [&] { cached.layout = lookUp(); });
+        return cached.layout;
+    }
 
     // The embedded texts are ours and a test reads them all, so their errors are not looked at.
     const ReleaseFacts& allFacts() const {
@@ -176,11 +196,11 @@ Result<std::shared_ptr<const MessageLayout>> SchemaRegistry::response(int apiKey
 }
 
 Result<std::shared_ptr<const MessageLayout>> SchemaRegistry::requestHeader(int headerVersion) const {
-    return layout("RequestHeader", headerVersion, {{}, true});
+    return Impl::header(*this, m_impl->requestHeaders, "RequestHeader", headerVersion);
 }
 
 Result<std::shared_ptr<const MessageLayout>> SchemaRegistry::responseHeader(int headerVersion) const {
-    return layout("ResponseHeader", headerVersion, {{}, true});
+    return Impl::header(*this, m_impl->responseHeaders, "ResponseHeader", headerVersion);
 }
 
 Result<int> SchemaRegistry::requestHeaderVersion(int apiKey, int version, const SchemaChoice& choice) const {

@@ -154,7 +154,8 @@ void printTyping(const char* title, ComposePage& page, const QString& path) {
     type(0);  // which opens the editor
     const std::size_t before = page.request().frame().size();
     printFrames(title, type);
-    fmt::print("  the keys added {} bytes to its {}\n", page.request().frame().size() - before, before);
+    fmt::print("  the keys added {} bytes to its {}\n",
+               static_cast<std::int64_t>(page.request().frame().size() - before), before);
 }
 
 void typeInLargeRequests() {
