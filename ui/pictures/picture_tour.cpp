@@ -119,13 +119,17 @@ void PictureTour::makeComposeSteps() {
         choosePlace(QStringLiteral("brokers[0].host"));
     });
     if (!m_demoLogDirectory.isEmpty()) {
-        addScene(QStringLiteral("compose-produce-result"), [this] {
-            m_window.compose().chooseApi(api_key::kProduce);
+        addStep([this] {
+            composeRecords();
             DraftModel& draft = m_window.compose().draft();
             for (const char* path : {"topicData[0].name", "topicData[0].topicId"}) {
                 draft.setData(draft.indexOfPath(QLatin1String(path)), QStringLiteral("customers"));
             }
             m_window.compose().sendNow(true);
+        });
+        addScene(QStringLiteral("compose-produce-result"), [this] {
+            m_window.compose().request().form().goTo(kTourBatch + QStringLiteral("records[0].key"));
+            m_window.compose().request().form().goTo(kTourBatch + QStringLiteral("records[0].value"));
         });
     }
 }

@@ -25,6 +25,15 @@ void addStuckGroupScene(PictureTour& tour, MainWindow& window, const QString& sc
     tour.addScene(scene, [] {});
 }
 
+void addLiveTimelineScene(PictureTour& tour, MainWindow& window) {
+    GroupsPage& page = window.groups();
+    tour.addStep([&page] { page.chooseGroup(QStringLiteral("analytics")); });
+    tour.addWait(QStringLiteral("a session timeout in analytics"),
+                 [&page] { return page.findings().selected().code == "SESSION_TIMEOUT"; });
+    constexpr std::int64_t kSpanMs = 120'000;
+    tour.addScene(QStringLiteral("groups-live"), [&page] { page.timeline().showSpan(kSpanMs); });
+}
+
 void addTopicScene(PictureTour& tour, MainWindow& window, const QString& scene, const KafkaObject& object) {
     tour.addStep([&window, object] {
         window.workspace().go({Page::Topics, object, -1, {{QStringLiteral("read"), true}}});
@@ -57,6 +66,7 @@ void addLargeScenes(PictureTour& tour, MainWindow& window) {
 
 void addWorkloadScenes(PictureTour& tour, MainWindow& window, const QString& logDirectory) {
     addStuckGroupScene(tour, window, QStringLiteral("groups-stuck"), QStringLiteral("invoicing"));
+    addLiveTimelineScene(tour, window);
     tour.addScene(QStringLiteral("groups-all"), [&window] { window.groups().chooseAllGroups(); });
     tour.addStep([&window] { window.groups().chooseGroup(QStringLiteral("invoicing")); });
     tour.addStep([&window] { Q_EMIT window.groups().findings().links().clicked(FindingLinks::Link::Record); });

@@ -62,6 +62,8 @@ HelpWindow::HelpWindow(QWidget* parent)
     m_browser->document()->setDocumentMargin(2 * Metrics::Margin);
     auto* back = new QPushButton(icon(QStringLiteral("chevron-left")), tr("Back"), this);
     back->setEnabled(false);
+    auto* allPages = new QPushButton(tr("All pages"), this);
+    connect(allPages, &QPushButton::clicked, this, [this] { open(QStringLiteral("user_guide.md")); });
     auto* search = new SearchField(tr("Find on this page"), this);
     connect(back, &QPushButton::clicked, m_browser, &QTextBrowser::backward);
     connect(m_browser, &QTextBrowser::backwardAvailable, back, &QWidget::setEnabled);
@@ -80,13 +82,21 @@ HelpWindow::HelpWindow(QWidget* parent)
     new QShortcut(QKeySequence::Find, this, search, qOverload<>(&QWidget::setFocus));
     new QShortcut(QKeySequence::Close, this, this, &QWidget::close);
     auto* layout = new QGridLayout(this);
-    layout->addWidget(back, 0, 0, Qt::AlignLeft);
-    layout->addWidget(search, 0, 1);
-    layout->addWidget(m_contents, 1, 0);
-    layout->addWidget(m_browser, 1, 1);
+    layout->addWidget(back, 0, 0);
+    layout->addWidget(allPages, 0, 1);
+    layout->addWidget(search, 0, 2);
+    layout->addWidget(m_contents, 1, 0, 1, 2);
+    layout->addWidget(m_browser, 1, 2);
+    layout->setColumnStretch(2, 1);
     resize(firstSize(kHelpSize, *this));
-    m_browser->setSource(QUrl(QStringLiteral("qrc:/docs/user_guide.md")));
+}
+
+void HelpWindow::open(const QString& page) {
+    // A heading's position is known only at the final width.
+    show();
+    m_browser->setSource(QUrl(QStringLiteral("qrc:/docs/") + page));
     m_browser->setFocus();
+    activateWindow();
 }
 
 // Qt's Markdown import gives headings no anchors, and paragraphs no margins.

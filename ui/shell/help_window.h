@@ -7,13 +7,15 @@ class QTextBrowser;
 
 namespace brokerscope {
 
-// The embedded manual (docs/), opened at the user guide, with the headings of the current page beside it. GUI thread.
+// The embedded manual (docs/), with the headings of the current page beside it. GUI thread.
 class HelpWindow : public QWidget {
     Q_OBJECT
 
 public:
     explicit HelpWindow(QWidget* parent = nullptr);
 
+    // Shows the window at a page of docs/, such as "bytes.md#open-files".
+    void open(const QString& page);
     QTextBrowser& browser() const { return *m_browser; }
 
 private:

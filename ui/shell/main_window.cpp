@@ -239,8 +239,7 @@ void MainWindow::setUpFrameActions() {
         if (m_help == nullptr) {
             m_help = new HelpWindow(this);
         }
-        m_help->show();
-        m_help->activateWindow();
+        m_help->open(controller(page()).manual());
     });
     on(ActionId::ReadOnly, [this, hasAsked = std::make_shared<bool>(false)] {
         const bool asks = m_session->isReadOnly() && !*hasAsked;

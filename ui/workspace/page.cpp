@@ -30,4 +30,16 @@ QString pageIcon(Page page) {
     return pageName(page);
 }
 
+QString pageManual(Page page) {
+    constexpr std::array<const char*, kPages.size()> kManuals{"connect.md",
+                                                              "compose.md",
+                                                              "traffic.md",
+                                                              "groups.md",
+                                                              "topics.md",
+                                                              "bytes.md#open-files",
+                                                              "bytes.md#look-up-the-protocol",
+                                                              "proxy.md"};
+    return QLatin1String(kManuals.at(static_cast<std::size_t>(page)));
+}
+
 }  // namespace brokerscope

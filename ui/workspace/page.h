@@ -16,6 +16,8 @@ inline constexpr std::array<Page, 8> kPages{Page::Cluster, Page::Compose, Page::
 QString pageTitle(Page page);
 QString pageName(Page page);
 QString pageIcon(Page page);
+// Its page of the manual, relative to docs/.
+QString pageManual(Page page);
 // The other pages work with the live cluster, or with none.
 constexpr bool showsSource(Page page) {
     return page >= Page::Traffic && page <= Page::Files;

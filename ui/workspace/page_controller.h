@@ -49,6 +49,7 @@ public:
     // Brings the page to the current source and to `location`. A hidden page reads nothing until then.
     void enter(const Location& location);
     virtual Location location() const { return {m_id}; }
+    virtual QString manual() const { return pageManual(m_id); }  // what F1 opens
 
     virtual void restore(const WindowSettings& /*settings*/) {}
     virtual void store(WindowSettings& /*settings*/) const {}

@@ -189,6 +189,14 @@ Location TopicsController::location() const {
     return here;
 }
 
+QString TopicsController::manual() const {
+    const ListedTopic* topic = m_page->picker().chosen();
+    if (topic != nullptr && topic->isInternal) {
+        return QStringLiteral("offsets.md");
+    }
+    return PageController::manual();
+}
+
 void TopicsController::show(const Location& location) {
     reloadIfProduced();
     Location target = location;

@@ -14,6 +14,7 @@ public:
 
     QWidget& widget() const override { return *m_page; }
     Location location() const override;
+    QString manual() const override;
     Inspector* inspector() const override;
     void beforeFind() override;
 

@@ -256,10 +256,31 @@ TEST_F(WindowFrame, SettingsApplyWhenAccepted) {
     EXPECT_EQ(m_window.settings().fontSize, 0) << "still that of the system";
 }
 
-TEST_F(WindowFrame, HelpShowsTheEmbeddedManual) {
+TEST_F(WindowFrame, HelpOpensThePageOfWhatIsOnScreen) {
+    const auto heading = [this] {
+        action(ActionId::ShowUserGuide).trigger();
+        const auto* contents = m_window.findChild<HelpWindow*>()->findChild<QListWidget*>();
+        const QListWidgetItem* item = contents->item(std::max(contents->currentRow(), 0));
+        return item == nullptr ? std::string() : item->text().toStdString();
+    };
+    std::vector<std::string> headings;
+    for (const Page page : kPages) {
+        m_window.showPage(page);
+        headings.push_back(heading());
+    }
+    EXPECT_EQ(headings, (std::vector<std::string>{"Connect to a cluster", "Compose a request", "Traffic",
+                                                  "Watch rebalances", "Read and produce records", "Open files",
+                                                  "Look up the protocol", "The proxy"}));
+
+    m_window.showPage(Page::Cluster);
+    clickOnStartPage(m_window, "Offsets log");
+    ASSERT_TRUE(QTest::qWaitFor([this] { return m_window.topics().picker().chosen() != nullptr; }, kFrameWaitMs));
+    EXPECT_EQ(heading(), "Browse offsets");
+}
+
+TEST_F(WindowFrame, HelpFollowsLinksWithinTheManual) {
     action(ActionId::ShowUserGuide).trigger();
     const auto* help = m_window.findChild<HelpWindow*>();
-    EXPECT_TRUE(help->browser().toPlainText().contains(u"Read a group's timeline"));
     help->browser().setSource(QUrl(QStringLiteral("filter_language.md#records")));
     EXPECT_EQ(help->findChild<QListWidget*>()->currentIndex().data().toString(), QStringLiteral("Records"));
 }
