@@ -46,7 +46,8 @@ record_groups() {
   for i in 0 1 2 3 4 5; do consume fulfilment orders 10000 range; restarted[i]=$!; done
   for i in 0 1 2; do consume payments payments 30000 cooperative-sticky -X client.id=web; payments[i]=$!; done
   sleep 10
-  "$bscope" -b "$bootstrap" --record "$work/rolling-restart.bsrec" groups watch --for 105s >/dev/null &
+  # Only the records of the first generation have the session timeouts, without which a departure has no cause.
+  "$bscope" -b "$bootstrap" --record "$work/rolling-restart.bsrec" groups watch --since 1m --for 105s >/dev/null &
   watch=$!
   sleep 12
   consume payments payments 30000 cooperative-sticky -X client.id=web
