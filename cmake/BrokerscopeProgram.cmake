@@ -2,6 +2,9 @@
 # On Windows: the manifest that makes UTF-8 the encoding of arguments, environment and paths, the icon and the version.
 function(brokerscope_program target)
   cmake_parse_arguments(arg "" "DESCRIPTION" "" ${ARGN})
+  if(TARGET brokerscope_json_parser)
+    target_sources(${target} PRIVATE $<TARGET_OBJECTS:brokerscope_json_parser>)
+  endif()
   if(NOT WIN32)
     return()
   endif()

@@ -39,6 +39,7 @@ endfunction()
 
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 add_executable(kafka_tests ${sources})
+brokerscope_program(kafka_tests)
 brokerscope_register_test_program(kafka kafka_tests kafka ${sources})
 target_link_libraries(kafka_tests PRIVATE app_cli core_workbench core_text brokerscope_qt_config brokerscope_unoptimized GTest::gmock)
 target_compile_options(kafka_tests PRIVATE -fPIC)
@@ -159,7 +160,8 @@ set_tests_properties(${preset}/kafka:write-gate PROPERTIES TIMEOUT 900 LABELS ka
 add_test(NAME ${preset}/kafka:schemas COMMAND ${CMAKE_SOURCE_DIR}/scripts/check_schemas --bscope $<TARGET_FILE:bscope>)
 set_tests_properties(${preset}/kafka:schemas PROPERTIES TIMEOUT 300 LABELS kafka)
 add_executable(assignor_check ${CMAKE_SOURCE_DIR}/tests/bench/assignor_check.cpp)
-target_link_libraries(assignor_check PRIVATE core_groups nlohmann_json::nlohmann_json brokerscope_config)
+target_link_libraries(assignor_check PRIVATE core_groups nlohmann_json::nlohmann_json brokerscope_config brokerscope_unoptimized)
+brokerscope_program(assignor_check)
 add_test(NAME ${preset}/kafka:assignor-classes
          COMMAND bash -o pipefail -c "\"$0\" assignors | \"$1\"" ${CMAKE_SOURCE_DIR}/scripts/conformance.sh $<TARGET_FILE:assignor_check>)
 set_tests_properties(${preset}/kafka:assignor-classes PROPERTIES TIMEOUT 300 LABELS kafka)
