@@ -46,7 +46,7 @@ class Identification(unittest.TestCase):
     def test_the_size_and_the_text_of_a_cut_frame_are_evidence(self):
         for frame, name in {
             # Only this layout ends after the stated 44 bytes. Produce has the same start, and needs more.
-            "0000002c71fd87c90000000100086b61666b612d676f00000001000000030000ffffffffffffffff00000000000000": "ListOffsetsResponse",
+            "0000002c71fd87c90000000100086b61666b612d676f00000001000000030000" + "ff" * 8 + "00" * 7: "ListOffsetsResponse",
             # It ends within a member id.
             "0000002f115644430000000000000000196f704242367a6a6932546a7a645a6a4a4f": "ConsumerGroupHeartbeatResponse",
         }.items():
