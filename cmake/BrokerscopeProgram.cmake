@@ -1,4 +1,5 @@
 # brokerscope_program(<target> [DESCRIPTION <text>])
+# In a build that optimizes only the decoder: the optimized JSON parser, ahead of the libraries.
 # On Windows: the manifest that makes UTF-8 the encoding of arguments, environment and paths, the icon and the version.
 function(brokerscope_program target)
   cmake_parse_arguments(arg "" "DESCRIPTION" "" ${ARGN})
