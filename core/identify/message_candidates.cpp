@@ -125,10 +125,9 @@ double cutCost(const SharedTree& frame, const Limits& limits) {
     if (!endsEarly(*frame)) {
         return sizeCost;
     }
-    const double cost = sizeCost - kErrorCost + missingEndCost(frame, size, limits);
     const Diagnostic& last = frame->diagnostics.back().diagnostic;
     if (last.id != MessageId::LengthBeyondEnd && last.id != MessageId::CountBeyondEnd) {
-        return cost;
+        return sizeCost - kErrorCost + missingEndCost(frame, size, limits);
     }
     const auto length = notation::parseNumber<std::int64_t>(last.arguments.front(), 10);
     if (!length || *length > size + std::int64_t{kFrameSizeBytes} - std::int64_t(last.span.end())) {
@@ -136,7 +135,8 @@ double cutCost(const SharedTree& frame, const Limits& limits) {
     }
     const ByteView rest = ByteView(*frame->bytes).subspan(last.span.end());
     const bool isText = last.id == MessageId::LengthBeyondEnd && size <= kMaxPaddedBytes && isPlainText(rest);
-    return cost - kUnreadByteBits * static_cast<double>(last.span.length) -
+    return sizeCost - kErrorCost + missingEndCost(frame, size, limits) -
+           kUnreadByteBits * static_cast<double>(last.span.length) -
            (isText ? kTextSavingBits * static_cast<double>(rest.size()) : 0);
 }
 
@@ -375,13 +375,13 @@ private:
 
     // It fits if zeros in place of the missing end make it whole.
     void addTruncated(Candidate candidate) {
-        constexpr std::size_t kPadding = kMaxPaddedBytes;
         ByteBuffer padded = *m_bytes;
-        padded.resize(padded.size() + kPadding);
+        padded.resize(padded.size() + kMaxPaddedBytes);
         const auto whole =
             decodeVersioned(m_context, candidate.name, std::make_shared<const ByteBuffer>(std::move(padded)));
         const auto isLeftOver = [](const NodeDiagnostic& each) { return each.diagnostic.id == MessageId::BytesLeft; };
-        if (whole && whole->tree->unread < kPadding && std::ranges::all_of(whole->tree->diagnostics, isLeftOver)) {
+        if (whole && whole->tree->unread < kMaxPaddedBytes &&
+            std::ranges::all_of(whole->tree->diagnostics, isLeftOver)) {
             candidate.cost = treeCost(m_context.registry, candidate.tree) - kErrorCost +
                              definitionCost(m_context.registry, *candidate.tree->layouts.back()->spec);
             candidate.isGuess = true;
