@@ -17,7 +17,10 @@ public:
         m_timeline.group = "g";
         m_timeline.type = GroupType::Classic;
         m_timeline.firstMs = kStartMs;
-        m_timeline.lanes.states.push_back({.span = {.fromMs = kStartMs}, .state = "Stable"});
+        StateInterval stable;
+        stable.span.fromMs = kStartMs;
+        stable.state = "Stable";
+        m_timeline.lanes.states.push_back(stable);
         const auto members = static_cast<std::int32_t>(between(2, 12));
         for (std::int32_t member = 0; member < members; ++member) {
             MemberInterval interval;

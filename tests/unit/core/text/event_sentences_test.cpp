@@ -128,7 +128,9 @@ TEST(AllGroupsInAReport, BrokersAndGroupsShareAnAxisAndNamesStayText) {
     group.timeOut(0, 50'000, 95'000);
     const SharedTimeline first = group.until(100'000);
     group.draft().group = "<img src=x>";
-    Finding outage{.code = "BROKER_UNRESPONSIVE", .subject = {.broker = 3}};
+    Finding outage;
+    outage.code = "BROKER_UNRESPONSIVE";
+    outage.subject.broker = 3;
     outage.episodes = {{.fromMs = CommittingGroup::kStartMs + 20'000, .toMs = CommittingGroup::kStartMs + 50'000}};
     const std::string html =
         htmlReport({.source = "a.bsrec", .findings = {outage}, .timelines = {first, group.until(100'000)}});

@@ -28,7 +28,10 @@ protected:
         m_feed.list({stories::listingOf("audit", GroupType::Classic, "Empty", 0),
                      stories::listingOf("billing", GroupType::Consumer, "Stable", 9),
                      stories::listingOf("payments", GroupType::Consumer, "Stable", 3)});
-        Finding timeout{.code = "SESSION_TIMEOUT", .subject = {.group = "payments"}, .timeMs = kTimeoutMs};
+        Finding timeout;
+        timeout.code = "SESSION_TIMEOUT";
+        timeout.subject.group = "payments";
+        timeout.timeMs = kTimeoutMs;
         m_feed.next.findings = std::make_shared<const std::vector<Finding>>(1, timeout);
         m_feed.tell("payments", stories::paymentsStory());
         m_feed.finish();
