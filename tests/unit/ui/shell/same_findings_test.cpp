@@ -218,7 +218,7 @@ TEST_F(SameFindings, InEveryViewOfEveryScenario) {
         SCOPED_TRACE(path.toStdString());
         const FindingList printed = runBscope({path});
         // These are readings of a cluster, so their findings cite no client's exchange.
-        if (path.contains(u"/scenarios/lag-")) {
+        if (path.contains(u"/scenarios/lag-") || path.contains(u"/scenarios/scene-")) {
             checkWindow({path}, printed, false);
             continue;
         }
