@@ -52,13 +52,13 @@ void TimelineBar::addSpans(const GroupsSourceBar& source) {
     setSources({});
     connect(m_live, &QPushButton::clicked, this, &TimelineBar::followWanted);
     layout->addWidget(m_live);
-    constexpr std::int64_t kMinute = 60'000;
+    constexpr std::int64_t kMinuteMs = 60'000;
     m_span = addMenuButton(tr("Last 00 min"));
     m_span->setMinimumWidth(m_span->sizeHint().width());
     m_span->setToolTip(tr("Time range, history and polling"));
     QMenu* menu = m_span->menu();
     menu->addAction(tr("Fit all\tA"), this, [this] { Q_EMIT spanWanted(0); });
-    for (const std::int64_t ms : {kMinute, 5 * kMinute, 30 * kMinute, 60 * kMinute}) {
+    for (const std::int64_t ms : {kMinuteMs, 5 * kMinuteMs, 30 * kMinuteMs, 60 * kMinuteMs}) {
         menu->addAction(spanText(ms), this, [this, ms] { Q_EMIT spanWanted(ms); });
     }
     menu->addSeparator();
