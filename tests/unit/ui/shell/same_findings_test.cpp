@@ -218,20 +218,25 @@ TEST_F(SameFindings, InEveryViewOfEveryScenario) {
         SCOPED_TRACE(path.toStdString());
         const FindingList printed = runBscope({path});
         // These are readings of a cluster, so their findings cite no client's exchange.
-        if (path.contains(u"/scenarios/lag-") || path.contains(u"/scenarios/scene-")) {
+        if (path.contains(u"/scenarios/lag-")) {
             checkWindow({path}, printed, false);
             continue;
         }
+        const bool citesExchanges = !path.contains(u"/scenarios/scene-");
         const std::size_t known = codes.size();
-        for (const nlohmann::json& finding : printed) {
-            codes.insert(finding.at("code").get<std::string>());
+        if (citesExchanges) {
+            for (const nlohmann::json& finding : printed) {
+                codes.insert(finding.at("code").get<std::string>());
+            }
         }
         if (isExhaustive) {
             EXPECT_EQ(runBscope({kUnrelatedLog, path}), printed);
+        }
+        if (isExhaustive || !citesExchanges) {
             checkWindow({path}, printed, false);
         }
         if (isExhaustive || codes.size() > known) {
-            checkWindow({path, kUnrelatedLog}, printed, true);
+            checkWindow({path, kUnrelatedLog}, printed, citesExchanges);
         }
     }
     EXPECT_GE(codes.size(), 30U);
