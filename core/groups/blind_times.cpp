@@ -1,8 +1,19 @@
 #include "core/groups/source_views.h"
 
+#include "core/groups/undated_time.h"
+
 #include <algorithm>
+#include <utility>
 
 namespace brokerscope {
+namespace {
+
+// Twice the default rebalance timeout, which is how long a rebalance can wait without a line or a record.
+constexpr std::int64_t kMaxRebalanceSilenceMs = 600'000;
+// A recording's last reading of lag follows its last event by up to one poll, and is not in the gap.
+constexpr std::int64_t kLastPollMs = 5'000;
+
+}  // namespace
 
 void SourceViews::takeSaid(const GroupEvent& event, const SourceBlind& blind) {
     GroupCell& group = m_state.group;
@@ -72,23 +83,40 @@ void SourceViews::endBlind(const GroupEvent& event, std::int64_t fromMs, const s
     const bool isTotal = isOnlyEye(source);
     auto& blind = m_state.lanes.blind;
     const std::size_t behind = behindOpenBlind(event.evidence.source);
-    std::string words = why;
-    if (group.blindSince[source] >= 0 && behind > 0) {
-        BlindInterval& open = blind.change(behind - 1);
-        m_state.journal.add([&blind, position = behind - 1, before = open] { blind.change(position) = before; });
-        open.span.toMs = event.timeMs;
-        open.isTotal = isTotal;
-        words = words.empty() ? open.why : words;
-    } else {
-        BlindInterval interval;
-        interval.span = {fromMs, event.timeMs, 0, Certainty::Blind};
-        interval.source = event.evidence.source;
-        interval.isTotal = isTotal;
-        interval.why = why;
-        m_state.journal.push(blind, std::move(interval));
+    const bool wasBlind = std::exchange(group.blindSince[source], -1) >= 0;
+    if (!wasBlind || behind == 0) {
+        addGap(event, fromMs, isTotal, why);
+        return;
     }
-    group.blindSince[source] = -1;
-    m_state.conclude(BlindPeriod{fromMs, event.timeMs, words, true}, event.evidence, Certainty::Blind);
+    BlindInterval& open = blind.change(behind - 1);
+    m_state.journal.add([&blind, position = behind - 1, before = open] { blind.change(position) = before; });
+    open.span.toMs = event.timeMs;
+    open.isTotal = isTotal;
+    m_state.conclude(BlindPeriod{fromMs, event.timeMs, why.empty() ? open.why : why, true}, event.evidence,
+                     Certainty::Blind);
+}
+
+// The gap ends with `event`.
+void SourceViews::addGap(const GroupEvent& event, std::int64_t fromMs, bool isTotal, const std::string& why) {
+    BlindInterval interval;
+    interval.span = {fromMs, event.timeMs, 0, Certainty::Blind};
+    interval.source = event.evidence.source;
+    interval.isTotal = isTotal;
+    interval.why = why;
+    m_state.journal.push(m_state.lanes.blind, std::move(interval));
+    m_state.conclude(BlindPeriod{fromMs, event.timeMs, why, true}, event.evidence, Certainty::Blind);
+}
+
+// A file that ends in a rebalance does not show that the rebalance lasted until a later source begins.
+void SourceViews::noteGapBeforeSource(const GroupEvent& event) {
+    const GroupCell& group = m_state.group;
+    if (!group.open.isOpen || group.lastSaid[static_cast<std::size_t>(event.evidence.source)] >= 0) {
+        return;
+    }
+    const std::int64_t lastMs = std::ranges::max(group.lastSaid);
+    if (lastMs >= 0 && !isUndated(lastMs) && event.timeMs - lastMs > kMaxRebalanceSilenceMs) {
+        addGap(event, lastMs + kLastPollMs, true, "one source ends in a rebalance, and the next one begins later");
+    }
 }
 
 }  // namespace brokerscope

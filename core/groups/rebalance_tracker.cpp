@@ -235,6 +235,10 @@ void RebalanceTracker::addPhase(RebalancePhaseKind kind, MemberIndex member, std
         return;
     }
     const std::int64_t beginMs = std::clamp(fromMs, m_state.rebalances.back().span.fromMs, m_state.momentMs);
+    // It may have ended at any time in the gap.
+    if (kind != RebalancePhaseKind::NotLogged && m_state.isBlindWithin(beginMs, m_state.momentMs)) {
+        return;
+    }
     const Certainty certainty = kind == RebalancePhaseKind::NotLogged ? Certainty::Blind : Certainty::Observed;
     m_state.rebalances.changeBack().phases.push_back({kind, member, {beginMs, m_state.momentMs, 0, certainty}});
     TimelineState& state = m_state;

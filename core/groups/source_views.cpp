@@ -44,6 +44,7 @@ void SourceViews::take(const GroupEvent& event) {
         ++group.stale;
         return;
     }
+    noteGapBeforeSource(event);
     // The record of a commit does not say who is in the group.
     const bool isOfOffsets =
         event.evidence.source == EventSource::Offsets && std::holds_alternative<OffsetsCommitted>(event.said);
@@ -341,14 +342,8 @@ void SourceViews::noteJump(const GroupEvent& event, const std::string& word) {
         return;
     }
     const std::int64_t fromMs = std::max(told.timeMs, std::min(event.earliestMs, event.timeMs));
-    const std::string why =
-        fmt::format("{} cannot follow {}: intermediate states were not observed", word, group.now.state);
-    BlindInterval interval;
-    interval.span = {fromMs, event.timeMs, 0, Certainty::Blind};
-    interval.source = event.evidence.source;
-    interval.why = why;
-    m_state.journal.push(m_state.lanes.blind, std::move(interval));
-    m_state.conclude(BlindPeriod{fromMs, event.timeMs, why, true}, event.evidence, Certainty::Blind);
+    addGap(event, fromMs, false,
+           fmt::format("{} cannot follow {}: intermediate states were not observed", word, group.now.state));
 }
 
 // Nobody is in a group that is empty, whoever was seen last.

@@ -78,6 +78,8 @@ private:
     bool isOnlyEye(std::size_t source) const;
     std::size_t behindOpenBlind(EventSource source) const;
     void endBlind(const GroupEvent& event, std::int64_t fromMs, const std::string& why);
+    void addGap(const GroupEvent& event, std::int64_t fromMs, bool isTotal, const std::string& why);
+    void noteGapBeforeSource(const GroupEvent& event);
     void hint(const GroupEvent& event, GroupReason reason, MemberIndex member, const std::string& words = {},
               bool isWeak = false);
 

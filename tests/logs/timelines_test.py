@@ -2,6 +2,7 @@
 
 import re
 import unittest
+from pathlib import Path
 
 from stored_logs import BROKER, DORA, StoredLogs, only, reasons
 
@@ -135,6 +136,18 @@ class Timelines(StoredLogs):
     def test_missing_generations_are_a_gap(self):
         events = self.watch("java-eager", self.write("gap.log", [line for line in self.lines(BROKER) if " 08:28:" not in line]))
         self.assertEqual([one["why"] for one in only(events, "blind")], ["the logs lack generations 3 to 4"])
+
+    def test_a_rebalance_does_not_last_from_the_end_of_one_source_to_the_next(self):
+        recording = Path(__file__).parents[1] / "proxy/scenarios/lag-min-isr-during.bsrec.zst"
+        lines = [re.sub(r"\d{4}-\d\d-\d\d", "2027-01-02", line, count=1) for line in self.lines(BROKER) if "java-eager" in line]
+        log = self.write("later.log", [line.replace("java-eager", "shipping") for line in lines])
+        events = self.watch("shipping", recording, log)
+        self.assertEqual(only(events, "blind")[-1]["why"], "one source ends in a rebalance, and the next one begins later")
+        cut = only(events, "rebalanceEnded")[1]
+        self.assertIsNone(cut["durationMs"])
+        self.assertEqual([phase for phase in cut["phases"] if phase["ms"] > 60_000], [])
+        codes = {one["code"] for one in self.findings(recording, log) if one["subject"]["group"] == "shipping"}
+        self.assertEqual(codes & {"CONSUMER_STUCK", "SLOW_REJOIN"}, {"CONSUMER_STUCK"})
 
     def test_a_group_that_starts_again(self):
         events = self.watch("java-eager", "broker-3.9.2-classic-java.log", BROKER)
