@@ -115,7 +115,6 @@ void GroupPanel::showSituation(const TimelineSnapshot* timeline) {
 
 void GroupPanel::fitTimeline() {
     m_wantedHeight = 0;
-    m_above->layout()->activate();  // its hint is still that of the previous group
     growTimeline();
 }
 
@@ -123,6 +122,7 @@ void GroupPanel::growTimeline() {
     if (m_isDragged || m_above->isHidden()) {
         return;
     }
+    m_above->layout()->activate();  // Qt updates its hint later, and not at all while the page is hidden
     m_wantedHeight = std::max(m_wantedHeight, m_above->sizeHint().height());
     const int room = m_rows->height() - m_rows->handleWidth();
     const int height = std::min(m_wantedHeight, static_cast<int>(room * kMaxTimelineShare));

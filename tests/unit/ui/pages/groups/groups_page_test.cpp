@@ -166,6 +166,16 @@ TEST_F(GroupsPageTest, tellsTheLatestRebalanceAndTheGroupsFacts) {
     }));
 }
 
+TEST_F(GroupsPageTest, TheTimelineGrowsWhileThePageIsHidden) {
+    StoryFeed feed;
+    page.hide();
+    showPayments(feed, paymentsStory());
+    QCoreApplication::processEvents();
+    page.show();
+    QCoreApplication::processEvents();
+    EXPECT_GE(page.timeline().height(), page.timeline().sizeHint().height());
+}
+
 TEST_F(GroupsPageTest, aRunningRebalanceIsToldWhileItGoesOn) {
     StoryFeed feed;
     showPayments(feed, paymentsGoing());
