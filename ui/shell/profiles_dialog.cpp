@@ -317,7 +317,7 @@ void ProfilesDialog::takeImported(const Result<ImportedProfile>& imported) {
     if (!profile.config.isEmpty()) {
         outcome = tr("Imported. The file is read on each connect; its secrets are not copied.");
     } else if (!profile.secretValues.isEmpty()) {
-        outcome = tr("Imported. Secrets will be stored in the system keychain.");
+        outcome = tr("Imported. Secrets go into the system keychain; without one, you are asked after a restart.");
     }
     m_messages->showMessage(imported->warnings.isEmpty() ? StatusKind::Ok : StatusKind::Warning, outcome,
                             imported->warnings.join(u'\n'));

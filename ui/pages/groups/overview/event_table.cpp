@@ -86,7 +86,11 @@ EventTable::EventTable(Scope scope, QWidget* parent)
         m_table->setColumnWidth(0, clockWidth + (2 * Metrics::Spacing));
         m_table->setColumnWidth(1, rowHeight());
     });
-    new ListPlaceholder(*m_table, tr("No events in what has been read."));
+    QString emptyText = tr("No events in what has been read.");
+    if (scope == Scope::AllGroups) {
+        emptyText = tr("No problem was seen. Select a group to list its rebalances.");
+    }
+    new ListPlaceholder(*m_table, emptyText);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_table);
