@@ -14,6 +14,7 @@
 #include <fmt/format.h>
 #include <iterator>
 #include <ostream>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -135,6 +136,15 @@ std::string nearestOption(const std::string& name, const std::vector<std::string
     return nearest.empty() ? nearest : "--" + nearest;
 }
 
+// Its value may look like an option, as in --from -1.
+bool takesValue(const CLI::App* app, const std::string& argument) {
+    if (app == nullptr || !argument.starts_with('-')) {
+        return false;
+    }
+    const CLI::Option* option = app->get_option_no_throw(argument);
+    return option != nullptr && option->get_items_expected_min() > 0;
+}
+
 // The sentence about an option that nobody knows; empty: there is none.
 std::string unknownOption(const CLI::App& app, const CLI::App* command, const std::vector<std::string>& arguments) {
     std::vector<std::string> known = optionNames(app);
@@ -142,7 +152,12 @@ std::string unknownOption(const CLI::App& app, const CLI::App* command, const st
         const std::vector<std::string> own = optionNames(*command);
         known.insert(known.end(), own.begin(), own.end());
     }
+    bool isValue = false;
     for (const std::string& argument : arguments) {
+        if (std::exchange(isValue, false)) {
+            continue;
+        }
+        isValue = takesValue(&app, argument) || takesValue(command, argument);
         const std::string name = argument.substr(0, argument.find('='));
         const bool looksSo = name.size() > 1 && name.front() == '-' && name != "--" &&
                              app.get_option_no_throw(name.substr(0, 2)) == nullptr;

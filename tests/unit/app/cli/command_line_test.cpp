@@ -16,6 +16,7 @@ CliRun encodeMetadata(const std::string& body) {
 TEST(CommandLine, UnknownOptionsAreNamedWithTheNearest) {
     EXPECT_EQ(runBscope({"--tunnel", "x", "apis"}).err, "bscope: unknown option \"--tunnel\" (see bscope help apis)\n");
     EXPECT_THAT(runBscope({"apis", "--formt", "json"}).err, HasSubstr("\"--formt\"; did you mean \"--format\"?"));
+    EXPECT_THAT(runBscope({"fetch", "orders", "--from", "-1", "--bogus"}).err, HasSubstr("option \"--bogus\""));
     for (const char* later : {"--plugin", "-Z", "--tunnel"}) {
         const CliRun run = runBscope({"apis", later, "x"});
         EXPECT_EQ(run.status, 2) << later;
