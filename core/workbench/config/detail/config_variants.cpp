@@ -202,7 +202,8 @@ private:
     };
 
     ConfigVariant variantOf(const Client& client) {
-        static const TextPattern s_resourcePrefix("^(?:file:(?://)?|classpath:/?)");
+        // A URL has a slash before the drive letter, which a Windows path must not have.
+        static const TextPattern s_resourcePrefix("^(?:file:(?://)?(?:/(?=[A-Za-z]:))?|classpath:/?)");
         ConfigVariant variant{client.hasOwnPrefix && client.name.empty() ? "top-level" : client.name, {}};
         for (const PlacedEntry* placed : m_entries) {
             const KeyPlacement& place = placed->placement;

@@ -133,6 +133,16 @@ TEST(ConfigReader, SpringsStoresBecomeKafkas) {
     EXPECT_EQ(tls.identity.password, "k");
 }
 
+TEST(ConfigReader, AFileUrlWithADriveLetterIsAWindowsPath) {
+    for (const std::string prefix : {"file:", "file:/", "file://", "file:///"}) {
+        const auto reading = readConfigText(
+            "spring.kafka.security.protocol=SSL\nspring.kafka.ssl.trust-store-location=" + prefix + "C:/t.jks\n", "f",
+            {}, {});
+        ASSERT_TRUE(reading && !reading->question);
+        EXPECT_EQ(reading->config.text("ssl.truststore.location"), "C:/t.jks") << prefix;
+    }
+}
+
 TEST(ConfigReader, ProfilesThatDifferAreAQuestion) {
     const std::string yaml =
         "spring:\n  kafka:\n    bootstrap-servers: b:1\n---\nspring.config.activate.on-profile: prod | qa\n"
