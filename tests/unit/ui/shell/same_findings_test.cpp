@@ -217,12 +217,13 @@ TEST_F(SameFindings, InEveryViewOfEveryScenario) {
     for (const QString& path : storedScenarios()) {
         SCOPED_TRACE(path.toStdString());
         const FindingList printed = runBscope({path});
-        // These are readings of a cluster, so their findings cite no client's exchange.
-        if (path.contains(u"/scenarios/lag-")) {
+        // The log continues the group "shipping" of these, which ends some of its findings.
+        if (path.contains(u"/scenarios/lag-min-isr-")) {
             checkWindow({path}, printed, false);
             continue;
         }
-        const bool citesExchanges = !path.contains(u"/scenarios/scene-");
+        // The others are readings of a cluster.
+        const bool citesExchanges = !path.contains(u"/scenarios/scene-") && !path.contains(u"/scenarios/lag-");
         const std::size_t known = codes.size();
         if (citesExchanges) {
             for (const nlohmann::json& finding : printed) {
