@@ -12,7 +12,7 @@ import subprocess
 import sys
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 PROJECT = Path(__file__).resolve().parent.parent
@@ -25,6 +25,21 @@ LANGUAGE_OF_SUFFIX = {".h": "c++", ".cpp": "c++", ".inl": "c++", ".inc": "c++", 
 # Each source in these folders is a program of its own.
 PROGRAM_FOLDERS = ("examples", "tests/bench", "tests/fuzz")
 TYPED_IN_TESTS = "tests/bench/bench_*.py"
+# Each program has one of these, so a batch renames them.
+ENTRY_POINTS = ("main", "LLVMFuzzerTestOneInput")
+MAX_BATCH_BYTES = 450_000
+DECLARED_NAME = re.compile(r"^(?!namespace|TEST|using namespace)\w[^(=;{\n]*?[ *&](\w+)(?: ?[(=;{\[]| :| final)", re.MULTILINE)
+COMPILE_ERROR = "[clang-diagnostic-error]"
+
+Unit = list[Path]  # the new files of one library or program
+
+
+@dataclass
+class Batch:
+    has_programs: bool
+    units: list[Unit] = field(default_factory=list)
+    names: set[str] = field(default_factory=set)
+    size: int = 0
 
 
 @dataclass(frozen=True)
@@ -62,13 +77,14 @@ def language_of(path: Path) -> str | None:
     return "python" if interpreter[1].startswith(b"python") else "shell"
 
 
-def run(tree: Tree, command: list[str | Path], files: list[Path]) -> bool:
-    if not files:
-        return True
-    result = subprocess.run([*command, *files], cwd=tree.root, capture_output=True, text=True, check=False)
+def report(result: subprocess.CompletedProcess[str]) -> bool:
     if result.returncode != 0:
         print(result.stdout + result.stderr, flush=True)
     return result.returncode == 0
+
+
+def run(tree: Tree, command: list[str | Path], files: list[Path]) -> bool:
+    return not files or report(subprocess.run([*command, *files], cwd=tree.root, capture_output=True, text=True, check=False))
 
 
 def compile_flags(tree: Tree) -> list[str]:
@@ -90,12 +106,49 @@ def unit_of(tree: Tree, path: Path) -> Path:
     return next(with_targets, path.parent)
 
 
+def declared_names(tree: Tree, unit: Unit) -> set[str]:
+    """What its sources declare outside of classes and functions, as far as a pattern can tell."""
+    sources = ((tree.root / path).read_text() for path in unit if path.suffix == ".cpp")
+    return {name for text in sources for name in DECLARED_NAME.findall(text)} - set(ENTRY_POINTS)
+
+
+def batches_of(tree: Tree, units: list[Unit]) -> list[list[Unit]]:
+    """Joins neighbouring units that declare different names. The largest batch is first, so that none runs alone at the end.
+
+    Programs stay among themselves: their global using-directives would make names in GoogleTest's headers ambiguous.
+    """
+    batches: list[Batch] = []
+    for unit in sorted(units):
+        names = declared_names(tree, unit)
+        size = sum((tree.root / path).stat().st_size for path in unit)
+        is_program = unit[0].parent.as_posix() in PROGRAM_FOLDERS
+        with_room = (one for one in reversed(batches) if one.has_programs == is_program and one.size + size <= MAX_BATCH_BYTES)
+        batch = next((one for one in with_room if one.names.isdisjoint(names)), None)
+        if batch is None:
+            batch = Batch(has_programs=is_program)
+            batches.append(batch)
+        batch.units.append(unit)
+        batch.names |= names
+        batch.size += size
+    return [batch.units for batch in sorted(batches, key=lambda batch: -batch.size)]
+
+
+def write_batch(folder: Path, units: list[Unit]) -> Path:
+    lines = []
+    for number, unit in enumerate(units):
+        lines += [f"#undef {name}\n#define {name} {name}{number}" for name in ENTRY_POINTS]
+        lines += [f'#include "{path}"  // NOLINT(bugprone-suspicious-include)' for path in unit]
+    source = folder / ("_".join(units[0][0].with_suffix(".cpp").parts))
+    source.write_text("\n".join(lines) + "\n")
+    return source
+
+
 def clang_tidy(tree: Tree) -> bool:
-    """Most of clang-tidy's time goes into the headers of Qt and the standard library: read them once per folder."""
+    """Most of clang-tidy's time goes into the headers of Qt and the standard library: read them once for many files."""
     os.nice(10)
     os.environ["GLIBC_TUNABLES"] = "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864"  # huge pages make it faster
     files = tree.new_files("c++")
-    units: dict[Path, list[Path]] = defaultdict(list)
+    units: dict[Path, Unit] = defaultdict(list)
     for path in files:
         if path.suffix in (".h", ".cpp"):
             units[unit_of(tree, path)].append(path)
@@ -103,15 +156,22 @@ def clang_tidy(tree: Tree) -> bool:
     shutil.rmtree(output, ignore_errors=True)
     output.mkdir()
     (output / "compile_flags.txt").write_text("\n".join(compile_flags(tree)) + "\n")
-    sources = [output / ("_".join(unit.parts) + ".cpp") for unit in units]
-    for source, members in zip(sources, units.values(), strict=True):
-        source.write_text("".join(f'#include "{path}"  // NOLINT(bugprone-suspicious-include)\n' for path in members))
-    sources.sort(key=lambda source: -source.stat().st_size)  # so that no large unit runs alone at the end
     only_new = "/(" + "|".join(re.escape(path.as_posix()) for path in files) + ")$"
     command: list[str | Path] = ["clang-tidy-22", "--quiet", f"--config-file={PROJECT / '.clang-tidy'}"]
     command += [f"-p={output}", f"--header-filter={only_new}"]
+
+    def check(batch: list[Unit]) -> bool:
+        source = write_batch(output, batch)
+        result = subprocess.run([*command, source], cwd=tree.root, capture_output=True, text=True, check=False)
+        if len(batch) > 1 and COMPILE_ERROR in result.stdout:
+            # The build never joins these units, so a clash of their names is no fault.
+            print(f"lint: splitting {source.name}, which does not compile as a whole", flush=True)
+            halves = [check(batch[: len(batch) // 2]), check(batch[len(batch) // 2 :])]
+            return all(halves)
+        return report(result)
+
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        results = list(pool.map(lambda source: run(tree, command, [source]), sources))
+        results = list(pool.map(check, batches_of(tree, list(units.values()))))
     return all(results)
 
 

@@ -55,6 +55,22 @@ class LintTest(unittest.TestCase):
         files = {"core/base/old.h": NULL_AS_ZERO, "core/base/new.cpp": '#include "core/base/old.h"\n'}
         self.assertEqual(lint("clang-tidy", files, ["core/base/old.h"]).returncode, 0)
 
+    def test_units_whose_names_clash_are_checked_apart(self):
+        for name in ("core/%s/a.cpp", "core/%s/a.h"):
+            with self.subTest(name):
+                files = {name % folder: "struct Row {};\n" for folder in ("base", "net")}
+                self.assertEqual(lint("clang-tidy", files).returncode, 0)
+                files[name % "net"] += NULL_AS_ZERO
+                self.assertIn("modernize-use-nullptr", lint("clang-tidy", files).stdout)
+
+    def test_a_unit_that_does_not_compile_fails(self):
+        result = lint("clang-tidy", {"core/base/a.cpp": "struct Row {};\n", "core/net/a.cpp": "Missing missing();\n"})
+        self.assertEqual(result.returncode, 1)
+
+    def test_programs_share_a_batch(self):
+        result = lint("clang-tidy", {f"examples/{name}.cpp": "int main() {}\n" for name in ("a", "b")})
+        self.assertEqual((result.returncode, result.stdout), (0, ""))
+
     def test_tests_need_no_types(self):
         self.assertEqual(lint("mypy", {"tests/a.py": UNTYPED}).returncode, 0)
 
