@@ -6,6 +6,9 @@ foreach(folder IN LISTS BROKERSCOPE_EXTRA_TEST_DIRS)
 endforeach()
 set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${other_builds})
 
+# An idle broker uses processor time too. With this COST, CTest stops it as soon as its tests are done.
+set(stop_cost 10000)
+
 # Every folder under tests that holds a CMakeLists.txt; those that need Qt say so themselves.
 set(patterns unit/ui/* unit/app/* fuzz kafka gui architecture compatibility library lint secure faults logs payloads proxy routing scenarios scripts standard_input)
 if(BROKERSCOPE_CORE_TESTS)

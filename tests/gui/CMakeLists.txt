@@ -13,7 +13,7 @@ foreach(verb start stop)
   set_tests_properties(${preset}/gui:${verb}-kafka PROPERTIES TIMEOUT 300 LABELS "${preset};kafka" ENVIRONMENT ${environment})
 endforeach()
 set_tests_properties(${preset}/gui:start-kafka PROPERTIES FIXTURES_SETUP gui-kafka)
-set_tests_properties(${preset}/gui:stop-kafka PROPERTIES FIXTURES_CLEANUP gui-kafka)
+set_tests_properties(${preset}/gui:stop-kafka PROPERTIES FIXTURES_CLEANUP gui-kafka COST ${stop_cost})
 
 brokerscope_test(FOLDER gui QT PCH brokerscope_widget_test_pch LINKS ui_pictures Qt6::Test LABELS kafka FIXTURES gui-kafka ENVIRONMENT ${environment})
 # The second cluster.

@@ -34,7 +34,7 @@ function(kafka_fixture name version)
   set_tests_properties(${preset}/kafka:start-${name} PROPERTIES FIXTURES_SETUP ${name} TIMEOUT 300 LABELS "${preset};kafka"
                                                                 ENVIRONMENT ${environment})
   set_tests_properties(${preset}/kafka:stop-${name} PROPERTIES FIXTURES_CLEANUP ${name} TIMEOUT 60 LABELS "${preset};kafka"
-                                                               ENVIRONMENT ${environment})
+                                                               ENVIRONMENT ${environment} COST ${stop_cost})
 endfunction()
 
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
