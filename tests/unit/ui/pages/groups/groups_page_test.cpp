@@ -168,12 +168,18 @@ TEST_F(GroupsPageTest, tellsTheLatestRebalanceAndTheGroupsFacts) {
 
 TEST_F(GroupsPageTest, TheTimelineGrowsWhileThePageIsHidden) {
     StoryFeed feed;
-    page.hide();
-    showPayments(feed, paymentsStory());
+    GroupsPage hidden{SchemaRegistry::embedded()};
+    hidden.resize(page.size());
+    hidden.setFeed(&feed);
+    listAll(feed);
+    hidden.chooseGroup(QStringLiteral("payments-app"));
+    const std::vector<GroupEvent> story = paymentsStory();
+    feed.tell("payments-app", {story.front()});
     QCoreApplication::processEvents();
-    page.show();
+    feed.tell("payments-app", {story.begin() + 1, story.end()});
     QCoreApplication::processEvents();
-    EXPECT_GE(page.timeline().height(), page.timeline().sizeHint().height());
+    hidden.show();
+    EXPECT_TRUE(QTest::qWaitFor([&] { return hidden.timeline().height() >= hidden.timeline().sizeHint().height(); }));
 }
 
 TEST_F(GroupsPageTest, aRunningRebalanceIsToldWhileItGoesOn) {
