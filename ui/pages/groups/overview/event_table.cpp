@@ -88,7 +88,7 @@ EventTable::EventTable(Scope scope, QWidget* parent)
     });
     QString emptyText = tr("No events in what has been read.");
     if (scope == Scope::AllGroups) {
-        emptyText = tr("No problem was seen. Select a group to list its rebalances.");
+        emptyText = tr("No problems in what has been read. Select a group to list its rebalances.");
     }
     new ListPlaceholder(*m_table, emptyText);
     auto* layout = new QVBoxLayout(this);
