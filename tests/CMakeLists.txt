@@ -6,7 +6,7 @@ foreach(folder IN LISTS BROKERSCOPE_EXTRA_TEST_DIRS)
 endforeach()
 set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${other_builds})
 
-# An idle broker uses processor time too. With this COST, CTest stops it as soon as its tests are done.
+# An idle broker uses processor time too. With this COST, CTest stops it before it starts the tests that need no fixture.
 set(stop_cost 10000)
 
 # Every folder under tests that holds a CMakeLists.txt; those that need Qt say so themselves.

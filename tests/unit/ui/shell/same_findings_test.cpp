@@ -222,7 +222,7 @@ TEST_F(SameFindings, InEveryViewOfEveryScenario) {
             checkWindow({path}, printed, false);
             continue;
         }
-        // The others are readings of a cluster.
+        // These two kinds are readings of a cluster, so their findings cite no client's exchange.
         const bool citesExchanges = !path.contains(u"/scenarios/scene-") && !path.contains(u"/scenarios/lag-");
         const std::size_t known = codes.size();
         if (citesExchanges) {
