@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -23,6 +24,13 @@ struct BackwardCommit {
     std::int64_t timestampMs = -1;
 };
 
+// The part of a partition after its last gap in offsets, from its first record to its last. A part in which no offset
+// is committed twice is a single burst, or what compaction left, and lasts until the latest record of any partition.
+struct RatePeriod {
+    std::int64_t sinceMs = -1;
+    std::int64_t lengthMs = 0;
+};
+
 // How often a group commits.
 struct CommitRate {
     std::string group;
@@ -31,10 +39,15 @@ struct CommitRate {
     std::int64_t lastMs = -1;
     std::uint64_t mostInASecond = 0;  // of the seconds of the clock
 
-    std::int64_t watchedMs = 0;  // from the first commit of any group to the last
+    // The RatePeriod of its partition. Without CommitActivity::takeRecord(), from the first commit of any group to the
+    // last.
+    std::int64_t watchedMs = 0;
+    std::int64_t sinceMs = -1;
+    std::uint64_t earlierCommits = 0;  // those of `commits` before that period
 
-    // Over the whole time that was watched, which counts as a second at least: a single burst is no pace.
+    // Over the time that was watched, which counts as a second at least: a single burst is no pace.
     double perSecond() const;
+    double roundedPerSecond() const;  // to two decimals
 };
 
 // Watches the operations of a replay: who commits how much, and what went backwards. Commits of a transaction count
@@ -44,13 +57,18 @@ public:
     static constexpr std::size_t kBackwardKept = 10'000;  // the latest
 
     void take(const GroupOperation& operation);
+    // Every record, before its operation, so that rates leave out what compaction has thinned.
+    void takeRecord(std::int32_t partition, std::int64_t offset, std::int64_t timestampMs);
 
     const std::deque<BackwardCommit>& backward() const { return m_backward; }
+    // The latest backward commit of each group that has none left in backward().
+    std::vector<BackwardCommit> displacedBackward() const;
     // How many there were, those included that are not kept.
     std::uint64_t backwardCount() const { return m_backwardCount; }
     std::uint64_t backwardCount(std::string_view group) const;
     // The busiest (perSecond) first.
     std::vector<CommitRate> rates() const;
+    RatePeriod ratePeriod(std::int32_t partition) const;
 
 private:
     struct Watched {
@@ -58,7 +76,20 @@ private:
         std::int64_t second = -1;
         std::uint64_t inSecond = 0;
         std::uint64_t backward = 0;
+        std::uint64_t droppedBackward = 0;
+        std::optional<BackwardCommit> lastDropped;
+        RecordPlace tail;  // the first record of the tail in which tailCommits were counted
+        std::uint64_t tailCommits = 0;
     };
+    // A partition after its last gap.
+    struct Tail {
+        std::int64_t firstOffset = -1;
+        std::int64_t lastOffset = -1;
+        std::int64_t firstMs = -1;
+        std::int64_t lastMs = -1;
+        bool repeatsCommit = false;
+    };
+    static void countInTail(Watched& watched, Tail& tail, const GroupStateChange& change);
     void count(Watched& watched, std::int64_t timestampMs);
     void compare(Watched& watched, const GroupOperation& operation, const GroupStateChange& change);
 
@@ -67,6 +98,8 @@ private:
     std::uint64_t m_backwardCount = 0;
     std::int64_t m_firstMs = -1;  // of any group
     std::int64_t m_lastMs = -1;
+    std::map<std::int32_t, Tail> m_tails;  // by partition
+    std::int64_t m_lastRecordMs = -1;
 };
 
 }  // namespace brokerscope

@@ -1,7 +1,9 @@
 #include "app/cli/offsets/answer_sentence.h"
 
 #include "app/cli/support/counted.h"
+#include "core/base/detail/rounded_duration.h"
 #include "core/base/utc_time.h"
+#include "core/internal_topics/group_type.h"
 #include "core/text/assignment_text.h"
 
 #include <array>
@@ -54,8 +56,11 @@ std::string openSentence(const RowWords& words) {
 }
 
 std::string pendingSentence(const RowWords& words) {
-    return fmt::format("group {}: offset {} of {} is pending in a transaction of producer {} ({})", words.name("group"),
-                       words.number("offset"), words.topicPartition(), words.number("producerId"), words.place("from"));
+    return fmt::format("group {}: offset {} of {} is pending in a transaction of producer {} ({}); compaction of {}-{} "
+                       "stops at that transaction, which holds back {}",
+                       words.name("group"), words.number("offset"), words.topicPartition(), words.number("producerId"),
+                       words.place("from"), kOffsetsTopic, words.row().get<RecordPlace>("from").partition,
+                       words.count("blockedBytes", "byte", "bytes"));
 }
 
 std::string sizeSentence(const RowWords& words) {
@@ -81,9 +86,26 @@ std::string backwardSentence(const RowWords& words) {
 }
 
 std::string rateSentence(const RowWords& words) {
-    return fmt::format("group {} commits {:.2f} records per second: {}, {} in the busiest second", words.name("group"),
-                       words.row().get<double>("perSecond"), words.count("commits", "record", "records"),
-                       words.number("mostInASecond"));
+    return fmt::format("group {} writes {:.2f} commit records per second over {} from {}; {} in all, {} in the busiest "
+                       "second",
+                       words.name("group"), words.row().get<double>("perSecond"),
+                       roundedDuration(words.number("periodMs")), utcTime(words.number("sinceMs")),
+                       words.count("commits", "commit record", "commit records"), words.number("mostInASecond"));
+}
+
+std::string resetSentence(const RowWords& words) {
+    std::vector<std::string> moves;
+    if (words.number("partitionsBack") > 0) {
+        moves.push_back(fmt::format("{} moved back by {}", words.count("partitionsBack", "partition", "partitions"),
+                                    words.count("offsetsBack", "offset", "offsets")));
+    }
+    if (words.number("partitionsForward") > 0) {
+        moves.push_back(fmt::format("{} moved forward by {}",
+                                    words.count("partitionsForward", "partition", "partitions"),
+                                    words.count("offsetsForward", "offset", "offsets")));
+    }
+    return fmt::format("group {} was reset at {}: {} ({})", words.name("group"), utcTime(words.number("timestamp")),
+                       fmt::join(moves, ", "), words.place("from"));
 }
 
 std::string typeSentence(const RowWords& words) {
@@ -103,8 +125,9 @@ std::string controlSentence(const RowWords& words) {
 }
 
 // In the order of the questions.
-constexpr std::array kSentences{hangingSentence, openSentence,     pendingSentence, sizeSentence, aloneSentence,
-                                missingSentence, backwardSentence, rateSentence,    typeSentence, controlSentence};
+constexpr std::array kSentences{hangingSentence, openSentence,    pendingSentence,  sizeSentence,
+                                aloneSentence,   missingSentence, backwardSentence, rateSentence,
+                                typeSentence,    controlSentence, resetSentence};
 
 }  // namespace
 

@@ -56,12 +56,14 @@ terminal.
 
 --at stops after a record (PARTITION:OFFSET) or at a time (@...), where each partition ends before its first record with
 a later timestamp. In a __cluster_metadata folder, reading starts from the newest snapshot (.checkpoint) that ends
-before that point.
+before that point. A group whose records of that time compaction may have removed is marked as doubtful.
 
 --answers prints diagnostics, the first 20 of each type: hangingTransaction (live clusters only: open on the leader but
 listed by no coordinator, KIP-664), openTransaction (with the partitions it blocks), pendingOffset, largestGroup,
 groupOfOffsetsAlone, offsetOfMissingTopic, backwardCommit, hottestCommitter, recordType (with what compaction would
-keep), controlRecords. JSON: {"answer":"openTransaction","transactionalId":"tx-1","partitions":["orders-3"],...}
+keep), controlRecords, reset. Groups take turns in backwardCommit and reset, so that one does not hide another. Rates
+are over the part of each partition after its last gap in offsets. JSON:
+  {"answer":"openTransaction","transactionalId":"tx-1","partitions":["orders-3"],...}
 
 --history prints each record's changes to one object: a group, a transactional ID, a share partition
 (GROUP:TOPICID:PARTITION), a topic, or "TOPIC orders" for a topic's configs. --fact selects fields by their --state

@@ -241,8 +241,10 @@ int printAnswers(const CommandContext& context, OffsetsSource& source, const Sta
                         },
                         {}},
                        [&collector](std::int32_t partition) { return collector.makeState(partition); });
-    const int status = source.readState(printing.moment, StateBeginning::WholeLog,
-                                        [&state](const TopicEntry& entry) { return state.take(entry); });
+    const int status = source.readState(printing.moment, StateBeginning::WholeLog, [&](const TopicEntry& entry) {
+        collector.beginBatch(entry, state.fold());
+        return state.take(entry);
+    });
     state.finish();
     AnswerOptions options;
     options.groups = printing.groups;

@@ -42,7 +42,8 @@ int readTopicFiles(const CommandContext& context, const std::vector<std::string>
             BatchIterator entries(set);
             for (BatchEntry entry; goesOn && entries.next(entry);) {
                 worst = std::max(worst, tellWrongChecksum(context, topic, partition, entry));
-                goesOn = take({partition, entry});
+                // A capture may begin anywhere in the log.
+                goesOn = take({partition, entry, entry.kind == EntryKind::Batch ? entry.offset : 0});
             }
         };
         for (const CapturedExchange& captured : output.exchanges) {

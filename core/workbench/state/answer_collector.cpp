@@ -5,8 +5,8 @@
 #include "core/internal_topics/record_phrase.h"
 
 #include <algorithm>
-#include <cmath>
 #include <fmt/format.h>
+#include <numeric>
 
 namespace brokerscope {
 namespace {
@@ -68,10 +68,28 @@ std::int64_t numberIn(const AnswerRow& row, std::string_view fact) {
     return row.get<std::int64_t>(fact);
 }
 
+// Moves `count` rows to the front, in their order: the first of each group, then the second, and so on.
+void takeGroupsInTurn(std::vector<AnswerRow>& rows, std::size_t count) {
+    std::map<std::string_view, std::size_t> seen;
+    std::vector<std::size_t> turns;
+    for (const AnswerRow& row : rows) {
+        turns.push_back(seen[row.group]++);
+    }
+    std::vector<std::size_t> order(rows.size());
+    std::iota(order.begin(), order.end(), 0);
+    std::ranges::stable_sort(order, {}, [&turns](std::size_t row) { return turns[row]; });
+    order.resize(count);
+    std::ranges::sort(order);
+    for (std::size_t at = 0; at < count; ++at) {
+        std::swap(rows[at], rows[order[at]]);
+    }
+}
+
 // The rows of every question, of all partitions together.
 class AnswerWriter {
 public:
-    AnswerWriter(const TopicStateFold& fold, const AnswerOptions& options) : m_fold(fold), m_options(options) {}
+    AnswerWriter(const TopicStateFold& fold, const OffsetsOverview& overview, const AnswerOptions& options)
+        : m_fold(fold), m_overview(overview), m_options(options) {}
 
     TopicAnswer pendingOffsets() const;
     TopicAnswer largestGroups() const;
@@ -79,6 +97,7 @@ public:
     TopicAnswer missingTopics() const;
     TopicAnswer backwardCommits(const CommitActivity& activity) const;
     TopicAnswer busiestGroups(const CommitActivity& activity) const;
+    TopicAnswer resets(std::uint64_t dropped) const;
     TopicAnswer hangingTransactions() const;
     TopicAnswer openTransactions() const;
     TopicAnswer recordTypes(const TypeAmounts& sums, bool countsKept) const;
@@ -99,6 +118,7 @@ private:
     TopicAnswer limited(TopicQuestion question, std::vector<AnswerRow> rows, std::uint64_t unkept = 0) const;
 
     const TopicStateFold& m_fold;
+    const OffsetsOverview& m_overview;
     const AnswerOptions& m_options;
 };
 
@@ -108,11 +128,18 @@ TopicAnswer AnswerWriter::limited(TopicQuestion question, std::vector<AnswerRow>
     }
     const std::size_t most = std::min(rows.size(), m_options.mostRows);
     const std::uint64_t left = rows.size() - most + unkept;
+    if (question == TopicQuestion::BackwardCommits || question == TopicQuestion::Resets) {
+        takeGroupsInTurn(rows, most);
+    }
     rows.resize(most);
     return {question, std::move(rows), left};
 }
 
 TopicAnswer AnswerWriter::pendingOffsets() const {
+    std::map<std::pair<std::int32_t, std::int64_t>, std::uint64_t> blockedBytes;
+    for (const OpenOffsetsTransaction& transaction : m_overview.transactions) {
+        blockedBytes[{transaction.first.partition, transaction.producerId}] = transaction.blockedBytes;
+    }
     std::vector<AnswerRow> rows;
     forEachReplay([&](const GroupStateReplay& replay, std::int32_t partition) {
         for (const GroupState* group : replay.groups()) {
@@ -123,7 +150,8 @@ TopicAnswer AnswerWriter::pendingOffsets() const {
                                          {"topicPartition", std::int64_t{one.key.partition}},
                                          {"producerId", one.producerId},
                                          {"offset", one.commit->offset},
-                                         {"from", from}},
+                                         {"from", from},
+                                         {"blockedBytes", counted(blockedBytes[{partition, one.producerId}])}},
                                         from));
             }
         }
@@ -188,7 +216,9 @@ TopicAnswer AnswerWriter::missingTopics() const {
 // The latest first.
 TopicAnswer AnswerWriter::backwardCommits(const CommitActivity& activity) const {
     std::vector<AnswerRow> rows;
-    for (const BackwardCommit& commit : activity.backward()) {
+    std::vector<BackwardCommit> commits = activity.displacedBackward();
+    commits.insert(commits.end(), activity.backward().begin(), activity.backward().end());
+    for (const BackwardCommit& commit : commits) {
         rows.push_back(groupRow(commit.group,
                                 {{"topic", commit.topic},
                                  {"topicPartition", std::int64_t{commit.partition}},
@@ -222,15 +252,35 @@ std::uint64_t AnswerWriter::backwardCount(const CommitActivity& activity) const 
 TopicAnswer AnswerWriter::busiestGroups(const CommitActivity& activity) const {
     std::vector<AnswerRow> rows;
     for (const CommitRate& rate : activity.rates()) {
+        const auto group = std::ranges::lower_bound(m_overview.groups, rate.group, {}, &GroupOverview::id);
+        const bool isKnown = group != m_overview.groups.end() && group->id == rate.group;
         rows.push_back(groupRow(rate.group,
                                 {{"commits", counted(rate.commits)},
-                                 {"perSecond", std::round(rate.perSecond() * 100) / 100},
+                                 {"perSecond", rate.roundedPerSecond()},
                                  {"mostInASecond", counted(rate.mostInASecond)},
                                  {"firstMs", rate.firstMs},
-                                 {"lastMs", rate.lastMs}},
+                                 {"lastMs", rate.lastMs},
+                                 {"sinceMs", rate.sinceMs},
+                                 {"periodMs", rate.watchedMs},
+                                 {"records", counted(isKnown ? group->records : rate.commits)}},
                                 {}));
     }
     return limited(TopicQuestion::BusiestGroups, std::move(rows));
+}
+
+TopicAnswer AnswerWriter::resets(std::uint64_t dropped) const {
+    std::vector<AnswerRow> rows;
+    for (const ResetOverview& reset : m_overview.resets) {
+        rows.push_back(groupRow(reset.group,
+                                {{"partitionsBack", counted(reset.partitionsBack)},
+                                 {"offsetsBack", counted(reset.offsetsBack)},
+                                 {"partitionsForward", counted(reset.partitionsForward)},
+                                 {"offsetsForward", counted(reset.offsetsForward)},
+                                 {"from", reset.first},
+                                 {"timestamp", reset.timestampMs}},
+                                reset.first));
+    }
+    return limited(TopicQuestion::Resets, std::move(rows), dropped);
 }
 
 // By the records of the ids that the log has for the producer.
@@ -339,23 +389,40 @@ TopicAnswer AnswerWriter::controlRecords(const RecordAmount& amount) const {
 }  // namespace
 
 AnswerCollector::AnswerCollector(const TopicRecordReader& reader, const InternalTopicFacts& topic, const Limits& limits)
-    : m_reader(reader), m_topic(topic), m_limits(limits) {}
+    : m_reader(reader), m_topic(topic), m_limits(limits), m_hasGroups(topic.word == kOffsetsWord) {}
 
 bool AnswerCollector::isOfTransactions() const {
     return m_topic.word == kTransactionsWord;
 }
 
 std::unique_ptr<TopicState> AnswerCollector::makeState(std::int32_t partition) {
-    if (m_topic.word != kOffsetsWord) {
+    if (!m_hasGroups) {
         return makeTopicState(m_reader, m_topic, partition, m_limits);
     }
-    return std::make_unique<GroupTopicState>(
-        m_reader, partition, [this](const GroupOperation& operation) { m_activity.take(operation); }, m_limits);
+    const auto takeOperation = [this](const GroupOperation& operation) {
+        m_activity.take(operation);
+        m_survey.takeOperation(operation);
+    };
+    return std::make_unique<GroupTopicState>(m_reader, partition, takeOperation, m_limits);
+}
+
+void AnswerCollector::beginBatch(const TopicEntry& entry, const TopicStateFold& fold) {
+    if (m_hasGroups) {
+        m_survey.beginBatch(entry, fold);
+    }
 }
 
 void AnswerCollector::take(std::int32_t partition, const RecordView& view, const BatchContext& batch) {
     m_sizes.try_emplace(partition, m_reader, m_topic, isCompacted(m_topic)).first->second.add(view, batch);
     ++m_records;
+    if (m_hasGroups) {
+        m_activity.takeRecord(partition, view.offset, view.timestamp);
+        m_survey.takeRecord(partition, view, batch);
+    }
+}
+
+OffsetsOverview AnswerCollector::overview(const TopicStateFold& fold) const {
+    return m_hasGroups ? m_survey.overview(fold, m_activity) : OffsetsOverview();
 }
 
 TopicAnswers AnswerCollector::answers(const TopicStateFold& fold, const AnswerOptions& options) const {
@@ -363,13 +430,14 @@ TopicAnswers AnswerCollector::answers(const TopicStateFold& fold, const AnswerOp
     for (const auto& [partition, sizes] : m_sizes) {
         sums.add(sizes);
     }
-    const AnswerWriter writer(fold, options);
+    const OffsetsOverview groups = overview(fold);
+    const AnswerWriter writer(fold, groups, options);
     TopicAnswers all;
     all.records = m_records;
     all.unread = fold.faults().count();
     if (isOfTransactions()) {
         all.answers = {writer.hangingTransactions(), writer.openTransactions()};
-    } else if (m_topic.word == kOffsetsWord) {
+    } else if (m_hasGroups) {
         all.answers = {writer.pendingOffsets(),
                        writer.largestGroups(),
                        writer.offsetsAlone(),
@@ -379,6 +447,9 @@ TopicAnswers AnswerCollector::answers(const TopicStateFold& fold, const AnswerOp
     }
     all.answers.push_back(writer.recordTypes(sums, isCompacted(m_topic)));
     all.answers.push_back(writer.controlRecords(sums.control));
+    if (m_hasGroups) {
+        all.answers.push_back(writer.resets(m_survey.droppedResets(options.groups)));
+    }
     return all;
 }
 

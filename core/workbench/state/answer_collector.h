@@ -4,6 +4,7 @@
 #include "core/internal_topics/group_answers.h"
 #include "core/internal_topics/record_sizes.h"
 #include "core/topic_files/topic_state_fold.h"
+#include "core/workbench/state/detail/offsets_survey.h"
 #include "core/workbench/state/producer_transaction.h"
 #include "core/workbench/state/topic_answers.h"
 
@@ -30,7 +31,8 @@ struct AnswerOptions {
 // The ready answers over what the records of an internal topic make (group_answers, commit_activity,
 // hanging_transactions, record_sizes): collected while a TopicStateFold folds them, then told.
 //
-//   __consumer_offsets    PendingOffsets, LargestGroups, OffsetsAlone, MissingTopics, BackwardCommits, BusiestGroups
+//   __consumer_offsets    PendingOffsets, LargestGroups, OffsetsAlone, MissingTopics, BackwardCommits, BusiestGroups,
+//                         Resets (last)
 //   __transaction_state   HangingTransactions, OpenTransactions
 //   all of them           RecordTypes, ControlRecords
 //
@@ -43,17 +45,24 @@ public:
     bool isOfTransactions() const;
     // For the fold: an empty state for a partition whose operations are watched; null as makeTopicState().
     std::unique_ptr<TopicState> makeState(std::int32_t partition);
+    // Before the fold takes the entry. Without it, no bytes are known to be blocked, and no group is known to have no
+    // members until a record says so.
+    void beginBatch(const TopicEntry& entry, const TopicStateFold& fold);
     // A record that was applied to such a state, or of a topic without states.
     void take(std::int32_t partition, const RecordView& view, const BatchContext& batch);
 
     // Once all was folded and the fold is finished.
     TopicAnswers answers(const TopicStateFold& fold, const AnswerOptions& options) const;
+    // Likewise. Empty for any topic but __consumer_offsets.
+    OffsetsOverview overview(const TopicStateFold& fold) const;
 
 private:
     const TopicRecordReader& m_reader;
     const InternalTopicFacts& m_topic;
     Limits m_limits;
+    bool m_hasGroups;
     CommitActivity m_activity;
+    OffsetsSurvey m_survey;
     std::map<std::int32_t, RecordSizes> m_sizes;  // by partition
     std::uint64_t m_records = 0;
 };

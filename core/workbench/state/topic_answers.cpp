@@ -7,9 +7,10 @@ namespace brokerscope {
 namespace {
 
 // In the order of the questions.
-constexpr std::array<std::string_view, 10> kAnswerNames{
-    "hangingTransaction",   "openTransaction", "pendingOffset",    "largestGroup", "groupOfOffsetsAlone",
-    "offsetOfMissingTopic", "backwardCommit",  "hottestCommitter", "recordType",   "controlRecords"};
+constexpr std::array<std::string_view, 11> kAnswerNames{
+    "hangingTransaction",  "openTransaction",      "pendingOffset",  "largestGroup",
+    "groupOfOffsetsAlone", "offsetOfMissingTopic", "backwardCommit", "hottestCommitter",
+    "recordType",          "controlRecords",       "reset"};
 
 }  // namespace
 

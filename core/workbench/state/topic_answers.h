@@ -21,10 +21,12 @@ enum class TopicQuestion : std::uint8_t {
     BackwardCommits,      // commits that set an offset back
     BusiestGroups,        // who commits most
     RecordTypes,          // how much each record type takes, and what a compaction would keep
-    ControlRecords        // how much markers and the like take
+    ControlRecords,       // how much markers and the like take
+    Resets                // offsets that were moved while their group had no members
 };
 // What one row of its answer is called: "hangingTransaction", "openTransaction", "pendingOffset", "largestGroup",
-// "groupOfOffsetsAlone", "offsetOfMissingTopic", "backwardCommit", "hottestCommitter", "recordType", "controlRecords".
+// "groupOfOffsetsAlone", "offsetOfMissingTopic", "backwardCommit", "hottestCommitter", "recordType", "controlRecords",
+// "reset".
 std::string_view answerName(TopicQuestion question);
 
 // A text, a number (of records, bytes, ms …), a rate, a yes or no, names, or a record.
@@ -42,15 +44,18 @@ struct AnswerFact {
 //                     transactionalIds (those that the log has for the producer)
 //   OpenTransactions  transactionalId, state, producerId, producerEpoch, openMs, timeoutMs, hanging, partitions, from,
 //                     sinceMs, atLeast (openMs counts to the last record, since it is a copy that is read)
-//   PendingOffsets    group, topic, topicPartition, producerId, offset, from
+//   PendingOffsets    group, topic, topicPartition, producerId, offset, from, blockedBytes (of the partition of
+//                     __consumer_offsets, from the transaction's first batch on; 0: unknown)
 //   LargestGroups     group, type, state, members, partitions, bytes
 //   OffsetsAlone      group, partitions, lastCommitMs
 //   MissingTopics     group, topic, topicPartition, offset, from, commitMs
 //   BackwardCommits   group, topic, topicPartition, before, after, from, to, timestamp
-//   BusiestGroups     group, commits, perSecond, mostInASecond, firstMs, lastMs
+//   BusiestGroups     group, commits, perSecond, mostInASecond, firstMs, lastMs, sinceMs and periodMs (what
+//                     perSecond is over), records (of any type)
 //   RecordTypes       type, typeId, records, bytes; of compacted topics keptRecords, keptBytes, tombstones,
 //                     tombstoneBytes
 //   ControlRecords    records, bytes
+//   Resets            group, partitionsBack, offsetsBack, partitionsForward, offsetsForward, from, timestamp
 struct AnswerRow {
     std::vector<AnswerFact> facts;
     RecordPlace record = {};  // the one that says so; offset -1: no single one does

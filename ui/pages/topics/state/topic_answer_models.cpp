@@ -109,6 +109,13 @@ constexpr std::array kQuestionFacts{
         QT_TR_NOOP("Control record size"),
         QT_TR_NOOP("transaction markers and KRaft control records"),
         {{{"records", QT_TR_NOOP("Records"), AnswerUnit::Number}, {"bytes", QT_TR_NOOP("Size"), AnswerUnit::Bytes}}}},
+    QuestionFacts{TopicQuestion::Resets,
+                  QT_TR_NOOP("Resets"),
+                  QT_TR_NOOP("offsets that were moved while the group had no members"),
+                  {{{"group", QT_TR_NOOP("Group"), AnswerUnit::LongText},
+                    {"partitionsBack", QT_TR_NOOP("Partitions back"), AnswerUnit::Number},
+                    {"partitionsForward", QT_TR_NOOP("Partitions forward"), AnswerUnit::Number},
+                    {"timestamp", QT_TR_NOOP("Time"), AnswerUnit::Time}}}},
 };
 
 const QuestionFacts& factsOf(TopicQuestion question) {

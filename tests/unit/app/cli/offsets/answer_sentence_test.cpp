@@ -38,9 +38,11 @@ TEST(AnswerSentence, TransactionsAndWhatWaitsForThem) {
                              {"topicPartition", std::int64_t{0}},
                              {"producerId", k7},
                              {"offset", std::int64_t{5}},
-                             {"from", RecordPlace{4, 0, -1}}}};
+                             {"from", RecordPlace{4, 0, -1}},
+                             {"blockedBytes", std::int64_t{900}}}};
     EXPECT_EQ(answerSentence(TopicQuestion::PendingOffsets, pending),
-              "group g: offset 5 of t-0 is pending in a transaction of producer 7 (4:0)");
+              "group g: offset 5 of t-0 is pending in a transaction of producer 7 (4:0); compaction of "
+              "__consumer_offsets-4 stops at that transaction, which holds back 900 bytes");
 }
 
 TEST(AnswerSentence, TransactionsThatNobodyWillEnd) {
@@ -78,9 +80,22 @@ TEST(AnswerSentence, GroupsAndTheirCommits) {
     const AnswerRow rate{{{"group", std::string("g")},
                           {"commits", std::int64_t{3}},
                           {"perSecond", 1.5},
-                          {"mostInASecond", std::int64_t{2}}}};
+                          {"mostInASecond", std::int64_t{2}},
+                          {"sinceMs", std::int64_t{1700000000000}},
+                          {"periodMs", std::int64_t{45000}}}};
     EXPECT_EQ(answerSentence(TopicQuestion::BusiestGroups, rate),
-              "group g commits 1.50 records per second: 3 records, 2 in the busiest second");
+              "group g writes 1.50 commit records per second over 45 s from 2023-11-14T22:13:20.000Z; 3 commit records "
+              "in all, 2 in the busiest second");
+    const AnswerRow reset{{{"group", std::string("g")},
+                           {"partitionsBack", std::int64_t{2}},
+                           {"offsetsBack", std::int64_t{30}},
+                           {"partitionsForward", std::int64_t{1}},
+                           {"offsetsForward", std::int64_t{1}},
+                           {"from", RecordPlace{4, 9, -1}},
+                           {"timestamp", std::int64_t{1700000000000}}}};
+    EXPECT_EQ(answerSentence(TopicQuestion::Resets, reset),
+              "group g was reset at 2023-11-14T22:13:20.000Z: 2 partitions moved back by 30 offsets, 1 partition moved "
+              "forward by 1 offset (4:9)");
 }
 
 TEST(AnswerSentence, SizesSayWhatIsKeptWhereSomethingIs) {

@@ -398,14 +398,15 @@ TEST(OffsetsCommand, AnswersAreReadyMade) {
     EXPECT_EQ(text.status, 0) << text.err;
     EXPECT_THAT(
         text.out,
-        HasSubstr("pendingOffset: group g: offset 42 of t-3 is pending in a transaction of producer 7 (18:10)\n"));
+        HasSubstr("pendingOffset: group g: offset 42 of t-3 is pending in a transaction of producer 7 (18:10); "
+                  "compaction of __consumer_offsets-18 stops at that transaction, which holds back 104 bytes\n"));
     EXPECT_THAT(text.err, HasSubstr("no copy of __cluster_metadata"));
     std::vector<std::string> asJson = options;
     asJson.insert(asJson.end(), {"--format", "json", "--group", "g"});
     const std::vector<Json> answers = objectsOf(runBscope(asJson));
     ASSERT_GE(answers.size(), 1u);
     EXPECT_EQ(answers[0], Json::parse(R"({"answer":"pendingOffset","group":"g","topic":"t","topicPartition":3,
-        "producerId":7,"offset":42,"from":"18:10"})"));
+        "producerId":7,"offset":42,"from":"18:10","blockedBytes":104})"));
     for (const Json& answer : answers) {
         EXPECT_EQ(answer["group"], "g") << answer;
     }

@@ -63,7 +63,7 @@ TEST(AnswerCollector, GroupsOffsetsAndCommits) {
     EXPECT_THAT(answerLines(told, TopicQuestion::OffsetsAlone), ElementsAre(StartsWith("alone 2 ")));
     EXPECT_THAT(answerLines(told, TopicQuestion::BackwardCommits), ElementsAre("alone t 0 40 30 4:0 4:4 2000 @4:4"));
     EXPECT_THAT(answerLines(told, TopicQuestion::BusiestGroups),
-                ElementsAre("alone 3 3 2 1000 2000", "g 1 1 1 1000 1000"));
+                ElementsAre("alone 3 3 2 1000 2000 1000 1000 3", "g 1 1 1 1000 1000 1000 1000 2"));
     EXPECT_THAT(
         answerLines(told, TopicQuestion::MissingTopics),
         ElementsAre(StartsWith("alone t 0 30 4:4 "), StartsWith("alone t 1 7 4:1 "), StartsWith("g t 0 3 4:3 ")));
@@ -85,7 +85,7 @@ TEST(AnswerCollector, GroupsOffsetsAndCommits) {
 TEST(AnswerCollector, OffsetsThatWaitForTheirTransaction) {
     AnswersOf topic("offsets");
     topic.write(inTransaction(7, {commit(0, 5)}));
-    EXPECT_THAT(answerLines(topic.told(), TopicQuestion::PendingOffsets), ElementsAre("g t 0 7 5 4:0 @4:0"));
+    EXPECT_THAT(answerLines(topic.told(), TopicQuestion::PendingOffsets), ElementsAre("g t 0 7 5 4:0 0 @4:0"));
     EXPECT_THAT(answerLines(topic.told(), TopicQuestion::ControlRecords), IsEmpty());
     topic.write(markerBatch(7, true));
     EXPECT_THAT(answerLines(topic.told(), TopicQuestion::PendingOffsets), IsEmpty());
@@ -115,7 +115,7 @@ TEST(AnswerCollector, WhatIsBeyondTheMostIsCounted) {
 
 TEST(AnswerCollector, BackwardCommitsThatAreNotKeptAreCountedByGroup) {
     AnswersOf topic("offsets");
-    topic.write({commit(0, 40), commit(0, 30)});
+    topic.write({commit(0, 40), commit(0, 30), commit(0, 20)});
     std::vector<WrittenRecord> records;
     for (std::size_t i = 0; i <= CommitActivity::kBackwardKept; ++i) {
         records.push_back(commit(0, static_cast<std::int64_t>(CommitActivity::kBackwardKept - i), "other"));
@@ -125,7 +125,7 @@ TEST(AnswerCollector, BackwardCommitsThatAreNotKeptAreCountedByGroup) {
     options.groups = {"g"};
     for (const TopicAnswer& answer : topic.told(options).answers) {
         if (answer.question == TopicQuestion::BackwardCommits) {
-            EXPECT_THAT(answer.rows, IsEmpty());
+            EXPECT_THAT(answer.rows, SizeIs(1)) << "the latest of each group stays";
             EXPECT_EQ(answer.left, 1U) << "it was, and is not kept";
         }
     }

@@ -66,7 +66,7 @@ TEST(PieceAnswers, WhatIsAskedOfGroups) {
     EXPECT_THAT(answerLines(all, TopicQuestion::OffsetsAlone)[1], ::testing::StartsWith("simple 2 "));
     const auto busiest = answerLines(all, TopicQuestion::BusiestGroups);
     ASSERT_EQ(busiest.size(), 3U);
-    EXPECT_EQ(busiest[2], "other 1 0.33 1 4000 4000") << "over all the time that was watched";
+    EXPECT_EQ(busiest[2], "simple 2 1 2 1000 1000 1000 2000 2") << "over the records of its partition";
     EXPECT_EQ(answerLines(all, TopicQuestion::LargestGroups)[0].substr(0, 8), "g classi");
     EXPECT_THAT(answerLines(all, TopicQuestion::MissingTopics), IsEmpty());
     const auto types = answerLines(all, TopicQuestion::RecordTypes);
@@ -95,8 +95,9 @@ TEST(PieceAnswers, WhatACompactionWouldKeep) {
     AskedTopic topic("__consumer_offsets");
     topic.write(18, {commit(0, 5), commit(0, 6), commit(1, 7), commitGone(1)});
     const TopicAnswers all = topic.ask();
-    const TopicAnswer& types = *(all.answers.end() - 2);
-    ASSERT_EQ(types.question, TopicQuestion::RecordTypes);
+    const auto found = std::ranges::find(all.answers, TopicQuestion::RecordTypes, &TopicAnswer::question);
+    ASSERT_NE(found, all.answers.end());
+    const TopicAnswer& types = *found;
     ASSERT_EQ(types.rows.size(), 1U);
     const AnswerRow& commits = types.rows[0];
     EXPECT_EQ(commits.get<std::int64_t>("records"), 4);
