@@ -10,6 +10,7 @@
 #include "core/text/diagnostic_json.h"
 #include "core/text/json_object.h"
 #include "core/text/record_texts.h"
+#include "core/topic_files/detail/log_start.h"
 #include "core/value/json_text.h"
 
 #include <algorithm>
@@ -37,6 +38,7 @@ OffsetsText::OffsetsText(const CommandContext& context, const OffsetsPrinting& p
 
 template <typename Take>
 void OffsetsText::forEachRecord(const TopicEntry& entry, Take take) {
+    m_infoWriter.beginBatch(entry.partition, isAtLogStart(entry));
     for (m_reader.open(entry.entry); !isEnough() && m_reader.next();) {
         const RecordView& record = m_reader.record();
         if (record.offset >= entry.first && record.offset < entry.end) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/bytes.h"
+#include "core/internal_topics/detail/recorded_reset.h"
 #include "core/records/compression_type.h"
 
 #include <cstdint>
@@ -41,6 +42,9 @@ struct TopicRow {
     bool isOrdinaryCommit = false;  // outside a transaction, and not known to go backwards
     bool isBackwardCommit = false;
     PieceText info = {};  // what happened, in one line
+    // Of a commit without members: it is part of the reset whose first record has this offset, if there is one in
+    // TopicPiece::resets of this piece or another. -1: of none.
+    std::int64_t roundOffset = -1;
 };
 
 // Who told of a batch.
@@ -99,6 +103,7 @@ struct TopicPiece {
     std::string texts;
     std::vector<DecidedTransaction> decided;  // by markers in it; also those of earlier pieces
     std::uint64_t bytes = 0;                  // of batches that are kept in memory for it
+    std::vector<RecordedReset> resets = {};   // found, extended or withdrawn in it, with TopicRowOptions::hasInfo
 
     std::string_view text(PieceText text) const { return std::string_view(texts).substr(text.at, text.size); }
     const TopicBatch& batchOf(const TopicRow& row) const { return batches[row.batch]; }

@@ -43,6 +43,13 @@ TopicBatch headOf(std::int32_t partition, const BatchEntry& entry) {
     return batch;
 }
 
+// As isAtLogStart().
+bool startsWithLog(const BatchPlace& place, const WantedRows& wanted) {
+    const bool isInFirstSegment = place.path == nullptr || place.path->ends_with("00000000000000000000.log");
+    return place.origin == BatchOrigin::Log && isInFirstSegment && wanted.first <= 0 &&
+           wanted.fromTimestamp == WantedRows().fromTimestamp;
+}
+
 bool isWantedRow(const WantedRows& wanted, const RecordView& record) {
     return record.offset >= wanted.first && record.offset < wanted.end && record.timestamp >= wanted.fromTimestamp;
 }
@@ -74,6 +81,9 @@ void TopicRowBuilder::add(std::int32_t partition, const BatchEntry& entry, Batch
     if (entry.kind != EntryKind::Batch && entry.kind != EntryKind::Message) {
         m_faults += entry.kind == EntryKind::Partial ? 0 : 1;
         return;
+    }
+    if (m_info != nullptr) {
+        m_info->beginBatch(partition, startsWithLog(place, wanted));
     }
     TopicBatch batch = headOf(partition, entry);
     const bool isWrapper = entry.kind == EntryKind::Message && batch.compression != CompressionType::None;
@@ -184,6 +194,7 @@ void TopicRowBuilder::addInfo(TopicRow& row, const TopicBatch& batch, const Reco
     row.info = keep(info.text);
     row.isOrdinaryCommit = info.isOrdinaryCommit;
     row.isBackwardCommit = info.isBackwardCommit;
+    row.roundOffset = info.roundOffset;
     if (batch.isControl) {
         row.group = keep(info.markerGroup);
     }
@@ -295,6 +306,9 @@ std::uint32_t TopicRowBuilder::keepType(std::string_view name) {
 }
 
 SharedTopicPiece TopicRowBuilder::take() {
+    if (m_info != nullptr) {
+        m_piece->resets = m_info->takeResets();
+    }
     m_types.clear();
     auto next = std::make_shared<TopicPiece>();
     next->typeNames.emplace_back();

@@ -25,6 +25,13 @@ int lineAfterRun(const RecordLines::Run& run) {
 }  // namespace
 
 void RecordLines::add(const TopicPiece& piece, std::uint32_t number, std::span<const Match> rows) {
+    for (const RecordedReset& reset : piece.resets) {
+        if (reset.isWithdrawn) {
+            m_resets.erase(reset.first);
+        } else {
+            m_resets.insert_or_assign(reset.first, reset);
+        }
+    }
     for (const auto& [index, outcomes] : rows) {
         const TopicRow& row = piece.rows[index];
         const TopicBatch& batch = piece.batchOf(row);
@@ -32,7 +39,8 @@ void RecordLines::add(const TopicPiece& piece, std::uint32_t number, std::span<c
         latest = std::max(latest, row.timestamp);
         const bool isMarker = batch.isControl && batch.transaction != 0 && row.info.size > 0 && !batch.isFaulty;
         (outcomes == kAnyOutcome ? m_added : m_undecided)
-            .push_back({latest, number, index, commitKeyOf(piece, row), batch.transaction, outcomes, isMarker});
+            .push_back({latest, number, index, commitKeyOf(piece, row), batch.transaction, outcomes, isMarker, false,
+                        batch.partition, row.roundOffset});
         m_dependsOnOutcomes = m_dependsOnOutcomes || outcomes != kAnyOutcome;
     }
 }
@@ -87,21 +95,51 @@ void RecordLines::arrange(bool foldsCommits, const TransactionStates& states) {
                            m_records.end(), isListedBefore);
     }
     m_runs.clear();
-    if (foldsCommits && !m_commitKeys.empty()) {
+    if (foldsCommits && !(m_commitKeys.empty() && m_resets.empty())) {
         findRuns(states);
     }
     m_count = lineOf(static_cast<int>(m_records.size()));
 }
 
+const RecordedReset* RecordLines::resetOf(const Record& record) const {
+    if (record.roundOffset < 0) {
+        return nullptr;
+    }
+    const auto found = m_resets.find({record.partition, record.roundOffset, -1});
+    return found != m_resets.end() ? &found->second : nullptr;
+}
+
+std::size_t RecordLines::addResetRun(std::size_t first) {
+    const RecordedReset* reset = resetOf(m_records[first]);
+    Run run{.first = static_cast<int>(first), .groups = 1, .reset = *reset};
+    std::size_t at = first;
+    for (; at < m_records.size() && resetOf(m_records[at]) == reset; ++at) {
+        run.isExpanded = run.isExpanded || m_records[at].isExpanded;
+        ++run.count;
+    }
+    run.partitions = run.count;
+    run.line = lineOf(run.first);
+    m_runs.push_back(run);
+    return at;
+}
+
 void RecordLines::findRuns(const TransactionStates& states) {
-    const auto folds = [&states](const Record& record) {
-        return (record.commitKey >= 0 || record.isMarker) &&
+    const auto folds = [&](const Record& record) {
+        return (record.commitKey >= 0 || record.isMarker) && resetOf(record) == nullptr &&
                (record.transaction == 0 || states.of(record.transaction) == TransactionState::Committed);
     };
     // The run in which each was last counted.
     std::vector<int> keyRuns(m_commitKeys.size(), -1);
     std::vector<int> groupRuns(m_groups.size(), -1);
-    for (std::size_t at = 0; at < m_records.size(); ++at) {
+    for (std::size_t at = 0; at < m_records.size();) {
+        if (resetOf(m_records[at]) != nullptr) {
+            at = addResetRun(at);
+            continue;
+        }
+        if (!folds(m_records[at])) {
+            ++at;
+            continue;
+        }
         Run run{.first = static_cast<int>(at)};
         for (; at < m_records.size() && folds(m_records[at]); ++at) {
             run.isExpanded = run.isExpanded || m_records[at].isExpanded;

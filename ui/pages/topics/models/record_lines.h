@@ -3,14 +3,15 @@
 #include "core/workbench/topics/transaction_states.h"
 
 #include <map>
+#include <optional>
 #include <span>
 #include <unordered_map>
 
 namespace brokerscope {
 
 // The lines of a topic's table: the records of all partitions merged by time, with runs of ordinary commits and of
-// committed transactions folded. Within a partition the order stays that of the log, whatever the timestamps. Not
-// thread safe.
+// committed transactions folded. A reset is a run of its own, or several if other records lie between its requests.
+// Within a partition the order stays that of the log, whatever the timestamps. Not thread safe.
 class RecordLines {
 public:
     // A bit for each TransactionState.
@@ -31,6 +32,8 @@ public:
         Outcomes outcomes = kAnyOutcome;
         bool isMarker = false;    // of a transaction with commits
         bool isExpanded = false;  // a run is expanded if any of its records is
+        std::int32_t partition = -1;
+        std::int64_t roundOffset = -1;  // TopicRow::roundOffset
     };
     struct Run {
         int first = 0;  // in records()
@@ -40,6 +43,7 @@ public:
         int groups = 0;
         int markers = 0;  // included in `count`
         bool isExpanded = false;
+        std::optional<RecordedReset> reset = {};  // all of it, even if a filter hides some of its records
     };
     struct Line {
         int record = 0;            // of a heading, the first of its run
@@ -63,6 +67,8 @@ public:
 
 private:
     std::int32_t commitKeyOf(const TopicPiece& piece, const TopicRow& row);
+    const RecordedReset* resetOf(const Record& record) const;  // null: it is in none
+    std::size_t addResetRun(std::size_t first);                // returns the record after it
     void applyOutcomes(const TransactionStates& states);
     void findRuns(const TransactionStates& states);
 
@@ -76,6 +82,7 @@ private:
     std::unordered_map<std::string, std::int32_t> m_commitKeys;
     std::unordered_map<std::string, std::size_t> m_groups;
     std::vector<std::size_t> m_groupOfKey;
+    std::map<RecordPlace, RecordedReset> m_resets;  // by their first records
 };
 
 }  // namespace brokerscope

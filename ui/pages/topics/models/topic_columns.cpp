@@ -51,9 +51,28 @@ public:
                                                                    : text(line, line.row.group);
     }
 
+    static QString resetText(const RecordedReset& reset) {
+        const auto move = [](const QString& text, std::uint64_t partitions, std::uint64_t offsets) {
+            return text.arg(countText(partitions, tr("partition"), tr("partitions")),
+                            countText(offsets, tr("offset"), tr("offsets")));
+        };
+        QStringList moves;
+        if (reset.partitionsBack > 0) {
+            moves += move(tr("%1 moved back by %2"), reset.partitionsBack, reset.offsetsBack);
+        }
+        if (reset.partitionsForward > 0) {
+            moves += move(tr("%1 moved forward by %2"), reset.partitionsForward, reset.offsetsForward);
+        }
+        return tr("Reset: %1").arg(moves.join(QStringLiteral(", ")));
+    }
+
     static QString info(const TopicLine& line) {
         if (line.heading == nullptr) {
             return text(line, line.row.info);
+        }
+        const QString arrow = line.heading->isExpanded ? QStringLiteral("▾") : QStringLiteral("▸");
+        if (line.heading->reset) {
+            return arrow + u' ' + resetText(*line.heading->reset);
         }
         const bool endsOnOtherDay = QDateTime::fromMSecsSinceEpoch(line.row.timestamp).date() !=
                                     QDateTime::fromMSecsSinceEpoch(line.lastTimestamp).date();
@@ -63,8 +82,7 @@ public:
                 ? QString()
                 : QStringLiteral(", ") + countText(markers, tr("committed transaction"), tr("committed transactions"));
         return tr("%1 %2 commits to %3, until %4")
-            .arg(line.heading->isExpanded ? QStringLiteral("▾") : QStringLiteral("▸"),
-                 grouped(line.heading->count - line.heading->markers),
+            .arg(arrow, grouped(line.heading->count - line.heading->markers),
                  countText(static_cast<std::uint64_t>(line.heading->partitions), tr("partition"), tr("partitions")) +
                      transactions,
                  clock(line.lastTimestamp, endsOnOtherDay));

@@ -311,7 +311,7 @@ QVariant TopicRowsModel::rowData(const TopicLine& line, int role) const {
         case FaultyRole:
             return line.row.isFaulty || batch.isFaulty;
         case BackwardRole:
-            return line.row.isBackwardCommit;
+            return line.heading != nullptr ? line.heading->reset.has_value() : line.row.isBackwardCommit;
         case ExpandedRole:
             return line.heading != nullptr ? line.heading->isExpanded : QVariant();
         case InRunRole:

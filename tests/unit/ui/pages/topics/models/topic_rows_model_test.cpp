@@ -1,5 +1,6 @@
 #include "ui/pages/topics/models/topic_rows_model.h"
 
+#include "tests/unit/core/internal_topics/group_values.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
 #include "ui/pages/topics/ruler_batches.h"
 
@@ -120,21 +121,57 @@ TEST_F(TopicRowsModelTest, OrdinaryCommitsFoldAndABackwardOneDoesNot) {
     const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
     TopicRowBuilder builder(SchemaRegistry::embedded(), {.decodedAs = "__consumer_offsets", .hasInfo = true});
     model.begin({&SchemaRegistry::embedded(), "__consumer_offsets", "__consumer_offsets"});
+    // A reading that starts late does not know whether the group has members.
     for (const int committed : {10, 11, 12, 13, 4, 15, 16, 17}) {
         WrittenBatch batch;
         batch.records = {commitRecord("g", "orders", committed % 2, committed)};
-        addBatch(builder, 0, sealed(batch, m_offset++));
+        addBatch(builder, 0, sealed(batch, ++m_offset), {.first = 1});
         model.append({builder.take()});
     }
-    EXPECT_EQ(offsets(model), "0 4 5");
+    EXPECT_EQ(offsets(model), "1 5 6");
     EXPECT_TRUE(
         model.index(0, TopicRowsModel::InfoColumn).data().toString().startsWith(u"▸ 4 commits to 2 partitions"));
-    EXPECT_EQ(model.lastPlace(model.index(0, 0)).row->offset, 3);
+    EXPECT_EQ(model.lastPlace(model.index(0, 0)).row->offset, 4);
     EXPECT_EQ(model.shownRows().back().rows.size(), 1U);
     model.toggleRun(model.index(0, 0));
-    EXPECT_EQ(offsets(model), "0 0 1 2 3 4 5");
+    EXPECT_EQ(offsets(model), "1 1 2 3 4 5 6");
     model.setFolding(false);
-    EXPECT_EQ(offsets(model), "0 1 2 3 4 5 6 7");
+    EXPECT_EQ(offsets(model), "1 2 3 4 5 6 7 8");
+}
+
+TEST_F(TopicRowsModelTest, AResetIsOneRowUntilFurtherCommitsFollow) {
+    TopicRowsModel model;
+    const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
+    TopicRowBuilder builder(SchemaRegistry::embedded(), {.decodedAs = "__consumer_offsets", .hasInfo = true});
+    model.begin({&SchemaRegistry::embedded(), "__consumer_offsets", "__consumer_offsets"});
+    const auto write = [&](std::int64_t second, std::vector<WrittenRecord> records) {
+        WrittenBatch batch;
+        batch.timestamp = second * 1000;
+        batch.records = std::move(records);
+        addBatch(builder, 0, sealed(batch, m_offset));
+        m_offset += std::ssize(batch.records);
+        model.append({builder.take()});
+    };
+    const auto commitAll = [](std::int64_t to) { return std::vector{commit(0, to), commit(1, to), commit(2, to)}; };
+    const auto info = [&](int row) {
+        return model.index(row, TopicRowsModel::InfoColumn).data().toString().toStdString();
+    };
+    write(1, {classic(1, {{"a", {}, ""}})});
+    write(2, commitAll(100));
+    write(3, {classic(2, {})});
+    write(10, commitAll(90));
+    write(100, commitAll(200));
+    EXPECT_EQ(offsets(model), "0 1 4 5 8");
+    EXPECT_EQ(info(3), "▸ Reset: 3 partitions moved back by 30 offsets");
+    EXPECT_EQ(info(4), "▸ Reset: 3 partitions moved forward by 330 offsets");
+    EXPECT_TRUE(model.index(4, 0).data(TopicRowsModel::BackwardRole).toBool()) << "it is not grey";
+    model.toggleRun(model.index(3, 0));
+    EXPECT_EQ(offsets(model), "0 1 4 5 5 6 7 8");
+    EXPECT_EQ(info(4), "t-0: 100 → 90, back by 10, reset");
+    write(105, commitAll(201));
+    write(110, commitAll(202));
+    EXPECT_EQ(offsets(model), "0 1 4 5 5 6 7 8");
+    EXPECT_TRUE(info(7).starts_with("▸ 9 commits to 3 partitions")) << info(7);
 }
 
 TEST_F(TopicRowsModelTest, CommittedTransactionsFoldAndTheFilterFollowsEachMarker) {
