@@ -99,6 +99,8 @@ std::string DoubtfulFact::sentence() const {
             return "records " + place() + " are missing";
         case Reason::Damaged:
             return "the batch with records " + place() + " is corrupt";
+        case Reason::Compacted:
+            return "compaction may have removed records of that time (within " + place() + ")";
         default:
             return "record " + place() + " could not be fully decoded";
     }

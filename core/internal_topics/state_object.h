@@ -56,9 +56,10 @@ struct StateFact {
 // A fact that may not be so, or is not known.
 struct DoubtfulFact {
     enum class Reason : std::uint8_t {
-        Unread,   // the record that says it could not be read, or not to its end
-        Missing,  // records behind the one that set it are missing
-        Damaged   // it is of a batch whose checksum is another
+        Unread,    // the record that says it could not be read, or not to its end
+        Missing,   // records behind the one that set it are missing
+        Damaged,   // it is of a batch whose checksum is another
+        Compacted  // compaction may have removed records that were in force then
     };
     std::string name;              // factName(); there may be no such fact
     RecordPlace record;            // the record, or the first of those

@@ -3,6 +3,7 @@
 #include "app/cli/support/counted.h"
 #include "app/cli/topics/fetch_from.h"
 #include "core/internal_topics/consumer_protocol.h"
+#include "core/internal_topics/record_sizes.h"
 #include "core/text/assignment_text.h"
 
 #include <algorithm>
@@ -80,6 +81,14 @@ std::unique_ptr<TopicState> OffsetsState::stateOf(std::int32_t partition) const 
     return makeTopicState(m_reader, m_topic, partition, m_context.limits);
 }
 
+bool OffsetsState::take(const TopicEntry& entry) {
+    const StateMoment& moment = m_printing.moment;
+    if (!moment.isNow() && isCompacted(m_topic) && moment.partition.value_or(entry.partition) == entry.partition) {
+        m_horizons.try_emplace(entry.partition, entry.partition, m_context.limits).first->second.take(entry.entry);
+    }
+    return m_fold.take(entry);
+}
+
 void OffsetsState::print(const TopicNameOf& nameOf) {
     bool isAny = false;
     for (const auto& [partition, state] : states()) {
@@ -89,6 +98,9 @@ void OffsetsState::print(const TopicNameOf& nameOf) {
                 continue;
             }
             m_fold.addDoubts(*object, partition);
+            if (const auto horizon = m_horizons.find(partition); horizon != m_horizons.end()) {
+                horizon->second.addDoubts(*object, m_printing.moment);
+            }
             isAny = true;
             if (m_printing.isJson) {
                 appendObjectJson(m_out, *object, m_context.global.unmask);
@@ -141,6 +153,17 @@ void OffsetsState::tellMoment() {
     }
 }
 
+// Objects may be absent altogether, which none of them can say.
+void OffsetsState::reportCompaction() {
+    for (const auto& [partition, horizon] : m_horizons) {
+        if (const auto removed = horizon.thinnedAt(m_printing.moment)) {
+            m_context.remark(fmt::format("bscope: {}-{}: compaction has removed records between offsets {} and {}: "
+                                         "the state at that point may be incomplete",
+                                         m_printing.topic, partition, removed->first, removed->last));
+        }
+    }
+}
+
 void OffsetsState::tellForeign() {
     std::uint64_t records = 0;
     std::uint64_t unread = 0;
@@ -159,6 +182,7 @@ void OffsetsState::tellCounts() {
         tellCounts(partition, *state);
     }
     tellMoment();
+    reportCompaction();
     tellForeign();
     const RecordFaults& faults = m_fold.faults();
     for (const RecordFault& fault : faults.first()) {

@@ -3,8 +3,10 @@
 #include "app/cli/support/command_context.h"
 #include "core/internal_topics/record_phrase.h"
 #include "core/internal_topics/topic_state.h"
+#include "core/topic_files/detail/compaction_horizon.h"
 #include "core/topic_files/topic_state_fold.h"
 
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -42,7 +44,7 @@ public:
     const StatePrinting& printing() const { return m_printing; }
 
     // In the order of their partition. False: the moment of the one partition that is wanted has passed.
-    bool take(const TopicEntry& entry) { return m_fold.take(entry); }
+    bool take(const TopicEntry& entry);
     // All was read.
     void finish() { m_fold.finish(); }
     // Objects by partition, kind and id.
@@ -60,12 +62,14 @@ private:
     void tellCounts(std::int32_t partition, const TopicState& state);
     void tellMoment();
     void tellForeign();
+    void reportCompaction();
 
     const CommandContext& m_context;
     StatePrinting m_printing;
     TopicRecordReader m_reader;
     const InternalTopicFacts& m_topic;
     TopicStateFold m_fold;
+    std::map<std::int32_t, CompactionHorizon> m_horizons;  // by partition, for a past moment of a compacted topic
     std::string m_out;
     int m_status = kDone;
 };

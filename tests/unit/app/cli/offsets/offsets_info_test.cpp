@@ -62,9 +62,25 @@ TEST_F(OffsetsInfo, CommitsShowThePreviousOffsetOnlyWhereItIsKnown) {
                   commit(7)});
     ++m_offset;
     writeRecords({commit(9)});
-    EXPECT_THAT(lines(), ElementsAre("t-0: 10", "t-0: 3", "t-0: 10 → 20", "t-0: 20, unchanged",
-                                     "t-0: 20 → 5, back by 15", "Offset of t-0 deleted; it was 5", "t-0: 7", "t-0: 9"));
+    EXPECT_THAT(lines(),
+                ElementsAre("t-0: 10", "t-0: 3", "t-0: 10 → 20", "t-0: 20, unchanged", "t-0: 20 → 5, back by 15, reset",
+                            "Offset of t-0 deleted; it was 5", "t-0: 7", "t-0: 9"));
     EXPECT_THAT(lines("offset:2"), ElementsAre("t-0: 10 → 20"));
+}
+
+TEST_F(OffsetsInfo, AStateThatCompactionMayHaveThinnedIsDoubtful) {
+    writeRecords({generation(1, {"a"})});
+    m_offset += 5;
+    writeRecords({commit(10), commit(20), commit(30)});
+    const auto stateAt = [this](const std::string& moment) {
+        return objectsOf(run({"--state", "--at", moment, "--format", "json"})).at(0);
+    };
+    EXPECT_EQ(stateAt("18:0").at("doubtful"), 0);
+    EXPECT_EQ(stateAt("18:3").at("doubtful"), 1);
+    EXPECT_EQ(stateAt("18:3").at("doubtfulFacts").at("offsets"), "18:1-5");
+    EXPECT_EQ(stateAt("18:7").at("doubtful"), 0);
+    EXPECT_THAT(run({"--state", "--at", "18:3", "--format", "text"}).out,
+                ::testing::HasSubstr("offsets is uncertain: compaction may have removed records of that time"));
 }
 
 TEST_F(OffsetsInfo, OnlyACommittedTransactionThatIsNotOvertakenApplies) {
