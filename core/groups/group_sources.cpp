@@ -74,6 +74,7 @@ struct GroupSources::Builders {
     void takeRefusals(const Exchange& exchange);
     void takeLoss(const Exchange& exchange);
     void noteCoordinator(const Endpoint& broker, std::span<const GroupEvent> events);
+    void takeOperation(const GroupOperation& operation);
     void takeRecords(std::int32_t partition, ByteView set);
     // Leaves out events of groups that are not wanted, from `first` on, and learns from those that are.
     void settle(std::vector<GroupEvent>& events, std::size_t first);
@@ -100,6 +101,7 @@ struct GroupSources::Builders {
     bool hasFetchedOffsets = false;  // an answer has named the topic
     std::optional<TopicInfo> offsets;
     std::map<std::int32_t, GroupStateReplay> replays;
+    std::set<std::int32_t> wholeLogs;             // partitions that are read from their start
     std::map<std::int32_t, std::int64_t> lastMs;  // of the records of each partition
     std::map<std::int32_t, std::int64_t> completeSinceMs;
     std::map<std::string, std::set<std::string>, std::less<>> subscriptions;
@@ -255,13 +257,27 @@ void GroupSources::Builders::takeRefusals(const Exchange& exchange) {
     }
 }
 
+void GroupSources::Builders::takeOperation(const GroupOperation& operation) {
+    const std::size_t first = out->size();
+    operations.take(operation, *out);
+    const GroupState& group = *operation.group;
+    const bool hasMembers = !group.members.empty() || (group.classic != nullptr && !group.classic->members.empty());
+    if (hasMembers || !group.doubtful.empty() || !wholeLogs.contains(operation.partition)) {
+        return;
+    }
+    for (GroupEvent& event : std::span(*out).subspan(first)) {
+        if (auto* commit = std::get_if<OffsetsCommitted>(&event.said)) {
+            commit->hasNoMembers = true;
+        }
+    }
+}
+
 void GroupSources::Builders::takeRecords(std::int32_t partition, ByteView set) {
-    const auto replay =
-        replays
-            .try_emplace(
-                partition, topicReader, partition,
-                [this](const GroupOperation& operation) { operations.take(operation, *out); }, options.limits)
-            .first;
+    const auto replay = replays
+                            .try_emplace(
+                                partition, topicReader, partition,
+                                [this](const GroupOperation& operation) { takeOperation(operation); }, options.limits)
+                            .first;
     const std::size_t first = out->size();
     const auto completeSince = completeSinceMs.try_emplace(partition, -1).first;
     BatchIterator batches(set);
@@ -411,6 +427,7 @@ void GroupSources::records(std::int32_t partition, ByteView set, std::vector<Gro
 
 void GroupSources::recordsMissing(std::int32_t partition, std::int64_t untilMs, std::string_view why,
                                   std::vector<GroupEvent>& events) {
+    m_builders->wholeLogs.erase(partition);
     const auto found = m_builders->replays.find(partition);
     if (found == m_builders->replays.end()) {
         return;
@@ -449,7 +466,14 @@ void GroupSources::recordsBlind(std::int32_t partition, std::int32_t partitions,
                             lastedMs);
 }
 
+void GroupSources::recordsFromStart(std::int32_t partition) {
+    if (!m_builders->replays.contains(partition)) {
+        m_builders->wholeLogs.insert(partition);
+    }
+}
+
 void GroupSources::recordsTruncated(std::int32_t partition) {
+    m_builders->wholeLogs.erase(partition);
     m_builders->replays.erase(partition);
     m_builders->completeSinceMs.erase(partition);
 }

@@ -48,6 +48,9 @@ public:
     // for the next call. What is below the last offset is passed over.
     void records(std::int32_t partition, ByteView set, std::vector<GroupEvent>& events);
 
+    // The partition's first records will be those at the start of its log, so a group without a record has no members.
+    // Does nothing once it has records.
+    void recordsFromStart(std::int32_t partition);
     // The partition's log was truncated: what its records said is forgotten, and the next ones may have lower offsets.
     void recordsTruncated(std::int32_t partition);
 

@@ -123,6 +123,9 @@ struct OffsetsCommitted {
     std::shared_ptr<const std::vector<Position>> offsets = {};     // null: not known
     std::vector<std::pair<Position, std::int64_t>> backward = {};  // those below the previous commit, with its offset
     std::vector<std::int64_t> recordOffsets = {};  // of `offsets` in __consumer_offsets; empty: of another source
+    // As `backward`, those above it. Only of records, and only if they show the group as Empty.
+    std::vector<std::pair<Position, std::int64_t>> forward = {};
+    bool hasNoMembers = false;  // the records, read from the start of the log, show none
 };
 
 // A request of a member was refused: stale epochs and generations, fenced ids, wrong coordinators.

@@ -374,6 +374,7 @@ void ReplayEvents::sayCommits(const GroupOperation& operation, EventList& events
     Assignment partitions;
     std::vector<OffsetsCommitted::Position> offsets;
     const GroupStateChange* first = nullptr;
+    const bool isEmpty = operation.group->members.empty() && stateWord(*operation.group) == "Empty";
     for (const GroupStateChange& change : operation.changes) {
         if (isOffsetCommit(change.key.type) && change.isCommitInForce()) {
             first = first != nullptr ? first : &change;
@@ -386,6 +387,9 @@ void ReplayEvents::sayCommits(const GroupOperation& operation, EventList& events
             committed.recordOffsets.push_back(change.record.offset);
             if (change.isBackwardCommit()) {
                 committed.backward.emplace_back(offsets.back(), change.commitBefore->offset);
+            } else if (isEmpty && change.commitBefore != nullptr &&
+                       change.commitBefore->offset < change.commitAfter->offset) {
+                committed.forward.emplace_back(offsets.back(), change.commitBefore->offset);
             }
         }
     }

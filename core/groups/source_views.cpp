@@ -3,6 +3,7 @@
 #include "core/groups/detail/departure_cause.h"
 #include "core/groups/detail/incident_recording.h"
 #include "core/groups/detail/log_folding.h"
+#include "core/groups/detail/reset_recording.h"
 #include "core/schema/error_codes.h"
 
 #include <algorithm>
@@ -430,7 +431,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const OffsetsCommitted& comm
     mark.evidence = event.evidence;
     m_state.mark(std::move(mark));
     m_state.conclude(CommitsMade{commit}, event.evidence);
-    recordBackwardCommits(m_state, event, commit, member);
+    recordCommitMoves(m_state, event, commit, member);
     if (commit.errorCode == error_code::kFencedInstanceId || commit.errorCode == error_code::kUnknownMemberId) {
         recordRefusal(m_state, event, {commit.memberId, "OffsetCommit", commit.errorCode, "its commit rejected"});
     }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/groups/conclusions.h"
+#include "core/groups/detail/commit_rounds.h"
 #include "core/groups/fold_journal.h"
 #include "core/groups/group_cells.h"
 #include "core/groups/group_incident.h"
@@ -55,6 +56,7 @@ struct TimelineState {
     std::int64_t countedTypeMs = -1;
     // Who was ever said to be replaced by a member id. It is not rolled back: the cell decides.
     std::set<std::pair<std::string, MemberIndex>> predecessors = {};
+    CommitRounds commitRounds = {};
 
     MemberCell& member(MemberIndex index) { return members[static_cast<std::size_t>(index)]; }
     const MemberLane& lane(MemberIndex index) const { return lanes.members[static_cast<std::size_t>(index)]; }

@@ -126,7 +126,8 @@ RatePeriod CommitActivity::ratePeriod(std::int32_t partition) const {
     if (tail.firstMs < 0) {
         return {};
     }
-    return {tail.firstMs, (tail.repeatsCommit ? tail.lastMs : m_lastRecordMs) - tail.firstMs};
+    const std::int64_t untilMs = tail.repeatsCommit ? tail.lastMs : m_lastRecordMs;
+    return {tail.firstMs, std::max(untilMs - tail.firstMs, kSecondMs)};
 }
 
 std::vector<CommitRate> CommitActivity::rates() const {

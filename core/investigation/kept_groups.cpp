@@ -11,6 +11,7 @@
 #include "core/records/batch_header.h"
 #include "core/records/record_trees.h"
 #include "core/topic_files/detail/capture_tally.h"
+#include "core/topic_files/detail/log_start.h"
 #include "core/topic_files/file_metadata.h"
 #include "core/topic_files/segment_gaps.h"
 
@@ -185,6 +186,9 @@ private:
             noteDiagnostic({fmt::format("{}-{}", kOffsetsTopic, segment.partition), segment.partition, missing->first},
                            {Severity::Error, MessageId::Other, {why}, {}, {}});
             m_ofSegments->recordsMissing(segment.partition, timeOf(entry), why, m_events);
+        }
+        if (isAtLogStart(entryOf(segment, entry))) {
+            m_ofSegments->recordsFromStart(segment.partition);
         }
         m_ofSegments->records(segment.partition, entry.bytes, m_events);
         ++m_piece.records;

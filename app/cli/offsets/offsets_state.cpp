@@ -90,7 +90,7 @@ bool OffsetsState::take(const TopicEntry& entry) {
 }
 
 void OffsetsState::print(const TopicNameOf& nameOf) {
-    bool isAny = false;
+    std::multiset<std::int32_t> printed;  // the partition of each object
     for (const auto& [partition, state] : states()) {
         for (const StateObjectId& id : state->objects()) {
             auto object = m_printing.isWanted(id) ? state->object(id) : std::nullopt;
@@ -101,7 +101,7 @@ void OffsetsState::print(const TopicNameOf& nameOf) {
             if (const auto horizon = m_horizons.find(partition); horizon != m_horizons.end()) {
                 horizon->second.addDoubts(*object, m_printing.moment);
             }
-            isAny = true;
+            printed.insert(partition);
             if (m_printing.isJson) {
                 appendObjectJson(m_out, *object, m_context.global.unmask);
                 m_out += '\n';
@@ -114,7 +114,10 @@ void OffsetsState::print(const TopicNameOf& nameOf) {
         }
     }
     m_context.streams.out.flush();
-    if (!isAny && !m_printing.groups.empty()) {
+    if (!m_printing.groups.empty() && printed.size() >= m_printing.groups.size()) {
+        std::erase_if(m_horizons, [&printed](const auto& horizon) { return !printed.contains(horizon.first); });
+    }
+    if (printed.empty() && !m_printing.groups.empty()) {
         m_status =
             m_context.fail(kDataError, fmt::format("{}: no such group in the records{}",
                                                    escapedName(fmt::format("{}", fmt::join(m_printing.groups, ", "))),

@@ -125,38 +125,6 @@ void recordRefusal(TimelineState& state, const GroupEvent& event, const MemberRe
     }
 }
 
-void recordBackwardCommits(TimelineState& state, const GroupEvent& event, const OffsetsCommitted& commit,
-                           MemberIndex member) {
-    if (commit.backward.empty()) {
-        if (commit.memberId.empty() && commit.errorCode == 0 && !commit.isTransactional && state.present.empty() &&
-            state.group.now.state == "Empty" && !state.lanes.members.empty()) {
-            state.mark({0, LaneMark::Kind::OffsetsSet, member, 0, -1, {}, event.evidence});
-        }
-        return;
-    }
-    const auto& [position, before] = commit.backward.front();
-    std::string details =
-        fmt::format("{}-{} from {} to {}", position.topic, position.partition, before, position.offset);
-    details += commit.backward.size() > 1 ? fmt::format(" and {} more", commit.backward.size() - 1) : "";
-    // A request and the record that it caused are one commit.
-    constexpr std::int64_t kMaxRecordDelayMs = 2000;
-    if (const IncidentList& seen = state.incidents; !seen.empty() && seen.back().details == details &&
-                                                    state.momentMs - seen.back().timeMs < kMaxRecordDelayMs &&
-                                                    seen.back().evidence.front().source != event.evidence.source) {
-        return;
-    }
-    const bool isReset = commit.memberId.empty() && state.present.empty() &&
-                         (event.evidence.source == EventSource::Exchange || state.group.now.state == "Empty");
-    state.mark({0, isReset ? LaneMark::Kind::OffsetReset : LaneMark::Kind::BackwardCommit, member, 0, -1, details,
-                event.evidence});
-    state.journal.push(state.incidents,
-                       {isReset ? GroupIncident::Kind::OffsetsReset : GroupIncident::Kind::BackwardCommit,
-                        state.momentMs,
-                        member,
-                        {event.evidence},
-                        details});
-}
-
 std::string recordDeletion(TimelineState& state, const GroupEvent& event, const GroupGone& gone) {
     if (gone.lostOffsets == 0) {
         return {};

@@ -13,8 +13,6 @@ void correctDeparture(TimelineState& state, MemberIndex member);
 // Adds the event's LogDetails to the latest departure of the member.
 void recordLoggedDeparture(TimelineState& state, const GroupEvent& event, MemberIndex member);
 void recordRefusal(TimelineState& state, const GroupEvent& event, const MemberRefused& refused);
-void recordBackwardCommits(TimelineState& state, const GroupEvent& event, const OffsetsCommitted& commit,
-                           MemberIndex member);
 // Returns the details of the deletion. Lost offsets become an incident only if the group returns.
 std::string recordDeletion(TimelineState& state, const GroupEvent& event, const GroupGone& gone);
 void recordReturn(TimelineState& state, const GroupEvent& event);

@@ -101,7 +101,8 @@ std::optional<EventSentence> markEvent(const TimelineSnapshot& timeline, const L
             event.message = fmt::format("Offsets were reset: {}.", mark.words);
             return event;
         case LaneMark::Kind::OffsetsSet:
-            event.message = "Offsets were set from outside the group.";
+            event.message = mark.words.empty() ? "Offsets were set from outside the group."
+                                               : fmt::format("Offsets were reset forward: {}.", mark.words);
             return event;
         default:
             return std::nullopt;
@@ -114,11 +115,7 @@ void addMarkEvents(const TimelineSnapshot& timeline, std::vector<EventSentence>&
         if (mark.kind == LaneMark::Kind::Committed) {
             continue;
         }
-        auto event = markEvent(timeline, mark, lastMove);
-        if (event && !events.empty() && events.back().message == event->message &&
-            mark.kind == LaneMark::Kind::OffsetsSet) {
-            events.back().toMs = mark.timeMs;  // a consumer that assigns its own partitions goes on like that
-        } else if (event) {
+        if (auto event = markEvent(timeline, mark, lastMove)) {
             events.push_back(std::move(*event));
         }
         if (mark.kind == LaneMark::Kind::CoordinatorMoved) {

@@ -329,6 +329,9 @@ void GroupWatch::takePast(const FetchPiece& chunk, bool isFirst, std::vector<Gro
     if (isFirst) {
         m_sources.recordsTruncated(chunk.partition);
     }
+    if (chunk.firstOffset == 0) {
+        m_sources.recordsFromStart(chunk.partition);
+    }
     timeFetches();
     const std::uint64_t before = recordsOf(chunk.partition);
     m_sources.records(chunk.partition, chunk.records, events);
@@ -430,6 +433,9 @@ void GroupWatch::takePiece(const FetchPiece& piece, std::vector<GroupEvent>& eve
     if (!piece.records.empty()) {
         const std::uint64_t before = recordsOf(piece.partition);
         const std::size_t first = events.size();
+        if (piece.firstOffset == 0) {
+            m_sources.recordsFromStart(piece.partition);
+        }
         m_sources.records(piece.partition, piece.records, events);
         for (std::size_t i = first; i < events.size() && !m_options.poll.groups.empty(); ++i) {
             m_groupPartitions[events[i].group] = piece.partition;

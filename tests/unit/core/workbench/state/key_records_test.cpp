@@ -27,16 +27,16 @@ std::string assignmentOf(const std::vector<std::int32_t>& partitions) {
 }
 
 // The records of one partition, batch by batch.
-class OffsetsLog {
+class KeyedLog {
 public:
-    OffsetsLog& write(WrittenBatch batch) {
+    KeyedLog& write(WrittenBatch batch) {
         batch.timestamp = 1000 * (m_next + 1);
         const auto count = static_cast<std::int64_t>(batch.records.size());
         addBatch(m_builder, kPartition, sealed(batch, m_next));
         m_next += count;
         return *this;
     }
-    OffsetsLog& write(std::vector<WrittenRecord> records) {
+    KeyedLog& write(std::vector<WrittenRecord> records) {
         WrittenBatch batch;
         batch.records = std::move(records);
         return write(std::move(batch));
@@ -70,7 +70,7 @@ std::string told(const KeyRecords& records) {
 }
 
 TEST(KeyRecords, WhoCommittedInAClassicGroup) {
-    OffsetsLog log;
+    KeyedLog log;
     log.write({commit(3, 1)});  // 0: nobody is known
     log.write({classic(1, {{"a-1", {}, assignmentOf({0, 3}), "app"}, {"b-1", "static-b", assignmentOf({1}), "app"}})});
     log.write({commit(3, 5), commit(1, 6)});                                  // 2, 3
@@ -97,7 +97,7 @@ TEST(KeyRecords, WhoCommittedInAClassicGroup) {
 }
 
 TEST(KeyRecords, WhoCommittedInAConsumerGroup) {
-    OffsetsLog log;
+    KeyedLog log;
     log.write(
         {member(5, "a", {"app-a", {}, {"t"}, {}}), epoch(3, 2), current(8, "a", {2, 1, 0, {0, 3}, {}, {}})});  // 0 to 2
     log.write({commitRecord("g", "t", 3, 5)});                                                                 // 3
@@ -117,7 +117,7 @@ TEST(KeyRecords, WhoCommittedInAConsumerGroup) {
 }
 
 TEST(KeyRecords, CommitsTellTheIdOfTheirTopic) {
-    OffsetsLog log;
+    KeyedLog log;
     log.write({epoch(3, 2), current(8, "a", {2, 1, 0, {0, 3}, {}, {}})}).write({commit(3, 5)});
     const auto history = log.history();
     ASSERT_NE(history, nullptr);
@@ -127,7 +127,7 @@ TEST(KeyRecords, CommitsTellTheIdOfTheirTopic) {
 }
 
 TEST(KeyRecords, CommitsOfTransactionsSayWhatBecameOfThem) {
-    OffsetsLog log;
+    KeyedLog log;
     log.write(transactionalBatch(9, {commit(0, 8)}));  // 0
     log.write(markerBatch(9, true));                   // 1
     log.write(transactionalBatch(9, {commit(0, 9)}));  // 2
@@ -151,7 +151,7 @@ TEST(KeyRecords, CommitsOfTransactionsSayWhatBecameOfThem) {
 
 // Of more than are kept, the first ones are made of what was before them.
 TEST(KeyRecords, TheLatestOfManyKnowWhatWasBefore) {
-    OffsetsLog log;
+    KeyedLog log;
     log.write({classic(1, {{"a-1", {}, assignmentOf({3}), "app"}})});
     std::vector<WrittenRecord> commits;
     for (std::size_t i = 0; i < KeyRecords::kMost + 5; ++i) {
@@ -174,7 +174,7 @@ TEST(KeyRecords, TheLatestOfManyKnowWhatWasBefore) {
 }
 
 TEST(KeyRecords, OtherKeysHaveNoHolders) {
-    OffsetsLog log;
+    KeyedLog log;
     log.write({epoch(3, 2)}).write({epoch(3, 3)}).write({epoch(3, 4, "h")});
     const auto history = log.history();
     ASSERT_NE(history, nullptr);
