@@ -46,14 +46,17 @@ std::optional<Diagnostic> ProducerContinuity::check(const BatchHeader& batch) {
         return warning(MessageId::ProducerEpochOld,
                        {producer, std::to_string(batch.producerEpoch), std::to_string(before.epoch)}, "producerEpoch");
     }
-    const bool continues = !isNew && batch.producerEpoch == before.epoch;
+    // The batches of a Produce request have the base offset 0.
+    const bool isOfCoordinator =
+        batch.isTransactional() && batch.baseOffset > 0 && batch.baseSequence == 0 && before.beganAtZero;
+    const bool continues = !isNew && batch.producerEpoch == before.epoch && !isOfCoordinator;
     const std::int32_t expected = !continues ? 0 : before.sequence == kLastSequence ? 0 : before.sequence + 1;
     if (continues && isBehind(batch.baseSequence, expected)) {
         return warning(MessageId::SequenceDuplicate,
                        {producer, std::to_string(batch.baseSequence), std::to_string(batch.lastSequence())},
                        "baseSequence");
     }
-    last = {batch.producerEpoch, batch.lastSequence(), m_missing};
+    last = {batch.producerEpoch, batch.lastSequence(), m_missing, batch.baseSequence == 0};
     const auto gap = static_cast<std::uint64_t>(distanceOf(expected, batch.baseSequence));
     if (!isNew && gap > m_missing - before.missing) {
         return warning(MessageId::SequenceGap, {producer, std::to_string(expected), std::to_string(batch.baseSequence)},

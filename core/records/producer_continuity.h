@@ -10,9 +10,10 @@ namespace brokerscope {
 
 // Follows the sequences of each idempotent producer through the batches of one partition, as a broker does: a batch
 // begins where that producer's last one ended, after 2147483647 comes 0, and a newer epoch begins anew. Batches without
-// a producer (id -1; coordinators write them with base sequence 0) and markers say nothing. What compaction removed
-// leaves gaps that are none: where at least as many offsets are missing since a producer's last batch as sequences, its
-// records may have been there. Not thread safe.
+// a producer (id -1; coordinators write them with base sequence 0) and markers say nothing. A group
+// coordinator starts each batch of a transactional commit at sequence 0, which in a log is therefore no duplicate. What
+// compaction removed leaves gaps that are none: where at least as many offsets are missing since a producer's last
+// batch as sequences, its records may have been there. Not thread safe.
 class ProducerContinuity {
 public:
     // Producers that are followed at once: what a file holds must not fill the memory. With one more all are forgotten.
@@ -28,6 +29,7 @@ private:
         std::int16_t epoch = 0;
         std::int32_t sequence = -1;
         std::uint64_t missing = 0;  // m_missing at that batch
+        bool beganAtZero = false;
     };
 
     void countMissing(const BatchHeader& batch);

@@ -184,6 +184,26 @@ TEST(Continuity, WhatCompactionRemovedIsNoGap) {
     EXPECT_FALSE(continuity.check(batch(161, 1, 34, 34)));
 }
 
+TEST(Continuity, ACoordinatorStartsEachTransactionalBatchAtZero) {
+    const auto batch = [](std::int64_t offset, std::int32_t first, bool isTransactional = true) {
+        BatchHeader header;
+        header.baseOffset = offset;
+        header.attributes = isTransactional ? 0x10 : 0;
+        header.producerId = 3;
+        header.baseSequence = first;
+        return header;
+    };
+    const auto hasWarning = [](const std::vector<BatchHeader>& batches) {
+        ProducerContinuity continuity;
+        return std::ranges::count_if(batches,
+                                     [&](const BatchHeader& one) { return continuity.check(one).has_value(); }) > 0;
+    };
+    EXPECT_FALSE(hasWarning({batch(0, 0), batch(2, 0), batch(3, 0)}));
+    EXPECT_TRUE(hasWarning({batch(0, 0), batch(0, 0)})) << "a Produce request that is sent again";
+    EXPECT_TRUE(hasWarning({batch(0, 0), batch(1, 1), batch(2, 0)})) << "a producer that counts its batches";
+    EXPECT_TRUE(hasWarning({batch(0, 0, false), batch(1, 0, false)}));
+}
+
 TEST(Continuity, SequencesWrap) {
     ProducerContinuity continuity;
     BatchHeader header;
