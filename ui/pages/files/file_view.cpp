@@ -128,6 +128,10 @@ void FileView::setUpBar() {
     m_cancel->setToolTip(tr("Stop reading and keep the rows listed so far"));
     m_again = new QPushButton(icon(QStringLiteral("refresh")), tr("Reload"));
     m_again->setToolTip(tr("Reload the file to include newly written data"));
+    m_problems = new QPushButton(icon(QStringLiteral("error")), {});
+    m_problems->setToolTip(tr("Select the next row with a problem"));
+    connect(m_problems, &QPushButton::clicked, this, [this] { stepToProblem(false); });
+    m_bar->addAfter(m_problems);
     m_bar->addAfter(m_progressBar);
     m_bar->addAfter(m_cancel);
     m_bar->addAfter(m_again);
@@ -144,6 +148,25 @@ void FileView::showControls() {
     m_progressBar->setVisible(isBusy);
     m_cancel->setVisible(isBusy);
     m_again->setVisible(hasFile && !isBusy);
+    const std::uint64_t problems = m_batches->problems();
+    m_problems->setText(countText(problems, tr("problem"), tr("problems")));
+    m_problems->setVisible(problems > 0);
+}
+
+void FileView::stepToProblem(bool backwards) {
+    const bool hasBatches = m_file.content == FileContent::Batches;
+    QTableView& table = hasBatches ? *m_batchTable : *m_entryTable;
+    const int role = hasBatches ? int{BatchListModel::ProblemRole} : int{EntryTableModel::ProblemRole};
+    const int rows = table.model()->rowCount();
+    int row = table.currentIndex().isValid() || !backwards ? table.currentIndex().row() : 0;
+    for (int steps = 0; steps < rows; ++steps) {
+        row = (row + (backwards ? rows - 1 : 1)) % rows;
+        if (const QModelIndex index = table.model()->index(row, 0); index.data(role).toBool()) {
+            table.setCurrentIndex(index);
+            table.scrollTo(index, QAbstractItemView::PositionAtCenter);
+            return;
+        }
+    }
 }
 
 void FileView::fitColumns() {
@@ -352,9 +375,6 @@ QStringList FileView::batchFacts() const {
     if (counts.isCutOff) {
         texts.append(tr("last batch truncated"));
     }
-    if (m_batches->problems() > 0) {
-        texts.append(countText(m_batches->problems(), tr("problem"), tr("problems")));
-    }
     return texts;
 }
 
@@ -444,6 +464,7 @@ void FileView::takeFaults(const CheckPiece& piece) {
     tellFound();
     m_checked = piece.progress;
     m_progressBar->setValue(piece.progress.percent());
+    showControls();
     m_bar->setFacts(factsText());
 }
 

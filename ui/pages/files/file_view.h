@@ -42,6 +42,7 @@ public:
     void showDocument(const QString& heading, const QString& facts, std::shared_ptr<OpenDocument> document);
     void clear(const QString& heading, const QString& sentence);  // nothing, and why
     void cancel();
+    void stepToProblem(bool backwards);  // selects the next such row, and wraps around
     bool isReading() const;
     bool isChecking() const;  // checksums of what was read
 
@@ -49,6 +50,7 @@ public:
     EntryTableModel& entries() const { return *m_entries; }
     QTableView& table() const { return *m_batchTable; }
     Inspector& inspector() const { return *m_inspector; }
+    QPushButton& problemCount() const { return *m_problems; }
     QString status() const;
 
 Q_SIGNALS:
@@ -106,6 +108,7 @@ private:
     EntryTableModel* m_entries = nullptr;
     TitleBar* m_bar = nullptr;
     QProgressBar* m_progressBar = nullptr;
+    QPushButton* m_problems = nullptr;
     QPushButton* m_cancel = nullptr;
     QPushButton* m_again = nullptr;
     QStackedWidget* m_lists = nullptr;

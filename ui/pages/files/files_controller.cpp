@@ -17,6 +17,8 @@ FilesController::FilesController(PageContext& context)
     , m_page(new FilesPage(context.reading, &context.window)) {
     context.actions.on(ActionId::PasteHex, this,
                        [&context] { context.workspace.openText(QGuiApplication::clipboard()->text()); });
+    whenShown(ActionId::NextError, [this] { m_page->view().stepToProblem(false); });
+    whenShown(ActionId::PreviousError, [this] { m_page->view().stepToProblem(true); });
     connect(m_page, &FilesPage::pasteRequested, context.actions.action(ActionId::PasteHex), &QAction::trigger);
     connect(m_page, &FilesPage::pathHovered, &context.status, &StatusLine::setPath);
     connect(m_page, &FilesPage::statusChanged, this, &PageController::statusChanged);

@@ -82,8 +82,17 @@ void TrafficController::addActions() {
     on(ActionId::FilterTraffic, [this] { m_page->focusFilter(); });
     on(ActionId::PinExchange, [this] { m_page->tools().togglePin(); });
     on(ActionId::NoteExchange, [this] { m_page->tools().askForNote(); });
-    on(ActionId::NextError, [this] { m_page->tools().stepToProblem(false); });
-    on(ActionId::PreviousError, [this] { m_page->tools().stepToProblem(true); });
+    for (const ActionId action : {ActionId::NextError, ActionId::PreviousError}) {
+        context().actions.on(action, this, [this, action] {
+            // Files steps through its own problems.
+            const Workspace& workspace = context().workspace;
+            if (workspace.page() != Page::Files &&
+                (workspace.source().isLive() || workspace.source().files.hasExchanges())) {
+                go({id()});
+                m_page->tools().stepToProblem(action == ActionId::PreviousError);
+            }
+        });
+    }
     for (const auto& [id, own] : {std::pair{ActionId::FollowTraffic, &m_page->tools().following()},
                                   std::pair{ActionId::GroupTraffic, &m_page->tools().grouping()}}) {
         on(id, [own = own] { own->trigger(); });

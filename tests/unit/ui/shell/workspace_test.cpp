@@ -6,6 +6,8 @@
 #include "ui/inspector/explanation_pane.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
+#include "ui/pages/files/batch_list_model.h"
+#include "ui/pages/files/file_view.h"
 #include "ui/pages/files/files_page.h"
 #include "ui/pages/groups/all_groups_panel.h"
 #include "ui/pages/groups/group_details.h"
@@ -157,6 +159,27 @@ TEST_F(OneWorkspace, TrafficListsAllCapturesOfASourceAndFilesOpensOneRotation) {
     EXPECT_EQ(m_traffic.sources().paths(), rotated + QStringList{m_capture});
     Q_EMIT m_window.files().captureActivated(rotated.back());
     EXPECT_TRUE(eventually([&] { return m_traffic.sources().paths() == rotated; }));
+}
+
+TEST_F(OneWorkspace, NextErrorStaysInASourceWithoutTraffic) {
+    const QTemporaryDir folder;
+    QByteArray bytes = fileBytes(inProject("resources/samples/__consumer_offsets-0/00000000000000000000.log"));
+    bytes.back() = static_cast<char>(~bytes.back());
+    QFile corrupt(folder.filePath(QStringLiteral("00000000000000000000.log")));
+    ASSERT_TRUE(corrupt.open(QIODevice::WriteOnly));
+    corrupt.write(bytes);
+    corrupt.close();
+    openSource(m_window, {corrupt.fileName()}, Page::Files);
+    FileView& view = m_window.files().view();
+    ASSERT_TRUE(eventually([&] { return view.batches().problems() == 1; }));
+    const QList<QAction*> actions = m_window.findChildren<QAction*>();
+    QAction* next = *std::ranges::find(actions, QKeySequence(Qt::Key_F7), &QAction::shortcut);
+    next->trigger();
+    EXPECT_EQ(m_workspace.page(), Page::Files);
+    EXPECT_EQ(view.table().currentIndex().row(), view.batches().rowCount() - 1);
+    m_workspace.go({Page::Groups});
+    next->trigger();
+    EXPECT_EQ(m_workspace.page(), Page::Groups);
 }
 
 TEST_F(OneWorkspace, NotesOutlastAnotherLogZone) {

@@ -96,7 +96,13 @@ TEST_F(FilesPageTest, C046_AWrongChecksumIsFoundAfterTheListIsThere) {
                     .siblingAtColumn(FileListModel::KindColumn)
                     .data(FileListModel::ProblemRole)
                     .toBool());
-    EXPECT_THAT(view.status().toStdString(), HasSubstr("1 problem"));
+    EXPECT_EQ(view.problemCount().text(), u"1 problem");
+    ASSERT_TRUE(view.problemCount().isVisible());
+    view.problemCount().click();
+    EXPECT_EQ(view.table().currentIndex().row(), 2);
+    view.table().selectRow(0);
+    view.stepToProblem(true);
+    EXPECT_EQ(view.table().currentIndex().row(), 2) << "it wraps around";
     // What was mended meanwhile is no problem any more.
     std::filesystem::remove_all(logs.path() + "/broken-0");
     logs.write("broken-0", sealed(batch, 0));
@@ -104,6 +110,7 @@ TEST_F(FilesPageTest, C046_AWrongChecksumIsFoundAfterTheListIsThere) {
     ASSERT_TRUE(QTest::qWaitFor([&] {
         return view.batches().rowCount() == 1 && view.status().contains(QStringLiteral("checksums verified"));
     }));
+    EXPECT_FALSE(view.problemCount().isVisible());
     EXPECT_FALSE(page.tree()
                      .currentIndex()
                      .siblingAtColumn(FileListModel::KindColumn)
