@@ -1,9 +1,8 @@
 #include "core/exchange/recording_writer.h"
 
+#include "core/exchange/detail/probe_fetch.h"
 #include "core/exchange/recording_masking.h"
 #include "core/exchange/recording_payload.h"
-#include "core/schema/api_keys.h"
-#include "core/topology/node_values.h"
 
 namespace brokerscope {
 namespace {
@@ -17,11 +16,9 @@ std::uint64_t bytesOf(const Exchange& exchange) {
     return exchange.requestBytes() + exchange.responseBytes();
 }
 
-// Nobody asked for the records that are fetched to explain lag. Only those requests wait for no byte.
+// Nobody asked for the records that are fetched to explain lag.
 Exchange withoutProbedRecords(const SchemaRegistry& registry, const Exchange& exchange, const Limits& limits) {
-    const bool isProbe = exchange.internal && exchange.apiKey == api_key::kFetch &&
-                         integerField(bodyOf(requestTree(registry, exchange, {}, limits)), "minBytes", 1) == 0;
-    return isProbe ? withoutRecordContents(registry, exchange, limits) : exchange;
+    return isProbeFetch(registry, exchange, limits) ? withoutRecordContents(registry, exchange, limits) : exchange;
 }
 
 }  // namespace

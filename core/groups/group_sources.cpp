@@ -1,5 +1,6 @@
 #include "core/groups/group_sources.h"
 
+#include "core/exchange/detail/probe_fetch.h"
 #include "core/exchange/detail/rebuilt_exchange.h"
 #include "core/exchange/fetched_records.h"
 #include "core/groups/describe_events.h"
@@ -192,7 +193,8 @@ void GroupSources::Builders::noteLogEnds(const Exchange& exchange, std::int64_t 
 
 void GroupSources::Builders::takeFetch(const Exchange& exchange) {
     const auto answeredMs = clock.answeredMs(exchange);
-    if (!answeredMs) {
+    // A probe's batch is out of order, and says nothing about the time of the log's end.
+    if (!answeredMs || isProbeFetch(registry, exchange, options.limits)) {
         return;
     }
     const auto take = [&](std::int32_t partition, ByteView set) {

@@ -2,10 +2,12 @@
 
 #include "core/capture/capture_paths.h"
 #include "core/exchange/fetched_records.h"
+#include "core/groups/detail/lag_status.h"
 #include "core/input/input_path.h"
 #include "core/internal_topics/group_type.h"
 #include "core/investigation/detail/client_sources.h"
 #include "core/investigation/detail/frame_numbers.h"
+#include "core/investigation/detail/segment_transactions.h"
 #include "core/investigation/detail/source_files.h"
 #include "core/log_files/segment_scan.h"
 #include "core/records/batch_header.h"
@@ -79,6 +81,7 @@ public:
         , m_files(kept.m_registry, std::string(kOffsetsTopic), fileOptions(), sinks()) {}
 
     void run(std::vector<GroupEvent> live) {
+        const bool hasReadings = !live.empty() || !m_inputs.recordings.empty();
         m_events = std::move(live);
         m_isCombined = !m_events.empty() || !m_inputs.logs.empty() || m_inputs.captures.size() > 1;
         for (const std::string& note : m_inputs.notes) {
@@ -100,10 +103,31 @@ public:
         std::vector<std::string> others = inOrderOfOffsets(m_inputs.offsets, m_kept.m_limits, m_cancel);
         others.insert(others.end(), m_inputs.unknown.begin(), m_inputs.unknown.end());
         m_files.read(others);
+        if (m_ofSegments != nullptr && wantsOffsets() && !hasReadings && !m_cancel.isCancelled()) {
+            addPendingCommits();
+        }
         give(true);
     }
 
 private:
+    bool wantsOffsets() const { return m_kept.m_options.keepsExchanges || m_kept.m_options.observer; }
+
+    void addPendingCommits() {
+        for (TimedOffsets& reading : m_transactions.readings(*m_ofSegments, m_kept.m_options.groups)) {
+            // A pending commit is no event, so nothing else may have listed the group.
+            const RecordPlace record = reading.offsets.partitions.front().pendingCommit->record;
+            const GroupState& group = *m_ofSegments->replay(record.partition)->find(reading.offsets.group);
+            if (group.isEmpty()) {
+                m_events.push_back({.group = group.id,
+                                    .evidence = {.source = EventSource::Offsets, .record = record},
+                                    .timeMs = reading.timeMs,
+                                    .earliestMs = reading.timeMs,
+                                    .said = Unchanged()});
+            }
+            m_offsets.push_back(std::move(reading));
+        }
+    }
+
     CaptureFilesOptions fileOptions() const {
         CaptureFilesOptions options = m_kept.m_options.files;
         options.capture.messageLimits = m_kept.m_limits;
@@ -191,6 +215,7 @@ private:
             m_ofSegments->recordsFromStart(segment.partition);
         }
         m_ofSegments->records(segment.partition, entry.bytes, m_events);
+        m_transactions.take(*m_ofSegments->replay(segment.partition), entry);
         ++m_piece.records;
         if (m_events.size() >= m_givenEvents + kEventsOfAPiece ||
             m_logBytes + m_files.bytesRead() >= m_givenBytes + kBytesOfAPiece) {
@@ -222,7 +247,7 @@ private:
         const std::uint64_t connection = m_earlier.connection + static_cast<std::uint64_t>(exchange.connection);
         exchange.connection = static_cast<ConnectionId>(connection);
         m_highest = {std::max(m_highest.frame, frame), std::max(m_highest.connection, connection)};
-        if (options.keepsExchanges || options.observer) {
+        if (wantsOffsets()) {
             m_recordedOffsets->take(exchange, m_offsets);
         }
         if (options.frames != nullptr) {
@@ -367,6 +392,7 @@ private:
     const Take& m_take;
     CancelToken m_cancel;
     SegmentGaps m_gaps;
+    SegmentTransactions m_transactions;
     ClientSources m_clientSources;
     bool m_hasRepeatedClient = false;
     TopicFileReader m_files;

@@ -13,6 +13,7 @@ namespace brokerscope {
 
 struct LogProbeOptions;
 struct PartitionLog;
+struct PendingCommit;
 struct ShrunkIsr;
 
 struct GroupOffsetsOptions {
@@ -46,7 +47,8 @@ struct PartitionOffsets {
     bool isEndUnanswered = false;                  // the problem is that a broker gave no response
     std::int32_t leader = -1;                      // its broker id
     std::shared_ptr<const PartitionLog> log = {};  // null: it was not probed
-    std::shared_ptr<const ShrunkIsr> commitIsr = {};  // where its commits are stored; null: full, or unknown
+    std::shared_ptr<const ShrunkIsr> commitIsr = {};          // where its commits are stored; null: full, or unknown
+    std::shared_ptr<const PendingCommit> pendingCommit = {};  // null: no lasting transaction is known to hold one
 
     // The next offset that the group reads: committed, or a share group's start offset.
     std::int64_t position() const { return shareStart >= 0 ? shareStart : committed; }

@@ -53,13 +53,16 @@ void RecordedOffsets::take(const Exchange& exchange, std::vector<TimedOffsets>& 
     }
     if (m_probes != nullptr) {
         m_probes->take(exchange);
+        m_memory->commits.take(m_registry, exchange, {}, m_limits);
     }
 }
 
 void RecordedOffsets::endProbes() {
     if (const auto probes = std::exchange(m_probes, nullptr)) {
         for (const std::string& group : std::exchange(m_polled, {})) {
-            probes->addLogs(m_rounds.at(group).offsets, {});
+            TimedOffsets& round = m_rounds.at(group);
+            probes->addLogs(round.offsets, {});
+            m_memory->commits.addTo(round.offsets, round.timeMs);
         }
     }
 }

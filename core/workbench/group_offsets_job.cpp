@@ -1,9 +1,20 @@
 #include "core/workbench/group_offsets_job.h"
 
 #include "core/cluster/detail/log_probe_flow.h"
+#include "core/cluster/detail/pending_commit_flow.h"
 #include "core/cluster/group_lag_flow.h"
 
 namespace brokerscope {
+namespace {
+
+std::vector<GroupOffsets> withPendingCommits(std::vector<GroupOffsets> groups, const PendingCommits& commits) {
+    for (GroupOffsets& group : groups) {
+        commits.addTo(group, currentTime().wallMs);
+    }
+    return groups;
+}
+
+}  // namespace
 
 void GroupOffsetsJob::run() {
     const auto self = shared_from_this();
@@ -53,11 +64,17 @@ void GroupOffsetsJob::ask(const Endpoint& home) {
                   options.mayFetch = options.mayFetch && !self->m_session.settings().noRecords;
                   const auto probing = std::make_shared<LogProbeFlow>(context, std::move(options), flow->outcome(),
                                                                       flow->leaders(), currentTime().wallMs);
-                  runRounds(*self->m_session.pool(), context.registry, self->m_session.settings(), probing,
-                            [self, flow, probing, probes] {
-                                probes->memory->bytes += flow->bytes() + probing->bytes();
-                                self->finish(probing->outcome());
-                            });
+                  const auto pending =
+                      std::make_shared<PendingCommitFlow>(context, *probes, flow->outcome(), currentTime().wallMs);
+                  // They run side by side, and the later one ends the job.
+                  const auto done = [self, flow, probing, pending, probes, running = std::make_shared<int>(2)] {
+                      if (--*running == 0) {
+                          probes->memory->bytes += flow->bytes() + probing->bytes() + pending->bytes();
+                          self->finish(withPendingCommits(probing->outcome(), probes->memory->commits));
+                      }
+                  };
+                  runRounds(*self->m_session.pool(), context.registry, self->m_session.settings(), pending, done);
+                  runRounds(*self->m_session.pool(), context.registry, self->m_session.settings(), probing, done);
               });
 }
 

@@ -112,6 +112,11 @@ class Lag(unittest.TestCase):
         producer.begin_transaction()
         self.addCleanup(producer.abort_transaction)
         self.produce([b"x"], producer=producer)
+        upstream = Consumer(SETTINGS | {"group.id": f"{self.name}-upstream"})
+        self.addCleanup(upstream.close)
+        for _ in range(10):
+            upstream.commit(offsets=[TopicPartition(self.name, 1, 0)], asynchronous=False)
+        producer.send_offsets_to_transaction([TopicPartition(self.name, 1, 1)], upstream.consumer_group_metadata())
         began_ms = now_ms()
         verdict = self.describe()["offsets"][0]["verdict"]
         self.assertTrue(verdict != "blocked" or now_ms() - began_ms > 20_000, "the record's timestamp does not date it")
@@ -120,6 +125,11 @@ class Lag(unittest.TestCase):
         self.assertIn("open at offset 8", self.findings()["BLOCKED_BY_TRANSACTION"]["message"])
         self.commit(7)  # the marker
         self.row_when("verdict", "blocked", (*CLUSTER, "--no-records"))
+        self.name += "-upstream"
+        self.assertIn("holds the group's commit in __consumer_offsets-", self.row_when("verdict", "blocked")["reason"])
+        held = self.findings()["BLOCKED_BY_TRANSACTION"]["message"]
+        transactional_id = self.name.removesuffix("-upstream")
+        self.assertRegex(held, rf"of {transactional_id} \(producer id \d+\) .* group {self.name} .* Compaction")
 
     def test_deleted_records_are_counted(self):
         self.produce([b"x"] * 1000)

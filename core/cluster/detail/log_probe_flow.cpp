@@ -1,46 +1,15 @@
 #include "core/cluster/detail/log_probe_flow.h"
 
 #include "core/exchange/request_body.h"
-#include "core/exchange/request_frame.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
 
 namespace brokerscope {
 namespace {
 
-constexpr std::int16_t kMinProbeFetchVersion = 4;
-constexpr std::uint64_t kMaxProbeResponseBytes = 16'777'216;
 constexpr std::uint64_t kMaxCheapBatchBytes = 65'536;
 constexpr std::size_t kMaxDescribedTransactions = 500;  // of each coordinator
 constexpr std::int64_t kHiddenTransactionsPauseMs = 300'000;
-
-Result<ValueDraft> probeFetchBody(const GroupLagFlow::Context& context, int version,
-                                  const std::map<TopicAndPartition, ProbeFetch>& fetches) {
-    auto body = newRequestBody(context.registry, api_key::kFetch, version, context.choice);
-    if (!body) {
-        return body;
-    }
-    DraftStruct& root = body->root;
-    std::vector<DraftStruct> topics;
-    for (auto fetch = fetches.begin(); fetch != fetches.end();) {
-        const std::string& name = fetch->first.first;
-        DraftStruct& topic = topics.emplace_back(newElement(root, "Topics"));
-        std::vector<DraftStruct> partitions;
-        for (; fetch != fetches.end() && fetch->first.first == name; ++fetch) {
-            DraftStruct& partition = partitions.emplace_back(newElement(topic, "Partitions"));
-            setField(partition, "Partition", std::int64_t{fetch->first.second});
-            setField(partition, "FetchOffset", fetch->second.offset);
-            setField(partition, "PartitionMaxBytes", static_cast<std::int64_t>(fetch->second.bytes));
-        }
-        setField(topic, "Topic", DraftText{name});
-        setField(topic, "Partitions", arrayOf(std::move(partitions)));
-    }
-    setField(root, "ReplicaId", std::int64_t{-1});
-    setField(root, "MaxBytes", std::int64_t{kMaxProbeResponseBytes});
-    setField(root, "IsolationLevel", std::int64_t{fetches.begin()->second.readsCommitted ? 1 : 0});
-    setField(root, "Topics", arrayOf(std::move(topics)));
-    return body;
-}
 
 Result<ValueDraft> bodyWithTexts(const GroupLagFlow::Context& context, std::int16_t apiKey, int version,
                                  std::string_view field, const std::vector<std::string>& texts) {
@@ -161,9 +130,7 @@ void LogProbeFlow::planFetches() {
     }
     for (auto& [key, fetches] : requests) {
         addProbe(m_leaders.at(key.first), api_key::kFetch, [this, wanted = std::move(fetches)](int version) {
-            return version >= kMinProbeFetchVersion
-                       ? probeFetchBody(m_context, version, wanted)
-                       : failure(MessageId::Other, {"its leader does not support Fetch v4"});
+            return probeFetchBody(m_context, version, wanted);
         });
     }
 }
@@ -198,23 +165,15 @@ void LogProbeFlow::describeTransactions(const Endpoint& coordinator, const Excha
     }
 }
 
-void LogProbeFlow::addProbe(const Endpoint& broker, std::int16_t apiKey, MakeBody makeBody) {
+void LogProbeFlow::addProbe(const Endpoint& broker, std::int16_t apiKey, MakeProbeBody makeBody) {
     auto make = [this, broker, apiKey,
                  makeBody = std::move(makeBody)](const PreparedResult& result) -> std::optional<flow_step::Ask> {
-        if (!result) {
-            giveUp(broker, result.error().text());
+        auto probe = probeRequest(m_context, broker, apiKey, result, makeBody);
+        if (!probe) {
+            giveUp(broker, probe.error());
             return std::nullopt;
         }
-        std::int16_t version = ownRequestVersion(m_context.registry, result->get(), apiKey, m_context.choice);
-        if (apiKey == api_key::kFetch) {
-            version = std::min(version, kMaxProbeFetchVersion);
-        }
-        auto body = makeBody(version);
-        if (!body) {
-            giveUp(broker, body.error().text());
-            return std::nullopt;
-        }
-        return flow_step::Ask{broker, apiKey, version, std::move(*body)};
+        return std::move(*probe);
     };
     addRequest({broker, std::move(make), std::bind_front(&LogProbeFlow::take, this, broker, apiKey)});
 }

@@ -1,7 +1,6 @@
 #pragma once
 
-#include "core/cluster/group_lag_flow.h"
-#include "core/lag/detail/log_probes.h"
+#include "core/cluster/detail/probe_requests.h"
 
 namespace brokerscope {
 
@@ -31,14 +30,13 @@ private:
         bool isRecordWanted = false;
         std::uint64_t maxBatchBytes = 0;
     };
-    using MakeBody = std::function<Result<ValueDraft>(std::int16_t version)>;
 
     void selectPartitions();
     void planLookups();
     void planFetches();
     void planTransactions();
     void describeTransactions(const Endpoint& coordinator, const Exchange& list);
-    void addProbe(const Endpoint& broker, std::int16_t apiKey, MakeBody makeBody);
+    void addProbe(const Endpoint& broker, std::int16_t apiKey, MakeProbeBody makeBody);
     void take(const Endpoint& broker, std::int16_t apiKey, const AnsweredResult& result);
     void giveUp(const Endpoint& broker, const std::string& reason);
     std::string omission() const;

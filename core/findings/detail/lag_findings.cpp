@@ -5,6 +5,7 @@
 #include "core/base/detail/rounded_duration.h"
 #include "core/base/saturated.h"
 #include "core/groups/undated_time.h"
+#include "core/internal_topics/group_type.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -138,7 +139,7 @@ private:
                                                             one.isRestoreReported ? ", owner " + one.owner : ""));
             restore.isInferred = !one.isRestoreReported;
             m_tallies.hit("TASK_RESTORING", m_subject, restore);
-        } else if (one.state == LagState::Blocked) {
+        } else if (one.state == LagState::Blocked && one.pendingCommit == nullptr) {
             m_tallies.hit("BLOCKED_BY_TRANSACTION/cluster", m_subject,
                           occurrence(at, fmt::format("In {}, {}", name, one.reason)));
         } else if (isUnknown(at) && row(at).lag.value_or(0) < 0) {
@@ -252,6 +253,35 @@ private:
     FindingTallies& m_tallies;
     bool m_hasUnassignedRecords = false;
 };
+
+// One occurrence for each transaction, however many partitions wait for it.
+void reportPendingCommits(const GroupLag& lag, FindingTallies& tallies) {
+    std::set<RecordPlace> reported;
+    for (const PartitionVerdict& verdict : lag.status->partitions) {
+        const PendingCommit* commit = verdict.pendingCommit.get();
+        if (commit == nullptr || !reported.insert(commit->record).second) {
+            continue;
+        }
+        const std::string producer = producerText(commit->transactionalId, commit->producerId);
+        const std::string partition = fmt::format("{}-{}", kOffsetsTopic, commit->record.partition);
+        Occurrence held{.timeMs = lag.timeMs,
+                        .evidence = {},
+                        .records = {commit->record},
+                        .lastedMs = verdict.pendingMs,
+                        .values = {.isOngoing = true}};
+        if (commit->isAtEndOfFiles) {
+            held.detail = fmt::format("A transaction of {} holds a commit of group {} where the files of {} end",
+                                      producer, lag.group, partition);
+            tallies.hit("BLOCKED_BY_TRANSACTION/endOfFiles", {{}, lag.group}, held);
+        } else {
+            held.detail =
+                fmt::format("An open transaction of {} has held a commit of group {} for {}. Compaction of {} "
+                            "has stopped, and cannot pass offset {}",
+                            producer, lag.group, roundedDuration(verdict.pendingMs), partition, commit->record.offset);
+            tallies.hit("BLOCKED_BY_TRANSACTION/commit", {{}, lag.group}, held);
+        }
+    }
+}
 
 void reportTopicsBelowMinIsr(const std::map<std::string, GroupLag>& lags, FindingTallies& tallies) {
     std::map<std::string, std::pair<Occurrence, OutageReach>> topics;
@@ -385,6 +415,7 @@ void LagFindings::report(FindingTallies& tallies) const {
             !clock.empty() && !std::exchange(hasReportedClock, true)) {
             tallies.hit("CLOCK_OFFSET", {}, {.timeMs = lag.timeMs, .evidence = {}, .detail = clock});
         }
+        reportPendingCommits(lag, tallies);
         const std::vector<PartitionLag>& rows = *lag.partitions;
         for (std::size_t first = 0, end = 0; first < rows.size(); first = end) {
             while (end < rows.size() && rows[end].topic == rows[first].topic) {

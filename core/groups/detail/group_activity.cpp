@@ -65,7 +65,8 @@ void addLagProblems(const GroupLag& lag, std::vector<ActivitySpan>& spans) {
     }
     for (const PartitionVerdict& verdict : lag.status->partitions) {
         if (verdict.state >= LagState::Blocked) {
-            const std::int64_t sinceMs = saturatedDifference(lag.timeMs, std::max<std::int64_t>(verdict.stalledMs, 0));
+            const std::int64_t sinceMs =
+                saturatedDifference(lag.timeMs, std::max<std::int64_t>({verdict.stalledMs, verdict.pendingMs, 0}));
             spans.push_back({ActivityKind::Stalled, sinceMs, kStillGoing});
         }
         if (verdict.pause && verdict.movedTask.empty()) {

@@ -44,6 +44,11 @@ bool isLagUrgent(LagState state) {
     return state >= LagState::Stuck;
 }
 
+std::string producerText(const std::string& transactionalId, std::int64_t producerId) {
+    return transactionalId.empty() ? fmt::format("producer id {}", producerId)
+                                   : fmt::format("{} (producer id {})", transactionalId, producerId);
+}
+
 std::string stallDurationText(const PartitionVerdict& verdict) {
     return (verdict.isStallOlder ? "at least " : "") + roundedDuration(verdict.stalledMs);
 }

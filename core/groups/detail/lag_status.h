@@ -40,6 +40,17 @@ struct CommitPause {
     std::int64_t lengthMs() const { return toMs - fromMs; }
 };
 
+// A commit in __consumer_offsets whose transaction is open. Times are ms since 1970.
+struct PendingCommit {
+    RecordPlace record = {};
+    std::int64_t producerId = -1;
+    std::string transactionalId = {};  // empty: unknown
+    std::int64_t writtenMs = -1;       // by the coordinator's clock
+    std::int64_t seenFromMs = -1;      // it was open from then until `seenUntilMs`, by the clock of the readings
+    std::int64_t seenUntilMs = -1;
+    bool isAtEndOfFiles = false;  // only other partitions have later records, so the files may just lack its marker
+};
+
 // What the lag of one partition means. Numbers of -1 are unknown or do not apply.
 struct PartitionVerdict {
     LagState state = LagState::Unknown;
@@ -69,6 +80,8 @@ struct PartitionVerdict {
     bool isRestoreReported = false;         // Restoring is no guess
     std::string movedTask = {};             // that a new owner had for the end of `pause`
     std::int64_t deletedInPause = 0;        // offsets that the commit then jumped over
+    std::int64_t pendingMs = -1;            // for how long a transaction has held a commit that it waits for
+    std::shared_ptr<const PendingCommit> pendingCommit = {};  // that commit, once it is a finding
 };
 
 // What would settle the verdicts on a group that are still open.
@@ -121,6 +134,8 @@ std::string partitionOfLag(const PartitionLag& partition);
 // "2.5/s"; "-" below 0.
 std::string hourlyRateText(std::int64_t perHour);
 
+// "billing-1 (producer id 7)", or "producer id 7"
+std::string producerText(const std::string& transactionalId, std::int64_t producerId);
 // "at least 15 s"
 std::string stallDurationText(const PartitionVerdict& verdict);
 // A message about LagStatus::clockAheadMs; empty: the difference is too small to matter.

@@ -189,6 +189,9 @@ std::shared_ptr<const LagStatus> LagAnalysis::judge(const TimedOffsets& reading,
     ClockOffset clock = m_clock.offset(history.commits.shiftMs);
     clock.aheadMs = std::min(clock.aheadMs, history.commits.maxAheadMs);
     auto status = std::make_shared<LagStatus>(judgeLag(reading, history, timeline, clock));
+    if (std::ranges::any_of(status->partitions, [](const auto& one) { return one.pendingMs >= kMinBehindMs; })) {
+        history.heldUntilMs = reading.timeMs;
+    }
     MemberTimeouts& timeouts = m_timeouts[offsets.group];
     timeouts.dropDeparted(timeline);
     const std::int64_t aheadMs = clock.isKnown ? clock.aheadMs - history.commits.shiftMs : 0;

@@ -3,6 +3,8 @@
 #include "core/base/detail/rounded_duration.h"
 #include "core/groups/detail/group_tasks.h"
 #include "core/groups/member_names.h"
+#include "core/internal_topics/group_type.h"
+#include "core/lag/detail/lag_trend.h"
 #include "core/lag/detail/partition_owners.h"
 
 #include <cmath>
@@ -15,7 +17,8 @@ constexpr std::int64_t kMinRunMs = 5'000;        // a group that committed for l
 constexpr std::int64_t kMaxMarkDelayMs = 2'000;  // between a commit's record and its mark in the timeline
 constexpr std::int64_t kMinStillMs = 6'000;      // a little more than the default commit interval
 constexpr std::string_view kConsoleGroupPrefix = "console-consumer-";  // such a group is used only once
-constexpr double kMinCatchUpShare = 1.1;  // of the write rate; less may be an error of the measurement
+constexpr double kMinCatchUpShare = 1.1;         // of the write rate; less may be an error of the measurement
+constexpr std::int64_t kMinSeenPendingMs = 500;  // two readings
 constexpr double kHourMs = 3'600'000;
 
 // -1 for a negative value.
@@ -123,6 +126,7 @@ private:
             one.isRestoring = isRestoring(offsets, one, owner);
         }
         const std::vector<ProgressVerdict> verdicts = judgeProgress(series, m_activity, m_nowMs);
+        const std::shared_ptr<const PendingCommit> pendingOfOwner = oldestPendingCommit(positions);
         for (std::size_t at = 0; at < positions.size(); ++at) {
             const PartitionOffsets& offsets = m_offsets.partitions[positions[at]];
             const JudgedPartition one{offsets,
@@ -136,7 +140,12 @@ private:
                 one.status.ownerId = m_timeline.lanes.members[static_cast<std::size_t>(owner)].memberId;
             }
             addFigures(one);
+            const bool neededReadings = m_status.needs.readings;
             judge(one, owner != MemberIndex::None);
+            judgePendingCommit(one, pendingOfOwner);
+            if (one.status.pendingCommit != nullptr) {
+                m_status.needs.readings = neededReadings;
+            }
             judgePause(one);
             addNeeds(one);
         }
@@ -157,7 +166,8 @@ private:
         if (lacksAge) {
             m_status.ageMs = -1;
         }
-        m_status.needs.clock = !m_clock.isKnown && m_status.worst > LagState::Ok;
+        m_status.needs.readings = m_status.needs.readings || m_hasUndatedCommit;
+        m_status.needs.clock = !m_clock.isKnown && (m_status.worst > LagState::Ok || m_hasUndatedCommit);
     }
 
     void addFigures(const JudgedPartition& one) const {
@@ -239,6 +249,62 @@ private:
         }
     }
 
+    std::shared_ptr<const PendingCommit> oldestPendingCommit(const std::vector<std::size_t>& positions) const {
+        std::shared_ptr<const PendingCommit> oldest;
+        for (const std::size_t at : positions) {
+            const std::shared_ptr<const PendingCommit>& commit = m_offsets.partitions[at].pendingCommit;
+            if (commit != nullptr && (oldest == nullptr || commit->record < oldest->record)) {
+                oldest = commit;
+            }
+        }
+        return oldest;
+    }
+
+    // With a wrong clock every transaction seems old, so its timestamp counts only once it was seen to last.
+    std::int64_t datePendingCommit(const PendingCommit& commit) {
+        const std::int64_t seenMs = commit.seenUntilMs - commit.seenFromMs;
+        const std::int64_t stampedMs = commit.seenUntilMs - m_clock.aheadMs - commit.writtenMs;
+        if (seenMs >= (m_clock.isKnown ? kMinSeenPendingMs : kMinMeasuredMs)) {
+            return std::max(seenMs, stampedMs);
+        }
+        m_hasUndatedCommit = m_hasUndatedCommit || !m_clock.isKnown || stampedMs >= kMinOpenTransactionMs;
+        return seenMs;
+    }
+
+    // A consumer fetches the offsets of all its partitions together, so it waits for a pending commit in any of them.
+    void judgePendingCommit(const JudgedPartition& one, const std::shared_ptr<const PendingCommit>& ofOwner) {
+        PartitionVerdict& status = one.status;
+        const bool isHeld = one.offsets.pendingCommit != nullptr;
+        const std::shared_ptr<const PendingCommit>& commit = isHeld ? one.offsets.pendingCommit : ofOwner;
+        const bool isStill =
+            status.state == LagState::Stuck || status.state == LagState::Stopped ||
+            (status.state == LagState::Unknown && (isHeld || one.measured.progress == Progress::Silent));
+        const std::optional<UnreadRecord>& next = one.history.log().oldest;
+        if (commit == nullptr ||
+            !(isHeld || isStill ||
+              (status.state == LagState::Blocked && next && next->producerId == commit->producerId))) {
+            return;
+        }
+        status.pendingMs = datePendingCommit(*commit);
+        const std::int64_t overdueMs = ProgressSeries{.intervalMs = m_groupIntervalMs}.overdueMs(kMinOpenTransactionMs);
+        const bool isOverdue =
+            status.pendingMs >= kMaxUsualTransactionMs || (m_groupIntervalMs >= 0 && status.pendingMs >= overdueMs);
+        const std::string reason = fmt::format("an open transaction of {} holds the group's commit in {}-{}",
+                                               producerText(commit->transactionalId, commit->producerId), kOffsetsTopic,
+                                               commit->record.partition);
+        if (isOverdue || commit->isAtEndOfFiles) {
+            status.pendingCommit = commit;
+        }
+        if (commit->isAtEndOfFiles) {
+            one.conclude(LagState::Unknown, reason + " where its files end");
+        } else if (isOverdue && status.state != LagState::Expired) {
+            one.conclude(LagState::Blocked, fmt::format("{}, and has stopped that partition's compaction for {}",
+                                                        reason, roundedDuration(status.pendingMs)));
+        } else if (isStill) {
+            one.conclude(LagState::Unknown, reason);
+        }
+    }
+
     void addNeeds(const JudgedPartition& one) {
         const PartitionOffsets& offsets = one.offsets;
         const bool isStill = one.status.state == LagState::Unknown && one.status.mayBeOld &&
@@ -253,7 +319,9 @@ private:
             one.series.commits.hasChanged() && afterCommitMs < one.series.measuredSinceMs) {
             m_status.needs.pastEnds.insert(afterCommitMs);
         }
-        const bool isUnexplained = (isStill && one.status.stalledMs >= 0) || one.status.state == LagState::Inactive;
+        const bool lacksInterval = one.status.pendingMs >= kMinOpenTransactionMs && one.status.pendingCommit == nullptr;
+        const bool isUnexplained =
+            (isStill && one.status.stalledMs >= 0) || one.status.state == LagState::Inactive || lacksInterval;
         m_status.needs.history = m_status.needs.history || (isUnexplained && m_history.commits.sinceMs < 0);
     }
 
@@ -284,6 +352,9 @@ private:
             leaveOpen(one, transactionText(one));
         } else if (!m_group.isKnown) {
             one.conclude(LagState::Unknown, "the group's members are not known");
+        } else if (isStuck && wasHeldRecently(one)) {
+            leaveOpen(one, "it has not committed since an open transaction held the group's commit");
+            one.status.stalledMs = std::min(one.status.stalledMs, m_nowMs - m_history.heldUntilMs);
         } else if (isStuck) {
             one.conclude(LagState::Stuck, stallText(one));
         } else if (!m_group.hasMembers && !m_isAssignOnly) {
@@ -303,6 +374,11 @@ private:
         } else {
             leaveOpen(one, "it advances, but was not observed for long enough to compare reading with writing");
         }
+    }
+
+    // Its consumer gets as long as a new owner.
+    bool wasHeldRecently(const JudgedPartition& one) const {
+        return m_nowMs - m_history.heldUntilMs < one.series.overdueMs(kMinSilentOwnerMs);
     }
 
     bool isNewlyOwned(const JudgedPartition& one) const {
@@ -361,9 +437,9 @@ private:
         const PartitionLog& log = one.history.log();
         std::string producer;
         if (log.transaction) {
-            producer = fmt::format(" of {} (producer id {})", log.transaction->id, log.transaction->producerId);
+            producer = " of " + producerText(log.transaction->id, log.transaction->producerId);
         } else if (log.oldest) {
-            producer = fmt::format(" of producer id {}", log.oldest->producerId);
+            producer = " of " + producerText({}, log.oldest->producerId);
         }
         return fmt::format("a transaction{} has been open at offset {} for {}{}", producer, one.offsets.lastStable,
                            one.measured.maxWaitedMs == one.measured.waitedMs ? "" : "at least ",
@@ -425,6 +501,8 @@ private:
         if (start.offset - pause->offset > 1 && start.offset <= pause->nextOffset && !isPurged(one)) {
             one.status.deletedInPause = start.offset - pause->offset;
             one.status.pause = pause;
+        } else if (pause->fromMs <= m_history.heldUntilMs && m_history.heldUntilMs <= pause->toMs) {
+            return;
         } else if (one.measured.wasStalled) {
             one.status.pause = pause;
             one.status.movedTask = one.measured.wasStallOfNewOwner ? taskName(one) : std::string();
@@ -447,8 +525,9 @@ private:
     std::int64_t m_lastCommitMs = -1;
     std::map<std::string, std::int64_t> m_topicCommitsMs;  // the last one; 0: none was seen
     bool m_hasCommits = false;
-    bool m_hasMoved = false;      // any offset, between our readings
-    bool m_isAssignOnly = false;  // it commits without members
+    bool m_hasMoved = false;          // any offset, between our readings
+    bool m_isAssignOnly = false;      // it commits without members
+    bool m_hasUndatedCommit = false;  // a pending one that may be old
     LagStatus m_status;
 };
 

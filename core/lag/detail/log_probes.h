@@ -2,7 +2,9 @@
 
 #include "core/exchange/exchange.h"
 #include "core/lag/detail/fetched_batches.h"
+#include "core/lag/detail/pending_commits.h"
 #include "core/lag/group_offsets.h"
+#include "core/topology/endpoint.h"
 #include "core/value/node_ref.h"
 
 #include <atomic>
@@ -26,6 +28,9 @@ struct ProbeMemory {
     std::map<TopicAndPartition, Log> logs;
     std::map<std::string, std::uint64_t> batchBytes;  // the size of the latest batch, by topic
     std::int64_t transactionsHiddenUntilMs = 0;
+    PendingCommits commits;
+    std::vector<std::optional<Endpoint>> offsetsLeaders;  // by partition of __consumer_offsets; empty: not known
+    std::int64_t offsetsTopicHiddenUntilMs = 0;
     std::atomic<std::uint64_t> bytes = 0;  // of all requests and responses of the readings
 };
 

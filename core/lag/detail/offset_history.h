@@ -72,6 +72,7 @@ struct GroupHistory {
     std::map<TopicAndPartition, OffsetHistory> partitions = {};
     RecordedCommits commits = {};
     std::int64_t firstReadingMs = -1;
+    std::int64_t heldUntilMs = -1;  // the last reading in which a transaction had held a commit for long
 
     const OffsetHistory& of(const std::string& topic, std::int32_t partition) const;  // an empty one if it has none
 };

@@ -9,9 +9,6 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::int64_t kMinOpenTransactionMs = 30'000;
-// By default a coordinator aborts a transaction after 60 s, and looks for those every 10 s.
-constexpr std::int64_t kMaxUsualTransactionMs = 70'000;
 constexpr std::int64_t kMaxPollGapMs = 120'000;      // a consumer that has read all of such a recent poll is current
 constexpr std::int64_t kMaxRise = 5;                 // of one commit interval over the previous
 constexpr std::int64_t kMaxPlannedWaitMs = 300'000;  // the default max.poll.interval.ms

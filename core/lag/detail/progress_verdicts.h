@@ -10,6 +10,9 @@ inline constexpr std::int64_t kMinBehindMs = 20'000;
 inline constexpr std::int64_t kMinStuckRecordMs = 30'000;
 // A killed member keeps its partitions for a session, 45 s by default, and its successor has to commit.
 inline constexpr std::int64_t kMinSilentOwnerMs = 60'000;
+inline constexpr std::int64_t kMinOpenTransactionMs = 30'000;
+// By default a coordinator aborts a transaction after 60 s, and looks for those every 10 s.
+inline constexpr std::int64_t kMaxUsualTransactionMs = 70'000;
 // Timestamps track arrival if the newest one is this close to the time of the reading.
 inline constexpr std::int64_t kTimestampToleranceMs = 10'000;
 

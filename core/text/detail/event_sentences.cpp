@@ -181,9 +181,10 @@ void addLagProblemEvents(const GroupLag& lag, std::vector<EventSentence>& events
     for (const auto& [state, positions] : byState) {
         const std::size_t worst =
             std::ranges::max(positions, {}, [&](std::size_t at) { return verdicts[at].stalledMs; });
-        const std::int64_t stalledMs = state == LagState::Growing || state == LagState::Dropping
-                                           ? 0
-                                           : std::max<std::int64_t>(verdicts[worst].stalledMs, 0);
+        const std::int64_t stalledMs =
+            state == LagState::Growing || state == LagState::Dropping
+                ? 0
+                : std::max<std::int64_t>({verdicts[worst].stalledMs, verdicts[worst].pendingMs, 0});
         events.push_back({.fromMs = saturatedDifference(lag.timeMs, stalledMs),
                           .toMs = kStillGoing,
                           .message = lagProblemSentence(lag, worst, positions.size()),

@@ -171,7 +171,7 @@ std::vector<SelectionDetails> GroupDetails::partitionSections(std::uint32_t part
         }
     }
     if (!row || !row->verdict->hasUnread || row->verdict->state < LagState::Inactive ||
-        row->verdict->state == LagState::Restoring) {
+        row->verdict->state == LagState::Restoring || row->verdict->pendingMs >= 0) {
         return {details, rebalanceSection()};
     }
     const TopicRecordPlace next{row->offsets->topic, row->offsets->partition, row->verdict->unreadOffset};

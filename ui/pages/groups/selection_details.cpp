@@ -246,6 +246,9 @@ SelectionDetails partitionDetails(const GroupNow& group, std::uint32_t partition
     if (row && interval < 0 && row->verdict->lastCommit.offset >= 0) {
         evidence = {.source = EventSource::Offsets, .record = row->verdict->lastCommit};
     }
+    if (row && interval < 0 && row->verdict->pendingCommit != nullptr) {
+        evidence = {.source = EventSource::Offsets, .record = row->verdict->pendingCommit->record};
+    }
     addEvidenceDetail(details, evidence);
     return details;
 }

@@ -48,6 +48,15 @@ protected:
         for (const Partition& partition : partitions) {
             read(partition, query.options().probes->pastTimes.at("g"));
         }
+        if (m_pendingSecond) {
+            const PendingCommit pending{{12, 40},        7, "tx", msAt(*m_pendingSecond), msAt(kLastSecond - 1),
+                                        m_reading.timeMs};
+            addPendingCommit(m_reading.offsets, "t", 0, std::make_shared<const PendingCommit>(pending));
+        }
+        judge();
+    }
+
+    void judge() {
         m_lag.addReading(m_reading, kStartMs);
         GroupLag lag = lagOf(m_reading, SchemaRegistry::embedded());
         lag.status = m_lag.judge(m_reading, *m_timeline);
@@ -72,6 +81,7 @@ protected:
     std::int64_t m_logStart = 0;
     std::vector<std::int64_t> m_restartSeconds;  // after the departure; each lasts 3 s
     bool m_mayRead = true;
+    std::optional<std::int64_t> m_pendingSecond;  // since then a transaction holds a commit in partition 0
     LagAnalysis m_lag;
     TimedOffsets m_reading{msAt(kLastSecond), {"g", 0, {}, {}}};
     std::vector<PartitionVerdict> m_verdicts;
@@ -145,6 +155,39 @@ private:
     std::shared_ptr<TimelineSnapshot> m_timeline = std::make_shared<TimelineSnapshot>();
     std::map<std::int32_t, std::int64_t> m_committed;
 };
+
+TEST_F(LagOfAGroup, APendingCommitBlocksAllPartitionsOfItsConsumerAndBlamesNoRecord) {
+    m_pendingSecond = 400;
+    play({{perSecond(10), perSecond(10, 400)}, {perSecond(10), perSecond(10, 400)}});
+    EXPECT_EQ(std::ranges::count(m_verdicts, LagState::Blocked, &PartitionVerdict::state), 2);
+    ASSERT_THAT(codes(), ElementsAre("BLOCKED_BY_TRANSACTION"));
+    EXPECT_EQ(m_findings[0].message,
+              "An open transaction of tx (producer id 7) has held a commit of group g for 3 min "
+              "20 s. Compaction of __consumer_offsets-12 has stopped, and cannot pass offset 40");
+    EXPECT_TRUE(m_findings[0].blockingRecords.empty());
+
+    m_reading.offsets.partitions[0].pendingCommit = nullptr;
+    m_reading.timeMs += 5'000;
+    judge();
+    EXPECT_EQ(m_verdicts[0].state, LagState::Unknown) << "its consumer has had no time to commit";
+    m_reading.timeMs += 60'000;
+    judge();
+    EXPECT_THAT(codes(), ElementsAre("CONSUMER_STUCK"));
+}
+
+TEST_F(LagOfAGroup, APendingCommitBlocksAGroupWithoutMembers) {
+    m_departureSecond = 400;
+    m_pendingSecond = 400;
+    play({{perSecond(10), perSecond(10, 400)}, {perSecond(10), perSecond(10, 400)}});
+    EXPECT_EQ(std::ranges::count(m_verdicts, LagState::Blocked, &PartitionVerdict::state), 2);
+}
+
+TEST_F(LagOfAGroup, ARecentPendingCommitOfAHealthyGroupIsNothing) {
+    m_pendingSecond = kLastSecond - 15;
+    play({{perSecond(10), perSecond(10)}});
+    EXPECT_EQ(m_verdicts[0].state, LagState::Ok);
+    EXPECT_THAT(codes(), ElementsAre());
+}
 
 TEST_F(LagOfAGroup, RareCommitsAreHealthy) {
     m_commitSeconds = 120;
