@@ -20,7 +20,7 @@ sys.path.insert(0, str(PROJECT / "scripts/checks"))
 from header_declarations import Headers, ParseError, Property, is_public, read_headers  # noqa: E402
 
 # Oldest first.
-RELEASES = ("b457a55a", "10f86e45", "4e3b6fce", "964ccef0", "a97491c4")
+RELEASES = ("b457a55a", "10f86e45", "4e3b6fce", "964ccef0", "a97491c4", "c442fc01")
 # By release, the declarations that changed in the next one. Restoring them would break programs written for that one.
 # They are still compared with the later releases. docs/upgrading.md has the upgrade step of each.
 EXCEPTIONS: dict[str, tuple[str, ...]] = {

@@ -15,7 +15,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 JSON_KEYS = tomllib.loads((HERE.parents[1] / "app/cli/json_keys.toml").read_text(encoding="utf-8"))
-RELEASES = ["b457a55a", "10f86e45", "4e3b6fce", "964ccef0", "a97491c4"]
+RELEASES = ["b457a55a", "10f86e45", "4e3b6fce", "964ccef0", "a97491c4", "c442fc01"]
 INPUTS = HERE / RELEASES[0]
 GROUPS = "../../kafka/data/groups"
 PAYLOADS = "../../payloads/data"
@@ -127,6 +127,13 @@ OFFLINE = {
     "findings-min-isr": f"findings {SCENARIOS}/lag-min-isr-during.bsrec.zst",
     "findings-period": "findings ../a97491c4/text_logs/consumer.log --since 2026-03-02T00:00 --until 2026-03-03T00:00",
     "findings-episodes": "findings ../a97491c4/workspace.bsrec",
+    "findings-restoring": "findings ../c442fc01/workspace.bsrec",
+    "findings-dropped": f"findings {SCENARIOS}/lag-share-state.bsrec.zst",
+    "findings-migration": f"findings {SCENARIOS}/migration-refused.pcap.zst",
+    "groups-watch-restoring": f"groups watch views-new-b --file {SCENARIOS}/lag-streams-restoring.bsrec.zst --report",
+    "groups-watch-migration": f"groups watch billing-b --file {SCENARIOS}/lag-migration-half-done.bsrec.zst --report",
+    "encode-message-set": "encode Produce --version 2 --body "
+    '{"topicData":[{"name":"orders","partitionData":[{"records":{"magic":1,"batch":[{"timestamp":1,"value":"v"}]}}]}]}',
 }
 # Commands that no release has, so that only their keys are checked.
 UNRELEASED = {}
@@ -174,6 +181,8 @@ LIVE = {
     '{"filters":[{"resourceTypeFilter":"TOPIC","resourceNameFilter":"orders","patternTypeFilter":"LITERAL",'
     '"principalFilter":null,"hostFilter":null,"operation":"ANY","permissionType":"ANY"}]}',
     "proxy-combined-rules": "proxy --listen 0 --rules ../a97491c4/faults.rules -- true",
+    "preview-run": "run ../964ccef0/collection --dry-run",
+    "preview-replay": "recording ../4e3b6fce/run.bsrec --replay --dry-run",
     # The rest changes offsets, so the order matters.
     "groups-reset": "groups reset billing --topic orders:0 --to -2 --yes",
     "produce": "produce customers:0 --yes",
@@ -190,7 +199,7 @@ LIVE = {
 PLAIN_TEXT = {"decode-repair", "send-csv"}
 # Of these only the JSON type is compared: sentences may be reworded, and some values differ in each live run.
 SENTENCE_KEYS = {"advice", "cause", "error", "help", "hiddenBecause", "info", "message", "next", "note", "why", "words"}
-SENTENCE_KEYS |= {"consequence", "explanation", "problems", "reason", "rule", "title", "problem", "warnings"}
+SENTENCE_KEYS |= {"consequence", "explanation", "problems", "reason", "rule", "title", "problem", "warnings", "caveats"}
 VOLATILE = {"port", "clusterId", "topicId", "timestamp", "correlationId", "finalizedFeaturesEpoch"}
 VOLATILE |= {"connectMs", "queuedMs", "sendMs", "waitMs", "receiveMs", "ms", "address", "bootstrap", "brokers"}
 # In a live run a rate is a number or null, depending on the time since the last write or commit.

@@ -21,6 +21,8 @@ TEST(ReleasedLibrary, EveryIncludePathResolves) {
     std::ranges::copy(releasedList("headers.txt", "4e3b6fce"), std::back_inserter(headers));
     std::ranges::copy(releasedList("headers.txt", "964ccef0"), std::back_inserter(headers));
     std::ranges::copy(releasedList("headers.txt", "a97491c4"), std::back_inserter(headers));
+    std::ranges::copy(releasedList("headers.txt", "c442fc01"), std::back_inserter(headers));
+    ASSERT_THAT(headers, ::testing::Contains("core/topology/topic_ids.h"));
     ASSERT_THAT(headers, ::testing::Contains("core/findings/occurrence.h"));
     ASSERT_THAT(headers, ::testing::Contains("core/records/partitioner.h"));
     ASSERT_THAT(headers, ::testing::Contains("core/text_logs/text_logs.h"));
@@ -48,6 +50,8 @@ TEST(ReleasedLibrary, EveryLaterDiagnosticCodeHasItsMessage) {
     auto codes = releasedList("diagnostic_codes.txt", "10f86e45");
     std::ranges::copy(releasedList("diagnostic_codes.txt", "4e3b6fce"), std::back_inserter(codes));
     std::ranges::copy(releasedList("diagnostic_codes.txt", "964ccef0"), std::back_inserter(codes));
+    std::ranges::copy(releasedList("diagnostic_codes.txt", "c442fc01"), std::back_inserter(codes));
+    ASSERT_THAT(codes, ::testing::Contains("BATCH_IN_OLD_PRODUCE"));
     ASSERT_THAT(codes, ::testing::Contains("BROKER_LOST"));
     ASSERT_THAT(codes, ::testing::Contains("SCHEMA_NOT_FOUND"));
     ASSERT_THAT(codes, ::testing::Contains("PROXY_NO_RESPONSE"));
