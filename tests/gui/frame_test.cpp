@@ -81,6 +81,11 @@ TEST_F(FrameOfTheWindow, ThePaletteLeadsToApisFieldsAndErrorCodes) {
     EXPECT_EQ(m_window.reference().target().name, QStringLiteral("OffsetCommit"));
     goTo("reference metadata", "Metadata · reference");
     EXPECT_EQ(m_window.reference().target().name, QStringLiteral("Metadata"));
+    goTo("fetch v15", "Fetch v15 · reference");
+    EXPECT_EQ(m_window.reference().target().toText(), QStringLiteral("api:Fetch:15"));
+    auto* palette = m_window.findChild<QuickGo*>();
+    palette->setText(QStringLiteral("fetch"));
+    EXPECT_FALSE(palette->offers().contains(QStringLiteral("Fetch v15 · reference"))) << "only if it is asked for";
 }
 
 TEST_F(FrameOfTheWindow, ColoursAndTheSizeOfTextAreChosenByKeyOrInThePalette) {

@@ -59,7 +59,9 @@ void QuickGo::offer() {
         const auto has = [&one](const QString& word) {
             return one.name.contains(word, Qt::CaseInsensitive) || one.detail.contains(word, Qt::CaseInsensitive);
         };
-        if (!words.isEmpty() && std::ranges::all_of(words, has)) {
+        const bool hasRequiredWord =
+            one.requiredWord.isEmpty() || words.contains(one.requiredWord, Qt::CaseInsensitive);
+        if (!words.isEmpty() && hasRequiredWord && std::ranges::all_of(words, has)) {
             m_offered.push_back(&one);
         }
     }

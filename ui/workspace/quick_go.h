@@ -16,6 +16,7 @@ struct Destination {
     QString detail;  // what it is: "topic", "API 3", a shortcut
     QString icon;
     std::function<void()> go;
+    QString requiredWord = {};  // it is offered only if this word is typed whole; empty: none
 };
 
 // The command palette. Typing offers the destinations that have every word, those that are called so first, then those

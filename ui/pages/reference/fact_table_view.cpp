@@ -22,8 +22,6 @@ namespace brokerscope {
 namespace {
 
 constexpr int kFactFilterWidth = 240;
-constexpr int kWidestColumn = 260;
-constexpr int kCellPadding = 22;
 constexpr int kTableHeight = 620;
 constexpr int kDetailHeight = 150;
 
@@ -54,6 +52,7 @@ void FactTableView::setUpTable(const QString& name) {
     m_table = makePlainTable(*m_filtered, name, this);
     m_table->setItemDelegate(new FactDelegate(*m_table, *m_table->horizontalHeader()));
     m_table->setFrameShape(QFrame::NoFrame);
+    growColumns(*m_table);
     m_table->setSortingEnabled(true);
     m_table->horizontalHeader()->setSortIndicatorClearable(true);
     m_table->sortByColumn(-1, Qt::AscendingOrder);
@@ -89,30 +88,15 @@ void FactTableView::setUpDetail(Parts parts) {
 void FactTableView::setTable(FactTable table) {
     const QStringList columns = table.columns;
     m_model->setTable(std::move(table));
-    if (columns != m_fittedColumns) {
-        m_fittedColumns = columns;
+    if (columns != m_titles) {
+        m_titles = columns;
         m_table->sortByColumn(-1, Qt::AscendingOrder);
-        fitColumns();
+        for (int column = 0; column < m_model->columnCount(); ++column) {
+            m_table->setColumnHidden(column, m_model->table().detailColumns.contains(column));
+        }
     }
     showRemark();
     showDetail();
-}
-
-// As wide as their texts. Those of long ones share what is left, or the last has it.
-void FactTableView::fitColumns() {
-    const FactTable& table = m_model->table();
-    QHeaderView* header = m_table->horizontalHeader();
-    header->setStretchLastSection(false);
-    for (int column = 0; column < m_model->columnCount(); ++column) {
-        int widest = header->fontMetrics().horizontalAdvance(table.columns[column]);
-        for (const FactTable::Row& row : table.rows) {
-            widest = std::max(widest, m_table->fontMetrics().horizontalAdvance(row.cells.value(column)));
-        }
-        header->setSectionHidden(column, table.detailColumns.contains(column));
-        header->setSectionResizeMode(column, widest > kWidestColumn ? QHeaderView::Stretch : QHeaderView::Interactive);
-        header->resizeSection(column, std::min(widest, kWidestColumn) + kCellPadding);
-    }
-    header->setStretchLastSection(header->stretchSectionCount() == 0);
 }
 
 void FactTableView::showRemark() {

@@ -43,7 +43,6 @@ protected:
 private:
     void setUpTable(const QString& name);
     void setUpDetail(Parts parts);
-    void fitColumns();
     void showRemark();
     void showDetail();
     void follow(const QModelIndex& index);
@@ -54,7 +53,7 @@ private:
     SearchField* m_filter = nullptr;
     QTableView* m_table = nullptr;
     QTextBrowser* m_detail = nullptr;  // null: none
-    QStringList m_fittedColumns;       // titles of the table whose columns were fitted
+    QStringList m_titles;              // of the columns that are shown
 };
 
 }  // namespace brokerscope

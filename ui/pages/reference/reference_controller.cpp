@@ -118,6 +118,14 @@ void ReferenceController::addDestinations(std::vector<Destination>& all) {
                                       {.page = id(), .view = {{QStringLiteral("target"), target}}}));
         }
     }
+    for (const ApiInfo& api : context().reading.registry().apis()) {
+        for (int version = api.request.min; version <= api.request.max; ++version) {
+            const QString word = QStringLiteral("v%1").arg(version);
+            all.push_back(destination(QString::fromStdString(api.name) + u' ' + word, tr("reference"),
+                                      {id(), {.apiKey = api.key, .version = version}}));
+            all.back().requiredWord = word;
+        }
+    }
     if (m_fields) {
         all.insert(all.end(), m_fields->begin(), m_fields->end());
     } else {

@@ -6,6 +6,7 @@
 
 #include <QEvent>
 #include <QHeaderView>
+#include <QRegularExpression>
 #include <QSignalBlocker>
 #include <QTreeView>
 #include <QVBoxLayout>
@@ -62,15 +63,22 @@ void ReferenceList::setUpView() {
     m_view->header()->setMinimumSectionSize(1);
     fitNumbers();
     openSections(false);
-    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex& current) {
-        if (auto target =
-                ReferenceTarget::fromText(current.siblingAtColumn(0).data(ReferenceListModel::TargetRole).toString())) {
-            if (target->kind == ReferenceTarget::Kind::ErrorCodes) {
-                target->number = m_model->errorCodeNamed(m_filter->text().trimmed());
-            }
-            Q_EMIT chosen(*target);
-        }
-    });
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &ReferenceList::reportChosen);
+}
+
+void ReferenceList::reportChosen(const QModelIndex& current) {
+    const QModelIndex entry = m_filtered->mapToSource(current.siblingAtColumn(0));
+    auto target = ReferenceTarget::fromText(entry.data(ReferenceListModel::TargetRole).toString());
+    if (!target) {
+        return;
+    }
+    const QString filter = m_filter->text().trimmed();
+    if (target->kind == ReferenceTarget::Kind::ErrorCodes) {
+        target->number = m_model->errorCodeNamed(filter);
+    } else {
+        target->number = m_model->versionMatching(entry, filter);
+    }
+    Q_EMIT chosen(*target);
 }
 
 void ReferenceList::fitNumbers() {
@@ -124,20 +132,35 @@ void ReferenceList::focusFilter() {
 
 void ReferenceList::goToList() {
     m_view->setFocus(Qt::OtherFocusReason);
-    m_view->setCurrentIndex(bestMatch());
+    const QModelIndex best = bestMatch();
+    if (best != m_view->currentIndex()) {
+        m_view->setCurrentIndex(best);
+    } else if (m_model->versionMatching(m_filtered->mapToSource(best), m_filter->text()) >= 0) {
+        reportChosen(best);
+    }
 }
 
-// The first entry whose name has the words; else the first that has them elsewhere.
+// The entry that is called so, apart from a version; else the first whose name has the words; else the first that has
+// them elsewhere.
 QModelIndex ReferenceList::bestMatch() const {
-    const QString wanted = m_filter->text().trimmed();
+    static const QRegularExpression kVersionWord(QStringLiteral(R"(\b[vV]\d+\b)"));
+    const QString wanted = m_filter->text().remove(kVersionWord).trimmed();
+    QModelIndex firstNamed;
     for (int section = 0; section < m_filtered->rowCount(); ++section) {
         const QModelIndex parent = m_filtered->index(section, 0);
         for (int row = 0; row < m_filtered->rowCount(parent); ++row) {
             const QModelIndex entry = m_filtered->index(row, 0, parent);
-            if (entry.data().toString().contains(wanted, Qt::CaseInsensitive)) {
+            const QString name = entry.data().toString();
+            if (name.compare(wanted, Qt::CaseInsensitive) == 0) {
                 return entry;
             }
+            if (!firstNamed.isValid() && name.contains(wanted, Qt::CaseInsensitive)) {
+                firstNamed = entry;
+            }
         }
+    }
+    if (firstNamed.isValid()) {
+        return firstNamed;
     }
     const QModelIndex first = m_filtered->index(0, 0);
     return first.isValid() ? m_filtered->index(0, 0, first) : QModelIndex();

@@ -37,6 +37,7 @@ private:
     void setUpFilter();
     void setUpView();
     void openSections(bool isFiltered);
+    void reportChosen(const QModelIndex& current);
     void goToList();
     QModelIndex bestMatch() const;
     void fitNumbers();

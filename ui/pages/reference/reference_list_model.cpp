@@ -5,6 +5,7 @@
 #include "core/text/lesson.h"
 #include "core/text/primitive_types.h"
 #include "core/text/record_type_table.h"
+#include "core/text/version_notes.h"
 #include "ui/parts/field_words.h"
 
 #include <algorithm>
@@ -245,9 +246,40 @@ QString ReferenceListModel::searchText(const Entry& entry, const Section& sectio
                 entry.search += QLatin1Char(' ') + QString::fromStdString(name).toLower() + QLatin1Char(' ') +
                                 fieldWords((*spec)->root);
             }
+            const VersionRange versions = m_registry.versionsOf(name, {{}, true});
+            for (int version = versions.min; version <= versions.max; ++version) {
+                QString& text =
+                    entry.versionTexts.try_emplace(version, QStringLiteral(" v%1").arg(version)).first->second;
+                for (const std::string& note : versionNotes(name, version)) {
+                    text += u' ' + QString::fromStdString(note).toLower();
+                }
+            }
         }
     }
-    return entry.search;
+    QString text = entry.search;
+    for (const auto& [version, versionText] : entry.versionTexts) {
+        text += versionText;
+    }
+    return text;
+}
+
+int ReferenceListModel::versionMatching(const QModelIndex& index, const QString& filter) const {
+    const Entry* entry = entryOf(index);
+    if (entry == nullptr || filter.isEmpty()) {
+        return -1;
+    }
+    searchText(*entry, m_sections[index.internalId() - 1]);  // fills the entry's texts
+    QStringList words = filter.toLower().split(u' ', Qt::SkipEmptyParts);
+    for (const auto& [version, text] : entry->versionTexts) {
+        if (words.contains(QStringLiteral("v%1").arg(version))) {
+            return version;
+        }
+    }
+    words.removeIf([entry](const QString& word) { return entry->search.contains(word); });
+    const auto noted = std::ranges::find_if(entry->versionTexts, [&words](const auto& version) {
+        return std::ranges::all_of(words, [&version](const QString& word) { return version.second.contains(word); });
+    });
+    return words.isEmpty() || noted == entry->versionTexts.end() ? -1 : noted->first;
 }
 
 QVariant ReferenceListModel::data(const QModelIndex& index, int role) const {

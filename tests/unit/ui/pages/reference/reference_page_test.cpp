@@ -175,6 +175,23 @@ TEST_F(ReferencePageTest, TheFilterFindsAnErrorCodeByItsName) {
     EXPECT_EQ(page.errorCodes().chosenNumber(), 6);
 }
 
+TEST_F(ReferencePageTest, TheFilterFindsAVersionByItsNumberOrItsNotes) {
+    const auto found = [this](const char* typed) {
+        page.focusFilter();
+        page.list().setFilterText(QLatin1String(typed));
+        QTest::keyClick(page.focusWidget(), Qt::Key_Down);
+        return page.target().toText().toStdString();
+    };
+    EXPECT_EQ(found("Fetch v15"), "api:Fetch:15");
+    EXPECT_EQ(page.definition().version(), 15);
+    EXPECT_EQ(found("v12 fetch"), "api:Fetch:12");
+    EXPECT_EQ(found("OffsetFetch v1"), "api:OffsetFetch:1");
+    EXPECT_EQ(found("KIP-903"), "api:Fetch:15");
+    EXPECT_EQ(found("alterpartition kip-903"), "api:AlterPartition:3");
+    const QModelIndex fetch = page.list().model().indexOf({ShownKind::Api, QStringLiteral("Fetch"), -1});
+    EXPECT_EQ(page.list().model().versionMatching(fetch, QStringLiteral("ReplicaId")), -1) << "a field, and in a note";
+}
+
 TEST_F(ReferencePageTest, TheListChoosesAndFilters) {
     page.focusFilter();
     QTest::keyClicks(page.focusWidget(), QStringLiteral("leavegroup"));
