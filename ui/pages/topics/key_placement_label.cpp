@@ -72,7 +72,8 @@ void KeyPlacementLabel::showText() {
     const Palette& colours = Palette::of(palette());
     setText(QStringLiteral("<span style='color:%1'>%2</span>")
                 .arg((m_isWarning ? colours.warning : colours.muted).name(), m_text.toHtmlEscaped()));
-    setVisible(!m_text.isEmpty());
+    const bool keysFit = !m_isWarning && m_partitioner.has_value();
+    setVisible(!m_text.isEmpty() && !keysFit);
 }
 
 void KeyPlacementLabel::changeEvent(QEvent* event) {

@@ -8,8 +8,8 @@
 
 namespace brokerscope {
 
-// Says which partitioner fits the loaded keys, and warns of a key in several partitions. Hidden for topics without
-// keys and for internal ones. GUI thread; the model outlives it.
+// Warns if no partitioner fits the loaded keys, or if a key is in several partitions. Hidden otherwise, and for
+// internal topics. GUI thread; the model outlives it.
 class KeyPlacementLabel : public QLabel {
     Q_OBJECT
 
