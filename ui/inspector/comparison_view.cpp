@@ -12,7 +12,6 @@
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/title_bar.h"
 
-#include <QHeaderView>
 #include <QScopedValueRollback>
 #include <QSplitter>
 #include <QVBoxLayout>
@@ -41,6 +40,7 @@ ComparisonView::ComparisonView(const SchemaRegistry& registry, QWidget* parent)
     , m_table(makePlainTable(*m_model, tr("Differences"), this))
     , m_bar(new TitleBar(tr("Differences"), TitleBar::Height::Panel, this)) {
     setUpTable();
+    growColumns(*m_table);
     auto* above = new QWidget;
     auto* aboveLayout = new QVBoxLayout(above);
     aboveLayout->setContentsMargins(0, 0, 0, 0);
@@ -134,18 +134,7 @@ void ComparisonView::take(TreeDifferences found) {
     m_sides[0].bytes->setChanged(changedBytes(found, &TreeDifference::beforeBytes));
     m_sides[1].bytes->setChanged(changedBytes(found, &TreeDifference::afterBytes));
     m_model->setDifferences(m_sides[0].message.document, m_sides[1].message.document, std::move(found));
-    fitColumns();
     step(false);
-}
-
-void ComparisonView::fitColumns() {
-    const QFontMetrics metrics = m_table->fontMetrics();
-    m_table->resizeColumnToContents(ComparisonModel::ChangeColumn);
-    const int room = m_table->viewport()->width() - m_table->columnWidth(ComparisonModel::ChangeColumn);
-    m_table->setColumnWidth(ComparisonModel::FieldColumn, room * 2 / 5);
-    m_table->setColumnWidth(ComparisonModel::BeforeColumn, room * 3 / 10);
-    m_table->setColumnWidth(ComparisonModel::AfterColumn,
-                            std::max(metrics.averageCharWidth() * 10, room - room * 2 / 5 - room * 3 / 10));
 }
 
 void ComparisonView::step(bool backwards) {
@@ -201,11 +190,6 @@ void ComparisonView::follow(std::size_t side, const LinkedSelection& selection) 
 void ComparisonView::hideBytes(QWidget* inPlace) {
     m_bytes->hide();
     m_bar->addAfter(inPlace);
-}
-
-void ComparisonView::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    fitColumns();
 }
 
 }  // namespace brokerscope

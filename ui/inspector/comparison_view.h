@@ -57,9 +57,6 @@ public:
 Q_SIGNALS:
     void pathHovered(const QString& text);
 
-protected:
-    void resizeEvent(QResizeEvent* event) override;
-
 private:
     struct Side {
         std::unique_ptr<SelectionLink> link;
@@ -70,7 +67,6 @@ private:
     QWidget* makeSide(Side& side, const SchemaRegistry& registry);
     void setUpTable();
     void take(TreeDifferences found);
-    void fitColumns();
     void showRow();
     void follow(std::size_t side, const LinkedSelection& selection);
 

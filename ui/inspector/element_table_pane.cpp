@@ -18,12 +18,12 @@
 #include <QShortcut>
 #include <QVBoxLayout>
 
+#include <numeric>
+
 namespace brokerscope {
 
 namespace {
 
-constexpr int kMeasuredElements = 100;
-constexpr int kMaxColumnLetters = 32;
 constexpr int kMaxFoldedRows = 1000;  // of more, the cells are not compared
 
 }  // namespace
@@ -85,9 +85,9 @@ void ElementTablePane::setUpTable() {
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
     QHeaderView* header = m_table->horizontalHeader();
-    header->setStretchLastSection(false);
-    followFont(*this, [this] { QMetaObject::invokeMethod(this, &ElementTablePane::fitColumns, Qt::QueuedConnection); });
-    header->setResizeContentsPrecision(kMeasuredElements);
+    growColumns(*m_table);
+    followFont(*this,
+               [this] { QMetaObject::invokeMethod(this, &ElementTablePane::foldColumns, Qt::QueuedConnection); });
     header->setSortIndicator(-1, Qt::AscendingOrder);
     header->setSortIndicatorClearable(true);
     m_table->setSortingEnabled(true);
@@ -152,35 +152,23 @@ bool ElementTablePane::isConstant(int column) const {
     return true;
 }
 
-void ElementTablePane::fitColumns() {
-    const int maxWidth = std::max(kMaxColumnLetters * fontMetrics().averageCharWidth(), width() / 3);
-    const QHeaderView& header = *m_table->horizontalHeader();
-    for (int column = 0; column < m_model->columnCount(); ++column) {
-        m_table->showColumn(column);
-        const QString name = m_model->headerData(column, Qt::Horizontal).toString();
-        const int title = column == m_model->sortColumn()
-                              ? header.sectionSizeHint(column)
-                              : header.fontMetrics().horizontalAdvance(name) + Metrics::CellRoom + 2;
-        const int cells = static_cast<QAbstractItemView*>(m_table)->sizeHintForColumn(column) + 1;
-        m_table->setColumnWidth(column, std::max(title, std::min(cells, maxWidth)));
-    }
-    foldColumns();
-}
-
 // Until the table fits, columns with one value in all rows move into a line below it.
 void ElementTablePane::foldColumns() {
     QStringList folded;
+    std::vector<int> widths;
     for (int column = 0; column < m_model->columnCount(); ++column) {
-        m_table->showColumn(column);
+        widths.push_back(growColumns(*m_table).preferredWidth(column));
     }
-    const QHeaderView& header = *m_table->horizontalHeader();
+    int needed = std::accumulate(widths.begin(), widths.end(), 0);
     const int room = width() - m_table->verticalScrollBar()->sizeHint().width();
-    for (int column = 0; column < m_model->columnCount() && header.length() > room; ++column) {
-        if (header.hiddenSectionCount() + 1 < header.count() && isConstant(column)) {
+    for (int column = 0; column < m_model->columnCount(); ++column) {
+        const bool isFolded = needed > room && folded.size() + 1 < m_model->columnCount() && isConstant(column);
+        m_table->setColumnHidden(column, isFolded);
+        if (isFolded) {
             const QString value = m_model->index(0, column).data().toString();
             folded.append(m_model->headerData(column, Qt::Horizontal).toString() + u' ' +
                           (value.isEmpty() ? tr("empty") : fontMetrics().elidedText(value, Qt::ElideRight, room / 2)));
-            m_table->hideColumn(column);
+            needed -= widths[static_cast<std::size_t>(column)];
         }
     }
     m_constants->setText(tr("In all rows: %1").arg(folded.join(QStringLiteral(" · "))));
@@ -189,13 +177,12 @@ void ElementTablePane::foldColumns() {
 
 void ElementTablePane::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    fitColumns();
+    foldColumns();
 }
 
 void ElementTablePane::showRows() {
     const MessageTable* table = m_model->table();
     if (table == nullptr) {
-        m_areColumnsSized = false;
         m_status->hide();
         m_constants->hide();
         return;
@@ -209,13 +196,6 @@ void ElementTablePane::showRows() {
     m_arrays->setCurrentIndex(m_arrays->findData(QString::fromStdString(table->path())));
     m_arrays->setVisible(m_arrays->count() > (table->path().empty() ? 0 : 1));
     QHeaderView* header = m_table->horizontalHeader();
-    if (!m_areColumnsSized) {
-        fitColumns();
-    }
-    m_areColumnsSized = m_areColumnsSized || m_model->rowCount() > 0;
-    if (const int sorted = m_model->sortColumn(); sorted >= 0) {
-        m_table->setColumnWidth(sorted, std::max(m_table->columnWidth(sorted), header->sectionSizeHint(sorted)));
-    }
     foldColumns();
     if (m_table->hasFocus()) {
         m_table->setCurrentIndex(m_model->index(0, m_column));

@@ -39,7 +39,6 @@ private:
     void setUpTable();
     void addCellActions();
     void showRows();
-    void fitColumns();
     void foldColumns();
     bool isConstant(int column) const;
     void expandCell(const QModelIndex& index);
@@ -57,7 +56,6 @@ private:
     std::string m_message;
     std::map<std::string, Choices> m_choices;  // by the name of the message
     int m_column = 0;                          // of the current cell, which a reset forgets
-    bool m_areColumnsSized = false;
 };
 
 }  // namespace brokerscope

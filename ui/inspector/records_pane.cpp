@@ -18,15 +18,11 @@
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QHeaderView>
 #include <QPlainTextEdit>
 #include <QSignalBlocker>
 #include <QSplitter>
 #include <QTableView>
 #include <QVBoxLayout>
-
-#include <algorithm>
-#include <array>
 
 namespace brokerscope {
 namespace {
@@ -34,25 +30,12 @@ namespace {
 constexpr std::size_t kMostSets = 200;
 constexpr int kMostSpans = 1000;  // rows of remarks that are drawn over several columns
 constexpr int kTableShare = 3;
-// Texts as wide as those of the columns usually are.
-constexpr std::array kUsualTexts{"000000000", "0000-00-00 00:00:00.000 UTC", "customer-000000",
-                                 "a value of a record that says what happened, and where"};
-
-void fitColumns(QTableView& table) {
-    const QFontMetrics metrics = table.fontMetrics();
-    for (std::size_t column = 0; column < kUsualTexts.size(); ++column) {
-        table.setColumnWidth(static_cast<int>(column),
-                             metrics.horizontalAdvance(QLatin1String(kUsualTexts[column])) + Metrics::CellRoom);
-    }
-}
 
 QTableView* makeTable(RecordTableModel& model, QWidget* parent) {
     QTableView* table = makePlainTable(model, RecordsPane::tr("Records"), parent);
     table->setFrameShape(QFrame::NoFrame);
-    table->horizontalHeader()->setStretchLastSection(false);
     table->setItemDelegate(new RecordRowDelegate(table));
-    followFont(*table, [table] { fitColumns(*table); });
-    table->horizontalHeader()->setSectionResizeMode(RecordTableModel::ValueColumn, QHeaderView::Stretch);
+    growColumns(*table).setStretchedColumn(RecordTableModel::ValueColumn);
     return table;
 }
 

@@ -56,7 +56,6 @@ PreviewPane::PreviewPane(QWidget* parent)
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_table->setTextElideMode(Qt::ElideMiddle);
-    m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::Interactive);
     m_table->horizontalHeader()->moveSection(EffectRequest, 0);
     m_destination->setTextFormat(Qt::PlainText);
     m_destination->setWordWrap(true);
@@ -199,7 +198,6 @@ void PreviewPane::showPreviews(bool areRead) {
                              m_effects->findItems({}, Qt::MatchExactly, EffectNote).size() == m_effects->rowCount());
     m_table->setColumnHidden(EffectRequest, m_previews.empty() || m_previews[0].origin.label.empty());
     m_table->horizontalHeader()->setVisible(m_effects->rowCount() > 0);
-    fitColumns();
     m_incremental->setVisible(hasImplicit && m_question.countsEffects && m_previews[0].api == "AlterConfigs");
     m_send->setEnabled(areRead || m_question.mayConfirmUnread);
     m_send->setProperty(kDestructiveProperty, isDestructive || hasImplicit);
@@ -218,31 +216,6 @@ void PreviewPane::showPreviews(bool areRead) {
         destination = tr("Cluster: %1.").arg(effectText(m_question.source.clusterName()));
     }
     m_destination->setText((footer << destination).join(u'\n').trimmed());
-}
-
-// The widest columns give way, so that the new values are never out of sight.
-void PreviewPane::fitColumns() {
-    QHeaderView* header = m_table->horizontalHeader();
-    std::vector<std::pair<int, int>> widths;
-    for (int column = 0; column < EffectColumnCount; ++column) {
-        if (!m_table->isColumnHidden(column)) {
-            const int cells = static_cast<QAbstractItemView*>(m_table)->sizeHintForColumn(column) + 1;
-            widths.emplace_back(std::max(cells, header->sectionSizeHint(column)), column);
-        }
-    }
-    std::ranges::sort(widths);
-    int room = contentsRect().width() - 2 * Metrics::Spacing;
-    int remaining = static_cast<int>(widths.size());
-    for (const auto& [wanted, column] : widths) {
-        const int given = std::min(wanted, room / remaining--);
-        header->resizeSection(column, given);
-        room -= given;
-    }
-}
-
-void PreviewPane::resizeEvent(QResizeEvent* event) {
-    QFrame::resizeEvent(event);
-    fitColumns();
 }
 
 void PreviewPane::keyPressEvent(QKeyEvent* event) {

@@ -55,14 +55,12 @@ Q_SIGNALS:
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
 
 private:
     void setUpLayout();
     void review();
     void showPreviews(bool areRead);
     void showBanner(bool areRead);
-    void fitColumns();
 
     TitleBar* m_title;
     MessageBar* m_banner;

@@ -6,6 +6,7 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
+#include <QTableView>
 #include <QToolButton>
 
 namespace brokerscope {
@@ -70,6 +71,48 @@ void addCut(const QHeaderView& header, QStringList& cut) {
     }
 }
 
+// Rows out of view count, since columns hold still when a table is scrolled.
+int unusedWidth(const QTableView& table, int column) {
+    constexpr int kMaxRowsAround = 500;
+    const QHeaderView& header = *table.horizontalHeader();
+    int needed = header.isVisible() ? header.sectionSizeHint(column) : 0;
+    const int end = std::min(table.model()->rowCount(), table.rowAt(0) + kMaxRowsAround);
+    for (int row = std::max(0, table.rowAt(0) - kMaxRowsAround); row < end; ++row) {
+        needed = std::max(needed, table.sizeHintForIndex(table.model()->index(row, column)).width());
+    }
+    return table.columnWidth(column) - needed;
+}
+
+// Empty: no cell of the column is cut in view. A text that is wrapped is not cut.
+QString firstCutCell(const QTableView& table, int column) {
+    for (int row = std::max(0, table.rowAt(0));
+         row < table.model()->rowCount() && table.rowViewportPosition(row) < table.viewport()->height(); ++row) {
+        const QModelIndex cell = table.model()->index(row, column);
+        const QSize needed = table.sizeHintForIndex(cell);
+        const bool isWrapped =
+            needed.height() > table.verticalHeader()->defaultSectionSize() && needed.height() <= table.rowHeight(row);
+        if (!table.isRowHidden(row) && needed.width() > table.visualRect(cell).width() && !isWrapped) {
+            return cell.data().toString();
+        }
+    }
+    return {};
+}
+
+void addCut(const QTableView& table, QStringList& cut) {
+    constexpr int kMaxUnusedLetters = 5;  // the gap between columns, and a number that has lost a digit
+    int unused = table.viewport()->width() - table.horizontalHeader()->length();
+    QStringList cells;
+    for (int column = 0; column < table.horizontalHeader()->count(); ++column) {
+        if (!table.isColumnHidden(column)) {
+            unused = std::max(unused, unusedWidth(table, column));
+            cells.append(firstCutCell(table, column));
+        }
+    }
+    if (unused > kMaxUnusedLetters * table.fontMetrics().averageCharWidth()) {
+        cut.append(cells);
+    }
+}
+
 struct PaintedRow {
     QString text;
     QImage picture;
@@ -125,7 +168,7 @@ QStringList cutOfKinds(const QWidget& window) {
 }  // namespace
 
 QStringList cutTexts(const QWidget& window) {
-    QStringList cut = cutOfKinds<QLabel, QAbstractButton, QLineEdit, QHeaderView>(window);
+    QStringList cut = cutOfKinds<QLabel, QAbstractButton, QLineEdit, QHeaderView, QTableView>(window);
     cut.removeAll(QString());
     return cut;
 }

@@ -36,6 +36,7 @@
 #include "ui/pictures/manual_scenes.h"
 #include "ui/pictures/workload_scenes.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/column_fitter.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QCoreApplication>
@@ -486,6 +487,10 @@ void PictureTour::next() {
     QTimer::singleShot(file.isEmpty() ? kPause : kRepaint, this, [this, file, shown] {
         // The status bar's counters may have just grown.
         QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+        // So may the rows of a live table, which are measured at intervals.
+        for (ColumnFitter* fitter : shown->window()->findChildren<ColumnFitter*>()) {
+            fitter->fitIfDue();
+        }
         if (!file.isEmpty() && !savePicture(shown->grab(), file)) {
             fail(tr("The picture %1 could not be saved.").arg(file));
             return;

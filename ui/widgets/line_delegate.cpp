@@ -1,5 +1,7 @@
 #include "ui/widgets/line_delegate.h"
 
+#include "ui/widgets/exact_values.h"
+
 #include <QAbstractItemView>
 #include <QApplication>
 #include <QHelpEvent>
@@ -28,6 +30,9 @@ void LineDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, 
     painter->save();
     painter->setClipRect(option.rect, Qt::IntersectClip);
     painter->setPen(cell.palette.color(isSelected ? QPalette::HighlightedText : QPalette::Text));
+    if (!fits && isExactValue(text)) {
+        cell.textElideMode = Qt::ElideRight;
+    }
     const QString shown = fits ? text : cell.fontMetrics.elidedText(text, cell.textElideMode, area.width());
     // Rounded as the style does, which may paint its neighbours.
     const QSize size(area.width(), qCeil(QFontMetricsF(cell.fontMetrics).height()));

@@ -6,8 +6,8 @@
 
 namespace brokerscope {
 
-// Paints a cell as one line, elided at its end, from cached glyphs. Its tooltip is the whole text where that is elided
-// and the model offers none. GUI thread.
+// Paints a cell as one line, from cached glyphs. An exact value is elided at its end in any elide mode. Its tooltip is
+// the whole text where that is elided and the model offers none. GUI thread.
 class LineDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;

@@ -7,10 +7,6 @@
 
 #include <QHeaderView>
 #include <QScrollBar>
-#include <QTimer>
-
-#include <algorithm>
-#include <vector>
 
 namespace brokerscope {
 
@@ -71,33 +67,9 @@ QTableView* makePlainTable(QAbstractItemModel& model, const QString& accessibleN
     return table;
 }
 
-void growColumns(QTableView& table) {
-    constexpr int kMostLetters = 40;
-    QHeaderView* const header = table.horizontalHeader();
-    // Not 0, for the rows in view: of a table that is hidden Qt would measure them all.
-    constexpr int kMostRows = 50;
-    header->setResizeContentsPrecision(kMostRows);
-    auto* const soon = new QTimer(&table);
-    soon->setSingleShot(true);
-    QObject::connect(soon, &QTimer::timeout, &table, [&table, header, given = std::vector<int>()]() mutable {
-        given.resize(static_cast<std::size_t>(header->count()));
-        const int most = kMostLetters * table.fontMetrics().averageCharWidth();
-        for (int column = 0; column < header->count(); ++column) {
-            int& width = given[static_cast<std::size_t>(column)];
-            if (width == 0 || width == table.columnWidth(column)) {
-                const int cells = static_cast<QAbstractItemView&>(table).sizeHintForColumn(column) + Metrics::Spacing;
-                width = std::max({width, header->sectionSizeHint(column), std::min(cells, most)});
-                table.setColumnWidth(column, width);
-            }
-        }
-    });
-    const auto later = [soon] { soon->start(); };
-    QObject::connect(table.model(), &QAbstractItemModel::modelReset, soon, later);
-    QObject::connect(table.model(), &QAbstractItemModel::rowsInserted, soon, later);
-    QObject::connect(table.model(), &QAbstractItemModel::dataChanged, soon, later);
-    QObject::connect(table.model(), &QAbstractItemModel::headerDataChanged, soon, later);
-    QObject::connect(table.verticalScrollBar(), &QScrollBar::valueChanged, soon, later);
-    followFont(table, later);
+ColumnFitter& growColumns(QTableView& table) {
+    auto* const fitter = table.findChild<ColumnFitter*>({}, Qt::FindDirectChildrenOnly);
+    return fitter != nullptr ? *fitter : *new ColumnFitter(table);
 }
 
 }  // namespace brokerscope

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "ui/widgets/column_fitter.h"
+
 #include <QTableView>
 
 namespace brokerscope {
@@ -11,8 +13,8 @@ enum class DraggedWidths { Kept, OfOwner };
 // what is left. The model is not owned. GUI thread.
 QTableView* makePlainTable(QAbstractItemModel& model, const QString& accessibleName, QWidget* parent,
                            DraggedWidths widths = DraggedWidths::Kept);
-// Its columns begin as wide as their headings and grow, up to some 40 letters, with the rows in and near view. They
-// never shrink, so that they stand still while rows change; one that the user has sized is left alone.
-void growColumns(QTableView& table);
+// Fits its columns to their cells and to the table's width from now on; see ColumnFitter. Every table calls this and
+// sets no widths of its own. A further call returns the same fitter.
+ColumnFitter& growColumns(QTableView& table);
 
 }  // namespace brokerscope

@@ -2,8 +2,6 @@
 
 #include "ui/widgets/plain_table.h"
 
-#include <QHeaderView>
-
 namespace brokerscope {
 
 TextTable::TextTable(const QStringList& titles, int firstNumber, int endOfNumbers, QObject* parent)
@@ -47,12 +45,7 @@ void TextTable::setTexts(const std::vector<QStringList>& rows) {
 
 QTableView* TextTable::makeView(const QString& accessibleName, QWidget* parent) {
     QTableView* view = makePlainTable(*this, accessibleName, parent);
-    for (int column = 0; column + 1 < columnCount(); ++column) {
-        view->horizontalHeader()->setSectionResizeMode(column, QHeaderView::ResizeToContents);
-    }
-    // A header does not measure rows that come later; setting a mode makes it do so, once for all of them.
-    connect(this, &QAbstractItemModel::rowsInserted, view,
-            [header = view->horizontalHeader()] { header->setSectionResizeMode(0, header->sectionResizeMode(0)); });
+    growColumns(*view);
     return view;
 }
 

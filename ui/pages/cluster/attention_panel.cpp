@@ -20,7 +20,6 @@ namespace {
 constexpr int kMaxAttentionRows = 6;
 constexpr int kMaxEarlierRows = 2;  // the brokers need the room
 constexpr int kAttentionTextColumn = 1;
-constexpr int kMaxAttentionSubjectWidth = 420;
 
 QVariant attentionIcon(const AttentionItem* item, int role) {
     if (role == Qt::DecorationRole && item->kind != StatusKind::Neutral) {
@@ -83,10 +82,8 @@ AttentionPanel::AttentionPanel(QWidget* parent)
     , m_model(new Model(this))
     , m_table(makePlainTable(*m_model, tr("Needs attention"), this, DraggedWidths::OfOwner))
     , m_panel(new TitledPanel(tr("Needs attention"), m_table, this)) {
-    QHeaderView* header = m_table->horizontalHeader();
-    header->hide();
-    header->setStretchLastSection(false);
-    header->setSectionResizeMode(kAttentionTextColumn, QHeaderView::Stretch);
+    m_table->horizontalHeader()->hide();
+    growColumns(*m_table).setStretchedColumn(kAttentionTextColumn);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_panel);
@@ -125,12 +122,6 @@ void AttentionPanel::fitToItems() {
         static_cast<int>(std::ranges::count(m_model->items(), StatusKind::Neutral, &AttentionItem::kind));
     const int rows = m_model->rowCount() - std::max(0, earlier - kMaxEarlierRows);
     m_table->setFixedHeight((std::clamp(rows, 1, kMaxAttentionRows) * rowHeight()) + (2 * m_table->frameWidth()));
-    for (int column = 0; column < m_model->columnCount(); ++column) {
-        if (column != kAttentionTextColumn) {
-            const int width = static_cast<QAbstractItemView*>(m_table)->sizeHintForColumn(column) + Metrics::Margin;
-            m_table->setColumnWidth(column, std::min(width, scaledToFont(kMaxAttentionSubjectWidth)));
-        }
-    }
 }
 
 }  // namespace brokerscope

@@ -18,7 +18,6 @@
 #include "ui/widgets/search_field.h"
 #include "ui/widgets/segmented_control.h"
 
-#include <QHeaderView>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSortFilterProxyModel>
@@ -37,18 +36,11 @@ namespace {
 constexpr int kAddressWidth = 360;
 constexpr int kStartWidth = 1020;
 const QString kUsualAddress = QStringLiteral("localhost:9092");
-constexpr int kApiNameWidth = 230;
 constexpr int kApiFilterWidth = 220;
 constexpr int kFactsWidth = 590;
 constexpr int kMatrixWidth = 560;
-constexpr int kFeatureNameWidth = 220;
-constexpr int kFeatureNumberWidth = 92;
-constexpr int kStoryStepWidth = 210;
-constexpr int kStoryTimeWidth = 84;
 constexpr int kScenariosView = 1;
-constexpr int kFewBrokers = 1;
-constexpr int kBrokerVersionsWidth = 180;  // "3–13 (advertises 0–13)"
-constexpr int kMostRows = 9;               // of a table that is as high as its rows
+constexpr int kMostRows = 9;  // of a table that is as high as its rows
 
 enum StoryRole : int { StoryStepRole = Qt::UserRole + 1 };
 
@@ -61,12 +53,6 @@ QStandardItem* textItem(const QString& text) {
 
 bool hasVersions(const std::shared_ptr<const BrokerVersions>& broker) {
     return !broker->failure;
-}
-
-// This column takes what the others leave.
-void stretchColumn(QTableView& table, int column) {
-    table.horizontalHeader()->setStretchLastSection(false);
-    table.horizontalHeader()->setSectionResizeMode(column, QHeaderView::Stretch);
 }
 
 QStandardItem* numberItem(const QString& text) {
@@ -201,12 +187,9 @@ QWidget* ClusterPage::makeAddressBar() {
 
 QWidget* ClusterPage::makeFacts() {
     QTableView* brokers = makePlainTable(*m_brokers, tr("Brokers"), this);
-    brokers->setColumnWidth(BrokerTableModel::IdColumn, 44);
-    brokers->setColumnWidth(BrokerTableModel::AddressColumn, 150);
-    brokers->setColumnWidth(BrokerTableModel::RackColumn, 60);
-    brokers->setColumnWidth(BrokerTableModel::LeaderColumn, 130);
-    stretchColumn(*brokers, BrokerTableModel::RoleColumn);
+    growColumns(*brokers).setStretchedColumn(BrokerTableModel::RoleColumn);
     m_storyTable = makePlainTable(*m_story, tr("Connection steps"), this);
+    growColumns(*m_storyTable);
     connect(m_storyTable, &QTableView::activated, this, [this](const QModelIndex& index) {
         const auto exchange = index.siblingAtColumn(0).data(StoryStepRole).value<std::shared_ptr<const Exchange>>();
         if (exchange) {
@@ -214,6 +197,7 @@ QWidget* ClusterPage::makeFacts() {
         }
     });
     m_featureTable = makePlainTable(*m_features, tr("Features"), this);
+    growColumns(*m_featureTable);
     m_brokerPanel = new TitledPanel(tr("Brokers"), brokers, this);
     auto* story = new TitledPanel(tr("Connection"), m_storyTable, this);
     story->setRemark(tr("Double-click a step to open it in Traffic"));
@@ -239,22 +223,7 @@ QWidget* ClusterPage::makeMatrix() {
     m_matrixFilter->setFilterCaseSensitivity(Qt::CaseInsensitive);
     QTableView* table = makePlainTable(*m_matrixFilter, tr("API versions by broker"), this);
     table->setItemDelegate(new MatrixDelegate(table));
-    table->setColumnWidth(VersionMatrixModel::KeyColumn, 48);
-    table->setColumnWidth(VersionMatrixModel::NameColumn, kApiNameWidth);
-    table->setColumnWidth(VersionMatrixModel::OursColumn, 120);
-    table->horizontalHeader()->setStretchLastSection(false);
-    connect(m_matrix, &QAbstractItemModel::modelReset, table, [table, this] {
-        for (int column = VersionMatrixModel::FirstBrokerColumn; column < m_matrix->columnCount(); ++column) {
-            table->setColumnWidth(column, kBrokerVersionsWidth);
-        }
-        // One broker leaves the names the rest; more are scrolled to.
-        table->horizontalHeader()->setSectionResizeMode(
-            VersionMatrixModel::NameColumn,
-            m_matrix->columnCount() - VersionMatrixModel::FirstBrokerColumn <= kFewBrokers ? QHeaderView::Stretch
-                                                                                           : QHeaderView::Interactive);
-        table->setColumnWidth(VersionMatrixModel::NameColumn,
-                              std::max(kApiNameWidth, table->columnWidth(VersionMatrixModel::NameColumn)));
-    });
+    growColumns(*table);
     connect(table, &QTableView::activated, this, [this](const QModelIndex& index) {
         Q_EMIT composeWanted(index.data(VersionMatrixModel::ApiKeyRole).toInt());
     });
@@ -384,9 +353,6 @@ void ClusterPage::showStory() {
     m_story->clear();
     m_story->setHorizontalHeaderLabels({tr("Step"), tr("Result"), tr("Time")});
     m_story->horizontalHeaderItem(2)->setTextAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    m_storyTable->setColumnWidth(0, kStoryStepWidth);
-    m_storyTable->setColumnWidth(2, kStoryTimeWidth);
-    stretchColumn(*m_storyTable, 1);
     if (!m_view.snapshot) {
         return;
     }
@@ -406,9 +372,6 @@ void ClusterPage::showFeatures() {
     for (const int column : {1, 2}) {
         m_features->horizontalHeaderItem(column)->setTextAlignment(Qt::AlignRight | Qt::AlignVCenter);
     }
-    m_featureTable->setColumnWidth(0, kFeatureNameWidth);
-    m_featureTable->setColumnWidth(1, kFeatureNumberWidth);
-    m_featureTable->setColumnWidth(2, kFeatureNumberWidth);
     if (!m_view.versions) {
         return;
     }

@@ -22,7 +22,6 @@
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/title_bar.h"
 
-#include <QHeaderView>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QSplitter>
@@ -30,14 +29,11 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 
 namespace brokerscope {
 namespace {
 
-constexpr std::array kUsualTexts{"99 999 999", "100000 to 100000", "Records",  "999 999", "2000-00-00 00:00:00.000 UTC",
-                                 "snappy",     "transactional",    "10000/10", "Epoch"};
 constexpr std::chrono::milliseconds kLookEvery{1000};
 // How the height is shared: a few batches, and as many of the chosen one's bytes as there is room for.
 constexpr int kBatchesShare = 300;
@@ -116,7 +112,8 @@ void FileView::setUpTables() {
     m_lists->addWidget(m_batchTable);
     m_lists->addWidget(m_entryTable);
     m_lists->addWidget(m_empty);
-    followFont(*this, [this] { fitColumns(); });
+    growColumns(*m_batchTable);
+    growColumns(*m_entryTable);
     connect(m_batchTable->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &FileView::showBatch);
 }
 
@@ -166,14 +163,6 @@ void FileView::stepToProblem(bool backwards) {
             table.scrollTo(index, QAbstractItemView::PositionAtCenter);
             return;
         }
-    }
-}
-
-void FileView::fitColumns() {
-    const QFontMetrics metrics = m_batchTable->fontMetrics();
-    for (std::size_t column = 0; column < kUsualTexts.size(); ++column) {
-        m_batchTable->setColumnWidth(static_cast<int>(column),
-                                     metrics.horizontalAdvance(QLatin1String(kUsualTexts[column])) + Metrics::CellRoom);
     }
 }
 

@@ -68,7 +68,6 @@ protected:
 private:
     void setUpTables();
     void setUpBar();
-    void fitColumns();
     void begin(const FileEntry& file);
     void showSentence(const QString& sentence);
     void takeBatches(const BatchPiece& piece);

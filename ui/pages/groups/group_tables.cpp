@@ -70,9 +70,6 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     setUpTitle();
     m_moveTable = makeTable(*m_moves, tr("Partitions that the rebalance moved"));
     m_noMoves = new ListPlaceholder(*m_moveTable, tr("No partitions moved."));
-    m_moveTable->horizontalHeader()->setStretchLastSection(false);
-    m_moveTable->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
-    m_moveTable->horizontalHeader()->setSectionResizeMode(m_moves->columnCount() - 1, QHeaderView::ResizeToContents);
     m_details = new GroupDetails(this);
     m_stack->addWidget(m_details);
     m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);

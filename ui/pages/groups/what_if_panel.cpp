@@ -9,7 +9,6 @@
 
 #include <QComboBox>
 #include <QHBoxLayout>
-#include <QHeaderView>
 #include <QLabel>
 #include <QScrollArea>
 #include <QSpinBox>
@@ -22,7 +21,6 @@ namespace {
 
 constexpr std::size_t kMaxListedPartitions = 200;  // of one member
 constexpr int kTopicBoxCharacters = 20;
-constexpr int kWhatIfMemberWidth = 160;
 
 }  // namespace
 
@@ -59,8 +57,6 @@ WhatIfPanel::WhatIfPanel(QWidget* parent)
     QTableView* table = m_table->makeView(tr("Predicted assignment"), this);
     table->setFrameShape(QFrame::NoFrame);
     table->setItemDelegateForColumn(0, new MemberChipDelegate(m_shown.timeline, table));
-    table->horizontalHeader()->setSectionResizeMode(0, QHeaderView::Interactive);
-    table->setColumnWidth(0, scaledToFont(kWhatIfMemberWidth));
     auto* sides = new QHBoxLayout;
     sides->setSpacing(1);
     sides->addWidget(scrolled, 1);

@@ -13,7 +13,6 @@
 
 #include <QFileDialog>
 #include <QHBoxLayout>
-#include <QHeaderView>
 #include <QMenu>
 #include <QPushButton>
 #include <QTableView>
@@ -36,8 +35,7 @@ FaultRulesPanel::FaultRulesPanel(const SchemaRegistry& registry, QWidget* parent
     , m_table(makePlainTable(m_model, tr("Fault rules"), this, DraggedWidths::OfOwner))
     , m_messages(new MessageBar(this)) {
     m_model.setHorizontalHeaderLabels({tr("Rule"), tr("Hits")});
-    m_table->horizontalHeader()->setStretchLastSection(false);
-    m_table->horizontalHeader()->setSectionResizeMode(RuleTextColumn, QHeaderView::Stretch);
+    growColumns(*m_table).setStretchedColumn(RuleTextColumn);
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed);
     new ListPlaceholder(*m_table, tr("No rules. Select a client above, add a preset, and check it to enable it."));

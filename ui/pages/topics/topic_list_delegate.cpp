@@ -43,11 +43,11 @@ void TopicListDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opt
 
 void TopicListDelegate::initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const {
     LineDelegate::initStyleOption(option, index);
-    if (index.column() == TopicListModel::NameColumn) {
+    if (index.column() != TopicListModel::NameColumn) {
+        option->palette.setColor(QPalette::Text, Palette::of(option->palette).muted);
+    } else if (option->rect.isValid()) {
         option->text =
             m_elider.elided(option->text, option->fontMetrics, option->rect.width() - (2 * topicTextMargin()) - 1);
-    } else {
-        option->palette.setColor(QPalette::Text, Palette::of(option->palette).muted);
     }
 }
 

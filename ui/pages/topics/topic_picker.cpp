@@ -29,8 +29,7 @@ TopicPicker::TopicPicker(QWidget* parent)
     m_table = makePlainTable(*m_filtered, tr("Topics"), this);
     setUpList();
     setUpSorting();
-    m_table->horizontalHeader()->setStretchLastSection(false);
-    m_table->horizontalHeader()->setSectionResizeMode(TopicListModel::NameColumn, QHeaderView::Stretch);
+    growColumns(*m_table).setStretchedColumn(TopicListModel::NameColumn);
     followFont(*this, [this] { fitColumns(); });
     connect(m_filter, &QLineEdit::textChanged, this, &TopicPicker::setFilter);
     connect(m_filter, &SearchField::resultsWanted, m_table, [this] { m_table->setFocus(Qt::ShortcutFocusReason); });
@@ -136,11 +135,6 @@ void TopicPicker::fitColumns() {
     m_table->setColumnHidden(TopicListModel::PartitionsColumn, !isByPartitions);
     m_table->setColumnHidden(TopicListModel::SizeColumn, isByPartitions);
     fitSections();
-    const QFontMetrics metrics = m_table->fontMetrics();
-    m_table->setColumnWidth(TopicListModel::PartitionsColumn,
-                            metrics.horizontalAdvance(QLatin1String("9 999")) + Metrics::CellRoom);
-    m_table->setColumnWidth(TopicListModel::SizeColumn,
-                            metrics.horizontalAdvance(QLatin1String("999.9 MB")) + Metrics::CellRoom);
 }
 
 void TopicPicker::clear() {

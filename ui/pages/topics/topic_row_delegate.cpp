@@ -4,6 +4,7 @@
 #include "ui/pages/topics/models/topic_rows_model.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
+#include "ui/widgets/exact_values.h"
 
 #include <QApplication>
 #include <QPainter>
@@ -96,15 +97,19 @@ void TopicRowDelegate::initStyleOption(QStyleOptionViewItem* option, const QMode
     if (index.data(TopicRowsModel::TombstoneRole).toBool() && index.column() == TopicRowsModel::AboutColumn) {
         option->font.setStrikeOut(true);
     }
-    if (index.column() == TopicRowsModel::GroupColumn) {
-        option->text = m_groups.elided(option->text, option->fontMetrics, option->rect.width() - Metrics::CellRoom);
-    } else if (index.column() == TopicRowsModel::InfoColumn && index.data(TopicRowsModel::InRunRole).toBool()) {
+    if (index.column() == TopicRowsModel::InfoColumn && index.data(TopicRowsModel::InRunRole).toBool()) {
         option->text.prepend(QStringLiteral("\u2003\u2002"));
     }
-    // These differ at both ends. Highlights are measured from the start.
-    const bool isCommit = index.column() == TopicRowsModel::InfoColumn &&
-                          index.siblingAtColumn(TopicRowsModel::TypeColumn).data().toString().endsWith(u"OffsetCommit");
-    if (isCommit || (index.column() == TopicRowsModel::AboutColumn && !m_matches.contains(index.column()))) {
+    if (!option->rect.isValid()) {
+        return;  // it is being measured
+    }
+    const int width = option->rect.width() - Metrics::CellRoom;
+    if (index.column() == TopicRowsModel::GroupColumn) {
+        option->text = m_groups.elided(option->text, option->fontMetrics, width);
+    } else if (index.column() == TopicRowsModel::InfoColumn) {
+        option->text = elidedAroundOffsets(option->text, option->fontMetrics, width);
+    } else if (index.column() == TopicRowsModel::AboutColumn && !m_matches.contains(index.column())) {
+        // Keys differ at both ends. Highlights are measured from the start.
         option->textElideMode = Qt::ElideMiddle;
     }
 }

@@ -6,10 +6,8 @@
 #include "ui/parts/filter_field.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/end_follower.h"
-#include "ui/widgets/font_follower.h"
 #include "ui/widgets/plain_table.h"
 
-#include <QHeaderView>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QScrollBar>
@@ -41,7 +39,8 @@ TopicRowsView::TopicRowsView(QWidget* parent)
     // With a filter rows come later than pieces: from the pool.
     connect(m_model, &TopicRowsModel::lookedOn, this, &TopicRowsView::selectAwaited);
     connect(m_model, &TopicRowsModel::lookedOn, this, &TopicRowsView::restoreSelection);
-    connect(m_model, &TopicRowsModel::lookedOn, this, &TopicRowsView::fitColumns);
+    connect(m_model, &TopicRowsModel::lookedOn, this, &TopicRowsView::chooseColumns);
+    chooseColumns();
 }
 
 void TopicRowsView::setUpTable() {
@@ -51,16 +50,9 @@ void TopicRowsView::setUpTable() {
     m_table->setItemDelegate(delegate);
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->installEventFilter(this);
-    m_table->horizontalHeader()->setStretchLastSection(false);
+    growColumns(*m_table);
     m_follower = new EndFollower(*m_table);
     m_follower->setEnabled(false);
-    followFont(*this, [this] {
-        m_widths.clear();
-        m_fitting.start();
-    });
-    m_fitting.setSingleShot(true);
-    m_fitting.callOnTimeout(this, &TopicRowsView::fitColumns);
-    connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, [this] { m_fitting.start(); });
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this] {
         m_awaited = Awaited::Nothing;
         m_hidden = {};
@@ -96,7 +88,6 @@ void TopicRowsView::toggleRun(const QModelIndex& heading) {
     const int position = m_table->verticalScrollBar()->value();
     m_model->toggleRun(heading);
     m_table->verticalScrollBar()->setValue(position);
-    m_fitting.start();
 }
 
 bool TopicRowsView::eventFilter(QObject* /*watched*/, QEvent* event) {
@@ -123,28 +114,17 @@ bool TopicRowsView::eventFilter(QObject* /*watched*/, QEvent* event) {
     return toggles;
 }
 
-void TopicRowsView::fitColumns() {
-    constexpr int kMeasuredRows = 50;
-    const QFontMetrics metrics = m_table->fontMetrics();
-    const int first = m_table->verticalScrollBar()->value();
+void TopicRowsView::chooseColumns() {
+    constexpr int kMaxRepeatedNameLetters = 22;
+    const TopicContents& contents = m_model->contents();
     for (int column = 0; column < m_model->columnCount(); ++column) {
         const TopicColumn& spec = m_model->columns()[static_cast<std::size_t>(column)];
         const bool repeatsLongName =
-            column == TopicRowsModel::GroupColumn && m_filter->group().size() > spec.maxLetters;
-        m_table->setColumnHidden(column,
-                                 repeatsLongName || (spec.isShown != nullptr && !spec.isShown(m_model->contents())));
-        if (spec.maxLetters == 0) {
-            m_table->horizontalHeader()->setSectionResizeMode(column, QHeaderView::Stretch);
-        } else if (!m_table->isColumnHidden(column)) {
-            int& width = m_widths[column];
-            for (int row = first; row < std::min(first + kMeasuredRows, m_model->rowCount()); ++row) {
-                width = std::max(width, metrics.horizontalAdvance(m_model->index(row, column).data().toString()));
-            }
-            m_table->setColumnWidth(
-                column, std::max(std::min(width, spec.maxLetters * metrics.averageCharWidth()) + Metrics::CellRoom,
-                                 m_table->horizontalHeader()->sectionSizeHint(column)));
-        }
+            column == TopicRowsModel::GroupColumn && m_filter->group().size() > kMaxRepeatedNameLetters;
+        m_table->setColumnHidden(column, repeatsLongName || (spec.isShown != nullptr && !spec.isShown(contents)));
     }
+    growColumns(*m_table).setStretchedColumn(contents.isInternal ? TopicRowsModel::InfoColumn
+                                                                 : TopicRowsModel::SaysColumn);
 }
 
 void TopicRowsView::begin(TopicRowContext context, bool isFollowing, int partitions) {
@@ -153,7 +133,7 @@ void TopicRowsView::begin(TopicRowContext context, bool isFollowing, int partiti
     context.zone = localZone();
     m_awaited = Awaited::Nothing;
     m_isComplete = false;
-    m_widths.clear();
+    growColumns(*m_table).restart();
     m_model->begin(std::move(context));
     m_hidden = {};
     Q_EMIT placeChosen({});

@@ -53,7 +53,7 @@ private:
     enum class Awaited : std::uint8_t { Nothing, First, Last, Record };
 
     void setUpTable();
-    void fitColumns();
+    void chooseColumns();
     void selectAwaited();
     void restoreSelection();
     void reportSelection();
@@ -65,8 +65,6 @@ private:
     QTableView* m_table;
     EndFollower* m_follower = nullptr;
     KeyPlacementLabel* m_keys = nullptr;
-    QTimer m_fitting;
-    std::map<int, int> m_widths;  // by column; they only grow during a reading
     TopicRowsModel::Place m_selected;
     TopicRowsModel::Place m_hidden;  // was selected when the filter changed, and is not listed again yet
     Awaited m_awaited = Awaited::Nothing;

@@ -8,7 +8,6 @@
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/first_size.h"
-#include "ui/widgets/font_follower.h"
 #include "ui/widgets/job_board.h"
 #include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
@@ -16,31 +15,16 @@
 
 #include <QCheckBox>
 #include <QCloseEvent>
-#include <QHeaderView>
 #include <QPushButton>
 #include <QShortcut>
 #include <QSplitter>
 #include <QTableView>
 #include <QVBoxLayout>
 
-#include <algorithm>
-#include <array>
-
 namespace brokerscope {
 namespace {
 
 constexpr QSize kReplaySize(900, 620);
-constexpr std::array kUsualReplayRow{"9999", "ConsumerGroupHeartbeat v99", "no response"};
-constexpr std::array kUsualDifferenceRow{"response.responses[0].partitions[0].highWatermark", "a value of some length",
-                                         "a value of some length"};
-
-template <typename Texts>
-void fitColumnsTo(QTableView& table, const Texts& texts) {
-    for (std::size_t column = 0; column < texts.size(); ++column) {
-        table.setColumnWidth(static_cast<int>(column),
-                             table.fontMetrics().horizontalAdvance(QLatin1String(texts[column])) + Metrics::CellRoom);
-    }
-}
 
 }  // namespace
 
@@ -95,10 +79,8 @@ QWidget* ReplayWindow::makeTables() {
     m_differenceTable = makePlainTable(*m_differences, tr("Response differences"), rows);
     m_differenceTable->setItemDelegate(
         new RemarkDelegate(ReplayDifferenceModel::RealRole, m_differenceTable, ReplayDifferenceModel::NowColumn));
-    followFont(*this, [this] {
-        fitColumnsTo(*m_table, kUsualReplayRow);
-        fitColumnsTo(*m_differenceTable, kUsualDifferenceRow);
-    });
+    growColumns(*m_table);
+    growColumns(*m_differenceTable);
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             [this](const QModelIndex& index) { m_differences->setOutcome(m_model->outcome(index)); });
     rows->addWidget(m_table);

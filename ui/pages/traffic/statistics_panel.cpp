@@ -10,7 +10,6 @@
 #include "ui/widgets/job_board.h"
 #include "ui/widgets/text_table.h"
 
-#include <QHeaderView>
 #include <QPushButton>
 #include <QTableView>
 #include <QVBoxLayout>
@@ -61,8 +60,6 @@ StatisticsPanel::StatisticsPanel(const SchemaRegistry& registry, const TrafficMo
     , m_grouping(makeGroupingBox(this))
     , m_scope(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
     , m_latencies(new LatencyPanel(this)) {
-    m_table->horizontalHeader()->setStretchLastSection(false);
-    m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     auto* again = new QPushButton(icon(QStringLiteral("refresh")), tr("Refresh"), this);
     auto* controls = new QHBoxLayout(m_controls);
     controls->setContentsMargins(0, 0, 0, 0);

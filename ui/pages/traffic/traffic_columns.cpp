@@ -79,11 +79,25 @@ QVariant clientTooltip(const TrafficRow& row, int role) {
     return parts.join(QStringLiteral(" · "));
 }
 
+// The error leads, so that it is never cut off. An info that names it beside a partition stays as it is.
+QString infoWithError(const TrafficRow& row) {
+    const QString error = errorText(row.registry, row.exchange);
+    const QString name = error.section(QStringLiteral(" + "), 0, 0);
+    QString info = row.model.info(row.exchange);
+    for (const QString& ending : {QStringLiteral(", ") + name, QStringLiteral(": ") + name}) {
+        if (!name.isEmpty() && info.endsWith(ending)) {
+            info.chop(ending.size());
+        }
+    }
+    if (info.isEmpty() || info == name) {
+        return error;
+    }
+    return info.contains(name) ? info : QStringLiteral("%1 · %2").arg(error, info);
+}
+
 QVariant infoDetails(const TrafficRow& row, int role) {
     if (role == Qt::AccessibleTextRole) {
-        QStringList parts{errorText(row.registry, row.exchange), row.model.info(row.exchange)};
-        parts.removeAll(QString());
-        return parts.join(QStringLiteral(" · "));
+        return infoWithError(row);
     }
     if (role == Qt::ToolTipRole && (row.exchange.failure || !briefText(row.exchange).isEmpty())) {
         return row.exchange.failure ? failureText(row.exchange) : summaryBesideError(row.registry, row.exchange);

@@ -37,7 +37,7 @@ struct TrafficRow {
 };
 
 struct TrafficColumnTraits {
-    const char* usualText = "";  // decides the width
+    const char* usualText = "";  // estimates the width, to decide which columns are shown
     int hidingOrder = 0;         // 1 is hidden first to make room for Info; 0: never
     int position = -1;           // on the screen; -1: after the previous column
     bool isOfClient = false;     // shown only where there are other clients

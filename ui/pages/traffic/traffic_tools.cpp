@@ -9,6 +9,7 @@
 #include "ui/style/metrics.h"
 #include "ui/widgets/end_follower.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/plain_table.h"
 
 #include <QHeaderView>
 #include <QInputDialog>
@@ -16,7 +17,6 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QMenu>
-#include <QScopedValueRollback>
 #include <QTableView>
 #include <QUndoStack>
 
@@ -87,6 +87,7 @@ TrafficTools::TrafficTools(const SchemaRegistry& registry, TrafficModel& model, 
     , m_table(table)
     , m_tabs(tabs)
     , m_delegate(new TrafficDelegate(registry, model, table))
+    , m_fitter(growColumns(table))
     , m_follower(new EndFollower(table))
     , m_changes(new QUndoStack(this)) {
     connect(&model, &TrafficModel::modelReset, m_changes, &QUndoStack::clear);
@@ -94,7 +95,7 @@ TrafficTools::TrafficTools(const SchemaRegistry& registry, TrafficModel& model, 
     table.setItemDelegate(m_delegate);
     setUpMenu();
     setUpHeader();
-    followFont(*this, [this] { fitColumns(); });
+    followFont(*this, [this] { chooseColumns(); });
 }
 
 void TrafficTools::setUpMenu() {
@@ -138,11 +139,6 @@ void TrafficTools::setUpHeader() {
     header->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(header, &QWidget::customContextMenuRequested, this,
             [this, header](QPoint at) { m_columns->popup(header->mapToGlobal(at)); });
-    connect(header, &QHeaderView::sectionResized, this, [this](int column, int before, int width) {
-        if (!m_isFitting && column < TrafficModel::SummaryColumn && before > 0 && width > 0) {
-            m_widths[column] = width;
-        }
-    });
 }
 
 void TrafficTools::addFieldColumn(const QString& path) {
@@ -162,9 +158,6 @@ void TrafficTools::setFieldColumns(QStringList paths) {
     }
     m_model.setFieldColumns(paths);
     header->moveSection(header->visualIndex(TrafficModel::SummaryColumn), header->count() - 1);
-    for (int column = TrafficModel::ColumnCount; column < header->count(); ++column) {
-        m_table.setColumnWidth(column, kFieldColumnLetters * fontMetrics().averageCharWidth());
-    }
 }
 
 void TrafficTools::askForColumns() {
@@ -195,7 +188,7 @@ void TrafficTools::resetColumns() {
     changeView([this] {
         m_chosen.clear();
         setFieldColumns({});
-        m_widths.clear();
+        m_fitter.setDraggedWidths({});
     });
 }
 
@@ -207,16 +200,17 @@ void TrafficTools::changeView(const std::function<void()>& change) {
 
 void TrafficTools::setRoom(int width) {
     m_room = width;
-    fitColumns();
+    chooseColumns();
 }
 
 void TrafficTools::setShowsClients(bool shown) {
     m_showsClients = shown;
-    fitColumns();
+    chooseColumns();
 }
 
-void TrafficTools::fitColumns() {
-    const QScopedValueRollback fitting(m_isFitting, true);
+// By estimates, so that no column comes or goes with the rows.
+void TrafficTools::chooseColumns() {
+    const std::map<int, int> dragged = m_fitter.draggedWidths();
     const QFontMetrics metrics = m_table.fontMetrics();
     std::vector<int> wished(TrafficModel::ColumnCount);
     wished.back() = (kMinInfoLetters + kFieldColumnLetters * static_cast<int>(m_model.fieldColumns().size())) *
@@ -224,10 +218,9 @@ void TrafficTools::fitColumns() {
     for (int column = 0; column < TrafficModel::SummaryColumn; ++column) {
         const auto at = static_cast<std::size_t>(column);
         const int width =
-            m_widths.contains(column)
-                ? m_widths[column]
+            dragged.contains(column)
+                ? dragged.at(column)
                 : metrics.horizontalAdvance(QLatin1String(m_model.columns()[at].usualText)) + Metrics::CellRoom;
-        m_table.setColumnWidth(column, width);
         const bool isOfClient = m_model.columns()[at].isOfClient;
         wished[at] = (m_chosen.contains(column) ? m_chosen[column] : !isOfClient || m_showsClients) ? width : 0;
     }
@@ -298,8 +291,10 @@ QByteArray TrafficTools::state() const {
     for (const auto& [column, isShown] : m_chosen) {
         all[QStringLiteral("shown%1").arg(column)] = isShown;
     }
-    for (const auto& [column, width] : m_widths) {
-        all[QStringLiteral("width%1").arg(column)] = width;
+    for (const auto& [column, width] : m_fitter.draggedWidths()) {
+        if (column < TrafficModel::SummaryColumn) {
+            all[QStringLiteral("width%1").arg(column)] = width;
+        }
     }
     QJsonArray rules;
     for (const ColourRule& rule : m_delegate->rules()) {
@@ -319,13 +314,14 @@ QByteArray TrafficTools::state() const {
 void TrafficTools::restoreState(const QByteArray& state) {
     const QJsonObject all = QJsonDocument::fromJson(state).object();
     m_chosen.clear();
-    m_widths.clear();
+    std::map<int, int> widths = m_fitter.draggedWidths();
+    std::erase_if(widths, [](const auto& dragged) { return dragged.first < TrafficModel::SummaryColumn; });
     for (int column = 0; column < TrafficModel::SummaryColumn; ++column) {
         if (const QJsonValue shown = all[QStringLiteral("shown%1").arg(column)]; shown.isBool()) {
             m_chosen[column] = shown.toBool();
         }
         if (const int width = all[QStringLiteral("width%1").arg(column)].toInt(); width > 0) {
-            m_widths[column] = width;
+            widths[column] = width;
         }
     }
     std::vector<ColourRule> rules;
@@ -335,10 +331,11 @@ void TrafficTools::restoreState(const QByteArray& state) {
         }
     }
     setFieldColumns(all[u"fields"].toVariant().toStringList());
+    m_fitter.setDraggedWidths(widths);
     m_delegate->setRules(rules);
     m_grouping->setChecked(all[u"grouped"].toBool());
     m_showsChart->setChecked(all[u"chart"].toBool(true));
-    fitColumns();
+    chooseColumns();
 }
 
 }  // namespace brokerscope

@@ -13,6 +13,7 @@ class QUndoStack;
 
 namespace brokerscope {
 
+class ColumnFitter;
 class EndFollower;
 class SchemaRegistry;
 class StatisticsPanel;
@@ -57,13 +58,14 @@ private:
     void resetColumns();
     void setFieldColumns(QStringList paths);
     void changeView(const std::function<void()>& change);  // as a step that can be undone
-    void fitColumns();
+    void chooseColumns();
 
     const SchemaRegistry& m_registry;
     TrafficModel& m_model;
     QTableView& m_table;
     TrafficTabs& m_tabs;
     TrafficDelegate* m_delegate;
+    ColumnFitter& m_fitter;
     EndFollower* m_follower;
     QUndoStack* m_changes;
     QAction* m_following = nullptr;
@@ -71,10 +73,8 @@ private:
     QMenu* m_columns = nullptr;
     QAction* m_showsChart = nullptr;
     std::map<int, bool> m_chosen;  // columns that were switched on or off by hand
-    std::map<int, int> m_widths;   // that were dragged
     int m_room = 0;
     bool m_showsClients = false;
-    bool m_isFitting = false;
 };
 
 }  // namespace brokerscope

@@ -29,6 +29,22 @@ TEST(LookalikeRows, AreThoseThatDifferOnlyWhereTheyAreCut) {
               "prod.eu-west.billing.v2 looks like prod.eu-west.billing.v1");
 }
 
+TEST(CutTexts, IncludeACutCellOnlyBesideUnusedRoom) {
+    QWidget window;
+    auto* table = new QTableWidget(1, 2, &window);
+    table->setWordWrap(false);
+    table->verticalHeader()->hide();
+    table->horizontalHeader()->setStretchLastSection(true);
+    table->setItem(0, 0, new QTableWidgetItem(QStringLiteral("1799037012345")));
+    table->setItem(0, 1, new QTableWidgetItem(QStringLiteral("a remark")));
+    table->resize(400, 250);
+    table->setColumnWidth(0, 60);
+    window.show();
+    EXPECT_EQ(cutTexts(window).join(u'|').toStdString(), "1799037012345");
+    table->item(0, 1)->setText(QStringLiteral("a remark ").repeated(20));
+    EXPECT_TRUE(cutTexts(window).isEmpty());
+}
+
 TEST(CutTexts, AreThoseWithoutRoomOrBeyondTheirParent) {
     QWidget window;
     window.resize(600, 400);

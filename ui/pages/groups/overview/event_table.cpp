@@ -5,8 +5,6 @@
 #include "ui/forms/severity_kind.h"
 #include "ui/models/base/column_model.h"
 #include "ui/pages/groups/timeline/time_ticks.h"
-#include "ui/style/metrics.h"
-#include "ui/widgets/font_follower.h"
 #include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/wrapping_delegate.h"
@@ -80,12 +78,7 @@ EventTable::EventTable(Scope scope, QWidget* parent)
     m_table->setWordWrap(true);
     m_table->setItemDelegate(new WrappingDelegate(*m_table, *m_table->horizontalHeader()));
     m_table->horizontalHeader()->hide();
-    followFont(*m_table, [this] {
-        const int clockWidth = m_table->fontMetrics().horizontalAdvance(QStringLiteral("00:00:00"));
-        m_table->horizontalHeader()->setMinimumSectionSize(rowHeight());
-        m_table->setColumnWidth(0, clockWidth + (2 * Metrics::Spacing));
-        m_table->setColumnWidth(1, rowHeight());
-    });
+    growColumns(*m_table);
     QString emptyText = tr("No events in what has been read.");
     if (scope == Scope::AllGroups) {
         emptyText = tr("No problems in what has been read. Select a group to list its rebalances.");

@@ -12,9 +12,6 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kTopicNameLetters = 22;
-constexpr int kTopicValueLetters = 32;
-
 struct TopicCells {
     Q_DECLARE_TR_FUNCTIONS(TopicCells)
 
@@ -115,16 +112,16 @@ public:
         const auto fullTime = [](const TopicLine& line) { return momentText(line.row.timestamp); };
         const QString zone = zoneText(QDateTime::currentDateTime());
         return {
-            {{tr("Time (%1)").arg(zone), time, false, tr("Local time"), roles(fullTime)}, nullptr, kTopicValueLetters},
-            {{tr("Part."), partition, true, tr("Partition"), nullptr}, ifMerged, kTopicValueLetters},
-            {{tr("Offset"), offset, true, {}, nullptr}, nullptr, kTopicValueLetters},
-            {{tr("Group"), group, false, {}, roles(group)}, ifGroups, kTopicNameLetters},
+            {{tr("Time (%1)").arg(zone), time, false, tr("Local time"), roles(fullTime)}, nullptr},
+            {{tr("Part."), partition, true, tr("Partition"), nullptr}, ifMerged},
+            {{tr("Offset"), offset, true, {}, nullptr}, nullptr},
+            {{tr("Group"), group, false, {}, roles(group)}, ifGroups},
             {{tr("What happened"), info, false, {}, roles(info)}, ifInternal},
-            {{tr("Key"), key, false, {}, roles(key, CopiedPart::Key)}, ifOrdinary, kTopicValueLetters},
+            {{tr("Key"), key, false, {}, roles(key, CopiedPart::Key)}, ifOrdinary},
             {{tr("Value"), value, false, {}, roles(value, CopiedPart::Value)}, ifOrdinary},
-            {{tr("Bytes"), size, true, tr("Size of the key and value"), nullptr}, ifOrdinary, kTopicValueLetters},
-            {{tr("Transaction"), transaction, false, {}, nullptr}, ifTransactions, kTopicValueLetters},
-            {{tr("Record type"), type, true, {}, roles(fullType)}, ifInternal, kTopicValueLetters},
+            {{tr("Bytes"), size, true, tr("Size of the key and value"), nullptr}, ifOrdinary},
+            {{tr("Transaction"), transaction, false, {}, nullptr}, ifTransactions},
+            {{tr("Record type"), type, true, {}, roles(fullType)}, ifInternal},
         };
     }
 };

@@ -32,7 +32,6 @@ struct TopicLine {
 
 struct TopicColumn : TableColumn<TopicLine> {
     bool (*isShown)(const TopicContents&) = nullptr;  // null: always
-    int maxLetters = 0;  // it grows with its texts up to this width; 0: it takes the remaining width
 };
 
 // In the order of TopicRowsModel::Column.

@@ -8,7 +8,6 @@
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text_table.h"
 
-#include <QHeaderView>
 #include <QProgressBar>
 #include <QTableView>
 #include <QVBoxLayout>
@@ -17,7 +16,6 @@ namespace brokerscope {
 namespace {
 
 constexpr QSize kBrokerComparisonSize{1180, 520};
-constexpr int kWidestDifferenceCell = 300;
 constexpr std::chrono::milliseconds kComparisonProgressPace{200};
 constexpr std::size_t kListedDifferences = 5000;
 constexpr qsizetype kListedUnanswered = 5;
@@ -34,7 +32,6 @@ BrokerComparisonWindow::BrokerComparisonWindow(QWidget* parent)
     setAttribute(Qt::WA_DeleteOnClose);
     m_progress->setAccessibleName(tr("Topic reading progress"));
     QTableView* table = m_differences->makeView(tr("Differences"), this);
-    table->horizontalHeader()->setMaximumSectionSize(kWidestDifferenceCell);
     connect(table, &QTableView::activated, this, [this](const QModelIndex& row) {
         if (const RecordPlace& record = m_records.at(static_cast<std::size_t>(row.row())); record.offset >= 0) {
             Q_EMIT recordWanted(record.partition, record.offset);

@@ -1,6 +1,7 @@
 #include "ui/pages/topics/state/change_delegate.h"
 
 #include "ui/style/metrics.h"
+#include "ui/widgets/exact_values.h"
 #include "ui/widgets/name_elider.h"
 
 namespace brokerscope {
@@ -11,8 +12,12 @@ void ChangeDelegate::initStyleOption(QStyleOptionViewItem* option, const QModelI
     constexpr int kComparedRows = 25;  // in each direction
     const QFontMetrics metrics(option->font);
     const int width = option->rect.width() - Metrics::CellRoom;
-    const bool isName = !option->text.contains(u' ') && !option->text.contains(u'"');
-    if (!isName || width <= 0 || metrics.horizontalAdvance(option->text) <= width) {
+    if (width <= 0 || metrics.horizontalAdvance(option->text) <= width) {
+        return;
+    }
+    const bool isName = !option->text.contains(u' ') && !option->text.contains(u'"') && !isExactValue(option->text);
+    if (!isName) {
+        option->text = elidedAroundOffsets(option->text, metrics, width);
         return;
     }
     QStringList names;

@@ -3,16 +3,12 @@
 #include "ui/models/base/value_format.h"
 #include "ui/pages/topics/state/change_delegate.h"
 #include "ui/pages/topics/state/key_record_model.h"
-#include "ui/style/metrics.h"
-#include "ui/widgets/font_follower.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/title_bar.h"
 
-#include <QHeaderView>
 #include <QTableView>
 #include <QVBoxLayout>
 
-#include <algorithm>
 #include <optional>
 
 namespace brokerscope {
@@ -55,31 +51,13 @@ KeyHistoryPanel::KeyHistoryPanel(QWidget* parent)
 void KeyHistoryPanel::setUpTable() {
     m_table = makePlainTable(*m_model, tr("Records with this key"), this);
     m_table->setItemDelegate(new ChangeDelegate(KeyRecordModel::ChosenRole, m_table));
-    m_table->horizontalHeader()->setStretchLastSection(false);
-    followFont(*this, [this] { fitColumns(); });
-    m_table->horizontalHeader()->setSectionResizeMode(KeyRecordModel::SaysColumn, QHeaderView::Stretch);
+    growColumns(*m_table);
     m_table->setColumnHidden(KeyRecordModel::HolderColumn, true);
     connect(m_table, &QTableView::activated, this, [this](const QModelIndex& index) {
         if (m_place.isValid()) {
             Q_EMIT recordWanted(m_place.batch().partition, index.data(KeyRecordModel::OffsetRole).toLongLong());
         }
     });
-}
-
-// The chosen record is bold.
-void KeyHistoryPanel::fitColumns() {
-    QFont bold = m_table->font();
-    bold.setBold(true);
-    const QFontMetrics metrics(bold);
-    const auto fit = [&](int column, const char* text) {
-        m_table->setColumnWidth(column, metrics.horizontalAdvance(QLatin1String(text)) + Metrics::CellRoom);
-    };
-    fit(KeyRecordModel::TimeColumn, m_model->isOfOneDay() ? "00:00:00.000" : "2000-00-00 00:00:00.000 UTC");
-    fit(KeyRecordModel::HolderColumn, "consumer-1·0000 on 10.10.10.10");
-    fit(KeyRecordModel::RecordColumn, "18:1 000 000");
-    const bool hasTransactions = std::ranges::any_of(
-        m_model->records().records, [](const KeyRecord& record) { return record.transaction.has_value(); });
-    fit(KeyRecordModel::EffectColumn, hasTransactions ? "committed at 1 000 000" : "reassigned");
 }
 
 void KeyHistoryPanel::say(const QString& sentence) {
@@ -143,7 +121,6 @@ void KeyHistoryPanel::take(const MadeHistory& made) {
     m_bar->setFacts(facts);
     m_model->setRecords(records, m_place.row->offset, m_history->context());
     m_table->setColumnHidden(KeyRecordModel::HolderColumn, !records.isOfCommits);
-    fitColumns();
     const QModelIndex chosen = m_model->indexOf(m_place.row->offset);
     m_table->setCurrentIndex(chosen);
     m_table->scrollTo(chosen, QAbstractItemView::PositionAtCenter);

@@ -44,7 +44,6 @@ private:
     static MadeHistory historyOf(SharedHistory& shared, std::int64_t offset, const TopicNameOf& nameOf,
                                  const CancelToken& cancel);
     void setUpTable();
-    void fitColumns();
     void work();
     void take(const MadeHistory& made);
     void say(const QString& sentence);

@@ -5,19 +5,14 @@
 #include "ui/pages/topics/state/change_delegate.h"
 #include "ui/pages/topics/state/moment_bar.h"
 #include "ui/pages/topics/state/state_models.h"
-#include "ui/style/metrics.h"
-#include "ui/widgets/font_follower.h"
 #include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"
 
-#include <QHeaderView>
 #include <QSplitter>
 #include <QTableView>
 #include <QVBoxLayout>
-
-#include <algorithm>
 
 namespace brokerscope {
 namespace {
@@ -71,10 +66,8 @@ void StatePanel::setUpTables() {
     m_factTable = makePlainTable(*m_facts, tr("Fields of the selected object"), this);
     m_objectTable->setItemDelegate(new ChangeDelegate(StateObjectModel::ChangedRole, m_objectTable));
     m_factTable->setItemDelegate(new ChangeDelegate(StateFactModel::ChangedRole, m_factTable));
-    m_objectTable->horizontalHeader()->setStretchLastSection(false);
-    m_objectTable->horizontalHeader()->setSectionResizeMode(StateObjectModel::ObjectColumn, QHeaderView::Stretch);
-    m_factTable->horizontalHeader()->setStretchLastSection(false);
-    m_factTable->horizontalHeader()->setSectionResizeMode(StateFactModel::ValueColumn, QHeaderView::Stretch);
+    growColumns(*m_objectTable).setStretchedColumn(StateObjectModel::ObjectColumn);
+    growColumns(*m_factTable).setStretchedColumn(StateFactModel::ValueColumn);
     // Values have the whole width unless there is an earlier one to show.
     connect(m_facts, &QAbstractItemModel::modelReset, this, [this] {
         bool hasBefore = false;
@@ -83,7 +76,6 @@ void StatePanel::setUpTables() {
         }
         m_factTable->setColumnHidden(StateFactModel::BeforeColumn, !hasBefore);
     });
-    followFont(*this, [this] { fitColumns(); });
     connect(m_objectTable->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &StatePanel::showObject);
     connect(m_factTable, &QTableView::activated, this, [this](const QModelIndex& fact) {
         const qint64 offset = fact.data(StateFactModel::OffsetRole).toLongLong();
@@ -91,21 +83,6 @@ void StatePanel::setUpTables() {
             Q_EMIT recordWanted(m_history->partition(), offset);
         }
     });
-}
-
-// What changed is bold.
-void StatePanel::fitColumns() {
-    QFont bold = m_objectTable->font();
-    bold.setBold(true);
-    const QFontMetrics metrics(bold);
-    const auto width = [&](const char* text) {
-        return metrics.horizontalAdvance(QLatin1String(text)) + Metrics::CellRoom;
-    };
-    m_objectTable->setColumnWidth(StateObjectModel::KindColumn, width("transactionalId"));
-    m_objectTable->setColumnWidth(StateObjectModel::ChangeColumn, width("changed"));
-    m_factTable->setColumnWidth(StateFactModel::FactColumn, width("members[consumer-1].assignment"));
-    m_factTable->setColumnWidth(StateFactModel::BeforeColumn, width("orders-0, orders-1"));
-    m_factTable->setColumnWidth(StateFactModel::FromColumn, width("offset 99999999"));
 }
 
 void StatePanel::clear(const QString& sentence) {

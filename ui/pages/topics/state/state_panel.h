@@ -46,7 +46,6 @@ protected:
 
 private:
     void setUpTables();
-    void fitColumns();
     void clear(const QString& sentence);
     void work();
     void take(const std::shared_ptr<const RecordedState>& moment, const QString& failure);

@@ -1,6 +1,7 @@
 #include "ui/pages/topics/topic_rows_view.h"
 
 #include "tests/unit/core/workbench/topics/written_topic.h"
+#include "ui/pages/topics/key_placement_label.h"
 #include "ui/parts/filter_field.h"
 
 #include <QScrollBar>
@@ -44,6 +45,22 @@ private:
     TopicRowBuilder m_builder{SchemaRegistry::embedded(), {}};
     std::int64_t m_offset = 0;
 };
+
+TEST_F(TopicRowsViewTest, ThePartitionerIsMentionedOnlyIfTheKeysDoNotFit) {
+    for (const bool fits : {true, false}) {
+        int partitions = 2;
+        const auto isInFirst = [&partitions](const auto& known) {
+            return keyPartition(known.partitioner, asBytes(std::string_view("k")), partitions) == 0;
+        };
+        while (std::ranges::any_of(kPartitioners, isInFirst) != fits) {
+            ++partitions;
+        }
+        view.begin({&SchemaRegistry::embedded(), "orders", "", {}}, false, partitions);
+        appendRecords(1);
+        ASSERT_TRUE(QTest::qWaitFor([this] { return view.keys().text().contains(u"partitioner"); }));
+        EXPECT_EQ(view.keys().isVisible(), !fits) << view.keys().text().toStdString();
+    }
+}
 
 TEST_F(TopicRowsViewTest, FollowsWhatComes) {
     appendRecords(100);

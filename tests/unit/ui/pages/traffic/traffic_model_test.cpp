@@ -58,6 +58,20 @@ TEST_F(TrafficModelTest, aRowSaysWhatWasSentAndWhatCameBack) {
     EXPECT_EQ(model.headerData(TrafficModel::ApiColumn, Qt::Horizontal).toString(), QStringLiteral("API"));
 }
 
+TEST_F(TrafficModelTest, infoNamesAnErrorOnce) {
+    Exchange refused = heartbeat();
+    refused.response = std::make_shared<const ByteBuffer>(*fromHex("00000006 00000007 0010"));
+    refused.errors.count = 1;
+    refused.errors.findings.emplace_back().code = 16;
+    store->append(std::move(refused));
+    model.append();
+    const auto info = [&] {
+        return model.index(0, TrafficModel::SummaryColumn).data(Qt::AccessibleTextRole).toString();
+    };
+    ASSERT_TRUE(QTest::qWaitFor([&] { return text(0, TrafficModel::SummaryColumn).contains(u"billing"); }));
+    EXPECT_EQ(info().toStdString(), "NOT_COORDINATOR · billing: generation 1");
+}
+
 TEST_F(TrafficModelTest, showsAndFiltersTheFramesOfACapture) {
     const auto frames = std::make_shared<FrameNumbers>();
     for (const std::uint64_t frame : {40U, 17U}) {
