@@ -32,8 +32,6 @@ void CommitActivity::takeRecord(std::int32_t partition, std::int64_t offset, std
         tail.firstMs = timestampMs;
     }
     tail.lastOffset = offset;
-    tail.lastMs = std::max(tail.lastMs, timestampMs);
-    m_lastRecordMs = std::max(m_lastRecordMs, timestampMs);
 }
 
 void CommitActivity::take(const GroupOperation& operation) {
@@ -52,18 +50,26 @@ void CommitActivity::take(const GroupOperation& operation) {
         m_lastMs = std::max(m_lastMs, operation.timestampMs);
         count(found->second, operation.timestampMs);
         if (tail != m_tails.end()) {
-            countInTail(found->second, tail->second, change);
+            countInTail(found->second, tail->second, change, operation.timestampMs);
         }
         compare(found->second, operation, change);
     }
 }
 
-void CommitActivity::countInTail(Watched& watched, Tail& tail, const GroupStateChange& change) {
+void CommitActivity::countInTail(Watched& watched, Tail& tail, const GroupStateChange& change,
+                                 std::int64_t timestampMs) {
     if (const RecordPlace first{change.record.partition, tail.firstOffset, -1}; watched.tail != first) {
         watched.tail = first;
         watched.tailCommits = 0;
     }
-    watched.tailCommits += change.record.offset >= tail.firstOffset ? 1 : 0;
+    if (change.record.offset < tail.firstOffset) {
+        return;
+    }
+    ++watched.tailCommits;
+    if (timestampMs >= 0) {
+        tail.firstMs = tail.lastCommitMs < 0 ? timestampMs : std::min(tail.firstMs, timestampMs);
+        tail.lastCommitMs = std::max(tail.lastCommitMs, timestampMs);
+    }
     tail.repeatsCommit |= change.commitBefore != nullptr && change.commitBefore->record >= tail.firstOffset;
 }
 
@@ -126,7 +132,7 @@ RatePeriod CommitActivity::ratePeriod(std::int32_t partition) const {
     if (tail.firstMs < 0) {
         return {};
     }
-    const std::int64_t untilMs = tail.repeatsCommit ? tail.lastMs : m_lastRecordMs;
+    const std::int64_t untilMs = tail.repeatsCommit ? tail.lastCommitMs : m_lastMs;
     return {tail.firstMs, std::max(untilMs - tail.firstMs, kSecondMs)};
 }
 

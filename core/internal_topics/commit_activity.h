@@ -24,8 +24,9 @@ struct BackwardCommit {
     std::int64_t timestampMs = -1;
 };
 
-// The part of a partition after its last gap in offsets, from its first record to its last. A part in which no offset
-// is committed twice is a single burst, or what compaction left, and lasts until the latest record of any partition.
+// The part of a partition after its last gap in offsets, from its first commit to its last. A part in which no offset
+// is committed twice is a single burst, or what compaction left, and lasts until the latest commit of any partition.
+// A part without commits begins at its first record.
 struct RatePeriod {
     std::int64_t sinceMs = -1;
     std::int64_t lengthMs = 0;
@@ -86,10 +87,10 @@ private:
         std::int64_t firstOffset = -1;
         std::int64_t lastOffset = -1;
         std::int64_t firstMs = -1;
-        std::int64_t lastMs = -1;
+        std::int64_t lastCommitMs = -1;
         bool repeatsCommit = false;
     };
-    static void countInTail(Watched& watched, Tail& tail, const GroupStateChange& change);
+    static void countInTail(Watched& watched, Tail& tail, const GroupStateChange& change, std::int64_t timestampMs);
     void count(Watched& watched, std::int64_t timestampMs);
     void compare(Watched& watched, const GroupOperation& operation, const GroupStateChange& change);
 
@@ -99,7 +100,6 @@ private:
     std::int64_t m_firstMs = -1;  // of any group
     std::int64_t m_lastMs = -1;
     std::map<std::int32_t, Tail> m_tails;  // by partition
-    std::int64_t m_lastRecordMs = -1;
 };
 
 }  // namespace brokerscope
