@@ -231,6 +231,8 @@ class WithoutHistory(WithCluster):
     def test_groups_without_an_offsets_topic_show_that_it_is_hidden(self):
         (finding,) = self.run_json("findings", "--for", "2s", status=1)
         self.assertIn("hides __consumer_offsets", finding["message"])
+        result = bscope(*self.at, "offsets", "--answers")
+        self.assertEqual((result.returncode, "hides __consumer_offsets" in result.stderr), (1, True))
 
     def test_a_denied_topic_is_asked_for_ever_less_and_hides_no_members(self):
         self.cluster.hidden.add(OFFSETS)

@@ -2,6 +2,8 @@
 
 #include "app/cli/support/freed_memory.h"
 #include "app/cli/support/interruption.h"
+#include "core/internal_topics/group_type.h"
+#include "core/schema/error_codes.h"
 #include "core/text/diagnostic_json.h"
 
 #include <chrono>
@@ -66,8 +68,14 @@ int runFetch(const CommandContext& context, LiveCluster& cluster, const FetchOpt
     if (!problem) {
         return kDone;
     }
-    return isAnswer(*problem) ? context.fail(kDataError, options.topic + ": " + errorLine(problem->error))
-                              : cluster.fail(context, problem->error);
+    if (!isAnswer(*problem)) {
+        return cluster.fail(context, problem->error);
+    }
+    std::string message = options.topic + ": " + errorLine(problem->error);
+    if (options.topic == kOffsetsTopic && problem->errorCode == error_code::kUnknownTopicOrPartition) {
+        message += fmt::format(". If the cluster has groups, it hides {}, as some hosted services do", kOffsetsTopic);
+    }
+    return context.fail(kDataError, message);
 }
 
 int tellFetchProblem(const CommandContext& context, const FetchPiece& piece) {
