@@ -3,7 +3,8 @@
 
 import unittest
 
-from diagnosis_test import findings
+from bscope import bscope, objects
+from diagnosis_test import findings, path_of
 
 # What each group's findings must match, as "severity code message". The other groups are healthy.
 GROUPS = {
@@ -47,6 +48,17 @@ class LagRecordings(unittest.TestCase):
         texts = texts_by_group("lag-compacted")
         self.assertRegex(texts[""], "^note NOT_OBSERVED .*complete only from 2026-12-31T23:43:37")
         self.assertRegex(texts["mailer"], "^warning GROUP_STOPPED")
+
+    def test_a_pending_commit_blocks_its_group_through_a_restart_of_the_coordinator(self):
+        """Three brokers. "healthy" commits in short transactions, and "assign-after" uses assign() in an Empty group."""
+        (held,) = (one for one in findings("lag-pending-commit") if one["subject"]["group"])
+        self.assertEqual((held["code"], held["count"], held["blockingRecords"]), ("BLOCKED_BY_TRANSACTION", 1, []))
+        self.assertRegex(held["message"], r"held-tx \(producer id 0\) .* group held .* Compaction of __consumer_offsets-23")
+        lines = objects(bscope("groups", "watch", "--file", path_of("lag-pending-commit"), "--report", "--format=json"))
+        reports = {one["group"]: one for one in lines if "rebalances" in one}
+        verdicts = {group: report["lag"]["verdict"] for group, report in reports.items()}
+        self.assertEqual(verdicts, {"held": "blocked", "healthy": "ok", "assign-after": "ok"})
+        self.assertEqual(reports["assign-after"]["events"], [])
 
 
 if __name__ == "__main__":
