@@ -181,8 +181,11 @@ LIVE = {
     '{"filters":[{"resourceTypeFilter":"TOPIC","resourceNameFilter":"orders","patternTypeFilter":"LITERAL",'
     '"principalFilter":null,"hostFilter":null,"operation":"ANY","permissionType":"ANY"}]}',
     "proxy-combined-rules": "proxy --listen 0 --rules ../a97491c4/faults.rules -- true",
-    "preview-run": "run ../964ccef0/collection --dry-run",
+    "preview-run": "run ../c442fc01/collection --dry-run",
     "preview-replay": "recording ../4e3b6fce/run.bsrec --replay --dry-run",
+    "groups-reset-plan-from-group": "groups reset billing --from-group shipping",
+    "groups-reset-plan-from-file": "groups reset billing --from-file ../c442fc01/offsets.csv",
+    "topics-config-profile": "topics payments --config ../c442fc01/application.yml --config-profile prod",
     # The rest changes offsets, so the order matters.
     "groups-reset": "groups reset billing --topic orders:0 --to -2 --yes",
     "produce": "produce customers:0 --yes",

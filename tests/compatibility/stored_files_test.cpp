@@ -444,5 +444,48 @@ TEST_F(FilesOfA97491c4, ASavedWorkspaceOpensWithItsEpisodes) {
     EXPECT_EQ(finding.isOngoing, false);
 }
 
+class FilesOfC442fc01 : public ReleasedFiles {
+protected:
+    FilesOfC442fc01() : ReleasedFiles("c442fc01") {}
+};
+
+TEST_F(FilesOfC442fc01, AProfileSelectsOneOfItsFilesProfiles) {
+    QList<Profile> profiles = loadProfiles(path("config/brokerscope/profiles.json")).value();
+    ASSERT_EQ(profiles.size(), 1);
+    Profile& billing = profiles[0];
+    EXPECT_TRUE(billing.unknownKeys.isEmpty());
+    EXPECT_EQ(billing.config, QStringLiteral("/srv/kafka/application.yml"));
+    billing.config = path("application.yml");
+    const ClusterSettings settings = billing.clusterSettings().value();
+    EXPECT_EQ(settings.bootstrap.at(0).toString(), "127.0.0.1:21780");
+    EXPECT_EQ(securityProtocolName(securityOf(settings)), "PLAINTEXT");
+}
+
+TEST_F(FilesOfC442fc01, TheWindowStartsFromThem) {
+    WindowSettings settings = readStoredSettings();
+    settings.dataFolder = path("data");
+    MainWindow window(nullptr, settings);
+    EXPECT_EQ(window.page(), Page::Compose);
+    ComposePage& compose = window.compose();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return compose.apiKey() == 60 && compose.history().file(); }, 30'000));
+    EXPECT_EQ(compose.history().file()->list()->size(), 1U);
+}
+
+TEST_F(FilesOfC442fc01, ASavedWorkspaceOpensWithItsRestoringTask) {
+    const auto view = savedViewOf(FileByteSource::open(path("workspace.bsrec").toStdString()).value()).value();
+    ASSERT_NE(view, nullptr);
+    const auto timeline = std::ranges::find(view->timelines, "views-new-b", &TimelineSnapshot::group);
+    ASSERT_NE(timeline, view->timelines.end());
+    ASSERT_EQ((*timeline)->lanes.members.size(), 3U);
+    EXPECT_NE((*timeline)->lanes.members[2].details, nullptr) << "with its tasks' progress";
+    MainWindow window(nullptr, {});
+    window.show();
+    window.openFiles({path("workspace.bsrec")});
+    GroupsPage& groups = window.groups();
+    ASSERT_TRUE(
+        QTest::qWaitFor([&] { return groups.group() == u"views-new-b" && groups.findings().count() > 0; }, 30'000));
+    EXPECT_THAT(view->allFindings(), ::testing::Contains(::testing::Field(&Finding::code, "TASK_RESTORING")));
+}
+
 }  // namespace
 }  // namespace brokerscope

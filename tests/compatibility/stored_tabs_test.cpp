@@ -58,5 +58,22 @@ TEST(StoredTabFormats, TheTabsOfA97491c4) {
     EXPECT_EQ(stored.tabs[2].subject, "customers");
 }
 
+TEST(StoredTabFormats, TheTabsOfC442fc01) {
+    const std::string path = BROKERSCOPE_SOURCE_DIR "/tests/compatibility/c442fc01/data/tabs.jsonl";
+    const StoredTabs stored = TabFile(path, SchemaRegistry::embedded()).load({});
+    EXPECT_THAT(stored.problems, ::testing::IsEmpty());
+    ASSERT_EQ(stored.tabs.size(), 2U);
+    const StoredTab& unfinished = stored.tabs[0];
+    EXPECT_EQ(unfinished.request->apiKey, 60);
+    EXPECT_THAT(unfinished.assertions, ::testing::ElementsAre("response.errorCode == NONE"));
+    ASSERT_EQ(unfinished.inputs.size(), 1U);
+    EXPECT_EQ(unfinished.inputs[0].path, "endpointType");
+    EXPECT_EQ(unfinished.inputs[0].text, "one?");
+    EXPECT_FALSE(unfinished.hasOmissions);
+    const StoredTab& login = stored.tabs[1];
+    EXPECT_EQ(login.inputs.at(0).path, "authBytes");
+    EXPECT_TRUE(login.hasOmissions);
+}
+
 }  // namespace
 }  // namespace brokerscope
