@@ -21,7 +21,7 @@ struct GroupOverview {
     std::string id;
     std::int32_t partition = -1;
     GroupPresence presence = GroupPresence::Empty;
-    bool isBlocked = false;  // an open transaction holds one of its commits
+    bool isBlocked = false;  // an overdue transaction holds one of its commits
     std::size_t members = 0;
     std::uint64_t records = 0;    // of any type
     double recordsPerSecond = 0;  // the `perSecond` of its answer
@@ -36,8 +36,8 @@ struct PartitionOverview {
     std::int32_t partition = -1;
     std::uint64_t records = 0;
     std::uint64_t bytes = 0;         // of its batches
-    std::uint64_t blockedBytes = 0;  // from its oldest open transaction on, which the log cleaner does not pass
-    std::int64_t rateSinceMs = -1;   // the first record after its last gap in offsets
+    std::uint64_t blockedBytes = 0;  // from its oldest overdue transaction on, which the log cleaner does not pass
+    std::int64_t rateSinceMs = -1;   // the first commit after its last gap in offsets
     std::string busiestGroup;        // the one with the most records
     std::int64_t ratePeriodMs = 0;   // what the rates of its groups are over, from rateSinceMs on
 };
@@ -49,6 +49,8 @@ struct OpenOffsetsTransaction {
     std::int64_t startMs = -1;
     std::vector<std::string> groups;  // whose commits it holds
     std::uint64_t blockedBytes = 0;   // of the partition, from `first` on
+    std::int64_t openMs = 0;          // until now, or else until the last record of its partition
+    bool isOverdue = false;           // by the limit of the verdict `blocked`
 };
 
 struct ResetOverview {
@@ -67,6 +69,7 @@ struct OffsetsOverview {
     std::vector<OpenOffsetsTransaction> transactions;  // the oldest first
     std::vector<ResetOverview> resets;                 // the latest first
     std::uint64_t droppedResets = 0;                   // older ones beyond the limit
+    std::uint64_t otherBackwardCommits = 0;            // records that are not part of a reset
     std::int64_t latestMs = -1;                        // of any record
 };
 

@@ -15,7 +15,6 @@ bool hasNothingLeft(const GroupState& group) {
 }
 
 void addGroupState(const GroupState& state, GroupOverview& group) {
-    group.isBlocked = state.pendingOffsets > 0;
     group.members = state.members.size() + (state.classic != nullptr ? state.classic->members.size() : 0);
     group.offsets = state.offsets.size();
     if (group.members > 0) {
@@ -52,10 +51,11 @@ void OffsetsSurvey::beginBatch(const TopicEntry& entry, const TopicStateFold& fo
 }
 
 void OffsetsSurvey::takeRecord(std::int32_t partition, const RecordView& view, const BatchContext& batch) {
+    Partition& known = m_partitions[partition];
+    known.latestMs = std::max(known.latestMs, view.timestamp);
     if (!batch.isTransactional) {
         return;
     }
-    Partition& known = m_partitions[partition];
     if (batch.isControl) {
         known.transactions.erase(batch.producerId);
     } else {
@@ -104,12 +104,14 @@ void OffsetsSurvey::takeCommit(Group& group, const GroupOperation& operation, co
         }
     }
     if (group.resets.size() > kMaxResetsOfGroup) {
+        group.droppedPartitionsBack += group.resets.front().partitionsBack;
         group.resets.erase(group.resets.begin());
         ++group.droppedResets;
     }
 }
 
-void OffsetsSurvey::addGroups(const Partition& partition, const GroupStateReplay& replay, OffsetsOverview& overview) {
+void OffsetsSurvey::addGroups(const Partition& partition, const GroupStateReplay& replay,
+                              const CommitActivity& activity, OffsetsOverview& overview) {
     std::uint64_t busiestRecords = 0;
     for (const auto& [id, known] : partition.groups) {
         GroupOverview& group = overview.groups.emplace_back();
@@ -123,11 +125,15 @@ void OffsetsSurvey::addGroups(const Partition& partition, const GroupStateReplay
         } else if (const GroupState* state = replay.find(id)) {
             addGroupState(*state, group);
         }
+        std::uint64_t backInResets = known.droppedPartitionsBack;
         for (const RecordedReset& reset : known.resets) {
+            backInResets += reset.partitionsBack;
             group.lastResetMs = reset.timestampMs;
             overview.resets.push_back({id, reset.first, reset.timestampMs, reset.partitionsBack,
                                        reset.partitionsForward, reset.offsetsBack, reset.offsetsForward});
         }
+        const std::uint64_t backward = activity.backwardCount(id);
+        overview.otherBackwardCommits += backward - std::min(backward, backInResets);
         if (known.records > busiestRecords) {
             busiestRecords = known.records;
             overview.partitions.back().busiestGroup = id;
@@ -155,9 +161,8 @@ void OffsetsSurvey::addTransactions(const Partition& partition, const GroupState
             const std::uint64_t bytes = replay.counts().bytes;
             transaction.startMs = start->second.timestampMs;
             transaction.blockedBytes = bytes - start->second.bytesBefore.value_or(bytes);
+            transaction.openMs = partition.latestMs - std::max<std::int64_t>(transaction.startMs, 0);
         }
-        std::uint64_t& blockedBytes = overview.partitions.back().blockedBytes;
-        blockedBytes = std::max(blockedBytes, transaction.blockedBytes);
     }
 }
 
@@ -173,7 +178,7 @@ OffsetsOverview OffsetsSurvey::overview(const TopicStateFold& fold, const Commit
         sizes.partition = number;
         sizes.records = state->counts().records;
         sizes.bytes = state->counts().bytes;
-        addGroups(partition->second, groups->replay(), overview);
+        addGroups(partition->second, groups->replay(), activity, overview);
         addTransactions(partition->second, groups->replay(), overview);
     }
     std::ranges::stable_sort(overview.groups, {}, &GroupOverview::id);

@@ -38,6 +38,7 @@ private:
         std::int64_t removedMs = -1;  // of the tombstone that left nothing of it
         std::vector<RecordedReset> resets = {};
         std::uint64_t droppedResets = 0;
+        std::uint64_t droppedPartitionsBack = 0;  // of those
     };
     struct TransactionStart {
         std::int64_t timestampMs = -1;
@@ -45,13 +46,15 @@ private:
     };
     struct Partition {
         bool isFromStart = false;
+        std::int64_t latestMs = -1;
         std::optional<std::uint64_t> bytesBeforeBatch;  // nothing: beginBatch() is not called
         std::map<std::string, Group, std::less<>> groups;
         std::unordered_map<std::int64_t, TransactionStart> transactions;  // by producer
     };
 
     void takeCommit(Group& group, const GroupOperation& operation, const GroupStateChange& change);
-    static void addGroups(const Partition& partition, const GroupStateReplay& replay, OffsetsOverview& overview);
+    static void addGroups(const Partition& partition, const GroupStateReplay& replay, const CommitActivity& activity,
+                          OffsetsOverview& overview);
     static void addTransactions(const Partition& partition, const GroupStateReplay& replay, OffsetsOverview& overview);
 
     std::map<std::int32_t, Partition> m_partitions;
