@@ -38,7 +38,8 @@ struct FetchOptions {
     // The rest is only for Workbench::fetch().
     std::set<std::int32_t> partitions = {};                  // only these; empty: as `partition` says
     std::map<std::int32_t, std::int64_t> startOffsets = {};  // by partition, in place of `from`
-    bool listsRanges = false;  // no records: each partition gives one chunk with the offsets that would be read
+    bool listsRanges = false;         // no records: each partition gives one chunk with the offsets that would be read
+    bool keepsLargeResponses = true;  // false, with `isInternal`: they leave the exchange store at once
 };
 
 }  // namespace brokerscope

@@ -50,14 +50,19 @@ void FetchJob::woken() {
 
 void FetchJob::perform(FetchSteps steps) {
     const auto self = shared_from_this();
-    if (m_planner) {
-        m_stream->setProgress(m_planner->progress());
-    }
     for (FetchStep& step : steps) {
         if (isOver()) {
             return;
         }
         std::visit([this](auto& wanted) { perform(wanted); }, step);
+    }
+    publishProgress();
+}
+
+// After the chunks that it counts, so that a reader knows when it has them all.
+void FetchJob::publishProgress() {
+    if (m_planner) {
+        m_stream->setProgress(m_planner->progress());
     }
 }
 
@@ -70,11 +75,21 @@ void FetchJob::perform(fetch_step::Prepare& step) {
 void FetchJob::perform(fetch_step::Ask& step) {
     ask({step.broker, step.apiKey, step.version, step.body, step.patienceMs, step.internal || m_options.isInternal},
         [this, id = step.id](const AnsweredResult& result) {
+            if (result && !m_options.keepsLargeResponses) {
+                expireIfLarge(**result);
+            }
             perform(m_planner->answered(id, result, steadyNow()));
             if (!isOver() && !m_stream->hasRoom()) {
                 woken();
             }
         });
+}
+
+void FetchJob::expireIfLarge(const Exchange& exchange) {
+    constexpr std::size_t kMaxKeptBytes = 64 << 10;
+    if (exchange.responseBytes() > kMaxKeptBytes && exchange.errors.isEmpty()) {
+        session().store().expire({exchange.id});
+    }
 }
 
 void FetchJob::perform(fetch_step::Wake& step) {
@@ -91,6 +106,7 @@ void FetchJob::perform(fetch_step::Done& step) {
 
 void FetchJob::finish(FetchStream::End end) {
     if (this->end()) {
+        publishProgress();
         m_stream->finish(std::move(end));
     }
 }

@@ -32,6 +32,8 @@ private:
     void perform(fetch_step::Wake& step);
     void perform(fetch_step::Give& step);
     void perform(fetch_step::Done& step);
+    void expireIfLarge(const Exchange& exchange);
+    void publishProgress();
     void finish(FetchStream::End end);
 
     FetchOptions m_options;

@@ -49,6 +49,7 @@ public:
     const SchemaRegistry& registry() const;
     const ClusterSettings& settings() const { return m_settings; }
     void setReadOnly(bool readOnly) { m_settings.readOnly = readOnly; }
+    ExchangeStore& store() const { return *m_store; }
     ConnectionPool* pool() { return m_pool.get(); }  // null: no cluster in use
     // Another pool to the same cluster, the session's child: delete it when it has served.
     ConnectionPool* newPool(bool mayNegotiate = true);

@@ -1,5 +1,6 @@
 #include "core/workbench/groups/group_location.h"
 
+#include "core/internal_topics/detail/group_key.h"
 #include "core/internal_topics/group_type.h"
 #include "core/records/record_reader.h"
 #include "core/workbench/workbench.h"
@@ -10,13 +11,6 @@ namespace brokerscope {
 namespace {
 
 constexpr std::chrono::milliseconds kSearchPoll{50};
-
-// Every key is its record type (int16), then the group id (int16 length and bytes).
-bool isKeyOfGroup(ByteView key, std::string_view group) {
-    constexpr std::size_t kIdAt = 4;
-    return key.size() >= kIdAt && (std::size_t{key[2]} << 8U | key[3]) == group.size() &&
-           asText(key.subspan(kIdAt)).starts_with(group);
-}
 
 bool hasRecordOfGroup(RecordReader& reader, ByteView records, std::string_view group) {
     BatchIterator entries(records);

@@ -31,7 +31,7 @@ TopicSource::Step CapturedTopicSource::read(TopicRowBuilder& builder) {
             m_batch = 0;
             continue;
         }
-        if (count == kMostCaptured) {
+        if (count == kMostCaptured || (count > 0 && builder.isChunkFull())) {
             return Step::Some;
         }
         const CapturedBatch& batch = partition.batches[m_batch++];

@@ -18,14 +18,24 @@ bool isAbortedEntry(const BatchEntry& entry, CommittedView& committed, RecordRea
 
 }  // namespace
 
+std::optional<FetchPiece> FetchTopicSource::nextChunk() {
+    const FetchProgress fetched = m_stream->progress();
+    if (auto chunk = m_stream->next()) {
+        return chunk;
+    }
+    m_hasCaughtUp = m_hasCaughtUp || (fetched.answers > 0 && fetched.offsetsDone >= fetched.offsetsWanted);
+    return m_stream->next(kFetchPatience);
+}
+
 TopicSource::Step FetchTopicSource::read(TopicRowBuilder& builder) {
-    const auto piece = m_stream->next(kFetchPatience);
+    const auto piece = nextChunk();
     if (!piece) {
         release(builder);
         const auto end = m_stream->end();
         if (end && end->problem) {
             m_problem = end->problem->error;
         }
+        m_hasCaughtUp = m_hasCaughtUp || (end && !end->problem);
         return end ? Step::End : Step::Nothing;
     }
     note(*piece);
@@ -77,6 +87,11 @@ void FetchTopicSource::tell(TopicReadingStatus& status) const {
     const FetchProgress progress = m_stream->progress();
     status.done = static_cast<std::uint64_t>(std::max<std::int64_t>(progress.offsetsDone, 0));
     status.wanted = static_cast<std::uint64_t>(std::max<std::int64_t>(progress.offsetsWanted, 0));
+    if (m_hasCaughtUp && status.wanted == 0) {
+        status.done = status.wanted = 1;  // an empty log is read whole too
+    } else if (!m_hasCaughtUp && status.isCaughtUp()) {
+        status.done = status.wanted - 1;  // the fetch runs ahead of the builder
+    }
     status.partitionsWanted = progress.partitions;
     status.problem = m_problem;
     for (const auto& [partition, known] : m_partitions) {

@@ -28,6 +28,7 @@ private:
         WantedRows wanted;
     };
 
+    std::optional<FetchPiece> nextChunk();
     void release(TopicRowBuilder& builder);
     void note(const FetchPiece& piece);
 
@@ -38,6 +39,7 @@ private:
     std::uint64_t m_heldBytes = 0;
     std::map<std::int32_t, TopicPartitionStatus> m_partitions;
     std::optional<Error> m_problem;
+    bool m_hasCaughtUp = false;  // the builder has all records up to the end as it was at the start
 };
 
 }  // namespace brokerscope

@@ -43,6 +43,9 @@ TopicSource::Step SegmentTopicSource::read(TopicRowBuilder& builder) {
             case TopicSegmentReader::Step::Part:
                 statusOf(m_reader.segment().partition);
                 addPart(builder);
+                if (builder.isChunkFull()) {
+                    return Step::Some;
+                }
                 break;
             case TopicSegmentReader::Step::FileEnd: {
                 TopicPartitionStatus& status = statusOf(m_reader.segment().partition);

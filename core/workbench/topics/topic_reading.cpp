@@ -1,17 +1,18 @@
 #include "core/workbench/topics/topic_reading.h"
 
 #include "core/workbench/tasks/piece_pace.h"
+#include "core/workbench/topics/detail/topic_scan.h"
 
 #include <utility>
 
 namespace brokerscope {
-namespace {
-
-constexpr std::size_t kMostRows = 20'000;  // of one piece, but for a batch that has more
-}  // namespace
 
 TopicReading::TopicReading(const SchemaRegistry& registry, std::unique_ptr<TopicSource> source, TopicRowOptions options)
-    : m_source(std::move(source)), m_builder(registry, std::move(options)) {}
+    : TopicReading(registry, std::move(source), std::move(options), {}) {}
+
+TopicReading::TopicReading(const SchemaRegistry& registry, std::unique_ptr<TopicSource> source, TopicRowOptions options,
+                           TopicScan scan)
+    : m_source(std::move(source)), m_builder(registry, std::move(options), std::move(scan)) {}
 
 TopicReading::~TopicReading() {
     cancel();
@@ -76,15 +77,32 @@ bool TopicReading::waitForRoom() {
     return !m_isCancelled;
 }
 
+void TopicReading::pauseUnlessCaughtUp() {
+    if (!describe().isCaughtUp()) {
+        setPaused(true);
+        publish(false);
+    }
+}
+
 void TopicReading::run() {
+    const TopicScan& scan = m_builder.scanner().scan();
     PiecePace pace(1);
-    bool isEnd = false;
-    while (!isEnd && waitForRoom()) {
+    bool mayPause = scan.pauseAfterBytes > 0;
+    while (waitForRoom()) {
         const TopicSource::Step step = m_source->read(m_builder);
-        isEnd = step == TopicSource::Step::End;
-        const bool isDue = pace.isDue() || step == TopicSource::Step::Nothing || m_builder.waiting() >= kMostRows;
-        if (isDue && !isEnd) {
+        if (step == TopicSource::Step::End) {
+            break;
+        }
+        if (m_builder.scanner().hasEnded()) {
+            m_source->cancel();
+            break;
+        }
+        if (pace.isDue() || step == TopicSource::Step::Nothing || m_builder.isChunkFull()) {
             publish(false);
+        }
+        if (mayPause && m_builder.bytes() >= scan.pauseAfterBytes) {
+            mayPause = false;
+            pauseUnlessCaughtUp();
         }
     }
     publish(true);

@@ -20,6 +20,8 @@ public:
     static constexpr std::uint64_t kMostWaiting = 64 * 1024 * 1024;
 
     TopicReading(const SchemaRegistry& registry, std::unique_ptr<TopicSource> source, TopicRowOptions options);
+    TopicReading(const SchemaRegistry& registry, std::unique_ptr<TopicSource> source, TopicRowOptions options,
+                 TopicScan scan);
     ~TopicReading();
 
     // Called in the reading's thread when there is something to take or the status has changed, once until take() is
@@ -37,6 +39,7 @@ public:
 private:
     void run();
     bool waitForRoom();
+    void pauseUnlessCaughtUp();
     void publish(bool isOver);
     TopicReadingStatus describe() const;
 

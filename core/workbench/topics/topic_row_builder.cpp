@@ -7,6 +7,7 @@
 #include "core/text/detail/record_info.h"
 #include "core/text/value_summary.h"
 #include "core/topic_files/offset_distance.h"
+#include "core/workbench/topics/detail/topic_scan.h"
 #include "core/workbench/topics/record_preview.h"
 
 #include <algorithm>
@@ -54,6 +55,13 @@ bool isWantedRow(const WantedRows& wanted, const RecordView& record) {
     return record.offset >= wanted.first && record.offset < wanted.end && record.timestamp >= wanted.fromTimestamp;
 }
 
+std::uint64_t recordCountOf(const BatchEntry& entry) {
+    if (entry.kind != EntryKind::Batch) {
+        return 1;
+    }
+    return static_cast<std::uint64_t>(std::max(BatchHeader::read(entry.bytes).recordsCount, 0));
+}
+
 std::int32_t contentSize(const NullableBytes& content) {
     return content.isNull ? -1 : static_cast<std::int32_t>(content.bytes.size());
 }
@@ -61,12 +69,16 @@ std::int32_t contentSize(const NullableBytes& content) {
 }  // namespace
 
 TopicRowBuilder::TopicRowBuilder(const SchemaRegistry& registry, TopicRowOptions options)
+    : TopicRowBuilder(registry, std::move(options), {}) {}
+
+TopicRowBuilder::TopicRowBuilder(const SchemaRegistry& registry, TopicRowOptions options, TopicScan scan)
     : m_options(std::move(options))
     , m_reader(registry, m_options.choice)
     , m_topic(m_reader.topic(m_options.decodedAs))
     , m_entry(m_options.limits)
     , m_decoder(std::make_shared<PayloadDecoder>(m_options.payloads, m_options.topic, m_options.limits, m_lookups))
-    , m_payload(std::make_shared<Payload>()) {
+    , m_payload(std::make_shared<Payload>())
+    , m_scanner(std::make_shared<TopicScanner>(std::move(scan))) {
     m_readable.registry = &registry;
     m_readable.mask = true;
     m_readable.longest = 40;
@@ -91,7 +103,25 @@ void TopicRowBuilder::add(std::int32_t partition, const BatchEntry& entry, Batch
     if (isOutside && !batch.isControl) {
         return;
     }
-    batch.place = std::move(place);
+    if (!isOutside && !m_scanner->takeEntry(partition, entry, place, wanted)) {
+        ++m_faults;
+    }
+    if (m_scanner->scan().buildsRows) {
+        batch.place = std::move(place);
+        addBatch(std::move(batch), entry, wanted, isOutside);
+    } else if (!isOutside) {
+        m_records += recordCountOf(entry);
+        m_bytes += batch.size;
+    }
+}
+
+bool TopicRowBuilder::isChunkFull() const {
+    return waiting() >= m_scanner->scan().chunkRows;
+}
+
+void TopicRowBuilder::addBatch(TopicBatch batch, const BatchEntry& entry, const WantedRows& wanted, bool isOutside) {
+    const std::int32_t partition = batch.partition;
+    const std::size_t firstText = m_piece->texts.size();
     batch.firstRow = static_cast<std::uint32_t>(m_piece->rows.size());
     const bool isKept = readRows(batch, entry, wanted);
     if (isOutside) {
@@ -105,12 +135,16 @@ void TopicRowBuilder::add(std::int32_t partition, const BatchEntry& entry, Batch
     }
     if (isKept) {
         keepBatch(std::move(batch), entry);
+        if (m_scanner->scan().isSearch()) {
+            m_scanner->narrowLastBatch(*m_piece, firstText, entry.bytes);
+        }
     }
 }
 
 // False: it has records, and none is wanted.
 bool TopicRowBuilder::readRows(TopicBatch& batch, const BatchEntry& entry, const WantedRows& wanted) {
     std::uint32_t number = 0;
+    bool hasSkipped = false;
     m_lastRead = batch.lastOffset;
     const bool isOpen = m_entry.open(entry);
     for (; isOpen && m_entry.next(); ++number) {
@@ -119,7 +153,11 @@ bool TopicRowBuilder::readRows(TopicBatch& batch, const BatchEntry& entry, const
             batch.baseOffset = std::min(batch.baseOffset, record.offset);
         }
         m_lastRead = std::max(m_lastRead, record.offset);
-        if (isWantedRow(wanted, record)) {
+        const bool isWanted = isWantedRow(wanted, record);
+        if (isWanted && m_scanner->skips(record, batch.isControl)) {
+            skipRow(batch, record);
+            hasSkipped = true;
+        } else if (isWanted) {
             batch.isCut = batch.rows >= m_options.mostRowsOfBatch;
             if (batch.isCut) {
                 break;
@@ -136,7 +174,7 @@ bool TopicRowBuilder::readRows(TopicBatch& batch, const BatchEntry& entry, const
     const std::int64_t others = offsetsBetween(batch.baseOffset, offsetAfter(batch.lastOffset));
     const bool isCounted = entry.kind == EntryKind::Batch && isOpen && !batch.isFaulty;
     batch.missingWithin = isCounted ? std::max<std::int64_t>(others - (std::int64_t{number} - 1), 0) : 0;
-    return batch.rows > 0 || number == 0;
+    return batch.rows > 0 || hasSkipped || number == 0;
 }
 
 void TopicRowBuilder::keepBatch(TopicBatch batch, const BatchEntry& entry) {
@@ -187,6 +225,14 @@ void TopicRowBuilder::addRow(TopicBatch& batch, const RecordView& record, std::u
     m_faults += row.isFaulty ? 1 : 0;
     m_piece->rows.push_back(row);
     ++batch.rows;
+}
+
+// Later rows show previous values and owners, which this record may set.
+void TopicRowBuilder::skipRow(const TopicBatch& batch, const RecordView& record) {
+    ++m_records;
+    if (m_info != nullptr) {
+        m_info->describe(batch.partition, m_entry.header(), record);
+    }
 }
 
 void TopicRowBuilder::addInfo(TopicRow& row, const TopicBatch& batch, const RecordView& record) {

@@ -18,8 +18,10 @@ namespace brokerscope {
 
 class PayloadDecoder;
 class RecordInfoWriter;
+class TopicScanner;
 struct Payload;
 struct PayloadSettings;
+struct TopicScan;
 
 // So many records of one batch become rows: what compresses well may claim millions in a few KiB.
 constexpr std::uint32_t kMostRowsOfBatch = 1'000'000;
@@ -56,6 +58,7 @@ struct UndecidedTransaction {
 class TopicRowBuilder {
 public:
     TopicRowBuilder(const SchemaRegistry& registry, TopicRowOptions options);
+    TopicRowBuilder(const SchemaRegistry& registry, TopicRowOptions options, TopicScan scan);
 
     // Entries that are cut off are passed over; those that nobody can read are counted as faults. Of what is not wanted
     // markers end their transactions all the same.
@@ -63,7 +66,9 @@ public:
     std::size_t waiting() const { return m_piece->batches.size() + m_piece->rows.size() + m_piece->decided.size(); }
     SharedTopicPiece take();
 
-    std::uint64_t records() const { return m_records; }  // so far, as are the others
+    bool isChunkFull() const;  // a source should end its step
+    const TopicScanner& scanner() const { return *m_scanner; }
+    std::uint64_t records() const { return m_records; }  // so far, as are the others; matches or not
     std::uint64_t bytes() const { return m_bytes; }
     std::uint64_t faults() const { return m_faults; }  // records and batches that are broken
     // The one with the lowest offset; nothing: none is open.
@@ -75,10 +80,12 @@ public:
     void cancelLookups() { m_lookups.cancel(); }
 
 private:
+    void addBatch(TopicBatch batch, const BatchEntry& entry, const WantedRows& wanted, bool isOutside);
     bool readRows(TopicBatch& batch, const BatchEntry& entry, const WantedRows& wanted);
     void keepBatch(TopicBatch batch, const BatchEntry& entry);
     void noteTransaction(TopicBatch& batch, const BatchHeader& header);
     void addRow(TopicBatch& batch, const RecordView& record, std::uint32_t number);
+    void skipRow(const TopicBatch& batch, const RecordView& record);
     void describeControl(TopicRow& row, TopicBatch& batch, const RecordView& record);
     void endTransaction(TopicBatch& batch, const RecordView& record);
     std::optional<UndecidedTransaction> ended(TopicBatch& batch, std::int16_t controlType);
@@ -98,6 +105,7 @@ private:
     std::shared_ptr<PayloadDecoder> m_decoder;
     std::shared_ptr<Payload> m_payload;
     std::shared_ptr<RecordInfoWriter> m_info;  // null: rows have no info
+    std::shared_ptr<TopicScanner> m_scanner;
     std::optional<Diagnostic> m_schemaProblem;
     std::shared_ptr<TopicPiece> m_piece = std::make_shared<TopicPiece>();
     std::map<std::string, std::uint32_t, std::less<>> m_types;                     // of the piece

@@ -1,5 +1,6 @@
 #include "core/workbench/topics/topic_reading.h"
 
+#include "core/workbench/topics/detail/topic_scan.h"
 #include "core/workbench/topics/fetch_topic_source.h"
 #include "core/workbench/topics/segment_topic_source.h"
 #include "core/workbench/topics/topic_record_cursor.h"
@@ -262,6 +263,32 @@ TEST(TopicReading, SegmentsAreReadWithoutKeepingTheirBytes) {
     }
     std::filesystem::remove(topics->front().segments.front().path);
     EXPECT_FALSE(batchBytes(pieces.front()->batches.front()));
+}
+
+TEST(TopicReading, AScanPausesOnceAfterItsBytes) {
+    constexpr std::uint64_t kBatches = 1000;
+    const WrittenLogs logs("scan-pause");
+    for (std::uint64_t offset = 0; offset < kBatches; ++offset) {
+        logs.write("orders-0", sealed(oneRecord("k", "v"), static_cast<std::int64_t>(offset)));
+    }
+    const std::string path = logs.path("orders-0/00000000000000000000.log");
+    std::vector<TopicSegment> segments{{0, path, std::filesystem::file_size(path), 0, false}};
+    std::uint64_t taken = 0;
+    TopicScan scan;
+    scan.buildsRows = false;
+    scan.pauseAfterBytes = 1;
+    scan.takeEntry = [&taken](const TopicEntry&) { return ++taken > 0; };
+    TopicReading reading(SchemaRegistry::embedded(),
+                         std::make_unique<SegmentTopicSource>(segments, WantedRows(), Limits()), {}, scan);
+    std::vector<SharedTopicPiece> pieces;
+    reading.start();
+    ASSERT_TRUE(readUntil(reading, pieces, [&] { return reading.status().isPaused; }));
+    EXPECT_LT(reading.status().records, kBatches);
+    reading.setPaused(false);
+    ASSERT_TRUE(readUntil(reading, pieces, [&] { return reading.status().isOver; }));
+    EXPECT_EQ(taken, kBatches);
+    EXPECT_EQ(reading.status().records, kBatches);
+    EXPECT_EQ(rowsOf(pieces), 0U);
 }
 
 }  // namespace
