@@ -125,9 +125,9 @@ PendingRead<TopicInfo> ClusterClient::topics(const std::vector<std::string>& nam
     });
 }
 
-PendingRead<TimedOffset> ClusterClient::offsets(const std::vector<PartitionKey>& partitions,
-                                                std::int64_t timestamp) const {
-    return start<TimedOffset>(offsetsPlan(partitions, timestamp), [](const ReadPart& part, std::size_t) {
+PendingRead<TimedOffset> ClusterClient::offsets(const std::vector<PartitionKey>& partitions, std::int64_t timestamp,
+                                                IsolationLevel isolation) const {
+    return start<TimedOffset>(offsetsPlan(partitions, timestamp, isolation), [](const ReadPart& part, std::size_t) {
         if (const auto oldStyle = part.node.find("oldStyleOffsets[0]")) {
             return TimedOffset{oldStyle->node().integer};
         }

@@ -61,7 +61,9 @@ public:
     // UNKNOWN_TOPIC_OR_PARTITION is the only error which shows that a topic does not exist.
     PendingRead<TopicInfo> topics(const std::vector<std::string>& names) const;
     // `timestamp`: ms since 1970, kEarliestOffset, kLatestOffset or kMaxTimestampOffset.
-    PendingRead<TimedOffset> offsets(const std::vector<PartitionKey>& partitions, std::int64_t timestamp) const;
+    // For read_committed, the latest offset is the last stable one.
+    PendingRead<TimedOffset> offsets(const std::vector<PartitionKey>& partitions, std::int64_t timestamp,
+                                     IsolationLevel isolation = IsolationLevel::ReadUncommitted) const;
     // Each resource's entry in the DescribeConfigs response: the settings of `names`, or else all with their synonyms.
     // A topic's defaults are those of the broker that responds: `brokerId`, or else any.
     PendingRead<NodeRef> settings(const std::vector<ResourceKey>& resources, std::optional<std::int32_t> brokerId = {},

@@ -87,19 +87,22 @@ ReadPlan coordinatorsPlan(TargetKind coordinator, const std::vector<std::string>
             .takesLists = asksForManyCoordinators};
 }
 
-ReadPlan offsetsPlan(const std::vector<PartitionKey>& partitions, std::int64_t timestamp) {
-    const auto body = [timestamp](const ReadPlan::Context& at, const ReadItems& items) {
+ReadPlan offsetsPlan(const std::vector<PartitionKey>& partitions, std::int64_t timestamp, IsolationLevel isolation) {
+    const auto body = [timestamp, isolation](const ReadPlan::Context& at, const ReadItems& items) {
         OffsetsWanted wanted;
         for (const ReadItem& item : items) {
             wanted[item.key.name].push_back({item.key.number});
         }
-        return listOffsetsBody(at.registry, at.version, at.settings.schemas, IsolationLevel::ReadUncommitted, wanted,
-                               timestamp, std::min<std::int64_t>(at.settings.timeout.count(), INT32_MAX));
+        return listOffsetsBody(at.registry, at.version, at.settings.schemas, isolation, wanted, timestamp,
+                               std::min<std::int64_t>(at.settings.timeout.count(), INT32_MAX));
     };
     ReadPlan plan{api_key::kListOffsets, readItemsOf(partitions, TargetKind::PartitionLeader), body, kPartitionsPath,
                   kMaxPartitionsPerRead};
     if (timestamp == kMaxTimestampOffset) {
         plan.minVersion = kMaxTimestampSince;
+    } else if (isolation == IsolationLevel::ReadCommitted) {
+        constexpr std::int16_t kIsolationLevelSince = 2;
+        plan.minVersion = kIsolationLevelSince;
     } else if (timestamp >= 0) {
         plan.minVersion = kOffsetsByTimeSince;
     }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/cluster/cluster_settings.h"
+#include "core/cluster/fetch_options.h"
 #include "core/workbench/send_request.h"
 
 namespace brokerscope {
@@ -59,7 +60,7 @@ struct ReadPlan {
 ReadPlan topicsPlan(const std::vector<std::string>& topics);
 ReadPlan brokersPlan();  // Metadata without topics
 ReadPlan coordinatorsPlan(TargetKind coordinator, const std::vector<std::string>& keys);
-ReadPlan offsetsPlan(const std::vector<PartitionKey>& partitions, std::int64_t timestamp);
+ReadPlan offsetsPlan(const std::vector<PartitionKey>& partitions, std::int64_t timestamp, IsolationLevel isolation);
 ReadPlan producersPlan(const std::vector<PartitionKey>& partitions);
 // All settings with their synonyms, or only those that are named.
 ReadPlan settingsPlan(const std::vector<ResourceKey>& resources, const std::vector<std::string>& names);
