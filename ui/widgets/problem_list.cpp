@@ -2,8 +2,11 @@
 
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
+#include "ui/style/palette.h"
 
+#include <QPainter>
 #include <QStandardItemModel>
+#include <QStyledItemDelegate>
 
 #include <algorithm>
 
@@ -11,13 +14,35 @@ namespace brokerscope {
 namespace {
 
 constexpr int kPlaceRole = Qt::UserRole + 1;
+constexpr int kProblemLinkRole = Qt::UserRole + 2;
 constexpr int kRoomBesideSentence = 48;  // sign, margins and scroll bar
 constexpr int kBorders = 2;
+
+int problemLinkWidth(const QFontMetrics& metrics, const QString& link) {
+    return link.isEmpty() ? 0 : metrics.horizontalAdvance(link) + (2 * Metrics::Margin);
+}
+
+class ProblemLinkDelegate : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        const QString link = index.data(kProblemLinkRole).toString();
+        QStyleOptionViewItem sentence = option;
+        sentence.rect.adjust(0, 0, -problemLinkWidth(option.fontMetrics, link), 0);
+        QStyledItemDelegate::paint(painter, sentence, index);
+        painter->save();
+        painter->setPen(Palette::of(option.palette).accent);
+        painter->drawText(option.rect.adjusted(0, 0, -Metrics::Margin, 0), Qt::AlignRight | Qt::AlignVCenter, link);
+        painter->restore();
+    }
+};
 
 }  // namespace
 
 ProblemList::ProblemList(QWidget* parent) : QListView(parent), m_items(new QStandardItemModel(this)) {
     setModel(m_items);
+    setItemDelegate(new ProblemLinkDelegate(this));
     setFrameShape(QFrame::NoFrame);
     setEditTriggers(NoEditTriggers);
     setWordWrap(true);
@@ -37,6 +62,7 @@ void ProblemList::setProblems(const QList<Problem>& problems) {
         auto* item =
             new QStandardItem(icon(statusIconName(problem.kind), statusIconRole(problem.kind)), problem.sentence);
         item->setData(problem.place, kPlaceRole);
+        item->setData(problem.link, kProblemLinkRole);
         item->setToolTip(problem.sentence);
         m_items->appendRow(item);
     }
@@ -51,7 +77,8 @@ void ProblemList::fitRows() {
     const int room = width() - kRoomBesideSentence;
     for (int row = 0; row < m_items->rowCount(); ++row) {
         QStandardItem* item = m_items->item(row);
-        const bool isLong = room > 0 && fontMetrics().horizontalAdvance(item->text()) > room;
+        const int linkWidth = problemLinkWidth(fontMetrics(), item->data(kProblemLinkRole).toString());
+        const bool isLong = room > 0 && fontMetrics().horizontalAdvance(item->text()) + linkWidth > room;
         item->setSizeHint({0, rowHeight() + (isLong ? fontMetrics().lineSpacing() : 0)});
     }
     Q_EMIT heightsChanged();

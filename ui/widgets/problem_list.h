@@ -17,7 +17,8 @@ public:
     struct Problem {
         StatusKind kind = StatusKind::Info;
         QString sentence;
-        QVariant place;  // invalid: it leads nowhere
+        QVariant place;     // invalid: it leads nowhere
+        QString link = {};  // names the place, at the right end
     };
 
     explicit ProblemList(QWidget* parent = nullptr);

@@ -2,7 +2,29 @@
 
 #include "ui/widgets/plain_table.h"
 
+#include <QHeaderView>
+#include <QSortFilterProxyModel>
+
 namespace brokerscope {
+namespace {
+
+class SortedTexts : public QSortFilterProxyModel {
+public:
+    using QSortFilterProxyModel::QSortFilterProxyModel;
+
+protected:
+    bool lessThan(const QModelIndex& left, const QModelIndex& right) const override {
+        const QString first = left.data().toString();
+        const QString second = right.data().toString();
+        const bool isNumber = left.data(Qt::TextAlignmentRole).isValid();
+        if (isNumber && first.size() != second.size()) {
+            return first.size() < second.size();
+        }
+        return first < second;
+    }
+};
+
+}  // namespace
 
 TextTable::TextTable(const QStringList& titles, int firstNumber, int endOfNumbers, QObject* parent)
     : QStandardItemModel(parent), m_firstNumber(firstNumber), m_endOfNumbers(endOfNumbers) {
@@ -45,6 +67,16 @@ void TextTable::setTexts(const std::vector<QStringList>& rows) {
 
 QTableView* TextTable::makeView(const QString& accessibleName, QWidget* parent) {
     QTableView* view = makePlainTable(*this, accessibleName, parent);
+    growColumns(*view);
+    return view;
+}
+
+QTableView* TextTable::makeSortedView(const QString& accessibleName, QWidget* parent) {
+    auto* sorted = new SortedTexts(this);
+    sorted->setSourceModel(this);
+    QTableView* view = makePlainTable(*sorted, accessibleName, parent);
+    view->horizontalHeader()->setSortIndicator(-1, Qt::AscendingOrder);
+    view->setSortingEnabled(true);
     growColumns(*view);
     return view;
 }

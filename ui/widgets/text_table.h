@@ -20,6 +20,8 @@ public:
     // Changes only the cells that differ, so that the selection and the scroll position stay.
     void setTexts(const std::vector<QStringList>& rows);
     QTableView* makeView(const QString& accessibleName, QWidget* parent);  // whose columns fit what they hold
+    // The same, with titles that sort by text or by whole number. At first the rows are in their own order.
+    QTableView* makeSortedView(const QString& accessibleName, QWidget* parent);
 
 private:
     QStandardItem* makeItem(int column, const QString& text) const;
