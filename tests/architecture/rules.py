@@ -76,7 +76,7 @@ SUBFOLDERS = {
     "core/workbench": ["config", ".", "client", "connecting", "tasks", "files", "topics", "state", "groups", "comparison", "preview", "collections", "recordings"],
     "ui/models": ["base", "message", "draft"],
     "ui/pages": ["cluster", "compose/collections", "compose/history", "compose/tabs", "compose", "files", "groups/models", "groups/timeline",
-                 "groups/overview", "groups", "proxy", "reference", "topics/models", "topics/state", "topics", "traffic"],
+                 "groups/overview", "groups", "proxy", "reference", "topics/models", "topics/state", "topics/overview", "topics", "traffic"],
     "app/cli": ["support", "output", "live", "messages", "requests", "files", "captures", "topics", "proxy", "groups", "offsets", "."],
 }
 # Each folder directly below this one is a page, and includes no other page.

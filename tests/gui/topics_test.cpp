@@ -10,6 +10,8 @@
 #include "ui/pages/groups/groups_link.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/models/group_timelines.h"
+#include "ui/pages/topics/overview/offsets_overview_panel.h"
+#include "ui/pages/topics/overview/overview_tab.h"
 #include "ui/pages/topics/state/broker_comparison_window.h"
 #include "ui/pages/topics/topic_picker.h"
 #include "ui/pages/topics/topic_reading_bar.h"
@@ -246,6 +248,49 @@ TEST_F(TopicsOfTheWindow, AnOpenTransactionIsNamed) {
         const QModelIndex row = page().picker().model().indexOf(topic(), TopicOrigin::Cluster);
         return row.siblingAtColumn(TopicListModel::SizeColumn).data().toString() != QString();
     })) << "the broker tells how large the topic is";
+    page().tabs().setCurrent(TopicTabs::Tab::Partitions);
+    const TextTable& partitions = page().tabs().currentOverview()->table();
+    ASSERT_TRUE(waitUntil([&] { return partitions.index(0, 3).data().toString() == u"2"; }));
+    EXPECT_EQ(partitions.headerData(2, Qt::Horizontal).toString(), u"Last stable offset");
+    EXPECT_EQ(partitions.index(0, 2).data().toString(), u"1");
+}
+
+TEST_F(TopicsOfTheWindow, TheOverviewListsAGroupAndLeadsToItsPartition) {
+    const std::string group = m_topic + "-group";
+    ASSERT_TRUE(commit(group, 42));
+    ASSERT_TRUE(commit(group, 2));
+    showTopics();
+    ASSERT_TRUE(waitUntil([&] { return page().chooseTopic(kOffsetsName); }));
+    page().tabs().setCurrent(TopicTabs::Tab::Overview);
+    OverviewTab& overview = page().tabs().overview();
+    ASSERT_TRUE(waitUntil([&] { return overview.survey() != nullptr; }));
+    EXPECT_FALSE(page().hasReading()) << "it needs no rows";
+    EXPECT_EQ(std::ssize(overview.offsets().bars().bars()), page().picker().chosen()->partitions);
+    EXPECT_EQ(overview.recordsOf(QString::fromStdString(group)), 2U);
+    const std::vector<ResetOverview>& resets = overview.survey()->offsets.resets;
+    const auto reset = std::ranges::find(resets, group, &ResetOverview::group);
+    ASSERT_NE(reset, resets.end());
+    EXPECT_EQ(reset->offsetsBack, 40U);
+    Q_EMIT overview.groupRequested(QString::fromStdString(group), reset->first.partition);
+    ASSERT_TRUE(waitUntil([&] { return !page().isReading() && page().rows().model().keptCount() == 2; }));
+    EXPECT_EQ(page().bar().start().value().partition, reset->first.partition);
+}
+
+TEST_F(TopicsOfTheWindow, ASearchLeavesNoLargeResponseInTraffic) {
+    constexpr std::size_t kLargeValueBytes = 200'000;
+    WrittenBatch batch;
+    batch.timestamp = QDateTime::currentMSecsSinceEpoch();
+    batch.records = {plainRecord("large", std::string(kLargeValueBytes, 'x')), plainRecord("wanted", "v")};
+    ASSERT_TRUE(produce(sealed(batch, 0)));
+    showTopics();
+    ASSERT_TRUE(page().chooseTopic(topic()));
+    page().rows().setFilterText(QStringLiteral("key:wanted"));
+    Q_EMIT page().rows().filterBar().searchRequested(std::nullopt);
+    ASSERT_TRUE(waitUntil([&] { return page().rows().countText() == u"1 match in 2 records searched"; }));
+    EXPECT_EQ(page().rows().model().keptCount(), 1U);
+    for (const auto& exchange : m_window.workbench().exchanges()->since({})) {
+        EXPECT_TRUE(exchange->apiKey != api_key::kFetch || exchange->responseBytes() < kLargeValueBytes);
+    }
 }
 
 TEST_F(TopicsOfTheWindow, SizesOutlastAMetadataRefresh) {

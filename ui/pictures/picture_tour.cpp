@@ -289,8 +289,8 @@ void PictureTour::makeTopicSteps() {
             }
         }
     });
-    addScene(QStringLiteral("topics-answers"),
-             [this] { m_window.topics().tabs().setCurrent(TopicTabs::Tab::Diagnostics); });
+    addScene(QStringLiteral("topics-overview"),
+             [this] { m_window.topics().tabs().setCurrent(TopicTabs::Tab::Overview); });
     addStep(read(QStringLiteral("orders")));
     addScene(QStringLiteral("topics-ordinary"), [this] {
         m_window.topics().detail().setView(TopicRecordPanel::View::Fields);

@@ -19,23 +19,6 @@ namespace {
 constexpr int kTypingMs = 250;
 constexpr int kMaxGroupListWidth = 420;
 
-// The one group whose records can pass the filter; empty: there is no such group.
-QString requiredGroup(const FilterNode* node) {
-    if (node == nullptr) {
-        return {};
-    }
-    for (const FilterNode& child : node->children) {
-        if (QString group = node->kind == FilterNode::Kind::And ? requiredGroup(&child) : QString(); !group.isEmpty()) {
-            return group;
-        }
-    }
-    const FilterTest& test = node->test;
-    const bool isOfGroup = node->kind == FilterNode::Kind::Test && test.column && test.op == FilterOperator::Equal &&
-                           topicRowVocabulary().columns.at(*test.column).name == "group";
-    const QString text = QString::fromStdString(test.literal.text);
-    return isOfGroup && (test.literal.isQuoted || !text.contains(u'*')) ? text : QString();
-}
-
 }  // namespace
 
 RecordFilterBar::RecordFilterBar(TopicRowsModel& model, QWidget* parent)
@@ -54,14 +37,13 @@ RecordFilterBar::RecordFilterBar(TopicRowsModel& model, QWidget* parent)
     m_typing.setInterval(kTypingMs);
     connect(m_field, &QLineEdit::textChanged, &m_typing, qOverload<>(&QTimer::start));
     connect(&m_typing, &QTimer::timeout, this, &RecordFilterBar::apply);
-    connect(m_groups, &QComboBox::activated, this, [this] {
-        setFilter(m_typedGroup.isEmpty() ? m_field->text() : QString(), group());
-        Q_EMIT groupSelected(group());
-    });
+    connect(m_groups, &QComboBox::activated, this,
+            [this] { setFilter(m_search.isGroupTyped ? QString() : m_field->text(), group()); });
     connect(m_folding, &QCheckBox::toggled, &model, &TopicRowsModel::setFolding);
     connect(m_offer, &QPushButton::clicked, this, &RecordFilterBar::takeOffer);
     connect(&model, &TopicRowsModel::lookedOn, this, &RecordFilterBar::listLoadedGroups);
     connect(&model, &TopicRowsModel::lookedOn, this, &RecordFilterBar::showCount);
+    connect(&model, &TopicRowsModel::coverageChanged, this, &RecordFilterBar::showCount);
     auto* controls = new QHBoxLayout;
     controls->addWidget(m_groups);
     controls->addWidget(m_field, 1);
@@ -77,7 +59,9 @@ RecordFilterBar::RecordFilterBar(TopicRowsModel& model, QWidget* parent)
 
 void RecordFilterBar::begin() {
     const TopicRowContext& context = m_model.context();
-    if (std::exchange(m_topic, context.topic) != context.topic) {
+    // A group may be selected before its topic is read.
+    if (const std::string previous = std::exchange(m_topic, context.topic);
+        previous != m_topic && (!previous.empty() || m_topic.empty())) {
         m_groups->setCurrentIndex(0);
         m_groups->model()->removeRows(1, m_groups->count() - 1);
         m_groupNames.clear();
@@ -91,7 +75,6 @@ void RecordFilterBar::begin() {
     m_field->setPlaceholderText(
         tr("Filter: %1, any text")
             .arg(context.decodedAs.empty() ? QStringLiteral("value.status:FAILED key~17") : example));
-    m_isPartial = false;
     apply();
 }
 
@@ -145,15 +128,14 @@ void RecordFilterBar::apply() {
     m_field->setProblem(filter ? nullptr : &filter.error());
     m_bareColumn = filter ? QString::fromStdString(bareColumnOf(*filter)) : QString();
     if (filter) {
-        const QString typed = requiredGroup(filter->root());
-        if (!typed.isEmpty()) {
+        m_search = m_model.context().decodedAs == kOffsetsTopic
+                       ? RecordSearch::ofOffsets(*filter, m_field->text(), group())
+                       : RecordSearch::ofText(*filter, m_field->text());
+        if (m_search.isGroupTyped) {
             m_groups->setCurrentIndex(0);
         }
         Q_EMIT applied(*filter);
         m_model.setFilter(std::move(*filter), group().isEmpty() ? std::nullopt : std::optional(group().toStdString()));
-        if (typed != std::exchange(m_typedGroup, typed) && !typed.isEmpty()) {
-            Q_EMIT groupSelected(typed);
-        }
     }
     m_groups->setFixedWidth(std::min(fontMetrics().horizontalAdvance(m_groups->currentText()) + (2 * controlHeight()),
                                      scaledToFont(kMaxGroupListWidth)));
@@ -164,45 +146,45 @@ QString RecordFilterBar::countText() const {
     return m_count->text();
 }
 
-void RecordFilterBar::setPartial(bool isPartial) {
-    m_isPartial = isPartial;
-    showCount();
-}
-
 void RecordFilterBar::takeOffer() {
-    if (m_bareColumn.isEmpty()) {
-        Q_EMIT wholeTopicRequested();
+    if (!m_bareColumn.isEmpty()) {
+        searchAsText();
         return;
     }
+    switch (m_summary.offer) {
+        case SearchOffer::Stop:
+            Q_EMIT stopRequested();
+            break;
+        case SearchOffer::Continue:
+            Q_EMIT continueRequested();
+            break;
+        case SearchOffer::SearchPartition:
+            Q_EMIT searchRequested(m_model.coverage().partition);
+            break;
+        case SearchOffer::SearchTopic:
+            Q_EMIT searchRequested(std::nullopt);
+            break;
+        case SearchOffer::None:
+            break;
+    }
+}
+
+void RecordFilterBar::searchAsText() {
     const QRegularExpression word(QStringLiteral(R"((?<!\S)(%1)(?!\S))").arg(m_bareColumn),
                                   QRegularExpression::CaseInsensitiveOption);
     setFilter(m_field->text().replace(word, QStringLiteral("text~\\1")), group());
 }
 
 void RecordFilterBar::showCount() {
-    const bool isFiltered =
-        !m_field->text().isEmpty() || (!group().isEmpty() && (m_isPartial || m_model.matchCount() == 0));
-    const std::uint64_t waiting = m_model.waitingCount();
-    const auto records = [](std::uint64_t count) { return brokerscope::countText(count, tr("record"), tr("records")); };
-    QStringList parts;
-    if (isFiltered) {
-        parts.append(tr("%1 in %2 searched")
-                         .arg(brokerscope::countText(m_model.matchCount(), tr("match"), tr("matches")),
-                              records(m_model.keptCount() - waiting)));
-    }
-    if (waiting > 0) {
-        parts.append(tr("%1 to go").arg(records(waiting)));
-    }
+    m_summary = summarizeSearch(m_model, m_search);
+    QStringList parts = m_summary.parts;
     if (!m_bareColumn.isEmpty()) {
         parts.append(tr("\"%1\" is a column's name").arg(m_bareColumn));
     }
-    if (m_model.evictedCount() > 0) {
-        parts.append(tr("the first %1 were dropped at the memory limit").arg(records(m_model.evictedCount())));
-    }
     m_count->setText(m_field->problem().isEmpty() ? parts.join(QStringLiteral(" · ")) : m_field->problem());
     m_count->setVisible(!m_count->text().isEmpty());
-    m_offer->setVisible(!m_bareColumn.isEmpty() || (m_isPartial && isFiltered));
-    m_offer->setText(m_bareColumn.isEmpty() ? tr("Search the whole topic") : tr("Search as text"));
+    m_offer->setVisible(!m_bareColumn.isEmpty() || m_summary.offer != SearchOffer::None);
+    m_offer->setText(m_bareColumn.isEmpty() ? m_summary.offerText : tr("Search as text"));
 }
 
 }  // namespace brokerscope

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "ui/pages/topics/models/record_search.h"
+#include "ui/pages/topics/models/search_summary.h"
 #include "ui/pages/topics/models/topic_rows_model.h"
 
 #include <QTimer>
@@ -23,42 +25,45 @@ public:
     RecordFilterBar(TopicRowsModel& model, QWidget* parent);
 
     void begin();  // after the model's begin()
-    // An empty `group` stands for all. It applies at once, without groupSelected().
+    // An empty `group` stands for all. It applies at once.
     void setFilter(const QString& text, const QString& group = {});
     QString group() const;
     QString query() const;  // the group and the text as one filter
     // Groups to offer besides those of the loaded records, until another topic begins.
     void addGroups(const QStringList& groups);
-    void setPartial(bool isPartial);  // the topic has more records than are read
+    const RecordSearch& search() const { return m_search; }  // the last one without an error
+    QPushButton& offer() const { return *m_offer; }
 
     FilterField& field() const { return *m_field; }
     QString countText() const;
 
 Q_SIGNALS:
     void applied(const brokerscope::Filter& filter);
-    void groupSelected(const QString& group);  // from the list or by a typed filter; empty: all
     void groupsChanged(const QStringList& groups);
-    void wholeTopicRequested();
+    void searchRequested(std::optional<std::int32_t> partition);  // of all its records; nothing: the whole topic
+    void continueRequested();
+    void stopRequested();
 
 private:
     void apply();
     void listLoadedGroups();
     void showCount();
     void takeOffer();
+    void searchAsText();
 
     TopicRowsModel& m_model;
     QComboBox* m_groups;
     FilterField* m_field;
     QCheckBox* m_folding;
     ElidedLabel* m_count;
-    QPushButton* m_offer;  // a search that may be meant instead
+    QPushButton* m_offer;  // does m_summary.offer
     QTimer m_typing;
     std::string m_topic;
     QStringList m_groupNames;  // sorted, as in the list after its first entry
     std::size_t m_loadedGroups = 0;
-    QString m_typedGroup;
+    RecordSearch m_search;
+    SearchSummary m_summary;
     QString m_bareColumn;  // of the filter
-    bool m_isPartial = false;
 };
 
 }  // namespace brokerscope

@@ -65,9 +65,8 @@ void TopicMessageBar::showMissingRecord(const TopicReadingStatus& status, int pa
 
 void TopicMessageBar::showMissingOffsets(const QString& topic, const QString& files) {
     if (files.isEmpty()) {
-        showMessage(StatusKind::Warning,
-                    tr("%1 does not exist on the cluster, or is not visible to this user.").arg(topic),
-                    tr("It is created with the first group, and reading it requires READ permission."));
+        showMessage(StatusKind::Warning, tr("The cluster has groups, but hides %1.").arg(topic),
+                    tr("Some hosted services do not offer it. Otherwise this user lacks READ on that topic."));
     } else {
         showMessage(StatusKind::Warning, tr("%1 has no records of %2.").arg(files, topic));
     }

@@ -1,5 +1,6 @@
 #include "ui/pages/topics/topic_overview.h"
 
+#include "core/workbench/client/detail/cluster_client.h"
 #include "core/workbench/detail/await_result.h"
 #include "core/workbench/groups/group_survey.h"
 #include "core/workbench/topics/log_bounds.h"
@@ -19,6 +20,11 @@ namespace brokerscope {
 
 namespace {
 
+constexpr int kEndOfPartitionNumbers = 6;
+constexpr int kBusiestGroupColumn = 8;
+
+using StableOffsets = std::map<std::int32_t, std::optional<std::int64_t>>;  // by partition
+
 struct OverviewRows {
     std::vector<QStringList> rows;
     std::string problem;
@@ -28,7 +34,25 @@ QString knownNumber(const std::optional<std::int64_t>& number) {
     return number ? grouped(*number) : QString();
 }
 
-OverviewRows partitionRows(const ListedTopic& topic, const TopicInfo* info, TopicBounds bounds) {
+StableOffsets readStableOffsets(Workbench& workbench, const TopicInfo& topic, const CancelToken& cancel) {
+    std::vector<PartitionKey> partitions;
+    for (const PartitionInfo& partition : topic.partitions) {
+        if (partition.leader >= 0) {
+            partitions.push_back({topic.name, partition.index});
+        }
+    }
+    const ClusterClient client(workbench, {cancel});
+    const auto offsets = client.offsets(partitions, kLatestOffset, IsolationLevel::ReadCommitted).wait();
+    StableOffsets stable;
+    for (std::size_t i = 0; i < partitions.size(); ++i) {
+        if (offsets[i] && offsets[i]->offset >= 0) {
+            stable[partitions[i].number] = offsets[i]->offset;
+        }
+    }
+    return stable;
+}
+
+OverviewRows partitionRows(const ListedTopic& topic, const TopicInfo* info, TopicBounds bounds, StableOffsets stable) {
     OverviewRows found{{}, bounds.failedLeaders.empty() ? "" : bounds.failedLeaders.begin()->second.text()};
     const auto sizes = topic.bytesByPartition();
     const auto brokers = [](const std::vector<std::int32_t>& ids) {
@@ -39,12 +63,12 @@ OverviewRows partitionRows(const ListedTopic& topic, const TopicInfo* info, Topi
         const PartitionInfo partition = info != nullptr && number < std::ssize(info->partitions)
                                             ? info->partitions[static_cast<std::size_t>(number)]
                                             : PartitionInfo();
-        found.rows.push_back({QString::number(number), knownNumber(log.start), knownNumber(log.end),
-                              sizes.contains(number) ? grouped(sizes.at(number)) : QString(),
+        found.rows.push_back({QString::number(number), knownNumber(log.start), knownNumber(stable[number]),
+                              knownNumber(log.end), sizes.contains(number) ? grouped(sizes.at(number)) : QString(),
                               partition.leader >= 0 ? QString::number(partition.leader)
                               : info != nullptr     ? TopicOverview::tr("none")
                                                     : QString(),
-                              brokers(partition.replicas), brokers(partition.inSync)});
+                              brokers(partition.replicas), brokers(partition.inSync), QString()});
     }
     return found;
 }
@@ -95,21 +119,44 @@ TopicOverview::TopicOverview(Kind kind, Workbench& workbench, ReadingContext con
     , m_kind(kind)
     , m_workbench(workbench)
     , m_context(std::move(context))
-    , m_table(kind == Kind::Groups ? new TextTable({tr("Group"), tr("Assigned members"), tr("Partitions with offsets"),
-                                                    tr("Lag"), tr("State")},
-                                                   1, 4, this)
-                                   : new TextTable({tr("Partition"), tr("Log start"), tr("High watermark"), tr("Bytes"),
-                                                    tr("Leader"), tr("Replicas"), tr("ISR")},
-                                                   0, 5, this))
+    , m_table(kind == Kind::Groups
+                  ? new TextTable(
+                        {tr("Group"), tr("Assigned members"), tr("Partitions with offsets"), tr("Lag"), tr("State")}, 1,
+                        4, this)
+                  : new TextTable({tr("Partition"), tr("Log start"), tr("Last stable offset"), tr("High watermark"),
+                                   tr("Bytes"), tr("Leader"), tr("Replicas"), tr("ISR"), tr("Busiest group")},
+                                  0, kEndOfPartitionNumbers, this))
     , m_status(new ElidedLabel({}, ElidedLabel::Rank::Muted, this)) {
-    QTableView* view = m_table->makeView(
+    m_view = m_table->makeSortedView(
         kind == Kind::Groups ? tr("Groups that consume the topic") : tr("Partitions of the topic"), this);
-    connect(view, &QTableView::activated, this,
+    connect(m_view, &QTableView::activated, this,
             [this](const QModelIndex& cell) { Q_EMIT activated(cell.siblingAtColumn(0).data().toString()); });
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(Metrics::Spacing, Metrics::Spacing, Metrics::Spacing, Metrics::Spacing);
     layout->addWidget(m_status);
-    layout->addWidget(view, 1);
+    layout->addWidget(m_view, 1);
+    showRows();
+}
+
+void TopicOverview::setBusiestGroups(const std::vector<PartitionOverview>& partitions) {
+    std::map<QString, QString> groups;
+    for (const PartitionOverview& partition : partitions) {
+        groups[QString::number(partition.partition)] = shownText(QString::fromStdString(partition.busiestGroup));
+    }
+    if (std::exchange(m_busiestGroups, groups) != groups) {
+        showRows();
+    }
+}
+
+void TopicOverview::showRows() {
+    if (m_kind == Kind::Partitions) {
+        for (QStringList& row : m_rows) {
+            const auto group = m_busiestGroups.find(row.front());
+            row[kBusiestGroupColumn] = group != m_busiestGroups.end() ? group->second : QString();
+        }
+        m_view->setColumnHidden(kBusiestGroupColumn, m_busiestGroups.empty());
+    }
+    m_table->setTexts(m_rows);
 }
 
 void TopicOverview::load(const ListedTopic* topic, const std::shared_ptr<const ClusterSnapshot>& snapshot) {
@@ -117,8 +164,11 @@ void TopicOverview::load(const ListedTopic* topic, const std::shared_ptr<const C
                                 ? snapshot->topic(topic->name.toStdString())
                                 : nullptr;
     m_work.cancel();
-    m_table->setTexts(topic != nullptr && m_kind == Kind::Partitions ? partitionRows(*topic, info, {}).rows
-                                                                     : std::vector<QStringList>());
+    m_rows.clear();
+    if (topic != nullptr && m_kind == Kind::Partitions) {
+        m_rows = partitionRows(*topic, info, {}, {}).rows;
+    }
+    showRows();
     m_status->setText(info != nullptr          ? tr("Loading…")
                       : m_kind == Kind::Groups ? tr("Groups are listed for the topics of a connected cluster.")
                                                : QString());
@@ -129,13 +179,19 @@ void TopicOverview::load(const ListedTopic* topic, const std::shared_ptr<const C
         this,
         [&workbench = m_workbench, settings = m_workbench.settings(), context = m_context.frozen(), kind = m_kind,
          listed = *topic, own = *info](const CancelToken& cancel) {
-            return cancel.isCancelled() ? OverviewRows()
-                   : kind == Kind::Groups
-                       ? consumerRows(workbench, context, own.name, cancel)
-                       : partitionRows(listed, &own, readTopicBoundsWith(workbench, settings, {&own}, cancel));
+            if (cancel.isCancelled()) {
+                return OverviewRows();
+            }
+            if (kind == Kind::Groups) {
+                return consumerRows(workbench, context, own.name, cancel);
+            }
+            // First, so that it is never above the high watermark.
+            const StableOffsets stable = readStableOffsets(workbench, own, cancel);
+            return partitionRows(listed, &own, readTopicBoundsWith(workbench, settings, {&own}, cancel), stable);
         },
         [this](const OverviewRows& found) {
-            m_table->setTexts(found.rows);
+            m_rows = found.rows;
+            showRows();
             m_status->setText(
                 !found.problem.empty() ? tr("Incomplete: %1").arg(QString::fromStdString(found.problem))
                 : found.rows.empty()

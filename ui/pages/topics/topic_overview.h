@@ -1,10 +1,14 @@
 #pragma once
 
+// First: moc cannot read <compare> where nothing of the standard library came before it.
+#include <QWidget>
+
+#include "core/workbench/state/detail/offsets_overview.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/pages/topics/models/topic_list_model.h"
 
-#include <QWidget>
+class QTableView;
 
 namespace brokerscope {
 
@@ -23,17 +27,23 @@ public:
 
     // Asks the cluster, if it is one of its topics. Null: it is cleared.
     void load(const ListedTopic* topic, const std::shared_ptr<const ClusterSnapshot>& snapshot);
+    void setBusiestGroups(const std::vector<PartitionOverview>& partitions);  // none: the column is hidden
     TextTable& table() const { return *m_table; }
 
 Q_SIGNALS:
     void activated(const QString& name);  // a partition's number, or a group
 
 private:
+    void showRows();
+
     Kind m_kind;
     Workbench& m_workbench;
     ReadingContext m_context;
     TextTable* m_table;
+    QTableView* m_view = nullptr;
     ElidedLabel* m_status;
+    std::vector<QStringList> m_rows;
+    std::map<QString, QString> m_busiestGroups;  // by the text of the partition's number
     LatestWork m_work;
 };
 

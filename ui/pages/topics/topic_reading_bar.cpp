@@ -12,6 +12,7 @@
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/job_board.h"
 
+#include <QDateTime>
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QMenu>
@@ -48,7 +49,7 @@ std::optional<std::int64_t> offsetOf(const QString& text) {
     return isNumber && offset >= 0 ? std::optional<std::int64_t>(offset) : std::nullopt;
 }
 
-// Local time unless it says otherwise, or ms since 1970.
+// Local time unless it says otherwise, or ms since 1970. A clock time alone is the latest such moment.
 std::optional<std::int64_t> timeOf(const QString& text) {
     bool isNumber = false;
     const qlonglong ms = text.trimmed().toLongLong(&isNumber);
@@ -56,7 +57,15 @@ std::optional<std::int64_t> timeOf(const QString& text) {
         return ms;
     }
     const auto time = readTime(text.trimmed().toStdString(), localZone());
-    return time && !time->isOfAnyDay ? std::optional(time->fromMs) : std::nullopt;
+    if (!time) {
+        return std::nullopt;
+    }
+    const QDateTime now = QDateTime::currentDateTime();
+    const std::int64_t todayMs = time->momentOn(now.toMSecsSinceEpoch(), localZone());
+    if (todayMs <= now.toMSecsSinceEpoch()) {
+        return todayMs;
+    }
+    return time->momentOn(now.addDays(-1).toMSecsSinceEpoch(), localZone());
 }
 
 }  // namespace
@@ -167,6 +176,8 @@ void TopicReadingBar::addButtons() {
     m_export->setMenu(menu);
     showExporting(false);
     layout()->addWidget(m_export);
+    m_overviewAction = new QPushButton(this);
+    layout()->addWidget(m_overviewAction);
 }
 
 void TopicReadingBar::setTopic(const ListedTopic* topic) {
@@ -176,6 +187,7 @@ void TopicReadingBar::setTopic(const ListedTopic* topic) {
     m_partition.reset();
     m_position = m_firstPosition = topic != nullptr ? firstStartOf(*topic) : FetchFrom::Beginning;
     m_follow->setChecked(false);
+    m_readingFacts.clear();
     showSize(topic);
     setEnabled(topic != nullptr);
     showPlace();
@@ -189,7 +201,23 @@ void TopicReadingBar::showSize(const ListedTopic* topic) {
             facts += QStringLiteral(" · ") + bytesCountText(static_cast<std::uint64_t>(topic->bytes));
         }
     }
-    m_facts->setText(facts);
+    m_size = facts;
+    showFacts();
+}
+
+void TopicReadingBar::showOverview(const QString& facts, const QString& action) {
+    m_overviewFacts = facts;
+    m_overviewAction->setText(action);
+    showPlace();
+    showFacts();
+}
+
+void TopicReadingBar::showFacts() {
+    if (!m_overviewAction->text().isEmpty()) {
+        m_facts->setText(m_size + QStringLiteral(" · ") + m_overviewFacts);
+    } else {
+        m_facts->setText(m_readingFacts.isEmpty() ? m_size : m_readingFacts);
+    }
 }
 
 void TopicReadingBar::setStart(const ReadingStart& start) {
@@ -220,24 +248,30 @@ QString TopicReadingBar::problem() const {
     if (start()) {
         return {};
     }
-    return m_position == FetchFrom::Offset ? tr("Enter an offset of 0 or more, such as 1204.")
-                                           : tr("Enter a time such as 2026-11-30 10:41:07, or epoch milliseconds.");
+    return m_position == FetchFrom::Offset
+               ? tr("Enter an offset of 0 or more, such as 1204.")
+               : tr("Enter a time such as 10:41:07 or 2026-11-30 10:41:07, or epoch milliseconds.");
 }
 
 void TopicReadingBar::showPlace() {
     const bool isTime = m_position == FetchFrom::Timestamp;
     m_from->setText(startName(m_position));
     m_value->setFixedWidth(scaledToFont(isTime ? kValueWidth : kOffsetFieldWidth));
-    m_value->setVisible(needsStartValue(m_position));
+    const bool isOverview = !m_overviewAction->text().isEmpty();
+    m_overviewAction->setVisible(isOverview);
+    m_from->setVisible(!isOverview);
+    m_export->setVisible(!isOverview);
+    m_value->setVisible(needsStartValue(m_position) && !isOverview);
     m_value->setPlaceholderText(isTime ? QStringLiteral("2026-11-30 10:41:07") : QStringLiteral("0"));
     m_value->setAccessibleName(isTime ? tr("Start time") : tr("Start offset"));
-    m_follow->setVisible(m_isLive);
+    m_follow->setVisible(m_isLive && !isOverview);
 }
 
 void TopicReadingBar::showStatus(const TopicReadingStatus* status, const ReadingStart& start) {
     m_isReading = status != nullptr && !status->isOver;
     if (status != nullptr) {
-        m_facts->setText(progressText(*status, start));
+        m_readingFacts = progressText(*status, start);
+        showFacts();
         m_follow->setChecked(start.follow && m_isReading && !status->isCancelled);
     }
     m_isPaused = m_isReading && status->isPaused;

@@ -34,10 +34,13 @@ public:
     QString problem() const;
     // Of the reading that began at `start`. Null: nothing was begun.
     void showStatus(const TopicReadingStatus* status, const ReadingStart& start = {});
+    // In place of the reading's facts and controls, while `action` is not empty.
+    void showOverview(const QString& facts, const QString& action);
     // An export is being written, which may be cancelled; another one waits for its end.
     void showExporting(bool isExporting);
     const QString& facts() const;
     QPushButton& follow() const { return *m_follow; }
+    QPushButton& overviewAction() const { return *m_overviewAction; }
     QAction& cancelExport() const { return *m_cancelExport; }
 
 Q_SIGNALS:
@@ -55,6 +58,7 @@ private:
     void chooseFrom(FetchFrom from);
     void setFollowing(bool isFollowing);
     void showPlace();
+    void showFacts();
 
     ElidedLabel* m_name = nullptr;
     ElidedLabel* m_facts = nullptr;
@@ -62,6 +66,10 @@ private:
     QLineEdit* m_value = nullptr;  // offset or time
     QPushButton* m_follow = nullptr;
     QPushButton* m_export = nullptr;
+    QPushButton* m_overviewAction = nullptr;
+    QString m_size;          // of the topic
+    QString m_readingFacts;  // empty: nothing was begun
+    QString m_overviewFacts;
     std::array<QAction*, 2> m_exports{};  // that begin one
     QAction* m_cancelExport = nullptr;
     std::vector<int> m_partitions;

@@ -149,6 +149,11 @@ std::shared_ptr<SharedHistory> TopicRecordPanel::historyOf(const TopicRowsModel:
     return m_shared;
 }
 
+void TopicRecordPanel::showHistory() {
+    m_history->setCoverage(m_rows.coverage(), m_rows.evictedCount() > 0);
+    m_history->show(m_place, historyOf(m_place));
+}
+
 QString TopicRecordPanel::group() const {
     return m_place.isValid() ? QString::fromUtf8(m_place.piece->text(m_place.row->group)) : QString();
 }
@@ -166,7 +171,7 @@ void TopicRecordPanel::show(const TopicRowsModel::Place& place) {
     m_inspector->showRecord(nullptr, 0, false);
     m_inspector->setEmptyText(place.isValid() ? QString() : tr("Select a record to see its fields and bytes."));
     m_text->clear();
-    m_history->show(place, historyOf(place));
+    showHistory();
     constexpr int kHistoryTab = static_cast<int>(View::History);
     if (const bool hasHistory = !context.decodedAs.empty(); hasHistory != m_tabs->tabs().isTabVisible(kHistoryTab)) {
         setView(View::Fields);

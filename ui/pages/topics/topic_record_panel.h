@@ -28,6 +28,7 @@ public:
     void show(const TopicRowsModel::Place& place);  // invalid: nothing
     // Of the record's partition; null: it has none.
     std::shared_ptr<SharedHistory> historyOf(const TopicRowsModel::Place& place);
+    void showHistory();  // again, when more rows have been read
     void setView(View view);
     View view() const;
     // Of the shown record; empty: it is about none.

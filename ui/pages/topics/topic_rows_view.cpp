@@ -178,6 +178,10 @@ void TopicRowsView::awaitLast() {
     selectAwaited();
 }
 
+bool TopicRowsView::isAwaitingRecord() const {
+    return m_awaited == Awaited::Record && !m_model->find(m_awaitedRecord.first, m_awaitedRecord.second).isValid();
+}
+
 void TopicRowsView::selectAwaited() {
     if (m_awaited == Awaited::Nothing || m_model->waitingCount() > 0) {
         return;
@@ -205,7 +209,10 @@ void TopicRowsView::choose(const TopicRowsModel::Place& place) {
     m_awaited = Awaited::Nothing;
     QModelIndex index = m_model->reveal(place);
     if (!index.isValid() && place.isValid()) {
-        m_filter->setFilter({});
+        // The rows of other groups may not have been read.
+        const QString& group = m_model->coverage().group;
+        const bool isOfGroup = QString::fromUtf8(place.piece->text(place.row->group)) == group;
+        m_filter->setFilter({}, isOfGroup ? group : QString());
         index = m_model->reveal(place);
     }
     m_table->doItemsLayout();  // the scroll range must include the new rows

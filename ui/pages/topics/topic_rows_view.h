@@ -31,6 +31,7 @@ public:
     void awaitRecord(int partition, qint64 offset);
     void awaitFirst();
     void awaitLast();
+    bool isAwaitingRecord() const;  // that has not been read yet
     // A line above the list: why committed readers get no further.
     void setStability(const QString& text);
 
@@ -39,6 +40,8 @@ public:
     RecordFilterBar& filterBar() const { return *m_filter; }
     FilterField& filter() const { return m_filter->field(); }
     const TopicRowsModel::Place& selected() const { return m_selected; }
+    // Also while a changed filter has not listed it again.
+    const TopicRowsModel::Place& lastSelected() const { return m_selected.isValid() ? m_selected : m_hidden; }
     QString countText() const { return m_filter->countText(); }
     QString stability() const;
 

@@ -3,8 +3,8 @@
 #include "core/internal_topics/topic_state.h"
 #include "core/payloads/detail/payload_settings.h"
 #include "ui/pages/topics/models/topic_sources.h"
+#include "ui/pages/topics/overview/overview_tab.h"
 #include "ui/pages/topics/state/state_panel.h"
-#include "ui/pages/topics/state/topic_answers_panel.h"
 #include "ui/pages/topics/tab_row.h"
 
 #include <QPushButton>
@@ -12,23 +12,23 @@
 
 namespace brokerscope {
 
-TopicTabs::TopicTabs(Workbench& workbench, const ReadingContext& context, QWidget* parent)
+TopicTabs::TopicTabs(Workbench& workbench, const ReadingContext& context, TopicDirectory& directory, QWidget* parent)
     : QFrame(parent)
     , m_context(context)
-    , m_row(new TabRow({tr("Records"), tr("State"), tr("Diagnostics"), tr("Partitions"), tr("Groups")},
-                       tr("Topic view"), this))
+    , m_row(new TabRow({tr("Records"), tr("Overview"), tr("State"), tr("Partitions"), tr("Groups")}, tr("Topic view"),
+                       this))
     , m_decodeAs(new QPushButton(m_row))
     , m_produce(new QPushButton(tr("Produce…"), m_row))
     , m_compare(new QPushButton(tr("Compare with brokers…"), m_row))
     , m_pages(new QStackedWidget(this))
     , m_state(new StatePanel(this))
-    , m_answers(new TopicAnswersPanel(this)) {
+    , m_overview(new OverviewTab(workbench, context, directory, this)) {
     setFrameShape(QFrame::StyledPanel);
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     auto* partitions = new TopicOverview(TopicOverview::Kind::Partitions, workbench, context, this);
     auto* groups = new TopicOverview(TopicOverview::Kind::Groups, workbench, context, this);
-    for (QWidget* page : QWidgetList{new QWidget(this), m_state, m_answers, partitions, groups}) {
+    for (QWidget* page : QWidgetList{new QWidget(this), m_overview, m_state, partitions, groups}) {
         m_pages->addWidget(page);
     }
     for (QPushButton* button : {m_decodeAs, m_produce, m_compare}) {
@@ -42,6 +42,10 @@ TopicTabs::TopicTabs(Workbench& workbench, const ReadingContext& context, QWidge
     connect(m_produce, &QPushButton::clicked, this, &TopicTabs::produceRequested);
     connect(m_compare, &QPushButton::clicked, this, &TopicTabs::comparisonRequested);
     connect(partitions, &TopicOverview::activated, this, &TopicTabs::partitionActivated);
+    connect(m_overview, &OverviewTab::statusChanged, partitions, [this, partitions] {
+        const TopicSurvey* survey = m_overview->survey();
+        partitions->setBusiestGroups(survey != nullptr ? survey->offsets.partitions : std::vector<PartitionOverview>());
+    });
     connect(groups, &TopicOverview::activated, this, &TopicTabs::groupActivated);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
@@ -57,7 +61,7 @@ void TopicTabs::setTopic(const ListedTopic* topic) {
     const InternalTopicFacts* internal = reader.topic(internalTopicOf(m_context.registry(), name));
     const bool hasState = internal != nullptr && makeTopicState(reader, *internal, 0) != nullptr;
     const bool isOrdinary = topic != nullptr && internal == nullptr;
-    for (const auto& [tab, applies] : {std::pair(Tab::State, hasState), std::pair(Tab::Diagnostics, hasState),
+    for (const auto& [tab, applies] : {std::pair(Tab::State, hasState), std::pair(Tab::Overview, hasState),
                                        std::pair(Tab::Groups, isOrdinary && topic->isOfCluster())}) {
         if (!applies && current() == tab) {
             setCurrent(Tab::Records);
@@ -76,7 +80,7 @@ void TopicTabs::setTopic(const ListedTopic* topic) {
 
 void TopicTabs::showCurrent() {
     m_pages->setCurrentIndex(m_row->tabs().currentIndex());
-    m_compare->setVisible(needsWholeLog());
+    m_compare->setVisible(current() == Tab::State || current() == Tab::Overview);
     Q_EMIT currentChanged();
 }
 

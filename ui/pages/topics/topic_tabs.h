@@ -9,29 +9,29 @@ class QStackedWidget;
 
 namespace brokerscope {
 
+class OverviewTab;
 class StatePanel;
 class TabRow;
-class TopicAnswersPanel;
+class TopicDirectory;
 
 // The views of a topic, each on the full page. Only the tabs that apply to the topic are shown. GUI thread.
 class TopicTabs : public QFrame {
     Q_OBJECT
 
 public:
-    enum class Tab : std::uint8_t { Records, State, Diagnostics, Partitions, Groups };
+    enum class Tab : std::uint8_t { Records, Overview, State, Partitions, Groups };
 
-    TopicTabs(Workbench& workbench, const ReadingContext& context, QWidget* parent);
+    TopicTabs(Workbench& workbench, const ReadingContext& context, TopicDirectory& directory, QWidget* parent);
 
     void setTopic(const ListedTopic* topic);  // null: none is selected
     void setCurrent(Tab tab);
     Tab current() const;
     bool has(Tab tab) const;
-    bool needsWholeLog() const { return current() == Tab::State || current() == Tab::Diagnostics; }
     void clearOverviews();
     TopicOverview* currentOverview() const;  // null: the tab is about records
     QWidget& records() const;                // empty, for the page to fill
     StatePanel& state() const { return *m_state; }
-    TopicAnswersPanel& answers() const { return *m_answers; }
+    OverviewTab& overview() const { return *m_overview; }
 
 Q_SIGNALS:
     void currentChanged();
@@ -51,7 +51,7 @@ private:
     QPushButton* m_compare;
     QStackedWidget* m_pages;
     StatePanel* m_state;
-    TopicAnswersPanel* m_answers;
+    OverviewTab* m_overview;
 };
 
 }  // namespace brokerscope

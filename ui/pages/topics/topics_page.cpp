@@ -6,11 +6,11 @@
 #include "ui/pages/topics/models/topic_directory.h"
 #include "ui/pages/topics/models/topic_sources.h"
 #include "ui/pages/topics/models/topic_words.h"
+#include "ui/pages/topics/overview/overview_tab.h"
 #include "ui/pages/topics/payload_filters.h"
 #include "ui/pages/topics/state/broker_comparison_window.h"
 #include "ui/pages/topics/state/key_history_panel.h"
 #include "ui/pages/topics/state/state_panel.h"
-#include "ui/pages/topics/state/topic_answers_panel.h"
 #include "ui/pages/topics/topic_exporter.h"
 #include "ui/pages/topics/topic_opener.h"
 #include "ui/pages/topics/topic_picker.h"
@@ -38,8 +38,6 @@ constexpr int kPickerWidth = 290;
 constexpr int kRecordsWidth = 1000;
 constexpr int kRecordRowsHeight = 315;
 constexpr int kRecordDetailHeight = 285;
-// Reading on to the end of a long log would push the requested record out of memory.
-constexpr std::uint64_t kMaxOffsetsAfterRecord = 50'000;
 
 // Stepping through the list reads nothing.
 constexpr std::chrono::milliseconds kSettleTime{200};
@@ -61,7 +59,9 @@ TopicsPage::TopicsPage(Workbench& workbench, const ReadingContext& context, QWid
     m_columns->setStretchFactor(1, 1);
     keepSizes(*m_columns, "topics/columns");
     m_columns->setSizes({kPickerWidth, kRecordsWidth});
-    setUpEmpty();
+    m_empty = new EmptyPage(QStringLiteral("topics"), tr("No topics"), {}, tr("Connect…"), this);
+    connect(m_empty, &EmptyPage::actionWanted, this, &TopicsPage::connectWanted);
+    connect(m_nothingRead, &EmptyPage::actionWanted, this, &TopicsPage::read);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(Metrics::Margin, Metrics::Spacing, Metrics::Margin, Metrics::Margin);
     layout->addWidget(m_columns, 1);
@@ -69,6 +69,7 @@ TopicsPage::TopicsPage(Workbench& workbench, const ReadingContext& context, QWid
     connectTabs();
     connectParts();
     connectRecords();
+    connectOverview();
     auto* sizes = new QTimer(this);
     sizes->callOnTimeout(this, [this] {
         if (isVisible()) {
@@ -86,12 +87,13 @@ TopicsPage::~TopicsPage() = default;
 QWidget* TopicsPage::makeRecordSide() {
     auto* side = new QWidget(this);
     m_bar = new TopicReadingBar(side);
-    m_tabs = new TopicTabs(m_workbench, m_context, side);
+    m_tabs = new TopicTabs(m_workbench, m_context, *m_directory, side);
     m_messages = new TopicMessageBar(side);
     connect(m_messages, &TopicMessageBar::schemaRetryRequested, this, &TopicsPage::schemaReloadRequested);
     connect(m_messages, &TopicMessageBar::schemaRetryRequested, this, &TopicsPage::read);
     m_opener = new TopicOpener(*m_directory, *m_picker, *m_messages);
     m_rows = new TopicRowsView(side);
+    m_feed = std::make_unique<RecordFeed>(*m_rows);
     m_nothingRead = new EmptyPage(QStringLiteral("topics"), {}, {}, {}, side);
     m_detail = new TopicRecordPanel(m_context.registry(), m_rows->model(), side);
     m_parts = new QSplitter(Qt::Vertical, side);
@@ -123,21 +125,17 @@ void TopicsPage::connectTabs() {
     connect(m_tabs, &TopicTabs::currentChanged, this, &TopicsPage::showTab);
     connect(m_tabs, &TopicTabs::groupActivated, this, &TopicsPage::groupWanted);
     connect(m_tabs, &TopicTabs::partitionActivated, this, [this](const QString& partition) {
-        readFrom({partition.toInt(), firstStartOf(*m_picker->chosen())});
+        m_bar->setStart({partition.toInt(), firstStartOf(*m_picker->chosen())});
+        read();
     });
     connect(m_tabs, &TopicTabs::comparisonRequested, this, &TopicsPage::compareWithBrokers);
     connect(&m_tabs->state(), &StatePanel::recordWanted, this, &TopicsPage::showLoadedRecord);
-    connect(&m_tabs->answers(), &TopicAnswersPanel::recordWanted, this, &TopicsPage::showLoadedRecord);
-    connect(&m_tabs->answers(), &TopicAnswersPanel::filterWanted, this, [this](const QString& filter) {
-        m_tabs->setCurrent(TopicTabs::Tab::Records);
-        m_rows->setFilterText(filter);
-    });
-}
-
-void TopicsPage::setUpEmpty() {
-    m_empty = new EmptyPage(QStringLiteral("topics"), tr("No topics"), {}, tr("Connect…"), this);
-    connect(m_empty, &EmptyPage::actionWanted, this, &TopicsPage::connectWanted);
-    connect(m_nothingRead, &EmptyPage::actionWanted, this, &TopicsPage::read);
+    connect(&m_tabs->state(), &StatePanel::historyRequested, this, [this] { readHistory(true); });
+    m_tabs->state().setPartitions({[this](std::int32_t partition) {
+                                       return topicSource(m_workbench, m_context, *m_picker->chosen(), {partition},
+                                                          KeptResponses::Small);
+                                   },
+                                   [this](std::int32_t partition) { return bytesOf(*m_picker->chosen(), partition); }});
 }
 
 void TopicsPage::connectParts() {
@@ -155,13 +153,15 @@ void TopicsPage::connectParts() {
     connect(m_bar, &TopicReadingBar::exportCancelWanted, m_exporter, &TopicExporter::cancel);
     connect(m_directory, &TopicDirectory::sizesCame, this, [this](const TopicSizes& sizes) {
         m_picker->model().setSizes(sizes);
-        if (m_reading == nullptr) {
-            m_bar->showSize(m_picker->chosen());
+        m_bar->showSize(m_picker->chosen());
+        if (m_picker->chosen() != nullptr) {
+            m_feed->setSizes(*m_picker->chosen());
+        }
+        if (m_tabs->current() == TopicTabs::Tab::Overview) {
+            readNewest();
         }
     });
     connect(m_directory, &TopicDirectory::transactionNamed, this, &TopicsPage::showStatus);
-    connect(&m_tabs->answers(), &TopicAnswersPanel::hangingWanted, m_directory, &TopicDirectory::askHanging);
-    connect(m_directory, &TopicDirectory::hangingFound, &m_tabs->answers(), &TopicAnswersPanel::setHanging);
     connect(m_opener, &TopicOpener::progressed, this, &TopicsPage::updateShown);
     connect(m_opener, &TopicOpener::finished, this, [this] {
         if (m_picker->model().rowCount() == 1 && isVisible() && m_messages->cause().isEmpty()) {
@@ -181,13 +181,21 @@ void TopicsPage::connectRecords() {
     connect(m_rows, &TopicRowsView::placeChosen, this, &TopicsPage::showState);
     connect(m_rows, &TopicRowsView::placeChosen, this, &TopicsPage::showBounds);
     connect(m_rows, &TopicRowsView::recordMissing, this, [this](int partition, qint64 offset) {
-        m_messages->showMissingRecord(m_reading->status(), partition, offset, m_rows->selected().isValid());
+        m_messages->showMissingRecord(m_feed->status(), partition, offset, m_rows->selected().isValid());
     });
     linkPayloadToFilter(m_detail->inspector(), m_rows->filterBar());
     const RecordFilterBar* filter = &m_rows->filterBar();
-    connect(filter, &RecordFilterBar::wholeTopicRequested, this,
-            [this, filter] { readFrom({filter->group().isEmpty() ? std::nullopt : m_start.partition}); });
-    connect(filter, &RecordFilterBar::groupSelected, this, &TopicsPage::followGroupFilter, Qt::QueuedConnection);
+    connect(filter, &RecordFilterBar::searchRequested, this, [this](std::optional<std::int32_t> partition) {
+        readFrom({partition}, {.textSearch = TextSearch::Always});
+    });
+    connect(filter, &RecordFilterBar::continueRequested, m_feed.get(), &RecordFeed::resume);
+    connect(filter, &RecordFilterBar::stopRequested, m_feed.get(), &RecordFeed::togglePause);
+    connect(filter, &RecordFilterBar::applied, this, &TopicsPage::followFilter, Qt::QueuedConnection);
+    connect(m_feed.get(), &RecordFeed::statusChanged, this, &TopicsPage::showStatus);
+    connect(m_feed.get(), &RecordFeed::settled, this, &TopicsPage::showState);
+    connect(m_feed.get(), &RecordFeed::settled, m_detail, &TopicRecordPanel::showHistory);
+    connect(m_feed.get(), &RecordFeed::settled, this, &TopicsPage::widenUnlessFound, Qt::QueuedConnection);
+    connect(&m_detail->history(), &KeyHistoryPanel::historyRequested, this, [this] { readHistory(true); });
     connect(m_directory, &TopicDirectory::groupsListed, filter, &RecordFilterBar::addGroups);
     connect(m_detail, &TopicRecordPanel::placeRequested, m_rows, &TopicRowsView::choose);
     connect(&m_detail->history(), &KeyHistoryPanel::recordWanted, m_rows, &TopicRowsView::chooseRecord);
@@ -232,15 +240,15 @@ void TopicsPage::followConnection() {
         m_cluster = QString::fromStdString(m_snapshot->clusterId.empty() ? m_snapshot->answeredBy.toString()
                                                                          : m_snapshot->clusterId);
     }
-    if (m_reading == nullptr || !m_isOfCluster) {
+    if (!m_isOfCluster) {
         return;
     }
     if (m_snapshot == nullptr) {
-        m_reading->cancel();
+        m_feed->cancel();
     } else if (m_cluster != previous) {
         m_messages->clear();
         showTopic();
-    } else if (const TopicReadingStatus status = m_reading->status(); status.problem && status.records == 0) {
+    } else if (hasReading() && m_feed->status().problem && m_feed->status().records == 0) {
         read();
     }
 }
@@ -269,22 +277,14 @@ bool TopicsPage::chooseTopic(const QString& topic) {
            m_picker->choose(topic, TopicOrigin::Capture);
 }
 
-void TopicsPage::showLoadedRecord(int partition, qint64 offset) {
-    m_tabs->setCurrent(TopicTabs::Tab::Records);
-    if (!m_rows->chooseRecord(partition, offset)) {
-        m_messages->showMessage(StatusKind::Info, tr("That record is not loaded."),
-                                tr("Consume partition %1 from offset %2 or earlier.").arg(partition).arg(offset));
-    }
-}
-
 // What was read of another topic goes with its choice.
 void TopicsPage::showTopic() {
-    cancel();
-    m_reading.reset();
+    m_feed->clear();
+    m_tabs->overview().clear();
+    m_isOfCluster = false;
     m_rows->setFilterText({});
     m_rows->begin({&m_context.registry(), {}, {}, m_context.limits()}, false);
     m_rows->setStability({});
-    m_tabs->answers().setRecords(m_rows->model().context(), {}, false);
     m_bar->setTopic(m_picker->chosen());
     m_bar->showStatus(nullptr);
     showTab();
@@ -294,158 +294,52 @@ void TopicsPage::showTab() {
     m_tabs->clearOverviews();
     m_settled->start(kSettleTime);
     updateShown();
-    // State and diagnostics of the newest records alone would be wrong.
-    if (m_tabs->needsWholeLog() && m_reading != nullptr && m_start.from == FetchFrom::BeforeEnd &&
-        (!m_reading->status().isCaughtUp() || isPartialReading(m_reading->status(), m_start))) {
-        const TopicRowsModel::Place selected = m_rows->model().lastPlace(m_rows->table().currentIndex());
-        readFrom({m_start.partition});
-        selected.isValid() ? m_rows->awaitRecord(selected.batch().partition, selected.row->offset)
-                           : m_rows->awaitLast();
-    } else if (m_tabs->current() == TopicTabs::Tab::State && !m_rows->selected().isValid()) {
-        m_rows->awaitLast();
+    if (m_tabs->current() == TopicTabs::Tab::State) {
+        const TopicRowsModel& model = m_rows->model();
+        const TopicRowsModel::Place& selected = m_rows->selected();
+        const auto partition = selected.isValid() ? selected.batch().partition : m_feed->start().partition;
+        const bool lacksHistory = hasReading() && !model.coverage().hasHistory() && model.evictedCount() == 0;
+        if (lacksHistory && !isKnownToBeLarge(*m_picker->chosen(), partition)) {
+            readHistory(false);
+        } else if (!selected.isValid()) {
+            m_rows->awaitLast();
+        }
     }
     showState();
+    showStatus();
 }
 
 void TopicsPage::showState() {
     const TopicRowsModel::Place place = m_rows->model().lastPlace(m_rows->table().currentIndex());
+    m_tabs->state().setCoverage(m_rows->model().coverage(), m_rows->model().evictedCount() > 0);
     m_tabs->state().show(place, m_rows->model().context(), m_detail->historyOf(place));
-}
-
-void TopicsPage::readNewest() {
-    const ListedTopic* topic = m_picker->chosen();
-    if (topic == nullptr || !isVisible()) {
-        return;
-    }
-    // The metadata log has no known size, and can only be read whole.
-    const bool isUnbounded =
-        topic->bytes < 0 && firstStartOf(*topic) == FetchFrom::Beginning && !m_tabs->needsWholeLog();
-    if (TopicOverview* overview = m_tabs->currentOverview()) {
-        overview->load(topic, m_snapshot);
-    } else if (m_reading == nullptr && !isUnbounded &&
-               (m_messages->cause().isEmpty() || m_picker->table().hasFocus())) {
-        readFrom({{}, m_tabs->needsWholeLog() ? FetchFrom::Beginning : firstStartOf(*topic)});
-        m_rows->awaitLast();
-    }
-}
-
-void TopicsPage::readFrom(const ReadingStart& start) {
-    m_bar->setStart(start);
-    read();
-}
-
-void TopicsPage::read() {
-    const auto start = m_bar->start();
-    if (m_picker->chosen() == nullptr) {
-        return;
-    }
-    if (!start) {
-        m_messages->showMessage(StatusKind::Warning, m_bar->problem());
-        return;
-    }
-    m_filesNote.isEmpty() || m_picker->chosen()->isInternal ? m_messages->clear()
-                                                            : m_messages->showMessage(StatusKind::Info, m_filesNote);
-    m_isOfCluster = m_picker->chosen()->isOfCluster();
-    m_tabs->answers().setCluster(m_isOfCluster ? m_snapshot : nullptr, &m_workbench);
-    m_start = *start;
-    m_readTopicId = selectedTopicId();
-    begin(topicSource(m_workbench, m_context, *m_picker->chosen(), *start), start->follow);
-    if (!m_tabs->needsWholeLog() || start->from == FetchFrom::BeforeEnd) {
-        m_tabs->setCurrent(TopicTabs::Tab::Records);
-    }
-    if (start->from == FetchFrom::BeforeEnd || start->follow || m_tabs->needsWholeLog()) {
-        m_rows->awaitLast();
-    }
-    if (m_isOfCluster && m_rows->model().context().topic == kOffsetsTopic) {
-        m_directory->askGroups();
-    }
-}
-
-void TopicsPage::reload() {
-    const ListedTopic* topic = m_picker->chosen();
-    m_directory->refreshSizes();
-    if (topic == nullptr || !topic->isOfCluster() || m_snapshot == nullptr) {
-        return;
-    }
-    if (m_reading != nullptr && !(m_start.follow && isReading())) {
-        const TopicTabs::Tab tab = m_tabs->current();
-        // Nothing follows the new end.
-        readFrom(
-            {m_start.partition, m_start.from == FetchFrom::End ? firstStartOf(*topic) : m_start.from, m_start.value});
-        m_rows->awaitLast();
-        m_tabs->setCurrent(tab);
-    }
-    showTab();
-}
-
-void TopicsPage::begin(std::unique_ptr<TopicSource> source, bool isFollowing) {
-    const std::string topic = m_picker->chosen()->name.toStdString();
-    m_locating.cancel();
-    m_reading.reset();
-    m_isForOneRecord = false;
-    TopicRowOptions options;
-    options.decodedAs = internalTopicOf(m_context.registry(), topic);
-    options.nameOf = m_directory->topicNames();
-    m_detail->history().setTopicNames(options.nameOf);
-    options.limits = m_context.limits();
-    options.topic = topic;
-    options.hasInfo = true;
-    options.payloads = m_context.payloads();
-    m_messages->showDecoding(topic, options.decodedAs);
-    m_rows->begin(
-        {&m_context.registry(), topic, options.decodedAs, options.limits, {}, options.nameOf, options.payloads},
-        isFollowing, m_picker->chosen()->isOfCluster() ? m_picker->chosen()->partitions : 0);
-    m_tabs->answers().setRecords(m_rows->model().context(), {}, false);
-    m_reading = std::make_unique<TopicReading>(m_context.registry(), std::move(source), std::move(options));
-    // Queued calls of a page that is gone are dropped; the reading goes before the page.
-    m_reading->setNotice([this] { QMetaObject::invokeMethod(this, &TopicsPage::take, Qt::QueuedConnection); });
-    m_reading->start();
-    m_messages->forgetProblems();
-    showStatus();
-    updateShown();
-}
-
-void TopicsPage::take() {
-    if (m_reading == nullptr) {
-        return;
-    }
-    const TopicReadingStatus status = m_reading->status();
-    const std::vector<SharedTopicPiece> pieces = m_reading->take();
-    showStatus();
-    m_rows->append(pieces, status.isOver || (m_start.follow && status.isCaughtUp()));
-    m_tabs->answers().setRecords(m_rows->model().context(), m_rows->model().pieces(), status.isOver);
-    if (!status.isOver && m_reading->status().isOver) {
-        take();  // it ended meanwhile, and no further notice comes
-    } else if (m_isForOneRecord && status.records > kMaxOffsetsAfterRecord) {
-        m_reading->cancel();
-    }
 }
 
 void TopicsPage::showBounds() {
     const TopicRowsModel::Place& place = m_rows->selected();
-    const std::int32_t partition = place.isValid() ? place.batch().partition : m_start.partition.value_or(-1);
+    const std::int32_t partition = place.isValid() ? place.batch().partition : m_feed->start().partition.value_or(-1);
     const QString topic = QString::fromStdString(m_rows->model().context().topic);
-    const QString bounds =
-        m_reading != nullptr && isVisible() ? boundsText(topic, m_reading->status(), partition) : QString();
+    const QString bounds = hasReading() && isVisible() ? boundsText(topic, m_feed->status(), partition) : QString();
     if (std::exchange(m_bounds, bounds) != bounds) {
         Q_EMIT boundsChanged(bounds);
     }
 }
 
 void TopicsPage::showStatus() {
-    if (m_reading == nullptr) {
+    const OverviewTab& overview = m_tabs->overview();
+    const bool isOverview = m_tabs->current() == TopicTabs::Tab::Overview;
+    m_bar->showOverview(overview.statusText(), isOverview ? overview.actionText() : QString());
+    if (!hasReading()) {
         return;
     }
-    const TopicReadingStatus status = m_reading->status();
-    m_bar->showStatus(&status, m_start);
+    const TopicReadingStatus status = m_feed->status();
+    m_bar->showStatus(&status, m_feed->start());
     showBounds();
     const auto heldBack = std::ranges::find_if(status.partitions, &TopicPartitionStatus::isHeldBack);
     // A cluster can only name the producers of its own topics: the ids of a file may be anybody's there.
     const bool canAsk = m_isOfCluster && heldBack != status.partitions.end() && heldBack->open;
     m_rows->setStability(
         stabilityText(status, canAsk ? m_directory->transactionalId(heldBack->open->producerId) : QString()));
-    RecordFilterBar& filter = m_rows->filterBar();
-    filter.setPartial(isPartialReading(status, m_start) || (m_start.partition && filter.group().isEmpty()));
     m_messages->showProblems(status);
 }
 
@@ -465,17 +359,12 @@ void TopicsPage::compareWithBrokers() {
 }
 
 void TopicsPage::togglePause() {
-    if (m_reading != nullptr) {
-        m_reading->setPaused(!m_reading->status().isPaused);
-        showStatus();
-    }
+    m_feed->togglePause();
 }
 
 void TopicsPage::cancel() {
-    m_locating.cancel();
-    if (m_reading != nullptr) {
-        m_reading->cancel();
-    }
+    m_feed->cancel();
+    m_tabs->overview().stop();
 }
 
 void TopicsPage::wantGroup() {
@@ -500,8 +389,8 @@ void TopicsPage::saveAs(TopicExportForm form, const QString& path) {
 }
 
 void TopicsPage::updateShown() {
-    const bool isAny = m_opener->isOpening() || m_picker->model().rowCount() > 0 || m_reading != nullptr ||
-                       !m_messages->cause().isEmpty();
+    const bool isAny =
+        m_opener->isOpening() || m_picker->model().rowCount() > 0 || hasReading() || !m_messages->cause().isEmpty();
     m_empty->setVisible(!isAny);
     m_empty->setAction(m_files.isEmpty() ? tr("Connect…") : QString());
     m_empty->setNextStep(
@@ -510,7 +399,7 @@ void TopicsPage::updateShown() {
                  "transactions. Connect to a broker, or open a log folder, a capture or a recording.")
             : tr("%1 has no segments, captures or recordings.").arg(m_files));
     m_columns->setVisible(isAny);
-    const bool isRead = m_reading != nullptr;
+    const bool isRead = hasReading();
     m_parts->setVisible(isRead);
     m_nothingRead->setVisible(!isRead);
     m_tabs->setTopic(m_picker->chosen());

@@ -1,18 +1,13 @@
 #pragma once
 
-#include "core/workbench/topics/reading_start.h"
-#include "core/workbench/topics/topic_reading.h"
+#include "core/workbench/topics/topic_export.h"
 #include "core/workbench/workbench.h"
-#include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/pages/topics/models/topic_list_model.h"
-#include "ui/pages/topics/models/topic_rows_model.h"
+#include "ui/pages/topics/record_feed.h"
 #include "ui/pages/topics/topic_message_bar.h"
 
 #include <QWidget>
-
-#include <memory>
-#include <vector>
 
 class QSplitter;
 class QTimer;
@@ -64,8 +59,8 @@ public:
     // The records that are shown, to a file; saved() follows.
     void saveAs(TopicExportForm form, const QString& path);
 
-    bool hasReading() const { return m_reading != nullptr; }  // going on or over
-    bool isReading() const { return m_reading != nullptr && !m_reading->status().isOver; }
+    bool hasReading() const { return m_feed->hasReading(); }  // going on or over
+    bool isReading() const { return m_feed->isReading(); }
     TopicPicker& picker() const { return *m_picker; }
     TopicReadingBar& bar() const { return *m_bar; }
     TopicTabs& tabs() const { return *m_tabs; }
@@ -86,7 +81,6 @@ protected:
 
 private:
     QWidget* makeRecordSide();
-    void setUpEmpty();
     void connectParts();
     void followConnection();
     void followRecreatedTopic();
@@ -101,19 +95,23 @@ private:
     void showState();
     void showBounds();
     void showLoadedRecord(int partition, qint64 offset);
-    void readFrom(const ReadingStart& start);
-    void followGroupFilter(const QString& group);
-    void widenUnlessFound(const QString& group, std::int32_t partition);
-    void begin(std::unique_ptr<TopicSource> source, bool isFollowing);
-    void take();
+    void readFrom(const ReadingStart& start, const RecordOptions& options = {});
+    void beginReading(const ReadingStart& start, const RecordOptions& options);
+    void readRecord(int partition, qint64 offset);
+    void readHistory(bool isAsked);
+    void readGroup(const ReadingStart& start, bool isAsked);
+    ReadingStart defaultStart() const;
+    void connectOverview();
+    void showOverviewLink(const QString& group, int partition, qint64 offset);
+    void followFilter();
+    void widenUnlessFound();
     void showStatus();
     void updateShown();
 
     Workbench& m_workbench;
     ReadingContext m_context;
     std::shared_ptr<const ClusterSnapshot> m_snapshot;
-    std::unique_ptr<TopicReading> m_reading;
-    LatestWork m_locating;  // of a group in the partition that is read
+    std::unique_ptr<RecordFeed> m_feed;
     TopicDirectory* m_directory = nullptr;
     TopicExporter* m_exporter = nullptr;
     TopicOpener* m_opener = nullptr;
@@ -130,15 +128,14 @@ private:
     QSplitter* m_parts = nullptr;
     QString m_files;  // the name of the source; empty: the cluster is shown
     QString m_filesNote;
-    ReadingStart m_start;  // of the reading
+    QString m_filterGroup;  // the last one that the reading was fitted to
     Uuid m_readTopicId;
     QString m_bounds;
     QString m_cluster;                                    // the id, or else the address, of the last one
     std::shared_ptr<const ClusterIdentity> m_connection;  // each connect has its own
     std::uint64_t m_links = 0;                            // counts them; only the latest is followed
     bool m_isListCurrent = false;
-    bool m_isOfCluster = false;     // what is read
-    bool m_isForOneRecord = false;  // the reading stops soon after it
+    bool m_isOfCluster = false;  // what is read
 };
 
 }  // namespace brokerscope

@@ -64,24 +64,23 @@ void TopicsPage::showRecord(const QString& topic, int partition, qint64 offset, 
     if (filter != m_rows->filterBar().query()) {
         m_rows->setFilterText(filter);
     }
-    if (isRead || (offset >= 0 && !m_rows->chooseRecord(partition, offset))) {
-        // The state of an internal topic needs the records before.
-        const bool isForOneRecord = offset >= 0 && !m_picker->chosen()->isInternal && m_files.isEmpty();
-        ReadingStart start{partition >= 0 ? std::optional(partition) : std::nullopt, FetchFrom::Beginning, 0};
-        if (isForOneRecord) {
-            start.from = FetchFrom::Offset;
-            start.value = offset;
-        }
-        readFrom(start);
-        m_isForOneRecord = isForOneRecord;
-        if (offset >= 0) {
-            m_rows->awaitRecord(partition, offset);
-        } else {
-            m_rows->awaitFirst();
-        }
+    const RecordSearch& search = m_rows->filterBar().search();
+    if (isRead || (offset >= 0 && !(m_feed->search().includes(search) && m_rows->chooseRecord(partition, offset)))) {
+        m_tabs->setCurrent(TopicTabs::Tab::Records);
+        readRecord(partition, offset);
+    } else if (offset >= 0) {
+        m_filterGroup = search.group;
     }
     if (offset >= 0) {
         m_rows->table().setFocus();
+    }
+}
+
+void TopicsPage::showLoadedRecord(int partition, qint64 offset) {
+    m_tabs->setCurrent(TopicTabs::Tab::Records);
+    if (m_picker->chosen() != nullptr && !m_rows->chooseRecord(partition, offset)) {
+        m_rows->setFilterText({});
+        readRecord(partition, offset);
     }
 }
 
@@ -96,7 +95,7 @@ Uuid TopicsPage::selectedTopicId() const {
 
 // The loaded records may be those of a deleted topic, and a link may have just selected one of them.
 void TopicsPage::followRecreatedTopic() {
-    if (m_reading == nullptr || mayBeSameTopic(m_readTopicId, selectedTopicId())) {
+    if (!hasReading() || mayBeSameTopic(m_readTopicId, selectedTopicId())) {
         return;
     }
     const QString name = m_picker->chosen()->name;

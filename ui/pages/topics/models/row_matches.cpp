@@ -42,9 +42,9 @@ RecordLines::Outcomes matchingOutcomes(const Filter& filter, const TopicRowField
 }  // namespace
 
 std::vector<RecordLines::Match> rowMatches(const Filter& filter, const TopicPiece& piece, TopicRowFields& fields,
-                                           const CancelToken& cancel) {
+                                           const CancelToken& cancel, std::uint32_t firstRow) {
     std::vector<RecordLines::Match> found;
-    for (std::uint32_t row = 0; row < piece.rows.size() && !cancel.isCancelled(); ++row) {
+    for (std::uint32_t row = firstRow; row < piece.rows.size() && !cancel.isCancelled(); ++row) {
         fields.setRow(piece, piece.rows[row]);
         if (const RecordLines::Outcomes outcomes = matchingOutcomes(filter, fields); outcomes != 0) {
             found.push_back({row, outcomes});

@@ -8,6 +8,6 @@ namespace brokerscope {
 // As matchingRows(), but what an internal topic's row says includes the outcome of its transaction. The marker may not
 // have been read yet, so each outcome is tried. Any thread.
 std::vector<RecordLines::Match> rowMatches(const Filter& filter, const TopicPiece& piece, TopicRowFields& fields,
-                                           const CancelToken& cancel);
+                                           const CancelToken& cancel, std::uint32_t firstRow = 0);
 
 }  // namespace brokerscope

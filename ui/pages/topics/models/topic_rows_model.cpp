@@ -26,6 +26,7 @@ void TopicRowsModel::begin(TopicRowContext context) {
     m_filteredPieces = m_gonePieces = 0;
     m_kept = m_evicted = m_bytes = 0;
     m_transactions.clear();
+    m_coverage = {};
     m_contents = {};
     m_contents.isInternal = !m_context.decodedAs.empty();
     const QDate today = QDate::currentDate();
@@ -45,8 +46,23 @@ void TopicRowsModel::append(const std::vector<SharedTopicPiece>& pieces) {
         m_transactions.note(piece->decided);
         noteContents(*piece);
     }
-    evict();
+    dropWhile([this] { return m_pieces.size() > 1 && (m_kept > m_limits.rows || m_bytes > m_limits.bytes); });
     look();
+}
+
+bool TopicRowsModel::hasRoomFor(const TopicPiece& piece) const {
+    return m_pieces.empty() ||
+           (m_kept + piece.rows.size() <= m_limits.rows && m_bytes + piece.footprint() <= m_limits.bytes);
+}
+
+void TopicRowsModel::dropAll() {
+    dropWhile([this] { return !m_pieces.empty(); });
+    Q_EMIT lookedOn();
+}
+
+void TopicRowsModel::setCoverage(RowCoverage coverage) {
+    m_coverage = std::move(coverage);
+    Q_EMIT coverageChanged();
 }
 
 void TopicRowsModel::noteContents(const TopicPiece& piece) {
@@ -142,15 +158,12 @@ void TopicRowsModel::show(std::vector<RecordLines::Match> rows) {
     m_lines.add(piece, m_gonePieces + static_cast<std::uint32_t>(m_filteredPieces++), rows);
 }
 
-void TopicRowsModel::evict() {
-    const auto isOverLimit = [this] {
-        return m_pieces.size() > 1 && (m_kept > m_limits.rows || m_bytes > m_limits.bytes);
-    };
-    if (!isOverLimit()) {
+void TopicRowsModel::dropWhile(const std::function<bool()>& hasTooMany) {
+    if (!hasTooMany()) {
         return;
     }
     changeLines([&] {
-        for (; isOverLimit(); m_pieces.pop_front()) {
+        for (; hasTooMany(); m_pieces.pop_front()) {
             ++m_gonePieces;
             m_filteredPieces -= m_filteredPieces > 0 ? 1 : 0;
             m_kept -= m_pieces.front()->rows.size();

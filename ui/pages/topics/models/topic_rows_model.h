@@ -4,6 +4,7 @@
 #include "core/workbench/topics/topic_row_fields.h"
 #include "core/workbench/topics/transaction_states.h"
 #include "ui/models/base/pool_work.h"
+#include "ui/pages/topics/models/row_coverage.h"
 #include "ui/pages/topics/models/topic_columns.h"
 
 #include <QAbstractTableModel>
@@ -63,6 +64,12 @@ public:
     // Forgets everything; the rows that follow are of this topic. The filter stays.
     void begin(TopicRowContext context);
     void append(const std::vector<SharedTopicPiece>& pieces);
+    bool hasRoomFor(const TopicPiece& piece) const;  // without dropping another
+    void dropAll();
+    void setLimits(Limits limits) { m_limits = limits; }
+    const Limits& limits() const { return m_limits; }
+    void setCoverage(RowCoverage coverage);
+    const RowCoverage& coverage() const { return m_coverage; }
     // With a `group`, only its records pass.
     void setFilter(Filter filter, std::optional<std::string> group = {});
     void setFolding(bool foldsCommits);
@@ -93,6 +100,7 @@ public:
 
 Q_SIGNALS:
     void lookedOn();  // more was shown, or dropped
+    void coverageChanged();
 
 protected:
     TopicLine rowAt(int row) const override;
@@ -105,7 +113,7 @@ private:
     void look();
     void take(std::size_t first, const Found& found);
     void show(std::vector<RecordLines::Match> rows);
-    void evict();
+    void dropWhile(const std::function<bool()>& hasTooMany);
     // Applies `edit` to the lines and notifies the views; selected records stay selected.
     void changeLines(const std::function<void()>& edit);
     void moveIndexes(const std::map<int, int>& newRows);
@@ -125,6 +133,7 @@ private:
     std::uint64_t m_kept = 0;
     std::uint64_t m_evicted = 0;
     std::uint64_t m_bytes = 0;
+    RowCoverage m_coverage;
     TopicContents m_contents;
     TransactionStates m_transactions;
     LatestWork m_looking;

@@ -1,5 +1,6 @@
 #include "ui/pages/topics/models/topic_sources.h"
 
+#include "core/internal_topics/group_type.h"
 #include "core/internal_topics/topic_record_reader.h"
 #include "core/workbench/topics/captured_topic_source.h"
 #include "core/workbench/topics/fetch_topic_source.h"
@@ -28,7 +29,7 @@ TopicNameOf topicNamesOf(std::shared_ptr<const ClusterSnapshot> snapshot) {
 }
 
 std::unique_ptr<TopicSource> topicSource(Workbench& workbench, const ReadingContext& context, const ListedTopic& topic,
-                                         const ReadingStart& start) {
+                                         const ReadingStart& start, KeptResponses kept) {
     WantedRows wanted;
     wanted.first = start.from == FetchFrom::Offset ? start.value : 0;
     wanted.fromTimestamp = start.from == FetchFrom::Timestamp ? start.value : wanted.fromTimestamp;
@@ -49,7 +50,6 @@ std::unique_ptr<TopicSource> topicSource(Workbench& workbench, const ReadingCont
     options.partition = start.partition;
     options.from = start.from;
     constexpr int kNewestRecords = 500;
-    constexpr int kNewestInternalRecords = 50'000;  // most of them fold
     constexpr int kMinNewestOfPartition = 20;
     const bool isNewest = start.from == FetchFrom::BeforeEnd;
     options.value = isNewest
@@ -58,6 +58,7 @@ std::unique_ptr<TopicSource> topicSource(Workbench& workbench, const ReadingCont
                         : start.value;
     options.follow = start.follow;
     options.isInternal = true;
+    options.keepsLargeResponses = kept == KeptResponses::All;
     // The state of an internal topic includes its open transactions.
     if (internalTopicOf(context.registry(), options.topic).empty()) {
         options.isolation = workbench.settings().isolation;
@@ -65,9 +66,40 @@ std::unique_ptr<TopicSource> topicSource(Workbench& workbench, const ReadingCont
     return std::make_unique<FetchTopicSource>(workbench.fetch(std::move(options)));
 }
 
+std::int64_t bytesOf(const ListedTopic& topic, std::optional<std::int32_t> partition) {
+    if (!partition) {
+        return topic.bytes;
+    }
+    const auto sizes = topic.bytesByPartition();
+    const auto found = sizes.find(*partition);
+    return found != sizes.end() ? found->second : -1;
+}
+
+bool isKnownToBeSmall(const ListedTopic& topic, std::optional<std::int32_t> partition) {
+    const std::int64_t bytes = bytesOf(topic, partition);
+    return bytes >= 0 && bytes <= kMaxUnaskedBytes;
+}
+
+bool isKnownToBeLarge(const ListedTopic& topic, std::optional<std::int32_t> partition) {
+    return bytesOf(topic, partition) > kMaxUnaskedBytes;
+}
+
+ReadingStart groupStartOf(const ListedTopic& topic, const QString& group) {
+    ReadingStart start;
+    if (!topic.isOfCluster()) {
+        return start;
+    }
+    if (topic.name.toStdString() == kOffsetsTopic && topic.partitions > 0) {
+        start.partition = groupPartition(group.toStdString(), topic.partitions);
+    }
+    if (isKnownToBeLarge(topic, start.partition)) {
+        start.from = FetchFrom::BeforeEnd;
+    }
+    return start;
+}
+
 FetchFrom firstStartOf(const ListedTopic& topic) {
-    constexpr std::int64_t kMaxUnaskedBytes = 64 << 20;
-    const bool isSmallState = topic.isInternal && topic.bytes >= 0 && topic.bytes <= kMaxUnaskedBytes;
+    const bool isSmallState = topic.isInternal && isKnownToBeSmall(topic, std::nullopt);
     return topic.isOfCluster() && !isSmallState && topic.name.toStdString() != kMetadataTopic ? FetchFrom::BeforeEnd
                                                                                               : FetchFrom::Beginning;
 }

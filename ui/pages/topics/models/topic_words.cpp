@@ -4,6 +4,7 @@
 #include "ui/parts/exchange_texts.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
 #include <QStringList>
 
 namespace brokerscope {
@@ -169,6 +170,21 @@ bool isPartialReading(const TopicReadingStatus& status, const ReadingStart& star
     }
     return start.from == FetchFrom::BeforeEnd ? std::max(status.wanted, status.records) < offsetsInLog(status)
                                               : start.from != FetchFrom::Beginning;
+}
+
+bool hasUnreadEnd(const TopicReadingStatus& status) {
+    return status.isCancelled || status.problem || status.done < status.wanted;
+}
+
+QString clockOrDateText(std::int64_t ms) {
+    constexpr qsizetype kDateLength = 11;
+    constexpr qsizetype kClockLength = 8;
+    const QString moment = momentText(ms);
+    if (!moment.contains(u':')) {
+        return moment;
+    }
+    const bool isToday = QDateTime::fromMSecsSinceEpoch(ms).date() == QDate::currentDate();
+    return isToday ? moment.mid(kDateLength, kClockLength) : moment.left(kDateLength + kClockLength);
 }
 
 QString boundsText(const QString& topic, const TopicReadingStatus& status, std::int32_t partition) {

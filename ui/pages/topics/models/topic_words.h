@@ -20,6 +20,10 @@ QString batchSentence(const TopicBatch& batch, TransactionState state);
 QString progressText(const TopicReadingStatus& status, const ReadingStart& start);
 // Whether the log has records that the reading has skipped or given up on.
 bool isPartialReading(const TopicReadingStatus& status, const ReadingStart& start);
+// Whether it was stopped, or has failed, before the end of the log.
+bool hasUnreadEnd(const TopicReadingStatus& status);
+// "04:55:30" of today, else with the date; empty for -1.
+QString clockOrDateText(std::int64_t ms);
 // "orders-3 · log start 0 · high watermark 289"; empty: they are not known.
 QString boundsText(const QString& topic, const TopicReadingStatus& status, std::int32_t partition);
 

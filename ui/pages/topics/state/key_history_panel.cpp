@@ -1,11 +1,13 @@
 #include "ui/pages/topics/state/key_history_panel.h"
 
 #include "ui/models/base/value_format.h"
+#include "ui/pages/topics/models/search_summary.h"
 #include "ui/pages/topics/state/change_delegate.h"
 #include "ui/pages/topics/state/key_record_model.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/title_bar.h"
 
+#include <QPushButton>
 #include <QTableView>
 #include <QVBoxLayout>
 
@@ -39,8 +41,14 @@ KeyHistoryPanel::MadeHistory KeyHistoryPanel::historyOf(SharedHistory& shared, s
 }
 
 KeyHistoryPanel::KeyHistoryPanel(QWidget* parent)
-    : QWidget(parent), m_bar(new TitleBar({}, TitleBar::Height::Panel, this)), m_model(new KeyRecordModel(this)) {
+    : QWidget(parent)
+    , m_bar(new TitleBar({}, TitleBar::Height::Panel, this))
+    , m_offer(new QPushButton(m_bar))
+    , m_model(new KeyRecordModel(this)) {
     setUpTable();
+    m_bar->addAfter(m_offer);
+    m_offer->hide();
+    connect(m_offer, &QPushButton::clicked, this, &KeyHistoryPanel::historyRequested);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -66,10 +74,33 @@ void KeyHistoryPanel::say(const QString& sentence) {
     m_bar->setFacts(sentence);
 }
 
+void KeyHistoryPanel::setCoverage(const RowCoverage& coverage, bool hasDroppedRows) {
+    m_coverage = coverage;
+    m_hasDroppedRows = hasDroppedRows;
+}
+
+QString KeyHistoryPanel::coverageText() const {
+    if (!m_coverage.hasStart) {
+        return m_hasDroppedRows ? tr(" · earlier records were dropped at the row limit")
+                                : tr(" · earlier records were not read");
+    }
+    return m_coverage.hasEnd ? QString() : tr(" · later records were not read");
+}
+
 void KeyHistoryPanel::show(const TopicRowsModel::Place& place, std::shared_ptr<SharedHistory> history) {
     m_work.cancel();
     m_place = place;
     m_history = std::move(history);
+    const bool isStopped = m_coverage.progress == RowProgress::Done && !m_coverage.hasEnd;
+    m_offer->setVisible(m_history != nullptr && (!m_coverage.hasHistory() || isStopped) &&
+                        (!m_hasDroppedRows || m_coverage.hasOnlyMatches));
+    m_offer->setText(withSize(tr("Read the whole history"), m_coverage.partition ? m_coverage.partitionBytes : -1));
+    if (m_history != nullptr && m_coverage.hasOnlyMatches) {
+        m_history.reset();
+        m_isDue = false;
+        say(tr("Only the records that match the filter were kept."));
+        return;
+    }
     if (m_history == nullptr) {
         m_isDue = false;
         say(place.isValid() ? tr("Key history is available for internal topics only.")
@@ -110,6 +141,7 @@ void KeyHistoryPanel::take(const MadeHistory& made) {
     }
     const KeyRecords& records = *made.records;
     QString facts = countText(records.records.size() + records.earlier, tr("record"), tr("records"));
+    facts += coverageText();
     if (records.earlier > 0) {
         facts += tr(" · showing the latest %1").arg(grouped(static_cast<std::int64_t>(records.records.size())));
     }

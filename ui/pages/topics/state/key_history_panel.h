@@ -9,6 +9,7 @@
 
 #include <memory>
 
+class QPushButton;
 class QTableView;
 
 namespace brokerscope {
@@ -26,6 +27,9 @@ public:
 
     // Null history: the place is invalid, or of a topic whose records make no state.
     void show(const TopicRowsModel::Place& place, std::shared_ptr<SharedHistory> history);
+    // Of the rows that the next history is made from. `hasDroppedRows`: reading them again would give no more.
+    void setCoverage(const RowCoverage& coverage, bool hasDroppedRows);
+    QPushButton& offer() const { return *m_offer; }
     // Names of topic ids in assignments.
     void setTopicNames(TopicNameOf nameOf) { m_nameOf = std::move(nameOf); }
     TitleBar& titleBar() const { return *m_bar; }
@@ -34,6 +38,7 @@ public:
 
 Q_SIGNALS:
     void recordWanted(int partition, qint64 offset);
+    void historyRequested();  // all records of the key's group
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -46,14 +51,18 @@ private:
     void setUpTable();
     void work();
     void take(const MadeHistory& made);
+    QString coverageText() const;
     void say(const QString& sentence);
 
     TopicRowsModel::Place m_place;
     std::shared_ptr<SharedHistory> m_history;
     TopicNameOf m_nameOf;
+    RowCoverage m_coverage;
+    bool m_hasDroppedRows = false;
     bool m_isDue = false;
     LatestWork m_work;
     TitleBar* m_bar = nullptr;
+    QPushButton* m_offer = nullptr;
     KeyRecordModel* m_model = nullptr;
     QTableView* m_table = nullptr;
 };

@@ -4,8 +4,6 @@
 
 #include <QCoreApplication>
 
-#include <algorithm>
-
 namespace brokerscope {
 
 QString faultsText(const PartitionHistory& history) {
@@ -22,8 +20,7 @@ QString faultsText(const PartitionHistory& history) {
 bool SharedHistory::holds(const TopicRowsModel::Place& place, const TopicRowContext& context,
                           const std::deque<SharedTopicPiece>& pieces) const {
     return context.topic == m_context.topic && place.batch().partition == m_partition && !m_pieces.empty() &&
-           !pieces.empty() && m_pieces.front() == pieces.front() &&
-           std::ranges::find(m_pieces, place.piece) != m_pieces.end();
+           !pieces.empty() && m_pieces.front() == pieces.front() && m_pieces.back() == pieces.back();
 }
 
 Result<std::shared_ptr<PartitionHistory>> SharedHistory::get(const CancelToken& cancel) {

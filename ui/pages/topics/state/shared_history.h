@@ -21,7 +21,7 @@ public:
         : m_context(context), m_partition(partition), m_pieces(pieces.begin(), pieces.end()) {}
 
     const TopicRowContext& context() const { return m_context; }
-    // Whether it is of that place, as far as was read when it was made.
+    // Whether it is of that place, and of the same rows.
     bool holds(const TopicRowsModel::Place& place, const TopicRowContext& context,
                const std::deque<SharedTopicPiece>& pieces) const;
     // Errors: as PartitionHistory::read(). Work for a thread of the pool; waits for another one that makes it.

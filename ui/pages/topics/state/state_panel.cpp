@@ -3,6 +3,7 @@
 #include "ui/models/base/local_zone.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/topics/state/change_delegate.h"
+#include "ui/pages/topics/state/folded_state.h"
 #include "ui/pages/topics/state/moment_bar.h"
 #include "ui/pages/topics/state/state_models.h"
 #include "ui/widgets/kept_sizes.h"
@@ -10,6 +11,8 @@
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"
 
+#include <QPushButton>
+#include <QSlider>
 #include <QSplitter>
 #include <QTableView>
 #include <QVBoxLayout>
@@ -36,12 +39,15 @@ StatePanel::StatePanel(QWidget* parent)
     , m_bar(new TitleBar({}, TitleBar::Height::Panel, this))
     , m_comparison(new SegmentedControl({tr("Previous record"), tr("Start"), tr("Bookmark")}, m_bar))
     , m_moments(new MomentBar(this))
+    , m_offer(new QPushButton(m_bar))
     , m_objects(new StateObjectModel(this))
     , m_facts(new StateFactModel(this)) {
     setUpTables();
     m_comparison->setAccessibleName(tr("Compare with"));
     m_comparison->setItemEnabled(static_cast<int>(ComparedWith::Mark), false);
+    m_bar->addAfter(m_offer);
     m_bar->addAfter(m_comparison);
+    m_offer->hide();
     auto* tables = new QSplitter(Qt::Vertical, this);
     tables->addWidget(m_objectTable);
     tables->addWidget(m_factTable);
@@ -59,6 +65,9 @@ StatePanel::StatePanel(QWidget* parent)
             [this](std::int64_t offset) { goTo(offset, std::abs(offset - m_offset) != 1); });
     connect(m_moments, &MomentBar::textWanted, this, &StatePanel::goToText);
     connect(m_moments, &MomentBar::markWanted, this, &StatePanel::mark);
+    connect(m_offer, &QPushButton::clicked, this, &StatePanel::takeOffer);
+    connect(&m_fold, &TopicFold::progressed, this, &StatePanel::showFoldProgress);
+    connect(&m_fold, &TopicFold::finished, this, &StatePanel::finishFold);
 }
 
 void StatePanel::setUpTables() {
@@ -79,8 +88,8 @@ void StatePanel::setUpTables() {
     connect(m_objectTable->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &StatePanel::showObject);
     connect(m_factTable, &QTableView::activated, this, [this](const QModelIndex& fact) {
         const qint64 offset = fact.data(StateFactModel::OffsetRole).toLongLong();
-        if (offset >= 0 && m_history != nullptr) {
-            Q_EMIT recordWanted(m_history->partition(), offset);
+        if (offset >= 0 && m_place.isValid()) {
+            Q_EMIT recordWanted(m_place.batch().partition, offset);
         }
     });
 }
@@ -88,6 +97,7 @@ void StatePanel::setUpTables() {
 void StatePanel::clear(const QString& sentence) {
     m_work.cancel();
     m_objectWork.cancel();
+    endFold();
     m_place = {};
     m_shared.reset();
     m_history.reset();
@@ -97,10 +107,24 @@ void StatePanel::clear(const QString& sentence) {
     m_bar->setHeading({});
     m_bar->setFacts(sentence);
     m_moments->setEnabled(false);
+    showOffer();
+}
+
+void StatePanel::setCoverage(const RowCoverage& coverage, bool hasDroppedRows) {
+    m_coverage = coverage;
+    m_hasDroppedRows = hasDroppedRows;
 }
 
 void StatePanel::show(const TopicRowsModel::Place& place, const TopicRowContext& context,
                       std::shared_ptr<SharedHistory> history) {
+    if (!place.isValid() && m_coverage.progress == RowProgress::Reading) {
+        clear(tr("Reading the records…"));
+        return;
+    }
+    if (history == nullptr && !m_coverage.hasStart && !m_coverage.group.isEmpty()) {
+        clear(tr("The state needs the earlier records of this group."));
+        return;
+    }
     if (history == nullptr) {
         clear(place.isValid() ? tr("State is available for internal topics only.")
                               : tr("Select a record to see the state after it."));
@@ -113,6 +137,9 @@ void StatePanel::show(const TopicRowsModel::Place& place, const TopicRowContext&
         m_moments->setMark(m_mark);
         m_comparison->setCurrentIndex(static_cast<int>(ComparedWith::RecordBefore));
         m_comparison->setItemEnabled(static_cast<int>(ComparedWith::Mark), false);
+    }
+    if (m_folded != nullptr && m_place.row == place.row) {
+        return;
     }
     // What is under way, and what is listed, is of the history before.
     m_work.cancel();
@@ -153,6 +180,12 @@ void StatePanel::work() {
     if (!m_place.isValid() || m_isDue) {
         return;
     }
+    endFold();
+    if (!m_coverage.hasHistory()) {
+        offerHistory();
+        return;
+    }
+    showOffer();
     m_bar->setFacts(tr("computing…"));
     m_work.start(
         this,
@@ -190,12 +223,23 @@ void StatePanel::take(const std::shared_ptr<const RecordedState>& moment, const 
         return;
     }
     m_moments->setMoment(m_history->firstOffset(), m_history->lastOffset(), m_offset);
+    showObjects(*moment);
     showMomentFacts();
+}
+
+void StatePanel::showObjects(RecordedState moment) {
+    // A batch may also hold records of other groups, whose earlier records were not kept.
+    if (const std::string group = m_coverage.group.toStdString(); !group.empty()) {
+        std::erase_if(moment.objects, [&group](const StateObjectId& object) { return object.id != group; });
+        std::erase_if(moment.differences, [&group](const ObjectDifference& change) { return change.id.id != group; });
+    }
+    m_moment = std::make_shared<const RecordedState>(std::move(moment));
     const std::optional<StateObjectId> kept = m_chosen;
-    m_objects->setMoment(*moment);
+    m_objects->setMoment(*m_moment);
     QModelIndex again = kept ? m_objects->indexOf(*kept) : QModelIndex();
     // A step shows what its record changed. After a jump, another object could be mistaken for the chosen one.
-    if (!kept || (!m_hasJumped && (!again.isValid() || !moment->differences.empty()))) {
+    if (!kept || !m_coverage.group.isEmpty() ||
+        (!m_hasJumped && (!again.isValid() || !m_moment->differences.empty()))) {
         again = m_objects->index(0, 0);
     }
     m_objectTable->setCurrentIndex(again);
@@ -207,7 +251,7 @@ void StatePanel::showMomentFacts() {
                           .arg(QString::fromStdString(m_context.topic))
                           .arg(m_history->partition())
                           .arg(m_offset));
-    QStringList facts;
+    QStringList facts = caveats();
     const QString changed = countText(m_moment->differences.size(), tr("change"), tr("changes"));
     switch (static_cast<ComparedWith>(m_comparison->currentIndex())) {
         case ComparedWith::RecordBefore:
@@ -227,7 +271,7 @@ void StatePanel::showMomentFacts() {
     }
     if (m_history->hasCheckpoint()) {
         facts.append(tr("state before offset %1 is from the snapshot").arg(grouped(m_history->firstOffset())));
-    } else if (m_history->firstOffset() > 0) {
+    } else if (m_history->firstOffset() > 0 && m_coverage.group.isEmpty()) {
         facts.append(tr("records before offset %1 not loaded").arg(grouped(m_history->firstOffset())));
     }
     if (const QString faults = faultsText(*m_history); !faults.isEmpty()) {
@@ -236,19 +280,57 @@ void StatePanel::showMomentFacts() {
     m_bar->setFacts(facts.join(QStringLiteral(" · ")));
 }
 
+// The state after the last record is that of the end of the log, which compaction does not change.
+StateMoment StatePanel::shownMoment() const {
+    if (m_folded != nullptr) {
+        return m_folded->moment();
+    }
+    StateMoment moment{m_place.batch().partition};
+    if (m_enteredMs) {
+        moment.timeMs = *m_enteredMs;
+    } else if (!m_coverage.hasEnd || m_offset < m_history->lastOffset()) {
+        moment.offset = m_offset;
+    }
+    return moment;
+}
+
+QStringList StatePanel::caveats() const {
+    const auto gaps = m_folded != nullptr ? m_folded->gaps() : m_coverage.gaps;
+    QStringList texts;
+    if (gaps != nullptr && gaps->isThinnedAt(shownMoment())) {
+        texts.append(tr("may be incomplete: compaction has removed records of that time"));
+    }
+    // Rows that are not narrowed report these themselves.
+    if (gaps != nullptr && (m_folded != nullptr || !m_coverage.group.isEmpty())) {
+        for (const MissingRecords& missing : gaps->missingSegments(m_place.batch().partition)) {
+            texts.append(QString::fromStdString(missingText(missing)));
+        }
+    }
+    if (m_folded == nullptr && !m_coverage.hasEnd) {
+        texts.append(tr("records after offset %1 not loaded").arg(grouped(m_history->lastOffset())));
+    }
+    return texts;
+}
+
 void StatePanel::goTo(std::int64_t offset, bool isJump) {
+    m_enteredMs.reset();
     m_hasJumped = isJump;
     m_offset = offset;
     work();
 }
 
 void StatePanel::goToText(const QString& text) {
-    if (m_history == nullptr) {
+    if (!m_place.isValid() || (m_history == nullptr && m_coverage.hasHistory())) {
         return;
     }
     bool isOffset = false;
     const qlonglong offset = text.toLongLong(&isOffset);
-    if (isOffset) {
+    if (isOffset && offset >= 0 &&
+        (!m_coverage.hasHistory() || (!m_coverage.hasEnd && offset > m_history->lastOffset()))) {
+        fold({.partition = {}, .offset = offset});
+        return;
+    }
+    if (isOffset && m_history != nullptr) {
         const bool isThere = offset >= m_history->firstOffset() && offset <= m_history->lastOffset();
         m_moments->setProblem(isThere ? QString()
                                       : tr("Offsets %1 to %2 are loaded.")
@@ -267,15 +349,32 @@ void StatePanel::goToText(const QString& text) {
 
 // A clock time alone is that of the day of the moment that is shown.
 void StatePanel::goToTime(const WrittenTime& time) {
-    const TopicRow* shown = m_history->recordAt(m_offset).row;
+    const TopicRow* shown = m_history != nullptr ? m_history->recordAt(m_offset).row : nullptr;
     const std::int64_t ms = time.momentOn(shown != nullptr ? shown->timestamp : m_place.row->timestamp, localZone());
+    if (!m_coverage.hasHistory()) {
+        fold({.partition = {}, .timeMs = ms});
+        return;
+    }
+    endFold();
     m_bar->setFacts(tr("computing…"));
     m_work.start(
         this, [history = m_history, ms](const CancelToken&) { return history->offsetAt(ms).value_or(-1); },
-        [this](std::int64_t offset) {
-            const bool isThere = offset >= m_history->firstOffset();
-            m_moments->setProblem(isThere ? QString() : tr("No loaded record is at or before that time."));
-            isThere ? goTo(offset, true) : showMomentFacts();
+        [this, ms](std::int64_t offset) {
+            if (offset >= m_history->lastOffset() && (!m_coverage.hasEnd || ms > m_coverage.untilMs)) {
+                fold({.partition = {}, .timeMs = ms});
+                return;
+            }
+            if (offset >= m_history->firstOffset()) {
+                m_hasJumped = true;
+                m_offset = offset;
+                m_enteredMs = ms;
+            } else if (m_coverage.gaps != nullptr &&
+                       m_coverage.gaps->isThinnedAt({.partition = m_history->partition(), .timeMs = ms})) {
+                m_moments->setProblem(tr("No record is left of that time: compaction has removed some."));
+            } else {
+                m_moments->setProblem(tr("No loaded record is at or before that time."));
+            }
+            work();
         });
 }
 
@@ -297,8 +396,16 @@ void StatePanel::showObject() {
     m_chosen = *id;
     m_objectWork.start(
         this,
-        [history = m_history, moment = m_moment, id = *id](const CancelToken& cancel) {
-            return cancel.isCancelled() ? std::optional<StateObject>() : history->object(*moment, id);
+        [history = m_history, folded = m_folded, moment = m_moment, id = *id, shown = shownMoment(),
+         gaps = m_folded != nullptr ? m_folded->gaps() : m_coverage.gaps](const CancelToken& cancel) {
+            if (cancel.isCancelled()) {
+                return std::optional<StateObject>();
+            }
+            auto object = folded != nullptr ? folded->object(id) : history->object(*moment, id);
+            if (object && gaps != nullptr) {
+                gaps->addDoubts(*object, shown);
+            }
+            return object;
         },
         [this](const std::optional<StateObject>& object) {
             m_facts->setFacts(object, m_objects->difference(m_objectTable->currentIndex()), m_context.nameOf);

@@ -10,7 +10,7 @@
 namespace brokerscope {
 namespace {
 
-enum class AnswerUnit : std::uint8_t { Text, LongText, Number, Id, Bytes, Time, Rate, Duration };
+enum class AnswerUnit : std::uint8_t { Text, Number, Id, Bytes, Time, Rate, Duration };
 
 struct AnswerColumn {
     const char* fact = nullptr;  // AnswerFact::name
@@ -33,86 +33,81 @@ constexpr std::array kQuestionFacts{
             "open on the partition leader but unknown to any coordinator, so they will never complete (KIP-664)"),
         {{{"producerId", QT_TR_NOOP("Producer"), AnswerUnit::Id},
           {"producerEpoch", QT_TR_NOOP("Epoch"), AnswerUnit::Id},
-          {"topic", QT_TR_NOOP("Topic"), AnswerUnit::LongText},
+          {"topic", QT_TR_NOOP("Topic"), AnswerUnit::Text},
           {"topicPartition", QT_TR_NOOP("Part."), AnswerUnit::Number},
           {"startOffset", QT_TR_NOOP("Start offset"), AnswerUnit::Number},
           {"lastMs", QT_TR_NOOP("Last written"), AnswerUnit::Time},
-          {"transactionalIds", QT_TR_NOOP("Transactional ID"), AnswerUnit::LongText}}}},
+          {"transactionalIds", QT_TR_NOOP("Transactional ID"), AnswerUnit::Text}}}},
     QuestionFacts{TopicQuestion::OpenTransactions,
                   QT_TR_NOOP("Open transactions"),
                   QT_TR_NOOP("bold: still open past the transaction timeout"),
-                  {{{"transactionalId", QT_TR_NOOP("Transactional ID"), AnswerUnit::LongText},
+                  {{{"transactionalId", QT_TR_NOOP("Transactional ID"), AnswerUnit::Text},
                     {"state", QT_TR_NOOP("State"), AnswerUnit::Text},
                     {"producerId", QT_TR_NOOP("Producer"), AnswerUnit::Id},
                     {"openMs", QT_TR_NOOP("Open for"), AnswerUnit::Duration},
                     {"timeoutMs", QT_TR_NOOP("Timeout"), AnswerUnit::Duration},
-                    {"partitions", QT_TR_NOOP("Partitions"), AnswerUnit::LongText}}}},
+                    {"partitions", QT_TR_NOOP("Partitions"), AnswerUnit::Text}}}},
     QuestionFacts{TopicQuestion::PendingOffsets,
                   QT_TR_NOOP("Pending transactional offsets"),
                   QT_TR_NOOP("committed in a transaction that is still open"),
-                  {{{"group", QT_TR_NOOP("Group"), AnswerUnit::LongText},
-                    {"topic", QT_TR_NOOP("Topic"), AnswerUnit::LongText},
+                  {{{"group", QT_TR_NOOP("Group"), AnswerUnit::Text},
+                    {"topic", QT_TR_NOOP("Topic"), AnswerUnit::Text},
                     {"topicPartition", QT_TR_NOOP("Part."), AnswerUnit::Number},
                     {"offset", QT_TR_NOOP("Offset"), AnswerUnit::Number},
                     {"producerId", QT_TR_NOOP("Producer"), AnswerUnit::Id}}}},
     QuestionFacts{TopicQuestion::LargestGroups,
                   QT_TR_NOOP("Largest groups"),
                   QT_TR_NOOP("by estimated coordinator memory use"),
-                  {{{"group", QT_TR_NOOP("Group"), AnswerUnit::LongText},
+                  {{{"group", QT_TR_NOOP("Group"), AnswerUnit::Text},
                     {"members", QT_TR_NOOP("Members"), AnswerUnit::Number},
                     {"partitions", QT_TR_NOOP("Partitions"), AnswerUnit::Number},
                     {"bytes", QT_TR_NOOP("State size"), AnswerUnit::Bytes}}}},
     QuestionFacts{TopicQuestion::OffsetsAlone,
                   QT_TR_NOOP("Simple (offset-only) groups"),
                   QT_TR_NOOP("no members or group metadata: committed manually, or left over"),
-                  {{{"group", QT_TR_NOOP("Group"), AnswerUnit::LongText},
+                  {{{"group", QT_TR_NOOP("Group"), AnswerUnit::Text},
                     {"partitions", QT_TR_NOOP("Partitions"), AnswerUnit::Number},
                     {"lastCommitMs", QT_TR_NOOP("Last commit"), AnswerUnit::Time}}}},
     QuestionFacts{TopicQuestion::MissingTopics,
                   QT_TR_NOOP("Offsets of deleted topics"),
                   QT_TR_NOOP("the topic no longer exists, or was recreated with the same name"),
-                  {{{"group", QT_TR_NOOP("Group"), AnswerUnit::LongText},
-                    {"topic", QT_TR_NOOP("Topic"), AnswerUnit::LongText},
+                  {{{"group", QT_TR_NOOP("Group"), AnswerUnit::Text},
+                    {"topic", QT_TR_NOOP("Topic"), AnswerUnit::Text},
                     {"topicPartition", QT_TR_NOOP("Part."), AnswerUnit::Number},
                     {"offset", QT_TR_NOOP("Offset"), AnswerUnit::Number},
                     {"commitMs", QT_TR_NOOP("Commit time"), AnswerUnit::Time}}}},
     QuestionFacts{TopicQuestion::BackwardCommits,
                   QT_TR_NOOP("Backward commits"),
                   QT_TR_NOOP("the offset was reset, or two consumers are committing to the same partition"),
-                  {{{"group", QT_TR_NOOP("Group"), AnswerUnit::LongText},
-                    {"topic", QT_TR_NOOP("Topic"), AnswerUnit::LongText},
+                  {{{"group", QT_TR_NOOP("Group"), AnswerUnit::Text},
+                    {"topic", QT_TR_NOOP("Topic"), AnswerUnit::Text},
                     {"topicPartition", QT_TR_NOOP("Part."), AnswerUnit::Number},
                     {"before", QT_TR_NOOP("From"), AnswerUnit::Number},
                     {"after", QT_TR_NOOP("To"), AnswerUnit::Number},
                     {"timestamp", QT_TR_NOOP("Time"), AnswerUnit::Time}}}},
     QuestionFacts{TopicQuestion::BusiestGroups,
                   QT_TR_NOOP("Top committers"),
-                  QT_TR_NOOP("one record per partition in each commit"),
-                  {{{"group", QT_TR_NOOP("Group"), AnswerUnit::LongText},
-                    {"commits", QT_TR_NOOP("Commits"), AnswerUnit::Number},
-                    {"perSecond", QT_TR_NOOP("Average/s"), AnswerUnit::Rate},
+                  QT_TR_NOOP("a commit writes one record for each partition; rates are since the last compaction"),
+                  {{{"group", QT_TR_NOOP("Group"), AnswerUnit::Text},
+                    {"commits", QT_TR_NOOP("Commit records"), AnswerUnit::Number},
+                    {"perSecond", QT_TR_NOOP("Records/s"), AnswerUnit::Rate},
                     {"mostInASecond", QT_TR_NOOP("Peak/s"), AnswerUnit::Number},
-                    {"firstMs", QT_TR_NOOP("First"), AnswerUnit::Time},
+                    {"sinceMs", QT_TR_NOOP("Rate since"), AnswerUnit::Time},
                     {"lastMs", QT_TR_NOOP("Last"), AnswerUnit::Time}}}},
     QuestionFacts{TopicQuestion::RecordTypes,
                   QT_TR_NOOP("Size by record type"),
-                  QT_TR_NOOP("including what compaction of the loaded records would retain"),
-                  {{{"type", QT_TR_NOOP("Record type"), AnswerUnit::LongText},
+                  QT_TR_NOOP("including what compaction would retain"),
+                  {{{"type", QT_TR_NOOP("Record type"), AnswerUnit::Text},
                     {"records", QT_TR_NOOP("Records"), AnswerUnit::Number},
                     {"bytes", QT_TR_NOOP("Size"), AnswerUnit::Bytes},
                     {"keptRecords", QT_TR_NOOP("Retained"), AnswerUnit::Number},
                     {"keptBytes", QT_TR_NOOP("Retained size"), AnswerUnit::Bytes},
                     {"tombstones", QT_TR_NOOP("Tombstones"), AnswerUnit::Number},
                     {"tombstoneBytes", QT_TR_NOOP("Tombstone size"), AnswerUnit::Bytes}}}},
-    QuestionFacts{
-        TopicQuestion::ControlRecords,
-        QT_TR_NOOP("Control record size"),
-        QT_TR_NOOP("transaction markers and KRaft control records"),
-        {{{"records", QT_TR_NOOP("Records"), AnswerUnit::Number}, {"bytes", QT_TR_NOOP("Size"), AnswerUnit::Bytes}}}},
     QuestionFacts{TopicQuestion::Resets,
                   QT_TR_NOOP("Resets"),
                   QT_TR_NOOP("offsets that were moved while the group had no members"),
-                  {{{"group", QT_TR_NOOP("Group"), AnswerUnit::LongText},
+                  {{{"group", QT_TR_NOOP("Group"), AnswerUnit::Text},
                     {"partitionsBack", QT_TR_NOOP("Partitions back"), AnswerUnit::Number},
                     {"partitionsForward", QT_TR_NOOP("Partitions forward"), AnswerUnit::Number},
                     {"timestamp", QT_TR_NOOP("Time"), AnswerUnit::Time}}}},
@@ -178,6 +173,9 @@ QString questionMeaning(TopicQuestion question) {
 void TopicQuestionModel::setAnswers(TopicAnswers answers) {
     beginResetModel();
     m_answers = std::move(answers);
+    std::erase_if(m_answers.answers, [](const TopicAnswer& answer) {
+        return std::ranges::count(kQuestionFacts, answer.question, &QuestionFacts::question) == 0;
+    });
     endResetModel();
 }
 
@@ -247,20 +245,7 @@ const AnswerRow* TopicAnswerModel::row(const QModelIndex& index) const {
 
 bool TopicAnswerModel::isNumber(int column) const {
     const AnswerUnit unit = columnOf(m_answer, column).unit;
-    return unit != AnswerUnit::Text && unit != AnswerUnit::LongText && unit != AnswerUnit::Time;
-}
-
-QString TopicAnswerModel::usualText(int column) const {
-    switch (columnOf(m_answer, column).unit) {
-        case AnswerUnit::LongText:
-            return {};
-        case AnswerUnit::Time:
-            return QStringLiteral("2000-00-00 00:00:00.000 UTC");
-        case AnswerUnit::Text:
-            return QStringLiteral("PrepareCommit");
-        default:
-            return QStringLiteral("1 000 000");
-    }
+    return unit != AnswerUnit::Text && unit != AnswerUnit::Time;
 }
 
 int TopicAnswerModel::rowCount(const QModelIndex& parent) const {

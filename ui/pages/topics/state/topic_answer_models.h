@@ -47,8 +47,6 @@ public:
     void setAnswer(const TopicAnswer* answer);  // null: none
     const AnswerRow* row(const QModelIndex& index) const;
     bool isNumber(int column) const;
-    // As wide as the texts of a column usually are; empty: it takes what is left.
-    QString usualText(int column) const;
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;

@@ -12,6 +12,8 @@
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/roles.h"
 #include "ui/pages/topics/batch_ruler.h"
+#include "ui/pages/topics/overview/offsets_overview_panel.h"
+#include "ui/pages/topics/overview/overview_tab.h"
 #include "ui/pages/topics/state/key_history_panel.h"
 #include "ui/pages/topics/state/key_record_model.h"
 #include "ui/pages/topics/state/moment_bar.h"
@@ -227,7 +229,9 @@ TEST_F(TopicsPageTest, WhereToBeginIsReadFromWhatIsWritten) {
     ASSERT_TRUE(page.bar().start());
     EXPECT_GT(page.bar().start()->value, 1'700'000'000'000);
     value->setText(QStringLiteral("10:41"));
-    EXPECT_FALSE(page.bar().start()) << "of which day?";
+    const std::int64_t agoMs = QDateTime::currentMSecsSinceEpoch() - page.bar().start().value().value;
+    EXPECT_GE(agoMs, 0);
+    EXPECT_LE(agoMs, 25 * 3'600'000) << "the latest such time";
 }
 
 TEST_F(TopicsPageTest, ShownRecordsAreSaved) {
@@ -393,14 +397,14 @@ TEST_F(TopicsPageTest, WhoCommittedAnOffset) {
     EXPECT_EQ(cell(0, KeyRecordModel::EffectColumn), "deleted");
 }
 
-TEST_F(TopicsPageTest, QuestionsAreAnsweredFromWhatWasRead) {
+TEST_F(TopicsPageTest, EachCheckOfTheOverviewLeadsToItsRecords) {
     WrittenBatch batch;
     batch.records = {commitRecord("payments", "orders", 1, 7)};
     logs.write("__consumer_offsets-18", sealed(batch, 2));
     openLogs();
     readTopic(QStringLiteral("__consumer_offsets"));
-    page.tabs().setCurrent(TopicTabs::Tab::Diagnostics);
-    TopicAnswersPanel& answers = page.tabs().answers();
+    page.tabs().setCurrent(TopicTabs::Tab::Overview);
+    TopicAnswersPanel& answers = page.tabs().overview().offsets().checks();
     const QAbstractItemModelTester tester(&answers.answers(), QAbstractItemModelTester::FailureReportingMode::Fatal);
     ASSERT_TRUE(QTest::qWaitFor([&] { return answers.questions().rowCount() == 8; }));
     const auto choose = [&](TopicQuestion question) {
@@ -411,7 +415,8 @@ TEST_F(TopicsPageTest, QuestionsAreAnsweredFromWhatWasRead) {
     EXPECT_EQ(answers.answers().index(0, 0).data().toString(), QStringLiteral("payments"));
     EXPECT_EQ(answers.answers().index(0, 4).data().toString(), QStringLiteral("7"));
     Q_EMIT answers.answerTable().activated(answers.answers().index(0, 0));
-    EXPECT_EQ(page.rows().table().currentIndex().row(), 2);
+    ASSERT_TRUE(QTest::qWaitFor([&] { return page.rows().selected().isValid(); }));
+    EXPECT_EQ(page.rows().selected().row->offset, 2);
     choose(TopicQuestion::MissingTopics);
     EXPECT_EQ(answers.answers().rowCount(), 0);
     EXPECT_THAT(answers.titleBar().facts().toStdString(), HasSubstr("requires a connection to the cluster"));
@@ -422,7 +427,6 @@ TEST_F(TopicsPageTest, QuestionsAreAnsweredFromWhatWasRead) {
     page.rows().setFilterText({});
     readTopic(QStringLiteral("orders"));
     EXPECT_EQ(answers.questions().rowCount(), 0);
-    EXPECT_THAT(answers.titleBar().facts().toStdString(), HasSubstr("internal topics only"));
 }
 
 TEST_F(TopicsPageTest, RecordsThatACaptureCarries) {
@@ -483,7 +487,7 @@ TEST_F(TopicsPageTest, OnlyInternalTopicsHaveStateAndDiagnostics) {
     readTopic(QStringLiteral("orders"));
     EXPECT_TRUE(page.rows().isVisible());
     EXPECT_FALSE(page.tabs().has(TopicTabs::Tab::State));
-    EXPECT_FALSE(page.tabs().has(TopicTabs::Tab::Diagnostics));
+    EXPECT_FALSE(page.tabs().has(TopicTabs::Tab::Overview));
 }
 
 TEST_F(TopicsPageTest, ALocationOpensAFoldedRecordWithItsBytesAndTheFocus) {
@@ -540,7 +544,8 @@ TEST_F(TopicsPageTest, APartialSearchOffersTheWholeTopic) {
     EXPECT_THAT(rows().index(0, TopicRowsModel::OffsetColumn).data(Qt::ToolTipRole).toString().toStdString(),
                 HasSubstr("offsets 5 to 6 · 2 records"));
     page.rows().setFilterText(QStringLiteral("paid"));
-    ASSERT_TRUE(QTest::qWaitFor([&] { return page.rows().countText() == u"0 matches in 1 record searched"; }));
+    ASSERT_TRUE(QTest::qWaitFor(
+        [&] { return page.rows().countText() == u"No matches yet in 1 record searched · only part of the topic"; }));
     auto* offer = page.rows().findChild<QPushButton*>();
     ASSERT_TRUE(offer->isVisible());
     offer->click();

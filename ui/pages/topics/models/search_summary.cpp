@@ -1,0 +1,134 @@
+#include "ui/pages/topics/models/search_summary.h"
+
+#include "ui/models/base/value_format.h"
+#include "ui/pages/topics/models/record_search.h"
+#include "ui/pages/topics/models/topic_rows_model.h"
+#include "ui/parts/exchange_texts.h"
+
+#include <QCoreApplication>
+
+namespace brokerscope {
+namespace {
+
+class SearchSummarizer {
+    Q_DECLARE_TR_FUNCTIONS(SearchSummarizer)
+
+public:
+    SearchSummarizer(const TopicRowsModel& rows, const RecordSearch& search)
+        : m_rows(rows), m_coverage(rows.coverage()), m_search(search) {}
+
+    SearchSummary summary() const {
+        SearchSummary summary;
+        const bool isPlainGroup = m_search.text.isEmpty() && !m_search.isGroupTyped && m_rows.matchCount() > 0;
+        if (!m_search.isEmpty() && !(isPlainGroup && coversAll())) {
+            summary.parts.append(countedMatches());
+            if (m_coverage.faults > 0) {
+                summary.parts.append(countText(m_coverage.faults, tr("error in the data"), tr("errors in the data")));
+            }
+        }
+        if (m_rows.waitingCount() > 0) {
+            summary.parts.append(tr("%1 to go").arg(records(m_rows.waitingCount())));
+        }
+        if (m_rows.evictedCount() > 0) {
+            summary.parts.append(tr("the first %1 were dropped at the row limit").arg(records(m_rows.evictedCount())));
+        }
+        summary.offer = offer();
+        if (summary.offer != SearchOffer::None) {
+            summary.parts.append(extent());
+            summary.offerText = offerText(summary.offer);
+        }
+        return summary;
+    }
+
+private:
+    static QString records(std::uint64_t count) { return countText(count, tr("record"), tr("records")); }
+
+    // A group's records are all in one partition, but not always in the one that was read for it.
+    bool isPartitionOfGroup() const { return !m_coverage.group.isEmpty() && m_coverage.partition; }
+    bool coversAll() const {
+        const bool hasGroup = isPartitionOfGroup() && (m_rows.keptCount() > 0 || m_coverage.hasOnlyMatches);
+        return m_coverage.isWhole() && (!m_coverage.partition || hasGroup);
+    }
+
+    QString countedMatches() const {
+        const std::uint64_t waiting = m_rows.waitingCount();
+        QString matches = countText(m_rows.matchCount(), tr("match"), tr("matches"));
+        if (m_rows.matchCount() == 0 && (!coversAll() || waiting > 0)) {
+            matches = tr("No matches yet");
+        }
+        if (!m_coverage.isSearch()) {
+            return tr("%1 in %2 searched").arg(matches, records(m_rows.keptCount() - waiting));
+        }
+        // The reading is ahead of the rows that are kept.
+        if (m_coverage.progress == RowProgress::AtRowLimit) {
+            return matches;
+        }
+        return tr("%1 in %2 searched").arg(matches, records(m_coverage.recordsRead));
+    }
+
+    SearchOffer offer() const {
+        const bool filtersKeptRows =
+            !m_search.isEmpty() && (!m_coverage.isSearch() || (!m_search.text.isEmpty() && !m_coverage.hasOnlyMatches));
+        if (m_coverage.progress == RowProgress::Paused ||
+            (m_coverage.progress == RowProgress::AtRowLimit && !filtersKeptRows)) {
+            return SearchOffer::Continue;
+        }
+        if (m_search.isEmpty() || coversAll()) {
+            return SearchOffer::None;
+        }
+        if (m_coverage.progress == RowProgress::Reading) {
+            return SearchOffer::Stop;
+        }
+        return isPartitionOfGroup() && !m_coverage.isWhole() ? SearchOffer::SearchPartition : SearchOffer::SearchTopic;
+    }
+
+    QString extent() const {
+        switch (m_coverage.progress) {
+            case RowProgress::Reading:
+                return tr("reading %1 %").arg(m_coverage.percent);
+            case RowProgress::Paused:
+                return tr("paused at %1 %").arg(m_coverage.percent);
+            case RowProgress::AtRowLimit:
+                return tr("stopped at the row limit, with %1 kept").arg(records(m_rows.keptCount()));
+            case RowProgress::Done:
+                break;
+        }
+        if (!m_coverage.partition) {
+            return tr("only part of the topic");
+        }
+        return (m_coverage.isWhole() ? tr("only partition %1") : tr("only part of partition %1"))
+            .arg(*m_coverage.partition);
+    }
+
+    QString offerText(SearchOffer offer) const {
+        if (offer == SearchOffer::Stop) {
+            return tr("Stop");
+        }
+        if (offer == SearchOffer::Continue) {
+            return tr("Continue");
+        }
+        if (offer == SearchOffer::SearchPartition) {
+            return withSize(tr("Search the whole partition"), m_coverage.partitionBytes);
+        }
+        return withSize(tr("Search the whole topic"), m_coverage.topicBytes);
+    }
+
+    const TopicRowsModel& m_rows;
+    const RowCoverage& m_coverage;
+    const RecordSearch& m_search;
+};
+
+}  // namespace
+
+SearchSummary summarizeSearch(const TopicRowsModel& rows, const RecordSearch& search) {
+    return SearchSummarizer(rows, search).summary();
+}
+
+QString withSize(const QString& label, std::int64_t bytes) {
+    if (bytes < 0) {
+        return label;
+    }
+    return QStringLiteral("%1 (%2)").arg(label, bytesCountText(static_cast<std::uint64_t>(bytes)));
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,183 @@
+#include "ui/pages/topics/overview/overview_sentences.h"
+
+#include "ui/models/base/value_format.h"
+#include "ui/pages/topics/models/topic_words.h"
+#include "ui/parts/exchange_texts.h"
+#include "ui/parts/group_words.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <set>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::size_t kMaxListedResets = 3;
+constexpr std::size_t kMaxNamedGroups = 3;
+
+class SentenceWriter {
+    Q_DECLARE_TR_FUNCTIONS(SentenceWriter)
+
+public:
+    explicit SentenceWriter(const TopicSurvey& survey) : m_survey(survey) {}
+
+    std::vector<OverviewSentence> write(const TransactionalIdOf& transactionalIdOf) {
+        addIncompleteness();
+        for (const OpenOffsetsTransaction& transaction : m_survey.offsets.transactions) {
+            if (transaction.isOverdue) {
+                addTransaction(transaction, transactionalIdOf(transaction.producerId));
+            }
+        }
+        addResets();
+        addBackwardCommits();
+        addDeletedTopics();
+        if (m_sentences.empty()) {
+            const QString found = answer(TopicQuestion::MissingTopics).isKnown && m_survey.answers.topicsCaveat.empty()
+                                      ? tr("No blocked groups, resets, backward commits or offsets of deleted topics.")
+                                      : tr("No blocked groups, resets or backward commits. Not all topics could be "
+                                           "checked for deletion.");
+            m_sentences.push_back({StatusKind::Ok, found});
+        }
+        addRecentTransactions();
+        return std::move(m_sentences);
+    }
+
+private:
+    static QString name(const std::string& group) { return shownText(QString::fromStdString(group)); }
+    static std::uint64_t countOf(const TopicAnswer& answer) { return answer.rows.size() + answer.left; }
+
+    const TopicAnswer& answer(TopicQuestion question) const {
+        return *std::ranges::find(m_survey.answers.answers, question, &TopicAnswer::question);
+    }
+
+    void addIncompleteness() {
+        if (!m_survey.problems.isEmpty()) {
+            m_sentences.push_back({StatusKind::Error, tr("This overview is incomplete: %1").arg(m_survey.problems)});
+        }
+        if (m_survey.answers.unread > 0) {
+            const QString batches = countText(m_survey.answers.unread, tr("batch"), tr("batches"));
+            m_sentences.push_back(
+                {StatusKind::Warning, tr("This overview is incomplete: %1 could not be read.").arg(batches)});
+        }
+    }
+
+    static QString namesOf(const std::vector<std::string>& groups) {
+        QStringList names;
+        for (std::size_t i = 0; i < std::min(groups.size(), kMaxNamedGroups); ++i) {
+            names.append(name(groups[i]));
+        }
+        const QString listed = names.join(QStringLiteral(", "));
+        if (groups.size() <= kMaxNamedGroups) {
+            return listed;
+        }
+        return tr("%1 and %2 more").arg(listed, QString::number(groups.size() - kMaxNamedGroups));
+    }
+
+    void addTransaction(const OpenOffsetsTransaction& transaction, const QString& transactionalId) {
+        const QString producer =
+            transactionalId.isEmpty() ? tr("producer %1").arg(transaction.producerId) : shownText(transactionalId);
+        const QString pattern = m_survey.nowMs >= 0
+                                    ? tr("A transaction of %1 has been open for %2.")
+                                    : tr("A transaction of %1 had been open for %2 at the last record.");
+        const QString open = pattern.arg(producer, briefSpanText(transaction.openMs));
+        const QString compaction = tr("%1 of partition %2 cannot be compacted")
+                                       .arg(bytesCountText(transaction.blockedBytes))
+                                       .arg(transaction.first.partition);
+        OverviewSentence sentence{StatusKind::Error, QStringLiteral("%1 %2.").arg(open, compaction), tr("Show record"),
+                                  transaction.first};
+        if (!transaction.groups.empty()) {
+            sentence.text = tr("%1 It blocks %2, and %3.").arg(open, namesOf(transaction.groups), compaction);
+        }
+        if (transaction.groups.size() == 1) {
+            sentence.group = QString::fromStdString(transaction.groups.front());
+        }
+        m_sentences.push_back(std::move(sentence));
+    }
+
+    void addRecentTransactions() {
+        std::uint64_t count = 0;
+        std::int64_t maxOpenMs = 0;
+        for (const OpenOffsetsTransaction& transaction : m_survey.offsets.transactions) {
+            if (!transaction.isOverdue) {
+                ++count;
+                maxOpenMs = std::max(maxOpenMs, transaction.openMs);
+            }
+        }
+        if (count > 0) {
+            const QString text =
+                tr("%1 open at the end of the log, for up to %2.")
+                    .arg(countText(count, tr("transaction was"), tr("transactions were")), briefSpanText(maxOpenMs));
+            addCheck(StatusKind::Info, text, tr("Show offsets"), TopicQuestion::PendingOffsets);
+        }
+    }
+
+    static QString movement(const QString& pattern, std::uint64_t partitions, std::uint64_t offsets) {
+        return pattern.arg(countText(partitions, tr("partition"), tr("partitions")),
+                           countText(offsets, tr("offset"), tr("offsets")));
+    }
+
+    void addResets() {
+        const std::vector<ResetOverview>& resets = m_survey.offsets.resets;
+        const std::size_t listed = std::min(resets.size(), kMaxListedResets);
+        for (std::size_t i = 0; i < listed; ++i) {
+            const ResetOverview& reset = resets[i];
+            QStringList moves;
+            if (reset.partitionsBack > 0) {
+                moves.append(movement(tr("%1 moved back by %2"), reset.partitionsBack, reset.offsetsBack));
+            }
+            if (reset.partitionsForward > 0) {
+                moves.append(movement(tr("%1 moved forward by %2"), reset.partitionsForward, reset.offsetsForward));
+            }
+            const QString text =
+                tr("%1 was reset at %2. %3.")
+                    .arg(name(reset.group), clockOrDateText(reset.timestampMs), moves.join(tr(", and ")));
+            m_sentences.push_back(
+                {StatusKind::Warning, text, tr("Show records"), reset.first, QString::fromStdString(reset.group)});
+        }
+        if (const std::uint64_t earlier = resets.size() - listed + m_survey.offsets.droppedResets; earlier > 0) {
+            addCheck(StatusKind::Warning, countText(earlier, tr("earlier reset."), tr("earlier resets.")),
+                     tr("Show resets"), TopicQuestion::Resets);
+        }
+    }
+
+    void addBackwardCommits() {
+        if (const std::uint64_t count = m_survey.offsets.otherBackwardCommits; count > 0) {
+            addCheck(StatusKind::Warning,
+                     countText(count, tr("commit moved an offset back without being a reset."),
+                               tr("commits moved an offset back without being a reset.")),
+                     tr("Show commits"), TopicQuestion::BackwardCommits);
+        }
+    }
+
+    void addDeletedTopics() {
+        const TopicAnswer& missing = answer(TopicQuestion::MissingTopics);
+        std::set<std::string_view> groups;
+        for (const AnswerRow& row : missing.rows) {
+            groups.insert(row.group);
+        }
+        QString text = countText(groups.size(), tr("group has offsets of deleted topics."),
+                                 tr("groups have offsets of deleted topics."));
+        if (missing.left > 0) {
+            text = tr("At least %1").arg(text);
+        }
+        if (countOf(missing) > 0) {
+            addCheck(StatusKind::Info, text, tr("Show offsets"), TopicQuestion::MissingTopics);
+        }
+    }
+
+    void addCheck(StatusKind kind, const QString& text, const QString& link, TopicQuestion check) {
+        m_sentences.push_back({.kind = kind, .text = text, .link = link, .check = check});
+    }
+
+    const TopicSurvey& m_survey;
+    std::vector<OverviewSentence> m_sentences;
+};
+
+}  // namespace
+
+std::vector<OverviewSentence> overviewSentences(const TopicSurvey& survey, const TransactionalIdOf& transactionalIdOf) {
+    return SentenceWriter(survey).write(transactionalIdOf);
+}
+
+}  // namespace brokerscope
