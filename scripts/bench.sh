@@ -11,6 +11,8 @@
 #   ui      ours alone, offscreen: first window, a segment of N bytes (1 GiB), N exchanges (1000000) filtered, a large request and answer.
 #   offsets N offset commits (10000000) replayed to the state of their groups, indexed, and jumped to; from segment files; and from a
 #           local broker, beside a plain fetch.
+#   browser N commits (10000000) on a local broker with compaction: processor time and memory of the window's overview and of its search
+#           for a quiet group, beside bscope offsets.
 #   commits N offset commits (2000000) printed: from a segment beside DumpLogSegments, from a local broker beside the console consumer.
 #   transactions 2 M offset commits, 4 to a batch, printed: in transactions with their markers, beside the same without.
 #   produce N short lines (5000000) to one partition of a local broker, and 200 000 keyed lines to 600 and 3 000, beside kcat.
@@ -454,6 +456,24 @@ bench_groups() {
   tests/bench/bench_groups.py "$bootstrap" build/release/app/cli/bscope ${baseline[@]+"${baseline[@]}"}
 }
 
+bench_browser() {
+  build_targets bscope browser_bench
+  start_broker --set group.coordinator.append.linger.ms=0 --set offsets.topic.num.partitions=50 --set offsets.topic.segment.bytes=2000000 \
+    --set log.cleaner.backoff.ms=1000 --set log.index.size.max.bytes=65536 --set transaction.max.timeout.ms=86400000
+  local quiet offsets=(build/release/app/cli/bscope -b "$bootstrap" offsets) overview=(build/release/tests/bench/browser_bench "$bootstrap")
+  quiet=$(/usr/bin/python3 tests/bench/fill_offsets.py "$bootstrap" "${records:-10000000}")
+  local answers=("${offsets[@]}" --answers) group=("${offsets[@]}" --group "$quiet" --oneline) search=("${overview[@]}" "$quiet")
+  # Both must have found the same before their times are worth anything.
+  [ "$("${group[@]}" | wc -l)" = "$("${search[@]}")" ] || fail "the window and bscope find different records of $quiet"
+  local busiest
+  busiest=$("${answers[@]}" --format json | sed -n 's/.*"hottestCommitter","group":"\(view-counter\)".*"records":\([0-9]*\).*/\1 \2/p')
+  [ "$("${overview[@]}" | grep '^view-counter ')" = "$busiest" ] || fail "the window's overview lacks '$busiest'"
+  echo "records of the busiest group: $busiest; $(du -smc "$data"/__consumer_offsets-* | tail -n 1 | cut -f 1) MB on disk"
+  export BENCH_CLOCK=processor
+  side_by_side "overview, processor time" overview answers window bscope 2>/dev/null
+  side_by_side "a quiet group, processor time" search group window bscope 2>/dev/null
+}
+
 bench_lag() {
   build_targets bscope
   start_broker --set group.coordinator.append.linger.ms=0 --set log.index.size.max.bytes=4096
@@ -527,7 +547,7 @@ bench_avro() {
 }
 
 case $what in
-  assignors|avro|commits|transactions|produce|bulk|startup|logdir|groups|memory|idle|diagnosis|producers|lag|remote|logs|growth|loglimit) "bench_$what" ;;
+  assignors|avro|browser|commits|transactions|produce|bulk|startup|logdir|groups|memory|idle|diagnosis|producers|lag|remote|logs|growth|loglimit) "bench_$what" ;;
   proxy) bench_proxy ;;
   identify) bench_identify ;;
   codec) bench_codec ;;

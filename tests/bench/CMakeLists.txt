@@ -39,8 +39,10 @@ if(TARGET ui_pages)
   target_link_libraries(tail_bench PRIVATE ui_pages brokerscope_qt_config)
 endif()
 
-# The window behind a slow link; scripts/bench.sh remote.
+# The window behind a slow link, and on a large __consumer_offsets; scripts/bench.sh remote and browser.
 if(TARGET ui_shell)
+  add_executable(browser_bench browser_bench.cpp)
+  target_link_libraries(browser_bench PRIVATE ui_shell brokerscope_qt_config)
   add_executable(remote_bench remote_bench.cpp)
   target_link_libraries(remote_bench PRIVATE ui_shell brokerscope_qt_config)
 endif()

@@ -2,6 +2,7 @@
 """Runs two commands in turns with their output discarded, and prints their median times and the median ratio of the pairs.
 
 Usage: bench_pairs.py TITLE NAME COMMAND NAME COMMAND. Each command is one argument, quoted as for a shell.
+With BENCH_CLOCK=processor, the times are user plus system time.
 """
 
 import os
@@ -28,6 +29,8 @@ def measure(command: str) -> Run:
     start = time.monotonic()
     _, status, usage = os.wait4(os.posix_spawnp(words[0], words, os.environ, file_actions=discard_output), 0)
     seconds = time.monotonic() - start
+    if os.environ.get("BENCH_CLOCK") == "processor":
+        seconds = usage.ru_utime + usage.ru_stime
     if (code := os.waitstatus_to_exitcode(status)) not in ACCEPTED_STATUSES:
         sys.exit(f"bench_pairs.py: {words[0]} ended with status {code}")
     return Run(seconds, usage.ru_maxrss / 1024)
