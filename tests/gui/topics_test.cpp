@@ -22,6 +22,7 @@
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/text_table.h"
+#include "ui/workspace/workspace.h"
 
 #include <QDateTime>
 #include <QDeadlineTimer>
@@ -274,6 +275,8 @@ TEST_F(TopicsOfTheWindow, TheOverviewListsAGroupAndLeadsToItsPartition) {
     Q_EMIT overview.groupRequested(QString::fromStdString(group), reset->first.partition);
     ASSERT_TRUE(waitUntil([&] { return !page().isReading() && page().rows().model().keptCount() == 2; }));
     EXPECT_EQ(page().bar().start().value().partition, reset->first.partition);
+    m_window.workspace().step(-1);
+    EXPECT_EQ(page().tabs().current(), TopicTabs::Tab::Overview);
 }
 
 TEST_F(TopicsOfTheWindow, ASearchLeavesNoLargeResponseInTraffic) {

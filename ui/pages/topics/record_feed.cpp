@@ -136,7 +136,12 @@ void RecordFeed::resume() {
         return;
     }
     if (!m_waiting.empty()) {
-        m_rows.model().dropAll();
+        TopicRowsModel& model = m_rows.model();
+        if (model.waitingCount() == 0 && m_rows.filterBar().search().includes(m_search)) {
+            m_coverage.replacedRows += model.keptCount();
+            m_coverage.replacedMatches += model.matchCount();
+        }
+        model.dropAll();
         m_rows.awaitFirst();
     }
     m_isSettled = false;

@@ -276,8 +276,9 @@ void TopicReadingBar::showStatus(const TopicReadingStatus* status, const Reading
     }
     m_isPaused = m_isReading && status->isPaused;
     tellJob(*this,
-            m_isReading && status->done < status->wanted ? tr("reading the topic %1 %").arg(status->percent())
-                                                         : QString(),
+            m_isReading && !m_isPaused && status->done < status->wanted
+                ? tr("reading the topic %1 %").arg(status->percent())
+                : QString(),
             [this] { Q_EMIT cancelWanted(); });
     m_hasRecords = status != nullptr && status->records > 0;
     m_export->setEnabled(m_hasRecords || m_cancelExport->isEnabled());

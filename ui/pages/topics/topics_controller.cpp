@@ -55,6 +55,7 @@ TopicsController::TopicsController(PageContext& context)
         const Location record = selectedRecord();
         go(record.object.group == group ? timelineOf(record) : Location{Page::Groups, {group}});
     });
+    connect(m_page, &TopicsPage::leavingOverview, this, [this] { go(location()); });  // for Back
     setUpProducing();
     const auto selectedTopic = [this] { return Location{.object = {.topic = selectedRecord().object.topic}}; };
     addObjectMenu(m_page->picker().table(), context, selectedTopic, &m_page->picker().menu());
@@ -183,6 +184,9 @@ Location TopicsController::selectedRecord() const {
 
 Location TopicsController::location() const {
     Location here = selectedRecord();
+    if (m_page->tabs().current() == TopicTabs::Tab::Overview) {
+        return {id(), {.topic = here.object.topic}, -1, {{QStringLiteral("overview"), true}}};
+    }
     if (!here.isPageOnly()) {
         here.view[u"filter"] = m_page->rows().filterBar().query();
     }
@@ -211,7 +215,9 @@ void TopicsController::show(const Location& location) {
 
 void TopicsController::showObject(const Location& location) {
     const KafkaObject& object = location.object;
-    if (!object.topic.isEmpty()) {
+    if (location.view.contains(u"overview")) {
+        m_page->showOverview(object.topic);
+    } else if (!object.topic.isEmpty()) {
         m_page->showRecord(object.topic, object.partition, object.offset, location.view[u"filter"].toString(),
                            location.view.contains(u"read"));
     } else if (!object.group.isEmpty()) {

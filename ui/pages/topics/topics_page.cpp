@@ -164,6 +164,7 @@ void TopicsPage::connectParts() {
     connect(m_directory, &TopicDirectory::transactionNamed, this, &TopicsPage::showStatus);
     connect(m_opener, &TopicOpener::progressed, this, &TopicsPage::updateShown);
     connect(m_opener, &TopicOpener::finished, this, [this] {
+        m_tabs->overview().forget();
         if (m_picker->model().rowCount() == 1 && isVisible() && m_messages->cause().isEmpty()) {
             read();
             m_rows->awaitFirst();
@@ -240,6 +241,7 @@ void TopicsPage::followConnection() {
         m_cluster = QString::fromStdString(m_snapshot->clusterId.empty() ? m_snapshot->answeredBy.toString()
                                                                          : m_snapshot->clusterId);
     }
+    m_tabs->overview().forget();
     if (!m_isOfCluster) {
         return;
     }
@@ -248,6 +250,7 @@ void TopicsPage::followConnection() {
     } else if (m_cluster != previous) {
         m_messages->clear();
         showTopic();
+        m_tabs->overview().forget();
     } else if (hasReading() && m_feed->status().problem && m_feed->status().records == 0) {
         read();
     }

@@ -48,6 +48,7 @@ public:
     void showRecordsOf(const QString& group, const QString& filter = {});
     // Selects the topic; reads it if `isRead`, or to select a record that is not loaded. -1: any partition, no record.
     void showRecord(const QString& topic, int partition, qint64 offset, const QString& filter, bool isRead);
+    void showOverview(const QString& topic);
     void read();
     // Reads the sizes again, and a cluster's topic from the same start unless it is being followed.
     void reload();
@@ -70,6 +71,7 @@ public:
 
 Q_SIGNALS:
     void groupWanted(const QString& group);
+    void leavingOverview();  // by one of its links
     void connectWanted();
     void schemaReloadRequested();
     void boundsChanged(const QString& text);  // of the selected partition; empty while the page is hidden

@@ -63,6 +63,7 @@ void TopicsPage::connectOverview() {
     connect(overview, &OverviewTab::groupRequested, this,
             [this](const QString& group, int partition) { showOverviewLink(group, partition, -1); });
     connect(overview, &OverviewTab::filterRequested, this, [this](const QString& filter) {
+        Q_EMIT leavingOverview();
         m_tabs->setCurrent(TopicTabs::Tab::Records);
         m_rows->setFilterText(filter);
         readFrom({}, {.isAsked = false});
@@ -71,6 +72,7 @@ void TopicsPage::connectOverview() {
 
 // An offset of -1 stands for the group's latest record.
 void TopicsPage::showOverviewLink(const QString& group, int partition, qint64 offset) {
+    Q_EMIT leavingOverview();
     const ListedTopic& topic = *m_picker->chosen();
     m_tabs->setCurrent(TopicTabs::Tab::Records);
     m_rows->filterBar().setFilter({}, group);

@@ -76,6 +76,15 @@ void TopicsPage::showRecord(const QString& topic, int partition, qint64 offset, 
     }
 }
 
+void TopicsPage::showOverview(const QString& topic) {
+    if (defersLink(topic, -1, [=, this] { showOverview(topic); })) {
+        return;
+    }
+    if ((m_picker->chosen() != nullptr && m_picker->chosen()->name == topic) || chooseTopic(topic)) {
+        m_tabs->setCurrent(TopicTabs::Tab::Overview);
+    }
+}
+
 void TopicsPage::showLoadedRecord(int partition, qint64 offset) {
     m_tabs->setCurrent(TopicTabs::Tab::Records);
     if (m_picker->chosen() != nullptr && !m_rows->chooseRecord(partition, offset)) {

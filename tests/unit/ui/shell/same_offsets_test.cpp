@@ -235,6 +235,14 @@ TEST_F(SameOffsets, SentencesBarsAndGroupsLeadOn) {
     EXPECT_EQ(partitions.index(0, partitions.columnCount() - 1).data().toString(), u"busy");
 }
 
+TEST_F(SameOffsets, TheOverviewOutlastsAnotherTopic) {
+    const TopicSurvey* survey = &openOverview();
+    page.picker().deselect();
+    ASSERT_EQ(page.tabs().overview().survey(), nullptr);
+    ASSERT_TRUE(page.chooseTopic(QStringLiteral("__consumer_offsets")));
+    EXPECT_EQ(&openOverview(), survey);
+}
+
 TEST_F(SameOffsets, AQuietGroupKeepsAllItsRecords) {
     page.rows().setFilterText(QStringLiteral("group:quiet"));
     ASSERT_TRUE(waitFor([&] { return page.rows().model().coverage().isWhole() && isSettled(); }));
@@ -266,12 +274,13 @@ TEST_F(SameOffsets, MatchesBeyondTheLimitComeWithContinue) {
     while (page.rows().model().coverage().progress == RowProgress::AtRowLimit) {
         EXPECT_LE(page.rows().model().keptCount(), kRowLimit);
         EXPECT_THAT(countText(), HasSubstr("stopped at the row limit"));
-        ASSERT_EQ(offer().text(), u"Continue");
+        ASSERT_EQ(offer().text(), u"Continue, replacing these rows");
         offer().click();
         ASSERT_TRUE(waitFor([&] { return isSettled(); }));
         std::ranges::copy(shown(), std::back_inserter(all));
     }
     EXPECT_EQ(all, printed({"--group", "busy"}));
+    EXPECT_THAT(countText(), HasSubstr("12 001 matches in 12 016 records searched · the last"));
 }
 
 TEST_F(SameOffsets, StateBeyondTheKeptRowsIsFolded) {
@@ -291,6 +300,8 @@ TEST_F(SameOffsets, StateAndKeyHistoryOfAQuietGroupAreWhole) {
     EXPECT_TRUE(waitFor([&] { return history.model().rowCount() == 7; }));
     EXPECT_THAT(history.titleBar().facts().toStdString(), Not(HasSubstr("not read")));
     EXPECT_TRUE(showsOffsetOf(enterTime(QStringLiteral("quiet"), 120)));
+    selectGroup(QStringLiteral("sink"));
+    EXPECT_EQ(page.tabs().state().moments().field().text(), QString()) << "that time is not the one shown";
 }
 
 TEST_F(SameOffsets, AStateThatCompactionHasThinnedIsMarkedInBoth) {

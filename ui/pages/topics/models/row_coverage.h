@@ -30,8 +30,11 @@ struct RowCoverage {
 
     RowProgress progress = RowProgress::Done;
     int percent = 0;
-    std::uint64_t recordsRead = 0;        // rows or not
-    std::uint64_t faults = 0;             // corrupt batches and records
+    std::uint64_t recordsRead = 0;  // rows or not
+    std::uint64_t faults = 0;       // corrupt batches and records
+    // Rows that were replaced by the next ones at the row limit, and the matches among them.
+    std::uint64_t replacedRows = 0;
+    std::uint64_t replacedMatches = 0;
     std::shared_ptr<const LogGaps> gaps;  // of __consumer_offsets; else null
 
     std::int64_t partitionBytes = -1;  // -1: not known

@@ -26,14 +26,18 @@ public:
                 summary.parts.append(countText(m_coverage.faults, tr("error in the data"), tr("errors in the data")));
             }
         }
-        if (m_rows.waitingCount() > 0) {
+        if (m_rows.waitingCount() > 0 && m_coverage.progress != RowProgress::Reading) {
             summary.parts.append(tr("%1 to go").arg(records(m_rows.waitingCount())));
         }
-        if (m_rows.evictedCount() > 0) {
+        if (countsReplacedMatches()) {
+            summary.parts.append(tr("the last %1 listed").arg(grouped(static_cast<std::int64_t>(m_rows.matchCount()))));
+        } else if (m_rows.evictedCount() > 0) {
             summary.parts.append(tr("the first %1 were dropped at the row limit").arg(records(m_rows.evictedCount())));
         }
         summary.offer = offer();
-        if (summary.offer != SearchOffer::None) {
+        if (countsReplacedMatches() && m_coverage.hasEnd) {
+            summary.offerText = tr("Start again");
+        } else if (summary.offer != SearchOffer::None) {
             summary.parts.append(extent());
             summary.offerText = offerText(summary.offer);
         }
@@ -50,10 +54,20 @@ private:
         return m_coverage.isWhole() && (!m_coverage.partition || hasGroup);
     }
 
+    bool filtersKeptRows() const {
+        return !m_search.isEmpty() &&
+               (!m_coverage.isSearch() || (!m_search.text.isEmpty() && !m_coverage.hasOnlyMatches));
+    }
+    bool countsReplacedMatches() const {
+        return m_coverage.isSearch() && !filtersKeptRows() && m_coverage.replacedRows > 0 &&
+               m_coverage.replacedRows == m_rows.evictedCount();
+    }
+
     QString countedMatches() const {
         const std::uint64_t waiting = m_rows.waitingCount();
-        QString matches = countText(m_rows.matchCount(), tr("match"), tr("matches"));
-        if (m_rows.matchCount() == 0 && (!coversAll() || waiting > 0)) {
+        const std::uint64_t count = m_rows.matchCount() + (countsReplacedMatches() ? m_coverage.replacedMatches : 0);
+        QString matches = countText(count, tr("match"), tr("matches"));
+        if (count == 0 && (!coversAll() || waiting > 0)) {
             matches = tr("No matches yet");
         }
         if (!m_coverage.isSearch()) {
@@ -67,10 +81,8 @@ private:
     }
 
     SearchOffer offer() const {
-        const bool filtersKeptRows =
-            !m_search.isEmpty() && (!m_coverage.isSearch() || (!m_search.text.isEmpty() && !m_coverage.hasOnlyMatches));
         if (m_coverage.progress == RowProgress::Paused ||
-            (m_coverage.progress == RowProgress::AtRowLimit && !filtersKeptRows)) {
+            (m_coverage.progress == RowProgress::AtRowLimit && !filtersKeptRows())) {
             return SearchOffer::Continue;
         }
         if (m_search.isEmpty() || coversAll()) {
@@ -89,7 +101,7 @@ private:
             case RowProgress::Paused:
                 return tr("paused at %1 %").arg(m_coverage.percent);
             case RowProgress::AtRowLimit:
-                return tr("stopped at the row limit, with %1 kept").arg(records(m_rows.keptCount()));
+                return tr("stopped at the row limit");
             case RowProgress::Done:
                 break;
         }
@@ -105,7 +117,8 @@ private:
             return tr("Stop");
         }
         if (offer == SearchOffer::Continue) {
-            return tr("Continue");
+            return m_coverage.progress == RowProgress::AtRowLimit ? tr("Continue, replacing these rows")
+                                                                  : tr("Continue");
         }
         if (offer == SearchOffer::SearchPartition) {
             return withSize(tr("Search the whole partition"), m_coverage.partitionBytes);

@@ -1,6 +1,8 @@
 #include "ui/pages/topics/overview/overview_sentences.h"
 
 #include "ui/models/base/value_format.h"
+#include "ui/pages/topics/models/search_summary.h"
+#include "ui/pages/topics/models/topic_sources.h"
 #include "ui/pages/topics/models/topic_words.h"
 #include "ui/parts/exchange_texts.h"
 #include "ui/parts/group_words.h"
@@ -51,6 +53,14 @@ private:
         return *std::ranges::find(m_survey.answers.answers, question, &TopicAnswer::question);
     }
 
+    // A group's records are searched for in all of its partition.
+    QString linkText(const QString& label, const RecordPlace& record) const {
+        const std::vector<PartitionOverview>& partitions = m_survey.offsets.partitions;
+        const auto partition = std::ranges::find(partitions, record.partition, &PartitionOverview::partition);
+        const std::int64_t bytes = partition != partitions.end() ? static_cast<std::int64_t>(partition->bytes) : 0;
+        return bytes > kMaxUnaskedBytes ? withSize(label, bytes) : label;
+    }
+
     void addIncompleteness() {
         if (!m_survey.problems.isEmpty()) {
             m_sentences.push_back({StatusKind::Error, tr("This overview is incomplete: %1").arg(m_survey.problems)});
@@ -91,6 +101,7 @@ private:
         }
         if (transaction.groups.size() == 1) {
             sentence.group = QString::fromStdString(transaction.groups.front());
+            sentence.link = linkText(sentence.link, transaction.first);
         }
         m_sentences.push_back(std::move(sentence));
     }
@@ -113,8 +124,9 @@ private:
     }
 
     static QString movement(const QString& pattern, std::uint64_t partitions, std::uint64_t offsets) {
+        const QString distance = countText(offsets, tr("offset"), tr("offsets"));
         return pattern.arg(countText(partitions, tr("partition"), tr("partitions")),
-                           countText(offsets, tr("offset"), tr("offsets")));
+                           partitions > 1 ? tr("%1 in all").arg(distance) : distance);
     }
 
     void addResets() {
@@ -132,8 +144,8 @@ private:
             const QString text =
                 tr("%1 was reset at %2. %3.")
                     .arg(name(reset.group), clockOrDateText(reset.timestampMs), moves.join(tr(", and ")));
-            m_sentences.push_back(
-                {StatusKind::Warning, text, tr("Show records"), reset.first, QString::fromStdString(reset.group)});
+            m_sentences.push_back({StatusKind::Warning, text, linkText(tr("Show records"), reset.first), reset.first,
+                                   QString::fromStdString(reset.group)});
         }
         if (const std::uint64_t earlier = resets.size() - listed + m_survey.offsets.droppedResets; earlier > 0) {
             addCheck(StatusKind::Warning, countText(earlier, tr("earlier reset."), tr("earlier resets.")),

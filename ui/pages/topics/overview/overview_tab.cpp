@@ -79,6 +79,9 @@ bool OverviewTab::isOffsetsTopic() const {
 }
 
 void OverviewTab::clear() {
+    if (m_survey != nullptr && m_failure.isEmpty() && isOffsetsTopic()) {
+        m_earlier = Earlier{m_topic->name, m_topic->origin(), m_survey};
+    }
     m_fold.clear();
     m_concluding.cancel();
     m_askingBounds.cancel();
@@ -98,7 +101,11 @@ void OverviewTab::load(const ListedTopic& topic, std::shared_ptr<const ClusterSn
     if (isOffsetsTopic()) {
         loadSizes();
     }
-    if (m_startedMs < 0 && (!topic.isOfCluster() || !isKnownToBeLarge(topic, std::nullopt))) {
+    if (m_startedMs < 0 && m_earlier && m_earlier->topic == topic.name && m_earlier->origin == topic.origin()) {
+        m_startedMs = std::max<std::int64_t>(m_earlier->survey->nowMs, 0);
+        takeSurvey(m_earlier->survey);
+        forget();
+    } else if (m_startedMs < 0 && (!topic.isOfCluster() || !isKnownToBeLarge(topic, std::nullopt))) {
         read(false);
     }
     showStatus();
@@ -260,9 +267,7 @@ QString OverviewTab::statusText() const {
     if (m_survey->nowMs >= 0) {
         return tr("all %1 read, until %2").arg(records, clockOrDateText(m_survey->nowMs));
     }
-    const auto partitions = static_cast<std::uint64_t>(m_topic->partitions);
-    return tr("all %1 of the source read, in %2")
-        .arg(records, countText(partitions, tr("partition"), tr("partitions")));
+    return tr("all %1 of the source read").arg(records);
 }
 
 QString OverviewTab::actionText() const {

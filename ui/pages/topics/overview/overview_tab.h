@@ -24,7 +24,9 @@ public:
     OverviewTab(Workbench& workbench, ReadingContext context, TopicDirectory& directory, QWidget* parent);
     ~OverviewTab() override;
 
+    // A complete overview of __consumer_offsets comes back with its topic, until forget().
     void clear();
+    void forget() { m_earlier.reset(); }
     // Shows the topic's sizes, and reads it unless it has been read or is large. `cluster` is null for files.
     void load(const ListedTopic& topic, std::shared_ptr<const ClusterSnapshot> cluster);
     void reload();  // if it has been read
@@ -46,6 +48,11 @@ Q_SIGNALS:
 
 private:
     struct Folding;
+    struct Earlier {
+        QString topic;
+        TopicOrigin origin;
+        std::shared_ptr<const TopicSurvey> survey;
+    };
 
     bool isOffsetsTopic() const;
     void loadSizes();
@@ -64,6 +71,7 @@ private:
     std::shared_ptr<const ClusterSnapshot> m_cluster;
     std::shared_ptr<Folding> m_folding;
     std::shared_ptr<const TopicSurvey> m_survey;
+    std::optional<Earlier> m_earlier;
     std::int64_t m_startedMs = -1;
     QString m_failure;
     HangingFound m_hanging;

@@ -11,6 +11,7 @@
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"
 
+#include <QLineEdit>
 #include <QPushButton>
 #include <QSlider>
 #include <QSplitter>
@@ -61,8 +62,10 @@ StatePanel::StatePanel(QWidget* parent)
     layout->addWidget(m_moments);
     layout->addWidget(tables, 1);
     connect(m_comparison, &SegmentedControl::currentIndexChanged, this, &StatePanel::work);
-    connect(m_moments, &MomentBar::offsetWanted, this,
-            [this](std::int64_t offset) { goTo(offset, std::abs(offset - m_offset) != 1); });
+    connect(m_moments, &MomentBar::offsetWanted, this, [this](std::int64_t offset) {
+        m_moments->field().clear();
+        goTo(offset, std::abs(offset - m_offset) != 1);
+    });
     connect(m_moments, &MomentBar::textWanted, this, &StatePanel::goToText);
     connect(m_moments, &MomentBar::markWanted, this, &StatePanel::mark);
     connect(m_offer, &QPushButton::clicked, this, &StatePanel::takeOffer);
@@ -151,7 +154,7 @@ void StatePanel::show(const TopicRowsModel::Place& place, const TopicRowContext&
     }
     m_place = place;
     m_context = context;
-    m_moments->setProblem({});
+    m_moments->field().clear();
     goTo(place.row->offset, false);
 }
 
@@ -312,7 +315,13 @@ QStringList StatePanel::caveats() const {
     return texts;
 }
 
+void StatePanel::showProblem(const QString& problem) {
+    m_moments->setProblem(problem);
+    m_bar->setStatus(problem, StatusKind::Warning);
+}
+
 void StatePanel::goTo(std::int64_t offset, bool isJump) {
+    showProblem({});
     m_enteredMs.reset();
     m_hasJumped = isJump;
     m_offset = offset;
@@ -332,16 +341,16 @@ void StatePanel::goToText(const QString& text) {
     }
     if (isOffset && m_history != nullptr) {
         const bool isThere = offset >= m_history->firstOffset() && offset <= m_history->lastOffset();
-        m_moments->setProblem(isThere ? QString()
-                                      : tr("Offsets %1 to %2 are loaded.")
-                                            .arg(grouped(m_history->firstOffset()), grouped(m_history->lastOffset())));
+        showProblem(isThere ? QString()
+                            : tr("Offsets %1 to %2 are loaded.")
+                                  .arg(grouped(m_history->firstOffset()), grouped(m_history->lastOffset())));
         if (isThere) {
             goTo(offset, true);
         }
         return;
     }
     const auto time = readTime(text.toStdString(), localZone());
-    m_moments->setProblem(time ? QString() : tr("Enter an offset, or a time such as 2026-11-30 10:41:07."));
+    showProblem(time ? QString() : tr("Enter an offset, or a time such as 2026-11-30 10:41:07."));
     if (time) {
         goToTime(*time);
     }
@@ -370,9 +379,9 @@ void StatePanel::goToTime(const WrittenTime& time) {
                 m_enteredMs = ms;
             } else if (m_coverage.gaps != nullptr &&
                        m_coverage.gaps->isThinnedAt({.partition = m_history->partition(), .timeMs = ms})) {
-                m_moments->setProblem(tr("No record is left of that time: compaction has removed some."));
+                showProblem(tr("No record is left of that time: compaction has removed some."));
             } else {
-                m_moments->setProblem(tr("No loaded record is at or before that time."));
+                showProblem(tr("No loaded record is at or before that time."));
             }
             work();
         });

@@ -64,6 +64,7 @@ private:
     void work();
     void take(const std::shared_ptr<const RecordedState>& moment, const QString& failure);
     void showMomentFacts();
+    void showProblem(const QString& problem);  // of what was entered; empty: none
     void goTo(std::int64_t offset, bool isJump);
     void goToText(const QString& text);
     void goToTime(const WrittenTime& time);

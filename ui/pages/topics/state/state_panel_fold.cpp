@@ -17,6 +17,7 @@ namespace brokerscope {
 void StatePanel::offerHistory() {
     m_work.cancel();
     m_history.reset();
+    m_moments->setMoment(0, 0, 0);
     take(nullptr, tr("The state needs the earlier records of partition %1.").arg(m_place.batch().partition));
     m_moments->setEnabled(true);
     showOffer();
@@ -60,7 +61,7 @@ void StatePanel::fold(StateMoment moment) {
         return;
     }
     m_work.cancel();
-    m_moments->setProblem({});
+    showProblem({});
     take(nullptr, {});
     m_moments->setEnabled(true);
     moment.partition = m_place.batch().partition;

@@ -63,7 +63,7 @@ constexpr std::array kQuestionFacts{
                     {"partitions", QT_TR_NOOP("Partitions"), AnswerUnit::Number},
                     {"bytes", QT_TR_NOOP("State size"), AnswerUnit::Bytes}}}},
     QuestionFacts{TopicQuestion::OffsetsAlone,
-                  QT_TR_NOOP("Simple (offset-only) groups"),
+                  QT_TR_NOOP("Groups with commits only"),
                   QT_TR_NOOP("no members or group metadata: committed manually, or left over"),
                   {{{"group", QT_TR_NOOP("Group"), AnswerUnit::Text},
                     {"partitions", QT_TR_NOOP("Partitions"), AnswerUnit::Number},
@@ -109,7 +109,9 @@ constexpr std::array kQuestionFacts{
                   QT_TR_NOOP("offsets that were moved while the group had no members"),
                   {{{"group", QT_TR_NOOP("Group"), AnswerUnit::Text},
                     {"partitionsBack", QT_TR_NOOP("Partitions back"), AnswerUnit::Number},
+                    {"offsetsBack", QT_TR_NOOP("Offsets back"), AnswerUnit::Number},
                     {"partitionsForward", QT_TR_NOOP("Partitions forward"), AnswerUnit::Number},
+                    {"offsetsForward", QT_TR_NOOP("Offsets forward"), AnswerUnit::Number},
                     {"timestamp", QT_TR_NOOP("Time"), AnswerUnit::Time}}}},
 };
 

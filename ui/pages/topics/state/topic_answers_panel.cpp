@@ -12,7 +12,7 @@
 #include <QTableView>
 #include <QVBoxLayout>
 
-#include <optional>
+#include <algorithm>
 
 namespace brokerscope {
 namespace {
@@ -54,11 +54,12 @@ void TopicAnswersPanel::setUpTables() {
 }
 
 void TopicAnswersPanel::setAnswers(const TopicAnswers& answers) {
-    const TopicAnswer* before = m_questions->answer(m_questionTable->currentIndex());
-    const auto kept = before != nullptr ? std::optional(before->question) : std::nullopt;
+    const int selected = m_questionTable->currentIndex().row();
     m_questions->setAnswers(answers);
-    const QModelIndex again = kept ? m_questions->indexOf(*kept) : QModelIndex();
-    m_questionTable->setCurrentIndex(again.isValid() ? again : m_questions->index(0, 0));
+    const std::vector<TopicAnswer>& checks = m_questions->answers().answers;
+    const auto filled = std::ranges::find_if(checks, [](const TopicAnswer& check) { return !check.rows.empty(); });
+    const int first = filled != checks.end() ? static_cast<int>(filled - checks.begin()) : 0;
+    m_questionTable->setCurrentIndex(m_questions->index(selected >= 0 ? selected : first, 0));
     showAnswer();
 }
 
@@ -77,6 +78,13 @@ QString TopicAnswersPanel::unknownText(const TopicAnswer& answer) const {
 void TopicAnswersPanel::showAnswer() {
     growColumns(*m_answerTable).restart();
     m_answers->setAnswer(m_questions->answer(m_questionTable->currentIndex()));
+    for (int column = 0; column < m_answers->columnCount(); ++column) {
+        bool isEmpty = m_answers->rowCount() > 0;
+        for (int row = 0; row < m_answers->rowCount() && isEmpty; ++row) {
+            isEmpty = m_answers->index(row, column).data().toString().isEmpty();
+        }
+        m_answerTable->setColumnHidden(column, isEmpty);
+    }
     showFacts();
 }
 
