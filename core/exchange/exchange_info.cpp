@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <set>
 
 namespace brokerscope {
 namespace {
@@ -35,13 +36,10 @@ public:
     std::string write(const std::string& api) {
         const nlohmann::json& all = infoTable().at("apis");
         m_wording = &all.at(all.contains(api) ? api : "*");
-        std::string text = fillAll(m_wording->at("parts"), m_bodies, {});
-        for (const ErrorFinding& error : m_exchange.errors.findings) {
-            const std::string name = errorName(error.code);
-            addInfoPart(text, ", ", text.find(name) == std::string::npos ? name : "");
-        }
-        std::string line = infoList(m_asked.subjects, m_asked.subjects.size(), m_asked.isComplete);
-        addInfoPart(line, ": ", text);
+        std::string line = errors();
+        std::string subject = fillAll("subject", m_bodies, listUnlessFailed(m_asked.subjects));
+        addInfoPart(subject, ": ", fillAll("parts", m_bodies, {}));
+        addInfoPart(line, " · ", subject);
         return line;
     }
 
@@ -51,16 +49,74 @@ private:
         NodeRef response;
     };
 
-    std::string errorName(std::int64_t code) const {
-        const ErrorCodeInfo* info = m_registry.errorCode(static_cast<int>(code));
-        return code == 0 ? "" : info != nullptr ? info->name : fmt::format("error {}", code);
+    using PartitionScopes = std::map<std::pair<std::string, std::int32_t>, Scope>;
+
+    std::string errorName(std::int16_t code) const {
+        const ErrorCodeInfo* info = m_registry.errorCode(code);
+        return info != nullptr ? info->name : fmt::format("error {}", code);
     }
 
-    std::string fillAll(const nlohmann::json& parts, const Scope& scope, std::string text) const {
+    // Each code once, with what it is about: "OFFSET_OUT_OF_RANGE for orders-0 @ 99, orders-1 @ 7".
+    std::string errors() {
+        const ErrorSummary& summary = m_exchange.errors;
+        std::vector<std::int16_t> codes;
+        std::map<std::int16_t, std::vector<std::string>> objects;
+        for (const ErrorFinding& error : summary.findings) {
+            if (!objects.contains(error.code)) {
+                codes.push_back(error.code);
+            }
+            std::vector<std::string>& ofCode = objects[error.code];
+            if (std::string object = noteFailure(error.path); !object.empty()) {
+                ofCode.push_back(std::move(object));
+            }
+        }
+        std::string text;
+        for (const std::int16_t code : codes) {
+            const std::vector<std::string>& ofCode = objects[code];
+            addInfoPart(text, "; ", errorName(code));
+            addInfoPart(text, " for ", infoList(ofCode, ofCode.size(), summary.count <= summary.findings.size()));
+        }
+        return text;
+    }
+
+    // Returns the partition, topic or group whose error code is at `path`, which the rest of the line then leaves out.
+    // Empty: the code is about the whole request, or about something without a name.
+    std::string noteFailure(const std::string& path) {
+        const auto code = m_bodies.response.isValid() ? m_bodies.response.find(path) : std::nullopt;
+        if (!code || code->parent().elementIndex() < 0) {
+            return {};
+        }
+        std::string label = elementLabel(code->parent(), m_topics);
+        // Other codes are about a part of the operation, such as the acknowledgements of a ShareFetch.
+        if (path.ends_with(".errorCode") || path.ends_with(".partitionErrorCode")) {
+            m_failed.insert(label);
+        }
+        const auto partition = m_wording->contains("failed") ? partitionEntry(code->parent(), m_topics) : std::nullopt;
+        if (!partition) {
+            return label;
+        }
+        const auto asked = std::ranges::find_if(m_asked.partitions, [&partition](const PartitionEntry& entry) {
+            return entry.partition == partition->partition && entry.topic == partition->topic;
+        });
+        return asked != m_asked.partitions.end() ? fillAll("failed", {asked->node, {}}, std::move(label)) : label;
+    }
+
+    std::string listUnlessFailed(std::vector<std::string> names) const {
+        std::erase_if(names, [this](const std::string& name) { return m_failed.contains(name); });
+        return infoList(names, names.size(), m_asked.isComplete);
+    }
+
+    // Appends the parts that the API's wording has under `key`, if any.
+    std::string fillAll(const char* key, const Scope& scope, std::string text) const {
+        const auto parts = m_wording->find(key);
+        if (parts == m_wording->end()) {
+            return text;
+        }
         const InfoScope values{
             [&scope](std::string_view root) { return root == "request" ? scope.request : scope.response; },
-            [this](std::string_view name) { return derived(name); }};
-        for (const auto& part : parts) {
+            [this](std::string_view name) { return derived(name); },
+            m_bodies.response.isValid() && m_exchange.errors.isEmpty()};
+        for (const auto& part : *parts) {
             appendInfoTemplate(text, part.get_ref<const std::string&>(), values);
         }
         return text;
@@ -73,7 +129,7 @@ private:
             return partitions();
         }
         if (name == "objects") {
-            return infoList(m_asked.topics, m_asked.topics.size(), m_asked.isComplete);
+            return listUnlessFailed(m_asked.topics);
         }
         if (name == "session") {
             return m_exchange.fetchSession && m_exchange.fetchSession->sessionId != 0
@@ -113,10 +169,15 @@ private:
                                                 : infoList(names, names.size(), assigned.isComplete);
     }
 
-    // Those of both messages; first those with an error, then those with records.
+    bool isListedFirst(const Scope& partition) const {
+        return partition.response.isValid() &&
+               (!bytesField(partition.response, "records").empty() || !fillAll("first", partition, {}).empty());
+    }
+
+    // Those of both messages that did not fail.
     std::string partitions() const {
         const MessageEntities answered = messageEntities(m_bodies.response, m_topics);
-        std::map<std::pair<std::string, std::int32_t>, Scope> scopes;
+        PartitionScopes scopes;
         for (const MessageEntities* side : {&m_asked, &answered}) {
             for (const PartitionEntry& entry : side->partitions) {
                 Scope& scope = scopes[{entry.topic, entry.partition}];
@@ -124,20 +185,24 @@ private:
                     entry.node.kind() == NodeKind::Struct ? entry.node : NodeRef();
             }
         }
-        const nlohmann::json parts = m_wording->value("partition", nlohmann::json::array());
+        const auto nameOf = [](const auto& one) { return fmt::format("{}-{}", one.first.first, one.first.second); };
+        if (!m_exchange.errors.isEmpty()) {
+            std::erase_if(scopes, [&](const auto& one) {
+                const NodeRef& response = one.second.response;
+                return m_failed.contains(nameOf(one)) ||
+                       (response.isValid() && integerField(response, "errorCode", 0) != 0);
+            });
+        }
         std::vector<std::string> texts;
-        for (int rank = 0; rank < 3; ++rank) {
+        for (const bool isFirst : {true, false}) {
             for (auto one = scopes.begin(); one != scopes.end() && texts.size() < kMaxInfoItems; ++one) {
-                const NodeRef& response = one->second.response;
-                const std::int64_t code = response.isValid() ? integerField(response, "errorCode", 0) : 0;
-                if (rank == (code != 0 ? 0 : response.isValid() && !bytesField(response, "records").empty() ? 1 : 2)) {
-                    addInfoPart(texts.emplace_back(fillAll(parts, one->second,
-                                                           fmt::format("{}-{}", one->first.first, one->first.second))),
-                                " ", errorName(code));
+                if (isListedFirst(one->second) == isFirst) {
+                    texts.push_back(fillAll("partition", one->second, nameOf(*one)));
                 }
             }
         }
-        return infoList(texts, scopes.size(), m_asked.isComplete && answered.isComplete, parts.empty() ? ", " : "; ");
+        return infoList(texts, scopes.size(), m_asked.isComplete && answered.isComplete,
+                        m_wording->contains("partition") ? "; " : ", ");
     }
 
     const SchemaRegistry& m_registry;
@@ -145,6 +210,7 @@ private:
     Scope m_bodies;
     TopicLookup m_topics;
     MessageEntities m_asked;
+    std::set<std::string> m_failed;  // the labels of partitions, topics and groups
     const nlohmann::json* m_wording = nullptr;
 };
 

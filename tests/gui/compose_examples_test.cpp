@@ -46,7 +46,7 @@ protected:
         open(api_key::kCreateTopics);
         set("topics[0].name", m_topic);
         ASSERT_NE(sendAndWait("Send CreateTopics"), nullptr);
-        EXPECT_EQ(summary(), m_topic.toStdString() + ", 1 topic created");
+        EXPECT_EQ(summary(), m_topic.toStdString() + ": 1 topic created, 1 partition, replication factor 1");
         m_window.showPage(Page::Topics);
         ASSERT_TRUE(QTest::qWaitFor([this] { return m_window.topics().chooseTopic(m_topic); }, 60'000));
     }

@@ -152,6 +152,8 @@ foreach(case "4.4.0;bidirectional;kafka" "4.4.0;disabled;kafka-full" "3.9.2;bidi
   add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/group_actions_test.py ${version} ${policy})
   set_tests_properties(${name} PROPERTIES TIMEOUT 600 LABELS ${label} ENVIRONMENT "${environment}")
 endforeach()
+add_test(NAME ${preset}/kafka:exchange-info COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/exchange_info_test.py)
+set_tests_properties(${preset}/kafka:exchange-info PROPERTIES TIMEOUT 600 LABELS kafka ENVIRONMENT "${environment}")
 add_test(NAME ${preset}/kafka:write-gate COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/write_gate_test.py)
 set_tests_properties(${preset}/kafka:write-gate PROPERTIES TIMEOUT 900 LABELS kafka ENVIRONMENT "${environment}")
 

@@ -17,6 +17,7 @@ inline constexpr std::size_t kMaxInfoItems = 3;
 struct InfoScope {
     std::function<NodeRef(std::string_view name)> root;         // by the first word of a path; may be invalid
     std::function<std::string(std::string_view name)> derived;  // a placeholder without a dot; empty: no value
+    bool isOk = false;                                          // the condition {ok}
 };
 
 // Appends one filled part, or nothing if a placeholder has no value or a condition fails. Secrets have no value.

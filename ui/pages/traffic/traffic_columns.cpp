@@ -79,20 +79,15 @@ QVariant clientTooltip(const TrafficRow& row, int role) {
     return parts.join(QStringLiteral(" · "));
 }
 
-// The error leads, so that it is never cut off. An info that names it beside a partition stays as it is.
+// The info line starts with its error codes. A failure, or a cell that has no such line, needs the error in front.
 QString infoWithError(const TrafficRow& row) {
     const QString error = errorText(row.registry, row.exchange);
-    const QString name = error.section(QStringLiteral(" + "), 0, 0);
-    QString info = row.model.info(row.exchange);
-    for (const QString& ending : {QStringLiteral(", ") + name, QStringLiteral(": ") + name}) {
-        if (!name.isEmpty() && info.endsWith(ending)) {
-            info.chop(ending.size());
-        }
-    }
-    if (info.isEmpty() || info == name) {
+    const QString info = row.model.info(row.exchange);
+    if (info.isEmpty()) {
         return error;
     }
-    return info.contains(name) ? info : QStringLiteral("%1 · %2").arg(error, info);
+    return info.contains(error.section(QStringLiteral(" + "), 0, 0)) ? info
+                                                                     : QStringLiteral("%1 · %2").arg(error, info);
 }
 
 QVariant infoDetails(const TrafficRow& row, int role) {

@@ -53,13 +53,12 @@ TestTalk metadataTalk() {
 TEST(Capture, OneLineAnExchangeWithItsErrorsBelow) {
     const CliRun run = runBscope({"capture", "-"}, asInput(metadataTalk()));
     EXPECT_EQ(run.status, 1);
-    EXPECT_THAT(
-        run.out,
-        StartsWith(
-            "4 2023-11-14T22:13:20.003000000Z Metadata v1, 10.0.0.1:40000-10.0.0.2:9092, correlation id "
-            "1, 37 bytes sent, 50 received, 1.000 ms  orders, clicks, 0 brokers, 1 topic, UNKNOWN_TOPIC_OR_PARTITION\n"
-            "  error topics[1].errorCode: UNKNOWN_TOPIC_OR_PARTITION (3)\n"
-            "6 2023-11-14T22:13:20.005000000Z Metadata v1,"));
+    EXPECT_THAT(run.out,
+                StartsWith("4 2023-11-14T22:13:20.003000000Z Metadata v1, 10.0.0.1:40000-10.0.0.2:9092, correlation id "
+                           "1, 37 bytes sent, 50 received, 1.000 ms  UNKNOWN_TOPIC_OR_PARTITION for clicks · orders: 0 "
+                           "brokers, 1 topic\n"
+                           "  error topics[1].errorCode: UNKNOWN_TOPIC_OR_PARTITION (3)\n"
+                           "6 2023-11-14T22:13:20.005000000Z Metadata v1,"));
     EXPECT_THAT(run.out, HasSubstr("\n  ! response not captured"));
     EXPECT_THAT(run.err, IsEmpty());
 }
@@ -591,7 +590,7 @@ TEST(Capture, PacketsWithoutTimeGiveNoLatency) {
     }
     const std::string input(asText(file.bytes));
     const CliRun run = runBscope({"capture", "-"}, input);
-    EXPECT_THAT(run.out, HasSubstr("37 bytes sent, 50 received  orders"));
+    EXPECT_THAT(run.out, HasSubstr("37 bytes sent, 50 received  UNKNOWN_TOPIC"));
     const json first = objectsOf(runBscope({"capture", "-", "--format", "json"}, input)).at(0);
     EXPECT_EQ(first["time"], nullptr);
     EXPECT_EQ(first["timing"]["waitMs"], nullptr);

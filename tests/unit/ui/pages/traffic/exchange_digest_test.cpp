@@ -38,7 +38,7 @@ Exchange metadata() {
 
 TEST(ExchangeDigest, namesWhatTheRequestIsAboutAndCountsTheListsOfTheAnswer) {
     EXPECT_EQ(exchangeDigest(testing::registry(), metadata(), {}),
-              QStringLiteral("orders, payments, 1 broker, 2 topics"));
+              QStringLiteral("orders, payments: 1 broker, 2 topics"));
 }
 
 // The answer ends within its list of topics.
@@ -75,7 +75,7 @@ TEST(ExchangeDigest, aLargeFrameHasItsInfoToo) {
     const std::string topic = R"({"name":")" + std::string(30'000, 'x') + R"("})";
     exchange.response = answer(3, 1, R"({"topics":[)" + topic + ',' + topic + ',' + topic + "]}");
     EXPECT_EQ(exchangeDigest(testing::registry(), exchange, {}),
-              QStringLiteral("orders, payments, 0 brokers, 3 topics"));
+              QStringLiteral("orders, payments: 0 brokers, 3 topics"));
 }
 
 TEST(ExchangeDigest, saysNothingOfTokensAndOfNothing) {
