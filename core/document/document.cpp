@@ -231,7 +231,7 @@ Document::PartPointer Document::openKeyOrValue(const DocumentPart& part, const N
 
 Document::PartPointer Document::openPayload(const DocumentPart& part, const NodeRef& node) {
     const auto payload = std::make_shared<Payload>();
-    PayloadDecoder decoder(m_context.payloads, topicAround(part, m_context), m_context.limits);
+    PayloadDecoder decoder(m_context.payloads, topicAround(part, m_context), m_context.limits, m_lookupToken);
     if (!decoder.decode(recordViewOf(node.parent()), sideOf(node), *payload)) {
         return nullptr;
     }

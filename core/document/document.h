@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/cancel_token.h"
 #include "core/document/document_part.h"
 #include "core/document/records_topic.h"
 #include "core/internal_topics/topic_record_reader.h"
@@ -49,6 +50,8 @@ public:
     RecordsWithin recordsWithin(const DocumentPart& part, const NodeRef& node) const;
     // What lies in a node of `part`'s tree. Null: nothing is known to lie in it. A part without a tree says why.
     const DocumentPart* open(const DocumentPart& part, const NodeRef& node);
+    // open() waits for a payload's schema until this token is cancelled. From then on it uses cached schemas only.
+    void setLookupToken(CancelToken token) { m_lookupToken = std::move(token); }
     // Everything opened so far, parents before children.
     const std::vector<std::unique_ptr<DocumentPart>>& parts() const { return m_parts; }
 
@@ -84,6 +87,7 @@ private:
     BufferId addBuffer(std::shared_ptr<const ByteBuffer> bytes);
 
     DocumentContext m_context;
+    CancelToken m_lookupToken;
     NestedOpener m_opener;
     TopicRecordReader m_reader;
     std::vector<PartPointer> m_parts;

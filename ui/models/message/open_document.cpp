@@ -51,6 +51,7 @@ struct OpenDocument::Shared {
     std::mutex mutex;
     const DocumentContext context;
     Document document;
+    std::shared_ptr<const Shared> original;  // of a scratch copy: owns the parts that were open before
 };
 
 OpenDocument::OpenDocument(std::shared_ptr<const ValueTree> message, DocumentContext context, QObject* parent)
@@ -58,6 +59,21 @@ OpenDocument::OpenDocument(std::shared_ptr<const ValueTree> message, DocumentCon
     , m_shared(std::make_shared<Shared>(std::move(message), std::move(context)))
     , m_parts{&m_shared->document.root()}
     , m_partOfTree{{m_parts.front()->tree.get(), m_parts.front()}} {}
+
+std::shared_ptr<OpenDocument> OpenDocument::scratchCopy(const CancelToken& lookups) const {
+    auto copy = std::make_shared<OpenDocument>(message(), context());
+    copy->moveToThread(nullptr);  // any thread may destroy it
+    copy->m_shared->original = m_shared;
+    copy->m_shared->document.setLookupToken(lookups);
+    copy->m_parts = m_parts;
+    copy->m_partOfTree = m_partOfTree;
+    copy->m_opened = m_opened;
+    copy->m_hasSessionKey = m_hasSessionKey;
+    copy->m_alsoHidden = m_alsoHidden;
+    copy->m_showsSecrets = m_showsSecrets;
+    copy->m_isScratch = true;
+    return copy;
+}
 
 const DocumentContext& OpenDocument::context() const {
     return m_shared->context;
@@ -125,6 +141,10 @@ void OpenDocument::open(const NodeRef& node) {
     if (!mayOpen(node)) {
         return;
     }
+    if (m_isScratch) {
+        openNow(node);
+        return;
+    }
     Place place = placeOf(node);
     if (m_opened.contains(place) || !m_underWay.insert(place).second) {
         return;
@@ -143,8 +163,10 @@ const DocumentPart* OpenDocument::openNow(const NodeRef& node) {
     if (!wasOpened(node) && mayOpen(node)) {
         const std::scoped_lock lock(m_shared->mutex);
         take(node, m_shared->document.open(*partOf(node), node));
-        QMetaObject::invokeMethod(
-            this, [this, node] { Q_EMIT opened(node); }, Qt::QueuedConnection);
+        if (!m_isScratch) {
+            QMetaObject::invokeMethod(
+                this, [this, node] { Q_EMIT opened(node); }, Qt::QueuedConnection);
+        }
     }
     return openedAt(node);
 }

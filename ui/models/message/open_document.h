@@ -27,6 +27,11 @@ public:
     // The tree must not be null.
     explicit OpenDocument(std::shared_ptr<const ValueTree> message, DocumentContext context, QObject* parent = nullptr);
 
+    // A copy for work on one other thread. It shares the parts that are open now; what it opens later is released with
+    // it. Its open() returns when the part is there, emits nothing, and waits for schemas until `lookups` is cancelled.
+    // Copy a document that has decompressed buffers only to open parts in place: new buffers would repeat their ids.
+    std::shared_ptr<OpenDocument> scratchCopy(const CancelToken& lookups) const;
+
     // What is known beside the bytes, and the limits that hold for what is read of them.
     const DocumentContext& context() const;
     const std::shared_ptr<const ValueTree>& message() const { return m_parts.front()->tree; }
@@ -104,6 +109,7 @@ private:
     std::vector<NodeRef> m_errors;
     std::vector<ByteSpan> m_alsoHidden;
     bool m_showsSecrets = false;
+    bool m_isScratch = false;
 };
 
 }  // namespace brokerscope

@@ -64,7 +64,66 @@ NodeRef elementOf(const NodeRef& root, std::uint32_t number) {
     return list.isValid() && number < list.childCount() ? list.child(number) : NodeRef();
 }
 
+std::int64_t integerField(const NodeRef& node, std::string_view name) {
+    const auto field = node.findField(name);
+    return field ? field->node().integer : 0;
+}
+
+bool isLegacyMessage(const NodeRef& node) {
+    const RecordFormats& formats = RecordFormats::embedded();
+    return node.isValid() && (node.field() == &formats.elementField(0) || node.field() == &formats.elementField(1));
+}
+
+bool isRecordNode(const NodeRef& node) {
+    if (isLegacyMessage(node)) {
+        return (integerField(node, "attributes") & kCompressionMask) == 0;
+    }
+    return node.kind() == NodeKind::Struct && node.field() == &RecordFormats::embedded().recordsField();
+}
+
+// `entry` is the record's batch or wrapper, or the record itself.
+std::int64_t absoluteOffset(const NodeRef& record, const NodeRef& entry) {
+    // Unsigned, because damaged offsets may overflow.
+    const auto number = [](const NodeRef& node, std::string_view name) {
+        return static_cast<std::uint64_t>(integerField(node, name));
+    };
+    if (!isLegacyMessage(record)) {
+        return static_cast<std::int64_t>(number(entry, "baseOffset") + number(record, "offsetDelta"));
+    }
+    if (entry == record || integerField(entry, "magic") == 0) {
+        return integerField(record, "offset");
+    }
+    // Offsets in a wrapper of magic 1 are relative, and the wrapper has that of its last message.
+    const NodeRef last = record.parent().child(record.parent().childCount() - 1);
+    return static_cast<std::int64_t>(number(entry, "offset") - number(last, "offset") + number(record, "offset"));
+}
+
 }  // namespace
+
+std::optional<RecordInSet> recordAround(const OpenDocument& document, const NodeRef& node) {
+    constexpr std::int64_t kControlBatchBit = 0x20;
+    NodeRef record = document.partOf(node) != nullptr ? node : NodeRef();
+    while (record.isValid() && !isRecordNode(record)) {
+        record = record.parent().isValid() ? record.parent() : document.partOf(record)->owner;
+    }
+    if (!record.isValid()) {
+        return std::nullopt;
+    }
+    const NodeRef owner = document.partOf(record)->owner;
+    const NodeRef outer = owner.isValid() ? owner.parent() : NodeRef();
+    const bool isOwnEntry = isLegacyMessage(record) && !isLegacyMessage(outer);
+    const NodeRef entry = isOwnEntry ? record : outer;
+    if (!entry.isValid()) {
+        return std::nullopt;  // a batch by itself, in no record set
+    }
+    const DocumentPart* set = document.partOf(entry);
+    return RecordInSet{set->owner.isValid() ? set->owner : NodeRef::root(set->tree),
+                       record,
+                       static_cast<std::uint32_t>(entry.elementIndex()),
+                       isOwnEntry ? 0 : static_cast<std::uint32_t>(record.elementIndex()),
+                       absoluteOffset(record, entry),
+                       (integerField(entry, "attributes") & kControlBatchBit) != 0};
+}
 
 bool mayHoldRecords(const ValueTree& message) {
     return isRecordSet(message) || (!message.layouts.empty() && message.layouts.back()->root != nullptr &&

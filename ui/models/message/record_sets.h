@@ -36,4 +36,15 @@ NodeRef entryNode(OpenDocument& document, const NodeRef& set, std::uint32_t entr
 // such record.
 NodeRef recordNode(OpenDocument& document, const NodeRef& set, std::uint32_t entry, std::uint32_t record);
 
+// The reverse: the record that a node is, or lies in.
+struct RecordInSet {
+    NodeRef set;
+    NodeRef node;
+    std::uint32_t entry = 0;
+    std::uint32_t record = 0;
+    std::int64_t offset = 0;
+    bool isControl = false;
+};
+std::optional<RecordInSet> recordAround(const OpenDocument& document, const NodeRef& node);
+
 }  // namespace brokerscope

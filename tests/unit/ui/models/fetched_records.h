@@ -48,6 +48,21 @@ inline std::string credentialsBatch(int compression = 0) {
                                          toBase64(fromHex(kRecord).value()) + "\"}]}");
     return toHex(*composeBatch(draft.value().draft)->bytes);
 }
+
+// A batch with a record for each value. Each has a key and a header.
+inline std::string batchHex(int compression, int baseOffset, const std::vector<std::string>& values) {
+    std::string records;
+    for (const std::string& value : values) {
+        records += std::string(records.empty() ? "" : ",") + R"({"key":"a2V5","value":")" + toBase64(asBytes(value)) +
+                   R"(","headers":[{"key":"trace","value":"aWQ="}]})";
+    }
+    const auto draft =
+        draftFromJson(RecordFormats::embedded().batch()->spec, "{\"baseOffset\":" + std::to_string(baseOffset) +
+                                                                   ",\"attributes\":" + std::to_string(compression) +
+                                                                   ",\"records\":[" + records + "]}");
+    return toHex(*composeBatch(draft.value().draft)->bytes);
+}
+
 constexpr const char* kMetadataTopic = "__cluster_metadata";
 
 // Results of the pool come by the event loop.
