@@ -2,6 +2,7 @@
 
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
+#include "ui/widgets/font_follower.h"
 
 #include <QAccessible>
 #include <QCheckBox>
@@ -15,6 +16,7 @@
 #include <QShortcut>
 #include <QStyleOptionButton>
 #include <QStylePainter>
+#include <QTextDocument>
 #include <QTimer>
 #include <QToolButton>
 #include <QVBoxLayout>
@@ -54,6 +56,18 @@ QLabel* makeSentence(QWidget* parent) {
     return label;
 }
 
+// The second line, if it needs one, is elided.
+QString wrappedToTwoLines(const QString& text, const QFontMetrics& metrics, int width) {
+    const QString fitting = metrics.elidedText(text, Qt::ElideRight, width);
+    const qsizetype afterComma = fitting.lastIndexOf(u", ") + 1;
+    const bool breaksAtComma = afterComma > 0 && metrics.horizontalAdvance(text.mid(afterComma)) <= width;
+    const qsizetype blank = breaksAtComma ? afterComma : fitting.lastIndexOf(u' ');
+    if (fitting == text || blank <= 0) {
+        return fitting;
+    }
+    return text.left(blank) + u'\n' + metrics.elidedText(text.mid(blank + 1), Qt::ElideRight, width);
+}
+
 }  // namespace
 
 MessageBar::MessageBar(QWidget* parent)
@@ -84,7 +98,7 @@ void MessageBar::buildContents() {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(Metrics::Margin + kMessageBarWidth, 6, 6, 6);
     row->setSpacing(Metrics::Spacing);
-    row->addWidget(m_icon, 0, Qt::AlignTop);
+    row->addWidget(m_icon, 0, Qt::AlignVCenter);
     row->addLayout(m_sentences, 1);
     row->addLayout(m_actions);
     row->addWidget(m_close, 0, Qt::AlignTop);
@@ -102,10 +116,55 @@ void MessageBar::setNarrow() {
     m_sentences->setAlignment(m_actions, Qt::AlignLeft);
 }
 
+void MessageBar::setHeadline() {
+    constexpr int kHeadlineMargin = 3;
+    m_isHeadline = true;
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    layout()->setContentsMargins(Metrics::Margin, kHeadlineMargin, kHeadlineMargin, kHeadlineMargin);
+    layout()->removeItem(m_actions);
+    m_actions->setParent(nullptr);
+    m_sentences->removeWidget(m_cause);
+    m_cause->setWordWrap(false);
+    m_cause->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_cause->installEventFilter(this);
+    followFont(*this, [this] {
+        showCause();
+        m_icon->setFixedHeight(controlHeight());
+    });
+    auto* line = new QHBoxLayout;
+    line->setSpacing(Metrics::Spacing);
+    line->addWidget(m_cause, 1);
+    line->addLayout(m_actions);
+    m_sentences->insertLayout(0, line);
+    m_links = new QHBoxLayout;
+    m_sentences->addLayout(m_links);
+    m_sentences->setAlignment(m_links, Qt::AlignLeft);
+}
+
+void MessageBar::showCause() {
+    QString shown = m_causeText;
+    if (m_isHeadline) {
+        shown = wrappedToTwoLines(m_causeText.simplified(), m_cause->fontMetrics(), m_cause->width());
+        const int lines = static_cast<int>(shown.count(u'\n')) + 1;
+        m_cause->setFixedHeight(std::max(controlHeight(), lines * m_cause->fontMetrics().lineSpacing()));
+        const bool isElided = shown.simplified() != m_causeText.simplified();
+        m_cause->setToolTip(isElided ? Qt::convertFromPlainText(m_causeText, Qt::WhiteSpaceNormal) : QString());
+        m_cause->setAccessibleName(m_causeText);
+    }
+    m_cause->setText(shown);
+}
+
+bool MessageBar::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == m_cause && (event->type() == QEvent::Resize || event->type() == QEvent::FontChange)) {
+        showCause();
+    }
+    return QFrame::eventFilter(watched, event);
+}
+
 void MessageBar::showMessage(StatusKind kind, const QString& cause, const QString& nextStep) {
     clear();
     m_kind = kind;
-    m_cause->setText(cause);
+    setCause(cause);
     setNextStep(nextStep);
     updateLook();
     show();
@@ -137,6 +196,10 @@ QPushButton* MessageBar::addAction(const QString& text) {
 
 QPushButton* MessageBar::addLink(const QString& text) {
     QPushButton* link = addAction(text);
+    if (m_links != m_actions) {
+        m_actions->removeWidget(link);
+        m_links->addWidget(link);
+    }
     link->setFlat(true);
     link->show();
     return link;
@@ -207,20 +270,29 @@ bool MessageBar::isReportedOutage(const QWidget& part, const QString& message) {
 void MessageBar::clear() {
     m_effect.reset();
     m_undo = nullptr;
-    while (QLayoutItem* item = m_actions->takeAt(0)) {
-        // Later: the button may be the one whose click led here.
-        item->widget()->hide();
-        item->widget()->deleteLater();
-        delete item;
+    for (QHBoxLayout* buttons : {m_actions, m_links}) {
+        while (QLayoutItem* item = buttons->takeAt(0)) {
+            // Later: the button may be the one whose click led here.
+            item->widget()->hide();
+            item->widget()->deleteLater();
+            delete item;
+        }
     }
-    m_cause->clear();
+    setCause({});
     m_nextStep->clear();
     hide();
     Q_EMIT cleared();
 }
 
 void MessageBar::setCause(const QString& cause) {
-    m_cause->setText(cause);
+    m_causeText = cause;
+    showCause();
+}
+
+void MessageBar::setKind(StatusKind kind) {
+    m_kind = kind;
+    setNextStep(nextStep());
+    updateLook();
 }
 
 void MessageBar::setNextStep(const QString& nextStep) {
@@ -230,7 +302,7 @@ void MessageBar::setNextStep(const QString& nextStep) {
 }
 
 QString MessageBar::cause() const {
-    return m_cause->text();
+    return m_causeText;
 }
 
 QString MessageBar::nextStep() const {

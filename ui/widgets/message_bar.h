@@ -25,6 +25,9 @@ public:
 
     // For narrow places: buttons stand below the sentences.
     void setNarrow();
+    // The cause has at most two lines, with the actions at its right end; the next step and links are below it. No text
+    // changes the bar's minimum width.
+    void setHeadline();
     void emphasizeErrors() { m_emphasizesErrors = true; }  // their cause is bold
     // For a message that needs one of its buttons pressed: neither the cross nor Escape dismisses it.
     void hideCloseButton();
@@ -44,6 +47,7 @@ public:
     void takeUndoKey();
     void setCause(const QString& cause);        // other words for what is shown, said to nobody anew
     void setNextStep(const QString& nextStep);  // the same
+    void setKind(StatusKind kind);
     void clear();
     // The current message may be a mere effect of a connection problem: it is hidden while the window reports that
     // problem. Never for the outcome of a write.
@@ -67,18 +71,23 @@ protected:
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void changeEvent(QEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void buildContents();
     void updateLook();
+    void showCause();
 
     QLabel* m_icon;
     QLabel* m_cause;
     QLabel* m_nextStep;
     QVBoxLayout* m_sentences;
     QHBoxLayout* m_actions;
+    QHBoxLayout* m_links = m_actions;
     QToolButton* m_close;
     QPushButton* m_undo = nullptr;
+    QString m_causeText;
+    bool m_isHeadline = false;
     bool m_emphasizesErrors = false;
     std::optional<AfterOutage> m_effect;
     StatusKind m_kind = StatusKind::Neutral;

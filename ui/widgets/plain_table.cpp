@@ -37,6 +37,16 @@ private:
     }
 };
 
+constexpr const char* kCompactRowsProperty = "compactRows";
+
+void fitTableRows(QTableView& table) {
+    constexpr int kCompactSaving = 2;  // pixels
+    const int height = rowHeight() - (table.property(kCompactRowsProperty).toBool() ? kCompactSaving : 0);
+    table.verticalHeader()->setMinimumSectionSize(height);
+    table.verticalHeader()->setDefaultSectionSize(height);
+    table.horizontalHeader()->setFixedHeight(headerHeight());
+}
+
 }  // namespace
 
 QTableView* makePlainTable(QAbstractItemModel& model, const QString& accessibleName, QWidget* parent,
@@ -56,15 +66,16 @@ QTableView* makePlainTable(QAbstractItemModel& model, const QString& accessibleN
     table->horizontalHeader()->setStretchLastSection(true);
     table->horizontalHeader()->setHighlightSections(false);
     table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    followFont(*table, [table] {
-        table->verticalHeader()->setMinimumSectionSize(rowHeight());
-        table->verticalHeader()->setDefaultSectionSize(rowHeight());
-        table->horizontalHeader()->setFixedHeight(headerHeight());
-    });
+    followFont(*table, [table] { fitTableRows(*table); });
     if (widths == DraggedWidths::Kept) {
         keepColumnWidths(*table);
     }
     return table;
+}
+
+void useCompactRows(QTableView& table) {
+    table.setProperty(kCompactRowsProperty, true);
+    fitTableRows(table);
 }
 
 ColumnFitter& growColumns(QTableView& table) {

@@ -13,6 +13,8 @@ enum class DraggedWidths { Kept, OfOwner };
 // what is left. The model is not owned. GUI thread.
 QTableView* makePlainTable(QAbstractItemModel& model, const QString& accessibleName, QWidget* parent,
                            DraggedWidths widths = DraggedWidths::Kept);
+// Lower rows, for a table whose use is to show many of them.
+void useCompactRows(QTableView& table);
 // Fits its columns to their cells and to the table's width from now on; see ColumnFitter. Every table calls this and
 // sets no widths of its own. A further call returns the same fitter.
 ColumnFitter& growColumns(QTableView& table);
