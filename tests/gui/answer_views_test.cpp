@@ -65,7 +65,9 @@ TEST_F(ViewsOfAnAnswer, ANarrowTableFoldsConstantColumnsAndCutsNoTitle) {
         if (header.isSectionHidden(column)) {
             EXPECT_EQ(table.model()->index(0, column).data(), table.model()->index(1, column).data());
         } else {
-            EXPECT_GT(header.sectionSize(column), header.fontMetrics().horizontalAdvance(title)) << title.toStdString();
+            EXPECT_TRUE(waitUntil([&] {
+                return header.sectionSize(column) > header.fontMetrics().horizontalAdvance(title);
+            })) << title.toStdString();
         }
     }
 }

@@ -111,9 +111,8 @@ protected:
     QModelIndex at(const char* path) { return m_page.draft().indexOfPath(QLatin1String(path)); }
     void set(const char* path, const QVariant& value) { EXPECT_TRUE(m_page.draft().setData(at(path), value)) << path; }
     bool isInSight(const char* path) {
-        QCoreApplication::processEvents();
         const auto* tree = m_page.request().findChild<DraftTree*>();
-        return tree->viewport()->rect().contains(tree->visualRect(at(path)));
+        return waitUntil([&] { return tree->viewport()->rect().contains(tree->visualRect(at(path))); });
     }
     std::string outcome() { return m_page.response().outcome().cause().toStdString(); }
     std::string advice() { return m_page.response().outcome().nextStep().toStdString(); }
@@ -232,7 +231,7 @@ protected:
 TEST_F(ComposeConversation, AClassicMemberJoinsCommitsLeavesAndIsReplayed) {
     m_page.chooseApi(api_key::kJoinGroup);
     enterGroupAndTopic();
-    EXPECT_THAT(send("Send JoinGroup"), EndsWith("MEMBER_ID_REQUIRED"));
+    EXPECT_THAT(send("Send JoinGroup"), StartsWith("MEMBER_ID_REQUIRED"));
     EXPECT_EQ(m_page.response().outcome().kind(), StatusKind::Info);
     EXPECT_EQ(next("Next: JoinGroup"), m_name + ": generation 1, leader, 1 member");
     EXPECT_THAT(next("Next: SyncGroup"), EndsWith("assigned " + m_name + "-0"));
@@ -242,7 +241,7 @@ TEST_F(ComposeConversation, AClassicMemberJoinsCommitsLeavesAndIsReplayed) {
     ASSERT_TRUE(end("Leave group"));
     EXPECT_EQ(askFor("groups[0].groupState", api_key::kDescribeGroups, 1, R"({"groups": ["@"]})"), "Empty");
     m_page.chooseApi(api_key::kJoinGroup);
-    EXPECT_THAT(outcome(), EndsWith("MEMBER_ID_REQUIRED")) << "the user's own tab";
+    EXPECT_THAT(outcome(), StartsWith("MEMBER_ID_REQUIRED")) << "the user's own tab";
     EXPECT_EQ(replay(), "8 of 8 requests passed.");
 }
 
@@ -366,7 +365,8 @@ TEST_F(ComposeConversation, ARefusedCommitNamesItsErrorOnce) {
     set("topics[0].partitions[0].partitionIndex", 1);
     m_page.draft().duplicate(at("topics[0].partitions[0]"));
     set("topics[0].partitions[1].partitionIndex", 2);
-    EXPECT_EQ(send("Send OffsetCommit"), "Not committed: " + m_name + " 1,2, UNKNOWN_TOPIC_OR_PARTITION");
+    EXPECT_EQ(send("Send OffsetCommit"),
+              "UNKNOWN_TOPIC_OR_PARTITION for " + m_name + "-1, " + m_name + "-2 · " + m_name);
     EXPECT_TRUE(m_page.messages().isHidden());
 }
 
@@ -424,7 +424,7 @@ TEST_F(ComposeConversation, JoiningOtherMembersWarns) {
 TEST_F(ComposeConversation, ATransactionCommitsAndIsReplayed) {
     beginTransaction();
     EXPECT_THAT(next("Produce", "Send Produce"), EndsWith("-0 @ 3, 1 record"));
-    EXPECT_THAT(next("Next: EndTxn (commit)", "Send EndTxn"), HasSubstr(": commit, producer "));
+    EXPECT_THAT(next("Next: EndTxn (commit)", "Send EndTxn"), HasSubstr(": committed, producer "));
     EXPECT_EQ(bar(), nullptr);
     EXPECT_TRUE(transactionBecomes("CompleteCommit"));
     EXPECT_EQ(replay(), "5 of 5 requests passed.");
@@ -435,7 +435,7 @@ TEST_F(ComposeConversation, ATransactionIsAborted) {
     const qsizetype tabs = m_page.tabs().bar().tabs().size();
     EXPECT_TRUE(end("Abort"));
     EXPECT_EQ(m_page.apiKey(), key("EndTxn"));
-    EXPECT_THAT(outcome(), HasSubstr(": abort, producer "));
+    EXPECT_THAT(outcome(), HasSubstr(": aborted, producer "));
     EXPECT_EQ(m_page.tabs().bar().tabs().size(), tabs);
     EXPECT_THAT(m_page.tabs().bar().title(m_page.tab()).toStdString(), StartsWith("Transaction · talk-"));
     QStringList steps;

@@ -236,6 +236,8 @@ TEST_F(ProducingWindow, ARequestFromTrafficBecomesATestThatPassesAndThenFails) {
     ASSERT_TRUE(produce());
     EXPECT_EQ(row(0), "1 of 2 assertions met");
     EXPECT_EQ(row(1), "BaseOffset is 1, expected 0");
+    EXPECT_EQ(page.response().outcome().kind(), StatusKind::Error);
+    EXPECT_THAT(page.response().outcome().cause().toStdString(), ::testing::StartsWith("1 assertion failed · "));
     EXPECT_EQ(mark(kError), "✓ expected");
     EXPECT_EQ(mark(kOffset), "✗ expected 0");
 

@@ -116,7 +116,8 @@ TEST_F(RequestTabs, SettingsCompleteAndTheBrokersMessageComesFirst) {
     typeIntoField("resources[0].configs[0].name", QStringLiteral("retention.ms"));
     typeIntoField("resources[0].configs[0].value", QStringLiteral("7d"));
     ASSERT_NE(sendAndWait(), nullptr);
-    EXPECT_THAT(page().response().outcome().cause().toStdString(), ::testing::HasSubstr("Invalid value 7d"));
+    EXPECT_THAT(page().response().outcome().nextStep().section(u'\n', 0, 0).toStdString(),
+                ::testing::HasSubstr("Invalid value 7d"));
 }
 
 TEST_F(RequestTabs, TheHexPaneHasEightRowsAndFollowsTheFocus) {

@@ -88,8 +88,8 @@ TEST_F(ToolsOfARequest, WhatIsCopiedInAnyShapeIsPastedAsTheSameForm) {
         m_page.setVersion(4);
         m_page.chooseApi(api_key::kHeartbeat);
         QTest::keyClick(&m_window, Qt::Key_V, Qt::ControlModifier | Qt::ShiftModifier);
-        ASSERT_TRUE(waitUntil([&] { return m_page.messages().isVisible(); })) << entry;
-        EXPECT_EQ(m_page.request().frame(), frame) << entry << m_page.messages().cause().toStdString();
+        ASSERT_TRUE(waitUntil([&] { return m_page.request().frame() == frame; }))
+            << entry << m_page.messages().cause().toStdString();
         EXPECT_FALSE(m_page.isEditingBytes()) << entry;
     }
 }

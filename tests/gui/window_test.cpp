@@ -4,6 +4,7 @@
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/find_bar.h"
 #include "ui/inspector/inspector.h"
+#include "ui/inspector/message_navigator.h"
 #include "ui/models/base/roles.h"
 #include "ui/pages/cluster/cluster_page.h"
 #include "ui/pages/cluster/connection_story.h"
@@ -349,8 +350,7 @@ TEST_F(ConnectedWindow, NothingConnectsAgainOnceDisconnected) {
 TEST_F(ConnectedWindow, FindsInTheAnswerByKey) {
     compose(kMetadata, 1);
     ASSERT_TRUE(sendAndWait());
-    const auto* bar = m_window.compose().response().findChild<FindBar*>();
-    ASSERT_NE(bar, nullptr);
+    const auto* bar = &m_window.compose().response().inspector().navigator().findBar();
     EXPECT_FALSE(bar->isVisible());
     QTest::keyClick(&m_window, Qt::Key_F, Qt::ControlModifier);
     EXPECT_TRUE(bar->isVisible());

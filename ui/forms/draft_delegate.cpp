@@ -62,7 +62,7 @@ void describeField(FieldCell& cell, const QModelIndex& row, RowKind kind) {
 void describeValue(FieldCell& cell, const QModelIndex& row, RowKind kind) {
     const auto editor = static_cast<EditorKind>(row.data(EditorRole).toInt());
     cell.framed = editor != EditorKind::None && editor != EditorKind::Bool && row.data(InVersionRole).toBool() &&
-                  !row.data(HasEmbeddedRole).toBool();
+                  !row.data(HasEmbeddedRole).toBool() && kind != RowKind::Section;
     const bool isField = kind == RowKind::Field || kind == RowKind::Element;
     cell.muted = kind == RowKind::Section || kind == RowKind::Tags || row.data(IsNullRole).toBool() ||
                  row.data(IsPlaceholderRole).toBool() || (isField && !row.data(TouchedRole).toBool());
@@ -147,6 +147,17 @@ QString helpOf(DraftDelegate::Button button, const QObject& view) {
             break;
     }
     return {};
+}
+
+// An expanded record header has its value in a row of its own.
+bool isValueShownBelow(const QTreeView& tree, const QModelIndex& cell) {
+    const auto* model = qobject_cast<const DraftModel*>(cell.model());
+    const QModelIndex row = cell.siblingAtColumn(TreeColumn::Field);
+    if (model == nullptr || cell.column() != TreeColumn::Value || !tree.isExpanded(row)) {
+        return false;
+    }
+    const QModelIndex value = model->valueIndex(row);
+    return value.parent() == row && !tree.isRowHidden(value.row(), row) && row.data(StartsCollapsedRole).toBool();
 }
 
 }  // namespace
@@ -242,6 +253,23 @@ QRect DraftDelegate::linkRect(const QRect& cell, const QModelIndex& index, const
     return QRect(right - width, cell.top(), width, cell.height()).intersected(cell);
 }
 
+void DraftDelegate::paintBytesCell(QPainter& painter, const QStyleOptionViewItem& option, const QTreeView& tree,
+                                   const DraftModel& model, const QModelIndex& row) const {
+    const NodeRef node = model.node(row);
+    if (!node.isValid()) {
+        return;
+    }
+    const bool isExpanded = model.hasChildren(row) && tree.isExpanded(row);
+    QList<RowByte> bytes = rowBytes(*model.document(), node, isExpanded);
+    if (const QModelIndex value = model.valueIndex(row);
+        isExpanded && tree.isRowHidden(value.row(), row) && value != row) {
+        bytes += rowBytes(*model.document(), model.node(value), false);
+    }
+    // A big-endian number changes at its end.
+    const auto elide = node.kind() == NodeKind::Scalar ? Qt::ElideLeft : Qt::ElideRight;
+    paintRowBytes(painter, option.rect, Palette::of(option.palette), bytes, elide, m_texts);
+}
+
 void DraftDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const {
     const bool hovered = m_hovered.isValid() && m_hovered == index.siblingAtColumn(TreeColumn::Field);
     FieldCell cell = cellOf(index, hovered);
@@ -250,19 +278,10 @@ void DraftDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     const auto* tree = qobject_cast<const QTreeView*>(option.widget);
     if (const auto* model = qobject_cast<const DraftModel*>(index.model());
         model != nullptr && tree != nullptr && index.column() == kDraftBytesColumn) {
-        const QModelIndex row = index.siblingAtColumn(TreeColumn::Field);
-        const bool isExpanded = model->hasChildren(row) && tree->isExpanded(row);
-        const NodeRef node = model->node(row);
-        // A big-endian number changes at its end.
-        const auto elide = node.isValid() && node.kind() == NodeKind::Scalar ? Qt::ElideLeft : Qt::ElideRight;
-        if (node.isValid()) {
-            QList<RowByte> bytes = rowBytes(*model->document(), node, isExpanded);
-            if (const QModelIndex value = model->valueIndex(row);
-                isExpanded && tree->isRowHidden(value.row(), row) && value != row) {
-                bytes += rowBytes(*model->document(), model->node(value), false);
-            }
-            paintRowBytes(*painter, option.rect, palette, bytes, elide, m_texts);
-        }
+        paintBytesCell(*painter, option, *tree, *model, index.siblingAtColumn(TreeColumn::Field));
+        return;
+    }
+    if (tree != nullptr && isValueShownBelow(*tree, index)) {
         return;
     }
     const QList<Button> buttons = buttonsOf(index);

@@ -7,7 +7,11 @@
 #include <functional>
 #include <vector>
 
+class QTreeView;
+
 namespace brokerscope {
+
+class DraftModel;
 
 // The partitions of a topic that the target of a request can serve.
 struct ServedPartitions {
@@ -54,6 +58,8 @@ protected:
     ShapedTexts& shapedTexts() const { return m_texts; }
 
 private:
+    void paintBytesCell(QPainter& painter, const QStyleOptionViewItem& option, const QTreeView& tree,
+                        const DraftModel& model, const QModelIndex& row) const;
     QList<Button> buttonsOf(const QModelIndex& index) const;
     QRect buttonRect(const QRect& cell, qsizetype position) const;
     // The partitions of a list, or the format of a key or value. Empty: the cell has no link.

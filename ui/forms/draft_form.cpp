@@ -10,6 +10,7 @@
 #include "ui/widgets/status_kind.h"
 
 #include <QSplitter>
+#include <QTimer>
 #include <QVBoxLayout>
 
 namespace brokerscope {
@@ -94,6 +95,16 @@ void DraftForm::updateProblems() {
 
 QTreeView* DraftForm::view() const {
     return m_tree;
+}
+
+void DraftForm::scrollToLastOf(const QStringList& paths) {
+    const auto top = [this](const QString& path) { return m_tree->visualRect(m_model.indexOfPath(path)).top(); };
+    // Once the bars that come with them have taken their room.
+    QTimer::singleShot(0, this, [this, paths, top] {
+        if (!paths.isEmpty()) {
+            m_tree->scrollTo(m_model.indexOfPath(std::ranges::max(paths, {}, top)));
+        }
+    });
 }
 
 void DraftForm::goTo(const QString& path) {

@@ -64,7 +64,17 @@ void DraftTree::setUpReset() {
     connect(&m_model, &QAbstractItemModel::modelReset, this, [this] {
         const bool same = !m_model.isEmpty() && m_shown != nullptr && m_shown->name == m_model.body().spec->name;
         openFirstRows();
-        same ? m_beforeReset.restore(*this) : scrollToTop();
+        if (same) {
+            m_beforeReset.restore(*this);
+            return;
+        }
+        scrollToTop();
+        // A small window has no room for both the header and a Produce request's value, which is what gets typed.
+        const QModelIndex value =
+            m_model.indexOfPath(QStringLiteral("topicData[0].partitionData[0].records[0].records[0].value"));
+        if (value.isValid() && isVisible()) {
+            scrollTo(value);
+        }
     });
     openFirstRows();
 }

@@ -7,6 +7,7 @@
 #include "core/value/draft_json.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/json_colours.h"
 #include "ui/widgets/popup_click.h"
 #include "ui/widgets/whole_text.h"
 
@@ -31,6 +32,7 @@ JsonEditor::JsonEditor(QWidget* parent)
     setTabChangesFocus(true);
     setLineWrapMode(NoWrap);
     followMonospaceFont(*this);
+    addJsonColours(*this);
     m_completer->setWidget(this);
     m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
     passClicksToButtons(*m_completer->popup());

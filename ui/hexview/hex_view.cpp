@@ -113,6 +113,14 @@ std::uint64_t HexView::firstVisibleRow() const {
     return static_cast<std::uint64_t>(verticalScrollBar()->value());
 }
 
+ByteSpan HexView::visibleBytes() const {
+    const std::uint64_t row = firstVisibleRow();
+    const auto rows = static_cast<unsigned>(m_geometry.visibleRows(row, viewport()->height()));
+    const std::uint64_t to = std::min(m_geometry.size(), m_geometry.firstOffset(row + rows));
+    const std::uint64_t from = std::min(to, m_geometry.firstOffset(row));
+    return {BufferId::Main, from, to - from};
+}
+
 void HexView::setFramed(ByteSpan span) {
     m_framed = span;
     viewport()->update();
@@ -249,12 +257,11 @@ void HexView::paintEvent(QPaintEvent* /*event*/) {
     if (rows == 0 || m_bytes == nullptr) {
         return;
     }
-    const std::uint64_t from = m_geometry.firstOffset(row);
-    const std::uint64_t to = std::min(m_geometry.size(), m_geometry.firstOffset(row + static_cast<unsigned>(rows)));
+    const ByteSpan visible = visibleBytes();
     painter.translate(-horizontalScrollBar()->value(), 0);
     paintHex(painter, HexScene{.bytes = *m_bytes,
                                .geometry = m_geometry,
-                               .highlights = highlightsFor(from, to),
+                               .highlights = highlightsFor(visible.offset, visible.end()),
                                .palette = palette,
                                .font = font(),
                                .firstRow = row,
@@ -286,13 +293,6 @@ QSize HexView::sizeHint() const {
     const HexCellSizes& sizes = m_geometry.sizes();
     return {widthOf(m_options.columns > 0 ? m_options.columns : HexOptions().columns),
             2 * sizes.margin + RowsOfHint * sizes.rowHeight + 2 * frameWidth()};
-}
-
-int HexView::heightOfAll() const {
-    constexpr std::uint64_t kMostRows = 1'000'000;
-    const HexCellSizes& sizes = m_geometry.sizes();
-    const auto rows = static_cast<int>(std::min(m_geometry.rowCount(), kMostRows));
-    return 2 * sizes.margin + rows * sizes.rowHeight + 2 * frameWidth();
 }
 
 int HexView::narrowWidth() const {

@@ -68,12 +68,11 @@ public:
     bool isEditing() const { return m_editing; }
 
     std::uint64_t firstVisibleRow() const;
+    ByteSpan visibleBytes() const;  // of the rows that are at least partly visible
     QRect byteRect(std::uint64_t offset, HexColumn column = HexColumn::Bytes) const;  // in viewport coordinates
     // A row with its text. A narrower view has fewer bytes in a row.
     QSize sizeHint() const override;
     int narrowWidth() const;
-    int heightOfAll() const;  // of all rows, limited to what an int holds
-    int heightOfRow() const { return m_geometry.sizes().rowHeight; }
 
 Q_SIGNALS:
     void editingWanted();             // a byte is being typed: the key counts if setEditing(true) follows at once

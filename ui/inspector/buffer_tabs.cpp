@@ -18,9 +18,10 @@ BufferTabs::BufferTabs(QWidget* parent)
     m_tabs->setUsesScrollButtons(true);
     m_tabs->setElideMode(Qt::ElideRight);
     m_tabs->setAccessibleName(tr("Message buffers"));
+    m_origin->setFlat(true);
     m_origin->setToolTip(tr("Select the field that these bytes were decompressed from"));
     auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(Metrics::Spacing / 2, Metrics::Spacing / 2, Metrics::Spacing / 2, Metrics::Spacing / 2);
+    layout->setContentsMargins(Metrics::Spacing / 2, 0, Metrics::Spacing / 2, 0);
     layout->setSpacing(Metrics::Spacing);
     layout->addWidget(m_tabs, 1);
     layout->addWidget(m_origin);

@@ -2,7 +2,7 @@
 
 #include "core/base/bytes.h"
 #include "core/base/error.h"
-#include "ui/inspector/message_search.h"
+#include "ui/inspector/search_walk.h"
 
 namespace brokerscope {
 
@@ -16,20 +16,24 @@ struct BytePattern {
 // fromHex().
 Result<BytePattern> hexPattern(std::string_view text);
 
-// Looks for a pattern in bytes, which must outlive it. Any thread.
-struct ByteSearch {
-    ByteView bytes;
-    ByteView pattern;
-    ByteView mask = {};     // as BytePattern::mask
-    bool foldCase = false;  // ASCII letters are the same in both cases
-    bool backwards = false;
-
-    // The next place after `from`, or before it, around the end; `from` itself comes last. Nothing where the pattern is
-    // nowhere, is empty, or where it was cancelled.
-    std::optional<std::uint64_t> next(std::uint64_t from, const CancelToken& cancel, SearchProgress* progress) const;
+// Looks for a pattern in the bytes of a message, and in what its compressed bytes decompress to. Text is not looked for
+// in the compressed bytes themselves, unless they are damaged: a hit there would repeat one of a record.
+class ByteSearch : public SearchWalk {
+public:
+    ByteSearch(BytePattern pattern, const SearchQuery& query, const CancelToken& cancel, SearchProgress* progress);
 
 private:
+    bool walkBuffer(OpenDocument& document, const DocumentPart& whole) override;
+    bool visit(OpenDocument& document, const NodeRef& node) override;
+    bool visitCompressed(OpenDocument& document, const NodeRef& node);
+    bool scanTo(OpenDocument& document, std::uint64_t boundary);
+    bool take(OpenDocument& document, std::uint64_t offset);
     bool isAt(std::size_t place) const;
+
+    BytePattern m_pattern;
+    bool m_isText;               // ASCII letters are the same in both cases
+    ByteView m_bytes;            // of the buffer that is being walked
+    std::uint64_t m_cursor = 0;  // the bytes before it, or from it on when going backwards, were scanned
 };
 
 }  // namespace brokerscope

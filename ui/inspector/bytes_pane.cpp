@@ -2,10 +2,11 @@
 
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/buffer_tabs.h"
-#include "ui/inspector/bytes_and_explanation.h"
 #include "ui/inspector/explanation_pane.h"
+#include "ui/inspector/explanation_strip.h"
 #include "ui/inspector/hex_looks.h"
 #include "ui/inspector/save_bytes.h"
+#include "ui/inspector/visible_parts.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/hidden_bytes.h"
 #include "ui/models/message/open_document.h"
@@ -16,6 +17,7 @@
 #include <QFileDialog>
 #include <QMenu>
 #include <QShortcut>
+#include <QSignalBlocker>
 #include <QVBoxLayout>
 
 namespace brokerscope {
@@ -41,14 +43,16 @@ BytesPane::BytesPane(const SchemaRegistry& registry, SelectionLink& link, QWidge
     , m_bar(new TitleBar({}, TitleBar::Height::Header))
     , m_tabs(new BufferTabs)
     , m_hex(new HexView)
-    , m_explanation(new ExplanationPane(registry))
-    , m_splitter(new BytesAndExplanation(*m_hex, m_explanation)) {
+    , m_visible(new VisibleParts(*m_hex))
+    , m_strip(new ExplanationStrip(registry, this))
+    , m_explanation(&m_strip->explanation()) {
+    m_strip->hide();
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_bar);
     layout->addWidget(m_tabs);
-    layout->addWidget(m_splitter, 1);
+    layout->addWidget(m_hex, 1);
     m_bar->addAfter(new MaximizeButton(*this));
     setUpHex();
     connect(m_tabs, &BufferTabs::bufferChosen, this, &BytesPane::showBuffer);
@@ -58,21 +62,27 @@ BytesPane::BytesPane(const SchemaRegistry& registry, SelectionLink& link, QWidge
     setDocument(nullptr);
 }
 
-void BytesPane::addToTitle(QWidget* widget) {
-    m_bar->addAfter(widget);
+void BytesPane::hideTitle() {
+    m_bar->hide();
 }
 
-QWidget* BytesPane::takeExplanation() {
-    m_bar->hide();
-    return m_explanation;
+void BytesPane::addFindBar(QWidget* bar) {
+    bar->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);  // its result must not widen the pane
+    auto* rows = static_cast<QVBoxLayout*>(layout());
+    rows->insertWidget(rows->indexOf(m_bar) + 1, bar);
 }
 
 void BytesPane::setUpHex() {
     m_hex->setFrameShape(QFrame::NoFrame);
     m_hex->setContextMenuPolicy(Qt::CustomContextMenu);
     m_hex->setFieldNames([this](std::uint64_t offset) {
-        const NodeRef node = nodeAt(offset);
+        const NodeRef node = m_document != nullptr ? m_visible->document()->nodeAt(m_buffer, offset) : NodeRef();
         return node.isValid() ? QString::fromStdString(node.name()) : QString();
+    });
+    connect(m_visible, &VisibleParts::changed, this, &BytesPane::showLooks);
+    connect(m_visible, &VisibleParts::decompressionRequested, this, [this](NodeRoute route) {
+        route.push_back({0, 0});  // the first record
+        selectField(route);
     });
     connect(m_hex, &HexView::byteSelected, this, &BytesPane::selectByte);
     connect(m_hex, &HexView::byteHovered, this, &BytesPane::hoverByte);
@@ -89,14 +99,21 @@ void BytesPane::setUpHex() {
 void BytesPane::setDocument(std::shared_ptr<OpenDocument> document) {
     if (m_document != nullptr) {
         disconnect(m_document.get(), nullptr, this, nullptr);
+        hoverByte(-1);
     }
+    m_pendingSelection = nullptr;
     m_document = std::move(document);
     if (m_document != nullptr) {
         connect(m_document.get(), &OpenDocument::opened, this, [this] {
             m_tabs->setDocument(m_document, m_buffer);
+            m_visible->refresh();
             showLooks();
+            if (m_pendingSelection) {
+                repeatUntilOpen(m_pendingSelection);
+            }
         });
         connect(m_document.get(), &OpenDocument::secretsShown, this, [this] {
+            m_visible->setDocument(m_document, m_buffer);
             showLooks();
             m_explanation->showAgain();
         });
@@ -111,6 +128,7 @@ std::shared_ptr<const ValueTree> BytesPane::tree() const {
 }
 
 void BytesPane::showBuffer(BufferId buffer) {
+    m_pendingSelection = nullptr;
     m_explanation->clearExplanation();
     showBytesOf(buffer);
 }
@@ -122,8 +140,8 @@ void BytesPane::showBytesOf(BufferId buffer) {
     showCovered({});
     const std::shared_ptr<const ValueTree> whole = tree();
     m_hex->setBytes(whole != nullptr ? whole->bytes : nullptr);
-    m_splitter->share();
     m_hex->setFramed({});
+    m_visible->setDocument(m_document, m_buffer);
     showLooks();
     m_tabs->setDocument(m_document, m_buffer);
     m_bar->setHeading(heading());
@@ -139,9 +157,9 @@ QString BytesPane::heading() const {
 void BytesPane::showLooks() {
     m_hex->setHighlightSource([this](std::uint64_t from, std::uint64_t to) {
         static const std::vector<ByteSpan> kNone;
-        return m_document != nullptr
-                   ? hexLooks(*m_document, m_buffer, from, to, m_buffer == BufferId::Main ? m_changed : kNone)
-                   : HexHighlights();
+        return m_document != nullptr ? hexLooks(*m_visible->document(), m_buffer, from, to,
+                                                m_buffer == BufferId::Main ? m_changed : kNone)
+                                     : HexHighlights();
     });
 }
 
@@ -246,26 +264,86 @@ void BytesPane::setTitle(const QString& title) {
     m_bar->setHeading(heading());
 }
 
-void BytesPane::selectByte(std::uint64_t offset) {
-    const NodeRef node = nodeAt(offset);
-    if (node.isValid()) {
-        frame(node, node.span());
-        m_link.select(m_document->linkedTo(node), this);
+void BytesPane::repeatUntilOpen(std::function<bool()> step) {
+    m_pendingSelection = nullptr;
+    if (m_document != nullptr && !step()) {
+        m_pendingSelection = std::move(step);
     }
 }
 
+bool BytesPane::isOpening() const {
+    return m_pendingSelection != nullptr || m_visible->isOpening();
+}
+
+void BytesPane::selectField(const NodeRoute& route) {
+    repeatUntilOpen([this, route] {
+        const auto node = followRoute(*m_document, route);
+        if (node) {
+            const LinkedSelection selection = m_document->linkedTo(*node);
+            showSelection(selection, nullptr);
+            m_link.select(selection, this);
+        }
+        return node.has_value();
+    });
+}
+
+void BytesPane::selectBytes(const NodeRoute& route, std::uint64_t offset, std::uint64_t length) {
+    repeatUntilOpen([this, route, offset, length] {
+        const auto root = followRoute(*m_document, route);
+        if (!root) {
+            return false;
+        }
+        if (const BufferId buffer = m_document->partOf(*root)->buffer; buffer != m_buffer) {
+            showBytesOf(buffer);
+        }
+        {
+            const QSignalBlocker blocker(m_hex);  // it would report the last byte
+            m_hex->selectRange(offset, length);
+        }
+        return selectInnermost(offset);
+    });
+}
+
+void BytesPane::selectByte(std::uint64_t offset) {
+    repeatUntilOpen([this, offset] { return selectInnermost(offset); });
+}
+
+// False: a part is being opened, which may have a field further in.
+bool BytesPane::selectInnermost(std::uint64_t offset) {
+    const NodeRef node = nodeAt(offset);
+    if (!node.isValid()) {
+        return true;
+    }
+    const bool opens = m_document->mayOpen(node) && !m_document->wasOpened(node) &&
+                       contentSpan(node).contains(offset) && codecOf(*m_document, node).empty();
+    if (opens) {
+        m_document->open(node);
+    }
+    // Records open at once, while a payload may wait for its schema.
+    if (!opens || node.kind() != NodeKind::Records) {
+        frame(node, node.span());
+        m_link.select(m_document->linkedTo(node), this);
+        showRange(m_hex->selection().first(), m_hex->selection().length());
+    }
+    return !opens;
+}
+
 void BytesPane::hoverByte(qint64 offset) {
-    const NodeRef node = offset < 0 ? NodeRef() : nodeAt(static_cast<std::uint64_t>(offset));
+    const OpenDocument* visible = offset >= 0 ? m_visible->document() : nullptr;
+    const auto byte = static_cast<std::uint64_t>(offset);
+    const NodeRef node = visible != nullptr ? visible->nodeAt(m_buffer, byte) : NodeRef();
     m_hex->setHovered(node.isValid() ? node.span() : ByteSpan{});
     showCovered(node);
-    m_link.hover(node.isValid() ? m_document->linkedTo(node) : LinkedSelection{}, this);
-    Q_EMIT pathHovered(node.isValid() ? placeText(*m_document, node) : QString());
+    // The other views know only the parts of the document itself.
+    m_link.hover(node.isValid() ? m_document->linkedTo(nodeAt(byte)) : LinkedSelection{}, this);
+    Q_EMIT pathHovered(node.isValid() ? placeText(*visible, node) : QString());
 }
 
 void BytesPane::showSelection(const LinkedSelection& selection, const QObject* origin) {
     if (origin == this) {
         return;
     }
+    m_pendingSelection = nullptr;
     const NodeRef node = m_document != nullptr ? m_document->nodeOf(selection) : NodeRef();
     if (!node.isValid()) {
         m_framed = {};

@@ -3,10 +3,12 @@
 #include "core/value/node_ref.h"
 #include "ui/hexview/hex_options.h"
 #include "ui/inspector/copy_formats.h"
+#include "ui/models/message/part_opening.h"
 #include "ui/selection/selection_link.h"
 
 #include <QWidget>
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -16,16 +18,17 @@ class QMenu;
 namespace brokerscope {
 
 class BufferTabs;
-class BytesAndExplanation;
 class ExplanationPane;
+class ExplanationStrip;
 class HexView;
 class OpenDocument;
 class SchemaRegistry;
 class TitleBar;
+class VisibleParts;
 
-// The annotated bytes of one message with their explanation below, joined to other views by a SelectionLink: it frames
-// what they select, and selects the deepest field of a byte. Also used without a tree beside it, as the live bytes of a
-// form. GUI thread.
+// The annotated bytes of one message and their explanation, joined to other views by a SelectionLink: it frames
+// what they select, and selects the deepest field of a byte, opening what that lies in. Also used without a tree beside
+// it, as the live bytes of a form. GUI thread.
 class BytesPane : public QWidget {
     Q_OBJECT
 
@@ -40,14 +43,19 @@ public:
     std::shared_ptr<const ValueTree> tree() const;
     BufferId buffer() const { return m_buffer; }
     void setTitle(const QString& title);  // "Request bytes"; the size is added
-    ExplanationPane& explanation() const { return *m_explanation; }
-    QWidget* takeExplanation();        // leaves the bytes alone, without their title; the pane keeps it up to date
-    void addToTitle(QWidget* widget);  // at the right end
+    // For the owner to lay out, and hidden until it is shown there. The pane keeps it up to date.
+    ExplanationStrip& strip() const { return *m_strip; }
+    void hideTitle();
+    void addFindBar(QWidget* bar);  // above the bytes
     HexView& hexView() { return *m_hex; }
     // Bytes of the message's own buffer that are other than in what it is compared with, ascending; empty: it is not
     // compared, or they are the same.
     void setChanged(std::vector<ByteSpan> changed);
     const std::vector<ByteSpan>& changed() const { return m_changed; }
+    // These open the parts on the route first, so they may take effect later. The route of bytes leads to their buffer.
+    void selectField(const NodeRoute& route);
+    void selectBytes(const NodeRoute& route, std::uint64_t offset, std::uint64_t length);
+    bool isOpening() const;  // for a selection, or for the highlights of what is in view
     // Asks where to, and writes these bytes there: as they are shown, so that secrets are masked. saved() follows.
     void saveBytes(const ByteSpan& span);
     void saveBytesTo(const ByteSpan& span, const QString& path);
@@ -75,6 +83,9 @@ private:
     QString heading() const;
     void showLooks();
     NodeRef nodeAt(std::uint64_t offset) const;
+    // Calls `step` now and whenever a part was opened, until it returns true or something else is selected.
+    void repeatUntilOpen(std::function<bool()> step);
+    bool selectInnermost(std::uint64_t offset);
     void frame(const NodeRef& node, ByteSpan span);
     void showCovered(const NodeRef& hovered);
     void showSelection(const LinkedSelection& selection, const QObject* origin);
@@ -94,12 +105,14 @@ private:
     std::vector<ByteSpan> m_changed;
     LatestWork m_saving;
     NodeRef m_framed;  // whose bytes are framed; invalid: none
+    std::function<bool()> m_pendingSelection;
     QString m_title;
     TitleBar* m_bar;
     BufferTabs* m_tabs;
     HexView* m_hex;
+    VisibleParts* m_visible;
+    ExplanationStrip* m_strip;
     ExplanationPane* m_explanation;
-    BytesAndExplanation* m_splitter;
 };
 
 // "topics[0].name · offset 43, 7 bytes"; the name where the node has no path; empty for an invalid node. The paths of

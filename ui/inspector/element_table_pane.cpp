@@ -5,6 +5,7 @@
 #include "ui/models/base/copied_text.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
+#include "ui/selection/selection_link.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/search_field.h"
@@ -14,6 +15,7 @@
 #include <QGuiApplication>
 #include <QHeaderView>
 #include <QPushButton>
+#include <QScopedValueRollback>
 #include <QScrollBar>
 #include <QShortcut>
 #include <QVBoxLayout>
@@ -43,7 +45,7 @@ ElementTablePane::ElementTablePane(const SchemaRegistry& registry, Inspector& in
     m_arrays->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     for (QLabel* line : {m_status, m_constants}) {
         line->setWordWrap(true);
-        line->setMargin(Metrics::Spacing / 2);
+        line->setContentsMargins(Metrics::Spacing, 0, Metrics::Spacing, 0);
     }
     m_constants->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_copies->addAction(tr("Copy all rows"), this, [this] { copyRows('\t', false); });
@@ -52,7 +54,7 @@ ElementTablePane::ElementTablePane(const SchemaRegistry& registry, Inspector& in
     auto* copy = new QPushButton(tr("Copy"), this);
     copy->setMenu(m_copies);
     auto* tools = new QHBoxLayout;
-    tools->setContentsMargins(Metrics::Spacing, Metrics::Spacing / 2, Metrics::Spacing, Metrics::Spacing / 2);
+    tools->setContentsMargins(Metrics::Spacing, Metrics::Spacing / 4, Metrics::Spacing, 0);
     tools->setSpacing(Metrics::Spacing);
     tools->addWidget(m_filter, 1);
     tools->addWidget(m_arrays);
@@ -85,6 +87,7 @@ void ElementTablePane::setUpTable() {
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
     QHeaderView* header = m_table->horizontalHeader();
+    useCompactRows(*m_table);
     growColumns(*m_table);
     followFont(*this,
                [this] { QMetaObject::invokeMethod(this, &ElementTablePane::foldColumns, Qt::QueuedConnection); });
@@ -96,9 +99,17 @@ void ElementTablePane::setUpTable() {
     connect(m_table->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex& index) {
         if (const NodeRef cell = m_model->node(index); cell.isValid() && m_inspector.document() != nullptr) {
             m_column = index.column();
-            m_inspector.link()->select(m_inspector.document()->linkedTo(cell), this);
+            if (!m_isFollowing) {
+                m_inspector.link()->select(m_inspector.document()->linkedTo(cell), this);
+            }
         }
     });
+    connect(m_inspector.link(), &SelectionLink::selectionChanged, this,
+            [this](const LinkedSelection&, const QObject* origin) {
+                if (origin != this && isVisible()) {
+                    showSelection();
+                }
+            });
     const auto copySelection = [this] {
         if (m_table->selectionModel()->selectedRows().size() > 1) {
             copyRows('\t', true);
@@ -110,7 +121,13 @@ void ElementTablePane::setUpTable() {
 }
 
 void ElementTablePane::addCellActions() {
-    m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
+    m_table->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(m_table, &QWidget::customContextMenuRequested, this, [this](const QPoint& position) {
+        QMenu menu(m_table);
+        Q_EMIT menuOpening(menu, m_model->node(m_table->currentIndex()));
+        menu.addActions(m_table->actions());
+        menu.exec(m_table->viewport()->mapToGlobal(position));
+    });
     m_table->addAction(tr("Show only this value"), this, [this] { filterByCell(QStringLiteral(":")); });
     m_table->addAction(tr("Hide this value"), this, [this] { filterByCell(QStringLiteral("!=")); });
     m_table->addAction(tr("Sort ascending"), this, [this] { m_table->sortByColumn(m_column, Qt::AscendingOrder); });
@@ -199,9 +216,29 @@ void ElementTablePane::showRows() {
     foldColumns();
     if (m_table->hasFocus()) {
         m_table->setCurrentIndex(m_model->index(0, m_column));
+    } else {
+        showSelection();
     }
     const QSignalBlocker blocker(header);
     header->setSortIndicator(m_model->sortColumn(), header->sortIndicatorOrder());
+}
+
+void ElementTablePane::showSelection() {
+    const auto& document = m_inspector.document();
+    const NodeRef node = document != nullptr ? document->nodeOf(m_inspector.link()->selection()) : NodeRef();
+    if (!node.isValid() || node.field() == nullptr || m_model->table() == nullptr) {
+        return;
+    }
+    const auto& columns = m_model->table()->columns();
+    const auto column = std::ranges::find(columns, node.field()->spec, &MessageTable::Column::field);
+    for (int row = 0; column != columns.end() && row < m_model->rowCount(); ++row) {
+        const QModelIndex index = m_model->index(row, static_cast<int>(column - columns.begin()));
+        if (m_model->node(index) == node) {
+            const QScopedValueRollback following(m_isFollowing, true);
+            m_table->setCurrentIndex(index);
+            return;
+        }
+    }
 }
 
 // What a cell only summarizes is in the tree.

@@ -27,6 +27,9 @@ public:
     ElementTableModel& model() const { return *m_model; }
     SearchField& filter() const { return *m_filter; }
 
+Q_SIGNALS:
+    void menuOpening(QMenu& menu, const brokerscope::NodeRef& cell);  // for the actions of a page
+
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
@@ -39,6 +42,7 @@ private:
     void setUpTable();
     void addCellActions();
     void showRows();
+    void showSelection();
     void foldColumns();
     bool isConstant(int column) const;
     void expandCell(const QModelIndex& index);
@@ -55,6 +59,7 @@ private:
     QMenu* m_copies;
     std::string m_message;
     std::map<std::string, Choices> m_choices;  // by the name of the message
+    bool m_isFollowing = false;                // the current cell is being set from the inspector's selection
     int m_column = 0;                          // of the current cell, which a reset forgets
 };
 

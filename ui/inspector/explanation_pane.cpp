@@ -9,14 +9,20 @@
 #include "ui/models/message/open_document.h"
 #include "ui/models/message/record_field_texts.h"
 #include "ui/style/fonts.h"
+#include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 
+#include <QAbstractTextDocumentLayout>
 #include <QEvent>
+#include <QPainter>
+#include <QTextBlock>
 
 namespace brokerscope {
 namespace {
 
 constexpr std::size_t kReadBytes = 64;  // of a range; longer ones are not read as one value
+constexpr int kExplanationMargin = 3;
+constexpr int kParagraphGap = 2;
 
 QString escaped(const std::string& text) {
     return QString::fromStdString(text).toHtmlEscaped();
@@ -32,24 +38,8 @@ QString mono(const QString& html) {
 }
 
 QString paragraph(const QString& html) {
-    return QStringLiteral("<p style=\"margin:0 0 3px 0\">%1</p>").arg(html);
-}
-
-QString linesHtml(const std::vector<ExplanationLine>& lines) {
-    QString html;
-    for (const ExplanationLine& line : lines) {
-        html += paragraph(mono(escaped(line.bytes)) + QStringLiteral("&nbsp; ") + escaped(line.text));
-    }
-    return html;
-}
-
-QString readingsHtml(const std::vector<ByteReading>& readings, const Palette& palette) {
-    QString html = QStringLiteral("<table cellspacing=\"0\" cellpadding=\"1\" style=\"margin-top:4px\">");
-    for (const ByteReading& reading : readings) {
-        html += QStringLiteral("<tr><td>%1&nbsp;&nbsp;</td><td>%2</td></tr>")
-                    .arg(coloured(escaped(reading.label), palette.muted), escaped(reading.value));
-    }
-    return html + QStringLiteral("</table>");
+    return QStringLiteral("<p style=\"margin:0 0 %1px %2px\">").arg(kParagraphGap).arg(Metrics::Spacing / 2) + html +
+           QStringLiteral("</p>");
 }
 
 // What the field is called, how it is written and what it is for, before what its bytes say.
@@ -67,12 +57,12 @@ QString helpHtml(const SchemaRegistry& registry, const NodeRef& node, const Pale
         const ErrorCodeInfo* info = registry.errorCode(code);
         html += info == nullptr
                     ? QString()
-                    : QStringLiteral("<br><b>%1</b>: %2 %3")
+                    : QStringLiteral("&nbsp; <b>%1</b>: %2 %3")
                           .arg(escaped(info->name), escaped(errorText(code).text), escaped(errorText(code).hint));
     } else if (!help.isEmpty()) {
-        html += QStringLiteral("<br>") + help.toHtmlEscaped();
+        html += QStringLiteral("&nbsp; ") + help.toHtmlEscaped();
     }
-    return paragraph(html);
+    return html;
 }
 
 QColor remarkColour(Severity severity, const Palette& palette) {
@@ -80,21 +70,21 @@ QColor remarkColour(Severity severity, const Palette& palette) {
 }
 
 // Those on the message whose bytes reach into these.
-QString messageRemarksHtml(const NodeRef& root, ByteSpan span, const Palette& palette) {
-    QString html;
+QStringList messageRemarksHtml(const NodeRef& root, ByteSpan span, const Palette& palette) {
+    QStringList html;
     for (const Diagnostic* remark : root.diagnostics()) {
         if (remark->span.length > 0 && remark->span.offset < span.end() && span.offset < remark->span.end()) {
-            html += paragraph(coloured(escaped(remark->text()), remarkColour(remark->severity, palette)));
+            html.append(coloured(escaped(remark->text()), remarkColour(remark->severity, palette)));
         }
     }
     return html;
 }
 
 QString hiddenHtml(const Palette& palette) {
-    return paragraph(coloured(ExplanationPane::tr("These bytes are a secret, or are not decoded yet and may contain "
-                                                  "one. Use \u201cShow secrets\u201d to reveal them.")
-                                  .toHtmlEscaped(),
-                              palette.muted));
+    return coloured(ExplanationPane::tr("These bytes are a secret, or are not decoded yet and may contain "
+                                        "one. Use \u201cShow secrets\u201d to reveal them.")
+                        .toHtmlEscaped(),
+                    palette.muted);
 }
 
 // The parts of a field: prefix and value each have an explanation of their own.
@@ -119,7 +109,7 @@ ExplanationPane::ExplanationPane(const SchemaRegistry& registry, QWidget* parent
     setFrameShape(QFrame::NoFrame);
     setOpenLinks(false);
     setAccessibleName(tr("Explanation of the selected bytes"));
-    document()->setDocumentMargin(8);
+    document()->setDocumentMargin(kExplanationMargin);
 }
 
 void ExplanationPane::explainField(std::shared_ptr<const OpenDocument> document, const NodeRef& node) {
@@ -150,29 +140,74 @@ void ExplanationPane::changeEvent(QEvent* event) {
     }
 }
 
+// A compact line that is too long ends in an ellipsis.
+void ExplanationPane::paintEvent(QPaintEvent* event) {
+    QTextBrowser::paintEvent(event);
+    QPainter painter(viewport());
+    const int left = viewport()->width() - fontMetrics().horizontalAdvance(QStringLiteral(" … "));
+    for (QTextBlock block = document()->begin(); m_isCompact && block.isValid(); block = block.next()) {
+        const QTextLayout& line = *block.layout();
+        if (line.lineCount() > 0 &&
+            line.lineAt(0).naturalTextRect().right() + kExplanationMargin > viewport()->width()) {
+            QRectF end = document()->documentLayout()->blockBoundingRect(block);
+            end.setLeft(left);
+            end.setRight(viewport()->width());
+            painter.fillRect(end, palette().base());
+            painter.drawText(end, Qt::AlignVCenter, QStringLiteral("…"));
+        }
+    }
+}
+
+void ExplanationPane::setCompact(bool isCompact) {
+    if (std::exchange(m_isCompact, isCompact) != isCompact) {
+        setLineWrapMode(isCompact ? NoWrap : WidgetWidth);
+        setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+        setVerticalScrollBarPolicy(isCompact ? Qt::ScrollBarAlwaysOff : Qt::ScrollBarAsNeeded);
+        showAgain();
+    }
+}
+
+int ExplanationPane::heightOfLines(int lines) const {
+    const int line = std::max(fontMetrics().lineSpacing(), QFontMetrics(monospaceFont()).lineSpacing()) + 1;
+    return (lines * (line + kParagraphGap)) + (2 * kExplanationMargin);
+}
+
 void ExplanationPane::showAgain() {
     const Palette& palette = Palette::of(this->palette());
     if (m_document == nullptr || m_span.length == 0) {
-        setHtml(coloured(tr("Select a field or a byte to see how it is decoded.").toHtmlEscaped(), palette.muted));
+        setHtml(paragraph(
+            coloured(tr("Select a field or a byte to see how it is decoded.").toHtmlEscaped(), palette.muted)));
         return;
     }
-    setHtml(m_node.isValid() ? fieldHtml(palette) : rangeHtml(palette));
+    QStringList lines = m_node.isValid() ? fieldLines(palette) : rangeLines(palette);
+    lines.removeAll(QString());
+    if (m_isCompact && lines.size() > 2) {
+        lines = {lines.front(), lines.mid(1).join(QStringLiteral("&nbsp; &nbsp; &nbsp;"))};
+    }
+    QString html;
+    for (const QString& line : lines) {
+        html += paragraph(line);
+    }
+    setHtml(html);
 }
 
-QString ExplanationPane::rangeHtml(const Palette& palette) const {
-    const QString place = paragraph(tr("%1 selected at offset %2")
-                                        .arg(countText(m_span.length, tr("byte"), tr("bytes")))
-                                        .arg(m_span.offset)
-                                        .toHtmlEscaped());
+QStringList ExplanationPane::rangeLines(const Palette& palette) const {
+    QStringList lines{tr("%1 selected at offset %2")
+                          .arg(countText(m_span.length, tr("byte"), tr("bytes")))
+                          .arg(m_span.offset)
+                          .toHtmlEscaped()};
     if (!hiddenBytes(*m_document, m_span.buffer, m_span.offset, m_span.end()).empty()) {
-        return place + hiddenHtml(palette);
+        return lines << hiddenHtml(palette);
     }
     const ByteBuffer& buffer = *m_document->wholeOf(m_span.buffer)->tree->bytes;
     const ByteView bytes = ByteView(buffer).subspan(m_span.offset, m_span.length);
-    return place + readingsHtml(byteReadings(bytes.first(std::min(bytes.size(), kReadBytes))), palette);
+    for (const ByteReading& reading : byteReadings(bytes.first(std::min(bytes.size(), kReadBytes)))) {
+        lines.append(coloured(escaped(reading.label), palette.muted) + u' ' + escaped(reading.value));
+    }
+    return lines;
 }
 
-QString ExplanationPane::fieldHtml(const Palette& palette) const {
+QStringList ExplanationPane::fieldLines(const Palette& palette) const {
     const DocumentPart* part = m_document->partOf(m_node);
     if (part == nullptr) {
         return {};
@@ -182,34 +217,38 @@ QString ExplanationPane::fieldHtml(const Palette& palette) const {
     const NodeRef root = NodeRef::root(part->tree);
     std::vector<Explanation> parts = partsOf(root, m_span, options);
     const bool isStruct = m_node.kind() == NodeKind::Struct;
-    QString html = helpHtml(m_registry, isStruct ? m_node : deepestNodeAt(root, m_span.offset), palette);
+    QStringList lines{helpHtml(m_registry, isStruct ? m_node : deepestNodeAt(root, m_span.offset), palette)};
     if (isStruct) {
         // Its own byte is at most the marker that says whether it is null.
         std::erase_if(parts, [this](const Explanation& explained) { return explained.node != m_node; });
-        html += paragraph(tr("A structure of %1 at offset %2. Select a field to see how it is decoded.")
-                              .arg(countText(m_span.length, tr("byte"), tr("bytes")))
-                              .arg(m_span.offset)
-                              .toHtmlEscaped());
     }
-    for (const QString& line : recordFieldLines(*part, m_node)) {
-        html += paragraph(line.toHtmlEscaped());
-    }
-    const auto isHidden = [this](const Explanation& explained) {
-        const bool isPrefix = explained.part != AnnotationPart::Value && explained.part != AnnotationPart::Gap;
-        return !isPrefix && m_document->hides(explained.node);
-    };
-    for (const Explanation& explained : parts) {
-        html += isHidden(explained) ? hiddenHtml(palette) : linesHtml(explained.lines);
-    }
-    if (!parts.empty()) {
-        for (const std::string& remark : parts.front().remarks) {
-            html += paragraph(coloured(escaped(remark), palette.error));
-        }
+    // Problems come first, where a compact line has room for them.
+    for (const std::string& remark : parts.empty() ? std::vector<std::string>() : parts.front().remarks) {
+        lines.append(coloured(escaped(remark), palette.error));
     }
     if (m_node.parent().isValid()) {
-        html += messageRemarksHtml(root, m_span, palette);
+        lines += messageRemarksHtml(root, m_span, palette);
     }
-    return html;
+    if (isStruct) {
+        lines.append(tr("A structure of %1 at offset %2. Select a field to see how it is decoded.")
+                         .arg(countText(m_span.length, tr("byte"), tr("bytes")))
+                         .arg(m_span.offset)
+                         .toHtmlEscaped());
+    }
+    for (const QString& line : recordFieldLines(*part, m_node)) {
+        lines.append(line.toHtmlEscaped());
+    }
+    for (const Explanation& explained : parts) {
+        const bool isPrefix = explained.part != AnnotationPart::Value && explained.part != AnnotationPart::Gap;
+        if (!isPrefix && m_document->hides(explained.node)) {
+            lines.append(hiddenHtml(palette));
+            continue;
+        }
+        for (const ExplanationLine& line : explained.lines) {
+            lines.append(mono(escaped(line.bytes)) + QStringLiteral("&nbsp; ") + escaped(line.text));
+        }
+    }
+    return lines;
 }
 
 }  // namespace brokerscope

@@ -24,18 +24,24 @@ public:
     void explainRange(std::shared_ptr<const OpenDocument> document, ByteSpan span);
     void clearExplanation();
     void showAgain();  // secrets are shown or hidden now
+    // Two lines that do not wrap: what the field is, and what its bytes say.
+    void setCompact(bool isCompact);
+    int heightOfLines(int lines) const;
 
 protected:
     void changeEvent(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
 
 private:
-    QString rangeHtml(const Palette& palette) const;
-    QString fieldHtml(const Palette& palette) const;
+    // Paragraphs of HTML; the first is the heading.
+    QStringList rangeLines(const Palette& palette) const;
+    QStringList fieldLines(const Palette& palette) const;
 
     const SchemaRegistry& m_registry;
     std::shared_ptr<const OpenDocument> m_document;
     NodeRef m_node;  // invalid: a range
     ByteSpan m_span;
+    bool m_isCompact = false;
 };
 
 }  // namespace brokerscope

@@ -18,6 +18,19 @@ namespace {
 constexpr int kRowsOpenedAtOnce = 24;  // children of a row that is opened without being asked
 constexpr int kMostRowsOpened = 5000;  // at the wish for everything below a row, so that the window goes on
 
+// The elements of a longer array are read by their summaries.
+bool isElementOfList(const NodeRef& node) {
+    constexpr std::size_t kMaxOpenedElements = 3;
+    return node.isValid() && node.elementIndex() >= 0 && node.parent().childCount() > kMaxOpenedElements;
+}
+
+// Such as the settings of the one resource that was described: however long it is, it is what was asked for.
+bool isListOfOnlyElement(const NodeRef& node) {
+    return node.isValid() && node.kind() == NodeKind::Array && node.childCount() > 0 &&
+           node.child(0).kind() == NodeKind::Struct && node.parent().elementIndex() == 0 &&
+           node.parent().parent().childCount() == 1;
+}
+
 QString kindOfMessage(const std::shared_ptr<const ValueTree>& tree) {
     return tree == nullptr || tree->layouts.empty() ? QString()
                                                     : QString::fromStdString(tree->layouts.back()->spec->name);
@@ -116,11 +129,16 @@ void FieldTree::open(std::deque<QModelIndex> pending, int room, int mostChildren
         const QModelIndex index = pending.front();
         pending.pop_front();
         const int children = m_model.rowCount(index);
-        if (children == 0 && m_model.canFetchMore(index) && (given > 0 || isRecordsField(index))) {
+        const bool isAutomatic = mostChildren == kRowsOpenedAtOnce;
+        if (isAutomatic && isElementOfList(m_model.node(index))) {
+            continue;
+        }
+        const bool isWanted = given > 0 || isListOfOnlyElement(m_model.node(index));
+        if (children == 0 && m_model.canFetchMore(index) && (isWanted || isRecordsField(index))) {
             expand(index);
             m_model.fetchMore(index);
         }
-        if (children == 0 || (given == 0 && children > std::min(room, mostChildren))) {
+        if (children == 0 || (!isWanted && children > std::min(room, mostChildren))) {
             continue;
         }
         expand(index);

@@ -1,15 +1,15 @@
 #include "ui/inspector/find_bar.h"
 
-#include "ui/models/message/hidden_bytes.h"
+#include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/elided_label.h"
 #include "ui/widgets/font_follower.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>
 #include <QKeyEvent>
-#include <QLabel>
 #include <QLineEdit>
 #include <QToolButton>
 
@@ -19,23 +19,17 @@ namespace brokerscope {
 namespace {
 
 constexpr int kProgressMs = 100;  // a quick search is over before it says anything
-constexpr int kLeastLetters = 16;
+constexpr int kLeastLetters = 8;
 constexpr int kPerMilleToPercent = 10;
-
-std::size_t numberOfPart(const OpenDocument& document, const DocumentPart* part) {
-    const auto& parts = document.parts();
-    const auto found = std::ranges::find(parts, part);
-    return found == parts.end() ? 0 : static_cast<std::size_t>(found - parts.begin());
-}
-
-bool isOfFields(SearchMode mode) {
-    return mode == SearchMode::Field || mode == SearchMode::Value;
-}
 
 }  // namespace
 
 FindBar::FindBar(QWidget* parent)
-    : QWidget(parent), m_mode(new QComboBox), m_text(new QLineEdit), m_answer(new QLabel) {
+    : QWidget(parent)
+    , m_mode(new QComboBox)
+    , m_text(new QLineEdit)
+    , m_answer(new ElidedLabel({}, ElidedLabel::Rank::Muted))
+    , m_longAnswer(new ElidedLabel({}, ElidedLabel::Rank::Muted)) {
     m_mode->addItems({tr("Text"), tr("Hex"), tr("Field"), tr("Value"), tr("Offset")});
     m_mode->setAccessibleName(tr("Search mode"));
     m_text->setAccessibleName(tr("Find"));
@@ -51,8 +45,13 @@ FindBar::FindBar(QWidget* parent)
 }
 
 void FindBar::setUpButtons() {
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(Metrics::Margin, 4, Metrics::Margin, 4);
+    auto* rows = new QVBoxLayout(this);
+    rows->setContentsMargins(Metrics::Margin, 2, Metrics::Margin, 2);
+    rows->setSpacing(2);
+    auto* layout = new QHBoxLayout;
+    rows->addLayout(layout);
+    rows->addWidget(m_longAnswer);
+    m_answer->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     layout->addWidget(m_mode);
     layout->addWidget(m_text, 1);
     const auto addButton = [&](const QString& iconName, const QString& name, auto clicked) {
@@ -66,7 +65,7 @@ void FindBar::setUpButtons() {
     };
     addButton(QStringLiteral("chevron-up"), tr("Previous (Shift+Return)"), [this] { search(true); });
     addButton(QStringLiteral("chevron-down"), tr("Next (Return)"), [this] { search(false); });
-    layout->addWidget(m_answer);
+    layout->addWidget(m_answer, 1);
     m_stop = new QToolButton;
     m_stop->setText(tr("Stop"));
     m_stop->setToolTip(tr("Stop searching"));
@@ -86,10 +85,12 @@ void FindBar::open(SearchMode mode) {
 }
 
 void FindBar::setDocument(std::shared_ptr<OpenDocument> document, BufferId buffer) {
-    m_document = std::move(document);
-    m_buffer = m_document != nullptr ? numberOfPart(*m_document, m_document->wholeOf(buffer)) : 0;
-    m_position = {m_buffer, 0};
-    forget();
+    m_buffer = buffer;
+    if (document != m_document) {
+        m_document = std::move(document);
+        m_position.clear();
+        forget();
+    }
 }
 
 void FindBar::setTexts(FieldTexts texts) {
@@ -97,14 +98,23 @@ void FindBar::setTexts(FieldTexts texts) {
 }
 
 void FindBar::setPosition(const LinkedSelection& selection) {
-    const std::size_t part = selection.node ? selection.node->tree : m_buffer;
-    m_position = {part, selection.span.offset};
+    const NodeRef node = m_document != nullptr ? m_document->nodeOf(selection) : NodeRef();
+    if (!node.isValid()) {
+        m_position.clear();
+        return;
+    }
+    // A hit selects the field around it, and the next search must begin at the hit.
+    const BufferId buffer = m_document->partOf(node)->buffer;
+    const SearchPlace begin = searchPlaceOf(*m_document, buffer, node.span().offset);
+    const SearchPlace end = searchPlaceOf(*m_document, buffer, node.span().end());
+    if (m_position < begin || m_position >= end) {
+        m_position = begin;
+    }
 }
 
 void FindBar::updatePlaceholder() {
     const QString texts[] = {tr("Text in the bytes"), tr("Hex bytes such as 00 0b 6? (? matches any digit)"),
-                             tr("Part of a field name (includes expanded content)"),
-                             tr("Number or part of a displayed value (includes expanded content)"),
+                             tr("Part of a field name"), tr("Number or part of a displayed value"),
                              tr("Offset such as 43 or 0x2b")};
     m_text->setPlaceholderText(texts[m_mode->currentIndex()]);
     forget();
@@ -117,7 +127,11 @@ void FindBar::forget() {
 }
 
 void FindBar::say(const QString& text) {
-    m_answer->setText(text);
+    // What does not fit beside the text gets a line of its own.
+    const bool isLong = fontMetrics().horizontalAdvance(text) > m_answer->width();
+    m_answer->setText(isLong ? QString() : text);
+    m_longAnswer->setText(isLong ? text : QString());
+    m_longAnswer->setVisible(isLong);
     const bool isBusy = isSearching();
     m_stop->setVisible(isBusy && !text.isEmpty());
     if (!isBusy) {
@@ -126,7 +140,7 @@ void FindBar::say(const QString& text) {
 }
 
 QString FindBar::answer() const {
-    return m_answer->text();
+    return m_answer->text() + m_longAnswer->text();
 }
 
 void FindBar::showProgress() {
@@ -147,64 +161,38 @@ void FindBar::search(bool backwards) {
     if (m_document == nullptr || m_text->text().isEmpty()) {
         return;
     }
-    m_progress = std::make_shared<SearchProgress>(0);
-    SearchQuery query{
-        static_cast<SearchMode>(m_mode->currentIndex()), m_text->text(), m_position, m_buffer, backwards, m_texts};
-    if (!isWithin(query.from.part, query.mode)) {
-        query.from = {m_buffer, 0};
+    const auto mode = static_cast<SearchMode>(m_mode->currentIndex());
+    if (mode == SearchMode::Offset) {
+        take(searchOffset(*m_document, m_buffer, m_text->text()));
+        return;
     }
-    start(query, std::nullopt);
-}
-
-bool FindBar::isInSecret(const SearchQuery& query, const SearchHit& hit) const {
-    return (query.mode == SearchMode::Text || query.mode == SearchMode::Hex) &&
-           !hiddenBytes(*m_document, m_document->parts()[query.buffer]->buffer, hit.place.offset,
-                        hit.place.offset + hit.length)
-                .empty();
-}
-
-// A hit in a secret would tell it, letter by letter.
-void FindBar::start(const SearchQuery& query, std::optional<std::uint64_t> firstHidden) {
+    m_progress = std::make_shared<SearchProgress>(0);
+    const SearchQuery query{mode, m_text->text(), m_position, backwards, m_texts};
     m_work.start(
         this,
-        [parts = searchedParts(*m_document), query, progress = m_progress](const CancelToken& cancel) {
-            return searchMessage(parts, query, cancel, progress.get());
+        [searchable = searchableCopy(*m_document), query, progress = m_progress](const CancelToken& cancel) {
+            return searchMessage(*searchable, query, cancel, progress.get());
         },
-        [this, query, firstHidden](const Result<std::optional<SearchHit>>& hit) {
-            if (!hit || !*hit || !isInSecret(query, **hit)) {
-                take(hit);
-            } else if ((*hit)->place.offset == firstHidden) {
-                take(std::optional<SearchHit>());
-            } else {
-                SearchQuery next = query;
-                next.from = (*hit)->place;
-                start(next, firstHidden.value_or(next.from.offset));
-            }
-        });
+        [this](const Result<SearchResult>& result) { take(result); });
     m_progressTimer.start();
 }
 
-// Bytes are looked for in one buffer; a place in another one says nothing of where to begin.
-bool FindBar::isWithin(std::size_t part, SearchMode mode) const {
-    const auto& parts = m_document->parts();
-    return part < parts.size() && (isOfFields(mode) || parts[part]->buffer == parts[m_buffer]->buffer);
-}
-
-void FindBar::take(const Result<std::optional<SearchHit>>& hit) {
-    if (!hit) {
-        say(QString::fromStdString(hit.error().text()));
-    } else if (!*hit) {
-        say(!isOfFields(static_cast<SearchMode>(m_mode->currentIndex())) ? tr("no matches")
-            : m_mode->currentIndex() == static_cast<int>(SearchMode::Value)
-                ? tr("no matching value (collapsed content not searched)")
-                : tr("no matching field (collapsed content not searched)"));
-    } else {
-        // What is selected then may begin before the hit, and may lie in another buffer, which forgets what was said.
-        const SearchPlace place = (*hit)->place;
-        Q_EMIT found(**hit);
-        m_position = place;
-        say(tr("at offset %1").arg(place.offset));
+void FindBar::take(const Result<SearchResult>& result) {
+    if (!result) {
+        say(QString::fromStdString(result.error().text()));
+        return;
     }
+    QString text = tr("no matches");
+    if (const auto& hit = result->hit) {
+        m_position = hit->place;
+        Q_EMIT found(*hit);
+        text = hit->record.isEmpty() ? tr("at byte %1").arg(hit->place.back()) : hit->record;
+    }
+    if (result->skippedParts > 0) {
+        text = tr("%1; %2 not searched (not decodable)")
+                   .arg(text, countText(result->skippedParts, tr("part"), tr("parts")));
+    }
+    say(text);
 }
 
 void FindBar::close() {

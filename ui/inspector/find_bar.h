@@ -8,13 +8,14 @@
 #include <QWidget>
 
 class QComboBox;
-class QLabel;
 class QLineEdit;
 class QToolButton;
 
 namespace brokerscope {
 
-// One line for finding text, hex, a field's name or a value, and for going to an offset. Return finds the next,
+class ElidedLabel;
+
+// A bar for finding text, hex, a field's name or a value, and for going to an offset. Return finds the next,
 // Shift+Return the one before, Escape closes. The search runs on a thread of the pool; one that takes a while says how
 // far it is and can be stopped, and the next one, another text or another message stops it too. Hidden until it is
 // opened. GUI thread.
@@ -25,8 +26,7 @@ public:
     explicit FindBar(QWidget* parent = nullptr);
 
     void open(SearchMode mode);
-    // Fields are looked for in all that is opened of the document, bytes and offsets in one of its buffers. Null: in
-    // nothing.
+    // A search covers the whole document; an offset counts in that buffer. Null: there is nothing to search.
     void setDocument(std::shared_ptr<OpenDocument> document, BufferId buffer);
     void setTexts(FieldTexts texts);  // what values are called
     // Where the next search begins.
@@ -45,11 +45,7 @@ protected:
 private:
     void setUpButtons();
     void search(bool backwards);
-    // `firstHidden`: of the hits in hidden bytes that were passed over on the way here.
-    void start(const SearchQuery& query, std::optional<std::uint64_t> firstHidden);
-    bool isInSecret(const SearchQuery& query, const SearchHit& hit) const;
-    bool isWithin(std::size_t part, SearchMode mode) const;
-    void take(const Result<std::optional<SearchHit>>& hit);
+    void take(const Result<SearchResult>& result);
     void forget();
     void say(const QString& text);
     void showProgress();
@@ -58,14 +54,15 @@ private:
 
     std::shared_ptr<OpenDocument> m_document;
     std::optional<FieldTexts> m_texts;
-    std::size_t m_buffer = 0;  // number of the part that is the whole of it
+    BufferId m_buffer = BufferId::Main;
     SearchPlace m_position;
     LatestWork m_work;
     std::shared_ptr<SearchProgress> m_progress;
     QTimer m_progressTimer;
     QComboBox* m_mode;
     QLineEdit* m_text;
-    QLabel* m_answer;
+    ElidedLabel* m_answer;
+    ElidedLabel* m_longAnswer;
     QToolButton* m_stop = nullptr;
 };
 

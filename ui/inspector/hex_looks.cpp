@@ -47,7 +47,12 @@ void addMark(std::vector<HexMark>& marks, const Diagnostic& remark, std::uint64_
     if (remark.id == MessageId::OffsetsNotAssigned) {
         return;  // true of every Produce request, and it would underline all of its records
     }
-    const ByteSpan& span = remark.span;
+    // A note on a whole batch is no reason to underline all of it.
+    constexpr std::uint64_t kMaxNoteBytes = 16;
+    ByteSpan span = remark.span;
+    if (remark.severity == Severity::Note) {
+        span.length = std::min(span.length, kMaxNoteBytes);
+    }
     if (span.length > 0 && span.offset < to && span.end() > from) {
         marks.push_back({span.offset, span.length, severityOf(remark.severity)});
     }

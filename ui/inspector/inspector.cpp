@@ -2,6 +2,7 @@
 #include "ui/inspector/repair_bar.h"
 
 #include "ui/inspector/bytes_pane.h"
+#include "ui/inspector/explanation_strip.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/fields_and_bytes.h"
 #include "ui/inspector/find_bar.h"
@@ -59,7 +60,8 @@ void Inspector::setUpViews() {
     m_repairs = new RepairBar(m_registry, *this);
     layout->addWidget(m_repairs);
     layout->addWidget(m_stack, 1);
-    layout->addWidget(&m_navigator->findBar());
+    layout->addWidget(&m_bytes->strip());
+    m_bytes->strip().show();
     m_switch->setAccessibleName(tr("Message view"));
     connect(m_switch, &SegmentedControl::currentIndexChanged, this, [this] {
         updateShownPage();
@@ -69,8 +71,13 @@ void Inspector::setUpViews() {
     connect(m_bytes, &BytesPane::saved, this, &Inspector::pathHovered);
     connect(m_tree, &FieldTree::saveWanted, m_bytes, &BytesPane::saveBytes);
     connect(m_records, &RecordsPane::recordOpened, this, [this] { setView(View::TreeAndHex); });
-    connect(m_navigator, &MessageNavigator::bytesWanted, this, [this] { setView(View::TreeAndHex); });
-    connect(&m_navigator->findBar(), &FindBar::closed, m_tree, [this] { m_tree->setFocus(); });
+    connect(m_records, &RecordsPane::recordTextChanged, &m_bytes->strip(), &ExplanationStrip::setRecordText);
+    connect(m_navigator, &MessageNavigator::bytesWanted, this, [this] {
+        if (isAncestorOf(m_bytes)) {
+            setView(View::TreeAndHex);
+        }
+    });
+    connect(&m_navigator->findBar(), &FindBar::closed, this, &Inspector::focusView);
 }
 
 void Inspector::setUpActions() {

@@ -8,6 +8,7 @@
 #include "ui/models/message/open_document.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/json_colours.h"
 
 #include <QScrollBar>
 
@@ -25,6 +26,7 @@ JsonPane::JsonPane(QWidget* parent) : QPlainTextEdit(parent) {
     setFrameShape(QFrame::NoFrame);
     setLineWrapMode(NoWrap);
     followMonospaceFont(*this);
+    addJsonColours(*this);
     document()->setDocumentMargin(Metrics::Margin);
     setAccessibleName(tr("Message as JSON"));
     m_writing.setSingleShot(true);

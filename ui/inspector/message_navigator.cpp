@@ -34,6 +34,7 @@ MessageNavigator::MessageNavigator(const SchemaRegistry& registry, BytesPane& by
     , m_bookmarkMenu(new QMenu(tr("Bookmarks"), &bytes))
     , m_changes(new QUndoStack(this)) {
     m_find->setTexts(FieldTexts(registry));
+    bytes.addFindBar(m_find);
     setUpActions();
     connect(&bytes, &BytesPane::bufferShown, this, &MessageNavigator::followBytes);
     connect(m_find, &FindBar::found, this, &MessageNavigator::showHit);
@@ -76,12 +77,10 @@ void MessageNavigator::find(SearchMode mode) {
 }
 
 void MessageNavigator::showHit(const SearchHit& hit) {
-    if (hit.node.isValid()) {
-        m_link.select(m_bytes.document()->linkedTo(hit.node), this);
-    } else if (hit.length > 1) {
-        m_bytes.hexView().selectRange(hit.place.offset, hit.length);
+    if (hit.length == 0) {
+        m_bytes.selectField(hit.route);
     } else {
-        m_bytes.hexView().goTo(hit.place.offset);
+        m_bytes.selectBytes(hit.route, hit.place.back(), hit.length);
     }
 }
 

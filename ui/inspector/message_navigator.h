@@ -29,7 +29,7 @@ public:
     MessageNavigator(const SchemaRegistry& registry, BytesPane& bytes, SelectionLink& link);
 
     BytesPane& bytes() const { return m_bytes; }
-    FindBar& findBar() const { return *m_find; }  // for the owner to lay out; hidden until find()
+    FindBar& findBar() const { return *m_find; }  // in the bytes pane; hidden until find()
     // They stand in the menu of the bytes, and may in others. Their keys are the window's.
     const QList<QAction*>& actions() const { return m_actions; }
 

@@ -2,8 +2,8 @@
 
 #include "core/base/cancel_token.h"
 #include "core/base/error.h"
-#include "core/value/node_ref.h"
 #include "ui/models/base/field_texts.h"
+#include "ui/models/message/part_opening.h"
 
 #include <QString>
 
@@ -14,52 +14,48 @@
 
 namespace brokerscope {
 
-class OpenDocument;
-
 enum class SearchMode : int { Text, Hex, Field, Value, Offset };
 
-// One of the trees that are searched, and where it lies.
-struct SearchedPart {
-    std::shared_ptr<const ValueTree> tree;  // null: the bytes stayed raw
-    std::size_t parent = 0;                 // number of the part that the bytes are in; its own: it lies in none
-    NodeRef owner = {};                     // the parent's node whose bytes these are
-};
-// Parents before children, by their numbers in the document.
-using SearchedParts = std::vector<SearchedPart>;
-// What was opened of a document so far; holds the trees, not the document.
-SearchedParts searchedParts(const OpenDocument& document);
-
-// A place within a part: offsets of parts in different buffers cannot be compared.
-struct SearchPlace {
-    std::size_t part = 0;
-    std::uint64_t offset = 0;
-};
+// An offset in the message, then one in each buffer that was decompressed from the bytes there. Places compare in the
+// order in which they are searched. The empty one is before all others.
+using SearchPlace = std::vector<std::uint64_t>;
+SearchPlace searchPlaceOf(const OpenDocument& document, BufferId buffer, std::uint64_t offset);
 
 struct SearchQuery {
     SearchMode mode = SearchMode::Text;
     QString text;
-    SearchPlace from;        // the hit does not begin there, unless it is the only one
-    std::size_t buffer = 0;  // the part that is the whole of the buffer in which bytes and offsets are looked for
+    SearchPlace from;  // the hit does not begin there, unless it is the only one
     bool backwards = false;
     std::optional<FieldTexts> texts = {};  // what values are called, for Value
 };
 
 struct SearchHit {
     SearchPlace place;
-    std::uint64_t length = 0;
-    NodeRef node = {};  // valid where a field or a value was looked for
+    std::uint64_t length = 0;  // of a byte pattern; 0: a field was looked for
+    NodeRoute route;           // to the field, or to the root of the pattern's buffer
+    QString record;            // "orders-0, offset 17"; empty: the hit lies in no record
+};
+
+struct SearchResult {
+    std::optional<SearchHit> hit;
+    std::size_t skippedParts = 0;  // on the way to the hit: those that could not be decompressed or decoded whole
 };
 
 // How far a search is, told to whoever waits. Any thread.
 using SearchProgress = std::atomic<int>;  // per mille
 
+// What searchMessage() takes: the message with the secrets that the document hides, and nothing opened.
+std::shared_ptr<OpenDocument> searchableCopy(const OpenDocument& document);
+
 // The next place after `from` that has the text (UTF-8, ignoring ASCII case) or the hex pattern ("?" is any half byte),
-// or the next field, in the order of the rows with opened parts where they lie, whose name contains the text, or whose
-// value is that number, or reads so that it contains the text; wraps around at the end.
-// `backwards` looks for the one before. An offset is decimal or begins with 0x. Nothing where there is none, or where
-// the search was cancelled; an error says why the text cannot be looked for. Ends at the first hit. Large messages take
-// a while: work for a thread of the pool.
-Result<std::optional<SearchHit>> searchMessage(const SearchedParts& parts, const SearchQuery& query,
-                                               const CancelToken& cancel = {}, SearchProgress* progress = nullptr);
+// or the next field whose name contains the text, or whose value is that number, or reads so that it contains the text.
+// It wraps around at the end, and `backwards` looks for the one before. It covers all of the message, decompresses one
+// batch at a time, and never matches hidden bytes. There is no hit where it was cancelled; an error says why the text
+// cannot be looked for. Large messages take a while: work for a thread of the pool.
+Result<SearchResult> searchMessage(OpenDocument& searchable, const SearchQuery& query, const CancelToken& cancel = {},
+                                   SearchProgress* progress = nullptr);
+
+// The byte of a buffer at an offset that is decimal or begins with 0x. Errors: InvalidValue, ValueOutOfRange.
+Result<SearchResult> searchOffset(const OpenDocument& document, BufferId buffer, const QString& text);
 
 }  // namespace brokerscope

@@ -10,17 +10,14 @@
 #include "ui/models/message/record_sets.h"
 #include "ui/models/message/record_table_model.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/font_follower.h"
-#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QPlainTextEdit>
+#include <QScopedValueRollback>
 #include <QSignalBlocker>
-#include <QSplitter>
 #include <QTableView>
 #include <QVBoxLayout>
 
@@ -29,11 +26,11 @@ namespace {
 
 constexpr std::size_t kMostSets = 200;
 constexpr int kMostSpans = 1000;  // rows of remarks that are drawn over several columns
-constexpr int kTableShare = 3;
 
 QTableView* makeTable(RecordTableModel& model, QWidget* parent) {
     QTableView* table = makePlainTable(model, RecordsPane::tr("Records"), parent);
     table->setFrameShape(QFrame::NoFrame);
+    useCompactRows(*table);
     table->setItemDelegate(new RecordRowDelegate(table));
     growColumns(*table).setStretchedColumn(RecordTableModel::ValueColumn);
     return table;
@@ -49,37 +46,27 @@ QString controlSentence(const RecordList::Row& row) {
 RecordsPane::RecordsPane(SelectionLink& link, QWidget* parent)
     : QWidget(parent)
     , m_link(link)
-    , m_bar(new TitleBar({}, TitleBar::Height::Panel))
+    , m_bar(new TitleBar({}, TitleBar::Height::Header))
     , m_model(new RecordTableModel(this))
     , m_table(makeTable(*m_model, this))
     , m_chooser(new QComboBox(this))
     , m_form(new SegmentedControl({tr("Text"), tr("JSON"), tr("Hex")}, this))
     , m_controls(new QCheckBox(tr("Control records"), this))
-    , m_committed(new QCheckBox(tr("read_committed"), this))
-    , m_text(new QPlainTextEdit(this)) {
+    , m_committed(new QCheckBox(tr("read_committed"), this)) {
     setUpBar(*m_bar);
     m_model->setCopySource([this](const QModelIndex& cell) { return wholeContent(cell); });
-    m_text->setReadOnly(true);
-    m_text->setFrameShape(QFrame::NoFrame);
-    followMonospaceFont(*m_text);
-    m_text->document()->setDocumentMargin(Metrics::Margin);
-    m_text->setAccessibleName(tr("Selected record"));
-    m_text->setPlaceholderText(tr("Select a record to see its key, value and headers."));
-    auto* splitter = new QSplitter(Qt::Vertical, this);
-    splitter->addWidget(m_table);
-    splitter->addWidget(m_text);
-    splitter->setSizes({kTableShare * height(), height()});
-    splitter->setStretchFactor(0, kTableShare);
-    splitter->setStretchFactor(1, 1);
-    splitter->setChildrenCollapsible(false);
-    keepSizes(*splitter, "recordsPane/splitter");
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_bar);
-    layout->addWidget(splitter, 1);
+    layout->addWidget(m_table, 1);
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &RecordsPane::chooseRecord);
     connect(m_table, &QTableView::activated, this, &RecordsPane::recordOpened);
+    connect(&link, &SelectionLink::selectionChanged, this, [this](const LinkedSelection&, const QObject* origin) {
+        if (origin != this) {
+            followSelection();
+        }
+    });
 }
 
 void RecordsPane::setUpBar(TitleBar& bar) {
@@ -96,6 +83,7 @@ void RecordsPane::setUpBar(TitleBar& bar) {
     bar.addAfter(m_controls);
     bar.addAfter(m_committed);
     bar.addAfter(m_form);
+    m_form->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Ignored);
     connect(m_controls, &QCheckBox::toggled, this, &RecordsPane::showWhich);
     connect(m_committed, &QCheckBox::toggled, this, &RecordsPane::showWhich);
     connect(m_chooser, &QComboBox::currentIndexChanged, this, &RecordsPane::readSet);
@@ -125,6 +113,8 @@ void RecordsPane::setDocument(std::shared_ptr<OpenDocument> document) {
             if (m_set >= 0) {
                 readSet(m_set);
             }
+            m_record = {};
+            followSelection();
         });
     }
     if (isVisible()) {
@@ -163,20 +153,60 @@ void RecordsPane::fitToWidth() {
 
 void RecordsPane::findSets() {
     m_isRead = true;
-    m_sets = recordSetsOf(m_document != nullptr ? m_document->message() : nullptr, kMostSets);
+    m_sets.clear();
     {
         const QSignalBlocker quiet(m_chooser);
         m_chooser->clear();
-        for (const NodeRef& set : m_sets) {
-            const std::string path = set.path().empty() ? "batches" : set.path();
-            const std::string name = m_document->recordsName(set);
-            m_chooser->addItem(tr("%1 · %2").arg(visibleText(QString::fromStdString(name.empty() ? path : name)),
-                                                 countText(recordSetBytes(set).size(), tr("byte"), tr("bytes"))));
-            m_chooser->setItemData(m_chooser->count() - 1, QString::fromStdString(path), Qt::ToolTipRole);
+        for (const NodeRef& set : recordSetsOf(m_document != nullptr ? m_document->message() : nullptr, kMostSets)) {
+            addSet(set);
         }
     }
     m_chooser->setVisible(m_sets.size() > 1);
     readSet(m_sets.empty() ? -1 : 0);
+    followSelection();
+}
+
+void RecordsPane::addSet(const NodeRef& set) {
+    m_sets.push_back(set);
+    const std::string path = set.path().empty() ? "batches" : set.path();
+    const std::string name = m_document->recordsName(set);
+    m_chooser->addItem(tr("%1 · %2").arg(visibleText(QString::fromStdString(name.empty() ? path : name)),
+                                         countText(recordSetBytes(set).size(), tr("byte"), tr("bytes"))));
+    m_chooser->setItemData(m_chooser->count() - 1, QString::fromStdString(path), Qt::ToolTipRole);
+}
+
+// The record's text follows the selection even where the table was never shown.
+void RecordsPane::followSelection() {
+    const auto place =
+        m_document != nullptr ? recordAround(*m_document, m_document->nodeOf(m_link.selection())) : std::nullopt;
+    if (!place) {
+        if (!m_isRead && std::exchange(m_record, {}).isValid()) {
+            showChosen();
+        }
+        return;
+    }
+    if (place->node == m_record) {
+        return;
+    }
+    if (m_isRead) {
+        const auto isSet = [&place](const NodeRef& set) { return set.span() == place->set.span(); };
+        const auto set = std::ranges::find_if(m_sets, isSet) - m_sets.begin();
+        if (set == std::ssize(m_sets)) {
+            addSet(place->set);
+        }
+        m_chooser->setCurrentIndex(static_cast<int>(set));
+    }
+    m_wanted.reset();
+    m_chosen = Wanted{place->entry, place->record, false};
+    m_record = place->node;
+    showChosenRow();
+    showChosen();
+}
+
+// Leaves the selection of the other views as it is: it may be a field of that record.
+void RecordsPane::showChosenRow() {
+    const QScopedValueRollback following(m_isFollowing, true);
+    m_table->setCurrentIndex(m_chosen ? m_model->indexOf(m_chosen->entry, m_chosen->record) : QModelIndex());
 }
 
 void RecordsPane::readSet(int set) {
@@ -221,6 +251,7 @@ void RecordsPane::showList(std::shared_ptr<const RecordList> list) {
     m_model->setList(std::move(list));
     spanRemarks();
     showFacts();
+    showChosenRow();
 }
 
 // A remark is a sentence: it has the room from the second column up to the sizes.
@@ -291,6 +322,9 @@ void RecordsPane::showFacts() {
 }
 
 void RecordsPane::chooseRecord() {
+    if (m_isFollowing) {
+        return;
+    }
     const RecordList::Row* row = m_model->row(m_table->currentIndex());
     const bool isRemark = row != nullptr && row->kind == RecordList::Kind::Remark;
     m_wanted = row != nullptr ? std::optional(Wanted{row->entry, row->record, isRemark}) : std::nullopt;
@@ -320,21 +354,26 @@ void RecordsPane::selectWanted() {
 void RecordsPane::showChosen() {
     const RecordList::Row* row = m_model->row(m_table->currentIndex());
     if (row != nullptr && row->kind == RecordList::Kind::Remark) {
-        m_text->setPlainText(QString::fromStdString(row->says));
+        Q_EMIT recordTextChanged(QString::fromStdString(row->says));
         return;
     }
-    if (!m_record.isValid()) {
-        m_text->clear();
+    const auto place = m_record.isValid() ? recordAround(*m_document, m_record) : std::nullopt;
+    if (!place) {
+        Q_EMIT recordTextChanged({});
         return;
     }
     const RecordView record = recordViewOf(m_record);
-    const MaskRecord mask = maskOfSet();
+    const MaskRecord mask = m_document->recordMask(place->set);
     const auto masked = mask ? mask(record) : std::nullopt;
-    const bool isControl = row != nullptr && row->kind == RecordList::Kind::Control;
-    const QString text =
-        recordFullText(record, masked ? masked->view : record, static_cast<RecordText>(m_form->currentIndex()),
-                       isControl ? RecordsOrigin() : originOfSet());
-    m_text->setPlainText(isControl ? controlSentence(*row) + QStringLiteral("\n\n") + text : text);
+    const RecordsOrigin origin = place->isControl ? RecordsOrigin() : m_document->recordsOrigin(place->set);
+    // There is room to format JSON here, and what is not JSON stays text.
+    auto form = static_cast<RecordText>(m_form->currentIndex());
+    if (form == RecordText::Text && !origin.isDecoded()) {
+        form = RecordText::Json;
+    }
+    const QString text = recordFullText(record, masked ? masked->view : record, form, origin);
+    const bool isControlRow = row != nullptr && row->kind == RecordList::Kind::Control;
+    Q_EMIT recordTextChanged(isControlRow ? controlSentence(*row) + QStringLiteral("\n\n") + text : text);
 }
 
 QVariant RecordsPane::wholeContent(const QModelIndex& cell) const {

@@ -13,7 +13,6 @@
 
 class QCheckBox;
 class QComboBox;
-class QPlainTextEdit;
 class QTableView;
 
 namespace brokerscope {
@@ -23,10 +22,10 @@ class RecordTableModel;
 class SegmentedControl;
 class TitleBar;
 
-// The records of a message as a table, of one record set at a time, and the chosen one in full. Control records are
+// The records of a message as a table, of one record set at a time. Control records are
 // hidden until they are asked for; records of a Fetch answer may be shown as a committed reader is given them. Joined
-// to the other views by a SelectionLink: a chosen record is opened and selected there. Reads when it is first seen, on
-// a thread of the pool. GUI thread.
+// to the other views by a SelectionLink: a chosen record is opened and selected there, and the other way round. Reads
+// when it is first seen, on a thread of the pool. GUI thread.
 class RecordsPane : public QWidget {
     Q_OBJECT
 
@@ -41,7 +40,8 @@ public:
     TitleBar& titleBar() const { return *m_bar; }
 
 Q_SIGNALS:
-    void recordOpened();  // somebody wants to see the chosen record's bytes
+    void recordOpened();                          // somebody wants to see the chosen record's bytes
+    void recordTextChanged(const QString& text);  // the selected record in full; empty: none
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -57,7 +57,10 @@ private:
     void setUpBar(TitleBar& bar);
     void fitToWidth();
     void findSets();
+    void addSet(const NodeRef& set);
     void readSet(int set);
+    void followSelection();
+    void showChosenRow();
     MaskRecord maskOfSet() const;  // of the records that are shown
     RecordsOrigin originOfSet() const;
     void spanRemarks();
@@ -74,6 +77,7 @@ private:
     std::vector<NodeRef> m_sets;
     bool m_isRead = true;
     bool m_isNarrow = false;
+    bool m_isFollowing = false;  // the row is being set to what another view selected
     int m_set = -1;
     LatestWork m_reading;            // of that set
     std::optional<Wanted> m_wanted;  // being opened
@@ -87,7 +91,6 @@ private:
     SegmentedControl* m_form;
     QCheckBox* m_controls;
     QCheckBox* m_committed;
-    QPlainTextEdit* m_text;
 };
 
 }  // namespace brokerscope

@@ -59,9 +59,8 @@ void ApiDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, c
     text.state &= ~(QStyle::State_Selected | QStyle::State_MouseOver | QStyle::State_HasFocus);
     text.backgroundBrush = Qt::NoBrush;
     text.rect.adjust(index.column() == 0 ? kInset : 0, 0, index.column() == 0 ? 0 : -kInset, 0);
-    if (const auto failed = m_failures.find(index.data(ApiKeyRole).toInt());
-        !isFamily(index) && failed != m_failures.end()) {
-        icon(*failed ? QStringLiteral("error") : QStringLiteral("ok"), *failed ? IconRole::Error : IconRole::Ok)
+    if (!isFamily(index) && m_failures.contains(index.data(ApiKeyRole).toInt())) {
+        icon(QStringLiteral("error"), IconRole::Error)
             .paint(painter, text.rect.adjusted(text.rect.width() - kInset - Metrics::IconSize, 4, -kInset, -4));
         text.rect.adjust(0, 0, -Metrics::IconSize, 0);
     }

@@ -14,14 +14,14 @@ public:
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 
-    // By API key: whether its last response was a failure. Those that have one get a mark after their name.
-    QHash<int, bool>& failures() { return m_failures; }
+    // The keys of the APIs whose last response was a failure. They get a mark after their name.
+    QSet<int>& failures() { return m_failures; }
 
 protected:
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;
 
 private:
-    QHash<int, bool> m_failures;
+    QSet<int> m_failures;
 };
 
 }  // namespace brokerscope

@@ -20,6 +20,14 @@ void ElementTableModel::setNames(const EntityNames& names) {
     m_text.topics = [names](const Uuid& id) { return topicLookup(names)(id); };
 }
 
+void ElementTableModel::setMarks(QHash<QString, bool> marks) {
+    const bool isChanged = marks != m_marks;
+    m_marks = std::move(marks);
+    if (isChanged && rowCount() > 0 && columnCount() > 0) {
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
+    }
+}
+
 void ElementTableModel::setFilter(const QString& text) {
     m_query.filter = text.toStdString();
     update();
@@ -105,6 +113,11 @@ QVariant ElementTableModel::data(const QModelIndex& index, int role) const {
         return FieldTexts(*m_text.registry).value(cell);
     }
     const QString text = QString::fromStdString(m_text.value(cell));
+    if (role == Qt::DisplayRole && !m_marks.isEmpty()) {
+        if (const auto mark = m_marks.find(QString::fromStdString(cell.path())); mark != m_marks.end()) {
+            return (*mark ? tr("✓ %1") : tr("✗ %1")).arg(visibleText(text));
+        }
+    }
     return role == kCopyRole ? text : visibleText(text);
 }
 

@@ -20,6 +20,7 @@ public:
     // `body` may be invalid; a `path` that it lacks selects the default rows.
     void show(const NodeRef& body, const std::string& path, bool showsSecrets);
     void setNames(const EntityNames& names);
+    void setMarks(QHash<QString, bool> marks);  // by path: whether the field has the expected value
     void setFilter(const QString& text);
     void sort(int column, Qt::SortOrder order) override;  // by name, so it also applies to later messages
 
@@ -58,6 +59,7 @@ private:
     CellText m_text;
     Query m_query;
     Rows m_shown;
+    QHash<QString, bool> m_marks;
     LatestWork m_work;
 };
 

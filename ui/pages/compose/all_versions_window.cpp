@@ -73,17 +73,17 @@ void AllVersionsWindow::take(const SendResult& result) {
     const Exchange& exchange = *result.exchange;
     const int row = m_rows->rowCount();
     const int version = wanted().versions.min + row;
-    // What this version could not say is often why it was refused.
-    QStringList remarks{result.remarks.empty() ? QString() : QString::fromStdString(result.remarks.front().text()),
-                        summaryText(registry, exchange)};
-    remarks.removeAll(QString());
-    const QString remark = remarks.isEmpty() ? versionStory(registry, wanted().request.apiKey, version).line
-                                             : remarks.join(QStringLiteral(" · "));
+    QStringList notes{summaryText(registry, exchange), versionStory(registry, wanted().request.apiKey, version).line};
+    // What this version could not express is often why it was refused.
+    if (hasProblem(exchange) && !result.remarks.empty()) {
+        notes.prepend(QString::fromStdString(result.remarks.front().text()));
+    }
+    notes.removeAll(QString());
     m_results.push_back(result);
     m_against->addItem(QStringLiteral("v%1").arg(version));
     m_rows->addTexts({m_against->itemText(row + 1), bytesCountText(exchange.requestBytes()),
                       bytesCountText(exchange.responseBytes()), millisText(timingOf(exchange.times).totalMs),
-                      outcomeText(registry, exchange), remark});
+                      outcomeText(registry, exchange), notes.join(QStringLiteral(" · "))});
     m_rows->item(row, kVersionOutcomeColumn)->setData(hasProblem(exchange), Qt::UserRole);
     if (m_results.size() == count() && !m_table->selectionModel()->hasSelection()) {
         m_table->selectRow(row);

@@ -73,7 +73,12 @@ void ApiPanel::setUpView() {
 }
 
 void ApiPanel::markResponse(int apiKey, bool hasFailed) {
-    static_cast<ApiDelegate*>(m_view->itemDelegate())->failures()[apiKey] = hasFailed;
+    QSet<int>& failures = static_cast<ApiDelegate*>(m_view->itemDelegate())->failures();
+    if (hasFailed) {
+        failures.insert(apiKey);
+    } else {
+        failures.remove(apiKey);
+    }
     m_view->viewport()->update();
 }
 

@@ -4,12 +4,15 @@
 #include "core/topology/node_values.h"
 #include "core/value/overlay_values.h"
 #include "core/workbench/collections/detail/chain_answer.h"
+#include "ui/inspector/element_table_pane.h"
 #include "ui/inspector/field_delegate.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
+#include "ui/pages/compose/answer_views.h"
 #include "ui/pages/compose/collections/collection_model.h"
+#include "ui/pages/compose/response_panel.h"
 
 #include <QContextMenuEvent>
 #include <QInputDialog>
@@ -33,10 +36,14 @@ QString markText(const ConditionResult& result) {
 
 }  // namespace
 
-AssertionList::AssertionList(CurrentTab& current, Inspector& response, std::function<VariableScope()> variables)
-    : ProblemList(&response), m_current(current), m_response(response), m_variables(std::move(variables)) {
+AssertionList::AssertionList(CurrentTab& current, ResponsePanel& panel, std::function<VariableScope()> variables)
+    : ProblemList(&panel.inspector())
+    , m_current(current)
+    , m_panel(panel)
+    , m_response(panel.inspector())
+    , m_variables(std::move(variables)) {
     setAccessibleName(tr("Assertions"));
-    response.addBelowTitle(this);
+    m_response.addBelowTitle(this);
     hide();
     connect(this, &ProblemList::heightsChanged, this, [this] { setFixedHeight(heightFor(kShownAssertions)); });
     connect(this, &ProblemList::placeWanted, this, [this](const QVariant& position) {
@@ -44,7 +51,8 @@ AssertionList::AssertionList(CurrentTab& current, Inspector& response, std::func
             m_response.goToPath(QString::fromStdString(fields.front().path()));
         }
     });
-    connect(&response.fieldTree(), &FieldTree::menuOpening, this, &AssertionList::addFieldActions);
+    connect(&panel.views().table(), &ElementTablePane::menuOpening, this, &AssertionList::addFieldActions);
+    connect(&m_response.fieldTree(), &FieldTree::menuOpening, this, &AssertionList::addFieldActions);
 }
 
 std::vector<AssertionList::Checked> AssertionList::check(const std::vector<std::string>& assertions,
@@ -102,9 +110,13 @@ void AssertionList::refresh(bool isNew) {
     setProblems(shown);
     setVisible(!shown.isEmpty());
     markFields();
+    m_panel.showFailedAssertions(static_cast<std::size_t>(std::ranges::count_if(
+        m_checked, [](const Checked& checked) { return checked.result && !checked.result->ok; })));
     const auto failed = std::ranges::find_if(
         m_checked, [](const Checked& checked) { return !checked.fields.empty() && !checked.result->ok; });
-    if (isNew && failed != m_checked.end() && m_response.view() == Inspector::View::TreeAndHex) {
+    const bool showsMarks =
+        m_response.view() == Inspector::View::TreeAndHex || m_response.view() == m_panel.views().tableView();
+    if (isNew && failed != m_checked.end() && showsMarks) {
         m_response.goToPath(QString::fromStdString(failed->fields.front().path()));
     }
 }
@@ -172,6 +184,11 @@ void AssertionList::markFields() {
             }
         }
     }
+    QHash<QString, bool> cells;
+    for (auto mark = marks.cbegin(); mark != marks.cend(); ++mark) {
+        cells.insert(mark.key(), mark->isGood);
+    }
+    m_panel.views().table().model().setMarks(std::move(cells));
     m_response.fieldTree().delegate().setMarks(std::move(marks));
     m_response.fieldTree().viewport()->update();
 }

@@ -9,14 +9,15 @@ class QMenu;
 namespace brokerscope {
 
 class Inspector;
+class ResponsePanel;
 
-// The assertions of the current tab, above its response. It marks their fields in the response's tree, and adds the
-// items for them to that tree's menu. GUI thread. It borrows its arguments.
+// The assertions of the current tab, above its response. It marks their fields in the tree and the table, adds
+// the items for them to those menus, and makes the headline fail. GUI thread. It borrows its arguments.
 class AssertionList : public ProblemList {
     Q_OBJECT
 
 public:
-    AssertionList(CurrentTab& current, Inspector& response, std::function<VariableScope()> variables);
+    AssertionList(CurrentTab& current, ResponsePanel& panel, std::function<VariableScope()> variables);
 
     // For the response that the tab shows. A new one is scrolled to its first field that fails.
     void refresh(bool isNew = false);
@@ -44,6 +45,7 @@ private:
     void replace(std::size_t position, const std::string& assertion);  // at the end, it adds; empty, it removes
 
     CurrentTab& m_current;
+    ResponsePanel& m_panel;
     Inspector& m_response;
     std::function<VariableScope()> m_variables;
     std::vector<Checked> m_checked;

@@ -1,6 +1,7 @@
 #include "ui/pages/compose/compose_controller.h"
 
 #include "core/value/json_reader.h"
+#include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
 #include "ui/hexview/hex_view.h"
@@ -56,6 +57,8 @@ ComposeController::ComposeController(PageContext& context)
     connect(m_page, &ComposePage::connectWanted, this, &ComposeController::requestConnect);
     connect(m_page, &ComposePage::pathHovered, &context.status, &StatusLine::setPath);
     connect(&m_page->response().views(), &AnswerViews::bytesWanted, this, &PageController::comparisonRequested);
+    connect(&m_page->conversation(), &ConversationPanel::fieldsFilled, &m_page->request().form(),
+            &DraftForm::scrollToLastOf);
     connect(&m_page->conversation(), &ConversationPanel::timelineWanted, this,
             [this](const QString& group) { go({.page = Page::Groups, .object = {group}, .source = SourceId::Live}); });
     QUndoStack* const bookmarks = &m_page->response().inspector().navigator().changes();

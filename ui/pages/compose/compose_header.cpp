@@ -57,7 +57,10 @@ ComposeHeader::ComposeHeader(const SchemaRegistry& registry, QWidget* parent)
     , m_version(new QLabel(this))
     , m_target(new TargetBox(this))
     , m_steps(new StepRow(this)) {
-    followFont(*this, [this] { m_version->setFont(headingFont()); });
+    followFont(*this, [this] {
+        m_version->setFont(headingFont());
+        setMinimumHeight(m_slider->sizeHint().height());  // also while the slider is hidden
+    });
     m_slider->setMaximumWidth(kSliderWidth);
     connect(m_slider, &VersionSlider::versionChanged, this, [this](int version) {
         updateVersion();
@@ -184,6 +187,7 @@ void ComposeHeader::updateSlider() {
     }
     const QSignalBlocker blocker(m_slider);
     m_slider->setVersions(api->request.min, composableVersions(m_registry, *api).max);
+    m_slider->setVisible(composableVersions(m_registry, *api).max > api->request.min);
     markVersions(*m_slider, m_registry, *api);
     m_slider->setFirstFlexible(api->flexibleSince ? std::optional<int>(*api->flexibleSince) : std::nullopt);
     if (m_view.versions) {

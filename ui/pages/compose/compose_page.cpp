@@ -90,7 +90,7 @@ ComposePage::~ComposePage() {
 
 void ComposePage::createParts() {
     m_tabs = new TabController(m_current, *m_request, target(), *m_delivery, m_response->inspector(), this);
-    m_assertions = new AssertionList(m_current, m_response->inspector(), [this] { return m_collection->variables(); });
+    m_assertions = new AssertionList(m_current, *m_response, [this] { return m_collection->variables(); });
     m_response->inspector().addBelowTitle(&m_response->outcome());  // above the assertions
     m_opener = new ExchangeOpener(m_current, *m_tabs, *m_messages, this);
     m_panes = new ComposePanes(*m_request, *m_response, m_current.names(), this);
@@ -264,7 +264,6 @@ void ComposePage::showTab() {
     m_request->clearVersionMarks();
     followBytes();
     m_response->clear({});
-    m_response->inspector().setView(static_cast<Inspector::View>(tab().responseView));
     showResponse();
     m_panes->showSide(ComposePanes::Request);
     warnOfTypedAddress();

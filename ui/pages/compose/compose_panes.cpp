@@ -2,6 +2,7 @@
 
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
+#include "ui/inspector/explanation_strip.h"
 #include "ui/inspector/inspector.h"
 #include "ui/inspector/message_navigator.h"
 #include "ui/models/base/field_texts.h"
@@ -19,6 +20,7 @@
 #include <QApplication>
 #include <QGridLayout>
 #include <QTimer>
+#include <QToolButton>
 
 namespace brokerscope {
 
@@ -26,8 +28,8 @@ namespace {
 
 constexpr int kRequestShare = 5'300;
 constexpr int kResponseShare = 4'700;
-constexpr double kLowerShare = 0.315;
-constexpr double kLowerShareOfBytes = 0.58;
+constexpr double kBytesShareOfWindow = 0.28;
+constexpr int kMinResponseWidth = 300;
 
 QGridLayout* makePaneGrid() {
     auto* pane = new QFrame;
@@ -43,18 +45,21 @@ QGridLayout* makePaneGrid() {
 }  // namespace
 
 ComposePanes::ComposePanes(RequestPane& request, ResponsePanel& response, const EntityNames& names, QWidget* parent)
-    : QSplitter(Qt::Vertical, parent)
+    : QWidget(parent)
     , m_request(request)
     , m_response(response)
     , m_names(names)
+    , m_requestAndBytes(new QSplitter(Qt::Vertical))
     , m_side(new SegmentedControl({tr("Request"), tr("Response")}))
     , m_title(new TitleBar({}, TitleBar::Height::Header))
     , m_bytes(new QStackedWidget)
     , m_explanations(new QStackedWidget)
     , m_record(new QPushButton(tr("Open this record in Topics"))) {
     auto* messages = new QSplitter(Qt::Horizontal, this);
-    auto* details = new QSplitter(Qt::Horizontal, this);
-    messages->addWidget(&request);
+    messages->addWidget(m_requestAndBytes);
+    m_requestAndBytes->addWidget(&request);
+    m_requestAndBytes->addWidget(makeBytes());
+    m_requestAndBytes->setStretchFactor(0, 1);
     auto* right = new QVBoxLayout(new QWidget(messages));
     right->setContentsMargins({});
     right->addWidget(&response);
@@ -62,39 +67,42 @@ ComposePanes::ComposePanes(RequestPane& request, ResponsePanel& response, const 
     m_preview->titleBar().addAfter(new MaximizeButton(*m_preview));
     right->addWidget(m_preview);
     connect(m_preview, &PreviewPane::askingChanged, this, &ComposePanes::followQuestion);
-    QWidget* explanation = makeExplanation();
-    details->addWidget(makeBytes());
-    details->addWidget(explanation);
-    for (QSplitter* splitter : {messages, details, static_cast<QSplitter*>(this)}) {
+    // Fixed minimums, so that no label moves the divider.
+    m_requestAndBytes->setMinimumWidth(request.minimumWidth());
+    right->parentWidget()->setMinimumWidth(kMinResponseWidth);
+    for (QSplitter* splitter : {messages, m_requestAndBytes}) {
         splitter->setChildrenCollapsible(false);
         splitter->setHandleWidth(Metrics::Spacing / 2);
     }
     messages->setSizes({kRequestShare, kResponseShare});
-    details->setSizes({kRequestShare, kResponseShare});
     keepSizes(*messages, "compose/sides");
-    keepSizes(*details, "compose/details");
-    keepSizes(*this, "compose/rows");
+    keepSizes(*m_requestAndBytes, "compose/rows");
+    setUpExplanations();
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->setSpacing(Metrics::Spacing / 2);
+    layout->addWidget(messages, 1);
+    layout->addWidget(m_explanations);
     followSides();
-    connect(this, &QSplitter::splitterMoved, this, [this] { m_isDragged = true; });
-    connect(&request, &RequestPane::editingBytesChanged, this, &ComposePanes::fitRows);
+    connect(m_requestAndBytes, &QSplitter::splitterMoved, this, [this] { m_isDragged = true; });
     followFont(*this, [this] { QTimer::singleShot(0, this, &ComposePanes::fitRows); });
 }
 
 void ComposePanes::resizeEvent(QResizeEvent* event) {
-    QSplitter::resizeEvent(event);
+    QWidget::resizeEvent(event);
     fitRows();
 }
 
-// The hex pane has eight rows or its share, which is larger while the bytes are what is edited.
+// The hex pane has eight rows, or its share of the window: a message above the panes does not change that.
 void ComposePanes::fitRows() {
     if (m_isDragged) {
         return;
     }
     const int eightRows =
         m_title->minimumHeight() + m_request.bytes().hexView().sizeHint().height() + (Metrics::Spacing / 2);
-    const double share = m_request.isEditingBytes() ? kLowerShareOfBytes : kLowerShare;
-    const int lower = std::max(eightRows, qRound(share * height()));
-    setSizes({std::max(1, height() - handleWidth() - lower), lower});
+    const int lower = std::max(eightRows, qRound(kBytesShareOfWindow * window()->height()));
+    const int room = m_requestAndBytes->height() - m_requestAndBytes->handleWidth();
+    m_requestAndBytes->setSizes({std::max(1, room - lower), lower});
 }
 
 QWidget* ComposePanes::makeBytes() {
@@ -110,23 +118,27 @@ QWidget* ComposePanes::makeBytes() {
     return grid->parentWidget();
 }
 
-QWidget* ComposePanes::makeExplanation() {
-    QGridLayout* grid = makePaneGrid();
-    m_explanations->addWidget(m_request.bytes().takeExplanation());
-    m_explanations->addWidget(m_response.inspector().bytesPane().takeExplanation());
-    m_explanations->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+void ComposePanes::setUpExplanations() {
+    BytesPane& responseBytes = m_response.inspector().bytesPane();
+    for (BytesPane* pane : {&m_request.bytes(), &responseBytes}) {
+        pane->hideTitle();
+        m_explanations->addWidget(&pane->strip());
+    }
+    m_request.bytes().strip().show();
+    m_explanations->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    QToolButton* ofRequest = &m_request.bytes().strip().more();
+    QToolButton* ofResponse = &responseBytes.strip().more();
+    connect(ofRequest, &QToolButton::toggled, ofResponse, &QToolButton::setChecked);
+    connect(ofResponse, &QToolButton::toggled, ofRequest, &QToolButton::setChecked);
     m_record->setFlat(true);
     m_record->setIcon(icon(QStringLiteral("topics"), IconRole::Accent));
-    grid->addWidget(m_explanations, 0, 0);
-    grid->addWidget(new MaximizeButton(*grid->parentWidget()), 0, 1, Qt::AlignTop);
-    grid->addWidget(m_record, 1, 0, Qt::AlignLeft);
+    responseBytes.strip().addButton(m_record);
     connect(m_record, &QPushButton::clicked, this, [this] {
         const NodeRef offset = selectedOffset();
         if (const auto entry = partitionEntry(offset.parent(), topicLookup(m_names))) {
             Q_EMIT recordRequested(QString::fromStdString(entry->topic), entry->partition, offset.node().integer);
         }
     });
-    return grid->parentWidget();
 }
 
 void ComposePanes::followSides() {

@@ -16,9 +16,9 @@ class ResponsePanel;
 class SegmentedControl;
 class TitleBar;
 
-// The four panes of Compose: request and response, and below them the bytes and the explanation of whichever has the
-// focus. GUI thread. `names` must outlive it.
-class ComposePanes : public QSplitter {
+// The panes of Compose: the request above the bytes, the response beside both, and the explanation below all. Bytes and
+// explanation are those of whichever has the focus. GUI thread. `names` must outlive it.
+class ComposePanes : public QWidget {
     Q_OBJECT
 
 public:
@@ -39,7 +39,7 @@ protected:
 
 private:
     QWidget* makeBytes();
-    QWidget* makeExplanation();
+    void setUpExplanations();
     void followSides();
     void followQuestion(bool isAsking);
     void fitRows();
@@ -49,6 +49,7 @@ private:
     RequestPane& m_request;
     ResponsePanel& m_response;
     const EntityNames& m_names;
+    QSplitter* m_requestAndBytes;
     SegmentedControl* m_side;
     TitleBar* m_title;
     QStackedWidget* m_bytes;

@@ -17,11 +17,7 @@ ComposeSide::ComposeSide(const QList<List>& lists, QWidget* parent)
     }
     m_choice->setItems(names);
     m_choice->setAccessibleName(tr("Request lists"));
-    connect(m_choice, &SegmentedControl::currentIndexChanged, this, [this](int index) {
-        constexpr int kMinDetailedListWidth = 270;  // the first list has only names
-        m_lists->setCurrentIndex(index);
-        setMinimumWidth(index == 0 ? 0 : kMinDetailedListWidth);
-    });
+    connect(m_choice, &SegmentedControl::currentIndexChanged, m_lists, &QStackedWidget::setCurrentIndex);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, Metrics::Spacing, 0, 0);
     layout->setSpacing(Metrics::Spacing);
@@ -42,7 +38,8 @@ QWidget* ComposeSide::shown() const {
 }
 
 QSize ComposeSide::sizeHint() const {
-    return {m_lists->widget(0)->sizeHint().width(), QWidget::sizeHint().height()};
+    constexpr int kListWidth = 250;  // the same for every list, so that the panes beside it stay
+    return {std::max(kListWidth, m_lists->widget(0)->sizeHint().width()), QWidget::sizeHint().height()};
 }
 
 }  // namespace brokerscope

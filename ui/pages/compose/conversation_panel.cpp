@@ -269,6 +269,7 @@ void ConversationPanel::openStep(const SharedConversation& conversation, const s
         origins.insert(QString::fromStdString(path), tr("from %1").arg(QString::fromStdString(api)));
     }
     m_current.draft().setOrigins(origins);
+    Q_EMIT fieldsFilled(origins.keys());
     if (!m_parts.send.isEnabled() || !m_parts.confirmation.askIfNeeded()) {
         m_parts.send.setFocus(Qt::OtherFocusReason);
     }

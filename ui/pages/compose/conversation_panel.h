@@ -44,6 +44,7 @@ Q_SIGNALS:
     void timelineWanted(const QString& group);
     void responded(int apiKey, bool hasFailed);
     void cleared();
+    void fieldsFilled(const QStringList& paths);  // of a step that was just opened
     void collectionCreated(const brokerscope::CollectionTemplate& collection);
 
 private:

@@ -70,7 +70,6 @@ RequestPane::RequestPane(const ReadingContext& context, DraftModel& draft, QWidg
     boxLayout->setContentsMargins(0, 0, 0, 0);
     boxLayout->setSpacing(0);
     boxLayout->addWidget(m_bytes, 1);
-    boxLayout->addWidget(&m_navigator->findBar());
     boxLayout->addWidget(m_byteTools);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -183,7 +182,7 @@ void RequestPane::setUpBytes() {
 
 bool RequestPane::isKeyboardInBytes() const {
     const QWidget* focused = window()->focusWidget();
-    return focused == m_read || m_bytes->isAncestorOf(focused) || m_navigator->findBar().isAncestorOf(focused);
+    return focused == m_read || m_bytes->isAncestorOf(focused);
 }
 
 void RequestPane::setUpByteEditing() {

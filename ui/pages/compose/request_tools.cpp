@@ -289,8 +289,11 @@ void RequestTools::takePasted(const Result<PastedRequest>& pasted) {
     }
     QStringList remarks;
     std::ranges::transform(pasted->remarks, std::back_inserter(remarks), &QString::fromStdString);
-    m_parts.messages.showMessage(remarks.isEmpty() ? StatusKind::Ok : StatusKind::Warning,
-                                 tr("Pasted %1.").arg(QString::fromStdString(pasted->what)), remarks.join(u'\n'));
+    m_parts.messages.clear();
+    if (!remarks.isEmpty()) {
+        m_parts.messages.showMessage(StatusKind::Warning, tr("Pasted %1.").arg(QString::fromStdString(pasted->what)),
+                                     remarks.join(u'\n'));
+    }
     Q_EMIT requestPasted();
 }
 

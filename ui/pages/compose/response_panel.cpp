@@ -1,20 +1,20 @@
 #include "ui/pages/compose/response_panel.h"
 
+#include "core/exchange/exchange_info.h"
 #include "core/schema/api_keys.h"
 #include "core/text/detail/cell_text.h"
+#include "core/text/detail/message_table.h"
 #include "core/text/error_texts.h"
 #include "core/text/missing_acl.h"
 #include "core/topology/node_values.h"
 #include "core/workbench/detail/write_outcome.h"
 #include "ui/inspector/element_table_pane.h"
 #include "ui/inspector/field_tree.h"
-#include "ui/inspector/inspector.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
 #include "ui/models/message/record_sets.h"
 #include "ui/pages/compose/answer_views.h"
 #include "ui/pages/compose/history/history_model.h"
-#include "ui/pages/compose/response_headline.h"
 #include "ui/parts/exchange_documents.h"
 #include "ui/parts/exchange_texts.h"
 #include "ui/parts/failure_notice.h"
@@ -26,12 +26,14 @@
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"
 
+#include <QScopedValueRollback>
 #include <QVBoxLayout>
 
 namespace brokerscope {
 namespace {
 
 constexpr int kViewSwitchPadding = 18;  // pixels, for all items together
+constexpr int kMinTitleLetters = 48;    // the heading and the views, whatever they are at the moment
 
 // Empty if the response has none. The limit only keeps a hostile or huge response from filling the window.
 QString brokerMessageText(const SendResult& result) {
@@ -65,6 +67,16 @@ QString errorAdvice(const ReadingContext& context, const SendResult& result) {
     return QString::fromStdString(errorText(code).text + ' ' + errorText(code).hint);
 }
 
+// Whether its table has several rows. A member's response is about the member, whatever arrays it has.
+bool isListResponse(const std::shared_ptr<const ValueTree>& response) {
+    constexpr std::size_t kMaxCountedNodes = 10'000;  // only a list has more
+    const NodeRef body = response->hasErrors() ? NodeRef() : bodyOf(response);
+    if (!body.isValid() || body.kind() != NodeKind::Struct || body.findField("memberId")) {
+        return false;
+    }
+    return response->nodes.size() > kMaxCountedNodes || MessageTable::of(body)->rowCount() > 1;
+}
+
 }  // namespace
 
 ResponsePanel::ResponsePanel(const ReadingContext& context, QWidget* parent)
@@ -77,7 +89,7 @@ ResponsePanel::ResponsePanel(const ReadingContext& context, QWidget* parent)
     setFrameShape(QFrame::StyledPanel);
     layout->addWidget(m_inspector);
     m_meaning = new MessageBar(this);
-    m_meaning->setNarrow();
+    m_meaning->setHeadline();
     m_meaning->hideCloseButton();
     m_meaning->emphasizeErrors();
     // Six views would leave no room for the broker and the latency.
@@ -86,6 +98,15 @@ ResponsePanel::ResponsePanel(const ReadingContext& context, QWidget* parent)
     const auto fitViews = [views] { views->setMaximumWidth(views->minimumSizeHint().width() + kViewSwitchPadding); };
     followFont(*views, fitViews);
     connect(m_inspector, &Inspector::shownChanged, views, fitViews);
+    connect(views, &SegmentedControl::currentIndexChanged, this, [this] {
+        if (!m_isShowingResult) {
+            m_chosenViews[m_answered.value_or(m_inForm).apiKey] = m_inspector->view();
+        }
+    });
+    connect(m_meaning, &MessageBar::cleared, this, [this] { m_withoutAssertions.reset(); });
+    TitleBar* title = &m_inspector->titleBar();
+    title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    followFont(*title, [title] { title->setMinimumWidth(kMinTitleLetters * title->fontMetrics().averageCharWidth()); });
     setUpStepper();
     m_inspector->addBelowTitle(m_meaning);
     m_inspector->fieldTree().setHeaderHidden(true);
@@ -188,29 +209,33 @@ void ResponsePanel::showResult(const SendResult& result, const QString& when) {
     showFailure(m_inspector->emptyPage(), exchange,
                 when.isEmpty() ? tr("The request is kept in the form.") : QString());
     const auto answer = documentsOf(m_context, exchange, {result.request, result.response}).response;
+    const QScopedValueRollback showing(m_isShowingResult, true);
     m_views->take(exchange, answer);
-    showDocument(answer);
+    m_inspector->setDocument(answer);
+    if (answer != nullptr) {
+        m_inspector->setView(viewFor(*answer));
+    }
 }
 
-// In the tree, the values of records are several levels down.
-void ResponsePanel::showDocument(const std::shared_ptr<OpenDocument>& document) {
+Inspector::View ResponsePanel::viewFor(const OpenDocument& document) const {
     using enum Inspector::View;
-    const Inspector::View before = m_inspector->view();
-    if (m_hasRecords) {
-        m_opensRecords = before == Records;
+    const bool hasRecords = document.errors().empty() && !recordSetsOf(document.message(), 1).empty();
+    const auto chosen = m_chosenViews.find(m_exchange->apiKey.value_or(-1));
+    if (chosen != m_chosenViews.end() && (chosen->second != Records || hasRecords)) {
+        return chosen->second;
     }
-    m_hasRecords = document != nullptr && document->errors().empty() && !recordSetsOf(document->message(), 1).empty();
-    m_inspector->setDocument(document);
-    if (before == TreeAndHex || before == Records) {
-        m_inspector->setView(m_hasRecords && m_opensRecords ? Records : TreeAndHex);
+    if (hasRecords) {
+        return Records;
     }
+    return isListResponse(document.message()) ? m_views->tableView() : TreeAndHex;
 }
 
 void ResponsePanel::showMeaning(const SendResult& result) {
     const SchemaRegistry& registry = m_context.registry();
     const Exchange& exchange = *result.exchange;
-    const QString info = visibleText(responseHeadline(registry, result, m_names));
     const QString outcome = outcomeText(registry, exchange);
+    const std::string line = exchangeInfoOfTrees(registry, exchange, result.request, result.response);
+    const QString info = visibleText(line.empty() ? outcome : QString::fromStdString(line));
     const WriteOutcome write = writeOutcomeOf(registry, result);
     const QString writeText = QString::fromUtf8(writeOutcomeText(write));
     if (exchange.failure) {
@@ -223,13 +248,12 @@ void ResponsePanel::showMeaning(const SendResult& result) {
     } else {
         const StatusKind kind = outcomeKind(exchange);
         const QString advice = exchange.errors.isEmpty() ? QString() : errorAdvice(m_context, result);
-        QStringList lines{brokerMessageText(result), info, (writeText + u' ' + advice).trimmed()};
+        QStringList lines{brokerMessageText(result), (writeText + u' ' + advice).trimmed()};
         lines.removeAll(QString());
-        m_meaning->showMessage(kind == StatusKind::Neutral ? StatusKind::Info : kind, lines.value(0),
-                               lines.mid(1).join(u'\n'));
+        m_meaning->showMessage(kind == StatusKind::Neutral ? StatusKind::Info : kind, info, lines.join(u'\n'));
     }
     const bool hasDiagnostics = exchange.unread > 0 || (exchange.errors.isEmpty() && exchange.responseDiagnostics > 0);
-    if (hasDiagnostics && !exchange.failure && !info.contains(outcome)) {
+    if (hasDiagnostics && !exchange.failure && !line.empty()) {
         addNote(outcome);
     }
     if (exchange.throttleMs.value_or(0) > 0) {
@@ -239,6 +263,20 @@ void ResponsePanel::showMeaning(const SendResult& result) {
 
 void ResponsePanel::showWarning(const QString& cause, const QString& detail) {
     m_meaning->showMessage(StatusKind::Warning, cause, detail);
+}
+
+void ResponsePanel::showFailedAssertions(std::size_t count) {
+    if (const auto plain = std::exchange(m_withoutAssertions, std::nullopt)) {
+        m_meaning->setCause(plain->text);
+        m_meaning->setKind(plain->kind);
+    }
+    if (count == 0 || m_meaning->isHidden()) {
+        return;
+    }
+    m_withoutAssertions = Headline{m_meaning->kind(), m_meaning->cause()};
+    m_meaning->setCause(
+        tr("%1 failed · %2").arg(countText(count, tr("assertion"), tr("assertions")), m_meaning->cause()));
+    m_meaning->setKind(StatusKind::Error);
 }
 
 void ResponsePanel::addNote(const QString& note) {
@@ -257,7 +295,8 @@ void ResponsePanel::clear(const QString& reason) {
     m_meaning->clear();
     m_inspector->emptyPage().clearProblem();
     m_inspector->setEmptyText(reason);
-    showDocument(nullptr);
+    const QScopedValueRollback showing(m_isShowingResult, true);
+    m_inspector->setDocument(nullptr);
 }
 
 void ResponsePanel::setFormRequest(int apiKey, int version) {
@@ -289,7 +328,6 @@ void ResponsePanel::showTitle() {
 }
 
 void ResponsePanel::setNames(const EntityNames& names) {
-    m_names = names;
     m_inspector->setNames(names);
     m_views->table().model().setNames(names);
 }

@@ -1,19 +1,21 @@
 #pragma once
 
 #include "core/workbench/send_request.h"
+#include "ui/inspector/inspector.h"
 #include "ui/models/base/entity_names.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/pages/compose/tabs/request_tab_bar.h"
+#include "ui/widgets/status_kind.h"
 
 #include <QFrame>
 #include <QLabel>
 
+#include <map>
 #include <optional>
 
 namespace brokerscope {
 
 class AnswerViews;
-class Inspector;
 class MessageBar;
 class OpenDocument;
 
@@ -30,6 +32,7 @@ public:
     void showResult(const SendResult& result, const QString& when = {});
     void showWarning(const QString& cause, const QString& detail);  // overrules what the error codes suggest
     void addNote(const QString& note);                              // to the outcome
+    void showFailedAssertions(std::size_t count);                   // in the headline; 0 restores it
     bool isShowing(const Exchange& exchange) const { return m_exchange.get() == &exchange; }
     // There is no response to show, and why.
     void clear(const QString& reason);
@@ -51,11 +54,15 @@ private:
         int version = -1;
         bool operator==(const Request&) const = default;
     };
+    struct Headline {
+        StatusKind kind = StatusKind::Neutral;
+        QString text;
+    };
     void showMeaning(const SendResult& result);
     void showTitle();
     void setUpStepper();
     void offerBaselines(const RequestTab& tab, std::size_t shown, const RequestTabBar& tabs);
-    void showDocument(const std::shared_ptr<OpenDocument>& document);
+    Inspector::View viewFor(const OpenDocument& document) const;
 
     ReadingContext m_context;
     Inspector* m_inspector = nullptr;
@@ -64,14 +71,14 @@ private:
     QLabel* m_position = nullptr;
     QToolButton* m_older = nullptr;
     QToolButton* m_newer = nullptr;
-    EntityNames m_names;
     Request m_inForm;
     std::optional<Request> m_answered;           // nothing: there is no result
     std::shared_ptr<const Exchange> m_exchange;  // of that result
     bool m_isPrevious = false;
     QString m_when;
-    bool m_opensRecords = true;  // until the user leaves that view
-    bool m_hasRecords = false;
+    std::optional<Headline> m_withoutAssertions;   // while failed ones change the headline
+    std::map<int, Inspector::View> m_chosenViews;  // by API key
+    bool m_isShowingResult = false;                // a change of view is then not the user's
 };
 
 }  // namespace brokerscope

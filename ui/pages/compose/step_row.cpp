@@ -1,6 +1,5 @@
 #include "ui/pages/compose/step_row.h"
 
-#include "ui/style/fonts.h"
 #include "ui/style/icons.h"
 
 #include <QMenu>
@@ -40,7 +39,6 @@ void StepRow::setSteps(const QList<Step>& steps, qsizetype current) {
             action, &QAction::triggered, this, [this, position] { Q_EMIT selected(position); }, Qt::QueuedConnection);
         button->setDefaultAction(action);
         button->setAutoRaise(true);
-        button->setFont(smallFont());
         button->setToolButtonStyle(action->icon().isNull() ? Qt::ToolButtonTextOnly : Qt::ToolButtonTextBesideIcon);
     }
     setVisible(!steps.isEmpty());

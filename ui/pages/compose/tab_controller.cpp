@@ -256,7 +256,6 @@ void TabController::capture() {
             {path.toStdString(), input.text.toStdString(), input.reason.toStdString(), input.format});
     }
     m_current->formView = TreeViewState::of(*m_request.form().view(), StableNameRole);
-    m_current->responseView = static_cast<int>(m_response.view());
     if (auto& step = m_current->step) {
         const std::string body = m_current.fingerprint();
         step->hasUnsentEdits = (body != step->openedBody && body != step->sentBody) || !draft.invalidFields().isEmpty();
@@ -307,7 +306,6 @@ void TabController::duplicate() {
     const SharedTab copy = makeTab(m_current->stored.request->clone());
     copy->stored = m_current->stored;
     copy->link->assertions = copy->stored.assertions;
-    copy->responseView = m_current->responseView;
     add(copy);
 }
 

@@ -4,7 +4,7 @@
 #include "core/groups/group_moment.h"
 #include "core/text/assignment_text.h"
 #include "ui/inspector/bytes_pane.h"
-#include "ui/inspector/explanation_pane.h"
+#include "ui/inspector/explanation_strip.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/value_format.h"
@@ -92,7 +92,7 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     m_inspector = new Inspector(registry, this);
     m_inspector->fieldTree().setHeaderHidden(true);
     // Below the timeline there is room for the bytes only.
-    ExplanationPane* explanation = &m_inspector->bytesPane().explanation();
+    ExplanationStrip* explanation = &m_inspector->bytesPane().strip();
     explanation->hide();
     connect(this, &GroupTables::maximizeToggled, explanation, &QWidget::setVisible);
     m_inspector->setEmptyText(tr("Select a timeline interval and press Enter, or click an evidence link, to see the "

@@ -13,8 +13,8 @@ namespace brokerscope {
 RecordInspector::RecordInspector(const SchemaRegistry& registry, QWidget* parent)
     : Inspector(registry, parent)
     , m_fields(*static_cast<ValueTreeModel*>(fieldTree().model()))
-    , m_minorRows(fieldTree().minorRows())
-    , m_explanation(bytesPane().takeExplanation()) {
+    , m_minorRows(fieldTree().minorRows()) {
+    bytesPane().hideTitle();
     titleBar().hide();
     m_minorRows.hideAlso([this](const QModelIndex& index) { return isEnvelope(index); });
     connect(&m_minorRows.showAll(), &QAction::toggled, this, &RecordInspector::applyScope);
@@ -73,7 +73,6 @@ void RecordInspector::openRecord() {
 void RecordInspector::applyScope() {
     FieldTree& tree = fieldTree();
     tree.setHeaderHidden(true);
-    m_explanation->setVisible(m_isWholeBatch);
     if (!m_record.isValid()) {
         return;
     }
@@ -115,10 +114,6 @@ void RecordInspector::followSelection() {
         Q_EMIT batchNeeded();
         tree.scrollTo(field);
     }
-    QStringList description = field.data(OwnRemarksRole).toStringList();
-    description << field.siblingAtColumn(TreeColumn::Type).data().toString() << field.data(HelpRole).toString();
-    description.removeAll(QString());
-    Q_EMIT fieldSelected(field.data().toString(), description.join(QStringLiteral(". ")));
 }
 
 }  // namespace brokerscope

@@ -20,7 +20,6 @@ public:
 
 Q_SIGNALS:
     void batchNeeded();  // a field outside the record was selected
-    void fieldSelected(const QString& name, const QString& description);
 
 private:
     void openRecord();
@@ -30,7 +29,6 @@ private:
 
     ValueTreeModel& m_fields;
     MinorRows& m_minorRows;
-    QWidget* m_explanation;
     NodeRef m_record;  // invalid until its key and value are open
     std::uint32_t m_number = 0;
     bool m_isInternal = false;

@@ -1,5 +1,7 @@
 #include "ui/pages/topics/topic_record_panel.h"
 
+#include "ui/inspector/bytes_pane.h"
+#include "ui/inspector/explanation_strip.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/topics/models/topic_words.h"
@@ -9,9 +11,9 @@
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/font_follower.h"
+#include "ui/widgets/json_colours.h"
 #include "ui/widgets/segmented_control.h"
 
-#include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalBlocker>
@@ -25,6 +27,8 @@ TopicRecordPanel::TopicRecordPanel(const SchemaRegistry& registry, const TopicRo
     , m_writing(new SegmentedControl({tr("Text"), tr("JSON"), tr("Hex")}, m_tabs))
     , m_location(new ElidedLabel({}, ElidedLabel::Rank::Muted, m_tabs))
     , m_ruler(new BatchRuler(this))
+    , m_batchFacts(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
+    , m_openCommitted(new QPushButton(this))
     , m_inspector(new RecordInspector(registry, this))
     , m_text(new QPlainTextEdit(this))
     , m_history(new KeyHistoryPanel(this)) {
@@ -37,18 +41,18 @@ TopicRecordPanel::TopicRecordPanel(const SchemaRegistry& registry, const TopicRo
     layout->setSpacing(0);
     layout->addWidget(m_tabs);
     layout->addWidget(m_ruler);
+    layout->addWidget(m_batchFacts);
     for (QWidget* view : QWidgetList{m_inspector, m_text, m_history}) {
         view->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);  // or the tabs would move with the view
         layout->addWidget(view, 1);
     }
-    layout->addWidget(makeFooter());
+    m_batchFacts->setContentsMargins(Metrics::Margin, 0, Metrics::Margin, 0);
+    m_openCommitted->setAccessibleName(tr("Open the record at the committed offset"));
+    m_inspector->bytesPane().strip().addButton(m_openCommitted);
+    connect(m_openCommitted, &QPushButton::clicked, this,
+            [this] { Q_EMIT committedRecordRequested(CommittedRecord(*m_reading.committed)); });
     connect(&m_tabs->tabs(), &QTabBar::currentChanged, this, &TopicRecordPanel::showView);
     connect(m_inspector, &RecordInspector::batchNeeded, this, [this] { setView(View::Batch); });
-    connect(m_inspector, &RecordInspector::fieldSelected, this,
-            [this](const QString& name, const QString& description) {
-                m_field = {name, description};
-                showFooter();
-            });
     connect(m_ruler, &BatchRuler::batchChosen, this, [this](const SharedTopicPiece& piece, quint32 row) {
         if (row < piece->rows.size()) {
             Q_EMIT placeRequested({piece, &piece->rows[row]});
@@ -62,34 +66,12 @@ void TopicRecordPanel::setUpText() {
     m_text->setReadOnly(true);
     m_text->setFrameShape(QFrame::NoFrame);
     followMonospaceFont(*m_text);
+    addJsonColours(*m_text);
     m_text->document()->setDocumentMargin(Metrics::Margin);
     m_text->setAccessibleName(tr("Selected record"));
     m_text->setPlaceholderText(tr("Select a record to see its key, value and headers."));
     connect(m_writing, &SegmentedControl::currentIndexChanged, this, &TopicRecordPanel::showText);
     connect(m_writing, &SegmentedControl::currentIndexChanged, this, [this] { m_isWritingChosen = true; });
-}
-
-QWidget* TopicRecordPanel::makeFooter() {
-    m_footer = new QWidget(this);
-    m_footer->setBackgroundRole(QPalette::Window);
-    m_footer->setAutoFillBackground(true);
-    followFont(*m_footer, [this] { m_footer->setFixedHeight(controlHeight() + (Metrics::Spacing / 2)); });
-    m_name = new QLabel(m_footer);
-    m_name->setTextFormat(Qt::PlainText);
-    QFont bold;
-    bold.setBold(true);
-    m_name->setFont(bold);
-    m_description = new ElidedLabel({}, ElidedLabel::Rank::Muted, m_footer);
-    m_openCommitted = new QPushButton(m_footer);
-    m_openCommitted->setAccessibleName(tr("Open the record at the committed offset"));
-    connect(m_openCommitted, &QPushButton::clicked, this,
-            [this] { Q_EMIT committedRecordRequested(CommittedRecord(*m_reading.committed)); });
-    auto* layout = new QHBoxLayout(m_footer);
-    layout->setContentsMargins(Metrics::Margin, 0, Metrics::Spacing, 0);
-    layout->addWidget(m_name);
-    layout->addWidget(m_description, 1);
-    layout->addWidget(m_openCommitted);
-    return m_footer;
 }
 
 void TopicRecordPanel::setView(View view) {
@@ -104,7 +86,6 @@ void TopicRecordPanel::showView() {
     const bool isBatch = view() == View::Batch;
     const bool hasBytes = isBatch || view() == View::Fields;
     m_inspector->setVisible(hasBytes);
-    m_footer->setVisible(hasBytes);
     m_ruler->setVisible(isBatch);
     m_text->setVisible(view() == View::Json);
     m_writing->setVisible(view() == View::Json);
@@ -121,22 +102,21 @@ void TopicRecordPanel::showView() {
         m_inspector->showRecord(std::make_shared<OpenDocument>(m_reading.batch, context), m_place.row->record,
                                 !topic.decodedAs.empty());
     }
-    showFooter();
+    showBatchFacts();
 }
 
-void TopicRecordPanel::showFooter() {
+void TopicRecordPanel::showBatchFacts() {
     constexpr int kMaxNameWidth = 330;
-    const auto shortened = [this](const QString& name) {
-        return fontMetrics().elidedText(visibleText(name), Qt::ElideMiddle, scaledToFont(kMaxNameWidth));
-    };
     const bool isBatch = m_place.isValid() && (view() == View::Batch || m_place.batch().isFaulty);
-    m_name->setText(isBatch ? tr("Batch") : shortened(m_field.first));
-    m_description->setText(isBatch ? batchSentence(m_place.batch(), m_rows.state(m_place.batch())) : m_field.second);
+    m_batchFacts->setText(isBatch ? batchSentence(m_place.batch(), m_rows.state(m_place.batch())) : QString());
+    m_batchFacts->setVisible(isBatch);
     m_openCommitted->setVisible(m_reading.committed && !isBatch);
     if (const auto& record = m_reading.committed) {
+        QString topic =
+            fontMetrics().elidedText(visibleText(record->topic), Qt::ElideMiddle, scaledToFont(kMaxNameWidth));
         m_openCommitted->setText(tr("Open %1-%2 @ %3")
-                                     .arg(shortened(record->topic).replace(u'&', QStringLiteral("&&")),
-                                          QString::number(record->partition), QString::number(record->offset)));
+                                     .arg(topic.replace(u'&', QStringLiteral("&&")), QString::number(record->partition),
+                                          QString::number(record->offset)));
     }
 }
 

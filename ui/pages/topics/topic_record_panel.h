@@ -4,7 +4,6 @@
 #include "ui/pages/topics/state/shared_history.h"
 #include "ui/pages/topics/topic_record_reading.h"
 
-class QLabel;
 class QPlainTextEdit;
 class QPushButton;
 
@@ -44,9 +43,8 @@ Q_SIGNALS:
 
 private:
     void setUpText();
-    QWidget* makeFooter();
     void showView();
-    void showFooter();
+    void showBatchFacts();
     void showReading(const TopicRecordReading& reading);
     void showText();
 
@@ -56,18 +54,15 @@ private:
     LatestWork m_work;
     std::string m_topic;
     bool m_isWritingChosen = false;
-    std::pair<QString, QString> m_field;  // the name and description of the selected one
     TabRow* m_tabs;
     SegmentedControl* m_writing;
     ElidedLabel* m_location;
     BatchRuler* m_ruler;
+    ElidedLabel* m_batchFacts;
+    QPushButton* m_openCommitted;
     RecordInspector* m_inspector;
     QPlainTextEdit* m_text;
     KeyHistoryPanel* m_history;
-    QWidget* m_footer = nullptr;
-    QLabel* m_name = nullptr;
-    ElidedLabel* m_description = nullptr;
-    QPushButton* m_openCommitted = nullptr;
     std::shared_ptr<SharedHistory> m_shared;
 };
 

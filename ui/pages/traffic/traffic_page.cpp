@@ -41,6 +41,7 @@
 #include <QPushButton>
 #include <QScrollBar>
 #include <QSplitter>
+#include <QToolButton>
 #include <QVBoxLayout>
 
 namespace brokerscope {
@@ -48,8 +49,9 @@ namespace brokerscope {
 namespace {
 
 constexpr int kFilterWidth = 420;
-constexpr int kChartAndListShare = 550;
-constexpr int kTabsShare = 450;
+constexpr int kChartAndListShare = 470;
+constexpr int kTabsShare = 530;
+constexpr int kMinPageHeightForChart = 780;  // a lower page needs the room for ten exchanges and eight lines of hex
 constexpr int kTrafficTypingMs = 200;
 
 }  // namespace
@@ -156,6 +158,13 @@ QWidget* TrafficPage::makeBar() {
     layout->addWidget(m_internal);
     layout->addWidget(m_count, 2);
     m_tools = new TrafficTools(m_context.registry(), *m_model, *m_table, *m_tabs, bar);
+    auto* chart = new QToolButton(bar);
+    m_tools->showsChart().setIcon(icon(QStringLiteral("chart")));
+    m_tools->showsChart().setIconVisibleInMenu(false);
+    m_tools->showsChart().setToolTip(tr("Show or fold the chart"));
+    chart->setDefaultAction(&m_tools->showsChart());
+    chart->setAccessibleName(tr("Chart"));
+    layout->addWidget(chart);
     layout->addWidget(m_tools);
     addCellFilter();
     m_replay = new QPushButton(icon(QStringLiteral("play")), tr("Replay…"), bar);
@@ -393,6 +402,7 @@ void TrafficPage::setUpTable() {
 
 void TrafficPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
+    m_tools->setRoomForChart(height() >= scaledToFont(kMinPageHeightForChart));
     // The table itself is laid out later.
     m_tools->setRoom(width() - 2 * Metrics::Margin - 2 * m_table->frameWidth() -
                      m_table->verticalScrollBar()->sizeHint().width());

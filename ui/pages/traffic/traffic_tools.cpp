@@ -116,7 +116,12 @@ void TrafficTools::setUpMenu() {
     m_showsChart = all->addAction(tr("Chart"));
     m_showsChart->setCheckable(true);
     m_showsChart->setChecked(true);
+    connect(m_showsChart, &QAction::triggered, this, [this](bool isShown) { m_chartChoice = isShown; });
     setMenu(all);
+}
+
+void TrafficTools::setRoomForChart(bool hasRoom) {
+    m_showsChart->setChecked(m_chartChoice.value_or(hasRoom));
 }
 
 void TrafficTools::setUpHeader() {
@@ -305,8 +310,8 @@ QByteArray TrafficTools::state() const {
         all[u"fields"] = QJsonArray::fromStringList(m_model.fieldColumns());
     }
     all[u"grouped"] = m_model.isGrouped();
-    if (!m_showsChart->isChecked()) {
-        all[u"chart"] = false;
+    if (m_chartChoice) {
+        all[u"chart"] = *m_chartChoice;
     }
     return QJsonDocument(all).toJson(QJsonDocument::Compact);
 }
@@ -334,7 +339,8 @@ void TrafficTools::restoreState(const QByteArray& state) {
     m_fitter.setDraggedWidths(widths);
     m_delegate->setRules(rules);
     m_grouping->setChecked(all[u"grouped"].toBool());
-    m_showsChart->setChecked(all[u"chart"].toBool(true));
+    m_chartChoice = all[u"chart"].isBool() ? std::optional(all[u"chart"].toBool()) : std::nullopt;
+    m_showsChart->setChecked(m_chartChoice.value_or(m_showsChart->isChecked()));
     chooseColumns();
 }
 

@@ -45,6 +45,7 @@ public:
     void showStatistics();
     StatisticsPanel& statistics() const;
     QAction& showsChart() const { return *m_showsChart; }
+    void setRoomForChart(bool hasRoom);  // decides whether it is shown, until the user has
     TrafficDelegate& delegate() const { return *m_delegate; }
 
     // Columns, rules and order; and back again. What cannot be read of it is passed over.
@@ -72,6 +73,7 @@ private:
     QAction* m_grouping = nullptr;
     QMenu* m_columns = nullptr;
     QAction* m_showsChart = nullptr;
+    std::optional<bool> m_chartChoice;
     std::map<int, bool> m_chosen;  // columns that were switched on or off by hand
     int m_room = 0;
     bool m_showsClients = false;

@@ -7,10 +7,12 @@
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/inspector.h"
 #include "ui/inspector/message_navigator.h"
+#include "ui/inspector/records_pane.h"
 #include "ui/models/message/open_document.h"
 
 #include <QLineEdit>
 #include <QSignalSpy>
+#include <QTableView>
 #include <QTest>
 #include <QToolButton>
 #include <gmock/gmock.h>
@@ -40,7 +42,7 @@ protected:
         QTest::keyClick(&line(), Qt::Key_Return);
     }
     bool ends() {
-        return QTest::qWaitFor([&] { return !bar().isSearching(); });
+        return QTest::qWaitFor([&] { return !bar().isSearching() && !inspector.bytesPane().isOpening(); });
     }
     FindBar& bar() { return *inspector.findChild<FindBar*>(); }
     QLineEdit& line() { return *bar().findChild<QLineEdit*>(); }
@@ -106,19 +108,33 @@ TEST_F(FindBarTest, anotherMessageMakesASearchStale) {
     EXPECT_TRUE(found.isEmpty());
 }
 
-TEST_F(FindBarTest, fieldsOfOpenedPartsAreFoundAndTheirBufferComesForth) {
-    find(SearchMode::Field, "timestampDelta");
+TEST_F(FindBarTest, AHitInACompressedBatchNamesAndSelectsItsRecord) {
+    inspector.setDocument(testing::documentOf(testing::fetched(
+        "orders", testing::batchHex(1, 0, {"hay"}) + testing::batchHex(1, 7, {"hay", "a needle and a needle"}))));
+    find(SearchMode::Text, "needle");
     ASSERT_TRUE(ends());
-    EXPECT_EQ(answer(), "no matching field (collapsed content not searched)");
-    const DocumentPart* set = inspector.document()->parts()[1];
-    const NodeRef held = *NodeRef::root(set->tree).find("batches[0].records");
-    inspector.document()->open(held);
-    ASSERT_TRUE(QTest::qWaitFor([&] { return inspector.document()->openedAt(held) != nullptr; }));
-    find(SearchMode::Field, "timestampDelta");
+    EXPECT_EQ(answer(), "orders-0, offset 8");
+    EXPECT_EQ(selectedPath(), "records[1].value");
+    EXPECT_EQ(asText(inspector.bytesPane().hexView().selectedBytes()), "needle");
+    EXPECT_EQ(inspector.document()->buffers().size(), 2U) << "only the batch of the hit is opened";
+
+    const std::uint64_t first = inspector.bytesPane().hexView().selection().first();
+    QTest::keyClick(&line(), Qt::Key_Return);
     ASSERT_TRUE(ends());
-    EXPECT_EQ(selectedPath(), "records[0].timestampDelta");
-    EXPECT_NE(inspector.bytesPane().buffer(), BufferId::Main);
-    EXPECT_THAT(answer(), StartsWith("at offset "));
+    EXPECT_EQ(inspector.bytesPane().hexView().selection().first(), first + 13);
+
+    inspector.setView(Inspector::View::Records);
+    const QTableView& table = inspector.findChild<RecordsPane*>()->table();
+    EXPECT_TRUE(QTest::qWaitFor([&] { return table.currentIndex().row() == 2; }));
+    EXPECT_EQ(selectedPath(), "records[1].value");
+}
+
+TEST_F(FindBarTest, APartThatCouldNotBeSearchedIsReported) {
+    const std::string batch = testing::batchHex(1, 0, {"hay"});
+    inspector.setDocument(testing::documentOf(testing::fetched("orders", batch.substr(0, batch.size() - 4))));
+    find(SearchMode::Text, "needle");
+    ASSERT_TRUE(ends());
+    EXPECT_EQ(answer(), "no matches; 1 part not searched (not decodable)");
 }
 
 TEST_F(FindBarTest, theNextHitIsAfterTheLastThoughItLiesWithinAField) {

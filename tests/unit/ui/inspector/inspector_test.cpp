@@ -9,6 +9,7 @@
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/copy_formats.h"
 #include "ui/inspector/explanation_pane.h"
+#include "ui/inspector/explanation_strip.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/find_bar.h"
 #include "ui/inspector/hex_looks.h"
@@ -28,6 +29,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QThreadPool>
+#include <QToolButton>
 #include <gtest/gtest.h>
 
 namespace brokerscope {
@@ -173,10 +175,16 @@ TEST_F(InspectorTest, aStructureIsNotExplainedAsItsFirstField) {
     EXPECT_FALSE(explained.contains(QStringLiteral("TopicId"))) << explained.toStdString();
 }
 
-TEST_F(InspectorTest, fewBytesLeaveTheirRoomToTheExplanation) {
-    inspector.goToPath(QStringLiteral("memberEpoch"));
-    EXPECT_LE(hex().height(), hex().heightOfAll() + 1);
-    EXPECT_GT(inspector.findChild<ExplanationPane*>()->height(), 300);
+TEST_F(InspectorTest, theStripKeepsItsHeightUntilMoreEnlargesIt) {
+    const ExplanationStrip& strip = inspector.bytesPane().strip();
+    const int height = strip.height();
+    for (const char* path : {"memberEpoch", "memberId", "assignment"}) {
+        inspector.goToPath(QLatin1String(path));
+        EXPECT_EQ(strip.height(), height);
+        EXPECT_LE(strip.explanation().document()->size().height(), strip.explanation().height()) << path;
+    }
+    strip.more().click();
+    EXPECT_GT(strip.height(), 3 * height);
 }
 
 TEST_F(InspectorTest, keepsThePlaceInTheNextMessageOfTheKind) {

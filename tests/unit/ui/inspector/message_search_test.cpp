@@ -19,17 +19,35 @@ std::shared_ptr<const ValueTree> heartbeatAnswer() {
     return testing::decodeResponse(12, 4, "0000000c000000120000000000001b00");
 }
 
-SearchedParts alone(std::shared_ptr<const ValueTree> tree) {
-    return {{std::move(tree), 0, {}}};
+Result<SearchResult> search(std::shared_ptr<const ValueTree> tree, const SearchQuery& query,
+                            const CancelToken& cancel = {}, SearchProgress* progress = nullptr) {
+    return searchMessage(*searchableCopy(*testing::documentOf(std::move(tree))), query, cancel, progress);
 }
 
 SearchQuery query(SearchMode mode, const char* text, std::uint64_t from = 0, bool backwards = false) {
-    return {mode, QString::fromLatin1(text), {0, from}, 0, backwards, FieldTexts(SchemaRegistry::embedded())};
+    return {mode, QString::fromLatin1(text), {from}, backwards, FieldTexts(SchemaRegistry::embedded())};
 }
 
 std::optional<std::uint64_t> place(SearchMode mode, const char* text, std::uint64_t from, bool backwards = false) {
-    const auto hit = searchMessage(alone(heartbeatAnswer()), query(mode, text, from, backwards));
-    return hit && *hit ? std::optional((*hit)->place.offset) : std::nullopt;
+    const auto result = search(heartbeatAnswer(), query(mode, text, from, backwards));
+    return result && result->hit ? std::optional(result->hit->place.back()) : std::nullopt;
+}
+
+std::string pathOfHit(const std::shared_ptr<const ValueTree>& tree, const SearchHit& hit) {
+    const auto document = searchableCopy(*testing::documentOf(tree));
+    return document->fullPath(followRoute(*document, hit.route).value());
+}
+
+// One search after the other, until the first hit comes again.
+std::vector<SearchHit> allHits(const std::shared_ptr<const ValueTree>& tree, SearchQuery wanted) {
+    std::vector<SearchHit> hits;
+    wanted.from.clear();
+    for (auto hit = search(tree, wanted)->hit; hit && (hits.empty() || hit->place != hits.front().place);
+         hit = search(tree, wanted)->hit) {
+        hits.push_back(*hit);
+        wanted.from = hit->place;
+    }
+    return hits;
 }
 
 TEST(MessageSearch, findsHexForwardsBackwardsAndAround) {
@@ -51,10 +69,10 @@ TEST(MessageSearch, AQuestionMarkIsAnyHalfByte) {
     EXPECT_EQ(place(SearchMode::Hex, "?c", 0), 3u);
     EXPECT_EQ(place(SearchMode::Hex, "f?", 0), std::nullopt);
     EXPECT_EQ(place(SearchMode::Hex, "0x1?", 0), 7u);
-    const auto odd = searchMessage(alone(heartbeatAnswer()), query(SearchMode::Hex, "1? ?"));
+    const auto odd = search(heartbeatAnswer(), query(SearchMode::Hex, "1? ?"));
     ASSERT_FALSE(odd);
     EXPECT_EQ(odd.error().id, MessageId::HexOddDigits);
-    const auto bad = searchMessage(alone(heartbeatAnswer()), query(SearchMode::Hex, "?x"));
+    const auto bad = search(heartbeatAnswer(), query(SearchMode::Hex, "?x"));
     ASSERT_FALSE(bad);
     EXPECT_EQ(bad.error().id, MessageId::InvalidHex);
 }
@@ -78,25 +96,27 @@ TEST(MessageSearch, findsFieldsByPartOfTheirName) {
 }
 
 TEST(MessageSearch, goesToOffsets) {
-    EXPECT_EQ(place(SearchMode::Offset, "0x0e", 0), 14u);
-    EXPECT_EQ(place(SearchMode::Offset, "3", 0), 3u);
-    const auto beyond = searchMessage(alone(heartbeatAnswer()), query(SearchMode::Offset, "16"));
+    const auto offset = [](const char* text) {
+        return searchOffset(*testing::documentOf(heartbeatAnswer()), BufferId::Main, QString::fromLatin1(text));
+    };
+    EXPECT_EQ(offset("0x0e")->hit->place, SearchPlace{14});
+    EXPECT_EQ(offset("3")->hit->place, SearchPlace{3});
+    const auto beyond = offset("16");
     ASSERT_FALSE(beyond);
     EXPECT_EQ(beyond.error().id, MessageId::ValueOutOfRange);
 }
 
 TEST(MessageSearch, saysWhatIsNoPattern) {
-    EXPECT_FALSE(searchMessage(alone(heartbeatAnswer()), query(SearchMode::Hex, "xy")));
-    EXPECT_TRUE(searchMessage({}, query(SearchMode::Text, "a")));
+    EXPECT_FALSE(search(heartbeatAnswer(), query(SearchMode::Hex, "xy")));
 }
 
 TEST(MessageSearch, endsWhereItIsCancelled) {
     CancelToken cancel;
     cancel.cancel();
     for (const auto& [mode, text] : {std::pair{SearchMode::Hex, "1b"}, {SearchMode::Field, "error"}}) {
-        const auto hit = searchMessage(alone(heartbeatAnswer()), query(mode, text), cancel);
+        const auto hit = search(heartbeatAnswer(), query(mode, text), cancel);
         ASSERT_TRUE(hit);
-        EXPECT_FALSE(*hit);
+        EXPECT_FALSE(hit->hit);
     }
 }
 
@@ -105,9 +125,9 @@ TEST(MessageSearch, saysHowFarItIs) {
     bytes->back() = 1;
     const auto tree = openRecordSet(bytes, {BufferId::Main, 0, 0});
     SearchProgress progress(0);
-    const auto hit = searchMessage(alone(tree), query(SearchMode::Hex, "01"), {}, &progress);
-    ASSERT_TRUE(hit && *hit);
-    EXPECT_EQ((*hit)->place.offset, bytes->size() - 1);
+    const auto hit = search(tree, query(SearchMode::Hex, "01"), {}, &progress);
+    ASSERT_TRUE(hit && hit->hit);
+    EXPECT_EQ(hit->hit->place.back(), bytes->size() - 1);
     EXPECT_GT(progress, 900);
     EXPECT_LT(progress, 1000);
 }
@@ -126,64 +146,92 @@ TEST(MessageSearch, findsTheNextFieldOfALongArray) {
     const auto array = NodeRef::root(tree).child(0);
     ASSERT_EQ(array.childCount(), static_cast<std::size_t>(kTopics));
     const std::uint64_t from = array.child(3210).findField("name")->span().offset;
-    const auto next = searchMessage(alone(tree), query(SearchMode::Field, "name", from));
-    ASSERT_TRUE(next && *next);
-    EXPECT_EQ((*next)->node.path(), "topics[3211].name");
-    const auto before = searchMessage(alone(tree), query(SearchMode::Field, "name", from, true));
-    ASSERT_TRUE(before && *before);
-    EXPECT_EQ((*before)->node.path(), "topics[3209].name");
+    const auto next = search(tree, query(SearchMode::Field, "name", from));
+    ASSERT_TRUE(next && next->hit);
+    EXPECT_EQ(pathOfHit(tree, *next->hit), "topics[3211].name");
+    const auto before = search(tree, query(SearchMode::Field, "name", from, true));
+    ASSERT_TRUE(before && before->hit);
+    EXPECT_EQ(pathOfHit(tree, *before->hit), "topics[3209].name");
 }
 
-// A Fetch answer with its batches, their records (decompressed, in a buffer of their own) opened.
-class SearchInOpenedParts : public ::testing::Test {
-protected:
-    SearchInOpenedParts() : document(testing::fetched("t", testing::kC059_0), testing::reading().document()) {
-        const NodeRef records = *NodeRef::root(document.message()).find(testing::kRecordsPath);
-        open(records);
-        open(*NodeRef::root(document.openedAt(records)->tree).find("batches[0].records"));
+TEST(MessageSearch, FindsFieldsOfUnopenedPartsInTheOrderOfTheRows) {
+    const auto tree = testing::fetched("t", testing::kC059_0);
+    std::vector<std::string> paths;
+    for (const SearchHit& hit : allHits(tree, query(SearchMode::Field, "records"))) {
+        paths.push_back(pathOfHit(tree, hit).substr(std::string_view(testing::kRecordsPath).size()));
     }
-    void open(const NodeRef& node) {
-        document.open(node);
-        EXPECT_TRUE(QTest::qWaitFor([&] { return document.openedAt(node) != nullptr; }));
+    EXPECT_THAT(paths, ::testing::ElementsAre("", ".batches[0].recordsCount", ".batches[0].records",
+                                              ".batches[0].records.records"));
+}
+
+// Batches of three records, one per codec, with offsets from 0. The second record of each has the needle.
+std::string batchesOfAllCodecs() {
+    std::string hex;
+    for (int codec = 0; codec <= 4; ++codec) {
+        hex += testing::batchHex(codec, 3 * codec, {"hay hay hay", R"({"word":"Needle"})", "more hay"});
     }
-    // The paths of all hits, one search after the other, until one comes twice.
-    std::vector<std::string> all(const char* name, bool backwards) {
-        const SearchedParts parts = searchedParts(document);
-        std::vector<std::string> paths;
-        SearchQuery wanted = query(SearchMode::Field, name, 0, backwards);
-        for (int i = 0; i < 50; ++i) {
-            const auto hit = searchMessage(parts, wanted);
-            if (!hit || !*hit) {
-                break;
+    return hex;
+}
+
+TEST(MessageSearch, FindsEachRecordOnceWithEveryCodecInBothDirections) {
+    const auto tree = testing::fetched("orders", batchesOfAllCodecs());
+    for (const auto& [mode, text] : {std::pair{SearchMode::Text, "needle"}, {SearchMode::Value, "Needle"}}) {
+        for (const bool backwards : {false, true}) {
+            QStringList records;
+            for (const SearchHit& hit : allHits(tree, query(mode, text, 0, backwards))) {
+                records.insert(backwards ? 0 : records.size(), hit.record);
             }
-            const std::string path = std::to_string((*hit)->place.part) + ':' + (*hit)->node.path();
-            if (std::ranges::find(paths, path) != paths.end()) {
-                break;
-            }
-            paths.push_back(path);
-            wanted.from = (*hit)->place;
+            EXPECT_EQ(records.join(u';').toStdString(), "orders-0, offset 1;orders-0, offset 4;orders-0, offset 7;"
+                                                        "orders-0, offset 10;orders-0, offset 13")
+                << text << backwards;
         }
-        return paths;
     }
-
-    OpenDocument document;
-};
-
-TEST_F(SearchInOpenedParts, findsTheirFieldsInTheOrderOfTheRows) {
-    ASSERT_EQ(document.buffers().size(), 2u);
-    EXPECT_THAT(all("records", false),
-                ::testing::ElementsAre("0:responses[0].partitions[0].records", "1:batches[0].recordsCount",
-                                       "1:batches[0].records", "2:records"));
-    EXPECT_THAT(all("timestampdelta", false),
-                ::testing::ElementsAre("2:records[0].timestampDelta", "2:records[1].timestampDelta"));
+    EXPECT_EQ(search(tree, query(SearchMode::Text, "absent"))->skippedParts, 0U);
+    EXPECT_EQ(search(tree, query(SearchMode::Value, "absent"))->skippedParts, 0U);
 }
 
-TEST_F(SearchInOpenedParts, findsThemBackwardsToo) {
-    std::vector<std::string> forwards = all("delta", false);
-    const std::vector<std::string> backwards = all("delta", true);
-    EXPECT_GE(forwards.size(), 3u);
-    std::ranges::reverse(forwards);
-    EXPECT_EQ(backwards, forwards);
+TEST(MessageSearch, FindsHexInCompressedBytesToo) {
+    const auto tree = testing::fetched("orders", batchesOfAllCodecs());
+    const auto hits = allHits(tree, query(SearchMode::Hex, "28 b5 2f fd"));
+    ASSERT_EQ(hits.size(), 1U) << "the magic number of zstd";
+    EXPECT_EQ(hits[0].place.size(), 1U);
+    EXPECT_TRUE(hits[0].record.isEmpty());
+}
+
+TEST(MessageSearch, CountsBatchesThatCannotBeDecompressed) {
+    constexpr std::size_t kHeaderDigits = 2 * 61;
+    const std::string good = testing::batchHex(4, 0, {"hay"});
+    const std::string damaged = good.substr(0, kHeaderDigits) + std::string(good.size() - kHeaderDigits, 'f');
+    const std::string cutOff = good.substr(0, good.size() - 4);
+    const auto tree = testing::fetched("orders", good + damaged + cutOff);
+    for (const SearchMode mode : {SearchMode::Text, SearchMode::Value, SearchMode::Field}) {
+        const auto result = search(tree, query(mode, "absent"));
+        EXPECT_FALSE(result->hit);
+        EXPECT_EQ(result->skippedParts, 2U) << static_cast<int>(mode);
+    }
+}
+
+TEST(MessageSearch, CountsABatchAboveTheDecompressionLimit) {
+    DocumentContext context = testing::reading().document();
+    context.limits.decompressed = 1000;
+    const OpenDocument document(testing::fetched("t", testing::batchHex(4, 0, {std::string(500'000, 'a') + "needle"})),
+                                context);
+    const auto result = searchMessage(*searchableCopy(document), query(SearchMode::Text, "needle"));
+    EXPECT_EQ(result->skippedParts, 1U);
+}
+
+TEST(MessageSearch, NeverMatchesASecretInARecord) {
+    for (const int codec : {0, 1}) {
+        const auto document =
+            testing::documentOf(testing::fetched(testing::kMetadataTopic, testing::credentialsBatch(codec)));
+        const auto finds = [&document](const char* hex) {
+            return searchMessage(*searchableCopy(*document), query(SearchMode::Hex, hex))->hit.has_value();
+        };
+        EXPECT_TRUE(finds("02 75 01")) << "the user's name";
+        EXPECT_FALSE(finds("aa ab")) << "the salt";
+        document->showSecrets(true);
+        EXPECT_TRUE(finds("aa ab"));
+    }
 }
 
 TEST(CopyFormats, giveTheTextsOfANode) {
@@ -238,7 +286,7 @@ TEST(CopyFormats, ATestVectorIsALineOfBatchWithItsAnswer) {
 
 TEST(MessageSearch, FindsAValueWithinBytes) {
     const auto synced = testing::decodeResponse(14, 0, "0000000d00000001000000000003616263");
-    EXPECT_TRUE(searchMessage(alone(synced), query(SearchMode::Value, "bc")).value());
+    EXPECT_TRUE(search(synced, query(SearchMode::Value, "bc"))->hit);
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include "ui/inspector/buffer_tabs.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/explanation_pane.h"
+#include "ui/inspector/explanation_strip.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/hex_looks.h"
 #include "ui/inspector/inspector.h"
@@ -99,7 +100,7 @@ TEST_F(RecordsInInspector, ARecordOfACompressedBatchBringsItsBufferForth) {
 TEST_F(RecordsInInspector, TheChosenRecordIsShownInFull) {
     showAndWait(testing::kC028_0);
     ASSERT_TRUE(chooseFirstRecord());
-    EXPECT_THAT(inspector.recordsPane().findChild<QPlainTextEdit*>()->toPlainText().toStdString(),
+    EXPECT_THAT(inspector.bytesPane().strip().recordText().toPlainText().toStdString(),
                 ::testing::HasSubstr("value · 1 B\nv"));
 }
 
@@ -115,7 +116,7 @@ TEST_F(RecordsInInspector, C044_NullEmptyAndTextsThatSayTheSameDiffer) {
         looks.insert(model.index(row, RecordTableModel::KeyColumn).data().toString() + QLatin1Char('|') +
                      model.index(row, RecordTableModel::ValueColumn).data().toString());
         records.table().setCurrentIndex(model.index(row, 0));
-        const auto text = [&] { return records.findChild<QPlainTextEdit*>()->toPlainText(); };
+        const auto text = [&] { return inspector.bytesPane().strip().recordText().toPlainText(); };
         ASSERT_TRUE(QTest::qWaitFor([&] { return text().startsWith(QStringLiteral("key")); }));
         inFull.insert(text());
     }
@@ -200,7 +201,7 @@ TEST_F(RecordsInInspector, SecretsOfRecordsAreMaskedInTheTable) {
     ASSERT_TRUE(chooseFirstRecord());
     inspector.setView(Inspector::View::Records);
     RecordsPane& records = inspector.recordsPane();
-    const auto* inFull = records.findChild<QPlainTextEdit*>();
+    const auto* inFull = &inspector.bytesPane().strip().recordText();
     records.findChild<SegmentedControl*>()->setCurrentIndex(static_cast<int>(RecordText::Hex));
     const auto cell = [&] { return records.model().index(0, RecordTableModel::ValueColumn).data().toString(); };
     EXPECT_TRUE(cell().contains(QStringLiteral("03 2a 2a 02 2a"))) << cell().toStdString();
@@ -221,7 +222,7 @@ TEST_F(RecordsInInspector, RecordsAreShownAsACommittedReaderIsGivenThem) {
     records.controls().click();
     ASSERT_EQ(records.model().rowCount(), 3);
     records.table().setCurrentIndex(records.model().index(1, 0));
-    const auto inFull = [&] { return records.findChild<QPlainTextEdit*>()->toPlainText().toStdString(); };
+    const auto inFull = [&] { return inspector.bytesPane().strip().recordText().toPlainText().toStdString(); };
     ASSERT_TRUE(QTest::qWaitFor([&] { return inFull().find("ABORT producer 7/0") != std::string::npos; })) << inFull();
     EXPECT_THAT(inFull(), ::testing::HasSubstr("never delivered to consumers"));
     ASSERT_TRUE(records.committed().isVisible());
@@ -244,7 +245,8 @@ TEST_F(RecordsInInspector, ABatchThatCannotBeReadIsARowOfItsOwn) {
     EXPECT_FALSE(records.committed().isHidden()) << "of a Fetch answer";
     EXPECT_TRUE(records.controls().isHidden()) << "there are none";
     records.table().setCurrentIndex(records.model().index(0, 0));
-    EXPECT_THAT(records.findChild<QPlainTextEdit*>()->toPlainText().toStdString(), ::testing::HasSubstr("magic 3"));
+    EXPECT_THAT(inspector.bytesPane().strip().recordText().toPlainText().toStdString(),
+                ::testing::HasSubstr("magic 3"));
     EXPECT_TRUE(QTest::qWaitFor([&] { return selected().path() == "batches[0]"; })) << selected().path();
 }
 

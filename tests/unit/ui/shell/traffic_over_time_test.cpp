@@ -18,6 +18,8 @@ protected:
     TrafficOverTime() {
         m_window.resize(1366, 768);
         m_window.show();
+        m_traffic.tools().showsChart().setChecked(false);
+        m_traffic.tools().showsChart().trigger();  // a window of this height starts without it
     }
 
     static bool holdsSoon(const std::function<bool()>& condition) { return QTest::qWaitFor(condition, 60'000); }

@@ -3,7 +3,7 @@
 #include "core/groups/detail/observed_assignment.h"
 #include "core/text/group_report_json.h"
 #include "tests/support/open_source.h"
-#include "ui/inspector/explanation_pane.h"
+#include "ui/inspector/explanation_strip.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/pages/files/batch_list_model.h"
@@ -125,7 +125,7 @@ TEST_F(OneWorkspace, MaximizeAddsTheExplanationAndEndsWithTheGroup) {
     const auto buttons = m_groups.findChildren<QToolButton*>();
     const auto maximize = std::ranges::find(buttons, QStringLiteral("Maximize"), &QToolButton::text);
     ASSERT_NE(maximize, buttons.end());
-    const auto* explanation = m_groups.tables().inspector().findChild<ExplanationPane*>();
+    const auto* explanation = m_groups.tables().inspector().findChild<ExplanationStrip*>();
     EXPECT_TRUE(explanation->isHidden());
     (*maximize)->click();
     EXPECT_FALSE(explanation->isHidden());

@@ -143,8 +143,11 @@ void CollectionPanel::saveInto(std::string file, EditedRequest edited, const Com
         return;
     }
     if (m_messages->isHidden()) {
-        const QString sentence = isOtherFile && change.hasReplaced() ? tr("Replaced %1.") : tr("Saved %1.");
+        // A plain save shows no bar, but screen readers announce it and it can be undone.
+        const bool isReplaced = isOtherFile && change.hasReplaced();
+        const QString sentence = isReplaced ? tr("Replaced %1.") : tr("Saved %1.");
         m_messages->showMessage(StatusKind::Info, sentence.arg(requestTitle(file)));
+        m_messages->setVisible(isReplaced);
     }
     offerUndo(change, [this, before, formBefore, file, collection = m_path] {
         m_path = collection;  // a file elsewhere has opened its own folder

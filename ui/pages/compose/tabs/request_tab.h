@@ -66,8 +66,7 @@ struct RequestTab {
     QFuture<Result<SendResult>> sending;
     std::deque<TabResponse> responses;  // oldest first
     std::optional<std::size_t> shownResponse;
-    QString placeholder;   // in place of a response
-    int responseView = 0;  // an Inspector::View
+    QString placeholder;  // in place of a response
 
     bool isFromExample = false;
     bool isBlank = false;    // created by New tab: it takes the next API, even one that has a tab already

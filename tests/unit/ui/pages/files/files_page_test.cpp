@@ -3,6 +3,8 @@
 #include "tests/unit/core/workbench/topics/written_topic.h"
 #include "tests/unit/ui/models/blocked_pool.h"
 #include "tests/unit/ui/models/reading.h"
+#include "ui/inspector/bytes_pane.h"
+#include "ui/inspector/explanation_strip.h"
 #include "ui/inspector/inspector.h"
 #include "ui/inspector/records_pane.h"
 #include "ui/models/message/record_table_model.h"
@@ -230,7 +232,7 @@ TEST_F(FilesPageTest, RecordsOfInternalTopicsAreDecodedByTheirFolder) {
     EXPECT_THAT(cell(0, RecordTableModel::ValueColumn), HasSubstr("offset 42"));
     EXPECT_EQ(cell(1, RecordTableModel::ValueColumn), "null (tombstone)");
     records.table().setCurrentIndex(records.model().index(0, 0));
-    const auto inFull = [&] { return records.findChild<QPlainTextEdit*>()->toPlainText(); };
+    const auto inFull = [&] { return page.view().inspector().bytesPane().strip().recordText().toPlainText(); };
     ASSERT_TRUE(QTest::qWaitFor([&] { return !inFull().isEmpty(); }));
     EXPECT_TRUE(inFull().startsWith(QStringLiteral("OffsetCommit (record type 1)"))) << inFull().toStdString();
 }

@@ -453,6 +453,7 @@ TEST_F(CollectionPanelTest, ASecretThatAVariableStandsForIsNoneOfTheFile) {
     composed = opened->request.clone();
     panel.saveAs(QString::fromStdString(fileOf("5-copy.request")));
     EXPECT_EQ(panel.messages().cause(), QStringLiteral("Saved 5-copy."));
+    EXPECT_TRUE(panel.messages().isHidden());
 }
 
 TEST_F(CollectionPanelTest, UndoingASaveElsewhereComesBackToTheCollection) {
