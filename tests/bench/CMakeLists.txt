@@ -22,8 +22,9 @@ target_link_libraries(history_bench PRIVATE offset_batches core_internal_topics 
 
 # What the window takes to show a segment and to filter exchanges; scripts/bench.sh ui.
 if(TARGET ui_pages)
+  find_package(GTest REQUIRED)  # for the sample records of the tests
   add_executable(window_bench window_bench.cpp)
-  target_link_libraries(window_bench PRIVATE ui_pages brokerscope_qt_config)
+  target_link_libraries(window_bench PRIVATE ui_pages brokerscope_qt_config GTest::gtest)
 endif()
 
 # Frames of a group's timeline with many partitions and events, and what the Groups page costs its thread while such a

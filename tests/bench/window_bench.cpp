@@ -4,14 +4,18 @@
 #include "core/base/hex.h"
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
+#include "core/records/batch_iterator.h"
 #include "core/records/compression_type.h"
+#include "core/records/decompressor.h"
 #include "core/schema/api_keys.h"
+#include "tests/unit/ui/models/fetched_records.h"
 #include "tests/unit/ui/models/reading.h"
 #include "ui/forms/draft_form.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
+#include "ui/inspector/message_search.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/request_pane.h"
 #include "ui/pages/files/batch_list_model.h"
@@ -102,7 +106,7 @@ void runUntil(Condition condition) {
 }
 
 int openSegment(const QString& path) {
-    FilesPage page(testing::reading());
+    FilesPage page(brokerscope::testing::reading());
     page.resize(1280, 800);
     page.show();
     QApplication::processEvents();
@@ -160,7 +164,7 @@ void printTyping(const char* title, ComposePage& page, const QString& path) {
 
 void typeInLargeRequests() {
     Workbench workbench;
-    ComposePage page(workbench, testing::reading());
+    ComposePage page(workbench, brokerscope::testing::reading());
     page.resize(1280, 800);
     page.show();
     DraftModel& draft = page.draft();
@@ -191,12 +195,71 @@ void scrollLargeAnswer() {
     Inspector inspector(registry);
     inspector.resize(1280, 800);
     inspector.show();
-    inspector.setDocument(testing::documentOf(
+    inspector.setDocument(brokerscope::testing::documentOf(
         decodeResponseFrame(registry, api_key::kListGroups, 0, std::make_shared<const ByteBuffer>(std::move(frame)))));
     inspector.goToPath(QStringLiteral("groups[500000].groupId"));
     QThreadPool::globalInstance()->waitForDone();
     printScrolling("scrolling the tree of an answer of 104 MB", inspector.fieldTree());
     printScrolling("scrolling its bytes", inspector.bytesPane().hexView());
+}
+
+// Fetch v4 with one partition of 100 MB of JSON records, in batches of 1,000.
+std::shared_ptr<const ValueTree> largeFetch(CompressionType compression) {
+    constexpr int kBatches = 500;
+    constexpr int kRecordsPerBatch = 1000;
+    std::vector<std::string> values;
+    for (int record = 0; record < kRecordsPerBatch; ++record) {
+        const auto id = static_cast<std::uint32_t>(record) * 2654435761U;
+        values.push_back(fmt::format(R"({{"id":{},"customer":"{:08x}","note":"{:.>125}"}})", record, id, id));
+    }
+    const ByteBuffer batch = *fromHex(brokerscope::testing::batchHex(static_cast<int>(compression), 0, values));
+    ByteBuffer frame =
+        *fromHex(fmt::format("00000000 00000001 00000000 00000001 0001 74 00000001 00000000 0000 {} {:08x}",
+                             std::string(40, '0'), batch.size() * kBatches));
+    for (int i = 0; i < kBatches; ++i) {
+        frame.insert(frame.end(), batch.begin(), batch.end());
+    }
+    fitFrameSize(frame);
+    return decodeResponseFrame(SchemaRegistry::embedded(), api_key::kFetch, 4,
+                               std::make_shared<const ByteBuffer>(std::move(frame)));
+}
+
+void scrollLargeFetch() {
+    Inspector inspector(SchemaRegistry::embedded());
+    inspector.resize(1280, 800);
+    inspector.show();
+    inspector.setDocument(brokerscope::testing::documentOf(largeFetch(CompressionType::None)));
+    BytesPane& bytes = inspector.bytesPane();
+    runUntil([&] { return !bytes.isOpening() && inspector.document()->parts().size() > 1; });
+    printScrolling("scrolling the bytes of 100 MB of records", bytes.hexView());
+    QElapsedTimer clock;
+    clock.start();
+    runUntil([&] { return !bytes.isOpening(); });
+    fmt::print("  their fields are highlighted {:.0f} ms after the last step\n", millis(clock));
+}
+
+// A text that is nowhere, beside the decompression of the same batches alone.
+void searchZstdRecords() {
+    const auto document = brokerscope::testing::documentOf(largeFetch(CompressionType::Zstd));
+    QElapsedTimer clock;
+    clock.start();
+    std::size_t size = 0;
+    Decompressor decompressor;
+    BatchIterator batches(NodeRef::root(document->message()).find(brokerscope::testing::kRecordsPath)->content());
+    for (BatchEntry batch; batches.next(batch); size += decompressor.output().size()) {
+        constexpr std::size_t kBatchHeaderBytes = 61;
+        decompressor.run(CompressionType::Zstd, batch.bytes.subspan(kBatchHeaderBytes));
+    }
+    const double decompressing = millis(clock);
+    for (const auto& [mode, name] : {std::pair{SearchMode::Text, "text"}, {SearchMode::Value, "a value"}}) {
+        clock.restart();
+        const auto result =
+            searchMessage(*searchableCopy(*document),
+                          {mode, QStringLiteral("absent"), {}, false, FieldTexts(SchemaRegistry::embedded())});
+        fmt::print(
+            "search for {} in {} MB of zstd records {:.0f} ms, {} parts skipped: {:.1f} times their decompression\n",
+            name, size / 1'000'000, millis(clock), result->skippedParts, millis(clock) / decompressing);
+    }
 }
 
 // As Linux tells it; 0 elsewhere.
@@ -285,7 +348,7 @@ void filterExchanges(std::size_t count) {
     for (std::size_t i = 0; i < count; ++i) {
         store->append(sample(i));
     }
-    TrafficModel model(testing::reading(), store);
+    TrafficModel model(brokerscope::testing::reading(), store);
     const std::unique_ptr<QTableView> view(makePlainTable(model, {}, nullptr));
     QTableView& table = *view;
     table.setItemDelegate(new TrafficDelegate(SchemaRegistry::embedded(), model, table));
@@ -334,5 +397,7 @@ int main(int argc, char** argv) {
     compareCharts(std::strtoull(argv[2], nullptr, 10));
     typeInLargeRequests();
     scrollLargeAnswer();
+    scrollLargeFetch();
+    searchZstdRecords();
     return status;
 }
