@@ -1,7 +1,9 @@
 #include "ui/inspector/buffer_tabs.h"
 
+#include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
 #include "ui/models/message/record_field_texts.h"
+#include "ui/models/message/record_sets.h"
 #include "ui/style/metrics.h"
 
 #include <QHBoxLayout>
@@ -10,6 +12,17 @@
 #include <QTabBar>
 
 namespace brokerscope {
+namespace {
+
+// With its partition, where the message has several.
+QString bufferName(const OpenDocument& document, const DocumentPart& whole) {
+    const NodeRef set = whole.parent != nullptr ? whole.parent->owner : NodeRef();
+    const bool hasOthers = set.isValid() && recordSetsOf(document.message(), 2).size() > 1;
+    const QString partition = hasOthers ? visibleText(QString::fromStdString(document.recordsName(set))) : QString();
+    return partition.isEmpty() ? partName(whole) : QStringLiteral("%1 · %2").arg(partition, partName(whole));
+}
+
+}  // namespace
 
 BufferTabs::BufferTabs(QWidget* parent)
     : QWidget(parent), m_tabs(new QTabBar(this)), m_origin(new QPushButton(tr("Origin"), this)) {
@@ -37,16 +50,23 @@ BufferTabs::BufferTabs(QWidget* parent)
 void BufferTabs::setDocument(const std::shared_ptr<OpenDocument>& document, BufferId shown) {
     const QSignalBlocker quiet(m_tabs);
     m_buffers = document != nullptr ? document->buffers() : std::vector<BufferId>();
+    std::erase_if(m_buffers,
+                  [&](BufferId buffer) { return buffer != shown && document->wholeOf(buffer)->tree->bytes->empty(); });
+    // A search may open hundreds of batches. The message has a tab, and so has the shown or else the latest batch.
+    if (m_buffers.size() > 2) {
+        m_buffers = {BufferId::Main, shown != BufferId::Main ? shown : m_buffers.back()};
+    }
     while (m_tabs->count() > static_cast<int>(m_buffers.size())) {
         m_tabs->removeTab(m_tabs->count() - 1);
     }
     for (std::size_t i = 0; i < m_buffers.size(); ++i) {
         const int tab = static_cast<int>(i);
-        const QString name = partName(*document->wholeOf(m_buffers[i]));
+        const QString name = bufferName(*document, *document->wholeOf(m_buffers[i]));
+        const QString label = QString(name).replace(u'&', QStringLiteral("&&"));
         if (tab < m_tabs->count()) {
-            m_tabs->setTabText(tab, name);
+            m_tabs->setTabText(tab, label);
         } else {
-            m_tabs->addTab(name);
+            m_tabs->addTab(label);
         }
         m_tabs->setTabToolTip(tab, name);
         if (m_buffers[i] == shown) {

@@ -305,7 +305,11 @@ void BytesPane::selectBytes(const NodeRoute& route, std::uint64_t offset, std::u
 }
 
 void BytesPane::selectByte(std::uint64_t offset) {
-    repeatUntilOpen([this, offset] { return selectInnermost(offset); });
+    repeatUntilOpen([this, offset] {
+        const bool isDone = selectInnermost(offset);
+        showRange(m_hex->selection().first(), m_hex->selection().length());  // of a drag
+        return isDone;
+    });
 }
 
 // False: a part is being opened, which may have a field further in.
@@ -323,7 +327,6 @@ bool BytesPane::selectInnermost(std::uint64_t offset) {
     if (!opens || node.kind() != NodeKind::Records) {
         frame(node, node.span());
         m_link.select(m_document->linkedTo(node), this);
-        showRange(m_hex->selection().first(), m_hex->selection().length());
     }
     return !opens;
 }

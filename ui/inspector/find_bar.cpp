@@ -1,5 +1,6 @@
 #include "ui/inspector/find_bar.h"
 
+#include "core/records/record_formats.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
 #include "ui/style/icons.h"
@@ -20,6 +21,7 @@ namespace {
 
 constexpr int kProgressMs = 100;  // a quick search is over before it says anything
 constexpr int kLeastLetters = 8;
+constexpr int kLettersForOneLine = 68;  // a narrower bar needs its first line for the text
 constexpr int kPerMilleToPercent = 10;
 
 }  // namespace
@@ -128,7 +130,8 @@ void FindBar::forget() {
 
 void FindBar::say(const QString& text) {
     // What does not fit beside the text gets a line of its own.
-    const bool isLong = fontMetrics().horizontalAdvance(text) > m_answer->width();
+    const bool isLong =
+        !text.isEmpty() && (m_answer->isHidden() || fontMetrics().horizontalAdvance(text) > m_answer->width());
     m_answer->setText(isLong ? QString() : text);
     m_longAnswer->setText(isLong ? text : QString());
     m_longAnswer->setVisible(isLong);
@@ -182,14 +185,17 @@ void FindBar::take(const Result<SearchResult>& result) {
         say(QString::fromStdString(result.error().text()));
         return;
     }
-    QString text = tr("no matches");
+    // Topics and Files show one batch at a time.
+    const auto& layouts = m_document->message()->layouts;
+    const bool isBatch = !layouts.empty() && layouts.back() == RecordFormats::embedded().recordSet();
+    QString text = isBatch ? tr("no matches in this batch") : tr("no matches");
     if (const auto& hit = result->hit) {
         m_position = hit->place;
         Q_EMIT found(*hit);
         text = hit->record.isEmpty() ? tr("at byte %1").arg(hit->place.back()) : hit->record;
     }
     if (result->skippedParts > 0) {
-        text = tr("%1; %2 not searched (not decodable)")
+        text = tr("%1; %2 not searched (cut off or not decodable)")
                    .arg(text, countText(result->skippedParts, tr("part"), tr("parts")));
     }
     say(text);
@@ -199,6 +205,12 @@ void FindBar::close() {
     forget();
     hide();
     Q_EMIT closed();
+}
+
+void FindBar::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    m_answer->setVisible(width() >= kLettersForOneLine * fontMetrics().averageCharWidth());
+    say(answer());
 }
 
 void FindBar::keyPressEvent(QKeyEvent* event) {

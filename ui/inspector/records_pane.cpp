@@ -207,6 +207,8 @@ void RecordsPane::followSelection() {
 void RecordsPane::showChosenRow() {
     const QScopedValueRollback following(m_isFollowing, true);
     m_table->setCurrentIndex(m_chosen ? m_model->indexOf(m_chosen->entry, m_chosen->record) : QModelIndex());
+    m_table->doItemsLayout();  // the scroll range must include rows that have just come
+    m_table->scrollTo(m_table->currentIndex());
 }
 
 void RecordsPane::readSet(int set) {

@@ -95,6 +95,10 @@ void VisibleParts::addButtons(const std::vector<NodeRef>& compressed) {
         const std::uint64_t first = std::min(from + columns - 1, to - 1);
         const QString codec = QString::fromStdString(std::string(codecOf(*m_scratch, node)));
         auto* button = new QPushButton(tr("Decompress %1").arg(codec), m_hex.viewport());
+        const DocumentPart* tried = m_scratch->openedAt(node);
+        if (m_scratch->wasOpened(node) && (tried == nullptr || tried->tree == nullptr || tried->tree->bytes->empty())) {
+            button->setText(tr("Cut off or damaged"));
+        }
         button->setFont(m_hex.parentWidget()->font());
         button->setToolTip(tr("These bytes are compressed. Show what they contain."));
         button->setFocusPolicy(Qt::NoFocus);

@@ -209,8 +209,8 @@ std::string infoValue(const InfoValues& values, std::string_view function, std::
 
 std::optional<std::string> infoPlaceholder(std::string_view name, const InfoScope& scope) {
     const auto unlessEmpty = [](const std::string& text) { return text.empty() ? std::nullopt : std::optional(text); };
-    if (name == "ok") {
-        return scope.isOk ? std::optional<std::string>("") : std::nullopt;
+    if (name == "ok" || name == "notOk") {
+        return scope.isOk == (name == "ok") ? std::optional<std::string>("") : std::nullopt;
     }
     if (name.find_first_of(".=!") == std::string_view::npos) {
         return unlessEmpty(scope.derived(name));

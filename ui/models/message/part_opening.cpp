@@ -102,7 +102,7 @@ std::optional<NodeRef> followRoute(OpenDocument& document, const NodeRoute& rout
                 return std::nullopt;
             }
             const DocumentPart* part = document.openedAt(at);
-            if (part == nullptr || part->tree == nullptr) {
+            if (part == nullptr || part->tree == nullptr || part->tree->bytes->empty()) {
                 return at;
             }
             at = NodeRef::root(part->tree);

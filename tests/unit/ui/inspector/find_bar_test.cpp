@@ -134,7 +134,7 @@ TEST_F(FindBarTest, APartThatCouldNotBeSearchedIsReported) {
     inspector.setDocument(testing::documentOf(testing::fetched("orders", batch.substr(0, batch.size() - 4))));
     find(SearchMode::Text, "needle");
     ASSERT_TRUE(ends());
-    EXPECT_EQ(answer(), "no matches; 1 part not searched (not decodable)");
+    EXPECT_EQ(answer(), "no matches; 1 part not searched (cut off or not decodable)");
 }
 
 TEST_F(FindBarTest, theNextHitIsAfterTheLastThoughItLiesWithinAField) {

@@ -8,6 +8,7 @@
 
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTabBar>
 #include <QTest>
 #include <fmt/format.h>
 #include <gmock/gmock.h>
@@ -164,6 +165,36 @@ TEST_F(UnopenedBytes, ACompressedBatchIsDecompressedByOneClickOnly) {
     settle();
     EXPECT_NE(inspector.bytesPane().buffer(), BufferId::Main);
     EXPECT_EQ(selected().path(), "records[0]");
+}
+
+TEST_F(UnopenedBytes, OnlyTheMessageAndOneBatchHaveATab) {
+    std::string batches;
+    for (int i = 0; i < 4; ++i) {
+        batches += testing::batchHex(1, i, {"value"});
+    }
+    show(testing::fetched("orders", batches));
+    const NodeRoute set = routeTo(*inspector.document(), testing::nodeAt(inspector.tree(), testing::kRecordsPath));
+    for (const std::size_t batch : {0U, 1U, 3U, 2U}) {
+        constexpr std::size_t kRecordsField = 13;
+        inspector.bytesPane().selectField({set.front(), {0, batch, kRecordsField}, {0, 0}});
+        settle();
+    }
+    const QTabBar& tabs = *inspector.bytesPane().findChild<QTabBar*>();
+    EXPECT_EQ(tabs.count(), 2);
+    EXPECT_EQ(tabs.tabText(tabs.currentIndex()), QStringLiteral("Batch 2 · gzip"));
+}
+
+TEST_F(UnopenedBytes, ABatchThatGivesNoBytesStaysInView) {
+    const std::string batch = testing::batchHex(4, 0, {"value"});
+    show(testing::fetched("orders", batch.substr(0, 2 * (61 + 6))));
+    ASSERT_TRUE(QTest::qWaitFor([this] { return inspector.document()->parts().size() == 2; }));
+    settle();
+    ASSERT_FALSE(hex().findChildren<QPushButton*>().isEmpty());
+    hex().findChildren<QPushButton*>().last()->click();
+    settle();
+    EXPECT_EQ(inspector.bytesPane().buffer(), BufferId::Main);
+    EXPECT_EQ(selected().path(), "batches[0].records");
+    EXPECT_EQ(hex().findChildren<QPushButton*>().last()->text(), QStringLiteral("Cut off or damaged"));
 }
 
 TEST_F(UnopenedBytes, AHoverEndsWithItsDocument) {
