@@ -28,6 +28,29 @@ constexpr std::array kOperators{
     OperatorRow{">", FilterOperator::Greater},         OperatorRow{"<", FilterOperator::Less},
     OperatorRow{"~", FilterOperator::Contains}};
 
+constexpr std::string_view kAndSign = "&&";
+constexpr std::string_view kOrSign = "||";
+
+// Wireshark's operators. Those without `op` compare in another way than ours, or have no counterpart.
+struct WordOperator {
+    std::string_view word;
+    std::optional<FilterOperator> op;
+    std::string_view instead;
+};
+constexpr std::array kWordOperators{WordOperator{"eq", FilterOperator::Equal, {}},
+                                    WordOperator{"gt", FilterOperator::Greater, {}},
+                                    WordOperator{"ge", FilterOperator::GreaterOrEqual, {}},
+                                    WordOperator{"lt", FilterOperator::Less, {}},
+                                    WordOperator{"le", FilterOperator::LessOrEqual, {}},
+                                    WordOperator{"ne", std::nullopt, "!="},
+                                    WordOperator{"contains", std::nullopt, "~"},
+                                    WordOperator{"matches", std::nullopt, "~, or : with * as a wildcard"},
+                                    WordOperator{"in", std::nullopt, ": for each value, joined by or"}};
+
+std::string_view beforeConnective(std::string_view text) {
+    return text.substr(0, std::min(text.find(kAndSign), text.find(kOrSign)));
+}
+
 bool endsWord(char c) {
     return isFilterSpace(c) || std::string_view("()\"':=<>~!").find(c) != std::string_view::npos;
 }
@@ -61,6 +84,9 @@ std::optional<std::string_view> comparedPath(std::string_view text) {
         }
     }
     const std::string_view path = text.substr(0, end);
+    if (path.find_first_of("\"'") == std::string_view::npos && beforeConnective(path) != path) {
+        return std::nullopt;
+    }
     text.remove_prefix(path.size());
     const std::string_view rest(std::ranges::find_if_not(text, isFilterSpace), text.end());
     const bool isCompared =
@@ -94,7 +120,14 @@ void FilterParser::skipSpaces() {
 std::string_view FilterParser::wordHere() const {
     const std::string_view rest = m_text.substr(m_at);
     const auto end = std::find_if(rest.begin(), rest.end(), endsWord);
-    return rest.substr(0, static_cast<std::size_t>(end - rest.begin()));
+    return beforeConnective(rest.substr(0, static_cast<std::size_t>(end - rest.begin())));
+}
+
+std::size_t FilterParser::connectiveSize(std::string_view keyword, std::string_view sign) const {
+    if (m_text.substr(m_at).starts_with(sign)) {
+        return sign.size();
+    }
+    return isKeyword(keyword) ? keyword.size() : 0;
 }
 
 bool FilterParser::isKeyword(std::string_view keyword) const {
@@ -107,7 +140,7 @@ bool FilterParser::isKeyword(std::string_view keyword) const {
 }
 
 bool FilterParser::isUnaryHere() const {
-    return !isAtEnd() && !is(')') && !isKeyword("or");
+    return !isAtEnd() && !is(')') && connectiveSize("or", kOrSign) == 0;
 }
 
 std::optional<FilterOperator> FilterParser::readOperator() {
@@ -150,18 +183,19 @@ Result<FilterNode> FilterParser::readOr() {
             return child;
         }
         children.push_back(std::move(*child));
-        if (!isKeyword("or")) {
+        const std::size_t size = connectiveSize("or", kOrSign);
+        if (size == 0) {
             return joined(FilterNode::Kind::Or, std::move(children));
         }
-        m_at += 2;
+        m_at += size;
     }
 }
 
 Result<FilterNode> FilterParser::readAnd() {
     std::vector<FilterNode> children;
     do {
-        if (!children.empty() && isKeyword("and")) {
-            m_at += 3;
+        if (!children.empty()) {
+            m_at += connectiveSize("and", kAndSign);
         }
         auto child = readUnary();
         if (!child) {
@@ -180,6 +214,9 @@ Result<FilterNode> FilterParser::readUnary() {
         return expectedAt(m_text, m_at, "at most 64 nested parentheses and negations");
     }
     if (is('-') && m_at + 1 < m_text.size() && !isFilterSpace(m_text[m_at + 1])) {
+        return readNegation(1);
+    }
+    if (is('!') && !m_text.substr(m_at).starts_with("!=")) {
         return readNegation(1);
     }
     if (isKeyword("not")) {
@@ -227,7 +264,14 @@ Result<FilterNode> FilterParser::readTest() {
     const std::size_t afterName = m_at;
     skipSpaces();
     const std::size_t operatorAt = m_at;
-    const auto op = readOperator();
+    auto op = readOperator();
+    if (!op && m_at > afterName && isComparable(name)) {
+        const auto word = readWordOperator();
+        if (!word) {
+            return tl::unexpected(word.error());
+        }
+        op = *word;
+    }
     if (!op) {
         m_at = afterName;
         if (is('!')) {
@@ -235,6 +279,29 @@ Result<FilterNode> FilterParser::readTest() {
         }
     }
     return makeTest(name, nameAt, op, operatorAt);
+}
+
+bool FilterParser::isComparable(std::string_view name) const {
+    const bool isOfRecord = m_vocabulary.hasMessagePaths && (name.starts_with("key.") || name.starts_with("value."));
+    return m_vocabulary.columnIndex(name) || isScoped(name) || isOfRecord;
+}
+
+// Without a value after it, such a word is searched for.
+Result<std::optional<FilterOperator>> FilterParser::readWordOperator() {
+    const std::size_t wordAt = m_at;
+    const auto row =
+        std::ranges::find_if(kWordOperators, [this](const WordOperator& one) { return isKeyword(one.word); });
+    if (row == kWordOperators.end()) {
+        return std::optional<FilterOperator>();
+    }
+    m_at += row->word.size();
+    skipSpaces();
+    const bool hasValue = isUnaryHere() && connectiveSize("and", kAndSign) == 0;
+    m_at = wordAt + row->word.size();
+    if (hasValue && !row->op) {
+        return expectedAt(m_text, wordAt, fmt::format("the operator {}", row->instead));
+    }
+    return hasValue ? row->op : std::nullopt;
 }
 
 Result<FilterNode> FilterParser::readQuotedTest() {
@@ -341,7 +408,7 @@ Result<FilterLiteral> FilterParser::readValue(std::string_view name, const Filte
     } else {
         const std::string_view rest = m_text.substr(m_at);
         const auto end = std::find_if(rest.begin(), rest.end(), [](char c) { return isFilterSpace(c) || c == ')'; });
-        const std::string_view text = rest.substr(0, static_cast<std::size_t>(end - rest.begin()));
+        const std::string_view text = beforeConnective(rest.substr(0, static_cast<std::size_t>(end - rest.begin())));
         if (text.empty()) {
             return expectedAt(m_text, m_at, "a value");
         }

@@ -21,6 +21,7 @@ struct FilterSlot {
 //   filter = [ or ]    or = and *( "or" and )    and = unary *( [ "and" ] unary )
 //   unary  = ( "not" | "-" ) unary | "(" or ")" | test
 //   test   = name operator value | name | word | quoted
+// "&&", "||" and "!" stand for the keywords too.
 // Borrows the text and the vocabulary.
 class FilterParser {
 public:
@@ -52,6 +53,9 @@ private:
     void skipSpaces();
     std::string_view wordHere() const;
     bool isKeyword(std::string_view keyword) const;
+    std::size_t connectiveSize(std::string_view keyword, std::string_view sign) const;  // 0: neither is here
+    bool isComparable(std::string_view name) const;
+    Result<std::optional<FilterOperator>> readWordOperator();
     bool isUnaryHere() const;
     std::optional<FilterOperator> readOperator();
     tl::unexpected<Error> unknownName(std::string_view name, std::size_t nameAt) const;

@@ -49,6 +49,25 @@ TEST(Filter, ABlankTextHoldsForEverything) {
     EXPECT_TRUE(Filter().matches(TestRow()));
 }
 
+TEST(Filter, SignsAndWiresharksWordsAreOperators) {
+    for (const char* text : {"api==Fetch && version>=1", "api==Fetch&&version>=1", "api==Produce || version==12",
+                             "api:Produce||api:Fetch&&version:12", "!api:Produce", "! (version<12 || internal:true)",
+                             "api eq Fetch && version gt 11 && version ge 12 && version lt 13 && version le 12"}) {
+        EXPECT_TRUE(holds(text, fetchRow())) << text;
+    }
+    for (const char* text : {"api==Fetch && version>=13", "api==Produce||version==1", "!api:Fetch", "version gt 12",
+                             R"(topic:"orders&&api:Fetch")"}) {
+        EXPECT_FALSE(holds(text, fetchRow())) << text;
+    }
+}
+
+TEST(Filter, AnOperatorThatWouldMeanSomethingElseIsRefused) {
+    for (const char* text : {"api:Fetch &&", "|| api:Fetch", "api:Fetch && && version:1", "!", "topic ne orders",
+                             "topic contains ord", "topic matches o.*", "version in {1 2}"}) {
+        EXPECT_NE(refusal(text), "accepted") << text;
+    }
+}
+
 TEST(Filter, TheExampleOfTheTrafficPage) {
     const std::string_view text = "api:Fetch version>=12 error!=NONE topic:orders latency>100ms "
                                   "response.topics[].partitions[].errorCode:NOT_LEADER_OR_FOLLOWER";
