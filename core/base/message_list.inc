@@ -428,3 +428,4 @@ BROKERSCOPE_MESSAGE(EndOffsetContradicted, "END_OFFSET_CONTRADICTED", "the broke
 BROKERSCOPE_MESSAGE(BrokerLost, "BROKER_LOST", "the broker stopped responding after {0}; the remaining {1} versions were not run: {2}")
 BROKERSCOPE_MESSAGE(BatchInOldProduce, "BATCH_IN_OLD_PRODUCE", "Produce v{0} carries message sets, but this is a record batch (magic 2); it is sent as it is. For a message set, set magic to {1}")
 BROKERSCOPE_MESSAGE(LibrdkafkaSpareBytes, "BYTES_LEFT", "3 spare bytes, which librdkafka sends when it asks for all topics; Apache Kafka ignores them")
+BROKERSCOPE_MESSAGE(TopicIdConflict, "TOPIC_ID_CONFLICT", "the body names topic {0}, but v{1} sends the ID beside that name, which belongs to {2}")

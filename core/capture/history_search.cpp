@@ -1,5 +1,6 @@
 #include "core/capture/history_search.h"
 
+#include "core/capture/detail/named_history_search.h"
 #include "core/capture/exchange_fields.h"
 #include "core/capture/recorded_exchanges.h"
 
@@ -15,6 +16,13 @@ constexpr std::uint64_t kToldEvery = 100;
 HistorySearch searchHistory(const ExchangeHistory& history, const SchemaRegistry& registry, const Filter& filter,
                             const SchemaChoice& schemas, const Limits& limits, const CancelToken& cancel,
                             const std::function<void(std::uint64_t looked)>& progress) {
+    return searchHistoryWithNames(history, registry, filter, schemas, limits, cancel, progress, nullptr);
+}
+
+HistorySearch searchHistoryWithNames(const ExchangeHistory& history, const SchemaRegistry& registry,
+                                     const Filter& filter, const SchemaChoice& schemas, const Limits& limits,
+                                     const CancelToken& cancel, const std::function<void(std::uint64_t)>& progress,
+                                     const std::shared_ptr<const TopicNames>& names) {
     HistorySearch search;
     const ExchangeHistory::List list = history.list();
     for (auto summary = list->rbegin(); summary != list->rend(); ++summary) {
@@ -30,6 +38,9 @@ HistorySearch searchHistory(const ExchangeHistory& history, const SchemaRegistry
         if (!recorded) {
             ++search.unreadable;
             continue;
+        }
+        if (names != nullptr) {
+            recorded->exchange.topicNames = names;
         }
         const ConnectionId connection = recorded->exchange.connection;
         const CapturedExchange captured =

@@ -5,6 +5,7 @@
 #include "core/collections/commented_json.h"
 #include "core/collections/detail/draft_line.h"
 #include "core/collections/request_secrets.h"
+#include "core/records/detail/editable_body.h"
 #include "core/value/draft_json.h"
 #include "core/value/json_reader.h"
 
@@ -17,7 +18,7 @@ namespace brokerscope {
 std::string lineOfDraft(const ComposedRequest& draft) {
     return fmt::format(R"({{"apiKey":{},"version":{},"headerVersion":{},"header":{},"body":{}{}}})", draft.apiKey,
                        draft.version, draft.header->headerVersion.value_or(-1), draftToJson(*draft.header, -1).text,
-                       draftToJson(*draft.body, -1).text,
+                       editableBodyToJson(*draft.body, -1).text,
                        draft.raw ? fmt::format(R"(,"raw":"{}")", toHex(*draft.raw)) : std::string()) +
            '\n';
 }
@@ -39,7 +40,7 @@ Result<ComposedRequest> draftOfLine(const CommentedJson& line, const SchemaRegis
     const SchemaChoice withPreviews{{}, true};
     auto header = headerBy({}).or_else([&](const Error&) { return headerBy(withPreviews); });
     auto body = registry.request(draft.apiKey, draft.version, withPreviews).and_then([&](const auto& layout) {
-        return draftFromJson(layout->spec, member("body"));
+        return editableBodyFromJson(layout->spec, member("body"));
     });
     if (!header || !body) {
         return tl::unexpected(body ? header.error() : body.error());

@@ -11,7 +11,8 @@ namespace brokerscope {
 
 // Requests that are being written, kept from one run of the program to the next. JSON lines, a draft each:
 //   {"apiKey":3,"version":12,"header":{…},"body":{…},"raw":"0000…"}
-// Header and body are as draftToJson() writes them; "raw" is there where bytes stand in their place. Any thread.
+// Header and body are as draftToJson() writes them, but records may be a list; "raw" is there where bytes stand in
+// their place. Any thread.
 
 // Each draft has a header and a body. One with a secret in it is left out. The file is its owner's alone, and is
 // replaced whole or not at all. Errors: FileUnwritable.

@@ -6,6 +6,7 @@
 #include "core/codec/frame_size.h"
 #include "core/collections/commented_json.h"
 #include "core/collections/pasted_dump.h"
+#include "core/records/record_json.h"
 #include "core/value/json_reader.h"
 
 #include <algorithm>
@@ -82,7 +83,7 @@ public:
     Result<ValueDraft> draft(const std::shared_ptr<const MessageSpec>& spec, const JsonPart& part,
                              std::set<const JsonPart*> taken, const Limits& limits) {
         m_taken = std::move(taken);
-        auto read = draftFromJson(spec, rewritten(&spec->root, part, {}), limits);
+        auto read = bodyFromJson(spec, rewritten(&spec->root, part, {}), limits);
         if (!read) {
             return tl::unexpected(read.error());
         }

@@ -1,10 +1,13 @@
 #include "core/collections/request_draft.h"
 
+#include "core/base/base64.h"
+#include "core/collections/detail/editable_file_body.h"
 #include "core/collections/json_merge.h"
 #include "core/collections/text_place.h"
 #include "core/collections/variable_text.h"
+#include "core/records/detail/editable_body.h"
 #include "core/records/record_json.h"
-#include "core/value/draft_json.h"
+#include "core/value/json_text.h"
 
 #include <algorithm>
 
@@ -18,10 +21,10 @@ std::string withLineEnds(std::string text, bool isCrLf) {
     return text;
 }
 
-}  // namespace
+using BodyReader = decltype(&bodyFromJson);
 
-Result<DraftWithRemarks> bodyDraft(const RequestFile& file, std::shared_ptr<const MessageSpec> spec,
-                                   const VariableScope& scope, const Limits& limits) {
+Result<DraftWithRemarks> readFileBody(const RequestFile& file, std::shared_ptr<const MessageSpec> spec,
+                                      const VariableScope& scope, const Limits& limits, BodyReader read) {
     if (isBlankJson(file.body())) {
         return DraftWithRemarks{ValueDraft::fromDefaults(std::move(spec)), {}};
     }
@@ -31,15 +34,42 @@ Result<DraftWithRemarks> bodyDraft(const RequestFile& file, std::shared_ptr<cons
     if (!expanded) {
         return tl::unexpected(movedBy(expanded.error(), file.bodyBegin(), size));
     }
-    auto draft = bodyFromJson(std::move(spec), expanded->text, limits);
+    auto draft = read(std::move(spec), expanded->text, limits);
     if (!draft) {
         draft.error().where = placeInBody(file, *json, draft.error().path);
     }
     return draft;
 }
 
+// Braces in a record would be read as a variable, which is right only where the file has that text already.
+bool isLiteralInFile(const RequestFile& file, std::string_view text) {
+    if (text.find("{{") == std::string_view::npos) {
+        return true;
+    }
+    std::string quoted;
+    appendJsonString(quoted, text);
+    return file.body().find(quoted) != std::string_view::npos;
+}
+
+}  // namespace
+
+Result<DraftWithRemarks> bodyDraft(const RequestFile& file, std::shared_ptr<const MessageSpec> spec,
+                                   const VariableScope& scope, const Limits& limits) {
+    return readFileBody(file, std::move(spec), scope, limits, bodyFromJson);
+}
+
+Result<DraftWithRemarks> editableBodyDraft(const RequestFile& file, std::shared_ptr<const MessageSpec> spec,
+                                           const VariableScope& scope, const Limits& limits) {
+    return readFileBody(file, std::move(spec), scope, limits, editableBodyFromJson);
+}
+
 std::vector<std::string> setBodyDraft(RequestFile& file, const ValueDraft& draft, const VariableScope& scope) {
-    DraftJson written = draftToJson(draft);
+    constexpr int kBodyIndent = 2;
+    DraftJson written = draftToJsonWithRecords(draft, kBodyIndent, [&file](ByteView records) {
+        const bool isUnedited = file.body().find('"' + toBase64(records) + '"') != std::string_view::npos;
+        return isUnedited ? std::nullopt
+                          : recordListJson(records, kBodyIndent, std::bind_front(isLiteralInFile, std::cref(file)));
+    });
     const bool isCrLf = file.text().find("\r\n") != std::string::npos;
     const auto old = CommentedJson::parse(std::string(file.body()));
     const auto fresh = CommentedJson::parse(written.text);

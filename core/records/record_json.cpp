@@ -5,6 +5,7 @@
 #include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"
 #include "core/records/crc.h"
+#include "core/records/detail/editable_body.h"
 #include "core/records/detail/message_set.h"
 #include "core/value/json_reader_document.h"
 #include "core/value/json_reader_scalars.h"
@@ -127,7 +128,10 @@ Result<NewRecord> readJsonRecord(const JsonValue& json, RecordJsonForm form, con
     return record;
 }
 
-Result<ByteBuffer> batchOfJsonRecords(const JsonValue& json, const std::string& path,
+// Of records without a timestamp; nothing: the current time.
+using DefaultTime = std::optional<std::int64_t>;
+
+Result<ByteBuffer> batchOfJsonRecords(const JsonValue& json, const std::string& path, DefaultTime defaultTime,
                                       CompressionType compression = CompressionType::None, int magic = kBatchMagic) {
     std::vector<NewRecord> records;
     for (const JsonValue& element : *json.as<JsonValue::Array>()) {
@@ -141,6 +145,9 @@ Result<ByteBuffer> batchOfJsonRecords(const JsonValue& json, const std::string& 
         }
         if (magic == 0 && record->timestampMs) {
             return invalidMember(at, {"timestamp", {}}, "allowed before magic 1");
+        }
+        if (!record->timestampMs) {
+            record->timestampMs = defaultTime;
         }
         records.push_back(std::move(*record));
     }
@@ -231,10 +238,10 @@ Result<std::int64_t> magicOfJson(const JsonValue::Object& members, bool isList, 
     return integerFromJson(member->value, 0, kBatchMagic, path + ".magic");
 }
 
-Result<ByteBuffer> recordsOfJson(const JsonValue& json, const std::string& path) {
+Result<ByteBuffer> recordsOfJson(const JsonValue& json, const std::string& path, DefaultTime defaultTime) {
     const auto* members = json.as<JsonValue::Object>();
     if (members == nullptr) {
-        return batchOfJsonRecords(json, path);
+        return batchOfJsonRecords(json, path, defaultTime);
     }
     const JsonValue& inner = std::ranges::find(*members, "batch", &JsonMember::name)->value;
     const bool isList = inner.as<JsonValue::Array>() != nullptr;
@@ -244,11 +251,11 @@ Result<ByteBuffer> recordsOfJson(const JsonValue& json, const std::string& path)
         return tl::unexpected(compression ? magic.error() : compression.error());
     }
     if (*magic < kBatchMagic) {
-        return batchOfJsonRecords(inner, path + ".batch", *compression, static_cast<int>(*magic))
+        return batchOfJsonRecords(inner, path + ".batch", defaultTime, *compression, static_cast<int>(*magic))
             .and_then([&](ByteBuffer set) { return setMessageSetFields(std::move(set), *members, path); });
     }
     std::optional<ByteBuffer> decoded;
-    auto batch = isList ? batchOfJsonRecords(inner, path + ".batch", *compression)
+    auto batch = isList ? batchOfJsonRecords(inner, path + ".batch", defaultTime, *compression)
                         : readJsonBytes(inner, RecordJsonForm::Fetched, path + ".batch", decoded).map([&] {
                               return decoded.value_or(ByteBuffer());
                           });
@@ -298,7 +305,13 @@ Result<RecordLine> readRecordLine(const JsonValue& json, RecordJsonForm form) {
 
 Result<DraftWithRemarks> bodyFromJson(std::shared_ptr<const MessageSpec> spec, std::string_view json,
                                       const Limits& limits) {
-    return draftFromJson(std::move(spec), json, limits, recordsOfJson);
+    return draftFromJson(std::move(spec), json, limits, [](const JsonValue& list, const std::string& path) {
+        return recordsOfJson(list, path, std::nullopt);
+    });
+}
+
+Result<ByteBuffer> editableRecordsFromJson(const JsonValue& json, const std::string& path) {
+    return recordsOfJson(json, path, kUnsetRecordTime);
 }
 
 Result<NewRecord> fetchedRecordFromJson(std::string_view json, const Limits& limits) {

@@ -7,6 +7,7 @@
 #include "core/schema/embedded_text.h"
 #include "core/schema/header_versions.h"
 #include "core/schema/schema_registry.h"
+#include "core/text/detail/typed_command.h"
 #include "core/topology/node_values.h"
 #include "core/value/json_reader.h"
 #include "core/value/json_writer.h"
@@ -85,6 +86,11 @@ bool isRowFor(const nlohmann::json& row, const nlohmann::json& body) {
 }  // namespace
 
 std::string bscopeCommand(const std::shared_ptr<const ValueTree>& frame, const CommandPlace& place) {
+    return bscopeCommandWithBody(frame, place, {});
+}
+
+std::string bscopeCommandWithBody(const std::shared_ptr<const ValueTree>& frame, const CommandPlace& place,
+                                  const std::string& typedBody) {
     const NodeRef root = NodeRef::root(frame);
     std::string program = "bscope --bootstrap " + shellWord(place.bootstrap);
     for (const std::string& option : place.options) {
@@ -107,7 +113,8 @@ std::string bscopeCommand(const std::shared_ptr<const ValueTree>& frame, const C
     }
     const MessageLayout& layout = *frame->layouts.back();
     return fmt::format("{} --client-id {} send {} --version {}{} --body {}", program, shellWord(*clientId),
-                       layout.spec->name, layout.version, route, shellWord(toJson(bodyOf(frame), {.mask = true})));
+                       layout.spec->name, layout.version, route,
+                       shellWord(typedBody.empty() ? toJson(bodyOf(frame), {.mask = true}) : typedBody));
 }
 
 std::vector<std::string> toolCommands(const std::shared_ptr<const ValueTree>& frame, const CommandPlace& place) {

@@ -2,6 +2,7 @@
 
 #include "core/base/base64.h"
 #include "core/base/utf8.h"
+#include "core/value/detail/draft_json_records.h"
 #include "core/value/json_builder.h"
 #include "core/value/json_reader_overrides.h"
 
@@ -12,7 +13,7 @@ namespace {
 
 class DraftWriter {
 public:
-    explicit DraftWriter(int indent) : m_out(indent) {}
+    DraftWriter(int indent, const RecordsJsonWriter& writeRecords) : m_out(indent), m_writeRecords(writeRecords) {}
 
     void root(const ValueDraft& draft) {
         m_out.begin('{');
@@ -59,7 +60,14 @@ private:
         }
         m_out.text(text.bytes);
     }
-    void write(const FieldSpec&, const ByteBuffer& bytes) { m_out.text(toBase64(bytes)); }
+    void write(const FieldSpec& field, const ByteBuffer& bytes) {
+        const auto list = field.type == FieldType::Records && m_writeRecords ? m_writeRecords(bytes) : std::nullopt;
+        if (list) {
+            m_out.json(*list);
+        } else {
+            m_out.text(toBase64(bytes));
+        }
+    }
     void write(const FieldSpec&, const Uuid& id) { m_out.text(id.toString()); }
     void write(const FieldSpec& field, const std::unique_ptr<DraftArray>& array) {
         m_out.begin('[');
@@ -133,6 +141,7 @@ private:
     }
 
     JsonBuilder m_out;
+    const RecordsJsonWriter& m_writeRecords;
     std::string m_path;
     std::vector<std::string> m_lost;
 };
@@ -140,7 +149,11 @@ private:
 }  // namespace
 
 DraftJson draftToJson(const ValueDraft& draft, int indent) {
-    DraftWriter writer(indent);
+    return draftToJsonWithRecords(draft, indent, {});
+}
+
+DraftJson draftToJsonWithRecords(const ValueDraft& draft, int indent, const RecordsJsonWriter& writeRecords) {
+    DraftWriter writer(indent, writeRecords);
     writer.root(draft);
     return writer.take();
 }

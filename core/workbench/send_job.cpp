@@ -12,6 +12,7 @@
 #include "core/records/record_json.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/overlays.h"
+#include "core/topology/detail/named_topic_ids.h"
 #include "core/topology/node_values.h"
 #include "core/topology/own_versions.h"
 #include "core/value/detail/draft_nulls.h"
@@ -254,13 +255,12 @@ Result<DraftWithRemarks> SendJob::makeBody(const MessageLayout& layout, const Br
     const auto newest = m_session.registry().request(m_request.apiKey, layout.version);
     const auto& minimalSpec = newest ? (*newest)->spec : layout.spec;
     const auto withTopicIds = [&](DraftWithRemarks made) {
-        std::ranges::move(fillTopicIds(made.draft.root, layout.version, m_session.view().snapshot.get()),
+        std::ranges::move(resolveTopicNames(made.draft.root, layout.version, m_session.view().snapshot.get()),
                           std::back_inserter(made.diagnostics));
         return made;
     };
     const auto withProblems = [&](DraftWithRemarks made) {
-        std::vector<Diagnostic> problems = validateDraft(layout, made.draft);
-        std::move(problems.begin(), problems.end(), std::back_inserter(made.diagnostics));
+        std::ranges::move(validateDraft(layout, made.draft), std::back_inserter(made.diagnostics));
         return made;
     };
     return std::visit(

@@ -1,6 +1,6 @@
 #include "core/collections/detail/tab_file.h"
 #include "core/collections/draft_file.h"
-#include "core/value/draft_json.h"
+#include "core/records/detail/editable_body.h"
 #include <QTemporaryDir>
 #include <gmock/gmock.h>
 
@@ -40,6 +40,21 @@ TEST(StoredTabFormats, Format1) {
     EXPECT_THAT(stored.tabs[2].assertions, ::testing::ElementsAre("response.errorCode == NONE"));
     EXPECT_EQ(stored.tabs[2].inputs.at(0).path, "authBytes");
     EXPECT_TRUE(stored.tabs[2].hasOmissions);
+}
+
+TEST(StoredTabFormats, Format1WithLinksStepsAndListedRecords) {
+    const std::string path = BROKERSCOPE_SOURCE_DIR "/tests/compatibility/tabs_format_1_steps.jsonl";
+    const StoredTabs stored = TabFile(path, SchemaRegistry::embedded()).load({});
+    EXPECT_THAT(stored.problems, ::testing::IsEmpty());
+    ASSERT_EQ(stored.tabs.size(), 4U);
+    const StoredLink link = stored.tabs[0].link.value();
+    EXPECT_EQ(link.path, "requests/brokers.request");
+    EXPECT_EQ(link.checksum, 3808858755U);
+    EXPECT_TRUE(link.isEdited);
+    EXPECT_TRUE(stored.tabs[1].isHiddenStep);
+    EXPECT_EQ(stored.tabs[2].step, 2);
+    EXPECT_THAT(editableBodyToJson(stored.tabs[2].request->body.value(), -1).text,
+                ::testing::HasSubstr(R"("records":[{"value":"paid"}])"));
 }
 
 TEST(StoredTabFormats, TheTabsOfA97491c4) {

@@ -1,4 +1,5 @@
 #include "core/records/batch_iterator.h"
+#include "core/records/detail/editable_body.h"
 #include "core/records/record_json.h"
 #include "core/records/record_reader.h"
 #include "core/schema/schema_registry.h"
@@ -26,6 +27,10 @@ std::string decodedInChunks(std::string_view text, std::size_t size) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const std::string_view text = asText({data, size});
     (void)bodyFromJson(*SchemaRegistry::embedded().spec("ProduceRequest"), text);
+    if (const auto body = editableBodyFromJson(*SchemaRegistry::embedded().spec("ProduceRequest"), text)) {
+        (void)editableBodyToJson(body->draft);
+    }
+    (void)recordListJson({data, size}, -1);
     (void)recordLineFromJson(text, size % 2 == 0 ? RecordJsonForm::Written : RecordJsonForm::Fetched);
     for (const char* mark : {"", "\xff\xfe", "\xfe\xff"}) {
         const std::string marked = mark + std::string(text);

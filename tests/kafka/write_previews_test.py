@@ -234,6 +234,19 @@ class Previews(unittest.TestCase):
         self.check("OffsetDelete", {"groupId": "g", "topics": [{"name": "o", "partitions": [{"partitionIndex": 1}]}]}, group, 1)
         self.check("DeleteGroups", {"groupsNames": ["g"]}, group, 2)
 
+    def test_a_name_and_an_id_that_disagree_are_both_named(self):
+        for topic in ("named", "meant"):
+            create(topic)
+        (meant,) = send("Metadata", {"topics": [{"name": "meant"}]})["topics"]
+        partition = {"index": 1, "records": [{"key": "k", "value": "paid"}]}
+        body = {"acks": 1, "topicData": [{"name": "named", "topicId": meant["topicId"], "partitionData": [partition]}]}
+        self.assertIn(r'key \"k\", value \"paid\"', run("Produce", body, "--dry-run", "--version", 9).stdout)
+        fetched = {"topic": "named", "topicId": meant["topicId"], "partitions": [{"partitionMaxBytes": 1000}]}
+        result = run("Fetch", {"topics": [fetched]}, "--version", 13)
+        self.assertEqual(result.returncode, 0, result)
+        self.assertRegex(result.stdout + result.stderr, "names topic named.*belongs to topic meant")
+        self.assertEqual(objects(result)[0]["response"]["responses"][0]["topicId"], meant["topicId"])
+
     def test_lost_metadata_of_a_commit_is_listed(self):
         create("c")
         body = commit("c", "c", 1)

@@ -68,8 +68,15 @@ std::string lineOfTab(const StoredTab& tab) {
         inputs.push_back(fmt::format(R"({{"path":{},"text":{},"reason":{},"format":{}}})", quoted(input.path),
                                      quoted(input.text), quoted(input.reason), input.format));
     }
-    const std::string optional =
+    std::string optional =
         list("expect", assertions) + list("inputs", inputs) + (tab.hasOmissions ? R"("omitted":true,)" : "");
+    if (tab.link) {
+        optional += fmt::format(R"("file":{{"path":{},"checksum":{},"edited":{}}},)", quoted(tab.link->path),
+                                tab.link->checksum, tab.link->isEdited);
+    }
+    if (tab.step > 0) {
+        optional += fmt::format(R"("step":{},"hidden":{},)", tab.step, tab.isHiddenStep);
+    }
     const ComposedRequest& request = *tab.request;
     return fmt::format(
         R"({{"subject":{},"target":{},"pieces":{},"skipApiVersions":{},"timeoutMs":{},"example":{},"preview":{},{})",
@@ -97,7 +104,12 @@ Result<StoredTab> tabOfLine(const CommentedJson& line, const SchemaRegistry& reg
                       .timeout = std::chrono::milliseconds(tabNumber(line, "timeoutMs")),
                       .isExample = flag("example"),
                       .isPreview = flag("preview"),
-                      .hasOmissions = flag("omitted")};
+                      .hasOmissions = flag("omitted"),
+                      .step = static_cast<int>(tabNumber(line, "step")),
+                      .isHiddenStep = flag("hidden")};
+        if (const std::string path = text("file.path"); !path.empty()) {
+            tab.link = {path, static_cast<std::uint32_t>(tabNumber(line, "file.checksum")), flag("file.edited")};
+        }
         for (std::size_t i = 0; i < elementCount(line, "expect"); ++i) {
             tab.assertions.push_back(text(fmt::format("expect[{}]", i)));
         }

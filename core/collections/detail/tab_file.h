@@ -13,7 +13,8 @@ namespace brokerscope {
 // The remaining keys of a tab are those of a draft (draft_file.h).
 
 // A tab may also have "expect":["response.errorCode == NONE"], "inputs":[{"path":…,"text":…,"reason":…,"format":0}] and
-// "omitted":true.
+// "omitted":true; "file":{"path":…,"checksum":…,"edited":false} if it belongs to a request file; and "step":1 with
+// "hidden":true or false if it is one of several steps that share a tab. Those follow each other, numbered from 1.
 
 // Text that was entered and is no value of its field.
 struct StoredInput {
@@ -21,6 +22,13 @@ struct StoredInput {
     std::string text;
     std::string reason;
     int format = 0;
+};
+
+// The request file that a tab was opened from.
+struct StoredLink {
+    std::string path;
+    std::uint32_t checksum = 0;  // CRC-32C of the file's text at that time
+    bool isEdited = false;
 };
 
 struct StoredTab {
@@ -32,6 +40,9 @@ struct StoredTab {
     std::vector<std::string> assertions = {};
     std::vector<StoredInput> inputs = {};
     bool hasOmissions = false;  // a secret, or input that may hold one, was left out
+    std::optional<StoredLink> link = {};
+    int step = 0;               // 0: it is not one of several
+    bool isHiddenStep = false;  // its tab shows another one
 };
 
 struct StoredTabs {

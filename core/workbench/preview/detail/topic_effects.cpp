@@ -1,4 +1,7 @@
 #include "core/workbench/preview/detail/topic_effects.h"
+#include "core/base/text_scan.h"
+#include "core/payloads/detail/payload_framing.h"
+#include "core/records/record_reader.h"
 
 #include <fmt/ranges.h>
 #include <map>
@@ -137,6 +140,38 @@ std::optional<std::map<std::string, std::string>> replicasAfterCancelling(Previe
     return remaining;
 }
 
+std::string previewedContent(const NullableBytes& content) {
+    constexpr std::size_t kMaxPreviewedLetters = 60;
+    if (content.isNull) {
+        return "null";
+    }
+    if (!isPlainText(content.bytes)) {
+        return fmt::format("of {} bytes", content.bytes.size());
+    }
+    const std::string start = fmt::format("{:.{}}", asText(content.bytes), kMaxPreviewedLetters);
+    return fmt::format("\"{}{}\"", start, start.size() < content.bytes.size() ? "…" : "");
+}
+
+// The keys and values of the first records.
+std::string previewedRecords(ByteView records) {
+    constexpr std::size_t kMaxPreviewedRecords = 3;
+    std::vector<std::string> texts;
+    RecordReader reader;
+    BatchIterator entries(records);
+    for (BatchEntry entry; entries.next(entry);) {
+        for (reader.open(entry); reader.next();) {
+            if (texts.size() == kMaxPreviewedRecords) {
+                return fmt::format("{}; …", fmt::join(texts, "; "));
+            }
+            const RecordView record =
+                isSessionKey(reader.record()) ? withMaskedValue(reader.record()) : reader.record();
+            const std::string key = record.key.isNull ? std::string() : "key " + previewedContent(record.key) + ", ";
+            texts.push_back(key + "value " + previewedContent(record.value));
+        }
+    }
+    return fmt::format("{}", fmt::join(texts, "; "));
+}
+
 }  // namespace
 
 void previewProduce(PreviewBuilder& out, const NodeRef& request) {
@@ -153,7 +188,8 @@ void previewProduce(PreviewBuilder& out, const NodeRef& request) {
         }
         const std::int64_t count = recordSetExtent(bytesField(entry.node, "records")).records;
         out.add({"partition " + entry.name(), "new records", std::nullopt,
-                 count > 0 ? std::to_string(count) : kUnknownEffectValue});
+                 count > 0 ? std::to_string(count) : kUnknownEffectValue,
+                 previewedRecords(bytesField(entry.node, "records"))});
     }
 }
 

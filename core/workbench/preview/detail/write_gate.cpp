@@ -6,6 +6,7 @@
 #include "core/exchange/frame_facts.h"
 #include "core/exchange/request_frame.h"
 #include "core/records/record_json.h"
+#include "core/topology/detail/named_topic_ids.h"
 #include "core/topology/own_versions.h"
 #include "core/value/detail/draft_nulls.h"
 #include "core/workbench/minimal_requests.h"
@@ -75,6 +76,9 @@ Result<void> encodePlannedBody(const PreviewSource& source, const PlannedRequest
     }
     if (auto valid = refuseUnwritableNulls(body->draft.root); !valid) {
         return valid;
+    }
+    for (const Diagnostic& conflict : topicIdConflicts(body->draft.root, version, source.view.snapshot.get())) {
+        addPreviewSentence(encoded.preview.warnings, fmt::format("Check the topic: {}.", conflict.text()));
     }
     if (std::holds_alternative<JsonBody>(request.body)) {
         if (!planned.origin.label.empty() && isMutatingApi(source.registry(), request.apiKey)) {

@@ -1,0 +1,91 @@
+#include "core/topology/detail/named_topic_ids.h"
+
+#include "core/schema/detail/struct_rules.h"
+#include "core/value/detail/draft_elements.h"
+
+#include <algorithm>
+#include <span>
+
+namespace brokerscope {
+
+namespace message {
+extern const MessageId kTopicIdConflict;
+}
+
+namespace {
+
+// Calls visit(structure, idField, name, id) for each structure with a name and an id that is not zero.
+template <typename Struct, typename Visit>
+void forEachNamedTopicId(Struct& structure, const Visit& visit) {
+    for (const DraftValue& value : structure.fields) {
+        const DraftArray* array = arrayIn(value);
+        for (const DraftValue& element : array != nullptr ? std::span(array->elements) : std::span(&value, 1)) {
+            if (Struct* inner = structIn(element)) {
+                forEachNamedTopicId(*inner, visit);
+            }
+        }
+    }
+    const FieldSpec* nameField = fieldOfEntity(*structure.spec, "topicName");
+    const FieldSpec* idField = fieldOfEntity(*structure.spec, "topicId");
+    if (nameField == nullptr || idField == nullptr || nameField->versions.max >= idField->versions.min) {
+        return;
+    }
+    const auto* name = std::get_if<DraftText>(&structure.fields[nameField->index]);
+    const auto* id = std::get_if<Uuid>(&structure.fields[idField->index]);
+    if (name != nullptr && !name->bytes.empty() && id != nullptr && !id->isZero()) {
+        visit(structure, *idField, name->bytes, Uuid(*id));
+    }
+}
+
+}  // namespace
+
+std::vector<Diagnostic> topicIdConflicts(const DraftStruct& body, int version, const ClusterSnapshot* cluster) {
+    std::vector<Diagnostic> conflicts;
+    forEachNamedTopicId(body, [&](const DraftStruct&, const FieldSpec& idField, const std::string& name, Uuid id) {
+        if (cluster == nullptr || !idField.versions.contains(version)) {
+            return;
+        }
+        const TopicInfo* named = cluster->topic(name);
+        if (named != nullptr && (named->id == id || named->id.isZero())) {
+            return;
+        }
+        const auto owner = std::ranges::find(cluster->topics, id, &TopicInfo::id);
+        if (named != nullptr || owner != cluster->topics.end()) {
+            const std::string other =
+                owner != cluster->topics.end() ? "topic " + owner->name : "no topic in the cluster's metadata";
+            conflicts.push_back(
+                {Severity::Warning, message::kTopicIdConflict, {name, std::to_string(version), other}, {}, {}});
+        }
+    });
+    return conflicts;
+}
+
+std::vector<Diagnostic> resolveTopicNames(DraftStruct& body, int version, const ClusterSnapshot* cluster) {
+    std::vector<Diagnostic> warnings = topicIdConflicts(body, version, cluster);
+    std::ranges::move(fillTopicIds(body, version, cluster), std::back_inserter(warnings));
+    return warnings;
+}
+
+void dropDerivedTopicIds(DraftStruct& body, const ClusterSnapshot* cluster) {
+    forEachNamedTopicId(body,
+                        [cluster](DraftStruct& topic, const FieldSpec& idField, const std::string& name, Uuid id) {
+                            if (const TopicInfo* named = cluster != nullptr ? cluster->topic(name) : nullptr;
+                                named != nullptr && named->id == id) {
+                                topic.fields[idField.index] = std::monostate();
+                            }
+                        });
+}
+
+bool dropNamedTopicIds(DraftStruct& body) {
+    bool hasDropped = false;
+    forEachNamedTopicId(body,
+                        [&hasDropped](DraftStruct& topic, const FieldSpec& idField, const std::string& name, Uuid) {
+                            if (name != "__cluster_metadata") {
+                                topic.fields[idField.index] = std::monostate();
+                                hasDropped = true;
+                            }
+                        });
+    return hasDropped;
+}
+
+}  // namespace brokerscope
