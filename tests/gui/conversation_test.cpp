@@ -116,7 +116,7 @@ protected:
     }
     std::string outcome() { return m_page.response().outcome().cause().toStdString(); }
     std::string advice() { return m_page.response().outcome().nextStep().toStdString(); }
-    std::string formJson() { return draftToJson(m_page.draft().body(), -1).text; }
+    std::string formJson() { return draftToJson(m_page.draft().storedBody(), -1).text; }
     std::string ofTransaction(const std::string& field) {
         return askFor(("transactionStates[0]." + field).c_str(), api_key::kDescribeTransactions, 0,
                       R"({"transactionalIds": ["@"]})");
@@ -477,17 +477,22 @@ TEST_F(ComposeConversation, TheUsersDraftReturnsAfterACommitAndIsTheOneThatIsSav
 
     // What a crash would leave at this moment.
     std::map<int, std::string> saved;
+    std::vector<int> steps;
     ASSERT_TRUE(waitUntil([&] {
         m_page.tabs().store().flush();
         saved.clear();
+        steps.clear();
         for (const StoredTab& tab : TabFile(file.toStdString(), m_window.registry()).load({}).tabs) {
-            if (!tab.isExample) {
+            if (tab.step > 0) {
+                steps.push_back(tab.request->apiKey);
+            } else if (!tab.isExample) {
                 saved[tab.request->apiKey] = draftToJson(*tab.request->body, -1).text;
             }
         }
-        return saved.contains(key("InitProducerId"));
+        return std::ranges::count(steps, api_key::kProduce) > 0;
     }));
-    EXPECT_THAT(saved, ElementsAre(Pair(api_key::kProduce, own), Key(key("InitProducerId"))));
+    EXPECT_THAT(saved, ElementsAre(Pair(api_key::kProduce, own)));
+    EXPECT_THAT(steps, ElementsAre(key("InitProducerId"), key("AddPartitionsToTxn"), api_key::kProduce));
 
     next("Next: EndTxn (commit)", "Send EndTxn");
     EXPECT_EQ(advice(), "The transaction is committed.");

@@ -115,7 +115,9 @@ protected:
             typeIntoField(path, text);
             typeIntoField("header.clientId", QStringLiteral("c"));
             TypedValue sent = sendValue(path, name.c_str());
-            EXPECT_TRUE(sent || shown(path) == text.toStdString()) << shown(path);
+            EXPECT_TRUE(sent || shown(path) == text.toStdString() ||
+                        shown(path) == text.toStdString() + "\u2003ID unknown")
+                << shown(path);
             return sent;
         });
         QTest::keyClick(&form(), Qt::Key_Escape);
@@ -141,14 +143,6 @@ protected:
     }
 
 private:
-    static NodeRef findPath(const NodeRef& node, const char* path) {
-        NodeRef found = node.path() == path ? node : NodeRef();
-        for (std::size_t i = 0; i < node.childCount() && !found.isValid(); ++i) {
-            found = findPath(node.child(i), path);
-        }
-        return found;
-    }
-
     int below(qsizetype limit) { return static_cast<int>(m_random() % static_cast<unsigned>(limit)); }
 
     std::mt19937 m_random{static_cast<unsigned>(qEnvironmentVariableIntValue("BROKERSCOPE_TYPING_SEED"))};

@@ -34,18 +34,18 @@ TEST_F(RequestTabs, HistoryLosesNeitherTheEditNorItsUndo) {
         QSignalSpy opened(&page(), &ComposePage::exchangeOpened);
         page().opener().restoreExchange(sent, false);
         ASSERT_TRUE(waitUntil([&] { return !opened.isEmpty(); }));
-        EXPECT_EQ(shown("groups[0]"), "sent");
+        EXPECT_EQ(entered("groups[0]"), "sent");
     }
     page().chooseApi(api_key::kApiVersions);
     EXPECT_EQ(tabCount(), 2);
     EXPECT_EQ(page().target().value().toStdString(), "auto");
     page().chooseApi(api_key::kDescribeGroups);
-    EXPECT_EQ(shown("groups[0]"), "unsent");
+    EXPECT_EQ(entered("groups[0]"), "unsent");
     EXPECT_EQ(page().version(), 4);
     EXPECT_EQ(page().target().value().toStdString(), "1");
     EXPECT_TRUE(page().response().isShowing(*sent));
     page().draft().undo();
-    EXPECT_EQ(shown("groups[0]"), "sent");
+    EXPECT_EQ(entered("groups[0]"), "sent");
 }
 
 TEST_F(RequestTabs, TheTabIsInSightAtFirstAndAfterItsReuse) {

@@ -3,6 +3,7 @@
 #include "core/base/hex.h"
 #include "core/collections/draft_file.h"
 #include "core/schema/api_keys.h"
+#include "core/value/draft_json.h"
 #include "ui/charts/histogram_chart.h"
 #include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
@@ -345,7 +346,7 @@ TEST_F(ToolsOfARequest, AChangeUnderTheNameOfAHarmlessApiIsAskedAbout) {
     EXPECT_TRUE(preview().banner().cause().startsWith(u"Delete group "));
 }
 
-TEST_F(ToolsOfARequest, TheIdOfATopicAndItsNameGoTogether) {
+TEST_F(ToolsOfARequest, ATopicHasItsNameOrItsIdAsTyped) {
     compose(api_key::kFetch, 13);
     DraftModel& draft = m_page.draft();
     const QString id = QStringLiteral("WCqeRKHYQt6clRnzpC7j9w");
@@ -354,13 +355,13 @@ TEST_F(ToolsOfARequest, TheIdOfATopicAndItsNameGoTogether) {
         return draft.indexOfPath(QStringLiteral("topics[0].") + QLatin1String(field))
             .siblingAtColumn(TreeColumn::Value);
     };
+    const auto stored = [&draft] { return draftToJson(draft.storedBody(), -1).text; };
     draft.setData(cell("topicId"), QStringLiteral("orders"));
-    EXPECT_EQ(cell("topicId").data(Qt::EditRole), id);
-    EXPECT_EQ(cell("topic").data(Qt::EditRole), QStringLiteral("orders"));
-    draft.setData(cell("topic"), QStringLiteral("unknown"));
-    EXPECT_NE(cell("topicId").data(Qt::EditRole), id);
-    draft.setData(cell("topic"), QStringLiteral("orders"));
-    EXPECT_EQ(cell("topicId").data(Qt::EditRole), id);
+    EXPECT_THAT(stored(), ::testing::HasSubstr(R"("topic":"orders","partitions")"));
+    draft.setData(cell("topicId"), id);
+    EXPECT_THAT(stored(), ::testing::HasSubstr(R"([{"topicId":"WCqeRKHYQt6clRnzpC7j9w","partitions")"));
+    draft.setData(cell("topic"), QStringLiteral("other"));
+    EXPECT_THAT(stored(), ::testing::HasSubstr(R"("topic":"other","partitions")"));
 }
 
 TEST_F(ToolsOfARequest, AVariableThatIsTypedGetsTheValueOfTheEnvironment) {

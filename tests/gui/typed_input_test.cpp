@@ -1,3 +1,4 @@
+#include "core/value/json_reader.h"
 #include "tests/gui/typing_window.h"
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
@@ -6,6 +7,9 @@
 #include "ui/models/message/open_document.h"
 #include "ui/models/message/record_table_model.h"
 #include "ui/pages/compose/collections/collection_panel.h"
+#include "ui/pages/compose/history/history_model.h"
+#include "ui/pages/compose/history/history_panel.h"
+#include "ui/pages/compose/history/request_history.h"
 #include "ui/pages/compose/repeat_window.h"
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/compose/target_box.h"
@@ -16,6 +20,7 @@
 #include <QComboBox>
 #include <QCompleter>
 #include <QDir>
+#include <QPlainTextEdit>
 #include <QSignalSpy>
 #include <QTableView>
 #include <QTemporaryDir>
@@ -69,16 +74,19 @@ TEST_F(TypedInput, ANewTopicIsNotTakenForItsPrefix) {
     const QString added = known + QStringLiteral("-test");
     typeIntoField("topicData[0].topicId", added);
     typeIntoField(kValuePath, QStringLiteral("paid"));
-    expectBlockedBy("TopicId");
+    expectBlockedBy("has no topic");
     produceTo(createTopic(added));
     EXPECT_EQ(shown("topicData[0].name"), added.toStdString());
 
     typeIntoField("topicData[0].topicId", QStringLiteral("a-name-of-22-character"));
-    expectBlockedBy("Unknown topic");
+    expectBlockedBy("no topic a-name-of-22-character");
     typeIntoField("topicData[0].topicId", QStringLiteral("payment-events-staging"));
+    expectBlockedBy("no topic payment-events-staging");
+    EXPECT_EQ(entered("topicData[0].name"), "payment-events-staging");
+    typeIntoField("topicData[0].topicId", QStringLiteral("no name"));
     expectBlockedBy("Unknown topic");
     typeIntoField("topicData[0].name", QStringLiteral("no-such-topic"));
-    expectBlockedBy("Unknown topic");
+    EXPECT_THAT(shown("topicData[0].topicId"), ::testing::MatchesRegex("no-such-topic.*ID unknown"));
 }
 
 TEST_F(TypedInput, AHighlightedCompletionIsTheValue) {
@@ -94,6 +102,98 @@ TEST_F(TypedInput, AHighlightedCompletionIsTheValue) {
     QTest::keyClick(editor.completer()->popup(), Qt::Key_Down);
     ASSERT_EQ(editor.currentText(), QStringLiteral("orders-test"));
     EXPECT_EQ(shown("topics[0].topic"), "orders-test");
+}
+
+TEST_F(TypedInput, TabAndEnterTakeTheOnlySuggestion) {
+    open("Fetch", 12);
+    EntityOffers offers;
+    offers.byEntity.insert(QStringLiteral("topicName"), {QStringLiteral("orders"), QStringLiteral("orders-test")});
+    const auto complete = [&](const char* path, const char* text, Qt::Key key) {
+        page().draft().setOffers(offers);
+        page().request().form().goTo(QLatin1String(path));
+        QTest::keyClick(&form(), Qt::Key_F2);
+        auto& editor = *qobject_cast<QComboBox*>(form().indexWidget(form().currentIndex()));
+        editor.lineEdit()->selectAll();
+        QTest::keyClicks(&editor, QLatin1String(text));
+        EXPECT_TRUE(editor.completer()->popup()->isVisible());
+        QTest::keyClick(editor.completer()->popup(), key);
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::MetaCall);
+        return entered(path);
+    };
+    EXPECT_EQ(complete("topics[0].topic", "tes", Qt::Key_Tab), "orders-test");
+    EXPECT_EQ(complete("topics[0].topic", "ord", Qt::Key_Return), "ord");
+    EXPECT_THAT(shown("topics[0].topic"), ::testing::EndsWith("unknown topic"));
+    EXPECT_EQ(complete("topics[0].topic", "orders-", Qt::Key_Return), "orders-test");
+    EXPECT_EQ(complete("isolationLevel", "read_c", Qt::Key_Return), "1");
+}
+
+TEST_F(TypedInput, TheQuestionHasTheValueAndAConflictIsNeverWaived) {
+    open("Produce", 13);
+    const QString meant = createTopic();
+    const QString named = createTopic();
+    produceTo(named);
+    produceTo(meant);
+    typeIntoField(kValuePath, QStringLiteral("<b>paid"));
+    page().send();
+    ASSERT_TRUE(waitUntil([this] { return preview().banner().nextStep().contains(uR"(value "<b>paid")"); }));
+    preview().findChild<QCheckBox*>()->setChecked(true);
+    const QSignalSpy answered(&page(), &ComposePage::answered);
+    ASSERT_TRUE(clickLast(preview(), QStringLiteral("Send Produce")));
+    ASSERT_TRUE(waitUntil([&] { return !answered.isEmpty(); }));
+
+    const std::string id = page().current().cluster().snapshot->topic(meant.toStdString())->id.toString();
+    const std::string json = R"({"acks":1,"topicData":[{"name":")" + named.toStdString() + R"(","topicId":")" + id +
+                             R"(","partitionData":[{}]}]})";
+    ValueDraft body = std::move(draftFromJson(page().draft().body().spec, json).value().draft);
+    page().draft().adopt(page().draft().writtenHeader().clone(), std::move(body), 13);
+    page().send();
+    EXPECT_TRUE(waitUntil([&] {
+        const QString warnings = preview().banner().nextStep();
+        return preview().isVisible() && warnings.contains(named) && warnings.contains(meant);
+    })) << preview().banner().nextStep().toStdString();
+}
+
+TEST_F(TypedInput, ALongLineOfJsonIsShownOnRequest) {
+    open("Produce", 12);
+    page().draft().setData(field(kValuePath), QByteArray(100'000, 'x'));
+    page().request().setShowingJson(true);
+    const auto& editor = *page().request().json().findChild<QPlainTextEdit*>();
+    EXPECT_FALSE(editor.isVisible());
+    ASSERT_TRUE(clickLast(page().request().json(), QStringLiteral("Show anyway")));
+    EXPECT_TRUE(editor.isVisible() && editor.toPlainText().contains(QString(100'000, u'x')));
+}
+
+TEST_F(TypedInput, AReadStartsFromTheLastTopicAndAWriteDoesNot) {
+    const QString topic = createTopic(QStringLiteral("z") + QUuid::createUuid().toString(QUuid::Id128));
+    open("Produce", 13);
+    produceTo(topic);
+    open("ListOffsets", 7);
+    EXPECT_EQ(entered("topics[0].name"), topic.toStdString());
+    open("DeleteRecords", 2);
+    EXPECT_THAT(entered("topics[0].name"), ::testing::StartsWith("brokerscope-"));
+}
+
+TEST_F(TypedInput, EscapeTakesBackWhatWasTypedInTheEditor) {
+    open("Produce", 12);
+    typeIntoField(kValuePath, QStringLiteral("kept"));
+    typeIntoField(kValuePath, QStringLiteral("oops"), Qt::Key_Escape);
+    EXPECT_EQ(entered(kValuePath), "kept");
+    typeIntoField("timeoutMs", QStringLiteral("12x"), Qt::Key_Escape);
+    EXPECT_EQ(entered("timeoutMs"), "5000");
+    EXPECT_EQ(entered(kValuePath), "kept");
+}
+
+TEST_F(TypedInput, TheHistoryFindsATopicThatWasSentAsItsId) {
+    const QTemporaryDir folder;
+    page().history().open(folder.filePath(QStringLiteral("history.bsrec")));
+    const QString topic = createTopic();
+    open("Produce", 13);
+    produceTo(topic);
+    page().historyPanel().setFilterText(QStringLiteral("api:Produce && topic:") + topic);
+    EXPECT_TRUE(waitUntil([this] {
+        return !page().historyPanel().isSearching() && page().historyPanel().model().rowCount() > 0 &&
+               page().historyPanel().model().index(0).data().toString() == u"Produce v13";
+    }));
 }
 
 TEST_F(TypedInput, InvalidTextFollowsItsField) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/schema/api_keys.h"
+#include "core/value/node_lookup.h"
 #include "tests/gui/connected_window.h"
 #include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
@@ -60,12 +61,21 @@ protected:
         return **found;
     }
 
-    ComposePage& page() { return m_window.compose(); }
+    static NodeRef findPath(const NodeRef& node, const char* path) {
+        NodeRef found = node.path() == path ? node : NodeRef();
+        for (std::size_t i = 0; i < node.childCount() && !found.isValid(); ++i) {
+            found = findPath(node.child(i), path);
+        }
+        return found;
+    }
+
+    ComposePage& page() { return m_edited->compose(); }
     QTreeView& form() { return *page().request().form().view(); }
     QModelIndex field(const char* path) {
         return page().draft().indexOfPath(QLatin1String(path)).siblingAtColumn(TreeColumn::Value);
     }
     std::string shown(const char* path) { return field(path).data().toString().toStdString(); }
+    std::string entered(const char* path) { return field(path).data(Qt::EditRole).toString().toStdString(); }
     void open(const char* api, int version) { compose(m_window.registry().apiByName(api)->key, version); }
 
     void typeIntoField(const char* path, const QString& text, Qt::Key end = Qt::Key_Return) {
@@ -80,6 +90,8 @@ protected:
         const MessageBar& json = page().request().json().messages();
         return (json.isVisible() ? QStringLiteral("JSON: ") + json.cause() : page().messages().cause()).toStdString();
     }
+
+    MainWindow* m_edited = &m_window;  // a test of restarts has windows of its own
 };
 
 }  // namespace brokerscope

@@ -279,8 +279,8 @@ TEST_F(ConnectedWindow, AnOpenedRequestKeepsItsValuesWhenTheVersionMoves) {
     EXPECT_TRUE(draft.indexOfPath(QStringLiteral("topics[0].name")).isValid()) << "replaced by the minimal request";
     m_window.compose().chooseApi(18);
     m_window.compose().chooseApi(kMetadata);
-    EXPECT_EQ(draft.indexOfPath(QStringLiteral("topics[0].name")).siblingAtColumn(TreeColumn::Value).data().toString(),
-              QStringLiteral("kept"));
+    const QModelIndex name = draft.indexOfPath(QStringLiteral("topics[0].name")).siblingAtColumn(TreeColumn::Value);
+    EXPECT_EQ(name.data(Qt::EditRole).toString(), QStringLiteral("kept"));
 }
 
 TEST_F(ConnectedWindow, AnOpenedRequestTakesNothingAway) {
@@ -300,7 +300,7 @@ TEST_F(ConnectedWindow, AnOpenedRequestTakesNothingAway) {
     ASSERT_TRUE(waitUntil([&opened] { return opened == 1; }));
     EXPECT_FALSE(name().isValid());
     trigger(m_window, ActionId::PreviousTab);
-    EXPECT_EQ(name().data().toString(), QStringLiteral("mine"));
+    EXPECT_EQ(name().data(Qt::EditRole).toString(), QStringLiteral("mine"));
 
     RequestPane& request = m_window.compose().request();
     m_window.compose().setEditingBytes(true);

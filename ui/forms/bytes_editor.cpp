@@ -13,6 +13,7 @@
 #include <QFileDialog>
 #include <QHBoxLayout>
 #include <QLineEdit>
+#include <QPointer>
 #include <QShortcut>
 #include <QToolButton>
 
@@ -166,7 +167,12 @@ void BytesEditor::textChanged() {
 }
 
 std::optional<QByteArray> BytesEditor::askForFile(QWidget* parent, QString& failure) {
-    const QString path = QFileDialog::getOpenFileName(parent, tr("Load bytes from a file"));
+    // On the heap, because a cell's editor may be deleted while its dialog is open.
+    const QPointer dialog = new QFileDialog(parent, tr("Load bytes from a file"));
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    const bool isAccepted = dialog->exec() == QDialog::Accepted;
+    const QString path = isAccepted && dialog != nullptr ? dialog->selectedFiles().value(0) : QString();
+    delete dialog.data();
     if (path.isEmpty()) {
         return std::nullopt;
     }
@@ -184,7 +190,12 @@ std::optional<QByteArray> BytesEditor::askForFile(QWidget* parent, QString& fail
 
 void BytesEditor::takeFile() {
     QString failure;
-    if (const auto bytes = askForFile(this, failure)) {
+    const QPointer self(this);
+    const auto bytes = askForFile(this, failure);
+    if (self == nullptr) {
+        return;
+    }
+    if (bytes) {
         setBytes(*bytes);
         Q_EMIT edited();
     }

@@ -6,6 +6,7 @@
 #include "ui/forms/field_editors.h"
 #include "ui/forms/row_bytes.h"
 #include "ui/models/base/roles.h"
+#include "ui/models/draft/draft_assistance.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/style/fonts.h"
 #include "ui/style/icons.h"
@@ -20,6 +21,7 @@
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QPainter>
+#include <QScopedValueRollback>
 #include <QToolTip>
 #include <QTreeView>
 
@@ -29,6 +31,7 @@ namespace {
 constexpr int kNarrowestChoice = 100;  // pixels
 constexpr int kButtonSize = 20;
 constexpr const char* kFilled = "isFilled";
+constexpr const char* kShownInput = "shownInput";
 constexpr const char* kEdited = "isEdited";
 
 FieldCell::Ground groundOf(const QModelIndex& row, bool hovered) {
@@ -86,6 +89,10 @@ FieldCell cellOf(const QModelIndex& index, bool hovered) {
         describeField(cell, row, kind);
     } else if (index.column() == TreeColumn::Value) {
         describeValue(cell, row, kind);
+        const auto* model = qobject_cast<const DraftModel*>(index.model());
+        if (model != nullptr && !unknownValueRemark(*model, index).isEmpty()) {
+            cell.shortNote = QStringLiteral("?");
+        }
     } else {
         cell.muted = true;
         cell.alignment = index.column() == TreeColumn::Type ? Qt::AlignLeft : Qt::AlignRight;
@@ -284,6 +291,9 @@ void DraftDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     if (tree != nullptr && isValueShownBelow(*tree, index)) {
         return;
     }
+    if (tree != nullptr && tree->indexWidget(index) != nullptr) {
+        cell.text.clear();  // it would show beside the editor
+    }
     const QList<Button> buttons = buttonsOf(index);
     QRect contents = option.rect.adjusted(0, 0, static_cast<int>(-buttons.size()) * kButtonSize, 0);
     const QVariant check = index.data(Qt::CheckStateRole);
@@ -334,7 +344,8 @@ QWidget* DraftDelegate::createEditor(QWidget* parent, const QStyleOptionViewItem
     auto* self = const_cast<DraftDelegate*>(this);
     auto holder = std::make_shared<QWidget*>(nullptr);
     QWidget* editor = makeFieldEditor(parent, index, [self, holder] {
-        if (*holder != nullptr && (*holder)->property(kFilled).toBool()) {
+        // A hidden editor has been released by its view.
+        if (*holder != nullptr && (*holder)->property(kFilled).toBool() && !(*holder)->isHidden()) {
             (*holder)->setProperty(kEdited, true);
             Q_EMIT self->commitData(*holder);
         }
@@ -343,21 +354,27 @@ QWidget* DraftDelegate::createEditor(QWidget* parent, const QStyleOptionViewItem
     if (editor != nullptr) {
         Q_EMIT self->editorOpened();
         connect(this, &QAbstractItemDelegate::closeEditor, editor,
-                [editor, cell = QPersistentModelIndex(index)](const QWidget* closed, EndEditHint hint) {
+                [self, editor, cell = QPersistentModelIndex(index)](const QWidget* closed, EndEditHint hint) {
                     if (closed == editor) {
                         editor->setProperty(kFilled, false);  // its completer may still change it
                     }
                     if (closed == editor && hint == RevertModelCache) {
                         discardInvalidInput(cell);
+                        Q_EMIT self->editorCancelled();
                     }
                 });
     }
     return editor;
 }
 
-// Once only: while typing, the model answers with what was typed, and writing that again would move the cursor.
+// Only when something else has changed the value: writing what was typed again would move the cursor.
 void DraftDelegate::setEditorData(QWidget* editor, const QModelIndex& index) const {
-    if (!editor->property(kFilled).toBool()) {
+    const QVariant input = inputOfCell(index);
+    const bool isNew = !editor->property(kFilled).isValid();
+    const bool isChangedElsewhere = !m_isCommitting && editor->property(kShownInput) != input;
+    editor->setProperty(kShownInput, input);
+    if (isNew || isChangedElsewhere) {
+        editor->setProperty(kFilled, false);
         fillFieldEditor(editor, index);
         editor->setProperty(kFilled, true);
     }
@@ -368,8 +385,11 @@ void DraftDelegate::setEditorData(QWidget* editor, const QModelIndex& index) con
 void DraftDelegate::setModelData(QWidget* editor, QAbstractItemModel* model, const QModelIndex& index) const {
     if (editor->property(kEdited).toBool()) {
         editor->setProperty(kEdited, false);
+        const QScopedValueRollback committing(m_isCommitting, true);
+        const QPersistentModelIndex cell(index);
         const QVariant value = fieldEditorValue(editor);
         model->setData(index, value, asInvalidInput(value) ? int{InvalidInputRole} : int{Qt::EditRole});
+        editor->setProperty(kShownInput, inputOfCell(cell));
     }
 }
 

@@ -51,6 +51,7 @@ public:
                               const QModelIndex& index) const override;
 
 Q_SIGNALS:
+    void editorCancelled();
     void editorOpened();  // what is typed from now on is a new undo step
 
 protected:
@@ -69,6 +70,7 @@ private:
     QPersistentModelIndex m_hovered;
     PartitionSource m_partitions;
     mutable ShapedTexts m_texts;
+    mutable bool m_isCommitting = false;
 };
 
 }  // namespace brokerscope

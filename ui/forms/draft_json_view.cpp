@@ -1,6 +1,6 @@
 #include "ui/forms/draft_json_view.h"
 
-#include "core/value/draft_json.h"
+#include "core/records/detail/editable_body.h"
 #include "ui/forms/json_editor.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/widgets/empty_page.h"
@@ -13,6 +13,22 @@
 #include <utility>
 
 namespace brokerscope {
+namespace {
+
+constexpr std::size_t kMaxJsonLineBytes = 64'000;  // the editor lays out a whole line again at each key
+
+bool hasLongJsonLine(const ValueDraft& body) {
+    const std::string text = editableBodyToJson(body).text;
+    for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end + 1) {
+        end = std::min(text.find('\n', begin), text.size());
+        if (end - begin > kMaxJsonLineBytes) {
+            return true;
+        }
+    }
+    return false;
+}
+
+}  // namespace
 
 DraftJsonView::DraftJsonView(DraftModel& model, QWidget* parent)
     : QWidget(parent)
@@ -20,6 +36,8 @@ DraftJsonView::DraftJsonView(DraftModel& model, QWidget* parent)
     , m_editor(new JsonEditor(this))
     , m_cover(new EmptyPage({}, {}, tr("The JSON is hidden because the request contains a secret."), tr("Show secrets"),
                             this))
+    , m_longLine(new EmptyPage({}, {}, tr("The JSON has a line of more than 64 kB, which is slow to show and edit."),
+                               tr("Show anyway"), this))
     , m_messages(new MessageBar(this)) {
     m_editor->setFrameShape(QFrame::NoFrame);
     auto* layout = new QVBoxLayout(this);
@@ -27,7 +45,16 @@ DraftJsonView::DraftJsonView(DraftModel& model, QWidget* parent)
     layout->setSpacing(0);
     layout->addWidget(m_editor, 1);
     layout->addWidget(m_cover, 1);
+    layout->addWidget(m_longLine, 1);
     layout->addWidget(m_messages);
+    m_longLine->setPrimary(false);
+    m_longLine->hide();
+    connect(m_longLine, &EmptyPage::actionWanted, this, [this] {
+        m_showsLongLines = true;
+        follow();
+        m_editor->setFocus();
+    });
+    connect(&model, &DraftModel::stepped, this, [this] { m_showsLongLines = false; });
     m_cover->setPrimary(false);
     m_cover->hide();
     connect(m_cover, &EmptyPage::actionWanted, this, [this] {
@@ -49,12 +76,13 @@ void DraftJsonView::showEvent(QShowEvent* event) {
 // Masks in the text would be read as the value with the next key.
 void DraftJsonView::cover() {
     const bool isCovered = !m_model.showsSecrets() && m_model.holdsSecrets();
-    m_editor->setVisible(!isCovered);
+    m_editor->setVisible(!isCovered && !m_isWithheld);
+    m_longLine->setVisible(!isCovered && m_isWithheld);
     m_cover->setVisible(isCovered);
 }
 
 std::string DraftJsonView::fingerprint() const {
-    const ValueDraft& body = m_model.body();
+    const ValueDraft& body = m_model.storedBody();
     return body.spec->release + body.spec->name + draftToJson(body, -1).text;
 }
 
@@ -68,10 +96,17 @@ void DraftJsonView::follow() {
     const auto body = std::ranges::find(fields, QString(), &InvalidField::path);
     const auto invalid = body != fields.end() ? std::optional(body->input) : std::nullopt;
     const bool isSameText = invalid ? invalid->text == typedText(*m_editor) : m_editor->isReadable();
-    if (m_isTaking || (before == m_shown && isSameText)) {
+    if (!m_isWithheld && (m_isTaking || (before == m_shown && isSameText))) {
         m_editor->setVersion(m_model.version());
+        return;
+    }
+    m_isWithheld =
+        !invalid && !m_showsLongLines && m_shown.size() > kMaxJsonLineBytes && hasLongJsonLine(m_model.storedBody());
+    if (m_isWithheld) {
+        m_messages->clear();
+        cover();
     } else {
-        m_editor->showDraft(m_model.body(), m_model.version());
+        m_editor->showDraft(m_model.storedBody(), m_model.version());
         if (invalid) {
             const QScopedValueRollback restoring(m_isRestoring, true);
             m_editor->setPlainText(invalid->text);
@@ -90,7 +125,7 @@ void DraftJsonView::storeInvalidText(const QString& reason) {
         return;
     }
     if (!m_isSameStep) {
-        take(&m_model.body());  // begins the undo step
+        take(&m_model.storedBody());  // begins the undo step
     }
     const QScopedValueRollback taking(m_isTaking, true);
     m_model.setInvalidFields({{QString(), {typedText(*m_editor), reason}}});

@@ -39,8 +39,11 @@ private:
     DraftModel& m_model;
     JsonEditor* m_editor;
     EmptyPage* m_cover;
+    EmptyPage* m_longLine;
     MessageBar* m_messages;
-    std::string m_shown;  // fingerprint of the body that the text stands for
+    std::string m_shown;        // fingerprint of the body that the text stands for
+    bool m_isWithheld = false;  // for a long line; the editor then has an older text
+    bool m_showsLongLines = false;
     bool m_isTaking = false;
     bool m_isRestoring = false;  // invalid text from the model is being shown
     bool m_isSameStep = false;   // the last change of the draft was one of the text

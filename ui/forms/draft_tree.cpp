@@ -39,6 +39,8 @@ DraftTree::DraftTree(DraftModel& model, QWidget* parent)
     m_minor->update();
     setItemDelegate(m_delegate);
     connect(m_delegate, &DraftDelegate::editorOpened, &model, &DraftModel::endTyping);
+    // Queued, because undoing makes the rows anew.
+    connect(m_delegate, &DraftDelegate::editorCancelled, &model, &DraftModel::undoTyping, Qt::QueuedConnection);
     setEditTriggers(DoubleClicked | SelectedClicked | EditKeyPressed | AnyKeyPressed);
     setAccessibleName(tr("Request fields"));
     connect(this, &QAbstractItemView::entered, this, [this](const QModelIndex& index) {
@@ -69,14 +71,18 @@ void DraftTree::setUpReset() {
             return;
         }
         scrollToTop();
-        // A small window has no room for both the header and a Produce request's value, which is what gets typed.
-        const QModelIndex value =
-            m_model.indexOfPath(QStringLiteral("topicData[0].partitionData[0].records[0].records[0].value"));
-        if (value.isValid() && isVisible()) {
-            scrollTo(value);
-        }
+        scrollToProducedValue();
     });
     openFirstRows();
+}
+
+// A small window has no room for both the header and a Produce request's value, which is what gets typed.
+void DraftTree::scrollToProducedValue() {
+    const QModelIndex value =
+        m_model.indexOfPath(QStringLiteral("topicData[0].partitionData[0].records[0].records[0].value"));
+    if (value.isValid() && isVisible()) {
+        scrollTo(value);
+    }
 }
 
 // The header is right as it is, and stays closed.
@@ -158,6 +164,10 @@ void DraftTree::selectFirstField() {
     }
     goTo(m_model.index(0, 0));
     goTo(nextField(true));
+    scrollToProducedValue();
+    if (visualRect(currentIndex()).top() < 0) {
+        goTo(m_model.indexOfPath(QStringLiteral("topicData[0]")));
+    }
 }
 
 void DraftTree::focusInEvent(QFocusEvent* event) {

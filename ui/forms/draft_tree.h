@@ -23,6 +23,7 @@ public:
     void selectFirstField();
     void showOnly(const QString& path);  // that row and those below it
     using QTreeView::edit;
+    bool isEditing() const { return state() == EditingState; }
     DraftDelegate& delegate() const { return *m_delegate; }
 
 Q_SIGNALS:
@@ -53,6 +54,7 @@ private:
     bool isOwnKey(const QKeyEvent& event) const;
 
     void setUpReset();
+    void scrollToProducedValue();
     QModelIndex nextField(bool isForward);
     void openFirstRows(const QModelIndex& top = {});
     void sizeColumns();

@@ -68,7 +68,6 @@ QComboBox* makeCombo(QWidget* parent, const Edited& edited) {
     combo->setInsertPolicy(QComboBox::NoInsert);
     combo->completer()->setFilterMode(Qt::MatchContains);
     combo->completer()->setCompletionMode(QCompleter::PopupCompletion);
-    passClicksToButtons(*combo->completer()->popup());
     // Not textEdited: moving through the completions changes the text too.
     QObject::connect(combo, &QComboBox::editTextChanged, combo, [edited] { edited(); });
     QObject::connect(combo, &QComboBox::activated, combo, [edited] { edited(); });
@@ -95,6 +94,7 @@ QWidget* makeEnumeration(QWidget* parent, const QModelIndex& index, const Edited
     addChoices(*combo, index,
                [](const Choice& choice) { return QStringLiteral("%1  %2").arg(choice.value).arg(choice.label); });
     combo->setProperty("isEnumeration", true);
+    refineCompletion(*combo);
     return combo;
 }
 
@@ -132,6 +132,7 @@ QWidget* makeEntity(QWidget* parent, const QModelIndex& index, const Edited& edi
     combo->completer()->setModel(new QStringListModel(closestFirst, combo));
     // Otherwise the box replaces "Orders" with its entry "orders" when editing ends.
     combo->completer()->setCaseSensitivity(Qt::CaseSensitive);
+    refineCompletion(*combo);
     return combo;
 }
 
@@ -186,13 +187,18 @@ bool isChoiceCell(const QModelIndex& index) {
            index.siblingAtColumn(TreeColumn::Value).data(Qt::EditRole).typeId() == QMetaType::LongLong;
 }
 
+QVariant inputOfCell(const QModelIndex& index) {
+    if (const auto invalid = asInvalidInput(index.data(InvalidInputRole))) {
+        return invalid->text;
+    }
+    const QString text = index.data(EditTextRole).toString();
+    return !text.isEmpty() || index.data(IsPlaceholderRole).toBool() ? QVariant(text) : index.data(Qt::EditRole);
+}
+
 void fillFieldEditor(QWidget* editor, const QModelIndex& index) {
     const auto invalid = asInvalidInput(index.data(InvalidInputRole));
     const bool isInvalid = invalid.has_value();
-    const QString text = isInvalid ? invalid->text : index.data(EditTextRole).toString();
-    const QVariant value = isInvalid || !text.isEmpty() || index.data(IsPlaceholderRole).toBool()
-                               ? QVariant(text)
-                               : index.data(Qt::EditRole);
+    const QVariant value = inputOfCell(index);
     if (auto* bytes = qobject_cast<BytesEditor*>(editor)) {
         if (const BlobFormat format = blobFormatOfCell(index);
             format == BlobFormat::Text || format == BlobFormat::Json) {

@@ -15,6 +15,7 @@ BlobFormat blobFormatOfCell(const QModelIndex& index);
 bool isChoiceCell(const QModelIndex& index);  // a number that is only selected by its name, such as a codec
 
 // Between the editor and the model's edit value.
+QVariant inputOfCell(const QModelIndex& index);  // what its editor is filled with
 void fillFieldEditor(QWidget* editor, const QModelIndex& index);
 // Text as it was typed, for the model to judge; the number of a choice; bytes, or an InvalidInput in their place.
 QVariant fieldEditorValue(const QWidget* editor);

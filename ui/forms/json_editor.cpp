@@ -3,8 +3,7 @@
 #include "core/collections/commented_json.h"
 #include "core/collections/json_completion.h"
 #include "core/collections/text_place.h"
-#include "core/records/record_json.h"
-#include "core/value/draft_json.h"
+#include "core/records/detail/editable_body.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/font_follower.h"
 #include "ui/widgets/json_colours.h"
@@ -35,7 +34,7 @@ JsonEditor::JsonEditor(QWidget* parent)
     addJsonColours(*this);
     m_completer->setWidget(this);
     m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
-    passClicksToButtons(*m_completer->popup());
+    passClicksThrough(*m_completer->popup());
     connect(m_completer, qOverload<const QString&>(&QCompleter::activated), this, &JsonEditor::takeOffer);
     connect(this, &QPlainTextEdit::textChanged, this, &JsonEditor::read);
 }
@@ -43,7 +42,7 @@ JsonEditor::JsonEditor(QWidget* parent)
 void JsonEditor::showDraft(const ValueDraft& draft, int version) {
     const QScopedValueRollback showing(m_isShowing, true);
     m_layout = MessageLayout::make(draft.spec, static_cast<std::int16_t>(version));
-    const DraftJson json = draftToJson(draft);
+    const DraftJson json = editableBodyToJson(draft);
     setPlainText(QString::fromStdString(json.text));
     setExtraSelections({});
     m_isReadable = true;
@@ -65,7 +64,7 @@ void JsonEditor::read() {
     const std::string text = typedText(*this).toStdString();
     const auto json = CommentedJson::parse(text);
     const auto draft =
-        json.and_then([this](const CommentedJson& read) { return bodyFromJson(m_layout->spec, read.plain()); });
+        json.and_then([this](const CommentedJson& read) { return editableBodyFromJson(m_layout->spec, read.plain()); });
     m_isReadable = draft.has_value();
     QString problem = draft ? QString() : QString::fromStdString(draft.error().text());
     if (draft) {

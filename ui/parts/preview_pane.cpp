@@ -35,6 +35,21 @@ std::vector<std::string> bannerSentences(const WritePreview& preview) {
                                                                                                 : preview.sentences();
 }
 
+// The keys and values of a single Produce to a few partitions, for which a cell is too narrow.
+QStringList producedRecordLines(const std::vector<WritePreview>& previews) {
+    constexpr std::size_t kMaxPartitionsInBanner = 3;
+    QStringList lines;
+    if (previews.size() != 1 || previews[0].api != "Produce" || previews[0].effects.size() > kMaxPartitionsInBanner) {
+        return lines;
+    }
+    for (const WriteEffect& effect : previews[0].effects) {
+        if (!effect.note.empty()) {
+            lines << effectText(previews[0].effects.size() > 1 ? effect.resource + ": " + effect.note : effect.note);
+        }
+    }
+    return lines;
+}
+
 }  // namespace
 
 PreviewPane::PreviewPane(QWidget* parent)
@@ -172,7 +187,7 @@ void PreviewPane::showBanner(bool areRead) {
     QStringList lines;
     std::ranges::transform(destinationWarnings(m_previews), std::back_inserter(lines), effectText);
     const StatusKind kind = lines.isEmpty() ? StatusKind::Warning : StatusKind::Error;
-    lines << headline
+    lines << headline << producedRecordLines(m_previews)
           << (areRead ? distinctSentences(m_previews, bannerSentences, kMaxBannerSentences).join(u' ')
                       : tr("Reading the current values…"));
     m_banner->showMessage(kind, lines.first(), lines.mid(1).join(u'\n').trimmed());
@@ -194,8 +209,8 @@ void PreviewPane::showPreviews(bool areRead) {
     for (const int column : {EffectName, EffectFrom, EffectTo}) {
         m_table->setColumnHidden(column, !hasValues);
     }
-    m_table->setColumnHidden(EffectNote,
-                             m_effects->findItems({}, Qt::MatchExactly, EffectNote).size() == m_effects->rowCount());
+    const bool hasNotes = m_effects->findItems({}, Qt::MatchExactly, EffectNote).size() < m_effects->rowCount();
+    m_table->setColumnHidden(EffectNote, !hasNotes || !producedRecordLines(m_previews).isEmpty());
     m_table->setColumnHidden(EffectRequest, m_previews.empty() || m_previews[0].origin.label.empty());
     m_table->horizontalHeader()->setVisible(m_effects->rowCount() > 0);
     m_incremental->setVisible(hasImplicit && m_question.countsEffects && m_previews[0].api == "AlterConfigs");

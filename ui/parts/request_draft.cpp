@@ -3,6 +3,7 @@
 #include "core/base/base64.h"
 #include "core/codec/encoder.h"
 #include "core/records/detail/message_set.h"
+#include "core/topology/detail/named_topic_ids.h"
 #include "core/value/json_reader.h"
 #include "core/workbench/minimal_requests.h"
 #include "ui/models/base/byte_arrays.h"
@@ -46,6 +47,14 @@ QString exampleRecords(int produceVersion, std::int64_t timeMs) {
 RequestVariables exampleVariables(const ExampleSource& source, int version) {
     RequestVariables variables = requestVariables(source.snapshot);
     const TopicInfo* topic = source.snapshot != nullptr ? firstOwnTopic(*source.snapshot) : nullptr;
+    const TopicInfo* preferred =
+        source.snapshot != nullptr ? source.snapshot->topic(source.topic.toStdString()) : nullptr;
+    if (preferred != nullptr && !preferred->partitions.empty()) {
+        topic = preferred;
+        variables.insert(QStringLiteral("topic"), source.topic);
+        variables.insert(QStringLiteral("topicId"), QString::fromStdString(topic->id.toString()));
+        variables.insert(QStringLiteral("partition"), topic->partitions.front().index);
+    }
     variables.insert(QStringLiteral("morePartitions"),
                      topic != nullptr ? static_cast<int>(topic->partitions.size()) + 1 : 2);
     // ConsumerProtocolSubscription v0: one topic, and null user data.
@@ -64,8 +73,10 @@ RequestVariables exampleVariables(const ExampleSource& source, int version) {
                                        {"shareGroup", "groupId:share"},
                                        {"streamsGroup", "groupId:streams"},
                                        {"anyTransactionalId", "transactionalId"}}) {
+        const QStringList offered = source.offers.of(QLatin1String(entity));
+        const bool hasGroup = std::string_view(entity).starts_with("groupId") && offered.contains(source.group);
         variables.insert(QLatin1String(name),
-                         source.offers.of(QLatin1String(entity)).value(0, QStringLiteral("brokerscope-example")));
+                         hasGroup ? source.group : offered.value(0, QStringLiteral("brokerscope-example")));
     }
     return variables;
 }
@@ -85,7 +96,11 @@ Result<ValueDraft> startingDraft(const ExampleSource& source, const SchemaRegist
     RequestVariables variables = exampleVariables(source, version);
     variables[QStringLiteral("memberId")] = kMemberId;
     auto read = draftFromJson((*layout)->spec, minimalBodyText(example, variables));
-    return read ? std::move(read->draft) : ValueDraft::fromDefaults((*layout)->spec);
+    if (!read) {
+        return ValueDraft::fromDefaults((*layout)->spec);
+    }
+    dropDerivedTopicIds(read->draft.root, source.snapshot);
+    return std::move(read->draft);
 }
 
 Result<DraftPair> draftsOfFrame(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& frame) {

@@ -17,6 +17,8 @@ struct ExampleSource {
     const ClusterSnapshot* snapshot = nullptr;  // null: no cluster
     EntityOffers offers = {};
     std::int64_t recordTimeMs = 0;  // the timestamp of Produce's record
+    QString topic = {};             // these two are preferred, if the cluster has them
+    QString group = {};
 };
 // The example request of an API at a version, with the definition's defaults where none is known.
 // Errors: UnknownApiKey, NoVersions, UnknownVersion.

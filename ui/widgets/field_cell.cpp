@@ -101,6 +101,10 @@ void paintFramedParts(QPainter& painter, const QRect& area, const Palette& palet
         texts.paint(painter, area, Qt::AlignRight,
                     noteWidth < noteRoom ? note : noteMetrics.elidedText(note, Qt::ElideRight, noteRoom), noteFont);
         valueRoom -= std::min(noteWidth, noteRoom) + kPartGap;
+    } else if (!note.isEmpty() && !cell.shortNote.isEmpty()) {
+        painter.setPen(partColour(palette, cell, 1));
+        texts.paint(painter, area, Qt::AlignRight, cell.shortNote, font);
+        valueRoom -= texts.width(cell.shortNote, font);
     }
     painter.setPen(partColour(palette, cell, 0));
     texts.paint(painter, area, Qt::AlignLeft,

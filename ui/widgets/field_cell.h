@@ -29,6 +29,7 @@ struct FieldCell {
     bool isError = false;  // a Kafka error code: value and name in the colour of errors
     bool monospace = false;
     bool framed = false;  // looks like a field that can be edited
+    QString shortNote;    // of a framed cell, in place of a note that has no room
     QString badge;        // after the text
     StatusKind badgeKind = StatusKind::Neutral;
     Qt::Alignment alignment = Qt::AlignLeft;

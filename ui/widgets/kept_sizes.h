@@ -12,7 +12,7 @@ namespace brokerscope {
 
 // The sizes that somebody has dragged in a window and in the windows that belong to it, by the names of the parts. A
 // direct child of the topmost object; parts find it when they are first shown, however late they are made. What nobody
-// has dragged is not kept, and follows the program. GUI thread.
+// has dragged is not kept, and follows the program. Filter fields store their latest filters here too. GUI thread.
 class KeptSizes : public QObject {
     Q_OBJECT
 

@@ -1,11 +1,16 @@
 #pragma once
 
+class QComboBox;
 class QWidget;
 
 namespace brokerscope {
 
-// A press outside a popup closes it and is lost. With this, a press on a button also clicks that button: for lists of
-// completions, which open unasked while the user types. GUI thread.
-void passClicksToButtons(QWidget& popup);
+// For lists of completions, which open unasked while the user types. GUI thread.
+
+// A press outside a popup closes it and is lost. With this, it also clicks whatever is there.
+void passClicksThrough(QWidget& popup);
+// For an editable box whose completer has its final model. Besides passClicksThrough(), an exact match closes the list,
+// and Tab and Enter take the selected or the only suggestion. A number is left as it was typed.
+void refineCompletion(QComboBox& box);
 
 }  // namespace brokerscope

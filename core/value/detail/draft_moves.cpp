@@ -150,7 +150,7 @@ bool moveToOldFields(DraftStruct& structure, const FieldSpec& into, const FieldM
     return true;
 }
 
-// Only where a version replaced the name with the id. The one that `from` sends decides.
+// Only where a version replaced the name with the id. The one that `from` sends decides, and only the name is kept.
 bool completeTopic(DraftStruct& structure, int from, int to, const TopicIdMapping& topics) {
     const FieldSpec* name = fieldOfEntity(*structure.spec, "topicName");
     const FieldSpec* id = fieldOfEntity(*structure.spec, "topicId");
@@ -162,17 +162,14 @@ bool completeTopic(DraftStruct& structure, int from, int to, const TopicIdMappin
     const auto* uuid = std::get_if<Uuid>(&structure.fields[id->index]);
     if (id->versions.contains(from)) {
         const std::string known = uuid != nullptr ? topics.nameOf(*uuid) : std::string();
-        if (known.empty() || (text != nullptr && text->bytes == known)) {
+        if (known.empty()) {
             return false;
         }
         structure.fields[name->index] = DraftText{known};
-        return true;
-    }
-    const Uuid known = text != nullptr ? topics.idOf(text->bytes) : Uuid();
-    if (known.isZero() || (uuid != nullptr && *uuid == known)) {
+    } else if (uuid == nullptr || text == nullptr || text->bytes.empty()) {
         return false;
     }
-    structure.fields[id->index] = known;
+    structure.fields[id->index] = std::monostate();
     return true;
 }
 

@@ -390,10 +390,7 @@ QVariantList FieldTexts::choices(const FieldSpec& field, int version) const {
 }
 
 TopicIdMapping topicIdMapping(const EntityNames& names) {
-    return {
-        topicLookup(names), [&names](const std::string& name) {
-            return Uuid::fromString(names.topicById.key(QString::fromStdString(name)).toStdString()).value_or(Uuid());
-        }};
+    return {topicLookup(names)};
 }
 
 }  // namespace brokerscope

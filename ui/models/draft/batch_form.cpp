@@ -241,6 +241,13 @@ const std::vector<DraftValue>& recordsOfBatch(const DraftStruct& batch) {
     return records != nullptr ? records->elements : kNone.elements;
 }
 
+bool hasUnstampedRecords(const DraftStruct& batch) {
+    const auto isUnstamped = [](const DraftValue& record) {
+        return std::holds_alternative<std::monostate>(draftField(*structIn(record), "timestamp"));
+    };
+    return draftInteger(batch, "format") > 0 && std::ranges::any_of(recordsOfBatch(batch), isUnstamped);
+}
+
 ByteView encodedBatch(const DraftStruct& batch) {
     const auto* bytes =
         std::get_if<ByteBuffer>(&draftField(batch, shapeOfBatch(batch) == BatchShape::Raw ? "bytes" : "encoded"));

@@ -58,6 +58,7 @@ DraftStruct& ownerOfField(DraftStruct& draft, std::string_view name);        // 
 
 BatchShape shapeOfBatch(const DraftStruct& batch);
 const std::vector<DraftValue>& recordsOfBatch(const DraftStruct& batch);
+bool hasUnstampedRecords(const DraftStruct& batch);  // its bytes then depend on the time of sending
 
 // A batch stores its bytes in "encoded" until it is edited. Another writer's compression therefore stays as it is.
 ByteView encodedBatch(const DraftStruct& batch);  // empty: they are not stored

@@ -7,6 +7,7 @@
 #include "core/records/batch_crc.h"
 #include "core/records/batch_header.h"
 #include "core/records/decompressor.h"
+#include "core/records/detail/editable_body.h"
 #include "core/records/record_formats.h"
 #include "core/value/detail/draft_elements.h"
 #include "core/value/draft_defaults.h"
@@ -219,7 +220,10 @@ std::vector<DraftValue> FormBatchReader::read(ByteView set) {
         if (!isRead) {
             *batch = makeStruct(batchFormSpec());
         }
-        setDraftField(*batch, isRead ? "encoded" : "bytes", ByteBuffer(bytes.begin(), bytes.end()));
+        // A time that was never set must not be sent, so such a batch is written anew.
+        if (!isRead || m_automaticMs != kUnsetRecordTime || !hasUnstampedRecords(*batch)) {
+            setDraftField(*batch, isRead ? "encoded" : "bytes", ByteBuffer(bytes.begin(), bytes.end()));
+        }
         batches.emplace_back(std::move(batch));
         position += bytes.size();
     }

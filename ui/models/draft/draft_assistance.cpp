@@ -1,10 +1,12 @@
 #include "ui/models/draft/draft_assistance.h"
 
+#include "core/schema/api_keys.h"
 #include "core/schema/detail/struct_rules.h"
 #include "core/schema/field_meaning.h"
 #include "core/text/readable_value.h"
 #include "core/value/detail/draft_elements.h"
 #include "core/value/detail/element_key.h"
+#include "ui/models/base/value_format.h"
 #include "ui/models/draft/batch_form.h"
 #include "ui/models/draft/draft_rows.h"
 
@@ -55,6 +57,38 @@ QStringList fieldCompletions(const DraftModel& model, const QModelIndex& field) 
         }
     }
     return names;
+}
+
+QString unknownValueRemark(const DraftModel& model, const QModelIndex& cell) {
+    const QModelIndex field = model.valueIndex(cell);
+    const DraftRow& row = model.row(field);
+    const DraftValue* value =
+        cell.column() == TreeColumn::Value && row.field != nullptr ? model.storedValue(row) : nullptr;
+    if (value == nullptr || row.invalid != nullptr || row.embedding != nullptr) {
+        return {};
+    }
+    const EnumTable* values = row.field->meaning != nullptr ? row.field->meaning->enumeration : nullptr;
+    if (const auto* number = std::get_if<std::int64_t>(value)) {
+        const bool isUnknown = values != nullptr && !values->open && values->find(*number) == nullptr;
+        return isUnknown ? DraftModel::tr("unknown value") : QString();
+    }
+    const auto* name = std::get_if<DraftText>(value);
+    const QString list =
+        name != nullptr && !name->bytes.empty() ? QString::fromStdString(completionList(model, field)) : QString();
+    const bool isTopic = list == u"topicName";
+    if ((!isTopic && list != u"groupId") || model.body().spec->apiKey == api_key::kCreateTopics) {
+        return {};
+    }
+    // Without any names, the cluster has not been asked yet, or does not say.
+    const QStringList known = model.offers().of(list);
+    if (known.isEmpty() || known.contains(QString::fromStdString(name->bytes))) {
+        return {};
+    }
+    return isTopic ? DraftModel::tr("unknown topic") : DraftModel::tr("unknown group");
+}
+
+QString withUnknownValueRemark(const DraftModel& model, const QModelIndex& cell, const QString& text) {
+    return text.contains(QChar(kMeaningSeparator)) ? text : withMeaning(text, unknownValueRemark(model, cell));
 }
 
 NodeRef topicOfPartitions(const DraftModel& model, const QModelIndex& array) {

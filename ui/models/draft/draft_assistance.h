@@ -20,4 +20,9 @@ bool setPartitions(DraftModel& model, const QModelIndex& array, const std::vecto
 bool canApplyToNeighbours(const DraftModel& model, const QModelIndex& field);
 bool applyToNeighbours(DraftModel& model, const QModelIndex& field);
 
+// Empty unless the topic, group or enumerated number of a cell is unknown.
+QString unknownValueRemark(const DraftModel& model, const QModelIndex& cell);
+// The text of a cell with that remark, unless it has another one.
+QString withUnknownValueRemark(const DraftModel& model, const QModelIndex& cell, const QString& text);
+
 }  // namespace brokerscope

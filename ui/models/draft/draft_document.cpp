@@ -1,7 +1,7 @@
 #include "ui/models/draft/draft_document.h"
 
 #include "core/schema/detail/struct_rules.h"
-#include "core/topology/topic_ids.h"
+#include "core/topology/detail/named_topic_ids.h"
 #include "core/value/draft_emptiness.h"
 #include "core/value/draft_rebind.h"
 
@@ -99,6 +99,7 @@ void DraftDocument::replace(ValueDraft header, ValueDraft body) {
 void DraftDocument::changed() {
     m_isExpanded = m_context != nullptr && encodeBatches(m_body, m_context->nowMs);
     m_collapsed.reset();
+    m_stored.reset();
     m_filledHeader = nullptr;
     m_writtenBody.reset();
     m_isBodyWritten = false;
@@ -115,6 +116,13 @@ const ValueDraft& DraftDocument::body() const {
     return m_collapsed ? *m_collapsed : m_body;
 }
 
+const ValueDraft& DraftDocument::storedBody() const {
+    if (m_isExpanded && !m_stored) {
+        m_stored = storableBody(m_body);
+    }
+    return m_stored ? *m_stored : m_body;
+}
+
 bool DraftDocument::resolvesTopicNames() const {
     return std::ranges::any_of(m_body.spec->structs, [this](const auto& structure) {
         const FieldSpec* name = fieldOfEntity(*structure, "topicName");
@@ -126,10 +134,10 @@ bool DraftDocument::resolvesTopicNames() const {
 const ValueDraft& DraftDocument::writtenBody() const {
     if (!m_isBodyWritten) {
         m_writtenBody = withNullsAsEmpty(body(), m_version);
-        m_unknownTopics.clear();
+        m_topicWarnings.clear();
         if (m_context != nullptr && resolvesTopicNames()) {
             m_writtenBody = m_writtenBody ? std::move(*m_writtenBody) : body().clone();
-            m_unknownTopics = fillTopicIds(m_writtenBody->root, m_version, m_context->cluster.get());
+            m_topicWarnings = resolveTopicNames(m_writtenBody->root, m_version, m_context->cluster.get());
         }
         m_isBodyWritten = true;
     }
@@ -205,7 +213,7 @@ const FormProblems& DraftDocument::problems() const {
         if (m_bodyLayout != nullptr) {
             std::vector<Diagnostic> ofBody = validateDraft(*m_bodyLayout, writtenBody());
             std::ranges::move(ofBody, std::back_inserter(found));
-            found.insert(found.begin(), m_unknownTopics.begin(), m_unknownTopics.end());
+            found.insert(found.begin(), m_topicWarnings.begin(), m_topicWarnings.end());
         }
         const Limits limits = m_context->document().limits;
         m_problems->add(m_header, "header", limits);

@@ -26,7 +26,8 @@ public:
 
     ValueDraft& header() { return m_header; }
     ValueDraft& expandedBody() { return m_body; }
-    const ValueDraft& body() const;  // collapsed
+    const ValueDraft& body() const;        // collapsed
+    const ValueDraft& storedBody() const;  // as storableBody() says
     int version() const { return m_version; }
     // True when the drafts' own definitions have that version; otherwise setVersion() binds them to other releases'
     // definitions, which makes every pointer into the drafts stale.
@@ -71,9 +72,10 @@ private:
     std::shared_ptr<const MessageLayout> m_bodyLayout;
     bool m_isExpanded = false;
     mutable std::optional<ValueDraft> m_collapsed;
+    mutable std::optional<ValueDraft> m_stored;
     mutable std::unique_ptr<ValueDraft> m_filledHeader;
     mutable std::optional<ValueDraft> m_writtenBody;  // nothing: as it is, or not asked for
-    mutable std::vector<Diagnostic> m_unknownTopics;
+    mutable std::vector<Diagnostic> m_topicWarnings;
     mutable bool m_isBodyWritten = false;
     mutable std::shared_ptr<const ValueTree> m_preview;
     mutable std::shared_ptr<OpenDocument> m_opened;

@@ -152,6 +152,10 @@ const ValueDraft& DraftModel::body() const {
     return m_state->document->body();
 }
 
+const ValueDraft& DraftModel::storedBody() const {
+    return m_state->document->storedBody();
+}
+
 const ValueDraft& DraftModel::writtenBody() const {
     return m_state->document->writtenBody();
 }

@@ -5,7 +5,6 @@
 #include "ui/models/draft/draft_rows.h"
 
 #include <QAbstractItemModel>
-
 #include <memory>
 
 namespace brokerscope {
@@ -47,13 +46,14 @@ public:
     void stampRecords(std::int64_t nowMs);                    // for records without a timestamp; not an undo step
     void setOffers(EntityOffers offers);
     const EntityOffers& offers() const;
-    void setNames(const EntityNames& names);  // a topic's id then takes a name too, and each follows the other
+    void setNames(const EntityNames& names);  // a topic's id then takes a name too, which is stored alone
 
     void showSecrets(bool shown);  // in each new draft their rows read "***"; EditRole always has the value
     bool showsSecrets() const;
     bool holdsSecrets() const;  // that are not empty; looks at the whole request each time
 
     const ValueDraft& body() const;
+    const ValueDraft& storedBody() const;              // for tabs, files and JSON: a record may lack its timestamp
     const ValueDraft& writtenBody() const;             // as the version says it: what is sent
     ValueDraft header() const;                         // with its automatic fields filled in
     const ValueDraft& writtenHeader() const;           // as it was written: automatic fields are untouched
@@ -92,7 +92,8 @@ public:
     bool canRedo() const;
     void undo();
     void redo();
-    void endTyping();  // what is typed next in the same row is a step of its own
+    void undoTyping();  // undoes what was typed since endTyping(), if anything
+    void endTyping();   // what is typed next in the same row is a step of its own
 
     QModelIndex index(int row, int column, const QModelIndex& parent = {}) const override;
     QModelIndex parent(const QModelIndex& child) const override;
@@ -127,7 +128,6 @@ private:
     bool embed(DraftRow& row, const QString& structure);
     bool setListChoice(const QModelIndex& index, ListChoice choice);
     bool setHeaderVersion(int version);
-    void followTopic(const DraftRow& edited);
     bool insert(DraftRow& array, std::size_t at, std::vector<DraftValue> values);
     bool setTagBytes(DraftRow& row, const QVariant& value);
     void setInvalidInput(DraftRow& row, const std::optional<InvalidInput>& input);

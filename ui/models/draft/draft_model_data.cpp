@@ -9,6 +9,7 @@
 #include "ui/models/base/field_tint.h"
 #include "ui/models/base/spoken_field.h"
 #include "ui/models/base/value_format.h"
+#include "ui/models/draft/draft_assistance.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/models/draft/draft_model_state.h"
 #include "ui/models/draft/draft_text.h"
@@ -89,14 +90,6 @@ bool isRoleOfValue(int role) {
     return std::ranges::count(kRoles, role) > 0;
 }
 
-// Empty: the number is edited as it is.
-QString numberEditText(const FieldSpec& field, const QVariant& value) {
-    if (field.type == FieldType::UInt32 && isComputedField(field)) {
-        return checksumText(value.toLongLong());
-    }
-    return draftTimeText(field, value.toLongLong());
-}
-
 }  // namespace
 
 // What is shown and sent: the value, what stands automatically in the header, or the default. `holder` keeps a default.
@@ -161,7 +154,9 @@ QString DraftModel::valueText(const DraftRow& row) const {
     DraftValue holder;
     const DraftValue& value = *m_state->shownValue(row, holder);
     if (const auto* id = std::get_if<Uuid>(&value); id != nullptr && id->isZero() && m_state->asksForTopic(row)) {
-        return withMeaning(tr("topic name"), overrideText(row));
+        const QString name = m_state->topicNameOf(row);
+        return withMeaning(name.isEmpty() ? tr("topic name") : withMeaning(shownText(name), tr("ID unknown")),
+                           overrideText(row));
     }
     const bool isList = m_state->editorOf(row) == EditorKind::ListChoice && row.field->isArray;
     if (isList && std::holds_alternative<DraftNull>(value) && writesNullAsEmpty(*row.field, m_state->versionOf(row))) {
@@ -308,7 +303,7 @@ QVariant DraftModel::draftData(const DraftRow& row, int role) const {
         case TouchedRole:
             return row.kind == RowKind::UnknownTag || row.kind == RowKind::Element ||
                    m_state->overrideOf(row) != nullptr || row.invalid != nullptr ||
-                   isTouched(m_state->rows->value(row));
+                   isTouched(m_state->rows->value(row)) || !m_state->topicNameOf(row).isEmpty();
         case NullableRole:
             return m_state->isNullable(row);
         case InvalidInputRole:
@@ -329,7 +324,7 @@ QVariant DraftModel::draftData(const DraftRow& row, int role) const {
         case HasEmbeddedRole:
             return hasEmbedded(row);
         case IsPlaceholderRole:
-            return row.invalid == nullptr && m_state->asksForTopic(row) &&
+            return row.invalid == nullptr && m_state->asksForTopic(row) && m_state->topicNameOf(row).isEmpty() &&
                    m_state->editValue(row).toString().toStdString() == Uuid().toString();
         case StartsCollapsedRole:
             return isMoreSpec(row.structure) || isRecordHeader(row);
@@ -408,7 +403,7 @@ QVariant DraftModel::data(const QModelIndex& index, int role) const {
     const bool isValue = index.column() == TreeColumn::Value;
     switch (role) {
         case Qt::DisplayRole:
-            return compactText(*rowOf(index), index.column());
+            return withUnknownValueRemark(*this, index, compactText(*rowOf(index), index.column()));
         case Qt::AccessibleTextRole:
             return spokenField(index);
         case StableNameRole:
@@ -420,8 +415,7 @@ QVariant DraftModel::data(const QModelIndex& index, int role) const {
         case kCopyRole:
             return copiedValue(row);
         case EditTextRole:
-            return row.field != nullptr && !hasEmbedded(row) ? numberEditText(*row.field, m_state->editValue(row))
-                                                             : QString();
+            return m_state->editText(row);
         case HelpRole:
             return rowHelp(*m_state->rows, row);
         case Qt::EditRole:
@@ -553,13 +547,6 @@ Loss DraftModel::State::lossOf(const DraftRow& row) const {
         return Loss::None;
     }
     return row.field->ignorable ? Loss::Dropped : Loss::Refused;
-}
-
-// Metadata may name a topic beside a zero id, which then is no gap to fill.
-bool DraftModel::State::asksForTopic(const DraftRow& row) const {
-    const DraftRow* name =
-        row.kind == RowKind::Field && row.field->type == FieldType::Uuid ? rows->topicCounterpart(row) : nullptr;
-    return name != nullptr && isInVersion(row);
 }
 
 // A record's header stands for its value. On the way to records, a compact form saves two rows: a topic or partition

@@ -5,6 +5,7 @@
 #include "ui/models/draft/draft_model_state.h"
 #include "ui/models/draft/draft_size.h"
 #include "ui/models/draft/draft_text.h"
+#include <QRegularExpression>
 
 namespace brokerscope {
 void DraftModel::remember(const DraftRow* typedIn) {
@@ -130,32 +131,28 @@ bool DraftModel::setValue(DraftRow& row, const QVariant& value) {
     const bool isUnknownName =
         id.isEmpty() && text.size() == 22 && text.isLower() && !m_state->names.topicById.contains(text);
     Result<DraftValue> made = draftValueFrom(*row.field, id.isEmpty() ? value : id);
-    if (!made || isUnknownName) {
+    static const QRegularExpression kTopicName(QRegularExpression::anchoredPattern(QStringLiteral("[\\w.-]{1,249}")));
+    // A topic has either its name or its id, so that the two cannot disagree.
+    DraftRow* other = m_state->rows->topicCounterpart(row);
+    const bool isNoId = !made || isUnknownName;
+    const bool isName = other != nullptr && (!id.isEmpty() || (isNoId && text.contains(kTopicName)));
+    if (isNoId && !isName) {
         setInvalidInput(row, InvalidInput{value.toString(), expectedInput(*row.field)});
         return false;
     }
     remember(&row);
     m_state->takeBackBytes(row);
-    assign(row, std::move(*made));
-    followTopic(row);
-    announce();
-    return true;
-}
-
-// Else a name that the version leaves out would stand above the id of another topic.
-void DraftModel::followTopic(const DraftRow& edited) {
-    const auto& names = m_state->names.topicById;
-    if (DraftRow* other = names.isEmpty() ? nullptr : m_state->rows->topicCounterpart(edited)) {
-        const QString text = m_state->editValue(edited).toString();
-        assign(*other, edited.field->type == FieldType::Uuid
-                           ? DraftValue(DraftText{names.value(text).toStdString()})
-                           : DraftValue(Uuid::fromString(names.key(text).toStdString()).value_or(Uuid())));
-        // This version sends the id, so the name counts as typed there.
-        if (other->field->type == FieldType::Uuid && m_state->isInVersion(*other) && !text.isEmpty() &&
-            names.key(text).isEmpty()) {
-            other->invalid = std::make_unique<InvalidInput>(InvalidInput{text, expectedInput(*other->field)});
+    if (isName) {
+        assign(*other, DraftText{text.toStdString()});
+        assign(row, std::monostate());
+    } else {
+        assign(row, std::move(*made));
+        if (other != nullptr) {
+            assign(*other, std::monostate());
         }
     }
+    announce();
+    return true;
 }
 
 bool DraftModel::setHeaderVersion(int version) {
@@ -225,13 +222,18 @@ bool DraftModel::setNull(const QModelIndex& index, bool null) {
 bool DraftModel::resetToDefault(const QModelIndex& index) {
     DraftRow* row = index.isValid() ? rowOf(index) : nullptr;
     const DraftValue* stored = row != nullptr && row->kind == RowKind::Field ? m_state->rows->value(*row) : nullptr;
-    const bool isOverridden = row != nullptr && (m_state->overrideOf(*row) != nullptr || row->invalid != nullptr);
+    const bool isNamed = row != nullptr && !m_state->topicNameOf(*row).isEmpty();
+    const bool isOverridden =
+        row != nullptr && (isNamed || m_state->overrideOf(*row) != nullptr || row->invalid != nullptr);
     if (!isOverridden && (stored == nullptr || std::holds_alternative<std::monostate>(*stored))) {
         return false;
     }
     remember();
     m_state->takeBackBytes(*row);
     m_state->dropOverride(*row);
+    if (isNamed) {
+        assign(*m_state->rows->topicCounterpart(*row), std::monostate{});
+    }
     const bool done = assign(*row, std::monostate{});
     announce();
     return done;
@@ -474,6 +476,12 @@ void DraftModel::adopt(ValueDraft header, ValueDraft body, int version, bool isS
     }
     m_state->editedBytes = nullptr;
     restore(std::move(header), std::move(body), version);
+}
+
+void DraftModel::undoTyping() {
+    if (m_state->typedIn != nullptr) {
+        undo();
+    }
 }
 
 void DraftModel::endTyping() {

@@ -69,16 +69,12 @@ void DraftModel::stampRecords(std::int64_t nowMs) {
     context().setNow(nowMs);
     bool isChanged = false;
     std::string path;
-    const auto isAutomatic = [](const DraftValue& record) {
-        return std::holds_alternative<std::monostate>(draftField(*structIn(record), "timestamp"));
-    };
     visitDraftStructs(m_state->document->expandedBody().root, nullptr, path,
                       [&](DraftStruct& structure, const FieldSpec* /*owner*/, const std::string& /*at*/) {
                           if (structure.spec != &batchFormSpec()) {
                               return true;
                           }
-                          if (draftInteger(structure, "format") > 0 &&
-                              std::ranges::any_of(recordsOfBatch(structure), isAutomatic)) {
+                          if (hasUnstampedRecords(structure)) {
                               forgetEncoding(structure);
                               isChanged = true;
                           }

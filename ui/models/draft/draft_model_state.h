@@ -40,7 +40,9 @@ struct DraftModel::State {
     QString absenceText(const DraftRow& row) const;  // why the row has no bytes; empty: it has
     Loss lossOf(const DraftRow& row) const;
     bool asksForTopic(const DraftRow& row) const;
-    DraftRow& valueRow(DraftRow& row) const;  // whose value the row shows and edits; mostly itself
+    QString topicNameOf(const DraftRow& row) const;  // that the id of this row is derived from; empty: none
+    QString editText(const DraftRow& row) const;     // empty: the value is edited as it is
+    DraftRow& valueRow(DraftRow& row) const;         // whose value the row shows and edits; mostly itself
     bool isNullable(const DraftRow& row) const;
     QVariant editorData(const DraftRow& row, int role) const;
     QVariant editValue(const DraftRow& row) const;

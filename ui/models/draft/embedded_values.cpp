@@ -188,6 +188,26 @@ ValueDraft collapsedBody(const ValueDraft& body) {
     return {body.spec, collapsedStruct(body.root), body.trailing, body.headerVersion};
 }
 
+ValueDraft storableBody(const ValueDraft& body) {
+    ValueDraft copy = body.clone();
+    std::string path;
+    visitDraftStructs(copy.root, nullptr, path, [](DraftStruct& structure, const FieldSpec* /*owner*/, const auto&) {
+        for (const FieldSpec& field : structure.spec->fields) {
+            DraftValue& value = structure.fields[field.index];
+            const DraftArray* batches = field.type == FieldType::Records ? arrayIn(value) : nullptr;
+            if (batches == nullptr) {
+                continue;
+            }
+            const DraftStruct* only = batches->elements.size() == 1 ? structIn(batches->elements.front()) : nullptr;
+            const bool isUnstamped = only != nullptr && hasUnstampedRecords(*only);
+            ByteBuffer unstamped = isUnstamped ? writeFormBatch(*only, kUnsetRecordTime) : ByteBuffer();
+            value = isUnstamped && recordListJson(unstamped, -1) ? std::move(unstamped) : collapsedBytes(value);
+        }
+        return true;
+    });
+    return collapsedBody(copy);
+}
+
 ByteBuffer collapsedBytes(const DraftValue& value) {
     ByteWriter out;
     if (const DraftStruct* structure = structIn(value)) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/document/document.h"
+#include "core/records/detail/editable_body.h"
 #include "core/topology/cluster_snapshot.h"
 #include "core/value/detail/draft_elements.h"
 
@@ -15,10 +16,10 @@ namespace brokerscope {
 
 // What all drafts of one model share.
 struct DraftContext {
-    std::function<DocumentContext()> document;       // with a registry
-    std::shared_ptr<const ClusterSnapshot> cluster;  // for topics that have only a name; may be null
-    std::int64_t nowMs = 0;                          // for records without a timestamp
-    std::set<std::int64_t> automaticTimes;           // all that `nowMs` has been
+    std::function<DocumentContext()> document;                // with a registry
+    std::shared_ptr<const ClusterSnapshot> cluster;           // for topics that have only a name; may be null
+    std::int64_t nowMs = 0;                                   // for records without a timestamp
+    std::set<std::int64_t> automaticTimes{kUnsetRecordTime};  // and all that `nowMs` has been
 
     void setNow(std::int64_t ms) {
         nowMs = ms;
@@ -51,6 +52,8 @@ bool encodeBatches(ValueDraft& body, std::int64_t nowMs);
 // Both need those bytes.
 ValueDraft collapsedBody(const ValueDraft& body);
 ByteBuffer collapsedBytes(const DraftValue& value);
+// The collapsed body to store: records without a timestamp have kUnsetRecordTime wherever JSON can list them.
+ValueDraft storableBody(const ValueDraft& body);
 
 // Calls visit(structure, field, path) from the top, and goes below a structure if it returns true. The field of the
 // root is null.

@@ -2,6 +2,7 @@
 
 #include "core/exchange/frame_facts.h"
 #include "core/schema/api_keys.h"
+#include "core/topology/detail/named_topic_ids.h"
 #include "core/topology/node_values.h"
 #include "ui/forms/draft_delegate.h"
 #include "ui/forms/draft_form.h"
@@ -32,6 +33,7 @@
 #include "ui/widgets/message_bar.h"
 
 #include <QApplication>
+#include <QDialog>
 #include <QPushButton>
 #include <QSplitter>
 #include <QTreeView>
@@ -152,6 +154,8 @@ void ComposePage::setUpTabs() {
         m_collection->setLink(tab().link);
     });
     connect(m_tabs, &TabController::currentChanged, this, &ComposePage::showTab);
+    connect(m_tabs, &TabController::closingHeldBack, this, &ComposePage::askBeforeClosing);
+    connect(m_tabs, &TabController::linkRestored, m_collection, &CollectionPanel::restoreLink);
     connect(m_tabs, &TabController::blankAdded, this, &ComposePage::focusFilter);
     connect(&m_tabs->store(), &TabStore::failed, this, [this](const QString& message, bool canDiscard) {
         m_messages->showMessage(StatusKind::Warning, message);
@@ -165,7 +169,11 @@ void ComposePage::setUpTabs() {
     connect(&m_current, &CurrentTab::responseChanged, this, [this] { showResponse(); });
     connect(m_opener, &ExchangeOpener::exchangeOpened, this, &ComposePage::exchangeOpened);
     connect(m_assertions, &AssertionList::edited, m_tabs, &TabController::keepCurrent);
-    connect(m_collection, &CollectionPanel::linkChanged, this, [this] { m_assertions->refresh(); });
+    connect(m_collection, &CollectionPanel::linkChanged, this, [this] {
+        m_assertions->refresh();
+        m_tabs->store().noteChange();
+        m_tabs->bar().updateTitles();
+    });
     connect(m_tools, &RequestTools::requestPasted, this, &ComposePage::exchangeOpened);
 }
 
@@ -221,19 +229,27 @@ void ComposePage::setCluster(const ClusterView& view) {
     const bool wasKnown = m_current.cluster().versions != nullptr;
     m_current.setCluster(view);
     m_collection->setCluster(view);
-    m_historyPanel->model().setCluster(view.snapshot);
+    m_historyPanel->setCluster(view.snapshot);
     m_apis->setVersions(view.versions.get());
     m_header->setCluster(view);
     m_response->setNames(m_current.names());
     m_draft.setNames(m_current.names());
+    if (view.versions && !wasKnown && !m_sender.isCorrelationIdUsed()) {
+        m_sender.renewHeader();  // the profile's client id
+    }
     showVersion();
-    if (view.versions && !wasKnown && m_current.isUntouched()) {
+    if (view.versions && !wasKnown && m_current.isUntouched() && !isEditorOpen()) {
         applyVersion(tab().isReusable() ? m_current.newestVersion(apiKey()) : version());
     }
     if (view.versions && m_connectButton) {
         m_messages->clear();  // there is a cluster now; what else is said stays
     }
     warnOfTypedAddress();
+}
+
+// A dialog has not changed the draft yet, and neither has an editor that was only opened.
+bool ComposePage::isEditorOpen() const {
+    return m_request->form().tree().isEditing() || std::ranges::any_of(findChildren<QDialog*>(), &QWidget::isVisible);
 }
 
 void ComposePage::setState(ClusterState state) {
@@ -266,7 +282,44 @@ void ComposePage::showTab() {
     m_response->clear({});
     showResponse();
     m_panes->showSide(ComposePanes::Request);
+    if (std::exchange(tab().isRestored, false)) {
+        offerToDropTopicIds();
+    }
     warnOfTypedAddress();
+}
+
+// Earlier releases stored the id of a topic beside the name that was typed.
+void ComposePage::offerToDropTopicIds() {
+    if (ValueDraft body = m_draft.storedBody().clone(); isEditingBytes() || !dropNamedTopicIds(body.root)) {
+        return;
+    }
+    m_messages->showMessage(
+        StatusKind::Info, tr("This request has a topic's ID beside its name, and sends the ID."),
+        tr("Without the ID, it also works on other clusters and after the topic was created again."));
+    connect(m_messages->addAction(tr("Drop the ID")), &QPushButton::clicked, this, [this] {
+        m_messages->clear();
+        const InvalidFields invalid = m_draft.invalidFields();
+        ValueDraft body = m_draft.storedBody().clone();
+        dropNamedTopicIds(body.root);
+        m_draft.adopt(m_draft.writtenHeader().clone(), std::move(body), m_draft.version());
+        m_draft.setInvalidFields(invalid);
+    });
+}
+
+void ComposePage::askBeforeClosing(const SharedTab& edited) {
+    m_tabs->select(edited);
+    m_messages->showMessage(StatusKind::Warning, tr("%1 has unsaved changes.").arg(m_tabs->bar().title(*edited)));
+    connect(m_messages->addAction(tr("Save and close")), &QPushButton::clicked, this, [this, edited] {
+        m_messages->clear();
+        m_collection->save();
+        if (!m_collection->hasUnsavedChanges()) {
+            m_tabs->closeWithoutAsking(edited);
+        }
+    });
+    connect(m_messages->addAction(tr("Discard changes")), &QPushButton::clicked, this, [this, edited] {
+        m_messages->clear();
+        m_tabs->closeWithoutAsking(edited);
+    });
 }
 
 void ComposePage::showResponse(bool isNew) {
@@ -317,7 +370,7 @@ ServedPartitions ComposePage::servedPartitions(const QModelIndex& array) const {
 // Requests that modify the cluster keep their example: it must not come to name another topic unnoticed.
 void ComposePage::renewExample() {
     if (m_draft.isEmpty() || !m_current.isUntouched() || m_sender.isCorrelationIdUsed() || !tab().responses.empty() ||
-        Workbench::isMutating(tab().apiKey) || m_request->isAncestorOf(focusWidget())) {
+        Workbench::isMutating(tab().apiKey) || m_request->isAncestorOf(focusWidget()) || isEditorOpen()) {
         return;
     }
     applyVersion(version());
@@ -380,7 +433,7 @@ void ComposePage::openFile(const ComposedRequest& request, const std::string& fi
     const SharedTab opened = m_tabs->makeTab(request.clone());
     if (old != nullptr) {
         m_tabs->select(old);
-        if (m_collection->hasUnsavedChanges() || !m_draft.invalidFields().isEmpty()) {
+        if (m_collection->hasUnsavedChanges() || !m_draft.invalidFields().isEmpty() || isEditorOpen()) {
             if (old->link->file->isUnchanged()) {
                 old->link->keepsEdits = true;
                 return;
@@ -394,6 +447,7 @@ void ComposePage::openFile(const ComposedRequest& request, const std::string& fi
     m_tabs->open(opened, old);
     opened->isFromExample = false;  // its version is the file's
     m_current.showPlaceholder(tr("Request loaded from the collection. Edit, save or send it."));
+    offerToDropTopicIds();
     QMetaObject::invokeMethod(&m_tabs->bar(), &RequestTabBar::updateTitles, Qt::QueuedConnection);  // once it is linked
 }
 

@@ -108,6 +108,9 @@ private:
     void showUnsent(const SharedTab& sender, const Error& error, const QString& outcome);
     void showResult(const SharedTab& sender, const QString& outcome, bool isEdited);
     void warnOfTypedAddress();
+    void offerToDropTopicIds();
+    void askBeforeClosing(const SharedTab& edited);
+    bool isEditorOpen() const;
     void showAge();
 
     ReadingContext m_context;

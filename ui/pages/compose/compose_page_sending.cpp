@@ -115,9 +115,10 @@ bool ComposePage::reportInvalidInput() {
         report(tr("This example is not sent unedited. %1").arg(QString::fromUtf8(hazard)));
         return true;
     }
-    const bool isBlocked = m_guard->blocks(tr("The request was not sent."));
-    if (isBlocked) {
-        Q_EMIT notSent(tr("The request was not sent. %1").arg(m_guard->problem()));
+    const QString outcome = tr("The request was not sent.");
+    // Without a cluster no topic is known, and the page offers to connect.
+    if (m_current.cluster().snapshot != nullptr ? m_guard->blocksSending(outcome) : m_guard->blocks(outcome)) {
+        Q_EMIT notSent(tr("The request was not sent. %1").arg(m_guard->sendProblem()));
         return true;
     }
     // A request file may have brought such a null into the form.

@@ -3,6 +3,7 @@
 #include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
+#include "ui/models/base/value_format.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/pages/compose/delivery_bar.h"
 #include "ui/pages/compose/request_pane.h"
@@ -12,6 +13,10 @@
 #include <utility>
 
 namespace brokerscope {
+
+namespace message {
+extern const MessageId kTopicIdUnknown;
+}
 
 namespace {
 
@@ -89,8 +94,53 @@ bool InputGuard::blocks(const QString& outcome) {
     return true;
 }
 
-QStringList InputGuard::unknownTopics() const {
+QStringList InputGuard::topicsWithoutId() const {
     QStringList names;
+    if (m_draft.isEmpty() || m_request.isEditingBytes()) {
+        return names;
+    }
+    for (const Diagnostic& problem : m_draft.problems()) {
+        if (problem.id == message::kTopicIdUnknown) {
+            names.append(QString::fromStdString(problem.arguments.front()));
+        }
+    }
+    return names;
+}
+
+QString InputGuard::missingTopicProblem() const {
+    const QStringList names = topicsWithoutId();
+    if (names.isEmpty()) {
+        return {};
+    }
+    return tr("The cluster's metadata has no topic %1, so its TopicId is unknown. Create the topic, or select a "
+              "version that sends names.")
+        .arg(shownText(names.front()));
+}
+
+QString InputGuard::sendProblem() const {
+    const QString invalid = problem();
+    return invalid.isEmpty() ? missingTopicProblem() : invalid;
+}
+
+bool InputGuard::blocksSending(const QString& outcome) {
+    if (blocks(outcome)) {
+        return true;
+    }
+    const QString missing = missingTopicProblem();
+    if (missing.isEmpty()) {
+        return false;
+    }
+    m_outcome = outcome + u' ';
+    m_reported = missing;
+    m_messages.showMessage(StatusKind::Error, m_outcome + m_reported);
+    if (!m_refreshDelay.isActive()) {
+        m_refreshDelay.start();
+    }
+    return true;
+}
+
+QStringList InputGuard::unknownTopics() const {
+    QStringList names = topicsWithoutId();
     for (const InvalidField& field : m_draft.invalidFields()) {
         if (m_draft.indexOfPath(field.path).data(EntityRole).toString() == u"topicId") {
             names.append(field.input.text);
@@ -106,7 +156,7 @@ void InputGuard::followEdit() {
     } else if (m_unknownTopics != before) {
         m_refreshDelay.start();
     }
-    if (!m_reported.isEmpty() && m_messages.cause() == m_outcome + m_reported && problem() != m_reported) {
+    if (!m_reported.isEmpty() && m_messages.cause() == m_outcome + m_reported && sendProblem() != m_reported) {
         m_messages.clear();
     }
 }

@@ -26,6 +26,9 @@ public:
     QString problem() const;  // names the first invalid field and what it takes; empty: there is none
     // If there is a problem, shows it after the sentence `outcome`, and selects its field.
     bool blocks(const QString& outcome);
+    // These also object to a topic whose id is not known. Such a request can be saved and exported.
+    QString sendProblem() const;
+    bool blocksSending(const QString& outcome);
 
 Q_SIGNALS:
     void metadataWanted();  // a topic name was entered that the cached metadata does not have
@@ -38,7 +41,9 @@ private:
     };
 
     Problem firstProblem() const;
-    QStringList unknownTopics() const;
+    QStringList topicsWithoutId() const;
+    QString missingTopicProblem() const;
+    QStringList unknownTopics() const;  // those, and invalid texts in place of an id
     void followEdit();
 
     DraftModel& m_draft;

@@ -62,7 +62,7 @@ QLineEdit* JoinBar::addField(const QString& label, const QString& entity) {
     completer->setFilterMode(Qt::MatchContains);
     field->setCompleter(completer);
     field->setAccessibleName(label);
-    passClicksToButtons(*completer->popup());
+    passClicksThrough(*completer->popup());
     connect(field, &QLineEdit::textEdited, this,
             [this, names, entity] { names->setStringList(m_draft.offers().of(entity)); });
     layout()->addWidget(new QLabel(label, this));

@@ -13,11 +13,12 @@
 namespace brokerscope {
 namespace {
 
-// Produce has the name of the topic beside its id, also in the versions that send only the id.
 std::string topicOfCell(const DraftModel& draft, const QModelIndex& cell) {
     const QString topic = cell.data(PathRole).toString().section(u'.', 0, 0);
     const QModelIndex name = draft.indexOfPath(topic + QStringLiteral(".name"));
-    return name.siblingAtColumn(TreeColumn::Value).data(Qt::EditRole).toString().toStdString();
+    const QString typed = name.siblingAtColumn(TreeColumn::Value).data(Qt::EditRole).toString();
+    const QModelIndex id = draft.indexOfPath(topic + QStringLiteral(".topicId"));
+    return (typed.isEmpty() ? id.data(EditTextRole).toString() : typed).toStdString();
 }
 
 }  // namespace

@@ -6,10 +6,11 @@
 #include "core/collections/pasted_request.h"
 #include "core/collections/variable_text.h"
 #include "core/exchange/frame_facts.h"
+#include "core/records/detail/editable_body.h"
 #include "core/records/record_json.h"
 #include "core/schema/error_codes.h"
 #include "core/schema/overlays.h"
-#include "core/text/request_commands.h"
+#include "core/text/detail/typed_command.h"
 #include "core/topology/detail/cluster_identity.h"
 #include "core/topology/node_values.h"
 #include "core/value/draft_json.h"
@@ -123,7 +124,7 @@ std::uint64_t bytesWaitedFor(const Exchange& exchange) {
 }
 
 bool isOfOtherBroker(const SchemaRegistry& registry, const Exchange& exchange) {
-    std::vector<std::int16_t> codes{error_code::kLeaderNotAvailable};
+    std::vector<std::int16_t> codes{error_code::kLeaderNotAvailable, kUnknownTopicIdError};
     const ApiFacts* facts = registry.overlays().api(exchange.apiKey.value_or(-1));
     for (const RouteRule& route : facts != nullptr ? std::span(facts->routes) : std::span<const RouteRule>()) {
         std::ranges::copy(registry.overlays().staleTargetErrors(route.target), std::back_inserter(codes));
@@ -214,11 +215,13 @@ void RequestTools::fillCopies(QMenu& menu) {
         menu.addAction(tr("Secrets are masked"))->setEnabled(false);
         frame = decodeRequestFrame(m_context.registry(), masked, {}, m_context.limits());
     }
+    const bool isTyped = !isMasked && !m_current.isEditingBytes();
     if (frame->bytes->size() <= kLargestCommandFrame) {
         const CommandPlace place = commandPlaceOf(m_workbench.settings(), *m_current.composed());
         auto commands =
             isReachedDirectly(m_workbench.settings()) ? toolCommands(frame, place) : std::vector<std::string>();
-        commands.insert(commands.begin(), bscopeCommand(frame, place));
+        const std::string body = isTyped ? editableBodyToJson(m_current.draft().storedBody(), -1).text : std::string();
+        commands.insert(commands.begin(), bscopeCommandWithBody(frame, place, body));
         for (const std::string& command : commands) {
             const QString line = QString::fromStdString(command);
             menu.addAction(tr("%1 command").arg(line.section(u' ', 0, 0)), this,
@@ -229,7 +232,12 @@ void RequestTools::fillCopies(QMenu& menu) {
     for (const CopyFormat format : nodeCopyFormats(isMasked)) {
         const NodeRef node =
             format == CopyFormat::Json || format == CopyFormat::KafkaJson ? bodyOf(frame) : NodeRef::root(frame);
-        if (node.isValid() && format != CopyFormat::Value && format != CopyFormat::Path) {
+        if (format == CopyFormat::Json && isTyped) {
+            menu.addAction(copyFormatName(format), this, [this] {
+                QGuiApplication::clipboard()->setText(
+                    QString::fromStdString(editableBodyToJson(m_current.draft().storedBody()).text));
+            });
+        } else if (node.isValid() && format != CopyFormat::Value && format != CopyFormat::Path) {
             menu.addAction(copyFormatName(format), this, [this, frame, node, format] {
                 m_copying.copyNode(OpenDocument(frame, m_context.document()), node, {}, format);
             });

@@ -37,7 +37,7 @@ Q_SIGNALS:
 private:
     struct Change {
         QString api;
-        QString caveat = {};  // why the bytes may do more than one request of that API; then no waiver applies
+        QString caveat = {};  // why the request may do something unexpected; then no waiver applies
         bool operator==(const Change&) const = default;
     };
 

@@ -3,6 +3,7 @@
 #include "core/schema/api_keys.h"
 #include "core/schema/detail/struct_rules.h"
 #include "core/text/detail/cell_text.h"
+#include "core/topology/detail/named_topic_ids.h"
 #include "core/topology/node_values.h"
 #include "ui/forms/bytes_editor.h"
 #include "ui/forms/draft_form.h"
@@ -121,7 +122,11 @@ void TabController::open(const SharedTab& tab, SharedTab replaced) {
 }
 
 void TabController::openComposed(const ComposedRequest& request, const QString& origin) {
-    open(makeTab(request.clone()));
+    ComposedRequest named = request.clone();
+    if (named.body) {
+        dropDerivedTopicIds(named.body->root, m_current.cluster().snapshot.get());
+    }
+    open(makeTab(std::move(named)));
     m_current.showPlaceholder(origin);
 }
 
@@ -244,7 +249,7 @@ void TabController::capture() {
                         .version = static_cast<std::int16_t>(draft.version()),
                         .target = m_target.value().toStdString(),
                         .header = draft.writtenHeader().clone(),
-                        .body = draft.body().clone(),
+                        .body = draft.storedBody().clone(),
                         .raw = draft.editedBytes() != nullptr ? std::optional(*draft.editedBytes()) : std::nullopt,
                         .delivery = m_delivery.delivery()});
     stored.timeout = m_delivery.timeout();
@@ -309,7 +314,20 @@ void TabController::duplicate() {
     add(copy);
 }
 
+bool TabController::hasUnsavedEdits(const RequestTab& tab) {
+    capture();
+    return tab.link->file && tab.link->stored(*tab.stored.request, m_current.draft().registry())->isEdited;
+}
+
 void TabController::close(SharedTab tab) {
+    if (hasUnsavedEdits(*tab)) {
+        Q_EMIT closingHeldBack(tab);
+    } else {
+        closeWithoutAsking(std::move(tab));
+    }
+}
+
+void TabController::closeWithoutAsking(SharedTab tab) {
     const QList<SharedTab>& tabs = m_bar->tabs();
     if (!tabs.contains(tab)) {
         return;
@@ -323,10 +341,19 @@ void TabController::close(SharedTab tab) {
 }
 
 void TabController::closeOthers() {
+    SharedTab edited;
     for (const SharedTab& tab : QList(m_bar->tabs())) {
-        if (tab != current()) {
+        if (tab == current()) {
+            continue;
+        }
+        if (hasUnsavedEdits(*tab)) {
+            edited = tab;
+        } else {
             discard(tab);
         }
+    }
+    if (edited != nullptr) {
+        Q_EMIT closingHeldBack(edited);
     }
 }
 
@@ -351,31 +378,64 @@ StoredTabs TabController::collect() {
     capture();
     StoredTabs all;
     for (const SharedTab& tab : m_bar->tabs()) {
-        const std::size_t first = all.tabs.size();
-        for (const SharedTab& step : stepsOfTab(tab)) {
-            if (step->isStorable()) {
-                all.tabs.push_back(step->stored);
+        const QList<SharedTab> steps = tab->isStorable() ? stepsOfTab(tab) : QList<SharedTab>();
+        for (const SharedTab& step : steps) {
+            if (step == current()) {
+                all.current = all.tabs.size();
             }
-        }
-        if (tab == current() && all.tabs.size() > first) {
-            all.current = first;
+            StoredTab& stored = all.tabs.emplace_back(step->stored);
+            stored.link = step->link->stored(*stored.request, m_current.draft().registry());
+            step->link->isEdited = stored.link && stored.link->isEdited;
+            stored.isExample = stored.isExample && !stored.link;
+            stored.step = steps.size() > 1 ? static_cast<int>(steps.indexOf(step)) + 1 : 0;
+            stored.isHiddenStep = step != tab;
         }
     }
+    m_bar->updateTitles();
     return all;
+}
+
+SharedTab TabController::restoredTab(const StoredTab& stored) {
+    SharedTab tab = makeTab(stored.request->clone());
+    tab->stored = stored;
+    tab->isRestored = true;
+    tab->stepNumber = stored.step;
+    tab->isPastStep = stored.step > 0;
+    if (tab->isPastStep) {
+        tab->placeholder = tr("This step's conversation has ended. Its response is in the history.");
+    }
+    tab->link->assertions = stored.assertions;
+    tab->link->restored = stored.link;
+    if (stored.link) {
+        if (!stored.link->isEdited) {
+            tab->link->savedForm = tab->link->formText(*stored.request, m_current.draft().registry());
+        }
+        Q_EMIT linkRestored(tab->link);
+    }
+    return tab;
 }
 
 void TabController::restore(const StoredTabs& stored) {
     // The user may have been quicker than the disk.
     const SharedTab initial = m_current->lastUse == 1 && m_current->isReusable() ? current() : nullptr;
     SharedTab last;
+    QList<SharedTab> shown;
     for (std::size_t i = 0; i < stored.tabs.size(); ++i) {
-        const SharedTab tab = makeTab(stored.tabs[i].request->clone());
-        tab->stored = stored.tabs[i];
-        tab->link->assertions = tab->stored.assertions;
-        m_bar->insert(static_cast<qsizetype>(i), tab);
+        const SharedTab tab = restoredTab(stored.tabs[i]);
+        if (tab->stepNumber <= 1 || shown.isEmpty() || !shown.back()->isPastStep) {
+            shown.append(tab);
+        } else if (tab->stored.isHiddenStep) {
+            shown.back()->otherSteps.append(tab);
+        } else {
+            tab->otherSteps = std::exchange(shown.back()->otherSteps, {});
+            tab->otherSteps.append(std::exchange(shown.back(), tab));
+        }
         if (i <= stored.current) {
             last = tab;
         }
+    }
+    for (qsizetype i = 0; i < shown.size(); ++i) {
+        m_bar->insert(i, shown[i]);
     }
     if (initial != nullptr && last != nullptr) {
         select(last);

@@ -42,7 +42,8 @@ public:
     void step(int by);           // around the ends
     void addNew();
     void duplicate();
-    void close(SharedTab tab);
+    void close(SharedTab tab);  // unless its request file lacks its edits: closingHeldBack() follows then
+    void closeWithoutAsking(SharedTab tab);
     void closeOthers();
     void reopen();
     void keepCurrent();  // it is no longer reusable
@@ -52,6 +53,8 @@ Q_SIGNALS:
     void aboutToLoad();  // the new current tab into the widgets
     void currentChanged();
     void blankAdded();
+    void closingHeldBack(const brokerscope::SharedTab& tab);
+    void linkRestored(const std::shared_ptr<brokerscope::CollectionLink>& link);
 
 private:
     void add(const SharedTab& tab);
@@ -59,6 +62,8 @@ private:
     void discard(const SharedTab& tab);
     void loadDraft(RequestTab& tab);
     void followEdit();
+    bool hasUnsavedEdits(const RequestTab& tab);
+    SharedTab restoredTab(const StoredTab& stored);
     StoredTabs collect();
     void restore(const StoredTabs& stored);
 

@@ -9,8 +9,7 @@ namespace {
 
 std::string carriedOver(const char* message, const std::string& json, int from, int to) {
     const Uuid id = Uuid::fromString("AAAAAAAAAAAAAAAAAAAABw").value();
-    const TopicIdMapping topics{[id](const Uuid& other) { return other == id ? "t" : ""; },
-                                [id](const std::string& name) { return name == "t" ? id : Uuid(); }};
+    const TopicIdMapping topics{[id](const Uuid& other) { return other == id ? "t" : ""; }};
     auto read = draftFromJson(SchemaRegistry::embedded().spec(message).value(), json).value();
     carryOverValues(read.draft, from, to, topics);
     return draftToJson(read.draft, -1).text;
@@ -37,6 +36,13 @@ TEST(DraftMoves, ATopicIdBecomesItsName) {
     EXPECT_EQ(
         carriedOver("OffsetFetchRequest", R"({"groups":[{"topics":[{"topicId":"AAAAAAAAAAAAAAAAAAAABw"}]}]})", 10, 7),
         R"({"topics":[{"name":"t"}]})");
+}
+
+TEST(DraftMoves, ANameStaysAloneInAVersionThatSendsIds) {
+    const std::string named = R"({"topics":[{"topic":"t"}]})";
+    EXPECT_EQ(carriedOver("FetchRequest", named, 12, 13), named);
+    EXPECT_EQ(carriedOver("FetchRequest", R"({"topics":[{"topic":"t","topicId":"AAAAAAAAAAAAAAAAAAAACA"}]})", 12, 13),
+              named);
 }
 
 }  // namespace

@@ -18,7 +18,7 @@ TEST(PopupClicks, APressOnAButtonClosesThePopupAndClicksOnce) {
     ASSERT_TRUE(QTest::qWaitForWindowExposed(&button));
     QWidget popup(nullptr, Qt::Popup);
     popup.setGeometry(0, 0, 50, 50);
-    passClicksToButtons(popup);
+    passClicksThrough(popup);
     popup.show();
     const QSignalSpy clicks(&button, &QPushButton::clicked);
     const QPoint at = button.mapToGlobal(button.rect().center());

@@ -1,6 +1,7 @@
 #include "ui/pages/compose/collections/collection_panel.h"
 
 #include "core/collections/collection_template.h"
+#include "core/collections/detail/editable_file_body.h"
 #include "core/workbench/detail/write_outcome.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/compose/collections/collection_model.h"
@@ -37,6 +38,32 @@ using OpenedShared = tl::expected<OpenedText, std::vector<FileRemark>>;
 
 QString sentenceOf(const FileRemark& remark) {
     return QString::fromStdString(remark.line());
+}
+
+OpenedShared openCollectedFile(const ReadCollection& read, const std::string& file, const CollectionTerms& terms,
+                               const BrokerVersions* versions) {
+    std::size_t index = 0;
+    const CollectedChain* chain = read.chainOf(file, index);
+    if (chain == nullptr) {
+        return tl::unexpected<std::vector<FileRemark>>(read.problemsOf(file));
+    }
+    auto variables = collectionVariables(*read.collection, terms);
+    if (!variables) {
+        return tl::unexpected<std::vector<FileRemark>>({variables.error()});
+    }
+    auto opened = openRequestFile(*chain, index, std::move(*variables), terms.context, [&](int apiKey) {
+        return startingVersion(*terms.context.registry, versions, apiKey);
+    });
+    if (!opened) {
+        return tl::unexpected<std::vector<FileRemark>>(std::move(opened.error()));
+    }
+    const RequestFile& content = chain->requests[index].content;
+    if (std::optional<ValueDraft>& body = opened->request.body) {
+        if (auto editable = editableBodyDraft(content, body->spec, opened->scope, terms.context.limits)) {
+            body = std::move(editable->draft);
+        }
+    }
+    return OpenedText{content.text(), std::make_shared<const OpenedRequestFile>(std::move(*opened))};
 }
 
 }  // namespace
@@ -255,6 +282,39 @@ void CollectionPanel::takeRead(const std::shared_ptr<const ReadCollection>& read
     const QModelIndex chosen = m_model->indexOf(choose);
     m_tree->setCurrentIndex(chosen.isValid() ? chosen : m_model->index(0, 0, m_model->index(0, 0)));
     updateRunState();
+    completeLinks();
+}
+
+void CollectionPanel::restoreLink(const std::shared_ptr<CollectionLink>& link) {
+    m_links.push_back(link);
+    completeLinks();
+}
+
+// Not before the environment is read too: saving must find the file's variables with their values.
+void CollectionPanel::completeLinks() {
+    for (const std::shared_ptr<CollectionLink>& link : m_links) {
+        const std::string file = link->path();
+        if (link->file || file.empty() || m_reading.isRunning() || !m_model->indexOf(file).isValid()) {
+            continue;
+        }
+        const auto opening = onPool([read = m_read, file, terms = terms(file), versions = m_view.versions] {
+            return openCollectedFile(*read, file, terms, versions.get());
+        });
+        whenDone(opening, this, [this, link, file](const OpenedShared& opened) {
+            const auto restored = std::exchange(link->restored, std::nullopt);
+            if (!restored || link->file) {
+                return;
+            }
+            if (opened && checksumOfFile(opened->text) == restored->checksum) {
+                link->file.emplace(file, opened->text, opened->file->request.clone(), opened->file->scope);
+            } else {
+                m_messages->showMessage(StatusKind::Info,
+                                        tr("%1 was modified by another program.").arg(requestTitle(file)),
+                                        tr("Its tab keeps what it had, and is no longer linked to the file."));
+            }
+            Q_EMIT linkChanged();
+        });
+    }
 }
 
 void CollectionPanel::showEnvironments() {
@@ -287,21 +347,7 @@ void CollectionPanel::open(const std::string& file, bool isQuiet) {
     m_opening.start(
         this,
         [read = m_read, file, terms = terms(file), versions = m_view.versions](const CancelToken& /*cancel*/) {
-            std::size_t index = 0;
-            const CollectedChain* chain = read->chainOf(file, index);
-            if (chain == nullptr) {
-                return OpenedShared(tl::unexpected<std::vector<FileRemark>>(read->problemsOf(file)));
-            }
-            auto variables = collectionVariables(*read->collection, terms);
-            if (!variables) {
-                return OpenedShared(tl::unexpected<std::vector<FileRemark>>({variables.error()}));
-            }
-            auto opened = openRequestFile(*chain, index, std::move(*variables), terms.context, [&](int apiKey) {
-                return startingVersion(*terms.context.registry, versions.get(), apiKey);
-            });
-            return opened ? OpenedShared(OpenedText{chain->requests[index].content.text(),
-                                                    std::make_shared<const OpenedRequestFile>(std::move(*opened))})
-                          : OpenedShared(tl::unexpected<std::vector<FileRemark>>(std::move(opened.error())));
+            return openCollectedFile(*read, file, terms, versions.get());
         },
         [this, file, isQuiet](const OpenedShared& opened) {
             if (opened) {

@@ -52,7 +52,8 @@ public:
     // Into the file that the form was opened from; asks for one where there is none, and before what the file says is
     // replaced by something else. A file that has other bytes than it had is left alone.
     void save();
-    void setLink(const std::shared_ptr<CollectionLink>& link);  // of the tab that is in the form
+    void setLink(const std::shared_ptr<CollectionLink>& link);      // of the tab that is in the form
+    void restoreLink(const std::shared_ptr<CollectionLink>& link);  // once the open collection has its file
     bool hasUnsavedChanges() const { return formText() != m_link->savedForm; }
     void saveAs();
     void saveAs(const QString& path);
@@ -94,6 +95,7 @@ private:
     void editText(const std::string& file, const QString& firstText = {}, std::size_t line = 1);
     std::string formText() const;  // as a new file would have it
     void takeRead(const std::shared_ptr<const ReadCollection>& read, const std::string& choose);
+    void completeLinks();
     void showNone(const Error& error);
     void showEnvironments();
     std::string chosenFile() const;                            // empty: none

@@ -134,6 +134,7 @@ void CollectionPanel::saveInto(std::string file, EditedRequest edited, const Com
     }
     const auto before = std::make_shared<std::optional<EditedRequest>>(std::exchange(m_link->file, std::move(edited)));
     const std::string formBefore = std::exchange(m_link->savedForm, formText());
+    Q_EMIT linkChanged();
     if (m_path.isEmpty()) {
         m_path = QFileInfo(QString::fromStdString(file)).path();
     }
@@ -309,11 +310,7 @@ void CollectionPanel::askToDelete() {
 
 std::string CollectionPanel::formText() const {
     const auto request = m_composed();
-    std::string text = request ? newRequestFile(*request, m_context.registry()).file.text() : std::string();
-    for (const std::string& assertion : m_link->assertions) {
-        text += '\n' + assertion;
-    }
-    return text;
+    return request ? m_link->formText(*request, m_context.registry()) : std::string();
 }
 
 void CollectionPanel::editText(const std::string& file, const QString& firstText, std::size_t line) {

@@ -31,6 +31,7 @@ public:
 
     // `read` runs in the pool, for the rows that are shown.
     void setInfoSource(std::function<QString(HistoryId)> read) { m_readInfo = std::move(read); }
+    void forgetInfos() { m_infos.clear(); }
     void setList(const ExchangeHistory::List& list);
     // Rows of requests to any other cluster name their broker.
     void setCluster(std::shared_ptr<const ClusterSnapshot> cluster) { m_cluster = std::move(cluster); }

@@ -1,5 +1,6 @@
 #include "ui/pages/compose/history/history_panel.h"
 
+#include "core/capture/detail/named_history_search.h"
 #include "core/capture/exchange_fields.h"
 #include "core/exchange/exchange_info.h"
 #include "ui/models/base/value_format.h"
@@ -136,6 +137,15 @@ void HistoryPanel::setFilterText(const QString& text) {
     search();
 }
 
+void HistoryPanel::setCluster(const std::shared_ptr<const ClusterSnapshot>& cluster) {
+    m_model->setCluster(cluster);
+    if (cluster != nullptr && m_history.learnTopicNames(*cluster)) {
+        m_model->forgetInfos();
+        m_list->viewport()->update();
+        search();
+    }
+}
+
 void HistoryPanel::takeHistory() {
     const auto& file = m_history.file();
     m_model->setInfoSource(
@@ -145,7 +155,7 @@ void HistoryPanel::takeHistory() {
             if (!loaded) {
                 return QString();
             }
-            loaded->exchange.topicNames = names ? names : loaded->exchange.topicNames;
+            loaded->exchange.topicNames = names;
             return visibleText(
                 QString::fromStdString(exchangeInfo(context.registry(), loaded->exchange, {}, context.limits()))
                     .simplified());
@@ -202,10 +212,11 @@ void HistoryPanel::search() {
     m_ticking.start();
     m_searching.start(
         this,
-        [context = m_context.frozen(), file, filter = std::move(*filter),
-         looked = m_looked](const CancelToken& cancel) {
-            return searchHistory(*file, context.registry(), filter, {}, context.limits(), cancel,
-                                 [&looked](std::uint64_t count) { looked->count = count; });
+        [context = m_context.frozen(), file, filter = std::move(*filter), looked = m_looked,
+         names = m_history.topicNames()](const CancelToken& cancel) {
+            const auto progress = [&looked](std::uint64_t count) { looked->count = count; };
+            return searchHistoryWithNames(*file, context.registry(), filter, {}, context.limits(), cancel, progress,
+                                          names);
         },
         [this](const HistorySearch& found) { takeFound(found); });
     updateStatus();
@@ -221,13 +232,20 @@ QString HistoryPanel::status() const {
     return m_status->text();
 }
 
+QString HistoryPanel::placeholderText() const {
+    if (m_filter->text().trimmed().isEmpty()) {
+        return tr("Sent requests and their responses appear here and are saved between sessions.");
+    }
+    if (m_history.topicNames()->size() == 0) {
+        return tr("No requests match the filter. Topics that were sent as IDs get their names when you connect.");
+    }
+    return tr("No requests match the filter.");
+}
+
 void HistoryPanel::updateStatus() {
     const auto& file = m_history.file();
     tellJob(*this, m_searching.isRunning() ? tr("searching history") : QString(), [this] { setFilterText({}); });
-    m_nothing->setText(m_searching.isRunning() || !file ? QString()
-                       : m_filter->text().trimmed().isEmpty()
-                           ? tr("Sent requests and their responses appear here and are saved between sessions.")
-                           : tr("No requests match the filter."));
+    m_nothing->setText(m_searching.isRunning() || !file ? QString() : placeholderText());
     if (!file) {
         m_status->setText(m_history.isOpening() ? tr("Loading history…") : tr("History is not being saved."));
         return;
@@ -270,7 +288,9 @@ void HistoryPanel::openChosen() {
         this, [file, id = summary->id](const CancelToken& /*cancel*/) { return LoadedExchange(file->load(id)); },
         [this](const LoadedExchange& loaded) {
             if (loaded) {
-                Q_EMIT exchangeWanted(std::make_shared<const Exchange>(loaded->exchange), loaded->isRequestMasked);
+                auto exchange = std::make_shared<Exchange>(loaded->exchange);
+                exchange->topicNames = m_history.topicNames();
+                Q_EMIT exchangeWanted(exchange, loaded->isRequestMasked);
             } else {
                 tell(QString::fromStdString(loaded.error().text()));
             }

@@ -22,6 +22,7 @@ class HistoryModel;
 class ListPlaceholder;
 class MessageBar;
 class RequestHistory;
+struct ClusterSnapshot;
 
 // The list of everything that was sent, the newest first, with a filter above it and the limits below. The row that is
 // clicked, or chosen by Return, is read from the file and handed on. GUI thread. The history must outlive it, the
@@ -33,6 +34,7 @@ public:
     HistoryPanel(const ReadingContext& context, RequestHistory& history, QWidget* parent = nullptr);
     ~HistoryPanel() override;
 
+    void setCluster(const std::shared_ptr<const ClusterSnapshot>& cluster);  // may be null
     void focusFilter();
     void setFilterText(const QString& text);  // docs/filter_language.md; takes effect at once
     // What is shown of how much, and what is kept at most.
@@ -64,6 +66,7 @@ private:
     void takeHistory();
     void search();
     void takeFound(const HistorySearch& found);
+    QString placeholderText() const;
     void updateStatus();
     void remove(std::vector<HistoryId> ids);
     void undoRemoval();

@@ -1,7 +1,6 @@
 #include "ui/pages/compose/history/request_history.h"
 
 #include "core/collections/request_secrets.h"
-#include "core/exchange/detail/experiment.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/value_format.h"
 
@@ -58,9 +57,6 @@ void RequestHistory::takeNew() {
     }
     for (auto& exchange : m_store->since(m_fed)) {
         m_fed = exchange->id;
-        if (isExperiment(*exchange)) {
-            m_topicNames = exchange->topicNames;
-        }
         if (exchange->request == nullptr || straySecrets(m_keptOut, *exchange->request, m_context.registry()).empty()) {
             m_feed->record(std::move(exchange));
         }
@@ -72,12 +68,12 @@ void RequestHistory::keepOut(const std::vector<ByteBuffer>& secrets) {
                          [this](const ByteBuffer& secret) { return std::ranges::count(m_keptOut, secret) == 0; });
 }
 
-std::shared_ptr<const TopicNames> RequestHistory::topicNames() const {
-    if (m_topicNames != nullptr) {
-        return m_topicNames;
+bool RequestHistory::learnTopicNames(const ClusterSnapshot& cluster) {
+    const std::size_t known = m_topicNames->size();
+    for (const TopicInfo& topic : cluster.topics) {
+        m_topicNames->learn(topic.id, topic.name);
     }
-    const auto latest = m_store->find(ExchangeId{m_store->status().appended});
-    return latest != nullptr ? latest->topicNames : nullptr;
+    return m_topicNames->size() > known;
 }
 
 QString RequestHistory::problem() const {

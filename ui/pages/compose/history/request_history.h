@@ -2,6 +2,8 @@
 
 #include "core/exchange/exchange_store.h"
 #include "core/exchange/history_feed.h"
+#include "core/exchange/topic_names.h"
+#include "core/topology/cluster_snapshot.h"
 #include "core/workbench/recordings/history_opening.h"
 #include "ui/models/base/reading_context.h"
 
@@ -31,7 +33,9 @@ public:
     void keepOut(const std::vector<ByteBuffer>& secrets);
     const std::shared_ptr<ExchangeHistory>& file() const { return m_file; }  // null: none is open
     const QString& path() const { return m_path; }                           // empty: none was asked for
-    std::shared_ptr<const TopicNames> topicNames() const;                    // may be null
+    // The file has only the ids of topics. Their names are those of the clusters that were connected in this run.
+    std::shared_ptr<const TopicNames> topicNames() const { return m_topicNames; }
+    bool learnTopicNames(const ClusterSnapshot& cluster);  // false: none was new
     bool isOpening() const { return m_isOpening; }
     // Why something is not kept, as a sentence; empty: all is.
     QString problem() const;
@@ -45,7 +49,7 @@ private:
     ReadingContext m_context;
     std::shared_ptr<const ExchangeStore> m_store;
     std::vector<ByteBuffer> m_keptOut;
-    std::shared_ptr<const TopicNames> m_topicNames;  // of the last request; background connections know fewer
+    std::shared_ptr<TopicNames> m_topicNames = std::make_shared<TopicNames>();
     QString m_path;
     QString m_failure;  // to open it
     bool m_isOpening = false;

@@ -1,5 +1,6 @@
 #include "ui/pages/compose/tabs/current_tab.h"
 
+#include "core/exchange/detail/message_entities.h"
 #include "core/exchange/frame_facts.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
@@ -30,8 +31,12 @@ ValueDraft CurrentTab::example(int apiKey, int version) {
     if (apiKey == api_key::kProduce) {
         m_draft.context().setNow(now);
     }
-    auto draft =
-        startingDraft({m_cluster.snapshot.get(), m_draft.offers(), now}, m_context.registry(), apiKey, version);
+    ExampleSource source{m_cluster.snapshot.get(), m_draft.offers(), now};
+    if (!Workbench::isMutating(static_cast<std::int16_t>(apiKey))) {
+        source.topic = m_lastTopic;
+        source.group = m_lastGroup;
+    }
+    auto draft = startingDraft(source, m_context.registry(), apiKey, version);
     if (draft) {
         return std::move(*draft);
     }
@@ -41,6 +46,20 @@ ValueDraft CurrentTab::example(int apiKey, int version) {
     }
     Q_EMIT exampleFailed(QString::fromStdString(draft.error().text()));
     return m_draft.body().clone();
+}
+
+void CurrentTab::rememberNames() {
+    const auto frame = tree();
+    if (frame == nullptr || isUntouched()) {
+        return;
+    }
+    const MessageEntities named = messageEntities(bodyOf(frame), topicLookup(m_names));
+    if (!named.topics.empty()) {
+        m_lastTopic = QString::fromStdString(named.topics.front());
+    }
+    if (!named.groups.empty()) {
+        m_lastGroup = QString::fromStdString(named.groups.front());
+    }
 }
 
 bool CurrentTab::isUntouched() const {
@@ -88,7 +107,7 @@ std::optional<ComposedRequest> CurrentTab::composed() const {
         return request;
     }
     request.header = m_draft.writtenHeader().clone();
-    request.body = m_draft.body().clone();
+    request.body = m_draft.storedBody().clone();
     return request;
 }
 

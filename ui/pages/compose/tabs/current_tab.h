@@ -33,6 +33,7 @@ public:
     const EntityNames& names() const { return m_names; }
     int newestVersion(int apiKey) const;
     ValueDraft example(int apiKey, int version);
+    void rememberNames();  // the examples of reads then start from this request's topic and group
 
     bool isEditingBytes() const { return editors().editedFrame != nullptr; }
     bool isUntouched() const;  // the form has the unedited example
@@ -59,6 +60,8 @@ private:
     DraftModel m_draft;
     ClusterView m_cluster;
     EntityNames m_names;
+    QString m_lastTopic;
+    QString m_lastGroup;
 };
 
 }  // namespace brokerscope

@@ -91,6 +91,7 @@ void RequestSender::send(bool isConfirmed) {
 
 void RequestSender::start(SendRequest request) {
     Q_EMIT aboutToSend();
+    m_current.rememberNames();
     m_current.showPlaceholder(tr("Waiting for the response…"));
     const SharedTab tab = m_current.tab();
     tab->sending = m_workbench.send(std::move(request));
@@ -131,7 +132,9 @@ void RequestSender::refreshAfter(const Result<SendResult>& result) {
     const auto& snapshot = m_current.cluster().snapshot;
     const bool isNewBroker =
         exchange.brokerId >= 0 && snapshot != nullptr && snapshot->broker(exchange.brokerId) == nullptr;
-    if (isNewBroker || m_state == ClusterState::Failed) {
+    const bool hasStaleTopicId =
+        std::ranges::count(exchange.errors.findings, kUnknownTopicIdError, &ErrorFinding::code) > 0;
+    if (isNewBroker || hasStaleTopicId || m_state == ClusterState::Failed) {
         m_workbench.refresh();
     }
     const std::int16_t apiKey = exchange.apiKey.value_or(-1);

@@ -48,6 +48,8 @@ private:
     bool m_isCorrelationIdUsed = false;        // by the last request, which is still shown above its response
 };
 
+inline constexpr std::int16_t kUnknownTopicIdError = 100;  // a topic that was created again has another id
+
 bool isBrokerUnreachable(const Error& error);
 
 }  // namespace brokerscope

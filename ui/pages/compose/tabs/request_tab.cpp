@@ -12,11 +12,14 @@ bool RequestTab::isReusable() const {
 }
 
 bool RequestTab::standsForApi() const {
+    if (isPastStep) {
+        return false;
+    }
     return !step || step->isHeld() || (step->hasUnsentEdits && !step->hasEnded);
 }
 
 bool RequestTab::isStorable() const {
-    return !step || (standsForApi() && !step->isHeld());
+    return !step || !otherSteps.isEmpty() || (standsForApi() && !step->isHeld());
 }
 
 QList<SharedTab> stepsOfTab(const SharedTab& tab) {

@@ -69,15 +69,17 @@ struct RequestTab {
     QString placeholder;  // in place of a response
 
     bool isFromExample = false;
-    bool isBlank = false;    // created by New tab: it takes the next API, even one that has a tab already
-    bool isOneShot = false;  // sent on behalf of another page, and reusable afterwards
+    bool isBlank = false;     // created by New tab: it takes the next API, even one that has a tab already
+    bool isRestored = false;  // from an earlier run, and not shown since
+    bool isPastStep = false;  // of a conversation of an earlier run
+    bool isOneShot = false;   // sent on behalf of another page, and reusable afterwards
     std::uint64_t lastUse = 0;
 
     // Another request may take its place, because that loses no work.
     bool isReusable() const;
     // Selecting its API leads to it. Not so for the spent step of a conversation.
     bool standsForApi() const;
-    bool isStorable() const;
+    bool isStorable() const;  // with its other steps
     // Makes it the shown one; an exchange that is there already is not added again.
     void addResponse(const SendResult& result);
     TabResponse* response() { return shownResponse ? &responses[*shownResponse] : nullptr; }

@@ -131,9 +131,9 @@ QString RequestTabBar::title(const RequestTab& tab) const {
     }
     const ApiInfo* api = m_registry.api(tab.apiKey);
     QString text = api != nullptr ? QString::fromStdString(api->name) : tr("API %1").arg(tab.apiKey);
-    const auto& file = tab.link->file;
-    const QString subject = file ? QFileInfo(QString::fromStdString(file->path())).completeBaseName()
-                                 : QString::fromStdString(tab.stored.subject);
+    const std::string file = tab.link->path();
+    const QString subject = !file.empty() ? QFileInfo(QString::fromStdString(file)).completeBaseName()
+                                          : QString::fromStdString(tab.stored.subject);
     const auto hasOtherVersion = [&tab](const RequestTab& other) {
         return other.apiKey == tab.apiKey && other.version != tab.version;
     };
@@ -142,6 +142,9 @@ QString RequestTabBar::title(const RequestTab& tab) const {
     }
     if (!subject.isEmpty()) {
         text += QStringLiteral(" · ") + elided(subject);
+    }
+    if (tab.link->isEdited) {
+        text += QStringLiteral(" *");
     }
     return text;
 }

@@ -87,7 +87,7 @@ TEST_F(HistoryPanelTest, AnEmptyListSaysWhy) {
     panel->setFilterText(QStringLiteral("api:Fetch"));
     EXPECT_EQ(placeholder->text(), QString()) << "it has not looked yet";
     ASSERT_TRUE(waitForRows(0));
-    EXPECT_EQ(placeholder->text(), QStringLiteral("No requests match the filter."));
+    EXPECT_TRUE(placeholder->text().startsWith(u"No requests match the filter. Topics that were sent as IDs"));
 }
 
 TEST_F(HistoryPanelTest, AFilterFindsWhatItAsksFor) {

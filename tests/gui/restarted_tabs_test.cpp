@@ -1,0 +1,147 @@
+#include "tests/gui/typing_window.h"
+#include "ui/pages/compose/collections/collection_model.h"
+#include "ui/pages/compose/collections/collection_panel.h"
+#include "ui/pages/compose/tab_controller.h"
+#include <QFileDialog>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QToolButton>
+#include <fstream>
+#include <gmock/gmock.h>
+
+namespace brokerscope {
+namespace {
+
+using ::testing::HasSubstr;
+using ::testing::Not;
+
+// Windows that are started one after the other with the same data folder and collection.
+class RestartedTabs : public TypingWindow {
+protected:
+    void SetUp() override {}
+
+    void restart() {
+        if (m_running != nullptr) {
+            m_running->close();
+        }
+        m_running.reset();
+        WindowSettings settings;
+        settings.dataFolder = m_data.path();
+        settings.collection = m_collection.path();
+        m_running = std::make_unique<MainWindow>(nullptr, settings);
+        m_edited = m_running.get();
+        const QSignalSpy loaded(&page().tabs().store(), &TabStore::loaded);
+        m_running->show();
+        m_running->showPage(Page::Compose);
+        ASSERT_TRUE(waitUntil([&] { return !loaded.isEmpty() && !page().collection().isReading(); }));
+    }
+    void openFile(const std::string& text) {
+        std::ofstream(m_file) << text;
+        restart();
+        CollectionPanel& panel = page().collection();
+        panel.tree().setCurrentIndex(panel.model().indexOf(m_file));
+        panel.openChosen();
+        ASSERT_TRUE(waitUntil([this] { return isLinked(); }));
+    }
+    bool isLinked() { return page().tab().link->file.has_value(); }
+    std::string fileText() const {
+        std::ifstream file(m_file);
+        return {std::istreambuf_iterator<char>(file), {}};
+    }
+    void save() {
+        const std::string before = fileText();
+        page().collection().save();
+        EXPECT_TRUE(waitUntil([&] { return fileText() != before && !page().collection().isReading(); }));
+    }
+
+    QTemporaryDir m_data;
+    QTemporaryDir m_collection;
+    std::string m_file = m_collection.path().toStdString() + "/order.request";
+    std::unique_ptr<MainWindow> m_running;
+};
+
+constexpr const char* kListedProduce = R"(api: Produce
+version: 12
+
+{"acks": 1, "topicData": [{"name": "orders", "partitionData": [{"records": [{"value": "new"}]}]}]}  // mine
+)";
+
+TEST_F(RestartedTabs, ATabKeepsItsFileAndAsksBeforeItsEditsAreLost) {
+    openFile(kListedProduce);
+    typeIntoField(kValuePath, QStringLiteral("paid"));
+    restart();
+    ASSERT_TRUE(waitUntil([this] { return isLinked(); }));
+    EXPECT_EQ(entered(kValuePath), "paid");
+    const SharedTab edited = page().tabs().current();
+    EXPECT_TRUE(waitUntil([&] { return page().tabs().bar().title(*edited) == u"Produce · order *"; }));
+    page().tabs().close(edited);
+    EXPECT_EQ(page().tabs().current(), edited);
+    ASSERT_TRUE(clickLast(page(), QStringLiteral("Save and close")));
+    ASSERT_TRUE(waitUntil([&] { return page().tabs().current() != edited; }));
+    EXPECT_THAT(fileText(), HasSubstr(R"("records": [{"value": "paid"}]}]}]}  // mine)"));
+}
+
+TEST_F(RestartedTabs, AFileThatChangedMeanwhileIsNotOverwritten) {
+    openFile(kListedProduce);
+    std::ofstream(m_file, std::ios::app) << "// theirs\n";
+    restart();
+    ASSERT_TRUE(waitUntil([this] { return !page().tab().link->restored; }));
+    EXPECT_FALSE(isLinked());
+    EXPECT_EQ(entered(kValuePath), "new");
+}
+
+TEST_F(RestartedTabs, TheIdBesideANameInAnOldFileIsDroppedOnRequest) {
+    const std::string records =
+        "AAAAAAAAAAAAAAA8/////wLOsK4MAAAAAAAAAAABouBSo4oAAAGi4FKjiv//////////////////AAAAARQAAAABCG1pbmUA";
+    openFile("api: Produce\nversion: 13\n\n"
+             R"({"topicData":[{"name":"orders","topicId":"MINE9FjqSyGBmOWwaifeSw","partitionData":[{"records":")" +
+             records + "\"}]}]}\n");
+    EXPECT_THAT(shown("topicData[0].topicId"), HasSubstr("MINE9FjqSyGBmOWwaifeSw"));
+    ASSERT_TRUE(clickLast(page(), QStringLiteral("Drop the ID")));
+    save();
+    EXPECT_THAT(fileText(), Not(HasSubstr("topicId")));
+    EXPECT_THAT(fileText(), HasSubstr(records));
+}
+
+TEST_F(RestartedTabs, AConnectionLeavesAnEditorAndItsDialogAlone) {
+    restart();
+    page().chooseApi(api_key::kProduce);
+    page().request().form().goTo(QLatin1String(kValuePath));
+    QTest::keyClick(&form(), Qt::Key_F2);
+    const QPointer editor = form().indexWidget(form().currentIndex());
+    ASSERT_NE(editor, nullptr);
+    bool wasDialogOpen = false;
+    QObject::connect(
+        m_running.get(), &MainWindow::connected, m_running.get(),
+        [&] {
+            auto* dialog = page().findChild<QFileDialog*>();
+            wasDialogOpen = dialog != nullptr;
+            if (dialog != nullptr) {
+                dialog->reject();
+            }
+        },
+        Qt::QueuedConnection);
+    const auto buttons = editor->findChildren<QToolButton*>();
+    ASSERT_FALSE(buttons.isEmpty());
+    m_running->connectTo(fixtureBootstrap());
+    buttons.last()->click();  // returns when the dialog is closed
+    EXPECT_TRUE(wasDialogOpen);
+    EXPECT_NE(editor, nullptr);
+}
+
+TEST_F(RestartedTabs, StepsStayInOneTab) {
+    std::filesystem::copy_file(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/tabs_format_1_steps.jsonl",
+                               m_data.path().toStdString() + "/tabs.jsonl");
+    for (int run = 0; run < 2; ++run) {
+        restart();
+        EXPECT_EQ(page().tabs().bar().tabs().size(), 2);
+        EXPECT_EQ(page().apiKey(), api_key::kProduce);
+        EXPECT_EQ(page().tab().stepNumber, 2);
+        EXPECT_EQ(page().tab().otherSteps.size(), 2);
+        EXPECT_EQ(entered(kValuePath), "paid");
+        page().tabs().store().noteChange();
+    }
+}
+
+}  // namespace
+}  // namespace brokerscope
