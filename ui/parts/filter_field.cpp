@@ -1,6 +1,9 @@
 #include "ui/parts/filter_field.h"
 
+#include "core/query/filter.h"
 #include "core/query/filter_completion.h"
+#include "ui/widgets/kept_sizes.h"
+#include "ui/widgets/popup_click.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>
@@ -12,6 +15,7 @@ namespace brokerscope {
 namespace {
 
 constexpr std::size_t kMostOffers = 30;
+constexpr qsizetype kMaxRecentFilters = 20;
 constexpr int kTextRole = Qt::UserRole + 1;
 
 }  // namespace
@@ -26,6 +30,9 @@ FilterField::FilterField(const QString& placeholder, FilterVocabulary vocabulary
     m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
     m_completer->setCompletionRole(kTextRole);
     m_completer->setWidget(this);
+    m_completer->setMaxVisibleItems(kMaxRecentFilters);
+    passClicksThrough(*m_completer->popup());
+    connect(this, &QLineEdit::editingFinished, this, &FilterField::addToRecent);
     connect(this, &QLineEdit::textEdited, this, &FilterField::offer);
     connect(m_completer, qOverload<const QModelIndex&>(&QCompleter::activated), this,
             [this](const QModelIndex& index) { insert(index.data(kTextRole).toString()); });
@@ -46,6 +53,7 @@ void FilterField::offer() {
     const FilterCompletion completion =
         completeFilter({text.constData(), static_cast<std::size_t>(text.size())}, cursor, m_vocabulary, kMostOffers);
     m_begin = static_cast<int>(QString::fromUtf8(text.left(static_cast<qsizetype>(completion.begin))).size());
+    m_offersRecent = false;
     m_items->clear();
     for (const FilterOffer& one : completion.offers) {
         const QString offered = QString::fromStdString(one.text);
@@ -64,7 +72,54 @@ void FilterField::offer() {
     m_completer->complete(place);
 }
 
+QString FilterField::recentKey() const {
+    return m_vocabulary.hasMessagePaths ? QStringLiteral("filters/records") : QStringLiteral("filters/exchanges");
+}
+
+QStringList FilterField::recent() const {
+    const KeptSizes* stored = KeptSizes::above(*this);
+    return stored != nullptr ? QString::fromUtf8(stored->all().value(recentKey())).split(u'\n', Qt::SkipEmptyParts)
+                             : QStringList();
+}
+
+void FilterField::addToRecent() {
+    const QString filter = text().trimmed();
+    KeptSizes* stored = KeptSizes::above(*this);
+    if (stored == nullptr || filter.isEmpty() || filter.contains(u'\n') ||
+        !Filter::parse(filter.toStdString(), m_vocabulary)) {
+        return;
+    }
+    QStringList filters = recent();
+    filters.removeAll(filter);
+    filters.prepend(filter);
+    stored->keep(recentKey(), filters.mid(0, kMaxRecentFilters).join(u'\n').toUtf8());
+}
+
+void FilterField::offerRecent() {
+    m_offersRecent = true;
+    m_items->clear();
+    for (const QString& filter : recent()) {
+        auto* item = new QStandardItem(filter);
+        item->setData(filter, kTextRole);
+        m_items->appendRow(item);
+    }
+    if (m_items->rowCount() > 0) {
+        m_completer->complete();
+    }
+}
+
+void FilterField::mouseReleaseEvent(QMouseEvent* event) {
+    SearchField::mouseReleaseEvent(event);
+    if (event->button() == Qt::LeftButton && text().isEmpty()) {
+        offerRecent();
+    }
+}
+
 void FilterField::insert(const QString& text) {
+    if (m_offersRecent) {
+        setText(text);
+        return;
+    }
     const QString before = this->text().left(m_begin) + text;
     setText(before + this->text().mid(cursorPosition()));
     setCursorPosition(static_cast<int>(before.size()));
@@ -75,6 +130,8 @@ void FilterField::insert(const QString& text) {
 void FilterField::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Escape && m_completer->popup()->isVisible()) {
         m_completer->popup()->hide();
+    } else if (event->key() == Qt::Key_Down && event->modifiers().testFlag(Qt::AltModifier)) {
+        offerRecent();
     } else {
         SearchField::keyPressEvent(event);
     }
@@ -96,7 +153,7 @@ QString quotedForFilter(const QString& text) {
 }
 
 QString narrowedBy(const QString& filter, const QString& test) {
-    const bool hasOr = filter.contains(QRegularExpression(QStringLiteral("(?i)\\bor\\b")));
+    const bool hasOr = filter.contains(QRegularExpression(QStringLiteral("(?i)\\bor\\b|\\|\\|")));
     const QString before = hasOr ? u'(' + filter.trimmed() + u')' : filter.trimmed();
     return (before + u' ' + test).trimmed();
 }

@@ -13,7 +13,7 @@ class QStandardItemModel;
 namespace brokerscope {
 
 // A search field for the filter language (docs/filter_language.md): offers names, operators and values as one types.
-// GUI thread.
+// A click on the empty field, or Alt+Down, offers the latest filters of its kind of list. GUI thread.
 class FilterField : public SearchField {
     Q_OBJECT
 
@@ -29,15 +29,21 @@ public:
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
+    void mouseReleaseEvent(QMouseEvent* event) override;
 
 private:
     void offer();
+    void offerRecent();
+    void addToRecent();
+    QString recentKey() const;
+    QStringList recent() const;
     void insert(const QString& text);
 
     FilterVocabulary m_vocabulary;
     QCompleter* m_completer = nullptr;
     QStandardItemModel* m_items = nullptr;
     int m_begin = 0;  // of what an offer replaces
+    bool m_offersRecent = false;
     ProblemOutline* m_outline = nullptr;
 };
 

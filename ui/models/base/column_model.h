@@ -69,6 +69,17 @@ public:
     }
 
 protected:
+    void appendColumn(Column column) {
+        beginInsertColumns({}, columnCount(), columnCount());
+        m_columns.push_back(std::move(column));
+        endInsertColumns();
+    }
+    void eraseColumn(int column) {
+        beginRemoveColumns({}, column, column);
+        m_columns.erase(m_columns.begin() + column);
+        endRemoveColumns();
+    }
+
     // `row` is below rowCount(). A Row should be cheap to return: a pointer, or a few references.
     virtual Row rowAt(int row) const = 0;
     // The roles that are the same in every column.

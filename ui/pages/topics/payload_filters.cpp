@@ -1,12 +1,15 @@
 #include "ui/pages/topics/payload_filters.h"
 
 #include "core/payloads/detail/json_walker.h"
+#include "core/records/record_formats.h"
 #include "core/value/detail/node_descriptions.h"
 #include "core/value/json_reader_document.h"
 #include "core/value/json_writer.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/message/open_document.h"
+#include "ui/pages/topics/models/record_field_cells.h"
+#include "ui/pages/topics/models/topic_rows_model.h"
 #include "ui/pages/topics/record_filter_bar.h"
 #include "ui/parts/filter_field.h"
 #include "ui/style/icons.h"
@@ -105,6 +108,22 @@ QString testOfPayloadField(const OpenDocument& document, const NodeRef& node) {
     return QString::fromStdString(path) + u':' + (json.starts_with('"') ? quotedForFilter(value) : value);
 }
 
+std::optional<RecordField> recordFieldOf(const OpenDocument& document, const NodeRef& node) {
+    if (!testOfPayloadField(document, node).isEmpty()) {
+        return RecordField{pathInRecord(*document.partOf(node), node), false};
+    }
+    const StructLayout* headerLayout = RecordFormats::embedded().recordsField().structure->fields.back().structure;
+    for (NodeRef at = node; at.isValid(); at = at.parent()) {
+        const bool isHeader = at.field() != nullptr && at.field()->structure == headerLayout && at.childCount() > 0;
+        // The tree shows an array of one element in a single row.
+        const NodeRef header = isHeader && at.kind() == NodeKind::Array && at.childCount() == 1 ? at.child(0) : at;
+        if (const auto name = isHeader && header.kind() == NodeKind::Struct ? header.findField("key") : std::nullopt) {
+            return RecordField{std::string(asText(name->content())), true};
+        }
+    }
+    return std::nullopt;
+}
+
 void completePayloadPaths(const OpenDocument& document, const NodeRef& record, FilterField& field) {
     FilterVocabulary vocabulary = topicRowVocabulary();
     for (const char* side : {"key", "value"}) {
@@ -121,8 +140,8 @@ void completePayloadPaths(const OpenDocument& document, const NodeRef& record, F
 
 }  // namespace
 
-void linkPayloadToFilter(Inspector& inspector, RecordFilterBar& filter) {
-    const auto addAction = [&inspector, &filter](QMenu& menu, const NodeRef& node) {
+void linkPayloadToFilter(Inspector& inspector, RecordFilterBar& filter, TopicRowsModel& rows) {
+    const auto addAction = [&inspector, &filter, &rows](QMenu& menu, const NodeRef& node) {
         const QString test = testOfPayloadField(*inspector.document(), node);
         const auto apply = [&filter, test] {
             filter.setFilter(narrowedBy(filter.field().text(), test), filter.group());
@@ -130,6 +149,10 @@ void linkPayloadToFilter(Inspector& inspector, RecordFilterBar& filter) {
         QAction* action =
             menu.addAction(icon(QStringLiteral("filter")), RecordFilterBar::tr("Apply as filter"), &filter, apply);
         action->setEnabled(!test.isEmpty());
+        const auto field = recordFieldOf(*inspector.document(), node);
+        menu.addAction(icon(QStringLiteral("table")), RecordFilterBar::tr("Add as column"), &rows,
+                       [&rows, field] { rows.addFieldColumn(*field); })
+            ->setEnabled(field.has_value());
         menu.addSeparator();
     };
     QObject::connect(&inspector.fieldTree(), &FieldTree::menuOpening, &filter, addAction);

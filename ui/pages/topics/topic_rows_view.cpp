@@ -8,8 +8,10 @@
 #include "ui/widgets/end_follower.h"
 #include "ui/widgets/plain_table.h"
 
+#include <QHeaderView>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QMenu>
 #include <QScrollBar>
 #include <QTableView>
 #include <QVBoxLayout>
@@ -65,6 +67,15 @@ void TopicRowsView::setUpTable() {
     });
     connect(m_model, &QAbstractItemModel::dataChanged, this, &TopicRowsView::reportSelection);
     connect(m_model, &QAbstractItemModel::modelReset, this, &TopicRowsView::reportSelection);
+    QHeaderView* header = m_table->horizontalHeader();
+    header->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(header, &QWidget::customContextMenuRequested, this, [this, header](const QPoint& position) {
+        if (const int column = header->logicalIndexAt(position); column >= TopicRowsModel::ColumnCount) {
+            QMenu menu(this);
+            menu.addAction(tr("Remove column"), this, [this, column] { m_model->removeFieldColumn(column); });
+            menu.exec(header->mapToGlobal(position));
+        }
+    });
     connect(m_table, &QTableView::clicked, this, &TopicRowsView::toggleRun);
 }
 

@@ -184,7 +184,7 @@ void TopicsPage::connectRecords() {
     connect(m_rows, &TopicRowsView::recordMissing, this, [this](int partition, qint64 offset) {
         m_messages->showMissingRecord(m_feed->status(), partition, offset, m_rows->selected().isValid());
     });
-    linkPayloadToFilter(m_detail->inspector(), m_rows->filterBar());
+    linkPayloadToFilter(m_detail->inspector(), m_rows->filterBar(), m_rows->model());
     const RecordFilterBar* filter = &m_rows->filterBar();
     connect(filter, &RecordFilterBar::searchRequested, this, [this](std::optional<std::int32_t> partition) {
         readFrom({partition}, {.textSearch = TextSearch::Always});

@@ -109,6 +109,23 @@ TEST_F(PayloadsInTheWindow, AFieldIsAppliedAsAFilterAndCompleted) {
     EXPECT_TRUE(rows().filter().offers().contains(u"value.id"));
 }
 
+TEST_F(PayloadsInTheWindow, AFieldIsAddedAsAColumn) {
+    open(m_sample);
+    Inspector& inspector = m_window->topics().detail().inspector();
+    FieldTree& tree = inspector.fieldTree();
+    ASSERT_TRUE(soon([&] {
+        return tree.model()->index(2, 0, tree.currentIndex().siblingAtColumn(0)).data() == QStringLiteral("id");
+    }));
+    QMenu ofId;
+    Q_EMIT tree.menuOpening(ofId, NodeRef::root(inspector.document()->parts().back()->tree).child(2));
+    ofId.actions().at(1)->trigger();
+    ofId.actions().at(1)->trigger();
+    const TopicRowsModel& model = rows().model();
+    ASSERT_EQ(model.columnCount(), TopicRowsModel::ColumnCount + 1);
+    EXPECT_EQ(model.headerData(TopicRowsModel::ColumnCount, Qt::Horizontal).toString(), u"value.id");
+    EXPECT_EQ(model.index(7, TopicRowsModel::ColumnCount).data().toString(), u"1007");
+}
+
 TEST_F(PayloadsInTheWindow, SchemasAreRememberedAndSaved) {
     open(m_recording);
     EXPECT_TRUE(showsValue("schema ID 1 (guess)"));

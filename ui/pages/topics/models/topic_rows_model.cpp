@@ -1,5 +1,6 @@
 #include "ui/pages/topics/models/topic_rows_model.h"
 
+#include "ui/pages/topics/models/record_field_cells.h"
 #include "ui/pages/topics/models/row_matches.h"
 #include "ui/pages/topics/models/topic_words.h"
 
@@ -18,7 +19,11 @@ TopicRowsModel::TopicRowsModel(Limits limits, QObject* parent)
 
 void TopicRowsModel::begin(TopicRowContext context) {
     m_looking.cancel();
+    while (context.topic != m_context.topic && columnCount() > ColumnCount) {
+        eraseColumn(ColumnCount);
+    }
     beginResetModel();
+    m_cells.reset();
     m_context = std::move(context);
     m_pieces.clear();
     m_lines.clear();
@@ -33,6 +38,21 @@ void TopicRowsModel::begin(TopicRowContext context) {
     m_today = {today.startOfDay().toMSecsSinceEpoch(), today.endOfDay().toMSecsSinceEpoch()};
     endResetModel();
     Q_EMIT lookedOn();
+}
+
+void TopicRowsModel::addFieldColumn(const RecordField& field) {
+    if (std::ranges::count(columns(), field.title(), &TopicColumn::title) > 0) {
+        return;
+    }
+    TopicColumn column;
+    column.title = field.title();
+    column.text = [this, field](const TopicLine& line) {
+        if (m_cells == nullptr) {
+            m_cells = std::make_shared<RecordFieldCells>(m_context);
+        }
+        return line.heading == nullptr ? m_cells->text(field, line.piece, line.row) : QString();
+    };
+    appendColumn(std::move(column));
 }
 
 void TopicRowsModel::append(const std::vector<SharedTopicPiece>& pieces) {
@@ -170,6 +190,7 @@ void TopicRowsModel::dropWhile(const std::function<bool()>& hasTooMany) {
             m_evicted += m_pieces.front()->rows.size();
             m_bytes -= m_pieces.front()->footprint();
         }
+        m_cells.reset();
         m_lines.dropPiecesBefore(m_gonePieces);
     });
 }

@@ -15,6 +15,9 @@
 
 namespace brokerscope {
 
+class RecordFieldCells;
+struct RecordField;
+
 // The records of one reading as rows, as RecordLines arranges them. Keeps at most kMostRows of them, and of
 // their bytes as many as the limit says: the oldest pieces go first. A filter looks through the pieces on a thread of
 // the pool, one after the other; what it lets through is inserted as it is found. GUI thread. The registry must outlive
@@ -73,6 +76,9 @@ public:
     // With a `group`, only its records pass.
     void setFilter(Filter filter, std::optional<std::string> group = {});
     void setFolding(bool foldsCommits);
+    // These columns follow ColumnCount, and stay until another topic is read.
+    void addFieldColumn(const RecordField& field);
+    void removeFieldColumn(int column) { eraseColumn(column); }
     void toggleRun(const QModelIndex& heading);  // does nothing for other rows
 
     // The two differ for the heading of a run, which has a first and a last record.
@@ -136,6 +142,7 @@ private:
     RowCoverage m_coverage;
     TopicContents m_contents;
     TransactionStates m_transactions;
+    std::shared_ptr<RecordFieldCells> m_cells;  // made on first use
     LatestWork m_looking;
 };
 

@@ -1,0 +1,104 @@
+#include "ui/pages/topics/models/record_field_cells.h"
+
+#include "core/base/hex.h"
+#include "core/base/text_scan.h"
+#include "core/payloads/detail/json_walker.h"
+#include "ui/models/base/value_format.h"
+
+#include <QCoreApplication>
+
+namespace brokerscope {
+namespace {
+
+constexpr qsizetype kMaxCachedFieldCells = 10'000;
+constexpr qsizetype kMaxValuesOfCell = 20;
+constexpr std::size_t kMaxBytesOfCellValue = 256;
+
+QString cellValueText(ByteView bytes) {
+    const ByteView start = bytes.first(std::min(bytes.size(), kMaxBytesOfCellValue));
+    const QString text =
+        isPlainText(bytes) ? QString::fromUtf8(asText(start)) : QString::fromStdString("0x" + toHex(start));
+    return start.size() < bytes.size() ? text + u'…' : text;
+}
+
+QString filterValueText(const FilterValue& value) {
+    if (const auto* text = std::get_if<std::string_view>(&value.value)) {
+        return cellValueText(asBytes(*text));
+    }
+    if (const auto* number = std::get_if<std::int64_t>(&value.value)) {
+        return QString::number(*number);
+    }
+    if (const auto* real = std::get_if<double>(&value.value)) {
+        return QString::number(*real);
+    }
+    if (const auto* flag = std::get_if<bool>(&value.value)) {
+        return *flag ? QStringLiteral("true") : QStringLiteral("false");
+    }
+    return std::holds_alternative<std::nullptr_t>(value.value) ? QStringLiteral("null") : QString();
+}
+
+}  // namespace
+
+QString RecordField::title() const {
+    const QString text = visibleText(QString::fromStdString(name));
+    return isHeader ? QCoreApplication::translate("TopicCells", "header %1").arg(text) : text;
+}
+
+RecordFieldCells::RecordFieldCells(const TopicRowContext& context)
+    : m_fields(context)
+    , m_payloads(context.payloads, context.topic, context.limits, withoutLookups())
+    , m_secrets(*context.registry, {}, context.limits)
+    , m_internalTopic(TopicRecordReader(*context.registry).topic(context.decodedAs))
+    , m_texts(kMaxCachedFieldCells) {}
+
+QString RecordFieldCells::text(const RecordField& field, const TopicPiece& piece, const TopicRow& row) {
+    const std::pair key(&row, field.title());
+    if (const QString* known = m_texts.object(key)) {
+        return *known;
+    }
+    m_fields.setRow(piece, row);
+    QStringList values = read(field);
+    if (values.size() > kMaxValuesOfCell) {
+        values.resize(kMaxValuesOfCell);
+        values.append(QStringLiteral("…"));
+    }
+    QString text = visibleText(values.join(QStringLiteral(", ")));
+    m_texts.insert(key, new QString(text));
+    return text;
+}
+
+QStringList RecordFieldCells::read(const RecordField& field) {
+    QStringList values;
+    const auto add = [&values](const QString& text) {
+        values.append(text);
+        return values.size() > kMaxValuesOfCell;
+    };
+    const RecordView* record = m_fields.record();
+    if (record == nullptr || isSessionKey(*record) || m_fields.piece().batchOf(m_fields.row()).isControl) {
+        return values;
+    }
+    if (field.isHeader) {
+        RecordHeaders headers(*record);
+        for (RecordHeaderView header; headers.next(header);) {
+            if (header.key == field.name &&
+                add(header.value.isNull ? QStringLiteral("null") : cellValueText(header.value.bytes))) {
+                break;
+            }
+        }
+        return values;
+    }
+    const auto path = FilterPath::parse(field.name);
+    if (path && m_internalTopic != nullptr) {
+        const bool hasSecret = m_secrets.masked(*m_internalTopic, *record).has_value();
+        m_fields.visitPath(*path, [&](const FilterValue& value) {
+            return add(hasSecret ? QStringLiteral("***") : filterValueText(value));
+        });
+    } else if (path) {
+        const RecordSide side = path->steps.front().name == "key" ? RecordSide::Key : RecordSide::Value;
+        m_payloads.visitPath(*record, side, std::span(path->steps).subspan(1),
+                             [&add](std::string_view json) { return add(cellValueText(asBytes(unquotedJson(json)))); });
+    }
+    return values;
+}
+
+}  // namespace brokerscope
