@@ -91,7 +91,9 @@ int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer 
         });
     }
     const auto profile = profileOf(line);
-    const auto opened = profile.and_then([&windows](const Profile& chosen) { return windows.open(chosen); });
+    const bool namesCluster = !line.profile.isEmpty() || !line.config.isEmpty() || !line.bootstrap.isEmpty();
+    const auto opened = profile.and_then(
+        [&](const Profile& chosen) { return namesCluster ? windows.open(chosen) : windows.openLast(); });
     if (!opened) {
         QTextStream(stderr) << QStringLiteral("brokerscope: ") << QString::fromStdString(opened.error().text()) << '\n';
         return 1;

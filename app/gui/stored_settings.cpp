@@ -12,6 +12,7 @@ const QString kGeometry = QStringLiteral("window/geometry");
 const QString kPage = QStringLiteral("window/page");
 const QString kTheme = QStringLiteral("window/theme");
 const QString kBootstrap = QStringLiteral("connection/bootstrap");
+const QString kLastProfile = QStringLiteral("connection/profile");
 const QString kCollection = QStringLiteral("compose/collection");
 const QString kRecentFiles = QStringLiteral("files/recent");
 const QString kFontSize = QStringLiteral("window/fontSize");
@@ -45,6 +46,7 @@ QVariantHash keysOf(const WindowSettings& settings) {
                       {kPage, settings.page},
                       {kTheme, static_cast<int>(settings.theme)},
                       {kBootstrap, settings.bootstrap},
+                      {kLastProfile, settings.lastProfile},
                       {kCollection, settings.collection},
                       {kRecentFiles, settings.recentFiles},
                       {kHexColumns, settings.hex.columns},
@@ -64,6 +66,7 @@ WindowSettings readStoredSettings() {
     settings.geometry = stored.value(kGeometry).toByteArray();
     settings.page = stored.value(kPage).toString();
     settings.bootstrap = stored.value(kBootstrap).toString();
+    settings.lastProfile = stored.value(kLastProfile).toString();
     settings.collection = stored.value(kCollection).toString();
     settings.recentFiles = stored.value(kRecentFiles).toStringList();
     const int theme = stored.value(kTheme, static_cast<int>(Theme::System)).toInt();

@@ -43,11 +43,15 @@ std::int64_t HistoryGuard::nowMs() const {
     return std::max(feed.nowMs(), feed.snapshot().lastMs);
 }
 
-bool HistoryGuard::holdBack(bool isClusterGone, const std::function<void()>& retry) {
-    const InvestigationFeed& feed = *m_context.workspace.feed(SourceId::Live);
+std::uint64_t HistoryGuard::countUnsaved(bool isClusterGone) {
     m_risk.nowMs = nowMs();
     m_risk.isClusterGone = isClusterGone;
-    const std::uint64_t count = countIrreplaceableRebalances(feed.snapshot(), m_risk);
+    return countIrreplaceableRebalances(m_context.workspace.feed(SourceId::Live)->snapshot(), m_risk);
+}
+
+bool HistoryGuard::holdBack(bool isClusterGone, const std::function<void()>& retry) {
+    const InvestigationFeed& feed = *m_context.workspace.feed(SourceId::Live);
+    const std::uint64_t count = countUnsaved(isClusterGone);
     if (count == 0) {
         return false;
     }

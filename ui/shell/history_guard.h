@@ -27,6 +27,7 @@ public:
 
     // Once `saving` is accepted, the history until now counts as saved, and a held connection goes ahead.
     void followSave(const QDialog& saving);
+    std::uint64_t countUnsaved(bool isClusterGone);  // as countIrreplaceableRebalances()
 
 private:
     bool holdBack(bool isClusterGone, const std::function<void()>& retry);

@@ -176,8 +176,10 @@ void MainWindow::setUpPages() {
 }
 
 void MainWindow::setUpSourceActions() {
-    new SourceSwitcher(*m_pageContext, *m_bar,
-                       [this] { return std::ranges::any_of(m_controllers, &PageController::hasUnsavedChanges); });
+    m_sources = new SourceSwitcher(*m_pageContext, *m_bar, [this](const Source& source) {
+        return std::ranges::any_of(m_controllers,
+                                   [&source](const auto& one) { return one->hasUnsavedChanges(source); });
+    });
     m_actions->on(ActionId::SaveWorkspace, this, [this] {
         auto* dialog = new SaveDialog(*m_pageContext, m_controllers);
         m_historyGuard->followSave(*dialog);
@@ -233,7 +235,7 @@ void MainWindow::setUpFrameActions() {
     on(ActionId::EditSettings, [=] { openSettings(SettingsDialog::Tab::Appearance); });
     on(ActionId::EditShortcuts, [=] { openSettings(SettingsDialog::Tab::Shortcuts); });
     on(ActionId::EditProfiles, [this] { Q_EMIT profilesWanted(); });
-    on(ActionId::Quit, &QApplication::closeAllWindows);
+    on(ActionId::Quit, &quitAllWindows);
     on(ActionId::ShowAbout, [this] { showAboutBox(*this); });
     on(ActionId::ShowUserGuide, [this] {
         if (m_help == nullptr) {
@@ -439,7 +441,11 @@ void MainWindow::updateDestinations() {
 }
 
 bool MainWindow::isUnused() const {
-    return m_session->isUnused() && !m_launcher->hasOpenedFile();
+    return (m_session->isUnused() || m_session->hasOnlyFailed()) && !m_launcher->hasOpenedFile();
+}
+
+bool MainWindow::mayClose() {
+    return m_sources->mayClose(m_historyGuard->countUnsaved(m_session->isClusterGone()));
 }
 
 void MainWindow::openFiles(const QStringList& paths) {

@@ -22,6 +22,7 @@ namespace brokerscope {
 class HelpWindow;
 class HistoryGuard;
 class MessageActions;
+class SourceSwitcher;
 
 // The frame around the pages: menus, top bar, page rail, status line and appearance. It knows pages as PageControllers.
 // GUI thread.
@@ -45,6 +46,7 @@ public:
     void showPage(Page page);
     Page page() const;
     bool isUnused() const;                       // it has never had a cluster or a file
+    bool mayClose();                             // false: it asks about unsaved work instead
     void takeLook(const WindowSettings& other);  // theme, font size, shortcuts and recent files
     void setTheme(Theme theme);
     void setFontSize(int pixels);  // of plain text; 0: as the desktop has it
@@ -56,6 +58,8 @@ public:
 
     Workbench& workbench() { return m_workbench; }
     const SchemaRegistry& registry() const { return *m_registry; }
+    ClusterSession& session() const { return *m_session; }
+    SourceSwitcher& sources() const { return *m_sources; }
     Workspace& workspace() const { return *m_workspace; }
     // For tests and the picture tour.
     ClusterPage& cluster() const;
@@ -120,6 +124,7 @@ private:
     MessageActions* m_messages = nullptr;
     FileLauncher* m_launcher = nullptr;
     HistoryGuard* m_historyGuard = nullptr;
+    SourceSwitcher* m_sources = nullptr;
     HelpWindow* m_help = nullptr;  // created on first use
 };
 

@@ -1,15 +1,28 @@
 #include "ui/shell/source_switcher.h"
 
+#include "ui/models/base/value_format.h"
 #include "ui/workspace/connection_bar.h"
 
 #include <QAction>
+#include <QApplication>
 #include <QFileDialog>
 #include <QMenu>
+#include <QScopedValueRollback>
 #include <QWidget>
 
 namespace brokerscope {
+namespace {
 
-SourceSwitcher::SourceSwitcher(PageContext& context, ConnectionBar& bar, std::function<bool()> hasUnsaved)
+bool g_isQuitting = false;
+
+}  // namespace
+
+void quitAllWindows() {
+    const QScopedValueRollback quitting(g_isQuitting, true);
+    QApplication::closeAllWindows();
+}
+
+SourceSwitcher::SourceSwitcher(PageContext& context, ConnectionBar& bar, UnsavedCheck hasUnsaved)
     : QObject(&context.window)
     , m_context(context)
     , m_hasUnsaved(std::move(hasUnsaved))
@@ -75,20 +88,52 @@ void SourceSwitcher::addSourceActions() {
 }
 
 void SourceSwitcher::unlessUnsaved(const std::function<void()>& action) {
-    if (!m_hasUnsaved()) {
+    if (!m_hasUnsaved(m_context.workspace.source())) {
         action();
         return;
     }
-    m_messages->showMessage(StatusKind::Warning,
-                            tr("%1 has unsaved pins and notes.").arg(nameOf(m_context.workspace.source())));
+    ask(tr("%1 has unsaved pins and notes.").arg(nameOf(m_context.workspace.source())), tr("Discard"), action);
+}
+
+void SourceSwitcher::ask(const QString& question, const QString& discard, const std::function<void()>& action) {
+    m_messages->showMessage(StatusKind::Warning, question);
     connect(m_messages->addAction(tr("Save…")), &QPushButton::clicked, this, [this] {
         m_messages->clear();
         m_context.actions.action(ActionId::SaveWorkspace)->trigger();
     });
-    connect(m_messages->addAction(tr("Discard")), &QPushButton::clicked, this, [this, action] {
+    connect(m_messages->addAction(discard), &QPushButton::clicked, this, [this, action] {
         m_messages->clear();
         action();
     });
+}
+
+bool SourceSwitcher::mayClose(std::uint64_t unsavedRebalances) {
+    QStringList losses;
+    SourceId toSave = SourceId::Live;
+    for (const auto& [id, source] : m_context.workspace.sources()) {
+        if (m_hasUnsaved(source)) {
+            losses.append(tr("%1 has unsaved pins and notes.").arg(nameOf(source)));
+            toSave = id;
+        }
+    }
+    if (unsavedRebalances > 0) {
+        losses.append(tr("The unsaved group history has %1 that cannot be rebuilt from __consumer_offsets.")
+                          .arg(countText(unsavedRebalances, tr("rebalance"), tr("rebalances"))));
+    }
+    if (losses.isEmpty() || m_mayDiscard) {
+        return true;
+    }
+    m_context.workspace.select(toSave);
+    m_context.window.raise();
+    ask(losses.join(u' '), g_isQuitting ? tr("Discard and quit") : tr("Discard and close"),
+        [this, quits = g_isQuitting] {
+            m_mayDiscard = true;
+            m_context.window.close();
+            if (quits) {
+                quitAllWindows();
+            }
+        });
+    return false;
 }
 
 QString SourceSwitcher::nameOf(const Source& source) const {
@@ -111,6 +156,7 @@ void SourceSwitcher::fillMenu(QMenu& menu) {
         action->setToolTip(source.paths.join(u'\n'));
     }
     menu.addSeparator();
+    Q_EMIT profilesWanted(menu);
     for (const ActionId id : {ActionId::Connect, ActionId::EditProfiles, ActionId::Disconnect}) {
         menu.addAction(m_context.actions.action(id));
     }

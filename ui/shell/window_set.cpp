@@ -5,10 +5,12 @@
 #include "ui/shell/main_window.h"
 #include "ui/shell/profiles_dialog.h"
 #include "ui/shell/secret_prompt.h"
+#include "ui/shell/source_switcher.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/workspace/status_line.h"
 
 #include <QEvent>
+#include <QMenu>
 #include <QUrl>
 
 #include <algorithm>
@@ -54,7 +56,7 @@ Result<std::shared_ptr<const SchemaRegistry>> WindowSet::registryOf(const Profil
     return paths.empty() ? nullptr : SchemaRegistry::load(paths, m_settings.limits);
 }
 
-Result<MainWindow*> WindowSet::open(const Profile& profile) {
+Result<MainWindow*> WindowSet::openUnconnected(const Profile& profile) {
     MainWindow* window = windowOf(profile);
     if (window == nullptr || window->settings().profile.schemas != profile.schemas) {
         auto registry = registryOf(profile);
@@ -79,14 +81,58 @@ Result<MainWindow*> WindowSet::open(const Profile& profile) {
         connect(window, &MainWindow::profilesWanted, this, [this, window] { askForProfile(*window); });
         connect(window, &MainWindow::importWanted, this,
                 [this, window](const detail::ConfigSource& source) { askForProfile(*window).importAsNew(source); });
-    }
-    if (!profile.name.isEmpty()) {
-        withSecrets(*window, profile, [window](const Profile& complete) {
-            window->connectAs(complete);
-            window->statusLine().setProblem(profileWarnings({complete}));
-        });
+        connect(&window->sources(), &SourceSwitcher::profilesWanted, this,
+                [this, window](QMenu& menu) { listProfiles(menu, *window); });
     }
     return window;
+}
+
+Result<MainWindow*> WindowSet::open(const Profile& profile) {
+    return openUnconnected(profile).map([&profile](MainWindow* window) {
+        if (!profile.name.isEmpty()) {
+            withSecrets(*window, profile, [window](const Profile& complete) {
+                window->connectAs(complete);
+                window->statusLine().setProblem(profileWarnings({complete}));
+            });
+        }
+        return window;
+    });
+}
+
+Result<MainWindow*> WindowSet::openLast() {
+    const QList<Profile> profiles = loadProfiles(m_profilesFile).value_or(QList<Profile>());
+    const auto last = std::ranges::find(profiles, m_settings.lastProfile, &Profile::id);
+    const auto opened = last != profiles.end() ? openUnconnected(*last).value_or(nullptr) : nullptr;
+    if (opened == nullptr) {
+        return open({});
+    }
+    opened->session().awaitProfile();
+    connect(&opened->session(), &ClusterSession::profileNeeded, this,
+            [this, opened, profile = *last](const QString& bootstrap) {
+                if (bootstrap == profile.bootstrap) {
+                    // As it is now: it may have been edited since.
+                    showOrReport(loadProfile(m_profilesFile, profile.name).value_or(profile), *opened);
+                } else if (const auto other = show({}, *opened)) {
+                    (*other)->connectTo(bootstrap);
+                }
+            });
+    return opened;
+}
+
+void WindowSet::showOrReport(const Profile& profile, MainWindow& from) {
+    if (const auto shown = show(profile, from); !shown) {
+        from.cluster().showUnreadableAddress(QString::fromStdString(shown.error().text()), false);
+        from.showPage(Page::Cluster);
+    }
+}
+
+void WindowSet::listProfiles(QMenu& menu, MainWindow& window) {
+    for (const Profile& profile : loadProfiles(m_profilesFile).value_or(QList<Profile>())) {
+        const QString name = QString(profile.name).replace(u'&', QStringLiteral("&&"));
+        menu.addAction(tr("Connect to %1").arg(name), this,
+                       [this, &window, profile] { showOrReport(profile, window); });
+    }
+    menu.addSeparator();
 }
 
 void WindowSet::offerProfiles(MainWindow& window) {
@@ -98,12 +144,8 @@ void WindowSet::offerProfiles(MainWindow& window) {
                                            [this, &window] { askForProfile(window); }}};
     for (const Profile& profile : profiles.value_or(QList<Profile>())) {
         entries.push_back({pageIcon(Page::Cluster), profile.name,
-                           profile.bootstrap.isEmpty() ? profile.config : profile.bootstrap, [this, &window, profile] {
-                               if (const auto shown = show(profile, window); !shown) {
-                                   window.cluster().showUnreadableAddress(QString::fromStdString(shown.error().text()),
-                                                                          false);
-                               }
-                           }});
+                           profile.bootstrap.isEmpty() ? profile.config : profile.bootstrap,
+                           [this, &window, profile] { showOrReport(profile, window); }});
     }
     window.cluster().start().setEntries(StartPage::Section::Profiles, entries);
 }
@@ -168,6 +210,9 @@ void WindowSet::remember(const MainWindow& window) {
             m_settings.layouts.insert(name, layout);
         }
     }
+    // A window that is being replaced must not take the place of the one that replaces it.
+    const bool isReplaced = window.isUnused() && m_open.size() > 1;
+    m_settings.lastProfile = isReplaced ? others.lastProfile : m_settings.profile.id;
     if (!m_settings.profile.name.isEmpty()) {
         m_settings.bootstrap = others.bootstrap;  // a profile's address is not offered without its lock
     }
@@ -192,6 +237,10 @@ void WindowSet::retire(MainWindow& window) {
 
 bool WindowSet::eventFilter(QObject* watched, QEvent* event) {
     auto* window = static_cast<MainWindow*>(watched);
+    if (event->type() == QEvent::Close && !window->mayClose()) {
+        event->ignore();
+        return true;
+    }
     if (event->type() == QEvent::Close || event->type() == QEvent::WindowDeactivate) {
         remember(*window);
     }

@@ -9,6 +9,8 @@
 #include <memory>
 #include <vector>
 
+class QMenu;
+
 namespace brokerscope {
 
 class MainWindow;
@@ -28,6 +30,8 @@ public:
     // The window of a profile, connecting; of one without a name, not connected. Not shown yet, unless it was there.
     // One that had other definitions is replaced. Errors: as SchemaRegistry::load().
     Result<MainWindow*> open(const Profile& profile);
+    // The window of the profile that was used last, not connected; nobody's if there is none, or it cannot be opened.
+    Result<MainWindow*> openLast();
     const std::vector<MainWindow*>& windows() const { return m_open; }
     // Every window says that settings could not be written to `file`; empty: they were.
     void setUnsavedSettings(const QString& file);
@@ -39,10 +43,13 @@ Q_SIGNALS:
 
 private:
     MainWindow* windowOf(const Profile& profile) const;  // null: none is open
+    Result<MainWindow*> openUnconnected(const Profile& profile);
     Result<std::shared_ptr<const SchemaRegistry>> registryOf(const Profile& profile) const;
     void offerProfiles(MainWindow& window);  // on its start page
     // Brings the profile's window to the front, in place of `from` if that is unused.
     Result<MainWindow*> show(const Profile& profile, MainWindow& from);
+    void showOrReport(const Profile& profile, MainWindow& from);
+    void listProfiles(QMenu& menu, MainWindow& window);
     ProfilesDialog& askForProfile(MainWindow& window);
     void remember(const MainWindow& window);
     void retire(MainWindow& window);

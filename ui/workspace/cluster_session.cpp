@@ -57,11 +57,18 @@ QString ClusterSession::title() const {
 }
 
 bool ClusterSession::isHeldBack(const Result<ClusterSettings>& next, const std::function<void()>& retry) const {
-    return next && next->bootstrap != m_workbench.settings().bootstrap &&
-           m_guard(m_state == ClusterState::Failed || m_monitor.health() == StatusKind::Error, retry);
+    return next && next->bootstrap != m_workbench.settings().bootstrap && m_guard(isClusterGone(), retry);
+}
+
+void ClusterSession::awaitProfile() {
+    m_awaitsProfile = true;
+    m_settings.bootstrap = m_settings.profile.bootstrap;
+    m_bar.setProfile(m_settings.profile.name, m_settings.profile.colour);
+    Q_EMIT addressEntered(m_settings.bootstrap);
 }
 
 void ClusterSession::connectAs(const Profile& profile) {
+    m_awaitsProfile = false;
     if (profile == m_settings.profile && profile.bootstrap == m_settings.bootstrap &&
         m_state == ClusterState::Connected) {
         return;
@@ -77,6 +84,10 @@ void ClusterSession::connectAs(const Profile& profile) {
 }
 
 void ClusterSession::connectTo(const QString& bootstrap) {
+    if (m_awaitsProfile) {
+        Q_EMIT profileNeeded(bootstrap);
+        return;
+    }
     Q_EMIT addressEntered(bootstrap);
     Profile profile = bootstrap == m_settings.profile.bootstrap ? m_settings.profile : Profile();
     profile.bootstrap = bootstrap;
@@ -156,6 +167,7 @@ void ClusterSession::setReadOnly(bool readOnly) {
 }
 
 void ClusterSession::showState(ClusterState state, const QString& sentence) {
+    m_hasConnected = m_hasConnected || state == ClusterState::Connected;
     if (state == ClusterState::Failed && m_state == ClusterState::Disconnected) {
         return;  // the end of an attempt that was given up
     }

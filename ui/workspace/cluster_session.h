@@ -20,6 +20,8 @@ public:
     void connectTo(const QString& bootstrap);
     // Unless it is connected so. The profile's name, client id and mappings hold for its address alone.
     void connectAs(const Profile& profile);
+    // Until connectAs(), connectTo() only emits profileNeeded(): the profile's secrets and lock are not applied yet.
+    void awaitProfile();
     // Is asked before another cluster replaces this one's group history. True holds the connection back until `retry`.
     using DiscardGuard = std::function<bool(bool isClusterGone, const std::function<void()>& retry)>;
     void setDiscardGuard(DiscardGuard guard) { m_guard = std::move(guard); }
@@ -28,6 +30,8 @@ public:
 
     bool isReadOnly() const { return m_readOnly; }
     bool isUnused() const { return m_attempt == 0; }
+    bool hasOnlyFailed() const { return m_state == ClusterState::Failed && !m_hasConnected; }
+    bool isClusterGone() const { return m_state == ClusterState::Failed || m_monitor.health() == StatusKind::Error; }
     ClusterState state() const { return m_state; }
     QString title() const;  // the profile's name, else the bootstrap servers; empty: none
     const QString& address() const { return m_clusterName; }  // that responded first; empty: none
@@ -37,6 +41,7 @@ public:
 Q_SIGNALS:
     void addressEntered(const QString& bootstrap);
     void addressRefused(const QString& message, bool isSyntax);
+    void profileNeeded(const QString& bootstrap);
     void profileChanged(const brokerscope::Profile& profile);
     void leaving();   // what was meant for this cluster must not reach another
     void replaced();  // by other bootstrap servers: nothing of it may stand under their name
@@ -66,6 +71,8 @@ private:
     DiscardGuard m_guard = [](bool, const auto&) { return false; };
     std::string m_clusterId;  // of the last cluster that the pages were given
     bool m_readOnly = false;
+    bool m_awaitsProfile = false;
+    bool m_hasConnected = false;
     ClusterState m_state = ClusterState::Disconnected;
     QString m_clusterName;
     ClusterView m_view;

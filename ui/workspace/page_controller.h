@@ -57,7 +57,7 @@ public:
     virtual void addDestinations(std::vector<Destination>& /*all*/) {}
     // What File > Save writes of the current source. False: it is still being read.
     virtual bool addTo(SaveContent& /*content*/) { return true; }
-    virtual bool hasUnsavedChanges() { return false; }    // in the current source
+    virtual bool hasUnsavedChanges(const Source& /*source*/) { return false; }
     virtual QString status() const { return {}; }         // replaces the counts of the live cluster
     virtual std::uint64_t warnings() const { return 0; }  // the same
 

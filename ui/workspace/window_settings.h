@@ -21,6 +21,7 @@ struct WindowSettings {
     QString page;                        // pageName() of the page that was shown
     QHash<QString, QByteArray> layouts;  // splitters and columns by their name
     QString bootstrap;                   // the last address that was connected to
+    QString lastProfile;                 // id of the profile whose window was used last; empty: none
     QString collection;                  // the folder of requests that was open; empty: none
     QStringList recentFiles;             // absolute paths, the latest first
     Theme theme = Theme::System;

@@ -257,8 +257,7 @@ bool TrafficController::addTo(SaveContent& content) {
     return true;
 }
 
-bool TrafficController::hasUnsavedChanges() {
-    const Source& source = context().workspace.source();
+bool TrafficController::hasUnsavedChanges(const Source& source) {
     return !source.isLive() && m_page->model().hasUnsavedMarks(context().workspace.feed(source.id)->exchanges());
 }
 

@@ -19,7 +19,7 @@ public:
     void store(WindowSettings& settings) const override;
     void limitsChanged() override { m_page->readAgain(); }
     bool addTo(SaveContent& content) override;
-    bool hasUnsavedChanges() override;
+    bool hasUnsavedChanges(const Source& source) override;
     QString status() const override;
     std::uint64_t warnings() const override;
     Inspector* inspector() const override { return &m_page->inspector(); }

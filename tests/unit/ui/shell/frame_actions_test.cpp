@@ -16,9 +16,11 @@
 #include "ui/shell/help_window.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/settings_dialog.h"
+#include "ui/shell/source_switcher.h"
 #include "ui/shell/window_set.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/workspace/actions.h"
+#include "ui/workspace/cluster_session.h"
 
 #include <QClipboard>
 #include <QComboBox>
@@ -28,6 +30,8 @@
 #include <QMessageBox>
 #include <QPushButton>
 #include <QTableView>
+#include <QTcpServer>
+#include <QTcpSocket>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTextBrowser>
@@ -224,6 +228,56 @@ TEST_F(WindowFrame, AProfileOnTheStartPageReplacesTheUnusedWindow) {
     clickOnStartPage(start, "staging");
     ASSERT_TRUE(QTest::qWaitFor([&] { return windows.windows().size() == 1; }, kFrameWaitMs));
     EXPECT_EQ(windows.windows().front()->windowTitle(), QStringLiteral("staging – Brokerscope"));
+}
+
+TEST_F(WindowFrame, TheLastProfileReturnsWithoutConnecting) {
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(QStringLiteral("profiles.json"));
+    QTcpServer broker;
+    ASSERT_TRUE(broker.listen(QHostAddress::LocalHost));
+    Profile staging;
+    staging.name = staging.id = QStringLiteral("staging");
+    staging.bootstrap = QStringLiteral("127.0.0.1:%1").arg(broker.serverPort());
+    ASSERT_TRUE(saveProfiles(file, {staging}));
+    WindowSettings stored;
+    stored.lastProfile = staging.id;
+    WindowSet windows(stored, {}, file);
+    MainWindow& window = **windows.openLast();
+    window.show();
+    EXPECT_EQ(window.settings().profile.id, staging.id);
+    EXPECT_TRUE(window.session().isUnused());
+
+    QMenu sources;
+    Q_EMIT window.sources().profilesWanted(sources);
+    ASSERT_EQ(sources.actions().constFirst()->text(), u"Connect to staging");
+    sources.actions().constFirst()->trigger();
+    EXPECT_TRUE(QTest::qWaitFor([&] { return broker.hasPendingConnections(); }, kFrameWaitMs));
+    EXPECT_EQ(windows.windows(), std::vector{&window});
+
+    broker.close();
+    while (QTcpSocket* connection = broker.nextPendingConnection()) {
+        connection->abort();
+    }
+    EXPECT_TRUE(QTest::qWaitFor([&] { return window.isUnused(); }, kFrameWaitMs)) << "it can be replaced";
+}
+
+TEST_F(WindowFrame, ClosingAsksOnlyAboutUnsavedNotes) {
+    const QTemporaryDir folder;
+    WindowSet windows({}, {}, folder.filePath(QStringLiteral("profiles.json")));
+    MainWindow& window = **windows.open({});
+    window.show();
+    openSource(window, {QStringLiteral(BROKERSCOPE_SOURCE_DIR "/resources/samples/client-capture.pcap")},
+               Page::Traffic);
+    TrafficModel& traffic = window.traffic().model();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return traffic.rowCount() > 0; }, kFrameWaitMs));
+    EXPECT_TRUE(window.mayClose());
+    traffic.setNote(traffic.index(0, 0), QStringLiteral("the first"));
+    EXPECT_FALSE(window.close());
+    const auto buttons = window.findChildren<QPushButton*>();
+    const auto discard = std::ranges::find(buttons, QStringLiteral("Discard and close"), &QPushButton::text);
+    ASSERT_NE(discard, buttons.end());
+    (*discard)->click();
+    EXPECT_FALSE(window.isVisible());
 }
 
 TEST_F(WindowFrame, LeavingReadOnlyModeAsksOnce) {
