@@ -1,7 +1,9 @@
+#include "core/value/draft_json.h"
 #include "tests/gui/typing_window.h"
 #include "ui/pages/compose/collections/collection_model.h"
 #include "ui/pages/compose/collections/collection_panel.h"
 #include "ui/pages/compose/tab_controller.h"
+#include <QDateTime>
 #include <QFileDialog>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -96,7 +98,15 @@ TEST_F(RestartedTabs, TheIdBesideANameInAnOldFileIsDroppedOnRequest) {
     openFile("api: Produce\nversion: 13\n\n"
              R"({"topicData":[{"name":"orders","topicId":"MINE9FjqSyGBmOWwaifeSw","partitionData":[{"records":")" +
              records + "\"}]}]}\n");
-    EXPECT_THAT(shown("topicData[0].topicId"), HasSubstr("MINE9FjqSyGBmOWwaifeSw"));
+    const auto sentBody = [this] {
+        page().draft().stampRecords(QDateTime::currentMSecsSinceEpoch());
+        return draftToJson(page().draft().writtenBody(), -1).text;
+    };
+    const std::string before = sentBody();
+    EXPECT_THAT(before, ::testing::AllOf(HasSubstr("MINE9FjqSyGBmOWwaifeSw"), HasSubstr(records)));
+    restart();
+    ASSERT_TRUE(waitUntil([this] { return isLinked(); }));
+    EXPECT_EQ(sentBody(), before);
     ASSERT_TRUE(clickLast(page(), QStringLiteral("Drop the ID")));
     save();
     EXPECT_THAT(fileText(), Not(HasSubstr("topicId")));
