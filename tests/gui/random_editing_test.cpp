@@ -105,7 +105,7 @@ protected:
     void typeTopic() {
         page().request().setShowingJson(false);
         const QStringList topics = m_ids.keys() + QStringList{QStringLiteral("not-created")};
-        const QString topic = topics[(topics.indexOf(m_typed.topic) + 1 + below(2)) % topics.size()];
+        const QString& topic = topics[(topics.indexOf(m_typed.topic) + 1 + below(2)) % topics.size()];
         const bool intoId = m_typed.version == kProduceWithIds && below(2) == 0;
         typeIntoField(intoId ? "topicData[0].topicId" : "topicData[0].name", topic);
         edit("topic").topic = topic;
