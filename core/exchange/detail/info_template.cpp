@@ -174,7 +174,10 @@ std::string infoSize(std::int64_t bytes) {
 }
 
 std::string infoNumber(std::int64_t number, std::string_view noun) {
-    return noun.empty() ? std::to_string(number) : fmt::format("{} {}{}", number, noun, number == 1 ? "" : "s");
+    if (noun.empty()) {
+        return std::to_string(number);
+    }
+    return fmt::format("{} {}{}", number, noun, number == 1 ? "" : "s");
 }
 
 // Empty: there is no value. Negative numbers are Kafka's sentinels, which only have a name.

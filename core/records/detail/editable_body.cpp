@@ -19,7 +19,6 @@ constexpr std::size_t kMaxListedBytes = std::size_t{4} * 1024 * 1024;
 constexpr std::size_t kMaxEditableJsonBytes = 4 * kMaxListedBytes;
 constexpr std::ptrdiff_t kMaxEditableJsonObjects = 50'000;
 constexpr int kRecordBatchMagic = 2;
-constexpr int kTransactionalAttribute = 0x10;
 
 class RecordListWriter {
 public:
@@ -66,7 +65,7 @@ private:
             writeUnless("producerId", header.producerId, -1);
             writeUnless("producerEpoch", header.producerEpoch, -1);
             writeUnless("baseSequence", header.baseSequence, -1);
-            if ((attributes & kTransactionalAttribute) != 0) {
+            if (header.isTransactional()) {
                 m_out.key("transactional");
                 m_out.integer(FieldType::Bool, 1);
             }
