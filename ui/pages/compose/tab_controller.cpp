@@ -315,8 +315,13 @@ void TabController::duplicate() {
 }
 
 bool TabController::hasUnsavedEdits(const RequestTab& tab) {
-    capture();
-    return tab.link->file && tab.link->stored(*tab.stored.request, m_current.draft().registry())->isEdited;
+    if (!tab.link->file) {
+        return false;
+    }
+    if (&tab == current().get()) {
+        capture();
+    }
+    return tab.link->stored(*tab.stored.request, m_current.draft().registry())->isEdited;
 }
 
 void TabController::close(SharedTab tab) {
