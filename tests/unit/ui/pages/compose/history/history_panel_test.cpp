@@ -87,7 +87,8 @@ TEST_F(HistoryPanelTest, AnEmptyListSaysWhy) {
     panel->setFilterText(QStringLiteral("api:Fetch"));
     EXPECT_EQ(placeholder->text(), QString()) << "it has not looked yet";
     ASSERT_TRUE(waitForRows(0));
-    EXPECT_TRUE(placeholder->text().startsWith(u"No requests match the filter. Topics that were sent as IDs"));
+    EXPECT_EQ(placeholder->text(),
+              u"No requests match the filter. Topics that were sent as IDs get their names when you connect.");
 }
 
 TEST_F(HistoryPanelTest, AFilterFindsWhatItAsksFor) {
