@@ -1,3 +1,5 @@
+#include "core/codec/decoder.h"
+#include "core/records/batch_header.h"
 #include "core/value/json_reader.h"
 #include "tests/gui/typing_window.h"
 #include "ui/forms/draft_json_view.h"
@@ -15,13 +17,16 @@
 #include "ui/pages/compose/target_box.h"
 #include "ui/pages/topics/topic_rows_view.h"
 #include "ui/pages/topics/topics_page.h"
+#include "ui/parts/preview_pane.h"
 #include <QAbstractSpinBox>
 #include <QClipboard>
 #include <QComboBox>
 #include <QCompleter>
+#include <QDateTime>
 #include <QDir>
 #include <QPlainTextEdit>
 #include <QSignalSpy>
+#include <QSpinBox>
 #include <QTableView>
 #include <QTemporaryDir>
 #include <QUuid>
@@ -194,6 +199,35 @@ TEST_F(TypedInput, TheHistoryFindsATopicThatWasSentAsItsId) {
         return !page().historyPanel().isSearching() && page().historyPanel().model().rowCount() > 0 &&
                page().historyPanel().model().index(0).data().toString() == u"Produce v13";
     }));
+}
+
+TEST_F(TypedInput, ARepeatedRecordHasARealTime) {
+    const std::int64_t beginMs = QDateTime::currentMSecsSinceEpoch();
+    open("Produce", 13);
+    produceTo(createTopic());
+    const auto store = m_window.workbench().exchanges();
+    const auto before = ExchangeId{store->status().appended};
+    page().tools().askToRepeat();
+    RepeatWindow& repeat = page().tools().repeat();
+    repeat.times().setValue(2);
+    repeat.startOrStop();
+    const auto buttons = repeat.findChild<PreviewPane*>()->findChildren<QPushButton*>();
+    QPushButton* send = *std::ranges::find_if(buttons, &QPushButton::isDefault);
+    ASSERT_TRUE(waitUntil([send] { return send->isVisible() && send->isEnabled(); }));
+    send->click();
+    std::vector<std::int64_t> times;
+    ASSERT_TRUE(waitUntil([&] {
+        times.clear();
+        for (const auto& exchange : store->since(before)) {
+            if (exchange->apiKey == api_key::kProduce) {
+                const auto frame = decodeRequestFrame(m_window.registry(), exchange->request);
+                times.push_back(BatchHeader::read(findPath(NodeRef::root(frame), kRecordsPath).content()).maxTimestamp);
+            }
+        }
+        return times.size() == 2;
+    }));
+    EXPECT_THAT(times, ::testing::Each(::testing::AllOf(::testing::Ge(beginMs),
+                                                        ::testing::Le(QDateTime::currentMSecsSinceEpoch()))));
 }
 
 TEST_F(TypedInput, InvalidTextFollowsItsField) {

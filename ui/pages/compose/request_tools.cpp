@@ -355,6 +355,9 @@ std::optional<SeriesRequest> RequestTools::seriesRequest() {
     if (!once) {
         return std::nullopt;
     }
+    if (composed->body) {
+        composed->body = m_current.draft().body().clone();  // the stored one has no time in its records
+    }
     const int apiKey = composed->raw ? frameFacts(*composed->raw).apiKey.value_or(-1) : composed->apiKey;
     const ApiInfo* api = m_context.registry().api(apiKey);
     return SeriesRequest{std::move(*composed),
