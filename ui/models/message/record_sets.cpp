@@ -2,6 +2,7 @@
 
 #include "core/records/compression_type.h"
 #include "core/records/record_formats.h"
+#include "core/topology/node_values.h"
 #include "ui/models/message/open_document.h"
 
 #include <algorithm>
@@ -64,11 +65,6 @@ NodeRef elementOf(const NodeRef& root, std::uint32_t number) {
     return list.isValid() && number < list.childCount() ? list.child(number) : NodeRef();
 }
 
-std::int64_t integerField(const NodeRef& node, std::string_view name) {
-    const auto field = node.findField(name);
-    return field ? field->node().integer : 0;
-}
-
 bool isLegacyMessage(const NodeRef& node) {
     const RecordFormats& formats = RecordFormats::embedded();
     return node.isValid() && (node.field() == &formats.elementField(0) || node.field() == &formats.elementField(1));
@@ -76,7 +72,7 @@ bool isLegacyMessage(const NodeRef& node) {
 
 bool isRecordNode(const NodeRef& node) {
     if (isLegacyMessage(node)) {
-        return (integerField(node, "attributes") & kCompressionMask) == 0;
+        return (integerField(node, "attributes", 0) & kCompressionMask) == 0;
     }
     return node.kind() == NodeKind::Struct && node.field() == &RecordFormats::embedded().recordsField();
 }
@@ -85,13 +81,13 @@ bool isRecordNode(const NodeRef& node) {
 std::int64_t absoluteOffset(const NodeRef& record, const NodeRef& entry) {
     // Unsigned, because damaged offsets may overflow.
     const auto number = [](const NodeRef& node, std::string_view name) {
-        return static_cast<std::uint64_t>(integerField(node, name));
+        return static_cast<std::uint64_t>(integerField(node, name, 0));
     };
     if (!isLegacyMessage(record)) {
         return static_cast<std::int64_t>(number(entry, "baseOffset") + number(record, "offsetDelta"));
     }
-    if (entry == record || integerField(entry, "magic") == 0) {
-        return integerField(record, "offset");
+    if (entry == record || integerField(entry, "magic", 0) == 0) {
+        return integerField(record, "offset", 0);
     }
     // Offsets in a wrapper of magic 1 are relative, and the wrapper has that of its last message.
     const NodeRef last = record.parent().child(record.parent().childCount() - 1);
@@ -122,7 +118,7 @@ std::optional<RecordInSet> recordAround(const OpenDocument& document, const Node
                        static_cast<std::uint32_t>(entry.elementIndex()),
                        isOwnEntry ? 0 : static_cast<std::uint32_t>(record.elementIndex()),
                        absoluteOffset(record, entry),
-                       (integerField(entry, "attributes") & kControlBatchBit) != 0};
+                       (integerField(entry, "attributes", 0) & kControlBatchBit) != 0};
 }
 
 bool mayHoldRecords(const ValueTree& message) {
