@@ -31,7 +31,7 @@ struct KeptGroupsPiece {
     std::uint64_t records = 0;    // record batches and messages of __consumer_offsets in segments, so far
     RecordFaults faults = {};  // of those segments, so far: what is broken, and files that were not read to their end
     std::string damage = {};   // the first part of a capture or recording that could not be read; empty: none
-    std::vector<TimedOffsets> offsets = {};          // that a recorded watch was told, or that transactions hold
+    std::vector<TimedOffsets> offsets = {};          // from a recorded watch, or held by transactions
     std::vector<TextLogReport> logs = {};            // once all files are read
     std::vector<LoggedProblem> loggedProblems = {};  // all of them, in one piece
     CapturePiece captures = {};                      // of captures and recordings, so far

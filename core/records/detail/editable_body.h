@@ -6,7 +6,7 @@
 namespace brokerscope {
 
 // A body that is stored or edited has this time in the records that have no timestamp yet. Such a body is never sent:
-// a form gives those records the time of each send, and JSON leaves their timestamp out.
+// a form gives those records the time of each send, and JSON leaves their timestamp out. All of this is for any thread.
 inline constexpr std::int64_t kUnsetRecordTime = (std::int64_t{1} << 62) + 1;
 
 // As bodyFromJson(), with kUnsetRecordTime. A text that is too large for a form's rows gets the current time instead.

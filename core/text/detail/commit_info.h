@@ -21,7 +21,7 @@ struct RecordInfo {
 };
 
 // Describes the offset commits and markers of one partition of __consumer_offsets, without building trees. It must get
-// the records in order, and be told of gaps. Not thread safe.
+// the records in order, and noteGapBefore() at each gap. Not thread safe.
 class CommitInfo {
 public:
     // `isFromStart`: the partition has no earlier records, or compaction has removed them.
