@@ -7,11 +7,10 @@
 namespace brokerscope {
 
 QColor memberColour(int number) {
-    // Chosen for the largest min distance under simulated protanopia, deuteranopia and tritanopia. Each has a relative
-    // luminance below 0.1 or above 0.3, as a contrast of 7:1 to white or black requires. Neighbours differ in
-    // lightness.
-    constexpr std::array<QRgb, 12> kColours = {0xff5848a8, 0xff48a870, 0xffb8b8f8, 0xff005038, 0xffb8d058, 0xffc088a8,
-                                               0xff603860, 0xff78d098, 0xffa088e8, 0xff485808, 0xfff0b8d0, 0xff88a028};
+    // The first six have the hues of the Okabe-Ito palette, without its red. Each colour has a relative luminance below
+    // 0.1 or above 0.3, as a contrast of 7:1 to white or black requires.
+    constexpr std::array<QRgb, 12> kColours = {0xff23499e, 0xffeda63a, 0xff1fae85, 0xffd98cba, 0xfff0e442, 0xff8adcf0,
+                                               0xff6b2f9e, 0xffa6d854, 0xff005f63, 0xffd9c3a0, 0xffb5a8f5, 0xff8a2a66};
     return QColor::fromRgb(kColours.at(static_cast<unsigned>(number) % kColours.size()));
 }
 

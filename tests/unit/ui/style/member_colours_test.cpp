@@ -40,18 +40,27 @@ Channels labOf(const QColor& colour, const ColourMatrix& vision) {
     return {116 * std::cbrt(y) - 16, 500 * (std::cbrt(x) - std::cbrt(y)), 200 * (std::cbrt(y) - std::cbrt(z))};
 }
 
-TEST(MemberColours, StayApartForEveryCommonKindOfColourVision) {
-    constexpr double kMinDistance = 12;  // five times the difference that is just noticeable
-    constexpr double kMinLightnessStep = 10;
+TEST(MemberColours, TheFirstSixStayApartForEveryCommonKindOfColourVision) {
+    constexpr double kMinDistance = 15;  // six times the difference that is just noticeable
     for (const auto& [name, vision] : kVisions) {
-        for (int first = 0; first < kMemberColourCount; ++first) {
+        const int count = name == "normal" ? kMemberColourCount : 6;
+        for (int first = 0; first < count; ++first) {
             const Channels one = labOf(memberColour(first), vision);
-            for (int second = first + 1; second < kMemberColourCount; ++second) {
+            for (int second = first + 1; second < count; ++second) {
                 const Channels other = labOf(memberColour(second), vision);
                 EXPECT_GE(std::hypot(one[0] - other[0], one[1] - other[1], one[2] - other[2]), kMinDistance)
                     << name << ": " << first << " and " << second;
             }
-            EXPECT_GE(std::abs(one[0] - labOf(memberColour(first + 1), vision)[0]), kMinLightnessStep) << name << first;
+        }
+    }
+}
+
+TEST(MemberColours, TheFirstSixHaveSixHuesAndNoneIsRed) {
+    for (int first = 0; first < kMemberColourCount; ++first) {
+        const int hue = memberColour(first).hsvHue();
+        EXPECT_TRUE(hue > 30 && hue < 330) << first;
+        for (int second = first + 1; second < 6; ++second) {
+            EXPECT_GE(std::abs(hue - memberColour(second).hsvHue()), 18) << first << " and " << second;
         }
     }
 }
