@@ -16,6 +16,14 @@ void WordFilterModel::setFilterText(const QString& text) {
 #endif
 }
 
+// Asked for a row below a hidden heading, Qt maps that heading's rows, and then misses those that are added to it.
+QModelIndex WordFilterModel::mapFromSource(const QModelIndex& source) const {
+    if (source.parent().isValid() && !mapFromSource(source.parent()).isValid()) {
+        return {};
+    }
+    return QSortFilterProxyModel::mapFromSource(source);
+}
+
 bool WordFilterModel::filterAcceptsRow(int sourceRow, const QModelIndex& sourceParent) const {
     const QModelIndex row = sourceModel()->index(sourceRow, 0, sourceParent);
     if (isPinned(row) || isHeading(row)) {

@@ -13,6 +13,7 @@ class WordFilterModel : public QSortFilterProxyModel {
 public:
     explicit WordFilterModel(QObject* parent = nullptr) : QSortFilterProxyModel(parent) {}
     void setFilterText(const QString& text);
+    QModelIndex mapFromSource(const QModelIndex& source) const override;
 
 protected:
     // What the words are looked for in, in lower case. Not asked while there are none. `row` is of the source, in its
