@@ -53,7 +53,11 @@ LineChart::LineChart(const QString& title, QWidget* parent)
     , m_title(title)
     , m_plot(new QCustomPlot(this))
     , m_graph(m_plot->addGraph())
-    , m_inferred(m_plot->addGraph()) {
+    , m_inferred(m_plot->addGraph())
+    , m_pointer(new QCPItemStraightLine(m_plot)) {
+    m_pointer->setVisible(false);
+    m_pointer->setAntialiased(false);
+    setMouseTracking(true);
     setAccessibleName(title);
     m_plot->setFocusPolicy(Qt::NoFocus);
     m_plot->setMinimumSize(1, 1);  // it cannot paint on nothing, and paints when it is resized
@@ -109,6 +113,43 @@ void LineChart::setTrend(const QString& trend) {
     update();
 }
 
+void LineChart::showValueAt(qint64 timeMs) {
+    m_pointedMs = timeMs;
+    m_pointer->setVisible(timeMs >= 0);
+    m_pointer->point1->setCoords(static_cast<double>(timeMs) / kSecond, 0);
+    m_pointer->point2->setCoords(static_cast<double>(timeMs) / kSecond, 1);
+    replotShown();
+    update();
+}
+
+QString LineChart::valueText() const {
+    if (m_pointedMs < 0) {
+        return m_latest.isEmpty() ? tr("unknown") : m_latest;
+    }
+    const double key = static_cast<double>(m_pointedMs) / kSecond;
+    for (const QCPGraph* graph : {m_graph, m_inferred}) {
+        const auto later = graph->data()->findEnd(key, false);
+        if (later == graph->data()->constBegin()) {
+            continue;
+        }
+        if (const double value = std::prev(later)->value; !std::isnan(value)) {
+            return (graph == m_graph ? tr("%1 at the pointer") : tr("about %1 at the pointer")).arg(shownNumber(value));
+        }
+        break;
+    }
+    return tr("unknown at the pointer");
+}
+
+void LineChart::mouseMoveEvent(QMouseEvent* event) {
+    const QPoint point = m_plot->mapFromParent(event->pos());
+    const bool isOnPlot = point.x() >= 0 && point.x() < m_plot->width();
+    showValueAt(isOnPlot ? static_cast<qint64>(m_plot->xAxis->pixelToCoord(point.x()) * kSecond) : -1);
+}
+
+void LineChart::leaveEvent(QEvent* /*event*/) {
+    showValueAt(-1);
+}
+
 void LineChart::showTime(std::int64_t fromMs, std::int64_t toMs, int left, int right) {
     if (left != m_left || right != m_right) {
         m_left = left;
@@ -144,6 +185,7 @@ void LineChart::updateColours() {
     m_graph->setBrush(QBrush(colours.blend(colours.accent, kFillStrength)));
     m_inferred->setPen(QPen(colours.accent, 1, Qt::DashLine));
     m_inferred->setBrush(QBrush(colours.blend(colours.accent, kFillStrength / 2)));
+    m_pointer->setPen(QPen(colours.muted, 1));
     const QPen grid(colours.blend(colours.border, 0.6), 1);
     m_plot->xAxis->grid()->setVisible(false);
     m_plot->yAxis->grid()->setPen(grid);
@@ -181,12 +223,12 @@ void LineChart::paintEvent(QPaintEvent* /*event*/) {
     painter.drawText(title, Qt::AlignLeft | Qt::AlignBottom, m_title);
     painter.drawText(title.translated(0, title.height()), Qt::AlignLeft | Qt::AlignTop, m_scale);
     const QRect end(width() - m_right + kTitleLeft, 0, std::max(0, m_right - 2 * kTitleLeft), height());
-    painter.drawText(end, Qt::AlignRight | Qt::AlignVCenter, m_trend);
+    painter.drawText(end, Qt::AlignRight | Qt::AlignVCenter, m_pointedMs < 0 ? m_trend : QString());
     QFont bold = smallFont();
     bold.setBold(true);
     painter.setFont(bold);
     painter.setPen(colours.text);
-    painter.drawText(end, Qt::AlignLeft | Qt::AlignVCenter, m_latest.isEmpty() ? tr("unknown") : m_latest);
+    painter.drawText(end, Qt::AlignLeft | Qt::AlignVCenter, valueText());
 }
 
 QSize LineChart::sizeHint() const {

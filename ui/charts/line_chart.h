@@ -6,6 +6,7 @@
 #include <cstdint>
 
 class QCPGraph;
+class QCPItemStraightLine;
 class QCustomPlot;
 
 namespace brokerscope {
@@ -32,6 +33,9 @@ public:
 
     // Stands after the latest value: "growing by 60/s".
     void setTrend(const QString& trend);
+    // Marks that moment, and writes its value in place of the latest. Below 0: none.
+    void showValueAt(qint64 timeMs);
+    QString valueText() const;  // that is written
 
     static constexpr int kMostPoints = 50'000;
     int pointCount() const;
@@ -43,6 +47,8 @@ public:
 protected:
     void showEvent(QShowEvent* event) override;
     void changeEvent(QEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void leaveEvent(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:
@@ -57,6 +63,8 @@ private:
     QCustomPlot* m_plot = nullptr;
     QCPGraph* m_graph = nullptr;
     QCPGraph* m_inferred = nullptr;
+    QCPItemStraightLine* m_pointer = nullptr;
+    std::int64_t m_pointedMs = -1;
     bool m_isStale = false;  // the range is to be looked at again
     int m_left = 0;
     int m_right = 0;

@@ -111,6 +111,21 @@ TEST_F(LineChartTest, withoutRoomItPaintsNothingAndComplainsOfNothing) {
     EXPECT_TRUE(complaints.isEmpty()) << complaints.join(QLatin1Char('\n')).toStdString();
 }
 
+TEST_F(LineChartTest, ShowsTheValueAtThePointer) {
+    chart.appendInferred(kFrom, 5);
+    chart.append(kFrom + 10'000, 40);
+    chart.append(kFrom + 20'000, -1);
+    chart.append(kFrom + 30'000, 7);
+    for (const auto& [timeMs, text] : {std::pair(kFrom - 1'000, u"unknown at the pointer"),
+                                       {kFrom + 5'000, u"about 5 at the pointer"},
+                                       {kFrom + 19'000, u"40 at the pointer"},
+                                       {kFrom + 25'000, u"unknown at the pointer"},
+                                       {-1, u"7"}}) {
+        chart.showValueAt(timeMs);
+        EXPECT_EQ(chart.valueText(), QStringView(text));
+    }
+}
+
 TEST_F(LineChartTest, ZeroIsALineAndNoGap) {
     chart.append(kFrom, 0);
     chart.append(kFrom + 400'000, 0);
