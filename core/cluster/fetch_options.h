@@ -40,6 +40,8 @@ struct FetchOptions {
     std::map<std::int32_t, std::int64_t> startOffsets = {};  // by partition, in place of `from`
     bool listsRanges = false;         // no records: each partition gives one chunk with the offsets that would be read
     bool keepsLargeResponses = true;  // false, with `isInternal`: they leave the exchange store at once
+    // With `follow`: each partition gives an empty chunk once it is read to its end, at the start and after a problem.
+    bool reportsCatchUp = false;
 };
 
 }  // namespace brokerscope

@@ -40,6 +40,7 @@ struct FetchPartition {
     std::uint64_t servedAt = 0;        // number of the answer that last brought records of it
     std::int64_t troubleSinceNs = -1;  // steady clock; -1: none
     bool isTroubleTold = false;        // and goes on
+    bool isAtEnd = false;              // as of its latest response
     bool isAtReplica = false;          // `leader` is the replica that the leader prefers for us (KIP-392)
     std::int64_t movedNs = 0;          // when `leader` was set: earlier requests are not about it
     ReadEpochs epochs = {};

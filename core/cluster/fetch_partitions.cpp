@@ -61,6 +61,9 @@ void FetchPartitions::makeAdded(const TopicInfo& topic) {
 
 void FetchPartitions::makeOne(std::int32_t index, bool isAdded) {
     FetchPartition& partition = m_all[index];
+    if (m_options.reportsCatchUp) {
+        m_unreported.insert(index);
+    }
     partition.index = index;
     partition.maxBytes = m_options.partitionMaxBytes;
     partition.isAdded = isAdded;
@@ -258,6 +261,7 @@ void FetchPartitions::reportGap(FetchPartition& partition, FetchProblem problem)
 
 void FetchPartitions::take(FetchPartition& partition, const FetchedData& data,
                            const std::shared_ptr<const ByteBuffer>& answer) {
+    partition.isAtEnd = partition.position >= data.highWatermark;
     if (data.records.empty() || partition.isOnlyAsked()) {
         tellEnds(partition, data, answer);
         return;
@@ -277,6 +281,7 @@ void FetchPartitions::take(FetchPartition& partition, const FetchedData& data,
     m_progress.bytes += data.records.size();
     partition.servedAt = m_progress.answers + 1;
     partition.position = next;
+    partition.isAtEnd = next >= data.highWatermark;
     partition.epochs.add(data.records);
     if (fault) {
         fail(partition, problemFrom(*fault));
@@ -354,7 +359,9 @@ void FetchPartitions::answered(const Endpoint& broker, bool hasRecords, std::int
     for (FetchPartition* partition : at(broker, FetchPhase::Fetching)) {
         if (hasRecords || m_options.follow) {
             partition->troubleSinceNs = -1;
-            tellOver(*partition);
+            if (!m_options.reportsCatchUp || partition->isAtEnd || !hasRecords) {
+                tellOver(*partition);
+            }
         } else if (partition->isOnlyAsked()) {
             finish(*partition);  // the answer says nothing of it
         } else if (isPatienceOver(*partition, sinceNs)) {
@@ -403,6 +410,7 @@ void FetchPartitions::trouble(FetchPartition& partition, const FetchProblem& pro
     if (isPatienceOver(partition, sinceNs) && !reportLasting(partition, problem)) {
         return;
     }
+    partition.isAtEnd = false;
     partition.phase = FetchPhase::Leaderless;
     m_isTroubled = true;
 }
@@ -423,7 +431,8 @@ bool FetchPartitions::reportLasting(FetchPartition& partition, FetchProblem prob
 }
 
 void FetchPartitions::tellOver(FetchPartition& partition) {
-    if (std::exchange(partition.isTroubleTold, false)) {
+    const bool isFirst = m_unreported.erase(partition.index) > 0;
+    if (std::exchange(partition.isTroubleTold, false) || isFirst) {
         give(partition, std::nullopt);
     }
 }

@@ -10,6 +10,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -93,6 +94,7 @@ private:
     const SchemaRegistry& m_registry;
     const FetchOptions m_options;
     const std::int64_t m_timeoutNs;
+    std::set<std::int32_t> m_unreported;  // see FetchOptions::reportsCatchUp
     const std::int32_t m_greatestMaxBytes;
     std::int64_t m_nowNs = 0;
     Uuid m_topicId;

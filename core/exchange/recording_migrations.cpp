@@ -23,6 +23,11 @@ std::optional<ByteBuffer> withTwoEmptyItems(ByteView view) {
 }
 
 // The next version adds a flag or a value that was never written before.
+std::optional<ByteBuffer> withThreeEmptyItems(ByteView view) {
+    const std::optional<ByteBuffer> longer = withTwoEmptyItems(view);
+    return longer ? withEmptyItem(*longer) : std::nullopt;
+}
+
 std::optional<ByteBuffer> keptAsItIs(ByteView payload) {
     return ByteBuffer(payload.begin(), payload.end());
 }
@@ -41,7 +46,8 @@ const RecordingMigrations& RecordingMigrations::own() {
                                                  {RecordingKind::View, 4, withEmptyItem},
                                                  {RecordingKind::View, 5, withEmptyItem},
                                                  {RecordingKind::View, 6, keptAsItIs},
-                                                 {RecordingKind::View, 7, withEmptyItem}});
+                                                 {RecordingKind::View, 7, withEmptyItem},
+                                                 {RecordingKind::View, 8, withThreeEmptyItems}});
     return migrations;
 }
 

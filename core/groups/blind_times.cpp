@@ -19,6 +19,9 @@ void SourceViews::takeSaid(const GroupEvent& event, const SourceBlind& blind) {
     GroupCell& group = m_state.group;
     const auto source = static_cast<std::size_t>(event.evidence.source);
     const std::int64_t fromMs = std::min(event.earliestMs > 0 ? event.earliestMs : event.timeMs, event.timeMs);
+    if (blind.isOver && blind.isRecoverable) {
+        m_state.conclude(BlindPeriod{event.timeMs, event.timeMs, blind.why, true}, event.evidence, Certainty::Blind);
+    }
     if (blind.isOver && group.blindSince[source] < 0 && fromMs == event.timeMs) {
         return;  // something was told meanwhile, which ended it
     }

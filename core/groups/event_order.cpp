@@ -9,6 +9,13 @@ namespace {
 
 // How far a clock is behind is measured anew now and then.
 constexpr std::int64_t kSameDistanceMs = 1'000;
+// A fetch that was interrupted with the polls resumes within a request's timeout, or reports a gap of its own.
+constexpr std::int64_t kMaxFetchDelayMs = 45'000;
+
+bool opensRecoverableGap(const GroupEvent& event) {
+    const auto* gap = std::get_if<SourceBlind>(&event.said);
+    return gap != nullptr && gap->isRecoverable && !gap->isOver;
+}
 
 }  // namespace
 
@@ -30,14 +37,56 @@ EventOrder::Put EventOrder::put(GroupEvent event) {
     put.timeMs = event.timeMs;
     const bool isRequest = event.evidence.source == EventSource::Exchange;
     m_hasRequests = m_hasRequests || isRequest;
-    if (event.timeMs < (isRequest ? m_settledMs : m_earliestMs)) {
+    const bool mayBeLate = isRequest || event.evidence.source == EventSource::Offsets;
+    if (event.timeMs < (mayBeLate ? m_settledMs : m_earliestMs)) {
         put.place = Place::TooLate;
         return put;
     }
     noteDistance(event, put);
+    followGaps(event, put);
     m_evidence.insert(event.evidence);
     m_batch.push_back(std::move(event));
     return put;
+}
+
+void EventOrder::followGaps(GroupEvent& event, Put& put) {
+    const auto* gap = std::get_if<SourceBlind>(&event.said);
+    const bool isPoll = event.evidence.source == EventSource::Describe;
+    if (gap != nullptr && !gap->isOver && (isPoll || gap->isRecoverable)) {
+        const std::int64_t fromMs = event.earliestMs > 0 ? event.earliestMs : event.timeMs;
+        const bool overlaps = m_lacksPolls || m_lacksRecords || event.timeMs < m_awaitsRecordsUntilMs;
+        m_gapFromMs = overlaps ? std::min(m_gapFromMs, fromMs) : fromMs;
+        (isPoll ? m_lacksPolls : m_lacksRecords) = true;
+    } else if (std::holds_alternative<GroupSessions>(event.said)) {
+        // The first ones are assumed for a gap before them, as they are for a history.
+        if (!std::exchange(m_hasSessions, true) && awaitsRecords() && !m_events.empty()) {
+            event.timeMs = std::min(event.timeMs, m_events.front().timeMs);
+            event.earliestMs = event.timeMs;
+            put.timeMs = event.timeMs;
+        }
+    } else if (isPoll && std::exchange(m_lacksPolls, false)) {
+        m_awaitsRecordsUntilMs = event.timeMs + kMaxFetchDelayMs;
+    } else if (gap != nullptr && event.evidence.source == EventSource::Offsets) {
+        m_lacksRecords = false;
+        if (gap->isRecoverable) {
+            put.timeMs = std::min(put.timeMs, withdrawRecordGap());
+            m_awaitsRecordsUntilMs = std::max(m_awaitsRecordsUntilMs, event.timeMs + m_limits.reorderMs);
+        }
+    }
+}
+
+// Returns the time of its first event, or INT64_MAX if that is settled.
+std::int64_t EventOrder::withdrawRecordGap() {
+    std::int64_t firstMs = INT64_MAX;
+    const auto withdraw = [&firstMs](GroupEvent& event) {
+        if (opensRecoverableGap(event)) {
+            event.said = Unchanged();
+            firstMs = std::min(firstMs, event.timeMs);
+        }
+    };
+    std::ranges::for_each(m_events, withdraw);
+    std::ranges::for_each(m_batch, withdraw);
+    return firstMs;
 }
 
 void EventOrder::endBatch() {
@@ -104,11 +153,18 @@ std::int64_t EventOrder::counted(const GroupEvent& event, Put& put) {
     return timeMs;
 }
 
+bool EventOrder::awaitsRecords() const {
+    return (m_lacksPolls || m_lacksRecords || newestMs() < m_awaitsRecordsUntilMs) &&
+           m_events.size() <= m_limits.lateRequestEvents;
+}
+
 bool EventOrder::isSettled(std::int64_t timeMs) const {
     const std::int64_t newest = newestMs();
     const bool awaitsRequests =
         m_hasRequests && timeMs > newest - m_limits.lateRequestMs && m_events.size() <= m_limits.lateRequestEvents;
-    return m_events.size() > m_limits.reorderEvents || (timeMs <= newest - m_limits.reorderMs && !awaitsRequests);
+    const bool isInGap = awaitsRecords() && timeMs >= m_gapFromMs - m_limits.reorderMs;
+    return m_events.size() > m_limits.reorderEvents ||
+           (timeMs <= newest - m_limits.reorderMs && !awaitsRequests && !isInGap);
 }
 
 void EventOrder::settle(std::int64_t timeMs) {

@@ -26,4 +26,9 @@ bool isBefore(const GroupEvent& left, const GroupEvent& right) {
                                                      : left.evidence < right.evidence;
 }
 
+bool endsLostRecords(const GroupEvent& event) {
+    const auto* gap = std::get_if<SourceBlind>(&event.said);
+    return gap != nullptr && event.evidence.source == EventSource::Offsets && gap->isOver && !gap->isRecoverable;
+}
+
 }  // namespace brokerscope

@@ -86,6 +86,9 @@ struct Unchanged {};
 struct SourceBlind {
     std::string why;
     bool isOver = true;  // false: it lasts
+    // Of records. While the gap lasts, they are expected later. At its end, all of them were read, which closes the
+    // gap.
+    bool isRecoverable = false;
 };
 
 using GroupSaying =
@@ -118,5 +121,8 @@ struct GroupEvent {
 // The order in which a timeline takes events: by time, then by source, then by evidence. Total; equal means the same
 // event.
 bool isBefore(const GroupEvent& left, const GroupEvent& right);
+
+// Whether the event ends a gap in the records of its group that stays.
+bool endsLostRecords(const GroupEvent& event);
 
 }  // namespace brokerscope

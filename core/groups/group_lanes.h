@@ -123,6 +123,7 @@ struct LaneMark {
     std::int32_t broker = -1;  // the new coordinator
     std::string words;
     EventEvidence evidence;
+    SharedAssignment partitions = {};  // of a commit in a group that has never had members; else null
 };
 
 // Everything that is drawn of one group. Plain data over which pure geometry is computed.

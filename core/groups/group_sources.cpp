@@ -485,6 +485,18 @@ void GroupSources::recordsSeen(std::int32_t partition, std::int32_t partitions, 
     m_builders->tellRecords(partition, partitions, nowMs + wallBehindMs(), SourceBlind{std::string(), true}, events);
 }
 
+void GroupSources::recordsDelayed(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs,
+                                  std::string_view why, std::vector<GroupEvent>& events, std::int64_t lastedMs) {
+    const SourceBlind gap{.why = std::string(why), .isOver = false, .isRecoverable = true};
+    m_builders->tellRecords(partition, partitions, nowMs + wallBehindMs(), gap, events, lastedMs);
+}
+
+void GroupSources::recordsCaughtUp(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs,
+                                   std::vector<GroupEvent>& events) {
+    const SourceBlind end{.why = "the missed records have been read", .isOver = true, .isRecoverable = true};
+    m_builders->tellRecords(partition, partitions, nowMs + wallBehindMs(), end, events);
+}
+
 std::vector<std::string> GroupSources::topics() const {
     std::set<std::string> all;
     for (const auto& [group, topics] : m_builders->subscriptions) {

@@ -68,6 +68,11 @@ public:
                       std::vector<GroupEvent>& events, std::int64_t lastedMs = 0);
     void recordsSeen(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs,
                      std::vector<GroupEvent>& events);
+    // The same two for records that are read later. Once all of them have been, the timelines have no gap.
+    void recordsDelayed(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs, std::string_view why,
+                        std::vector<GroupEvent>& events, std::int64_t lastedMs);
+    void recordsCaughtUp(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs,
+                         std::vector<GroupEvent>& events);
 
     // Topics that the groups are subscribed to, as far as told: metadata of them tells of added partitions.
     std::vector<std::string> topics() const;

@@ -22,7 +22,8 @@ struct TimelineLimits {
     std::size_t reorderEvents = 50'000;    // at most so many are kept for that
     std::int64_t contradictionMs = 2'000;  // how long two sources may disagree before it is said
     // A member's request is seen with its response, which for a JoinGroup takes up to max.poll.interval.ms. It may be
-    // this late, while the group has had at most lateRequestEvents since.
+    // this late, while the group has had at most lateRequestEvents since. That count also limits the wait for the
+    // records of a gap.
     std::int64_t lateRequestMs = 310'000;
     std::size_t lateRequestEvents = 1'000;
 };

@@ -167,6 +167,7 @@ void readConnectAssignment(MemberAssignment& said, const NodeRef& root) {
     said.says = connectWords(root);
     if (root.findField("revoked")) {
         said.revoked = shared(namedIn(root, "revoked", "connector", "tasks"));
+        said.details = std::make_shared<const MemberDetails>(MemberDetails{.delayMs = integerField(root, "delay", 0)});
     }
 }
 

@@ -36,7 +36,7 @@ struct MemberAssignment {
     bool isRead = false;
     // Set from Connect's version 1 on (KIP-415): a worker owns what its subscription has, plus `assigned`, minus this.
     SharedAssignment revoked = {};
-    SharedMemberDetails details = {};  // of the consumer protocol
+    SharedMemberDetails details = {};  // of the consumer protocol, and of Connect from version 1 on
 };
 
 // Opens subscription and assignment bytes of classic members. What they are is decided by protocol type and protocol

@@ -134,6 +134,9 @@ bool MomentEnd::isGiven(PartitionIndex index, const PartitionCell& cell) const {
         return true;
     }
     const GroupCell& group = m_state.group;
+    if (group.pending.delayMs > 0 && !m_state.present.contains(cell.lastOwner)) {
+        return true;  // Connect waits for that worker to return
+    }
     if (!m_state.isClassic()) {
         return !group.hasTargets || group.now.assignmentEpoch < group.now.epoch;
     }

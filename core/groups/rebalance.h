@@ -88,7 +88,9 @@ struct Rebalance {
     std::vector<MovedPartition> moved;
     std::vector<MovedPartition> returned;  // unowned for a while, and then back with whom it was
     std::vector<MemberIndex> waitingFor;   // while it lasts: who is known not to have rejoined, revoked or been told
-    std::int64_t waitsAtMostUntilMs = -1;  // the end of the largest rebalance timeout or of the delay; -1: not known
+    // While it lasts, the end of the largest rebalance timeout. Afterwards, that of Connect's scheduled delay. -1:
+    // none.
+    std::int64_t waitsAtMostUntilMs = -1;
     std::uint32_t foldedEpochs = 0;
     bool isInterrupted = false;      // the next one began before it ended
     bool hasRawAssignments = false;  // before or after it: more may have moved than `moved` has

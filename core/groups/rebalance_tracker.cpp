@@ -407,6 +407,10 @@ void RebalanceTracker::finish(bool isInterrupted) {
         group.log.endsUnseen || m_state.isBlindWithin(rebalance.span.fromMs - rebalance.span.doubtMs, m_state.momentMs);
     rebalance.waitingFor.clear();
     rebalance.waitsAtMostUntilMs = -1;
+    if (group.pending.delayMs > 0 && !isInterrupted && !m_state.present.empty()) {
+        group.pending.delayEndMs = m_state.momentMs + group.pending.delayMs;
+        rebalance.waitsAtMostUntilMs = group.pending.delayEndMs;
+    }
     TimelineState& state = m_state;
     m_state.journal.add([&state, before = rebalance.phases] { state.rebalances.changeBack().phases = before; });
     std::ranges::stable_sort(rebalance.phases, {}, [](const RebalancePhase& phase) { return phase.span.fromMs; });

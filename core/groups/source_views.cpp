@@ -429,6 +429,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const OffsetsCommitted& comm
     mark.member = member;
     mark.errorCode = commit.errorCode;
     mark.evidence = event.evidence;
+    mark.partitions = partitionsOfMark(m_state, commit);
     m_state.mark(std::move(mark));
     m_state.conclude(CommitsMade{commit}, event.evidence);
     recordCommitMoves(m_state, event, commit, member);

@@ -73,9 +73,8 @@ std::string TriggerFinder::words(const TriggerHint& hint) const {
 
 void TriggerFinder::sign(MemberIndex member, std::int64_t timeMs) {
     MemberCell& cell = m_state.touch(member);
-    if (cell.lastSignMs >= 0 && timeMs - cell.lastSignMs > cell.longestSilenceMs) {
-        cell.longestSilenceMs = timeMs - cell.lastSignMs;
-        cell.longestSilenceEndMs = timeMs;
+    if (cell.lastSignMs >= 0) {
+        noteSilence(cell, timeMs);
     }
     if (timeMs > cell.lastSignMs) {
         cell.firstSignMs = cell.signs == 0 ? timeMs : cell.firstSignMs;

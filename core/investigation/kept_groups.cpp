@@ -353,7 +353,12 @@ private:
             const bool isLog = other == others.end() || (!logged.empty() && isBefore(logged.front(), *other));
             GroupEvent& next = isLog ? logged.front() : *other++;
             if (chunk.size() >= kEventsOfAPiece && next.timeMs > chunk.back().timeMs) {
-                pass(std::exchange(chunk, {}));
+                const auto later = std::ranges::find_if(
+                    m_offsets, [&next](const TimedOffsets& reading) { return reading.timeMs >= next.timeMs; });
+                std::vector<TimedOffsets> readings(std::make_move_iterator(m_offsets.begin()),
+                                                   std::make_move_iterator(later));
+                m_offsets.erase(m_offsets.begin(), later);
+                pass(std::exchange(chunk, {}), std::move(readings));
             }
             chunk.push_back(std::move(next));
             if (isLog) {

@@ -142,10 +142,18 @@ TEST_F(GroupsOfTheWindow, ATimelineGoesOnAfterAStopAndAfterConnectingAgain) {
     const std::int64_t beganMs = timeline()->firstMs;
 
     m_window.groupsLink().setWatching(false);
-    ASSERT_TRUE(waitUntil([&] { return !timeline()->lanes.blind.empty(); }));
+    const InvestigationFeed& feed = *m_window.groups().feed();
+    ASSERT_TRUE(waitUntil([&] { return feed.isPaused(); }));
+    const std::int64_t pausedMs = feed.nowMs();
     ASSERT_TRUE(enter("second"));
+    EXPECT_EQ(feed.nowMs(), pausedMs);
+    EXPECT_TRUE(timeline()->lanes.blind.empty()) << "the picture is frozen";
     m_window.groupsLink().setWatching(true);
     ASSERT_TRUE(hasMembers(2));
+    EXPECT_TRUE(waitUntil([&] {
+        const auto& gaps = timeline()->lanes.blind;
+        return gaps.size() == 1 && gaps.front().source == EventSource::Describe && !gaps.front().isTotal;
+    }));
 
     m_window.workbench().disconnectFromCluster();
     EXPECT_NE(timeline(), nullptr);

@@ -29,6 +29,9 @@ class PortForward(socketserver.ThreadingTCPServer):
     def destination(self, client):
         return self.port
 
+    def forward(self, data, target):
+        target.sendall(data)
+
     def finish_request(self, client, address):
         self.clients.append(client)
         with contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", self.destination(client))) as server:
@@ -36,7 +39,7 @@ class PortForward(socketserver.ThreadingTCPServer):
                 source = select.select([client, server], [], [])[0][0]
                 if not (data := source.recv(65536)):
                     return
-                (server if source is client else client).sendall(data)
+                self.forward(data, server if source is client else client)
 
 
 class Socks5(PortForward):

@@ -19,7 +19,8 @@ QString progressSummary(const GroupHealth& health) {
     if (health.behindMs >= kUpToDateMs) {
         return HealthTexts::tr("%1 behind").arg(briefSpanText(health.behindMs));
     }
-    if (health.verdict == LagState::Ok && (health.listing.row.members > 0 || health.listing.lag == 0)) {
+    if (health.verdict == LagState::Ok &&
+        (health.listing.row.members > 0 || health.commitsOnly || health.listing.lag == 0)) {
         return health.listing.lag > 0 ? HealthTexts::tr("keeping up") : HealthTexts::tr("up to date");
     }
     if (health.listing.lag >= 0) {
@@ -32,7 +33,7 @@ QString silenceSummary(const GroupHealth& health) {
     const std::size_t count = health.silentMembers.size();
     const QString who = count == 1 ? QString::fromStdString(health.silentMembers.front().name)
                                    : HealthTexts::tr("%L1 members").arg(count);
-    return HealthTexts::tr("%1 silent for %2").arg(who, briefSpanText(health.silentMs));
+    return HealthTexts::tr("silent for %1: %2").arg(briefSpanText(health.silentMs), who);
 }
 
 }  // namespace
@@ -41,6 +42,13 @@ QString earlierSummary(const QString& title, std::int64_t ageMs) {
     constexpr std::int64_t kJustNowMs = 10'000;
     return ageMs < kJustNowMs ? HealthTexts::tr("just now · %1").arg(title)
                               : HealthTexts::tr("%1 ago · %2").arg(briefSpanText(ageMs), title);
+}
+
+QString presentTitle(bool isLive, bool isPaused) {
+    if (isPaused) {
+        return HealthTexts::tr("When paused");
+    }
+    return isLive ? HealthTexts::tr("Now") : HealthTexts::tr("At the end");
 }
 
 StatusKind healthKind(const GroupHealth& health) {
@@ -52,7 +60,7 @@ StatusKind healthKind(const GroupHealth& health) {
 
 QString overviewSummary(const GroupHealth& health) {
     const GroupListing& listing = health.listing;
-    if (health.section() == GroupHealth::Section::Now || !listing.row.problem.empty() || listing.row.members <= 0) {
+    if (health.section() <= GroupHealth::Section::Earlier || !listing.row.problem.empty() || listing.row.members <= 0) {
         return healthSummary(health);
     }
     const bool hasLag = listing.lag >= 0 && health.verdictAgeMs < 0;
@@ -101,6 +109,8 @@ QString healthSummary(const GroupHealth& health) {
         return HealthTexts::tr("deleted");
     } else if (health.verdict == LagState::Unknown && health.stalledMs >= kMinBehindMs && health.verdictAgeMs < 0) {
         return HealthTexts::tr("no progress for %1").arg(briefSpanText(health.stalledMs));
+    } else if (health.commitsOnly) {
+        parts.append(HealthTexts::tr("commits only"));
     } else if (health.listing.row.members > 0) {
         parts.append(countText(static_cast<std::uint64_t>(health.listing.row.members), HealthTexts::tr("member"),
                                HealthTexts::tr("members")));

@@ -13,4 +13,7 @@ QString overviewSummary(const GroupHealth& health);                // "2 members
 StatusKind healthKind(const GroupHealth& health);                  // Neutral unless it has a problem now
 QString earlierSummary(const QString& title, std::int64_t ageMs);  // "5 min ago · Session timeout"
 
+// The heading of how things are at the right edge of the time axis: "Now", "When paused" or "At the end".
+QString presentTitle(bool isLive, bool isPaused);
+
 }  // namespace brokerscope

@@ -1,5 +1,6 @@
 #include "ui/parts/group_words.h"
 
+#include "core/groups/detail/connect_delay.h"
 #include "core/text/assignment_text.h"
 #include "core/text/detail/group_labels.h"
 
@@ -82,6 +83,13 @@ QString assignmentShown(const SharedAssignment& assignment, const TimelineSnapsh
 }
 
 QString assignedCountText(const Assignment& assignment, const TimelineSnapshot& timeline) {
+    if (timeline.protocolType == "connect") {
+        ConnectWork work;
+        for (const AssignedTopic& connector : assignment) {
+            std::ranges::for_each(connector.partitions, [&work](std::int32_t task) { work.add(task); });
+        }
+        return QString::fromStdString(work.text());
+    }
     const GroupTasks tasks(timeline);
     return QString::fromStdString(countLabel(tasks.activeCount(assignment), tasks.noun()));
 }

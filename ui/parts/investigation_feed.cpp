@@ -58,6 +58,9 @@ std::vector<Finding> InvestigationFeed::findings() const {
 }
 
 std::int64_t InvestigationFeed::nowMs() const {
+    if (isPaused()) {
+        return m_snapshot->cluster.pausedMs;
+    }
     return isLive() ? QDateTime::currentMSecsSinceEpoch() + m_snapshot->cluster.wallBehindMs : m_snapshot->lastMs;
 }
 

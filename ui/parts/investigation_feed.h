@@ -28,10 +28,12 @@ public:
     const QString& name() const { return m_name; }
     const InvestigationSources& sources() const { return m_investigation.sources(); }
     bool isLive() const { return sources().isLive(); }
+    bool isPaused() const { return snapshot().cluster.pausedMs >= 0; }
     bool isReading() const { return !isLive() && !snapshot().isFinished && !snapshot().files.isFollowing; }
     const InvestigationSnapshot& snapshot() const { return *m_snapshot; }  // valid until the next changed()
     std::vector<Finding> findings() const;
-    // The present moment on the clock of the events, in ms since 1970; of files, that of the last event.
+    // The present moment on the clock of the events, in ms since 1970; of files, that of the last event. It stands
+    // still during a pause.
     virtual std::int64_t nowMs() const;
 
     // For what is behind evidence. Of a live source, only evidence with a feed above 0 is in the files.

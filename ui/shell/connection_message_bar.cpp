@@ -30,7 +30,16 @@ void ConnectionMessageBar::refresh() {
         m_recovery.stop();
         setReportedOutage(m_context.window, applies ? monitor.unusableAddresses() : QStringList());
     }
-    if (std::exchange(m_summary, summary) == summary) {
+    // Groups has a lane for the brokers, and the line above names the address.
+    if (!summary.isEmpty() && m_context.workspace.page() == Page::Groups && !monitor.addressProblem() &&
+        monitor.health() == StatusKind::Warning) {
+        m_summary.clear();
+        m_isLeftToPage = true;
+        clear();
+        return;
+    }
+    if (const bool wasLeftToPage = std::exchange(m_isLeftToPage, false);
+        std::exchange(m_summary, summary) == summary && !wasLeftToPage) {
         return;
     }
     if (summary.isEmpty()) {

@@ -24,6 +24,7 @@ private:
 
     PageContext& m_context;
     QString m_summary;  // of the problem that is shown or was dismissed; empty: none
+    bool m_isLeftToPage = false;
     QTimer m_recovery;
 };
 

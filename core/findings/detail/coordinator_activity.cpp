@@ -52,6 +52,8 @@ void CoordinatorActivity::observe(std::span<const GroupEvent> events) {
         const auto* coordinator = std::get_if<CoordinatorSeen>(&event.said);
         if (coordinator != nullptr && event.evidence.source == EventSource::BrokerLog) {
             boundedEntry(m_groups, event.group, TimelineSet::kMost).loggedCoordinator = coordinator->brokerId;
+        } else if (endsLostRecords(event)) {
+            boundedEntry(m_partitions, event.evidence.record.partition).writes = 0;  // the gap is no pause
         } else if (event.leaderEpoch >= 0 && event.timeMs > 0 && event.timeMs < kMaxRecordTimeMs &&
                    !isUndated(event.timeMs)) {
             observeRecord(event);

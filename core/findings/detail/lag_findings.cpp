@@ -4,6 +4,7 @@
 
 #include "core/base/detail/rounded_duration.h"
 #include "core/base/saturated.h"
+#include "core/groups/detail/lag_episodes.h"
 #include "core/groups/undated_time.h"
 #include "core/internal_topics/group_type.h"
 
@@ -159,16 +160,14 @@ private:
         if (!one.movedTask.empty()) {
             past.detail = fmt::format("{} had no commit for {}", one.movedTask, roundedDuration(one.pause->lengthMs()));
             m_tallies.hit("TASK_RESTORING/over", m_subject, past);
-            return;
-        }
-        if (one.deletedInPause > 0) {
+        } else if (one.deletedInPause > 0) {
             past.value = static_cast<double>(one.deletedInPause);
             past.detail =
                 fmt::format("after a pause of {}, the commit of {} jumped from {} to {}, across the log start {}",
                             roundedDuration(one.pause->lengthMs()), name, one.pause->offset, one.pause->nextOffset,
                             one.pause->offset + one.deletedInPause);
+            m_tallies.hit("RECORDS_EXPIRED/jumped", m_subject, past);
         }
-        m_tallies.hit(one.deletedInPause > 0 ? "RECORDS_EXPIRED/jumped" : "CONSUMER_STUCK/over", m_subject, past);
     }
 
     void checkCoverage(std::size_t at) {
@@ -279,6 +278,35 @@ void reportPendingCommits(const GroupLag& lag, FindingTallies& tallies) {
                             "has stopped, and cannot pass offset {}",
                             producer, lag.group, roundedDuration(verdict.pendingMs), partition, commit->record.offset);
             tallies.hit("BLOCKED_BY_TRANSACTION/commit", {{}, lag.group}, held);
+        }
+    }
+}
+
+// A stall is over for each partition by itself.
+void reportPastEpisodes(const GroupLag& lag, FindingTallies& tallies) {
+    static const std::map<LagState, std::string_view> kCodes{{LagState::Stopped, "GROUP_STOPPED/over"},
+                                                             {LagState::Growing, "LAG_GROWING/over"},
+                                                             {LagState::Blocked, "BLOCKED_BY_TRANSACTION/over"}};
+    for (const LagEpisode& episode : episodesOf(lag)) {
+        for (const LagEpisode::Part& part : episode.parts) {
+            if (episode.state == LagState::Stuck && !part.isOpen) {
+                Occurrence stall =
+                    pastStall(part.name(), {.offset = part.committed, .fromMs = part.fromMs, .toMs = part.toMs});
+                stall.detail = fmt::format("{} stayed {} for {}{}{}", part.name(),
+                                           part.committed < 0 ? "without a commit"
+                                                              : fmt::format("committed at offset {}", part.committed),
+                                           part.isLowerBound ? "at least " : "", roundedDuration(part.lengthMs()),
+                                           part.maxLag < 0 ? "" : fmt::format(" (the lag reached {})", part.maxLag));
+                tallies.hit("CONSUMER_STUCK/over", {{}, lag.group, part.topic}, stall);
+            }
+        }
+        if (const auto code = kCodes.find(episode.state); code != kCodes.end() && !episode.isOpen()) {
+            tallies.hit(code->second, {{}, lag.group, episode.longestPart().topic},
+                        {.timeMs = episode.toMs(),
+                         .evidence = {},
+                         .detail = episode.pastText(),
+                         .lastedMs = episode.toMs() - episode.fromMs(),
+                         .values = {.isOngoing = false}});
         }
     }
 }
@@ -404,6 +432,7 @@ void LagFindings::report(FindingTallies& tallies) const {
     reportTopicsBelowMinIsr(m_lags, tallies);
     bool hasReportedClock = false;
     for (const auto& [group, lag] : m_lags) {
+        reportPastEpisodes(lag, tallies);
         if (lag.status == nullptr || lag.partitions == nullptr) {
             tallies.hit("NOT_OBSERVED/lag", {{}, group},
                         {.timeMs = lag.timeMs,

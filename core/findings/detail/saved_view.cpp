@@ -6,7 +6,7 @@
 #include "core/exchange/recording_migrations.h"
 #include "core/findings/finding_catalog.h"
 #include "core/findings/group_findings.h"
-#include "core/groups/detail/lag_status.h"
+#include "core/groups/detail/lag_episodes.h"
 #include "core/groups/detail/member_details.h"
 #include "core/records/batch_iterator.h"
 
@@ -137,6 +137,20 @@ auto storedFields(Is<RestoreProgress> auto& v) {
 auto storedFields(Is<MemberDetails> auto& v) {
     return std::tie(v.progress, v.hasUserData, v.standbyTasks, v.subtopologies, v.nextProbeMs, v.taskProblem);
 }
+auto storedFields(Is<LagEpisode::Part> auto& v) {
+    return std::tie(v.topic, v.partition, v.committed, v.unreadOffset, v.fromMs, v.toMs, v.maxLag, v.isOpen,
+                    v.isConfirmed, v.isLowerBound);
+}
+auto storedFields(Is<LagEpisode> auto& v) {
+    return std::tie(v.state, v.parts, v.maxLag);
+}
+auto storedFields(Is<LagEpisodes> auto& v) {
+    return std::tie(v.list, v.omitted);
+}
+// By the position in `lags`, with LagStatus::commitsOnly.
+using StoredLagEpisodes = std::map<std::uint64_t, std::pair<std::shared_ptr<const LagEpisodes>, bool>>;
+// By the positions of the timeline and the mark.
+using StoredMarkPartitions = std::map<std::uint64_t, std::map<std::uint64_t, SharedAssignment>>;
 // By timeline and member.
 using StoredDetails = std::vector<std::vector<std::pair<std::optional<bool>, SharedMemberDetails>>>;
 using StoredEpisodes = std::vector<std::pair<std::vector<FindingEpisode>, std::optional<bool>>>;  // by finding
@@ -339,6 +353,7 @@ private:
     void check(const GroupIncident& incident) {
         require(incident.kind != GroupIncident::Kind::Departure || incident.member != MemberIndex::None);
     }
+    void check(const LagEpisode& episode) { require(!episode.parts.empty()); }
     void check(const GroupLag& lag) {
         require(lag.status == nullptr ||
                 (lag.partitions != nullptr && lag.partitions->size() == lag.status->partitions.size()));
@@ -375,6 +390,62 @@ bool addMemberDetails(SavedView& view, const StoredDetails& details) {
         for (std::size_t member = 0; member < details[at].size(); ++member) {
             MemberLane& lane = timeline->lanes.members.change(member);
             std::tie(lane.isClassic, lane.details) = details[at][member];
+        }
+        view.timelines[at] = std::move(timeline);
+    }
+    return true;
+}
+
+StoredLagEpisodes storedLagEpisodes(const SavedView& view) {
+    StoredLagEpisodes stored;
+    for (std::size_t at = 0; at < view.lags.size(); ++at) {
+        const GroupLag& lag = view.lags[at];
+        if (const bool commitsOnly = lag.status != nullptr && lag.status->commitsOnly; commitsOnly || lag.episodes) {
+            stored[at] = {lag.episodes, commitsOnly};
+        }
+    }
+    return stored;
+}
+
+// Earlier versions have only the latest verdicts.
+void addLagEpisodes(SavedView& view, const StoredLagEpisodes& stored) {
+    for (std::size_t at = 0; at < view.lags.size(); ++at) {
+        GroupLag& lag = view.lags[at];
+        const auto found = stored.find(at);
+        lag.episodes = found != stored.end() ? found->second.first : withReading(nullptr, lag);
+        if (found != stored.end() && found->second.second && lag.status != nullptr) {
+            auto status = std::make_shared<LagStatus>(*lag.status);
+            status->commitsOnly = true;
+            lag.status = std::move(status);
+        }
+    }
+}
+
+StoredMarkPartitions storedMarkPartitions(const SavedView& view) {
+    StoredMarkPartitions stored;
+    for (std::size_t at = 0; at < view.timelines.size(); ++at) {
+        const auto& marks = view.timelines[at]->lanes.marks;
+        for (std::size_t mark = 0; mark < marks.size(); ++mark) {
+            if (marks[mark].partitions != nullptr) {
+                stored[at][mark] = marks[mark].partitions;
+            }
+        }
+    }
+    return stored;
+}
+
+// False: they are not those of its marks.
+bool addMarkPartitions(SavedView& view, const StoredMarkPartitions& stored) {
+    for (const auto& [at, ofMarks] : stored) {
+        if (at >= view.timelines.size()) {
+            return false;
+        }
+        auto timeline = std::make_shared<TimelineSnapshot>(*view.timelines[at]);
+        for (const auto& [mark, partitions] : ofMarks) {
+            if (mark >= timeline->lanes.marks.size()) {
+                return false;
+            }
+            timeline->lanes.marks.change(mark).partitions = partitions;
         }
         view.timelines[at] = std::move(timeline);
     }
@@ -447,6 +518,9 @@ ByteBuffer savedViewPayload(const SavedView& view, const std::function<void(Even
         }
     }
     writer.put(details);
+    writer.put(storedLagEpisodes(view));
+    writer.put(view.brokersKnown);
+    writer.put(storedMarkPartitions(view));
     return writer.out.finish();
 }
 
@@ -473,7 +547,16 @@ std::shared_ptr<const SavedView> readSavedView(ByteView payload) {
     }
     StoredDetails details;
     reader.get(details);
-    return reader.isValid() && addMemberDetails(*view, details) ? view : nullptr;
+    StoredLagEpisodes lagEpisodes;
+    reader.get(lagEpisodes);
+    reader.get(view->brokersKnown);
+    StoredMarkPartitions markPartitions;
+    reader.get(markPartitions);
+    if (!reader.isValid() || !addMemberDetails(*view, details) || !addMarkPartitions(*view, markPartitions)) {
+        return nullptr;
+    }
+    addLagEpisodes(*view, lagEpisodes);
+    return view;
 }
 
 Result<std::shared_ptr<const SavedView>> savedViewOf(std::shared_ptr<const ByteSource> file) {

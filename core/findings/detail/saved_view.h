@@ -17,9 +17,9 @@ struct StoredFinding {
 // What the window showed when a workspace was saved. Timelines are stored rather than derived again: their exchanges
 // may have been evicted, and whole logs and segments must not be handed on.
 //
-// View block version 6 is the fields that saved_view.cpp lists, in that order, two lists with further fields of each of
-// `lags` and `findings`, the findings' next commands, and their episodes. Version 5 lacks the episodes, 4 the commands,
-// 3 those lists, 2 `findings`, and 1 `schemas` too:
+// View block version 9 is the fields that saved_view.cpp lists, in that order, two lists with further fields of each of
+// `lags` and `findings`, the findings' next commands and episodes, the details of members, the episodes of `lags`,
+// `brokersKnown`, and the partitions of marks. docs/compatibility.md says what the earlier versions lack:
 //   number, enum, bool = zigzag varint        text, list, map = count item*        optional = bool value?
 //   shared value = 0 (null) | 1 value | 2 + the index of an earlier value of its type
 struct SavedView {
@@ -36,6 +36,7 @@ struct SavedView {
     std::map<std::pair<std::string, std::uint64_t>, std::string> logLines;  // by file and number
     std::string schemas;                                                    // JSON, of savedSchemasJson(); may be empty
     std::optional<std::vector<StoredFinding>> findings;
+    std::vector<LaneSpan> brokersKnown;  // see InvestigationSnapshot
 
     bool hasConclusions() const { return findings || !timelines.empty(); }
     // As the window showed them.

@@ -2,9 +2,11 @@
 #include "core/groups/detail/lag_status.h"
 
 #include "core/base/detail/rounded_duration.h"
+#include "core/base/utc_time.h"
 #include "core/findings/detail/member_lifetimes.h"
 #include "core/findings/detail/rebalance_loops.h"
 #include "core/groups/detail/assignment_explanation.h"
+#include "core/groups/detail/connect_delay.h"
 #include "core/groups/detail/departures.h"
 #include "core/groups/detail/group_tasks.h"
 #include "core/groups/detail/rebalance_stall.h"
@@ -45,6 +47,24 @@ std::map<std::int64_t, std::int64_t> occupiedUntil(const GroupLanes& lanes) {
     return ends;
 }
 
+void reportConnectDelays(const TimelineSnapshot& timeline, FindingTallies& tallies) {
+    for (std::size_t at = 0; at < timeline.rebalances.size(); ++at) {
+        const auto delay = connectDelayAfter(timeline, at);
+        if (!delay || std::min(delay->toMs, timeline.lastMs) - delay->fromMs < kMinRebalanceStallMs) {
+            continue;
+        }
+        const bool isOngoing = delay->toMs == kStillGoing;
+        const std::int64_t endMs = std::min(delay->toMs, timeline.lastMs);
+        Occurrence one{.timeMs = delay->fromMs,
+                       .evidence = {},
+                       .detail = isOngoing ? delay->ongoingText(utcTime(delay->dueMs)) : delay->pastText(),
+                       .events = {timeline.rebalances[at].triggers.front().evidence},
+                       .values = {.untilMs = endMs, .isOngoing = isOngoing}};
+        tallies.hit(isOngoing ? "PARTITION_UNASSIGNED/connect" : "PARTITION_UNASSIGNED/connectOver",
+                    {{}, timeline.group}, one);
+    }
+}
+
 class TimelineRules {
 public:
     TimelineRules(const TimelineSnapshot& timeline, FindingTallies& tallies, const FetchedPartitions& fetched)
@@ -77,6 +97,7 @@ public:
             checkStall(rebalance);
             reportRepeatedGenerations(m_timeline, rebalance, m_tallies);
         }
+        reportConnectDelays(m_timeline, m_tallies);
         checkSubscriptions();
         for (std::uint32_t index = 0; index < m_timeline.lanes.members.size() && !m_isStreams; ++index) {
             checkIdle(MemberIndex{index});

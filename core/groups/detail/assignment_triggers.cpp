@@ -42,6 +42,26 @@ std::int32_t partitionsBefore(TimelineState& state, const GroupEvent& event, con
     return isWhole ? static_cast<std::int32_t>(lanes.size()) : 0;
 }
 
+// True: this assignment is the one that Connect had scheduled.
+bool followScheduledDelay(TimelineState& state, const MemberStatus& status) {
+    constexpr std::int64_t kDelayToleranceMs = 10'000;
+    PendingCauses& pending = state.group.pending;
+    if (status.details == nullptr) {
+        return false;
+    }
+    const bool wasWaiting = std::exchange(pending.delayMs, status.details->delayMs) > 0;
+    if (!wasWaiting || pending.delayMs > 0) {
+        return false;
+    }
+    // What is not assigned now was deleted meanwhile.
+    for (std::uint32_t index = 0; index < state.partitions.size(); ++index) {
+        if (state.partitions[index].unownedSinceMs >= 0) {
+            state.touch(PartitionIndex{index});
+        }
+    }
+    return std::abs(state.momentMs - pending.delayEndMs) <= kDelayToleranceMs;
+}
+
 std::optional<TriggerHint> connectTrigger(TimelineState& state, const GroupEvent& event, const MemberStatus& status,
                                           MemberIndex member) {
     MemberCell& cell = state.member(member);
@@ -51,6 +71,15 @@ std::optional<TriggerHint> connectTrigger(TimelineState& state, const GroupEvent
         std::exchange(cell.activity.hasRevoked, !assignmentMinus(*cell.now.assigned, *status.assigned).empty());
     const auto before = state.group.pending.configOffset;
     state.group.pending.configOffset = std::max(before, status.configOffset);
+    if (followScheduledDelay(state, status)) {
+        return TriggerHint{.reason = GroupReason::Rejoined,
+                           .member = member,
+                           .timeMs = event.timeMs,
+                           .certainty = Certainty::Inferred,
+                           .evidence = event.evidence,
+                           .words = "Connect's scheduled delay had ended",
+                           .isWeak = true};
+    }
     // Weak: a new session key raises the offset too, without a rebalance.
     if (before && status.configOffset > before && !hasTrigger(state, GroupReason::ConfigChanged)) {
         return TriggerHint{GroupReason::ConfigChanged,

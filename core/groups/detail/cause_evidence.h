@@ -17,8 +17,10 @@ struct MemberActivity {
     std::int64_t commitGapMs = 0;     // between its last two commits
     std::int64_t stallEndMs = -1;     // its latest commit after about max.poll.interval.ms without one
     std::int64_t silentSinceMs = -1;  // once it has timed out
-    bool wasStalled = false;          // when it departed
-    bool repeatsCommits = false;      // so it commits on a quiet topic too
+    std::int64_t laterSilenceMs = 0;  // its longest silence after the longest of all
+    std::int64_t laterSilenceEndMs = -1;
+    bool wasStalled = false;      // when it departed
+    bool repeatsCommits = false;  // so it commits on a quiet topic too
     bool isSyncRefused = false;
     bool hasRevoked = false;  // Connect: in the latest generation
 };
@@ -57,6 +59,8 @@ struct PendingCauses {
     std::int64_t recordMs = -1;      // likewise
     CoordinatorChange coordinatorChange;
     ScheduledProbe probe;
+    std::int64_t delayMs = 0;      // Connect: as its latest assignment states it
+    std::int64_t delayEndMs = -1;  // of the latest rebalance that had one
 };
 
 }  // namespace brokerscope

@@ -101,7 +101,7 @@ public:
         if (m_minMs <= m_gapMs * 3 / 2) {
             return {};
         }
-        const std::string poll = fmt::format("max.poll.interval.ms {}", m_pollMs);
+        const std::string poll = fmt::format("rebalance timeout {} ms", m_pollMs);
         const bool isPoll = mayBePoll && fitsPollTimeout();
         if (fitsSessionTimeout() || fitsSessionAfterMove() || (isPoll && fitsSessionAfterLull())) {
             if (mayBeQuietTopic()) {
@@ -236,6 +236,22 @@ TriggerFinder::Guess inferDeparture(const TimelineState& state, const MemberCell
     }
     MemberSilence silence(state, member, fromMs, toMs);
     return member.heardMs >= 0 ? silence.ofHeartbeats() : silence.ofCommits();
+}
+
+void noteSilence(MemberCell& member, std::int64_t timeMs) {
+    constexpr std::int64_t kMinMemoryMs = 120'000;
+    constexpr std::int64_t kMemoryFactor = 5;
+    MemberActivity& activity = member.activity;
+    if (const std::int64_t silenceMs = timeMs - member.lastSignMs; silenceMs >= activity.laterSilenceMs) {
+        activity.laterSilenceMs = silenceMs;
+        activity.laterSilenceEndMs = timeMs;
+    }
+    const bool isOld =
+        timeMs - member.longestSilenceEndMs > std::max(kMinMemoryMs, kMemoryFactor * member.longestSilenceMs);
+    if (isOld || activity.laterSilenceMs > member.longestSilenceMs) {
+        member.longestSilenceMs = std::exchange(activity.laterSilenceMs, 0);
+        member.longestSilenceEndMs = activity.laterSilenceEndMs;
+    }
 }
 
 void noteCoordinatorChange(TimelineState& state, const GroupEvent& event) {

@@ -18,6 +18,9 @@ class TriggerFinder;
 TriggerFinder::Guess inferDeparture(const TimelineState& state, const MemberCell& member, std::int64_t fromMs,
                                     std::int64_t toMs);
 
+// Takes the silence that ends at `timeMs`. A member's longest silence is forgotten once it has not recurred for long.
+void noteSilence(MemberCell& member, std::int64_t timeMs);
+
 // A record of a new leader epoch shows that another coordinator has taken over.
 void noteCoordinatorChange(TimelineState& state, const GroupEvent& event);
 

@@ -1,7 +1,9 @@
 #include "core/groups/detail/group_activity.h"
 
 #include "core/base/saturated.h"
+#include "core/groups/detail/connect_delay.h"
 #include "core/groups/detail/departures.h"
+#include "core/groups/detail/lag_episodes.h"
 #include "core/groups/detail/rebalance_stall.h"
 #include "core/groups/member_names.h"
 
@@ -36,17 +38,28 @@ void addPresence(const TimelineSnapshot& timeline, std::vector<ActivitySpan>& sp
     const std::int64_t knownMs = spans.empty() ? timeline.lastMs : spans.front().fromMs;
     if (!lanes.marks.empty() && lanes.marks.front().kind == LaneMark::Kind::Committed &&
         lanes.marks.front().timeMs < knownMs) {
-        spans.push_back({ActivityKind::Members, lanes.marks.front().timeMs, knownMs});
+        const bool hadMembers = !lanes.members.empty() || lanes.states.empty();
+        spans.push_back(
+            {hadMembers ? ActivityKind::Members : ActivityKind::NoMembers, lanes.marks.front().timeMs, knownMs});
+    }
+    for (std::size_t at = 0; lanes.members.empty() && !lanes.states.empty() && at < lanes.marks.size(); ++at) {
+        if (const LaneMark& mark = lanes.marks[at]; mark.kind == LaneMark::Kind::Committed) {
+            spans.push_back({ActivityKind::Commit, mark.timeMs, mark.timeMs});
+        }
     }
     for (const BlindInterval& gap : lanes.blind) {
-        if (gap.isTotal || gap.source == EventSource::Describe) {
+        if (hidesMembers(timeline, gap)) {
             spans.push_back({ActivityKind::Unknown, gap.span.fromMs, activityEnd(timeline, gap.span)});
         }
     }
 }
 
 void addDisturbances(const TimelineSnapshot& timeline, std::vector<ActivitySpan>& spans) {
-    for (const Rebalance& rebalance : timeline.rebalances) {
+    for (std::size_t at = 0; at < timeline.rebalances.size(); ++at) {
+        const Rebalance& rebalance = timeline.rebalances[at];
+        if (const auto delay = connectDelayAfter(timeline, at)) {
+            spans.push_back({ActivityKind::Stalled, delay->fromMs, delay->toMs});
+        }
         spans.push_back({ActivityKind::Rebalance, rebalance.span.fromMs, rebalance.span.toMs});
         if (const auto stall = rebalanceStall(timeline, rebalance)) {
             spans.push_back({ActivityKind::Stalled, stall->fromMs, stall->toMs});
@@ -60,18 +73,9 @@ void addDisturbances(const TimelineSnapshot& timeline, std::vector<ActivitySpan>
 }
 
 void addLagProblems(const GroupLag& lag, std::vector<ActivitySpan>& spans) {
-    if (lag.status == nullptr) {
-        return;
-    }
-    for (const PartitionVerdict& verdict : lag.status->partitions) {
-        if (verdict.state >= LagState::Blocked) {
-            const std::int64_t sinceMs =
-                saturatedDifference(lag.timeMs, std::max<std::int64_t>({verdict.stalledMs, verdict.pendingMs, 0}));
-            spans.push_back({ActivityKind::Stalled, sinceMs, kStillGoing});
-        }
-        if (verdict.pause && verdict.movedTask.empty()) {
-            spans.push_back({ActivityKind::Stalled, verdict.pause->fromMs, verdict.pause->toMs});
-        }
+    for (const LagEpisode& episode : episodesOf(lag)) {
+        spans.push_back({episode.state == LagState::Growing ? ActivityKind::Growing : ActivityKind::Stalled,
+                         episode.fromMs(), episode.isOngoing() ? kStillGoing : episode.toMs()});
     }
 }
 
@@ -97,6 +101,10 @@ std::vector<ActivitySpan> groupActivity(const TimelineSnapshot& timeline, const 
         }
     }
     return merged;
+}
+
+bool hidesMembers(const TimelineSnapshot& timeline, const BlindInterval& gap) {
+    return gap.isTotal || (gap.source == EventSource::Describe && gap.span.toMs > timeline.lastMs);
 }
 
 std::vector<SilentMember> stillSilentMembers(const TimelineSnapshot& timeline, const GroupLag& lag) {

@@ -9,6 +9,7 @@
 
 namespace brokerscope {
 
+struct LagEpisodes;
 struct LagStatus;
 
 // One line of a list of groups.
@@ -39,7 +40,8 @@ struct GroupLag {
     std::shared_ptr<const std::vector<PartitionLag>> partitions;  // ascending; null: only the sum is known
     std::string problem;                                          // why nothing is known; empty: it is
     std::shared_ptr<const LagStatus> status = {};                 // null: it was not judged
-    bool isInferred = false;  // rebuilt from the commits and the timestamps in the logs
+    bool isInferred = false;                           // rebuilt from the commits and the timestamps in the logs
+    std::shared_ptr<const LagEpisodes> episodes = {};  // of the group, up to this reading or gap; null: none
 };
 
 }  // namespace brokerscope

@@ -77,6 +77,7 @@ struct PartitionVerdict {
     bool mayBeOld = false;                  // the oldest unread record is not known to be recent
     bool isRecordUnreadable = false;        // `ageProblem` is a failure, not our choice
     std::optional<CommitPause> pause = {};  // a stall that is over, unless it has the following
+    bool wasStopped = false;                // the group had no members in `pause`
     bool isRestoreReported = false;         // Restoring is no guess
     std::string movedTask = {};             // that a new owner had for the end of `pause`
     std::int64_t deletedInPause = 0;        // offsets that the commit then jumped over
@@ -127,6 +128,7 @@ struct LagStatus {
     LagNeeds needs = {};
     std::shared_ptr<const ShrunkIsr> shrunkIsr = {};  // null: none is known
     std::vector<SilentMember> silentMembers = {};
+    bool commitsOnly = false;  // it is running without members, as a consumer that uses assign() does
 };
 
 // "orders-3"

@@ -34,6 +34,7 @@ struct MemberDetails {
     std::map<std::string, std::string, std::less<>> subtopologies = {};  // by the topics of its active tasks
     std::int64_t nextProbeMs = -1;  // since 1970, by the leader's clock; -1: none is scheduled
     std::string taskProblem = {};   // why the tasks of a Streams member are not known
+    std::int64_t delayMs = 0;       // Connect: for so long the work of lost workers stays unassigned; not saved
 
     bool operator==(const MemberDetails&) const = default;
 };

@@ -183,4 +183,18 @@ void recordCommitMoves(TimelineState& state, const GroupEvent& event, const Offs
     }
 }
 
+SharedAssignment partitionsOfMark(const TimelineState& state, const OffsetsCommitted& commit) {
+    constexpr std::size_t kMaxComparedMarks = 32;  // the tasks of a job commit one after another
+    if (!state.lanes.members.empty() || commit.partitions == nullptr) {
+        return nullptr;
+    }
+    const auto& marks = state.lanes.marks;
+    for (std::size_t at = marks.size(); at > 0 && marks.size() - at < kMaxComparedMarks; --at) {
+        if (const SharedAssignment& known = marks[at - 1].partitions; known && *known == *commit.partitions) {
+            return known;
+        }
+    }
+    return commit.partitions;
+}
+
 }  // namespace brokerscope

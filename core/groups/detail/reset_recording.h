@@ -9,4 +9,7 @@ namespace brokerscope {
 void recordCommitMoves(TimelineState& state, const GroupEvent& event, const OffsetsCommitted& commit,
                        MemberIndex member);
 
+// For LaneMark::partitions. Equal ones share their memory.
+SharedAssignment partitionsOfMark(const TimelineState& state, const OffsetsCommitted& commit);
+
 }  // namespace brokerscope

@@ -42,6 +42,7 @@ struct ClusterStatus {
     std::uint64_t bytesPerSecond = 0;    // of all that the watch exchanges, of late
     std::string shareStateProblem = {};  // "is not read": why __share_group_state is not read; empty: it is
     std::string bootstrap = {};          // HOST:PORT, for the commands that advice suggests; empty: not known
+    std::int64_t pausedMs = -1;          // when the watch was paused, by the events' clock; -1: it is not
 
     bool operator==(const ClusterStatus&) const = default;
 };

@@ -1,9 +1,11 @@
 #include "core/investigation/detail/group_assessment.h"
 
 #include "core/groups/detail/group_activity.h"
+#include "core/groups/detail/lag_episodes.h"
 #include "core/groups/detail/rebalance_stall.h"
 #include "core/groups/undated_time.h"
 #include "core/investigation/detail/investigation_snapshot.h"
+#include <fmt/format.h>
 #include <tuple>
 
 namespace brokerscope {
@@ -58,6 +60,29 @@ void assessPresent(GroupHealth& health, const TimelineSnapshot& timeline, const 
     }
 }
 
+// One that is over takes the place of a warning, unless that is ongoing or came much later.
+void addLatestEpisode(GroupHealth& health, const GroupLag& lag, std::int64_t nowMs, std::int64_t maxAgeMs) {
+    static const std::map<LagState, std::string_view> kTitles{{LagState::Stuck, "Stuck"},
+                                                              {LagState::Stopped, "Stopped"},
+                                                              {LagState::Blocked, "Blocked"},
+                                                              {LagState::Growing, "Lag grew"}};
+    const LagEpisode* latest = nullptr;
+    for (const LagEpisode& episode : episodesOf(lag)) {
+        if (kTitles.contains(episode.state) && !episode.isOngoing() && (!latest || episode.toMs() > latest->toMs())) {
+            latest = &episode;
+        }
+    }
+    if (latest == nullptr || (!health.finding.empty() && !health.findingAgeMs)) {
+        return;
+    }
+    const std::int64_t ageMs = std::max<std::int64_t>(0, nowMs - latest->toMs());
+    if (ageMs <= maxAgeMs && ageMs - kMaybeOngoingMs <= health.findingAgeMs.value_or(INT64_MAX)) {
+        health.finding = fmt::format("{} for {}{}", kTitles.at(latest->state), latest->lengthText(),
+                                     latest->maxLag > 0 ? fmt::format(", lag {}", latest->maxLag) : "");
+        health.findingAgeMs = ageMs;
+    }
+}
+
 std::int64_t longestStallMs(const LagStatus& status) {
     std::int64_t longestMs = -1;
     for (const PartitionVerdict& partition : status.partitions) {
@@ -85,7 +110,8 @@ GroupHealth::Section GroupHealth::section() const {
     if (!listing.row.problem.empty()) {
         return Section::NoVerdict;
     }
-    if (listing.row.state == "Empty" || listing.row.state == "Dead" || listing.row.state == kDeletedGroup) {
+    if ((listing.row.state == "Empty" && !commitsOnly) || listing.row.state == "Dead" ||
+        listing.row.state == kDeletedGroup) {
         return Section::Empty;
     }
     return verdict == LagState::Ok ? Section::Healthy : Section::NoVerdict;
@@ -111,9 +137,14 @@ std::optional<std::int64_t> ageOfFinding(const Finding& finding, std::int64_t no
 
 std::int64_t flappingIntervalMs(const TimelineSnapshot& timeline, std::int64_t nowMs) {
     const RebalanceList& all = timeline.rebalances;
+    if (all.empty() || nowMs - all.back().span.fromMs > kFlappingPeriodMs) {
+        return -1;
+    }
+    // The periods end at the last rebalance, so that the mere passing of time never makes a group flap.
+    const std::int64_t endMs = all.back().span.fromMs;
     std::int64_t count = 0;
     for (int period = 1; period <= kFlappingPeriods; ++period) {
-        const auto first = std::ranges::lower_bound(all, nowMs - period * kFlappingPeriodMs, {},
+        const auto first = std::ranges::lower_bound(all, endMs - period * kFlappingPeriodMs, {},
                                                     [](const Rebalance& rebalance) { return rebalance.span.fromMs; });
         if (all.end() - first <= count) {
             return -1;
@@ -126,7 +157,8 @@ std::int64_t flappingIntervalMs(const TimelineSnapshot& timeline, std::int64_t n
 std::vector<GroupHealth> assessGroups(const InvestigationSnapshot& snapshot, std::optional<std::int64_t> liveNowMs) {
     const std::vector<SharedTimeline> timelines = snapshot.timelinesByName();
     const std::int64_t nowMs = liveNowMs.value_or(snapshot.lastMs);
-    const auto warnings = warningsByGroup(snapshot, nowMs, liveNowMs ? kRecentFindingMs : INT64_MAX);
+    const std::int64_t maxAgeMs = liveNowMs ? kRecentFindingMs : INT64_MAX;
+    const auto warnings = warningsByGroup(snapshot, nowMs, maxAgeMs);
     std::vector<GroupHealth> groups;
     for (GroupListing& listing : snapshot.groupsWithLag()) {
         GroupHealth health{.listing = std::move(listing)};
@@ -134,6 +166,7 @@ std::vector<GroupHealth> assessGroups(const InvestigationSnapshot& snapshot, std
         const LagHistory lags = snapshot.lagOf(name);
         if (!lags.empty() && lags.back().status != nullptr && snapshot.cluster.failure.empty()) {
             health.verdict = lags.back().status->worst;
+            health.commitsOnly = lags.back().status->commitsOnly;
             health.behindMs = lags.back().status->ageMs;
             health.stalledMs = longestStallMs(*lags.back().status);
             if (liveNowMs && nowMs - lags.back().timeMs >= kRecentVerdictMs) {
@@ -143,6 +176,9 @@ std::vector<GroupHealth> assessGroups(const InvestigationSnapshot& snapshot, std
         if (const auto warning = warnings.find(name); warning != warnings.end()) {
             health.finding = warning->second.finding->title;
             health.findingAgeMs = warning->second.ageMs;
+        }
+        if (!lags.empty()) {
+            addLatestEpisode(health, lags.back(), nowMs, maxAgeMs);
         }
         const auto timeline = std::ranges::lower_bound(timelines, name, {}, &TimelineSnapshot::group);
         if (timeline != timelines.end() && (*timeline)->group == name) {

@@ -23,7 +23,7 @@ struct GroupHealth {
     LagState verdict = LagState::Unknown;  // the worst of its partitions
     std::int64_t behindMs = -1;            // the age of its oldest unread record
     std::int64_t verdictAgeMs = -1;        // -1: it is recent
-    std::string finding = {};              // the title of an ongoing warning or error, else of the latest
+    std::string finding = {};              // the title of an ongoing warning, else of the latest or of an episode
     int rebalances = 0;
     std::int64_t rebalanceIntervalMs = -1;          // -1: it does not keep rebalancing
     std::int64_t stalledMs = -1;                    // the longest of its partitions
@@ -31,6 +31,7 @@ struct GroupHealth {
     std::vector<SilentMember> silentMembers = {};   // the longest silent first
     std::int64_t silentMs = -1;                     // of that one
     std::int64_t rebalancingMs = -1;                // -1: it is in no long rebalance
+    bool commitsOnly = false;                       // see LagStatus
 
     bool operator==(const GroupHealth&) const = default;
     bool hasProblem() const;  // at present; a task that restores is listed with those, but is none

@@ -7,7 +7,6 @@
 #include "core/internal_topics/group_type.h"
 #include "core/investigation/detail/finding_selection.h"
 #include "core/investigation/detail/frame_numbers.h"
-#include "core/investigation/detail/lag_histories.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/coordinator_errors.h"
 
@@ -178,12 +177,7 @@ void Investigation::takeClusterNews(ClusterNews news, const CancelToken& cancel)
     }
     addHistory(std::move(news.history));
     addOffsets(news.offsets);
-    std::vector<GroupLag> gaps;
-    for (const TimedOffsets& gap : news.gaps) {
-        m_readings.erase(gap.offsets.group);
-        gaps.push_back(lagOf(gap, m_registry));
-    }
-    addLags(std::move(gaps));
+    addGaps(news.gaps);
     if (m_next.cluster.isWatching) {
         m_timelines.advance(liveNowMs());
     }
@@ -209,15 +203,6 @@ void Investigation::addHistory(std::vector<GroupEvent> history) {
     m_timelines.rebuild(events);
     m_areRowsStale = m_rows.take(events) || m_areRowsStale;
     m_areFindingsStale = true;
-}
-
-std::int64_t Investigation::commitsSinceMs(const std::string& group) const {
-    const PastRecordsStatus& history = m_next.cluster.history;
-    if (history.partitions == 0) {
-        return m_next.cluster.commitsSinceMs;
-    }
-    const auto since = history.commitsSinceMs.find(groupPartition(group, history.partitions));
-    return since != history.commitsSinceMs.end() ? since->second : -1;
 }
 
 void Investigation::noteCompaction() {
@@ -255,8 +240,7 @@ void Investigation::takeFileChunk(KeptGroupsPiece chunk) {
         for (const LoggedProblem& problem : chunk.loggedProblems) {
             countLogged(problem);
         }
-        fold(std::move(chunk.events));
-        addOffsets(chunk.offsets);
+        replayReadings(std::move(chunk.events), chunk.offsets);
     }
     publish();
 }
@@ -344,68 +328,6 @@ void Investigation::noteRefusals(const std::vector<GroupEvent>& events) {
     }
 }
 
-void Investigation::addOffsets(const std::vector<TimedOffsets>& rounds) {
-    std::vector<GroupLag> superseded;
-    for (const TimedOffsets& round : rounds) {
-        m_analysis.observeBrokers(round);
-        m_next.firstReadingMs = std::min(m_next.firstReadingMs, round.timeMs);
-        // Half of the commits would date the others wrongly.
-        if (!m_next.cluster.isCatchingUp) {
-            m_lag.addReading(round, commitsSinceMs(round.offsets.group));
-        }
-        if (auto past = m_setup.goal == Goal::Views ? m_lag.pastLags(round) : std::vector<GroupLag>(); !past.empty()) {
-            m_pastLags[round.offsets.group] = std::move(past);
-        }
-        if (const auto [known, isFirst] = m_readings.try_emplace(round.offsets.group, round); !isFirst) {
-            superseded.push_back(lagOf(std::exchange(known->second, round), m_registry));
-        }
-    }
-    addLags(std::move(superseded));
-}
-
-void Investigation::judgeReadings() {
-    static const auto kUnknownGroup = std::make_shared<const TimelineSnapshot>();
-    std::vector<GroupLag> lags;
-    for (const auto& [group, reading] : std::exchange(m_readings, {})) {
-        GroupLag& lag = lags.emplace_back(lagOf(reading, m_registry));
-        if (m_next.cluster.isCatchingUp) {
-            continue;
-        }
-        const auto position = m_positions.find(group);
-        const SharedTimeline timeline =
-            position != m_positions.end() ? m_next.timelines[position->second] : kUnknownGroup;
-        lag.status = m_lag.judge(reading, *timeline);
-        if (timeline->type == GroupType::Share) {
-            m_analysis.addShareDrops(lag, m_next.cluster.shareStateProblem);
-        }
-        m_analysis.setLag(lag);
-        if (const SharedTimeline corrected = m_lag.corrected(timeline); corrected != timeline) {
-            setTimeline(corrected);
-            std::vector<SharedTimeline>& changed = m_next.news.changed;
-            std::erase(changed, timeline);
-            changed.insert(std::ranges::lower_bound(changed, group, {}, &TimelineSnapshot::group), corrected);
-        }
-        m_areFindingsStale = true;
-    }
-    addLags(std::move(lags));
-}
-
-void Investigation::addLags(std::vector<GroupLag> lags) {
-    if (lags.empty()) {
-        return;
-    }
-    auto histories = m_next.lags ? *m_next.lags : std::map<std::string, LagHistory>();
-    for (GroupLag& lag : lags) {
-        addLag(histories, lag);
-        if (auto past = m_pastLags.extract(lag.group)) {
-            std::ranges::move(addPastLags(histories[lag.group], std::move(past.mapped())),
-                              std::back_inserter(m_next.newLags));
-        }
-        m_next.newLags.push_back(std::move(lag));
-    }
-    m_next.lags = std::make_shared<const std::map<std::string, LagHistory>>(std::move(histories));
-}
-
 const SharedSnapshot& Investigation::finish() {
     while (m_sources.store != nullptr && m_sources.cluster == nullptr && step(std::chrono::milliseconds(0))) {
     }
@@ -447,6 +369,7 @@ void Investigation::countUnobserved() {
 void Investigation::restore(const SavedConclusions& saved) {
     takeTimelines({saved.timelinesWith(m_next.timelinesByName()), {}});
     addLags(saved.view().lags);
+    m_next.brokersKnown = saved.view().brokersKnown;
     std::vector<Finding> findings = saved.findingsWith(*m_next.findings);
     std::erase_if(findings, [&period = m_setup.options.period](const Finding& one) {
         return !period.overlaps(one.firstMs, one.episodes.empty() ? one.timeMs : one.episodes.back().toMs);

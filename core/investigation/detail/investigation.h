@@ -3,6 +3,7 @@
 #include "core/findings/finding_analysis.h"
 #include "core/investigation/detail/investigation_snapshot.h"
 #include "core/investigation/detail/live_events.h"
+#include "core/investigation/detail/reading_periods.h"
 #include "core/investigation/detail/saved_conclusions.h"
 #include "core/investigation/detail/source_files.h"
 #include "core/investigation/investigate_files.h"
@@ -79,11 +80,14 @@ private:
     void noteCompaction();
     void noteRefusals(const std::vector<GroupEvent>& events);
     void addLags(std::vector<GroupLag> lags);
+    void replayReadings(std::vector<GroupEvent> events, const std::vector<TimedOffsets>& readings);
     void judgeReadings();
     bool isWanted(const std::string& group) const;
     void countUnobserved();
     void noteTime(std::int64_t timeMs);
-    void addOffsets(const std::vector<TimedOffsets>& rounds);
+    void addReading(const TimedOffsets& reading, std::vector<GroupLag>& superseded);
+    void addOffsets(const std::vector<TimedOffsets>& readings);
+    void addGaps(const std::vector<TimedOffsets>& gaps);
     bool readsOnlyEvidence() const { return m_saved && m_sources.files.saved != nullptr; }
     void restore(const SavedConclusions& saved);
     void takeTimelines(TimelineNews news);
@@ -106,6 +110,7 @@ private:
     LagAnalysis m_lag;
     std::map<std::string, TimedOffsets> m_readings;           // the latest of each group, until it is judged
     std::map<std::string, std::vector<GroupLag>> m_pastLags;  // until their group has a history
+    ReadingPeriods m_readingPeriods;
     LiveEvents m_liveEvents;
     GroupRows m_rows;
     std::map<std::string, std::size_t> m_positions;  // in the snapshot's timelines

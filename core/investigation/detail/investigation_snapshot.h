@@ -36,11 +36,11 @@ struct InvestigationSnapshot {
     std::shared_ptr<const GroupSettings> settings;                  // null: none are known
     FilesStatus files;
     ClusterStatus cluster;
-    std::int64_t lastMs = 0;                    // of the latest event
-    std::int64_t firstReadingMs = kStillGoing;  // of any lag; each reading shows whether a broker is missing
-    std::uint64_t omittedEvents = 0;            // of groups beyond TimelineSet::kMost
-    std::uint64_t missedExchanges = 0;          // that the store evicted before they were analysed
-    bool hasOmittedFindings = false;            // beyond FindingTallies::kMaxTallies
+    std::int64_t lastMs = 0;             // of the latest event
+    std::vector<LaneSpan> brokersKnown;  // see ReadingPeriods
+    std::uint64_t omittedEvents = 0;     // of groups beyond TimelineSet::kMost
+    std::uint64_t missedExchanges = 0;   // that the store evicted before they were analysed
+    bool hasOmittedFindings = false;     // beyond FindingTallies::kMaxTallies
     bool isFinished = false;
 
     // Since the previous snapshot.

@@ -9,6 +9,7 @@ void addLag(std::map<std::string, LagHistory>& histories, const GroupLag& lag) {
     if (!history.empty()) {
         history.changeBack().partitions = nullptr;
         history.changeBack().status = nullptr;
+        history.changeBack().episodes = nullptr;
     }
     history.push_back(lag);
     if (history.size() > kMaxLags + kDroppedAtOnce) {

@@ -1,6 +1,7 @@
 #include "core/lag/detail/lag_analysis.h"
 
 #include "core/base/saturated.h"
+#include "core/groups/detail/lag_episodes.h"
 #include "core/groups/timeline_set.h"
 
 namespace brokerscope {
@@ -11,6 +12,13 @@ constexpr std::size_t kMaxSeriesPoints = 2'000'000;  // of each kind of series
 constexpr std::int64_t kRebuiltMs = 3'600'000;
 constexpr std::int64_t kRebuiltStepMs = 60'000;
 static_assert(kRebuiltStepMs % OffsetSeries::kResolutionMs == 0);
+
+void addPause(RecordedCommits& commits, const CommitPause& pause) {
+    constexpr std::size_t kMaxPauses = 4;  // two may have ended with a reset
+    std::vector<CommitPause>& pauses = commits.pauses;
+    pauses.insert(std::ranges::upper_bound(pauses, pause.lengthMs(), std::greater(), &CommitPause::lengthMs), pause);
+    pauses.resize(std::min(pauses.size(), kMaxPauses));
+}
 
 // -1: unknown.
 std::int64_t pastLag(const GroupOffsets& offsets, const GroupHistory& history, std::int64_t timeMs) {
@@ -92,6 +100,9 @@ void LagAnalysis::addEvents(std::span<const GroupEvent> events, std::optional<st
         if (MemberTimeouts::isStatedBy(event) && m_timeouts.size() < TimelineSet::kMost) {
             m_timeouts[event.group].take(event);
         }
+        if (endsLostRecords(event)) {
+            dropCommits(event.group);  // the gap would look like a pause
+        }
         const std::int64_t writtenMs = saturatedDifference(event.timeMs, event.clockBehindMs);
         if (event.evidence.source != EventSource::Offsets || !isPlausibleTime(writtenMs)) {
             continue;
@@ -115,9 +126,8 @@ void LagAnalysis::addCommit(const GroupEvent& event, const OffsetsCommitted& com
     RecordedCommits& commits = group.commits;
     if (commits.firstMs < 0) {
         commits.firstMs = writtenMs;
-    } else if (writtenMs - commits.lastMs > commits.longestPauseMs && commits.lastMs >= event.completeSinceMs) {
-        commits.longestPauseMs = writtenMs - commits.lastMs;
-        commits.resumedMs = writtenMs;
+    } else if (writtenMs > commits.lastMs && commits.lastMs >= event.completeSinceMs) {
+        addPause(commits, {.fromMs = commits.lastMs, .toMs = writtenMs});
     }
     commits.lastMs = writtenMs;
     commits.shiftMs = event.clockBehindMs;
@@ -186,8 +196,7 @@ std::shared_ptr<const LagStatus> LagAnalysis::judge(const TimedOffsets& reading,
     const auto complete = m_completeSinceMs.find(history.commits.partition);
     history.commits.isCompacted = complete != m_completeSinceMs.end() && complete->second >= history.commits.firstMs;
     settleDepartures(timeline, history, m_departures[offsets.group]);
-    ClockOffset clock = m_clock.offset(history.commits.shiftMs);
-    clock.aheadMs = std::min(clock.aheadMs, history.commits.maxAheadMs);
+    const ClockOffset clock = clockOf(history);
     auto status = std::make_shared<LagStatus>(judgeLag(reading, history, timeline, clock));
     if (std::ranges::any_of(status->partitions, [](const auto& one) { return one.pendingMs >= kMinBehindMs; })) {
         history.heldUntilMs = reading.timeMs;
@@ -197,6 +206,28 @@ std::shared_ptr<const LagStatus> LagAnalysis::judge(const TimedOffsets& reading,
     const std::int64_t aheadMs = clock.isKnown ? clock.aheadMs - history.commits.shiftMs : 0;
     status->silentMembers = silentMembers(timeline, reading, *status, aheadMs, timeouts);
     return status;
+}
+
+ClockOffset LagAnalysis::clockOf(const GroupHistory& history) const {
+    ClockOffset clock = m_clock.offset(history.commits.shiftMs);
+    clock.aheadMs = std::min(clock.aheadMs, history.commits.maxAheadMs);
+    return clock;
+}
+
+void LagAnalysis::addEpisodes(GroupLag& lag) {
+    const auto found = m_groups.find(lag.group);
+    if (found == m_groups.end()) {
+        return;
+    }
+    GroupHistory& history = found->second;
+    const auto commitEnd = [&history, aheadMs = clockOf(history).aheadMs](const LagEpisode::Part& part) {
+        const OffsetSeries& commits = history.of(part.topic, part.partition).recorded();
+        const OffsetPoint point = commits.at(part.toMs - aheadMs);
+        const bool hasEnded = point.offset == part.committed && point.timeMs < commits.last().timeMs;
+        return hasEnded ? point.untilMs + aheadMs : -1;
+    };
+    history.episodes = withReading(history.episodes, lag, commitEnd);
+    lag.episodes = history.episodes;
 }
 
 std::vector<GroupLag> LagAnalysis::pastLags(const TimedOffsets& reading) const {

@@ -28,6 +28,8 @@ public:
 
     // These are about the group's latest reading. Null: its offsets could not be read.
     std::shared_ptr<const LagStatus> judge(const TimedOffsets& reading, const TimelineSnapshot& timeline);
+    // Gives that reading with its verdicts, or a gap, the group's episodes up to it.
+    void addEpisodes(GroupLag& lag);
     // Its lag at those of pastLagTimes() that were probed, ascending.
     std::vector<GroupLag> pastLags(const TimedOffsets& reading) const;
 
@@ -38,6 +40,7 @@ public:
 
 private:
     void addCommit(const GroupEvent& event, const OffsetsCommitted& commit, std::int64_t writtenMs);
+    ClockOffset clockOf(const GroupHistory& history) const;
     OffsetHistory* historyOf(GroupHistory& group, const std::string& topic, std::int32_t partition);  // null: too many
 
     std::map<std::string, GroupHistory> m_groups;

@@ -2,6 +2,7 @@
 
 #include "core/base/detail/rounded_duration.h"
 #include "core/groups/detail/group_tasks.h"
+#include "core/groups/detail/lag_episodes.h"
 #include "core/groups/member_names.h"
 #include "core/internal_topics/group_type.h"
 #include "core/lag/detail/lag_trend.h"
@@ -41,6 +42,19 @@ struct JudgedPartition {
     }
 };
 
+// The commits at which partitions are stuck, as far as earlier readings show.
+std::map<TopicAndPartition, std::int64_t> stuckOffsets(const LagEpisodes* episodes) {
+    std::map<TopicAndPartition, std::int64_t> offsets;
+    for (std::size_t at = 0; episodes != nullptr && at < episodes->list.size(); ++at) {
+        for (const LagEpisode::Part& part : episodes->list[at].parts) {
+            if (part.isOpen && episodes->list[at].state == LagState::Stuck) {
+                offsets[{part.topic, part.partition}] = part.committed;
+            }
+        }
+    }
+    return offsets;
+}
+
 class LagJudge {
 public:
     LagJudge(const TimedOffsets& reading, const GroupHistory& history, const TimelineSnapshot& timeline,
@@ -54,6 +68,7 @@ public:
 
     LagStatus run() {
         surveyCommits();
+        m_stuckOffsets = stuckOffsets(m_history.episodes.get());
         std::map<MemberIndex, std::vector<std::size_t>> byOwner;
         for (std::size_t at = 0; at < m_offsets.partitions.size(); ++at) {
             const PartitionOffsets& offsets = m_offsets.partitions[at];
@@ -81,6 +96,10 @@ private:
         const std::int64_t overdueMs = ProgressSeries{.intervalMs = m_groupIntervalMs}.overdueMs(kMinBehindMs);
         m_isAssignOnly =
             m_timeline.lanes.members.empty() && m_groupIntervalMs >= 0 && m_nowMs - m_lastCommitMs < overdueMs;
+        const RecordedCommits& commits = m_history.commits;
+        const bool mayBeRunning = m_groupIntervalMs < 0 && commits.lastMs - commits.firstMs >= kMinRunMs &&
+                                  m_nowMs - m_lastCommitMs < 2 * usualPauseMs();
+        m_status.commitsOnly = m_isAssignOnly || (m_timeline.lanes.members.empty() && mayBeRunning);
         // The timeline moves earlier records only if they lie in our future, and only as far as it must.
         const std::int64_t pastShiftMs = m_clock.aheadMs - std::min<std::int64_t>(0, m_history.commits.shiftMs);
         m_activity = m_isAssignOnly ? std::vector<ActivePeriod>(1)
@@ -107,7 +126,8 @@ private:
             return !hasCommitted || m_nowMs - commitMs >= series.overdueMs(kMinStuckRecordMs);
         }
         const std::int64_t firstCommitMs = std::max(kMinStuckRecordMs, series.intervalMs) + kMinStillMs;
-        return !hasCommitted && series.ownedSinceMs() > 0 && m_nowMs - series.ownedSinceMs() >= firstCommitMs;
+        const auto firstOwner = std::ranges::lower_bound(series.owners, commitMs, {}, &OwnerChange::timeMs);
+        return firstOwner != series.owners.end() && m_nowMs - firstOwner->timeMs >= firstCommitMs;
     }
 
     void judgeOwner(MemberIndex owner, const std::vector<std::size_t>& positions) {
@@ -124,6 +144,9 @@ private:
                 one.owners = std::move(changes->second);
             }
             one.isRestoring = isRestoring(offsets, one, owner);
+            one.hasOwner = owner != MemberIndex::None || m_isAssignOnly;
+            const auto stuck = m_stuckOffsets.find({offsets.topic, offsets.partition});
+            one.wasStuck = stuck != m_stuckOffsets.end() && stuck->second == offsets.position();
         }
         const std::vector<ProgressVerdict> verdicts = judgeProgress(series, m_activity, m_nowMs);
         const std::shared_ptr<const PendingCommit> pendingOfOwner = oldestPendingCommit(positions);
@@ -338,10 +361,13 @@ private:
     void judgeUnread(const JudgedPartition& one) {
         const Progress progress = one.measured.progress;
         // A share group's start offset is stored only now and then.
-        const bool isStuck = progress == Progress::Stuck && m_timeline.type != GroupType::Share;
+        bool isStuck = progress == Progress::Stuck && m_timeline.type != GroupType::Share;
         // Commits of long ago may seem recent while the clocks are not compared.
         const bool isDated = m_clock.isKnown || one.history.polled().hasChanged();
         const bool keepsFailing = isStuck && one.measured.failedStarts > 1;
+        // A task that has moved is late with its first commit before it may count as restoring.
+        const bool hasMoved = one.series.ownedSinceMs() > one.history.lastCommitMs(m_clock) && !taskName(one).empty();
+        isStuck = isStuck && (keepsFailing || one.series.wasStuck || !hasMoved);
         if (one.series.isRestoring && (one.restore.isBehind() || (progress != Progress::Current && !keepsFailing))) {
             concludeRestoring(one);
         } else if (progress == Progress::Current) {
@@ -455,12 +481,24 @@ private:
     }
 
     // A reset is a commit too, but no sign that the consumers come back after a pause.
-    bool didResetEndPause() const {
-        const std::int64_t resumedMs = m_history.commits.resumedMs + m_history.commits.shiftMs;
+    bool didResetEnd(const CommitPause& pause) const {
+        const std::int64_t resumedMs = pause.toMs + m_history.commits.shiftMs;
         return std::ranges::any_of(m_timeline.lanes.marks, [resumedMs](const LaneMark& mark) {
             const bool isReset = mark.kind == LaneMark::Kind::OffsetReset || mark.kind == LaneMark::Kind::OffsetsSet;
             return isReset && mark.timeMs >= resumedMs - kMaxMarkDelayMs && mark.timeMs <= resumedMs + kMaxMarkDelayMs;
         });
+    }
+
+    // The longest that the group has made twice. A job that only commits, and has done so twice, has just one.
+    std::int64_t usualPauseMs() const {
+        const std::vector<CommitPause>& pauses = m_history.commits.pauses;
+        std::size_t needed = pauses.size() == 1 && m_timeline.lanes.members.empty() ? 1 : 2;
+        for (const CommitPause& pause : pauses) {
+            if (!didResetEnd(pause) && --needed == 0) {
+                return pause.lengthMs();
+            }
+        }
+        return 0;
     }
 
     void judgeWithoutMembers(const JudgedPartition& one) {
@@ -476,7 +514,7 @@ private:
         const std::int64_t silentMs = std::max<std::int64_t>(0, m_nowMs - m_lastCommitMs);
         const std::string since = fmt::format("no members, and the last commit was {}{} ago",
                                               m_clock.isKnown ? "" : "at least ", roundedDuration(silentMs));
-        if (silentMs < 2 * commits.longestPauseMs && !didResetEndPause()) {
+        if (silentMs < 2 * usualPauseMs()) {
             one.conclude(m_clock.isKnown ? LagState::Ok : LagState::Inactive, since + "; it has paused before");
             return;
         }
@@ -486,6 +524,11 @@ private:
             hasRun && silentMs >= kMinSilentOwnerMs && !m_offsets.group.starts_with(kConsoleGroupPrefix);
         const bool hasWaited = one.measured.waitedMs >= kMinSilentOwnerMs;
         one.conclude(mayHaveStopped && hasWaited ? LagState::Stopped : LagState::Inactive, since);
+        if (!m_activity.empty() && m_activity.back().toMs <= m_nowMs &&
+            m_nowMs - m_activity.back().toMs <= std::max(one.status.stalledMs, one.measured.maxWaitedMs)) {
+            one.status.stalledMs = m_nowMs - m_activity.back().toMs;
+            one.status.isStallOlder = false;
+        }
         m_status.needs.readings =
             m_status.needs.readings || (mayHaveStopped && one.measured.maxWaitedMs < 0 && !hasWaited);
     }
@@ -506,6 +549,9 @@ private:
         } else if (one.measured.wasStalled) {
             one.status.pause = pause;
             one.status.movedTask = one.measured.wasStallOfNewOwner ? taskName(one) : std::string();
+        } else if (one.measured.wasStopped) {
+            one.status.pause = pause;
+            one.status.wasStopped = true;
         } else if (one.history.tracksArrival() && pause->fromMs < one.series.measuredSinceMs) {
             // Rounded, so that partitions share a look-up.
             const std::int64_t middleMs = pause->fromMs + pause->lengthMs() / 2;
@@ -521,6 +567,7 @@ private:
     PartitionOwners m_group;
     std::vector<ActivePeriod> m_activity;
     std::map<TopicAndPartition, std::vector<OwnerChange>> m_ownerChanges;
+    std::map<TopicAndPartition, std::int64_t> m_stuckOffsets;
     std::int64_t m_groupIntervalMs = -1;
     std::int64_t m_lastCommitMs = -1;
     std::map<std::string, std::int64_t> m_topicCommitsMs;  // the last one; 0: none was seen

@@ -59,12 +59,11 @@ private:
 struct RecordedCommits {
     std::int64_t firstMs = -1;
     std::int64_t lastMs = -1;
-    std::int64_t longestPauseMs = 0;      // between two commits
-    std::int64_t resumedMs = -1;          // the end of that pause
-    std::int64_t sinceMs = -1;            // none since then is missing; -1: any may be
-    std::int64_t shiftMs = 0;             // what the timeline adds to these times
-    std::int64_t maxAheadMs = INT64_MAX;  // our clock, of that one: a record is seen after it is written
-    std::int32_t partition = -1;          // of __consumer_offsets
+    std::vector<CommitPause> pauses = {};  // the longest few between two commits, the longest first; without offsets
+    std::int64_t sinceMs = -1;             // none since then is missing; -1: any may be
+    std::int64_t shiftMs = 0;              // what the timeline adds to these times
+    std::int64_t maxAheadMs = INT64_MAX;   // our clock, of that one: a record is seen after it is written
+    std::int32_t partition = -1;           // of __consumer_offsets
     bool isCompacted = false;
 };
 
@@ -73,6 +72,7 @@ struct GroupHistory {
     RecordedCommits commits = {};
     std::int64_t firstReadingMs = -1;
     std::int64_t heldUntilMs = -1;  // the last reading in which a transaction had held a commit for long
+    std::shared_ptr<const LagEpisodes> episodes = {};  // null: none
 
     const OffsetHistory& of(const std::string& topic, std::int32_t partition) const;  // an empty one if it has none
 };

@@ -157,6 +157,17 @@ private:
         return pauses.unusualMs();
     }
 
+    // The time of all owners in a period. That of the first counts only if it was long: a member that was killed keeps
+    // its partitions for a session, and that says nothing about its successor.
+    std::int64_t ownersMs(const ProgressSeries& series, std::int64_t fromMs, std::int64_t toMs) const {
+        const auto next = std::ranges::upper_bound(series.owners, fromMs, {}, &OwnerChange::timeMs);
+        if (next == series.owners.end() || next->timeMs >= toMs ||
+            activeMs(fromMs, next->timeMs) >= series.overdueMs(kMinSilentOwnerMs)) {
+            return activeMs(fromMs, toMs);
+        }
+        return activeMs(next->timeMs, toMs);
+    }
+
     bool isStuck(const ProgressSeries& series, const ProgressVerdict& verdict) const {
         if (verdict.waitedMs < series.overdueMs(kMinStuckRecordMs)) {
             return false;
@@ -165,7 +176,10 @@ private:
         if (verdict.failedStarts >= kMinFailedStarts && (series.isSuspect || m_advancedMs <= sinceMs)) {
             return verdict.stalledMs >= kMinStuckRecordMs;
         }
-        const std::int64_t attendedMs = activeMs(std::max(sinceMs, series.ownedSinceMs()), m_nowMs);
+        if (series.wasStuck && (series.ownedSinceMs() > sinceMs || !series.hasOwner)) {
+            return true;
+        }
+        const std::int64_t attendedMs = ownersMs(series, sinceMs, m_nowMs);
         if (m_isBusy || (!series.isSuspect && attendedMs < unusualWaitMs(series))) {
             return false;
         }
@@ -215,6 +229,19 @@ private:
         return verdict.isBehind && m_trend.keepsUp ? Progress::KeepingUp : Progress::Undecided;
     }
 
+    // The longest time without consumers in a pause, between two with them.
+    ActivePeriod longestAbsence(const CommitPause& pause) const {
+        ActivePeriod longest{.toMs = 0};
+        for (std::size_t at = 1; at < m_activity.size(); ++at) {
+            const ActivePeriod absence{.fromMs = std::max(m_activity[at - 1].toMs, pause.fromMs),
+                                       .toMs = std::min(m_activity[at].fromMs, pause.toMs)};
+            if (absence.toMs - absence.fromMs > longest.toMs - longest.fromMs) {
+                longest = absence;
+            }
+        }
+        return longest;
+    }
+
     void findPause(const ProgressSeries& series, ProgressVerdict& verdict) const {
         LongestPauses pauses = longestPauses(series.commits);
         pauses.secondMs = std::max(pauses.secondMs, firstWaitMs(series));
@@ -227,19 +254,22 @@ private:
         verdict.pause = pause;
         const std::int64_t waitingSinceMs = series.ends.firstAbove(pause.offset + 1).timeMs;
         const bool takesTurns = m_trend.isGrowing;
-        std::int64_t fromMs = pause.fromMs;
-        std::int64_t earlierOwnersMs = 0;  // the longest of them
-        for (const OwnerChange& owner : series.owners) {
-            if (owner.timeMs > fromMs && owner.timeMs < pause.toMs) {
-                earlierOwnersMs =
-                    std::max(earlierOwnersMs, activeMs(std::exchange(fromMs, owner.timeMs), owner.timeMs));
-            }
-        }
-        const std::int64_t lastOwnerMs = activeMs(fromMs, pause.toMs);
-        verdict.wasStallOfNewOwner = fromMs > pause.fromMs && lastOwnerMs > earlierOwnersMs;
-        verdict.wasStalled =
-            !takesTurns && waitingSinceMs >= 0 && std::max(earlierOwnersMs, lastOwnerMs) >= minMs &&
+        const auto nextOwner = std::ranges::upper_bound(series.owners, pause.fromMs, {}, &OwnerChange::timeMs);
+        const std::int64_t attendedMs = activeMs(pause.fromMs, pause.toMs);
+        verdict.wasStallOfNewOwner = nextOwner != series.owners.end() && nextOwner->timeMs < pause.toMs &&
+                                     2 * activeMs(nextOwner->timeMs, pause.toMs) > attendedMs;
+        const bool hadRecords =
+            waitingSinceMs >= 0 &&
             pause.toMs - waitingSinceMs >= series.overdueMs(std::max(kMinStuckRecordMs, pause.lengthMs() / 2));
+        const ActivePeriod absence = longestAbsence(pause);
+        const std::int64_t absentMs = absence.toMs - absence.fromMs;
+        verdict.wasStopped = hadRecords && absentMs >= std::max(kMinSilentOwnerMs, attendedMs) &&
+                             absence.toMs - waitingSinceMs >= kMinStuckRecordMs;
+        verdict.wasStalled =
+            !takesTurns && hadRecords && !verdict.wasStopped && ownersMs(series, pause.fromMs, pause.toMs) >= minMs;
+        if (verdict.wasStopped) {
+            verdict.pause = {pause.offset, pause.nextOffset, absence.fromMs, absence.toMs};
+        }
     }
 
     std::span<const ActivePeriod> m_activity;

@@ -32,6 +32,8 @@ struct ProgressSeries {
     std::int64_t risingIntervalMs = -1;
     std::vector<OwnerChange> owners = {};  // ascending
     bool isRestoring = false;              // it is not meant to advance yet
+    bool hasOwner = true;
+    bool wasStuck = false;  // at this offset, by an earlier verdict
 
     // The next record.
     std::int64_t unreadOffset = -1;  // -1: nothing waits
@@ -77,6 +79,7 @@ struct ProgressVerdict {
     std::optional<CommitPause> pause = {};
     bool wasStalled = false;
     bool wasStallOfNewOwner = false;
+    bool wasStopped = false;  // records waited, but there was no consumer; `pause` is then only that time
 };
 
 // The verdicts on the partitions of one consumer, whether their offsets come from polls, history or traffic. A slow

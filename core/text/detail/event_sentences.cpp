@@ -2,8 +2,10 @@
 
 #include "core/base/detail/rounded_duration.h"
 #include "core/base/saturated.h"
+#include "core/groups/detail/connect_delay.h"
 #include "core/groups/detail/departures.h"
 #include "core/groups/detail/group_activity.h"
+#include "core/groups/detail/lag_episodes.h"
 #include "core/groups/detail/rebalance_stall.h"
 #include "core/groups/member_names.h"
 #include "core/groups/undated_time.h"
@@ -25,12 +27,10 @@ constexpr std::int64_t kMaxMoveSpreadMs = 15'000;
 // A session runs from the last heartbeat, which may follow the last commit.
 constexpr std::int64_t kExpiryToleranceMs = 10'000;
 
+// Without its message.
 EventSentence rebalanceEvent(const TimelineSnapshot& timeline, std::size_t position) {
     const Rebalance& rebalance = timeline.rebalances[position];
-    EventSentence event{.fromMs = rebalance.span.fromMs,
-                        .toMs = rebalance.span.toMs,
-                        .message = rebalanceSentence(timeline, position),
-                        .isRoutine = true};
+    EventSentence event{.fromMs = rebalance.span.fromMs, .toMs = rebalance.span.toMs, .message = {}, .isRoutine = true};
     const auto failure = std::ranges::find_if(rebalance.triggers,
                                               [](const RebalanceTrigger& one) { return isFailure(shownReason(one)); });
     const auto stall = rebalanceStall(timeline, rebalance);
@@ -40,23 +40,28 @@ EventSentence rebalanceEvent(const TimelineSnapshot& timeline, std::size_t posit
     } else if (stall) {
         event.fromMs = std::min(event.fromMs, stall->fromMs);
     }
-    if (stall || failure != rebalance.triggers.end()) {
+    if (stall || failure != rebalance.triggers.end() || connectDelayAfter(timeline, position)) {
         event.severity = Severity::Warning;
         event.isRoutine = false;
     }
     return event;
 }
 
-void addRebalanceEvents(const TimelineSnapshot& timeline, std::size_t max, std::vector<EventSentence>& events) {
+void addRebalanceEvents(const TimelineSnapshot& timeline, const EventQuery& query, std::vector<EventSentence>& events) {
     const RebalanceList& all = timeline.rebalances;
-    for (std::size_t end = all.size(); end > 0 && events.size() < max; --end) {
+    const auto later =
+        std::ranges::upper_bound(all, query.untilMs, {}, [](const Rebalance& one) { return one.span.fromMs; });
+    for (auto end = static_cast<std::size_t>(later - all.begin()); end > 0 && events.size() < query.max; --end) {
         if (const auto replacement = replacementEndingAt(timeline, end - 1)) {
             events.push_back({.fromMs = all[replacement->first].span.fromMs,
                               .toMs = all[replacement->last].span.toMs,
                               .message = replacementSentence(timeline, *replacement)});
             end = replacement->first + 1;
         } else if (!all[end - 1].triggers.empty()) {
-            events.push_back(rebalanceEvent(timeline, end - 1));
+            if (EventSentence event = rebalanceEvent(timeline, end - 1); !(event.isRoutine && query.omitsRoutine)) {
+                event.message = rebalanceSentence(timeline, end - 1);
+                events.push_back(std::move(event));
+            }
         }
     }
 }
@@ -96,6 +101,7 @@ std::optional<EventSentence> markEvent(const TimelineSnapshot& timeline, const L
         case LaneMark::Kind::BackwardCommit:
             event.message = fmt::format("A commit went backwards: {}.", mark.words);
             event.memberId = memberName(timeline.lanes, mark.member);
+            event.isRoutine = true;  // mostly a retry that its successor overtook; a reset has a mark of its own
             return event;
         case LaneMark::Kind::OffsetReset:
             event.message = fmt::format("Offsets were reset: {}.", mark.words);
@@ -144,19 +150,15 @@ void addIncidentEvents(const TimelineSnapshot& timeline, std::vector<EventSenten
     }
 }
 
-// `worst` is the position of the one among `count` partitions in that state which has waited longest.
-std::string lagProblemSentence(const GroupLag& lag, std::size_t worst, std::size_t count) {
-    const PartitionVerdict& verdict = lag.status->partitions[worst];
-    const std::string name = partitionOfLag((*lag.partitions)[worst]);
+std::string ongoingSentence(const LagEpisode& episode) {
+    const LagEpisode::Part& worst = episode.longestPart();
+    const std::string name = worst.name();
+    const auto count = static_cast<std::size_t>(std::ranges::count_if(episode.parts, &LagEpisode::Part::isConfirmed));
     const std::string others = count > 1 ? fmt::format(" So far this affects {} partitions.", count) : "";
-    switch (verdict.state) {
+    switch (episode.state) {
         case LagState::Stuck:
-            return fmt::format("{} has been stuck at offset {} for {}.{}", name, verdict.unreadOffset,
-                               stallDurationText(verdict), others);
-        case LagState::Restoring:
-            return verdict.reason + (count > 1 ? ". Other tasks are restoring too." : ".");
-        case LagState::Dropping:
-            return fmt::format("Records of {} are dropped at the delivery limit.{}", name, others);
+            return fmt::format("{} has been stuck at offset {} for {}{}.{}", name, worst.unreadOffset,
+                               worst.isLowerBound ? "at least " : "", roundedDuration(worst.lengthMs()), others);
         case LagState::Blocked:
             return fmt::format("{} is blocked by an open transaction.{}", name, others);
         case LagState::Stopped:
@@ -170,28 +172,53 @@ std::string lagProblemSentence(const GroupLag& lag, std::size_t worst, std::size
     }
 }
 
-void addLagProblemEvents(const GroupLag& lag, std::vector<EventSentence>& events) {
-    const std::vector<PartitionVerdict>& verdicts = lag.status->partitions;
-    std::map<LagState, std::vector<std::size_t>> byState;
-    for (std::size_t at = 0; at < verdicts.size(); ++at) {
-        if (verdicts[at].state >= LagState::Restoring) {
-            byState[verdicts[at].state].push_back(at);
+void addEpisodeEvents(const GroupLag& lag, std::vector<EventSentence>& events) {
+    for (const LagEpisode& episode : episodesOf(lag)) {
+        EventSentence event{.fromMs = episode.fromMs(),
+                            .toMs = episode.toMs(),
+                            .message = episode.pastText() + '.',
+                            .severity = Severity::Warning};
+        if (episode.isOngoing()) {
+            event.toMs = kStillGoing;
+            event.message = ongoingSentence(episode);
+            event.severity = isLagUrgent(episode.state) ? Severity::Error : Severity::Warning;
+        } else if (episode.isOpen()) {
+            event.message += " Its end has not been seen.";
         }
+        events.push_back(std::move(event));
     }
-    for (const auto& [state, positions] : byState) {
-        const std::size_t worst =
-            std::ranges::max(positions, {}, [&](std::size_t at) { return verdicts[at].stalledMs; });
-        const std::int64_t stalledMs =
-            state == LagState::Growing || state == LagState::Dropping
-                ? 0
-                : std::max<std::int64_t>({verdicts[worst].stalledMs, verdicts[worst].pendingMs, 0});
-        events.push_back({.fromMs = saturatedDifference(lag.timeMs, stalledMs),
-                          .toMs = kStillGoing,
-                          .message = lagProblemSentence(lag, worst, positions.size()),
-                          .severity = isLagUrgent(state) ? Severity::Error : Severity::Warning});
-        if (!isLagProblem(state)) {
-            events.back().severity = Severity::Note;
+    if (!events.empty() && lag.episodes->omitted > 0) {
+        const std::int64_t firstMs = std::ranges::min(events, {}, &EventSentence::fromMs).fromMs;
+        events.push_back({.fromMs = firstMs,
+                          .toMs = firstMs,
+                          .message = fmt::format("Earlier problems of its lag that are no longer stored: {}.",
+                                                 lag.episodes->omitted)});
+    }
+}
+
+// The verdicts that have no episodes.
+void addPresentEvents(const GroupLag& lag, std::vector<EventSentence>& events) {
+    const std::vector<PartitionVerdict>& verdicts = lag.status->partitions;
+    for (const LagState state : {LagState::Restoring, LagState::Dropping}) {
+        const auto count = std::ranges::count(verdicts, state, &PartitionVerdict::state);
+        if (count == 0) {
+            continue;
         }
+        const auto worst = std::ranges::max_element(verdicts, {}, [state](const PartitionVerdict& one) {
+            return std::pair(one.state == state, one.stalledMs);
+        });
+        EventSentence event{.fromMs = lag.timeMs, .toMs = kStillGoing, .message = {}};
+        if (state == LagState::Restoring) {
+            event.fromMs = saturatedDifference(lag.timeMs, std::max<std::int64_t>(worst->stalledMs, 0));
+            event.message = worst->reason + (count > 1 ? ". Other tasks are restoring too." : ".");
+        } else {
+            event.severity = Severity::Warning;
+            event.message =
+                fmt::format("Records of {} are dropped at the delivery limit.{}",
+                            partitionOfLag((*lag.partitions)[static_cast<std::size_t>(worst - verdicts.begin())]),
+                            count > 1 ? fmt::format(" So far this affects {} partitions.", count) : "");
+        }
+        events.push_back(std::move(event));
     }
 }
 
@@ -249,20 +276,24 @@ void sortNewestFirst(std::vector<EventSentence>& events, std::size_t max) {
     events.resize(std::min(events.size(), max));
 }
 
-std::vector<EventSentence> timelineEvents(const TimelineSnapshot& timeline, std::size_t max) {
+std::vector<EventSentence> timelineEvents(const TimelineSnapshot& timeline, const EventQuery& query) {
     std::vector<EventSentence> events;
-    addRebalanceEvents(timeline, max, events);
+    addRebalanceEvents(timeline, query, events);
     addMarkEvents(timeline, events);
     addIncidentEvents(timeline, events);
-    sortNewestFirst(events, max);
+    std::erase_if(events, [&query](const EventSentence& event) {
+        return event.fromMs > query.untilMs || (query.omitsRoutine && event.isRoutine && !event.isCoordinatorMove);
+    });
+    sortNewestFirst(events, query.max);
     std::ranges::for_each(events, [&timeline](EventSentence& event) { event.group = timeline.group; });
     return events;
 }
 
 std::vector<EventSentence> lagEvents(const TimelineSnapshot& timeline, const GroupLag& lag) {
     std::vector<EventSentence> events;
+    addEpisodeEvents(lag, events);
     if (lag.status != nullptr && lag.partitions != nullptr) {
-        addLagProblemEvents(lag, events);
+        addPresentEvents(lag, events);
     }
     for (const SilentMember& silent : stillSilentMembers(timeline, lag)) {
         if (!silent.isStuck) {
@@ -281,7 +312,7 @@ std::vector<EventSentence> lagEvents(const TimelineSnapshot& timeline, const Gro
 
 std::vector<EventSentence> groupEvents(const TimelineSnapshot& timeline, const GroupLag& lag, std::size_t max) {
     std::vector<EventSentence> events = lagEvents(timeline, lag);
-    std::ranges::move(timelineEvents(timeline, max), std::back_inserter(events));
+    std::ranges::move(timelineEvents(timeline, {.max = max}), std::back_inserter(events));
     sortNewestFirst(events, max);
     return events;
 }

@@ -24,13 +24,20 @@ struct EventSentence {
     bool operator==(const EventSentence&) const = default;
 };
 
+// Which events of a timeline are wanted.
+struct EventQuery {
+    std::size_t max = SIZE_MAX;          // the latest
+    std::int64_t untilMs = kStillGoing;  // that began by then
+    bool omitsRoutine = false;           // other than moves of the coordinator
+};
+
 // All of these are newest first.
 
 // The latest `max` of a group. `lag` is its latest reading, or a gap.
 std::vector<EventSentence> groupEvents(const TimelineSnapshot& timeline, const GroupLag& lag,
                                        std::size_t max = SIZE_MAX);
 // Its two parts: what the timeline shows, and what the lag shows.
-std::vector<EventSentence> timelineEvents(const TimelineSnapshot& timeline, std::size_t max);
+std::vector<EventSentence> timelineEvents(const TimelineSnapshot& timeline, const EventQuery& query);
 std::vector<EventSentence> lagEvents(const TimelineSnapshot& timeline, const GroupLag& lag);
 // One for each episode of the findings about brokers, with what the groups did meanwhile.
 std::vector<EventSentence> brokerEvents(std::span<const Finding> findings, std::span<const SharedTimeline> timelines);

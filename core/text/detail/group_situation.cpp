@@ -1,5 +1,6 @@
 #include "core/text/detail/group_situation.h"
 
+#include "core/groups/detail/connect_delay.h"
 #include "core/groups/group_moment.h"
 #include "core/groups/member_names.h"
 
@@ -67,6 +68,10 @@ std::vector<std::string> groupSituation(const TimelineSnapshot& timeline, const 
         lines.push_back(
             fmt::format("Waits for warm-ups; next probe at {}. A task moves once its new instance has caught up.",
                         clockText(dueMs, options).substr(0, kClockWithoutMs)));
+    }
+    if (const auto delay = ongoingConnectDelay(timeline)) {
+        lines.push_back(delay->ongoingText(clockText(delay->dueMs, options).substr(0, kClockWithoutMs)) +
+                        ". Connect waits for the lost worker to return (scheduled.rebalance.max.delay.ms).");
     }
     if (const std::vector<std::string> warming = warmingTasks(timeline); !warming.empty()) {
         lines.push_back(fmt::format("Waits for warm-ups: {}. A task moves once its new instance has caught up.",

@@ -20,6 +20,7 @@ const std::string_view kOverviewStyle = R"css(<style>
 i.none, i.members, i.unknown, i.up { top: 38%; height: 24%; }
 i.unknown { background: repeating-linear-gradient(90deg, gray 0 1px, Canvas 1px 5px); }
 i.none, i.up { background: silver; } i.members { background: #8cc7a5; } i.stalled { background: crimson; }
+i.commit { background: seagreen; top: 30%; height: 40%; } i.growing { background: #e0a030; }
 i.silent { background: repeating-linear-gradient(135deg, #b26a00 0 2px, Canvas 2px 5px); }
 i.rebalance { background: CanvasText; top: 30%; height: 40%; } i.away { background: slategray; }
 .lane i.band { top: 0; height: 100%; background: rgba(128,128,128,.2); }
@@ -32,10 +33,11 @@ namespace {
 constexpr std::int64_t kAxisSteps = 1'000;  // one element for each step and kind bounds the size of a lane
 constexpr std::size_t kMaxOverviewEvents = 200;
 // By ActivitySpan::Kind.
-constexpr auto kActivityClasses =
-    std::to_array<std::string_view>({"none", "members", "unknown", "stalled", "silent", "rebalance"});
-constexpr auto kActivityNames = std::to_array<std::string_view>(
-    {"no members", "has members", "unknown", "stuck or unowned", "member silent", "rebalance"});
+constexpr auto kActivityClasses = std::to_array<std::string_view>(
+    {"none", "members", "commit", "unknown", "growing", "stalled", "silent", "rebalance"});
+constexpr auto kActivityNames =
+    std::to_array<std::string_view>({"no members", "has members", "commit", "unknown", "lag growing",
+                                     "stuck or unowned", "member silent", "rebalance"});
 
 struct HtmlAxis {
     std::int64_t fromMs = INT64_MAX;
@@ -114,7 +116,7 @@ std::string eventsHtml(std::span<const EventSentence> events, bool namesGroups) 
 }
 
 std::string overviewHtml(std::span<const HtmlLane> lanes, std::vector<EventSentence> brokers,
-                         std::int64_t brokersKnownMs) {
+                         std::span<const LaneSpan> brokersKnown) {
     HtmlAxis axis;
     std::vector<EventSentence> events;
     for (const auto& [timeline, lag] : lanes) {
@@ -122,7 +124,9 @@ std::string overviewHtml(std::span<const HtmlLane> lanes, std::vector<EventSente
             axis = {.fromMs = std::min(axis.fromMs, timeline->firstMs),
                     .toMs = std::max({axis.toMs, timeline->lastMs, lag.timeMs})};
         }
-        std::ranges::move(groupEvents(*timeline, lag, kMaxOverviewEvents), std::back_inserter(events));
+        std::ranges::move(lagEvents(*timeline, lag), std::back_inserter(events));
+        std::ranges::move(timelineEvents(*timeline, {.max = kMaxOverviewEvents, .omitsRoutine = true}),
+                          std::back_inserter(events));
     }
     if (axis.toMs <= axis.fromMs) {
         return {};
@@ -132,8 +136,8 @@ std::string overviewHtml(std::span<const HtmlLane> lanes, std::vector<EventSente
     std::erase_if(events, std::mem_fn(&EventSentence::isRoutine));
     std::ranges::copy(brokers, std::back_inserter(events));
     std::string brokerBars = axis.bar("unknown", axis.fromMs, axis.toMs);
-    if (brokersKnownMs < axis.toMs) {
-        brokerBars += axis.bar("up", brokersKnownMs, axis.toMs);
+    for (const LaneSpan& known : brokersKnown) {
+        brokerBars += axis.bar("up", known.fromMs, known.toMs);
     }
     std::string bands;
     for (const EventSentence& event : brokers) {

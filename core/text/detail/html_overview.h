@@ -16,9 +16,9 @@ struct HtmlLane {
 extern const std::string_view kOverviewStyle;  // CSS
 
 // A lane for the brokers, one for each group in that order, and the events that are not routine. The brokers are known
-// from `brokersKnownMs` on. Empty: no group has times.
+// in those periods. Empty: no group has times.
 std::string overviewHtml(std::span<const HtmlLane> lanes, std::vector<EventSentence> brokers,
-                         std::int64_t brokersKnownMs);
+                         std::span<const LaneSpan> brokersKnown);
 // A table; empty if there are none.
 std::string eventsHtml(std::span<const EventSentence> events, bool namesGroups);
 

@@ -183,7 +183,7 @@ std::string groupsHtml(const HtmlReport& report) {
         lanes.push_back({.timeline = timeline, .lag = lag != report.lags.end() ? lag->second : GroupLag()});
     }
     if (lanes.size() > 1) {
-        html += overviewHtml(lanes, brokerEvents(report.findings, groups), report.brokersKnownMs);
+        html += overviewHtml(lanes, brokerEvents(report.findings, groups), report.brokersKnown);
     }
     for (const auto& [timeline, lag] : lanes) {
         html += groupHeadHtml(*timeline, report) + eventsHtml(groupEvents(*timeline, lag, kMaxHtmlEvents), false) +

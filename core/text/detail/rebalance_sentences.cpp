@@ -1,6 +1,7 @@
 #include "core/text/detail/rebalance_sentences.h"
 
 #include "core/base/detail/rounded_duration.h"
+#include "core/groups/detail/connect_delay.h"
 #include "core/groups/detail/departures.h"
 #include "core/groups/detail/rebalance_stall.h"
 #include "core/groups/member_names.h"
@@ -146,7 +147,7 @@ std::string unreadSentence(const TimelineSnapshot& timeline, const Rebalance& re
             unreadMs = std::max(unreadMs, incident.timeMs - incident.silentSinceMs);
         }
     }
-    if (count == 0 || timeline.type == GroupType::Share || timeline.protocolType == "connect") {
+    if (count == 0 || timeline.type == GroupType::Share) {
         return {};
     }
     const std::string subject = countLabel(count, GroupTasks(timeline).noun()) + (count == 1 ? " was" : " were");
@@ -233,6 +234,35 @@ std::optional<std::ptrdiff_t> replacementStep(const Rebalance& rebalance, std::s
     return growth;
 }
 
+// What Connect did with its connectors and tasks.
+std::string connectSentence(const TimelineSnapshot& timeline, std::size_t position, std::string cause) {
+    const Rebalance& rebalance = timeline.rebalances[position];
+    const auto earlier = position > 0 ? connectDelayAfter(timeline, position - 1) : std::nullopt;
+    const auto delay = connectDelayAfter(timeline, position);
+    if (earlier && !delay && rebalance.triggers.front().reason == GroupReason::Rejoined) {
+        cause = "The scheduled delay ended (inferred)";
+    }
+    if (delay && delay->toMs != kStillGoing) {
+        return fmt::format("{}. {}.", cause, delay->pastText());
+    }
+    if (delay) {
+        return fmt::format("{}. {}.", cause,
+                           delay->ongoingText("a delay of " + roundedDuration(delay->dueMs - delay->fromMs) + " ends"));
+    }
+    ConnectWork assigned;
+    ConnectWork revoked;
+    for (const MovedPartition& move : rebalance.moved) {
+        ConnectWork& work = move.to == MemberIndex::None ? revoked : assigned;
+        work.add(timeline.lanes.partitions[static_cast<std::size_t>(move.partition)].partition);
+    }
+    for (const auto& [work, verb] : {std::pair(revoked, "revoked"), std::pair(assigned, "assigned")}) {
+        if (work.total() > 0) {
+            cause += fmt::format(". {} {} {}", work.text(), work.total() == 1 ? "was" : "were", verb);
+        }
+    }
+    return cause + '.';
+}
+
 }  // namespace
 
 // From the end, because the members that a deployment removes may have joined just before it.
@@ -248,7 +278,7 @@ std::optional<Replacement> replacementEndingAt(const TimelineSnapshot& timeline,
         const std::size_t changesBefore = joins + departed.size();
         const auto growth = replacementStep(all[at], departed, joins);
         if (!isClose || !growth || all[at].span.toMs == kStillGoing || joins + departed.size() == 0 ||
-            isEmptyAfter(timeline, all[at]) || rebalanceStall(timeline, all[at])) {
+            isEmptyAfter(timeline, all[at]) || rebalanceStall(timeline, all[at]) || connectDelayAfter(timeline, at)) {
             break;
         }
         surplus += *growth;
@@ -288,6 +318,9 @@ std::string rebalanceSentence(const TimelineSnapshot& timeline, std::size_t posi
     if (isEmptyAfter(timeline, rebalance)) {
         return cause + ". The group became empty.";
     }
+    if (timeline.protocolType == "connect") {
+        return connectSentence(timeline, position, cause);
+    }
     if (const std::string unread = unreadSentence(timeline, rebalance); !unread.empty()) {
         return fmt::format("{}. {}", cause, unread);
     }
@@ -322,7 +355,10 @@ std::vector<std::string> rebalanceCaptions(const TimelineSnapshot& timeline, std
     const std::string causes = fmt::format("{}", fmt::join(named, ", "));
     const std::size_t movedCount = movedPartitions(timeline, rebalances);
     const bool isAtLeast = std::ranges::any_of(rebalances, hasUnknownMoves);
-    const std::string moved = isAtLeast && movedCount == 0 ? "" : " · " + movedLabel(movedCount, isAtLeast);
+    std::string moved = isAtLeast && movedCount == 0 ? "" : " · " + movedLabel(movedCount, isAtLeast);
+    if (const auto delay = connectDelayAfter(timeline, last)) {
+        moved = fmt::format(" · {} without a worker", delay->work.total());
+    }
     const bool hasFailure = isFailure(groups.front().reason);
     if (first == last) {
         const Rebalance& only = rebalances.front();

@@ -6,6 +6,8 @@
 #include "core/net/connection.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/error_codes.h"
+#include "core/workbench/groups/detail/byte_budget.h"
+#include "core/workbench/groups/detail/missed_records.h"
 #include "core/workbench/workbench.h"
 
 #include <set>
@@ -19,8 +21,8 @@ constexpr std::size_t kMostEvents = 20'000;
 constexpr std::int64_t kConfigsMs = 60'000;
 // By how much clocks of brokers may be behind.
 constexpr std::int64_t kClockMarginMs = 60'000;
-// What is refused ends with the first.
-constexpr std::uint64_t kAnswersOfGoodReading = 2;
+// The first response after a gap shows how much was missed, and must not exceed the budget itself.
+constexpr std::int32_t kMaxTailPartitionBytes = 128 * 1024;
 // What is so much older than the newest event still finds its place in a timeline.
 constexpr std::int64_t kRecentMs = 4'000;
 constexpr int kMostPasses = 4;
@@ -52,6 +54,7 @@ GroupWatch::GroupWatch(Workbench& workbench, const SchemaRegistry& registry, Gro
     , m_sources(registry, sourcesOptions(m_options, limits))
     , m_poll(workbench.pollGroups(watchedPoll(m_options)))
     , m_beganMs(currentTime().wallMs)
+    , m_missed(std::make_unique<MissedRecords>(ByteBudget::kWatchBytes))
     , m_timed(ExchangeId{workbench.exchanges()->status().appended}) {
     m_status.isCatchingUp =
         m_options.isReadingRecords && m_options.recordsSinceMs.has_value() && !m_options.defersRecords;
@@ -82,18 +85,37 @@ std::vector<GroupEvent> GroupWatch::suspend() {
     cancel();
     m_poll->setNotice(nullptr);
     std::vector<GroupEvent> events;
-    const Error why{MessageId::Other, {"the watch was stopped"}, std::nullopt, {}};
-    if (m_tail != nullptr) {
-        m_tail->setNotice(nullptr);
-        m_tail.reset();
-    }
+    stopTail();
     if (!m_status.isCatchingUp) {
-        m_sources.describeBlind({}, currentTime().wallMs, why.text(), events);
-        for (std::int32_t partition = 0; partition < m_status.offsetsPartitions; ++partition) {
-            recordsLost(partition, {why, 0, false}, events);
-        }
+        beginGap({{MessageId::Other, {"the watch was stopped"}, std::nullopt, {}}, 0, false}, events);
     }
     return events;
+}
+
+void GroupWatch::interrupt(std::int64_t sinceMs, std::vector<GroupEvent>& events) {
+    if (m_status.isCatchingUp) {
+        return;
+    }
+    const Error why{MessageId::Other, {"the program was suspended"}, std::nullopt, {}};
+    beginGap({.error = why, .isFinal = false, .lastedMs = currentTime().wallMs - sinceMs}, events);
+    // Its connections may be dead, which would show only after a timeout.
+    if (m_tail != nullptr) {
+        followRecords();
+    }
+    m_poll->askAnew(m_calmMs);
+}
+
+void GroupWatch::beginGap(const FetchProblem& problem, std::vector<GroupEvent>& events) {
+    m_missed->takePolls(events, MissedRecords::Clock::time_point::max());
+    m_missed->expectPolls();
+    m_sources.describeBlind({}, currentTime().wallMs - problem.lastedMs, problem.error.text(), events);
+    for (std::int32_t partition = 0; partition < m_status.offsetsPartitions; ++partition) {
+        recordsLost(partition, problem, events);
+    }
+}
+
+bool GroupWatch::isResuming() const {
+    return m_missed->delaysPolls();
 }
 
 void GroupWatch::resume() {
@@ -103,6 +125,7 @@ void GroupWatch::resume() {
     m_options.poll.calmMs = m_calmMs;
     m_poll = m_workbench.pollGroups(watchedPoll(m_options));
     m_poll->setNotice([this] { noticed(); });
+    m_missed->addPolls({}, MissedRecords::Clock::now());
 }
 
 void GroupWatch::noticed() {
@@ -165,12 +188,19 @@ std::vector<GroupEvent> GroupWatch::next(std::chrono::milliseconds patience) {
         if (news && m_status.isCatchingUp) {
             beginPast(*news);
         } else if (news) {
-            takePoll(*news, events);
+            std::vector<GroupEvent> polled;
+            takePoll(*news, polled);
+            m_missed->addPolls(std::move(polled), MissedRecords::Clock::now());
+            if (std::holds_alternative<GroupsNotAsked>(*news)) {
+                m_missed->takePolls(events, MissedRecords::Clock::time_point::max());
+                m_missed->expectPolls();
+            }
         }
         // The first poll brings the session timeouts, without which a past leave looks like a timeout.
         constexpr std::int64_t kFirstPollMs = 500;
         const bool awaitsSessions = m_status.isCatchingUp && std::abs(currentTime().wallMs - m_beganMs) < kFirstPollMs;
         isMore = (!awaitsSessions && takeRecords(events)) || news.has_value();
+        m_missed->takePolls(events, MissedRecords::Clock::now());
     }
     addPastSessions(events);
     if (wasCatchingUp) {
@@ -291,7 +321,7 @@ void GroupWatch::narrow() {
     const auto partition = onlyPartition();
     const GroupStateReplay* const replay = partition ? m_sources.replay(*partition) : nullptr;
     if (replay == nullptr || m_tailPartition || m_status.isCatchingUp || m_status.offsetsPartitions == 1 ||
-        m_options.defersRecords || m_isResuming || !m_problems.text().empty()) {
+        m_options.defersRecords || !m_problems.text().empty()) {
         return;
     }
     read({});
@@ -316,6 +346,7 @@ void GroupWatch::follow(std::map<std::int32_t, std::int64_t> starts, std::vector
     for (const auto& [partition, offset] : m_followed) {
         if (!starts.contains(partition)) {
             m_problems.seen(partition);
+            m_missed->end(partition, events);
             m_sources.recordsBlind(partition, m_status.offsetsPartitions, currentTime().wallMs,
                                    "its records are not read, to save traffic", events);
         }
@@ -327,6 +358,7 @@ void GroupWatch::follow(std::map<std::int32_t, std::int64_t> starts, std::vector
 
 void GroupWatch::takePast(const FetchPiece& chunk, bool isFirst, std::vector<GroupEvent>& events) {
     if (isFirst) {
+        m_missed->forget(chunk.partition);
         m_sources.recordsTruncated(chunk.partition);
     }
     if (chunk.firstOffset == 0) {
@@ -362,7 +394,6 @@ void GroupWatch::followRecords() {
     if (m_lostSinceMs) {
         // What was written meanwhile; the replay passes over what it has.
         fetch.from = FetchFrom::Timestamp;
-        m_isResuming = true;
         const std::int64_t earliest = m_options.recordsSinceMs.value_or(m_beganMs);
         fetch.value = m_status.records == 0 ? earliest : std::max(earliest, *m_lostSinceMs - kClockMarginMs);
     }
@@ -380,10 +411,18 @@ void GroupWatch::stopTail() {
 
 void GroupWatch::read(FetchOptions fetch) {
     stopTail();
+    m_hasSkipped = false;
     fetch.startOffsets = m_followed;
+    fetch.partition = m_tailPartition = m_options.defersRecords ? std::nullopt : onlyPartition();
     for (std::int32_t partition = 0; partition < m_status.offsetsPartitions; ++partition) {
         if (recordsOf(partition) > 0) {
             fetch.startOffsets[partition] = m_sources.replay(partition)->counts().lastOffset + 1;
+        } else if (m_missed->skippedTo(partition) >= 0) {
+            fetch.startOffsets[partition] = m_missed->skippedTo(partition);
+        }
+        if (m_tailPartition.value_or(partition) != partition) {
+            m_problems.seen(partition);
+            m_missed->forget(partition);
         }
         if (m_followed.contains(partition) && std::ssize(m_followed) < m_status.offsetsPartitions) {
             fetch.partitions.insert(partition);
@@ -392,7 +431,10 @@ void GroupWatch::read(FetchOptions fetch) {
     fetch.topic = kOffsetsTopic;
     fetch.isInternal = true;
     fetch.follow = !m_status.isCatchingUp;
-    fetch.partition = m_tailPartition = m_options.defersRecords ? std::nullopt : onlyPartition();
+    if (fetch.follow) {
+        fetch.reportsCatchUp = true;
+        fetch.partitionMaxBytes = kMaxTailPartitionBytes;
+    }
     const auto tail = m_workbench.fetch(std::move(fetch));
     tail->setNotice([this] { noticed(); });
     const std::lock_guard lock(m_mutex);
@@ -411,8 +453,13 @@ bool GroupWatch::takeRecords(std::vector<GroupEvent>& events) {
     if (m_status.isCatchingUp && m_passes == 0) {
         m_status.past = m_tail->progress();
     }
+    m_status.recordBytes += piece ? piece->records.size() : 0;
+    // The other chunks of that response are taken first.
+    if (m_hasSkipped && (!piece || piece->firstOffset < m_missed->skippedTo(piece->partition))) {
+        followRecords();
+        return true;
+    }
     if (piece) {
-        m_status.recordBytes += piece->records.size();
         takePiece(*piece, events);
         narrow();
         return true;
@@ -423,24 +470,33 @@ bool GroupWatch::takeRecords(std::vector<GroupEvent>& events) {
         endPass();
     } else if (end) {
         endRecords(*end, events);
-    } else if (m_isResuming && m_tail->progress().answers >= kAnswersOfGoodReading) {
-        resumed(events);
     }
     return false;
 }
 
+void GroupWatch::takeChunkRecords(const FetchPiece& chunk, std::vector<GroupEvent>& events) {
+    const std::uint64_t before = recordsOf(chunk.partition);
+    if (chunk.firstOffset == 0) {
+        m_sources.recordsFromStart(chunk.partition);
+    }
+    std::vector<GroupEvent> written;
+    m_sources.records(chunk.partition, chunk.records, written);
+    for (std::size_t i = 0; i < written.size() && !m_options.poll.groups.empty(); ++i) {
+        m_groupPartitions[written[i].group] = chunk.partition;
+    }
+    m_status.records += recordsOf(chunk.partition) - before;
+    if (!m_missed->has(chunk.partition)) {
+        std::ranges::move(written, std::back_inserter(events));
+    } else if (!m_missed->add(chunk, m_sources.replay(chunk.partition)->counts().lastOffset + 1, std::move(written))) {
+        m_sources.recordsTruncated(chunk.partition);
+        m_hasSkipped = true;
+        endGap(chunk.partition, false, events);
+    }
+}
+
 void GroupWatch::takePiece(const FetchPiece& piece, std::vector<GroupEvent>& events) {
     if (!piece.records.empty()) {
-        const std::uint64_t before = recordsOf(piece.partition);
-        const std::size_t first = events.size();
-        if (piece.firstOffset == 0) {
-            m_sources.recordsFromStart(piece.partition);
-        }
-        m_sources.records(piece.partition, piece.records, events);
-        for (std::size_t i = first; i < events.size() && !m_options.poll.groups.empty(); ++i) {
-            m_groupPartitions[events[i].group] = piece.partition;
-        }
-        m_status.records += recordsOf(piece.partition) - before;
+        takeChunkRecords(piece, events);
     }
     if (m_status.isCatchingUp) {
         m_status.pastProblem = piece.problem ? piece.problem->error.text() : m_status.pastProblem;
@@ -450,14 +506,12 @@ void GroupWatch::takePiece(const FetchPiece& piece, std::vector<GroupEvent>& eve
         recordsLost(piece.partition, *piece.problem, events);
     }
     if (piece.problem && piece.problem->error.id == message::kLogTruncated) {
+        m_missed->end(piece.partition, events);
+        m_missed->forget(piece.partition);
         m_sources.recordsTruncated(piece.partition);
     }
     if (piece.problem ? piece.problem->isGap : piece.records.empty()) {
-        m_problems.seen(piece.partition);
-        if (m_problems.text().empty()) {
-            m_lostSinceMs.reset();
-        }
-        m_sources.recordsSeen(piece.partition, m_status.offsetsPartitions, currentTime().wallMs, events);
+        endGap(piece.partition, !piece.problem, events);
     }
 }
 
@@ -474,15 +528,16 @@ void GroupWatch::endRecords(const FetchStream::End& end, std::vector<GroupEvent>
     m_deniedUntil = std::chrono::steady_clock::now() + std::chrono::milliseconds(m_denials.nextMs());
 }
 
-void GroupWatch::resumed(std::vector<GroupEvent>& events) {
-    m_isResuming = false;
-    m_denials.reset();
-    m_lostSinceMs.reset();
-    for (std::int32_t partition = 0; partition < m_status.offsetsPartitions; ++partition) {
-        if (m_problems.has(partition)) {
-            m_problems.seen(partition);
-            m_sources.recordsSeen(partition, m_status.offsetsPartitions, currentTime().wallMs, events);
-        }
+void GroupWatch::endGap(std::int32_t partition, bool isComplete, std::vector<GroupEvent>& events) {
+    if (m_missed->end(partition, events) && isComplete) {
+        m_sources.recordsCaughtUp(partition, m_status.offsetsPartitions, currentTime().wallMs, events);
+    } else if (m_problems.has(partition)) {
+        m_sources.recordsSeen(partition, m_status.offsetsPartitions, currentTime().wallMs, events);
+    }
+    m_problems.seen(partition);
+    if (m_problems.text().empty()) {
+        m_lostSinceMs.reset();
+        m_denials.reset();
     }
 }
 
@@ -498,7 +553,14 @@ void GroupWatch::recordsLost(std::int32_t partition, const FetchProblem& problem
     const std::string why = problem.error.text();
     m_problems.lost(partition, why);
     m_lostSinceMs = m_lostSinceMs.value_or(currentTime().wallMs - problem.lastedMs);
-    m_sources.recordsBlind(partition, m_status.offsetsPartitions, currentTime().wallMs, why, events, problem.lastedMs);
+    const std::int64_t nowMs = currentTime().wallMs;
+    if (problem.isGap || (problem.isFinal && problem.errorCode != 0)) {
+        m_missed->end(partition, events);
+        m_sources.recordsBlind(partition, m_status.offsetsPartitions, nowMs, why, events, problem.lastedMs);
+    } else {
+        m_missed->begin(partition, nowMs + m_sources.wallBehindMs() - problem.lastedMs);
+        m_sources.recordsDelayed(partition, m_status.offsetsPartitions, nowMs, why, events, problem.lastedMs);
+    }
 }
 
 void GroupWatch::tellTopics() {

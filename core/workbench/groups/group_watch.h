@@ -15,19 +15,16 @@
 #include <map>
 #include <memory>
 #include <mutex>
-#include <optional>
-#include <string>
-#include <vector>
 
 namespace brokerscope {
 
+class MissedRecords;
 class Workbench;
 
 struct GroupWatchOptions {
     GroupPollOptions poll;
-    SchemaChoice choice;  // by whose definitions answers and records are read
-    bool isReadingRecords =
-        true;  // follow __consumer_offsets; without permission polling goes on alone, and it is said
+    SchemaChoice choice;           // by whose definitions answers and records are read
+    bool isReadingRecords = true;  // of __consumer_offsets; without permission, only polls are left
     // ms since 1970; absent: from now on. What was written since is told first, and answers after it.
     std::optional<std::int64_t> recordsSinceMs;
     // The proxy's exchanges after this one are events too; absent: those from now on.
@@ -80,6 +77,9 @@ public:
     // meanwhile come first.
     std::vector<GroupEvent> suspend();
     void resume();
+    // Nothing was observed since then (ms since 1970), as after a laptop's sleep. The records are read from there.
+    void interrupt(std::int64_t sinceMs, std::vector<GroupEvent>& events);
+    bool isResuming() const;  // the polls after a gap wait for its records
 
     // With `defersRecords`. The partitions of __consumer_offsets to follow, each with the offset to begin at.
     void follow(std::map<std::int32_t, std::int64_t> starts, std::vector<GroupEvent>& events);
@@ -102,11 +102,13 @@ private:
     void noteMissingTopic(const TopicInfo* topic);
     void narrow();
     bool takeRecords(std::vector<GroupEvent>& events);
+    void takeChunkRecords(const FetchPiece& chunk, std::vector<GroupEvent>& events);
     void takePiece(const FetchPiece& piece, std::vector<GroupEvent>& events);
     void endRecords(const FetchStream::End& end, std::vector<GroupEvent>& events);
     std::uint64_t recordsOf(std::int32_t partition) const;
     void tellTopics();
-    void resumed(std::vector<GroupEvent>& events);
+    void beginGap(const FetchProblem& problem, std::vector<GroupEvent>& events);
+    void endGap(std::int32_t partition, bool isComplete, std::vector<GroupEvent>& events);
     void recordsLost(std::int32_t partition, const FetchProblem& problem, std::vector<GroupEvent>& events);
 
     Workbench& m_workbench;
@@ -119,7 +121,7 @@ private:
     std::vector<std::string> m_topics;
     GroupWatchStatus m_status;
     PartitionProblems m_problems;               // of __consumer_offsets
-    bool m_isResuming = false;                  // reading began anew, and has not shown yet that it goes on
+    std::unique_ptr<MissedRecords> m_missed;    // of those partitions
     std::optional<std::int64_t> m_lostSinceMs;  // when the first partition was, of those that are not read
     std::atomic<std::int64_t> m_calmMs = m_options.poll.calmMs;
     std::int64_t m_passBeganMs = 0;  // of the last one through the past
@@ -136,6 +138,7 @@ private:
     std::int64_t m_groupsListedNs = -1;  // when a broker first listed a group; -1: none has
     bool m_mustHaveTopic = false;        // the latest Metadata request was sent after that
     bool m_hasLearntNames = false;
+    bool m_hasSkipped = false;  // records that the tail would still read
     bool m_isTopicNew = false;  // __consumer_offsets was not there when the watch began
 
     std::mutex m_mutex;

@@ -16,7 +16,7 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::size_t kMaxEventsPerGroup = 50;
+constexpr std::size_t kMaxEventsPerGroup = EventTable::kMaxEvents;
 constexpr int kLanesShare = 430;
 constexpr int kEventsShare = 200;
 
@@ -37,7 +37,7 @@ AllGroupsPanel::AllGroupsPanel(const GroupsSourceBar& source, QWidget* parent)
     , m_bar(new TimelineBar(source, TimelineBar::Scope::AllGroups, this))
     , m_view(new OverviewView(this))
     , m_events(new EventTable(EventTable::Scope::AllGroups, this))
-    , m_cache(kMaxEventsPerGroup) {
+    , m_cache({.max = kMaxEventsPerGroup, .omitsRoutine = true}) {
     auto* rows = new QSplitter(Qt::Vertical, this);
     rows->addWidget(m_view);
     rows->addWidget(new TitledPanel(tr("Events"), m_events, this));
@@ -73,9 +73,10 @@ void AllGroupsPanel::showGroups(const InvestigationFeed& feed, std::vector<Group
     const std::vector<SharedTimeline> timelines = snapshot.timelinesByName();
     const bool isLive = feed.isLive() || snapshot.files.isFollowing;
     OverviewView::Content content{.brokerEvents = brokerEvents(feed.findings(), timelines),
-                                  .brokersKnownMs = snapshot.firstReadingMs,
+                                  .brokersKnown = snapshot.brokersKnown,
                                   .beginMs = feed.nowMs(),
-                                  .isLive = isLive};
+                                  .isLive = isLive,
+                                  .isPaused = feed.isPaused()};
     std::vector<EventSentence> events;
     int problems = 0;
     for (GroupHealth& health : groups) {
@@ -88,7 +89,8 @@ void AllGroupsPanel::showGroups(const InvestigationFeed& feed, std::vector<Group
             lane.timeline = *timeline;
             lane.lag = snapshot.latestLag(lane.health.listing.group);
             content.beginMs = std::min(content.beginMs, lane.timeline->firstMs);
-            std::ranges::move(m_cache.eventsOf(lane.timeline, lane.lag, isLive), std::back_inserter(events));
+            std::ranges::move(m_cache.eventsOf(lane.timeline, lane.lag, isLive, m_view->period().toMs),
+                              std::back_inserter(events));
         }
         content.lanes.push_back(std::move(lane));
     }
@@ -104,6 +106,7 @@ void AllGroupsPanel::showGroups(const InvestigationFeed& feed, std::vector<Group
     }
     m_bar->setGroup(tr("All groups"), chips);
     m_bar->setLive(isLive);
+    m_bar->setPaused(feed.isPaused());
     m_view->setContent(std::move(content), feed.nowMs(), !m_hasScale);
     m_hasScale = !feed.isReading();
     m_events->setEvents(std::move(events));

@@ -1,8 +1,6 @@
 #include "ui/pages/groups/details_text.h"
 
 #include "core/text/assignment_text.h"
-#include "ui/pages/groups/timeline/timeline_lanes.h"
-#include "ui/style/member_colours.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 
@@ -63,8 +61,7 @@ QString DetailsText::rowsHtml(const SelectionDetails& details) {
                         .arg(colours.accent.name(), QString::number(m_links.size()), detailHtml(row.text));
             m_links.push_back(*row.evidence);
         } else if (row.member != MemberIndex::None) {
-            value.prepend(
-                colouredDetail(memberColour(memberTint(m_timeline->lanes.members, row.member)), QStringLiteral("■ ")));
+            value.prepend(colouredDetail(m_tints.colourOf(m_timeline, row.member), QStringLiteral("■ ")));
         }
         html += QStringLiteral("<tr><td style='white-space:pre;padding-right:14px'>%1</td>"
                                "<td><span title=\"%2\">%3</span></td></tr>")

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "ui/pages/groups/selection_details.h"
+#include "ui/pages/groups/timeline/member_tints.h"
 
 #include <QTextBrowser>
 
@@ -30,6 +31,7 @@ private:
     std::vector<SelectionDetails> m_sections;
     std::vector<EventEvidence> m_links;  // of their rows, in order
     SharedTimeline m_timeline;
+    MemberTintCache m_tints;
     QString m_html;
 };
 

@@ -2,6 +2,7 @@
 
 #include "core/base/saturated.h"
 #include "core/groups/detail/group_activity.h"
+#include "core/groups/detail/lag_episodes.h"
 #include "core/groups/detail/rebalance_stall.h"
 #include "core/groups/member_names.h"
 #include "core/groups/undated_time.h"
@@ -34,11 +35,16 @@ QString elapsedSince(std::int64_t thenMs, std::int64_t nowMs) {
 
 }  // namespace
 
-GroupNow::GroupNow(const SharedTimeline& timeline, GroupLag lag, bool isLive)
-    : m_timeline(timeline), m_lag(std::move(lag)), m_isLive(isLive), m_tasks(lanesOfTasks(*timeline)) {
+GroupNow::GroupNow(const SharedTimeline& timeline, GroupLag lag, bool isLive, bool isPaused)
+    : m_timeline(timeline)
+    , m_lag(std::move(lag))
+    , m_isLive(isLive)
+    , m_isPaused(isPaused)
+    , m_tasks(lanesOfTasks(*timeline)) {
     if (m_lag.partitions != nullptr) {
         joinLag();
     }
+    placeEpisodes();
     for (const auto& [lane, row] : m_lagByLane) {
         if (isLagProblem(row.verdict->state) || row.verdict->state == LagState::Restoring) {
             m_problems.push_back(lane);
@@ -85,6 +91,37 @@ void GroupNow::joinLag() {
         }
     }
     m_timeline = std::move(joined);
+}
+
+void GroupNow::placeEpisodes() {
+    std::map<std::pair<std::string_view, std::int32_t>, std::optional<std::uint32_t>> lanes;
+    for (const LagEpisode& episode : episodesOf(m_lag)) {
+        const StatusKind kind = episode.state == LagState::Growing ? StatusKind::Warning : StatusKind::Error;
+        m_episodes.push_back(
+            {.fromMs = episode.fromMs(),
+             .toMs = episode.isOngoing() ? kStillGoing : episode.toMs(),
+             .kind = kind,
+             .caption =
+                 tr("%1 for %2").arg(lagStateText(episode.state), QString::fromStdString(episode.lengthText()))});
+        for (const LagEpisode::Part& part : episode.parts) {
+            const auto [lane, isNew] = lanes.try_emplace({part.topic, part.partition});
+            if (isNew) {
+                lane->second = laneOf(part.topic, part.partition);
+            }
+            if (const std::optional<std::uint32_t> index = lane->second) {
+                m_episodesByLane[*index].push_back(
+                    {.fromMs = part.fromMs, .toMs = part.isConfirmed ? kStillGoing : part.toMs, .kind = kind});
+            }
+        }
+    }
+}
+
+std::span<const LaneProblem> GroupNow::problemsOf(LaneRow row) const {
+    if (row.kind == LaneKind::PartitionsHeading) {
+        return m_episodes;
+    }
+    const auto found = row.kind == LaneKind::Partition ? m_episodesByLane.find(row.index) : m_episodesByLane.end();
+    return found != m_episodesByLane.end() ? found->second : std::span<const LaneProblem>();
 }
 
 void GroupNow::addLag(std::uint32_t lane, LagRow row) {
@@ -243,6 +280,11 @@ LaneStatus GroupNow::ofGroup(std::int64_t nowMs) const {
     if (last.span.toMs <= m_timeline->lastMs) {
         return {{tr("Deleted")}};
     }
+    if (m_lag.status != nullptr && m_lag.status->commitsOnly) {
+        const LaneMark* commit = m_isLive ? lastCommit(MemberIndex::None) : nullptr;
+        return {
+            {commit != nullptr ? tr("committed %1 ago").arg(elapsedSince(commit->timeMs, nowMs)) : tr("commits only")}};
+    }
     const QString state = QString::fromStdString(last.state);
     if (m_timeline->rebalances.empty() || isUndated(last.span.fromMs) || last.span.fromMs >= nowMs) {
         return {{state}};
@@ -324,9 +366,6 @@ LaneStatus GroupNow::ofPartition(std::uint32_t partition) const {
         status.texts = activity;
     } else if (verdict.state != LagState::Ok) {
         status.texts = {lagStateText(verdict.state)};
-    }
-    if (verdict.state >= LagState::Blocked && verdict.stalledMs >= 0) {
-        status.stalledSinceMs = saturatedDifference(m_lag.timeMs, verdict.stalledMs);
     }
     return status;
 }

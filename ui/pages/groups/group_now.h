@@ -6,6 +6,7 @@
 #include "core/groups/timeline_snapshot.h"
 #include "ui/pages/groups/models/lag_model.h"
 #include "ui/pages/groups/timeline/lane_status.h"
+#include "ui/parts/group_health.h"
 
 #include <QCoreApplication>
 
@@ -19,7 +20,7 @@ class GroupNow : public LaneStatuses {
 
 public:
     // `timeline` is not null. `lag` may be a gap.
-    GroupNow(const SharedTimeline& timeline, GroupLag lag, bool isLive);
+    GroupNow(const SharedTimeline& timeline, GroupLag lag, bool isLive, bool isPaused = false);
 
     // Has lanes also for the partitions that only have offsets. The positions below are those of its lanes.
     const SharedTimeline& timeline() const { return m_timeline; }
@@ -40,7 +41,8 @@ public:
     const SilentMember* firstSilent() const;                // null: none is, other than with a stuck partition
     QString trend() const;                                  // "growing by 60/s"; empty: no problem, or not known
 
-    QString title() const override { return m_isLive ? tr("Now") : tr("At the end"); }
+    QString title() const override { return presentTitle(m_isLive, m_isPaused); }
+    std::span<const LaneProblem> problemsOf(LaneRow row) const override;
     LaneStatus ofRow(LaneRow row, std::int64_t nowMs) const override;
     LaneStatus ofPartitions(std::span<const std::uint32_t> lanes) const override;
     std::int64_t silentSinceMs(MemberIndex member) const override;
@@ -48,6 +50,7 @@ public:
 
 private:
     void joinLag();
+    void placeEpisodes();
     void addLag(std::uint32_t lane, LagRow row);
     std::optional<std::int64_t> totalLag(std::uint32_t lane) const;
     QStringList taskActivity(std::uint32_t lane) const;
@@ -60,11 +63,14 @@ private:
     SharedTimeline m_timeline;
     GroupLag m_lag;
     bool m_isLive;
+    bool m_isPaused;
     std::unordered_map<std::uint32_t, LagRow> m_lagByLane;
     std::unordered_multimap<std::uint32_t, LagRow> m_otherInputs;  // of tasks
     std::map<TaskId, std::vector<std::uint32_t>> m_tasks;
     std::unordered_map<MemberIndex, const LaneMark*> m_lastCommits;
     std::vector<std::uint32_t> m_problems;
+    std::vector<LaneProblem> m_episodes;
+    std::unordered_map<std::uint32_t, std::vector<LaneProblem>> m_episodesByLane;
     std::map<MemberIndex, SilentMember> m_silent;
 };
 

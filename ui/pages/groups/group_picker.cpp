@@ -4,6 +4,7 @@
 #include "ui/pages/groups/models/group_list_model.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/list_placeholder.h"
+#include "ui/widgets/pointer_watch.h"
 #include "ui/widgets/search_field.h"
 
 #include <QTreeView>
@@ -59,6 +60,7 @@ void GroupPicker::setUpList() {
     m_list->setModel(m_filtered);
     m_delegate = new GroupDelegate(m_list);
     m_list->setItemDelegate(m_delegate);
+    m_pointer = new PointerWatch(*m_list->viewport());
     m_list->setAccessibleName(tr("Groups"));
     m_list->setHeaderHidden(true);
     m_list->setRootIsDecorated(false);
@@ -68,7 +70,33 @@ void GroupPicker::setUpList() {
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
 }
 
+// Under Earlier, the ranks rise together as time passes.
+bool GroupPicker::wouldMoveRows(const std::vector<GroupHealth>& groups) const {
+    const auto moves = [this](const GroupHealth& group) {
+        const GroupHealth* listed = m_model->entryOf(m_model->indexOf(group.listing.group));
+        if (listed == nullptr || listed->section() != group.section()) {
+            return true;
+        }
+        return group.section() == GroupHealth::Section::Earlier ? group.rank() < listed->rank()
+                                                                : group.rank() != listed->rank();
+    };
+    return std::ssize(groups) != m_model->groupCount() || std::ranges::any_of(groups, moves);
+}
+
 void GroupPicker::setGroups(std::vector<GroupHealth> groups) {
+    const bool waits = m_pointer->isPointing() && !groups.empty() && m_model->groupCount() > 0 && wouldMoveRows(groups);
+    m_waiting = std::move(groups);
+    if (!waits) {
+        applyWaitingGroups();
+    }
+}
+
+void GroupPicker::applyWaitingGroups() {
+    if (!m_waiting) {
+        return;
+    }
+    std::vector<GroupHealth> groups = std::move(*m_waiting);
+    m_waiting.reset();
     QStringList names;
     for (const GroupHealth& group : groups) {
         names.append(QString::fromStdString(group.listing.group));
@@ -98,6 +126,9 @@ void GroupPicker::changeRows(const std::function<void()>& change) {
 }
 
 bool GroupPicker::choose(const QString& group) {
+    if (!m_model->indexOf(group.toStdString()).isValid()) {
+        applyWaitingGroups();
+    }
     const QModelIndex index = m_filtered->mapFromSource(m_model->indexOf(group.toStdString()));
     if (!index.isValid()) {
         return false;

@@ -7,6 +7,8 @@
 #include <set>
 #include <string>
 
+#include "core/investigation/detail/group_assessment.h"
+
 class QTreeView;
 
 namespace brokerscope {
@@ -14,7 +16,7 @@ namespace brokerscope {
 class GroupFilterModel;
 class GroupListModel;
 class GroupDelegate;
-struct GroupHealth;
+class PointerWatch;
 class SearchField;
 
 // The list of groups, under headings by their verdict, and a filter over it. GUI thread.
@@ -32,7 +34,8 @@ public:
     // Those whose rows are at least partly within the viewport.
     std::set<std::string> visibleGroups() const;
     void focusFilter();
-    void setGroups(std::vector<GroupHealth> groups);  // the selection stays on its group
+    // The selection stays on its group. While the pointer is on the list, a change that would move rows waits.
+    void setGroups(std::vector<GroupHealth> groups);
     GroupListModel& model() const { return *m_model; }
     QTreeView& list() const { return *m_list; }
 
@@ -45,6 +48,8 @@ Q_SIGNALS:
 
 private:
     void setUpList();
+    bool wouldMoveRows(const std::vector<GroupHealth>& groups) const;
+    void applyWaitingGroups();
     void changeRows(const std::function<void()>& change);
     void expand();
     void toggle(const QModelIndex& heading);
@@ -54,6 +59,8 @@ private:
     SearchField* m_filter = nullptr;
     QTreeView* m_list = nullptr;
     GroupDelegate* m_delegate = nullptr;
+    PointerWatch* m_pointer = nullptr;
+    std::optional<std::vector<GroupHealth>> m_waiting;
     QStringList m_names;
     QString m_selected;
     std::map<int, bool> m_opened;  // by section, as the user left it

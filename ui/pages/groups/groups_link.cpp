@@ -109,17 +109,27 @@ void GroupsLink::forgetCluster() {
 
 void GroupsLink::setWatching(bool isWatching) {
     m_page.sourceBar().setWatching(isWatching);
-    if (watched() != nullptr) {
+    if (watched() != nullptr && !isWatching && !m_cluster.isEmpty()) {
+        watched()->pause();
+    } else if (watched() != nullptr) {
         watched()->setRunning(isWatching);
     }
     showBackground();
+}
+
+WatchedCluster::Visibility GroupsLink::visibility() const {
+    if (m_page.window()->isMinimized()) {
+        return WatchedCluster::Visibility::Minimized;
+    }
+    const bool isShown = m_workspace.page() == Page::Cluster || (m_page.isVisible() && m_sourceId == SourceId::Live);
+    return isShown ? WatchedCluster::Visibility::Shown : WatchedCluster::Visibility::Hidden;
 }
 
 void GroupsLink::showBackground() {
     const ClusterStatus& status = m_workspace.feed(SourceId::Live)->snapshot().cluster;
     const bool hasWatch = watched() != nullptr && !m_cluster.isEmpty();
     if (hasWatch) {
-        watched()->setMinimized(m_page.window()->isMinimized());
+        watched()->setVisibility(visibility());
     }
     m_page.sourceBar().setHistory(status.history);
     Q_EMIT backgroundChanged(hasWatch ? static_cast<qint64>(status.bytesPerSecond) : -1,
@@ -192,6 +202,7 @@ bool GroupsLink::addTo(SaveContent& content) const {
     }
     view.origin = feed->name().toStdString();
     view.nowMs = feed->nowMs();
+    view.brokersKnown = snapshot.brokersKnown;
     view.groups = snapshot.groupsWithLag();
     view.timelines = snapshot.timelinesByName();
     if (snapshot.findings != nullptr) {

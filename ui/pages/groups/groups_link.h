@@ -2,6 +2,7 @@
 
 #include "core/groups/event_evidence.h"
 #include "core/text_logs/text_logs.h"
+#include "core/workbench/groups/detail/watched_cluster.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/workspace/workspace.h"
@@ -62,6 +63,7 @@ private:
     WatchedCluster* watched() const;  // null: the live source has only its exchanges
     void start();
     void investigateLive(bool isWatched);
+    WatchedCluster::Visibility visibility() const;
     void showBackground();
     void restart();
     void stopRecording();

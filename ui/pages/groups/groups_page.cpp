@@ -75,7 +75,7 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     , m_unlisted(new UnlistedFindingsBar(this))
     , m_logFindings(new LogFindingsView(this))
     , m_panels(new QStackedWidget(this))
-    , m_events(EventTable::kMaxEvents)
+    , m_events({.max = EventTable::kMaxEvents})
     , m_columns(new QSplitter(Qt::Horizontal, this))
     , m_empty(new EmptyPage(QStringLiteral("groups"), tr("No groups yet"), {}, {}, this))
     , m_ticker(new QTimer(this))
@@ -105,6 +105,7 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     layout->addWidget(m_logFindings, 1);
     setUpTimeline();
     setUpTables();
+    setUpTimeRange();
     connect(m_ticker, &QTimer::timeout, this, &GroupsPage::tick);
     connect(m_unlisted, &UnlistedFindingsBar::findingsWanted, this, &GroupsPage::allFindingsWanted);
     connect(m_logFindings, &LogFindingsView::activeChanged, this, &GroupsPage::updateShown);
@@ -149,9 +150,7 @@ void GroupsPage::setUpTimeline() {
         }
     });
     connect(&bar(), &TimelineBar::recordsWanted, this, [this] { Q_EMIT recordsWanted(group()); });
-    for (const TimelineBar* one : {&bar(), &m_allGroups->bar()}) {
-        connect(one, &TimelineBar::exportWanted, this, [this](TimelineBar::Export kind) { askToExport(*this, kind); });
-    }
+    connectSharing(*this);
     connect(&timeline(), &TimelineView::selectionChanged, this, [this] {
         findings().follow(timeline().selection());
         refreshAll();
@@ -233,6 +232,7 @@ void GroupsPage::setFeed(InvestigationFeed* feed) {
     m_picker->setGroups({});
     model().setLive(feed != nullptr && feed->isLive());
     m_allGroups->clear();
+    m_range = {};
     m_hasList = false;
     m_empty->clearProblem();
     m_refreshedMs = 0;
@@ -282,7 +282,11 @@ void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
         updateShown();
         refreshAll();
     }
-    if (now.findings != before.findings || now.lags != before.lags || now.isFinished) {
+    const bool togglesPause = now.cluster.pausedMs != before.cluster.pausedMs;
+    if (togglesPause && m_now != nullptr) {
+        takeChanges({m_selection.group()});
+    }
+    if (now.findings != before.findings || now.lags != before.lags || now.isFinished || togglesPause) {
         refreshList();
     }
     if (now.failure() != before.failure()) {
@@ -366,10 +370,14 @@ void GroupsPage::showChosen(const QString& group) {
     }
     showGroup();
     refreshAllGroups();
+    if (showsAllGroups()) {
+        m_allGroups->view().setChosenRange(m_range);
+    }
 }
 
 void GroupsPage::showGroup() {
     const bool isLive = m_feed && (m_feed->isLive() || m_feed->snapshot().files.isFollowing);
+    noteRange();
     m_panels->setCurrentWidget(showsAllGroups() ? static_cast<QWidget*>(m_allGroups) : m_panel);
     m_events.clear();
     joinLag();
@@ -377,6 +385,7 @@ void GroupsPage::showGroup() {
     timeline().setBrokerEvents(m_feed ? brokerEvents(m_feed->findings(), {}) : std::vector<EventSentence>());
     timeline().setTimeline(current(), isLive, m_now);
     timeline().refresh(current(), nowMs(), m_now);
+    timeline().setChosenRange(m_range);
     tables().setSettings(m_feed ? m_feed->snapshot().settings : nullptr);
     tables().setTimeline(current());
     const LagHistory history = m_feed ? m_feed->snapshot().lagOf(m_selection.group()) : LagHistory();
@@ -397,7 +406,8 @@ void GroupsPage::joinLag() {
     m_now.reset();
     if (const SharedTimeline known =
             m_feed && !m_selection.group().empty() ? m_timelines->timeline(m_selection.group()) : nullptr) {
-        m_now = std::make_shared<const GroupNow>(known, m_feed->snapshot().latestLag(known->group), m_feed->isLive());
+        m_now = std::make_shared<const GroupNow>(known, m_feed->snapshot().latestLag(known->group), m_feed->isLive(),
+                                                 m_feed->isPaused());
     }
     lag().setTrend(m_now != nullptr ? m_now->trend() : QString());
     findings().setTimeline(current());
@@ -492,9 +502,7 @@ void GroupsPage::refreshStory() {
         subject.selectedFinding = findings().selected();
     }
     details().setSubject(std::move(subject));
-    details().events().setEvents(
-        m_now != nullptr ? m_events.eventsOf(m_timelines->timeline(m_selection.group()), m_now->lag(), m_feed->isLive())
-                         : std::vector<EventSentence>());
+    refreshEvents();
     refreshSilence();
 }
 
@@ -521,6 +529,7 @@ void GroupsPage::refreshSilence() {
 
 void GroupsPage::refreshFacts() {
     const GroupListing* listing = model().listing(model().indexOf(m_selection.group()));
+    bar().setPaused(m_feed && m_feed->isPaused());
     bar().setGroup(QString::fromStdString(m_selection.group()), groupFacts(listing, current().get()));
     bar().setShareGroup(current() != nullptr && current()->type == GroupType::Share);
     m_panel->showSituation(current().get());

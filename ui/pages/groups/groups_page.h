@@ -3,6 +3,8 @@
 #include "ui/pages/groups/group_panel.h"
 #include "ui/pages/groups/group_selection.h"
 #include "ui/pages/groups/models/event_cache.h"
+#include "ui/pages/groups/overview/event_table.h"
+#include "ui/pages/groups/timeline/time_view.h"
 #include "ui/pages/groups/timeline_bar.h"
 #include "ui/parts/investigation_feed.h"
 
@@ -36,10 +38,8 @@ public:
     explicit GroupsPage(const SchemaRegistry& registry, QWidget* parent = nullptr);
     ~GroupsPage() override;
 
-    // Forgets what an earlier feed said, connects to this one and starts it. Not owned; null: none.
-    void setFeed(InvestigationFeed* feed);
-    // Chosen as soon as the list has it; empty: none.
-    void chooseGroup(const QString& group);
+    void setFeed(InvestigationFeed* feed);   // in place of an earlier one, and starts it. Not owned; null: none
+    void chooseGroup(const QString& group);  // as soon as the list has it; empty: none
     void chooseAllGroups();
     bool showsAllGroups() const { return m_selection.isAllGroups(); }
     QString group() const { return QString::fromStdString(m_selection.group()); }
@@ -49,10 +49,8 @@ public:
     void askForEvidence(const EventEvidence& evidence, const QString& field = {});
     // Answers evidenceWanted(): what it is, and the exchange or record decoded; null where it is not kept any more.
     void showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document);
-    // What stands there without a feed, and its button; the button is actionWanted().
-    void setIdleText(const QString& nextStep, const QString& action);
-    // Tells whether the broker can remove a member of the chosen group, given its id.
-    void setRemovalCheck(std::function<bool(const QString&)> canRemove) { m_canRemove = std::move(canRemove); }
+    void setIdleText(const QString& nextStep, const QString& action);  // without a feed; the button is actionWanted()
+    void setRemovalCheck(std::function<bool(const QString& memberId)> check) { m_canRemove = std::move(check); }
     // Of what is shown; nothing is written without a timeline. False: it could not be, and the page says why.
     bool saveAs(TimelineBar::Export kind, const QString& path);
 
@@ -71,19 +69,18 @@ public:
     GroupTables& tables() const { return m_panel->tables(); }
     TimelineBar& bar() const { return m_panel->bar(); }
     AllGroupsPanel& allGroups() const { return *m_allGroups; }
+    EventTable& events() const;  // of the view that is shown
 
 Q_SIGNALS:
-    // The raw thing behind an event is to be shown: the owner finds it by its id and calls showEvidence().
+    // The owner finds the exchange or record by its id, and calls showEvidence().
     void evidenceWanted(const brokerscope::EventEvidence& evidence, std::optional<bool> isRequest);
     void loaded();  // more of the feed is shown
     void actionWanted();
     void allFindingsWanted();
-    // What was written about the group in its topic is to be shown.
-    void recordsWanted(const QString& group);
+    void recordsWanted(const QString& group);   // those in __consumer_offsets
     void removalWanted(const QString& member);  // the id of one in the chosen group
     void pathHovered(const QString& text);
-    // For a notification: "payments-app rebalances: c-3 joined".
-    void rebalanceBegan(const QString& group, const QString& sentence);
+    void rebalanceBegan(const QString& group, const QString& sentence);  // "payments-app rebalances: c-3 joined"
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -93,6 +90,9 @@ private:
     QWidget* makeList();
     void setUpTimeline();
     void setUpTables();
+    void setUpTimeRange();
+    void noteRange();
+    void refreshEvents();
     void showSnapshot(const InvestigationSnapshot& before);
     void showFinished();
     void showSources();
@@ -138,6 +138,7 @@ private:
     std::pair<std::string, std::int64_t> m_silence;  // likewise: its member id and last commit
     std::shared_ptr<const GroupNow> m_now;           // null: the group has no timeline
     EventCache m_events;
+    ChosenRange m_range;
     std::function<bool(const QString&)> m_canRemove;
     QSplitter* m_columns = nullptr;
     EmptyPage* m_empty = nullptr;

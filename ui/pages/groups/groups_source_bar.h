@@ -37,6 +37,7 @@ public:
     void choosePast(std::chrono::seconds past);  // one of those that are offered, as a user would
 
     // For menus; they are hidden without a cluster.
+    QAction* pauseAction() const { return m_stop; }  // or resume
     QList<QAction*> watchActions() const;
     QAction* resetAction() const { return m_reset; }
 

@@ -1,8 +1,6 @@
 #include "ui/pages/groups/member_chip_delegate.h"
 
-#include "ui/pages/groups/timeline/timeline_lanes.h"
 #include "ui/parts/group_words.h"
-#include "ui/style/member_colours.h"
 #include "ui/style/metrics.h"
 
 namespace brokerscope {
@@ -27,7 +25,7 @@ void MemberChipDelegate::initStyleOption(QStyleOptionViewItem* option, const QMo
         return;
     }
     QPixmap chip(kChip);
-    chip.fill(memberColour(memberTint(m_timeline->lanes.members, MemberIndex{named.toUInt()})));
+    chip.fill(m_tints.colourOf(m_timeline, MemberIndex{named.toUInt()}));
     option->icon = QIcon(chip);
     option->icon.addPixmap(chip, QIcon::Selected);
     option->decorationSize = kChip;

@@ -2,6 +2,7 @@
 
 #include "core/groups/timeline_snapshot.h"
 #include "ui/pages/groups/timeline/group_names.h"
+#include "ui/pages/groups/timeline/member_tints.h"
 #include "ui/widgets/line_delegate.h"
 
 namespace brokerscope {
@@ -19,6 +20,7 @@ protected:
 
 private:
     const SharedTimeline& m_timeline;
+    mutable MemberTintCache m_tints;
     mutable GroupNames m_names;
 };
 

@@ -137,7 +137,7 @@ SelectionDetails silenceDetails(const SilentMember& silent, const MemberLane& la
     }
     if (silent.pollIntervalMs > 0) {
         addDetail(details, DetailTexts::tr("Poll limit"),
-                  DetailTexts::tr("%1 (max.poll.interval.ms)").arg(spanText(silent.pollIntervalMs)));
+                  DetailTexts::tr("%1 (its rebalance timeout)").arg(spanText(silent.pollIntervalMs)));
     }
     return details;
 }

@@ -34,8 +34,13 @@ void TimelineBar::control(TimeView& view) {
     connect(this, &TimelineBar::followWanted, &view, &TimeView::setFollowing);
     connect(this, &TimelineBar::spanWanted, &view, [&view](qint64 ms) { ms > 0 ? view.showSpan(ms) : view.showAll(); });
     connect(&view, &TimeView::followingChanged, this, &TimelineBar::setFollowing);
-    connect(&view, &TimeView::rangeChanged, this,
-            [this, &view] { setSpan(view.scale().toMs() - view.scale().fromMs()); });
+    connect(this, &TimelineBar::timeWanted, &view, &TimeView::askForTime);
+    connect(this, &TimelineBar::selectionZoomWanted, &view, &TimeView::zoomToSelection);
+    connect(&view, &TimeView::rangeChanged, this, [this, &view] {
+        setSpan(view.scale().toMs() - view.scale().fromMs());
+        const std::optional<TimePeriod>& selected = view.selectedPeriod();
+        m_zoom->setEnabled(selected && selected->fromMs < selected->toMs);
+    });
 }
 
 QPushButton* TimelineBar::addMenuButton(const QString& text) {
@@ -50,7 +55,12 @@ void TimelineBar::addSpans(const GroupsSourceBar& source) {
     m_live = new QPushButton(icon(QStringLiteral("play")), tr("Live"), this);
     m_live->setCheckable(true);
     setSources({});
-    connect(m_live, &QPushButton::clicked, this, &TimelineBar::followWanted);
+    connect(m_live, &QPushButton::clicked, this, [this, &source](bool isChecked) {
+        if (m_isPaused) {
+            source.pauseAction()->trigger();
+        }
+        Q_EMIT followWanted(isChecked);
+    });
     layout->addWidget(m_live);
     constexpr std::int64_t kMinuteMs = 60'000;
     m_span = addMenuButton(tr("Last 00 min"));
@@ -61,6 +71,8 @@ void TimelineBar::addSpans(const GroupsSourceBar& source) {
     for (const std::int64_t ms : {kMinuteMs, 5 * kMinuteMs, 30 * kMinuteMs, 60 * kMinuteMs}) {
         menu->addAction(spanText(ms), this, [this, ms] { Q_EMIT spanWanted(ms); });
     }
+    m_zoom = menu->addAction(tr("Zoom to selection\tZ"), this, &TimelineBar::selectionZoomWanted);
+    menu->addAction(tr("Go to time…\tG"), this, &TimelineBar::timeWanted);
     menu->addSeparator();
     menu->addActions(source.watchActions());
 }
@@ -74,6 +86,9 @@ void TimelineBar::addExport(const GroupsSourceBar& source, Scope scope) {
     m_records->menu()->addAction(source.resetAction());
     m_export = addMenuButton(tr("Share"));
     QMenu* menu = m_export->menu();
+    menu->addAction(tr("Copy picture"), this, &TimelineBar::pictureCopyWanted);
+    menu->addAction(tr("Copy events"), this, &TimelineBar::eventsCopyWanted);
+    menu->addSeparator();
     menu->addAction(tr("Save timelines, findings and evidence…"), &source, &GroupsSourceBar::saveRequested);
     menu->addSeparator();
     const std::vector<std::pair<QString, Export>> kinds = {{tr("Report (HTML)…"), Export::Html},
@@ -107,8 +122,16 @@ void TimelineBar::setLive(bool isLive) {
     m_live->setVisible(isLive);
 }
 
+void TimelineBar::setPaused(bool isPaused) {
+    if (std::exchange(m_isPaused, isPaused) != isPaused) {
+        m_live->setText(isPaused ? tr("Resume") : tr("Live"));
+        setFollowing(m_isFollowing);
+    }
+}
+
 void TimelineBar::setFollowing(bool following) {
-    m_live->setChecked(following);
+    m_isFollowing = following;
+    m_live->setChecked(following && !m_isPaused);
     setSpan(m_spanMs);
 }
 

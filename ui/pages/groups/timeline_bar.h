@@ -31,6 +31,7 @@ public:
     void setSources(const QString& text);  // where the live data comes from: a tooltip
     void setShareGroup(bool isShare);
     void setLive(bool isLive);  // false: there is no present moment to follow
+    void setPaused(bool isPaused);
     void setFollowing(bool following);
     void setSpan(std::int64_t ms);  // that is shown
     const QStringList& facts() const;
@@ -38,6 +39,10 @@ public:
 Q_SIGNALS:
     void followWanted(bool following);
     void spanWanted(qint64 ms);  // 0: all of it
+    void timeWanted();
+    void selectionZoomWanted();
+    void pictureCopyWanted();
+    void eventsCopyWanted();
     void recordsWanted();
     void deliveriesWanted();  // of a share group
     void exportWanted(brokerscope::TimelineBar::Export kind);
@@ -51,7 +56,10 @@ private:
     ChipRow* m_facts = nullptr;
     QPushButton* m_live = nullptr;
     QPushButton* m_span = nullptr;
+    QAction* m_zoom = nullptr;
     std::int64_t m_spanMs = 0;
+    bool m_isFollowing = false;
+    bool m_isPaused = false;
     QPushButton* m_records = nullptr;
     QAction* m_deliveries = nullptr;
     QPushButton* m_export = nullptr;

@@ -13,6 +13,7 @@
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/models/group_timelines.h"
+#include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/groups/overview/overview_view.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/groups/timeline_tips.h"
@@ -31,6 +32,8 @@
 #include <QIODevice>
 #include <QTimeZone>
 
+#include <QClipboard>
+#include <QGuiApplication>
 #include <array>
 
 namespace brokerscope {
@@ -65,6 +68,7 @@ QByteArray pngOf(const GroupsPage& page, const TimelineSnapshot& timeline, const
     view.setRowPerMember(shown.hasRowPerMember());
     view.setTimeline(shown.shown(), false, shown.statuses());
     view.refresh(shown.shown(), timeline.lastMs, shown.statuses());
+    view.setChosenRange({.selected = shown.selectedPeriod()});
     view.showRange(shown.scale().fromMs(), shown.scale().toMs());
     LineChart& lag = page.lag();
     const QRect title(line / 2, 0, view.viewport()->width() - line, 2 * line);
@@ -195,6 +199,20 @@ void askToExport(GroupsPage& page, TimelineBar::Export kind) {
         QFileDialog::getSaveFileName(&page, GroupsPage::tr("Export timeline"), exportName(kind, page.group()));
     if (!path.isEmpty()) {
         page.saveAs(kind, path);
+    }
+}
+
+void connectSharing(GroupsPage& page) {
+    for (const TimelineBar* bar : {&page.bar(), &page.allGroups().bar()}) {
+        QObject::connect(bar, &TimelineBar::exportWanted, &page,
+                         [&page](TimelineBar::Export kind) { askToExport(page, kind); });
+        QObject::connect(bar, &TimelineBar::pictureCopyWanted, &page, [&page] {
+            if (page.feed() != nullptr && (page.showsAllGroups() || page.now() != nullptr)) {
+                QGuiApplication::clipboard()->setImage(QImage::fromData(contentOf(TimelineBar::Export::Png, page)));
+            }
+        });
+        QObject::connect(bar, &TimelineBar::eventsCopyWanted, &page,
+                         [&page] { QGuiApplication::clipboard()->setText(page.events().text()); });
     }
 }
 

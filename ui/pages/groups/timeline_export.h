@@ -18,4 +18,7 @@ QString exportName(TimelineBar::Export kind, const QString& group);
 
 void askToExport(GroupsPage& page, TimelineBar::Export kind);
 
+// Connects the entries of *Share* in both bars of the page.
+void connectSharing(GroupsPage& page);
+
 }  // namespace brokerscope

@@ -1,4 +1,5 @@
 #include "ui/pages/groups/unlisted_findings_bar.h"
+#include "core/text/detail/event_sentences.h"
 #include "ui/forms/severity_kind.h"
 
 #include <QPushButton>
@@ -11,8 +12,10 @@ void UnlistedFindingsBar::setSnapshot(const InvestigationSnapshot& snapshot) {
     const auto isUnlisted = [&groups = snapshot.groups](const Finding& finding) {
         const std::optional<std::string>& group = finding.subject.group;
         if (!group) {
-            // The lane of the brokers has their notes.
-            return finding.affectedGroups.empty() && !(finding.subject.broker && finding.severity == Severity::Note);
+            const bool isInBrokersLane =
+                groups != nullptr && !groups->empty() && !brokerEvents({&finding, 1}, {}).empty();
+            return finding.affectedGroups.empty() && !isInBrokersLane &&
+                   !(finding.subject.broker && finding.severity == Severity::Note);
         }
         return groups != nullptr && !std::ranges::binary_search(*groups, *group, {}, &GroupListing::group);
     };

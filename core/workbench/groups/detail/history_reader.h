@@ -32,6 +32,7 @@ public:
 
     PastRecordsStatus status() const;
     const std::string& problem() const { return m_problem; }  // of the latest attempt
+    std::ptrdiff_t followedPartitions() const { return std::ssize(m_commitsSinceMs); }
     std::uint64_t bytes() const { return m_bytes; }
 
 private:

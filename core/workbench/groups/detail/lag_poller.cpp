@@ -14,7 +14,8 @@ namespace {
 
 constexpr std::size_t kGroupsPerTurn = 20;  // beside those on the screen, and as many with an open verdict
 constexpr std::size_t kMaxNewGroupsPerTurn = 500;
-constexpr std::chrono::seconds kEmptyGroupDelay{120};  // groups with members go first
+constexpr std::chrono::seconds kDormantGroupDelay{120};  // groups that consume go first
+constexpr std::int64_t kMinDormantMs = 900'000;
 // Looking into the logs costs the brokers more than listing offsets.
 constexpr std::chrono::seconds kProbeInterval{60};
 constexpr std::chrono::seconds kMaxPollInterval{30};
@@ -57,6 +58,17 @@ bool hasFewReadings(const InvestigationSnapshot& latest, const std::string& grou
     return latestStatus(latest, group) != nullptr && latest.lags->at(group).size() <= kFewReadings;
 }
 
+// One that has just lost its members may be at the start of an outage.
+bool isDormant(const InvestigationSnapshot& latest, const TimelineSnapshot& group, std::int64_t nowMs) {
+    const auto& states = group.lanes.states;
+    if (states.empty() || states.back().state != "Empty") {
+        return false;
+    }
+    const LagStatus* status = latestStatus(latest, group.group);
+    const bool hasJustEmptied = !group.lanes.members.empty() && nowMs - states.back().span.fromMs < kMinDormantMs;
+    return !hasJustEmptied && (status == nullptr || !status->commitsOnly);
+}
+
 std::vector<SharedTimeline> existingGroups(const InvestigationSnapshot& latest) {
     std::vector<SharedTimeline> groups;
     std::ranges::copy_if(latest.timelines, std::back_inserter(groups), [](const SharedTimeline& group) {
@@ -88,7 +100,7 @@ void LagPoller::poll(const InvestigationSnapshot& latest, const GroupAttention& 
     }
     const std::chrono::seconds affordable(m_readPartitions * kPolledBytesPerPartition / ByteBudget::kLagBytesPerSecond);
     const bool isDue = m_checked - m_polled >=
-                       (attention.isMinimized ? kMaxPollInterval : std::clamp(affordable, kInterval, kMaxPollInterval));
+                       (attention.isIdle ? kMaxPollInterval : std::clamp(affordable, kInterval, kMaxPollInterval));
     const std::vector<SharedTimeline> turn = nextTurn(latest, isDue, nowMs);
     if (turn.empty()) {
         return;
@@ -97,7 +109,7 @@ void LagPoller::poll(const InvestigationSnapshot& latest, const GroupAttention& 
         m_polled = m_checked;
         m_readPartitions = 0;
     }
-    const bool readsAllAges = m_budget.left() > kMinPollRecordBytes && !attention.isMinimized && isSmallCluster(latest);
+    const bool readsAllAges = m_budget.left() > kMinPollRecordBytes && !attention.isIdle && isSmallCluster(latest);
     LagQuery query(nowMs, {.maxBytes = std::clamp(m_budget.left(), kMinPollRecordBytes, kMaxPollRecordBytes),
                            .maxLookups = kMaxPollLookups,
                            .maxOtherRecords = readsAllAges ? kSmallClusterPartitions : 0,
@@ -111,7 +123,7 @@ void LagPoller::poll(const InvestigationSnapshot& latest, const GroupAttention& 
         if (!latest.cluster.isCurrent) {
             continue;
         }
-        if (group->group == attention.selected && !attention.isMinimized) {
+        if (group->group == attention.selected && !attention.isIdle) {
             query.probeRecords(group->group, {});
             if (!std::exchange(state.hasPastLag, true)) {
                 query.probePastLag(*group);
@@ -150,8 +162,7 @@ std::vector<SharedTimeline> LagPoller::nextTurn(const InvestigationSnapshot& lat
                              hasNewNeeds(latest, group->group) || hasOverdueMember(*group, nowMs))) {
             open.emplace(read, group);
         } else if (isDue) {
-            const bool isEmpty = !group->lanes.states.empty() && group->lanes.states.back().state == "Empty";
-            others.emplace(isEmpty ? read + kEmptyGroupDelay : read, group);
+            others.emplace(isDormant(latest, *group, nowMs) ? read + kDormantGroupDelay : read, group);
         }
     }
     for (const auto* waiting : {&open, &others}) {

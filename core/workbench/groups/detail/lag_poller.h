@@ -18,7 +18,7 @@ class Workbench;
 struct GroupAttention {
     std::string selected;  // empty: none
     std::set<std::string> visible;
-    bool isMinimized = false;
+    bool isIdle = false;  // nobody looks at the results
 };
 
 // What a command wants to know about the lag.

@@ -7,7 +7,7 @@ HtmlReport htmlReportOf(const InvestigationSnapshot& snapshot, const std::string
                       .findings = snapshot.findings != nullptr ? *snapshot.findings : std::vector<Finding>(),
                       .timelines = snapshot.timelinesByName(),
                       .notices = snapshot.problems(),
-                      .brokersKnownMs = snapshot.firstReadingMs};
+                      .brokersKnown = snapshot.brokersKnown};
     for (const SharedTimeline& timeline : snapshot.timelines) {
         report.lags[timeline->group] = snapshot.latestLag(timeline->group);
     }

@@ -14,8 +14,9 @@ namespace {
 constexpr std::chrono::milliseconds kDescribeTime{1'500};
 constexpr std::chrono::seconds kRateWindow{2};
 constexpr double kByteRateWeight = 0.3;  // of the latest of those periods
-constexpr std::int64_t kMinimizedPaceMs = 30'000;
-constexpr std::chrono::milliseconds kMinimizedStepPause{500};  // news is then handled in batches
+constexpr std::int64_t kIdlePaceMs = 30'000;
+constexpr std::chrono::milliseconds kIdleStepPause{500};  // news is then handled in batches
+constexpr std::int64_t kMinSleepMs = 10'000;              // between two steps
 // The first poll brings the session timeouts, and a user may only be passing through the list.
 constexpr std::chrono::milliseconds kHistoryDelay{500};
 // The first group creates __consumer_offsets, and its leaders take a moment.
@@ -43,14 +44,21 @@ WatchedCluster::WatchedCluster(Workbench& workbench, const SchemaRegistry& regis
     }
 }
 
-void WatchedCluster::setMinimized(bool isMinimized) {
-    if (m_isMinimized.exchange(isMinimized) != isMinimized) {
+void WatchedCluster::updateIdle(const GroupWatchStatus& watch) {
+    bool hasAllRecords = m_recordsSinceMs >= 0 && !watch.isTopicRefused;
+    if (watch.offsetsPartitions > 0) {
+        hasAllRecords = hasAllRecords && watch.recordsProblem.empty() &&
+                        (!m_history || m_history->followedPartitions() >= watch.offsetsPartitions);
+    }
+    const Visibility visibility = m_visibility;
+    const bool isIdle = visibility == Visibility::Minimized || (visibility == Visibility::Hidden && hasAllRecords);
+    if (m_isIdle.exchange(isIdle) != isIdle) {
         askAnew();
     }
 }
 
 void WatchedCluster::askAnew() {
-    m_watch.setPace(std::max<std::int64_t>(m_paceMs, m_isMinimized ? kMinimizedPaceMs : 0));
+    m_watch.setPace(std::max<std::int64_t>(m_paceMs, m_isIdle ? kIdlePaceMs : 0));
 }
 
 void WatchedCluster::readAllLag(const LagSurveyOptions& options) {
@@ -74,35 +82,51 @@ void WatchedCluster::setPace(std::chrono::milliseconds interval) {
 }
 
 void WatchedCluster::setRunning(bool isRunning) {
-    if (isRunning == m_isRunning) {
-        return;
-    }
-    if (!isRunning) {
-        m_isRunning = false;
-        m_watch.cancel();  // next() must not wait with the mutex
+    if (!isRunning && m_isRunning) {
+        pause();
     }
     const std::lock_guard lock(m_mutex);
-    if (isRunning) {
+    m_pausedMs = -1;
+    if (isRunning && !m_isRunning) {
         m_watch.resume();
         m_busy.clear();
         m_visible.clear();
         m_countedRequests = 0;
         m_isRunning = true;
-    } else {
-        std::ranges::move(m_watch.suspend(), std::back_inserter(m_news.events));
-        m_lag.stop(nowMs(), m_news);
-        m_shareState.stop();
-        if (m_history) {
-            m_history->stop();
-        }
+    }
+}
+
+void WatchedCluster::pause() {
+    if (!m_isRunning.exchange(false)) {
+        return;
+    }
+    m_watch.cancel();  // next() must not wait with the mutex
+    const std::lock_guard lock(m_mutex);
+    m_pausedMs = nowMs();
+    m_steppedMs = -1;
+    std::ranges::move(m_watch.suspend(), std::back_inserter(m_news.events));
+    m_lag.stop(nowMs(), m_news);
+    m_shareState.stop();
+    if (m_history) {
+        m_history->stop();
+    }
+}
+
+// The steady clock of some systems stands still while they sleep.
+void WatchedCluster::noticeSleep() {
+    const std::int64_t wallMs = currentTime().wallMs;
+    const std::int64_t sinceMs = std::exchange(m_steppedMs, wallMs);
+    if (sinceMs >= 0 && wallMs - sinceMs >= kMinSleepMs) {
+        m_watch.interrupt(sinceMs, m_news.events);
+        m_lag.stop(nowMs() - (wallMs - sinceMs), m_news);
     }
 }
 
 ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chrono::milliseconds timeout) {
     if (!m_isRunning || !latest.cluster.failure.empty()) {
         std::this_thread::sleep_for(timeout);
-    } else if (m_isMinimized && timeout.count() > 0 && latest.cluster.isCurrent && !latest.cluster.history.isLoading) {
-        std::this_thread::sleep_for(kMinimizedStepPause);
+    } else if (m_isIdle && timeout.count() > 0 && latest.cluster.isCurrent && !latest.cluster.history.isLoading) {
+        std::this_thread::sleep_for(kIdleStepPause);
     }
     std::unique_lock attentionLock(m_attentionMutex);
     std::optional<GroupAttention> attention = m_attention;
@@ -113,14 +137,22 @@ ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chron
     if (!m_firstGroupSeen && latest.groups != nullptr && !latest.groups->empty()) {
         m_firstGroupSeen = Clock::now();
     }
-    markBusyGroups(latest, attention && !m_isMinimized ? attention->selected : std::string());
+    markBusyGroups(latest, attention && !m_isIdle ? attention->selected : std::string());
     if (attention && attention->visible != m_visible) {
         m_visible = attention->visible;
         m_watch.setVisible(m_visible);
     }
     const bool isAsking = m_isRunning && !m_watch.problem();
-    std::ranges::move(isAsking ? m_watch.next(timeout) : m_watch.nextProxied(), std::back_inserter(m_news.events));
+    std::vector<GroupEvent> events = isAsking ? m_watch.next(timeout) : m_watch.nextProxied();
+    if (isAsking) {
+        noticeSleep();
+    } else if (m_pausedMs >= 0 && events.empty()) {
+        return {.events = {}, .offsets = {}, .status = status()};
+    }
+    m_pausedMs = -1;  // the proxy's clients go on
+    std::ranges::move(events, std::back_inserter(m_news.events));
     const GroupWatchStatus watch = m_watch.status();
+    updateIdle(watch);
     // The user has asked for a history that comes first.
     const std::uint64_t recordBytes = m_history ? watch.recordBytes + m_history->bytes() : 0;
     const std::uint64_t otherBytes = ClusterClient::backgroundBytes(m_workbench) - m_earlierBackgroundBytes;
@@ -134,8 +166,8 @@ ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chron
             m_shareState.step(m_news);
         }
     }
-    if (isAsking && attention && !survey && latest.groups) {
-        attention->isMinimized = m_isMinimized;
+    if (isAsking && attention && !survey && latest.groups && !m_watch.isResuming()) {
+        attention->isIdle = m_isIdle;
         m_lag.poll(latest, *attention, nowMs(), m_news);
         m_expiry.run(latest, Clock::now().time_since_epoch());
     }
@@ -222,6 +254,7 @@ ClusterStatus WatchedCluster::status() {
         status.commitsSinceMs = m_recordsSinceMs;
     }
     if (!m_isRunning) {
+        status.pausedMs = m_pausedMs;
         status.notices = {"watching is stopped"};
         return status;
     }

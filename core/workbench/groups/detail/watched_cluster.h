@@ -23,7 +23,9 @@ public:
     // Those are asked about most often. From the first call on, lag is polled and old polls expire.
     void select(const std::string& group);
     void setVisible(std::set<std::string> groups);
-    void setMinimized(bool isMinimized);  // it then polls less
+    // It polls less while minimized, and while no page shows its results unless polls are the only source of events.
+    enum class Visibility : std::uint8_t { Shown, Hidden, Minimized };
+    void setVisibility(Visibility visibility) { m_visibility = visibility; }
     // Reads the lag of all groups; ClusterStatus::hasAllLag then says so. From any thread.
     void readAllLag(const LagSurveyOptions& options);
     // With deferred records: reads the history of all groups, whatever its size.
@@ -33,6 +35,8 @@ public:
     void askAnew();
     // Stops asking, or goes on with the same cluster; the timelines show the gap.
     void setRunning(bool isRunning);
+    // Stops too, but the news stays as it is: the gap shows only once it runs again.
+    void pause();
     std::optional<Error> problem() const { return m_watch.problem(); }  // why nothing can be asked
 
 private:
@@ -40,6 +44,8 @@ private:
 
     void markBusyGroups(const InvestigationSnapshot& latest, const std::string& selected);
     std::int64_t nowMs() const;
+    void noticeSleep();
+    void updateIdle(const GroupWatchStatus& watch);
     void readHistory(const InvestigationSnapshot& latest, const std::string& selected);
     PastRecordsStatus historyStatus(const GroupWatchStatus& watch) const;
     ClusterStatus status();
@@ -53,7 +59,8 @@ private:
     std::atomic<std::int64_t> m_paceMs;
     std::int64_t m_recordsSinceMs;  // -1: none are read
     std::atomic<bool> m_wantsAllHistory = false;
-    std::atomic<bool> m_isMinimized = false;
+    std::atomic<Visibility> m_visibility = Visibility::Shown;
+    std::atomic<bool> m_isIdle = false;
     std::atomic<bool> m_isRunning = true;
     std::mutex m_attentionMutex;
     std::optional<GroupAttention> m_attention;
@@ -69,7 +76,9 @@ private:
     ShareStateReader m_shareState;
     std::string m_selected;
     Clock::time_point m_selectedAt;
-    ClusterNews m_news;  // not yet returned
+    ClusterNews m_news;             // not yet returned
+    std::int64_t m_pausedMs = -1;   // see ClusterStatus
+    std::int64_t m_steppedMs = -1;  // by the wall clock; -1: it was not asking
     std::set<std::string> m_rebalancing;
     std::set<std::string> m_busy;     // as the watch knows them
     std::set<std::string> m_visible;  // likewise

@@ -60,6 +60,7 @@ protected:
         m_lag.addReading(m_reading, kStartMs);
         GroupLag lag = lagOf(m_reading, SchemaRegistry::embedded());
         lag.status = m_lag.judge(m_reading, *m_timeline);
+        m_lag.addEpisodes(lag);
         m_verdicts = lag.status->partitions;
         FindingAnalysis analysis(SchemaRegistry::embedded(), {}, {});
         analysis.setTimeline(m_lag.corrected(m_timeline));
@@ -172,7 +173,7 @@ TEST_F(LagOfAGroup, APendingCommitBlocksAllPartitionsOfItsConsumerAndBlamesNoRec
     EXPECT_EQ(m_verdicts[0].state, LagState::Unknown) << "its consumer has had no time to commit";
     m_reading.timeMs += 60'000;
     judge();
-    EXPECT_THAT(codes(), ElementsAre("CONSUMER_STUCK"));
+    EXPECT_THAT(codes(), ElementsAre("CONSUMER_STUCK", "BLOCKED_BY_TRANSACTION (note)"));
 }
 
 TEST_F(LagOfAGroup, APendingCommitBlocksAGroupWithoutMembers) {
@@ -197,11 +198,11 @@ TEST_F(LagOfAGroup, RareCommitsAreHealthy) {
     EXPECT_THAT(codes(), ElementsAre());
 }
 
-TEST_F(LagOfAGroup, AJobThatCameBackOnceMayPauseAgain) {
+TEST_F(LagOfAGroup, OneEarlierOutageIsNoUsualPause) {
     m_departureSecond = 100;
     m_lateCommit = LaneMark::Kind::Committed;
     play({{perSecond(10), perSecond(10)}});
-    EXPECT_EQ(m_verdicts[0].state, LagState::Ok);
+    EXPECT_EQ(m_verdicts[0].state, LagState::Stopped);
 }
 
 TEST_F(LagOfAGroup, AResetDoesNotMakeAStoppedGroupHealthy) {

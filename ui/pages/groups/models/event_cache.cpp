@@ -1,8 +1,11 @@
 #include "ui/pages/groups/models/event_cache.h"
 
+#include <utility>
+
 namespace brokerscope {
 
-std::vector<EventSentence> EventCache::eventsOf(const SharedTimeline& timeline, const GroupLag& lag, bool isLive) {
+std::vector<EventSentence> EventCache::eventsOf(const SharedTimeline& timeline, const GroupLag& lag, bool isLive,
+                                                std::int64_t untilMs) {
     constexpr std::int64_t kMaxStaleMs = 3'000;
     const RebalanceList& rebalances = timeline->rebalances;
     const std::tuple shape(rebalances.size(), timeline->incidents.size(), timeline->lanes.states.size(),
@@ -13,10 +16,17 @@ std::vector<EventSentence> EventCache::eventsOf(const SharedTimeline& timeline, 
         entry = {.timeline = timeline,
                  .shape = shape,
                  .lastMs = timeline->lastMs,
-                 .events = timelineEvents(*timeline, m_maxPerGroup)};
+                 .events = timelineEvents(*timeline, m_query)};
+    }
+    const bool isCut = entry.events.size() == m_query.max && untilMs < entry.events.front().fromMs;
+    if (isCut && std::exchange(entry.earlierUntilMs, untilMs) != untilMs) {
+        EventQuery query = m_query;
+        query.untilMs = std::min(untilMs, entry.events.back().fromMs - 1);
+        entry.earlier = timelineEvents(*timeline, query);
     }
     std::vector<EventSentence> events = lagEvents(*timeline, lag);
     events.insert(events.end(), entry.events.begin(), entry.events.end());
+    events.insert(events.end(), entry.earlier.begin(), entry.earlier.end());
     sortNewestFirst(events);
     return events;
 }

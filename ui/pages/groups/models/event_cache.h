@@ -10,10 +10,11 @@ namespace brokerscope {
 // a rebalance or a departure, or after some seconds.
 class EventCache {
 public:
-    explicit EventCache(std::size_t maxPerGroup) : m_maxPerGroup(maxPerGroup) {}
+    explicit EventCache(const EventQuery& query) : m_query(query) {}
 
-    // As groupEvents(). `timeline` is not null.
-    std::vector<EventSentence> eventsOf(const SharedTimeline& timeline, const GroupLag& lag, bool isLive);
+    // As groupEvents(). `timeline` is not null. Of a group with too many events, the latest up to `untilMs` are added.
+    std::vector<EventSentence> eventsOf(const SharedTimeline& timeline, const GroupLag& lag, bool isLive,
+                                        std::int64_t untilMs = kStillGoing);
     void clear() { m_entries.clear(); }
 
 private:
@@ -22,9 +23,11 @@ private:
         std::tuple<std::size_t, std::size_t, std::size_t, std::int64_t> shape;
         std::int64_t lastMs = 0;
         std::vector<EventSentence> events;
+        std::int64_t earlierUntilMs = -1;
+        std::vector<EventSentence> earlier = {};  // than those
     };
 
-    std::size_t m_maxPerGroup;
+    EventQuery m_query;
     std::map<std::string, Entry> m_entries;
 };
 

@@ -4,12 +4,17 @@
 #include "core/text/assignment_text.h"
 #include "ui/forms/severity_kind.h"
 #include "ui/models/base/column_model.h"
+#include "ui/models/base/copied_text.h"
 #include "ui/pages/groups/timeline/time_ticks.h"
+#include "ui/style/fonts.h"
+#include "ui/style/metrics.h"
 #include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/plain_table.h"
 #include "ui/widgets/wrapping_delegate.h"
 
+#include <QDateTime>
 #include <QHeaderView>
+#include <QLabel>
 #include <QScrollBar>
 #include <QVBoxLayout>
 
@@ -21,6 +26,15 @@ using EventColumn = TableColumn<const EventSentence*>;
 QString eventClock(const EventSentence* event) {
     return isUndated(event->fromMs) ? QString()
                                     : clockText(event->fromMs, QTimeZone::systemTimeZone()).section(u'.', 0, 0);
+}
+
+QString eventLine(const EventSentence& event) {
+    const QTimeZone zone = QTimeZone::systemTimeZone();
+    const QString time = isUndated(event.fromMs)
+                             ? QString()
+                             : QDateTime::fromMSecsSinceEpoch(event.fromMs, zone).toString(Qt::ISODate) + u' ';
+    const std::string group = event.group.empty() ? "" : event.group + ": ";
+    return time + QString::fromStdString(escapedName(group + event.message));
 }
 
 QVariant eventDate(const EventSentence* event, int role) {
@@ -64,6 +78,9 @@ public:
     int rowCount(const QModelIndex& parent = {}) const override {
         return parent.isValid() ? 0 : static_cast<int>(m_events.size());
     }
+    QVariant data(const QModelIndex& index, int role) const override {
+        return role == kCopyRole && index.isValid() ? eventLine(*rowAt(index.row())) : ColumnModel::data(index, role);
+    }
     const EventSentence* rowAt(int row) const override { return &m_events.at(static_cast<std::size_t>(row)); }
 
 private:
@@ -73,20 +90,27 @@ private:
 EventTable::EventTable(Scope scope, QWidget* parent)
     : QWidget(parent)
     , m_model(new Model(scope, this))
-    , m_table(makePlainTable(*m_model, tr("Events"), this, DraggedWidths::OfOwner)) {
+    , m_table(makePlainTable(*m_model, tr("Events"), this, DraggedWidths::OfOwner))
+    , m_omission(new QLabel(this)) {
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setWordWrap(true);
     m_table->setItemDelegate(new WrappingDelegate(*m_table, *m_table->horizontalHeader()));
     m_table->horizontalHeader()->hide();
     growColumns(*m_table);
-    QString emptyText = tr("No events in what has been read.");
+    QString emptyText = tr("No events in what has been read of this time range.");
     if (scope == Scope::AllGroups) {
-        emptyText = tr("No problems in what has been read. Select a group to list its rebalances.");
+        emptyText = tr("No problems in what has been read of this time range. Select a group to list its rebalances.");
     }
     new ListPlaceholder(*m_table, emptyText);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
     layout->addWidget(m_table);
+    layout->addWidget(m_omission);
+    m_omission->setForegroundRole(QPalette::PlaceholderText);
+    m_omission->setIndent(Metrics::Spacing);
+    m_omission->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_omission->hide();
     const auto choose = [this](const QModelIndex& index) {
         if (index.isValid()) {
             // A copy, since choosing it may replace the events.
@@ -105,7 +129,41 @@ const std::vector<EventSentence>& EventTable::events() const {
 }
 
 void EventTable::setEvents(std::vector<EventSentence> events) {
-    sortNewestFirst(events, kMaxEvents);
+    m_all = std::move(events);
+    sortNewestFirst(m_all);
+    listEvents();
+}
+
+void EventTable::setPeriod(std::int64_t fromMs, std::int64_t toMs) {
+    m_fromMs = fromMs;
+    m_toMs = toMs;
+    listEvents();
+}
+
+QString EventTable::text() const {
+    QStringList lines;
+    for (const EventSentence& event : events()) {
+        lines.append(eventLine(event));
+    }
+    lines.append(m_omission->text());
+    return lines.join(u'\n');
+}
+
+void EventTable::listEvents() {
+    std::vector<EventSentence> events;
+    for (auto event = m_all.begin(); event != m_all.end() && events.size() < kMaxEvents; ++event) {
+        if (event->toMs >= m_fromMs && event->fromMs <= m_toMs) {
+            events.push_back(*event);
+        }
+    }
+    QString omission;
+    if (events.size() == kMaxEvents) {
+        omission = tr("Only the latest %1 events of this time range are listed.").arg(kMaxEvents);
+    } else if (events.size() < m_all.size()) {
+        omission = tr("There are more events outside this time range.");
+    }
+    m_omission->setText(omission);
+    m_omission->setVisible(!omission.isEmpty());
     if (events == m_model->events()) {
         return;
     }

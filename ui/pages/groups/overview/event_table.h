@@ -4,11 +4,12 @@
 
 #include <QWidget>
 
+class QLabel;
 class QTableView;
 
 namespace brokerscope {
 
-// The latest events with their times, newest first. GUI thread.
+// The latest events of a period with their times, newest first. A line below them says what is left out. GUI thread.
 class EventTable : public QWidget {
     Q_OBJECT
 
@@ -19,7 +20,10 @@ public:
     EventTable(Scope scope, QWidget* parent);
 
     void setEvents(std::vector<EventSentence> events);  // the selection stays on its event
-    const std::vector<EventSentence>& events() const;
+    void setPeriod(std::int64_t fromMs, std::int64_t toMs);
+    const std::vector<EventSentence>& events() const;  // those that are listed
+    QString text() const;                              // the same, a line each with its date and group
+    QLabel& omission() const { return *m_omission; }
     QTableView& table() const { return *m_table; }
 
 Q_SIGNALS:
@@ -29,8 +33,14 @@ Q_SIGNALS:
 private:
     class Model;
 
+    void listEvents();
+
     Model* m_model;
     QTableView* m_table;
+    QLabel* m_omission;
+    std::vector<EventSentence> m_all;
+    std::int64_t m_fromMs = INT64_MIN;
+    std::int64_t m_toMs = INT64_MAX;
 };
 
 // The moment at which a timeline shows the event's cause and harm; -1: the present.

@@ -9,6 +9,7 @@
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/accessible_steps.h"
+#include "ui/widgets/pointer_watch.h"
 
 #include <QKeyEvent>
 #include <QPainter>
@@ -27,6 +28,7 @@ constexpr int kSnapPixels = 4;
 constexpr int kPresenceHeight = 6;
 constexpr int kSpanInset = 4;
 constexpr qreal kPresenceStrength = 0.35;
+constexpr qreal kGrowingStrength = 0.45;
 constexpr int kLaneTextFlags = Qt::AlignLeft | Qt::AlignVCenter | int{Qt::TextSingleLine};
 
 void paintActivity(QPainter& painter, const QRect& stretch, SpanKind kind, const Palette& palette) {
@@ -44,6 +46,12 @@ void paintActivity(QPainter& painter, const QRect& stretch, SpanKind kind, const
             painter.fillRect(thin, palette.surface);
             paintBar(painter, thin, {}, Certainty::Blind, palette);
             return;
+        case SpanKind::Commit:
+            painter.fillRect(thin, palette.ok);
+            return;
+        case SpanKind::Growing:
+            painter.fillRect(thick, palette.blend(palette.warning, kGrowingStrength));
+            return;
         case SpanKind::Stalled:
             painter.fillRect(thick, palette.error);
             return;
@@ -51,30 +59,44 @@ void paintActivity(QPainter& painter, const QRect& stretch, SpanKind kind, const
             paintSilence(painter, thick, palette.warning, palette);
             return;
         case SpanKind::Rebalance:
-            // A long one leaves room for the harm that it did.
-            painter.fillRect(stretch.width() > 2 * kMinSpanWidth ? thin : thick, palette.text);
+            // A post at its start and a line for its length, which leaves room for the harm that it did.
+            painter.fillRect(thick.left(), thick.top(), kMinSpanWidth - 1, thick.height(), palette.text);
+            painter.fillRect(thin.adjusted(0, 2, 0, -2), palette.text);
             return;
     }
 }
 
 QString activityName(SpanKind kind) {
     return QStringList{OverviewView::tr("no members"),    OverviewView::tr("has members"),
-                       OverviewView::tr("unknown"),       OverviewView::tr("stuck or unowned"),
+                       OverviewView::tr("commit"),        OverviewView::tr("unknown"),
+                       OverviewView::tr("lag growing"),   OverviewView::tr("stuck or unowned"),
                        OverviewView::tr("member silent"), OverviewView::tr("rebalance")}
         .at(static_cast<int>(kind));
 }
 
 void paintActivityLegend(const TimeAxis& axis) {
     LegendLine legend(axis.painter(), axis.frame().legend(), axis.palette());
-    for (const SpanKind kind : {SpanKind::Rebalance, SpanKind::Silent, SpanKind::Stalled, SpanKind::Members,
-                                SpanKind::NoMembers, SpanKind::Unknown}) {
+    for (const SpanKind kind : {SpanKind::Rebalance, SpanKind::Silent, SpanKind::Stalled, SpanKind::Growing,
+                                SpanKind::Members, SpanKind::NoMembers, SpanKind::Unknown, SpanKind::Commit}) {
         legend.add(activityName(kind), [&axis, kind](QRect swatch) {
-            if (kind == SpanKind::Rebalance) {
-                swatch.setLeft(swatch.right() - kMinSpanWidth);
+            if (kind == SpanKind::Commit) {
+                swatch.setLeft(swatch.right() - 1);
             }
             paintActivity(axis.painter(), swatch.adjusted(0, -kSpanInset, 0, kSpanInset), kind, axis.palette());
         });
     }
+}
+
+// New lanes come last.
+void keepOrder(std::vector<OverviewView::Lane>& lanes, const std::vector<OverviewView::Lane>& before) {
+    std::map<std::string_view, std::size_t> positions;
+    for (const OverviewView::Lane& lane : before) {
+        positions.emplace(lane.health.listing.group, positions.size());
+    }
+    std::ranges::stable_sort(lanes, {}, [&positions](const OverviewView::Lane& lane) {
+        const auto found = positions.find(lane.health.listing.group);
+        return found != positions.end() ? found->second : positions.size();
+    });
 }
 
 void paintOverviewStatus(const TimeAxis& axis, const QRect& row, const QString& text, StatusKind kind) {
@@ -89,12 +111,15 @@ void paintOverviewStatus(const TimeAxis& axis, const QRect& row, const QString& 
 
 }  // namespace
 
-OverviewView::OverviewView(QWidget* parent) : TimeView(parent) {
+OverviewView::OverviewView(QWidget* parent) : TimeView(parent), m_pointer(new PointerWatch(*viewport())) {
     enableSpokenSteps(*this);
     setAccessibleName(tr("All groups"));
 }
 
 void OverviewView::setContent(Content content, std::int64_t endMs, bool isNewSource) {
+    if (m_pointer->isPointing() && !isNewSource) {
+        keepOrder(content.lanes, m_content.lanes);
+    }
     QStringList names;
     for (const Lane& lane : content.lanes) {
         names.append(QString::fromStdString(lane.health.listing.group));
@@ -179,7 +204,7 @@ void OverviewView::clickAt(QPoint point) {
     if (frame().timeArea().contains(point)) {
         timeMs = std::min(scale().msAt(point.x() - frame().gutter), nowMs());
         // What ended a silence or a stall explains it.
-        if (const auto span = spanAt(m_current, point.x()); span && span->kind >= SpanKind::Stalled) {
+        if (const auto span = spanAt(m_current, point.x()); span && span->kind >= SpanKind::Growing) {
             timeMs = span->kind == SpanKind::Rebalance ? span->fromMs : span->toMs;
         }
     }
@@ -198,7 +223,7 @@ QString OverviewView::toolTipAt(QPoint point) {
     if (frame().timeArea().contains(point)) {
         const ActivitySpan span = spanAt(lane, point.x()).value_or(ActivitySpan());
         text = activityName(span.kind);
-        if (span.kind >= SpanKind::Stalled) {
+        if (span.kind >= SpanKind::Growing) {
             text = tr("%1 at %2, for %3")
                        .arg(text, clockText(span.fromMs, zone()), spanText(std::min(span.toMs, nowMs()) - span.fromMs));
         }
@@ -238,7 +263,7 @@ void OverviewView::paintLane(const TimeAxis& axis, int lane) {
     paintActivity(painter, axis.stretch(m_content.beginMs, nowMs(), row), SpanKind::Unknown, axis.palette());
     std::pair<SpanKind, QRect> previous;
     for (const ActivitySpan& span : spansOf(lane)) {
-        const int minWidth = span.kind >= SpanKind::Stalled ? kMinSpanWidth : 1;
+        const int minWidth = span.kind >= SpanKind::Growing ? kMinSpanWidth : 1;
         const std::pair drawn(span.kind, axis.stretch(span.fromMs, std::min(span.toMs, nowMs()), row, minWidth));
         if (!drawn.second.isEmpty() && std::exchange(previous, drawn) != drawn) {
             paintActivity(painter, drawn.second, span.kind, axis.palette());
@@ -256,11 +281,12 @@ void OverviewView::paintHead(const TimeAxis& axis) const {
     QPainter& painter = axis.painter();
     const Palette& colours = axis.palette();
     const QRect brokers = axis.frame().brokers();
-    const bool areBrokersKnown = m_content.brokersKnownMs <= nowMs();
+    const bool areBrokersKnown = !m_content.brokersKnown.empty() && m_content.brokersKnown.back().toMs >= nowMs();
     axis.paintRuler();
     paintActivity(painter, axis.stretch(m_content.beginMs, nowMs(), brokers), SpanKind::Unknown, colours);
-    if (areBrokersKnown) {
-        paintActivity(painter, axis.stretch(m_content.brokersKnownMs, nowMs(), brokers), SpanKind::Members, colours);
+    for (const LaneSpan& known : m_content.brokersKnown) {
+        paintActivity(painter, axis.stretch(known.fromMs, std::min(known.toMs, nowMs()), brokers), SpanKind::Members,
+                      colours);
     }
     paintBrokerLane(axis, m_content.brokerEvents, nowMs());
     painter.fillRect(0, brokers.bottom(), axis.frame().size.width(), 1, colours.border);
@@ -277,7 +303,7 @@ void OverviewView::paintHead(const TimeAxis& axis) const {
     painter.setFont(bold);
     painter.setPen(colours.text);
     painter.drawText(axis.frame().nowCell(axis.frame().ruler()), kLaneTextFlags,
-                     m_content.isLive ? tr("Now") : tr("At the end"));
+                     presentTitle(m_content.isLive, m_content.isPaused));
 }
 
 void OverviewView::paintPicture(QPainter& painter) {
@@ -292,10 +318,10 @@ void OverviewView::paintPicture(QPainter& painter) {
     for (auto [lane, end] = lanesInView(); lane < end; ++lane) {
         paintLane(axis, lane);
     }
-    axis.paintMoment(hoveredMs(), colours.muted);
     painter.restore();
     paintHead(axis);
     paintActivityLegend(axis);
+    paintMarkers(axis);
 }
 
 }  // namespace brokerscope

@@ -10,6 +10,7 @@
 
 namespace brokerscope {
 
+class PointerWatch;
 class TimeAxis;
 
 // The brokers and any number of groups on one time axis, a lane each. Only the lanes in view are looked at. Beyond the
@@ -27,14 +28,15 @@ public:
     struct Content {
         std::vector<Lane> lanes = {};                  // in their order
         std::vector<EventSentence> brokerEvents = {};  // newest first
-        std::int64_t brokersKnownMs = kStillGoing;     // since when a missing broker would have been noticed
+        std::vector<LaneSpan> brokersKnown = {};       // when a missing broker would have been noticed
         std::int64_t beginMs = 0;
         bool isLive = false;
+        bool isPaused = false;
     };
 
     explicit OverviewView(QWidget* parent = nullptr);
 
-    // `isNewSource` also resets the scale.
+    // `isNewSource` also resets the scale. Otherwise the lanes keep their order while the pointer is on them.
     void setContent(Content content, std::int64_t endMs, bool isNewSource);
     using TimeView::advanceTo;
 
@@ -64,6 +66,7 @@ private:
     void paintLane(const TimeAxis& axis, int lane);
     void paintHead(const TimeAxis& axis) const;
 
+    PointerWatch* m_pointer;
     Content m_content;
     QStringList m_names;
     NameElider m_elider;

@@ -59,7 +59,6 @@ void BandLabels::addBar(MemberIndex owner, const QRect& bar) {
 void BandLabels::paint(QPainter& painter) const {
     painter.setFont(m_scene.smallFont);
     const QFontMetrics metrics = painter.fontMetrics();
-    const auto& members = m_scene.lanes.timeline()->lanes.members;
     constexpr int kFlags = Qt::AlignLeft | Qt::AlignVCenter | int{Qt::TextDontClip};
     for (const Block& block : m_blocks) {
         if (block.rect.height() >= metrics.ascent()) {
@@ -68,7 +67,7 @@ void BandLabels::paint(QPainter& painter) const {
             paintMemberLabel(painter, room,
                              metrics.horizontalAdvance(name) <= room.width() ? name
                                                                              : m_scene.lanes.memberSuffix(block.owner),
-                             memberColour(memberTint(members, block.owner)));
+                             ownerColour(m_scene, block.owner));
         }
     }
     painter.setPen(m_scene.palette.muted);

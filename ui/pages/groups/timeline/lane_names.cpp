@@ -13,6 +13,10 @@ namespace {
 
 QString membersHeading(const TimelineSnapshot& timeline) {
     const GroupLanes& lanes = timeline.lanes;
+    if (lanes.members.empty() && !lanes.marks.empty() && lanes.marks.back().partitions != nullptr &&
+        !lanes.states.empty() && lanes.states.back().state == "Empty") {
+        return QCoreApplication::translate("Timeline", "Members: none; the group only commits offsets");
+    }
     const auto gone = std::ranges::count_if(lanes.members, [&](const auto& lane) { return hasLeft(lane, timeline); });
     const auto active = static_cast<std::ptrdiff_t>(lanes.members.size()) - gone;
     return gone == 0 ? QCoreApplication::translate("Timeline", "Members: %1").arg(active)
@@ -20,6 +24,10 @@ QString membersHeading(const TimelineSnapshot& timeline) {
 }
 
 QString partitionsHeading(const TimelineScene& scene) {
+    if (scene.lanes.timeline()->protocolType == "connect") {
+        return QCoreApplication::translate("Timeline", "Connectors and tasks: %1")
+            .arg(scene.layout.partitions().size());
+    }
     return (GroupTasks(*scene.lanes.timeline()).hasTasks() ? QCoreApplication::translate("Timeline", "Tasks: %1")
                                                            : QCoreApplication::translate("Timeline", "Partitions: %1"))
         .arg(scene.layout.partitions().size());

@@ -129,8 +129,8 @@ void LanePainter::paintName(LaneRow row, const QRect& rect) {
     const LaneName name = laneNameParts(row, m_scene);
     QRect room(rect.left() + kRowInset, rect.top(), m_scene.frame.gutter - kRowInset - kLabelRoom, rect.height());
     if (row.kind == LaneKind::Member) {
-        const int tint = memberTint(m_scene.lanes.timeline()->lanes.members, MemberIndex{row.index});
-        room.setLeft(paintChip(m_painter, room, memberColour(tint)).right() + kLabelRoom + 1);
+        room.setLeft(paintChip(m_painter, room, m_scene.lanes.colourOf(MemberIndex{row.index})).right() + kLabelRoom +
+                     1);
     }
     m_painter.setFont(m_scene.smallFont);
     const QFontMetrics metrics(m_scene.smallFont);
@@ -251,7 +251,7 @@ void LanePainter::paintMember(LaneRow row, const QRect& rect) {
     }
     if (const MemberIndex member{row.index}; !m_scene.hasRowPerMember && !widest.isEmpty()) {
         paintLabel(widest, {m_scene.lanes.memberName(member), m_scene.lanes.memberSuffix(member)},
-                   memberColour(memberTint(m_scene.lanes.timeline()->lanes.members, member)));
+                   m_scene.lanes.colourOf(member));
     }
     paintSilenceLabels(row, rect);
 }
@@ -260,7 +260,7 @@ QRect LanePainter::paintMemberRun(LaneRow row, const PixelRun& run, const QRect&
     const auto& members = m_scene.lanes.timeline()->lanes.members;
     const auto& intervals = members[row.index].intervals;
     const MemberInterval& interval = intervals[run.first];
-    const QColor colour = memberColour(memberTint(members, MemberIndex{row.index}));
+    const QColor colour = m_scene.lanes.colourOf(MemberIndex{row.index});
     const bool isIdle = interval.isAway || (interval.assigned && interval.assigned->empty());
     if (isIdle) {
         paintIdleBar(m_painter, bar, colour, m_scene.palette);
@@ -393,8 +393,7 @@ int LanePainter::paintStandbys(LaneRow row, const QRect& rect) {
             tracks.runs(track, m_scene.scale, 0, rightEdge(), m_runs);
             for (const PixelRun& run : m_runs) {
                 if (const MemberIndex owner = lane.intervals[run.first].owner; owner != MemberIndex::None) {
-                    m_painter.fillRect(barOf(run, line, kStripe - 1).translated(0, 1),
-                                       memberColour(memberTint(lanes.members, owner)));
+                    m_painter.fillRect(barOf(run, line, kStripe - 1).translated(0, 1), ownerColour(m_scene, owner));
                 }
             }
         }
@@ -405,7 +404,7 @@ int LanePainter::paintStandbys(LaneRow row, const QRect& rect) {
 void LanePainter::paintOwnership(LaneRow row, const PixelRun& run, const QRect& bar) {
     const GroupLanes& lanes = m_scene.lanes.timeline()->lanes;
     const OwnershipInterval& interval = lanes.partitions[row.index].intervals[run.first];
-    const QColor owner = memberColour(memberTint(lanes.members, interval.owner));
+    const QColor owner = ownerColour(m_scene, interval.owner);
     if (run.isUrgent && (run.first != run.last || interval.ownership == Ownership::Unowned)) {
         if (run.first != run.last) {
             m_painter.fillRect(bar, m_scene.palette.error);
@@ -465,7 +464,9 @@ void LanePainter::paintSigns(LaneRow row, const QRect& rect) {
         const LaneSign& sign = m_scene.lanes.signs(row)[at];
         const bool isCommit = marks[sign.position].kind == LaneMark::Kind::Committed;
         const int x = m_scene.frame.gutter + pixel;
-        if (isCommit && (m_scene.hasRowPerMember || row == LaneRow())) {
+        if (isCommit && row.kind == LaneKind::Partition) {
+            m_painter.fillRect(x, rect.top() + 1, kSignWidth, std::max(1, barHeight(rect) - 1), m_scene.palette.ok);
+        } else if (isCommit && (m_scene.hasRowPerMember || row == LaneRow())) {
             m_painter.fillRect(x, rect.bottom() - 2, 1, 2, m_scene.palette.muted);
         } else if (!isCommit) {
             labelMark(sign, x);

@@ -1,5 +1,7 @@
 #include "ui/pages/groups/timeline/member_rows.h"
 
+#include "ui/pages/groups/timeline/member_tints.h"
+
 #include <map>
 #include <tuple>
 
@@ -39,23 +41,36 @@ bool hasLeft(const MemberLane& member, const TimelineSnapshot& timeline) {
     return lifeOf(member).toMs <= timeline.lastMs;
 }
 
-MemberRows sharedMemberRows(const SharedList<MemberLane>& members) {
+MemberRows sharedMemberRows(const SharedList<MemberLane>& members, std::span<const int> tints) {
     std::multimap<std::int64_t, std::uint32_t> byJoin;
     for (std::uint32_t member = 0; member < members.size(); ++member) {
         if (!members[member].intervals.empty()) {
             byJoin.emplace(lifeOf(members[member]).fromMs, member);
         }
     }
+    std::map<int, std::size_t> comingOfTint;
+    for (const auto& [joinMs, member] : byJoin) {
+        comingOfTint[tintOf(tints, MemberIndex{member})] += tints.empty() ? 0 : 1;
+    }
     MemberRows rows;
     std::multimap<std::int64_t, std::size_t> takenUntil;
     std::vector<std::size_t> freeRows;
+    std::multimap<int, std::size_t> reservedRows;  // by tint
     for (const auto& [joinMs, member] : byJoin) {
         while (!takenUntil.empty() && takenUntil.begin()->first <= joinMs) {
-            freeRows.push_back(takenUntil.begin()->second);
-            takenUntil.erase(takenUntil.begin());
+            const std::size_t left = takenUntil.extract(takenUntil.begin()).mapped();
+            if (const int tint = tintOf(tints, MemberIndex{rows[left].back()}); comingOfTint[tint] > 0) {
+                reservedRows.emplace(tint, left);
+            } else {
+                freeRows.push_back(left);
+            }
         }
+        const int tint = tintOf(tints, MemberIndex{member});
+        comingOfTint[tint] -= tints.empty() ? 0 : 1;
         std::size_t row = rows.size();
-        if (freeRows.empty()) {
+        if (const auto reserved = reservedRows.extract(tint)) {
+            row = reserved.mapped();
+        } else if (freeRows.empty()) {
             rows.emplace_back();
         } else {
             const std::size_t best = bestFreeRow(members[member], freeRows, rows, members);

@@ -38,13 +38,27 @@ void paintLaneStatus(QPainter& painter, const TimelineScene& scene, QRect cell, 
     painter.drawText(cell, kNowLeft, scene.lanes.elider().elidedLine(*text, metrics, cell.width()));
 }
 
-void paintStall(QPainter& painter, const TimelineScene& scene, const QRect& row, const LaneStatus& status) {
-    const int from = std::max(0, scene.scale.pixelOf(status.stalledSinceMs));
-    const int to = std::min(scene.frame.timeWidth(), scene.scale.pixelOf(scene.nowMs));
-    if (status.stalledSinceMs >= 0 && from < to) {
+void paintProblems(QPainter& painter, const TimelineScene& scene, const QRect& row, LaneRow lane) {
+    painter.setFont(scene.smallFont);
+    QRegion captions(0, row.top(), scene.frame.gutter, row.height());
+    for (const LaneProblem& problem : scene.statuses->problemsOf(lane)) {
+        const int from = std::max(0, scene.scale.pixelOf(problem.fromMs));
+        const int to = std::min(scene.frame.timeWidth(), scene.scale.pixelOf(std::min(problem.toMs, scene.nowMs)) + 1);
+        if (from >= to) {
+            continue;
+        }
+        const QColor colour = statusColour(scene.palette, problem.kind);
         const QRect line(scene.frame.gutter + from, row.bottom() - kStallLine, to - from, kStallLine);
         painter.fillRect(line.translated(0, -1) & row, scene.palette.surface);
-        painter.fillRect(line & row, statusColour(scene.palette, status.kind));
+        painter.fillRect(line & row, colour);
+        QRect caption(line.left(), row.top(), painter.fontMetrics().horizontalAdvance(problem.caption),
+                      row.height() - kStallLine - 1);
+        caption.moveRight(std::min(caption.right(), scene.frame.timeArea().right()));
+        if (!problem.caption.isEmpty() && !captions.intersects(caption)) {
+            painter.setPen(colour);
+            painter.drawText(caption, kNowLeft, problem.caption);
+            captions += caption.adjusted(-kStallLine, 0, kStallLine, 0);
+        }
     }
 }
 
@@ -85,7 +99,7 @@ void paintNowCell(QPainter& painter, const TimelineScene& scene, int number) {
     }
     const LaneStatus status = scene.statuses->ofRow(row, scene.nowMs);
     if (hasText) {
-        paintStall(painter, scene, rect, status);
+        paintProblems(painter, scene, rect, row);
         painter.setPen(row.kind == LaneKind::Partition ? scene.palette.text : scene.palette.muted);
         paintLaneStatus(painter, scene, scene.frame.nowCell(rect), status);
     } else if (status.kind >= StatusKind::Warning) {

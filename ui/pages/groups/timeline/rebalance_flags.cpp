@@ -44,20 +44,20 @@ std::vector<RebalanceFlag> groupFlags(const TimelineScene& scene, int minWidth) 
 std::vector<RebalanceFlag> layoutFlags(const TimelineScene& scene) {
     const QFontMetrics metrics(scene.smallFont);
     std::vector<RebalanceFlag> flags = groupFlags(scene, kMinFlagLetters * metrics.averageCharWidth());
-    int freeFrom = scene.frame.flags().left();
     for (std::size_t i = 0; i < flags.size(); ++i) {
         RebalanceFlag& flag = flags[i];
-        // The last one may grow to the left: in a live view it stands at the edge.
         const bool isLast = i + 1 == flags.size();
         const int right = isLast ? scene.frame.flags().right() : flags[i + 1].rect.left() - kFlagGap;
-        const int room = right - (isLast ? freeFrom : flag.rect.left()) - 2 * kFlagPadding;
+        const int room = right - flag.rect.left() - 2 * kFlagPadding;
         const QStringList texts = scene.words.flag ? scene.words.flag(flag.first, flag.last) : QStringList{{}};
         const auto fitting =
             std::ranges::find_if(texts, [&](const QString& text) { return metrics.horizontalAdvance(text) <= room; });
         flag.text = fitting != texts.end() ? *fitting : metrics.elidedText(texts.back(), Qt::ElideRight, room);
         flag.rect.setWidth(metrics.horizontalAdvance(flag.text) + 2 * kFlagPadding);
-        flag.rect.moveLeft(std::min(flag.rect.left(), right - flag.rect.width()));
-        freeFrom = flag.rect.right() + kFlagGap;
+        // One that had to give way to the edge stays over its moment, however short its text is.
+        const int moment =
+            scene.frame.gutter + scene.scale.pixelOf(scene.lanes.timeline()->rebalances[flag.first].span.fromMs);
+        flag.rect.moveLeft(std::max(flag.rect.left(), std::min(moment, right - flag.rect.width())));
     }
     return flags;
 }

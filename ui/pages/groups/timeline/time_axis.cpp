@@ -1,5 +1,6 @@
 #include "ui/pages/groups/timeline/time_axis.h"
 
+#include "core/groups/undated_time.h"
 #include "ui/style/fonts.h"
 #include "ui/style/palette.h"
 
@@ -71,6 +72,40 @@ void TimeAxis::paintMoment(std::int64_t timeMs, const QColor& colour) const {
     if (timeMs >= 0 && m_scale.shows(timeMs)) {
         m_painter.fillRect(stretch(timeMs, timeMs, m_frame.timeArea()), colour);
     }
+}
+
+void TimeAxis::paintPeriod(std::int64_t fromMs, std::int64_t toMs) const {
+    constexpr float kPeriodAlpha = 0.14F;
+    QColor tint = m_palette.accent;
+    tint.setAlphaF(kPeriodAlpha);
+    m_painter.fillRect(stretch(fromMs, toMs, m_frame.ruler() | m_frame.timeArea()), tint);
+    paintMoment(fromMs, m_palette.accent);
+    paintMoment(toMs, m_palette.accent);
+}
+
+void TimeAxis::paintRulerLabel(std::int64_t fromMs, std::int64_t toMs, const QString& text, const QColor& ground,
+                               const QColor& pen) const {
+    const QRect ruler = m_frame.ruler();
+    const QRect period = stretch(fromMs, toMs, ruler);
+    if (period.isEmpty() || text.isEmpty()) {
+        return;
+    }
+    m_painter.setFont(smallFont());
+    QRect label(0, 1, m_painter.fontMetrics().horizontalAdvance(text) + kAxisNameInset, ruler.height() - kTickLength);
+    const int left = std::min(period.center().x() - (label.width() / 2), ruler.right() - label.width());
+    label.moveLeft(std::max(ruler.left(), left));
+    m_painter.fillRect(label, ground);
+    m_painter.setPen(pen);
+    m_painter.drawText(label, Qt::AlignCenter, text);
+}
+
+QString TimeAxis::timeText(std::int64_t timeMs) const {
+    constexpr double kMaxExactMsPerPixel = 50;
+    if (isUndated(timeMs)) {
+        return {};
+    }
+    const QString clock = clockText(timeMs, m_zone);
+    return m_scale.msPerPixel() <= kMaxExactMsPerPixel ? clock : clock.section(u'.', 0, 0);
 }
 
 }  // namespace brokerscope

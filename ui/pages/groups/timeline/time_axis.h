@@ -27,6 +27,11 @@ public:
     void paintRuler() const;
     void paintName(const QRect& line, const QString& name) const;       // of a row above the others
     void paintMoment(std::int64_t timeMs, const QColor& colour) const;  // a line through the rows; none below 0
+    void paintPeriod(std::int64_t fromMs, std::int64_t toMs) const;     // tints the rows
+    // Over the middle of the period, if that is in view.
+    void paintRulerLabel(std::int64_t fromMs, std::int64_t toMs, const QString& text, const QColor& ground,
+                         const QColor& pen) const;
+    QString timeText(std::int64_t timeMs) const;  // "10:41:07", with milliseconds if a pixel is short enough
 
 private:
     QPainter& m_painter;

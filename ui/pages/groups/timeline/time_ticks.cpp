@@ -5,6 +5,7 @@
 #include <QCoreApplication>
 #include <QDateTime>
 
+#include <QRegularExpression>
 #include <algorithm>
 #include <array>
 
@@ -126,6 +127,33 @@ QString dayText(std::int64_t ms, const QTimeZone& zone) {
                                               .arg(std::abs(minutes) / 60, 2, 10, QLatin1Char('0'))
                                               .arg(std::abs(minutes) % 60, 2, 10, QLatin1Char('0'));
     return time.toString(QStringLiteral("d MMM yyyy")) + QStringLiteral(" UTC") + offset;
+}
+
+std::optional<std::int64_t> parseMoment(const QString& text, std::int64_t nowMs, const QTimeZone& zone) {
+    static const QRegularExpression kEpoch(QStringLiteral(R"(^[0-9]{12,14}$)"));
+    static const QRegularExpression kMoment(
+        QStringLiteral(
+            R"(^(?:(\d{4}-\d\d-\d\d)(?:T|\s+))?(\d\d?)(:\d\d(?::\d\d(?:[.,]\d{1,9})?)?)\s*(Z|[+-](?:0\d|1[0-4]):?[0-5]\d)?$)"),
+        QRegularExpression::CaseInsensitiveOption);
+    const QString trimmed = text.trimmed();
+    if (kEpoch.match(trimmed).hasMatch()) {
+        return trimmed.toLongLong();
+    }
+    const QRegularExpressionMatch parts = kMoment.match(trimmed);
+    const QTime time =
+        QTime::fromString(parts.captured(2).rightJustified(2, u'0') + parts.captured(3), Qt::ISODateWithMs);
+    const QString offset = parts.captured(4).toUpper();
+    const QTimeZone stated =
+        offset.isEmpty() ? zone
+                         : QDateTime::fromString(QStringLiteral("2000-01-01T00:00") + offset, Qt::ISODate).timeZone();
+    const bool hasDate = !parts.captured(1).isEmpty();
+    const QDate date = hasDate ? QDate::fromString(parts.captured(1), Qt::ISODate)
+                               : QDateTime::fromMSecsSinceEpoch(nowMs, stated).date();
+    const QDateTime moment(date, time, stated);
+    if (!parts.hasMatch() || !time.isValid() || !moment.isValid()) {
+        return std::nullopt;
+    }
+    return (!hasDate && moment.toMSecsSinceEpoch() > nowMs ? moment.addDays(-1) : moment).toMSecsSinceEpoch();
 }
 
 }  // namespace brokerscope

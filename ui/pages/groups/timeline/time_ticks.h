@@ -5,6 +5,7 @@
 #include <QString>
 #include <QTimeZone>
 
+#include <optional>
 #include <vector>
 
 namespace brokerscope {
@@ -26,5 +27,10 @@ QString momentText(std::int64_t ms, const QTimeZone& zone);
 QString clockText(std::int64_t ms, const QTimeZone& zone);
 // The day that a view begins with, and the zone: "30 Nov 2026 · UTC+09:00".
 QString dayText(std::int64_t ms, const QTimeZone& zone);
+
+// "14:05", "14:05:30.250", the same after a date such as "2027-01-04" and a space or T, with Z or an offset or else in
+// `zone`, or milliseconds since 1970. A time without a date is the latest such one up to `nowMs`. Nothing: it is
+// invalid.
+std::optional<std::int64_t> parseMoment(const QString& text, std::int64_t nowMs, const QTimeZone& zone);
 
 }  // namespace brokerscope

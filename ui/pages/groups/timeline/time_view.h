@@ -9,10 +9,28 @@
 
 namespace brokerscope {
 
+class TimeAxis;
+
+// [fromMs, toMs] in ms since 1970.
+struct TimePeriod {
+    std::int64_t fromMs = 0;
+    std::int64_t toMs = 0;
+};
+
+// What the user has chosen of the time axis, to be shown by another view or for other data.
+struct ChosenRange {
+    std::optional<TimePeriod> shown = {};  // nothing: the view fits its data
+    bool isFollowing = false;
+    std::optional<TimePeriod> selected = {};
+};
+
 // Rows on a time axis: the scale, and the gestures that move it.
 //
-//   mouse   wheel over the bars: zoom about the pointer; over the names, or with Alt: rows; with Shift: time. Drag: pan
-//   keys    Left and Right pan, + and - zoom, Home and End go to the first and last moment, l follows, a shows all
+//   mouse   wheel over the bars: zoom about the pointer; over the names, or with Alt: rows; with Shift: time. Drag:
+//   pan,
+//           up to the ends of the data; on the ruler: select and measure a period
+//   keys    Left and Right pan, + and - zoom, Home and End go to the first and last moment, l follows, a shows all, z
+//           zooms to the selected period, Escape clears it, g asks for a time
 //
 // GUI thread.
 class TimeView : public QAbstractScrollArea {
@@ -27,6 +45,15 @@ public:
     void showSpan(std::int64_t ms);
     void showAll();
     void showRange(std::int64_t fromMs, std::int64_t toMs);
+    void zoomToSelection();
+    void askForTime();
+    // See parseMoment(). Returns why it cannot be shown; empty: it is marked, and in view.
+    QString goToTime(const QString& text);
+
+    ChosenRange chosenRange() const;
+    void setChosenRange(const ChosenRange& range);  // one that has none of the data is ignored
+    const std::optional<TimePeriod>& selectedPeriod() const { return m_selected; }
+    TimePeriod period() const;  // the selected one, else what is in view
     // Where the time area begins and ends in the widget.
     int timeLeft() const;
     int timeRight() const;
@@ -38,6 +65,7 @@ Q_SIGNALS:
     void followingChanged(bool following);
     // Another stretch of time is shown, or at another place.
     void rangeChanged();
+    void pointerMoved(qint64 timeMs);  // -1: it is not over the time axis
 
 protected:
     explicit TimeView(QWidget* parent);
@@ -54,7 +82,8 @@ protected:
     TimelineFrame basicFrame(bool hasNowColumn) const;
     const QTimeZone& zone() const { return m_zone; }
     std::int64_t nowMs() const { return m_nowMs; }
-    std::int64_t hoveredMs() const { return m_hoveredMs; }  // -1: none
+    // Last of all: the selected period, and the time at the pointer.
+    void paintMarkers(const TimeAxis& axis) const;
     // For new data, which ends at `endMs`. A live view follows, and another shows all of it.
     void restart(std::int64_t endMs, bool isLive);
     void advanceTo(std::int64_t endMs);
@@ -76,13 +105,21 @@ protected:
 private:
     void growSpan();
     std::int64_t spanMs() const;
+    void pan(double pixels);
+    void hover(std::int64_t timeMs);
+    std::int64_t timeInDataAt(int x) const;
 
     TimeScale m_scale;
     QTimeZone m_zone;
     std::int64_t m_nowMs = 0;
     double m_grownMsPerPixel = 0;  // as growSpan() left the scale; another one was chosen
     std::int64_t m_hoveredMs = -1;
+    std::optional<TimePeriod> m_selected;  // of no length: a moment that was entered
+    std::optional<TimeScale> m_fitted;     // as showAll() left it for data that has ended
+    std::optional<ChosenRange> m_pending;  // until the view has a size
+    bool m_isLive = false;
     std::optional<QPoint> m_pressed;
+    std::int64_t m_pressedMs = 0;
     int m_draggedX = 0;
     bool m_isDragging = false;
     bool m_wasFollowing = false;  // at the last followingChanged()

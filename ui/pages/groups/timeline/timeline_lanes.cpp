@@ -51,7 +51,8 @@ bool TimelineLanes::update(SharedTimeline timeline) {
     m_memberRows.reset();
     std::erase_if(m_tracks, [&](const auto& entry) { return !isSameLane(rowOf(entry.first), *timeline); });
     const bool sameSigns = isSameTail(m_timeline->lanes.marks, timeline->lanes.marks) &&
-                           isSameTail(m_timeline->violations, timeline->violations);
+                           isSameTail(m_timeline->violations, timeline->violations) &&
+                           m_timeline->lanes.partitions.size() == timeline->lanes.partitions.size();
     if (!sameSigns) {
         m_signs.clear();
         m_hasSigns = false;
@@ -117,8 +118,26 @@ std::span<const LaneSign> TimelineLanes::errors(LaneRow row) {
     return found == m_signs.end() ? std::span<const LaneSign>() : found->second.errors;
 }
 
+void TimelineLanes::addCommitSigns(LaneRow partition) {
+    const PartitionLane& lane = m_timeline->lanes.partitions[partition.index];
+    const auto hasLane = [&lane](const AssignedTopic& topic) {
+        return topic.name == lane.topic && std::ranges::binary_search(topic.partitions, lane.partition);
+    };
+    const auto& marks = m_timeline->lanes.marks;
+    for (std::uint32_t at = 0; at < marks.size(); ++at) {
+        const LaneMark& mark = marks[at];
+        if (mark.partitions != nullptr && !isErrorMark(mark) && std::ranges::any_of(*mark.partitions, hasLane)) {
+            addSign(partition, {.timeMs = mark.timeMs, .position = at}, false);
+        }
+    }
+}
+
 std::span<const LaneSign> TimelineLanes::signs(LaneRow row) {
     makeSigns();
+    if (row.kind == LaneKind::Partition && m_timeline != nullptr && m_timeline->lanes.members.empty() &&
+        m_rowsWithCommits.insert(row.index).second) {
+        addCommitSigns(row);
+    }
     const auto found = m_signs.find(keyOf(row));
     return found == m_signs.end() ? std::span<const LaneSign>() : found->second.others;
 }
@@ -133,6 +152,7 @@ void TimelineLanes::makeSigns() {
         return;
     }
     m_hasSigns = true;
+    m_rowsWithCommits.clear();
     const auto& marks = m_timeline->lanes.marks;
     for (std::size_t i = 0; i < marks.size(); ++i) {
         const LaneRow row = marks[i].member == MemberIndex::None
@@ -177,7 +197,7 @@ MemberRows TimelineLanes::memberRows(std::int64_t fromMs, std::int64_t toMs) {
     }
     const auto& members = m_timeline->lanes.members;
     if (!m_memberRows) {
-        m_memberRows = sharedMemberRows(members);
+        m_memberRows = sharedMemberRows(members, m_tints.of(m_timeline));
     }
     MemberRows rows;
     for (const Rows& row : *m_memberRows) {
@@ -275,16 +295,6 @@ GroupReason departureReason(const IncidentList& incidents, MemberIndex member, s
         }
     }
     return GroupReason::Unknown;
-}
-
-int memberTint(const SharedList<MemberLane>& members, MemberIndex member) {
-    // The lanes of a damaged file may replace each other in a circle.
-    for (std::size_t steps = 0; steps < members.size() && static_cast<std::size_t>(member) < members.size() &&
-                                members[static_cast<std::size_t>(member)].replaces != MemberIndex::None;
-         ++steps) {
-        member = members[static_cast<std::size_t>(member)].replaces;
-    }
-    return static_cast<int>(member);
 }
 
 }  // namespace brokerscope

@@ -5,12 +5,14 @@
 #include "ui/pages/groups/timeline/group_names.h"
 #include "ui/pages/groups/timeline/lane_layout.h"
 #include "ui/pages/groups/timeline/lane_tracks.h"
+#include "ui/pages/groups/timeline/member_tints.h"
 
 #include <QString>
 
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <unordered_map>
 #include <vector>
@@ -49,6 +51,7 @@ public:
     const NameElider& elider() { return m_elider.of(m_timeline); }
     const QString& memberName(MemberIndex member);  // shortMemberName()
     QString memberSuffix(MemberIndex member);       // "·49a5"; the whole name where it has none
+    QColor colourOf(MemberIndex member) { return m_tints.colourOf(m_timeline, member); }
     // From a member's last heartbeat or commit to the timeout of its session, ascending.
     std::span<const LaneSpan> silences(MemberIndex member);
     // By topic and partition; kept while it stays right. A task has one row, and comes first.
@@ -67,6 +70,7 @@ private:
     static LaneRow rowOf(std::uint64_t key);
     bool isSameLane(LaneRow row, const TimelineSnapshot& other) const;
     void makeSigns();
+    void addCommitSigns(LaneRow partition);
     void addSign(LaneRow row, LaneSign sign, bool isError);
 
     static constexpr std::size_t kMostKept = 2000;
@@ -76,6 +80,8 @@ private:
     Rows m_partitionOrder;
     std::map<TaskId, Rows> m_tasks;
     std::optional<MemberRows> m_memberRows;
+    MemberTintCache m_tints;
+    std::set<std::uint32_t> m_rowsWithCommits;  // partitions, of a group without members
     GroupNames m_elider;
     std::unordered_map<std::uint64_t, LaneTracks> m_tracks;
     std::unordered_map<std::uint64_t, Signs> m_signs;
@@ -93,8 +99,5 @@ int rebalanceWithNumber(const RebalanceList& rebalances, std::uint32_t number);
 
 // Why a member's presence ended at that moment, as it is shown; Unknown if it did not.
 GroupReason departureReason(const IncidentList& incidents, MemberIndex member, std::int64_t endMs);
-
-// The number of the colour that a member wears, on all rows: by lane; a static member that came back keeps its own.
-int memberTint(const SharedList<MemberLane>& members, MemberIndex member);
 
 }  // namespace brokerscope

@@ -42,6 +42,10 @@ void paintLegend(QPainter& painter, const TimelineScene& scene) {
     const auto bar = [&](const QColor& colour, Certainty certainty) {
         return [&, colour, certainty](const QRect& rect) { paintBar(painter, rect, colour, certainty, palette); };
     };
+    if (scene.lanes.timeline()->lanes.members.empty()) {
+        add(QT_TRANSLATE_NOOP("Timeline", "commit"),
+            [&](const QRect& rect) { painter.fillRect(rect.adjusted(rect.width() - 2, 0, 0, 0), palette.ok); });
+    }
     add(QT_TRANSLATE_NOOP("Timeline", "assigned (a colour per member)"), bar(member, Certainty::Observed));
     if (GroupTasks(*scene.lanes.timeline()).hasTasks()) {
         add(QT_TRANSLATE_NOOP("Timeline", "standby or warm-up"),

@@ -1,5 +1,6 @@
 #include "ui/pages/groups/timeline/timeline_scene.h"
 
+#include "core/groups/detail/group_activity.h"
 #include "ui/pages/groups/timeline/bar_painter.h"
 #include "ui/pages/groups/timeline/broker_lane.h"
 #include "ui/pages/groups/timeline/lane_painter.h"
@@ -60,8 +61,7 @@ private:
     }
 
     void paintBlind(const BlindInterval& blind, QRect band) {
-        // Records that do not come look as those of a calm group: answers alone show that the broker is there.
-        if (blind.isTotal || blind.source == EventSource::Describe) {
+        if (hidesMembers(*m_scene.lanes.timeline(), blind)) {
             QColor veil = m_scene.palette.alternate;
             veil.setAlphaF(blind.isTotal ? 0.85F : 0.7F);
             m_painter.fillRect(band, veil);
@@ -77,6 +77,13 @@ private:
 };
 
 }  // namespace
+
+QColor ownerColour(const TimelineScene& scene, MemberIndex owner) {
+    constexpr qreal kPaleStrength = 0.2;
+    const QColor colour = scene.lanes.colourOf(owner);
+    const bool isPale = scene.pointedMember != MemberIndex::None && scene.pointedMember != owner;
+    return isPale ? scene.palette.blend(colour, kPaleStrength) : colour;
+}
 
 void paintTimeline(QPainter& painter, const TimelineScene& scene) {
     painter.fillRect(QRect(QPoint(), scene.frame.size), scene.palette.surface);
@@ -107,7 +114,6 @@ void paintTimeline(QPainter& painter, const TimelineScene& scene) {
     painter.restore();
     ground.paintGaps();
     axis.paintMoment(scene.scale.isFollowing() ? scene.nowMs : -1, scene.palette.accent);
-    axis.paintMoment(scene.hoveredMs, scene.palette.muted);
     axis.paintMoment(scene.selection.timeMs, scene.palette.accent);
     painter.restore();
     axis.paintRuler();

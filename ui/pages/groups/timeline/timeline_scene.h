@@ -53,13 +53,16 @@ struct TimelineScene {
     QFont smallFont;
     QTimeZone zone;
     TimelineSelection selection;
-    std::int64_t nowMs = 0;       // what is still going ends here
-    std::int64_t hoveredMs = -1;  // a line through the rows; -1: none
+    std::int64_t nowMs = 0;                         // what is still going ends here
+    MemberIndex pointedMember = MemberIndex::None;  // the partitions of the others are pale
     bool hasFocus = false;
     bool hasRowPerMember = false;
     const LaneStatuses* statuses = nullptr;  // null: there is no Now column
     std::span<const EventSentence> brokerEvents = {};
 };
+
+// Of a member's bars in the rows of partitions.
+QColor ownerColour(const TimelineScene& scene, MemberIndex owner);
 
 // Paints the ruler and the rows that are in view: at most one mark a pixel and lane, but all errors.
 void paintTimeline(QPainter& painter, const TimelineScene& scene);

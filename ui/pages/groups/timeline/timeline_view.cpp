@@ -1,6 +1,7 @@
 #include "ui/pages/groups/timeline/timeline_view.h"
 
 #include "ui/pages/groups/timeline/lane_names.h"
+#include "ui/pages/groups/timeline/time_axis.h"
 #include "ui/pages/groups/timeline/time_ticks.h"
 #include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
@@ -41,6 +42,7 @@ void TimelineView::setTimeline(const SharedTimeline& timeline, bool isLive, Stat
     m_statuses = std::move(statuses);
     m_lanes.setTimeline(timeline);
     m_partitionsTouched = false;
+    m_pointedMember = MemberIndex::None;
     m_layout.setMembersOpen(true);
     updateLayout();
     verticalScrollBar()->setValue(0);
@@ -356,7 +358,7 @@ TimelineScene TimelineView::scene(const TimelineFrame& frame) {
             .zone = zone(),
             .selection = highlighted,
             .nowMs = nowMs(),
-            .hoveredMs = hoveredMs(),
+            .pointedMember = m_pointedMember,
             .hasFocus = hasFocus(),
             .hasRowPerMember = m_hasRowPerMember,
             .statuses = m_statuses.get(),
@@ -366,6 +368,9 @@ TimelineScene TimelineView::scene(const TimelineFrame& frame) {
 void TimelineView::paintPicture(QPainter& painter) {
     const TimelineFrame now = frame();
     paintTimeline(painter, scene(now));
+    if (shown() != nullptr) {
+        paintMarkers(TimeAxis(painter, now, scale(), Palette::of(palette()), zone()));
+    }
 }
 
 QSize TimelineView::sizeHint() const {

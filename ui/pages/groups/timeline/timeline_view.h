@@ -12,6 +12,7 @@ namespace brokerscope {
 // One group's life on a time axis: rows for state, members and partitions. Only what is in view is looked at. Beyond
 // the gestures of a TimeView:
 //
+//   point   at a member: highlights its partitions
 //   click   selects a row, a moment and the rebalance that led to it; a flag of several rebalances zooms in on them; a
 //           heading opens and closes
 //   keys    Up, Down, PgUp and PgDn choose a row, n and p (Shift+n) the next and previous rebalance, Enter opens the
@@ -72,6 +73,7 @@ protected:
     QString toolTipAt(QPoint point) override;
     bool runKey(const QKeyEvent& event) override;
     void mousePressEvent(QMouseEvent* event) override;
+    bool viewportEvent(QEvent* event) override;
 
 private:
     TimelineScene scene(const TimelineFrame& frame);
@@ -94,6 +96,7 @@ private:
     Statuses m_statuses;
     TimelineSelection m_selection;
     std::vector<EventSentence> m_brokerEvents;
+    MemberIndex m_pointedMember = MemberIndex::None;
     int m_fullHeight = 0;
     bool m_hasRowPerMember = false;
     bool m_hasLegend = false;

@@ -35,6 +35,20 @@ void TimelineView::mousePressEvent(QMouseEvent* event) {
     }
 }
 
+bool TimelineView::viewportEvent(QEvent* event) {
+    const auto* move = event->type() == QEvent::MouseMove ? dynamic_cast<QMouseEvent*>(event) : nullptr;
+    if (move != nullptr || event->type() == QEvent::Leave) {
+        const auto hit = move != nullptr && shown() != nullptr ? hitAt(move->pos()) : std::nullopt;
+        const bool isMember = hit && hit->row && hit->row->kind == LaneKind::Member &&
+                              (hit->interval >= 0 || hit->part == TimelineHit::Part::Names);
+        const MemberIndex member = isMember ? MemberIndex{hit->row->index} : MemberIndex::None;
+        if (std::exchange(m_pointedMember, member) != member) {
+            viewport()->update();
+        }
+    }
+    return TimeView::viewportEvent(event);
+}
+
 void TimelineView::clickAt(QPoint point) {
     if ((rowRect({LaneKind::MembersHeading, 0}) & frame().nowColumn()).contains(point)) {
         setRowPerMember(!m_hasRowPerMember);
@@ -135,7 +149,7 @@ bool TimelineView::runKey(const QKeyEvent& event) {
     if (m_lanes.timeline() == nullptr) {
         return false;
     }
-    if (found == handlers.end()) {
+    if (found == handlers.end() || (event.key() == Qt::Key_Escape && selectedPeriod())) {
         return TimeView::runKey(event);
     }
     found->run();

@@ -1,13 +1,18 @@
 #include "tests/unit/ui/pages/groups/story_feed.h"
+#include "ui/models/base/copied_text.h"
 #include "ui/pages/groups/all_groups_panel.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/groups/overview/overview_view.h"
+#include "ui/pages/groups/timeline/timeline_view.h"
 
 #include <QTest>
 #include <QTreeView>
 
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QSignalSpy>
+#include <QTableView>
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -81,6 +86,59 @@ TEST_F(AllGroups, AClickAndTheKeyboardAskForAGroup) {
     EXPECT_EQ(opened[0][0].toString(), u"payments");
     EXPECT_EQ(opened[0][1].toLongLong(), kTimeoutMs) << "the start of the rebalance under the pointer";
     EXPECT_EQ(opened[1][0].toString(), u"billing");
+}
+
+TEST_F(AllGroups, OneTimeRangeServesBothViewsAndTheirEvents) {
+    m_view.showRange(stories::kZero, kTimeoutMs - 20'000);
+    EXPECT_TRUE(m_page.events().events().empty());
+    EXPECT_TRUE(m_page.events().omission().isVisible());
+    m_page.chooseGroup(QStringLiteral("payments"));
+    EXPECT_LE(std::abs(m_page.timeline().scale().toMs() - (kTimeoutMs - 20'000)), 2);
+    EXPECT_TRUE(m_page.events().events().empty());
+    m_page.timeline().showRange(kTimeoutMs - 5'000, kTimeoutMs + 5'000);
+    EXPECT_EQ(m_page.events().events().size(), 1U);
+    m_page.chooseAllGroups();
+    EXPECT_LE(std::abs(m_view.scale().fromMs() - (kTimeoutMs - 5'000)), 2);
+    EXPECT_EQ(m_page.events().events().size(), 1U);
+}
+
+TEST_F(AllGroups, DraggingOnTheRulerSelectsAPeriod) {
+    const TimeScale before = m_view.scale();
+    const QPoint from(m_view.xOf(stories::kZero + 10'000), 8);
+    const QPoint to(m_view.xOf(stories::kZero + 70'000), 8);
+    QTest::mousePress(m_view.viewport(), Qt::LeftButton, {}, from);
+    QTest::mouseMove(m_view.viewport(), to);
+    QTest::mouseRelease(m_view.viewport(), Qt::LeftButton, {}, to);
+    EXPECT_EQ(m_view.scale(), before);
+    EXPECT_LE(std::abs(m_view.period().toMs - m_view.period().fromMs - 60'000), 1'000);
+    EXPECT_TRUE(m_page.events().events().empty());
+    QTest::keyClick(&m_view, Qt::Key_Z);
+    EXPECT_FALSE(m_view.scale().shows(kTimeoutMs));
+    QTest::keyClick(&m_view, Qt::Key_Escape);
+    EXPECT_FALSE(m_view.selectedPeriod());
+}
+
+TEST_F(AllGroups, PanningStopsAtTheEndsAndATimeCanBeEntered) {
+    EXPECT_THAT(m_view.goToTime(QStringLiteral("noon")).toStdString(), ::testing::HasSubstr("not a time"));
+    EXPECT_THAT(m_view.goToTime(QStringLiteral("2001-01-01 12:00")).toStdString(), ::testing::HasSubstr("covers only"));
+    EXPECT_EQ(m_view.goToTime(QString::number(kTimeoutMs)), QString());
+    EXPECT_LE(std::abs(m_view.scale().pixelOf(kTimeoutMs) - (m_view.scale().width() / 2)), 1);
+    for (const auto& [key, endMs] :
+         {std::pair(Qt::Key_Right, m_feed.now), std::pair(Qt::Key_Left, m_view.content().beginMs)}) {
+        for (int press = 0; press < 50; ++press) {
+            QTest::keyClick(&m_view, key);
+        }
+        EXPECT_TRUE(m_view.scale().shows(endMs));
+    }
+}
+
+TEST_F(AllGroups, ThePictureAndTheEventsCanBeCopied) {
+    Q_EMIT m_page.allGroups().bar().pictureCopyWanted();
+    EXPECT_EQ(QGuiApplication::clipboard()->image().width(), 2 * m_view.viewport()->width());
+    Q_EMIT m_page.allGroups().bar().eventsCopyWanted();
+    const QString line = QGuiApplication::clipboard()->text().trimmed();
+    EXPECT_THAT(line.toStdString(), ::testing::MatchesRegex("20..-..-..T..:..:...* payments: app-4 timed out.*"));
+    EXPECT_EQ(copiedText(m_page.events().table().model()->index(0, 2)), line);
 }
 
 }  // namespace

@@ -125,7 +125,9 @@ TEST_F(StuckGroup, AnOldReadingIsMarkedAndAGapRemovesTheVerdicts) {
     m_feed.lag({"app", m_feed.now + 1, -1, nullptr, "Watching is stopped."});
     EXPECT_EQ(m_view.statuses()->ofRow(heading, m_feed.now).texts.value(0), u"Lag unknown");
     EXPECT_FALSE(m_view.selection().row);
-    EXPECT_EQ(m_page.list().currentIndex().parent().data().toString(), u"No verdict");
+    EXPECT_EQ(m_page.list().currentIndex().parent().data().toString(), u"Earlier");
+    ASSERT_EQ(m_view.statuses()->problemsOf(heading).size(), 1U);
+    EXPECT_LE(m_view.statuses()->problemsOf(heading)[0].toMs, m_feed.now) << "what was observed stays, and no more";
 }
 
 TEST_F(StuckGroup, NoTabMovesTheTabsOrTheTimeline) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/groups/detail/lag_episodes.h"
 #include "tests/unit/core/groups/known_rebalances.h"
 #include "tests/unit/ui/models/reading.h"
 #include "ui/parts/investigation_feed.h"
@@ -33,7 +34,8 @@ public:
         timelines.append(events);
         publish();
     }
-    void lag(const GroupLag& lag) {
+    void lag(GroupLag lag) {
+        lag.episodes = withReading(next.latestLag(lag.group).episodes, lag);
         auto histories = next.lags ? *next.lags : std::map<std::string, LagHistory>();
         histories[lag.group].push_back(lag);
         next.lags = std::make_shared<const std::map<std::string, LagHistory>>(histories);

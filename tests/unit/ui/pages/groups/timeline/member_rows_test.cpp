@@ -1,4 +1,5 @@
 #include "ui/pages/groups/timeline/member_rows.h"
+#include "ui/pages/groups/timeline/member_tints.h"
 
 #include <gmock/gmock.h>
 
@@ -22,6 +23,25 @@ TEST(SharedMemberRows, ASuccessorTakesTheRowOfItsOwnClient) {
     addLife(members, "d", 22);
     members.push_back({});
     EXPECT_EQ(sharedMemberRows(members), (MemberRows{{0, 2}, {1, 3}, {4}}));
+}
+
+TEST(MemberTints, AClientThatReturnsUnderItsOwnIdKeepsColourAndRow) {
+    TimelineSnapshot timeline;
+    timeline.lastMs = 100;
+    SharedList<MemberLane>& members = timeline.lanes.members;
+    addLife(members, "a", 0, 10);
+    addLife(members, "shared", 0, 12);
+    addLife(members, "shared", 1, 30);
+    addLife(members, "b", 11, 60);
+    addLife(members, "a", 20);
+    addLife(members, "shared", 40, 70);
+    addLife(members, "b", 55);  // its predecessor was dead by then
+    addLife(members, "shared", 71);
+    members.changeBack().replaces = MemberIndex{5};
+    timeline.incidents.push_back({.timeMs = 60, .member = MemberIndex{3}, .silentSinceMs = 50});
+    const std::vector<int> tints = memberTints(timeline);
+    EXPECT_THAT(tints, ::testing::ElementsAre(0, 1, 2, 3, 0, 4, 3, 4));
+    EXPECT_THAT(sharedMemberRows(members, tints).front(), ::testing::ElementsAre(0, 4));
 }
 
 TEST(SharedMemberRows, ThereAreAsManyAsMembersAtOneTime) {

@@ -83,5 +83,26 @@ TEST(TimeTicks, textsOfMoments) {
     EXPECT_EQ(dayText(kMoment, QTimeZone("UTC")).toStdString(), "30 Nov 2026 UTC");
 }
 
+TEST(TimeTicks, AMomentIsReadAsPeopleAndLogsWriteIt) {
+    constexpr std::int64_t kNoonMs = 1'799'064'000'000;  // 2027-01-04T12:00:00Z
+    const QTimeZone zone(3'600);
+    const std::vector<std::pair<const char*, std::optional<std::int64_t>>> cases{
+        {" 12:59 ", kNoonMs - 60'000},
+        {"9:00:01,5", kNoonMs - (4 * 3'600'000) + 1'500},
+        {"13:01", kNoonMs + 60'000 - 86'400'000},
+        {"2027-01-04 13:00:00.250", kNoonMs + 250},
+        {"2027-01-04T12:00:00Z", kNoonMs},
+        {"2027-01-04t07:00:00-0500", kNoonMs},
+        {"1799064000000", kNoonMs},
+        {"", std::nullopt},
+        {"25:00", std::nullopt},
+        {"2027-02-30 12:00", std::nullopt},
+        {"12:00+99:99", std::nullopt},
+        {"1799064000", std::nullopt}};
+    for (const auto& [text, expected] : cases) {
+        EXPECT_EQ(parseMoment(QString::fromLatin1(text), kNoonMs, zone), expected) << text;
+    }
+}
+
 }  // namespace
 }  // namespace brokerscope

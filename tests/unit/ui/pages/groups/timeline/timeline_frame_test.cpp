@@ -169,17 +169,6 @@ TEST(TimelineLanes, whyAMemberWentIsWhatTheRebalanceSays) {
               GroupReason::Unknown);
 }
 
-TEST(TimelineLanes, aStaticMemberThatCameBackKeepsItsColour) {
-    SharedList<MemberLane> members;
-    for (std::uint32_t i = 0; i < 12; ++i) {
-        MemberLane lane;
-        lane.replaces = i == 9 ? MemberIndex{4} : i == 11 ? MemberIndex{9} : MemberIndex::None;
-        members.push_back(lane);
-    }
-    EXPECT_EQ(memberTint(members, MemberIndex{11}), memberTint(members, MemberIndex{4}));
-    EXPECT_NE(memberTint(members, MemberIndex{10}), memberTint(members, MemberIndex{9}));
-}
-
 TEST(TimelineLanes, rebalancesAreFoundByTimeAndNumber) {
     RebalanceList list;
     for (std::uint32_t i = 0; i < 3; ++i) {

@@ -228,7 +228,16 @@ TEST_F(TimelineViewTest, wheelZoomsAboutThePointerAndScrollsOverNames) {
     EXPECT_GT(view.scale().fromMs(), from);
 }
 
+TEST_F(TimelineViewTest, pointingAtAMemberHighlightsItsPartitions) {
+    QTest::mouseMove(view.viewport(), at({LaneKind::Member, 1}, 33'000));
+    EXPECT_EQ(pixel(at(partition(4), 34'000)), memberColour(1));
+    EXPECT_NE(pixel(at(partition(0), 34'000)), memberColour(0));
+    QTest::mouseMove(view.viewport(), at(kState, 33'000));
+    EXPECT_EQ(pixel(at(partition(0), 34'000)), memberColour(0));
+}
+
 TEST_F(TimelineViewTest, dragPansAndChoosesNothing) {
+    view.showRange(kZero + 20'000, kZero + 30'000);
     const QSignalSpy spy(&view, &TimelineView::selectionChanged);
     const std::int64_t under = view.scale().msAt(300);
     QTest::mousePress(view.viewport(), Qt::LeftButton, Qt::NoModifier, {500, 100});
@@ -261,6 +270,7 @@ TEST_F(TimelineViewTest, keysGoFromRebalanceToRebalance) {
 }
 
 TEST_F(TimelineViewTest, keysMoveZoomAndChooseRows) {
+    view.showRange(kZero + 20'000, kZero + 30'000);
     const std::int64_t from = view.scale().fromMs();
     press(Qt::Key_Right);
     EXPECT_GT(view.scale().fromMs(), from);
@@ -304,6 +314,7 @@ TEST_F(TimelineViewTest, followsUntilOneLooksElsewhere) {
     EXPECT_TRUE(view.scale().shows(kZero + 60'000));
     view.refresh(live.snapshot(), kZero + 3'600'000);
     EXPECT_TRUE(view.scale().shows(kZero + 3'600'000));
+    view.showSpan(60'000);
     press(Qt::Key_Left);
     ASSERT_EQ(spy.count(), 2);
     EXPECT_FALSE(spy[1][0].toBool());

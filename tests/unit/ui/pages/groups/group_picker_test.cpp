@@ -1,0 +1,71 @@
+#include "tests/unit/ui/pages/groups/story_feed.h"
+#include "ui/pages/groups/group_picker.h"
+
+#include <QApplication>
+#include <QLineEdit>
+#include <QMouseEvent>
+#include <QTreeView>
+
+#include <gmock/gmock.h>
+#include <random>
+
+namespace brokerscope {
+namespace {
+
+GroupHealth listedAs(const std::string& name, LagState verdict) {
+    return {.listing = stories::listingOf(name, GroupType::Consumer, "Stable", 2, 0), .verdict = verdict};
+}
+
+std::vector<std::string> namesIn(const GroupPicker& picker) {
+    std::vector<std::string> names;
+    for (const GroupHealth& group : picker.filteredGroups()) {
+        names.push_back(group.listing.group);
+    }
+    return names;
+}
+
+TEST(GroupPicker, NoGroupIsLostWhileVerdictsAndTheFilterChange) {
+    constexpr std::array kVerdicts{LagState::Ok, LagState::Ok, LagState::Unknown, LagState::Stuck};
+    const std::vector<std::string> names{"a1", "a2", "b1", "b2"};
+    for (unsigned seed = 1; seed <= 20; ++seed) {
+        std::mt19937 random(seed);
+        GroupPicker picker;
+        picker.show();
+        auto* filter = picker.findChild<QLineEdit*>();
+        for (int step = 0; step < 100; ++step) {
+            if (step > 0 && random() % 4 == 0) {
+                filter->setText(QStringList{QString(), QStringLiteral("a"), QStringLiteral("b1")}.at(
+                    static_cast<int>(random() % 3)));
+            } else {
+                std::vector<GroupHealth> groups;
+                std::ranges::transform(names, std::back_inserter(groups), [&](const std::string& name) {
+                    return listedAs(name, kVerdicts.at(random() % kVerdicts.size()));
+                });
+                picker.setGroups(groups);
+            }
+            if (random() % 10 == 0) {
+                picker.choose(QString::fromStdString(names.at(random() % names.size())));
+            }
+            if (filter->text().isEmpty()) {
+                ASSERT_THAT(namesIn(picker), ::testing::UnorderedElementsAreArray(names)) << seed << ", step " << step;
+            }
+        }
+    }
+}
+
+TEST(GroupPicker, RowsHoldStillUnderThePointer) {
+    GroupPicker picker;
+    picker.setGroups({listedAs("a", LagState::Ok), listedAs("b", LagState::Ok)});
+    QMouseEvent move(QEvent::MouseMove, QPointF(9, 9), QPointF(9, 9), Qt::NoButton, Qt::NoButton, Qt::NoModifier);
+    QApplication::sendEvent(picker.list().viewport(), &move);
+    const std::vector changed{listedAs("a", LagState::Ok), listedAs("b", LagState::Stuck)};
+    picker.setGroups(changed);
+    EXPECT_THAT(namesIn(picker), ::testing::ElementsAre("a", "b"));
+    QEvent leave(QEvent::Leave);
+    QApplication::sendEvent(picker.list().viewport(), &leave);
+    picker.setGroups(changed);
+    EXPECT_THAT(namesIn(picker), ::testing::ElementsAre("b", "a"));
+}
+
+}  // namespace
+}  // namespace brokerscope
