@@ -104,7 +104,7 @@ void LineChart::append(std::int64_t timeMs, std::int64_t value) {
 
 void LineChart::appendInferred(std::int64_t timeMs, std::int64_t value) {
     m_inferred->addData(static_cast<double>(timeMs) / kSecond, static_cast<double>(value));
-    setToolTip(tr("The dashed part is inferred."));
+    setToolTip(tr("A dashed part is inferred, and nothing was read in a blank one."));
     updateRange();
 }
 

@@ -294,7 +294,12 @@ LaneStatus GroupNow::ofGroup(std::int64_t nowMs) const {
         return {{tr("rebalancing for %1").arg(elapsedSince(latest.fromMs, nowMs)), state},
                 isLong ? StatusKind::Warning : StatusKind::Neutral};
     }
-    return {{tr("%1 for %2").arg(state, elapsedSince(last.span.fromMs, nowMs)), state}};
+    // Records and polls describe an empty group differently.
+    std::size_t first = states.size() - 1;
+    while (last.state == "Empty" && first > 0 && states[first - 1].state == last.state) {
+        --first;
+    }
+    return {{tr("%1 for %2").arg(state, elapsedSince(states[first].span.fromMs, nowMs)), state}};
 }
 
 LaneStatus GroupNow::ofMember(MemberIndex member, std::int64_t nowMs) const {

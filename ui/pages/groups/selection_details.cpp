@@ -167,12 +167,14 @@ SelectionDetails findingDetails(const Finding& finding) {
     }
     if (finding.timeMs > 0 && !isUndated(finding.timeMs)) {
         QString time = detailTime(finding.timeMs);
-        if (finding.isOngoing) {
-            time =
-                *finding.isOngoing
-                    ? DetailTexts::tr("since %1")
-                          .arg(detailTime(finding.episodes.empty() ? finding.timeMs : finding.episodes.back().fromMs))
-                    : DetailTexts::tr("%1, over").arg(time);
+        const FindingEpisode latest =
+            finding.episodes.empty() ? FindingEpisode{finding.timeMs, finding.timeMs} : finding.episodes.back();
+        if (finding.isOngoing == true) {
+            time = DetailTexts::tr("since %1").arg(detailTime(latest.fromMs));
+        } else if (finding.isOngoing && latest.fromMs < latest.toMs) {
+            time = DetailTexts::tr("%1 to %2, over").arg(detailTime(latest.fromMs), detailTime(latest.toMs));
+        } else if (finding.isOngoing) {
+            time = DetailTexts::tr("%1, over").arg(time);
         }
         addDetail(details, DetailTexts::tr("Time"), time);
     }

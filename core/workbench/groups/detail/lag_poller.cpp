@@ -364,7 +364,7 @@ void LagPoller::stop(std::int64_t nowMs, ClusterNews& news) {
         state.hasRates = false;
         state.hasPastLag = false;
         if (std::exchange(state.isKnown, false)) {
-            news.gaps.push_back({nowMs, {group, 0, "Watching is stopped.", {}}});
+            news.gaps.push_back({nowMs, {group, 0, "The watch is paused.", {}}});
         }
     }
 }

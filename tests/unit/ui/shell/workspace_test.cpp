@@ -1,4 +1,5 @@
 #include "core/base/output_file.h"
+#include "core/groups/detail/lag_episodes.h"
 #include "core/groups/detail/lag_status.h"
 #include "core/groups/detail/observed_assignment.h"
 #include "core/text/group_report_json.h"
@@ -354,6 +355,17 @@ TEST_F(OneWorkspace, AViewOfVersion8Opens) {
                 ::testing::HasSubstr("1_3 is restoring: 9,737 of 15,053"));
     const std::uint32_t lane = m_groups.now()->problems().at(0);
     EXPECT_EQ(m_groups.now()->ofRow({LaneKind::Partition, lane}, 0).texts.value(0), u"restoring 64%");
+}
+
+TEST_F(OneWorkspace, AViewOfVersion9Opens) {
+    openTimelines(m_window, {inProject("tests/unit/ui/shell/view-9.bsrec")});
+    m_workspace.go({Page::Groups, {QStringLiteral("connect-archive-sink")}});
+    ASSERT_TRUE(m_groups.now() != nullptr);
+    const SharedList<LagEpisode>& episodes = episodesOf(m_groups.now()->lag());
+    ASSERT_EQ(episodes.size(), 2U);
+    const auto over = std::ranges::find(episodes, false, &LagEpisode::isOpen);
+    ASSERT_NE(over, episodes.end());
+    EXPECT_THAT(over->pastText(), ::testing::EndsWith("stopped for 4 min 34 s; the lag reached 2489"));
 }
 
 TEST_F(OneWorkspace, ATaskHasOneRowWithItsLagInEitherProtocol) {

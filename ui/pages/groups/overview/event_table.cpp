@@ -97,9 +97,9 @@ EventTable::EventTable(Scope scope, QWidget* parent)
     m_table->setItemDelegate(new WrappingDelegate(*m_table, *m_table->horizontalHeader()));
     m_table->horizontalHeader()->hide();
     growColumns(*m_table);
-    QString emptyText = tr("No events in what has been read of this time range.");
+    QString emptyText = tr("No events were seen in this time range.");
     if (scope == Scope::AllGroups) {
-        emptyText = tr("No problems in what has been read of this time range. Select a group to list its rebalances.");
+        emptyText = tr("No problems were seen in this time range. Select a group to list its rebalances.");
     }
     new ListPlaceholder(*m_table, emptyText);
     auto* layout = new QVBoxLayout(this);

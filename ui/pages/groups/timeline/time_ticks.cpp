@@ -131,6 +131,7 @@ QString dayText(std::int64_t ms, const QTimeZone& zone) {
 
 std::optional<std::int64_t> parseMoment(const QString& text, std::int64_t nowMs, const QTimeZone& zone) {
     static const QRegularExpression kEpoch(QStringLiteral(R"(^[0-9]{12,14}$)"));
+    static const QRegularExpression kEpochSeconds(QStringLiteral(R"(^[0-9]{10}$)"));
     static const QRegularExpression kMoment(
         QStringLiteral(
             R"(^(?:(\d{4}-\d\d-\d\d)(?:T|\s+))?(\d\d?)(:\d\d(?::\d\d(?:[.,]\d{1,9})?)?)\s*(Z|[+-](?:0\d|1[0-4]):?[0-5]\d)?$)"),
@@ -138,6 +139,9 @@ std::optional<std::int64_t> parseMoment(const QString& text, std::int64_t nowMs,
     const QString trimmed = text.trimmed();
     if (kEpoch.match(trimmed).hasMatch()) {
         return trimmed.toLongLong();
+    }
+    if (kEpochSeconds.match(trimmed).hasMatch()) {
+        return QDateTime::fromSecsSinceEpoch(trimmed.toLongLong()).toMSecsSinceEpoch();
     }
     const QRegularExpressionMatch parts = kMoment.match(trimmed);
     const QTime time =

@@ -29,7 +29,7 @@ QString clockText(std::int64_t ms, const QTimeZone& zone);
 QString dayText(std::int64_t ms, const QTimeZone& zone);
 
 // "14:05", "14:05:30.250", the same after a date such as "2027-01-04" and a space or T, with Z or an offset or else in
-// `zone`, or milliseconds since 1970. A time without a date is the latest such one up to `nowMs`. Nothing: it is
+// `zone`, or seconds or ms since 1970. A time without a date is the latest such one up to `nowMs`. Nothing: it is
 // invalid.
 std::optional<std::int64_t> parseMoment(const QString& text, std::int64_t nowMs, const QTimeZone& zone);
 

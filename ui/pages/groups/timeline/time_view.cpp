@@ -101,6 +101,9 @@ void TimeView::scaleChanged() {
 }
 
 void TimeView::setFollowing(bool following) {
+    if (following) {
+        m_selected.reset();  // it would hide the new events
+    }
     m_scale.setFollowing(following, m_nowMs);
     scaleChanged();
 }

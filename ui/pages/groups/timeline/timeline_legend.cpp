@@ -61,6 +61,13 @@ void paintLegend(QPainter& painter, const TimelineScene& scene) {
     add(QT_TRANSLATE_NOOP("Timeline", "rebalancing"),
         bar(stateColour(palette, "PreparingRebalance"), Certainty::Observed));
     add(QT_TRANSLATE_NOOP("Timeline", "no data"), bar(member, Certainty::Blind));
+    const auto line = [&](const QColor& colour) {
+        return [&, colour](const QRect& rect) { painter.fillRect(rect.adjusted(0, 3, 0, -3), colour); };
+    };
+    add(QT_TRANSLATE_NOOP("Timeline", "lag problem"), line(palette.error));
+    if (!scene.lanes.timeline()->lanes.blind.empty()) {
+        add(QT_TRANSLATE_NOOP("Timeline", "gap in a source"), line(palette.warning));
+    }
 }
 
 }  // namespace brokerscope
