@@ -2,6 +2,8 @@
 
 #include "core/exchange/request_body.h"
 #include "core/exchange/request_frame.h"
+#include "core/internal_topics/group_type.h"
+#include "core/internal_topics/transaction_state_replay.h"
 #include "core/schema/api_keys.h"
 #include "core/topology/node_values.h"
 
@@ -26,6 +28,20 @@ std::int64_t levelOf(IsolationLevel isolation) {
 
 Result<ValueDraft> topicMetadataBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,
                                      const std::vector<std::string>& topics) {
+    constexpr int kMetadataOfKafka28 = 10;
+    const auto isInternal = [](const std::string& topic) {
+        return topic == kOffsetsTopic || topic == kTransactionsTopic;
+    };
+    auto body = existingTopicMetadataBody(registry, version, choice, topics);
+    if (body && version >= kMetadataNoCreationSince && version < kMetadataOfKafka28 &&
+        std::ranges::any_of(topics, isInternal)) {
+        setField(body->root, "Topics", DraftNull{});
+    }
+    return body;
+}
+
+Result<ValueDraft> existingTopicMetadataBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,
+                                             const std::vector<std::string>& topics) {
     auto body = newRequestBody(registry, api_key::kMetadata, version, choice);
     if (!body) {
         return body;

@@ -29,7 +29,11 @@ struct OffsetWanted {
 // Bodies of the requests that read one topic. Fields that the version lacks are left out. Each wants a layout that
 // exists: the errors are those of SchemaRegistry::request().
 
-// Metadata of these topics, without creating them; below v4, where naming a topic may create it, of all topics.
+// The next one, for topics of which the internal ones are known to exist.
+Result<ValueDraft> existingTopicMetadataBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,
+                                             const std::vector<std::string>& topics);
+// Metadata of these topics, without creating them. It asks for all topics where naming one may create it: below v4, and
+// for an internal topic before Kafka 2.8.
 Result<ValueDraft> topicMetadataBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,
                                      const std::vector<std::string>& topics);
 Result<ValueDraft> listOffsetsBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,

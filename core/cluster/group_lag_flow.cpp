@@ -147,7 +147,7 @@ void GroupLagFlow::planIsr(std::int16_t apiKey) {
         const std::int16_t version = result ? versionOf(apiKey, result->get()) : std::int16_t{-1};
         const std::vector topics{std::string(kOffsetsTopic)};
         auto body = apiKey == api_key::kMetadata
-                        ? topicMetadataBody(m_context.registry, version, m_context.choice, topics)
+                        ? existingTopicMetadataBody(m_context.registry, version, m_context.choice, topics)
                         : describeSettingsBody(m_context.registry, version, m_context.choice, config_resource::kTopic,
                                                m_replicas.topicsToDescribe(), {std::string(kMinIsrSetting)});
         return version >= 0 && body ? std::optional(flow_step::Ask{m_context.home, apiKey, version, std::move(*body)})

@@ -245,8 +245,9 @@ void GroupPoller::wantMetadata() {
             topics.emplace_back(kOffsetsTopic);
         }
         const std::int16_t version = versionOf(link, api_key::kMetadata);
+        const auto newBody = m_hasOffsetsTopic ? existingTopicMetadataBody : topicMetadataBody;
         const std::string why = ask(broker, link, api_key::kMetadata, version,
-                                    topicMetadataBody(m_context.registry, version, m_context.choice, topics), {});
+                                    newBody(m_context.registry, version, m_context.choice, topics), {});
         if (!why.empty()) {
             cannotAskMetadata(why);
         }
@@ -292,6 +293,7 @@ void GroupPoller::offsetsTopicListed(const TopicInfo* topic) {
         m_metadataDueNs = m_nowNs + kNoTopicMs * kMsInNs;
     } else {
         m_offsetsTopicDenials.reset();
+        m_hasOffsetsTopic = true;
     }
 }
 

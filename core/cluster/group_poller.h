@@ -130,8 +130,9 @@ private:
     DenialBackoff m_offsetsTopicDenials;
     std::int64_t m_maxGroupsPerSecond = m_options.maxGroupsPerSecond;  // whatever their size
     double m_bytesPerGroup = 0;
-    bool m_hasListedAny = false;    // a list had a group
-    std::string m_listProblem;      // why a broker will not list; empty: none is known
+    bool m_hasListedAny = false;  // a list had a group
+    std::string m_listProblem;    // why a broker will not list; empty: none is known
+    bool m_hasOffsetsTopic = false;
     bool m_isTopicMissing = false;  // __consumer_offsets is not there: a look-up would make it
     bool m_isLost = false;          // reported that no broker can be reached
     bool m_isUnserved = false;      // reported that none gives metadata

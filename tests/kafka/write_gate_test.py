@@ -285,9 +285,9 @@ class KnownEffects(unittest.TestCase):
 
     def test_init_producer_id_warns_of_a_live_producer(self):
         body = {"transactionalId": "live", "transactionTimeoutMs": 600_000}
-        shown = preview("InitProducerId", body)
-        self.assertEqual((shown["effects"][0]["from"], shown["irreversible"], shown["complete"]), (None, False, True))
         producer = wait_until(lambda: (got := send("InitProducerId", body))["errorCode"] == 0 and got, "the coordinator")
+        shown = preview("InitProducerId", body | {"transactionalId": "unused"})
+        self.assertEqual((shown["effects"][0]["from"], shown["irreversible"], shown["complete"]), (None, False, True))
         ids = {key: producer[key] for key in ("producerId", "producerEpoch")}
         self.assertEqual(send("AddOffsetsToTxn", {"transactionalId": "live", "groupId": "none"} | ids)["errorCode"], 0)
         shown = preview("InitProducerId", body)

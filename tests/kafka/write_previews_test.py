@@ -130,6 +130,19 @@ class Previews(unittest.TestCase):
             body = alter("topic", "s", {"name": name, "configOperation": operation, "value": value})
             self.check("IncrementalAlterConfigs", body, lambda: settings("topic", "s"), 1)
 
+    def test_only_a_lower_retention_is_irreversible(self):
+        create("r", {"retention.ms": "604800000", "retention.bytes": "-1", "delete.retention.ms": "1000"})
+        for name, value, is_irreversible in (
+            ("retention.ms", "2592000000", False),
+            ("retention.ms", "-1", False),
+            ("retention.ms", "1000", True),
+            ("retention.bytes", "1000000", True),
+            ("delete.retention.ms", "2000", False),
+            ("cleanup.policy", "compact", True),
+        ):
+            result = run("IncrementalAlterConfigs", alter("topic", "r", {"name": name, "value": value}), "--dry-run")
+            self.assertEqual(json.loads(result.stdout)["irreversible"], is_irreversible, (name, value))
+
     def test_settings_of_a_broker(self):
         for name, count in (("max.connections", 1), ("max.connections.per.ip", 2)):
             self.check(

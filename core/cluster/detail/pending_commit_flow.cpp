@@ -63,7 +63,8 @@ void PendingCommitFlow::planMetadata() {
     const auto& leaders = m_memory->offsetsLeaders;
     if (leaders.empty() || !std::ranges::all_of(leaders, [](const auto& leader) { return leader.has_value(); })) {
         addProbe(m_context.home, api_key::kMetadata, [this](int version) {
-            return topicMetadataBody(m_context.registry, version, m_context.choice, {std::string(kOffsetsTopic)});
+            return existingTopicMetadataBody(m_context.registry, version, m_context.choice,
+                                             {std::string(kOffsetsTopic)});
         });
     }
 }

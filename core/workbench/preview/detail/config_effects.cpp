@@ -17,6 +17,7 @@ constexpr std::int64_t kLoggerConfigs = 8;
 constexpr std::int64_t kClusterWideSource = 3;
 constexpr std::int64_t kBuiltInSource = 5;
 constexpr std::int64_t kBrokerOverrideSource = 2;
+constexpr std::int64_t kUnlimited = -1;
 constexpr const char* kMinInSyncReplicas = "min.insync.replicas";
 enum class SettingOperation : std::int8_t { Set, Delete, Append, Subtract };
 
@@ -29,6 +30,26 @@ constexpr auto kOverrideSources = std::to_array<OverrideSource>({{2, 1}, {4, 2},
 bool isSecretSetting(const NodeRef& setting) {
     const auto value = setting.findField("value");
     return boolField(setting, "isSensitive", false) || (value && isHidden(*value));
+}
+
+// True unless the change is known to keep records for at least as long.
+bool mayExpireRecords(const WriteEffect& effect) {
+    if (effect.from == effect.to) {
+        return false;
+    }
+    if (!effect.name.ends_with("retention.ms") && !effect.name.ends_with("retention.bytes") &&
+        !effect.name.ends_with("retention.minutes") && !effect.name.ends_with("retention.hours")) {
+        return effect.name.ends_with("cleanup.policy");
+    }
+    const auto limitOf = [](const EffectValue& value) -> std::optional<std::int64_t> {
+        bool isNumber = false;
+        const std::int64_t limit = QByteArray::fromStdString(value.value_or("")).trimmed().toLongLong(&isNumber);
+        if (!isNumber || limit < kUnlimited) {
+            return std::nullopt;  // -2 refers to another setting
+        }
+        return limit == kUnlimited ? INT64_MAX : limit;
+    };
+    return limitOf(effect.to).value_or(0) < limitOf(effect.from).value_or(INT64_MAX);
 }
 
 std::string editedSettingList(const std::string& list, const std::string& items, SettingOperation operation) {
@@ -209,9 +230,7 @@ private:
             effect.to = kMaskedEffectValue;
             m_out.warnIrreversible("A secret's old value cannot be read back.");
         }
-        const bool decidesRetention = effect.name.ends_with("cleanup.policy") ||
-                                      effect.name.ends_with("retention.ms") || effect.name.ends_with("retention.bytes");
-        if (decidesRetention && effect.from != effect.to && effect.to != "-1") {
+        if (mayExpireRecords(effect)) {
             m_out.warnIrreversible("Records that expire under the new settings cannot be restored.");
         }
         if (effect.name == "unclean.leader.election.enable" && effect.from != effect.to && effect.to != "false") {

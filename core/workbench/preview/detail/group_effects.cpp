@@ -278,8 +278,7 @@ void previewInitProducerId(PreviewBuilder& out, const NodeRef& request) {
     }
     WriteEffect effect{"transactional ID " + *id, "state", kUnknownEffectValue, "Empty"};
     const auto found = out.client().transactions({*id}).waitForOne();
-    const bool isNew = !found && (found.error().code == error_code::kTransactionalIdNotFound ||
-                                  isMissingTopic(out.topics({std::string(kTransactionsTopic)}).front()));
+    const bool isNew = !found && found.error().code == error_code::kTransactionalIdNotFound;
     if (isNew && !out.followsWrite()) {
         effect.from.reset();
         out.add(std::move(effect));

@@ -1,6 +1,7 @@
 #include "core/base/hex.h"
 #include "core/cluster/auto_target.h"
 #include "core/cluster/bootstrap_flow.h"
+#include "core/cluster/fetch_requests.h"
 #include "core/cluster/lookup_flow.h"
 #include "core/codec/decoder.h"
 #include "core/exchange/request_frame.h"
@@ -25,6 +26,21 @@ std::shared_ptr<const BrokerVersions> listing(std::vector<AdvertisedApi> apis) {
     auto versions = std::make_shared<BrokerVersions>();
     versions->apis = std::move(apis);
     return versions;
+}
+
+TEST(TopicMetadata, AnInternalTopicIsNotNamedWhereThatWouldCreateIt) {
+    const auto namesTopic = [](int version, const std::string& topic) {
+        const ValueDraft body = topicMetadataBody(registry(), version, {}, {topic}).value();
+        const auto frame =
+            makeRequestFrame(registry(), {3, static_cast<std::int16_t>(version), "c", nullptr, &body}, {});
+        return std::ranges::search(*frame->bytes, topic, {}, {}, [](char c) {
+                   return static_cast<std::uint8_t>(c);
+               }).size() > 0;
+    };
+    EXPECT_TRUE(namesTopic(9, "orders"));
+    EXPECT_FALSE(namesTopic(9, "__transaction_state"));
+    EXPECT_FALSE(namesTopic(4, "__consumer_offsets"));
+    EXPECT_TRUE(namesTopic(10, "__consumer_offsets"));
 }
 
 // An answer to (key, version): hex after the correlation id.
