@@ -58,7 +58,10 @@ double integerCost(const SchemaRegistry& registry, const FieldLayout& field, std
         return value == 0 ? 0.1 : rarity + plainIntegerCost(value, width);
     }
     if (name == "port") {
-        return value >= 80 && value <= UINT16_MAX ? 11 : value == -1 ? 4 : 10 + plainIntegerCost(value, width);
+        if (value < -1 || value > UINT16_MAX) {
+            return 2 * kErrorBits + width;
+        }
+        return value >= 80 ? 11 : value == -1 ? 4 : 10 + plainIntegerCost(value, width);
     }
     if (meaning != nullptr && meaning->time == FieldMeaning::TimeKind::Time && value > 0) {
         return value >= kYear2010 && value < kYear2045 ? 34 : 8 + plainIntegerCost(value, width);

@@ -84,6 +84,10 @@ class Decode(unittest.TestCase):
         result = bscope("decode", "0000001203a1b2c40000020012000000040000000000", "--format", "json")
         self.assertEqual((json.loads(result.stdout)["candidates"][0]["name"], result.returncode), ("ApiVersionsResponse", 1))
 
+    def test_no_guess_has_an_impossible_port(self):
+        lone_message = "[92, 33, 74, 48, 0, 0, 255, 255, 255, 255, 0, 0, 0, 2, 111, 107]"
+        self.assertEqual(objects(bscope("decode", lone_message, "--format", "json"))[0]["candidates"], [])
+
     def test_a_ruled_dump_is_hex(self):
         self.assertIn("ApiVersions", bscope("decode", "--file", DATA / "ruled-dump.txt").stdout)
 
