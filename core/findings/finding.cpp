@@ -18,7 +18,7 @@ std::string FindingSubject::toString() const {
 
 std::string subjectText(const Finding& finding) {
     if (finding.code == "CLUSTER_DISRUPTED") {
-        return "the cluster";
+        return finding.cause == "moved" ? "the cluster" : "several groups or clients";
     }
     if (finding.subject == FindingSubject() && !finding.lines.empty() && !finding.cause.empty()) {
         const std::string& path = finding.lines.back().file;
@@ -27,7 +27,8 @@ std::string subjectText(const Finding& finding) {
     if (finding.subject == FindingSubject() && finding.code == "BROKER_UNRESPONSIVE") {
         return "a broker";
     }
-    const bool isOfSource = finding.code == "NOT_OBSERVED" || finding.code == "CLOCK_OFFSET";
+    const bool isOfSource = finding.code == "NOT_OBSERVED" || finding.code == "CLOCK_OFFSET" ||
+                            (finding.code == "MALFORMED_FRAME" && finding.cause == "stream");
     return finding.subject == FindingSubject() && isOfSource ? "this source" : finding.subject.toString();
 }
 

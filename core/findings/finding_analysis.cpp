@@ -62,7 +62,8 @@ std::string malformedField(const Exchange& exchange) {
 // Bytes that a capture lacks are not the client's fault.
 std::optional<std::string> whyMalformed(const Exchange& exchange) {
     const MessageId failure = exchange.failure ? exchange.failure->error.id : MessageId::Other;
-    if (failure == MessageId::AnswerIncomplete ||
+    const bool isOfRequest = exchange.malformed && exchange.malformed->path.starts_with(kRequestPath);
+    if ((failure == MessageId::AnswerIncomplete && !isOfRequest) ||
         std::ranges::count(exchange.notes, MessageId::RequestIncomplete, &Diagnostic::id) > 0) {
         return std::nullopt;
     }
@@ -70,6 +71,16 @@ std::optional<std::string> whyMalformed(const Exchange& exchange) {
         return exchange.failure->text();
     }
     return exchange.malformed ? std::optional(exchange.malformed->text()) : std::nullopt;
+}
+
+// Arbitrary bytes have an unknown API too, but get no response.
+bool isNewerThanDefinitions(const SchemaRegistry& registry, const Exchange& exchange) {
+    const ApiInfo* api = registry.api(exchange.apiKey.value_or(-1));
+    if (api == nullptr) {
+        return exchange.apiKey && exchange.response != nullptr;
+    }
+    return exchange.malformed && exchange.malformed->id == MessageId::UnknownVersion &&
+           exchange.apiVersion > api->request.max;
 }
 
 bool hasSpareBytes(const ValueTree& request) {
@@ -285,12 +296,7 @@ void FindingAnalysis::detect(const Exchange& exchange, std::uint64_t number) {
     if (const auto header = NodeRef::root(request).find("header")) {
         seen.clientId = textField(*header, "clientId");
     }
-    if (auto cause = whyMalformed(exchange)) {
-        m_tallies.hit("MALFORMED_FRAME", {seen.clientId},
-                      seen.occurrenceAt(malformedField(exchange), describeMalformed(exchange, *cause)));
-    } else if (request->unread > 0 && hasSpareBytes(*request)) {
-        m_tallies.hit("MALFORMED_FRAME/spareBytes", {seen.clientId}, seen.occurrence());
-    }
+    checkFrames(seen, *request);
     if (!exchange.apiKey || m_registry.api(*exchange.apiKey) == nullptr || !seen.request.isValid() ||
         request->hasErrors()) {
         return;
@@ -312,6 +318,19 @@ void FindingAnalysis::detect(const Exchange& exchange, std::uint64_t number) {
     }
     m_consumers->noteActivity(seen);
     m_consumers->unanswered.observe(seen);
+}
+
+void FindingAnalysis::checkFrames(const ObservedExchange& seen, const ValueTree& request) {
+    const Exchange& exchange = seen.exchange;
+    if (isNewerThanDefinitions(m_registry, exchange)) {
+        m_tallies.hit("NOT_OBSERVED/definitions", {},
+                      seen.occurrence(requestName(m_registry, exchange.apiKey.value_or(-1), exchange.apiVersion)));
+    } else if (auto cause = whyMalformed(exchange)) {
+        m_tallies.hit("MALFORMED_FRAME", {seen.clientId},
+                      seen.occurrenceAt(malformedField(exchange), describeMalformed(exchange, *cause)));
+    } else if (request.unread > 0 && hasSpareBytes(request)) {
+        m_tallies.hit("MALFORMED_FRAME/spareBytes", {seen.clientId}, seen.occurrence());
+    }
 }
 
 // A faulty peer repeats its mistake, so there is one search for each kind of failure.

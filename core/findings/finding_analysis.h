@@ -59,6 +59,7 @@ private:
     void detect(const Exchange& exchange, std::uint64_t number);
     void followSettingsAndDrops(const Exchange& exchange, std::uint64_t number);
     void followBatches(const Exchange& exchange, std::uint64_t number);
+    void checkFrames(const ObservedExchange& seen, const ValueTree& request);
     std::string describeMalformed(const Exchange& exchange, const std::string& cause);
 
     const SchemaRegistry& m_registry;

@@ -40,6 +40,7 @@ struct StateInterval {
     std::int32_t assignmentEpoch = -1;
     std::string assignor;
     EventEvidence evidence;
+    std::string leader = {};  // of a classic group: the member id that had last been named; not saved
 };
 
 // While one member was as it was.

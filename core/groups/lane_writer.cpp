@@ -62,7 +62,8 @@ void LaneWriter::writeState(const std::string& word, const Said& said) {
                            group.now.epoch,
                            group.now.assignmentEpoch,
                            group.now.assignor,
-                           said.evidence};
+                           said.evidence,
+                           group.now.leader};
     const bool isOpen = !states.empty() && states.back().span.toMs == kStillGoing;
     if (isOpen && isSameAs(states.back(), interval)) {
         return;

@@ -180,6 +180,17 @@ private:
         }
     }
 
+    // Such bytes of a client become no exchange. They get the time of the latest one.
+    void countInvalidSize(const CaptureDiagnostic& found) {
+        if (found.isFromServer || !messageCode(found.diagnostic.id).starts_with("FRAME_SIZE")) {
+            return;
+        }
+        const std::string detail = fmt::format("frame {}, from {}: {}", m_earlier.frame + found.packet,
+                                               found.client.toString(), found.diagnostic.text());
+        m_loggedProblems.push_back({.finding = "MALFORMED_FRAME/stream",
+                                    .latest = {.timeMs = m_exchangeMs, .evidence = {}, .detail = detail}});
+    }
+
     std::unique_ptr<GroupSources> newSources() {
         GroupSourcesOptions options;
         options.groups = m_kept.m_options.groups;
@@ -237,6 +248,9 @@ private:
         for (CapturedExchange& captured : output.exchanges) {
             takeExchange(std::move(captured.exchange), m_earlier.frame + captured.packet());
         }
+        for (const CaptureDiagnostic& diagnostic : output.diagnostics) {
+            countInvalidSize(diagnostic);
+        }
         m_piece.exchanges += output.exchanges.size();
         give(false);
         return true;
@@ -247,6 +261,7 @@ private:
         const std::uint64_t connection = m_earlier.connection + static_cast<std::uint64_t>(exchange.connection);
         exchange.connection = static_cast<ConnectionId>(connection);
         m_highest = {std::max(m_highest.frame, frame), std::max(m_highest.connection, connection)};
+        m_exchangeMs = std::max(m_exchangeMs, exchange.times.wallMs);
         if (wantsOffsets()) {
             m_recordedOffsets->take(exchange, m_offsets);
         }
@@ -343,7 +358,7 @@ private:
         } else if (!m_logEvents) {
             readLogs();
             m_logEvents = m_logs.takeEvents(others, m_kept.m_options.groups);
-            m_loggedProblems = m_logs.takeProblems();
+            std::ranges::move(m_logs.takeProblems(), std::back_inserter(m_loggedProblems));
             std::ranges::move(m_logs.takeOffsets(), std::back_inserter(m_offsets));
             m_piece.logs = m_logs.reports();
         }
@@ -410,6 +425,7 @@ private:
     Numbers m_earlier;  // the highest of the streams that have ended
     Numbers m_highest;
     std::uint64_t m_serial = 0;
+    std::int64_t m_exchangeMs = 0;  // of the latest
     std::unordered_map<std::uint64_t, std::uint32_t> m_exchangesInPacket;
     std::uint32_t m_feeds = 0;
     KeptGroupsPiece m_piece;  // without events and offsets

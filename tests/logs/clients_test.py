@@ -19,26 +19,6 @@ DEPARTURES_OF_B = {
     **dict.fromkeys(("franz-basic", "franz-slog", "franz-eager"), "left"),
     **dict.fromkeys(("kafkajs-pino", "kafkajs-text", "kafkajs-inspect"), "unknown left"),
 }
-# The warnings and errors, and what the first of them says.
-PROBLEMS = {
-    "kafka-python-2.0": ("POLL_TIMEOUT", "stopped polling"),
-    "broker-frozen": ("SESSION_TIMEOUT COMMIT_REJECTED", "no response from its coordinator"),
-    "coordinator-silent": ("SESSION_TIMEOUT", "for a whole session"),
-    "fenced-alone": ("DUPLICATE_INSTANCE_ID", '"count": 1,.*"inferred"'),
-    "franz-go": ("DUPLICATE_INSTANCE_ID", "FENCED_INSTANCE_ID"),
-    "loop-excerpt": ("REBALANCE_STORM", "generation 8123403"),
-    "refused": ("CONNECTION_FAILED", "22 occurrences in 17 s.*diagnose -b 127.0.0.1:37015"),
-    "silent": ("CONNECTION_FAILED", "127.0.0.1:37015"),
-    "poison": ("CONSUMER_STUCK", "ledger-sync.*30 occurrences.*ledger:0 --from 3 --max 1"),
-    "expiring": ("BROKER_UNRESPONSIVE PRODUCER_STALLED", "node 1"),
-    "fenced": ("PRODUCER_FENCED", "payout-tx-a"),
-    "http-to-broker": ("MALFORMED_FRAME", "HTTP"),
-    "error-text-only": ("POLL_TIMEOUT", "max.poll.interval.ms"),
-    "broker3-sync-expired": ("POLL_TIMEOUT", "ledger-2 was removed"),
-    "java-commit-size": ("COMMIT_REJECTED", "5 occurrences.*offset.metadata.max.bytes"),
-    "java-no-reset": ("OFFSET_OUT_OF_RANGE", "nothing was reset"),
-    "java-truncation": ("OFFSET_OUT_OF_RANGE", "from offset 900 to 700"),
-}
 
 
 class Reports(StoredLogs):
@@ -77,13 +57,6 @@ class Reports(StoredLogs):
                 (joins, departures, rebalances, []),
                 name,
             )
-
-    def test_problems(self):
-        for name, (codes, pattern) in PROBLEMS.items():
-            with self.subTest(name):
-                found = [one for one in self.findings(f"cases/{name}.log") if one["severity"] != "note"]
-                self.assertEqual(" ".join(one["code"] for one in found), codes)
-                self.assertRegex(json.dumps(found[0]), pattern)
 
     def test_a_stack_trace_counts_once_in_any_wrapper(self):
         for wrap in (

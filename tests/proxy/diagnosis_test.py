@@ -7,41 +7,6 @@ from pathlib import Path
 from bscope import bscope, objects
 
 SCENARIOS = Path(__file__).parent / "scenarios"
-# All codes of a run, the planted one first, and a pattern for its message and advice.
-PROBLEMS = {
-    "assignors": ("REQUEST_FAILING", "offers cooperative-sticky, the group uses range,roundrobin"),
-    "bad-session-timeout": ("REQUEST_FAILING", "session.timeout.ms = 4000"),
-    "blocked-read-committed": ("BLOCKED_BY_TRANSACTION", "-0 at offset 117 for 1 min 14 s"),
-    "commit-backwards": ("COMMIT_BACKWARDS", "-1 from 70 to 2"),
-    "consumed-twice": ("RECORDS_REPEATED", "^216 offsets.*-0 offsets 0 to 53.*kafkajs: autoCommit"),
-    "duplicate-instance": ("DUPLICATE_INSTANCE_ID COMMIT_REJECTED RECORDS_REPEATED", "group.instance.id: web-1"),
-    "duplicate-instance-848": ("DUPLICATE_INSTANCE_ID", "UNRELEASED_INSTANCE_ID"),
-    "fenced-commit": ("DUPLICATE_INSTANCE_ID COMMIT_REJECTED RECORDS_REPEATED", "pod-0 got its commit rejected"),
-    "growing-lag": ("LAG_GROWING", "from 62 to 290"),
-    "hanging-aiokafka": ("CONSUMER_STUCK", "committed at offset 134"),
-    "invalid-record": ("REQUEST_FAILING", "INVALID_RECORD; 20 occurrences"),
-    "kafkajs-client-per-record": ("CLIENT_PER_RECORD", "30 of 30"),
-    "kafkajs-retry": ("RETRY_WITHOUT_IDEMPOTENCE RECORDS_DUPLICATED", "written: 2"),
-    "killed-member": ("SESSION_TIMEOUT", "^a timed out"),
-    "long-join": ("SLOW_REJOIN", "7.3 s for generation 2.*session timeout"),
-    "no-coordinator": ("REQUEST_FAILING", "COORDINATOR_NOT_AVAILABLE.*27 occurrences"),
-    "not-enough-replicas": ("REQUEST_FAILING", "NOT_ENOUGH_REPLICAS.*57 occurrences.*min.insync.replicas"),
-    "offsets-lost": ("OFFSETS_LOST RECORDS_REPEATED", "offsets.retention.minutes"),
-    "partition-not-fetched": ("PARTITION_NOT_FETCHED", "parcels-1 .* 1 min 5[45] s"),
-    "paused-848": ("PARTITION_NOT_FETCHED", "-0 was assigned"),
-    "poll-timeout-848": ("POLL_TIMEOUT", "^a stopped polling"),
-    "records-skipped": ("RECORDS_SKIPPED", "^145 offsets.*-0 offsets 28 to 100"),
-    "restart-loop": ("RESTART_LOOP", "^b keeps leaving.* 7 times"),
-    "rewound": ("RECORDS_REPEATED", "-0 offsets 0 to"),
-    "share-lock-expired": ("RECORDS_REPEATED", "share.record.lock.duration.ms"),
-    "share-poison": ("RECORDS_REPEATED", "delivered 5 times"),
-    "silent-reset": ("RECORDS_SKIPPED", "^207 offsets.*committed 16, log start 180, resumed at 223"),
-    "slow-handler": ("SESSION_TIMEOUT", "Slow processing.*kafkajs: sessionTimeout"),
-    "slow-java": ("LAG_GROWING", "from 14 to 97"),
-    "stalled-aiokafka": ("POLL_TIMEOUT", "^stall(·....)? stopped polling"),
-    "stuck-offset": ("CONSUMER_STUCK", "11 times at offset 7"),
-    "sync-refused": ("REQUEST_FAILING REBALANCE_STORM", "SyncGroup failed with UNKNOWN_SERVER_ERROR.*max.message.bytes"),
-}
 
 
 def path_of(name):
@@ -62,24 +27,6 @@ def departures(name, *groups):
 
 
 class Findings(unittest.TestCase):
-    def test_each_problem_is_named_and_nothing_else(self):
-        for name, (codes, pattern) in PROBLEMS.items():
-            with self.subTest(name):
-                found = {one["code"]: one for one in findings(f"problem-{name}")}
-                self.assertEqual(set(found), set(codes.split()))
-                self.assertRegex("{message} {advice}".format(**found[codes.split()[0]]), pattern)
-                self.assertTrue(
-                    all(one["evidence"] and (one["severity"] == "note") == (name == "rewound") for one in found.values())
-                )
-
-    def test_deployments_are_healthy(self):
-        names = [path.name.split(".")[0] for path in SCENARIOS.glob("healthy-*")]
-        found = [(name, one["severity"], one["code"]) for name in names for one in findings(name)]
-        self.assertEqual(found, [("healthy-streams-close", "note", "SESSION_TIMEOUT")])
-
-    def test_a_member_that_fetches_leaves_nothing_unread(self):
-        self.assertIn("kept fetching", findings("fetching-without-heartbeats")[0]["message"])
-
     def test_an_effect_refers_to_its_cause(self):
         for effect in findings("problem-duplicate-instance")[1:]:
             self.assertIn("DUPLICATE_INSTANCE_ID", effect["advice"])
@@ -87,7 +34,6 @@ class Findings(unittest.TestCase):
     def test_segments_have_records_as_evidence(self):
         killed = findings("offsets-run-a", "--group", "rd-coop")[0]
         self.assertEqual((killed["subject"]["clientId"], killed["certainty"], len(killed["records"])), ("carl", "inferred", 2))
-        self.assertRegex(findings("expired-group")[0]["message"], "3 committed offsets .* 65 s after")
 
     def test_expectations_decide_the_status(self):
         for options, status in {

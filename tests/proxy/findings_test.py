@@ -6,8 +6,7 @@ import unittest
 from pathlib import Path
 
 from bscope import bscope, objects
-from diagnosis_test import PROBLEMS
-from production_test import RUNS
+from warnings_test import ROWS
 
 PROJECT = Path(__file__).resolve().parents[2]
 RECORDINGS = Path(__file__).parent / "recordings"
@@ -25,13 +24,11 @@ def code_of(path):
 
 class Findings(unittest.TestCase):
     def test_every_finding_has_a_recording_and_is_documented(self):
-        covered = {code_of(path) for path in RECORDINGS.glob("*.bad.*")} | {codes.split()[0] for codes, _ in PROBLEMS.values()}
-        covered |= {code for codes, _ in RUNS.values() for code in codes.split()} | {"MEMBER_DEPARTED"}
-        # These need a cluster: see lag_test.py and tests/unit/core/lag.
-        covered |= {"PARTITION_UNASSIGNED", "RECORDS_EXPIRED", "HOT_PARTITION", "GROUP_STOPPED", "NOT_OBSERVED", "CLOCK_OFFSET"}
-        covered |= {"BELOW_MIN_ISR", "CLUSTER_DISRUPTED", "BROKER_SHUTDOWN"}  # see lag_recordings_test.py and tests/logs
-        covered |= {"RECORDS_LOST", "RECORDS_DUPLICATED", "RECORDS_REORDERED"}  # see delivery_test.py
-        covered |= {"TASK_RESTORING", "RECORDS_DROPPED", "MIGRATION_REFUSED"}  # see group_kinds_test.py
+        covered = {code_of(path) for path in RECORDINGS.glob("*.bad.*")} | {"MEMBER_DEPARTED", "BROKER_SHUTDOWN"}
+        covered |= {warning.partition("@")[0] for _, warnings, _ in ROWS for warning in warnings} & CATALOG
+        covered |= {"HOT_PARTITION", "CLOCK_OFFSET"}  # see lag_test.py and tests/unit/core/lag
+        covered |= {"RECORDS_LOST", "RECORDS_REORDERED"}  # see delivery_test.py
+        covered.add("TASK_RESTORING")  # see group_kinds_test.py
         covered.add("UNEVEN_ASSIGNMENT")  # see tests/kafka/assignors_test.py
         self.assertEqual(covered | {"OFFSET_RESET", "LAG_SNAPSHOT"}, CATALOG)  # only text logs show these: see tests/logs
         manual = (PROJECT / "docs/findings.md").read_text()

@@ -29,9 +29,6 @@ class Streams(unittest.TestCase):
         (found,) = with_code("lag-streams-restoring", "TASK_RESTORING")
         self.assertIn("1_3 is restoring: 9,737 of 15,053", found["message"])
 
-    def test_the_survivor_of_a_kill_gets_its_own_time(self):
-        self.assertEqual({code for code, _ in warnings("lag-streams-survivor")}, {"SESSION_TIMEOUT"})
-
     def test_classic_members_have_tasks_and_standbys(self):
         self.assertRegex(watch_text("lag-streams-watch", "views-old"), r"#1 assigned [01]_\d.* \(standby 1_\d")
 

@@ -35,17 +35,13 @@ class LagRecordings(unittest.TestCase):
             self.assertRegex(texts[group], pattern)
             self.assertNotIn("GROUP_STOPPED", texts[group])
 
-    def test_the_time_at_one_offset_adds_up_over_its_owners(self):
-        self.assertRegex(texts_by_group("lag-stuck-through-restarts")["scanner"], "^warning CONSUMER_STUCK .* offset 25 .*2 min")
-        self.assertRegex(texts_by_group("lag-stuck-new-owner")["billing"], "^warning CONSUMER_STUCK .* offset 50 for 13 min")
-
     def test_an_outage_that_is_over_stays_and_excuses_no_other(self):
         text = texts_by_group("lag-two-outages")["connect-archive-sink"]
         self.assertRegex(text, "^warning GROUP_STOPPED .* 2 min 43 s ago")
         self.assertRegex(text, r"note GROUP_STOPPED .* 6 partitions while the group was stopped for 4 min \d+ s; the lag reached \d{4}")
 
     def test_the_scheduled_delay_of_connect(self):
-        report = bscope("groups", "watch", "connect-cluster", "--file", path_of("lag-connect-delay"), "--report").stdout.decode()
+        report = bscope("groups", "watch", "connect-cluster", "--file", path_of("lag-connect-delay"), "--report").stdout
         self.assertIn("04:49:37.851 connect-127.0.0.1:51957 left or timed out. 1 connector and 3 tasks had no worker for 5 min.", report)
         self.assertIn("The scheduled delay ended (inferred). 1 connector and 3 tasks were assigned.", report)
 

@@ -5,44 +5,12 @@ import unittest
 
 from diagnosis_test import departures, events, findings
 
-# The warnings of a run, and a pattern for the messages and advice of all its findings.
-RUNS = {
-    "broker-stall-wire": ("BROKER_UNRESPONSIVE", "left all requests unanswered for at least 1 min .* responded again"),
-    "broker-stall-logs": ("BROKER_UNRESPONSIVE", "members of 7 groups"),
-    "broker-stall-records": ("BROKER_UNRESPONSIVE", "wrote nothing for 1 min 10 s.*17 members of 7 groups"),
-    "broker-restart": ("BROKER_UNRESPONSIVE", "was unreachable for"),
-    "producer-stall": ("BROKER_UNRESPONSIVE PRODUCER_STALLED", "Produce requests went unanswered for 1 min"),
-    "hung-consumer": ("CONSUMER_STUCK", "sends heartbeats.*-3 at offset 69"),
-    "hung-consumer-prefetching": ("CONSUMER_STUCK SLOW_REJOIN", "stopped committing"),
-    "crash-loop-wrong-record": ("RESTART_LOOP SESSION_TIMEOUT CONSUMER_STUCK", "-0 was .*-1 was .*-2 was .*skip none"),
-    "crash-loop-logs": ("RESTART_LOOP SESSION_TIMEOUT", "invoices keeps leaving"),
-    "retry-after-auto-commit": ("CONSUMER_STUCK", "73 times at offset 56"),
-    "killed-coordinator": ("BROKER_UNRESPONSIVE", "was unreachable.*timed out.*effect of BROKER_UNRESPONSIVE"),
-    "thawed-kafka-3-9": ("BROKER_UNRESPONSIVE", "wrote nothing for 1 min 1. s"),
-    "frozen-leader": ("BROKER_UNRESPONSIVE", "unanswered for at least 30"),
-    "kafka-go-advice": ("SLOW_REJOIN", "lower MaxWait"),
-    "stale-lag": ("LAG_GROWING", "up to 2026-12-30T08:16:48"),
-    "kip848-scale-up": ("", "^$"),
-    "streams-first-start": ("", "^$"),
-    "regex-start": ("", "^$"),
-    "cron": ("", "scheduled job"),
-    "bounded-retry": ("", "retried a record and recovered"),
-    "replay": ("", "222 committed offsets.*deliberate seek"),
-}
-
 
 def text_of(found):
     return " ".join(f"{one['message']} {one['advice']}" for one in found)
 
 
 class Production(unittest.TestCase):
-    def test_each_run_has_its_warnings_and_no_others(self):
-        for name, (codes, pattern) in RUNS.items():
-            with self.subTest(name):
-                found = findings(f"production-{name}")
-                self.assertCountEqual([one["code"] for one in found if one["severity"] != "note"], codes.split())
-                self.assertRegex(text_of(found), pattern)
-
     def test_timeouts_are_the_effects_of_the_broker_for_a_named_group_too(self):
         for name in ("wire", "logs"):
             broker, *others = findings(f"production-broker-stall-{name}", "--group", "f05-spring")

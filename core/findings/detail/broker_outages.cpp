@@ -82,7 +82,8 @@ bool mayBeOneOutage(const BrokerOutage& one, const BrokerOutage& other) {
         return std::max(outage.reach.untilMs, outage.occurrence.values.untilMs);
     };
     // A shutdown or a shrunk ISR must not hide the fault of what may be another broker.
-    const bool mayMerge = one.code == other.code || one.broker == other.broker;
+    const bool isItsEffect = one.code == kOutageCode && other.code.starts_with(kDisruptionCode);
+    const bool mayMerge = one.code == other.code || one.broker == other.broker || isItsEffect;
     return mayMerge && !areTwoBrokers && one.fromMs <= endOf(other) && other.fromMs <= endOf(one);
 }
 
@@ -121,7 +122,7 @@ void BrokerOutages::report(FindingTallies& tallies, const std::map<std::string, 
         values.untilMs = std::max(values.untilMs, outage.reach.untilMs);
         outage.reach.isBrief =
             outage.reach.isBrief || !tallies.period().overlaps(outage.occurrence.timeMs, values.untilMs);
-        if (outage.code == kOutageCode || outage.code == kShutdownCode) {
+        if (outage.code == kOutageCode || outage.code == kShutdownCode || outage.code == kMovedCode) {
             findStoppedGroups(outage, timelines);
         }
         if (outage.code == kOutageCode && outage.mayBeOrderly && values.isOngoing == false &&

@@ -7,6 +7,9 @@ namespace brokerscope {
 
 inline constexpr std::string_view kOutageCode = "BROKER_UNRESPONSIVE";
 inline constexpr std::string_view kShutdownCode = "BROKER_SHUTDOWN";
+// These two state what was seen where no source shows that a broker failed.
+inline constexpr std::string_view kDisruptionCode = "CLUSTER_DISRUPTED";
+inline constexpr std::string_view kMovedCode = "CLUSTER_DISRUPTED/moved";
 
 // A period in which a broker did not serve. Times in ms since 1970.
 struct BrokerOutage {

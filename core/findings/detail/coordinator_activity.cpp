@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/detail/rounded_duration.h"
+#include "core/findings/detail/simultaneous_failures.h"
 #include "core/groups/timeline_set.h"
 #include "core/groups/undated_time.h"
 
@@ -26,6 +27,8 @@ constexpr std::int64_t kMaxRecordTimeMs = std::int64_t{1} << 52;  // differences
 constexpr std::int64_t kMaxExpirySpreadMs = 500;
 constexpr std::int64_t kMaxThawMs = 2'000;  // from a coordinator's first record to the expiry
 constexpr std::int64_t kMaxRejoinMs = 12'000;
+constexpr std::int64_t kMaxHeartbeatMs = 5'000;
+constexpr std::int64_t kMaxTimerDelayMs = 1'000;
 constexpr std::size_t kMinExpiredGroups = 3;
 constexpr std::int64_t kAssumedStallMs = 120'000;  // logs do not show when it began
 
@@ -49,6 +52,7 @@ bool hasMovedBefore(const TimelineSnapshot& timeline, std::int64_t timeMs) {
 
 void CoordinatorActivity::observe(std::span<const GroupEvent> events) {
     for (const GroupEvent& event : events) {
+        observeGroup(event);
         const auto* coordinator = std::get_if<CoordinatorSeen>(&event.said);
         if (coordinator != nullptr && event.evidence.source == EventSource::BrokerLog) {
             boundedEntry(m_groups, event.group, TimelineSet::kMost).loggedCoordinator = coordinator->brokerId;
@@ -58,6 +62,31 @@ void CoordinatorActivity::observe(std::span<const GroupEvent> events) {
                    !isUndated(event.timeMs)) {
             observeRecord(event);
         }
+    }
+}
+
+void CoordinatorActivity::observeGroup(const GroupEvent& event) {
+    std::int64_t sessionMs = -1;
+    if (const auto* member = std::get_if<MemberStatus>(&event.said)) {
+        sessionMs = member->sessionTimeoutMs;
+    } else if (const auto* sessions = std::get_if<GroupSessions>(&event.said)) {
+        sessionMs = sessions->of(event.type).timeoutMs;
+    }
+    if (sessionMs > 0) {
+        Group& group = boundedEntry(m_groups, event.group, TimelineSet::kMost);
+        group.sessionMs = std::max(group.sessionMs, sessionMs);
+    }
+    const bool isResponse =
+        event.evidence.source == EventSource::Describe &&
+        (std::holds_alternative<Unchanged>(event.said) || std::holds_alternative<GroupStatus>(event.said));
+    const auto group = isResponse ? m_groups.find(event.group) : m_groups.end();
+    if (group == m_groups.end() || event.timeMs <= 0 || event.timeMs >= kMaxRecordTimeMs) {
+        return;
+    }
+    if (const auto partition = m_partitions.find(group->second.partition); partition != m_partitions.end()) {
+        Partition& one = partition->second;
+        one.unansweredMs = std::max(one.unansweredMs, event.timeMs - one.answeredMs);
+        one.answeredMs = std::max(one.answeredMs, event.timeMs);
     }
 }
 
@@ -99,8 +128,9 @@ void CoordinatorActivity::observeRecord(const GroupEvent& event) {
     if (hasNewLeader && followsThaw) {
         pauses.back().hasNewLeader = true;
     } else if (isUnusual || hasNewLeader) {
-        pauses.push_back(
-            {partition.lastMs, event.timeMs, partition.last, event.evidence, isUnusual, hasNewLeader, isCommit});
+        const std::int64_t unansweredMs = std::max(partition.unansweredMs, event.timeMs - partition.answeredMs);
+        pauses.push_back({partition.lastMs, event.timeMs, partition.last, event.evidence, isUnusual, hasNewLeader,
+                          isCommit, partition.usualPauseMs, std::min(unansweredMs, pauseMs), partition.hasMoved});
     }
     if (pauses.size() > kMaxPauses) {
         pauses.pop_front();
@@ -113,6 +143,9 @@ void CoordinatorActivity::observeRecord(const GroupEvent& event) {
     }
     ++partition.writes;
     partition.lastMs = event.timeMs;
+    partition.answeredMs = event.timeMs;
+    partition.unansweredMs = 0;
+    partition.hasMoved = partition.hasMoved || hasNewLeader;
     partition.leaderEpoch = event.leaderEpoch;
     partition.last = event.evidence;
     partition.isLastCommit = isCommit;
@@ -143,7 +176,8 @@ std::ptrdiff_t CoordinatorActivity::cleanHandovers(std::int64_t fromMs, std::int
         m_partitions, [&isClean](const auto& entry) { return std::ranges::any_of(entry.second.pauses, isClean); });
 }
 
-void CoordinatorActivity::addFailovers(BrokerOutages& outages) const {
+std::vector<BrokerOutage> CoordinatorActivity::failovers() const {
+    std::vector<BrokerOutage> outages;
     std::vector<const Pause*> pauses;
     for (const auto& [index, partition] : m_partitions) {
         for (const Pause& pause : partition.pauses) {
@@ -159,6 +193,10 @@ void CoordinatorActivity::addFailovers(BrokerOutages& outages) const {
             std::find_if(next, pauses.end(), [&first](const Pause* one) { return one->fromMs >= first.toMs; });
         BrokerOutage outage{.fromMs = (*std::ranges::max_element(next, end, {}, &Pause::fromMs))->fromMs,
                             .reach = {first.toMs}};
+        // Preferred leaders are elected only for partitions that have moved before.
+        const bool isOfBroker =
+            std::none_of(next, end, [](const Pause* one) { return one->unansweredMs < kMinPauseMs; }) &&
+            !std::all_of(next, end, [](const Pause* one) { return one->mayBeMoveBack; });
         // Groups that had fallen silent earlier are no witnesses.
         const auto witnesses = std::count_if(std::exchange(next, end), end, [&outage](const Pause* one) {
             return outage.fromMs - one->fromMs <= kMinPauseMs;
@@ -172,15 +210,20 @@ void CoordinatorActivity::addFailovers(BrokerOutages& outages) const {
             continue;
         }
         outage.reach.groups = groupsWithNewLeader(outage.fromMs, outage.reach.untilMs);
+        outage.code = isOfBroker ? kOutageCode : kMovedCode;
+        const std::string pause = roundedDuration(silentMs);
+        std::string detail = isOfBroker
+                                 ? fmt::format("A coordinator wrote nothing for {}, and then lost its groups", pause)
+                                 : "Coordinators moved, and commits paused for " + pause;
         outage.occurrence = {.timeMs = outage.fromMs,
                              .evidence = {},
-                             .detail = fmt::format("A coordinator wrote nothing for {}, and was restarted or fenced",
-                                                   roundedDuration(silentMs)),
-                             .isInferred = true,
+                             .detail = std::move(detail),
+                             .isInferred = isOfBroker,
                              .events = {first.before, first.after},
                              .values = {.isOngoing = false}};
-        outages.add(std::move(outage));
+        outages.push_back(std::move(outage));
     }
+    return outages;
 }
 
 std::optional<CoordinatorActivity::Expiry> CoordinatorActivity::expiryOf(const TimelineSnapshot& timeline,
@@ -207,17 +250,41 @@ std::optional<CoordinatorActivity::Expiry> CoordinatorActivity::expiryOf(const T
     return std::nullopt;
 }
 
-void CoordinatorActivity::addMassExpiry(std::span<const Expiry> expiries, BrokerOutages& outages) const {
+// A coordinator that removes a member one session after its last sign of life is working.
+CoordinatorActivity::Removal CoordinatorActivity::removalOf(const Expiry& expiry) const {
+    const auto& [timeline, departure, pause] = expiry;
+    if (pause == nullptr) {
+        const auto showsLife = [departure = departure](const GroupIncident& one) {
+            return one.kind == GroupIncident::Kind::RemovedMemberAlive && one.member == departure->member;
+        };
+        const bool wasWaiting =
+            std::ranges::any_of(timeline->incidents, showsLife) ||
+            std::ranges::count(departure->evidence, EventSource::ClientLog, &EventEvidence::source) > 0;
+        return wasWaiting ? Removal::OfStalledCoordinator : Removal::Undecided;
+    }
+    const std::int64_t sessionMs = m_groups.at(timeline->group).sessionMs;
+    if (pause->toMs - pause->fromMs + pause->usualMs + kMaxHeartbeatMs < sessionMs) {
+        return Removal::Left;
+    }
+    const bool isLate = sessionMs > 0 && pause->unansweredMs > sessionMs + pause->usualMs + kMaxTimerDelayMs;
+    return isLate ? Removal::OfStalledCoordinator : Removal::Undecided;
+}
+
+std::optional<BrokerOutage> CoordinatorActivity::massExpiry(std::span<const Expiry> expiries) const {
     const Expiry& first = expiries.front();
     BrokerOutage outage{.reach = {first.departure->timeMs}};
     std::set<std::optional<std::int32_t>> brokers;
-    std::set<std::string> applications;
+    std::vector<const MemberLane*> members;
+    std::map<Removal, std::size_t> removals;
     std::size_t returnedGroups = 0;
     bool isExpiry = false;  // records alone look the same if one application on quiet topics restarts
-    for (const auto& [timeline, departure, pause] : expiries) {
-        const MemberLane& lane = timeline->lanes.members[static_cast<std::size_t>(departure->member)];
-        applications.insert(applicationOf(lane));
-        isExpiry = isExpiry || pause == nullptr || applications.size() > 1 || hasJoinSoonAfter(lane, departure->timeMs);
+    for (const Expiry& expiry : expiries) {
+        const auto& [timeline, departure, pause] = expiry;
+        const MemberLane& lane =
+            *members.emplace_back(&timeline->lanes.members[static_cast<std::size_t>(departure->member)]);
+        isExpiry = isExpiry || pause == nullptr || applicationOf(lane) != applicationOf(*members.front()) ||
+                   hasJoinSoonAfter(lane, departure->timeMs);
+        ++removals[removalOf(expiry)];
         outage.fromMs =
             std::max(outage.fromMs, pause != nullptr ? pause->fromMs : outage.reach.untilMs - kAssumedStallMs);
         if (!outage.reach.groups.insert(timeline->group).second) {
@@ -231,25 +298,30 @@ void CoordinatorActivity::addMassExpiry(std::span<const Expiry> expiries, Broker
             brokers.insert(pause != nullptr ? std::nullopt : group->second.loggedCoordinator);
         }
     }
-    if (!isExpiry || returnedGroups < kMinExpiredGroups || 2 * returnedGroups < outage.reach.groups.size()) {
-        return;
+    if (!isExpiry || returnedGroups < kMinExpiredGroups || 2 * returnedGroups < outage.reach.groups.size() ||
+        2 * removals[Removal::Left] > expiries.size()) {
+        return std::nullopt;
     }
-    const std::string stall = first.pause != nullptr
-                                  ? "wrote nothing for " + roundedDuration(outage.reach.untilMs - outage.fromMs)
-                                  : "stalled";
+    const std::int64_t silentMs = first.pause != nullptr ? outage.reach.untilMs - outage.fromMs : 0;
+    const std::string removed = fmt::format("removed {} members of {} groups within {}, and the groups formed again",
+                                            expiries.size(), outage.reach.groups.size(),
+                                            roundedDuration(expiries.back().departure->timeMs - outage.reach.untilMs));
+    outage.occurrence = {.timeMs = outage.reach.untilMs,
+                         .evidence = {},
+                         .events = first.departure->evidence,
+                         .lastedMs = silentMs,
+                         .values = {.isOngoing = false}};
+    if (removals[Removal::OfStalledCoordinator] < kMinExpiredGroups) {
+        outage.code = kDisruptionCode;
+        outage.occurrence.detail = "The cluster " + removed + sharedOriginText(members);
+        return outage;
+    }
     outage.broker = onlyBroker(brokers);
-    outage.occurrence = {
-        .timeMs = outage.reach.untilMs,
-        .evidence = {},
-        .detail = fmt::format(
-            "A coordinator {}: it then removed {} members of {} groups within {}, and the groups formed again", stall,
-            expiries.size(), outage.reach.groups.size(),
-            roundedDuration(expiries.back().departure->timeMs - outage.reach.untilMs)),
-        .isInferred = true,
-        .events = first.departure->evidence,
-        .lastedMs = first.pause != nullptr ? outage.reach.untilMs - outage.fromMs : 0,
-        .values = {.isOngoing = false}};
-    outages.add(std::move(outage));
+    outage.occurrence.isInferred = true;
+    outage.occurrence.detail =
+        fmt::format("A coordinator {}: it then {}",
+                    silentMs > 0 ? "wrote nothing for " + roundedDuration(silentMs) : "stalled", removed);
+    return outage;
 }
 
 void CoordinatorActivity::addOutages(const std::map<std::string, SharedTimeline>& timelines,
@@ -257,7 +329,7 @@ void CoordinatorActivity::addOutages(const std::map<std::string, SharedTimeline>
     for (const BrokerOutage& logged : m_logged) {
         outages.add(logged);
     }
-    addFailovers(outages);
+    std::vector<BrokerOutage> found = failovers();
     std::vector<Expiry> expiries;
     for (const auto& [group, timeline] : timelines) {
         for (const GroupIncident& incident : timeline->incidents) {
@@ -273,10 +345,14 @@ void CoordinatorActivity::addOutages(const std::map<std::string, SharedTimeline>
             std::ranges::upper_bound(first, expiries.end(), timeOf(*first) + kMaxExpirySpreadMs, {}, timeOf);
         std::set<const TimelineSnapshot*> groups;
         std::ranges::transform(first, end, std::inserter(groups, groups.end()), &Expiry::timeline);
-        if (groups.size() >= kMinExpiredGroups) {
-            addMassExpiry({first, end}, outages);
+        if (auto outage = groups.size() >= kMinExpiredGroups ? massExpiry({first, end}) : std::nullopt) {
+            found.push_back(std::move(*outage));
         }
         first = end;
+    }
+    std::ranges::stable_partition(found, [](const BrokerOutage& one) { return one.code == kOutageCode; });
+    for (BrokerOutage& outage : found) {
+        outages.add(std::move(outage));
     }
 }
 

@@ -13,6 +13,9 @@ namespace brokerscope {
 //   mass expiry  a coordinator that was frozen removes the members of several groups at once, and they return
 //   logged       a log states that a broker was fenced or shut down
 //
+// An election of leaders looks like the first, and an application that dies like the second. Unless the facts rule
+// those out, the outage is a CLUSTER_DISRUPTED that says what was seen.
+//
 // Not thread safe.
 class CoordinatorActivity {
 public:
@@ -30,6 +33,9 @@ private:
         bool isUnusual = false;
         bool hasNewLeader = false;
         bool endsWithCommit = false;
+        std::int64_t usualMs = 0;       // the partition's longest pause before
+        std::int64_t unansweredMs = 0;  // its longest part without a response to our polls
+        bool mayBeMoveBack = false;     // the partition has changed its leader before
     };
     struct Partition {
         std::int64_t lastMs = 0;
@@ -39,10 +45,14 @@ private:
         std::uint64_t writes = 0;
         std::int64_t usualPauseMs = 0;  // the longest of late
         std::int64_t usualPauseEndMs = 0;
+        std::int64_t answeredMs = 0;    // the last record, or response of its coordinator
+        std::int64_t unansweredMs = 0;  // the longest time without either since the last record
+        bool hasMoved = false;
         std::deque<Pause> pauses = {};  // those that are unusual or have a new leader
     };
     struct Group {
         std::int32_t partition = -1;
+        std::int64_t sessionMs = -1;  // the longest of its members
         std::optional<std::int32_t> loggedCoordinator = {};
     };
     struct Expiry {
@@ -51,13 +61,18 @@ private:
         const Pause* pause;  // that it ended; null: a broker's log has it
     };
 
+    // What the removal of a member shows.
+    enum class Removal : std::uint8_t { Left, Undecided, OfStalledCoordinator };
+
     void observeRecord(const GroupEvent& event);
-    void addFailovers(BrokerOutages& outages) const;
+    void observeGroup(const GroupEvent& event);
+    std::vector<BrokerOutage> failovers() const;
     std::ptrdiff_t cleanHandovers(std::int64_t fromMs,
                                   std::int64_t toMs) const;  // partitions that moved without a pause
     std::set<std::string> groupsWithNewLeader(std::int64_t fromMs, std::int64_t toMs) const;
     std::optional<Expiry> expiryOf(const TimelineSnapshot& timeline, const GroupIncident& incident) const;
-    void addMassExpiry(std::span<const Expiry> expiries, BrokerOutages& outages) const;
+    Removal removalOf(const Expiry& expiry) const;
+    std::optional<BrokerOutage> massExpiry(std::span<const Expiry> expiries) const;
 
     std::map<std::int32_t, Partition> m_partitions;
     std::map<std::string, Group> m_groups;

@@ -114,6 +114,10 @@ Finding findingOfSum(const EpisodePart& sum) {
                     .blockingRecords = sum.blockingRecords,
                     .next = latest.next,
                     .isOngoing = latest.values.isOngoing};
+    if (!sum.effectOf.empty() && !finding.blockingRecords.empty()) {
+        finding.blockingRecords.clear();
+        finding.next.clear();
+    }
     if (sum.kind->isLoggedError && !latest.cause.empty()) {
         finding.cause += '/' + latest.cause;
     }

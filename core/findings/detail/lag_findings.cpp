@@ -102,7 +102,10 @@ private:
         std::map<std::string, std::vector<std::size_t>> byOwner;
         std::size_t count = 0;
         for (std::size_t at = m_first; at < m_end; ++at) {
-            if (verdict(at).state == LagState::Stuck) {
+            if (verdict(at).state == LagState::Stuck && verdict(at).isStallExplained) {
+                m_tallies.hit("CONSUMER_STUCK/explained", m_subject,
+                              occurrence(at, fmt::format("In {}, {}", partitionOfLag(row(at)), verdict(at).reason)));
+            } else if (verdict(at).state == LagState::Stuck) {
                 byOwner[verdict(at).owner].push_back(at);
                 ++count;
             }
@@ -131,6 +134,9 @@ private:
                                      fmt::format("{} is committed at {}, and its log starts at {}", name, row(at).done,
                                                  one.logStart),
                                      lost));
+        } else if (one.state == LagState::Unassigned && one.lacksSubscriber) {
+            m_tallies.hit("PARTITION_UNASSIGNED/subscriptions", {{}, m_lag.group},
+                          occurrence(at, fmt::format("{} ({})", name, one.reason), unread(at)));
         } else if (one.state == LagState::Unassigned) {
             Occurrence unassigned = occurrence(at, name, unread(at));
             unassigned.isMinor = !m_hasUnassignedRecords;

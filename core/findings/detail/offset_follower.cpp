@@ -14,6 +14,7 @@
 namespace brokerscope {
 namespace {
 
+constexpr std::size_t kMaxGenerationEntries = 1000;
 constexpr std::size_t kMaxFollowedPartitions = 100'000;
 constexpr std::int64_t kSweepMs = 1'000;
 // A reader that fetches very many partitions one by one is swept less often, so that the work stays linear.
@@ -174,10 +175,9 @@ void OffsetFollower::noteGroup(const ObservedExchange& seen, const std::string& 
 }
 
 void OffsetFollower::observeJoin(const ObservedExchange& seen) {
-    constexpr std::size_t kMaxEntries = 1000;
     const std::string id = textField(seen.request, "groupId").value_or("");
-    Generations& group = boundedEntry(m_generations, id, kMaxEntries);
-    if (group.seenIds.size() >= kMaxEntries) {
+    Generations& group = boundedEntry(m_generations, id, kMaxGenerationEntries);
+    if (group.seenIds.size() >= kMaxGenerationEntries) {
         group.seenIds.clear();
     }
     group.seenIds.insert(textField(seen.response, "memberId").value_or(""));
@@ -210,9 +210,10 @@ void OffsetFollower::observeOffsetFetch(const ObservedExchange& seen, const std:
                                         PartitionField first) {
     forEachPartition(seen, response, "topics", first,
                      [&](const std::string& topic, const NodeRef& partition, PartitionField field) {
+                         const std::int64_t offset = offsetField(partition, "committedOffset");
+                         boundedEntry(m_generations, group, kMaxGenerationEntries).commits |= offset >= 0;
                          usedBy(seen, group, topic, partition)
-                             .progress.offsetFetched({seen.doneMs, seen.number, field},
-                                                     offsetField(partition, "committedOffset"), m_tallies);
+                             .progress.offsetFetched({seen.doneMs, seen.number, field}, offset, m_tallies);
                      });
 }
 
@@ -226,6 +227,7 @@ void OffsetFollower::observeCommit(const ObservedExchange& seen) {
         return;
     }
     const std::string group = textField(seen.request, "groupId").value_or("");
+    boundedEntry(m_generations, group, kMaxGenerationEntries).commits |= kind != Commit::Rejected;
     bool isBackward = false;
     forEachPartition(seen, seen.request, "topics", {FieldKind::Committed},
                      [&](const std::string& topic, const NodeRef& partition, PartitionField field) {
@@ -341,7 +343,7 @@ void OffsetFollower::advance(const ObservedExchange& seen, const Partition& part
         const bool isReassigned =
             group != m_generations.end() && group->second.joinedMs > lastMs && group->second.joinedMs <= seen.sentMs;
         if (one.progress.awaitsResume(seen.sentMs) || (isReassigned && group->second.unseenUntilMs < lastMs)) {
-            one.progress.resumed(at, cursor.fetch, m_tallies);
+            one.progress.resumed(at, cursor.fetch, m_tallies, group != m_generations.end() && group->second.commits);
         } else if (cursor.group && isSameReader && !isReassigned && cursor.expected >= 0) {
             one.progress.jumped(at, cursor.fetch, m_tallies);
         }

@@ -40,6 +40,7 @@ private:
         std::int64_t joinedMs = -1;
         std::int64_t unseenUntilMs = -1;
         bool hasUnseen = false;
+        bool commits = false;  // in any partition
     };
     struct Reader {
         std::map<Partition, Cursor> cursors;

@@ -76,9 +76,9 @@ void PartitionProgress::committed(SeenAt at, std::int64_t offset, Commit kind) {
     }
 }
 
-void PartitionProgress::resumed(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies) {
+void PartitionProgress::resumed(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies, bool groupCommits) {
     const Period& uncommitted = m_uncommitted.longest;
-    const bool neverCommits = m_committed < 0 && uncommitted.lengthMs() >= kMinUncommittedMs;
+    const bool neverCommits = !groupCommits && m_committed < 0 && uncommitted.lengthMs() >= kMinUncommittedMs;
     const std::int64_t end = neverCommits ? m_fetchedEnd : std::max(m_processed, m_committed);
     const std::string_view ofCommits = fetch.offset < m_committed ? "RECORDS_REPEATED/seek" : "RECORDS_REPEATED";
     if (fetch.offset < end && end <= fetch.highWatermark) {

@@ -34,7 +34,7 @@ public:
     void committed(SeenAt at, std::int64_t offset, Commit kind);
     bool isCommittedBeyond(std::int64_t offset) const { return offset < m_committed; }
     // The first Fetch after an OffsetFetch, if it is no continuation; and one that seeks without that.
-    void resumed(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies);
+    void resumed(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies, bool groupCommits);
     void jumped(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies, bool isReassigned = false);
     // Each Fetch, after the above.
     void fetched(SeenAt at, const PartitionFetch& fetch);

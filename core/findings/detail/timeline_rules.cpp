@@ -65,6 +65,25 @@ void reportConnectDelays(const TimelineSnapshot& timeline, FindingTallies& talli
     }
 }
 
+// Empty unless the member was the leader, and the group has waited for its assignment since its last generation began.
+std::string missingAssignmentText(const TimelineSnapshot& timeline, const GroupIncident& departure) {
+    const auto& states = timeline.lanes.states;
+    const std::string& member = timeline.lanes.members[static_cast<std::size_t>(departure.member)].memberId;
+    for (std::size_t at = std::min(firstEndingAfter(states, departure.timeMs - 1) + 1, states.size()); at-- > 0;) {
+        const StateInterval& state = states[at];
+        const std::int64_t waitedMs = departure.timeMs - state.span.fromMs;
+        if (state.state == "CompletingRebalance" && state.leader == member && waitedMs >= kMinRebalanceStallMs &&
+            state.evidence.source == EventSource::BrokerLog) {
+            return fmt::format(". It was the leader, and sent no assignment for generation {} in {}", state.epoch,
+                               roundedDuration(waitedMs));
+        }
+        if (state.state != "PreparingRebalance") {
+            break;
+        }
+    }
+    return {};
+}
+
 class TimelineRules {
 public:
     TimelineRules(const TimelineSnapshot& timeline, FindingTallies& tallies, const FetchedPartitions& fetched)
@@ -98,7 +117,9 @@ public:
             reportRepeatedGenerations(m_timeline, rebalance, m_tallies);
         }
         reportConnectDelays(m_timeline, m_tallies);
-        checkSubscriptions();
+        if (lag.status == nullptr || std::ranges::none_of(lag.status->partitions, &PartitionVerdict::lacksSubscriber)) {
+            checkSubscriptions();
+        }
         for (std::uint32_t index = 0; index < m_timeline.lanes.members.size() && !m_isStreams; ++index) {
             checkIdle(MemberIndex{index});
         }
@@ -308,6 +329,7 @@ private:
         if (code != "SESSION_TIMEOUT/noResponse" && mayHaveEndedCleanly(departure)) {
             code = departure.reason == GroupReason::PollTimeout ? "POLL_TIMEOUT/last" : "SESSION_TIMEOUT/last";
         }
+        timeout.detail += missingAssignmentText(m_timeline, departure);
         m_tallies.hit(code, subject(departure.member), timeout);
     }
 

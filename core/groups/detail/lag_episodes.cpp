@@ -294,7 +294,7 @@ std::string LagEpisode::pastText() const {
             text = fmt::format("{} {} blocked by an open transaction", where, were);
             break;
         case LagState::Unassigned:
-            text = fmt::format("{} had no owner", where);
+            text = fmt::format("{} {} unassigned", where, were);
             break;
         case LagState::Expired:
             text = fmt::format("{} {} committed below the log start", where, were);
@@ -303,7 +303,8 @@ std::string LagEpisode::pastText() const {
             text = fmt::format("The lag of {} grew", where);
     }
     return fmt::format("{} for {}{}", text, lengthText(),
-                       maxLag > 0 ? fmt::format("; the lag reached {}", maxLag) : "");
+                       maxLag > 0 ? fmt::format("; the lag reached {}{}", part.isLowerBound ? "at least " : "", maxLag)
+                                  : "");
 }
 
 std::shared_ptr<const LagEpisodes> withReading(const std::shared_ptr<const LagEpisodes>& earlier, const GroupLag& lag,

@@ -77,6 +77,8 @@ struct PartitionVerdict {
     bool mayBeOld = false;                  // the oldest unread record is not known to be recent
     bool isRecordUnreadable = false;        // `ageProblem` is a failure, not our choice
     std::optional<CommitPause> pause = {};  // a stall that is over, unless it has the following
+    bool lacksSubscriber = false;           // it is unassigned because its owner or the leader does not subscribe
+    bool isStallExplained = false;          // by something other than its record, which `reason` states
     bool wasStopped = false;                // the group had no members in `pause`
     bool isRestoreReported = false;         // Restoring is no guess
     std::string movedTask = {};             // that a new owner had for the end of `pause`

@@ -247,6 +247,9 @@ void Investigation::takeFileChunk(KeptGroupsPiece chunk) {
 
 void Investigation::countLogged(const LoggedProblem& problem) {
     Occurrence occurrence = problem.latest;
+    if (problem.lines.empty()) {
+        m_analysis.count(problem.finding, problem.subject, occurrence);
+    }
     for (const auto& line : problem.lines) {
         noteTime(line.first);
         occurrence.timeMs = line.first;

@@ -5,6 +5,7 @@
 #include "core/groups/detail/lag_episodes.h"
 #include "core/groups/member_names.h"
 #include "core/internal_topics/group_type.h"
+#include "core/lag/detail/judged_partition.h"
 #include "core/lag/detail/lag_trend.h"
 #include "core/lag/detail/partition_owners.h"
 
@@ -27,20 +28,6 @@ std::int64_t scaled(double value, double factor) {
     constexpr double kMaxResult = 1e16;
     return value < 0 ? -1 : std::llround(std::min(value * factor, kMaxResult));
 }
-
-struct JudgedPartition {
-    const PartitionOffsets& offsets;
-    const OffsetHistory& history;
-    const ProgressSeries& series;
-    const ProgressVerdict& measured;
-    PartitionVerdict& status;
-    RestoreProgress restore;
-
-    void conclude(LagState state, std::string reason = {}) const {
-        status.state = state;
-        status.reason = std::move(reason);
-    }
-};
 
 // The commits at which partitions are stuck, as far as earlier readings show.
 std::map<TopicAndPartition, std::int64_t> stuckOffsets(const LagEpisodes* episodes) {
@@ -164,7 +151,7 @@ private:
             }
             addFigures(one);
             const bool neededReadings = m_status.needs.readings;
-            judge(one, owner != MemberIndex::None);
+            judge(one, owner);
             judgePendingCommit(one, pendingOfOwner);
             if (one.status.pendingCommit != nullptr) {
                 m_status.needs.readings = neededReadings;
@@ -246,7 +233,7 @@ private:
         return m_group.isKnown && !m_group.hasMembers && isUnused && !m_group.formerTopics.contains(topic);
     }
 
-    void judge(const JudgedPartition& one, bool hasOwner) {
+    void judge(const JudgedPartition& one, MemberIndex owner) {
         const PartitionOffsets& offsets = one.offsets;
         if (m_group.isSettled && !m_group.topics.contains(offsets.topic)) {
             one.conclude(LagState::Unsubscribed, "no member subscribes to the topic");
@@ -255,10 +242,14 @@ private:
         } else if (one.status.mayBeOld && hasMovedOn(offsets.topic)) {
             one.conclude(LagState::Unsubscribed, "the group now commits only in other topics");
         } else if (hasExpired(one)) {
-            one.conclude(LagState::Expired, fmt::format("offsets {} to {} were deleted unread", offsets.committed,
-                                                        one.status.logStart - 1));
-        } else if (m_group.isSettled && !hasOwner) {
-            one.conclude(LagState::Unassigned, "no member owns it");
+            one.conclude(LagState::Expired, fmt::format("offsets {} to {} were deleted before they were committed",
+                                                        offsets.committed, one.status.logStart - 1));
+        } else if (m_group.isSettled && owner == MemberIndex::None) {
+            one.concludeUnowned(m_group, m_timeline.lanes);
+        } else if (one.isIgnoredBy(owner, m_group)) {
+            one.conclude(LagState::Unassigned,
+                         fmt::format("its owner {} does not subscribe to the topic", one.status.owner));
+            one.status.lacksSubscriber = true;
         } else if (offsets.position() > offsets.logEnd) {
             one.conclude(LagState::Unknown, "the committed offset is beyond the log end");
         } else if (!one.status.hasUnread) {
@@ -269,6 +260,7 @@ private:
             one.status.stalledMs = -1;
         } else {
             judgeUnread(one);
+            one.explainStall(owner, m_group, m_nowMs);
         }
     }
 
@@ -373,16 +365,16 @@ private:
         } else if (progress == Progress::Current) {
             one.conclude(LagState::Ok);
         } else if (progress == Progress::Blocked) {
-            one.conclude(LagState::Blocked, transactionText(one));
+            one.conclude(LagState::Blocked, one.transactionText());
         } else if (one.series.isInOpenTransaction) {
-            leaveOpen(one, transactionText(one));
+            leaveOpen(one, one.transactionText());
         } else if (!m_group.isKnown) {
             one.conclude(LagState::Unknown, "the group's members are not known");
         } else if (isStuck && wasHeldRecently(one)) {
             leaveOpen(one, "it has not committed since an open transaction held the group's commit");
             one.status.stalledMs = std::min(one.status.stalledMs, m_nowMs - m_history.heldUntilMs);
         } else if (isStuck) {
-            one.conclude(LagState::Stuck, stallText(one));
+            one.conclude(LagState::Stuck, one.stallText());
         } else if (!m_group.hasMembers && !m_isAssignOnly) {
             judgeWithoutMembers(one);
         } else if (progress == Progress::Growing) {
@@ -396,7 +388,7 @@ private:
             leaveOpen(one, takeoverText(one));
             one.status.stalledMs = std::min(one.status.stalledMs, m_nowMs - one.series.ownedSinceMs());
         } else if (progress == Progress::Silent || progress == Progress::Stuck) {
-            leaveOpen(one, stallText(one) + (one.series.intervalMs < 0 ? "; its commit interval is not known" : ""));
+            leaveOpen(one, one.stallText() + (one.series.intervalMs < 0 ? "; its commit interval is not known" : ""));
         } else {
             leaveOpen(one, "it advances, but was not observed for long enough to compare reading with writing");
         }
@@ -457,27 +449,6 @@ private:
     void leaveOpen(const JudgedPartition& one, std::string reason) {
         one.conclude(LagState::Unknown, std::move(reason));
         m_status.needs.readings = mayLearnMore();
-    }
-
-    static std::string transactionText(const JudgedPartition& one) {
-        const PartitionLog& log = one.history.log();
-        std::string producer;
-        if (log.transaction) {
-            producer = " of " + producerText(log.transaction->id, log.transaction->producerId);
-        } else if (log.oldest) {
-            producer = " of " + producerText({}, log.oldest->producerId);
-        }
-        return fmt::format("a transaction{} has been open at offset {} for {}{}", producer, one.offsets.lastStable,
-                           one.measured.maxWaitedMs == one.measured.waitedMs ? "" : "at least ",
-                           roundedDuration(one.measured.waitedMs));
-    }
-
-    static std::string stallText(const JudgedPartition& one) {
-        const PartitionVerdict& status = one.status;
-        const int starts = one.measured.failedStarts;
-        return fmt::format("no progress at offset {} for {}{}{}", status.unreadOffset, stallDurationText(status),
-                           starts > 1 ? fmt::format(", through {} restarts", starts) : "",
-                           status.oddity.empty() ? "" : "; that record " + status.oddity);
     }
 
     // A reset is a commit too, but no sign that the consumers come back after a pause.

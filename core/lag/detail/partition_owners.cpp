@@ -45,6 +45,11 @@ std::vector<TopicAndPartition> assignedPartitionKeys(const TimelineSnapshot& tim
     return keys;
 }
 
+bool PartitionOwners::lacksSubscription(MemberIndex member, const std::string& topic) const {
+    const auto subscription = subscriptions.find(member);
+    return isSettled && subscription != subscriptions.end() && std::ranges::count(*subscription->second, topic) == 0;
+}
+
 PartitionOwners partitionOwners(const TimelineSnapshot& timeline, std::int64_t timeMs) {
     timeMs = std::min(timeMs, timeline.lastMs);
     const GroupLanes& lanes = timeline.lanes;
@@ -56,6 +61,9 @@ PartitionOwners partitionOwners(const TimelineSnapshot& timeline, std::int64_t t
     const bool isRebalancing = !timeline.rebalances.empty() && timeline.rebalances.back().span.contains(timeMs);
     PartitionOwners result{
         .isKnown = true, .hasMembers = state != "Empty", .isSettled = state == "Stable" && !isRebalancing};
+    if (isRebalancing) {
+        result.rebalancingSinceMs = timeline.rebalances.back().span.fromMs;
+    }
     if (!result.hasMembers && !lanes.members.empty()) {
         for (const MemberInterval& member : lanes.members.back().intervals) {
             if (member.topics != nullptr) {
@@ -68,6 +76,15 @@ PartitionOwners partitionOwners(const TimelineSnapshot& timeline, std::int64_t t
         const MemberInterval& member = lane.intervals[at.interval];
         if (member.topics != nullptr) {
             result.topics.insert(member.topics->begin(), member.topics->end());
+        }
+        if (timeline.type == GroupType::Classic && member.topics != nullptr && !member.topics->empty()) {
+            result.subscriptions[at.member] = member.topics;
+        }
+        if (lane.memberId == lanes.states[current].leader) {
+            result.leader = at.member;
+        }
+        if (member.isAway) {
+            result.awayMembers.insert(at.member);
         }
         if (member.assigned == nullptr || !lane.undecoded.empty()) {
             result.isSettled = false;

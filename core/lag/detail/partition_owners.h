@@ -14,6 +14,13 @@ struct PartitionOwners {
     bool hasMembers = false;
     bool isSettled = false;  // the group is stable and all assignments are known, so the other partitions have no owner
     std::set<std::string> formerTopics = {};  // without members: those of the last one
+    // Of a classic consumer group, whose leader may assign as it likes.
+    std::map<MemberIndex, SharedNames> subscriptions = {};
+    MemberIndex leader = MemberIndex::None;
+    std::set<MemberIndex> awayMembers = {};  // static ones that have left, and keep their place
+    std::int64_t rebalancingSinceMs = -1;
+
+    bool lacksSubscription(MemberIndex member, const std::string& topic) const;  // false if it is not known
 };
 
 PartitionOwners partitionOwners(const TimelineSnapshot& timeline, std::int64_t timeMs);

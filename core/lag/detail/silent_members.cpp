@@ -62,7 +62,7 @@ bool addUnread(SilentMember& member, const GroupOffsets& reading, const LagStatu
     bool haveWaited = false;
     for (std::size_t at = 0; at < verdicts.partitions.size(); ++at) {
         const PartitionVerdict& verdict = verdicts.partitions[at];
-        if (verdict.ownerId != member.memberId) {
+        if (verdict.ownerId != member.memberId || verdict.lacksSubscriber) {
             continue;
         }
         ++member.partitions;

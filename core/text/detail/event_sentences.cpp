@@ -166,7 +166,7 @@ std::string ongoingSentence(const LagEpisode& episode) {
         case LagState::Unassigned:
             return fmt::format("{} has no owner.{}", name, others);
         case LagState::Expired:
-            return fmt::format("Records of {} were deleted unread.{}", name, others);
+            return fmt::format("Records of {} were deleted before they were committed.{}", name, others);
         default:
             return fmt::format("The lag of {} is growing.{}", name, others);
     }
@@ -235,7 +235,8 @@ std::string brokerCaption(const Finding& finding, const FindingEpisode& episode,
         return fmt::format("The offsets topic {} too few replicas in sync", isOngoing ? "has" : "had");
     }
     if (finding.code == "CLUSTER_DISRUPTED") {
-        return "Several groups or clients failed together";
+        return finding.cause == "moved" ? "Coordinators moved, and commits paused"
+                                        : "Several groups or clients failed together";
     }
     if (finding.code != "BROKER_UNRESPONSIVE") {
         return {};

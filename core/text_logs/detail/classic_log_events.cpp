@@ -253,6 +253,7 @@ private:
         GroupStatus status;
         status.state = state;
         status.epoch = m_generation;
+        status.leader = m_leader;
         status.assignor = m_generations[m_generation + (m_phase == Phase::Preparing ? 1 : 0)].protocol;
         status.mode = rebalanceModeName(modeOfChosen(status.assignor, true));
         m_writer.write(std::move(status), std::move(details));
@@ -325,6 +326,7 @@ private:
         }
         m_phase = Phase::Stable;
         m_stableMs = entry.timeMs;
+        m_leader = entry.text(LogField::Leader);
         // The rebalance must not end before the record or response with its assignments.
         m_writer.startMoment(isObserved(m_generation)
                                  ? std::min(m_observed.epochs.at(m_generation), entry.timeMs + kMaxRecordDelayMs)
@@ -377,6 +379,7 @@ private:
     std::int32_t m_lastEpoch = -1;    // in any entry
     std::int32_t m_generation = -1;
     std::int64_t m_stableMs = 0;
+    std::string m_leader;  // of the last assignment; empty: unknown
     Phase m_phase = Phase::Unknown;
     bool m_hasSyncs = false;  // false: the lines were filtered
 
