@@ -324,7 +324,8 @@ void FindingAnalysis::checkFrames(const ObservedExchange& seen, const ValueTree&
     const Exchange& exchange = seen.exchange;
     if (isNewerThanDefinitions(m_registry, exchange)) {
         m_tallies.hit("NOT_OBSERVED/definitions", {},
-                      seen.occurrence(requestName(m_registry, exchange.apiKey.value_or(-1), exchange.apiVersion)));
+                      seen.occurrenceAt("header.requestApiVersion",
+                                        requestName(m_registry, exchange.apiKey.value_or(-1), exchange.apiVersion)));
     } else if (auto cause = whyMalformed(exchange)) {
         m_tallies.hit("MALFORMED_FRAME", {seen.clientId},
                       seen.occurrenceAt(malformedField(exchange), describeMalformed(exchange, *cause)));

@@ -39,6 +39,17 @@ class Timelines(StoredLogs):
                     self.assertEqual({event["source"] for event in events}, {"brokerLog"})
                     self.assertEqual(bool(only(events, "assignment")), name == "3.9.2-kip848")
 
+    def test_the_timeout_that_librdkafka_logs_after_it_was_fenced_is_a_replacement(self):
+        fenced = "Broker: Static consumer fenced by other consumer with same group.instance.id"
+        lines = [
+            f"%0|1799072713.584|FATAL|a#consumer-1| [thrd:main]: Fatal error: {fenced}: OffsetCommit failed: {fenced}",
+            "%4|1799072724.722|SESSTMOUT|a#consumer-1| [thrd:main]: Consumer group session timed out (in join-state steady) "
+            "after 13017 ms without a successful response from the group coordinator (broker 1, last error was Success): "
+            "revoking assignment and rejoining group",
+        ]
+        self.assertEqual(reasons(self.watch("g", self.write("fenced.log", lines))), "staticReplaced")
+        self.assertEqual(reasons(self.watch("g", self.write("silent.log", lines[1:]))), "sessionTimeout")
+
     def test_client_logs(self):
         for group, name, departures, joins in [
             ("java-eager", "java-2.8.2-eager-bert", "left", 1),

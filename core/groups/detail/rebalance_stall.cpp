@@ -40,6 +40,10 @@ std::optional<RebalanceStall> inferredEagerStall(const TimelineSnapshot& timelin
     if (!gap || !gap->isUnusual || !gap->hasResumed || gap->toMs > endMs + kCommitAroundRebalanceMs) {
         return std::nullopt;
     }
+    // The last member commits as it closes. That is no resumption, and nobody has waited for it.
+    if (membersAt(timeline, endMs).empty()) {
+        return std::nullopt;
+    }
     RebalanceStall stall{.fromMs = gap->fromMs, .toMs = std::min(gap->toMs, endMs), .isInferred = true};
     if (const std::size_t at = firstEndingAfter(timeline.rebalances, endMs - 1); at > 0) {
         stall.fromMs = std::max(stall.fromMs, timeline.rebalances[at - 1].span.toMs);

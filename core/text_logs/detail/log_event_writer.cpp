@@ -166,6 +166,13 @@ void LogEventWriter::depart(const LogEntry& entry) {
     details.mayHidePollTimeout =
         isUnexplainedLeave(entry) || (entry.reason == GroupReason::SessionTimeout && member.instanceId);
     details.cause = {EventSource::ClientLog, 0, ExchangeId::None, {}, 0, entry.cause};
+    // librdkafka stops its heartbeats when it is fenced, and later reports that as a timeout.
+    if (m_fenced.erase({entry.process, entry.text(LogField::Client)}) > 0 &&
+        entry.reason == GroupReason::SessionTimeout) {
+        depart({entry.member, GroupReason::StaticReplaced, "another member has its group.instance.id", {}},
+               {.certainty = Certainty::Inferred});
+        return;
+    }
     if (entry.reason == GroupReason::PollTimeout && member.rebalanceTimeoutMs > 0 && !isUndated(m_timeMs)) {
         details.silentSinceMs = (entry.cause ? entry.causeMs : m_timeMs) - member.rebalanceTimeoutMs;
     }
@@ -231,6 +238,9 @@ void LogEventWriter::refuse(const LogEntry& entry) {
     LoggedError error = loggedError(entry.text(LogField::Error));
     if (entry.fact == LogFact::CommitSkipped && m_gone.contains(entry.member) && !m_present.contains(entry.member)) {
         error.name = "the consumer is not in the group any more";
+    }
+    if (error.code == error_code::kFencedInstanceId && !entry.isOfBroker()) {
+        m_fenced.emplace(entry.process, entry.text(LogField::Client));
     }
     // Several lines, and both sides, log one failure.
     if (error.name.empty() ||

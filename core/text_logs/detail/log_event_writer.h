@@ -68,7 +68,8 @@ private:
     std::set<std::string> m_assigned;
     std::map<std::string, std::set<std::string>> m_ofInstance;  // the ids that may be present with an instance id
     std::set<std::string> m_gone;
-    std::map<std::string, std::int64_t> m_refusedMs;  // by member and failure
+    std::map<std::string, std::int64_t> m_refusedMs;           // by member and failure
+    std::set<std::pair<std::uint32_t, std::string>> m_fenced;  // processes and their clients, until they depart
     bool m_hasCoordinator = false;
 };
 

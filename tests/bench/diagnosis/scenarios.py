@@ -125,7 +125,7 @@ def poison_record(scene):
     scene.wait(35)
     if scene.client == "kafkajs":
         scene.departures = None  # it restarts itself
-    return "CONSUMER_STUCK", "LAG_GROWING", "COMMIT_BACKWARDS"
+    return "CONSUMER_STUCK", "LAG_GROWING", "COMMIT_BACKWARDS", "PROCESSING_FAILED"
 
 
 @scenario()

@@ -107,8 +107,7 @@ def score(folder, runs, sources):
         false = [one["message"] for one in warnings if one["code"] not in run["codes"]]
         missed = set(run["codes"][:1]) - {one["code"] for one in warnings}
         totals.update(planted=len(run["codes"][:1]), missed=len(missed), false=len(false))
-        logged = objects(bscope("findings", *logs, "--group", run["group"], "--format", "json"))
-        logged = [one for one in logged if one["time"] < run["end"]]
+        logged = objects(bscope("findings", *logs, "--group", run["group"], "--until", run["end"], "--format", "json"))
         false_logged = [one["message"] for one in logged if one["severity"] != "note" and one["code"] not in run["codes"]]
         totals.update(false_logged=len(false_logged))
         if false or missed or false_logged:

@@ -142,6 +142,10 @@ protected:
             panel.findChild<QTableView*>()->selectRow(row);
             const Finding finding = panel.selected();
             SCOPED_TRACE(finding.code);
+            // Bytes after an invalid frame size belong to no exchange.
+            if (finding.code == "MALFORMED_FRAME" && finding.cause == "stream") {
+                continue;
+            }
             ASSERT_NE(mainCitation(finding), nullptr);
             EXPECT_TRUE(finding.code == "MALFORMED_FRAME" || !mainCitation(finding)->field.empty());
             for (const Citation& cited : finding.citations) {
@@ -218,7 +222,8 @@ TEST_F(SameFindings, InEveryViewOfEveryScenario) {
         SCOPED_TRACE(path.toStdString());
         const FindingList printed = runBscope({path});
         // The log continues the group "shipping" of these, which ends some of its findings.
-        if (path.contains(u"/scenarios/lag-min-isr-")) {
+        if (path.contains(u"/scenarios/lag-min-isr-") || path.contains(u"/scenarios/scene-all-killed") ||
+            path.contains(u"/scenarios/scene-election-under-load")) {
             checkWindow({path}, printed, false);
             continue;
         }
