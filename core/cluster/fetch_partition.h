@@ -40,7 +40,6 @@ struct FetchPartition {
     std::uint64_t servedAt = 0;        // number of the answer that last brought records of it
     std::int64_t troubleSinceNs = -1;  // steady clock; -1: none
     bool isTroubleTold = false;        // and goes on
-    bool isAtEnd = false;              // as of its latest response
     bool isAtReplica = false;          // `leader` is the replica that the leader prefers for us (KIP-392)
     std::int64_t movedNs = 0;          // when `leader` was set: earlier requests are not about it
     ReadEpochs epochs = {};
@@ -48,6 +47,7 @@ struct FetchPartition {
     // An end offset beyond `logEnd` that a Fetch gave. Either the log has grown or ListOffsets is wrong, so that is
     // asked again.
     std::int64_t fetchedEnd = -1;
+    bool isAtEnd = false;  // as of its latest response
 
     // There is nothing to read: it is asked but for where the log ends beyond what is stable.
     bool isOnlyAsked() const { return position >= stopAt; }

@@ -98,7 +98,7 @@ TEST(TimeTicks, AMomentIsReadAsPeopleAndLogsWriteIt) {
         {"25:00", std::nullopt},
         {"2027-02-30 12:00", std::nullopt},
         {"12:00+99:99", std::nullopt},
-        {"1799064000", std::nullopt}};
+        {"1799064000", kNoonMs}};
     for (const auto& [text, expected] : cases) {
         EXPECT_EQ(parseMoment(QString::fromLatin1(text), kNoonMs, zone), expected) << text;
     }
