@@ -20,7 +20,10 @@ Result<std::vector<Endpoint>> parseBootstrapServers(std::string_view text) {
         const bool isNumber = address.find_first_not_of("0123456789") == std::string::npos;
         auto endpoint = Endpoint::parse(lacksPort && !isNumber ? address + ":9092" : address);
         if (!endpoint) {
-            return failure(MessageId::InvalidValue, {"address", written, "HOST:PORT"});
+            const std::size_t login = written.rfind('@');
+            return failure(
+                MessageId::InvalidValue,
+                {"address", login == std::string::npos ? written : "…" + written.substr(login), "HOST:PORT"});
         }
         endpoints.push_back(std::move(*endpoint));
     }

@@ -8,6 +8,7 @@
 #include "core/workbench/config/detail/config_variants.h"
 #include "core/workbench/config/detail/key_placement.h"
 #include "core/workbench/config/detail/placeholders.h"
+#include "core/workbench/config/detail/profile_files.h"
 #include "core/workbench/config/detail/text_pattern.h"
 
 #include <QDir>
@@ -19,6 +20,7 @@
 namespace brokerscope::detail {
 namespace {
 
+constexpr const char* kAddressKey = "bootstrap.servers";
 constexpr const char* kProtocolKey = "security.protocol";
 constexpr const char* kMechanismKey = "sasl.mechanism";
 constexpr const char* kJaasReference = "sasl.jaas.reference";  // a sasl.jaas.config that is one ${…}
@@ -38,6 +40,10 @@ bool hasKafkasOwnKeys(const std::string& text, const std::string& name) {
     }
     if (text.size() > kMaxFlatConfigBytes) {
         return hasBootstrap || std::ranges::any_of(properties, ClientConfig::isSupported, &Property::key);
+    }
+    // Its settings may be in the file of a profile.
+    if (!hasBootstrap && isProfileFileName(name)) {
+        return false;
     }
     return std::ranges::none_of(properties, [hasBootstrap](const Property& property) {
         const KeyPlacement place = placeKey(property);
@@ -66,6 +72,31 @@ public:
             }
         }
         return std::nullopt;
+    }
+
+    // What was not read or understood may have another address or protocol.
+    std::optional<ConfigQuestion> unread(const ConfigVariant& variant, const std::string& name) const {
+        for (const char* key : {kAddressKey, kProtocolKey}) {
+            if (!variant.doubt.empty() && !m_answers.contains(key)) {
+                return ConfigQuestion{key, variant.doubt, choicesFor(key)};
+            }
+            if (variant.hasImports && valueOf(key).empty()) {
+                return ConfigQuestion{
+                    key, fmt::format("{} has no {}, and imports other files, which are not read", name, key),
+                    choicesFor(key)};
+            }
+        }
+        return std::nullopt;
+    }
+
+    // Such an address is not repeated, since the rest of it may be a secret.
+    std::optional<ConfigQuestion> address() const {
+        const ClientConfig::Entry* entry = m_config.find(kAddressKey);
+        if (entry == nullptr || m_answers.contains(kAddressKey) || m_config.isUnresolved(kAddressKey) ||
+            entry->value.find_first_of("@=") == std::string::npos) {
+            return std::nullopt;
+        }
+        return ConfigQuestion{kAddressKey, entry->origin + " has a login or other settings beside its HOST:PORT"};
     }
 
     // A framework falls back to PLAINTEXT here, but its application may set the rest in code.
@@ -101,9 +132,9 @@ public:
         return mechanism == "plain" || mechanism.starts_with("scram");
     }
 
-    static std::string unplacedProblem(const Property& entry, const std::string& name) {
-        return fmt::format("{}:{}: {} looks like a security setting, but it cannot be used", name, entry.line,
-                           entry.key);
+    static std::string unplacedProblem(const FileProperty& entry, const std::string& name) {
+        return fmt::format("{}:{}: {} looks like a security setting, but it cannot be used",
+                           entry.file.empty() ? name : entry.file, entry.line, entry.key);
     }
 
 private:
@@ -154,23 +185,6 @@ void addLoginOfKafkaOpts(ClientConfig& config) {
                             : "The JAAS file that KAFKA_OPTS names is not used: " + added.error().text());
 }
 
-// The frameworks also read the files of active profiles, and imports.
-void warnOfUnreadFiles(const std::string& text, const std::string& name, const std::string& folder,
-                       ClientConfig& config) {
-    static const TextPattern s_import(
-        R"(^[ \t]*(?:spring\.config\.import|quarkus\.config\.locations|import|env_file)[ \t]*[=:])");
-    if (s_import.isIn(text)) {
-        config.addWarning(name + " imports other files, which are not read");
-    }
-    const QString own = QFileInfo(QString::fromStdString(name)).fileName();
-    QStringList others =
-        QDir(QString::fromStdString(folder))
-            .entryList({QStringLiteral("application*.properties"), QStringLiteral("application*.y*ml")}, QDir::Files);
-    if (others.removeAll(own) > 0 && !others.isEmpty()) {
-        config.addWarning(fmt::format("{} is read alone, without {}", name, others.join(u", ").toStdString()));
-    }
-}
-
 void warnOfDisabledVerification(ClientConfig& config) {
     for (const auto& [key, isOn] : {std::pair{"ssl.endpoint.identification.algorithm", "https"},
                                     {"enable.ssl.certificate.verification", "true"}}) {
@@ -196,42 +210,79 @@ void replaceUnfilledJaas(const OpenSettings& open, const std::string& name, Clie
     }
 }
 
+// Each entry names its own file. With `isForQuestions`, a "$" that stands for itself stays marked.
+Result<ClientConfig> configOfVariant(const ConfigVariant& variant, const std::string& name, const std::string& folder,
+                                     bool isForQuestions) {
+    std::map<std::string, std::vector<Property>> byFile;
+    for (const auto& [key, setting] : variant.settings) {
+        byFile[setting.file].push_back(
+            {key, isForQuestions ? setting.value : withLiteralDollars(setting.value), setting.line});
+    }
+    if (byFile.empty()) {
+        return ClientConfig::fromProperties({}, name, folder);
+    }
+    ClientConfig config;
+    std::vector<std::string> files{""};
+    files.insert(files.end(), variant.otherFiles.begin(), variant.otherFiles.end());
+    for (const std::string& file : files) {
+        if (const auto properties = byFile.find(file); properties != byFile.end()) {
+            const auto part = ClientConfig::fromProperties(properties->second, file.empty() ? name : file, folder);
+            if (!part) {
+                return part;
+            }
+            config.merge(*part);
+        }
+    }
+    return config;
+}
+
 Result<ConfigReading> readApplicationConfig(const std::string& text, const std::string& name, const std::string& folder,
                                             const ConfigAnswers& answers) {
     const auto selection = answers.find(kConfigProfileKey);
-    const auto found = flattenConfig(text, name).and_then([&](const FlatConfig& flat) {
+    const auto found = flattenConfig(text, name, folder).and_then([&](FlatConfig flat) {
+        addProfileFiles(flat, name, folder);
         return configVariants(flat, name, selection != answers.end() ? selection->second : "");
     });
     if (!found) {
         return tl::unexpected(found.error());
     }
-    if (found->variants.size() > 1) {
+    if (found->variants.size() > 1 || found->isInactive) {
         ConfigQuestion question{kConfigProfileKey, name + " has several profiles that connect differently"};
+        if (found->isInactive) {
+            question.problem = name + " has connection settings only in a profile that is not active";
+        }
         std::ranges::transform(found->variants, std::back_inserter(question.choices), &ConfigVariant::name);
         return ConfigReading{{}, question};
     }
     const ConfigVariant& variant = found->variants.front();
-    std::vector<Property> properties;
-    for (const auto& [key, property] : variant.settings) {
-        properties.push_back(property);
+    auto marked = configOfVariant(variant, name, folder, true);
+    auto config = configOfVariant(variant, name, folder, false);
+    if (!config || !marked) {
+        return tl::unexpected(config ? marked.error() : config.error());
     }
-    return ClientConfig::fromProperties(properties, name, folder).map([&](ClientConfig config) {
-        for (const std::string& warning : found->warnings) {
-            config.addWarning(name + ' ' + warning);
+    for (const std::string& warning : found->warnings) {
+        config->addWarning(name + ' ' + warning);
+    }
+    if (!variant.otherFiles.empty()) {
+        config->addWarning(fmt::format("{} is read together with {}", name, fmt::join(variant.otherFiles, " and ")));
+    }
+    if (variant.hasImports) {
+        config->addWarning(name + " imports other files, which are not read");
+    }
+    for (const FileProperty& entry : answers.contains(kProtocolKey) ? variant.unplaced : std::vector<FileProperty>()) {
+        config->addWarning(OpenSettings::unplacedProblem(entry, name));
+    }
+    warnOfDisabledVerification(*config);
+    const OpenSettings open(*marked, answers);
+    replaceUnfilledJaas(OpenSettings(*config, answers), name, *config);
+    replaceUnfilledJaas(open, name, *marked);
+    for (const auto& question :
+         {open.unread(variant, name), open.security(variant, name), open.placeholder(false), open.address()}) {
+        if (question) {
+            return ConfigReading{std::move(*config), question};
         }
-        for (const Property& entry : answers.contains(kProtocolKey) ? variant.unplaced : ConfigDocument()) {
-            config.addWarning(OpenSettings::unplacedProblem(entry, name));
-        }
-        warnOfUnreadFiles(text, name, folder, config);
-        warnOfDisabledVerification(config);
-        const OpenSettings open(config, answers);
-        replaceUnfilledJaas(open, name, config);
-        std::optional<ConfigQuestion> question = open.security(variant, name);
-        if (!question) {
-            question = open.placeholder(false);
-        }
-        return ConfigReading{std::move(config), std::move(question)};
-    });
+    }
+    return ConfigReading{std::move(*config)};
 }
 
 Result<ConfigReading> readKafkaConfig(std::string_view bytes, const std::string& name, const std::string& folder,
@@ -241,7 +292,9 @@ Result<ConfigReading> readKafkaConfig(std::string_view bytes, const std::string&
                              "It has no profiles at all, so do not select one.");
     }
     return ClientConfig::parse(bytes, name, folder).map([&answers](const ClientConfig& config) {
-        return ConfigReading{config, OpenSettings(config, answers).placeholder(true)};
+        const OpenSettings open(config, answers);
+        const auto question = open.placeholder(true);
+        return ConfigReading{config, question ? question : open.address()};
     });
 }
 
@@ -249,7 +302,9 @@ Result<ConfigReading> readKafkaConfig(std::string_view bytes, const std::string&
 
 Error ConfigQuestion::error() const {
     std::string advice = fmt::format("Set {0} yourself, as with -X {0}=VALUE.", key);
-    if (key == kConfigProfileKey) {
+    if (key == kAddressKey) {
+        advice = "Give the address yourself, as with -b HOST:PORT.";
+    } else if (key == kConfigProfileKey) {
         advice = fmt::format("Select one with --config-profile: {}.", fmt::join(choices, ", "));
     }
     return securityError(message::kBadConfig, problem, advice).value();
@@ -268,7 +323,8 @@ Result<ConfigReading> readConfigText(std::string_view bytes, const std::string& 
 
 Result<ConfigReading> readConfigFile(const std::string& path, const ConfigAnswers& answers) {
     return readSecurityFile(path).and_then([&](const std::string& bytes) {
-        return readConfigText(bytes, path, std::filesystem::path(path).parent_path().string(), answers);
+        const std::string folder = std::filesystem::path(path).parent_path().string();
+        return readConfigText(bytes, path, folder.empty() ? "." : folder, answers);
     });
 }
 
@@ -287,7 +343,7 @@ bool isConfigText(std::string_view bytes) {
         R"(Config values:|^.{0,80}\d\d:\d\d:\d\d.*\b(?:INFO|WARN|DEBUG)\b|[\x00-\x08])");
     static const TextPattern s_hint("(?i)kafka|bootstrap|broker|sasl|security|LoginModule|secret");
     static const TextPattern s_lineOfConfig(
-        R"(^[ \t]*(?:- )?["']?[\w.%-]*(?i:bootstrap[._-]?servers|security[._]protocol|sasl[._](?:jaas[._]config|password))"
+        R"(^[ \t]*(?:- |(?i:export |set |\$env:))?["']?[\w.%-]*(?i:bootstrap[._-]?servers|security[._]protocol|sasl[._](?:jaas[._]config|password))"
         R"(|advertised[._]listeners)["']?[ \t]*[=:])");
     if (bytes.size() > kMaxFlatConfigBytes) {
         return false;

@@ -5,6 +5,7 @@
 #include "core/security/config_text.h"
 #include "core/security/detail/compound_settings.h"
 #include "core/security/security_error.h"
+#include "core/workbench/config/detail/config_profiles.h"
 #include "core/workbench/config/detail/key_placement.h"
 #include "core/workbench/config/detail/placeholders.h"
 #include "core/workbench/config/detail/text_pattern.h"
@@ -14,84 +15,24 @@
 namespace brokerscope::detail {
 namespace {
 
-constexpr std::size_t kMaxConfigProfiles = 32;
 constexpr std::size_t kMaxConfigClients = 64;
-constexpr const char* kDefaultVariant = "default";
 constexpr const char* kBootstrapKey = "bootstrap.servers";
-
-struct PlacedEntry {
-    Property entry;
-    std::string dotted;
-    KeyPlacement placement;
-    std::string condition;
-};
-using PlacedEntries = std::vector<PlacedEntry>;
-
-// The elements of a list become one value, with commas.
-PlacedEntries placedEntries(const FlatConfig& flat) {
-    static const TextPattern s_index(R"(\[\d+\]$)");
-    PlacedEntries placed;
-    for (const ConfigSection& section : flat.sections) {
-        for (const Property& written : section.entries) {
-            const Property entry{s_index.replaced(written.key, ""), written.value, written.line};
-            const bool isFurtherElement = entry.key != written.key && !written.key.ends_with("[0]");
-            if (isFurtherElement && !placed.empty() && placed.back().entry.key == entry.key) {
-                placed.back().entry.value += ',' + entry.value;
-            } else {
-                placed.push_back({entry, dottedKey(entry.key), placeKey(entry), section.condition});
-            }
-        }
-    }
-    return placed;
-}
-
-// Spring's profile expressions, without parentheses.
-bool isActive(const std::string& condition, const std::vector<std::string>& profiles) {
-    const auto isMet = [&profiles](const std::string& term) {
-        const bool isNegated = term.starts_with('!');
-        return (std::ranges::count(profiles, trimBlanks(std::string_view(term).substr(isNegated ? 1 : 0))) > 0) !=
-               isNegated;
-    };
-    return condition.empty() || std::ranges::any_of(splitList(condition, ",|"), [&isMet](const std::string& terms) {
-               return std::ranges::all_of(splitList(terms, "&"), isMet);
-           });
-}
-
-void addProfiles(const std::string& list, std::vector<std::string>& profiles) {
-    for (std::string& added : splitList(list, ",")) {
-        if (profiles.size() < kMaxConfigProfiles && std::ranges::count(profiles, added) == 0) {
-            profiles.push_back(std::move(added));
-        }
-    }
-}
-
-// With those that Spring's includes and groups, and Quarkus's parent, activate too.
-std::vector<std::string> withAddedProfiles(const PlacedEntries& entries, std::vector<std::string> profiles) {
-    for (std::size_t index = 0; index < std::min(profiles.size(), kMaxConfigProfiles); ++index) {
-        const std::string group = "spring.profiles.group." + dottedKey(profiles[index]);
-        for (const PlacedEntry& placed : entries) {
-            const bool adds = placed.dotted == group || placed.dotted == "spring.profiles.include" ||
-                              placed.dotted == "quarkus.config.profile.parent";
-            if (adds && isActive(placed.condition, profiles)) {
-                addProfiles(placed.entry.value, profiles);
-            }
-        }
-    }
-    return profiles;
-}
+constexpr const char* kSecurityProtocolKey = "security.protocol";
 
 // Spring's `jaas` block is the JVM's login, which sasl.jaas.config overrides.
-void joinJaasParts(std::map<std::string, Property>& settings) {
+void joinJaasParts(std::map<std::string, FileProperty>& settings) {
     static const TextPattern s_special(R"((["\\]))");
-    Property jaas{std::string(kJaasKey), "", 0};
+    FileProperty jaas{{std::string(kJaasKey), "", 0}};
     std::string module = "com.sun.security.auth.module.Krb5LoginModule";
     bool isEnabled = true;
     auto part = settings.lower_bound(std::string(kJaasPartPrefix));
     for (; part != settings.end() && part->first.starts_with(kJaasPartPrefix); part = settings.erase(part)) {
-        const auto& [key, value, line] = part->second;
+        const std::string& key = part->first;
+        const std::string& value = part->second.value;
         if (constexpr std::string_view kOption = "jaas.options."; key.starts_with(kOption)) {
             jaas.value += fmt::format(R"( {}="{}")", key.substr(kOption.size()), s_special.replaced(value, R"(\\1)"));
-            jaas.line = line;
+            jaas.line = part->second.line;
+            jaas.file = part->second.file;
         } else if (key == "jaas.login.module") {
             module = value;
         } else if (key == "jaas.enabled") {
@@ -104,13 +45,34 @@ void joinJaasParts(std::map<std::string, Property>& settings) {
     }
 }
 
+// SASL without a word on TLS stays a question, since the password would be sent in the clear.
+void joinSecuritySwitches(ConfigVariant& variant) {
+    const auto tls = variant.settings.extract(kTlsSwitchKey);
+    const auto sasl = variant.settings.extract(kSaslSwitchKey);
+    const auto is = [](const auto& node, const char* value) {
+        return node && equalIgnoringCase(node.mapped().value, value);
+    };
+    const bool isClear = (is(tls, "true") || is(tls, "false")) && (!sasl || is(sasl, "true") || is(sasl, "false"));
+    if (isClear && !variant.settings.contains(kSecurityProtocolKey)) {
+        FileProperty& protocol = variant.settings[kSecurityProtocolKey] = tls.mapped();
+        protocol.key = kSecurityProtocolKey;
+        protocol.value = fmt::format("{}{}", is(sasl, "true") ? "SASL_" : "", is(tls, "true") ? "SSL" : "PLAINTEXT");
+        return;
+    }
+    for (const auto* node : {&tls, &sasl}) {
+        if (*node && !is(*node, "false")) {
+            variant.unplaced.push_back(node->mapped());
+        }
+    }
+}
+
 bool isConnectionKey(const std::string& key) {
     return key == kBootstrapKey || affectsSecurity(key);
 }
 
 // Whether `whole` connects as `part` says, and perhaps says more.
 bool includesVariant(const ConfigVariant& whole, const ConfigVariant& part) {
-    return (part.unplaced.empty() || !whole.unplaced.empty()) &&
+    return (part.unplaced.empty() || !whole.unplaced.empty()) && (part.doubt.empty() || !whole.doubt.empty()) &&
            std::ranges::all_of(part.settings, [&](const auto& own) {
                const auto other = whole.settings.find(own.first);
                return !isConnectionKey(own.first) ||
@@ -140,14 +102,13 @@ void dropIncludedVariants(std::vector<ConfigVariant>& variants, bool areProfiles
 // The entries of one set of active profiles.
 class ProfileReading {
 public:
-    ProfileReading(const PlacedEntries& all, const std::string& profiles, bool isShell) {
-        const std::vector<std::string> active = withAddedProfiles(all, splitList(profiles, ","));
+    ProfileReading(const FlatConfig& flat, const PlacedEntries& all, const std::string& profiles) {
         std::map<std::string, std::string> values;
-        for (const PlacedEntry& placed : all) {
-            if (!isActive(placed.condition, active)) {
-                continue;
-            }
+        const bool isOwnAlone = !flat.ownProfile.empty() && profiles == kDefaultVariant;
+        for (const PlacedEntry* active : activeEntries(all, flat.ownProfile + ',' + (isOwnAlone ? "" : profiles))) {
+            const PlacedEntry& placed = *active;
             values[placed.dotted] = placed.entry.value;
+            noteSource(placed);
             if (placed.placement.kind != KeyPlacement::Kind::Other) {
                 m_entries.push_back(&placed);
             }
@@ -156,7 +117,17 @@ public:
             }
         }
         std::ranges::stable_sort(m_entries, {}, [](const PlacedEntry* placed) { return placed->placement.rank; });
-        m_placeholders.emplace(std::move(values), m_providers, isShell);
+        m_placeholders.emplace(flat.variables.value_or(std::move(values)), m_providers, flat.hasShellPlaceholders);
+        if (!flat.variablesFile.empty()) {
+            m_common.otherFiles.push_back(flat.variablesFile);
+        }
+        for (const PlacedEntry& placed : all) {
+            if (placed.placement.kind != KeyPlacement::Kind::Other &&
+                placed.section->condition.find('(') != std::string::npos) {
+                m_common.doubt = fmt::format("The profile expression \"{}\" has parentheses, which are not understood",
+                                             placed.section->condition);
+            }
+        }
     }
 
     // One for each client. A prefix of the application's own is a client if it has bootstrap servers.
@@ -201,16 +172,40 @@ private:
         }
     };
 
+    void noteSource(const PlacedEntry& placed) {
+        const ConfigSection& section = *placed.section;
+        if (!section.problem.empty()) {
+            m_common.doubt = section.problem.substr(0, section.problem.find_last_not_of('.') + 1);
+        } else if (!section.file.empty() && std::ranges::count(m_common.otherFiles, section.file) == 0) {
+            m_common.otherFiles.push_back(section.file);
+        }
+        m_common.hasImports = m_common.hasImports || placed.dotted == "spring.config.import" ||
+                              placed.dotted == "quarkus.config.locations" || placed.entry.key == kComposeImportKey;
+    }
+
+    // Which of two protocols counts depends on the release of Spring Boot, so TLS is not given up for that.
+    static void set(const PlacedEntry& placed, bool overridesMap, ConfigVariant& variant) {
+        const std::string& key = placed.placement.key;
+        FileProperty& setting = variant.settings[key];
+        const auto hasTls = [](const std::string& protocol) { return asciiLowered(protocol).ends_with("ssl"); };
+        if (overridesMap && key == kSecurityProtocolKey && hasTls(setting.value) && !hasTls(placed.entry.value)) {
+            variant.unplaced.push_back(setting);
+        }
+        setting = {{key, placed.entry.value, placed.entry.line}, placed.section->file};
+    }
+
     ConfigVariant variantOf(const Client& client) {
         // A URL has a slash before the drive letter, which a Windows path must not have.
         static const TextPattern s_resourcePrefix("^(?:file:(?://)?(?:/(?=[A-Za-z]:))?|classpath:/?)");
-        ConfigVariant variant{client.hasOwnPrefix && client.name.empty() ? "top-level" : client.name, {}};
+        ConfigVariant variant = m_common;
+        variant.name = client.hasOwnPrefix && client.name.empty() ? "top-level" : client.name;
+        std::map<std::string, bool> isOfMap;
         for (const PlacedEntry* placed : m_entries) {
             const KeyPlacement& place = placed->placement;
             const bool isCommon = place.hasFrameworkPrefix && place.client.empty();
             if (place.kind == KeyPlacement::Kind::Setting && place.hasFrameworkPrefix != client.hasOwnPrefix &&
                 (isCommon || place.client == client.name)) {
-                variant.settings[place.key] = {place.key, placed->entry.value, placed->entry.line};
+                set(*placed, std::exchange(isOfMap[place.key], !place.overridesMaps) && place.overridesMaps, variant);
             }
         }
         bool usesEnvironment = false;
@@ -226,12 +221,13 @@ private:
             return setting.second.value.empty() && !setting.first.ends_with("endpoint.identification.algorithm");
         });
         joinJaasParts(variant.settings);
+        joinSecuritySwitches(variant);
         if (usesEnvironment) {
             const std::string classKey = fmt::format("config.providers.{}.class", kEnvironmentProvider);
-            variant.settings[classKey] = {classKey, "org.apache.kafka.common.config.provider.EnvVarConfigProvider"};
+            variant.settings[classKey] = {{classKey, "org.apache.kafka.common.config.provider.EnvVarConfigProvider"}};
             std::vector<std::string> providers = m_providers;
             providers.emplace_back(kEnvironmentProvider);
-            variant.settings["config.providers"] = {"config.providers", fmt::format("{}", fmt::join(providers, ","))};
+            variant.settings["config.providers"] = {{"config.providers", fmt::format("{}", fmt::join(providers, ","))}};
         }
         return variant;
     }
@@ -242,51 +238,20 @@ private:
         for (ConfigVariant& variant : variants) {
             const auto same = variant.settings.find(placed.placement.key);
             if (same == variant.settings.end() || same->second.value != value) {
-                variant.unplaced.push_back({placed.entry.key, {}, placed.entry.line});
+                variant.unplaced.push_back({{placed.entry.key, {}, placed.entry.line}, placed.section->file});
             }
         }
     }
 
     std::vector<const PlacedEntry*> m_entries;  // the later overrides the earlier
     std::vector<std::string> m_providers;
+    ConfigVariant m_common;  // what all clients have
     std::optional<Placeholders> m_placeholders;
 };
 
-std::vector<std::string> profileNames(const FlatConfig& flat) {
-    std::vector<std::string> names{kDefaultVariant};
-    std::set<std::string> seen{kDefaultVariant};
-    for (const ConfigSection& section : flat.sections) {
-        for (const std::string& terms : splitList(section.condition, ",|")) {
-            // "a & b" needs both profiles, and "!a" differs from the default only with a.
-            const std::string name = fmt::format("{}", fmt::join(splitList(terms, "&! "), ","));
-            if (seen.insert(name).second) {
-                names.push_back(name);
-            }
-        }
-    }
-    return names;
-}
-
-// Empty: the file activates none, or leaves that to a variable which is not set.
-std::string activatedProfiles(const PlacedEntries& entries) {
-    static const TextPattern s_variable(R"(\A\$\{([\w.]+)(?::(.*))?\}\z)");
-    std::string profiles;
-    for (const PlacedEntry& placed : entries) {
-        if (placed.condition.empty() &&
-            (placed.dotted == "spring.profiles.active" || placed.dotted == "quarkus.profile")) {
-            profiles = placed.entry.value;
-        }
-    }
-    if (const std::string variable = s_variable.captured(profiles); !variable.empty()) {
-        profiles = qEnvironmentVariable(variable.c_str(), s_variable.match(profiles).captured(2)).toStdString();
-    }
-    return profiles.find_first_of("$@") == std::string::npos
-               ? fmt::format("{}", fmt::join(splitList(profiles, ", "), ","))
-               : "";
-}
-
-std::vector<ConfigVariant> variantsOfProfile(const PlacedEntries& entries, const std::string& profile, bool isShell) {
-    std::vector<ConfigVariant> variants = ProfileReading(entries, profile, isShell).variants();
+std::vector<ConfigVariant> variantsOfProfile(const FlatConfig& flat, const PlacedEntries& entries,
+                                             const std::string& profile) {
+    std::vector<ConfigVariant> variants = ProfileReading(flat, entries, profile).variants();
     if (variants.size() <= kMaxConfigClients) {
         dropIncludedVariants(variants, false);
     }
@@ -300,30 +265,61 @@ std::vector<ConfigVariant> variantsOfProfile(const PlacedEntries& entries, const
     return variants;
 }
 
+// Those that are read: the selected or activated ones, or else each that is a choice.
+std::vector<std::string> profilesToRead(const FlatConfig& flat, const PlacedEntries& entries,
+                                        const std::string& selection, std::vector<std::string>& warnings) {
+    const std::vector<std::string> names = profileNames(flat, false);
+    const std::string selected = selection.substr(0, selection.find('/'));
+    const ActivatedProfiles activated = activatedProfiles(entries);
+    const bool isQuarkus = std::ranges::any_of(entries, [](const PlacedEntry& placed) {
+        return placed.dotted.starts_with("quarkus.") || placed.dotted.starts_with("mp.messaging.");
+    });
+    const auto isKnown = [&](const std::string& profile) {
+        const std::string group = "spring.profiles.group." + dottedKey(profile);
+        const bool isBuiltIn = isQuarkus && (profile == "prod" || profile == "dev" || profile == "test");
+        return isBuiltIn || profile == activated.profiles || std::ranges::count(names, profile) > 0 ||
+               std::ranges::count(entries, group, &PlacedEntry::dotted) > 0;
+    };
+    if (!selection.empty()) {
+        return isKnown(selected) || std::ranges::all_of(splitList(selected, ","), isKnown) ? std::vector{selected}
+                                                                                           : names;
+    }
+    if (!flat.ownProfile.empty()) {
+        return {kDefaultVariant};
+    }
+    if (!activated.profiles.empty()) {
+        warnings.push_back(activated.variable.empty()
+                               ? fmt::format("activates the profile {}, which is used", activated.profiles)
+                               : fmt::format("is read with the profile {}, which {} activates", activated.profiles,
+                                             activated.variable));
+        return {activated.profiles};
+    }
+    // The framework leaves the files of other profiles unread. They are a choice where nothing else connects.
+    const bool connects = std::ranges::any_of(entries, [](const PlacedEntry& placed) {
+        return placed.section->isOffered && placed.placement.kind != KeyPlacement::Kind::Other;
+    });
+    std::set<std::string> unread;
+    for (const PlacedEntry& placed : entries) {
+        if (connects && !placed.section->isOffered && placed.placement.kind != KeyPlacement::Kind::Other &&
+            placed.section->profiles != kDefaultVariant) {
+            unread.insert(placed.section->profiles);
+        }
+    }
+    if (!unread.empty()) {
+        warnings.push_back(fmt::format("activates no profile. These have files with other connection settings: {}",
+                                       fmt::join(unread, ", ")));
+    }
+    return profileNames(flat, connects);
+}
+
 }  // namespace
 
 Result<ConfigVariants> configVariants(const FlatConfig& flat, const std::string& name, const std::string& selection) {
     const PlacedEntries entries = placedEntries(flat);
-    const std::vector<std::string> names = profileNames(flat);
-    const std::string selectedProfiles = selection.substr(0, selection.find('/'));
-    const std::string activated = activatedProfiles(entries);
-    const auto isKnown = [&](const std::string& profile) {
-        const std::string group = "spring.profiles.group." + dottedKey(profile);
-        return profile == activated || std::ranges::count(names, profile) > 0 ||
-               std::ranges::count(entries, group, &PlacedEntry::dotted) > 0;
-    };
     ConfigVariants result;
-    std::vector<std::string> profiles = names;
-    if (!selection.empty() &&
-        (isKnown(selectedProfiles) || std::ranges::all_of(splitList(selectedProfiles, ","), isKnown))) {
-        profiles = {selectedProfiles};
-    } else if (selection.empty() && !activated.empty()) {
-        profiles = {activated};
-        result.warnings.push_back(fmt::format("activates the profile {}, which is used", activated));
-    }
+    const std::vector<std::string> profiles = profilesToRead(flat, entries, selection, result.warnings);
     for (const std::string& profile : profiles) {
-        std::ranges::move(variantsOfProfile(entries, profile, flat.hasShellPlaceholders),
-                          std::back_inserter(result.variants));
+        std::ranges::move(variantsOfProfile(flat, entries, profile), std::back_inserter(result.variants));
         if (profiles.size() > kMaxConfigProfiles || result.variants.size() > kMaxConfigClients) {
             return securityError(
                 message::kBadConfig,
@@ -344,6 +340,9 @@ Result<ConfigVariants> configVariants(const FlatConfig& flat, const std::string&
     }
     if (const std::string& only = result.variants.front().name;
         result.variants.size() == 1 && only != kDefaultVariant && result.warnings.empty()) {
+        result.isInactive = selection.empty() &&
+                            std::ranges::count(profileNames(flat, true), only.substr(0, only.find('/'))) == 0 &&
+                            profiles.size() > 1;
         result.warnings.push_back(fmt::format("has its connection settings in {}, which is used", only));
     }
     return result;

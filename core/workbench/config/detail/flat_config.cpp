@@ -5,11 +5,12 @@
 #include "core/security/config_text.h"
 #include "core/security/detail/compound_settings.h"
 #include "core/security/security_error.h"
+#include "core/workbench/config/detail/compose_services.h"
 #include "core/workbench/config/detail/text_pattern.h"
+#include "core/workbench/config/detail/variable_entries.h"
 
 #include <fmt/ranges.h>
 #include <map>
-#include <set>
 
 namespace brokerscope::detail {
 namespace {
@@ -38,26 +39,6 @@ ConfigDocuments propertiesDocuments(std::string_view text) {
         }
     }
     return documents;
-}
-
-ConfigDocument variableEntries(std::string_view text) {
-    static const TextPattern s_assignment(
-        R"re(^[ \t]*(?:export[ \t]+|-[ \t]+)?(\w+)[ \t]*=[ \t]*(?:"((?:[^"\\]|\\[\s\S])*+)"|'([^']*)'|(.*))|\n)re");
-    static const TextPattern s_escape(R"(\\(?:\n|(["\\$`])))");
-    static const TextPattern s_comment(R"(\s+#.*)");
-    enum Group : std::uint8_t { Name = 1, DoubleQuoted, SingleQuoted, Unquoted };
-    ConfigDocument entries;
-    std::size_t line = 1;
-    for (const QRegularExpressionMatch& match : s_assignment.matchAll(text)) {
-        const auto part = [&match](Group group) { return match.captured(group).toStdString(); };
-        if (match.hasCaptured(Name)) {
-            const std::string value = s_escape.replaced(part(DoubleQuoted), R"(\1)") + part(SingleQuoted) +
-                                      s_comment.replaced(part(Unquoted), "");
-            entries.push_back({part(Name), std::string(trimBlanks(value)), line});
-        }
-        line += static_cast<std::size_t>(match.capturedView().count(u'\n'));
-    }
-    return entries;
 }
 
 Result<ConfigDocuments> jaasDocuments(std::string_view text, const std::string& name) {
@@ -133,41 +114,6 @@ Result<ConfigDocuments> documentsOf(std::string_view text, ConfigSyntax syntax, 
     return ConfigDocuments{entries};
 }
 
-// A service whose brokers are other services of the file is left out: only containers can resolve those names.
-std::vector<ConfigSection> composeClients(const ConfigDocument& document) {
-    static const TextPattern s_serviceKey(R"(^services\.([^.]+)\.(?:environment(?:\.(.+)|(\[\d+\]))$)?)");
-    static const TextPattern s_escapedDollar(R"(\$\$)");
-    static const TextPattern s_bootstrapName("BOOTSTRAP|BROKERS?$|bootstrap");
-    static const TextPattern s_firstHost(R"(^(?:\$\{\w+:?-)?(?:\w+://)?([\w.-]*))");
-    enum Group : std::uint8_t { Service = 1, Variable, ListIndex };
-    std::map<std::string, ConfigDocument> environments;
-    std::set<std::string> containers;
-    for (const Property& entry : document) {
-        const QRegularExpressionMatch match = s_serviceKey.match(entry.key);
-        const std::string service = match.captured(Service).toStdString();
-        const std::string value = s_escapedDollar.replaced(entry.value, "$");
-        containers.insert(service);
-        if (entry.key.ends_with(".hostname") || entry.key.ends_with(".container_name")) {
-            containers.insert(value);
-        } else if (match.hasCaptured(Variable)) {
-            environments[service].push_back({match.captured(Variable).toStdString(), value, entry.line});
-        } else if (const std::size_t equals = value.find('='); match.hasCaptured(ListIndex) && equals != value.npos) {
-            environments[service].push_back({value.substr(0, equals), value.substr(equals + 1), entry.line});
-        }
-    }
-    containers.erase("");
-    const auto isReachableBootstrap = [&containers](const Property& entry) {
-        return s_bootstrapName.isIn(entry.key) && !containers.contains(s_firstHost.captured(entry.value));
-    };
-    std::vector<ConfigSection> sections;
-    for (const auto& [service, entries] : environments) {
-        if (std::ranges::any_of(entries, isReachableBootstrap)) {
-            sections.push_back({service, entries});
-        }
-    }
-    return sections;
-}
-
 // What to do with a file that describes brokers. Empty: it describes none.
 std::string listenerAdvice(const ConfigDocument& document) {
     static const TextPattern s_listeners(R"((?i)(?:advertised[._]listeners=|--advertise-kafka-addr[ =]+)(\S+))");
@@ -217,7 +163,7 @@ void addSections(const ConfigDocument& document, FlatConfig& flat) {
     for (const bool isList : {true, false}) {
         for (const auto& [condition, entries] : profiles) {
             if ((condition.find(',') != std::string::npos) == isList) {
-                flat.sections.push_back({condition, entries});
+                flat.sections.push_back({.condition = condition, .entries = entries, .profiles = condition});
             }
         }
     }
@@ -237,7 +183,6 @@ ConfigSyntax configSyntaxOf(std::string_view text, const std::string& name) {
     static const TextPattern s_yamlStart(R"(^(?:---|[^=\s]+:(?:\s|$)))");
     static const TextPattern s_onlyYaml(R"(^([ \t]*)[^#\s]+:[ \t]*(?:[#&].*)?\n(?:[ \t]*(?:#.*)?\n)*+\1(?:[ \t]|- ))"
                                         R"(|^\S*servers:[ \t]+["'\[])");
-    static const TextPattern s_variable(R"(^[ \t]*(?:export[ \t]+|-[ \t]+)?(?=\w*(?:KAFKA|BOOTSTRAP|SASL))\w+[ \t]*=)");
     static const TextPattern s_property(R"(^[ \t]*[\w.%-]*(?:kafka|bootstrap|security|sasl|ssl)\.[\w.-]+[ \t]*[=:])");
     const std::string firstLine = s_firstLine.captured(text);
     if (firstLine.starts_with('{')) {
@@ -252,7 +197,7 @@ ConfigSyntax configSyntaxOf(std::string_view text, const std::string& name) {
     if (!startsWithProperty && (s_onlyYaml.isIn(text) || (isNamedYaml && s_yamlStart.isIn(firstLine)))) {
         return ConfigSyntax::Yaml;
     }
-    return s_variable.isIn(text) && !s_property.isIn(text) ? ConfigSyntax::Variables : ConfigSyntax::Properties;
+    return !s_property.isIn(text) && hasKafkaVariable(text) ? ConfigSyntax::Variables : ConfigSyntax::Properties;
 }
 
 bool isLoginFile(std::string_view text) {
@@ -260,7 +205,7 @@ bool isLoginFile(std::string_view text) {
     return isApiKeyFile(text) || s_secret.isIn(text) || configSyntaxOf(text, {}) == ConfigSyntax::Jaas;
 }
 
-Result<FlatConfig> flattenConfig(std::string_view text, const std::string& name) {
+Result<FlatConfig> flattenConfig(std::string_view text, const std::string& name, const std::string& folder) {
     if (text.size() > kMaxFlatConfigBytes) {
         return securityError(message::kBadConfig, fmt::format("{} is larger than {} bytes", name, kMaxFlatConfigBytes),
                              "Copy its Kafka settings into a file of their own.");
@@ -284,9 +229,8 @@ Result<FlatConfig> flattenConfig(std::string_view text, const std::string& name)
         }
         const std::string advice = listenerAdvice(document);
         if (std::ranges::any_of(document, [](const Property& entry) { return s_composeKey.isIn(entry.key); })) {
-            flat = {.syntax = flat.syntax, .hasShellPlaceholders = true, .sections = composeClients(document)};
-            if (!flat.sections.empty()) {
-                return flat;
+            if (auto services = composeServices(document, name, folder); !services || !services->sections.empty()) {
+                return services;
             }
             return securityError(message::kBadConfig,
                                  name + " is a Docker Compose file without a client of brokers outside its network",

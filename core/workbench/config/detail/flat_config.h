@@ -2,10 +2,15 @@
 
 #include "core/workbench/config/detail/yaml_entries.h"
 
+#include <map>
+#include <optional>
+
 namespace brokerscope::detail {
 
 inline constexpr std::size_t kMaxFlatConfigBytes = 1U << 18U;
 inline constexpr std::size_t kMaxConfigKeyBytes = 256;  // a longer one is no connection setting
+
+inline constexpr const char* kComposeImportKey = "env.file";  // in a service's section, for env_file and extends
 
 enum class ConfigSyntax : std::uint8_t { Properties, Variables, Yaml, Json, Jaas };
 
@@ -13,6 +18,11 @@ enum class ConfigSyntax : std::uint8_t { Properties, Variables, Yaml, Json, Jaas
 struct ConfigSection {
     std::string condition;  // such as "prod", "dev,test" or "prod & !cloud"; empty: always
     ConfigDocument entries;
+    // Of a profile's file or Quarkus's prefix. One of them must be active too, and the one activated last wins.
+    std::string profiles = {};
+    std::string file = {};     // empty: the one that was named
+    std::string problem = {};  // why its entries are not known
+    bool isOffered = true;     // as a choice, where no profile is selected
 };
 
 // A file of any syntax as keys and values, both as written. A later section overrides an earlier one.
@@ -20,6 +30,10 @@ struct FlatConfig {
     ConfigSyntax syntax = ConfigSyntax::Properties;
     bool hasShellPlaceholders = false;  // ${NAME:-default} instead of ${NAME:default}
     std::vector<ConfigSection> sections = {};
+    std::string ownProfile = {};  // of a file such as application-prod.yml; it is always active
+    // By dottedKey(). Only these fill the placeholders of a Compose file. Nothing: the entries themselves do.
+    std::optional<std::map<std::string, std::string>> variables = {};
+    std::string variablesFile = {};  // empty: none was read
 };
 
 // As UTF-8 with "\n" as the line end, and without the fence of a Markdown code block. The functions below take this.
@@ -29,8 +43,8 @@ std::string plainConfigText(std::string_view bytes);
 ConfigSyntax configSyntaxOf(std::string_view text, const std::string& name);
 
 // Errors: BadConfig, for invalid syntax, a text above the max, and the forms that hold no client's settings, such as a
-// Kubernetes Secret. Those are named, with what to do.
-Result<FlatConfig> flattenConfig(std::string_view text, const std::string& name);
+// Kubernetes Secret. Those are named, with what to do. With a `folder`, it also reads what Compose would read there.
+Result<FlatConfig> flattenConfig(std::string_view text, const std::string& name, const std::string& folder = {});
 
 // Whether the text is a JAAS file, an API key file or a Kubernetes Secret: a login whose secrets have no key to be
 // recognized by.

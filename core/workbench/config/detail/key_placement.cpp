@@ -8,6 +8,7 @@
 #include "core/workbench/config/detail/text_pattern.h"
 
 #include <array>
+#include <map>
 
 namespace brokerscope::detail {
 namespace {
@@ -27,14 +28,26 @@ void placePrefix(const std::string& prefix, KeyPlacement& placement) {
         TextPattern(
             R"(^spring\.cloud\.stream\.binders\.(.+)\.environment\.spring\.)"
             R"((?:kafka\.(?:properties\.)?|cloud\.stream\.kafka\.(?:streams\.)?binder\.(?:configuration\.)?)$)")};
+    constexpr int kRankStep = 3;
+    constexpr int kClientMapRank = 6 * kRankStep;
+    static const TextPattern s_typedPrefix(R"(^spring\.kafka\.(?:(?:consumer|producer|admin|streams)\.)?$)");
     static const TextPattern s_propertiesMap(R"((?:^|\.)(?:properties|configuration|config|props)\.$|\.$)");
     for (const TextPattern& pattern : s_prefixes) {
-        ++placement.rank;
+        placement.rank += kRankStep;
         if (pattern.isIn(prefix)) {
             placement.client = pattern.captured(prefix);
             placement.hasFrameworkPrefix = true;
-            return;
+            break;
         }
+    }
+    // Spring Boot applies these last: the address since 3.1, and the protocol since 3.5.
+    placement.overridesMaps =
+        (placement.key == "bootstrap.servers" || placement.key == "security.protocol") && s_typedPrefix.isIn(prefix);
+    if (placement.overridesMaps) {
+        placement.rank = kClientMapRank + (placement.client.empty() ? 1 : 2);
+    }
+    if (placement.hasFrameworkPrefix) {
+        return;
     }
     placement.client = s_propertiesMap.replaced(prefix, "");
 }
@@ -58,6 +71,18 @@ std::string kafkaKeyOf(const std::string& prefix, const std::string& rest, const
         // A provider's name keeps its spelling.
         const std::size_t written = entry.key.find("config.providers");
         return written != std::string::npos ? entry.key.substr(written, entry.key.find(']') - written) : rest;
+    }
+    // Those of Redpanda Console and of programs that follow it.
+    static const std::map<std::string, std::string> s_consoleKeys{{kTlsSwitchKey, kTlsSwitchKey},
+                                                                  {kSaslSwitchKey, kSaslSwitchKey},
+                                                                  {"tls.ca.filepath", "ssl.truststore.location"},
+                                                                  {"tls.cafilepath", "ssl.truststore.location"},
+                                                                  {"tls.cert.filepath", "ssl.keystore.location"},
+                                                                  {"tls.certfilepath", "ssl.keystore.location"},
+                                                                  {"tls.key.filepath", "ssl.key.location"},
+                                                                  {"tls.keyfilepath", "ssl.key.location"}};
+    if (const auto key = s_consoleKeys.find(rest); prefix == "kafka." && key != s_consoleKeys.end()) {
+        return key->second;
     }
     const bool hasOwnPrefix = s_ownPrefix.isIn(prefix);
     if ((hasOwnPrefix && s_bootstrapAlias.isIn(rest)) || (rest == "brokers" && s_address.isIn(entry.value))) {

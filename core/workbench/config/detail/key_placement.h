@@ -9,6 +9,10 @@ namespace brokerscope::detail {
 // The parts of a Spring `jaas` block, as keys.
 inline constexpr std::string_view kJaasPartPrefix = "jaas.";
 
+// Together they stand for security.protocol.
+inline constexpr const char* kTlsSwitchKey = "tls.enabled";
+inline constexpr const char* kSaslSwitchKey = "sasl.enabled";
+
 // What a key of an application's configuration means for Kafka.
 struct KeyPlacement {
     enum class Kind : std::uint8_t {
@@ -22,7 +26,8 @@ struct KeyPlacement {
     // With a framework's prefix, "consumer" or a channel; empty: all clients. Else the prefix itself.
     std::string client = {};
     bool hasFrameworkPrefix = false;
-    int rank = 0;  // a higher one overrides it
+    int rank = 0;                // a higher one overrides it
+    bool overridesMaps = false;  // of `properties`, which it did not in earlier releases of Spring Boot
     // It must not be dropped in silence, even if its prefix has no bootstrap servers.
     bool concernsKafkaSecurity = false;
 };

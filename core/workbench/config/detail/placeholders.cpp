@@ -39,12 +39,43 @@ std::string variableFor(const std::string& name, bool mayBeEmpty) {
     return {};
 }
 
+bool refersTo(const std::string& value, const std::string& name, bool isShell) {
+    return std::ranges::any_of(std::string_view(isShell ? "}:-?+" : "}:"),
+                               [&](char end) { return value.find("${" + name + end) != std::string::npos; });
+}
+
 }  // namespace
 
+std::string withLiteralDollars(const std::string& value) {
+    return QString::fromStdString(value).replace(QString::fromUtf8(kLiteralDollar), QStringLiteral("$")).toStdString();
+}
+
 std::string Placeholders::expand(const std::string& value) {
-    // Elsewhere than between quotes, "$" is more likely a part of a password.
-    static const TextPattern s_bareVariable(R"((^|["'])\$([A-Z_][A-Z0-9_]+)(?=["']|$))");
-    return expand(m_isShell ? s_bareVariable.replaced(value, R"(\1${\2})") : value, 0);
+    return expand(withBraces(value), 0);
+}
+
+// Unless $NAME is defined or is a whole value, it is more likely a part of a password.
+std::string Placeholders::withBraces(const std::string& value) const {
+    static const TextPattern s_dollar(R"(\$\$|(?<![^"'])\$([A-Z_][A-Z0-9_]+)(?![^"'])|\$([A-Za-z_]\w*))");
+    if (!m_isShell) {
+        return value;
+    }
+    const QString text = QString::fromStdString(value);
+    std::string result;
+    qsizetype at = 0;
+    for (const QRegularExpressionMatch& match : s_dollar.matchAll(value)) {
+        result += text.sliced(at, match.capturedStart() - at).toStdString();
+        at = match.capturedEnd();
+        const std::string name = (match.captured(1) + match.captured(2)).toStdString();
+        if (name.empty()) {
+            result += kLiteralDollar;
+        } else if (match.hasCaptured(1) || m_values.contains(dottedKey(name)) || std::getenv(name.c_str()) != nullptr) {
+            result += "${" + name + '}';
+        } else {
+            result += '$' + name;
+        }
+    }
+    return result + text.sliced(at).toStdString();
 }
 
 std::string Placeholders::expand(const std::string& value, int depth) {
@@ -77,9 +108,11 @@ std::string Placeholders::replacement(const std::string& body, int depth) {
     }
     // KAFKA_PASSWORD=${KAFKA_PASSWORD:-x} passes a variable on; it does not define it.
     const auto own = m_values.find(dottedKey(name));
-    if (own != m_values.end() && own->second.find("${" + name) == std::string::npos) {
+    const bool isEmpty = own != m_values.end() && own->second.empty() && m_isShell && rest.starts_with(":-");
+    if (const std::string value = own != m_values.end() ? withBraces(own->second) : std::string();
+        own != m_values.end() && !isEmpty && !refersTo(value, name, m_isShell)) {
         m_used.insert(own->first);
-        return expand(own->second, depth);
+        return expand(value, depth);
     }
     const bool hasDefault = !rest.empty() && !(m_isShell && (rest.starts_with(":?") || rest.starts_with('?')));
     if (!hasDefault) {

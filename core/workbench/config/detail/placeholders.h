@@ -11,6 +11,10 @@ namespace brokerscope::detail {
 // The name under which expanded values refer to Kafka's EnvVarConfigProvider.
 inline constexpr std::string_view kEnvironmentProvider = "environment";
 
+// In an expanded value, a "$" that begins no placeholder. It is a character of Unicode's private use area.
+inline constexpr const char* kLiteralDollar = "\xee\x80\x80";
+std::string withLiteralDollars(const std::string& value);
+
 // Expands ${NAME} and ${NAME:default} as Spring and Quarkus do: from the environment, else from another key of the
 // file, else from the default. A variable of the environment is not read here. It becomes ${environment:NAME}, so it is
 // announced, hidden and left unstored like any value of a config provider.
@@ -26,6 +30,7 @@ public:
 
 private:
     std::string expand(const std::string& value, int depth);
+    std::string withBraces(const std::string& value) const;
     std::string replacement(const std::string& body, int depth);
 
     std::map<std::string, std::string> m_values;

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 #include <map>
+#include <set>
 #include <yaml.h>
 
 namespace brokerscope::detail {
@@ -114,12 +115,14 @@ private:
     ConfigDocument mapping(int depth) {
         ConfigDocument merged;
         ConfigDocument own;
+        std::set<std::string> ownKeys;
         for (YamlEvent key = next(); !isEnd(key, YAML_MAPPING_END_EVENT); key = next()) {
             if (key.type != YAML_SCALAR_EVENT) {
                 m_problem = "a key is not text, as in an unquoted {{ placeholder }}";
             }
             const YamlEvent value = next();
             if (key.value != kYamlMergeKey) {
+                ownKeys.insert('.' + key.value);
                 append(own, '.' + key.value, node(value, depth + 1));
             } else if (value.type != YAML_SEQUENCE_START_EVENT) {
                 merged = node(value, depth + 1);
@@ -127,6 +130,10 @@ private:
                 merged = mergedList(depth + 1);
             }
         }
+        // An own key replaces the whole of a merged one.
+        std::erase_if(merged, [&ownKeys](const Property& entry) {
+            return ownKeys.contains(entry.key.substr(0, entry.key.find_first_of(".[", 1)));
+        });
         append(merged, "", own);
         return merged;
     }

@@ -16,6 +16,7 @@ namespace {
 using ::testing::AllOf;
 using ::testing::HasSubstr;
 using ::testing::Not;
+using ::testing::StartsWith;
 
 // "ADDRESS PROTOCOL USER:PASSWORD", "? KEY [CHOICES] PROBLEM", or "! ERROR".
 std::string readingOf(std::string_view text, const ConfigAnswers& answers = {}) {
@@ -112,14 +113,143 @@ TEST(ConfigReader, KafkasOwnFilesAreTakenAsTheyAreWritten) {
 }
 
 TEST(ConfigReader, SpringsPrecedenceDoesNotDependOnTheOrder) {
-    const std::string client = "spring.kafka.consumer.properties.security.protocol=SASL_SSL\n"
-                               "spring.kafka.consumer.security.protocol=SASL_PLAINTEXT\n";
+    const std::string client = "spring.kafka.consumer.security.protocol=SASL_SSL\n"
+                               "spring.kafka.consumer.properties.security.protocol=SASL_PLAINTEXT\n";
     const std::string common =
-        "spring.kafka.properties.security.protocol=SSL\nspring.kafka.security.protocol=PLAINTEXT\n"
-        "spring.kafka.bootstrap-servers[0]=a:1\nspring.kafka.bootstrap-servers[1]=b:1\n";
+        "spring.kafka.security.protocol=SSL\nspring.kafka.properties.security.protocol=PLAINTEXT\n"
+        "spring.kafka.bootstrap-servers[0]=a:1\nspring.kafka.bootstrap-servers[1]=b:1\n"
+        "spring.kafka.properties.bootstrap.servers=other:1\n";
     EXPECT_EQ(readingOf(common), "a:1,b:1 SSL :");
     EXPECT_THAT(readingOf(client + common), HasSubstr("? config.profile [default consumer]"));
     EXPECT_EQ(readingOf(client + common, {{kConfigProfileKey, "consumer"}}), "a:1,b:1 SASL_SSL :");
+    EXPECT_THAT(readingOf("spring.kafka.bootstrap-servers=a:1\nspring.kafka.security.protocol=PLAINTEXT\n"
+                          "spring.kafka.properties.security.protocol=SSL\n"),
+                HasSubstr("? security.protocol"));
+}
+
+TEST(ConfigReader, VariablesAreReadAsShellsAndIdesWriteThem) {
+    const std::vector<std::pair<std::string, std::string>> variables{{"KAFKA_BOOTSTRAP_SERVERS", "b:1"},
+                                                                     {"KAFKA_SECURITY_PROTOCOL", "SASL_SSL"},
+                                                                     {"KAFKA_SASL_MECHANISM", "PLAIN"},
+                                                                     {"KAFKA_SASL_USERNAME", "u"},
+                                                                     {"KAFKA_SASL_PASSWORD", "p"}};
+    for (const char* form : {"{}={};", "{}={} ", "export {}='{}'; ", "set {}={}\r\n", "SET \"{}={}\"\r\n",
+                             "$env:{} = \"{}\"\r\n", "$Env:{}='{}'; ", "set {}={}&& ", "-e {}={} \\\n"}) {
+        std::string text;
+        for (const auto& [name, value] : variables) {
+            text += fmt::format(fmt::runtime(form), name, value);
+        }
+        text.erase(text.find_last_not_of("; &\\\n") + 1);
+        EXPECT_EQ(readingOf(text), "b:1 SASL_SSL u:p") << text;
+        EXPECT_TRUE(isConfigText(text)) << text;
+    }
+}
+
+TEST(ConfigReader, ADollarIsAReferenceOnlyWhereTheShellTakesItAsOne) {
+    const std::string login = "KAFKA_SECURITY_PROTOCOL=SASL_SSL\nKAFKA_SASL_MECHANISM=PLAIN\nKAFKA_SASL_USERNAME=u\n";
+    EXPECT_EQ(readingOf(login + "BY_TEST_HOST=b\nBY_TEST=$BY_TEST_HOST:1\nKAFKA_BROKERS=${BY_TEST}\n"
+                                "KAFKA_SASL_PASSWORD='a${b}c'\n"),
+              "b:1 SASL_SSL u:a${b}c");
+    EXPECT_EQ(readingOf("services:\n  app:\n    environment:\n      KAFKA_BROKERS: b:1\n"
+                        "      KAFKA_SECURITY_PROTOCOL: SASL_SSL\n      KAFKA_SASL_MECHANISM: PLAIN\n"
+                        "      KAFKA_SASL_USERNAME: u\n      KAFKA_SASL_PASSWORD: a$${b}c\n"),
+              "b:1 SASL_SSL u:a${b}c");
+    EXPECT_EQ(readingOf("app.broker.host=b\napp.broker=${app.broker.host}:1\n"
+                        "spring.kafka.bootstrap-servers=${app.broker:other:1}\n"),
+              "b:1  :");
+    EXPECT_THAT(readingOf("KAFKA_BROKERS=kafka://u:made-up@b:1\n"),
+                AllOf(HasSubstr("? bootstrap.servers"), Not(HasSubstr("made-up"))));
+}
+
+TEST(ConfigReader, SwitchesForTlsAndSaslBecomeTheProtocol) {
+    const std::string sasl =
+        "kafka:\n  brokers: [\"b:1\"]\n  sasl: {enabled: true, mechanism: PLAIN, username: u, password: p}\n";
+    EXPECT_EQ(readingOf(sasl + "  tls: {enabled: true}\n"), "b:1 SASL_SSL u:p");
+    EXPECT_THAT(readingOf(sasl), HasSubstr("? security.protocol"));
+    EXPECT_EQ(readingOf("KAFKA_BROKERS=b:1\nKAFKA_TLS_ENABLED=true\n"), "b:1 SSL :");
+}
+
+TEST(ConfigReader, QuarkusProfilesOverrideInTheOrderOfTheirActivation) {
+    const std::string text = "kafka.bootstrap.servers=base:1\n%eu.kafka.bootstrap.servers=eu:1\n"
+                             "%prod.kafka.bootstrap.servers=prod:1\n";
+    EXPECT_EQ(readingOf(text, {{kConfigProfileKey, "prod,eu"}}), "eu:1  :");
+    EXPECT_EQ(readingOf(text, {{kConfigProfileKey, "eu,prod"}}), "prod:1  :");
+    EXPECT_EQ(readingOf(text + "quarkus.http.port=80\n", {{kConfigProfileKey, "dev"}}), "base:1  :");
+    EXPECT_EQ(readingOf(text + "quarkus.config.profile.parent=prod\n", {{kConfigProfileKey, "eu"}}), "eu:1  :");
+}
+
+TEST(ConfigReader, WhatIsNotUnderstoodIsAQuestion) {
+    const std::string parentheses = "spring.kafka.bootstrap-servers: a:1\nspring.profiles.active: x\n---\n"
+                                    "spring.config.activate.on-profile: (x | y) & !z\n"
+                                    "spring.kafka.bootstrap-servers: b:1\n";
+    EXPECT_THAT(readingOf(parentheses), AllOf(HasSubstr("? bootstrap.servers"), HasSubstr("parentheses")));
+    EXPECT_THAT(readingOf(parentheses, {{"bootstrap.servers", "c:1"}}), HasSubstr("? security.protocol"));
+    const std::string imports = "spring.config.import=other.yml\nspring.kafka.bootstrap-servers=a:1\n";
+    EXPECT_THAT(readingOf(imports), HasSubstr("? security.protocol"));
+    EXPECT_EQ(readingOf(imports + "spring.kafka.security.protocol=SSL\n"), "a:1 SSL :");
+}
+
+class ConfigFolder : public ::testing::Test {
+protected:
+    void write(const char* name, const std::string& text) { writeConfig(m_folder, name, text); }
+    // "ADDRESS PROTOCOL WARNINGS", or "? KEY".
+    std::string read(const char* name, const ConfigAnswers& answers = {}) const {
+        const ConfigReading reading =
+            readConfigFile(m_folder.filePath(QLatin1String(name)).toStdString(), answers).value();
+        if (reading.question) {
+            return "? " + reading.question->key;
+        }
+        const ClientConfig config = reading.config.resolved().value();
+        return fmt::format("{} {} {}", config.text("bootstrap.servers"), config.text("security.protocol"),
+                           fmt::join(reading.config.warnings(), "; "));
+    }
+
+private:
+    QTemporaryDir m_folder;
+};
+
+TEST_F(ConfigFolder, AProfilesFileIsReadWithItsBaseFile) {
+    write("application.yml", "spring.kafka:\n  bootstrap-servers: base:1\n  security.protocol: SSL\n");
+    write("application-prod.properties", "spring.kafka.bootstrap-servers=prod:1\n");
+    EXPECT_THAT(read("application.yml"), AllOf(StartsWith("base:1 SSL"), HasSubstr("settings: prod")));
+    EXPECT_THAT(read("application.yml", {{kConfigProfileKey, "prod"}}),
+                AllOf(StartsWith("prod:1 SSL"), HasSubstr("application-prod.properties")));
+    EXPECT_THAT(read("application-prod.properties"), AllOf(StartsWith("prod:1 SSL"), HasSubstr("application.yml")));
+    const auto variable = setVariable("SPRING_PROFILES_ACTIVE", "prod");
+    EXPECT_THAT(read("application.yml"), AllOf(StartsWith("prod:1 SSL"), HasSubstr("SPRING_PROFILES_ACTIVE")));
+}
+
+TEST_F(ConfigFolder, AFileOfAnIncludedProfileKeepsTheActiveOne) {
+    write("application.yml", "spring.profiles:\n  active: dev\n  include: kafka\n");
+    write("application-kafka.yml", "spring.kafka:\n  bootstrap-servers: kafka:1\n");
+    write("application-dev.yml", "spring.kafka:\n  bootstrap-servers: dev:1\n");
+    EXPECT_THAT(read("application-kafka.yml"), StartsWith("dev:1 "));
+}
+
+TEST_F(ConfigFolder, AProfileThatNothingActivatesIsAQuestion) {
+    write("application.properties", "spring.application.name=a\n");
+    write("application-cloud.properties", "spring.kafka.bootstrap-servers=cloud:1\n");
+    EXPECT_EQ(read("application.properties"), "? config.profile");
+    EXPECT_THAT(read("application.properties", {{kConfigProfileKey, "cloud"}}), StartsWith("cloud:1 "));
+}
+
+TEST_F(ConfigFolder, AnActiveProfileWhoseFileIsDamagedIsAQuestion) {
+    write("application.yml", "spring:\n  profiles.active: qa\n  kafka.bootstrap-servers: base:1\n");
+    write("application-qa.yml", "spring:\n  kafka.bootstrap-servers: qa:1\n");
+    EXPECT_THAT(read("application.yml"), StartsWith("qa:1 "));
+    write("application-qa.yml", "spring:\n  kafka: [\n");
+    EXPECT_EQ(read("application.yml"), "? bootstrap.servers");
+}
+
+TEST_F(ConfigFolder, ComposeReadsItsVariablesAndItsOverrideFile) {
+    const std::string service = "services:\n  app:\n    environment:\n";
+    write("compose.yaml", service + "      KAFKA_BROKERS: ${BY_TEST:-default:1}\n");
+    write(".env", "BY_TEST=file:1\n");
+    EXPECT_THAT(read("compose.yaml"), AllOf(StartsWith("file:1 "), HasSubstr(".env")));
+    write("compose.override.yaml", service + "      - KAFKA_SECURITY_PROTOCOL=SSL\n");
+    EXPECT_THAT(read("compose.yaml"), AllOf(StartsWith("file:1 SSL"), HasSubstr("compose.override.yaml")));
+    const auto variable = setVariable("BY_TEST", "shell:1");
+    EXPECT_THAT(read("compose.yaml"), StartsWith("shell:1 SSL"));
 }
 
 TEST(ConfigReader, SpringsStoresBecomeKafkas) {
@@ -314,11 +444,11 @@ TEST(ConfigReader, AProfileStoresTheAnswersAboutItsFile) {
                                      "kafka.bootstrap.servers=a:1\n%prod.kafka.bootstrap.servers=b:1\n"
                                      "%prod.kafka.security.protocol=SASL_PLAINTEXT\nkafka.sasl.mechanism=PLAIN\n"
                                      "kafka.sasl.username=u\nkafka.sasl.password=${UNSET_BY_TEST}\n");
-    writeConfig(folder, "application-qa.yml", "");
+    writeConfig(folder, "application-prod.yml", "server:\n  port: 80\n");
     EXPECT_THAT(importConfigFile({}, path).error().text(), HasSubstr("--config-profile: default, prod"));
     const auto imported =
         importConfig({}, {.path = path}, {{kConfigProfileKey, "prod"}, {"sasl.password", "p"}}).value();
-    EXPECT_THAT(imported.warnings.join(u' ').toStdString(), HasSubstr("without application-qa.yml"));
+    EXPECT_THAT(imported.warnings.join(u' ').toStdString(), HasSubstr("application-prod.yml"));
     EXPECT_EQ(imported.profile.bootstrap, u"b:1");
     EXPECT_EQ(imported.profile.properties.keys(), QStringList{QLatin1String(kConfigProfileKey)});
     EXPECT_EQ(securitySettings(imported.profile.clientConfig().value()).value().sasl->password, "p");
