@@ -107,8 +107,19 @@ FlowStep CoordinatorTopicFlow::metadataReceived(const NodeRef& body) {
     return nextBroker();
 }
 
+std::vector<std::shared_ptr<CoordinatorTopicFlow>> CoordinatorTopicFlow::brokerFlows() const {
+    std::vector<std::shared_ptr<CoordinatorTopicFlow>> flows;
+    for (const BrokerInfo& broker : m_unasked) {
+        CoordinatorTopicFlow& flow = *flows.emplace_back(std::make_shared<CoordinatorTopicFlow>(m_context, m_lookUp));
+        flow.m_hasMetadata = true;
+        flow.m_isHidden = m_isHidden;
+        flow.m_broker = broker.endpoint;
+    }
+    return flows;
+}
+
 FlowStep CoordinatorTopicFlow::nextBroker() {
-    if (m_unasked.empty()) {
+    if (m_unasked.empty() || !m_asksBrokers) {
         m_outcome = tl::unexpected(
             lookUpRefused(m_lookUp.coordinator->internalTopic, m_context.isReadOnly, m_lookUp.api, m_isHidden));
         return flow_step::Done{};

@@ -25,13 +25,18 @@ public:
 
     CoordinatorTopicFlow(Context context, CoordinatorLookUp lookUp);
 
-    FlowStep start() override { return flow_step::Prepare{m_context.home}; }
+    FlowStep start() override { return flow_step::Prepare{m_broker}; }
     FlowStep prepared(const PreparedResult& result) override;
     FlowStep answered(const AnsweredResult& result) override;
     FlowStep waited() override { return flow_step::Done{}; }
 
     // After Done; a value: it creates nothing. Errors: those of lookUpRefused(), or why there is no metadata.
     const Result<void>& outcome() const { return m_outcome; }
+
+    // Before start(): it ends after Metadata, so that the brokers can be asked at once.
+    void leaveBrokersUnasked() { m_asksBrokers = false; }
+    // After that, one flow for each broker. If any of them has a value, the look-up creates nothing.
+    std::vector<std::shared_ptr<CoordinatorTopicFlow>> brokerFlows() const;
 
 private:
     FlowStep ask();
@@ -45,6 +50,7 @@ private:
     std::shared_ptr<const BrokerVersions> m_versions;
     bool m_hasMetadata = false;
     bool m_isHidden = false;
+    bool m_asksBrokers = true;
     Endpoint m_broker;  // that is asked
     std::vector<BrokerInfo> m_unasked;
     Result<void> m_outcome;

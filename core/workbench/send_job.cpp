@@ -1,7 +1,7 @@
 #include "core/workbench/send_job.h"
 
 #include "core/cluster/auto_target.h"
-#include "core/cluster/coordinator_topic_flow.h"
+#include "core/cluster/detail/coordinator_topic_check.h"
 #include "core/cluster/flow_runner.h"
 #include "core/cluster/request_coverage.h"
 #include "core/cluster/topic_ids.h"
@@ -422,17 +422,17 @@ void SendJob::checkLookUps(std::vector<CoordinatorLookUp> lookUps, const std::sh
     lookUps.pop_back();
     // Without negotiation the request stays the first on its connection.
     ConnectionPool* const ownPool = settings.negotiate ? nullptr : m_session.newPool();
-    runFlow(ownPool != nullptr ? *ownPool : *pool(), m_session.registry(), settings, check,
-            [self, check, ownPool, lookUps, routing] {
-                if (ownPool != nullptr) {
-                    ownPool->deleteLater();
-                }
-                if (!check->outcome()) {
-                    self->fail(check->outcome().error());
-                } else if (self->m_done) {
-                    self->checkLookUps(lookUps, routing);
-                }
-            });
+    checkCoordinatorTopic(ownPool != nullptr ? *ownPool : *pool(), m_session.registry(), settings, check,
+                          [self, ownPool, lookUps, routing](const Result<void>& outcome) {
+                              if (ownPool != nullptr) {
+                                  ownPool->deleteLater();
+                              }
+                              if (!outcome) {
+                                  self->fail(outcome.error());
+                              } else if (self->m_done) {
+                                  self->checkLookUps(lookUps, routing);
+                              }
+                          });
 }
 
 void SendJob::targetFound(const ResolvedTarget& target) {
