@@ -181,6 +181,12 @@ StepDetails TlsSession::details() const {
     std::vector<std::string> chain;
     std::ranges::transform(peerChain(), std::back_inserter(chain), &Certificate::describe);
     details.emplace_back("chain", std::move(chain));
+    const STACK_OF(X509)* verified = settings.verifyCertificate ? SSL_get0_verified_chain(m_ssl.get()) : nullptr;
+    if (X509* anchor = sk_X509_value(verified, sk_X509_num(verified) - 1);
+        anchor != nullptr && SSL_get_verify_result(m_ssl.get()) == X509_V_OK &&
+        (X509_get_extension_flags(anchor) & EXFLAG_SI) == 0) {
+        details.emplace_back(kMissingRootDetail, distinguishedName(X509_get_issuer_name(anchor)));
+    }
     if (m_evidence.isCertificateRequested) {
         details.emplace_back("acceptedIssuers", m_evidence.acceptedIssuers);
         const std::vector<Certificate>& sent = m_context->clientChainFor(m_evidence.acceptedIssuers);

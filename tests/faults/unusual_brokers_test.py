@@ -23,6 +23,27 @@ class WithCluster(unittest.TestCase):
         return objects(result)
 
 
+class HiddenOffsetsTopic(unittest.TestCase):
+    def test_brokers_that_hang_do_not_delay_a_look_up(self):
+        for coordinator in (2, 18, 35):
+            with self.subTest(coordinator), FakeCluster(brokers=36) as cluster:
+                cluster.hidden.add(OFFSETS)
+                cluster.groups["g"] = (coordinator, {})
+                cluster.frozen.update(set(cluster.servers) - {1, coordinator})
+                result = bscope("-b", cluster.address, "--timeout", "10m", "send", "OffsetFetch", "--body", '{"groupId":"g"}')
+                self.assertEqual((result.returncode, cluster.count("OffsetFetch", coordinator)), (0, 1), result.stderr)
+
+
+class Diagnosis(WithCluster):
+    def test_a_broker_that_advertises_the_port_of_its_controller(self):
+        served = self.cluster.ApiVersions
+        controller = {"apiKeys": [{"apiKey": key, "minVersion": 0, "maxVersion": 0} for key in (18, 55)]}
+        self.cluster.ApiVersions = lambda request: controller if request.node == 2 else served(request)
+        (found,) = self.run_json("diagnose", status=3)
+        self.assertEqual((found["cause"], found["steps"][-1]["step"]), ("CONTROLLER_LISTENER", "brokers"))
+        self.assertIn("advertised.listeners", found["next"])
+
+
 class Following(WithCluster):
     def setUp(self):
         super().setUp()

@@ -168,6 +168,12 @@ class Causes(WithFolder):
         self.assertEqual(found["by_name"]["sasl"]["details"]["sessionLifetimeMs"], 2000)
         self.assertRegex(found["by_name"]["sasl"]["details"]["rounds"][2], r"^> c=biws,r=\w+,p=\*\*\*$")
 
+    def test_a_truststore_without_the_root_connects_with_a_warning(self):
+        for name, is_missing in (("tls-intermediate.properties", True), ("tls-pem.properties", False)):
+            found = diagnose(*using(name))
+            warnings = [one["message"] for one in found["warnings"] if one["code"] == "TRUSTSTORE_LACKS_ROOT"]
+            self.assertEqual((found["ok"], ["CN=Test Root CA" in one for one in warnings]), (True, [True] * is_missing))
+
     def test_stores(self):
         for name in ("mtls-jks.properties", "mtls-p12.properties", "mtls-legacy-p12.properties"):
             self.expect("STORE_PASSWORD", "config", "Wrong password for", using(name), {"ssl.keystore.password": "x"})

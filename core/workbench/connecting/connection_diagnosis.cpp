@@ -1,6 +1,7 @@
 #include "core/workbench/connecting/connection_diagnosis.h"
 
 #include "core/net/connection_security.h"
+#include "core/schema/api_keys.h"
 #include "core/security/security_error.h"
 #include "core/topology/detail/cluster_identity.h"
 #include "core/workbench/client/detail/cluster_client.h"
@@ -72,6 +73,29 @@ ConnectionStep stepAfter(ConnectionStep last, const SecuritySettings& security, 
     return last < ConnectionStep::Sasl && wantsSasl ? ConnectionStep::Sasl : ConnectionStep::Metadata;
 }
 
+FailureCause stateOfBroker(const BrokerVersions& broker) {
+    if (broker.failure) {
+        return failureCause(withoutExplanation(*broker.failure));
+    }
+    if (broker.api(api_key::kMetadata) != nullptr || broker.api(api_key::kDescribeQuorum) == nullptr) {
+        return {{}, "reachable", {}};
+    }
+    return {std::string(messageCode(message::kControllerListener)),
+            fmt::format("Broker {} advertises {}, which is a controller listener: it serves no topics or groups",
+                        broker.brokerId, broker.endpoint.toString()),
+            "Correct that broker's advertised.listeners, so that it names the port of the listener itself."};
+}
+
+void warnOfMissingRoot(ConnectionDiagnosis& diagnosis) {
+    for (const std::string& root : stepDetail(diagnosis, ConnectionStep::Tls, kMissingRootDetail)) {
+        diagnosis.warnings.push_back({"TRUSTSTORE_LACKS_ROOT",
+                                      fmt::format("The truststore lacks the root certificate {}. Java accepts that, "
+                                                  "but librdkafka and kcat refuse the broker",
+                                                  root),
+                                      "For those clients, add that root to the file in ssl.ca.location."});
+    }
+}
+
 ConnectionDiagnosis diagnoseBrokers(Workbench& workbench, const ClusterView& view, StepLog& log,
                                     const std::vector<Endpoint>& allBootstrap, const CancelToken& cancel) {
     const ClusterSnapshot& cluster = *view.snapshot;
@@ -87,15 +111,14 @@ ConnectionDiagnosis diagnoseBrokers(Workbench& workbench, const ClusterView& vie
         const std::string address = broker->endpoint.toString();
         const BrokerInfo* advertised = cluster.broker(broker->brokerId);
         const bool isFenced = advertised != nullptr && advertised->fenced;
-        const FailureCause own =
-            broker->failure ? failureCause(withoutExplanation(*broker->failure)) : FailureCause{{}, "reachable", {}};
+        const FailureCause own = stateOfBroker(*broker);
         lines.push_back(
             fmt::format("{} at {}{}: {}", broker->brokerId, address, isFenced ? " (fenced)" : "", own.message));
-        if (!broker->failure || isFenced) {
+        if (own.code.empty() || isFenced) {
             continue;
         }
         failedBrokers.insert(broker->brokerId);
-        if (isMismatch(*broker->failure) || (!cause && isSecurityError(broker->failure->id))) {
+        if (!broker->failure || isMismatch(*broker->failure) || (!cause && isSecurityError(broker->failure->id))) {
             cause = own;
         } else if (!cause) {
             const auto explanation = workbench.settings().identity->explainUnreachable(broker->endpoint);
@@ -110,6 +133,7 @@ ConnectionDiagnosis diagnoseBrokers(Workbench& workbench, const ClusterView& vie
     log.add(ConnectionStep::Brokers, !cause, std::move(details));
     ConnectionDiagnosis diagnosis = log.finish(std::move(cause));
     diagnosis.warnings = clusterWarnings(cluster, ClusterClient(workbench, {cancel, kBriefRetryPeriod}), failedBrokers);
+    warnOfMissingRoot(diagnosis);
     return diagnosis;
 }
 
@@ -209,6 +233,16 @@ ConnectionDiagnosis diagnoseConnection(const Result<ClusterSettings>& settings, 
 std::string_view stepName(ConnectionStep step) {
     constexpr std::array kNames{"config", "dns", "tcp", "tls", "apiVersions", "token", "sasl", "metadata", "brokers"};
     return kNames[static_cast<std::size_t>(step)];
+}
+
+std::vector<std::string> stepDetail(const ConnectionDiagnosis& diagnosis, ConnectionStep step, std::string_view name) {
+    const auto found = std::ranges::find(diagnosis.steps, step, &DiagnosisStep::step);
+    for (const auto& [key, value] : found != diagnosis.steps.end() ? found->details : StepDetails()) {
+        if (key == name) {
+            return stepValueLines(value);
+        }
+    }
+    return {};
 }
 
 std::vector<std::string> stepValueLines(const StepValue& value) {

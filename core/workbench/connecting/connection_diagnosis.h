@@ -25,6 +25,8 @@ struct ConnectionDiagnosis {
 ConnectionDiagnosis diagnoseConnection(const Result<ClusterSettings>& settings, const CancelToken& cancel = {});
 
 std::string_view stepName(ConnectionStep step);  // "apiVersions"
+// The lines of one detail; empty: the diagnosis lacks it.
+std::vector<std::string> stepDetail(const ConnectionDiagnosis& diagnosis, ConnectionStep step, std::string_view name);
 // A value as lines for people.
 std::vector<std::string> stepValueLines(const StepValue& value);
 
