@@ -5,6 +5,7 @@
 #include "ui/shell/profiles_dialog.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QComboBox>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -16,14 +17,16 @@ namespace {
 
 using ConnectionTestDialog = ConnectedWindow;
 
+QPushButton* buttonNamed(const QWidget& parent, const QString& text) {
+    const auto buttons = parent.findChildren<QPushButton*>();
+    const auto found = std::ranges::find(buttons, text, &QPushButton::text);
+    return found != buttons.end() ? *found : nullptr;
+}
+
 // What the test of the imported settings reports in the end.
 QString outcomeOfImported(ProfilesDialog& dialog, const QString& text) {
     dialog.importText(text);
-    for (QPushButton* button : dialog.findChildren<QPushButton*>()) {
-        if (button->text() == u"Test connection") {
-            button->click();
-        }
-    }
+    buttonNamed(dialog, QStringLiteral("Test connection"))->click();
     const std::unique_ptr<DiagnosisDialog> diagnosis(dialog.findChild<DiagnosisDialog*>());
     const bool hasEnded =
         diagnosis && QTest::qWaitFor([&] { return diagnosis->messages().kind() != StatusKind::Info; }, 60'000);
@@ -43,6 +46,21 @@ TEST_F(ConnectionTestDialog, TestsWhatWasImported) {
     EXPECT_TRUE(outcomeOfImported(dialog, plain + sasl).contains(u"does not use SASL"));
     EXPECT_TRUE(user->isVisible());
     EXPECT_EQ(user->text(), QStringLiteral("u"));
+}
+
+TEST_F(ConnectionTestDialog, FillsInTheProtocolThatTheBrokerUses) {
+    const QTemporaryDir folder;
+    ProfilesDialog dialog(folder.filePath(QStringLiteral("profiles.json")), {});
+    dialog.show();
+    dialog.importText(QStringLiteral("bootstrap.servers=%1\nsecurity.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n"
+                                     "sasl.username=u\nsasl.password=p")
+                          .arg(m_window.settings().bootstrap));
+    for (const QString& text : {QStringLiteral("Test connection"), QStringLiteral("Use PLAINTEXT")}) {
+        ASSERT_TRUE(waitUntil([&] { return buttonNamed(dialog, text) != nullptr; })) << text.toStdString();
+        buttonNamed(dialog, text)->click();
+    }
+    EXPECT_EQ(dialog.findChild<QComboBox*>(QStringLiteral("security.protocol"))->currentText(), u"PLAINTEXT");
+    EXPECT_FALSE(dialog.findChild<QLineEdit*>(QStringLiteral("sasl.username"))->isVisible());
 }
 
 TEST_F(ConnectionTestDialog, WithoutTheLoginComposeSendsTheHandshake) {

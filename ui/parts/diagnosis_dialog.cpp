@@ -106,6 +106,7 @@ void DiagnosisDialog::showDiagnosis(const ConnectionDiagnosis& diagnosis) {
     } else {
         m_messages->showMessage(StatusKind::Ok, tr("Connection successful."));
     }
+    Q_EMIT diagnosed(diagnosis);
 }
 
 QString DiagnosisDialog::asPlainText() const {

@@ -21,6 +21,9 @@ public:
 
     MessageBar& messages() const { return *m_messages; }
 
+Q_SIGNALS:
+    void diagnosed(const brokerscope::ConnectionDiagnosis& diagnosis);  // once it is shown
+
 private:
     void showDiagnosis(const ConnectionDiagnosis& diagnosis);
     QString asPlainText() const;

@@ -1,5 +1,7 @@
 #include "ui/shell/profiles_dialog.h"
 
+#include "core/workbench/client_settings.h"
+#include "core/workbench/connecting/detail/suggested_setting.h"
 #include "core/workbench/connecting/keychain.h"
 #include "ui/parts/diagnosis_dialog.h"
 #include "ui/shell/config_questions.h"
@@ -8,6 +10,7 @@
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/first_size.h"
+#include "ui/widgets/form_heading.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/tint_box.h"
 
@@ -156,6 +159,7 @@ QWidget* ProfilesDialog::makeFields() {
         form->addRow(name, edit);
         return edit;
     };
+    addFormHeading(*form, tr("Cluster"));
     m_name = field(new QLineEdit, tr("Name"), tr("e.g. staging"));
     m_colour = field(makeTintBox(m_fields), tr("Colour"), {});
     m_bootstrap = field(new QLineEdit, tr("Bootstrap servers"), tr("host:port, …"));
@@ -181,8 +185,6 @@ QWidget* ProfilesDialog::makeFields() {
     for (QPlainTextEdit* edit : m_fields->findChildren<QPlainTextEdit*>()) {
         edit->setFixedHeight(scaledToFont(kProfileListEditHeight));
     }
-    // The last row takes the spare height.
-    m_schemas->setMaximumHeight(QWIDGETSIZE_MAX);
     for (QLineEdit* edit : {m_name, m_bootstrap}) {
         divertConfigText(*edit, [this](const QString& text) { importAsNew({.text = text}); });
     }
@@ -284,7 +286,8 @@ void ProfilesDialog::addMappings(const QString& bootstrap, const QStringList& ma
 }
 
 QString ProfilesDialog::unusedName(const QString& bootstrap) const {
-    const QString host = bootstrap.section(u',', 0, 0);
+    // What is no address may be a secret.
+    const QString host = parseBootstrapServers(bootstrap.toStdString()) ? bootstrap.section(u',', 0, 0) : QString();
     QString name = host;
     for (int number = host.isEmpty() ? 1 : 2;
          name.isEmpty() || std::ranges::count(m_profiles, name, &Profile::name) > 0; ++number) {
@@ -327,8 +330,31 @@ void ProfilesDialog::takeImported(const Result<ImportedProfile>& imported) {
 void ProfilesDialog::testConnection() {
     takeFields();
     if (m_shown >= 0) {
-        withSecrets(*this, m_profiles.at(m_shown),
-                    [this](const Profile& profile) { (new DiagnosisDialog(profile.clusterSettings(), this))->open(); });
+        withSecrets(*this, m_profiles.at(m_shown), [this](const Profile& profile) {
+            auto* dialog = new DiagnosisDialog(profile.clusterSettings(), this);
+            connect(dialog, &DiagnosisDialog::diagnosed, this,
+                    [this, dialog](const ConnectionDiagnosis& diagnosis) { offerCorrection(*dialog, diagnosis); });
+            dialog->open();
+        });
+    }
+}
+
+void ProfilesDialog::offerCorrection(DiagnosisDialog& dialog, const ConnectionDiagnosis& diagnosis) {
+    const auto offer = [&](const QString& text, const std::function<void()>& fill) {
+        connect(dialog.messages().addAction(text), &QPushButton::clicked, this, [&dialog, fill] {
+            dialog.close();
+            fill();
+        });
+    };
+    QStringList mappings;
+    std::ranges::transform(stepDetail(diagnosis, ConnectionStep::Brokers, "mappings"), std::back_inserter(mappings),
+                           &QString::fromStdString);
+    if (const auto setting = detail::suggestedSetting(diagnosis)) {
+        const QString value = QString::fromStdString(setting->value);
+        offer(tr("Use %1").arg(value),
+              [this, key = QString::fromStdString(setting->key), value] { m_security->select(key, value); });
+    } else if (!mappings.isEmpty()) {
+        offer(tr("Use the address mapping"), [this, mappings] { addMappings(m_bootstrap->text(), mappings); });
     }
 }
 

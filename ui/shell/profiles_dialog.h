@@ -13,7 +13,9 @@ class QPushButton;
 
 namespace brokerscope {
 
+class DiagnosisDialog;
 class MessageBar;
+struct ConnectionDiagnosis;
 class SecurityFields;
 
 // The profiles of a file: a list, and the chosen one's fields. Save and Connect write the file once all of them are
@@ -52,6 +54,7 @@ private:
     void takeImported(const Result<ImportedProfile>& imported);
     QString unusedName(const QString& bootstrap) const;
     void testConnection();
+    void offerCorrection(DiagnosisDialog& dialog, const ConnectionDiagnosis& diagnosis);
     void updateKeychain();
     void add(const Profile& profile);
     void addNew();

@@ -3,6 +3,7 @@
 #include "core/security/client_config.h"
 #include "core/workbench/detail/profile_answers.h"
 #include "ui/style/icons.h"
+#include "ui/widgets/form_heading.h"
 
 #include <QAction>
 #include <QComboBox>
@@ -80,14 +81,20 @@ SecurityFields::SecurityFields(QFormLayout& form) : QObject(&form), m_form(form)
          "aws configure export-credentials"},
         {"schema.registry.url", QT_TR_NOOP("Schema registry"), Spec::Text, "",
          QT_TR_NOOP("Optional: http://host:8081")},
-        {"basic.auth.user.info", QT_TR_NOOP("Registry login"), Spec::Secret, "", QT_TR_NOOP("Optional: user:password")},
+        {"basic.auth.user.info", QT_TR_NOOP("Registry login"), Spec::Secret, "REGISTRY",
+         QT_TR_NOOP("Optional: user:password")},
         {"schema.registry.ssl.truststore.location", QT_TR_NOOP("Registry truststore"), Spec::Path, "HTTPS",
          QT_TR_NOOP("PEM, PKCS#12 or JKS; default: system roots")},
     });
     addConfigRows();
+    addFormHeading(form, tr("Security"));
     for (const Spec& spec : kSpecs) {
+        if (std::string_view(spec.key) == "schema.registry.url") {
+            addFormHeading(form, tr("Payloads"));
+        }
         addRow(spec);
     }
+    addFormHeading(form, tr("Advanced"));
     m_others = new QPlainTextEdit;
     m_others->setAccessibleName(tr("Other settings"));
     m_others->setPlaceholderText(tr("key=value, one per line"));
@@ -207,6 +214,12 @@ bool SecurityFields::applies(const Row& row) const {
         active.contains(u"SASL")) {
         active += u'=' + (mechanism.isEmpty() ? QStringLiteral("GSSAPI") : mechanism);
     }
+    // A stored login stays visible, since a hidden secret is dropped.
+    const QString login = QStringLiteral("basic.auth.user.info");
+    if (!(effectiveValue(QStringLiteral("schema.registry.url")) + effectiveValue(login)).isEmpty() ||
+        m_secrets.contains(u"schema.registry.url") || m_secrets.contains(login)) {
+        active += QStringLiteral(" REGISTRY");
+    }
     if (effectiveValue(QStringLiteral("schema.registry.url")).contains(u"https:") ||
         m_secrets.contains(u"schema.registry.url")) {
         active += QStringLiteral(" HTTPS");
@@ -228,6 +241,15 @@ void SecurityFields::updateRows() {
                 ->setPlaceholderText(m_secrets.contains(key) ? tr("From the keychain, or prompted") : hint);
         }
         m_form.setRowVisible(row.editor, applies(row));
+    }
+}
+
+void SecurityFields::select(const QString& key, const QString& value) {
+    for (const Row& row : m_rows) {
+        if (auto* box = qobject_cast<QComboBox*>(row.editor); box != nullptr && box->objectName() == key) {
+            box->setCurrentText(value);
+            box->setFocus();
+        }
     }
 }
 

@@ -22,6 +22,7 @@ public:
     explicit SecurityFields(QFormLayout& form);
 
     void load(const Profile& profile);
+    void select(const QString& key, const QString& value);  // in a row with choices
     // Sets config, properties, secrets and secretValues. A password that is needed and left empty is asked for later.
     void store(Profile& profile) const;
 

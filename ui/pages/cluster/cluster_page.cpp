@@ -1,5 +1,6 @@
 #include "ui/pages/cluster/cluster_page.h"
 
+#include "core/workbench/client_settings.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/pages/cluster/attention_panel.h"
 #include "ui/pages/cluster/broker_table_model.h"
@@ -356,7 +357,10 @@ void ClusterPage::showStory() {
     if (!m_view.snapshot) {
         return;
     }
-    for (const StoryStep& step : connectionStory(m_registry, *m_workbench.exchanges(), m_view, m_storyBegin)) {
+    const ClusterSettings settings = m_workbench.settings();
+    const std::optional<TlsSettings>& tls = securityOf(settings).tls;
+    for (const StoryStep& step :
+         connectionStory(m_registry, *m_workbench.exchanges(), m_view, m_storyBegin, tls ? &*tls : nullptr)) {
         QStandardItem* what = textItem(step.what);
         what->setData(QVariant::fromValue(step.exchange), StoryStepRole);
         if (step.isProblem) {

@@ -1,6 +1,7 @@
 #include "ui/pages/cluster/connection_story.h"
 
 #include "core/schema/api_keys.h"
+#include "core/security/security_settings.h"
 #include "core/topology/version_fallbacks.h"
 #include "ui/models/base/value_format.h"
 #include "ui/parts/exchange_texts.h"
@@ -56,10 +57,21 @@ StoryStep tcpStep(const Exchange& exchange) {
             millisText(timingOf(exchange.times).connectMs), false, nullptr};
 }
 
+// Its time is part of that of the connection.
+StoryStep tlsStep(const TlsSettings& tls) {
+    QString result = Story::tr("certificate and host name verified");
+    if (!tls.verifyCertificate) {
+        result = Story::tr("certificate not verified");
+    } else if (!tls.verifyHostName) {
+        result = Story::tr("certificate verified, host name not");
+    }
+    return {Story::tr("TLS handshake"), result, {}, false, nullptr};
+}
+
 }  // namespace
 
 std::vector<StoryStep> connectionStory(const SchemaRegistry& registry, const ExchangeStore& store,
-                                       const ClusterView& view, ExchangeId before) {
+                                       const ClusterView& view, ExchangeId before, const TlsSettings* tls) {
     std::vector<StoryStep> steps;
     std::set<ConnectionId> begun;
     for (const auto& exchange : store.since(before, kMostSteps)) {
@@ -70,6 +82,9 @@ std::vector<StoryStep> connectionStory(const SchemaRegistry& registry, const Exc
         // Others that waited for the same connection know its time as well.
         if (exchange->times.connectNs >= 0 && begun.insert(exchange->connection).second) {
             steps.push_back(tcpStep(*exchange));
+            if (tls != nullptr) {
+                steps.push_back(tlsStep(*tls));
+            }
         }
         const QString what =
             QStringLiteral("%1 v%2").arg(apiText(registry, *exchange)).arg(exchange->apiVersion.value_or(-1));

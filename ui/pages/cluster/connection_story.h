@@ -19,8 +19,11 @@ struct StoryStep {
     std::shared_ptr<const Exchange> exchange;  // null for steps without a message
 };
 
-// The steps of the last connecting: TCP, ApiVersions, Metadata, as far as the store still has them.
+struct TlsSettings;
+
+// The steps of the last connecting: TCP, TLS unless `tls` is null, ApiVersions, Metadata, as far as the store still has
+// them.
 std::vector<StoryStep> connectionStory(const SchemaRegistry& registry, const ExchangeStore& store,
-                                       const ClusterView& view, ExchangeId before);
+                                       const ClusterView& view, ExchangeId before, const TlsSettings* tls = nullptr);
 
 }  // namespace brokerscope

@@ -272,7 +272,7 @@ void HistoryPanel::updateStatus() {
     QString tip = tr("%1\nStored in %2, with secrets masked.").arg(text, path);
     if (path != m_history.path()) {
         text = tr("%1 of this process").arg(text);
-        tip += tr("\nAnother Brokerscope has the main history open. These requests join it at the next start.");
+        tip += tr("\nAnother Brokerscope has the main history open. The two histories are merged at the next start.");
     }
     m_status->setText(text);
     m_status->setToolTip(tip);

@@ -1,0 +1,11 @@
+#pragma once
+
+class QFormLayout;
+class QString;
+
+namespace brokerscope {
+
+// Begins a group of rows.
+void addFormHeading(QFormLayout& form, const QString& title);
+
+}  // namespace brokerscope
