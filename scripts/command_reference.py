@@ -28,7 +28,7 @@ ENVIRONMENT = {
     "NO_COLOR": "If set and not empty, disables colours except with --color always; so does TERM=dumb",
     "BROKERSCOPE_PROFILES": "File that --profile reads (default: ~/.config/brokerscope/profiles.json)",
     "BROKERSCOPE_TLS_PASSWORD": "Password for proxy --tls-cert",
-    "BROKERSCOPE_BOOTSTRAP": "Set by proxy for the command that it runs: the address for clients",
+    "BROKERSCOPE_BOOTSTRAP": "Bootstrap servers of a command that has no others; proxy sets it for the command that it runs",
     "SSLKEYLOGFILE": "Key log for decrypting captures when --keylog is not given",
 }
 
@@ -141,6 +141,13 @@ def command_blocks(markup: Markup, command: Json, modes: Json) -> Iterator[str]:
     if rows := dict(option_row(option) for option in command["options"] if "--help" not in option["names"]):
         yield markup.table("option", rows)
     yield from footer_blocks(markup, command["footer"])
+    for action in command.get("actions", []):
+        yield markup.subsection(f"{command['name']} {action['name']}")
+        yield markup.paragraph(f"{action['description']}. Its options are {', '.join(action['options'])}.")
+        yield markup.code(" ".join(filter(None, ["bscope", command["name"], action["name"], action["arguments"], "[OPTIONS]"])))
+        yield from footer_blocks(markup, action["footer"])
+    if modes and "actions" in command:
+        yield markup.subsection(f"{command['name']} in JSON")
     for mode, table in modes.items():
         yield from key_blocks(markup, table, f"JSON: {mode}.")
 

@@ -2,9 +2,12 @@
 
 #include "app/cli/command_table.h"
 #include "app/cli/help_command.h"
+#include "app/cli/help_text.h"
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/qt_application.h"
+#include "app/cli/other_tools.h"
 #include "app/cli/support/command_context.h"
+#include "app/cli/support/option_words.h"
 #include "app/cli/support/payload_session.h"
 #include "core/base/nearest_name.h"
 
@@ -27,6 +30,9 @@ void addGlobalOptions(CLI::App& app, GlobalOptions& options) {
     app.add_option("--format", options.format, "Output format: text or json; some commands support more")
         ->group(group)
         ->type_name("FORMAT");
+    app.add_flag_callback(
+           "--json", [&options] { options.format = "json"; }, "The same as --format json")
+        ->group(group);
     app.add_option("--schemas", options.schemas, "Folder, jar or source checkout with message definitions (repeatable)")
         ->group(group)
         ->type_name("PATH")
@@ -50,7 +56,7 @@ void addGlobalOptions(CLI::App& app, GlobalOptions& options) {
 
 void addConnectionOptions(CLI::App& app, ConnectionOptions& options) {
     app.add_option("-b,--bootstrap,--bootstrap-server", options.bootstrap,
-                   "Bootstrap servers: HOST[:PORT][,HOST[:PORT]]")
+                   "Bootstrap servers: HOST[:PORT][,HOST[:PORT]] (default: $BROKERSCOPE_BOOTSTRAP)")
         ->group(kConnection)
         ->type_name("HOST:PORT");
     app.add_option("-F,--config,--command-config", options.config,
@@ -95,7 +101,7 @@ void addConnectionOptions(CLI::App& app, ConnectionOptions& options) {
         ->group(kConnection);
     app.add_flag("--no-records", options.noRecords, "Fetch no records to explain lag, so that their ages are unknown")
         ->group(kConnection);
-    app.add_flag("--yes", options.yes, "Send requests that change the cluster without confirmation")
+    app.add_flag("-y,--yes,--execute", options.yes, "Send requests that change the cluster without confirmation")
         ->group(kConnection);
     app.add_option_function<std::string>(
            "--record", [&options](const std::string& file) { options.record = file; },
@@ -159,11 +165,17 @@ std::string unknownOption(const CLI::App& app, const CLI::App* command, const st
         }
         isValue = takesValue(&app, argument) || takesValue(command, argument);
         const std::string name = argument.substr(0, argument.find('='));
-        const bool looksSo = name.size() > 1 && name.front() == '-' && name != "--" &&
-                             app.get_option_no_throw(name.substr(0, 2)) == nullptr;
+        const auto isShortOf = [&name](const CLI::App* owner) {
+            return owner != nullptr && owner->get_option_no_throw(name.substr(0, 2)) != nullptr;
+        };
+        const bool looksSo =
+            name.size() > 1 && name.front() == '-' && name != "--" && !isShortOf(&app) && !isShortOf(command);
         if (looksSo && std::find(known.begin(), known.end(), name) == known.end()) {
-            const std::string nearest = nearestOption(name, known);
-            return "unknown option \"" + name + '"' + (nearest.empty() ? "" : "; did you mean \"" + nearest + "\"?");
+            return "unknown option \"" + name + '"' + suggestionFor(name, nearestOption(name, known));
+        }
+        if (name == "-f" &&
+            std::ranges::any_of(arguments, [](const std::string& one) { return one.find('%') != std::string::npos; })) {
+            return "-f is --follow; did you mean \"--print\"?";
         }
     }
     return {};
@@ -245,7 +257,7 @@ const CLI::App* commandBesideVersion(const CLI::App& app) {
 std::string optionBeforeCommand(const CLI::App& app, const CLI::App& command,
                                 const std::vector<std::string>& arguments) {
     for (const std::string& argument : arguments) {
-        if (argument == command.get_name()) {
+        if (command.check_name(argument)) {
             break;
         }
         const std::string name = argument.substr(0, argument.find('='));
@@ -317,6 +329,15 @@ void hidePasswords(CommandContext& context, const std::vector<std::string>& argu
     }
 }
 
+std::string requestedHelp(const CLI::App& app) {
+    const auto commands = app.get_subcommands();
+    if (commands.empty()) {
+        return programHelp(app);
+    }
+    const CLI::Option* action = commands.front()->get_option_no_throw("ACTION");
+    return commandHelp(*commands.front(), action != nullptr && action->count() > 0 ? action->results().front() : "");
+}
+
 int runWithPayloads(const CommandContext& context, const CommandAction& action) {
     const auto timeout = parseDuration("--timeout", context.connection.timeout).value_or(std::chrono::milliseconds());
     if (const auto prepared = context.payloads->prepare(context, timeout); !prepared) {
@@ -333,19 +354,22 @@ int runWithPayloads(const CommandContext& context, const CommandAction& action) 
 
 void setUpCommandLine(CLI::App& app, CommandContext& context, CommandAction& action) {
     app.name("bscope");
-    // Newer versions of CLI11 wrap footers again, which breaks their examples.
-    [](auto& formatter) {
-        if constexpr (requires { formatter.enable_footer_formatting(false); }) {
-            formatter.enable_footer_formatting(false);
-        }
-    }(*app.get_formatter());
     app.description("Explore the Apache Kafka wire protocol: message definitions, bytes and live brokers.");
     app.footer(
         "Run bscope help COMMAND for details and examples. Global and connection options can come before or after\n"
         "the command.\n"
         "\n"
         "Exit status: 0 success; 1 the data or response contains an error; 2 invalid usage or unreadable input;\n"
-        "3 could not connect, authenticate or get a response.");
+        "3 could not connect, authenticate or get a response.\n"
+        "\n"
+        "Examples:\n"
+        "  export BROKERSCOPE_BOOTSTRAP=127.0.0.1:9092\n"
+        "  bscope topics\n"
+        "  bscope fetch orders --from -5 --follow\n"
+        "  bscope fetch orders -n 5 --json | jq -r '.value | @base64d'\n"
+        "  echo 'key:value' | bscope produce orders -K : --yes\n"
+        "  bscope groups list --lag\n"
+        "  bscope groups reset billing --to earliest --dry-run");
     app.add_flag(kVersion)->description("Display program version information and exit");
     app.require_subcommand(0, 1);
     addGlobalOptions(app, context.global);
@@ -373,8 +397,9 @@ int runCli(const std::vector<std::string>& arguments, const CliStreams& streams)
     try {
         // CLI11 takes the arguments in reverse order.
         app.parse(std::vector<std::string>(std::make_reverse_iterator(separator), arguments.rend()));
-    } catch (const CLI::Success& success) {
-        return app.exit(success, streams.out, streams.err);
+    } catch (const CLI::Success&) {
+        streams.out << requestedHelp(app);
+        return kDone;
     } catch (const CLI::ParseError& error) {
         return failParsing(app, context, error, {arguments.begin(), separator});
     }
@@ -386,7 +411,7 @@ int runCli(const std::vector<std::string>& arguments, const CliStreams& streams)
         return kDone;
     }
     if (!action) {
-        streams.err << app.help();
+        streams.err << programHelp(app);
         return kUsageError;
     }
     if (const auto prepared = applyProfile(context).and_then([&context] { return context.prepare(); }); !prepared) {

@@ -1,12 +1,12 @@
 #include "app/cli/completion_script.h"
 
+#include "app/cli/command_table.h"
+#include "app/cli/support/option_words.h"
 #include "core/base/limit_names.h"
 
 #include <CLI/CLI.hpp>
-#include <array>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <set>
 #include <string_view>
 
 namespace brokerscope {
@@ -25,36 +25,17 @@ std::string namesFor(const CLI::App& command) {
     return {};
 }
 
-// Words of an option that has a few; the empty command stands for all others.
-struct OptionWords {
-    std::string_view command;
-    std::string_view option;
-    std::string_view words;
-};
-constexpr std::array kOptionWords{
-    OptionWords{"schema", "--format", "text json bnf"},
-    OptionWords{"encode", "--format", "hex annotated raw json"},
-    OptionWords{"decode", "--format", "text annotated json kafka-json"},
-    OptionWords{"", "--format", "text json"},
-    OptionWords{"", "--color", "auto always never"},
-    OptionWords{"", "--release", "$releases"},
-    OptionWords{"", "--limit", "$limits"},
-    OptionWords{"", "--target", "auto any controller"},
-    OptionWords{"", "--show", "request response hex timing"},
-    OptionWords{"", "--decode", "auto none $topics"},
-    OptionWords{"send", "--version", "all"},
-    OptionWords{"groups", "--source", "describe offsets exchange describe,offsets"},
-};
-constexpr std::string_view kFileOptions = "--file | --body | --schemas | --junit | --record";
-
-std::vector<std::string> longOptions(const CLI::App& app) {
+// Those of one action, or of all with null.
+std::string longOptions(const CLI::App& app, const ActionEntry* action = nullptr) {
     std::vector<std::string> names;
-    for (const CLI::Option* option : app.get_options()) {
+    for (const CLI::Option* option : ownOptions(app)) {
         for (const std::string& name : option->get_lnames()) {
-            names.push_back("--" + name);
+            if (action == nullptr || action->takes(*option)) {
+                names.push_back("--" + name);
+            }
         }
     }
-    return names;
+    return fmt::format("{}", fmt::join(names, " "));
 }
 
 std::vector<std::string> limitWords() {
@@ -69,17 +50,32 @@ std::vector<std::string> commandNames(const CLI::App& app) {
     std::vector<std::string> names;
     for (const CLI::App* command : app.get_subcommands({})) {
         names.push_back(command->get_name());
+        std::ranges::copy(command->get_aliases(), std::back_inserter(names));
     }
     return names;
 }
 
-// "decode) chosen='--frame --file …' ;;" for each command.
+// ":decode) chosen='--frame --file …' ;;" for each command.
 std::string cases(const CLI::App& app, const std::string& indent) {
     std::string text;
     for (const CLI::App* command : app.get_subcommands({})) {
-        std::string words = "$options " + fmt::to_string(fmt::join(longOptions(*command), " "));
-        words += namesFor(*command);
-        text += indent + command->get_name() + ") command=$word; chosen=\"" + words + "\" ;;\n";
+        std::string words = "$options " + longOptions(*command) + namesFor(*command);
+        for (const CLI::Option* option : ownOptions(*command)) {
+            for (const std::string& word : option->get_positional() ? wordsOf(*option) : std::vector<std::string>()) {
+                words += ' ' + word;
+            }
+        }
+        const std::string& name = command->get_name();
+        std::vector<std::string> names = command->get_aliases();
+        names.push_back(name);
+        for (const std::string& word : names) {
+            text += fmt::format("{}:{}) command={}; chosen=\"{}\" ;;\n", indent, word, name,
+                                name == "help" ? "$commands" : words);
+        }
+        for (const ActionEntry& action : commandEntry(*command).actions) {
+            text += fmt::format("{}{}:{}) chosen=\"$options {}\" ;;\n", indent, name, action.name,
+                                longOptions(*command, &action));
+        }
     }
     return text;
 }
@@ -87,42 +83,46 @@ std::string cases(const CLI::App& app, const std::string& indent) {
 // "  local commands='…'": what the other parts speak of.
 std::string variables(const CLI::App& app, const CompletionNames& names) {
     std::string text;
-    for (const auto& [variable, words] : {std::pair{"commands", commandNames(app)},
-                                          std::pair{"options", longOptions(app)}, std::pair{"messages", names.messages},
-                                          std::pair{"requests", names.requests}, std::pair{"releases", names.releases},
-                                          std::pair{"topics", names.topics}, std::pair{"limits", limitWords()}}) {
+    for (const auto& [variable, words] :
+         {std::pair{"commands", commandNames(app)}, std::pair{"options", std::vector{longOptions(app)}},
+          std::pair{"messages", names.messages}, std::pair{"requests", names.requests},
+          std::pair{"releases", names.releases}, std::pair{"limits", limitWords()}}) {
         text += fmt::format("  local {}='{}'\n", variable, fmt::join(words, " "));
     }
     return text;
 }
 
-void addValuedOptions(const CLI::App& app, std::set<std::string>& valued) {
-    for (const CLI::Option* option : app.get_options()) {
-        for (const std::string& name : option->get_lnames()) {
-            if (option->get_items_expected_max() > 0) {
-                valued.insert("--" + name);
-            }
-        }
+// What is offered as the value of an option; `files` is the shell's command that offers those.
+std::string valueAction(const CLI::Option& option, std::string_view files) {
+    const std::string value = valueNameOf(option);
+    if (value == "FILE" || value == "FOLDER" || option.check_name("--schemas")) {
+        return fmt::format("{}; return", files);
     }
+    if (option.check_name("--release") || option.check_name("--limit")) {
+        return fmt::format("chosen=\"{}s\"", '$' + option.get_lnames().front());
+    }
+    return fmt::format("chosen=\"{}\"", fmt::join(wordsOf(option), " "));
 }
 
-// "schema:--format) chosen='…' ;;" for each option with words; nothing is offered for the values of the others.
-std::string valueCases(const CLI::App& app, const std::string& indent) {
+// "fetch:--isolation) chosen='…' ;;" for each option that takes a value.
+std::string valueCases(const CLI::App& app, const std::string& indent, std::string_view files) {
     std::string text;
-    for (const OptionWords& each : kOptionWords) {
-        text += fmt::format("{}{}:{}) chosen=\"{}\" ;;\n", indent, each.command.empty() ? "*" : each.command,
-                            each.option, each.words);
-    }
-    std::set<std::string> valued;
-    addValuedOptions(app, valued);
+    const auto addOptions = [&](const CLI::App& owner, const std::string& command) {
+        for (const CLI::Option* option : ownOptions(owner)) {
+            for (const std::string& name :
+                 valueNameOf(*option).empty() ? std::vector<std::string>() : namesOf(*option)) {
+                text += fmt::format("{}{}:{}) {} ;;\n", indent, command, name, valueAction(*option, files));
+            }
+        }
+    };
     for (const CLI::App* command : app.get_subcommands({})) {
-        addValuedOptions(*command, valued);
+        text += fmt::format("{}{}:--format) chosen=\"{}\" ;;\n", indent, command->get_name(),
+                            fmt::join(commandEntry(*command).formats, " "));
+        addOptions(*command, command->get_name());
     }
-    std::string patterns;
-    for (const std::string& option : valued) {
-        patterns += (patterns.empty() ? "*:" : " | *:") + option;
-    }
-    return text + indent + patterns + ") chosen= ;;\n";
+    text += fmt::format("{}*:--format) chosen=\"{}\" ;;\n", indent, fmt::join(kUsualFormats, " "));
+    addOptions(app, "*");
+    return text;
 }
 
 }  // namespace
@@ -133,23 +133,22 @@ std::string bashCompletions(const CLI::App& app, const CompletionNames& names) {
            variables(app, names) +
            "  local chosen=\"$options $commands\" command= word\n"
            "  for word in \"${COMP_WORDS[@]:1:COMP_CWORD-1}\"; do\n"
-           "    case $word in\n" +
+           "    case $command:$word in\n" +
            cases(app, "      ") +
            "    esac\n"
            "  done\n"
-           "  case ${COMP_WORDS[COMP_CWORD-1]} in\n"
-           "    " +
-           std::string(kFileOptions) +
-           ") COMPREPLY=($(compgen -f -- \"${COMP_WORDS[COMP_CWORD]}\")); return ;;\n"
-           "    help) chosen=$commands ;;\n"
-           "    completions) chosen='bash zsh' ;;\n"
+           "  local current=${COMP_WORDS[COMP_CWORD]} previous=${COMP_WORDS[COMP_CWORD-1]}\n"
+           "  if [[ $previous == = ]]; then previous=${COMP_WORDS[COMP_CWORD-2]}; fi\n"
+           "  if [[ $current == = ]]; then current=; fi\n"
+           "  case $command:$previous in\n" +
+           valueCases(app, "    ", R"(COMPREPLY=($(compgen -f -- "$current")))") +
            "  esac\n"
-           "  case $command:${COMP_WORDS[COMP_CWORD-1]} in\n" +
-           valueCases(app, "    ") +
-           "  esac\n"
-           "  COMPREPLY=($(compgen -W \"$chosen\" -- \"${COMP_WORDS[COMP_CWORD]}\"))\n"
+           "  # Options are offered after a dash.\n"
+           "  local hidden='-*'\n"
+           "  if [[ $current == -* ]]; then hidden=; fi\n"
+           "  COMPREPLY=($(compgen -W \"$chosen\" -X \"$hidden\" -- \"$current\"))\n"
            "}\n"
-           "complete -F _bscope bscope\n";
+           "complete -o default -F _bscope bscope\n";
 }
 
 std::string zshCompletions(const CLI::App& app, const CompletionNames& names) {
@@ -160,21 +159,14 @@ std::string zshCompletions(const CLI::App& app, const CompletionNames& names) {
            "  local chosen=\"$options $commands\" command= word\n"
            "  local -a given=(\"${(@)words[2,CURRENT-1]}\")\n"
            "  for word in $given; do\n"
-           "    case $word in\n" +
+           "    case $command:$word in\n" +
            cases(app, "      ") +
            "    esac\n"
            "  done\n"
-           "  case ${given[-1]} in\n"
-           "    " +
-           std::string(kFileOptions) +
-           ") _files; return ;;\n"
-           "    help) chosen=$commands ;;\n"
-           "    completions) chosen='bash zsh' ;;\n"
-           "  esac\n"
            "  case $command:${given[-1]} in\n" +
-           valueCases(app, "    ") +
+           valueCases(app, "    ", "_files") +
            "  esac\n"
-           "  compadd -- ${=chosen}\n"
+           "  compadd -- ${=chosen} || _files\n"
            "}\n"
            "compdef _bscope bscope\n";
 }

@@ -1,7 +1,6 @@
 #include "app/cli/completions_command.h"
 
 #include "app/cli/completion_script.h"
-#include "core/schema/overlays.h"
 
 #include <CLI/CLI.hpp>
 #include <ostream>
@@ -10,13 +9,10 @@ namespace brokerscope {
 namespace {
 
 int runCompletions(const CommandContext& context, const CLI::App& app, const std::string& shell) {
-    if (const auto format = context.format({"text"}); !format) {
+    if (const auto format = context.format(kCompletionsFormats); !format) {
         return context.fail(format.error());
     }
-    CompletionNames names{context.registry().messageNames(), {}, context.registry().releases(), {}};
-    for (const InternalTopicFacts& topic : context.registry().overlays().internalTopics()) {
-        names.topics.push_back(topic.word);
-    }
+    CompletionNames names{context.registry().messageNames(), {}, context.registry().releases()};
     for (const ApiInfo& api : context.registry().apis()) {
         names.messages.push_back(api.name);
         names.requests.push_back(api.name);

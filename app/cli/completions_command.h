@@ -4,6 +4,8 @@
 
 namespace brokerscope {
 
+inline const std::initializer_list<std::string_view> kCompletionsFormats{"text"};
+
 // `completions`: a script that completes command lines in bash or zsh.
 void addCompletionsCommand(CLI::App& app, CommandContext& context, CommandAction& action);
 

@@ -1,7 +1,11 @@
 #include "app/cli/help_command.h"
 
+#include "app/cli/help_text.h"
+#include "app/cli/other_tools.h"
+#include "app/cli/support/option_words.h"
 #include "core/base/limit_names.h"
 #include "core/base/nearest_name.h"
+#include "core/security/config_text.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -12,13 +16,7 @@ namespace brokerscope {
 namespace {
 
 nlohmann::ordered_json optionHelpJson(const CLI::Option& option) {
-    std::vector<std::string> names;
-    for (const std::string& name : option.get_snames()) {
-        names.push_back("-" + name);
-    }
-    for (const std::string& name : option.get_lnames()) {
-        names.push_back("--" + name);
-    }
+    std::vector<std::string> names = namesOf(option);
     if (names.empty()) {
         names.push_back(option.get_name());
     }
@@ -34,19 +32,22 @@ nlohmann::ordered_json optionHelpJson(const CLI::Option& option) {
 
 nlohmann::ordered_json commandHelpJson(const CLI::App& command) {
     auto options = nlohmann::ordered_json::array();
-    // Newer versions of CLI11 also list the program's options under each command.
-    const CLI::App* program = command.get_parent();
-    const auto inherited = program != nullptr ? program->get_options() : std::vector<const CLI::Option*>();
-    for (const CLI::Option* option : command.get_options()) {
-        // An option without a group is hidden.
-        if (!option->get_group().empty() && std::ranges::count(inherited, option) == 0) {
-            options.push_back(optionHelpJson(*option));
-        }
+    for (const CLI::Option* option : ownOptions(command)) {
+        options.push_back(optionHelpJson(*option));
     }
-    return {{"name", command.get_name()},
-            {"description", command.get_description()},
-            {"options", options},
-            {"footer", command.get_footer()}};
+    nlohmann::ordered_json help{{"name", command.get_name()},
+                                {"description", command.get_description()},
+                                {"options", options},
+                                {"footer", command.get_footer()}};
+    for (const ActionEntry& action :
+         command.get_parent() != nullptr ? commandEntry(command).actions : std::span<const ActionEntry>()) {
+        help["actions"].push_back({{"name", action.name},
+                                   {"arguments", action.arguments},
+                                   {"description", action.description},
+                                   {"options", splitList(action.options, " ")},
+                                   {"footer", action.details}});
+    }
+    return help;
 }
 
 nlohmann::ordered_json programHelpJson(const CLI::App& app) {
@@ -60,7 +61,7 @@ nlohmann::ordered_json programHelpJson(const CLI::App& app) {
     return program;
 }
 
-int runHelp(const CommandContext& context, const CLI::App& app, const std::string& name) {
+int runHelp(const CommandContext& context, const CLI::App& app, const std::string& name, const std::string& action) {
     const auto format = context.format({"text", "json"});
     if (!format) {
         return context.fail(format.error());
@@ -71,13 +72,11 @@ int runHelp(const CommandContext& context, const CLI::App& app, const std::strin
         return kDone;
     }
     if (name.empty()) {
-        // help() of the program would delegate to the command that was parsed, which is this one.
-        context.streams.out << app.get_formatter()->make_help(&app, "bscope", CLI::AppFormatMode::Normal);
+        context.streams.out << programHelp(app);
         return kDone;
     }
-    for (const CLI::App* command :
-         app.get_subcommands([&](const CLI::App* each) { return each->get_name() == name; })) {
-        context.streams.out << (isJson ? commandHelpJson(*command).dump() + '\n' : command->help("bscope"));
+    for (const CLI::App* command : app.get_subcommands([&](const CLI::App* each) { return each->check_name(name); })) {
+        context.streams.out << (isJson ? commandHelpJson(*command).dump() + '\n' : commandHelp(*command, action));
         return kDone;
     }
     return failUnknownCommand(app, context, name);
@@ -90,20 +89,22 @@ int failUnknownCommand(const CLI::App& app, const CommandContext& context, const
     for (const CLI::App* command : app.get_subcommands({})) {
         names.push_back(command->get_name());
     }
-    const std::string nearest = nearestName(name, names);
+    const std::string suggestion = suggestionFor(name, nearestName(name, names));
     return context.fail(kUsageError,
-                        "unknown command \"" + name + '"' +
-                            (nearest.empty() ? " (see bscope help)" : "; did you mean \"" + nearest + "\"?"));
+                        "unknown command \"" + name + '"' + (suggestion.empty() ? " (see bscope help)" : suggestion));
 }
 
 void addHelpCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
-    auto name = std::make_shared<std::string>();
+    auto words = std::make_shared<std::pair<std::string, std::string>>();
     CLI::App* command = app.add_subcommand("help", "Show help, or a command's options and examples");
     command->footer(
-        "Formats: text; json.\n\nExamples:\n  bscope help\n  bscope help decode\n  bscope help --format json");
-    command->add_option("COMMAND", *name, "Command to show help for");
-    command->callback(
-        [&app, &context, &action, name] { action = [&app, &context, name] { return runHelp(context, app, *name); }; });
+        "Formats: text; json.\n\nExamples:\n  bscope help\n  bscope help decode\n  bscope help groups reset\n"
+        "  bscope help --format json");
+    command->add_option("COMMAND", words->first, "Command to show help for");
+    command->add_option("ACTION", words->second, "One action of groups");
+    command->callback([&app, &context, &action, words] {
+        action = [&app, &context, words] { return runHelp(context, app, words->first, words->second); };
+    });
 }
 
 }  // namespace brokerscope

@@ -160,8 +160,9 @@ Result<RecordedExchange> RecordingReader::at(const RecordingEntry& entry) const 
     const auto block = isExchange ? migrations.toPresent(std::move(*found)) : std::nullopt;
     auto recorded = block ? readExchange(block->payload) : std::nullopt;
     if (!recorded) {
-        return failure(MessageId::RecordingDamaged, {std::to_string(entry.size), "not an exchange block",
-                                                     fmt::format("it started at byte {}", entry.offset)});
+        return failure(MessageId::RecordingDamaged,
+                       {std::to_string(entry.size), "the recording is damaged at this block",
+                        fmt::format("it started at byte {}", entry.offset)});
     }
     ExchangeSummarizer summarizer(*m_registry, choice(entry.run), m_options.limits, nullptr);
     conclude(recorded->exchange, summarizer);

@@ -204,7 +204,7 @@ FieldRule readRule(const SchemaObject& object, const MeaningTables& tables, Fiel
         rule.kinds.push_back(*known);
     }
     if (object.has("versions") && !addsUp(aspect)) {
-        object.refuse("versions", "is not allowed in this overlay");
+        object.refuse("versions", "cannot be used for this kind of rule, which applies to all versions");
     }
     readMeaning(object, tables, aspect, rule.says);
     return rule;

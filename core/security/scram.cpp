@@ -42,7 +42,7 @@ public:
             return tl::unexpected(explainRefusal(error));
         }
         if (fromBase64(scramAttribute(challenge, 'v')) != m_serverSignature) {
-            return violation("its signature is wrong, so it does not know this user's credentials");
+            return violation("the server's SCRAM signature is invalid");
         }
         return std::nullopt;
     }

@@ -99,7 +99,10 @@ void appendUnowned(std::string& out, const TimelineSnapshot& facts) {
 }
 
 void appendBlind(std::string& out, const TimelineSnapshot& facts, const EventTextOptions& options) {
-    out += fmt::format("\nObservation gaps: {}\n", facts.lanes.blind.size());
+    const auto& marks = facts.lanes.marks;
+    if (!facts.lanes.blind.empty() || std::ranges::count(marks, LaneMark::Kind::ClockJump, &LaneMark::kind) > 0) {
+        out += fmt::format("\nObservation gaps: {}\n", facts.lanes.blind.size());
+    }
     for (const BlindInterval& blind : facts.lanes.blind) {
         out += fmt::format("  {}, source {}{}: {}\n", spanText(blind.span, options), eventSourceName(blind.source),
                            blind.isTotal ? " and all others" : "", escapedName(blind.why));
@@ -112,7 +115,9 @@ void appendBlind(std::string& out, const TimelineSnapshot& facts, const EventTex
 }
 
 void appendViolations(std::string& out, const TimelineSnapshot& facts, const EventTextOptions& options) {
-    out += fmt::format("\nViolations: {}\n", facts.violations.size());
+    if (!facts.violations.empty()) {
+        out += fmt::format("\nViolations: {}\n", facts.violations.size());
+    }
     for (const Violation& violation : facts.violations) {
         out += fmt::format("  {} {}: {}\n", clockText(violation.timeMs, options), groupRuleName(violation.rule),
                            escapedName(violation.found));
@@ -120,10 +125,8 @@ void appendViolations(std::string& out, const TimelineSnapshot& facts, const Eve
 }
 
 void appendLeftOut(std::string& out, const TimelineStatus& status) {
-    out += fmt::format("\nObservations: {}, {} duplicate, {} late, {} stale\n", status.events, status.duplicates,
-                       status.tooLate, status.stale);
     if (status.thinnedIntervals > 0 || status.droppedRebalances > 0 || status.limitMet) {
-        out += fmt::format("Dropped to save memory: {} intervals, {} rebalances{}\n", status.thinnedIntervals,
+        out += fmt::format("\nDropped to save memory: {} intervals, {} rebalances{}\n", status.thinnedIntervals,
                            status.droppedRebalances, status.limitMet ? ", members or partitions beyond the limit" : "");
     }
 }

@@ -33,6 +33,9 @@ CORRECTED = {
     '(verified to the end of the message)"}}',
     "findings-lag[1].firstTime": "2027-01-01T02:02:58.403Z",
     "findings-lag[1].next": "bscope -b BROKER fetch entries:0 --from 5 --max 1",
+    "findings-min-isr[2].firstTime": "2026-12-31T23:40:22.535Z",
+    "findings-min-isr[2].episodes[0].from": "2026-12-31T23:40:22.535Z",
+    **{f"findings-min-isr[{index}].blockingRecords": [] for index in range(3, 7)},
     "groups-watch-lag[16].lag.partitions[0].writeRate": None,
 }
 API_VERSIONS_FRAME = "0000001b00120003000000010006726561646d65000564656d6f04312e3000"
@@ -77,7 +80,7 @@ OFFLINE = {
     "recording-export": "recording data/history.bsrec --to json",
     "recording-diff": "recording run.bsrec --diff data/history.bsrec",
     "decode-identify": f"decode {API_VERSIONS_FRAME}",
-    "offsets-diagnostics": "offsets --file logs --diagnostics",
+    "offsets-unknown-option": "offsets --file logs --no-such-option",
     "findings": "findings ../../proxy/recordings/client_per_record.bad.bsrec.xz",
     "recording-proxy": "recording ../10f86e45/proxy.bsrec",
     "recording-history": "recording ../10f86e45/data/history.bsrec",

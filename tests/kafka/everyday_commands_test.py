@@ -44,6 +44,22 @@ class Commands(unittest.TestCase):
         self.assertEqual(result.returncode, 0, result.stderr)
         return result
 
+    def test_a_dry_run_writes_nothing(self):
+        name = self.topic(partitions=3)
+        options = ("-K:", "--json", "-y")
+        planned = run("produce", name, "--dry-run", *options, given="k:1\nk:2\n")
+        self.assertEqual((planned.returncode, read(name, "%s")), (0, ""), planned.stderr)
+        (written,) = objects(run("produce", name, *options, given="k:1\nk:2\n"))
+        self.assertEqual(objects(planned), [{key: written[key] for key in ("topic", "partition", "count")}])
+
+        reset = ("groups", "reset", name, "--topic", f"{name}:{written['partition']}", "--json", "--yes")
+        self.assertEqual(run(*reset, "--to-latest").returncode, 0)
+        for _ in range(2):
+            plan = run(*reset, "--to", "beginning", "--dry-run")
+            self.assertEqual((plan.returncode, [(row["from"], row["to"]) for row in objects(plan)]), (0, [(2, 0)]), plan.stderr)
+        for action in (["describe"], ["reset", "--to", "0"]):
+            self.assertIn(f'Did you mean "{name}"?', run("groups", *action, name[:-1]).stderr)
+
     def test_findings_reads_the_history_of_a_cluster(self):
         name = self.topic()
         self.produce(name, "a\nb\n")
@@ -118,9 +134,9 @@ class Commands(unittest.TestCase):
     def test_a_failure_names_its_cause_and_keeps_what_came_before(self):
         topic = self.topic(max_message_bytes="1000")
         for arguments, given, status, message in (
-            ([topic], "a\n", 2, "pass --yes"),
+            ([topic], "a\n", 2, "Pass --yes"),
             ([topic, "--yes", "--read-only"], "a\n", 2, "read-only"),
-            ([topic + "x", "--yes"], "a\n", 1, f'did you mean "{topic}"'),
+            ([topic + "x", "--yes"], "a\n", 1, f'Did you mean "{topic}"'),
             ([topic + ":1", "--yes"], "a\n", 1, "has no partition 1 (partition count: 1)"),
             ([topic, "--yes"], "a" * 2000, 1, "1 record rejected: MESSAGE_TOO_LARGE"),
             ([topic, "--yes", "--input", "json"], '{"value":"YQ=="}\n\n{"value":1}\n{}\n', 2, "line 3: "),

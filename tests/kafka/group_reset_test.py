@@ -78,7 +78,7 @@ class Reset(unittest.TestCase):
         self.assertEqual(self.plan("--from-group", source, "--topic", topic + ":1"), [(1, None, 8)])
         self.plan("--from-group", source, "--yes", status=0)
         self.assertEqual(self.plan("--to", "0"), [(0, 4, 0), (1, 8, 0)])
-        self.refused("group nobody does not exist", "--from-group", "nobody")
+        self.refused('Group "nobody" not found', "--from-group", "nobody")
 
     def test_a_plan_and_an_export_are_read_from_a_file(self):
         path = Path(self.enterContext(tempfile.TemporaryDirectory())) / "offsets"
@@ -193,7 +193,7 @@ class Reset(unittest.TestCase):
         self.refused("beyond the log end, 10", "--to", "11")
         self.refused("no committed offsets at that time", "--as-of", "@2001-02-03")
         self.refused("no committed offset to shift", "--topic", self.name, "--to", "+1")
-        self.refused("topic absent does not exist", "--topic", "absent", "--to", "0")
+        self.refused('Topic "absent" not found', "--topic", "absent", "--to", "0")
         self.assertEqual(self.committed(), [8, None])
 
     def test_an_active_group_is_refused(self):

@@ -393,7 +393,7 @@ TEST_P(WatchedGroup, AGroupThatIsNotThereIsSaid) {
     const CliRun run = runBscope({"--bootstrap", bootstrap(), "groups", "describe", m_group});
     EXPECT_EQ(run.status, 1);
     EXPECT_EQ(run.out, "");
-    EXPECT_THAT(run.err, HasSubstr("group " + m_group + ": group not found"));
+    EXPECT_THAT(run.err, HasSubstr("Group \"" + m_group + "\" not found"));
     if (GetParam().name == std::string("range")) {  // all kinds are alike while there is none
         const CliRun watch = runBscope({"--bootstrap", bootstrap(), "groups", "watch", m_group, "--for", "4s"});
         EXPECT_THAT(watch.err, HasSubstr("group " + m_group + " does not exist yet"));

@@ -89,7 +89,7 @@ class ScriptedPeers(unittest.TestCase):
         return found
 
     def test_c068_scram_servers(self):
-        self.expect(scram_server(), SCRAM, "SASL_PROTOCOL", "its signature is wrong")
+        self.expect(scram_server(), SCRAM, "SASL_PROTOCOL", "SCRAM signature is invalid")
         self.expect(scram_server(iterations=2**31), SCRAM, "SASL_PROTOCOL", "2147483648 iterations")
         self.expect(scram_server(iterations=1), SCRAM, "SASL_PROTOCOL", "1 iterations")
         self.expect(scram_server(nonce="foreign"), SCRAM, "SASL_PROTOCOL", "nonce")

@@ -228,7 +228,7 @@ void addCaptureCommand(CLI::App& app, CommandContext& context, CommandAction& ac
     command->add_option("--port", options->port, "Read only connections to this broker port")
         ->check(CLI::Range(1, 65535))
         ->type_name("N");
-    command->add_flag("--follow", options->follow, "Keep reading as the file grows, until Ctrl+C");
+    command->add_flag("-f,--follow", options->follow, "Keep reading as the file grows, until Ctrl+C");
     command->add_option("--log-zone", options->logZone, "Zone of log times that have none (default: UTC)")
         ->type_name("ZONE");
     command

@@ -5,6 +5,7 @@
 #include "app/cli/captures/recording_export.h"
 #include "app/cli/captures/recording_replay_command.h"
 #include "app/cli/support/input_files.h"
+#include "app/cli/support/option_words.h"
 #include "app/cli/support/payload_session.h"
 #include "core/base/output_file.h"
 #include "core/capture/exchange_fields.h"
@@ -200,6 +201,7 @@ void addRecordingCommand(CLI::App& app, CommandContext& context, CommandAction& 
     to->excludes(diff)->excludes(replay)->excludes(verbose);
     diff->excludes(replay);
     context.payloads->addOptions(*command);
+    suggestWords(command->get_option("--target"), {"auto", "any", "controller"});
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runRecording(context, *options); }; });
 }

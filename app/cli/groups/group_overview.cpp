@@ -1,7 +1,11 @@
 #include "app/cli/groups/group_overview.h"
 
+#include "app/cli/groups/group_names.h"
 #include "app/cli/groups/groups_output.h"
 #include "app/cli/live/live_cluster.h"
+#include "app/cli/support/not_found.h"
+#include "app/cli/support/waiting_line.h"
+#include "core/schema/error_codes.h"
 #include "core/text/assignment_text.h"
 #include "core/workbench/groups/group_location.h"
 
@@ -26,7 +30,9 @@ std::optional<GroupSurveyResult> survey(const CommandContext& context, LiveClust
     wanted.choice = context.choice();
     wanted.groups = {names.begin(), names.end()};
     wanted.patience = cluster.workbench().settings().timeout;
-    GroupSurveyResult result = surveyGroups(cluster.workbench(), context.registry(), std::move(wanted), context.limits);
+    GroupSurveyResult result = whileShowing(context, "describing the groups", [&] {
+        return surveyGroups(cluster.workbench(), context.registry(), std::move(wanted), context.limits);
+    });
     if (result.problem) {
         status = cluster.fail(context, *result.problem);
         return std::nullopt;
@@ -37,9 +43,16 @@ std::optional<GroupSurveyResult> survey(const CommandContext& context, LiveClust
     return result;
 }
 
-int tellProblems(const CommandContext& context, const GroupSurveyResult& survey, int status) {
+int tellProblems(const CommandContext& context, LiveCluster& cluster, const GroupSurveyResult& survey, int status) {
+    std::optional<std::vector<std::string>> names;
     for (const SurveyedGroup& group : survey.groups) {
-        if (group.outcome != SurveyOutcome::Told) {
+        if (!group.isThere && group.outcome == SurveyOutcome::Refused &&
+            group.errorCode == error_code::kGroupIdNotFound) {
+            if (!names) {
+                names = listedGroupNames(cluster).value_or(std::vector<std::string>());
+            }
+            status = std::max(status, context.fail(kDataError, notFoundSentence("Group", group.group, *names)));
+        } else if (group.outcome != SurveyOutcome::Told) {
             const auto kind = group.outcome == SurveyOutcome::Unanswered ? kNoAnswer : kDataError;
             status = std::max(status,
                               context.fail(kind, fmt::format("group {}: {}", escapedName(group.group), group.problem)));
@@ -51,7 +64,8 @@ int tellProblems(const CommandContext& context, const GroupSurveyResult& survey,
 // Reports what is missing, and raises `status` for it.
 OffsetsByGroup readGroupOffsets(const CommandContext& context, LiveCluster& cluster, const GroupSurveyResult& survey,
                                 const LagSurveyOptions& options, int& status) {
-    auto result = surveyLag(cluster.workbench(), context.registry(), survey, options);
+    auto result = whileShowing(context, "observing the lag",
+                               [&] { return surveyLag(cluster.workbench(), context.registry(), survey, options); });
     if (!result) {
         status = context.fail(kNoAnswer, result.error().text());
         return {};
@@ -109,8 +123,9 @@ int listGroups(const CommandContext& context, bool withLag, bool isJson,
     const OffsetsByGroup offsets =
         withLag ? readGroupOffsets(context, cluster, *found, {observation}, status) : OffsetsByGroup();
     const OffsetsByGroup* lag = withLag ? &offsets : nullptr;
-    context.streams.out << (isJson ? groupListJson(*found, lag) + '\n' : groupListText(*found, lag)) << std::flush;
-    return tellProblems(context, *found, status);
+    context.streams.out << (isJson ? groupListJson(*found, lag) + '\n' : groupListText(*found, lag, context.colours()))
+                        << std::flush;
+    return tellProblems(context, cluster, *found, status);
 }
 
 std::optional<SurveyedLag> surveyOneGroup(const CommandContext& context, const std::string& group, int& status) {
@@ -119,7 +134,7 @@ std::optional<SurveyedLag> surveyOneGroup(const CommandContext& context, const s
     if (!found) {
         return std::nullopt;
     }
-    status = tellProblems(context, *found, status);
+    status = tellProblems(context, cluster, *found, status);
     const SurveyedLag lag = readGroupOffsets(context, cluster, *found, {std::chrono::seconds(0), true}, status)[group];
     if (lag.timeline == nullptr && status == kDone) {
         status = context.fail(kDataError, fmt::format("group {}: no data found", escapedName(group)));
@@ -135,7 +150,7 @@ int describeGroups(const CommandContext& context, const std::vector<std::string>
     if (!found) {
         return status;
     }
-    status = tellProblems(context, *found, status);
+    status = tellProblems(context, cluster, *found, status);
     const OffsetsByGroup offsets =
         readGroupOffsets(context, cluster, *found,
                          {.observation = observation, .isDetailed = !names.empty(), .checksMigration = true}, status);
@@ -151,6 +166,7 @@ int describeGroups(const CommandContext& context, const std::vector<std::string>
             printed.timeline = own->second.timeline.get();
             printed.settings = own->second.settings.get();
         }
+        printed.hasColours = context.colours();
         findRecords(cluster, *found, printed);
         context.streams.out << separator << (isJson ? groupJson(printed) + '\n' : groupText(printed));
         separator = isJson ? "" : "\n";

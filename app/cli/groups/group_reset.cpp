@@ -1,11 +1,16 @@
 #include "app/cli/groups/group_reset.h"
 
+#include "app/cli/groups/group_names.h"
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/support/exit_status.h"
 #include "app/cli/support/input_text.h"
 #include "app/cli/support/interruption.h"
+#include "app/cli/support/not_found.h"
+#include "app/cli/support/option_words.h"
+#include "app/cli/support/waiting_line.h"
 #include "app/cli/topics/fetch_from.h"
+#include "app/cli/topics/topic_lookup.h"
 #include "core/base/utc_time.h"
 #include "core/text/assignment_text.h"
 #include "core/text/diagnostic_json.h"
@@ -14,6 +19,7 @@
 
 #include <QDateTime>
 
+#include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -43,8 +49,9 @@ Result<OffsetReset> parseReset(const std::string& group, const ResetArguments& a
     FetchOptions position;
     const bool isRead = readFetchFrom(to.empty() ? arguments.asOf : to.substr(isShift ? 1 : 0), position).has_value();
     reset.value = to.starts_with('-') ? -position.value : position.value;
-    if (to == "earliest" || to == "latest") {
-        reset.target = to == "latest" ? ResetTarget::Latest : ResetTarget::Earliest;
+    if (isRead && !to.empty() && !isShift &&
+        (position.from == FetchFrom::Beginning || position.from == FetchFrom::End)) {
+        reset.target = position.from == FetchFrom::End ? ResetTarget::Latest : ResetTarget::Earliest;
     } else if (isRead && position.from == FetchFrom::Timestamp && !isShift) {
         reset.target = to.empty() ? ResetTarget::AsOf : ResetTarget::Time;
     } else if (isRead && position.from == FetchFrom::Offset && !to.empty()) {
@@ -61,6 +68,11 @@ Result<OffsetReset> parseReset(const std::string& group, const ResetArguments& a
 // Returns the exit status.
 int readOffsetFile(const CommandContext& context, const std::string& path, OffsetReset& reset) {
     const auto bytes = readInput(path, context.streams.in, {"size of a file of offsets", kMaxOffsetFileBytes});
+    if (!bytes && bytes.error().id == MessageId::LimitExceeded) {
+        return context.fail(kUsageError,
+                            escapedName(fmt::format("{} is larger than {} bytes, the limit for a file of offsets", path,
+                                                    kMaxOffsetFileBytes)));
+    }
     if (!bytes) {
         return context.fail(bytes.error());
     }
@@ -74,6 +86,21 @@ int readOffsetFile(const CommandContext& context, const std::string& path, Offse
     }
     reset.fileOffsets = std::move(offsets->offsets);
     return kDone;
+}
+
+// The sentence about a topic or group that the reset needs and the cluster does not list. Empty: there is none.
+std::string missingName(LiveCluster& cluster, const OffsetReset& reset) {
+    const auto snapshot = cluster.view().snapshot;
+    for (const auto& [topic, partition] : reset.partitions) {
+        if (snapshot != nullptr && snapshot->topic(topic) == nullptr) {
+            return missingTopicSentence(snapshot.get(), topic);
+        }
+    }
+    // A reset of named topics creates its group.
+    const bool needsOwnGroup = reset.partitions.empty() && !reset.isCopy() && reset.target != ResetTarget::AsOf;
+    const std::string& needed = needsOwnGroup ? reset.group : reset.otherGroup;
+    const auto names = needed.empty() ? std::nullopt : listedGroupNames(cluster);
+    return names && std::ranges::count(*names, needed) == 0 ? notFoundSentence("Group", needed, *names) : "";
 }
 
 bool hasTime(const OffsetReset& reset) {
@@ -161,6 +188,28 @@ int reportReset(const CommandContext& context, const ResetPlan& plan, const Rese
 
 }  // namespace
 
+void ResetArguments::addOptions(CLI::App& command) {
+    command.add_option("--topic", topics, "Reset this topic or partition only (repeatable)")
+        ->type_name("TOPIC[:PARTITION]")
+        ->allow_extra_args(false);
+    suggestWords(
+        command.add_option("--to", to, "Reset to earliest, latest, OFFSET, @TIME, +N or -N")->type_name("POSITION"),
+        {"earliest", "latest"});
+    for (const char* position : {"earliest", "latest"}) {
+        command
+            .add_flag_callback(
+                fmt::format("--to-{}", position), [this, position] { to = position; },
+                fmt::format("The same as --to {}", position))
+            ->excludes("--to");
+    }
+    command.get_option("--to-latest")->excludes("--to-earliest");
+    command.add_option("--as-of", asOf, "Reset to the offsets that were committed then")->type_name("@TIME");
+    command.add_option("--from-group", fromGroup, "Reset to the offsets of this group")->type_name("GROUP");
+    command.add_option("--from-file", fromFile, "Reset to the offsets in a JSON plan or a CSV file; - is stdin")
+        ->type_name("FILE");
+    command.add_flag("--dry-run", isDryRun, "Print the plan, and reset nothing");
+}
+
 int resetGroup(const CommandContext& context, const std::string& group, const ResetArguments& arguments, bool isJson) {
     auto reset = parseReset(group, arguments);
     if (!reset) {
@@ -180,9 +229,10 @@ int resetGroup(const CommandContext& context, const std::string& group, const Re
         return context.fail(kDataError, escapedName(fmt::format("group {}: {}", group, reason)));
     };
     const OffsetResetter resetter(cluster.workbench(), context.registry(), interruption.token());
-    const auto plan = resetter.plan(*reset);
+    const auto plan = whileShowing(context, "reading the offsets", [&] { return resetter.plan(*reset); });
     if (!plan && plan.error().id == MessageId::Other) {
-        return refuse(plan.error().text());
+        const std::string missing = missingName(cluster, *reset);
+        return missing.empty() ? refuse(plan.error().text()) : context.fail(kDataError, missing);
     }
     if (!plan) {
         return context.fail(cluster.fail(context, plan.error()), "nothing was reset");
@@ -200,6 +250,10 @@ int resetGroup(const CommandContext& context, const std::string& group, const Re
     if (const auto bad = std::ranges::find_if(plan->changes, &OffsetChange::isImpossible); bad != plan->changes.end()) {
         return refuse(fmt::format("{}-{}: {}. Nothing was reset; --topic selects other partitions", bad->topic,
                                   bad->partition, bad->note));
+    }
+    if (arguments.isDryRun) {
+        context.remark("bscope: dry run: nothing was reset");
+        return kDone;
     }
     if (cluster.workbench().settings().readOnly) {
         return context.fail(kUsageError, "read-only mode: nothing was reset");

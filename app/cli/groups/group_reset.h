@@ -14,7 +14,9 @@ struct ResetArguments {
     std::string asOf;
     std::string fromGroup;
     std::string fromFile;
+    bool isDryRun = false;
 
+    void addOptions(CLI::App& command);
     // How many of the options that give the new offsets are set.
     std::ptrdiff_t sourceCount() const {
         return std::ranges::count(std::array{to.empty(), asOf.empty(), fromGroup.empty(), fromFile.empty()}, false);

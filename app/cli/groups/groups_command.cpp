@@ -4,11 +4,13 @@
 #include "app/cli/groups/group_overview.h"
 #include "app/cli/groups/group_reset.h"
 #include "app/cli/groups/group_simulation.h"
+#include "app/cli/groups/groups_actions.h"
 #include "app/cli/groups/watched_groups.h"
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/interruption.h"
+#include "app/cli/support/option_words.h"
 #include "core/investigation/detail/investigation.h"
 #include "core/text/assignment_text.h"
 #include "core/workbench/groups/detail/log_zone.h"
@@ -19,69 +21,10 @@
 #include <array>
 #include <chrono>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace brokerscope {
 namespace {
-
-constexpr const char* kGroupsFooter =
-    R"(Supports all group types: classic, consumer (KIP-848), share (KIP-932) and streams (KIP-1071).
-
-list      every group in the cluster, as described by its coordinator. --lag adds the sum over the partitions that it
-          has committed offsets for, with 0 for an offset beyond the log end; it is unknown (null) if there are none,
-          or a log end offset is missing. It also adds the worst verdict and the highest age of its partitions
-describe  each GROUP: members, current and target assignments, committed offsets and lag (log end offset minus
-          committed offset). Share groups do not commit offsets: their start offset is shown, with the lag that the
-          coordinator reports. Each partition has the age of its oldest unread record, the rates of writing and
-          reading, and a verdict: ok, growing, stuck, unassigned, blocked, expired, restoring, dropping or unknown. While
-          a verdict is open, it and list --lag read the offsets again for up to 15 s; --for sets that time for all
-          verdicts. For a classic group it says whether the broker would migrate it online to the consumer protocol
-watch     events in the named groups (default: all), one per line, until Ctrl+C or for the duration of --for: members
-          joining and leaving and why, rebalances with their duration and partition moves, how long partitions were
-          unassigned, commits, and observation gaps. Times are UTC
-reset     the committed offsets of a GROUP without members. It prints old and new offsets, and applies them with --yes
-          or after confirmation. If one partition's new offset is unknown or outside its log, nothing is applied.
-          @TIME is epoch milliseconds or ISO 8601, in UTC unless it has a zone. The last message says whether the reset
-          was applied, was not, or may have been, and how to undo it. --from-file reads the plan that --format json
-          prints, or rows of [group,]topic,partition,offset, which kafka-consumer-groups --export writes
-simulate  explains the assignment of a GROUP, live or from --file, and shows who would get what with another --assignor,
-          number of --members or --partitions, how many partitions would move, and how many would pause. It changes
-          nothing. Without GROUP it needs no cluster
-
-watch polls the coordinators (describe) and reads __consumer_offsets (offsets); --source selects one of the two. Without
-permission to read the topic, it prints a warning and continues with describe; once access is granted, it catches up on
-the records written meanwhile. --report prints a report at the end. --file reads a recording (--record), a capture or
-segments instead of a broker: members' requests in the file are then a third source (exchange), and the watch stops at
-the end of the file. A missing segment is an observation gap. --since starts with the records that the topic still has
-for that period; compaction removes old rebalances. Polling sends at most 50 requests per second. Without GROUP and
---pace it describes at most 250 stable groups per second.
-
---file also reads text logs of brokers and clients, and folders of them (sources brokerLog and clientLog). A broker
-logs most poll timeouts as a plain leave: add the member's log. With --since, files are added to a live watch.
-
-Only logs and a member's own requests show why it left. The other sources cannot distinguish leaving from a session
-timeout, so a reason derived from them (from the member's last commit compared with its session timeout and poll
-interval) is marked as inferred, with its evidence. Records of classic groups do not show when partitions were revoked:
-the unassigned time is then unknown (null), apart from a lower bound (unownedAtLeastMs).
-
-JSON: list prints an array, describe and watch one object per line:
-  {"time":"...","group":"orders","type":"consumer","event":"memberLeft","source":"offsets","epoch":17,...}
-Events: state, memberJoined, memberLeft, memberChanged, memberRefused, rebalanceStarted, rebalanceEnded,
-targetAssignment, assignment, coordinatorChanged, committed, offsetReset, groupDeleted, blind, violation. Classic
-groups have generationId instead of epoch.
-
-The exit status is 1 if a group does not exist or access to it is denied, and 3 if a broker does not respond within
---timeout. A watch instead reports such a gap, and keeps trying.
-
-Examples:
-  bscope --bootstrap 127.0.0.1:9092 groups list --lag
-  bscope --bootstrap 127.0.0.1:9092 groups describe orders --format json
-  bscope --bootstrap 127.0.0.1:9092 groups watch orders payments --since 2h
-  bscope --bootstrap 127.0.0.1:9092 --record night.bsrec groups watch orders --for 30m --report
-  bscope --bootstrap 127.0.0.1:9092 groups reset billing --as-of @2026-11-30T12:00:00Z
-  bscope --bootstrap 127.0.0.1:9092 groups simulate billing --members 4 --assignor cooperative-sticky
-  bscope groups watch orders --file night.bsrec --format json
-  bscope groups watch --file server.log --file app.log --log-zone Europe/Berlin
-  bscope groups watch --file /var/lib/kafka/__consumer_offsets-18)";
 
 // A group that nothing was heard of for so long is said not to be there yet.
 constexpr std::chrono::milliseconds kSilence{3000};
@@ -140,41 +83,44 @@ Result<std::set<EventSource>> ignoredSources(const GroupsOptions& options) {
     return sources;
 }
 
-// The sentence about options that the action does not take; empty: none.
+// The sentence about an option that the action does not take; empty: none.
+std::string foreignOption(const CLI::App& command, const std::string& action) {
+    for (const CLI::Option* option : ownOptions(command)) {
+        std::vector<std::string_view> takers;
+        for (const ActionEntry& each : groupsActions()) {
+            if (each.takes(*option)) {
+                takers.push_back(each.name);
+            }
+        }
+        if (option->count() > 0 && !takers.empty() && std::ranges::count(takers, action) == 0) {
+            return fmt::format("--{} applies only to groups {}", option->get_lnames().front(), fmt::join(takers, ", "));
+        }
+    }
+    return {};
+}
+
+// The sentence about arguments that do not go together; empty: none.
 std::string groupsMisuse(const GroupsOptions& options) {
-    const ResetArguments& reset = options.reset;
-    if (options.action == "reset" && (options.groups.size() != 1 || reset.sourceCount() != 1)) {
+    if (options.action == "reset" && (options.groups.size() != 1 || options.reset.sourceCount() != 1)) {
         return "groups reset takes one GROUP, and one of --to, --as-of, --from-group and --from-file";
     }
-    if (options.action != "reset" && !(reset.topics.empty() && reset.sourceCount() == 0)) {
-        return "--topic, --to, --as-of, --from-group and --from-file apply only to groups reset";
+    if (options.action == "simulate" && options.groups.size() > 1) {
+        return "groups simulate takes at most one GROUP";
     }
-    const bool isSimulation = options.action == "simulate";
-    if (isSimulation ? options.groups.size() > 1 : !options.simulation.isEmpty()) {
-        return isSimulation ? "groups simulate takes at most one GROUP"
-                            : "--assignor, --members, --partitions and --new-member apply only to groups simulate";
+    if (!options.duration.empty() && options.action == "list" && !options.lag) {
+        return "--for applies to groups list only with --lag";
     }
-    if (options.action != "watch" &&
-        ((!options.files.empty() && !isSimulation) || !options.source.empty() || options.report)) {
-        return "--source, --report and --file apply only to groups watch";
-    }
-    if (!options.duration.empty() && options.action != "watch" && options.action != "describe" && !options.lag) {
-        return "--for applies only to groups watch, describe and list --lag";
-    }
-    if (!options.logZone.empty() && (options.files.empty() || isSimulation)) {
+    if (!options.logZone.empty() && options.files.empty()) {
         return "--log-zone applies only to groups watch --file";
     }
-    if ((options.action != "watch" || !options.isLive()) && (!options.since.empty() || !options.pace.empty())) {
-        return "--since and --pace apply only to groups watch on a live cluster";
+    if (!options.isLive() && !options.pace.empty()) {
+        return "--interval applies only to groups watch on a live cluster";
     }
     if (!options.since.empty() && options.source == "describe") {
         return "--since requires the offsets source: describe shows only the current state";
     }
     if (options.action == "list" && !options.groups.empty()) {
         return "groups list takes no GROUP; use groups describe";
-    }
-    if ((options.all && options.action != "describe") || (options.lag && options.action != "list")) {
-        return options.all ? "--all applies only to groups describe" : "--lag applies only to groups list";
     }
     if (options.action == "describe" && options.groups.empty() != options.all) {
         return "groups describe takes one or more GROUPs, or --all";
@@ -239,7 +185,7 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
     std::optional<std::chrono::milliseconds> pace;
     for (const auto& [option, text, time] : {std::tuple{"--for", options.duration, &duration},
                                              {"--since", options.since, &since},
-                                             {"--pace", options.pace, &pace}}) {
+                                             {"--interval", options.pace, &pace}}) {
         if (const auto parsed = parseDuration(option, text)) {
             *time = *parsed;
         } else if (!text.empty()) {
@@ -310,13 +256,15 @@ int watchGroups(const CommandContext& context, const GroupsOptions& options, boo
     return std::max(status, filesStatus);
 }
 
-int runGroups(const CommandContext& context, const GroupsOptions& options) {
+int runGroups(const CommandContext& context, const CLI::App& command, const GroupsOptions& options) {
     const auto format = context.format({"text", "json"});
     if (!format) {
         return context.fail(format.error());
     }
-    if (const std::string sentence = groupsMisuse(options); !sentence.empty()) {
-        return context.fail(kUsageError, sentence);
+    for (const std::string& sentence : {foreignOption(command, options.action), groupsMisuse(options)}) {
+        if (!sentence.empty()) {
+            return context.fail(kUsageError, sentence);
+        }
     }
     const bool isJson = *format == "json";
     std::optional<std::chrono::milliseconds> observation;
@@ -347,23 +295,25 @@ void addGroupsCommand(CLI::App& app, CommandContext& context, CommandAction& act
     auto options = std::make_shared<GroupsOptions>();
     CLI::App* command =
         app.add_subcommand("groups", "List, describe, watch or simulate groups, or reset their offsets");
-    command->footer(kGroupsFooter);
-    command->add_option("ACTION", options->action, "list, describe, watch, reset or simulate")
-        ->required()
-        ->check(CLI::IsMember({"list", "describe", "watch", "reset", "simulate"}));
+    command->footer(std::string(groupsFooter()));
+    std::vector<std::string> actions;
+    for (const ActionEntry& each : groupsActions()) {
+        actions.emplace_back(each.name);
+    }
+    command->add_option("ACTION", options->action, "What to do")->required()->check(CLI::IsMember(actions));
     command->add_option("GROUP", options->groups, "Groups to describe, or to watch (default: all)");
     command->add_flag("--all", options->all, "Describe every group");
     command->add_flag("--lag", options->lag, "List each group's total lag too");
     command
         ->add_option("--source", options->source,
-                     "Event sources: describe, offsets or describe,offsets (default: both)")
+                     "Event sources, separated by commas: describe, offsets, and in files exchange (default: all)")
         ->type_name("SOURCE");
     command->add_option("--for", options->duration, "Watch, or observe the lag, for this long: 500ms, 30s, 2m")
         ->type_name("TIME");
     command->add_option("--since", options->since, "Start with the records from this long ago (max 24h)")
         ->type_name("TIME");
     command
-        ->add_option("--pace", options->pace,
+        ->add_option("--interval,--pace", options->pace,
                      "Poll interval for stable groups (default 750ms; 2s when watching all groups)")
         ->type_name("TIME");
     command->add_flag("--report", options->report, "Print a report for each group when the watch ends");
@@ -376,22 +326,12 @@ void addGroupsCommand(CLI::App& app, CommandContext& context, CommandAction& act
         ->add_option("--log-zone", options->logZone,
                      "Zone of log times that have none: +01:00, Europe/Berlin, local (default UTC)")
         ->type_name("ZONE");
-    command->add_option("--topic", options->reset.topics, "Reset this topic or partition only (repeatable)")
-        ->type_name("TOPIC[:PARTITION]")
-        ->allow_extra_args(false);
-    command->add_option("--to", options->reset.to, "Reset to earliest, latest, OFFSET, @TIME, +N or -N")
-        ->type_name("POSITION");
-    command->add_option("--as-of", options->reset.asOf, "Reset to the offsets that were committed then")
-        ->type_name("@TIME");
-    command->add_option("--from-group", options->reset.fromGroup, "Reset to the offsets of this group")
-        ->type_name("GROUP");
-    command
-        ->add_option("--from-file", options->reset.fromFile,
-                     "Reset to the offsets in a JSON plan or a CSV file; - is stdin")
-        ->type_name("FILE");
+    options->reset.addOptions(*command);
     options->simulation.addOptions(*command);
-    command->callback(
-        [&context, &action, options] { action = [&context, options] { return runGroups(context, *options); }; });
+    suggestWords(command->get_option("--source"), {"describe", "offsets", "exchange"});
+    command->callback([&context, &action, options, command] {
+        action = [&context, options, command] { return runGroups(context, *command, *options); };
+    });
 }
 
 }  // namespace brokerscope

@@ -215,7 +215,7 @@ std::string membersText(const SurveyedGroup& group) {
     return table.text();
 }
 
-std::string offsetsText(const GroupOffsets& offsets, const LagStatus* status, GroupType type) {
+std::string offsetsText(const GroupOffsets& offsets, const LagStatus* status, GroupType type, bool hasColours) {
     const bool isShare = type == GroupType::Share;
     const std::string what = isShare ? "start offsets" : "committed offsets";
     if (!offsets.problem.empty()) {
@@ -242,17 +242,17 @@ std::string offsetsText(const GroupOffsets& offsets, const LagStatus* status, Gr
         notes.push_back(partition.endProblem.empty() ? escapedName(partition.metadata)
                                                      : "(no log end offset: " + partition.endProblem + ')');
     }
-    return lagTable(rows, status, isShare, notes) + heldBack;
+    return lagTable(rows, status, isShare, notes, hasColours) + heldBack;
 }
 
 }  // namespace
 
-std::string groupListText(const GroupSurveyResult& survey, const OffsetsByGroup* lag) {
+std::string groupListText(const GroupSurveyResult& survey, const OffsetsByGroup* lag, bool hasColours) {
     const bool hasAny = std::ranges::any_of(survey.groups, &SurveyedGroup::isThere);
     if (!hasAny) {
         return survey.unanswered.empty() ? "no groups\n" : "";
     }
-    std::vector<std::string> head{"GROUP", "TYPE", "STATE", "PROTOCOL", "ASSIGNOR", "MEMBERS", "COORDINATOR"};
+    std::vector<std::string> head{"GROUP", "TYPE", "STATE", "PROTOCOL-TYPE", "ASSIGNOR", "MEMBERS", "COORDINATOR"};
     if (lag != nullptr) {
         head.insert(head.end(), {"LAG", "VERDICT", "AGE"});
     }
@@ -265,13 +265,18 @@ std::string groupListText(const GroupSurveyResult& survey, const OffsetsByGroup*
                                        orDash(group.status.state),    orDash(group.status.protocolType),
                                        orDash(group.status.assignor), numberText(memberCount(group)),
                                        numberText(group.coordinator)};
+        LagState verdict = LagState::Unknown;
+        const std::size_t verdictColumn = cells.size() + 1;
         if (lag != nullptr) {
             const auto& [offsets, status, timeline, settings] = lagOfGroup(*lag, group);
-            cells.insert(cells.end(), {numberText(offsets.totalLag()),
-                                       std::string(lagCondition(status ? status->worst : LagState::Unknown)),
+            verdict = status ? status->worst : verdict;
+            cells.insert(cells.end(), {numberText(offsets.totalLag()), std::string(lagCondition(verdict)),
                                        durationCell(status ? status->ageMs : -1)});
         }
         table.add(std::move(cells));
+        if (hasColours) {
+            table.colourLastRow(verdictColumn, severityOfLag(verdict));
+        }
     }
     return table.text();
 }
@@ -315,8 +320,9 @@ std::string groupText(const DescribedForPrint& described) {
     if (const auto migration = migrationOf(described)) {
         text += escapedName(migration->text()) + '\n';
     }
-    return described.offsets != nullptr ? text + '\n' + offsetsText(*described.offsets, described.status, group.type)
-                                        : text;
+    return described.offsets != nullptr
+               ? text + '\n' + offsetsText(*described.offsets, described.status, group.type, described.hasColours)
+               : text;
 }
 
 std::string groupJson(const DescribedForPrint& described) {

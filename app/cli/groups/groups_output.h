@@ -14,7 +14,8 @@ using OffsetsByGroup = std::map<std::string, SurveyedLag>;
 // texts; in JSON what is not known is null.
 
 // One line a group under a head; none: a sentence. With `lag`, both forms add each group's total, age and verdict.
-std::string groupListText(const GroupSurveyResult& survey, const OffsetsByGroup* lag = nullptr);
+std::string groupListText(const GroupSurveyResult& survey, const OffsetsByGroup* lag = nullptr,
+                          bool hasColours = false);
 // An array of {"group","type","state","protocol","assignor","members","coordinator"}, and "error" where a group could
 // not be described.
 std::string groupListJson(const GroupSurveyResult& survey, const OffsetsByGroup* lag = nullptr);
@@ -29,6 +30,7 @@ struct DescribedForPrint {
     const LagStatus* status = nullptr;  // of `offsets`
     const TimelineSnapshot* timeline = nullptr;
     const GroupSettings* settings = nullptr;
+    bool hasColours = false;
 };
 std::string groupText(const DescribedForPrint& described);
 std::string groupJson(const DescribedForPrint& described);

@@ -10,6 +10,8 @@
 namespace brokerscope {
 namespace {
 
+constexpr std::size_t kVerdictColumn = 5;
+
 std::optional<std::int64_t> unlessNegative(std::int64_t number) {
     return number >= 0 ? std::optional(number) : std::nullopt;
 }
@@ -50,12 +52,19 @@ std::string reasonLines(const std::vector<PartitionLag>& partitions, const LagSt
 
 }  // namespace
 
+Severity severityOfLag(LagState state) {
+    if (isLagUrgent(state)) {
+        return Severity::Error;
+    }
+    return isLagProblem(state) || state == LagState::Inactive ? Severity::Warning : Severity::Note;
+}
+
 std::string durationCell(std::int64_t ms) {
     return ms >= 0 ? millisecondsText(ms) : "-";
 }
 
 std::string lagTable(const std::vector<PartitionLag>& partitions, const LagStatus* status, bool isShare,
-                     const std::vector<std::string>& notes) {
+                     const std::vector<std::string>& notes, bool hasColours) {
     std::vector<std::string> head{"TOPIC", "PARTITION", isShare ? "START" : "COMMITTED", "LOG-END", "LAG"};
     if (status != nullptr) {
         head.insert(head.end(), {"VERDICT", "AGE", "WRITTEN", "READ", "CATCH-UP", "OWNER"});
@@ -75,6 +84,9 @@ std::string lagTable(const std::vector<PartitionLag>& partitions, const LagStatu
         }
         cells.push_back(notes.empty() ? "" : notes[at]);
         table.add(std::move(cells));
+        if (status != nullptr && hasColours) {
+            table.colourLastRow(kVerdictColumn, severityOfLag(status->partitions[at].state));
+        }
     }
     return table.text() + (status != nullptr ? reasonLines(partitions, *status) : "");
 }

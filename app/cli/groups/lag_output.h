@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/diagnostic.h"
 #include "core/groups/detail/lag_status.h"
 #include "core/text/json_object.h"
 
@@ -9,7 +10,8 @@ namespace brokerscope {
 
 // `notes` has a last cell for each partition, or is empty. Below the table stand the reasons of the verdicts.
 std::string lagTable(const std::vector<PartitionLag>& partitions, const LagStatus* status, bool isShare,
-                     const std::vector<std::string>& notes = {});
+                     const std::vector<std::string>& notes = {}, bool hasColours = false);
+Severity severityOfLag(LagState state);
 void addVerdictJson(JsonObject& object, const PartitionVerdict& verdict);
 // {"time","lag","ageMs","verdict","partitions":[…]}, or with "problem" in place of the last three.
 std::string lagJson(const GroupLag& lag);

@@ -52,7 +52,7 @@ std::string sightOf(const TimelineSnapshot& timeline, bool isEnough) {
     return text + (more > 0 ? fmt::format(" and {} more", more) : "");
 }
 
-std::string lagReport(const GroupLag& lag, GroupType type) {
+std::string lagReport(const GroupLag& lag, GroupType type, bool hasColours) {
     if (lag.partitions == nullptr) {
         return "\nLag unknown: " + escapedName(lag.problem) + '\n';
     }
@@ -60,7 +60,7 @@ std::string lagReport(const GroupLag& lag, GroupType type) {
         return {};
     }
     return "\nLag at " + eventTime(lag.timeMs) + ", judged by the commits of this watch (--since adds earlier ones)\n" +
-           lagTable(*lag.partitions, lag.status.get(), type == GroupType::Share);
+           lagTable(*lag.partitions, lag.status.get(), type == GroupType::Share, {}, hasColours);
 }
 
 }  // namespace
@@ -168,8 +168,10 @@ void WatchedGroups::printReports() const {
             out += '\n';
         } else {
             out += '\n' + timelineReportWithLag(*timeline, latest) +
-                   (lag != m_lags.end() ? lagReport(lag->second, timeline->type) : "");
-            out += migration && !timeline->lanes.members.empty() ? '\n' + escapedName(migration->text()) + '\n' : "";
+                   (lag != m_lags.end() ? lagReport(lag->second, timeline->type, m_context.colours()) : "");
+            out += migration && migration->isPossible().has_value() && !timeline->lanes.members.empty()
+                       ? '\n' + escapedName(migration->text()) + '\n'
+                       : "";
         }
     }
     m_context.streams.out << out << std::flush;

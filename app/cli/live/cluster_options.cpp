@@ -9,12 +9,20 @@
 
 #include <array>
 #include <charconv>
+#include <fmt/format.h>
 #include <istream>
 #include <ostream>
 
 namespace brokerscope {
 
 namespace {
+
+constexpr const char* kBootstrapVariable = "BROKERSCOPE_BOOTSTRAP";
+
+// Empty: another source has given an address, or the variable is not set.
+std::string bootstrapOfEnvironment(const CommandContext& context) {
+    return context.connection.bootstrap.empty() ? qEnvironmentVariable(kBootstrapVariable).trimmed().toStdString() : "";
+}
 
 // The settings of -X, which are also answers to the questions about a --config file.
 Result<ClientConfig> givenProperties(const ConnectionOptions& options, detail::ConfigAnswers& answers) {
@@ -111,6 +119,7 @@ Result<void> applyProfile(CommandContext& context) {
             options.clientId = context.clientConfig->text("client.id");
         }
     }
+    context.hidePasswordOf(bootstrapOfEnvironment(context));
     options.readOnly = options.readOnly || profile->readOnly;
     options.noRecords = options.noRecords || profile->noRecords;
     // Of mappings the last one counts, of definitions the first.
@@ -160,15 +169,14 @@ Result<std::chrono::milliseconds> parseDuration(std::string_view option, std::st
 
 namespace {
 
-Result<ClusterSettings> readSettings(const CommandContext& context) {
+Result<ClusterSettings> readSettings(const CommandContext& context, const std::string& address) {
     const ConnectionOptions& options = context.connection;
     ClusterSettings settings;
-    if (!options.bootstrap.empty()) {
-        auto bootstrap = parseBootstrapServers(options.bootstrap);
+    if (!address.empty()) {
+        auto bootstrap = parseBootstrapServers(address);
         if (!bootstrap) {
-            return failure(
-                MessageId::InvalidValue,
-                {"--bootstrap", options.bootstrap.substr(0, options.bootstrap.find('=')), "HOST:PORT[,HOST:PORT]"});
+            return failure(MessageId::InvalidValue, {options.bootstrap.empty() ? kBootstrapVariable : "--bootstrap",
+                                                     address.substr(0, address.find('=')), "HOST:PORT[,HOST:PORT]"});
         }
         settings.bootstrap = std::move(*bootstrap);
     }
@@ -201,21 +209,22 @@ Result<ClusterSettings> readSettings(const CommandContext& context) {
 }  // namespace
 
 Result<void> checkConnectionOptions(const CommandContext& context) {
-    const auto settings = readSettings(context);
+    const auto settings = readSettings(context, context.connection.bootstrap);
     return settings ? Result<void>() : tl::unexpected<Error>(settings.error());
 }
 
 Result<ClusterSettings> clusterSettings(const CommandContext& context) {
-    const auto security = context.clientConfig.and_then([&context](const ClientConfig& config) {
-        return connectionSecurity(config, context.connection.bootstrap, context.connection.keyLog);
-    });
+    const std::string address = context.connection.bootstrap + bootstrapOfEnvironment(context);
+    const auto security = context.clientConfig.and_then(
+        [&](const ClientConfig& config) { return connectionSecurity(config, address, context.connection.keyLog); });
     if (!security) {
         return tl::unexpected(security.error());
     }
-    if (context.connection.bootstrap.empty()) {
-        return failure(MessageId::Other, {"no broker specified; use --bootstrap HOST:PORT"});
+    if (address.empty()) {
+        return failure(MessageId::Other,
+                       {"no broker specified; use --bootstrap HOST:PORT, or set BROKERSCOPE_BOOTSTRAP"});
     }
-    auto settings = readSettings(context);
+    auto settings = readSettings(context, address);
     if (settings) {
         settings->security = *security;
         settings->limits = context.limits;
@@ -230,11 +239,16 @@ bool mayChangeCluster(const CommandContext& context, const std::string& sentence
     if (context.connection.yes) {
         return true;
     }
+    const auto address = parseBootstrapServers(bootstrapOfEnvironment(context));
+    const std::string where =
+        address && !address->empty()
+            ? fmt::format(" The cluster is {}, from {}.", address->front().toString(), kBootstrapVariable)
+            : "";
     if (!context.streams.inIsTerminal) {
-        context.fail(kUsageError, sentence + "; pass --yes to send it");
+        context.fail(kUsageError, fmt::format("{}.{} Nothing was sent. Pass --yes to send it.", sentence, where));
         return false;
     }
-    context.streams.err << sentence << ". Send it? [y/N] " << std::flush;
+    context.streams.err << sentence << '.' << where << " Send it? [y/N] " << std::flush;
     std::string answer;
     std::getline(context.streams.in, answer);
     const bool isAllowed = answer == "y" || answer == "Y" || answer == "yes";

@@ -5,6 +5,7 @@
 #include "app/cli/live/qt_application.h"
 #include "app/cli/output/exchange_output.h"
 #include "app/cli/support/counted.h"
+#include "app/cli/support/waiting_line.h"
 #include "core/base/control_characters.h"
 #include "core/base/hex.h"
 #include "core/exchange/exchange.h"
@@ -156,7 +157,8 @@ int LiveCluster::connect(const CommandContext& context) {
         m_workbench->useCluster(std::move(*settings));
         return kDone;
     }
-    const Result<ClusterView> view = awaitResult(m_workbench->connectToCluster(std::move(*settings)));
+    const Result<ClusterView> view = whileShowing(
+        context, "connecting", [&] { return awaitResult(m_workbench->connectToCluster(std::move(*settings))); });
     if (view) {
         m_view = *view;
         tellFallbacks(context);
@@ -318,7 +320,8 @@ int LiveCluster::readVersions(const CommandContext& context,
         versions.push_back(m_view.versions);
         return kDone;
     }
-    const auto answered = awaitResult(m_workbench->brokerVersions());
+    const auto answered =
+        whileShowing(context, "waiting for the brokers", [&] { return awaitResult(m_workbench->brokerVersions()); });
     if (!answered) {
         return fail(context, answered.error());
     }

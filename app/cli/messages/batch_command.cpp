@@ -21,7 +21,7 @@ Examples:
   bscope batch < lines.jsonl > results.jsonl)";
 
 int runBatch(const CommandContext& context) {
-    if (const auto format = context.format({"json"}); !format) {
+    if (const auto format = context.format(kBatchFormats); !format) {
         return context.fail(format.error());
     }
     std::ostream& out = context.streams.out;

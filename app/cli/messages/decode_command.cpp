@@ -248,7 +248,7 @@ int runNamedDecode(const CommandContext& context, const DecodeOptions& options, 
 }
 
 int runDecode(const CommandContext& context, const DecodeOptions& options) {
-    const auto format = context.format({"text", "annotated", "json", "kafka-json"});
+    const auto format = context.format(kDecodeFormats);
     if (!format) {
         return context.fail(format.error());
     }

@@ -4,6 +4,8 @@
 
 namespace brokerscope {
 
+inline const std::initializer_list<std::string_view> kDecodeFormats{"text", "annotated", "json", "kafka-json"};
+
 // `decode`: bytes to a tree.
 void addDecodeCommand(CLI::App& app, CommandContext& context, CommandAction& action);
 

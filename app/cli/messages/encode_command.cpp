@@ -69,7 +69,7 @@ void print(const CommandContext& context, const EncodedMessage& encoded, const s
 }
 
 int runEncode(const CommandContext& context, const EncodeOptions& options) {
-    const auto format = context.format({"hex", "annotated", "raw", "json"});
+    const auto format = context.format(kEncodeFormats);
     if (!format) {
         return context.fail(format.error());
     }

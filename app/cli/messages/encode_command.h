@@ -4,6 +4,8 @@
 
 namespace brokerscope {
 
+inline const std::initializer_list<std::string_view> kEncodeFormats{"hex", "annotated", "raw", "json"};
+
 // `encode`: JSON to bytes.
 void addEncodeCommand(CLI::App& app, CommandContext& context, CommandAction& action);
 

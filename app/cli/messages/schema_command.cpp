@@ -111,7 +111,7 @@ int runSchema(const CommandContext& context, const SchemaOptions& options) {
     if (!options.diff.empty()) {
         return runDiff(context, options);
     }
-    const auto format = context.format({"text", "json", "bnf"});
+    const auto format = context.format(kSchemaFormats);
     if (!format) {
         return context.fail(format.error());
     }

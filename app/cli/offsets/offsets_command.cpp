@@ -7,6 +7,7 @@
 #include "app/cli/offsets/offsets_state.h"
 #include "app/cli/support/count_option.h"
 #include "app/cli/support/input_files.h"
+#include "app/cli/support/option_words.h"
 #include "app/cli/topics/fetch_from.h"
 #include "core/base/ascii.h"
 #include "core/base/nearest_name.h"
@@ -326,24 +327,29 @@ void addOffsetsCommand(CLI::App& app, CommandContext& context, CommandAction& ac
                      "Decode as this internal topic: auto, offsets, transactions, share ...")
         ->type_name("TOPIC")
         ->capture_default_str();
-    command->add_option("--from", options->from, "Start position: beginning, end, OFFSET or @TIMESTAMP")
+    command
+        ->add_option("--from", options->from,
+                     "Start position: earliest (beginning), latest (end), OFFSET or @TIMESTAMP")
         ->type_name("WHERE")
         ->capture_default_str();
-    command->add_option("--max", options->most, "Max number of records to print")->check(checkCount)->type_name("N");
+    command->add_option("-n,--max", options->most, "Max number of records to print")->check(checkCount)->type_name("N");
     command->add_flag("--oneline", options->oneline,
                       "Print one line per record: position, time, group and what happened");
     command->add_flag("--state", options->state, "Print the state rebuilt from the records instead of the records");
     command->add_option("--at", options->at, "Print the state after this record, or at this time")
         ->type_name("PARTITION:OFFSET|@TIME");
     command->add_flag("--diff-broker", options->diffBroker, "Compare the rebuilt state with what the brokers report");
-    command->add_flag("--answers", options->answers,
+    command->add_flag("--diagnostics,--answers", options->answers,
                       "Print diagnostics: open transactions, groups without members ...");
     command
         ->add_option("--history", options->history, "Print the change history of a group, transactional ID, topic ...")
         ->type_name("OBJECT");
-    command->add_option("--fact", options->facts, "With --history: only this field, as named by --state (repeatable)")
+    command
+        ->add_option("--field,--fact", options->facts,
+                     "With --history: only this field, as named by --state (repeatable)")
         ->type_name("NAME");
-    command->add_flag("--follow", options->follow, "Keep printing new records until Ctrl+C");
+    command->add_flag("-f,--follow", options->follow, "Keep printing new records until Ctrl+C");
+    suggestWords(command->get_option("--from"), {"earliest", "latest"});
     command->callback([&context, &action, options, command] {
         options->isTopicGiven = command->count("--topic") > 0;
         action = [&context, options] { return run(context, *options); };

@@ -1,11 +1,41 @@
 #include "app/cli/output/plain_record_output.h"
 
 #include "app/cli/support/payload_session.h"
+#include "core/base/control_characters.h"
+#include "core/base/text_scan.h"
+#include "core/base/utc_time.h"
 #include "core/text/diagnostic_json.h"
 
 #include <fmt/format.h>
 
 namespace brokerscope {
+namespace {
+
+// Nothing: they are no text, or too long to be read on a screen.
+std::optional<std::string> terminalText(const NullableBytes& bytes) {
+    constexpr std::size_t kMaxBytes = 65'536;
+    if (bytes.isMissing || bytes.pieces != nullptr || bytes.bytes.size() > kMaxBytes || !isPlainText(bytes.bytes)) {
+        return std::nullopt;
+    }
+    const std::string text = escapedControls(asText(bytes.bytes), LineBreaks::Escaped);
+    if (bytes.isNull) {
+        return "null";
+    }
+    return text.starts_with('{') || text.starts_with('[') ? text : '"' + text + '"';
+}
+
+void appendTerminalLine(std::string& out, const RecordView& record) {
+    const auto key = terminalText(record.key);
+    const auto value = terminalText(record.value);
+    const std::size_t begin = out.size();
+    appendRecordLine(out, record, key && value ? fmt::format("key {} value {}", *key, *value) : "");
+    const std::string time = utcTime(record.timestamp);
+    if (record.timestamp >= 0 && !time.empty() && !record.isOffsetMissing && !record.isTimestampMissing) {
+        out.replace(out.find(' ', begin) + 1, std::to_string(record.timestamp).size(), time);
+    }
+}
+
+}  // namespace
 
 PlainRecordOutput::PlainRecordOutput(const CommandContext& context, const TopicRowContext& topic, const Filter& filter)
     : m_context(context), m_topic(topic.topic), m_payloads({topic.payloads, topic.topic, topic.limits}) {
@@ -72,7 +102,13 @@ bool PlainRecordOutput::appendMembers(std::string& out, const RecordView& record
 
 bool PlainRecordOutput::appendLines(std::string& out, const RecordView& record, std::size_t indent,
                                     const TakeText& take) {
-    isMasked(record) ? appendRecordLine(out, withMaskedValue(record)) : appendRecordLine(out, record, {}, take);
+    if (isMasked(record)) {
+        appendRecordLine(out, withMaskedValue(record));
+    } else if (m_context.streams.outIsTerminal && record.key.pieces == nullptr && record.value.pieces == nullptr) {
+        appendTerminalLine(out, record);
+    } else {
+        appendRecordLine(out, record, {}, take);
+    }
     out += '\n';
     if (isMasked(record) || !m_payloads.decode(record)) {
         return true;

@@ -15,7 +15,7 @@ void addSegmentOptions(CLI::App& command, SegmentOptions& options) {
     command.add_flag("--batches-only", options.batchesOnly, "Print batch headers and checksums, without records");
     command.add_option("--from", options.from, "First offset to print")->type_name("OFFSET");
     command.add_option("--to", options.to, "Last offset to print")->type_name("OFFSET");
-    command.add_option("--max", options.most, "Max number of records to print, or of batches with --batches-only")
+    command.add_option("-n,--max", options.most, "Max number of records to print, or of batches with --batches-only")
         ->check(checkCount)
         ->type_name("N");
     addDecodeOption(command, options.decode);

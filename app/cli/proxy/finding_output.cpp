@@ -1,5 +1,6 @@
 #include "app/cli/proxy/finding_output.h"
 
+#include "app/cli/support/status_colour.h"
 #include "core/base/control_characters.h"
 #include "core/text/detail/finding_text.h"
 #include "core/text/group_event_text.h"
@@ -13,11 +14,13 @@ namespace {
 void printFindingText(const CommandContext& context, const Finding& finding) {
     const std::string time = findingTimeText(finding);
     const auto safe = [](const std::string& text) { return escapedControls(text, LineBreaks::Escaped); };
-    context.line(fmt::format("{} {}: {}\n  {}{}.\n  {}{}{}\n  Evidence: {}", severityName(finding.severity),
-                             safe(finding.code), safe(subjectText(finding)), safe(finding.message),
-                             finding.certainty == Certainty::Inferred ? " (inferred)" : "", safe(finding.advice),
-                             finding.next.empty() ? "" : "\n  Next: " + safe(finding.next),
-                             time.empty() ? "" : "\n  Time: " + time, findingEvidenceText(finding)));
+    const std::string head = fmt::format("{} {}", severityName(finding.severity), safe(finding.code));
+    context.line(fmt::format("{}: {}\n  {}{}.\n  {}{}{}\n  Evidence: {}",
+                             context.colours() ? inColourOf(finding.severity, head) : head, safe(subjectText(finding)),
+                             safe(finding.message), finding.certainty == Certainty::Inferred ? " (inferred)" : "",
+                             safe(finding.advice), finding.next.empty() ? "" : "\n  Next: " + safe(finding.next),
+                             time.empty() ? "" : "\n  Time: " + time,
+                             escapedControls(findingEvidenceText(finding), LineBreaks::Kept)));
 }
 
 }  // namespace

@@ -12,6 +12,7 @@
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/interruption.h"
 #include "app/cli/support/reading_progress.h"
+#include "app/cli/support/waiting_line.h"
 #include "core/base/output_file.h"
 #include "core/findings/detail/known_errors.h"
 #include "core/investigation/detail/investigation.h"
@@ -209,12 +210,16 @@ int findInCluster(const CommandContext& context, const FindingsOptions& options,
     const Interruption interruption;
     CancelToken done;
     std::optional<ReadingProgress> progress(std::in_place, context, "__consumer_offsets");
+    std::optional<WaitingLine> waiting;
     const auto stopWhenCurrent = [&](const SharedSnapshot& snapshot) {
         if (const PastRecordsStatus& history = snapshot->cluster.history; history.isLoading && progress) {
             progress->setTotals(snapshot->cluster.records, history.readBytes, history.readBytes + history.missingBytes);
         }
         if (snapshot->cluster.isCurrent) {
-            progress.reset();
+            if (progress) {
+                progress.reset();
+                waiting.emplace(context, "observing the lag");
+            }
             watched->readAllLag(survey);
         }
         if (snapshot->cluster.hasAllLag || !snapshot->cluster.failure.empty() || interruption.isAsked()) {
@@ -225,6 +230,7 @@ int findInCluster(const CommandContext& context, const FindingsOptions& options,
                                 {.options = investigationOptions(context, options.groups), .publish = stopWhenCurrent});
     investigation.run(done);
     progress.reset();
+    waiting.reset();
     const InvestigationSnapshot& snapshot = *investigation.finish();
     const std::string missing = snapshot.cluster.isCatchingUp ? "interrupted" : snapshot.cluster.missingPast;
     int status = kDone;

@@ -8,6 +8,7 @@
 #include "app/cli/requests/junit_file.h"
 #include "app/cli/requests/scenario_check.h"
 #include "app/cli/support/message_choice.h"
+#include "app/cli/support/option_words.h"
 #include "core/text/diagnostic_json.h"
 #include "core/workbench/minimal_requests.h"
 #include "core/workbench/mutation.h"
@@ -213,6 +214,7 @@ void addCheckCommand(CLI::App& app, CommandContext& context, CommandAction& acti
                      "Print parts of the deciding exchange: request,response,hex,timing")
         ->type_name("PARTS")
         ->needs(scenarios);
+    suggestWords(command->get_option("--show"), {"request", "response", "hex", "timing"});
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runCheck(context, *options); }; });
 }

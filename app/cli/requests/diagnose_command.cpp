@@ -2,6 +2,8 @@
 
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/qt_application.h"
+#include "app/cli/support/status_colour.h"
+#include "app/cli/support/waiting_line.h"
 #include "core/base/control_characters.h"
 #include "core/workbench/connecting/connection_diagnosis.h"
 
@@ -56,11 +58,13 @@ std::string diagnosisJson(const ConnectionDiagnosis& diagnosis) {
 }
 
 void printDiagnosis(const CommandContext& context, const ConnectionDiagnosis& diagnosis) {
-    const auto print = [&context](const std::string& line) {
-        context.line(escapedControls(line, LineBreaks::Escaped));
+    const auto print = [&context](const std::string& line, Severity severity = Severity::Note) {
+        context.line(
+            inColourOf(context.colours() ? severity : Severity::Note, escapedControls(line, LineBreaks::Escaped)));
     };
     for (const DiagnosisStep& step : diagnosis.steps) {
-        print(fmt::format("{:<4} {:<11} {:7.1f} ms", step.ok ? "ok" : "FAIL", stepName(step.step), step.milliseconds));
+        print(fmt::format("{:<4} {:<11} {:7.1f} ms", step.ok ? "ok" : "FAIL", stepName(step.step), step.milliseconds),
+              step.ok ? Severity::Note : Severity::Error);
         for (const auto& [name, value] : step.details) {
             std::string label = name;
             for (const std::string& line : stepValueLines(value)) {
@@ -70,12 +74,12 @@ void printDiagnosis(const CommandContext& context, const ConnectionDiagnosis& di
     }
     for (const FailureCause& warning : diagnosis.warnings) {
         print("");
-        print("warning: " + warning.code + ": " + warning.message);
+        print("warning: " + warning.code + ": " + warning.message, Severity::Warning);
         print("Next: " + warning.nextStep);
     }
     if (diagnosis.cause) {
         print("");
-        print(diagnosis.cause->code + ": " + diagnosis.cause->message);
+        print(diagnosis.cause->code + ": " + diagnosis.cause->message, Severity::Error);
         print("Next: " + diagnosis.cause->nextStep);
     }
 }
@@ -86,7 +90,8 @@ int runDiagnose(const CommandContext& context) {
         return context.fail(format.error());
     }
     const auto application = qtApplicationUnlessPresent();
-    const ConnectionDiagnosis diagnosis = diagnoseConnection(clusterSettings(context));
+    const ConnectionDiagnosis diagnosis =
+        whileShowing(context, "connecting", [&] { return diagnoseConnection(clusterSettings(context)); });
     if (*format == "json") {
         context.line(diagnosisJson(diagnosis));
     } else {

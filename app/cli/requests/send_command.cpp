@@ -16,6 +16,8 @@
 #include "core/workbench/raw_request.h"
 
 #include "app/cli/requests/scram_password.h"
+#include "app/cli/support/option_words.h"
+#include "app/cli/support/waiting_line.h"
 #include "core/codec/encoder.h"
 #include "core/text/detail/message_table.h"
 #include "core/workbench/detail/await_result.h"
@@ -144,8 +146,7 @@ Result<SendPlan> readPlan(const CommandContext& context, const SendOptions& opti
     }
     const ApiInfo* api = context.registry().api(plan.apiKey);
     plan.apiName = api != nullptr ? api->name : "API " + std::to_string(plan.apiKey);
-    const auto format =
-        options.isDryRun ? context.format({"text", "json"}) : context.format({"text", "json", "table", "csv"});
+    const auto format = options.isDryRun ? context.format({"text", "json"}) : context.format(kSendFormats);
     if (!format) {
         return tl::unexpected<Error>(format.error());
     }
@@ -266,6 +267,7 @@ private:
             requests.push_back(makeRequest(m_plan, version, frame, m_mayMakeTopics));
         }
         auto sending = m_cluster.workbench().sendPipelined(std::move(requests));
+        const WaitingLine waiting(m_context, "waiting for the response");
         std::ignore = awaitResult(sending);
         return sending.results();
     }
@@ -453,7 +455,7 @@ void addSendCommand(CLI::App& app, CommandContext& context, CommandAction& actio
             "Send these bytes unchanged, including the size prefix; may be several frames")
         ->type_name("HEX");
     command
-        ->add_option("--pieces", options->pieces,
+        ->add_option("--chunks,--pieces", options->pieces,
                      "Write in chunks of this many bytes, on a dedicated connection: 8, or '8 every 10ms'")
         ->type_name("SIZE");
     command
@@ -475,6 +477,9 @@ void addSendCommand(CLI::App& app, CommandContext& context, CommandAction& actio
             "--scram-password-file", options->passwordFile,
             "For AlterUserScramCredentials: derive salt and saltedPassword from this file, or - for standard input")
         ->type_name("FILE");
+    suggestWords(command->get_option("--target"), {"auto", "any", "controller"});
+    suggestWords(command->get_option("--show"), {"request", "response", "hex", "timing"});
+    suggestWords(command->get_option("--version"), {"all"});
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runSend(context, *options); }; });
 }

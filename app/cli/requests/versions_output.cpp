@@ -152,7 +152,10 @@ void printMatrix(const CommandContext& context, const Brokers& brokers, const ch
             row.resize(std::max(row.size(), 40 + column * 25), ' ');
             const std::string range = api.advertised.isEmpty() ? "-" : api.advertised.toString();
             const std::string state = api.state == ApiState::Usable ? "" : ' ' + apiStateText(api);
-            row += fmt::format(" {:<24}", range + state);
+            row += fmt::format(" {:<24}",
+                               api.state == ApiState::RefusedBelow
+                                   ? fmt::format("{}-{} (advertises {})", api.servedFrom, api.advertised.max, range)
+                                   : range + state);
         }
     }
     context.line(head);

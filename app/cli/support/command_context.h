@@ -24,6 +24,8 @@ namespace brokerscope {
 
 class PayloadSession;
 
+inline const std::initializer_list<std::string_view> kUsualFormats{"text", "json"};
+
 // What a command gets: its streams, the options that all commands share, and the definitions. One a run.
 class CommandContext {
 public:

@@ -41,8 +41,11 @@ std::string TextColumns::text() const {
     for (const auto& row : m_rows) {
         std::string line;
         for (std::size_t at = 0; at < columns; ++at) {
-            const std::string& cell = cellOf(row, at);
+            std::string cell = cellOf(row, at);
             const std::string space(widths[at] - terminalWidth(cell), ' ');
+            if (const auto colour = m_colours.find({&row - m_rows.data(), at}); colour != m_colours.end()) {
+                cell = inColourOf(colour->second, cell);
+            }
             line += (at == 0 ? "" : std::string(kBetween, ' ')) + (isRight[at] ? space + cell : cell + space);
         }
         line.erase(line.find_last_not_of(' ') + 1);

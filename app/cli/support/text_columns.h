@@ -1,6 +1,9 @@
 #pragma once
 
+#include "app/cli/support/status_colour.h"
+
 #include <cstddef>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -14,11 +17,13 @@ public:
 
     // Cells that are missing are empty; further ones than the first row has are left out.
     void add(std::vector<std::string> cells) { m_rows.push_back(std::move(cells)); }
+    void colourLastRow(std::size_t column, Severity severity) { m_colours[{m_rows.size() - 1, column}] = severity; }
     // Each line ends with \n, and none with blanks.
     std::string text() const;
 
 private:
     std::vector<std::vector<std::string>> m_rows;
+    std::map<std::pair<std::size_t, std::size_t>, Severity> m_colours;  // by row and column
 };
 
 }  // namespace brokerscope

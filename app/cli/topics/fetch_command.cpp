@@ -1,6 +1,7 @@
 #include "app/cli/topics/fetch_command.h"
 
 #include "app/cli/support/count_option.h"
+#include "app/cli/support/option_words.h"
 #include "app/cli/support/payload_session.h"
 #include "app/cli/topics/fetch_from.h"
 #include "app/cli/topics/fetch_printer.h"
@@ -21,8 +22,9 @@ offset at startup. --from takes beginning, end, an offset, or @ and a time: epoc
 2026-11-30T12:00:00Z (UTC if it has no zone). Reading starts at the first record at or after that time.
 --from -N starts N offsets before the end of each partition; transaction markers and compacted records count.
 
-Text output has one record per line: PARTITION:OFFSET, timestamp in epoch milliseconds, key, value, headers. JSON has
-one object per record:
+Text output has one record per line: PARTITION:OFFSET, timestamp in epoch milliseconds, key, value, headers. On a terminal
+the time is ISO 8601, and JSON values are printed as they are. --json prints one object per record, with key and value in
+base64. --value-as json or text adds the readable value as valuePayload.decoded:
   {"topic":"orders","partition":0,"offset":7,"timestamp":...,"key":"<base64>","value":"<base64>","headers":[],"sequence":-1}
 Records are in order within a partition; partitions are interleaved. Records of internal topics are decoded as in dump
 (--decode). Control records (transaction markers) are never printed. __cluster_metadata is read from the quorum leader,
@@ -50,6 +52,7 @@ Examples:
   bscope --bootstrap 127.0.0.1:9092 fetch orders --filter value.status:FAILED --print '%o %{value.id}\n'
   bscope --bootstrap 127.0.0.1:9092 fetch orders --from -5 --print '%p:%o %k %s\n'
   bscope --bootstrap 127.0.0.1:9092 fetch orders --from @2026-11-30T12:00:00Z --format json
+  bscope --bootstrap 127.0.0.1:9092 fetch orders --json --value-as json | jq .valuePayload.decoded
   bscope --bootstrap 127.0.0.1:9092 fetch orders --from end --follow --isolation read_committed
   bscope --bootstrap 127.0.0.1:9092 fetch __consumer_offsets --decode offsets)";
 
@@ -172,24 +175,30 @@ int runFetch(const CommandContext& context, const FetchCommandOptions& options) 
 
 void addFetchCommand(CLI::App& app, CommandContext& context, CommandAction& action) {
     auto options = std::make_shared<FetchCommandOptions>();
-    CLI::App* command = app.add_subcommand("fetch", "Fetch the records of a topic from a broker");
+    CLI::App* command = app.add_subcommand("fetch", "Fetch the records of a topic from a broker; also called consume");
+    command->alias("consume");
     command->footer(kFetchFooter);
     command->add_option("TOPIC", options->topic, "Topic, or TOPIC:PARTITION for one partition")->required();
-    command->add_option("--from", options->from, "Start position: beginning, end, OFFSET, -N or @TIMESTAMP")
+    command
+        ->add_option("--from", options->from,
+                     "Start position: earliest (beginning), latest (end), OFFSET, -N or @TIMESTAMP")
         ->type_name("WHERE")
         ->capture_default_str();
-    command->add_option("--max", options->most, "Max number of records to print")->check(checkCount)->type_name("N");
+    command->add_option("-n,-c,--max", options->most, "Max number of records to print")
+        ->check(checkCount)
+        ->type_name("N");
     command->add_option("--print", options->print, "Print each record in this format, such as '%k %s\\n'")
         ->type_name("FORMAT");
-    command->add_flag("--follow", options->follow, "Keep printing new records until Ctrl+C");
+    command->add_flag("-f,--follow", options->follow, "Keep printing new records until Ctrl+C");
     command
         ->add_option("--isolation", options->isolation,
-                     "Isolation level (default: isolation.level, or read_uncommitted)")
+                     "read_committed or read_uncommitted (default: isolation.level, else read_uncommitted)")
         ->check(CLI::IsMember({"read_uncommitted", "read_committed"}))
         ->type_name("LEVEL");
     addDecodeOption(*command, options->decode);
     addRecordFilterOption(*command, options->filter);
     context.payloads->addOptions(*command);
+    suggestWords(command->get_option("--from"), {"earliest", "latest"});
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runFetch(context, *options); }; });
 }

@@ -67,8 +67,12 @@ void warnOfDoubtfulTime(const CommandContext& context, std::string_view option, 
 }
 
 Result<void> readFetchFrom(std::string_view text, FetchOptions& options) {
-    if (text == "beginning" || text == "end") {
-        options.from = text == "end" ? FetchFrom::End : FetchFrom::Beginning;
+    if (text == "earliest" || text == "beginning") {
+        options.from = FetchFrom::Beginning;
+        return {};
+    }
+    if (text == "latest" || text == "end") {
+        options.from = FetchFrom::End;
         return {};
     }
     const bool isTime = text.starts_with('@');
@@ -79,10 +83,9 @@ Result<void> readFetchFrom(std::string_view text, FetchOptions& options) {
         value = time && !time->isOfAnyDay ? std::optional(time->fromMs) : std::nullopt;
     }
     if (!value || *value < 0) {
-        return failure(
-            MessageId::InvalidValue,
-            {"--from", std::string(text),
-             "beginning, end, an offset, or @ followed by epoch milliseconds or a time such as 2026-11-30T12:00:00Z"});
+        return failure(MessageId::InvalidValue, {"--from", std::string(text),
+                                                 "earliest, latest, an offset, or @ followed by epoch milliseconds or "
+                                                 "a time such as 2026-11-30T12:00:00Z"});
     }
     options.from = isTime ? FetchFrom::Timestamp : FetchFrom::Offset;
     options.value = *value;

@@ -2,6 +2,7 @@
 
 #include "app/cli/support/freed_memory.h"
 #include "app/cli/support/interruption.h"
+#include "app/cli/topics/topic_lookup.h"
 #include "core/internal_topics/group_type.h"
 #include "core/schema/error_codes.h"
 #include "core/text/diagnostic_json.h"
@@ -71,9 +72,16 @@ int runFetch(const CommandContext& context, LiveCluster& cluster, const FetchOpt
     if (!isAnswer(*problem)) {
         return cluster.fail(context, problem->error);
     }
-    std::string message = options.topic + ": " + errorLine(problem->error);
-    if (options.topic == kOffsetsTopic && problem->errorCode == error_code::kUnknownTopicOrPartition) {
-        message += fmt::format(". If the cluster has groups, it hides {}, as some hosted services do", kOffsetsTopic);
+    const ClusterSnapshot* known = cluster.view().snapshot.get();
+    if (problem->errorCode != error_code::kUnknownTopicOrPartition ||
+        (known != nullptr && known->topic(options.topic) != nullptr)) {
+        return context.fail(kDataError, options.topic + ": " + errorLine(problem->error));
+    }
+    std::string message = missingTopicSentence(known, options.topic);
+    if (options.topic == kOffsetsTopic) {
+        message += fmt::format(
+            " If the cluster has groups, it hides {}, as some hosted services do. Use bscope groups describe.",
+            kOffsetsTopic);
     }
     return context.fail(kDataError, message);
 }

@@ -1,6 +1,7 @@
 #include "app/cli/topics/produce_command.h"
 
 #include "app/cli/live/cluster_options.h"
+#include "app/cli/support/counted.h"
 #include "app/cli/support/interruption.h"
 #include "app/cli/support/payload_session.h"
 #include "app/cli/topics/fetch_from.h"
@@ -14,6 +15,7 @@
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 namespace brokerscope {
 namespace {
@@ -58,6 +60,7 @@ struct ProduceArguments {
     std::string acks = "all";
     std::string partitioner = "java";
     bool keepsPartitions = false;
+    bool isDryRun = false;
 };
 
 ProduceOptions produceOptions(const ProduceArguments& arguments, std::optional<std::int32_t> partition) {
@@ -140,9 +143,8 @@ bool isKeyMoved(const RecordLine& line, Partitioner partitioner, std::int32_t pa
            keyPartition(partitioner, *line.record.key, partitionCount) != *line.partition;
 }
 
-// Status 2 for an invalid line; the producer reports its own failures.
-int produceLines(const CommandContext& context, const ProduceArguments& arguments, const TopicInfo& topic,
-                 const ProduceOptions& options, TopicProducer& producer, ProduceReport& report) {
+Result<ProduceInputOptions> withEncoders(const CommandContext& context, const ProduceArguments& arguments,
+                                         const TopicInfo& topic) {
     ProduceInputOptions reading = arguments.input;
     const PayloadSettings& payloads = *context.payloads->settings();
     for (const RecordSide side : kRecordSides) {
@@ -150,11 +152,50 @@ int produceLines(const CommandContext& context, const ProduceArguments& argument
             choice != PayloadChoice()) {
             const auto encoder = PayloadEncoder::create(*payloads.schemas, choice, topic.name, side, context.limits);
             if (!encoder) {
-                return context.fail(kUsageError, fmt::format("--{}-as: {}", sideName(side), encoder.error().text()));
+                return failure(MessageId::Other, {fmt::format("--{}-as: {}", sideName(side), encoder.error().text())});
             }
             reading.encoders[side] = *encoder;
         }
     }
+    return reading;
+}
+
+// Prints how many records each partition would get. Status 2 for an invalid line.
+int previewLines(const CommandContext& context, const ProduceArguments& arguments, const ProduceInputOptions& reading,
+                 const std::string& topic, const ProduceOptions& options, TopicProducer& producer) {
+    constexpr std::int32_t kAnyPartition = -1;
+    std::map<std::int32_t, std::uint64_t> counts;
+    ProduceInput input(context, reading, [] {});
+    for (auto next = input.next(); !next || *next != nullptr; next = input.next()) {
+        if (const std::string problem = problemOfLine(next, arguments, producer); !problem.empty()) {
+            return context.fail(kUsageError, fmt::format("line {}: {}", input.lineNumber(), problem));
+        }
+        const RecordLine& line = **next;
+        const auto byKey = line.record.key
+                               ? keyPartition(options.partitioner, *line.record.key, producer.partitionCount())
+                               : std::nullopt;
+        ++counts[(arguments.keepsPartitions ? line.partition : options.partition)
+                     .value_or(byKey.value_or(kAnyPartition))];
+    }
+    for (const auto& [partition, count] : counts) {
+        const bool isAny = partition == kAnyPartition;
+        if (context.global.format == "json") {
+            const auto number = isAny ? nlohmann::ordered_json() : nlohmann::ordered_json(partition);
+            context.line(nlohmann::ordered_json{{"topic", topic}, {"partition", number}, {"count", count}}.dump(
+                -1, ' ', true, nlohmann::json::error_handler_t::replace));
+        } else {
+            context.line(fmt::format("{}{}: {}", escapedName(topic),
+                                     isAny ? ", any partition" : fmt::format("-{}", partition),
+                                     counted(count, "record", "records")));
+        }
+    }
+    context.remark("bscope: dry run: nothing was written");
+    return kDone;
+}
+
+// Status 2 for an invalid line; the producer reports its own failures.
+int produceLines(const CommandContext& context, const ProduceArguments& arguments, const ProduceInputOptions& reading,
+                 const ProduceOptions& options, TopicProducer& producer, ProduceReport& report) {
     ProduceInput input(context, reading,
                        [&] { producer.flushUntil([&context] { return hasInput(context.streams.in); }); });
     bool warnsOfMovedKey = !arguments.keepsPartitions && !options.partition;
@@ -208,8 +249,15 @@ int produceToTopic(const CommandContext& context, const ProduceArguments& argume
     TopicProducer producer(cluster.workbench(), *topic, options,
                            [&report](const ProducedBatch& batch) { report.add(batch); });
     producer.setThrottleHandler(std::bind_front(&ProduceReport::addThrottle, &report));
+    const auto reading = withEncoders(context, arguments, *topic);
+    if (!reading) {
+        return context.fail(context.fail(reading.error()), nothingWritten);
+    }
+    if (arguments.isDryRun) {
+        return previewLines(context, arguments, *reading, topic->name, options, producer);
+    }
     interruption.defer();
-    const int inputStatus = produceLines(context, arguments, *topic, options, producer, report);
+    const int inputStatus = produceLines(context, arguments, *reading, options, producer, report);
     producer.flush();
     return std::max(report.finish(options.cancel.isCancelled()), inputStatus);
 }
@@ -238,13 +286,13 @@ int runProduce(const CommandContext& context, const ProduceArguments& arguments)
         return context.fail(maxAge.error());
     }
     const std::string change = "produce writes records to " + escapedName(target.topic);
-    if (context.connection.readOnly) {
+    if (context.connection.readOnly && !arguments.isDryRun) {
         return context.fail(kUsageError, change + ": refused in read-only mode");
     }
     if (!target.partition && !arguments.keepsPartitions) {
         warnOfOtherPartitioner(context, arguments);
     }
-    if (!mayChangeCluster(context, change)) {
+    if (!arguments.isDryRun && !mayChangeCluster(context, change)) {
         return kUsageError;
     }
     return produceToTopic(context, arguments, target, *maxAge);
@@ -257,14 +305,14 @@ void addProduceCommand(CLI::App& app, CommandContext& context, CommandAction& ac
     CLI::App* command = app.add_subcommand("produce", "Write the lines of standard input to a topic");
     command->footer(kProduceFooter);
     command->add_option("TOPIC", arguments->topic, "Topic, or TOPIC:PARTITION for one partition")->required();
-    command->add_option("--key-separator", arguments->input.keySeparator, "Text between key and value; \\t is a tab")
+    command->add_option("-K,--key-separator", arguments->input.keySeparator, "Text between key and value; \\t is a tab")
         ->type_name("TEXT");
     command
-        ->add_option("--header", arguments->input.headers,
+        ->add_option("-H,--header", arguments->input.headers,
                      "Add this header to every record; KEY alone has a null value (repeatable)")
         ->type_name("KEY=VALUE")
         ->allow_extra_args(false);
-    command->add_option("--compression", arguments->compression, "Compression codec")
+    command->add_option("-z,--compression", arguments->compression, "Compression codec")
         ->check(CLI::IsMember({"none", "gzip", "snappy", "lz4", "zstd"}))
         ->type_name("CODEC")
         ->capture_default_str();
@@ -281,6 +329,8 @@ void addProduceCommand(CLI::App& app, CommandContext& context, CommandAction& ac
         ->type_name("FORMAT")
         ->capture_default_str();
     command->add_flag("--keep-partitions", arguments->keepsPartitions, "Write each JSON record to its \"partition\"");
+    command->add_flag("--dry-run", arguments->isDryRun,
+                      "Check the lines, print how many each partition would get, and write nothing");
     context.payloads->addOptions(*command);
     command->callback(
         [&context, &action, arguments] { action = [&context, arguments] { return runProduce(context, *arguments); }; });

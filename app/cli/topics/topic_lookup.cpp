@@ -1,6 +1,6 @@
 #include "app/cli/topics/topic_lookup.h"
 
-#include "core/base/nearest_name.h"
+#include "app/cli/support/not_found.h"
 #include "core/log_files/topic_of_file.h"
 #include "core/text/assignment_text.h"
 
@@ -22,21 +22,27 @@ int connectWithMetadata(const CommandContext& context, LiveCluster& cluster) {
                : context.fail(kNoAnswer, "the cluster did not list its topics; connect to a broker's listener");
 }
 
+std::string missingTopicSentence(const ClusterSnapshot* cluster, const std::string& name) {
+    std::vector<std::string> names;
+    if (cluster != nullptr) {
+        std::ranges::transform(cluster->topics, std::back_inserter(names), &TopicInfo::name);
+    }
+    return notFoundSentence("Topic", name, names);
+}
+
 const TopicInfo* lookUpTopic(const CommandContext& context, const ClusterSnapshot& cluster, const std::string& name) {
     const TopicInfo* topic = cluster.topic(name);
     if (topic != nullptr && !topic->partitions.empty()) {
         return topic;
     }
-    std::string cause = "it does not exist, or ACLs hide it";
+    std::string cause;
     if (topic != nullptr) {
         cause = topic->errorCode != 0 ? context.registry().errorName(topic->errorCode) : "it has no partitions";
     } else if (name == kMetadataTopic) {
         cause = "it is the controllers' log, which brokers do not list; read it with `bscope fetch`";
     } else {
-        std::vector<std::string> names;
-        std::ranges::transform(cluster.topics, std::back_inserter(names), &TopicInfo::name);
-        const std::string nearest = nearestName(name, names);
-        cause += nearest.empty() ? "" : fmt::format("; did you mean \"{}\"?", escapedName(nearest));
+        context.fail(kDataError, missingTopicSentence(&cluster, name));
+        return nullptr;
     }
     context.fail(kDataError, fmt::format("topic {}: {}", escapedName(name), cause));
     return nullptr;

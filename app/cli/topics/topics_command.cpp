@@ -1,6 +1,7 @@
 #include "app/cli/topics/topics_command.h"
 
 #include "app/cli/support/text_columns.h"
+#include "app/cli/support/waiting_line.h"
 #include "app/cli/topics/topic_lookup.h"
 #include "core/text/assignment_text.h"
 #include "core/text/json_object.h"
@@ -19,7 +20,8 @@ constexpr const char* kTopicsFooter =
 number of records in compacted and transactional topics. With TOPIC it has one line per partition. JSON is an array:
   {"name":"orders","topicId":"...","internal":false,
    "partitions":[{"partition":0,"leader":1,"replicas":[1,2],"isr":[1,2],"logStart":0,"logEnd":7}]}
-What is not known is null. The log end is the high watermark.
+What is not known is null. The log end is the high watermark. "topics list" and "topics describe TOPIC..." work too,
+unless a topic has that word as its name.
 
 The exit status is 1 if a topic does not exist or a partition has an error, and 3 if a leader does not respond.
 
@@ -129,7 +131,7 @@ int reportTopicErrors(const CommandContext& context, const TopicInfo& topic, con
     return byCode.empty() ? kDone : kDataError;
 }
 
-int runTopics(const CommandContext& context, const std::vector<std::string>& names) {
+int runTopics(const CommandContext& context, std::vector<std::string> names) {
     const auto format = context.format({"text", "json"});
     if (!format) {
         return context.fail(format.error());
@@ -140,6 +142,10 @@ int runTopics(const CommandContext& context, const std::vector<std::string>& nam
         return status;
     }
     const ClusterSnapshot& snapshot = *cluster.view().snapshot;
+    const bool hasAction = !names.empty() && (names.size() == 1 ? names[0] == "list" : names[0] == "describe");
+    if (hasAction && snapshot.topic(names[0]) == nullptr) {
+        names.erase(names.begin());
+    }
     TopicList topics;
     for (const std::string& name : names) {
         const TopicInfo* topic = lookUpTopic(context, snapshot, name);
@@ -152,7 +158,8 @@ int runTopics(const CommandContext& context, const std::vector<std::string>& nam
     if (names.empty()) {
         std::ranges::transform(snapshot.topics, std::back_inserter(topics), [](const auto& topic) { return &topic; });
     }
-    const TopicBounds bounds = readTopicBounds(cluster.workbench(), topics);
+    const TopicBounds bounds =
+        whileShowing(context, "reading the offsets", [&] { return readTopicBounds(cluster.workbench(), topics); });
     context.streams.out << (*format == "json" ? topicsJson
                             : names.empty()   ? topicTable
                                               : partitionTable)(topics, bounds)

@@ -31,10 +31,11 @@ FateMeaning meaningOf(BatchVerdict::Fate fate) {
             return {&DeliveryRow::lost, false, "may be lost: the sequence of frame {0}, but other records",
                     "RECORDS_LOST/possibly"};
         case Fate::Overwritten:
-            return {&DeliveryRow::lost, true, "lost: frame {0} has other records at this offset",
+            return {&DeliveryRow::lost, true, "lost: frame {0} shows different records at this offset",
                     "RECORDS_LOST/overwritten"};
         case Fate::MayBeOverwritten:
-            return {&DeliveryRow::lost, false, "frame {0} has other records at this offset", "RECORDS_LOST/otherLog"};
+            return {&DeliveryRow::lost, false, "frame {0} shows different records at this offset",
+                    "RECORDS_LOST/otherLog"};
         case Fate::MayBeTruncated:
             return {&DeliveryRow::lost, false, "may be lost: frame {0} shows that the log was truncated"};
         case Fate::Duplicated:

@@ -78,7 +78,7 @@ std::string MigrationCheck::text() const {
         return fmt::format("{} is not possible: {}.", kSubject, fmt::join(obstacles, "; "));
     }
     if (!unknowns.empty()) {
-        return fmt::format("{} has no known obstacle, but this was not read: {}.", kSubject, fmt::join(unknowns, "; "));
+        return fmt::format("{} is probably possible. Not checked: {}.", kSubject, fmt::join(unknowns, "; "));
     }
     return fmt::format("{} is possible{}{}.", kSubject, loss.empty() ? "" : ", but ", loss);
 }

@@ -174,10 +174,11 @@ Result<const SchemaCatalog::Entry*> SchemaCatalog::findId(const SchemaKey& key) 
     const auto& [context, entry] = *found->second.begin();
     for (const auto& [otherContext, other] : found->second) {
         if (!context.empty() && other.schema->text != entry.schema->text) {
-            return failure(message::kSchemaUnavailable,
-                           {key.toString(), fmt::format("it is another schema in {0}{2} than in {1}{2}. Use the URL of "
-                                                        "one context",
-                                                        context, otherContext, key.text)});
+            return failure(
+                message::kSchemaUnavailable,
+                {key.toString(), fmt::format("{0}{2} and {1}{2} have different schemas for this ID. Use the URL of "
+                                             "one context",
+                                             context, otherContext, key.text)});
         }
     }
     return &entry;

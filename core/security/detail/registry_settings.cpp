@@ -42,7 +42,7 @@ Result<void> readRegistryLogin(const ClientConfig& config, RegistrySettings& set
     oauth.endpointCaPem = config.text("https.ca.pem");
     oauth.endpointCaPassword = config.text("https.ca.password");
     if (oauth.token.empty() && oauth.endpoint.empty()) {
-        return securityError(message::kBadConfig, "The schema registry's bearer token has no source",
+        return securityError(message::kBadConfig, "The bearer token has no source",
                              "Set bearer.auth.token or bearer.auth.issuer.endpoint.url.");
     }
     settings.headers = {{"target-sr-cluster", config.text("bearer.auth.logical.cluster")},

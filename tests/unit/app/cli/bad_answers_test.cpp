@@ -213,7 +213,8 @@ TEST_F(BadPeers, AnInternalTopicIsNotMadeUnasked) {
     };
     const CliRun unasked = find({});
     EXPECT_EQ(unasked.status, 2);
-    EXPECT_EQ(unasked.err, "bscope: FindCoordinator would create __consumer_offsets; pass --yes to send it\n");
+    EXPECT_EQ(unasked.err,
+              "bscope: FindCoordinator would create __consumer_offsets. Nothing was sent. Pass --yes to send it.\n");
     EXPECT_THAT(find({"--read-only", "--yes"}).err, HasSubstr("refused in read-only mode"));
     // It is sent: the peer closes.
     EXPECT_EQ(find({"--yes"}).status, 3);

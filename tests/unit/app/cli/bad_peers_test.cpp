@@ -205,8 +205,8 @@ TEST_F(BadPeers, ApisThatAreNamedAreNotLeftOutOfACheckInSilence) {
     const CliRun refused = check({"Metadata", "CreateTopics", "DeleteTopics"});
     EXPECT_EQ(refused.status, 2);
     EXPECT_EQ(refused.out, "");
-    EXPECT_EQ(refused.err,
-              "bscope: checking CreateTopics, DeleteTopics may change the cluster; pass --yes to send it\n");
+    EXPECT_EQ(refused.err, "bscope: checking CreateTopics, DeleteTopics may change the cluster. Nothing was sent. Pass "
+                           "--yes to send it.\n");
     const CliRun readOnly = check({"CreateTopics", "--yes", "--read-only"});
     EXPECT_EQ(readOnly.status, 2);
     EXPECT_EQ(readOnly.err, "bscope: checking CreateTopics may change the cluster: refused in read-only mode\n");

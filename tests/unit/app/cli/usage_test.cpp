@@ -219,11 +219,10 @@ TEST(Completions, LimitsAndTopicsAreThoseThatThereAre) {
     }
     for (const InternalTopicFacts& topic : SchemaRegistry::embedded().overlays().internalTopics()) {
         EXPECT_EQ(runBscope({"records", "00", "--decode", topic.word}).err.find("not in"), std::string::npos);
-        const std::size_t topics = script.find("topics='");
-        EXPECT_THAT(script.substr(topics, script.find("'\n", topics) - topics), HasSubstr(topic.word));
+        const std::size_t topics = script.find("records:--decode)");
+        EXPECT_THAT(script.substr(topics, script.find('\n', topics) - topics), HasSubstr(topic.word));
     }
     EXPECT_THAT(script, HasSubstr("*:--limit) chosen=\"$limits\" ;;"));
-    EXPECT_THAT(script, HasSubstr("*:--decode) chosen=\"auto none $topics\" ;;"));
     EXPECT_THAT(script, HasSubstr("exchange"));
     EXPECT_THAT(script, HasSubstr("--record"));
 }

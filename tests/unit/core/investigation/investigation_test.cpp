@@ -162,7 +162,7 @@ TEST(Investigation, ALogLineWithoutAGroupIsAFinding) {
     ASSERT_EQ(result.findings.size(), 1U);
     const Finding& finding = result.findings[0];
     EXPECT_EQ(finding.subject.group, std::nullopt);
-    EXPECT_THAT(finding.message, HasSubstr("bytes when serialized which is larger than 1048576"));
+    EXPECT_THAT(finding.message, HasSubstr("the limit is 1048576"));
     EXPECT_THAT(finding.lines, ElementsAre(Field(&LogPlace::number, 2U)));
 }
 

@@ -150,7 +150,7 @@ TEST(GroupReport, TheWholeTimeline) {
         report.substr(report.find("\nPartitions")),
         "\nPartitions temporarily unassigned: 1 of 1\n           1.9 s  orders-3\n\nViolations: 1\n  10:41:07.010 "
         "oneOwner: orders-3: a, b\n\nObservation gaps: 1\n  10:41:12.000 to 10:41:13.000, source describe and all "
-        "others: lost\n\nObservations: 9, 0 duplicate, 0 late, 0 stale\nDropped to save memory: 4 intervals, 0 "
+        "others: lost\n\nDropped to save memory: 4 intervals, 0 "
         "rebalances\n");
 }
 
@@ -253,7 +253,7 @@ TEST(GroupReport, ARealTimeline) {
     const std::string report = timelineReport(facts);
     EXPECT_NE(report.find("\nRebalances: 2\n"), std::string::npos) << report;
     EXPECT_NE(report.find("          500 ms  orders-1\n"), std::string::npos) << report;
-    EXPECT_NE(report.find("\nViolations: 0\n"), std::string::npos) << report;
+    EXPECT_EQ(report.find("Violations"), std::string::npos) << report;
 }
 
 TEST(GroupReport, BesideAssignmentsThatCannotBeReadMoreMayHaveMoved) {

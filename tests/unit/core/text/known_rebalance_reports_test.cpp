@@ -87,12 +87,6 @@ Partitions temporarily unassigned: 6 of 6
            38 ms  orders-0
            38 ms  orders-1
            38 ms  orders-2
-
-Violations: 0
-
-Observation gaps: 0
-
-Observations: 30, 0 duplicate, 0 late, 0 stale
 )");
 }
 
@@ -149,12 +143,6 @@ Rebalance 4
 
 Partitions temporarily unassigned: 0 of 6
   moves with unknown unassigned time: 6
-
-Violations: 0
-
-Observation gaps: 0
-
-Observations: 13, 0 duplicate, 0 late, 0 stale
 )");
 }
 
@@ -221,12 +209,6 @@ Partitions temporarily unassigned: 3 of 6
           484 ms  orders-3
           484 ms  orders-4
           484 ms  orders-5
-
-Violations: 0
-
-Observation gaps: 0
-
-Observations: 19, 0 duplicate, 0 late, 0 stale
 )");
 }
 
@@ -249,7 +231,7 @@ Rebalance 2
                      h-consumer-A → h-consumer-B: orders-3, orders-4, orders-5, unassigned for 5.1 s
 )"));
     EXPECT_THAT(report, ::testing::HasSubstr("unassigned: 3 of 6\n           5.4 s  orders-3\n"));
-    EXPECT_THAT(report, ::testing::HasSubstr("\nViolations: 0\n"));
+    EXPECT_THAT(report, ::testing::Not(::testing::HasSubstr("Violations")));
 }
 
 TEST(HibernatingTimeline, ReportsAndConcludesTheSame) {

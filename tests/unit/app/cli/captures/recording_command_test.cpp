@@ -383,7 +383,7 @@ TEST_F(ReplayedCommand, ChangesAskFirst) {
     const CliRun run = replay({});
     EXPECT_EQ(run.status, 2);
     EXPECT_EQ(run.err, "bscope: frame 1: CreateTopics changes the cluster (it may create, change or delete topics); "
-                       "1 other request may also change the cluster; pass --yes to send it\n");
+                       "1 other request may also change the cluster. Nothing was sent. Pass --yes to send it.\n");
     EXPECT_THAT(m_requests, IsEmpty());
     EXPECT_EQ(replay({"--read-only", "--yes"}).status, 2);
     EXPECT_THAT(m_requests, IsEmpty());

@@ -260,7 +260,7 @@ TEST(GroupFiles, OptionsBelongToTheirActions) {
 }
 
 TEST(GroupsHelp, HasExamples) {
-    const CliRun run = runBscope({"help", "groups"});
+    const CliRun run = runBscope({"help", "groups", "watch"});
     EXPECT_EQ(run.status, 0);
     EXPECT_THAT(run.out, HasSubstr("groups watch orders --file"));
 }

@@ -431,7 +431,7 @@ TEST(Live, CommandsNeedABroker) {
          {std::vector<std::string>{"send", "Metadata"}, {"check"}, {"versions"}}) {
         const CliRun run = runBscope(line);
         EXPECT_EQ(run.status, 2);
-        EXPECT_EQ(run.err, "bscope: no broker specified; use --bootstrap HOST:PORT\n");
+        EXPECT_EQ(run.err, "bscope: no broker specified; use --bootstrap HOST:PORT, or set BROKERSCOPE_BOOTSTRAP\n");
     }
 }
 
@@ -450,9 +450,8 @@ TEST(Live, RequestsThatChangeTheClusterNeedYes) {
     const CliRun run =
         runBscope({"send", "DeleteGroups", "--bootstrap", "127.0.0.1:1", "--body", R"({"groupsNames":["g"]})"});
     EXPECT_EQ(run.status, 2);
-    EXPECT_EQ(
-        run.err,
-        "bscope: DeleteGroups changes the cluster (it may create, change or delete groups); pass --yes to send it\n");
+    EXPECT_EQ(run.err, "bscope: DeleteGroups changes the cluster (it may create, change or delete groups). Nothing was "
+                       "sent. Pass --yes to send it.\n");
 }
 
 TEST(Live, BodyDecidesWhatChangesTheCluster) {
