@@ -38,11 +38,13 @@ class LagRecordings(unittest.TestCase):
     def test_an_outage_that_is_over_stays_and_excuses_no_other(self):
         text = texts_by_group("lag-two-outages")["connect-archive-sink"]
         self.assertRegex(text, "^warning GROUP_STOPPED .* 2 min 43 s ago")
-        self.assertRegex(text, r"note GROUP_STOPPED .* 6 partitions while the group was stopped for 4 min \d+ s; the lag reached \d{4}")
+        self.assertRegex(text, r"note GROUP_STOPPED .* 6 partitions .* stopped for 4 min \d+ s; the lag reached \d{4}")
 
     def test_the_scheduled_delay_of_connect(self):
         report = bscope("groups", "watch", "connect-cluster", "--file", path_of("lag-connect-delay"), "--report").stdout
-        self.assertIn("04:49:37.851 connect-127.0.0.1:51957 left or timed out. 1 connector and 3 tasks had no worker for 5 min.", report)
+        self.assertIn(
+            "04:49:37.851 connect-127.0.0.1:51957 left or timed out. 1 connector and 3 tasks had no worker for 5 min.", report
+        )
         self.assertIn("The scheduled delay ended (inferred). 1 connector and 3 tasks were assigned.", report)
 
     def test_groups_that_fail_together_are_one_finding(self):

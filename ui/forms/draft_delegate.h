@@ -56,7 +56,6 @@ Q_SIGNALS:
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
-    ShapedTexts& shapedTexts() const { return m_texts; }
 
 private:
     void paintBytesCell(QPainter& painter, const QStyleOptionViewItem& option, const QTreeView& tree,

@@ -346,6 +346,16 @@ std::string fetchRecordCommand(const TopicRecordPlace& record) {
                        record.partition, record.offset);
 }
 
+std::string_view findingCodeOf(LagState state) {
+    static const std::map<LagState, std::string_view> kCodes{
+        {LagState::Growing, "LAG_GROWING"},      {LagState::Blocked, "BLOCKED_BY_TRANSACTION"},
+        {LagState::Stopped, "GROUP_STOPPED"},    {LagState::Unassigned, "PARTITION_UNASSIGNED"},
+        {LagState::Stuck, "CONSUMER_STUCK"},     {LagState::Expired, "RECORDS_EXPIRED"},
+        {LagState::Restoring, "TASK_RESTORING"}, {LagState::Dropping, "RECORDS_DROPPED"}};
+    const auto code = kCodes.find(state);
+    return code != kCodes.end() ? code->second : std::string_view();
+}
+
 Occurrence pastStall(const std::string& partition, const CommitPause& pause) {
     return {.timeMs = pause.toMs,
             .evidence = {},

@@ -8,6 +8,9 @@ namespace brokerscope {
 // The bscope command that prints it; empty if the topic's name is unsafe in a shell.
 std::string fetchRecordCommand(const TopicRecordPlace& record);
 
+// The code of the finding that a partition in this state gets. Empty: it gets none.
+std::string_view findingCodeOf(LagState state);
+
 // For CONSUMER_STUCK/over. `partition` is its name, such as "orders-3".
 Occurrence pastStall(const std::string& partition, const CommitPause& pause);
 

@@ -1,5 +1,6 @@
 #include "ui/pages/groups/group_details.h"
 
+#include "core/findings/detail/lag_findings.h"
 #include "core/groups/member_names.h"
 #include "ui/pages/groups/details_text.h"
 #include "ui/pages/groups/group_now.h"
@@ -34,18 +35,10 @@ QWidget* makeDetailsFooter(QWidget* parent) {
     return footer;
 }
 
-constexpr std::string_view kDroppedCode = "RECORDS_DROPPED";
-
 QString adviceForLag(const LagRow& row, const std::vector<Finding>& findings) {
-    static const std::map<LagState, std::string_view> kCodes{
-        {LagState::Growing, "LAG_GROWING"},      {LagState::Blocked, "BLOCKED_BY_TRANSACTION"},
-        {LagState::Stopped, "GROUP_STOPPED"},    {LagState::Unassigned, "PARTITION_UNASSIGNED"},
-        {LagState::Stuck, "CONSUMER_STUCK"},     {LagState::Expired, "RECORDS_EXPIRED"},
-        {LagState::Restoring, "TASK_RESTORING"}, {LagState::Dropping, kDroppedCode}};
-    const auto code = kCodes.find(row.verdict->state);
+    const std::string_view code = findingCodeOf(row.verdict->state);
     const auto finding = std::ranges::find_if(findings, [&](const Finding& one) {
-        return code != kCodes.end() && one.code == code->second &&
-               one.subject.topic.value_or(row.offsets->topic) == row.offsets->topic;
+        return one.code == code && one.subject.topic.value_or(row.offsets->topic) == row.offsets->topic;
     });
     return finding == findings.end() ? QString() : QString::fromStdString(finding->advice);
 }
@@ -149,7 +142,7 @@ std::vector<SelectionDetails> GroupDetails::findingSections(const Finding& findi
     }
     return {findingDetails(finding),
             recordSection(m_subject.group != nullptr ? m_subject.group->worstOf(records) : records.front(), {},
-                          finding.code == kDroppedCode)};
+                          finding.code == findingCodeOf(LagState::Dropping))};
 }
 
 std::vector<SelectionDetails> GroupDetails::partitionSections(std::uint32_t partition) {
@@ -164,7 +157,7 @@ std::vector<SelectionDetails> GroupDetails::partitionSections(std::uint32_t part
     }
     for (const Finding& finding : m_subject.findings) {
         for (const TopicRecordPlace& record : finding.blockingRecords) {
-            if (finding.code == kDroppedCode && row && row->verdict->state == LagState::Dropping &&
+            if (finding.code == findingCodeOf(LagState::Dropping) && row && row->verdict->state == LagState::Dropping &&
                 record.topic == row->offsets->topic && record.partition == row->offsets->partition) {
                 return {details, recordSection(record, {}, true)};
             }

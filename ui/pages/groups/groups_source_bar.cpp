@@ -64,20 +64,19 @@ void GroupsSourceBar::makeWatch() {
         QAction* action = among->addAction(menu->addAction(text, this, handler));
         action->setCheckable(true);
         action->setChecked(isChosen);
-        return action;
     };
     auto* pasts = new QActionGroup(this);
     for (const auto& [past, text] : {std::pair{0s, tr("History: none")},
                                      {10min, tr("History: 10 min")},
                                      {1h, tr("History: 1 h")},
                                      {24h, tr("History: 24 h")}}) {
-        m_pasts[past] = add(m_history, pasts, text, past == kDefaultPast, [this, past = past, text = text] {
+        add(m_history, pasts, text, past == kDefaultPast, [this, past = past, text = text] {
             m_history->setTitle(text);
             showButtons();
             Q_EMIT pastWanted(past);
         });
     }
-    m_history->setTitle(m_pasts.at(kDefaultPast)->text());
+    m_history->setTitle(pasts->checkedAction()->text());
     auto* paces = new QActionGroup(this);
     for (const std::chrono::seconds pace : {1s, 2s, 10s, 60s}) {
         add(m_polling, paces, tr("Poll stable groups every %1 s").arg(pace.count()),
@@ -166,10 +165,6 @@ void GroupsSourceBar::setWatching(bool isWatching) {
 void GroupsSourceBar::setRecording(bool isRecording, const QString& tip) {
     m_record->setVisible(isRecording);
     m_record->setToolTip(tip);
-}
-
-void GroupsSourceBar::choosePast(std::chrono::seconds past) {
-    m_pasts.at(past)->trigger();
 }
 
 }  // namespace brokerscope

@@ -34,7 +34,6 @@ public:
     void setWatching(bool isWatching);
     bool isWatching() const { return m_isWatching; }
     static constexpr std::chrono::hours kDefaultPast{1};
-    void choosePast(std::chrono::seconds past);  // one of those that are offered, as a user would
 
     // For menus; they are hidden without a cluster.
     QAction* pauseAction() const { return m_stop; }  // or resume
@@ -66,7 +65,6 @@ private:
     QMenu* m_polling = nullptr;
     QLabel* m_state = nullptr;
     QAction* m_stop = nullptr;
-    std::map<std::chrono::seconds, QAction*> m_pasts;
     QWidget* m_reading = nullptr;
     QProgressBar* m_progress = nullptr;
     bool m_isWatching = true;

@@ -21,7 +21,6 @@ constexpr std::array<std::pair<std::string_view, Mood>, 10> kMoods = {{{"Stable"
                                                                        {"NotReady", Mood::Waiting},
                                                                        {"Initializing", Mood::Waiting},
                                                                        {"Unknown", Mood::Idle}}};
-constexpr int kMovingTint = 0;
 
 Mood moodOf(std::string_view state) {
     const auto found = std::ranges::find(kMoods, state, &std::pair<std::string_view, Mood>::first);
@@ -29,22 +28,6 @@ Mood moodOf(std::string_view state) {
 }
 
 }  // namespace
-
-QColor stateAccent(const Palette& palette, std::string_view state) {
-    switch (moodOf(state)) {
-        case Mood::Settled:
-            return palette.ok;
-        case Mood::Waiting:
-            return palette.warning;
-        case Mood::Moving:
-            return palette.tintFor(kMovingTint);
-        case Mood::Gone:
-            return palette.error;
-        case Mood::Idle:
-            break;
-    }
-    return palette.muted;
-}
 
 QColor stateColour(const Palette& palette, std::string_view state) {
     constexpr std::array<qreal, 5> kStrengths = {0.13, 0.85, 0.6, 0.05, 0.35};  // by Mood

@@ -16,7 +16,5 @@ struct Palette;
 // A group's state by the protocol's own word, in greys, since hues stand for members: faint while it is stable or
 // empty, strong while it rebalances. An unknown word is drawn like Empty.
 QColor stateColour(const Palette& palette, std::string_view state);
-// The same as a status colour, for dots and text outside the chart.
-QColor stateAccent(const Palette& palette, std::string_view state);
 
 }  // namespace brokerscope
