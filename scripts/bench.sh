@@ -50,7 +50,8 @@ case $what in
   '') usage >&2; exit 2 ;;
 esac
 shift
-release=4.4.0 seconds=5 seed=1 records= bytes= secure=() baseline=()
+source scripts/setup/releases.sh
+release=$newest_release seconds=5 seed=1 records= bytes= secure=() baseline=()
 while [ $# -gt 0 ]; do
   case $1 in
     --release|--seconds|--records|--bytes|--baseline|--seed)

@@ -7,19 +7,19 @@ usage() {
   cat <<'TEXT'
 Usage: scripts/conformance.sh MODE [options]
 
-  generate  writes the stored vectors of a release, or of both, into tests/conformance/vectors
+  generate  writes the stored vectors of a release, or of all, into tests/conformance/vectors
   fresh     prints random vectors, one JSON object a line
   oracle    answers lines of the `bscope batch` contract (decode and encode) with Kafka's classes
   bench     measures Kafka's classes on the stored vectors and prints JSON
   formatters  prints what Kafka's own tools make of internal topics: the lines of kafka-dump-log with its decoders for
             a log directory, a JSON object for each record and formatter of the console consumer for a broker
-  assignors  prints --count random groups per assignor from --seed, with Kafka 4.4.0's assignments; with --rounds it
+  assignors  prints --count random groups per assignor from --seed, with Kafka's assignments; with --rounds it
             times large groups instead. assignor_check reads the lines
-  compare   sends fresh vectors of a release, or of both, through `bscope batch` and through Kafka's classes and
+  compare   sends fresh vectors of a release, or of all, through `bscope batch` and through Kafka's classes and
             prints every difference; status 1 when there is one
 
 Options
-  --release R      4.4.0 or 3.9.2; fresh, oracle, bench and formatters take 4.4.0 unless told
+  --release R      one of schemas/releases.txt; fresh, oracle, bench and formatters default to the newest
   --seed N         generate, fresh, compare: where the random values start (fresh, compare: another one each time)
   --count N        fresh, compare: number of vectors (default 1000)
   --bscope PATH    compare: the program to compare
@@ -36,6 +36,8 @@ TEXT
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 readonly root
+# shellcheck source=scripts/setup/releases.sh
+source "$root/scripts/setup/releases.sh"
 readonly vectors=$root/tests/conformance/vectors
 readonly cache=${XDG_CACHE_HOME:-$HOME/.cache}/brokerscope/conformance
 
@@ -67,10 +69,7 @@ parse_options() {
     esac
     shift 2
   done
-  case $release in
-    ''|4.4.0|3.9.2) ;;
-    *) fail "--release wants 4.4.0 or 3.9.2, not '$release'." ;;
-  esac
+  [[ -z $release || " $kafka_releases " == *" $release "* ]] || fail "--release wants one of $kafka_releases, not '$release'."
   [ -z "$output" ] || [ -n "$release" ] || fail "--output needs --release."
 }
 
@@ -96,7 +95,7 @@ run_java() { java -Xmx2g "${jvm_flags[@]}" -cp "$class_path" ConformanceVectors 
 
 # A short life: compiling well takes longer than it saves.
 print_formatted() {
-  build "${release:-4.4.0}" "$root/tests/conformance/formatters/java"
+  build "${release:-$newest_release}" "$root/tests/conformance/formatters/java"
   exec java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$class_path" \
     TopicFormatters "${java_options[@]}"
 }
@@ -131,21 +130,21 @@ parse_options "$@"
 status=0
 case $mode in
   -h|--help) usage ;;
-  generate) for one in ${release:-4.4.0 3.9.2}; do generate "$one"; done ;;
-  compare) for one in ${release:-4.4.0 3.9.2}; do compare "$one" || status=$?; done ;;
+  generate) for one in ${release:-$kafka_releases}; do generate "$one"; done ;;
+  compare) for one in ${release:-$kafka_releases}; do compare "$one" || status=$?; done ;;
   fresh|oracle)
-    build "${release:-4.4.0}"
+    build "${release:-$newest_release}"
     run_java "$mode" "${java_options[@]}" ;;
   formatters) print_formatted ;;
   assignors)
-    build 4.4.0 "$root/tests/conformance/assignors/java"
+    build "$newest_release" "$root/tests/conformance/assignors/java"
     java -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$class_path" AssignorCases "${java_options[@]}" ;;
   bench)
     need zstd zstd
-    build "${release:-4.4.0}"
+    build "${release:-$newest_release}"
     # Compiling in the foreground makes the warm-up depend on the calls alone, not on how busy the machine is.
     jvm_flags=(-Xbatch)
-    zstd -q -dc "$vectors/${release:-4.4.0}.jsonl.zst" | run_java bench "${java_options[@]}" ;;
+    zstd -q -dc "$vectors/${release:-$newest_release}.jsonl.zst" | run_java bench "${java_options[@]}" ;;
   *) fail "Unknown mode '$mode'; see scripts/conformance.sh --help" ;;
 esac
 exit "$status"

@@ -20,7 +20,7 @@ Usage: scripts/kafka.sh COMMAND [options]
   keylog-agent  downloads a Java agent that writes TLS key logs when missing, and prints its jar
 
 Options
-  --version V      Kafka release: 4.4.0 (default) or 3.9.2; others may work
+  --version V      a Kafka release of schemas/releases.txt (default: the newest); others may work
   --port N         port of the broker listener (default 9092); 0 takes a free one
   --name NAME      name to find this broker by later; start resumes it with its port and data if it was killed
   --brokers N      start: a cluster of N nodes, each a broker and a controller, on every second port from --port.
@@ -51,6 +51,8 @@ TEXT
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 readonly root
+# shellcheck source=scripts/setup/releases.sh
+source "$root/scripts/setup/releases.sh"
 readonly cache=${XDG_CACHE_HOME:-$HOME/.cache}/brokerscope
 readonly state=${BROKERSCOPE_KAFKA_STATE:-${XDG_STATE_HOME:-$HOME/.local/state}/brokerscope/kafka}
 readonly peer_sources=$root/tests/kafka/peers/src
@@ -58,13 +60,13 @@ readonly state_sources=$root/tests/kafka/state/src
 readonly secure_setup=$root/scripts/secure_kafka
 readonly members_folder=$root/tests/kafka/members
 # The peer needs the share consumer, which the older client lacks; the newer client speaks to both brokers.
-readonly peer_version=4.4.0
+readonly peer_version=$newest_release
 readonly librdkafka_version=2.16.1
 readonly apicurio=apicurio-registry-app apicurio_version=2.3.1.Final
 # shellcheck disable=SC2206  # several words, or none
 readonly quick_java=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto ${BROKERSCOPE_KAFKA_JAVA_OPTIONS:-})
 
-version=4.4.0 port='' name='' timeout=60 brokers=1 keep_data=0 all=0 bootstrap='' groups_fast=0 state_fast=0 secure=0 registry=0 compact=() client=java
+version=$newest_release port='' name='' timeout=60 brokers=1 keep_data=0 all=0 bootstrap='' groups_fast=0 state_fast=0 secure=0 registry=0 compact=() client=java
 settings=() features=() large=() voters='' cluster_id='' client_java=(-Xmx256m)
 
 say() { echo "kafka.sh: $*" >&2; }
@@ -96,7 +98,7 @@ parse_options() {
 
 take_option() {
   case $1 in
-    --version) [[ $2 =~ ^[0-9]+\.[0-9]+\.[0-9]+$ ]] || wrong_usage "--version wants a release such as 4.4.0, not '$2'."
+    --version) [[ $2 =~ ^[0-9]+\.[0-9]+\.[0-9]+$ ]] || wrong_usage "--version wants a release such as $newest_release, not '$2'."
       version=$2 ;;
     --port) [[ $2 =~ ^[0-9]{1,5}$ ]] && [ "$2" -le 65534 ] || wrong_usage "--port wants a number from 0 to 65534, not '$2'."
       port=$2 ;;

@@ -1,3 +1,5 @@
+set(MAKES_BROKERSCOPE_TEST ON)
+
 # The test programs of other build folders (sanitizers) run in the same ctest run.
 set(other_builds ${CMAKE_CURRENT_BINARY_DIR}/other_builds.cmake)
 file(WRITE ${other_builds} "")
@@ -5,6 +7,13 @@ foreach(folder IN LISTS BROKERSCOPE_EXTRA_TEST_DIRS)
   file(APPEND ${other_builds} "subdirs([[${folder}]])\n")
 endforeach()
 set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${other_builds})
+
+# Tests with brokers run on the newest and the oldest release.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/schemas/releases.txt)
+file(STRINGS ${PROJECT_SOURCE_DIR}/schemas/releases.txt kafka_releases REGEX "^[0-9]")
+list(TRANSFORM kafka_releases REPLACE " .*" "")
+list(GET kafka_releases 0 newest)
+list(GET kafka_releases -1 oldest)
 
 # An idle broker uses processor time too. With this COST, CTest stops it before it starts the tests that need no fixture.
 set(stop_cost 10000)

@@ -3,7 +3,7 @@
 
 import json
 
-RELEASES = ["4.4.0", "3.9.2"]
+from releases import NEWEST, RELEASES
 
 
 def parse_versions(text):
@@ -62,7 +62,7 @@ class Definitions:
             self.messages.setdefault(message.name, []).append(message)
         self.api_names = {entry["name"] for release in RELEASES for entry in read(schemas / release / "api_keys.json")}
         self.error_names = {entry["name"] for release in RELEASES for entry in read(schemas / release / "error_codes.json")}
-        self.forwardable = {entry["name"] for entry in read(schemas / RELEASES[0] / "api_keys.json") if entry.get("forwardable")}
+        self.forwardable = {entry["name"] for entry in read(schemas / NEWEST / "api_keys.json") if entry.get("forwardable")}
 
     def types_at(self, name, path, versions):
         """Types that the field has in the given versions, in any release; empty when there is no such field."""

@@ -4,9 +4,14 @@ The patterns here are searched in a test's name, in `label:NAME` for its labels 
 """
 
 import re
+import sys
 from dataclasses import dataclass
+from pathlib import Path
 
 from test_catalog import Test
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "checks"))
+from releases import NEWEST, OLDEST, RELEASES  # noqa: E402
 
 EXCLUDED_BY_LEVEL = {"basic": r"^label:.*(kafka|lint|full)", "all": r"^label:.*full", "full": None}
 # Every level connects, composes, inspects bytes, watches a group and browses offsets in the window, on one broker.
@@ -27,11 +32,11 @@ def program(name: str, needed_by: str) -> Tool:
 
 
 TOOLS = (
-    Tool("Kafka 4.4.0", "scripts/kafka.sh jars", r"^label:kafka"),
-    Tool("Kafka 3.9.2", "scripts/kafka.sh jars --version 3.9.2", r"^fixture:.*3\.9\.2|:(conformance-)?3\.9\.2$"),
+    Tool(f"Kafka {NEWEST}", "scripts/kafka.sh jars", r"^label:kafka"),
+    Tool(f"Kafka {OLDEST}", f"scripts/kafka.sh jars --version {OLDEST}", rf"^fixture:.*{OLDEST}|:(conformance-)?{OLDEST}$"),
     Tool(
         "Kafka's message classes",
-        "scripts/import_schemas --class-path 4.4.0 && scripts/import_schemas --class-path 3.9.2",
+        " && ".join(f"scripts/import_schemas --class-path {release}" for release in RELEASES),
         r"/kafka:(schemas|conformance|assignor-classes)|^fixture:state-",
     ),
     Tool("Python's serializers", "scripts/kafka.sh serializers", r"^\w+/(payloads:|proxy:(scripting|presets|lag$))"),

@@ -2,6 +2,7 @@
 #include "core/value/json_reader.h"
 #include "tests/conformance/vector_file.h"
 #include "tests/support/decoding.h"
+#include "tests/support/kafka_releases.h"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
@@ -71,7 +72,7 @@ std::string faultOf(const json& vector, const SchemaChoice& choice) {
     return bodyJson(again) == text ? "" : "the encoder's tree says otherwise than the decoder's";
 }
 
-class ReleaseVectors : public ::testing::TestWithParam<std::pair<const char*, std::size_t>> {};
+class ReleaseVectors : public ::testing::TestWithParam<testing::ListedRelease> {};
 
 // Byte-exact encode and equal decode of every message version of a release, against what Kafka's own classes wrote.
 TEST_P(ReleaseVectors, AgreeWithKafkasClasses) {
@@ -93,16 +94,17 @@ TEST_P(ReleaseVectors, AgreeWithKafkasClasses) {
     EXPECT_EQ(versions.size(), expected);
 }
 
-INSTANTIATE_TEST_SUITE_P(Kafka, ReleaseVectors,
-                         ::testing::Values(std::pair{"4.4.0", std::size_t{744}}, std::pair{"3.9.2", std::size_t{740}}),
+INSTANTIATE_TEST_SUITE_P(Kafka, ReleaseVectors, ::testing::ValuesIn(testing::listedReleases()),
                          [](const auto& instance) {
-                             return std::string(instance.param.first[0] == '4' ? "V4_4_0" : "V3_9_2");
+                             std::string name = 'V' + instance.param.name;
+                             std::ranges::replace(name, '.', '_');
+                             return name;
                          });
 
-// Both releases together, by type, name and version: 899, of them 738 requests and responses.
+// All releases together, by type, name and version: 899, of them 738 requests and responses.
 TEST(ConformanceCount, CoversEveryMessageVersion) {
     std::set<std::tuple<MessageType, std::string, int>> all;
-    for (const char* release : {"4.4.0", "3.9.2"}) {
+    for (const std::string& release : testing::kafkaReleases()) {
         ASSERT_TRUE(forEachLine(std::string(VECTORS_DIR "/") + release + ".jsonl.zst", [&](std::string_view line) {
             const json vector = json::parse(line);
             const auto layout = SchemaRegistry::embedded().layout(vector["name"].get<std::string>(),

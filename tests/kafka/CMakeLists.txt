@@ -46,7 +46,7 @@ target_compile_options(kafka_tests PRIVATE -fPIC)
 target_precompile_headers(kafka_tests REUSE_FROM brokerscope_test_pch)
 target_compile_definitions(kafka_tests PRIVATE BROKERSCOPE_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 # Throw-away brokers: the check sends requests that act on the broker itself. New ones too, for coordinators are made when first asked for.
-foreach(version 4.4.0 3.9.2)
+foreach(version ${newest} ${oldest})
   kafka_fixture(check-${version} ${version} SEED)
   kafka_fixture(fresh-${version} ${version})
   # Records are written and read there, and nothing else is done to it.
@@ -59,7 +59,7 @@ foreach(version 4.4.0 3.9.2)
   string(REPLACE . _ release ${version})
   # CI checks every API on the older release; its other tests are in scripts/test.sh --full.
   set(release_label kafka)
-  if(version STREQUAL 3.9.2)
+  if(version STREQUAL ${oldest})
     set(release_label kafka-full)
   endif()
   # So are the scripted members themselves with every assignor, and the variants that the assignor or group type does not affect.
@@ -101,16 +101,17 @@ foreach(version 4.4.0 3.9.2)
 endforeach()
 
 # A second broker beside one of the others: what was recorded of one is sent to the other.
-kafka_fixture(replay-4.4.0 4.4.0 GROUPS_FAST)
+kafka_fixture(replay-${newest} ${newest} GROUPS_FAST)
+string(REPLACE . _ release ${newest})
 # Its end needs the other one too, so that both are there until then.
-set_tests_properties(${preset}/kafka:start-replay-4.4.0 ${preset}/kafka:stop-replay-4.4.0 PROPERTIES FIXTURES_REQUIRED groups-4.4.0)
+set_tests_properties(${preset}/kafka:start-replay-${newest} ${preset}/kafka:stop-replay-${newest} PROPERTIES FIXTURES_REQUIRED groups-${newest})
 gtest_discover_tests(
   kafka_tests
   TEST_PREFIX "${preset}/kafka:"
   NO_PRETTY_VALUES
-  TEST_FILTER "*/replay_4_4_0_*"
-  TEST_LIST kafka_tests_replay_4_4_0
-  PROPERTIES TIMEOUT 300 LABELS kafka FIXTURES_REQUIRED replay-4.4.0 RESOURCE_LOCK kafka-groups-4.4.0
+  TEST_FILTER "*/replay_${release}_*"
+  TEST_LIST kafka_tests_replay_${release}
+  PROPERTIES TIMEOUT 300 LABELS kafka FIXTURES_REQUIRED replay-${newest} RESOURCE_LOCK kafka-groups-${newest}
              ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
 
 # What the released bscope printed of a seeded broker (docs/compatibility.md).
@@ -122,7 +123,7 @@ set_tests_properties(${preset}/kafka:compatibility PROPERTIES TIMEOUT 300 LABELS
                                                               ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
 
 # The workload of scripts/run.sh at its real speed, which takes about a minute.
-kafka_fixture(workload 4.4.0 GROUPS_FAST)
+kafka_fixture(workload ${newest} GROUPS_FAST)
 set(environment BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka BSCOPE=$<TARGET_FILE:bscope>
                 PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support)
 add_test(NAME ${preset}/kafka:workload COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/workload_test.py)
@@ -132,7 +133,7 @@ set_tests_properties(${preset}/kafka:workload ${preset}/kafka:start-workload ${p
 add_test(NAME ${preset}/kafka:resume COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/resume_test.py)
 set_tests_properties(${preset}/kafka:resume PROPERTIES TIMEOUT 300 LABELS kafka-full ENVIRONMENT "${environment}")
 
-kafka_fixture(everyday 4.4.0 GROUPS_FAST)
+kafka_fixture(everyday ${newest} GROUPS_FAST)
 add_test(NAME ${preset}/kafka:everyday-commands COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/everyday_commands_test.py everyday)
 add_test(NAME ${preset}/kafka:group-reset COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/group_reset_test.py everyday)
 add_test(NAME ${preset}/kafka:write-outcomes COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/write_outcomes_test.py everyday)
@@ -141,12 +142,12 @@ set_tests_properties(${preset}/kafka:assignors ${preset}/kafka:everyday-commands
                      PROPERTIES TIMEOUT 600 LABELS kafka RESOURCE_LOCK everyday FIXTURES_REQUIRED everyday ENVIRONMENT "${environment}")
 
 # These start their own broker.
-foreach(version 4.4.0 3.9.2)
+foreach(version ${newest} ${oldest})
   add_test(NAME ${preset}/kafka:write-previews-${version} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/write_previews_test.py ${version})
   set_tests_properties(${preset}/kafka:write-previews-${version} PROPERTIES TIMEOUT 600 LABELS kafka ENVIRONMENT "${environment}")
 endforeach()
-set_tests_properties(${preset}/kafka:write-previews-3.9.2 PROPERTIES LABELS kafka-full)
-foreach(case "4.4.0;bidirectional;kafka" "4.4.0;disabled;kafka-full" "3.9.2;bidirectional;kafka-full")
+set_tests_properties(${preset}/kafka:write-previews-${oldest} PROPERTIES LABELS kafka-full)
+foreach(case "${newest};bidirectional;kafka" "${newest};disabled;kafka-full" "${oldest};bidirectional;kafka-full")
   list(POP_FRONT case version policy label)
   set(name ${preset}/kafka:group-actions-${version}-${policy})
   add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/group_actions_test.py ${version} ${policy})
@@ -173,9 +174,9 @@ brokerscope_program(assignor_check)
 add_test(NAME ${preset}/kafka:assignor-classes
          COMMAND bash -o pipefail -c "\"$0\" assignors | \"$1\"" ${CMAKE_SOURCE_DIR}/scripts/conformance.sh $<TARGET_FILE:assignor_check>)
 set_tests_properties(${preset}/kafka:assignor-classes PROPERTIES TIMEOUT 300 LABELS kafka)
-foreach(version 4.4.0 3.9.2)
+foreach(version IN LISTS kafka_releases)
   add_test(NAME ${preset}/kafka:conformance-${version}
            COMMAND ${CMAKE_SOURCE_DIR}/scripts/conformance.sh compare --release ${version} --count 500 --bscope $<TARGET_FILE:bscope>)
-  set_tests_properties(${preset}/kafka:conformance-${version} PROPERTIES TIMEOUT 300 LABELS kafka)
+  set_tests_properties(${preset}/kafka:conformance-${version} PROPERTIES TIMEOUT 300 LABELS kafka-full)
 endforeach()
-set_tests_properties(${preset}/kafka:conformance-3.9.2 PROPERTIES LABELS kafka-full)
+set_tests_properties(${preset}/kafka:conformance-${newest} PROPERTIES LABELS kafka)

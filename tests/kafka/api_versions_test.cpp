@@ -3,6 +3,7 @@
 #include "core/topology/broker_versions.h"
 #include "core/workbench/workbench.h"
 #include "tests/kafka/broker_fixture.h"
+#include "tests/support/kafka_releases.h"
 
 #include <gtest/gtest.h>
 
@@ -28,7 +29,7 @@ struct Listing {
 };
 
 const std::array kListings{
-    Listing{"4.4.0",
+    Listing{testing::newestRelease(),
             false,
             "0:0-13 1:4-18 2:1-11 3:0-13 8:2-10 9:1-10 10:0-6 11:0-9 12:0-4 13:0-5 14:0-5 15:0-6 16:0-5 17:0-1 18:0-5 "
             "19:2-7 20:1-6 21:0-2 22:0-5 23:2-4 24:0-5 25:0-4 26:0-5 27:1-2 28:0-6 29:1-3 30:1-3 31:1-3 32:1-4 33:0-2 "
@@ -40,7 +41,7 @@ const std::array kListings{
             {472, 476, 476, 753, 895, 895},
             "eligible.leader.replicas.version 0-1=1, group.version 0-1=1, kraft.version 0-1=1, metadata.version "
             "7-33=33, share.version 0-2=2, streams.version 0-1=1, transaction.version 0-2=2"},
-    Listing{"4.4.0",
+    Listing{testing::newestRelease(),
             true,
             "1:4-18 17:0-1 18:0-5 19:2-7 20:1-6 29:1-3 30:1-3 31:1-3 32:1-4 33:0-2 36:0-2 37:0-3 38:1-3 39:1-2 40:1-2 "
             "41:1-3 43:0-2 44:0-1 45:0-1 46:0 49:0-1 50:0 51:0 52:0-2 53:0-1 54:0-1 55:0-2 56:2-3 57:0-2 58:0 59:0-1 "
@@ -50,7 +51,7 @@ const std::array kListings{
             {262, 266, 266, 508, 650, 650},
             "eligible.leader.replicas.version 0-1=1, group.version 0-1=1, kraft.version 0-1=1, metadata.version "
             "7-33=33, share.version 0-2=2, streams.version 0-1=1, transaction.version 0-2=2"},
-    Listing{"3.9.2",
+    Listing{testing::oldestRelease(),
             false,
             "0:0-11 1:0-17 2:0-9 3:0-12 8:0-9 9:0-9 10:0-6 11:0-9 12:0-4 13:0-5 14:0-5 15:0-5 16:0-5 17:0-1 18:0-4 "
             "19:0-7 20:0-6 21:0-2 22:0-5 23:0-4 24:0-5 25:0-4 26:0-4 27:0-1 28:0-4 29:0-3 30:0-3 31:0-3 32:0-4 33:0-2 "
@@ -60,7 +61,7 @@ const std::array kListings{
             262,
             {376, 380, 380, 518, 537},
             "kraft.version 0-1=1, metadata.version 1-21=21"},
-    Listing{"3.9.2",
+    Listing{testing::oldestRelease(),
             true,
             "1:0-17 7:0-3 17:0-1 18:0-4 19:0-7 20:0-6 29:0-3 30:0-3 31:0-3 32:0-4 33:0-2 36:0-2 37:0-3 38:0-3 39:0-2 "
             "40:0-2 41:0-3 43:0-2 44:0-1 45:0 46:0 49:0-1 50:0 51:0 52:0-1 53:0-1 54:0-1 55:0-2 56:0-3 57:0-1 58:0 "

@@ -4,6 +4,7 @@
 #include "tests/kafka/dumpcap_run.h"
 #include "tests/kafka/ipv6_relay.h"
 #include "tests/kafka/kafka_peer.h"
+#include "tests/support/kafka_releases.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/app/cli/cli_run.h"
 
@@ -30,7 +31,7 @@ struct CapturedInterface {
 
 class CapturedClients : public ::testing::TestWithParam<CapturedInterface> {
 protected:
-    static constexpr const char* kFixture = "fetch-4.4.0";
+    static inline const std::string kFixture = std::string("fetch-") + testing::newestRelease();
 
     void SetUp() override {
         if (!DumpcapRun::isPossible()) {
@@ -184,7 +185,9 @@ TEST_P(CapturedKcat, AllThatKcatSentIsFoundAndNothingElse) {
 }
 
 std::string capturedName(const ::testing::TestParamInfo<CapturedInterface>& instance) {
-    return std::string("fetch_4_4_0_") + instance.param.name;
+    std::string name = std::string("fetch_") + testing::newestRelease() + '_' + instance.param.name;
+    std::ranges::replace(name, '.', '_');
+    return name;
 }
 
 constexpr CapturedInterface kLoopback{"loopback", "lo", "", false};

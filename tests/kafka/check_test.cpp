@@ -1,6 +1,7 @@
 #include "core/topology/own_versions.h"
 #include "core/workbench/workbench.h"
 #include "tests/kafka/broker_fixture.h"
+#include "tests/support/kafka_releases.h"
 #include "tests/unit/app/cli/cli_run.h"
 
 #include <gmock/gmock.h>
@@ -215,22 +216,25 @@ TEST_P(UnknownVersions, AreToldByWhatTheBrokerDoes) {
     EXPECT_GT(sent.size(), 50u);
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Kafka, EveryVersion,
-    ::testing::Values(CheckedBroker{"check", "4.4.0", false}, CheckedBroker{"check", "4.4.0", true},
-                      CheckedBroker{"check", "3.9.2", false}, CheckedBroker{"check", "3.9.2", true},
-                      CheckedBroker{"fresh", "4.4.0", false}, CheckedBroker{"fresh", "4.4.0", true},
-                      CheckedBroker{"fresh", "3.9.2", false}, CheckedBroker{"fresh", "3.9.2", true}),
-    brokerName);
+INSTANTIATE_TEST_SUITE_P(Kafka, EveryVersion,
+                         ::testing::Values(CheckedBroker{"check", testing::newestRelease(), false},
+                                           CheckedBroker{"check", testing::newestRelease(), true},
+                                           CheckedBroker{"check", testing::oldestRelease(), false},
+                                           CheckedBroker{"check", testing::oldestRelease(), true},
+                                           CheckedBroker{"fresh", testing::newestRelease(), false},
+                                           CheckedBroker{"fresh", testing::newestRelease(), true},
+                                           CheckedBroker{"fresh", testing::oldestRelease(), false},
+                                           CheckedBroker{"fresh", testing::oldestRelease(), true}),
+                         brokerName);
 INSTANTIATE_TEST_SUITE_P(Kafka, CheckCommand,
-                         ::testing::Values(CheckedBroker{"check", "4.4.0", false},
-                                           CheckedBroker{"check", "3.9.2", false}),
+                         ::testing::Values(CheckedBroker{"check", testing::newestRelease(), false},
+                                           CheckedBroker{"check", testing::oldestRelease(), false}),
                          brokerName);
 INSTANTIATE_TEST_SUITE_P(Kafka, UnknownVersions,
-                         ::testing::Values(CheckedBroker{"check", "4.4.0", false},
-                                           CheckedBroker{"check", "4.4.0", true},
-                                           CheckedBroker{"check", "3.9.2", false},
-                                           CheckedBroker{"check", "3.9.2", true}),
+                         ::testing::Values(CheckedBroker{"check", testing::newestRelease(), false},
+                                           CheckedBroker{"check", testing::newestRelease(), true},
+                                           CheckedBroker{"check", testing::oldestRelease(), false},
+                                           CheckedBroker{"check", testing::oldestRelease(), true}),
                          brokerName);
 
 }  // namespace

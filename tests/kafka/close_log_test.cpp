@@ -1,6 +1,7 @@
 #include "core/base/hex.h"
 #include "core/workbench/workbench.h"
 #include "tests/kafka/broker_fixture.h"
+#include "tests/support/kafka_releases.h"
 
 #include <QThread>
 
@@ -20,31 +21,31 @@ using namespace testing;
 struct Provocation {
     const char* what;
     const char* frame;
-    const char* closedBy;  // releases, for those that not every one refuses
+    bool isOnlyByOldest = false;  // newer releases accept it
 };
 constexpr std::array kProvocations{
-    Provocation{"Metadata v99", "0000000f 0003 0063 00000001 0003753033 00 00", "4.4.0 3.9.2"},
-    Provocation{"Metadata v13", "00000010 0003 000d 00000001 0003753033 00 0000", "3.9.2"},
-    Provocation{"Vote v0", "0000000e 0034 0000 00000001 0003753033 00", "4.4.0 3.9.2"},
-    Provocation{"Vote v2", "0000000e 0034 0002 00000001 0003753033 00", "4.4.0 3.9.2"},
-    Provocation{"Envelope v0", "0000000e 003a 0000 00000001 0003753033 00", "4.4.0 3.9.2"},
-    Provocation{"LeaderAndIsr v0", "0000000d 0004 0000 00000001 0003753033", "4.4.0 3.9.2"},
-    Provocation{"StreamsGroupHeartbeat v0", "0000000e 0058 0000 00000001 0003753033 00", "4.4.0 3.9.2"},
-    Provocation{"key 91", "0000000e 005b 0000 00000001 0003753033 00", "4.4.0 3.9.2"},
-    Provocation{"key 94", "0000000e 005e 0000 00000001 0003753033 00", "4.4.0 3.9.2"},
-    Provocation{"key 95", "0000000e 005f 0000 00000001 0003753033 00", "4.4.0 3.9.2"},
-    Provocation{"InitProducerId v6", "00000013 0016 0006 00000001 0003753033 00 0000000001", "4.4.0 3.9.2"},
-    Provocation{"InitProducerId v7", "00000013 0016 0007 00000001 0003753033 00 0000000001", "4.4.0 3.9.2"},
-    Provocation{"Produce v2", "0000000d 0000 0002 00000001 0003753033", "4.4.0 3.9.2"},
-    Provocation{"GetTelemetrySubscriptions v1", "0000000e 0047 0001 00000001 0003753033 00", "4.4.0 3.9.2"},
-    Provocation{"a header without client id", "00000008 0003 0001 00000001", "4.4.0 3.9.2"},
-    Provocation{"a header with half a client id", "0000000a 0003 0001 00000001 0005", "4.4.0 3.9.2"},
-    Provocation{"two bytes", "00000002 00ff", "4.4.0 3.9.2"},
-    Provocation{"an empty frame", "00000000", "4.4.0 3.9.2"},
-    Provocation{"a negative size", "ffffffff", "4.4.0 3.9.2"},
-    Provocation{"a size above the limit", "06400001", "4.4.0 3.9.2"},
-    Provocation{"ApiVersions v3 with half a body", "0000000f 0012 0003 00000001 0003753033 00 ff", "4.4.0 3.9.2"},
-    Provocation{"Metadata v12 with half a body", "0000000f 0003 000c 00000001 0003753033 00 05", "4.4.0 3.9.2"},
+    Provocation{"Metadata v99", "0000000f 0003 0063 00000001 0003753033 00 00"},
+    Provocation{"Metadata v13", "00000010 0003 000d 00000001 0003753033 00 0000", true},
+    Provocation{"Vote v0", "0000000e 0034 0000 00000001 0003753033 00"},
+    Provocation{"Vote v2", "0000000e 0034 0002 00000001 0003753033 00"},
+    Provocation{"Envelope v0", "0000000e 003a 0000 00000001 0003753033 00"},
+    Provocation{"LeaderAndIsr v0", "0000000d 0004 0000 00000001 0003753033"},
+    Provocation{"StreamsGroupHeartbeat v0", "0000000e 0058 0000 00000001 0003753033 00"},
+    Provocation{"key 91", "0000000e 005b 0000 00000001 0003753033 00"},
+    Provocation{"key 94", "0000000e 005e 0000 00000001 0003753033 00"},
+    Provocation{"key 95", "0000000e 005f 0000 00000001 0003753033 00"},
+    Provocation{"InitProducerId v6", "00000013 0016 0006 00000001 0003753033 00 0000000001"},
+    Provocation{"InitProducerId v7", "00000013 0016 0007 00000001 0003753033 00 0000000001"},
+    Provocation{"Produce v2", "0000000d 0000 0002 00000001 0003753033"},
+    Provocation{"GetTelemetrySubscriptions v1", "0000000e 0047 0001 00000001 0003753033 00"},
+    Provocation{"a header without client id", "00000008 0003 0001 00000001"},
+    Provocation{"a header with half a client id", "0000000a 0003 0001 00000001 0005"},
+    Provocation{"two bytes", "00000002 00ff"},
+    Provocation{"an empty frame", "00000000"},
+    Provocation{"a negative size", "ffffffff"},
+    Provocation{"a size above the limit", "06400001"},
+    Provocation{"ApiVersions v3 with half a body", "0000000f 0012 0003 00000001 0003753033 00 ff"},
+    Provocation{"Metadata v12 with half a body", "0000000f 0003 000c 00000001 0003753033 00 05"},
 };
 
 class ClosedConnections : public ::testing::TestWithParam<const char*> {};
@@ -85,7 +86,7 @@ TEST_P(ClosedConnections, AreLoggedAsSaid) {
     ASSERT_TRUE(connected.result().has_value()) << connected.result().error().text();
 
     for (const Provocation& provocation : kProvocations) {
-        if (std::string(provocation.closedBy).find(release) == std::string::npos) {
+        if (provocation.isOnlyByOldest && release != testing::oldestRelease()) {
             continue;
         }
         SCOPED_TRACE(provocation.what);
@@ -111,7 +112,7 @@ std::string closedName(const ::testing::TestParamInfo<const char*>& instance) {
     return name;
 }
 
-INSTANTIATE_TEST_SUITE_P(Kafka, ClosedConnections, ::testing::Values("4.4.0", "3.9.2"), closedName);
+INSTANTIATE_TEST_SUITE_P(Kafka, ClosedConnections, ::testing::ValuesIn(testing::brokerReleases()), closedName);
 
 }  // namespace
 }  // namespace brokerscope

@@ -2,6 +2,7 @@
 #include "tests/kafka/broker_fixture.h"
 #include "tests/kafka/broker_release.h"
 #include "tests/support/documented_collection.h"
+#include "tests/support/kafka_releases.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/app/cli/cli_run.h"
 
@@ -235,7 +236,7 @@ std::string collectionBrokerName(const ::testing::TestParamInfo<const char*>& in
 TEST_P(CollectionRuns, EveryTemplatePasses) {
     std::size_t requests = 0;
     for (const CollectionTemplate& chain : collectionTemplates()) {
-        if (chain.name != "consumer-group" || std::string(GetParam()) != "3.9.2") {
+        if (chain.name != "consumer-group" || std::string(GetParam()) != testing::oldestRelease()) {
             ASSERT_TRUE(writeTemplate(chain, m_root.string()));
             EXPECT_FALSE(writeTemplate(chain, m_root.string())) << "nothing is written over";
             requests += chain.files.size();
@@ -247,7 +248,7 @@ TEST_P(CollectionRuns, EveryTemplatePasses) {
               requests);
 }
 
-INSTANTIATE_TEST_SUITE_P(Kafka, CollectionRuns, ::testing::Values("4.4.0", "3.9.2"), collectionBrokerName);
+INSTANTIATE_TEST_SUITE_P(Kafka, CollectionRuns, ::testing::ValuesIn(testing::brokerReleases()), collectionBrokerName);
 
 }  // namespace
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #include "core/workbench/workbench.h"
 #include "tests/kafka/broker_fixture.h"
 #include "tests/kafka/broker_release.h"
+#include "tests/support/kafka_releases.h"
 #include "tests/unit/app/cli/cli_run.h"
 
 #include <gmock/gmock.h>
@@ -88,7 +89,7 @@ TEST_P(Controllers, C085_TheLeaderOfTheQuorumIsTheActiveController) {
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Kafka, Controllers, ::testing::Values("4.4.0", "3.9.2"), fetchBrokerName);
+INSTANTIATE_TEST_SUITE_P(Kafka, Controllers, ::testing::ValuesIn(testing::brokerReleases()), fetchBrokerName);
 
 }  // namespace
 }  // namespace brokerscope

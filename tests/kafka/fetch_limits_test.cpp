@@ -2,6 +2,7 @@
 #include "tests/kafka/broker_fixture.h"
 #include "tests/kafka/broker_release.h"
 #include "tests/kafka/kafka_peer.h"
+#include "tests/support/kafka_releases.h"
 #include "tests/unit/app/cli/cli_run.h"
 
 #include <fmt/format.h>
@@ -98,7 +99,7 @@ TEST_P(FetchLimits, SecretsOfWhatIsDecodedAreMaskedInTheBytesToo) {
     EXPECT_EQ(asText(fromBase64(shown.at("value").get<std::string>()).value()), credentials);
 }
 
-INSTANTIATE_TEST_SUITE_P(Kafka, FetchLimits, ::testing::Values("4.4.0", "3.9.2"), fetchBrokerName);
+INSTANTIATE_TEST_SUITE_P(Kafka, FetchLimits, ::testing::ValuesIn(testing::brokerReleases()), fetchBrokerName);
 
 }  // namespace
 }  // namespace brokerscope

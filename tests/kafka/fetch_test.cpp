@@ -3,6 +3,7 @@
 #include "core/workbench/workbench.h"
 #include "tests/kafka/broker_fixture.h"
 #include "tests/kafka/kafka_peer.h"
+#include "tests/support/kafka_releases.h"
 #include "tests/unit/app/cli/cli_run.h"
 
 #include <QElapsedTimer>
@@ -327,7 +328,7 @@ std::string releaseName(const ::testing::TestParamInfo<const char*>& instance) {
     return name;
 }
 
-INSTANTIATE_TEST_SUITE_P(Kafka, FetchedTopics, ::testing::Values("4.4.0", "3.9.2"), releaseName);
+INSTANTIATE_TEST_SUITE_P(Kafka, FetchedTopics, ::testing::ValuesIn(testing::brokerReleases()), releaseName);
 
 }  // namespace
 }  // namespace brokerscope

@@ -3,6 +3,7 @@
 #include "tests/kafka/broker_fixture.h"
 #include "tests/kafka/broker_release.h"
 #include "tests/kafka/kafka_peer.h"
+#include "tests/support/kafka_releases.h"
 
 #include <QElapsedTimer>
 
@@ -67,7 +68,7 @@ TEST_P(FollowedPartitions, ThatAreAddedMeanwhileAreReadToo) {
     EXPECT_FALSE(stream->end()->problem);
 }
 
-INSTANTIATE_TEST_SUITE_P(Kafka, FollowedPartitions, ::testing::Values("4.4.0", "3.9.2"), fetchBrokerName);
+INSTANTIATE_TEST_SUITE_P(Kafka, FollowedPartitions, ::testing::ValuesIn(testing::brokerReleases()), fetchBrokerName);
 
 }  // namespace
 }  // namespace brokerscope

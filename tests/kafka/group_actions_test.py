@@ -25,7 +25,7 @@ def setUpModule():
     settings = [
         "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
         "allow.everyone.if.no.acl.found=true",
-        "group.coordinator.rebalance.protocols=classic,consumer" + ("" if VERSION == "3.9.2" else ",share,streams"),
+        "group.coordinator.rebalance.protocols=classic,consumer" + ("" if VERSION.startswith("3.") else ",share,streams"),
         f"group.consumer.migration.policy={POLICY}",
         f"group.consumer.max.size={MAX_SIZE}",
     ]
@@ -89,7 +89,7 @@ class Migration(OfOneGroup):
 
     def test_user_data_prevents_it_from_kafka_4_on(self):
         self.join_by_hand(user_data="00000001aa")
-        if VERSION == "3.9.2":
+        if VERSION.startswith("3."):
             self.assertIn("would discard the user data", self.describe()["migration"]["loss"])
             self.expect(True, "")
         else:
@@ -135,16 +135,16 @@ class Removal(OfOneGroup):
         member = {"groupId": self.name, "memberId": "AAAAAAAAAAAAAAAAAAAAAw", "instanceId": "web-1", "memberEpoch": 0}
         member |= {"rebalanceTimeoutMs": 1000, "subscribedTopicNames": [self.name], "topicPartitions": []}
         settings = {"consumer.session.timeout.ms": "60000"}
-        if VERSION != "3.9.2":
+        if not VERSION.startswith("3."):
             do("setConfig", resource="group", name=self.name, config=settings)
         wait_until(lambda: send("ConsumerGroupHeartbeat", member)["errorCode"] == 0, "the join")
         body = {"groupId": self.name, "members": [{"memberId": "", "groupInstanceId": "web-1"}]}
         response = send("LeaveGroup", body, "--version", 3)
         errors = [one["errorCode"] for one in (response, *response["members"])]
-        self.assertEqual(errors == [0, 0], VERSION != "3.9.2")
+        self.assertEqual(errors == [0, 0], not VERSION.startswith("3."))
 
 
-@unittest.skipUnless(MIGRATES and VERSION != "3.9.2", "share groups need Kafka 4")
+@unittest.skipUnless(MIGRATES and not VERSION.startswith("3."), "share groups need Kafka 4")
 class Drops(OfOneGroup):
     def consume(self, *acknowledgements, partition=0):
         settings = {"share.auto.offset.reset": "earliest", "share.delivery.count.limit": "2"}

@@ -1,4 +1,5 @@
 #include "tests/kafka/group_lives.h"
+#include "tests/support/kafka_releases.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/app/cli/cli_run.h"
 
@@ -254,7 +255,8 @@ TEST_P(GroupDepartures, WhoIsKilledIsToldFromWhoLeaves) {
     std::filesystem::remove(file);
 }
 
-INSTANTIATE_TEST_SUITE_P(Kafka, GroupDepartures, ::testing::Values("4.4.0", "3.9.2"), GroupLives::instanceName);
+INSTANTIATE_TEST_SUITE_P(Kafka, GroupDepartures, ::testing::ValuesIn(testing::brokerReleases()),
+                         GroupLives::instanceName);
 
 }  // namespace
 }  // namespace brokerscope

@@ -4,6 +4,7 @@
 #include "tests/kafka/members_peer.h"
 #include "tests/kafka/told_moves.h"
 #include "tests/kafka/watch_run.h"
+#include "tests/support/kafka_releases.h"
 
 #include <gtest/gtest.h>
 
@@ -58,7 +59,7 @@ public:
 
 protected:
     static std::string fixture() { return std::string("groups-") + GetParam(); }
-    static bool isNew() { return std::string(GetParam()) != "3.9.2"; }
+    static bool isNew() { return std::string(GetParam()) != testing::oldestRelease(); }
     // Another name each time: a test may be run again on the same broker.
     static std::string unique(const std::string& name);
     static nlohmann::json assignedBy(const char* assignor);  // the config of classic Java members

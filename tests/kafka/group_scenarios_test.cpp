@@ -1,5 +1,6 @@
 #include "tests/kafka/broker_fixture.h"
 #include "tests/kafka/group_lives.h"
+#include "tests/support/kafka_releases.h"
 
 #include <algorithm>
 #include <map>
@@ -253,7 +254,8 @@ TEST_P(GroupScenarios, ACoordinatorThatRestartsIsABlindTime) {
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Kafka, GroupScenarios, ::testing::Values("4.4.0", "3.9.2"), GroupLives::instanceName);
+INSTANTIATE_TEST_SUITE_P(Kafka, GroupScenarios, ::testing::ValuesIn(testing::brokerReleases()),
+                         GroupLives::instanceName);
 
 }  // namespace
 }  // namespace brokerscope

@@ -6,6 +6,7 @@
 #include "tests/kafka/members_peer.h"
 #include "tests/kafka/told_moves.h"
 #include "tests/kafka/watch_run.h"
+#include "tests/support/kafka_releases.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/app/cli/cli_run.h"
 
@@ -400,19 +401,20 @@ TEST_P(WatchedGroup, AGroupThatIsNotThereIsSaid) {
     }
 }
 
-const WatchedKind kRange{"4.4.0",
+const WatchedKind kRange{testing::newestRelease(),
                          "range",
                          "classic",
                          {{"partition.assignment.strategy", "org.apache.kafka.clients.consumer.RangeAssignor"}}};
 const WatchedKind kCooperative{
-    "4.4.0",
+    testing::newestRelease(),
     "cooperative",
     "classic",
     {{"partition.assignment.strategy", "org.apache.kafka.clients.consumer.CooperativeStickyAssignor"}}};
-const WatchedKind kConsumer{"4.4.0", "consumer", "consumer", Json::object()};
-const WatchedKind kShare{"4.4.0", "share", "share", Json::object(), false};
-const WatchedKind kStreams{"4.4.0", "streams", "streams", Json::object(), true, {{"topology", "counting"}}, 6};
-const WatchedKind kOldRange{"3.9.2", kRange.name, kRange.protocol, kRange.config};
+const WatchedKind kConsumer{testing::newestRelease(), "consumer", "consumer", Json::object()};
+const WatchedKind kShare{testing::newestRelease(), "share", "share", Json::object(), false};
+const WatchedKind kStreams{testing::newestRelease(),   "streams", "streams", Json::object(), true,
+                           {{"topology", "counting"}}, 6};
+const WatchedKind kOldRange{testing::oldestRelease(), kRange.name, kRange.protocol, kRange.config};
 
 std::string watchedName(const ::testing::TestParamInfo<WatchedKind>& watched) {
     std::string release = watched.param.release;

@@ -2,6 +2,7 @@
 #include "tests/kafka/least_records.h"
 #include "tests/kafka/record_comparison.h"
 #include "tests/kafka/topic_story.h"
+#include "tests/support/kafka_releases.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/app/cli/cli_run.h"
 
@@ -61,7 +62,7 @@ protected:
         , m_logs(temporaryPath("internal-topics")) {}
     ~InternalTopics() override { std::filesystem::remove_all(m_logs); }
 
-    bool isNewer() const { return std::string(GetParam()) == "4.4.0"; }
+    bool isNewer() const { return std::string(GetParam()) == testing::newestRelease(); }
     CliRun ofBroker(std::vector<std::string> arguments) const {
         arguments.insert(arguments.begin(), {"--bootstrap", m_addresses.bootstrap});
         return runBscope(arguments);
@@ -262,7 +263,7 @@ std::string stateBrokerName(const ::testing::TestParamInfo<const char*>& instanc
     return name;
 }
 
-INSTANTIATE_TEST_SUITE_P(Kafka, InternalTopics, ::testing::Values("4.4.0", "3.9.2"), stateBrokerName);
+INSTANTIATE_TEST_SUITE_P(Kafka, InternalTopics, ::testing::ValuesIn(testing::brokerReleases()), stateBrokerName);
 
 }  // namespace
 }  // namespace brokerscope

@@ -1,5 +1,7 @@
 #include "tests/kafka/members_peer.h"
 
+#include "tests/support/kafka_releases.h"
+
 #include <algorithm>
 #include <chrono>
 #include <gtest/gtest.h>
@@ -85,17 +87,19 @@ std::string memberKindName(const ::testing::TestParamInfo<MemberKind>& info) {
 
 INSTANTIATE_TEST_SUITE_P(
     Kafka, GroupMembers,
-    ::testing::Values(MemberKind{"4.4.0", "range", "classic", classicWith("RangeAssignor")},
-                      MemberKind{"4.4.0", "round_robin", "classic", classicWith("RoundRobinAssignor")},
-                      MemberKind{"4.4.0", "sticky", "classic", classicWith("StickyAssignor")},
-                      MemberKind{"4.4.0", "cooperative", "classic", classicWith("CooperativeStickyAssignor")},
-                      MemberKind{"4.4.0", "consumer_uniform", "consumer", {{"group.remote.assignor", "uniform"}}},
-                      MemberKind{"4.4.0", "consumer_range", "consumer", {{"group.remote.assignor", "range"}}},
-                      MemberKind{"4.4.0", "share", "share", Json::object(), false},
-                      MemberKind{"4.4.0", "streams", "streams", Json::object(), false, {{"topology", "counting"}}, 6},
-                      MemberKind{"4.4.0", "streams_classic", "streams-classic", Json::object(), false},
-                      MemberKind{"3.9.2", "range", "classic", classicWith("RangeAssignor")},
-                      MemberKind{"3.9.2", "cooperative", "classic", classicWith("CooperativeStickyAssignor")}),
+    ::testing::Values(
+        MemberKind{testing::newestRelease(), "range", "classic", classicWith("RangeAssignor")},
+        MemberKind{testing::newestRelease(), "round_robin", "classic", classicWith("RoundRobinAssignor")},
+        MemberKind{testing::newestRelease(), "sticky", "classic", classicWith("StickyAssignor")},
+        MemberKind{testing::newestRelease(), "cooperative", "classic", classicWith("CooperativeStickyAssignor")},
+        MemberKind{testing::newestRelease(), "consumer_uniform", "consumer", {{"group.remote.assignor", "uniform"}}},
+        MemberKind{testing::newestRelease(), "consumer_range", "consumer", {{"group.remote.assignor", "range"}}},
+        MemberKind{testing::newestRelease(), "share", "share", Json::object(), false},
+        MemberKind{
+            testing::newestRelease(), "streams", "streams", Json::object(), false, {{"topology", "counting"}}, 6},
+        MemberKind{testing::newestRelease(), "streams_classic", "streams-classic", Json::object(), false},
+        MemberKind{testing::oldestRelease(), "range", "classic", classicWith("RangeAssignor")},
+        MemberKind{testing::oldestRelease(), "cooperative", "classic", classicWith("CooperativeStickyAssignor")}),
     memberKindName);
 
 // What every kind need not repeat.
@@ -207,7 +211,7 @@ std::string commandsName(const ::testing::TestParamInfo<const char*>& info) {
     return "groups_" + release + "_commands";
 }
 
-INSTANTIATE_TEST_SUITE_P(Kafka, MemberCommands, ::testing::Values("4.4.0", "3.9.2"), commandsName);
+INSTANTIATE_TEST_SUITE_P(Kafka, MemberCommands, ::testing::ValuesIn(testing::brokerReleases()), commandsName);
 
 }  // namespace
 }  // namespace brokerscope

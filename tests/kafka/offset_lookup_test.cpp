@@ -1,6 +1,7 @@
 #include "tests/kafka/broker_fixture.h"
 #include "tests/kafka/broker_release.h"
 #include "tests/kafka/kafka_peer.h"
+#include "tests/support/kafka_releases.h"
 #include "tests/unit/app/cli/cli_run.h"
 
 #include <QThread>
@@ -92,7 +93,7 @@ TEST_P(CommittedOffsets, C083_OfATopicThatWasMadeAnew) {
     EXPECT_THAT(versions.out, HasSubstr("v10: An offset committed under a different topic ID"));
 }
 
-INSTANTIATE_TEST_SUITE_P(Kafka, CommittedOffsets, ::testing::Values("4.4.0"), fetchBrokerName);
+INSTANTIATE_TEST_SUITE_P(Kafka, CommittedOffsets, ::testing::Values(testing::newestRelease()), fetchBrokerName);
 
 }  // namespace
 }  // namespace brokerscope

@@ -1,4 +1,5 @@
 #include "tests/kafka/broker_fixture.h"
+#include "tests/support/kafka_releases.h"
 #include "tests/unit/app/cli/cli_run.h"
 
 #include <QElapsedTimer>
@@ -101,7 +102,7 @@ std::string expiryBrokerName(const ::testing::TestParamInfo<const char*>& instan
     return name;
 }
 
-INSTANTIATE_TEST_SUITE_P(Kafka, ExpiringOffsets, ::testing::Values("4.4.0", "3.9.2"), expiryBrokerName);
+INSTANTIATE_TEST_SUITE_P(Kafka, ExpiringOffsets, ::testing::ValuesIn(testing::brokerReleases()), expiryBrokerName);
 
 }  // namespace
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #include "core/base/base64.h"
 #include "tests/kafka/broker_fixture.h"
 #include "tests/kafka/members_peer.h"
+#include "tests/support/kafka_releases.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/app/cli/cli_run.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
@@ -37,7 +38,7 @@ protected:
     static std::string unique(const std::string& name) {
         return name + '-' + std::to_string(std::chrono::steady_clock::now().time_since_epoch().count());
     }
-    bool isNewer() const { return std::string(GetParam()) == "4.4.0"; }
+    bool isNewer() const { return std::string(GetParam()) == testing::newestRelease(); }
 
     CliRun offsets(std::vector<std::string> options) const {
         options.insert(options.begin(), {"--bootstrap", brokerAddresses(m_fixture).bootstrap, "offsets"});
@@ -397,7 +398,7 @@ std::string groupsBrokerName(const ::testing::TestParamInfo<const char*>& instan
     return name;
 }
 
-INSTANTIATE_TEST_SUITE_P(Kafka, OffsetsOfBroker, ::testing::Values("4.4.0", "3.9.2"), groupsBrokerName);
+INSTANTIATE_TEST_SUITE_P(Kafka, OffsetsOfBroker, ::testing::ValuesIn(testing::brokerReleases()), groupsBrokerName);
 
 }  // namespace
 }  // namespace brokerscope

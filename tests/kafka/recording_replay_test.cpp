@@ -1,6 +1,7 @@
 #include "tests/kafka/broker_fixture.h"
 #include "tests/kafka/broker_release.h"
 #include "tests/support/documented_collection.h"
+#include "tests/support/kafka_releases.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/app/cli/cli_run.h"
 
@@ -88,7 +89,7 @@ const RequestFiles kRecordedRequests{
 class ReplayedRuns : public ::testing::TestWithParam<const char*> {
 protected:
     void SetUp() override {
-        m_first = brokerAddresses("groups-4.4.0").bootstrap;
+        m_first = brokerAddresses(std::string("groups-") + GetParam()).bootstrap;
         m_second = brokerAddresses(std::string("replay-") + GetParam()).bootstrap;
         ASSERT_FALSE(m_first.empty() || m_second.empty()) << "no brokers: the fixtures did not start them";
     }
@@ -263,7 +264,7 @@ std::string replayBrokerName(const ::testing::TestParamInfo<const char*>& instan
     return name;
 }
 
-INSTANTIATE_TEST_SUITE_P(Kafka, ReplayedRuns, ::testing::Values("4.4.0"), replayBrokerName);
+INSTANTIATE_TEST_SUITE_P(Kafka, ReplayedRuns, ::testing::Values(testing::newestRelease()), replayBrokerName);
 
 }  // namespace
 }  // namespace brokerscope

@@ -4,6 +4,7 @@
 #include "core/workbench/workbench.h"
 #include "tests/kafka/broker_fixture.h"
 #include "tests/support/exchange_text.h"
+#include "tests/support/kafka_releases.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/app/cli/cli_run.h"
 
@@ -141,7 +142,7 @@ std::string checkedBrokerName(const ::testing::TestParamInfo<const char*>& insta
     return name;
 }
 
-INSTANTIATE_TEST_SUITE_P(Kafka, RecordedRuns, ::testing::Values("4.4.0", "3.9.2"), checkedBrokerName);
+INSTANTIATE_TEST_SUITE_P(Kafka, RecordedRuns, ::testing::ValuesIn(testing::brokerReleases()), checkedBrokerName);
 
 }  // namespace
 }  // namespace brokerscope

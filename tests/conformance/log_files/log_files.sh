@@ -6,7 +6,7 @@ usage() {
   cat <<'TEXT'
 Usage: tests/conformance/log_files/log_files.sh generate | compare [BSCOPE]
 
-  generate  lets brokers of 4.4.0 and 3.9.2 write small log directories, and writes log_files.jsonl.zst: each file with what
+  generate  lets the newest and the oldest broker write small log directories, and writes log_files.jsonl.zst: each file with what
             kafka-dump-log prints of it
   compare   lets them write larger ones and compares each batch, record and entry that bscope dump (build/dev/app/cli/bscope)
             prints with kafka-dump-log; status 1 when any differs
@@ -15,13 +15,15 @@ TEXT
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(cd "$here/../../.." && pwd)
+# shellcheck source=scripts/setup/releases.sh
+source "$root/scripts/setup/releases.sh"
 work=$(mktemp -d)
 export BROKERSCOPE_KAFKA_STATE=$work/kafka
 trap '"$root/scripts/kafka.sh" stop --all >/dev/null 2>&1 || true; rm -r "$work"' EXIT
 
 segment_bytes() {
   # The least that 4.4.0 allows; in 3.9.2 small segments give several.
-  if [ "$1" = 4.4.0 ]; then echo 1048576; else echo $((3000 * $2)); fi
+  if [[ $1 != 3.* ]]; then echo 1048576; else echo $((3000 * $2)); fi
 }
 
 # Leaves the log directory of a stopped broker in $work/RELEASE.
@@ -39,7 +41,7 @@ write_logs() {
 
 case ${1:-} in
   generate)
-    for release in 4.4.0 3.9.2; do
+    for release in "$newest_release" "$oldest_release"; do
       write_logs "$release" 1
       python3 "$here/log_files.py" generate "$release" "$("$root/scripts/kafka.sh" jars --version "$release")" "$work/$release" \
         >>"$work/all.jsonl"
@@ -48,7 +50,7 @@ case ${1:-} in
     echo "wrote log_files.jsonl.zst, $(wc -l <"$work/all.jsonl") files" >&2 ;;
   compare)
     status=0
-    for release in 4.4.0 3.9.2; do
+    for release in "$newest_release" "$oldest_release"; do
       write_logs "$release" 100
       python3 "$here/log_files.py" compare "$release" "$("$root/scripts/kafka.sh" jars --version "$release")" "$work/$release" \
         "${2:-$root/build/dev/app/cli/bscope}" || status=1

@@ -6,13 +6,15 @@ usage() {
   cat <<'TEXT'
 Usage: tests/conformance/topic_states/topic_states.sh generate [PORT]
 
-  generate  lets brokers of 4.4.0 and 3.9.2 write state of every kind, and writes topic_states.jsonl.zst: each log and snapshot of
+  generate  lets the newest and the oldest broker write state of every kind, and writes topic_states.jsonl.zst: each log and snapshot of
             an internal topic with the objects that Kafka's classes make of it. PORT and the next: the brokers' (free ones)
 TEXT
 }
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(cd "$here/../../.." && pwd)
+# shellcheck source=scripts/setup/releases.sh
+source "$root/scripts/setup/releases.sh"
 work=$(mktemp -d)
 port=${2:-0}
 export BROKERSCOPE_KAFKA_STATE=$work/kafka
@@ -51,17 +53,17 @@ PY
 }
 
 [ "${1:-}" = generate ] || { usage >&2; exit 2; }
-jars=$("$root/scripts/kafka.sh" jars --version 4.4.0)
+jars=$("$root/scripts/kafka.sh" jars --version "$newest_release")
 mkdir "$work/classes"
 javac -nowarn -cp "$jars/*" -d "$work/classes" "$here/java/StateReader.java"
-for release in 4.4.0 3.9.2; do
+for release in "$newest_release" "$oldest_release"; do
   write_state "$release"
   # The next broker may not have a port that was in use a moment ago.
   [ "$port" = 0 ] || port=$((port + 1))
   logs=$work/$release
   {
     read_states "$release" transactions "$logs"/__transaction_state-*/*.log
-    [ "$release" != 4.4.0 ] || read_states "$release" share "$logs"/__share_group_state-*/*.log
+    [[ $release == 3.* ]] || read_states "$release" share "$logs"/__share_group_state-*/*.log
     read_states "$release" metadata "$logs"/__cluster_metadata-0/*.log "$(ls "$logs"/__cluster_metadata-0/*.checkpoint | tail -1)"
   } >>"$work/all.jsonl"
 done

@@ -1,5 +1,7 @@
 #include "tests/unit/app/cli/cli_run.h"
 
+#include "tests/support/kafka_releases.h"
+
 #include <gmock/gmock.h>
 #include <nlohmann/json.hpp>
 
@@ -67,7 +69,7 @@ TEST(Contract, AReleaseWithoutADefinitionHasACodeOfItsOwn) {
     const auto unknown = batchAnswerTo(R"({"op":"encode","name":"FetchRequest","version":13,"release":"9"})");
     EXPECT_EQ(unknown["error"]["code"], "UNKNOWN_RELEASE") << unknown;
     EXPECT_EQ(runBscope({"apis", "--release", "4.4"}).err,
-              "bscope: unknown release 4.4; known releases: 4.4.0, 3.9.2\n");
+              "bscope: unknown release 4.4; known releases: " + joinedReleases(", ") + "\n");
 }
 
 TEST(Contract, PathsOfHeadersAreSaidOnce) {

@@ -1,6 +1,7 @@
 #include "core/base/limit_names.h"
 #include "core/schema/overlays.h"
 #include "core/schema/schema_registry.h"
+#include "tests/support/kafka_releases.h"
 #include "tests/unit/app/cli/cli_run.h"
 
 #include <fmt/format.h>
@@ -201,11 +202,11 @@ TEST(Apis, PreviewsAreMarked) {
 // What a shell offers after an option is what the option takes.
 TEST(Completions, OptionsHaveTheirValues) {
     const std::string script = runBscope({"completions", "bash"}).out;
-    for (const char* line :
-         {"decode:--format) chosen=\"text annotated json kafka-json\" ;;", "*:--color) chosen=\"auto always never\" ;;",
-          "*:--release) chosen=\"$releases\" ;;", "releases='4.4.0 3.9.2'"}) {
+    for (const char* line : {"decode:--format) chosen=\"text annotated json kafka-json\" ;;",
+                             "*:--color) chosen=\"auto always never\" ;;", "*:--release) chosen=\"$releases\" ;;"}) {
         EXPECT_THAT(script, HasSubstr(line));
     }
+    EXPECT_THAT(script, HasSubstr("releases='" + joinedReleases(" ") + "'"));
     const std::size_t requests = script.find("requests='");
     const std::string words = script.substr(requests, script.find("'\n", requests) - requests);
     EXPECT_THAT(words, AllOf(HasSubstr("Metadata"), Not(HasSubstr("Response"))));

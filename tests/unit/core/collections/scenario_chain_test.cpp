@@ -2,6 +2,7 @@
 
 #include "core/collections/chain_run.h"
 #include "core/schema/release_history.h"
+#include "tests/support/kafka_releases.h"
 
 #include <gmock/gmock.h>
 
@@ -29,7 +30,7 @@ std::string diagnosticsOfChain(const CollectedChain& chain, const PlanContext& c
 }
 
 TEST(ScenarioChain, EveryScenarioIsAValidCollectionForOldAndNewReleases) {
-    for (const std::string release : {"0.11.0.0", "4.4.0"}) {
+    for (const std::string release : {"0.11.0.0", testing::newestRelease()}) {
         const ScenarioTarget target = targetOfRelease(release);
         std::size_t supported = 0;
         for (const Scenario& scenario : allScenarios()) {
@@ -38,7 +39,7 @@ TEST(ScenarioChain, EveryScenarioIsAValidCollectionForOldAndNewReleases) {
                 EXPECT_EQ(diagnosticsOfChain(written->chain, target.context), "") << release << ' ' << scenario.name;
             }
         }
-        EXPECT_GE(supported, release == "4.4.0" ? allScenarios().size() : 40U);
+        EXPECT_GE(supported, release == testing::newestRelease() ? allScenarios().size() : 40U);
     }
 }
 
@@ -48,7 +49,7 @@ TEST(ScenarioChain, NamesWhatTheTargetLacks) {
         return written ? std::string() : written.error();
     };
     EXPECT_EQ(missing("zstd", targetOfRelease("0.11.0.0")), "Produce v7+ is not supported");
-    ScenarioTarget upgraded = targetOfRelease("4.4.0");
+    ScenarioTarget upgraded = targetOfRelease(testing::newestRelease());
     upgraded.featureLevel = [](std::string_view) { return 0; };
     EXPECT_EQ(missing("transaction-version-2", upgraded), "transaction.version=2 is not enabled");
 }
@@ -62,11 +63,11 @@ TEST(ScenarioChain, BackgroundRequestsMustBeAwaited) {
         return diagnosticsOfChain(chain, targetOfRelease({}).context);
     };
     EXPECT_EQ(diagnostics({"api: Fetch\nbackground: a", "api: Fetch\nawait: a"}), "");
-    EXPECT_THAT(diagnostics({"api: Fetch\nbackground: a"}), testing::HasSubstr("no later request"));
+    EXPECT_THAT(diagnostics({"api: Fetch\nbackground: a"}), ::testing::HasSubstr("no later request"));
     EXPECT_THAT(diagnostics({"api: Fetch\nbackground: a", "api: Produce\nawait: a"}),
-                testing::HasSubstr("no earlier Produce"));
+                ::testing::HasSubstr("no earlier Produce"));
     EXPECT_THAT(diagnostics({"api: Fetch\nbackground: a\nexpect: latency < 1s"}),
-                testing::HasSubstr("cannot be combined"));
+                ::testing::HasSubstr("cannot be combined"));
 }
 
 }  // namespace

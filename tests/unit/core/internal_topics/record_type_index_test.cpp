@@ -1,6 +1,7 @@
 #include "core/internal_topics/record_type_index.h"
 
 #include "core/schema/overlays.h"
+#include "tests/support/kafka_releases.h"
 
 #include <gtest/gtest.h>
 
@@ -31,11 +32,11 @@ TEST(RecordTypeIndex, TheDialectsOfBothReleasesMeetByNumber) {
     const RecordTypeIndex index = indexOf("offsets");
     EXPECT_EQ(index.name(0), "LegacyOffsetCommit");
     EXPECT_EQ(index.name(1), "OffsetCommit");
-    EXPECT_EQ(source(index.keyLayout(0)), "LegacyOffsetCommitKey 0 of 4.4.0");
-    EXPECT_EQ(source(index.keyLayout(1)), "OffsetCommitKey 0 of 4.4.0");
-    EXPECT_EQ(source(index.valueLayout(1, 4)), "OffsetCommitValue 4 of 4.4.0");
+    EXPECT_EQ(source(index.keyLayout(0)), std::string("LegacyOffsetCommitKey 0 of ") + testing::newestRelease());
+    EXPECT_EQ(source(index.keyLayout(1)), std::string("OffsetCommitKey 0 of ") + testing::newestRelease());
+    EXPECT_EQ(source(index.valueLayout(1, 4)), std::string("OffsetCommitValue 4 of ") + testing::newestRelease());
     // What the newest release does not list for type 0 is taken from the older one, where type 0 was the key's version.
-    EXPECT_EQ(source(index.valueLayout(0, 0)), "LegacyOffsetCommitValue 0 of 4.4.0");
+    EXPECT_EQ(source(index.valueLayout(0, 0)), std::string("LegacyOffsetCommitValue 0 of ") + testing::newestRelease());
     EXPECT_EQ(source(index.valueLayout(0, 1)), "OffsetCommitValue 1 of 3.9.2");
 }
 
@@ -67,7 +68,8 @@ TEST(RecordTypeIndex, EveryRecordDefinitionIsReached) {
 TEST(RecordTypeIndex, MetadataAndRemoteTypesOverlap) {
     EXPECT_EQ(indexOf("metadata").name(0), "RegisterBrokerRecord");
     EXPECT_EQ(indexOf("remote").name(0), "RemoteLogSegmentMetadataRecord");
-    EXPECT_EQ(source(indexOf("metadata").valueLayout(12, 0)), "FeatureLevelRecord 0 of 4.4.0");
+    EXPECT_EQ(source(indexOf("metadata").valueLayout(12, 0)),
+              std::string("FeatureLevelRecord 0 of ") + testing::newestRelease());
     EXPECT_EQ(indexOf("metadata").valueVersions(5), (VersionRange{0, 2}));
     EXPECT_EQ(indexOf("metadata").name(99), "");
     EXPECT_EQ(indexOf("metadata").keyLayout(12), nullptr);

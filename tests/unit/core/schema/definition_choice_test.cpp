@@ -1,5 +1,6 @@
 #include "core/schema/definition_choice.h"
 #include "core/schema/definition_releases.h"
+#include "tests/support/kafka_releases.h"
 
 #include <gmock/gmock.h>
 
@@ -51,12 +52,12 @@ TEST(ApisWithin, CutsRangesToTheChoice) {
 TEST(ReleasesOf, TellsWhatEachReleaseSays) {
     const auto produce = releasesOf(allSchemas(), "ProduceRequest");
     ASSERT_EQ(produce.size(), 2u);
-    EXPECT_EQ(produce[0].release, "4.4.0");
+    EXPECT_EQ(produce[0].release, testing::newestRelease());
     EXPECT_EQ(produce[0].versions.toString(), "3-13");
     EXPECT_EQ(produce[0].flexible.toString(), "9-13");
     EXPECT_THAT(produce[0].headers, ElementsAre(HeaderRun{{3, 8}, 1}, HeaderRun{{9, 13}, 2}));
     EXPECT_EQ(headersText(produce[0].headers), "1 (3-8), 2 (9-13)");
-    EXPECT_EQ(produce[1].release, "3.9.2");
+    EXPECT_EQ(produce.back().release, testing::oldestRelease());
     EXPECT_THAT(produce[0].listeners, ElementsAre("broker"));
 }
 

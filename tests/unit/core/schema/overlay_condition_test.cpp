@@ -47,7 +47,7 @@ TEST(OverlayCondition, AlignsCommonElements) {
     EXPECT_EQ(alignPath("a[].b", ""), "a[].b");
 }
 
-class OverlayScopes : public testing::Test {
+class OverlayScopes : public ::testing::Test {
 protected:
     std::map<std::string, Operands> m_message;
     ReadOverlayValues m_read = [this](const std::string& path) { return m_message[path]; };

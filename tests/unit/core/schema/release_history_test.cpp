@@ -2,6 +2,7 @@
 
 #include "core/schema/api_keys.h"
 #include "core/schema/schema_registry.h"
+#include "tests/support/kafka_releases.h"
 
 #include <gmock/gmock.h>
 
@@ -26,20 +27,21 @@ TEST(ReleaseHistory, AgreesWithTheDefinitionsOfTheReleasesThatAreLoaded) {
 
 TEST(ReleaseHistory, AVersionIsThereFromOneReleaseToAnother) {
     // KIP-98 brought record batches, KIP-896 removed what came before them.
-    EXPECT_THAT(releasesOfVersion(api_key::kProduce, 3).stable, ElementsAre(ReleaseRun{"0.11.0.0", "4.4.0"}));
+    EXPECT_THAT(releasesOfVersion(api_key::kProduce, 3).stable,
+                ElementsAre(ReleaseRun{"0.11.0.0", testing::newestRelease()}));
     EXPECT_THAT(releasesOfVersion(api_key::kProduce, 2).stable, ElementsAre(ReleaseRun{"0.10.0.0", "3.9.2"}));
     EXPECT_THAT(releasesOfVersion(api_key::kProduce, 3).unstable, IsEmpty());
 }
 
 TEST(ReleaseHistory, AVersionMayComeBack) {
     EXPECT_THAT(releasesOfVersion(api_key::kJoinGroup, 0).stable,
-                ElementsAre(ReleaseRun{"0.10.0.0", "3.9.2"}, ReleaseRun{"4.0.1", "4.4.0"}));
+                ElementsAre(ReleaseRun{"0.10.0.0", "3.9.2"}, ReleaseRun{"4.0.1", testing::newestRelease()}));
 }
 
 TEST(ReleaseHistory, WhereAVersionWasUnstableIsToldApart) {
     const ReleasesOfVersion releases = releasesOfVersion(api_key::kConsumerGroupHeartbeat, 0);
     EXPECT_THAT(releases.unstable, ElementsAre(ReleaseRun{"3.5.0", "3.6.2"}));
-    EXPECT_THAT(releases.stable, ElementsAre(ReleaseRun{"3.7.0", "4.4.0"}));
+    EXPECT_THAT(releases.stable, ElementsAre(ReleaseRun{"3.7.0", testing::newestRelease()}));
 }
 
 TEST(ReleaseHistory, WhatIsUnknownIsInNoRelease) {

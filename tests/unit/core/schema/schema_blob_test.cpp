@@ -1,6 +1,7 @@
 #include "core/schema/schema_blob.h"
 
 #include "core/schema/embedded_text.h"
+#include "tests/support/kafka_releases.h"
 
 #include <gtest/gtest.h>
 
@@ -51,7 +52,7 @@ TEST(SchemaBlob, RefusesDamagedIndexes) {
 }
 
 TEST(SchemaBlob, HoldsWhatTheBuildPutIn) {
-    EXPECT_EQ(SchemaBlob::embedded().releases(), (std::vector<std::string>{"4.4.0", "3.9.2"}));
+    EXPECT_EQ(SchemaBlob::embedded().releases(), testing::kafkaReleases());
     EXPECT_GT(SchemaBlob::embedded().definitions().size(), 520U);
     EXPECT_GE(SchemaBlob::embedded().textsUnder("schemas/overlays/").size(), 9U);
 }

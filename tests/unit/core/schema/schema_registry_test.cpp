@@ -1,6 +1,7 @@
 #include "core/schema/schema_registry.h"
 
 #include "core/schema/overlays.h"
+#include "tests/support/kafka_releases.h"
 
 #include <algorithm>
 #include <gmock/gmock.h>
@@ -123,7 +124,7 @@ TEST(SchemaRegistry, DescribesAnApi) {
     EXPECT_EQ(metadata.latestStable, 13);
     EXPECT_FALSE(metadata.unstable);
     EXPECT_EQ(metadata.listeners, (std::vector<std::string>{"broker"}));
-    EXPECT_EQ(metadata.releases, (std::vector<std::string>{"3.9.2", "4.4.0"}));
+    EXPECT_EQ(metadata.releases, testing::releasesOldestFirst());
     EXPECT_FALSE(metadata.clusterAction);
     EXPECT_EQ(registry().apiByName("Metadata"), &metadata);
     EXPECT_EQ(registry().apiByName("metadata"), nullptr);
@@ -155,21 +156,21 @@ TEST(SchemaRegistry, ListsTheApisOfOneRelease) {
 }
 
 TEST(SchemaRegistry, TakesTheNewestReleaseThatListsTheVersion) {
-    EXPECT_EQ(registry().layout("FetchRequest", 12).value()->spec->release, "4.4.0");
+    EXPECT_EQ(registry().layout("FetchRequest", 12).value()->spec->release, testing::newestRelease());
     EXPECT_EQ(registry().layout("FetchRequest", 3).value()->spec->release, "3.9.2");
     EXPECT_EQ(registry().layout("FetchRequest", 12, {"3.9.2", false}).value()->spec->release, "3.9.2");
     EXPECT_EQ(registry().layout("FetchRequest", 3, {"4.4.0", false}).error().id, MessageId::UnknownVersion);
     EXPECT_EQ(registry().layout("OffsetCommitKey", 0).value()->spec->type, MessageType::CoordinatorKey);
     EXPECT_EQ(registry().layout("OffsetCommitKey", 1).value()->spec->type, MessageType::Data);
-    EXPECT_EQ(registry().spec("FetchRequest").value()->release, "4.4.0");
+    EXPECT_EQ(registry().spec("FetchRequest").value()->release, testing::newestRelease());
     EXPECT_EQ(registry().spec("LeaderAndIsrRequest").value()->release, "3.9.2");
 }
 
 TEST(SchemaRegistry, KnowsReleases) {
-    EXPECT_EQ(registry().releases(), (std::vector<std::string>{"4.4.0", "3.9.2"}));
+    EXPECT_EQ(registry().releases(), testing::kafkaReleases());
     const auto unknown = registry().layout("FetchRequest", 12, {"2.8.0", false});
     EXPECT_EQ(unknown.error().id, MessageId::UnknownRelease);
-    EXPECT_EQ(unknown.error().text(), "unknown release 2.8.0; known releases: 4.4.0, 3.9.2");
+    EXPECT_EQ(unknown.error().text(), "unknown release 2.8.0; known releases: " + testing::joinedReleases(", "));
 }
 
 TEST(SchemaRegistry, FindsHeadersOfEveryVersion) {

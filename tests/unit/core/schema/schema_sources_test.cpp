@@ -2,6 +2,7 @@
 
 #include "core/schema/overlays.h"
 #include "core/schema/schema_registry.h"
+#include "tests/support/kafka_releases.h"
 #include "tests/support/temporary_path.h"
 
 #include <archive.h>
@@ -23,10 +24,10 @@ std::string definition(std::string_view type, std::string_view name, int apiKey,
                        apiKey, type, name, versions);
 }
 
-class SchemaSources : public testing::Test {
+class SchemaSources : public ::testing::Test {
 protected:
     void SetUp() override {
-        const auto* test = testing::UnitTest::GetInstance()->current_test_info();
+        const auto* test = ::testing::UnitTest::GetInstance()->current_test_info();
         m_folder = temporaryPath(test->name());
         fs::remove_all(m_folder);
         fs::create_directories(m_folder);
@@ -88,7 +89,7 @@ TEST_F(SchemaSources, AFolderTakesPrecedence) {
     EXPECT_EQ(registry->api(3)->releases.back(), m_folder.filename().string());
     EXPECT_EQ(registry->releases().front(), m_folder.filename().string());
     EXPECT_EQ(registry->layout("MetadataRequest", 5, {"4.4.0", false}).value()->spec->release, "4.4.0");
-    EXPECT_EQ(registry->layout("FetchRequest", 12).value()->spec->release, "4.4.0");
+    EXPECT_EQ(registry->layout("FetchRequest", 12).value()->spec->release, testing::newestRelease());
 }
 
 TEST_F(SchemaSources, AddNewApis) {
@@ -166,7 +167,7 @@ TEST_F(SchemaSources, TheStoredDefinitionsOfAReleaseLoadAsAFolder) {
     const std::string path = std::string(BROKERSCOPE_SOURCE_DIR) + "/schemas/3.9.2";
     const auto registry = load(path);
     EXPECT_EQ(registry->layout("FetchRequest", 12).value()->spec->release, path);
-    EXPECT_EQ(registry->layout("FetchRequest", 18).value()->spec->release, "4.4.0");
+    EXPECT_EQ(registry->layout("FetchRequest", 18).value()->spec->release, testing::newestRelease());
     EXPECT_EQ(registry->layout("OffsetCommitKey", 1).value()->spec->component, "group-coordinator");
     EXPECT_EQ(registry->errorCodes().size(), 138U);
     EXPECT_TRUE(registry->validate().has_value());

@@ -8,6 +8,7 @@
 #include "core/text/schema_json.h"
 #include "core/text/schema_text.h"
 #include "core/text/version_notes.h"
+#include "tests/support/kafka_releases.h"
 
 #include <fmt/format.h>
 #include <functional>
@@ -158,7 +159,8 @@ TEST(ApiJson, HasTheContractsKeys) {
     EXPECT_EQ(
         apiJson(*SchemaRegistry::embedded().api(3), {}),
         R"({"key":3,"name":"Metadata","request":{"min":0,"max":13},"response":{"min":0,"max":13},"flexibleSince":9,)"
-        R"("listeners":["broker"],"unstable":false,"releases":["3.9.2","4.4.0"],"brokers":[]})");
+        R"("listeners":["broker"],"unstable":false,"releases":)" +
+            nlohmann::json(testing::releasesOldestFirst()).dump() + R"(,"brokers":[]})");
 }
 
 TEST(SchemaText, MarksWhatIsUnstable) {

@@ -3,6 +3,7 @@
 #include "core/text/partition_steps.h"
 #include "core/text/record_type_table.h"
 #include "core/text/version_comparison.h"
+#include "tests/support/kafka_releases.h"
 
 #include <algorithm>
 #include <gmock/gmock.h>
@@ -55,7 +56,7 @@ TEST(RecordTypeTable, HasTypesOfAllReleasesAndThoseThatAreNoMore) {
     EXPECT_EQ(rows[1].name, "OffsetCommit");
     EXPECT_EQ(rows[1].keyDefinition, "OffsetCommitKey");
     EXPECT_EQ(rows[1].valueDefinition, "OffsetCommitValue");
-    EXPECT_THAT(rows[1].releases, ElementsAre("4.4.0", "3.9.2"));
+    EXPECT_THAT(rows[1].releases, ::testing::ElementsAreArray(testing::kafkaReleases()));
     EXPECT_EQ(rows[5].subject, "group {groupId}: member {memberId}");
     EXPECT_EQ(rows[9].name, "ShareGroupPartitionMetadata");
     EXPECT_EQ(rows[9].status, RecordTypeFacts::Status::Retired);

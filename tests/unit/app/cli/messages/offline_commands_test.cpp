@@ -1,3 +1,4 @@
+#include "tests/support/kafka_releases.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/app/cli/cli_run.h"
 
@@ -70,12 +71,13 @@ TEST(Release, IsAskedAloneAlsoForNamesThatChanged) {
     EXPECT_EQ(byKey(74)["name"], "ListClientMetricsResources");
     EXPECT_EQ(byKey(22)["unstable"], false);
     EXPECT_EQ(byKey(0)["listeners"], json({"zkBroker", "broker"}));
-    EXPECT_EQ(byKey(0)["releases"], json({"3.9.2", "4.4.0"}));
+    EXPECT_EQ(byKey(0)["releases"], json(testing::releasesOldestFirst()));
     EXPECT_EQ(json::parse(runBscope({"--release", "3.9.2", "schema", "74", "--format", "json"}).out)["name"],
               "ListClientMetricsResourcesRequest");
     const CliRun lacking = runBscope({"--release", "3.9.2", "schema", "StreamsGroupHeartbeat"});
     EXPECT_EQ(lacking.status, 2);
-    EXPECT_EQ(lacking.err, "bscope: StreamsGroupHeartbeatRequest is not in release 3.9.2; it is in 4.4.0\n");
+    EXPECT_THAT(lacking.err, ::testing::MatchesRegex(
+                                 "bscope: StreamsGroupHeartbeatRequest is not in release 3.9.2; it is in .*4.4.0.*"));
 }
 
 TEST(Format, IsKnownOrRefusedByEveryCommand) {
@@ -355,7 +357,8 @@ TEST(Apis, JsonListsEveryKey) {
     EXPECT_EQ(apis.size(), 95U);
     const json metadata = json::parse(
         R"({"key":3,"name":"Metadata","request":{"min":0,"max":13},"response":{"min":0,"max":13},"flexibleSince":9,)"
-        R"("listeners":["broker"],"unstable":false,"releases":["3.9.2","4.4.0"],"brokers":[]})");
+        R"("listeners":["broker"],"unstable":false,"releases":)" +
+        json(testing::releasesOldestFirst()).dump() + R"(,"brokers":[]})");
     EXPECT_EQ(apis[3], metadata);
 }
 
