@@ -17,6 +17,11 @@ endfunction()
 function(brokerscope_automoc target)
   # moc reads only headers, so it need not wait for the libraries that the target links.
   set_target_properties(${target} PROPERTIES AUTOMOC ON AUTOGEN_ORIGIN_DEPENDS OFF)
+  if(CMAKE_HOST_UNIX AND NOT CMAKE_CROSSCOMPILING)
+    get_target_property(moc Qt6::moc LOCATION)
+    configure_file(${PROJECT_SOURCE_DIR}/cmake/project_moc.sh.in ${PROJECT_BINARY_DIR}/project_moc.sh @ONLY)
+    set_target_properties(${target} PROPERTIES AUTOMOC_EXECUTABLE ${PROJECT_BINARY_DIR}/project_moc.sh)
+  endif()
   # Newer versions of CMake add moc's output to a unity build themselves, which saves reading the headers again.
   if(CMAKE_UNITY_BUILD AND CMAKE_VERSION VERSION_LESS 3.28 AND CMAKE_GENERATOR STREQUAL "Ninja")
     set(output ${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp)

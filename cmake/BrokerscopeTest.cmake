@@ -8,6 +8,7 @@ include(GoogleTest)
 
 # Precompiled headers of the tests. They are made in libraries, with -fPIC. A compiler takes a precompiled header only with the flags
 # that it was made with, so the test programs have that flag too.
+set(MAKES_BROKERSCOPE_TEST ON)
 add_library(brokerscope_test_pch STATIC ${CMAKE_BINARY_DIR}/pch/anchor.cpp)
 target_link_libraries(
   brokerscope_test_pch PRIVATE brokerscope_config brokerscope_unoptimized fmt::fmt tl::expected nlohmann_json::nlohmann_json GTest::gmock)
@@ -19,6 +20,7 @@ if(BROKERSCOPE_QT AND BROKERSCOPE_GUI)
   target_precompile_headers(brokerscope_widget_test_pch PRIVATE <memory> <string> <vector> <QtWidgets> <gmock/gmock.h>
                             <gtest/gtest.h>)
 endif()
+unset(MAKES_BROKERSCOPE_TEST)
 
 # brokerscope_register_test_program(<folder> <target> <label> <source>...)
 # Lets scripts/testing/test_catalog.py find the cases of a GoogleTest program before it is built.

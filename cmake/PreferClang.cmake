@@ -1,6 +1,6 @@
 # Selects the system's clang for a new build folder, if it is recent enough. Include it before project().
 # A compiler that the user names, with CXX or CMAKE_CXX_COMPILER, takes precedence.
-option(BROKERSCOPE_PREFER_CLANG "Use clang where it is installed; it compiles unoptimized code faster than g++" OFF)
+option(BROKERSCOPE_PREFER_CLANG "Use clang where it is installed; it compiles faster than g++" OFF)
 if(NOT BROKERSCOPE_PREFER_CLANG OR CMAKE_CXX_COMPILER OR DEFINED ENV{CXX} OR CMAKE_HOST_WIN32)
   return()
 endif()

@@ -71,9 +71,12 @@ if(PROJECT_IS_TOP_LEVEL AND MOLD_PROGRAM AND UNIX AND NOT APPLE)
 endif()
 
 # For folders that take long to compile and spend their run time in Qt or in the offline half: the live half, front ends and tests.
+# A release build optimizes them a little, except for the targets that are created while MAKES_BROKERSCOPE_TEST is set.
+define_property(TARGET PROPERTY BROKERSCOPE_TEST INITIALIZE_FROM_VARIABLE MAKES_BROKERSCOPE_TEST)
 add_library(brokerscope_unoptimized INTERFACE)
 if(NOT MSVC)
-  target_compile_options(brokerscope_unoptimized INTERFACE $<$<CONFIG:Debug>:-O0> $<$<CONFIG:Release>:-O1>)
+  set(release_level $<IF:$<BOOL:$<TARGET_PROPERTY:BROKERSCOPE_TEST>>,-O0,-O1>)
+  target_compile_options(brokerscope_unoptimized INTERFACE $<$<CONFIG:Debug>:-O0> $<$<CONFIG:Release>:${release_level}>)
 endif()
 
 # The folders of the offline core that are not compiled like that. Without this list, all of them are optimized.

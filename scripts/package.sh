@@ -29,7 +29,7 @@ case ${1:-} in
     bash scripts/install.sh build package
     desktop-file-validate packaging/linux/*.desktop
     appstreamcli validate --no-net packaging/linux/*.metainfo.xml
-    preset=release
+    preset=deb
     ;;
   windows)
     bash scripts/install.sh build package windows

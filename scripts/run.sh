@@ -3,6 +3,7 @@
 set -euo pipefail
 readonly called_from=$PWD
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+source scripts/setup/releases.sh
 source scripts/setup/system.sh
 
 usage() {
@@ -11,7 +12,7 @@ Usage: scripts/run.sh [options]
 
   --bootstrap HOST:PORT  connect to this broker, start none
   --no-kafka             start no broker
-  --kafka-version V      Kafka release to start: 4.4.0 (default) or 3.9.2
+  --kafka-version V      Kafka release to start, of schemas/releases.txt (default: the newest)
   --secure               start a broker with TLS and SASL, and connect over SASL_SSL with SCRAM
   --large                add 2,000 topics, 50 groups and 200,000 records; with --pictures, check them at 1366x768
   --keep-kafka           leave the broker running when the window closes
@@ -25,8 +26,8 @@ is saved in build/first-steps.txt, and a picture is saved.
 TEXT
 }
 
-bootstrap='' clients='' kafka_data='' start_kafka=1 kafka_version=4.4.0 keep_kafka=0 secure=() picture=build/first-steps.png pictures=''
-workload_pid='' large=()
+bootstrap='' clients='' kafka_data='' start_kafka=1 kafka_version=$newest_release keep_kafka=0 secure=() picture=build/first-steps.png pictures=''
+workload_pid='' bscope_pid='' download_pid='' large=()
 window=build/release/app/gui/brokerscope
 [ "$(uname)" != Darwin ] || window=build/release/app/gui/Brokerscope.app/Contents/MacOS/Brokerscope
 
@@ -86,30 +87,40 @@ quietly() {
   fi
 }
 
-build() {
+compile() {
   # Compilers are faster with huge pages. Filling the compiler cache costs time that a user's build never wins back.
-  local -x GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 CCACHE_DISABLE=1
-  mkdir -p build
+  GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 CCACHE_DISABLE=1 nice cmake --build --preset release --target "$1"
+}
+
+# bscope is built in the background, so that the window does not wait for it.
+build() {
+  lock_release_build
   if [ -e "$window" ]; then
     say "building what changed"
   else
-    say "building; the first time takes about 15 minutes on two cores"
+    say "building; the first time takes about 12 minutes on two cores"
   fi
   [ -e build/release/build.ninja ] || quietly configure_preset release ||
     fail "The build could not be configured: something it needs is missing, the lines above name it."
-  quietly cmake --build --preset release --target brokerscope bscope ||
+  quietly compile brokerscope ||
     fail "The build failed: the lines above say where. After a change of compiler or libraries, remove build/release and start again."
+  compile bscope >build/run-bscope.log 2>&1 &
+  bscope_pid=$!
+  exec 7>&-
 }
 
-# lock_kafka OPERATION: flock(2) on descriptor 9. macOS has no flock command.
-lock_kafka() { python3 -c "from fcntl import *; flock(9, $1)"; }
+finish_bscope() {
+  [ -n "$bscope_pid" ] || return 0
+  ! kill -0 "$bscope_pid" 2>/dev/null || say "bscope is still being built"
+  wait "$bscope_pid" || { tail -n 40 build/run-bscope.log >&2; fail "The build of bscope failed: the lines above say where."; }
+}
 
 # Data is kept between runs, so that the second start is quick and shows what the first one left. A broker that a run started
 # serves the runs beside it too: each holds a shared lock, and the last one to end stops it.
 stop_kafka() {
   if [ $keep_kafka = 1 ]; then
     say "Kafka goes on running on $bootstrap; stop it with: scripts/kafka.sh stop --name $kafka_name"
-  elif lock_kafka 'LOCK_EX | LOCK_NB' 2>/dev/null; then
+  elif lock_file 9 'LOCK_EX | LOCK_NB' 2>/dev/null; then
     rm -f "$started_mark"
     scripts/kafka.sh stop --name "$kafka_name" --keep-data 9>&-
   else
@@ -135,7 +146,7 @@ stop_workload() {
 start_seeded_kafka() {
   started_mark=build/run-$kafka_name.started
   exec 9>"build/run-$kafka_name.lock"
-  lock_kafka LOCK_SH
+  lock_file 9 LOCK_SH
   if ! scripts/kafka.sh status --name "$kafka_name" >/dev/null 2>&1 9>&-; then
     : >"$started_mark"
   elif [ ! -e "$started_mark" ]; then
@@ -150,7 +161,7 @@ start_seeded_kafka() {
   kafka_data=$(sed -n 's/^data=//p' <<<"$facts")
   clients=$(sed -n 's/^clients=//p' <<<"$facts")
   [ -z "$clients" ] || say "client files for every listener are in $clients"
-  trap 'stop_workload; stop_kafka' EXIT
+  trap 'stop_workload; stop_kafka; finish_bscope' EXIT
   scripts/kafka.sh seed --name "$kafka_name" ${large[@]+"${large[@]}"} >&2 9>&- || fail "Kafka could not be filled: the line above says why."
 }
 
@@ -192,10 +203,14 @@ open_window() {
 install_packages
 add_tools_to_path
 # If this download fails, starting the broker repeats it and reports the reason.
-[ $start_kafka = 0 ] || scripts/kafka.sh jars --version "$kafka_version" >/dev/null 2>&1 &
+if [ $start_kafka = 1 ]; then
+  scripts/kafka.sh jars --version "$kafka_version" >/dev/null 2>&1 &
+  download_pid=$!
+fi
 # A download must not outlive a failed build and collide with that of the next run.
 trap wait EXIT
 build
-wait
+trap finish_bscope EXIT
+[ -z "$download_pid" ] || wait "$download_pid" || true
 [ $start_kafka = 0 ] || start_seeded_kafka
 open_window

@@ -8,12 +8,13 @@ usage() {
   cat <<'TEXT'
 Usage: scripts/test.sh [--all | --quick | --full] [--filter REGEX]
 
-Without options: one build, all unit and offline tests, and the window's five main tasks on one real broker.
+Without options: one build, all unit and offline tests, and the window's five main tasks on one real broker. The build is that
+of scripts/run.sh if it has run and there is no build/dev.
 
   --filter REGEX  build and run only the tests whose name matches, such as unit/core/lag or Suite.Case
   --all           what CI runs: also sanitizers, fuzz corpora, linters, and secured and failing brokers
   --quick         as --all, but without the sanitizer build and its fuzz corpora
-  --full          as --all, and also fuzzing, Kafka 3.9.2 and every variant of the broker tests, the default compiler,
+  --full          as --all, and also fuzzing, the oldest Kafka and every variant of the broker tests, the default compiler,
                   the build without Qt, the compile checks for macOS and mingw, the comparison with the released headers,
                   and the newest toolchain (needs micromamba)
 
@@ -45,6 +46,11 @@ elif [ $all = 1 ] || [ $quick = 1 ]; then
   level=all preset=dev groups=(kafka secure test)
 else
   level=basic preset=dev groups=(kafka)
+  # The tests go on top of what scripts/run.sh has built, unless there is a development build.
+  if [ ${#filter[@]} = 0 ] && [ ! -e build/dev ] && [ -e build/release/build.ninja ]; then
+    preset=release
+    lock_release_build
+  fi
 fi
 
 # configure PRESET [OPTION...]. Running CMake takes seconds, so Ninja decides on that while the options stay the same.
@@ -106,7 +112,7 @@ if [ $full = 1 ]; then
   configure core-only -DBROKERSCOPE_TESTS=OFF
   options+=(--also-build "$PWD/build/core-only")
 fi
-configure $preset "-DBROKERSCOPE_EXTRA_TEST_DIRS=$extra_tests"
+configure $preset -DBROKERSCOPE_TESTS=ON "-DBROKERSCOPE_EXTRA_TEST_DIRS=$extra_tests"
 
 # A build folder whose tests ctest does not see would pass unseen.
 [ -z "$extra_tests" ] || ctest --test-dir "build/$preset" -N 2>/dev/null | grep ': asan/' >/dev/null ||
@@ -115,7 +121,7 @@ configure $preset "-DBROKERSCOPE_EXTRA_TEST_DIRS=$extra_tests"
 stop_leftover_brokers
 trap stop_leftover_brokers EXIT
 status=0
-python3 scripts/testing/run_tests.py "$PWD/build/$preset" "${options[@]}" | tee build/test-run.log || status=$?
+python3 scripts/testing/run_tests.py "$PWD/build/$preset" "${options[@]}" 7>&- | tee build/test-run.log || status=$?
 [ $status = 0 ] || repeat_failure build/test-run.log
 [ -z "$skipped" ] || say "$skipped"
 exit $status

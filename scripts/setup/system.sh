@@ -36,3 +36,15 @@ configure_preset() {
   fi
   cmake "${options[@]}"
 }
+
+# lock_file DESCRIPTOR OPERATION: flock(2). macOS has no flock command.
+lock_file() { python3 -c "from fcntl import *; flock($1, $2)"; }
+
+# Waits until no other script builds in build/release, and holds that folder until this shell closes descriptor 7.
+lock_release_build() {
+  mkdir -p build
+  exec 7>build/release.lock
+  lock_file 7 'LOCK_EX | LOCK_NB' 2>/dev/null && return
+  echo "waiting for another build in build/release" >&2
+  lock_file 7 LOCK_EX
+}

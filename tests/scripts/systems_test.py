@@ -10,7 +10,7 @@ import unittest
 from pathlib import Path
 
 SCRIPTS = Path(__file__).resolve().parents[2] / "scripts"
-REAL_TOOLS = ("awk", "bash", "cat", "dirname", "env", "grep", "mkdir", "rm", "sed", "sleep", "tail", "tee", "tr")
+REAL_TOOLS = ("awk", "bash", "cat", "dirname", "env", "grep", "mkdir", "nice", "rm", "sed", "sleep", "tail", "tee", "tr")
 PACKAGES = """\
 [build]
   libfmt-dev      fmt-devel   fmt    fmt
@@ -55,8 +55,10 @@ class System(unittest.TestCase):
             (self.root / "bin" / name).symlink_to(shutil.which(name))
         (self.root / "bin/python3").symlink_to(sys.executable)
         (self.root / "scripts/setup").mkdir()
-        for name in ("install.sh", "run.sh", "setup/system.sh", "test.sh"):
+        for name in ("install.sh", "run.sh", "setup/releases.sh", "setup/system.sh", "test.sh"):
             shutil.copy(SCRIPTS / name, self.root / "scripts" / name)
+        (self.root / "schemas").mkdir()
+        shutil.copy(SCRIPTS.parent / "schemas/releases.txt", self.root / "schemas")
         (self.root / "scripts/setup/packages.txt").write_text(PACKAGES)
 
     def simulate(self, path, body):
@@ -134,6 +136,20 @@ class Debian(System):
         self.assertNotIn("skipped", self.script("test.sh", "--all", status=1))
         (self.root / "build/asan/CMakeCache.txt").write_text("BROKERSCOPE_HAS_LIBFUZZER:INTERNAL=\n")
         self.assertIn("The tests under asan/ are skipped", self.script("test.sh", "--all", status=1))
+
+    def test_the_tests_use_the_build_of_run_only_without_options_and_a_development_build(self):
+        self.simulate("bin/cmake", "exit 1")
+        self.simulate("build/release/build.ninja", "")
+        for options, preset in (((), "release"), (("--filter", "x"), "dev"), ((), "dev")):
+            self.script("test.sh", *options, status=1)
+            self.assertEqual(self.calls("cmake")[-1].split()[2], preset)
+
+    def test_the_window_does_not_wait_for_bscope_whose_failure_is_reported(self):
+        self.simulate("bin/cmake", '[[ $* != *bscope ]] || { until [ -e "$HOME/open" ]; do sleep 0.05; done; exit 1; }')
+        self.simulate("build/release/app/gui/brokerscope", ': >"$HOME/open"')
+        for options in ((), ("--no-kafka",)):
+            self.assertIn("The build of bscope failed", self.script("run.sh", *options, status=1, DISPLAY=":0"))
+        self.assertFalse((self.root / "running").exists())
 
     def test_an_unknown_group_is_an_error(self):
         self.assertIn("no group [basic]", self.script("install.sh", "basic", "build", status=1))
