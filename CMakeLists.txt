@@ -5,7 +5,7 @@ if(NOT DEFINED PROJECT_NAME)
 endif()
 project(brokerscope VERSION 0.5.0 LANGUAGES C CXX)
 
-# As a sub-project it is the library alone, with the live half where Qt is installed (docs/library.md).
+# As a sub-project it is the library alone, with the live half where Qt is installed (docs/development/library.md).
 set(with_qt ON)
 if(NOT PROJECT_IS_TOP_LEVEL AND NOT DEFINED BROKERSCOPE_QT)
   find_package(Qt6 6.4 QUIET COMPONENTS Core Network)

@@ -14,7 +14,7 @@ function(brokerscope_find name header)
     target_link_libraries(brokerscope::${name} INTERFACE ${BROKERSCOPE_${name}_LIBRARY})
     set(${name}_is_found TRUE PARENT_SCOPE)
   elseif(arg_REQUIRED)
-    message(FATAL_ERROR "${name} is missing (${header}); docs/building.md lists the packages.")
+    message(FATAL_ERROR "${name} is missing (${header}); docs/development/building.md lists the packages.")
   endif()
 endfunction()
 

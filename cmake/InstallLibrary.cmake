@@ -46,7 +46,7 @@ block()
   endforeach()
 
   configure_file(cmake/BrokerscopeConfig.cmake.in ${generated_dir}/BrokerscopeConfig.cmake @ONLY)
-  # Every release keeps the interfaces of the earlier ones (docs/compatibility.md).
+  # Every release keeps the interfaces of the earlier ones (docs/development/compatibility.md).
   write_basic_package_version_file(${generated_dir}/BrokerscopeConfigVersion.cmake COMPATIBILITY AnyNewerVersion)
   install(FILES ${generated_dir}/BrokerscopeConfig.cmake ${generated_dir}/BrokerscopeConfigVersion.cmake
           DESTINATION ${package_dir} ${development})

@@ -1,4 +1,4 @@
-# Generated headers keep the released include paths of moved headers working (docs/compatibility.md).
+# Generated headers keep the released include paths of moved headers working (docs/development/compatibility.md).
 
 # forward_headers(TO <folder> FROM <folder>... NAMES <name>... [ALSO <header>...]), with paths below core/.
 # ALSO: headers whose declarations the released path provided, and which the moved header does not include.

@@ -1,4 +1,4 @@
-# Brokerscope::core and Brokerscope::live (docs/library.md): the libraries of core/ without Qt, and all of them.
+# Brokerscope::core and Brokerscope::live (docs/development/library.md): the libraries of core/ without Qt, and all of them.
 get_property(core_libraries GLOBAL PROPERTY brokerscope_core_libraries)
 add_library(brokerscope_core INTERFACE)
 add_library(Brokerscope::core ALIAS brokerscope_core)

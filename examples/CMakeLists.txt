@@ -1,4 +1,4 @@
-# The programs of docs/library.md, as a project of their own.
+# The programs of docs/development/library.md, as a project of their own.
 cmake_minimum_required(VERSION 3.25)
 project(brokerscope_examples LANGUAGES CXX)
 

@@ -35,7 +35,7 @@
 #   assignors one more member in a group of 1 000 with 20 000 partitions, beside Kafka's warm classes.
 #   logs    the timelines of a text log of 1 GB, beside grep -cF for the same statements.
 #   growth  processor time for ten times the members, restarts, groups or partitions, from each kind of source; fails above 15 times.
-#   loglimit memory of findings for a text log beyond the limits on lines and groups, under the cap of docs/limits.md.
+#   loglimit memory of findings for a text log beyond the limits on lines and groups, under the cap of docs/reference/limits.md.
 # Generated segments and captures stay in build/bench.
 set -euo pipefail
 cd "$(dirname "$0")/.."

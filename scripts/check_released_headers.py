@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Compares the library's headers with those of each release (docs/compatibility.md). Exits 1 on an incompatible change.
+"""Compares the library's headers with those of each release (docs/development/compatibility.md). Exits 1 on an incompatible change.
 
 The declarations of a release are stored in tests/compatibility/COMMIT, so the comparison needs no git history.
 """
@@ -22,7 +22,7 @@ from header_declarations import Headers, ParseError, Property, is_public, read_h
 # Oldest first.
 RELEASES = ("b457a55a", "10f86e45", "4e3b6fce", "964ccef0", "a97491c4", "c442fc01")
 # By release, the declarations that changed in the next one. Restoring them would break programs written for that one.
-# They are still compared with the later releases. docs/upgrading.md has the upgrade step of each.
+# They are still compared with the later releases. docs/development/upgrading.md has the upgrade step of each.
 EXCEPTIONS: dict[str, tuple[str, ...]] = {
     "b457a55a": (
         "GroupSources::recordsBlind",

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Generates docs/command_reference.md and the man page from `bscope help --format json` and app/cli/json_keys.toml."""
+"""Generates docs/reference/commands.md and the man page from `bscope help --format json` and app/cli/json_keys.toml."""
 
 import argparse
 import json
@@ -190,7 +190,7 @@ def main() -> int:
     keys = tomllib.loads((PROJECT / KEYS_FILE).read_text(encoding="utf-8"))
     if unmatched := {command["name"] for command in program["commands"]} ^ set(keys["commands"]):
         sys.exit(f"{KEYS_FILE}: missing or unknown commands: {', '.join(sorted(unmatched))}")
-    pages: dict[str, Markup] = {"docs/command_reference.md": Markdown(), "packaging/man/bscope.1": Man()}
+    pages: dict[str, Markup] = {"docs/reference/commands.md": Markdown(), "packaging/man/bscope.1": Man()}
     status = 0
     for name, markup in pages.items():
         path = PROJECT / name

@@ -29,7 +29,7 @@ case $manager in
   dnf) column=2 install_command="sudo dnf install" ;;
   pacman) column=3 install_command="sudo pacman -S --needed" ;;
   brew) column=4 install_command="brew install"
-    has_homebrew || fail "Homebrew is missing. Install it, or build with vcpkg as docs/building.md describes."
+    has_homebrew || fail "Homebrew is missing. Install it, or build with vcpkg as docs/development/building.md describes."
     formulas=$(brew --prefix)/opt ;;
   *) column=1 install_command="sudo apt-get install" ;;
 esac

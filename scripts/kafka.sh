@@ -11,7 +11,7 @@ Usage: scripts/kafka.sh COMMAND [options]
   stop     stops a broker that this script started and removes its data
   status   prints what runs: one broker with --port or --name, else all
   seed     creates topics, records and consumer groups to look at
-  workload runs a producer and groups that rebalance or are stuck, until stdin ends (docs/building.md)
+  workload runs a producer and groups that rebalance or are stuck, until stdin ends (docs/development/building.md)
   peer     runs the Java client program that obeys JSON lines (tests/kafka/peers/README.md)
   members  runs one of the programs with members of groups (tests/kafka/members/README.md)
   write-state  lets a new broker write state of every kind into its internal topics (tests/kafka/state/README.md)
@@ -29,7 +29,7 @@ Options
   --groups-fast    start: heartbeats of 0.1 s and sessions of 1.5 s for groups, one partition for internal topics
   --state-fast     start: what write-state wants: an authorizer; offsets, transactions and compaction that are looked at often
   --secure         start: more listeners with TLS and SASL, ACLs, a token endpoint and a KDC; prints clients=, a folder of
-                   client files (docs/security.md); Kafka 4 only
+                   client files (docs/reference/configuration.md); Kafka 4 only
   --registry       start: also an Apicurio schema registry, in memory, which ends with the broker; prints registry=
   --feature F=N    feature level to format the storage with (may repeat)
   --timeout N      seconds to wait for the broker (default 60)

@@ -59,7 +59,7 @@ struct FindingPeriod {
     bool overlaps(std::int64_t fromMs, std::int64_t toMs) const;
 };
 
-// A problem in clients' traffic or in a group. docs/findings.md lists the codes.
+// A problem in clients' traffic or in a group. docs/reference/findings.md lists the codes.
 struct Finding {
     std::string code;  // "CLIENT_PER_RECORD"
     Severity severity = Severity::Warning;

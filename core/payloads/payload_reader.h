@@ -17,8 +17,8 @@ class PayloadDecoder;
 // Finds and caches schemas. Opaque; readers in any thread may share one.
 class SchemaStore;
 
-// The schemas in a folder of ID.avsc, ID.proto and ID.json files (docs/payloads.md), read now. For a schema registry,
-// see core/net/schema_registry_client.h. Errors: FileUnreadable, also without any schema; SchemaUnavailable.
+// The schemas in a folder of ID.avsc, ID.proto and ID.json files (docs/reference/inputs.md), read now. For a schema
+// registry, see core/net/schema_registry_client.h. Errors: FileUnreadable, also without any schema; SchemaUnavailable.
 Result<std::shared_ptr<SchemaStore>> readSchemaFolder(const std::string& path, const Limits& limits = {});
 
 struct PayloadOptions {

@@ -13,7 +13,7 @@ namespace brokerscope {
 
 enum class FaultAction : std::uint8_t { Delay, Drop, Close, Error, Set, Cap, Pause, Bandwidth, Remove, Pieces };
 
-// One line of a rule file (docs/proxy.md has the grammar):
+// One line of a rule file (docs/reference/languages.md has the grammar):
 //   api:Produce topic:orders => error NOT_LEADER_OR_FOLLOWER count=3
 struct FaultRule {
     std::string text;             // the line as written

@@ -28,7 +28,7 @@ struct FilterNode {
     FilterTest test;                   // of Test; AnyText: its literal alone
 };
 
-// A filter over rows (docs/filter_language.md has the grammar):
+// A filter over rows (docs/reference/languages.md has the grammar):
 //   api:Fetch version>=12 error!=NONE latency>100ms -(topic:orders or topic:test-*)
 // Tests that stand side by side must all hold. A test over several values holds when some value passes it, also with
 // "!="; negation asks that none does. Immutable and thread safe.

@@ -11,8 +11,9 @@
 
 namespace brokerscope {
 
-// The connection keys of a Java or librdkafka client configuration, each under one canonical name (docs/security.md).
-// A JAAS entry is taken apart into such keys, and keys that have nothing to do with connecting are dropped. A value.
+// The connection keys of a Java or librdkafka client configuration, each under one canonical name
+// (docs/reference/configuration.md). A JAAS entry is taken apart into such keys, and keys that have nothing to do with
+// connecting are dropped. A value.
 class ClientConfig {
 public:
     struct Entry {

@@ -27,7 +27,7 @@ Result<KeyLog> KeyLog::forCapture(const std::string& capturePath, const std::str
         log.add(text);
         if (log.isEmpty()) {
             return securityError(message::kBadConfig, named + " has no TLS secrets",
-                                 "docs/security.md shows how to get a key log.");
+                                 "docs/reference/inputs.md shows how to get a key log.");
         }
         return std::move(log);
     });

@@ -56,8 +56,8 @@ bool hasGroupStatements(const ByteSource& source);
 // The same for a known error.
 bool hasKnownErrors(const ByteSource& source);
 
-// Group events from the text logs of brokers and clients (docs/logs.md). Only matched lines stay in memory. Not thread
-// safe.
+// Group events from the text logs of brokers and clients (docs/reference/inputs.md). Only matched lines stay in memory.
+// Not thread safe.
 class TextLogs {
 public:
     static constexpr std::size_t kMaxEntries = 2'000'000;

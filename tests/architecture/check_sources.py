@@ -180,13 +180,13 @@ def format(root):
 
 
 def file_map(root):
-    text = (root / "docs/architecture.md").read_text()
+    text = (root / "docs/development/architecture.md").read_text()
     folders = {name for p in sources(root) for name in (folder_of(root, p), owner_of(p).relative_to(root).as_posix())}
     named = set(re.findall(r"^\| `([a-z_/]+)` \|", text, re.M))
     for folder in sorted(folders - named):
-        yield f"docs/architecture.md: the file map lacks {folder}"
+        yield f"docs/development/architecture.md: the file map lacks {folder}"
     for folder in sorted(n for n in named - folders if n.split("/")[0] in ("core", "ui", "app")):
-        yield f"docs/architecture.md: {folder} is in the file map and holds no sources"
+        yield f"docs/development/architecture.md: {folder} is in the file map and holds no sources"
 
 
 FORBIDDEN = [
@@ -262,7 +262,7 @@ def types_defined_twice(root):
 
 
 def hidden_names(root):
-    """Unity builds compile the files of a folder as one (docs/decisions/0007-unity-builds.md). Each file of tests/bench and tests/fuzz
+    """Unity builds compile the files of a folder as one (docs/development/decisions/0007-unity-builds.md). Each file of tests/bench and tests/fuzz
     is a program of its own."""
     yield from types_defined_twice(root)
     seen = {}

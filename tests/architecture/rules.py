@@ -61,7 +61,7 @@ MAY_INCLUDE = {
     "app/cli": (OFFLINE + ["core/workbench", "core/proxy"], ["CLI", "nlohmann", "QtCore", "archive"]),
     "app/gui": (["core/workbench", "ui/workspace", "ui/shell", "ui/pictures"], WIDGETS),
 }
-# The parts of the core, lowest first, as docs/architecture.md draws them. No folder includes one of a later part.
+# The parts of the core, lowest first, as docs/development/architecture.md draws them. No folder includes one of a later part.
 PARTS = {
     "base": ["base", "input", "notation"],
     "protocol": ["schema", "value", "codec", "records", "payloads", "document", "query", "topology", "internal_topics", "log_files"],

@@ -39,7 +39,7 @@ USUAL_SIZES = {
     "partitions": Size(partitions=2_000),
 }
 BEYOND_LIMITS = Size(groups=140_000, members=1, restarts=1)  # 2.1 million lines
-MEMORY_CAP_MIB = 4096  # as in docs/limits.md
+MEMORY_CAP_MIB = 4096  # as in docs/reference/limits.md
 
 
 @dataclass(frozen=True)

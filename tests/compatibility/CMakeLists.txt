@@ -1,4 +1,4 @@
-# Today's programs against what released ones wrote (docs/compatibility.md). The live commands are in tests/kafka.
+# Today's programs against what released ones wrote (docs/development/compatibility.md). The live commands are in tests/kafka.
 if(TARGET bscope AND NOT BROKERSCOPE_SANITIZE)
   find_package(Python3 REQUIRED COMPONENTS Interpreter)
   get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)

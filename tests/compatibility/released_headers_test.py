@@ -161,7 +161,7 @@ class ReleasedHeadersTest(unittest.TestCase):
             changed("Offset from", "Unknown from")
 
     def test_each_exception_is_documented(self):
-        manual = (PROJECT / "docs/upgrading.md").read_text()
+        manual = (PROJECT / "docs/development/upgrading.md").read_text()
         self.assertEqual([name for names in EXCEPTIONS.values() for name in names if f"`{name}`" not in manual], [])
 
 

@@ -1,4 +1,5 @@
-// That this file compiles is the test: the upgrade steps of docs/upgrading.md work, and so does what was restored.
+// That this file compiles is the test: the upgrade steps of docs/development/upgrading.md work, and so does what was
+// restored.
 #include "core/cluster/group_offsets.h"
 #include "core/findings/finding_analysis.h"
 #include "core/groups/group_cells.h"

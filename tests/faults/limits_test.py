@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Input just above each limit of docs/limits.md, with the limit at its default and the memory capped."""
+"""Input just above each limit of docs/reference/limits.md, with the limit at its default and the memory capped."""
 
 import gzip
 import io

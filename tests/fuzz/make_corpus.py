@@ -517,7 +517,7 @@ topic_rows()
 
 def collections():
     """Request files of the documentation; pairs of bodies."""
-    page = (ROOT / "docs/collections.md").read_text()
+    page = (ROOT / "docs/reference/languages.md").read_text()
     bodies = []
     for name, text in re.findall(r"^```request (\S+)\n(.*?)^```$", page, re.M | re.S):
         write("request_file", name.replace("/", "-"), text.encode())

@@ -114,13 +114,16 @@ gtest_discover_tests(
   PROPERTIES TIMEOUT 300 LABELS kafka FIXTURES_REQUIRED replay-${newest} RESOURCE_LOCK kafka-groups-${newest}
              ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
 
-# What the released bscope printed of a seeded broker (docs/compatibility.md).
+# What the released bscope printed of a seeded broker (docs/development/compatibility.md).
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 kafka_fixture(compatibility 4.4.0 SEED)
 add_test(NAME ${preset}/kafka:compatibility COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tests/compatibility/cli_output_test.py
                                                     $<TARGET_FILE:bscope> --broker compatibility)
 set_tests_properties(${preset}/kafka:compatibility PROPERTIES TIMEOUT 300 LABELS kafka FIXTURES_REQUIRED compatibility
                                                               ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
+
+kafka_fixture(guide ${newest} SEED)
+add_test(NAME ${preset}/kafka:guide-examples COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/guide_examples_test.py guide)
 
 # The workload of scripts/run.sh at its real speed, which takes about a minute.
 kafka_fixture(workload ${newest} GROUPS_FAST)
@@ -129,6 +132,9 @@ set(environment BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka BSCOPE=$<TARGE
 add_test(NAME ${preset}/kafka:workload COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/workload_test.py)
 set_tests_properties(${preset}/kafka:workload PROPERTIES TIMEOUT 600 FIXTURES_REQUIRED workload ENVIRONMENT "${environment}")
 set_tests_properties(${preset}/kafka:workload ${preset}/kafka:start-workload ${preset}/kafka:stop-workload PROPERTIES LABELS kafka-full)
+
+set_tests_properties(${preset}/kafka:guide-examples PROPERTIES TIMEOUT 600 LABELS kafka FIXTURES_REQUIRED guide
+                                                               ENVIRONMENT "${environment}")
 
 add_test(NAME ${preset}/kafka:resume COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/resume_test.py)
 set_tests_properties(${preset}/kafka:resume PROPERTIES TIMEOUT 300 LABELS kafka-full ENVIRONMENT "${environment}")

@@ -1,4 +1,4 @@
-# The library as other projects use it (docs/library.md). A program without the sanitizers' runtime could not link their build.
+# The library as other projects use it (docs/development/library.md). A program without the sanitizers' runtime could not link their build.
 if(NOT TARGET bscope OR BROKERSCOPE_SANITIZE)
   return()
 endif()

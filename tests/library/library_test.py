@@ -145,7 +145,7 @@ class Installed(UsersProject):
     def test_it_has_the_released_headers_and_what_they_include(self):
         root = self.prefix / "include/brokerscope"
         wanted = {name for listing in PROJECT.glob("tests/compatibility/*/headers.txt") for name in listing.read_text().split()}
-        wanted |= set(re.findall(r"`(core/\S+\.h)`", (PROJECT / "docs/library.md").read_text()))
+        wanted |= set(re.findall(r"`(core/\S+\.h)`", (PROJECT / "docs/development/library.md").read_text()))
         for header in root.rglob("*.*"):
             wanted |= set(re.findall(r'^#include "(.+)"', header.read_text(), re.MULTILINE))
         self.assertEqual(sorted(name for name in wanted if not (root / name).is_file()), [])
@@ -156,7 +156,7 @@ class Installed(UsersProject):
 
     def test_the_manual_has_the_examples(self):
         sources = [path.read_text() for path in EXAMPLES.glob("*.cpp")]
-        shown = re.findall(r"```cpp\n(.*?)```", (PROJECT / "docs/library.md").read_text(), re.DOTALL)
+        shown = re.findall(r"```cpp\n(.*?)```", (PROJECT / "docs/development/library.md").read_text(), re.DOTALL)
         self.assertCountEqual(shown, sources)
         self.assertLessEqual(max(source.count("\n") for source in sources), MAX_EXAMPLE_LINES)
 

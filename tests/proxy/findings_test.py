@@ -31,7 +31,7 @@ class Findings(unittest.TestCase):
         covered.add("TASK_RESTORING")  # see group_kinds_test.py
         covered.add("UNEVEN_ASSIGNMENT")  # see tests/kafka/assignors_test.py
         self.assertEqual(covered | {"OFFSET_RESET", "LAG_SNAPSHOT"}, CATALOG)  # only text logs show these: see tests/logs
-        manual = (PROJECT / "docs/findings.md").read_text()
+        manual = (PROJECT / "docs/reference/findings.md").read_text()
         self.assertEqual([code for code in CATALOG if f"`{code}`" not in manual], [])
 
     def test_a_problem_is_found_with_its_evidence(self):

@@ -54,7 +54,8 @@ class Scripting(unittest.TestCase):
         return json.loads(self.ready.read_text())
 
     def test_the_example_of_the_manual(self):
-        example = re.search(r"```python\n(.*?)```", (Path(__file__).parents[2] / "docs/proxy.md").read_text(), re.DOTALL)[1]
+        page = (Path(__file__).parents[2] / "docs/guide/testing.md").read_text()
+        example = re.search(r"```python\n(.*?)```", page, re.DOTALL)[1]
         self.assertLessEqual(example.count("\n"), 40)
         (self.folder / "example_test.py").write_text(example)
         path = f"{Path(os.environ['BSCOPE']).parent}:{os.environ['PATH']}"

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The table of docs/scenarios.md against kfake and Mokapi. Mokapi binds every address, so the brokers run in a network
+"""The manual's "Scenario results" against kfake and Mokapi. Mokapi binds every address, so the brokers run in a network
 namespace that has only loopback. Go and npm come from conda-forge if they are missing."""
 
 import json
@@ -37,7 +37,8 @@ def install():
 
 def documented(column):
     """The scenarios that the table lists as different."""
-    rows = [line.split("|")[1:-1] for line in (HERE.parents[1] / "docs/scenarios.md").read_text().splitlines()]
+    page = (HERE.parents[1] / "docs/development/performance.md").read_text()
+    rows = [line.split("|")[1:-1] for line in page.split("# Scenario results\n")[1].split("\n#")[0].splitlines()]
     rows = [row for row in rows if len(row) == 3 and row[column].strip() not in ("same", "unsupported")]
     return {name for row in rows for name in re.findall("`(.+?)`", row[0])}
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The ACL table of docs/production.md, on the secure broker: each task works with its ACLs, and not with one fewer."""
+"""The ACL table of docs/guide/production.md, on the secure broker: each task works with its ACLs, and not with one fewer."""
 
 import functools
 import json
@@ -146,7 +146,7 @@ TASKS = {
 
 
 def documented_acls():
-    page = (Path(__file__).parents[2] / "docs/production.md").read_text()
+    page = (Path(__file__).parents[2] / "docs/guide/production.md").read_text()
     rows = [line.strip("| ").split(" | ") for line in page.split("| task | ACLs |")[1].split("\n\n")[0].splitlines()[2:]]
     return {task: re.findall(r"([A-Z_]+) on (?:the )?([^ ,]+)", acls) for task, acls, *_ in rows}
 

@@ -7,10 +7,10 @@
 
 namespace brokerscope {
 
-// Writes the collection that docs/collections.md shows into a folder: its fenced blocks that name a file,
+// Writes the collection that docs/reference/languages.md shows into a folder: its fenced blocks that name a file,
 // "```request groups/1-join.request". Gives the number of files.
 inline std::size_t writeDocumentedCollection(const std::filesystem::path& source, const std::filesystem::path& folder) {
-    std::ifstream page(source / "docs/collections.md", std::ios::binary);
+    std::ifstream page(source / "docs/reference/languages.md", std::ios::binary);
     std::size_t files = 0;
     std::ofstream file;
     for (std::string line; std::getline(page, line);) {

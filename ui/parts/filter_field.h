@@ -12,8 +12,8 @@ class QStandardItemModel;
 
 namespace brokerscope {
 
-// A search field for the filter language (docs/filter_language.md): offers names, operators and values as one types.
-// A click on the empty field, or Alt+Down, offers the latest filters of its kind of list. GUI thread.
+// A search field for the filter language (docs/reference/languages.md): offers names, operators and values as one
+// types. A click on the empty field, or Alt+Down, offers the latest filters of its kind of list. GUI thread.
 class FilterField : public SearchField {
     Q_OBJECT
 

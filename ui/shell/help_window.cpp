@@ -63,7 +63,7 @@ HelpWindow::HelpWindow(QWidget* parent)
     auto* back = new QPushButton(icon(QStringLiteral("chevron-left")), tr("Back"), this);
     back->setEnabled(false);
     auto* allPages = new QPushButton(tr("All pages"), this);
-    connect(allPages, &QPushButton::clicked, this, [this] { open(QStringLiteral("user_guide.md")); });
+    connect(allPages, &QPushButton::clicked, this, [this] { open(QStringLiteral("guide/window.md#all-pages")); });
     auto* search = new SearchField(tr("Find on this page"), this);
     connect(back, &QPushButton::clicked, m_browser, &QTextBrowser::backward);
     connect(m_browser, &QTextBrowser::backwardAvailable, back, &QWidget::setEnabled);

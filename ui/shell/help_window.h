@@ -14,7 +14,7 @@ class HelpWindow : public QWidget {
 public:
     explicit HelpWindow(QWidget* parent = nullptr);
 
-    // Shows the window at a page of docs/, such as "bytes.md#open-files".
+    // Shows the window at a page of docs/, such as "guide/bytes.md#open-files".
     void open(const QString& page);
     QTextBrowser& browser() const { return *m_browser; }
 

@@ -17,7 +17,7 @@ class MainWindow;
 class ProfilesDialog;
 
 // The windows of the program: one for each profile that is connected, and one of nobody's. Each has its own connection,
-// definitions, history and drafts; look and shortcuts are those of all (docs/decisions/0015). GUI thread.
+// definitions, history and drafts; look and shortcuts are those of all (docs/development/decisions/0015). GUI thread.
 class WindowSet : public QObject {
     Q_OBJECT
 

@@ -31,14 +31,14 @@ QString pageIcon(Page page) {
 }
 
 QString pageManual(Page page) {
-    constexpr std::array<const char*, kPages.size()> kManuals{"connect.md",
-                                                              "compose.md",
-                                                              "traffic.md",
-                                                              "groups.md",
-                                                              "topics.md",
-                                                              "bytes.md#open-files",
-                                                              "bytes.md#look-up-the-protocol",
-                                                              "proxy.md"};
+    constexpr std::array<const char*, kPages.size()> kManuals{"guide/connect.md",
+                                                              "guide/compose.md",
+                                                              "guide/traffic.md#explore-the-traffic-page",
+                                                              "guide/groups.md",
+                                                              "guide/records.md#browse-records-in-the-window",
+                                                              "guide/bytes.md#open-files",
+                                                              "guide/bytes.md#look-up-the-protocol",
+                                                              "guide/traffic.md#watch-a-client-through-the-proxy"};
     return QLatin1String(kManuals.at(static_cast<std::size_t>(page)));
 }
 

@@ -36,12 +36,12 @@ Other brokers may behave like any release.
 
 With --scenarios it tests behaviour instead: each scenario is a rule that clients rely on, such as "a batch with a wrong
 CRC is refused". Scenarios work in topics and groups of their own, which they remove, and need --yes or a confirmation.
-docs/scenarios.md explains the verdicts.
+docs/reference/pages.md explains the verdicts.
 
 With --producer it runs the command after -- through a proxy, without a fault and then under each. The command produces
 each line of its input as a value to $BROKERSCOPE_TOPIC at $BROKERSCOPE_BOOTSTRAP. It may print "ok VALUE" or
 "failed VALUE"; otherwise its exit status speaks for all lines. That is compared with the log. The verdicts lost,
-duplicated, reordered and notRun give status 1; ok and failed do not. docs/delivery.md has examples.
+duplicated, reordered and notRun give status 1; ok and failed do not. docs/reference/findings.md has examples.
 
 Formats: text; json (one object per version or scenario).
 The exit status is 1 if a result is unexpected, a response cannot be decoded, or a scenario differs or was not run.

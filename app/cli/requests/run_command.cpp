@@ -22,7 +22,7 @@ namespace {
 
 constexpr const char* kRunFooter =
     R"(A collection is a folder of text files with one request each (NAME.request), sent in name order; each subfolder is a
-separate chain. docs/collections.md describes the format: header lines such as "api: Metadata",
+separate chain. docs/reference/languages.md describes the format: header lines such as "api: Metadata",
 "expect: response.errorCode == NONE" and "set: member = response.memberId", a blank line, and the body as JSON with
 comments. A deliberately malformed request passes with "expect: failure == CONNECTION_CLOSED".
 

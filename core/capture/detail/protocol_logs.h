@@ -5,7 +5,7 @@
 
 namespace brokerscope {
 
-// The exchanges of protocol debug logs (docs/logs.md). The files are merged by time, because the detectors
+// The exchanges of protocol debug logs (docs/reference/inputs.md). The files are merged by time, because the detectors
 // follow a group from one member's log into another's.
 class ProtocolLogs : public ExchangeSource {
 public:

@@ -7,7 +7,7 @@
 
 namespace brokerscope {
 
-// One rule that clients rely on, with the requests that test it (resources/scenarios, docs/scenarios.md).
+// One rule that clients rely on, with the requests that test it (resources/scenarios, docs/reference/pages.md).
 struct Scenario {
     std::string name;         // "bad-crc"
     std::string area;         // "records"

@@ -2,7 +2,7 @@
 
 #include "core/exchange/exchange.h"
 
-// An exchange from a protocol debug log (docs/logs.md) has a note that says so, which recordings store like
+// An exchange from a protocol debug log (docs/reference/inputs.md) has a note that says so, which recordings store like
 // any other. A body that the log lacks is null, and so is a records field whose bytes it omits.
 namespace brokerscope {
 

@@ -6,8 +6,9 @@
 
 namespace brokerscope {
 
-// Follows batches from Produce to Fetch, with a ledger for each partition, within the limits of docs/limits.md. It
-// counts those that were sent in the period of the tallies, which it borrows. Not thread safe.
+// Follows batches from Produce to Fetch, with a ledger for each partition, within the limits of
+// docs/reference/limits.md. It counts those that were sent in the period of the tallies, which it borrows. Not thread
+// safe.
 class DeliveryAnalysis {
 public:
     explicit DeliveryAnalysis(FindingTallies& tallies) : m_tallies(tallies) {}

@@ -19,7 +19,7 @@ struct StoredFinding {
 //
 // View block version 9 is the fields that saved_view.cpp lists, in that order, two lists with further fields of each of
 // `lags` and `findings`, the findings' next commands and episodes, the details of members, the episodes of `lags`,
-// `brokersKnown`, and the partitions of marks. docs/compatibility.md says what the earlier versions lack:
+// `brokersKnown`, and the partitions of marks. docs/development/compatibility.md says what the earlier versions lack:
 //   number, enum, bool = zigzag varint        text, list, map = count item*        optional = bool value?
 //   shared value = 0 (null) | 1 value | 2 + the index of an earlier value of its type
 struct SavedView {

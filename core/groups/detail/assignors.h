@@ -10,7 +10,8 @@
 
 namespace brokerscope {
 
-// Kafka's assignors as pure functions, without rack awareness. docs/assignors.md says how closely each follows Kafka.
+// Kafka's assignors as pure functions, without rack awareness. docs/reference/groups.md says how closely each follows
+// Kafka.
 enum class Assignor : std::uint8_t { Range, RoundRobin, Sticky, CooperativeSticky, BrokerRange, Uniform };
 
 struct AssignorInfo {

@@ -15,7 +15,7 @@ struct ByteSplice {
 
 // A hint: one mistake of an encoder, or another reading, which explains why a message does not decode.
 struct EncodingRepair {
-    std::string_view kind = {};  // "missingPlusOne"; docs/implementers.md lists them
+    std::string_view kind = {};  // "missingPlusOne"; docs/reference/inputs.md lists them
     ByteSpan span = {};          // of its first occurrence in the original bytes; empty where bytes are missing
     std::string path = {};
     std::string message = {};
@@ -39,7 +39,7 @@ struct RepairResult {
 };
 
 // The repairs that make a message or its batches decode, best first; none for a valid one. `body` is as for
-// findHints(), which is what users get. docs/limits.md bounds the search. Any thread.
+// findHints(), which is what users get. docs/reference/limits.md bounds the search. Any thread.
 RepairResult searchRepairs(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& tree,
                            std::shared_ptr<const MessageLayout> body = nullptr);
 

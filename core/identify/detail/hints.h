@@ -19,7 +19,7 @@ EncodingRepairs findNamedHints(const IdentifyContext& context, const NamedDecode
                                const std::shared_ptr<const ByteBuffer>& bytes,
                                const std::shared_ptr<const ValueTree>& tree);
 // For the messages of captures and connections, which repeat their mistakes. Equal messages are searched once, and all
-// searches of the process share the budget in docs/limits.md. The hints have no `repaired` tree.
+// searches of the process share the budget in docs/reference/limits.md. The hints have no `repaired` tree.
 EncodingRepairs findSharedHints(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& tree,
                                 std::shared_ptr<const MessageLayout> body = nullptr);
 

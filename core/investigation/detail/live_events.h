@@ -8,7 +8,7 @@
 namespace brokerscope {
 
 // A timeline takes events only in order. This stores what polls and traffic have shown of each group, so that its
-// timeline can be built again when its history arrives. Bounded (docs/production.md). Not thread safe.
+// timeline can be built again when its history arrives. Bounded (docs/reference/limits.md). Not thread safe.
 class LiveEvents {
 public:
     void add(std::span<const GroupEvent> events);

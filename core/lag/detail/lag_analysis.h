@@ -14,8 +14,8 @@ GroupLag lagOf(const TimedOffsets& round, const SchemaRegistry& registry);
 // The times in the hour before `nowMs` at which a group's lag is rebuilt; the log ends then should be probed.
 std::set<std::int64_t> pastLagTimes(std::int64_t nowMs);
 
-// Remembers groups' commits and log ends, and explains their lag with them. Its memory is bounded (docs/production.md).
-// Not thread safe.
+// Remembers groups' commits and log ends, and explains their lag with them. Its memory is bounded
+// (docs/reference/limits.md). Not thread safe.
 class LagAnalysis {
 public:
     // Takes the commits among the records of __consumer_offsets, and the members' timeouts. `seenMs` is our time for a

@@ -8,7 +8,7 @@
 namespace brokerscope {
 
 // The verdict on each partition of a reading that `history` already has: that of judgeProgress(), unless the group's
-// members or the bounds of the log explain the lag. docs/lag.md has the rules.
+// members or the bounds of the log explain the lag. docs/reference/conclusions.md has the rules.
 LagStatus judgeLag(const TimedOffsets& reading, const GroupHistory& history, const TimelineSnapshot& timeline,
                    ClockOffset clock);
 

@@ -83,7 +83,8 @@ struct ProgressVerdict {
 };
 
 // The verdicts on the partitions of one consumer, whether their offsets come from polls, history or traffic. A slow
-// consumer works off one partition after another, so they are judged together. docs/lag.md has the rules.
+// consumer works off one partition after another, so they are judged together. docs/reference/conclusions.md has the
+// rules.
 std::vector<ProgressVerdict> judgeProgress(std::span<const ProgressSeries> partitions,
                                            std::span<const ActivePeriod> activity, std::int64_t nowMs);
 

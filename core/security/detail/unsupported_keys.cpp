@@ -74,7 +74,7 @@ std::optional<std::string_view> refusalReason(std::string_view key, std::string_
                                                                                     : std::optional(keys.reason);
         }
     }
-    return "Correct or remove it; docs/security.md lists the supported keys.";
+    return "Correct or remove it; docs/reference/configuration.md lists the supported keys.";
 }
 
 }  // namespace brokerscope::detail

@@ -23,7 +23,8 @@ struct HtmlReport {
 
 // One self-contained page without scripts; every text of the report stays text, and times are in UTC. A finding is an
 // element with data-code="CODE", and its advice one with class="advice". Several groups also get one time axis. Groups
-// with findings come first. The page says how many groups, rebalances and details exceed its limits (docs/limits.md).
+// with findings come first. The page says how many groups, rebalances and details exceed its limits
+// (docs/reference/limits.md).
 std::string htmlReport(const HtmlReport& report);
 
 }  // namespace brokerscope

@@ -4,7 +4,7 @@
 
 namespace brokerscope {
 
-// {"format":"avro","schemaId":7,"framing":"confluent","decoded":…}; docs/payloads.md has all members.
+// {"format":"avro","schemaId":7,"framing":"confluent","decoded":…}; docs/reference/inputs.md has all members.
 void appendPayloadJson(std::string& out, const Payload& payload);
 // For a table cell: an error or a guess, then about `maxBytes` of the value.
 std::string payloadPreview(const Payload& payload, std::size_t maxBytes);

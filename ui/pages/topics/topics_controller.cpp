@@ -196,7 +196,7 @@ Location TopicsController::location() const {
 QString TopicsController::manual() const {
     const ListedTopic* topic = m_page->picker().chosen();
     if (topic != nullptr && topic->isInternal) {
-        return QStringLiteral("offsets.md");
+        return QStringLiteral("guide/offsets.md");
     }
     return PageController::manual();
 }

@@ -46,7 +46,7 @@ public:
     void showFindings();
     void readAgain();  // what is shown, with the limits as they are now
     void focusFilter();
-    void setFilterText(const QString& text);  // docs/filter_language.md; takes effect at once
+    void setFilterText(const QString& text);  // docs/reference/languages.md; takes effect at once
     void showWarnings();                      // filters for them, background requests included
     QCheckBox& background() const { return *m_internal; }
     FilterField& filter() const { return *m_filter; }

@@ -4,9 +4,9 @@
 
 #include <optional>
 
-// The one reader of the files in which people keep a Kafka login (docs/security.md): Kafka's and librdkafka's
-// properties, Spring's and Quarkus's properties and YAML, JSON, variables, Docker Compose files and JAAS files.
-// It waits for the disk; any thread.
+// The one reader of the files in which people keep a Kafka login (docs/reference/configuration.md): Kafka's and
+// librdkafka's properties, Spring's and Quarkus's properties and YAML, JSON, variables, Docker Compose files and JAAS
+// files. It waits for the disk; any thread.
 namespace brokerscope::detail {
 
 // Selects one of a file's profiles, as an answer and among a Profile's properties.

@@ -7,7 +7,7 @@
 namespace brokerscope {
 
 // How many bytes may be exchanged for what the user did not ask for: an amount at the start, which is refilled at a
-// steady rate. docs/production.md says what gives way. A value.
+// steady rate. docs/reference/limits.md says what gives way. A value.
 class ByteBudget {
 public:
     using Clock = std::chrono::steady_clock;

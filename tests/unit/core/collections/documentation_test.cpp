@@ -73,7 +73,7 @@ TEST_F(DocumentedCollection, StaysAsItIsWhenItsDraftsAreSaved) {
 }
 
 TEST(CollectionsPage, NamesEveryKey) {
-    const std::string page = fileText(std::filesystem::path(BROKERSCOPE_SOURCE_DIR) / "docs/collections.md");
+    const std::string page = fileText(std::filesystem::path(BROKERSCOPE_SOURCE_DIR) / "docs/reference/languages.md");
     for (const std::string& key : requestKeys()) {
         EXPECT_THAT(page, ::testing::HasSubstr("| `" + key)) << key;
     }

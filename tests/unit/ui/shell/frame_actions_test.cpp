@@ -322,20 +322,21 @@ TEST_F(WindowFrame, HelpOpensThePageOfWhatIsOnScreen) {
         m_window.showPage(page);
         headings.push_back(heading());
     }
-    EXPECT_EQ(headings, (std::vector<std::string>{"Connect to a cluster", "Compose a request", "Traffic",
-                                                  "Watch rebalances", "Read and produce records", "Open files",
-                                                  "Look up the protocol", "The proxy"}));
+    EXPECT_EQ(headings,
+              (std::vector<std::string>{"Connect to a cluster", "Compose a request", "Explore the Traffic page",
+                                        "Watch groups and rebalances", "Browse records in the window", "Open files",
+                                        "Look up the protocol", "Watch a client through the proxy"}));
 
     m_window.showPage(Page::Cluster);
     clickOnStartPage(m_window, "Offsets log");
     ASSERT_TRUE(QTest::qWaitFor([this] { return m_window.topics().picker().chosen() != nullptr; }, kFrameWaitMs));
-    EXPECT_EQ(heading(), "Browse offsets");
+    EXPECT_EQ(heading(), "Browse and reset offsets");
 }
 
 TEST_F(WindowFrame, HelpFollowsLinksWithinTheManual) {
     action(ActionId::ShowUserGuide).trigger();
     const auto* help = m_window.findChild<HelpWindow*>();
-    help->browser().setSource(QUrl(QStringLiteral("filter_language.md#records")));
+    help->browser().setSource(QUrl(QStringLiteral("../reference/languages.md#records")));
     EXPECT_EQ(help->findChild<QListWidget*>()->currentIndex().data().toString(), QStringLiteral("Records"));
 }
 

@@ -36,7 +36,7 @@ public:
 
     void setCluster(const std::shared_ptr<const ClusterSnapshot>& cluster);  // may be null
     void focusFilter();
-    void setFilterText(const QString& text);  // docs/filter_language.md; takes effect at once
+    void setFilterText(const QString& text);  // docs/reference/languages.md; takes effect at once
     // What is shown of how much, and what is kept at most.
     QString status() const;
     bool isSearching() const { return m_searching.isRunning(); }
