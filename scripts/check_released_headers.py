@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Compares the library's headers with those of each release (docs/development/compatibility.md). Exits 1 on an incompatible change.
+"""Compares the library's headers with those of each release (docs/development/compatibility.md). Exits 1 on a break.
 
 The declarations of a release are stored in tests/compatibility/COMMIT, so the comparison needs no git history.
 """

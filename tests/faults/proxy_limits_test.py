@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The proxy at each of its limits in docs/reference/limits.md, with the memory capped. The test plays the client and the broker."""
+"""The proxy at each of its limits in docs/reference/limits.md, with the memory capped. The test plays client and broker."""
 
 import contextlib
 import itertools

@@ -49,7 +49,8 @@ class Healthy(WithKafka):
     def test_kafka_does_not_differ_from_itself(self):
         result = check(*self.at, "--junit", self.folder / "junit.xml")
         others = {one["scenario"]: one["verdict"] for one in objects(result) if one["verdict"] != "same"}
-        self.assertEqual(others, {"transaction-version-2": "unsupported"} if any(word.startswith("3.") for word in OPTIONS) else {}, result.stdout)
+        is_old = any(word.startswith("3.") for word in OPTIONS)
+        self.assertEqual(others, {"transaction-version-2": "unsupported"} if is_old else {}, result.stdout)
         self.assertEqual(result.returncode, 0)
         self.assertNotIn("not removed", result.stderr)
         cases = ElementTree.parse(self.folder / "junit.xml").findall("testsuite/testcase")

@@ -184,6 +184,19 @@ int findInFiles(const CommandContext& context, const FindingsOptions& options, b
                     writeHtmlReport(context, options, fmt::format("{}", fmt::join(options.paths, " + ")), snapshot));
 }
 
+// Returns the exit status.
+int reportUnread(const CommandContext& context, const InvestigationSnapshot& snapshot) {
+    const std::string missing = snapshot.cluster.isCatchingUp ? "interrupted" : snapshot.cluster.missingPast;
+    if (!missing.empty()) {
+        return context.fail(kDataError,
+                            "not all of __consumer_offsets was read, so findings may be missing: " + missing);
+    }
+    if (!snapshot.cluster.hasAllLag) {
+        return context.fail(kDataError, "interrupted before the lag was read, so findings may be missing");
+    }
+    return kDone;
+}
+
 int findInCluster(const CommandContext& context, const FindingsOptions& options, bool isJson) {
     const auto since = checkHtmlPath(context, options, {}).and_then([&] {
         return parseDuration("--since", options.since.empty() ? "1h" : options.since);
@@ -215,11 +228,11 @@ int findInCluster(const CommandContext& context, const FindingsOptions& options,
         if (const PastRecordsStatus& history = snapshot->cluster.history; history.isLoading && progress) {
             progress->setTotals(snapshot->cluster.records, history.readBytes, history.readBytes + history.missingBytes);
         }
+        if (snapshot->cluster.isCurrent && progress) {
+            progress.reset();
+            waiting.emplace(context, "observing the lag");
+        }
         if (snapshot->cluster.isCurrent) {
-            if (progress) {
-                progress.reset();
-                waiting.emplace(context, "observing the lag");
-            }
             watched->readAllLag(survey);
         }
         if (snapshot->cluster.hasAllLag || !snapshot->cluster.failure.empty() || interruption.isAsked()) {
@@ -232,16 +245,8 @@ int findInCluster(const CommandContext& context, const FindingsOptions& options,
     progress.reset();
     waiting.reset();
     const InvestigationSnapshot& snapshot = *investigation.finish();
-    const std::string missing = snapshot.cluster.isCatchingUp ? "interrupted" : snapshot.cluster.missingPast;
-    int status = kDone;
-    if (const auto failed = watched->problem()) {
-        status = cluster.fail(context, *failed);
-    } else if (!missing.empty()) {
-        status =
-            context.fail(kDataError, "not all of __consumer_offsets was read, so findings may be missing: " + missing);
-    } else if (!snapshot.cluster.hasAllLag) {
-        status = context.fail(kDataError, "interrupted before the lag was read, so findings may be missing");
-    }
+    const auto failed = watched->problem();
+    int status = failed ? cluster.fail(context, *failed) : reportUnread(context, snapshot);
     status = reportFindings(context, options, snapshot, isJson, status);
     const std::string source = cluster.workbench().settings().bootstrap.front().toString();
     return std::max(status, writeHtmlReport(context, options, source, snapshot));

@@ -25,6 +25,14 @@ bool isActive(const ConfigSection& section, const std::vector<std::string>& prof
     return isConditionMet(section.condition, profiles) && isConditionMet(section.profiles, profiles);
 }
 
+void insertProfiles(const std::string& list, std::ptrdiff_t at, std::vector<std::string>& profiles) {
+    for (std::string& added : splitList(list, ",")) {
+        if (profiles.size() < kMaxConfigProfiles && std::ranges::count(profiles, added) == 0) {
+            profiles.insert(profiles.begin() + at++, std::move(added));
+        }
+    }
+}
+
 // Spring's includes and Quarkus's parent come before the profiles that are activated, and a group's members after it.
 std::vector<std::string> withAddedProfiles(const PlacedEntries& entries, std::vector<std::string> profiles) {
     for (std::size_t count = 0; count != profiles.size();) {
@@ -39,12 +47,7 @@ std::vector<std::string> withAddedProfiles(const PlacedEntries& entries, std::ve
             if ((!isBelow && group == profiles.end()) || !isActive(*placed.section, profiles)) {
                 continue;
             }
-            std::ptrdiff_t at = isBelow ? 0 : group - profiles.begin() + 1;
-            for (std::string& added : splitList(placed.entry.value, ",")) {
-                if (profiles.size() < kMaxConfigProfiles && std::ranges::count(profiles, added) == 0) {
-                    profiles.insert(profiles.begin() + at++, std::move(added));
-                }
-            }
+            insertProfiles(placed.entry.value, isBelow ? 0 : group - profiles.begin() + 1, profiles);
         }
     }
     return profiles;

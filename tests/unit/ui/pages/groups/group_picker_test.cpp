@@ -29,6 +29,9 @@ TEST(GroupPicker, NoGroupIsLostWhileVerdictsAndTheFilterChange) {
     const std::vector<std::string> names{"a1", "a2", "b1", "b2"};
     for (unsigned seed = 1; seed <= 20; ++seed) {
         std::mt19937 random(seed);
+        const auto withAnyVerdict = [&](const std::string& name) {
+            return listedAs(name, kVerdicts.at(random() % kVerdicts.size()));
+        };
         GroupPicker picker;
         picker.show();
         auto* filter = picker.findChild<QLineEdit*>();
@@ -38,9 +41,7 @@ TEST(GroupPicker, NoGroupIsLostWhileVerdictsAndTheFilterChange) {
                     static_cast<int>(random() % 3)));
             } else {
                 std::vector<GroupHealth> groups;
-                std::ranges::transform(names, std::back_inserter(groups), [&](const std::string& name) {
-                    return listedAs(name, kVerdicts.at(random() % kVerdicts.size()));
-                });
+                std::ranges::transform(names, std::back_inserter(groups), withAnyVerdict);
                 picker.setGroups(groups);
             }
             if (random() % 10 == 0) {
