@@ -23,6 +23,10 @@ inline bool isVerbatimJson(std::string_view text) {
     }
     const auto hasSpecial = [&](std::size_t start) {
         std::array<std::uint8_t, kBlockBytes> masks{};
+#ifdef __clang__
+        // clang would unroll the loop first, and then test each byte alone.
+#pragma clang loop unroll(disable)
+#endif
         for (std::size_t i = 0; i < kBlockBytes; ++i) {
             masks[i] = specialMask(text[start + i]);
         }
