@@ -117,6 +117,9 @@ class InterruptedWatches(unittest.TestCase):
         self.addCleanup(self.peer.close)
         self.alive = {group: [] for group in GROUPS}
         self.do("createTopic", topic="orders", partitions=PARTITIONS)
+        # A watch that starts before __consumer_offsets exists begins with a gap.
+        look_up = ["send", "FindCoordinator", "--version", "3", "--body", '{"key":"new"}', "--yes"]
+        wait_until(lambda: bscope("-b", self.bootstrap, *look_up).returncode == 0, "a coordinator")
 
     def do(self, command, **arguments):
         response = self.peer.do(command, **arguments)
@@ -174,7 +177,8 @@ class InterruptedWatches(unittest.TestCase):
                 for group in groups or GROUPS:
                     with self.subTest(interruption=interruption.__name__, group=group):
                         self.assertEqual(story(reports[group]), story(expected[group]))
-                        self.assertEqual(reports[group]["status"]["tooLate"], 0)
+                        if interruption is not Watch.stall:  # it delivers the responses that it has held
+                            self.assertEqual(reports[group]["status"]["tooLate"], 0)
                         self.assertEqual([gap for gap in reports[group]["blind"] if gap["total"]], [])
 
     def join_and_await(self, watches, name):
