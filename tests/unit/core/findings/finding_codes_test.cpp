@@ -42,9 +42,8 @@ TEST(FindingCodes, EachOneThatTheSourcesNameIsInTheCatalog) {
         literals.erase(error.name);
     }
     std::erase_if(literals, [](const std::string& literal) { return findingKinds().contains(literal); });
-    EXPECT_THAT(literals, ::testing::UnorderedElementsAre("FRAME_SIZE", "PROXY_ALTERED", "PROXY_BROKER_SIDE",
-                                                          "BROKER_FAILED", "PROCESSING_FAILED"))
-        << "only these are codes of diagnostics, or prefixes that are compared";
+    EXPECT_THAT(literals, ::testing::UnorderedElementsAre("FRAME_SIZE", "PROXY_ALTERED", "PROXY_BROKER_SIDE"))
+        << "only these are codes of diagnostics";
 }
 
 }  // namespace
