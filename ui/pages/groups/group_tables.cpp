@@ -84,7 +84,7 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     rebalances->addWidget(m_moveTable);
     rebalances->setSizes({kRebalanceTableShare, kMoveTableShare});
     m_stack->addWidget(rebalances);
-    m_rebalanceTable->horizontalHeader()->moveSection(RebalanceModel::WhyColumn, RebalanceModel::ColumnCount - 1);
+    m_rebalanceTable->horizontalHeader()->moveSection(RebalanceModel::WhyColumn, RebalanceModel::TookColumn);
     QTableView* lagTable = makeTable(*m_lag, tr("Lag of each partition"));
     new ListPlaceholder(*lagTable, tr("No offsets available. Offsets are fetched while a cluster is being watched, and "
                                       "are included in recordings saved from this page."));
