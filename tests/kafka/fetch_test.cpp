@@ -208,7 +208,7 @@ TEST_P(FetchedTopics, WhatIsNotThere) {
     const std::string topic = topicName("empty");
     const CliRun unknown = fetch({topic});
     EXPECT_EQ(unknown.status, 1);
-    EXPECT_NE(unknown.err.find("UNKNOWN_TOPIC_OR_PARTITION"), std::string::npos) << unknown.err;
+    EXPECT_NE(unknown.err.find("Topic \"" + topic + "\" not found"), std::string::npos) << unknown.err;
     EXPECT_EQ(fetch({topic}).status, 1) << "asking created it";
 
     peer.obey({{"do", "createTopic"}, {"topic", topic}});

@@ -130,7 +130,7 @@ TASKS = {
     "connect, and see brokers and versions": (prints("broker 1", "versions"), []),
     "list topics": (prints(TOPIC, "topics"), ["no topics"]),
     "read records": (prints("a record", "fetch", TOPIC), [TOPIC_DENIED]),
-    "produce": (prints("wrote 1 record", "--yes", "produce", TOPIC), ["ACLs hide it"]),
+    "produce": (prints("wrote 1 record", "--yes", "produce", TOPIC), ["hidden by ACLs"]),
     "list groups": (lists_groups, ["no groups"]),
     "describe members": (describes_members, [GROUP_DENIED, "members unknown"]),
     "see lag": (prints(r'"lag":[1-9]', *LAG, "--format", "json"), [GROUP_DENIED, ""]),
