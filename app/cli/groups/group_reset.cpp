@@ -12,10 +12,12 @@
 #include "app/cli/topics/fetch_from.h"
 #include "app/cli/topics/topic_lookup.h"
 #include "core/base/utc_time.h"
+#include "core/schema/error_codes.h"
 #include "core/text/assignment_text.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/json_object.h"
 #include "core/workbench/groups/detail/offset_reset.h"
+#include "core/workbench/groups/group_survey.h"
 
 #include <QDateTime>
 
@@ -88,8 +90,8 @@ int readOffsetFile(const CommandContext& context, const std::string& path, Offse
     return kDone;
 }
 
-// The sentence about a topic or group that the reset needs and the cluster does not list. Empty: there is none.
-std::string missingName(LiveCluster& cluster, const OffsetReset& reset) {
+// The sentence about a topic or group that the reset needs and the cluster does not have. Empty: there is none.
+std::string missingName(const CommandContext& context, LiveCluster& cluster, const OffsetReset& reset) {
     const auto snapshot = cluster.view().snapshot;
     for (const auto& [topic, partition] : reset.partitions) {
         if (snapshot != nullptr && snapshot->topic(topic) == nullptr) {
@@ -99,8 +101,17 @@ std::string missingName(LiveCluster& cluster, const OffsetReset& reset) {
     // A reset of named topics creates its group.
     const bool needsOwnGroup = reset.partitions.empty() && !reset.isCopy() && reset.target != ResetTarget::AsOf;
     const std::string& needed = needsOwnGroup ? reset.group : reset.otherGroup;
-    const auto names = needed.empty() ? std::nullopt : listedGroupNames(cluster);
-    return names && std::ranges::count(*names, needed) == 0 ? notFoundSentence("Group", needed, *names) : "";
+    if (needed.empty()) {
+        return "";
+    }
+    // A group that is not listed may be denied, or its coordinator may be loading: the plan's error says so.
+    GroupSurveyOptions survey;
+    survey.groups = {needed};
+    const GroupSurveyResult found = surveyGroups(cluster.workbench(), context.registry(), survey);
+    if (found.groups.empty() || found.groups.front().errorCode != error_code::kGroupIdNotFound) {
+        return "";
+    }
+    return notFoundSentence("Group", needed, listedGroupNames(cluster).value_or(std::vector<std::string>()));
 }
 
 bool hasTime(const OffsetReset& reset) {
@@ -231,7 +242,7 @@ int resetGroup(const CommandContext& context, const std::string& group, const Re
     const OffsetResetter resetter(cluster.workbench(), context.registry(), interruption.token());
     const auto plan = whileShowing(context, "reading the offsets", [&] { return resetter.plan(*reset); });
     if (!plan && plan.error().id == MessageId::Other) {
-        const std::string missing = missingName(cluster, *reset);
+        const std::string missing = missingName(context, cluster, *reset);
         return missing.empty() ? refuse(plan.error().text()) : context.fail(kDataError, missing);
     }
     if (!plan) {
