@@ -103,7 +103,7 @@ std::string wrappedDetails(std::string_view details) {
 }
 
 std::string optionRow(const CLI::Option& option) {
-    const std::string description = option.get_description();
+    const std::string& description = option.get_description();
     std::vector<std::string> notes;
     const std::vector<std::string> words = wordsOf(option);
     if (std::ranges::any_of(
