@@ -117,6 +117,7 @@ void PictureTour::makeComposeSteps() {
     addStep([this] { send(api_key::kMetadata); });
     addScene(QStringLiteral("compose"), [this] {
         m_window.compose().request().form().goTo(QStringLiteral("allowAutoTopicCreation"));
+        m_window.compose().response().inspector().setView(Inspector::View::TreeAndHex);
         choosePlace(QStringLiteral("brokers[0].host"));
     });
     if (!m_demoLogDirectory.isEmpty()) {
