@@ -46,7 +46,7 @@ protected:
         for (std::int64_t timeMs = kCommitMs; timeMs < kEndMs; timeMs += kCommitMs) {
             for (std::int32_t partition = 0; partition < 3; ++partition) {
                 GroupEvent event{.group = name(static_cast<std::size_t>(partition)),
-                                 .evidence = {.source = EventSource::Describe},
+                                 .evidence = {.source = EventSource::Describe, .record = {}},
                                  .timeMs = CommittingGroup::kStartMs + timeMs,
                                  .said = Unchanged()};
                 if (timeMs <= kFaultMs || timeMs > kFaultMs + pauseMs) {

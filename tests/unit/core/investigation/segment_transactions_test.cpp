@@ -25,8 +25,9 @@ protected:
             FieldBytes().int16(3).int64(second).int32(-1).classicString("").int64(timeOfSecond(second)).take();
         const std::vector<WrittenRecord> records{{offsetKey(group, "views", 0), value},
                                                  {offsetKey(group, "views", 1), value}};
-        append(isTransactional ? inTransaction(kProducer, records) : WrittenBatch{.records = records}, second,
-               partition);
+        append(isTransactional ? inTransaction(kProducer, records)
+                               : WrittenBatch{.records = records, .lastOffsetDelta = {}},
+               second, partition);
     }
 
     void append(WrittenBatch batch, std::int64_t second, int partition = 0) {
