@@ -227,7 +227,7 @@ TYPE_ONLY = {
     "topics-list": {"partitions"},  # the offsets of internal topics differ in each run
 }
 # These lists may gain elements at any position.
-GROWING = {"commands", "limits", "names", "options"}
+GROWING = {"commands", "limits", "names", "options", "releases"}
 
 
 def kind(value):

@@ -4,6 +4,7 @@
 #include "tests/support/kafka_releases.h"
 
 #include <gtest/gtest.h>
+#include <set>
 
 namespace brokerscope {
 namespace {
@@ -52,17 +53,17 @@ TEST(RecordTypeIndex, OneReleaseAlone) {
 }
 
 TEST(RecordTypeIndex, EveryRecordDefinitionIsReached) {
-    std::size_t keys = 0;
+    std::set<std::string> keys;
     const RecordTypeIndex index = indexOf("offsets");
     for (const DefinitionHead& head : registry().definitions()) {
         if (head.type == MessageType::CoordinatorKey && head.component == "group-coordinator") {
-            ++keys;
+            keys.insert(head.name);
             EXPECT_EQ(index.name(*head.apiKey) + "Key", head.name);
             EXPECT_NE(index.keyLayout(*head.apiKey), nullptr) << head.name;
             EXPECT_FALSE(index.valueVersions(*head.apiKey).isEmpty()) << head.name;
         }
     }
-    EXPECT_EQ(keys, 22u);
+    EXPECT_EQ(keys.size(), 22u);
 }
 
 TEST(RecordTypeIndex, MetadataAndRemoteTypesOverlap) {

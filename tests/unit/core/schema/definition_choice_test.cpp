@@ -51,7 +51,7 @@ TEST(ApisWithin, CutsRangesToTheChoice) {
 
 TEST(ReleasesOf, TellsWhatEachReleaseSays) {
     const auto produce = releasesOf(allSchemas(), "ProduceRequest");
-    ASSERT_EQ(produce.size(), 2u);
+    ASSERT_EQ(produce.size(), testing::kafkaReleases().size());
     EXPECT_EQ(produce[0].release, testing::newestRelease());
     EXPECT_EQ(produce[0].versions.toString(), "3-13");
     EXPECT_EQ(produce[0].flexible.toString(), "9-13");

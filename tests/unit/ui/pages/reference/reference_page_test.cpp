@@ -1,5 +1,6 @@
 #include "core/text/layout_bnf.h"
 #include "core/text/lesson.h"
+#include "tests/support/kafka_releases.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/reference/fact_table_view.h"
 #include "ui/pages/reference/lesson_view.h"
@@ -124,7 +125,8 @@ TEST_F(ReferencePageTest, ChangesBetweenAnyTwoVersions) {
     ASSERT_GT(rows.rowCount(), 0);
     EXPECT_EQ(rows.index(0, 0).data().toString(), QStringLiteral("v0 → v1"));
     page.definition().setTab(ReferenceDefinition::Tab::Releases);
-    EXPECT_EQ(page.definition().releases().model().rowCount(), 4) << "two sides in two releases";
+    EXPECT_EQ(page.definition().releases().model().rowCount(), 2 * std::ssize(testing::kafkaReleases()))
+        << "two sides in each release";
 }
 
 TEST_F(ReferencePageTest, EveryVersionSaysWhichReleasesHaveIt) {
