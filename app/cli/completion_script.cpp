@@ -7,6 +7,7 @@
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <span>
 #include <string_view>
 
 namespace brokerscope {
@@ -117,10 +118,10 @@ std::string valueCases(const CLI::App& app, const std::string& indent, std::stri
     };
     for (const CLI::App* command : app.get_subcommands({})) {
         text += fmt::format("{}{}:--format) chosen=\"{}\" ;;\n", indent, command->get_name(),
-                            fmt::join(commandEntry(*command).formats, " "));
+                            fmt::join(std::span(commandEntry(*command).formats), " "));
         addOptions(*command, command->get_name());
     }
-    text += fmt::format("{}*:--format) chosen=\"{}\" ;;\n", indent, fmt::join(kUsualFormats, " "));
+    text += fmt::format("{}*:--format) chosen=\"{}\" ;;\n", indent, fmt::join(std::span(kUsualFormats), " "));
     addOptions(app, "*");
     return text;
 }
