@@ -2,7 +2,7 @@
 """The commands in the guide's `console` blocks print what the guide shows, on a broker that kafka.sh has seeded.
 
 Usage: guide_examples_test.py BROKER_NAME [PAGE...]. In the shown output, "…" stands for any text, and alone on a line for any
-lines. Times, durations, addresses and generated ids may differ, and so may the width of columns.
+lines. Times, durations, rates, addresses and generated ids may differ, and so may the width of columns.
 """
 
 import os
@@ -13,6 +13,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from bscope import wait_until
 from real_kafka import kafka
 
 PROJECT = Path(__file__).resolve().parents[2]
@@ -23,9 +24,13 @@ VOLATILE = re.compile(
     r"\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d(\.\d+)?|\b1\d{12}\b|127\.0\.0\.1:\d+|(?<![\w.])([\d.]+ (ms|s|min|h|d)\b ?)+"
     r"|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|(?<![\w-])[\w-]{21}[AQgw](?![\w-])"
 )
+RATE = re.compile(r"[\d.]+/s\b")  # whether one is known depends on the time since the seed
+# On a busy machine, a broker may not list a new topic yet, and a short watch may end early.
+TOO_EARLY = re.compile("not found \\(or hidden|ended before all earlier records")
 
 
 def normalized(text):
+    text = RATE.sub("-", text)
     return "".join(" ".join(VOLATILE.sub(" <> ", line).split()) + "\n" for line in text.splitlines() if line.strip())
 
 
@@ -40,6 +45,19 @@ def examples_of(page):
             yield re.match(r"((?:.*[\\|]\n)*.*)\n((?s:.*))", example).groups()
 
 
+def output_of(command, folder, environment):
+    words = ["bash", "-c", f"exec 2>&1; {command.replace(SHOWN_BROKER, BROKER)}"]
+    options = {"cwd": folder, "env": environment, "stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE}
+    outputs = []
+
+    def is_in_time():
+        outputs.append(subprocess.run(words, text=True, timeout=120, check=False, **options).stdout)
+        return not TOO_EARLY.search(outputs[-1])
+
+    wait_until(is_in_time, lambda: f"the broker:\n{outputs[-1]}")
+    return outputs[-1]
+
+
 class GuideExamples(unittest.TestCase):
     def test_each_command_prints_what_is_shown(self):
         path = f"{Path(os.environ['BSCOPE']).parent}{os.pathsep}{os.environ['PATH']}"
@@ -50,9 +68,7 @@ class GuideExamples(unittest.TestCase):
                 (folder / name).symlink_to(PROJECT / name)
             for command, shown in examples_of(page):
                 with self.subTest(page.name, command=command):
-                    words = ["bash", "-c", f"exec 2>&1; {command.replace(SHOWN_BROKER, BROKER)}"]
-                    options = {"cwd": folder, "env": environment, "stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE}
-                    printed = subprocess.run(words, text=True, timeout=120, check=False, **options).stdout
+                    printed = output_of(command, folder, environment)
                     self.assertTrue(re.fullmatch(pattern_of(shown), normalized(printed)), f"it printed:\n{printed}")
 
     def test_each_page_starts_with_an_example_or_a_picture(self):

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -14,6 +15,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 /** Fills an empty broker with topics, records and groups to look at, through the same classes that obey commands. */
 final class Seed implements AutoCloseable {
     private static final String FIRST_TOPIC = "orders";
+    private static final Map<String, Integer> RECORD_COUNTS = Map.of(FIRST_TOPIC, 200, "payments", 38);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final ClientSettings settings;
@@ -95,7 +97,7 @@ final class Seed implements AutoCloseable {
 
     private Void consume(String group, String protocol, String... topics) throws Exception {
         try (Member member = member(group, protocol, List.of(topics))) {
-            readAll(group, member);
+            readAll(group, member, Arrays.stream(topics).mapToInt(RECORD_COUNTS::get).sum());
             System.out.println("seed: group " + group + " (" + protocol + ") read and committed");
         } catch (UnsupportedVersionException tooOld) {
             System.out.println("seed: no group " + group + ", the broker knows no " + protocol + " groups");
@@ -103,20 +105,25 @@ final class Seed implements AutoCloseable {
         return null;
     }
 
-    // All is read when records came and then none for three polls.
-    private static void readAll(String group, Member member) {
+    // Three empty polls take the positions past the last transaction marker. A consumer commits once, so that
+    // __consumer_offsets has the same commits in every run. A share consumer must acknowledge each poll.
+    private static void readAll(String group, Member member, int recordCount) {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
-        boolean any = false;
-        for (int emptyPolls = 0; emptyPolls < 3 || !any; ++emptyPolls) {
+        var commit = LineWriter.facts().put("metadata", "seeded");
+        int read = 0;
+        for (int emptyPolls = 0; emptyPolls < 3 || read < recordCount; ++emptyPolls) {
             if (System.nanoTime() > deadline)
                 throw new IllegalStateException(
                         "group " + group + " could not read its topics in " + PATIENCE.toSeconds() + " s");
-            if (member.poll(Duration.ofMillis(200)).path("records").asInt() > 0) {
-                member.commit(LineWriter.facts().put("metadata", "seeded"));
-                any = true;
+            int polled = member.poll(Duration.ofMillis(200)).path("records").asInt();
+            if (polled > 0) {
+                read += polled;
                 emptyPolls = -1;
+                if (member instanceof ShareMember)
+                    member.commit(commit);
             }
         }
+        member.commit(commit);
     }
 
     private Member member(String group, String protocol, List<String> topics) throws Exception {
