@@ -76,8 +76,9 @@ TEST(Release, IsAskedAloneAlsoForNamesThatChanged) {
               "ListClientMetricsResourcesRequest");
     const CliRun lacking = runBscope({"--release", "3.9.2", "schema", "StreamsGroupHeartbeat"});
     EXPECT_EQ(lacking.status, 2);
-    EXPECT_THAT(lacking.err, ::testing::MatchesRegex(
-                                 "bscope: StreamsGroupHeartbeatRequest is not in release 3.9.2; it is in .*4.4.0.*"));
+    const std::string releases = testing::joinedReleases(", ");
+    EXPECT_EQ(lacking.err, "bscope: StreamsGroupHeartbeatRequest is not in release 3.9.2; it is in " +
+                               releases.substr(0, releases.find(", 3.9.2")) + '\n');
 }
 
 TEST(Format, IsKnownOrRefusedByEveryCommand) {
