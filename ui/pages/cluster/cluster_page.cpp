@@ -19,6 +19,7 @@
 #include "ui/widgets/search_field.h"
 #include "ui/widgets/segmented_control.h"
 
+#include <QEvent>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSortFilterProxyModel>
@@ -42,6 +43,7 @@ constexpr int kFactsWidth = 590;
 constexpr int kMatrixWidth = 560;
 constexpr int kScenariosView = 1;
 constexpr int kMostRows = 9;  // of a table that is as high as its rows
+constexpr int kMinRows = 2;   // of a table that gives way to another
 
 enum StoryRole : int { StoryStepRole = Qt::UserRole + 1 };
 
@@ -143,6 +145,13 @@ void ClusterPage::showStart(bool shown) {
     layout()->setContentsMargins(side, shown ? height() / 10 : Metrics::Spacing, side, Metrics::Margin);
 }
 
+bool ClusterPage::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == m_facts && event->type() == QEvent::Resize) {
+        fitFacts();
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
 void ClusterPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     showStart(m_stack->currentWidget() == m_start);
@@ -215,6 +224,7 @@ QWidget* ClusterPage::makeFacts() {
     m_facts->setStretchFactor(m_facts->indexOf(m_featurePanel), 1);
     keepSizes(*m_facts, "cluster/facts");
     connect(m_facts, &QSplitter::splitterMoved, this, [this] { m_isFitting = false; });
+    m_facts->installEventFilter(this);
     return m_facts;
 }
 
@@ -316,7 +326,7 @@ void ClusterPage::setCluster(const ClusterView& view) {
     }
 }
 
-// Brokers and steps get the height of their rows, the features what is left; until the user wants it otherwise.
+// Brokers and then steps get the height of their rows, the features what is left; until the user wants it otherwise.
 void ClusterPage::fitFacts() {
     if (!m_isFitting) {
         return;
@@ -325,9 +335,11 @@ void ClusterPage::fitFacts() {
         constexpr int kBorders = 4;
         return m_brokerPanel->titleHeight() + headerHeight() + std::clamp(rows, 1, kMostRows) * rowHeight() + kBorders;
     };
-    const int brokers = heightOf(m_brokers->rowCount());
-    const int story = heightOf(m_story->rowCount());
-    m_facts->setSizes({brokers, story, std::max(heightOf(1), m_facts->height() - brokers - story)});
+    const int available = m_facts->height() - (m_facts->count() - 1) * m_facts->handleWidth();
+    const int minHeight = heightOf(kMinRows);
+    const int brokers = std::min(heightOf(m_brokers->rowCount()), std::max(minHeight, available - 2 * minHeight));
+    const int story = std::min(heightOf(m_story->rowCount()), std::max(minHeight, available - brokers - minHeight));
+    m_facts->setSizes({brokers, story, std::max(minHeight, available - brokers - story)});
 }
 
 void ClusterPage::askVersions() {

@@ -58,6 +58,7 @@ Q_SIGNALS:
     void exchangeWanted(const std::shared_ptr<const brokerscope::Exchange>& exchange);
 
 protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:

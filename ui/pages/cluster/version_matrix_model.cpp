@@ -5,6 +5,12 @@
 
 namespace brokerscope {
 
+namespace {
+
+constexpr std::size_t kMaxBrokersInTitle = 4;
+
+}  // namespace
+
 VersionMatrixModel::VersionMatrixModel(const SchemaRegistry& registry, QObject* parent)
     : QAbstractTableModel(parent), m_registry(registry) {}
 
@@ -30,7 +36,32 @@ void VersionMatrixModel::setBrokers(Brokers brokers) {
         }
         m_rows.push_back(std::move(row));
     }
+    groupBrokers();
     endResetModel();
+}
+
+bool VersionMatrixModel::haveSameVersions(std::size_t broker, std::size_t other) const {
+    return std::ranges::all_of(m_rows, [&](const Row& row) {
+        const ApiUsability& first = row.brokers[broker];
+        const ApiUsability& second = row.brokers[other];
+        return first.advertised == second.advertised && first.state == second.state;
+    });
+}
+
+// A server without a broker id keeps a column of its own, whose title is its address.
+void VersionMatrixModel::groupBrokers() {
+    m_brokerColumns.clear();
+    for (std::size_t broker = 0; broker < m_brokers.size(); ++broker) {
+        const auto column = std::ranges::find_if(m_brokerColumns, [&](const std::vector<std::size_t>& others) {
+            return m_brokers[broker]->brokerId >= 0 && m_brokers[others.front()]->brokerId >= 0 &&
+                   haveSameVersions(broker, others.front());
+        });
+        if (column == m_brokerColumns.end()) {
+            m_brokerColumns.push_back({broker});
+        } else {
+            column->push_back(broker);
+        }
+    }
 }
 
 int VersionMatrixModel::usableCount(int broker) const {
@@ -45,7 +76,7 @@ int VersionMatrixModel::rowCount(const QModelIndex& parent) const {
 }
 
 int VersionMatrixModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : FirstBrokerColumn + static_cast<int>(m_brokers.size());
+    return parent.isValid() ? 0 : FirstBrokerColumn + static_cast<int>(m_brokerColumns.size());
 }
 
 QString VersionMatrixModel::cellText(const ApiUsability& api) {
@@ -95,7 +126,8 @@ QVariant VersionMatrixModel::data(const QModelIndex& index, int role) const {
         return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
     }
     if (index.column() >= FirstBrokerColumn) {
-        const ApiUsability& api = row.brokers[static_cast<std::size_t>(index.column() - FirstBrokerColumn)];
+        const auto& brokers = m_brokerColumns[static_cast<std::size_t>(index.column() - FirstBrokerColumn)];
+        const ApiUsability& api = row.brokers[brokers.front()];
         if (role == StateRole) {
             return static_cast<int>(api.state);
         }
@@ -117,8 +149,15 @@ QVariant VersionMatrixModel::data(const QModelIndex& index, int role) const {
     }
 }
 
-QString VersionMatrixModel::brokerTitle(std::size_t broker) const {
-    const BrokerVersions& versions = *m_brokers[broker];
+QString VersionMatrixModel::brokerNames(const std::vector<std::size_t>& brokers) const {
+    if (brokers.size() > 1) {
+        QStringList ids;
+        for (const std::size_t broker : brokers) {
+            ids.append(QString::number(m_brokers[broker]->brokerId));
+        }
+        return tr("Brokers %1").arg(ids.join(QStringLiteral(", ")));
+    }
+    const BrokerVersions& versions = *m_brokers[brokers.front()];
     return versions.brokerId >= 0 ? tr("Broker %1").arg(versions.brokerId)
                                   : QString::fromStdString(versions.endpoint.toString());
 }
@@ -130,11 +169,17 @@ QVariant VersionMatrixModel::headerData(int section, Qt::Orientation orientation
     if (role == Qt::TextAlignmentRole && section != NameColumn) {
         return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
     }
+    if (section >= FirstBrokerColumn && section < columnCount()) {
+        const auto& brokers = m_brokerColumns[static_cast<std::size_t>(section - FirstBrokerColumn)];
+        if (role == Qt::DisplayRole && brokers.size() > kMaxBrokersInTitle) {
+            return tr("%1 brokers").arg(brokers.size());
+        }
+        if (role == Qt::DisplayRole || role == Qt::ToolTipRole) {
+            return brokerNames(brokers);
+        }
+    }
     if (role != Qt::DisplayRole) {
         return {};
-    }
-    if (section >= FirstBrokerColumn && section < columnCount()) {
-        return brokerTitle(static_cast<std::size_t>(section - FirstBrokerColumn));
     }
     return QStringList{tr("Key"), tr("API"), tr("Client versions")}.value(section);
 }

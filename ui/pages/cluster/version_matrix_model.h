@@ -10,7 +10,7 @@
 namespace brokerscope {
 
 // APIs by brokers: which versions each broker lists, beside those that we know, and what follows from both. Columns:
-// key, name, ours, then one for each broker. GUI thread. The registry must outlive it.
+// key, name, ours, then the brokers; those with the same versions share one. GUI thread. The registry must outlive it.
 class VersionMatrixModel : public QAbstractTableModel {
     Q_OBJECT
 
@@ -41,13 +41,16 @@ private:
         std::vector<ApiUsability> brokers;
     };
 
-    QString brokerTitle(std::size_t broker) const;
+    bool haveSameVersions(std::size_t broker, std::size_t other) const;
+    void groupBrokers();
+    QString brokerNames(const std::vector<std::size_t>& brokers) const;
     static QString cellText(const ApiUsability& api);
     static QString explanation(const ApiUsability& api);
 
     const SchemaRegistry& m_registry;
     Brokers m_brokers;
     std::vector<Row> m_rows;
+    std::vector<std::vector<std::size_t>> m_brokerColumns;  // positions in m_brokers
 };
 
 }  // namespace brokerscope

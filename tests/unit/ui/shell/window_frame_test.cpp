@@ -8,6 +8,7 @@
 
 #include <QPushButton>
 #include <QScreen>
+#include <QScrollBar>
 #include <QTableView>
 #include <QTcpServer>
 #include <QTest>
@@ -113,6 +114,28 @@ TEST_F(WindowOnACluster, TheClusterPageChecksTheGroupsAndLinksToThem) {
     table.selectRow(0);
     QTest::keyClick(&table, Qt::Key_Return);
     EXPECT_EQ(m_window.page(), Page::Groups);
+}
+
+TEST_F(WindowOnACluster, TheStepsOfTheConnectionGiveWayToTheBrokers) {
+    const auto tableNamed = [this](QStringView name) {
+        const auto tables = m_window.findChildren<QTableView*>();
+        return *std::ranges::find(tables, name, &QWidget::accessibleName);
+    };
+    m_window.resize(1366, 900);
+    m_window.showPage(Page::Cluster);
+    tableNamed(u"Connection steps")->model()->insertRows(0, 9);
+    auto snapshot = std::make_shared<ClusterSnapshot>();
+    snapshot->clusterId = "first";
+    snapshot->brokers.resize(5);
+    ClusterView view;
+    view.snapshot = snapshot;
+    Q_EMIT m_window.workbench().clusterChanged(view);
+    m_window.resize(1366, 700);
+    const QScrollBar& steps = *tableNamed(u"Connection steps")->verticalScrollBar();
+    ASSERT_TRUE(QTest::qWaitFor([&steps] { return steps.maximum() > 0; }));
+    const QTableView& brokers = *tableNamed(u"Brokers");
+    ASSERT_EQ(brokers.model()->rowCount(), 5);
+    EXPECT_TRUE(QTest::qWaitFor([&brokers] { return brokers.viewport()->height() >= 5 * brokers.rowHeight(0); }));
 }
 
 TEST_F(WindowOnACluster, AsksBeforeAnotherAddressDiscardsAPolledHistory) {

@@ -62,6 +62,32 @@ TEST_F(VersionMatrixModelTest, hasAColumnForEachBroker) {
               QStringLiteral("kafka:9092"));
 }
 
+TEST_F(VersionMatrixModelTest, brokersWithTheSameVersionsShareAColumn) {
+    auto unreachable = std::make_shared<BrokerVersions>();
+    unreachable->brokerId = 4;
+    unreachable->errorCode = BrokerVersions::kNotTold;
+    model.setBrokers({brokerWith(1, {{3, {0, 13}}}), brokerWith(2, {{3, {0, 12}}}), brokerWith(3, {{3, {0, 13}}}),
+                      unreachable, brokerWith(-1, {{3, {0, 13}}})});
+    QStringList columns;
+    for (int column = VersionMatrixModel::FirstBrokerColumn; column < model.columnCount(); ++column) {
+        const QString title = model.headerData(column, Qt::Horizontal).toString();
+        columns.append(QStringLiteral("%1: %2").arg(title, cell(3, column).data().toString()));
+    }
+    EXPECT_EQ(columns.join(u'|').toStdString(), "Brokers 1, 3: 0-13|Broker 2: 0-12|Broker 4: unknown|kafka:9092: 0-13");
+}
+
+TEST_F(VersionMatrixModelTest, countsManyBrokersInTheTitleAndListsThemInItsToolTip) {
+    VersionMatrixModel::Brokers brokers;
+    for (int id = 1; id <= 5; ++id) {
+        brokers.push_back(brokerWith(id, {{3, {0, 13}}}));
+    }
+    model.setBrokers(brokers);
+    const int column = VersionMatrixModel::FirstBrokerColumn;
+    EXPECT_EQ(model.columnCount(), column + 1);
+    EXPECT_EQ(model.headerData(column, Qt::Horizontal).toString(), u"5 brokers");
+    EXPECT_EQ(model.headerData(column, Qt::Horizontal, Qt::ToolTipRole).toString(), u"Brokers 1, 2, 3, 4, 5");
+}
+
 TEST_F(VersionMatrixModelTest, isEmptyWithoutBrokers) {
     model.setBrokers({brokerWith(1, {{3, {0, 13}}})});
     model.setBrokers({});
