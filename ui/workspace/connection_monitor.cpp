@@ -30,6 +30,7 @@ void ConnectionMonitor::reset() {
     m_unreachable.clear();
     m_isDown = false;
     m_timer.setInterval(kPollInterval);
+    m_lastPollDuration = {};
     m_addressProblem.reset();
     m_mappingSearch.cancel();
     m_hasSearchedMappings = false;
@@ -197,6 +198,15 @@ void ConnectionMonitor::setPolling(bool polling) {
     }
 }
 
+void ConnectionMonitor::reportPollDuration(std::chrono::milliseconds duration) {
+    if (!m_unreachable.empty()) {
+        duration = std::min(duration, m_lastPollDuration);
+    }
+    const auto idle = kIdlePerPoll * std::min(duration, m_lastPollDuration);
+    m_lastPollDuration = duration;
+    m_timer.setInterval(std::clamp<std::chrono::milliseconds>(idle, kPollInterval, kMaxPollInterval));
+}
+
 void ConnectionMonitor::poll() {
     if (m_snapshot == nullptr || std::exchange(m_isPollInFlight, true)) {
         return;
@@ -208,8 +218,7 @@ void ConnectionMonitor::poll() {
         if (view && m_addressProblem) {
             m_workbench.brokerVersions();  // tries the addresses again
         }
-        const std::chrono::milliseconds idle(view ? kIdlePerPoll * clock.elapsed() : 0);
-        m_timer.setInterval(std::clamp<std::chrono::milliseconds>(idle, kPollInterval, kMaxPollInterval));
+        reportPollDuration(std::chrono::milliseconds(view ? clock.elapsed() : 0));
     });
 }
 

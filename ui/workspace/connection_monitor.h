@@ -38,6 +38,9 @@ public:
     void observe(const Exchange& exchange);
     void reportRefreshFailure(const QString& message);  // no bootstrap address or broker responded
     void setPolling(bool polling);
+    // Lengthens the interval after two slow polls in a row. A poll that waited during an outage does not count.
+    void reportPollDuration(std::chrono::milliseconds duration);
+    std::chrono::milliseconds pollInterval() const { return m_timer.intervalAsDuration(); }
 
     // Ok, Warning (some brokers are unreachable) or Error (all are).
     StatusKind health() const;
@@ -67,6 +70,7 @@ private:
     QString m_message;
     QTimer m_timer;
     bool m_isPollInFlight = false;
+    std::chrono::milliseconds m_lastPollDuration{0};
     std::optional<AddressProblem> m_addressProblem;
     QTimer m_addressTimer;
     LatestWork m_mappingSearch;

@@ -5,6 +5,8 @@
 namespace brokerscope {
 namespace {
 
+using namespace std::chrono_literals;
+
 class MonitoredCluster : public ::testing::Test {
 protected:
     void SetUp() override {
@@ -52,6 +54,24 @@ TEST_F(MonitoredCluster, AnyResponseEndsAFailedRefresh) {
 TEST_F(MonitoredCluster, TheOutageOfABrokerThatIsNotRetriedExpires) {
     afterFailure("a", MessageId::ConnectRefused);
     EXPECT_EQ(afterResponse("b", 61'000), StatusKind::Ok);
+}
+
+TEST_F(MonitoredCluster, OnlyMetadataThatStaysSlowIsPolledLessOften) {
+    m_monitor.reportPollDuration(10ms);
+    m_monitor.reportPollDuration(8s);
+    EXPECT_EQ(m_monitor.pollInterval(), 5s);
+    m_monitor.reportPollDuration(1s);
+    EXPECT_EQ(m_monitor.pollInterval(), 50s);
+    m_monitor.reportPollDuration(10ms);
+    EXPECT_EQ(m_monitor.pollInterval(), 5s);
+}
+
+TEST_F(MonitoredCluster, AnOutageKeepsThePollInterval) {
+    m_monitor.reportPollDuration(200ms);
+    afterFailure("a", MessageId::ConnectRefused);
+    m_monitor.reportPollDuration(8s);
+    m_monitor.reportPollDuration(8s);
+    EXPECT_EQ(m_monitor.pollInterval(), 10s);
 }
 
 TEST_F(MonitoredCluster, TheUsersOwnMalformedRequestsDoNotCount) {
