@@ -5,6 +5,7 @@ set -euo pipefail
 
 readonly window_timeout_seconds=60
 [ $# -gt 0 ] || { echo "Usage: packaging/start_package.sh PACKAGE..." >&2; exit 2; }
+tests=$(dirname "${BASH_SOURCE[0]}")/../tests
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
@@ -51,5 +52,9 @@ for package in "$@"; do
   bscope=$(program_in "$folder" bscope)
   "$bscope" --version
   "$bscope" schema Metadata >/dev/null
+  # Qt's TLS plugin is loaded only for HTTPS.
+  if [ "$(uname)" = Linux ]; then
+    BSCOPE=$bscope PYTHONPATH=$tests/support:$tests/faults python3 "$tests/payloads/http_registry_test.py" Registry.test_mutual_tls
+  fi
   start_window "$(program_in "$folder" brokerscope)"
 done
