@@ -213,8 +213,13 @@ std::string sentenceOfValue(const std::string& text) {
 
 // The sentence about arguments that no command takes.
 std::string sentenceOfExtras(const std::string& text) {
-    const std::size_t colon = text.find(": ");
-    return colon == std::string::npos ? text : fmt::format("unexpected argument \"{}\"", text.substr(colon + 2));
+    // Newer versions of CLI11 write the command's name first.
+    constexpr std::string_view kBeforeArguments = "not expected: ";
+    const std::size_t at = text.find(kBeforeArguments);
+    if (at == std::string::npos) {
+        return text;
+    }
+    return fmt::format("unexpected argument \"{}\"", text.substr(at + kBeforeArguments.size()));
 }
 
 // CLI11's own sentences, and ours where those are hard to read.
