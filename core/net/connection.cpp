@@ -149,7 +149,8 @@ void Connection::perform(connection_command::StartTimer& command) {
         stopTimer(id);
         handle(connection_event::TimerExpired{id});
     });
-    timer->start(std::chrono::milliseconds(leftMs));
+    // A SASL session may last longer than a QTimer can wait. The first request after its end renews it.
+    timer->start(std::chrono::milliseconds(std::min<std::int64_t>(leftMs, std::numeric_limits<int>::max())));
     m_timers.insert_or_assign(static_cast<std::uint64_t>(command.timer), std::move(timer));
 }
 
