@@ -11,10 +11,26 @@
 
 namespace brokerscope {
 
+namespace {
+
+std::string adviceOnUnreadablePath(const std::string& path) {
+    if (path.starts_with('"') && path.ends_with('"')) {
+        return "Remove the quotes around the path.";
+    }
+    // What Java's escapes leave of C:\certs\trust.jks.
+    const bool lacksSeparator = path.size() > 2 && path[1] == ':' && path[2] != '/' && path[2] != '\\';
+    if (lacksSeparator || path.find_first_of("\t\n\f\r") != std::string::npos) {
+        return "Check the path. In a properties file, write each backslash twice, or use forward slashes.";
+    }
+    return "Check the path and its permissions.";
+}
+
+}  // namespace
+
 Result<std::string> readSecurityFile(const std::string& path, std::size_t maxBytes) {
     const auto refuse = [&path](std::string_view why) {
         return securityError(message::kBadConfig, fmt::format("Cannot read {}: {}", path, why),
-                             "Check the path and its permissions.");
+                             adviceOnUnreadablePath(path));
     };
     std::ifstream file(path, std::ios::binary);
     std::string text;

@@ -5,8 +5,10 @@ import json
 import os
 import pty
 import subprocess
+import tempfile
 import unittest
 from contextlib import suppress
+from pathlib import Path
 
 import logs
 from bscope import bscope, command, objects
@@ -74,6 +76,40 @@ class Help(unittest.TestCase):
         for line, expected in cases.items():
             call = f'COMP_WORDS=(bscope {line}); COMP_CWORD={len(line.split())}; _bscope; echo "${{COMPREPLY[*]}}"'
             self.assertEqual(subprocess.check_output(["bash"], input=script + call, text=True).strip(), expected, line)
+
+
+class WindowsPaths(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def test_wildcards_are_expanded_where_the_shell_does_not(self):
+        for offset in (7, 0):
+            (self.folder / f"{offset:020}.log").write_bytes(logs.batch(offset))
+        (self.folder / "notes.txt").write_text("not a segment")
+        named = bscope("dump", *sorted(self.folder.glob("*.log")), "--format", "json")
+        self.assertEqual(len(objects(named)), 2)
+        for pattern in ("*.log", "0" * 19 + "?.LOG"):
+            self.assertEqual(bscope("dump", self.folder / pattern, "--format", "json").stdout, named.stdout)
+
+    def test_each_command_reads_the_matches_and_names_a_pattern_without_any(self):
+        (self.folder / "match.bin").write_bytes(b"\xff" * 64)
+        for words in (["dump"], ["capture"], ["findings"], ["offsets", "--file"], ["groups", "watch", "--file"]):
+            with self.subTest(words):
+                expanded, named = (bscope(*words, self.folder / name) for name in ("*.bin", "match.bin"))
+                self.assertEqual((expanded.stdout, expanded.stderr), (named.stdout, named.stderr))
+                self.assertIn("*.pcap", bscope(*words, self.folder / "*.pcap").stderr)
+
+    def test_a_path_that_lost_its_backslashes_or_kept_its_quotes_gets_advice(self):
+        config = self.folder / "client.properties"
+        for path, advice in (
+            (r"C:\certs\ca.jks", "write each backslash twice"),
+            (r"certs\trust.jks", "write each backslash twice"),
+            ('"C:/my certs/ca.jks"', "Remove the quotes"),
+            (r"C:\\certs\\ca.jks", "its permissions"),
+        ):
+            with self.subTest(path), FakeCluster() as cluster:
+                config.write_text(f"security.protocol=SSL\nssl.truststore.location={path}\n")
+                self.assertIn(advice, bscope("-b", cluster.address, "-F", config, "topics").stderr)
 
 
 class WithCluster(unittest.TestCase):

@@ -6,6 +6,7 @@
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/interruption.h"
 #include "app/cli/support/payload_session.h"
+#include "app/cli/support/wildcards.h"
 #include "core/capture/capture_paths.h"
 #include "core/capture/exchange_fields.h"
 #include "core/exchange/recording_format.h"
@@ -239,8 +240,10 @@ void addCaptureCommand(CLI::App& app, CommandContext& context, CommandAction& ac
     fields->excludes(verbose);
     summary->excludes(verbose);
     context.payloads->addOptions(*command);
-    command->callback(
-        [&context, &action, options] { action = [&context, options] { return runCapture(context, *options); }; });
+    command->callback([&context, &action, options] {
+        expandWildcards(options->files);
+        action = [&context, options] { return runCapture(context, *options); };
+    });
 }
 
 }  // namespace brokerscope

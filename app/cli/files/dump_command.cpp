@@ -3,6 +3,7 @@
 #include "app/cli/files/file_dump.h"
 #include "app/cli/files/segment_listing.h"
 #include "app/cli/support/payload_session.h"
+#include "app/cli/support/wildcards.h"
 #include "core/input/input_path.h"
 
 #include <CLI/CLI.hpp>
@@ -139,8 +140,10 @@ void addDumpCommand(CLI::App& app, CommandContext& context, CommandAction& actio
     addSegmentOptions(*command, options->segment);
     addRecordFilterOption(*command, options->filter);
     context.payloads->addOptions(*command);
-    command->callback(
-        [&context, &action, options] { action = [&context, options] { return runDumpCommand(context, *options); }; });
+    command->callback([&context, &action, options] {
+        expandWildcards(options->files);
+        action = [&context, options] { return runDumpCommand(context, *options); };
+    });
 }
 
 }  // namespace brokerscope

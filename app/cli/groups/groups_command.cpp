@@ -11,6 +11,7 @@
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/interruption.h"
 #include "app/cli/support/option_words.h"
+#include "app/cli/support/wildcards.h"
 #include "core/investigation/detail/investigation.h"
 #include "core/text/assignment_text.h"
 #include "core/workbench/groups/detail/log_zone.h"
@@ -330,6 +331,7 @@ void addGroupsCommand(CLI::App& app, CommandContext& context, CommandAction& act
     options->simulation.addOptions(*command);
     suggestWords(command->get_option("--source"), {"describe", "offsets", "exchange"});
     command->callback([&context, &action, options, command] {
+        expandWildcards(options->files);
         action = [&context, options, command] { return runGroups(context, *command, *options); };
     });
 }

@@ -8,6 +8,7 @@
 #include "app/cli/support/count_option.h"
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/option_words.h"
+#include "app/cli/support/wildcards.h"
 #include "app/cli/topics/fetch_from.h"
 #include "core/base/ascii.h"
 #include "core/base/nearest_name.h"
@@ -351,6 +352,7 @@ void addOffsetsCommand(CLI::App& app, CommandContext& context, CommandAction& ac
     command->add_flag("-f,--follow", options->follow, "Keep printing new records until Ctrl+C");
     suggestWords(command->get_option("--from"), {"earliest", "latest"});
     command->callback([&context, &action, options, command] {
+        expandWildcards(options->files);
         options->isTopicGiven = command->count("--topic") > 0;
         action = [&context, options] { return run(context, *options); };
     });

@@ -1,4 +1,5 @@
 #include "app/cli/proxy/findings_command.h"
+#include "app/cli/support/wildcards.h"
 #include "core/base/written_time.h"
 
 #include "app/cli/captures/captured_output.h"
@@ -282,6 +283,7 @@ void addFindingsCommand(CLI::App& app, CommandContext& context, CommandAction& a
     command->add_option("--html", options->html, "Also write the report as one HTML page")->type_name("FILE");
     options->expectations.addOptions(*command, nullptr);
     command->callback([&context, &action, options] {
+        expandWildcards(options->paths);
         action = [&context, options] {
             const auto format = context.format({"text", "json"});
             const auto find = options->paths.empty() ? findInCluster : findInFiles;
