@@ -18,7 +18,10 @@ ConnectionMessageBar::ConnectionMessageBar(PageContext& context) : MessageBar(&c
         clear();
         refresh();
     });
-    connect(&context.session, &ClusterSession::stateChanged, this, &ConnectionMessageBar::refresh);
+    connect(&context.session, &ClusterSession::stateChanged, this, [this](ClusterState state, const QString& message) {
+        m_failure = state == ClusterState::Failed ? message : QString();
+        refresh();
+    });
     connect(&context.workspace, &Workspace::navigated, this, &ConnectionMessageBar::refresh);
 }
 
@@ -29,6 +32,14 @@ void ConnectionMessageBar::refresh() {
     if (!applies || !summary.isEmpty()) {
         m_recovery.stop();
         setReportedOutage(m_context.window, applies ? monitor.unusableAddresses() : QStringList());
+    }
+    // The Cluster page shows the reason itself.
+    if (!m_failure.isEmpty() && m_context.workspace.showsCluster() && m_context.workspace.page() != Page::Cluster) {
+        if (std::exchange(m_summary, m_failure) != m_failure) {
+            showMessage(StatusKind::Error, m_failure);
+            offerDiagnosis();
+        }
+        return;
     }
     // Groups has a lane for the brokers, and the line above names the address.
     if (!summary.isEmpty() && m_context.workspace.page() == Page::Groups && !monitor.addressProblem() &&
@@ -58,6 +69,10 @@ void ConnectionMessageBar::showOutage() {
                 tr("%1: %2. What is shown may be out of date.")
                     .arg(monitor.health() == StatusKind::Error ? tr("Cluster unreachable") : tr("Broker unreachable"),
                          monitor.message()));
+    offerDiagnosis();
+}
+
+void ConnectionMessageBar::offerDiagnosis() {
     connect(addAction(tr("Diagnose…")), &QPushButton::clicked, this,
             [this] { (new DiagnosisDialog(m_context.workbench.settings(), &m_context.window))->open(); });
 }

@@ -5,8 +5,9 @@
 
 namespace brokerscope {
 
-// The one message about the connection, above every page that shows the cluster: an outage, or a broker's address that
-// cannot be used. Meanwhile it hides the pages' messages about the effects (MessageBar::markAsEffect). GUI thread.
+// The one message about the connection, above every page that shows the cluster: a failed attempt, an outage, or a
+// broker's address that cannot be used. During an outage it hides the pages' messages about the effects
+// (MessageBar::markAsEffect). GUI thread.
 class ConnectionMessageBar : public MessageBar {
     Q_OBJECT
 
@@ -19,11 +20,13 @@ Q_SIGNALS:
 private:
     void refresh();
     void showOutage();
+    void offerDiagnosis();
     void useMappings(const QStringList& mappings);
     void showAddressProblem(const ConnectionMonitor::AddressProblem& problem);
 
     PageContext& m_context;
     QString m_summary;  // of the problem that is shown or was dismissed; empty: none
+    QString m_failure;  // why the last attempt to connect failed; empty: it did not
     bool m_isLeftToPage = false;
     QTimer m_recovery;
 };

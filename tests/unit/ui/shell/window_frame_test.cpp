@@ -105,6 +105,23 @@ TEST_F(WindowOnACluster, AFileIsShownWithoutTheClustersNameAndHealth) {
     EXPECT_FALSE(m_connection.isHidden());
 }
 
+TEST_F(WindowOnACluster, EveryPageSaysWhyConnectingFailed) {
+    const QString address = addressOf(m_broker);
+    m_window.showPage(Page::Groups);
+    m_broker.close();
+    m_window.connectTo(address);
+    ASSERT_TRUE(QTest::qWaitFor([this] { return m_session.state() == ClusterState::Failed; }));
+    ASSERT_EQ(m_window.page(), Page::Groups);
+    EXPECT_FALSE(m_connection.isHidden());
+    EXPECT_TRUE(m_connection.cause().contains(address)) << m_connection.cause().toStdString();
+    m_window.showPage(Page::Cluster);
+    EXPECT_TRUE(m_connection.isHidden());
+    m_window.showPage(Page::Compose);
+    EXPECT_FALSE(m_connection.isHidden());
+    Q_EMIT m_window.workbench().stateChanged(ClusterState::Connecting, {});
+    EXPECT_TRUE(m_connection.isHidden());
+}
+
 TEST_F(WindowOnACluster, TheClusterPageChecksTheGroupsAndLinksToThem) {
     EXPECT_EQ(m_window.workspace().feed(SourceId::Live)->cluster(), nullptr);
     m_window.showPage(Page::Cluster);
