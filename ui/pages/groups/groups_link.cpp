@@ -9,10 +9,10 @@
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/groups_source_bar.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/save_path.h"
 #include "ui/workspace/save_dialog.h"
 
 #include <QDateTime>
-#include <QFileDialog>
 #include <QInputDialog>
 #include <QPushButton>
 #include <QTimeZone>
@@ -317,8 +317,8 @@ void GroupsLink::toggleRecording() {
         return;
     }
     const QString name = QDateTime::currentDateTime().toString(QStringLiteral("'groups-'yyyyMMdd-HHmmss'.bsrec'"));
-    const QString path =
-        m_cluster.isEmpty() ? QString() : QFileDialog::getSaveFileName(&m_page, tr("Save recording"), name);
+    const SaveQuestion question{tr("Save recording"), name, tr("Recordings (*.bsrec)"), QStringLiteral("bsrec")};
+    const QString path = m_cluster.isEmpty() ? QString() : askForSavePath(&m_page, question);
     if (path.isEmpty()) {
         m_page.sourceBar().setRecording(false);
         return;

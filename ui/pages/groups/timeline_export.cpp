@@ -20,6 +20,7 @@
 #include "ui/parts/group_words.h"
 #include "ui/style/fonts.h"
 #include "ui/style/palette.h"
+#include "ui/widgets/save_path.h"
 
 #include <QBuffer>
 #include <QCoreApplication>
@@ -28,7 +29,6 @@
 #ifndef BROKERSCOPE_NO_SVG
 #include <QSvgGenerator>
 #endif
-#include <QFileDialog>
 #include <QIODevice>
 #include <QTimeZone>
 
@@ -195,8 +195,10 @@ QString exportName(TimelineBar::Export kind, const QString& group) {
 }
 
 void askToExport(GroupsPage& page, TimelineBar::Export kind) {
+    const QString suffix = QLatin1String(kSuffixes.at(static_cast<std::size_t>(kind)));
+    const QString filter = QStringLiteral("%1 (*.%2)").arg(suffix.toUpper(), suffix);
     const QString path =
-        QFileDialog::getSaveFileName(&page, GroupsPage::tr("Export timeline"), exportName(kind, page.group()));
+        askForSavePath(&page, {GroupsPage::tr("Export timeline"), exportName(kind, page.group()), filter, suffix});
     if (!path.isEmpty()) {
         page.saveAs(kind, path);
     }

@@ -2,8 +2,7 @@
 
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/value_format.h"
-
-#include <QFileDialog>
+#include "ui/widgets/save_path.h"
 
 namespace brokerscope {
 
@@ -35,10 +34,9 @@ bool TopicExporter::start(TopicExport what, const QString& path) {
 
 QString askForExportPath(QWidget* parent, TopicExportForm form, const QString& topic) {
     const bool isCsv = form == TopicExportForm::Csv;
-    return QFileDialog::getSaveFileName(parent, TopicExporter::tr("Export shown records"),
-                                        topic + (isCsv ? QStringLiteral(".csv") : QStringLiteral(".jsonl")),
-                                        isCsv ? TopicExporter::tr("CSV (*.csv)")
-                                              : TopicExporter::tr("JSON lines (*.jsonl)"));
+    const QString suffix = isCsv ? QStringLiteral("csv") : QStringLiteral("jsonl");
+    const QString filter = isCsv ? TopicExporter::tr("CSV (*.csv)") : TopicExporter::tr("JSON lines (*.jsonl)");
+    return askForSavePath(parent, {TopicExporter::tr("Export shown records"), topic + u'.' + suffix, filter, suffix});
 }
 
 }  // namespace brokerscope
