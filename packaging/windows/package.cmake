@@ -46,7 +46,10 @@ if(CMAKE_CROSSCOMPILING)
   set(CPACK_NSIS_DEFINES "Target amd64-unicode\n")
 endif()
 cmake_path(NATIVE_PATH CMAKE_CURRENT_LIST_DIR script_dir)
-string(APPEND CPACK_NSIS_DEFINES "!addincludedir \"${script_dir}\"\n!include user_path.nsh")
+string(APPEND CPACK_NSIS_DEFINES "!addincludedir \"${script_dir}\"\n!include user_path.nsh\n!include running_programs.nsh")
+# An update goes to the folder of the installed version.
+string(APPEND CPACK_NSIS_DEFINES "\n" [[InstallDirRegKey HKLM "Software\Brokerscope contributors\Brokerscope" ""]])
+set(CPACK_NSIS_EXTRA_PREINSTALL_COMMANDS "!insertmacro WaitUntilProgramsAreClosed")
 set(CPACK_NSIS_MANIFEST_DPI_AWARE ON)
 set(CPACK_NSIS_COMPRESSOR "/SOLID lzma")
 set(CPACK_NSIS_EXTRA_INSTALL_COMMANDS [[
@@ -56,6 +59,7 @@ set(CPACK_NSIS_EXTRA_INSTALL_COMMANDS [[
   !insertmacro OfferUserPath
 ]])
 set(CPACK_NSIS_EXTRA_UNINSTALL_COMMANDS [[
+  !insertmacro WaitUntilProgramsAreClosed
   DeleteRegKey SHCTX "Software\Classes\.bsrec"
   DeleteRegKey SHCTX "Software\Classes\Brokerscope.Recording"
   DeleteRegKey SHCTX "Software\Brokerscope contributors"
