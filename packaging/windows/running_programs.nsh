@@ -15,7 +15,7 @@
   ${Loop}
 !macroend
 
-; A silent run ends with exit status 2.
+; A silent installation ends with exit status 2.
 !macro WaitUntilProgramsAreClosed
   !insertmacro WaitUntilClosed brokerscope.exe
   !insertmacro WaitUntilClosed bscope.exe

@@ -32,7 +32,12 @@
 !macro WriteUserPath SIGN
   ${WordAdd} $0 ";" "${SIGN}$INSTDIR" $2
   ${If} $2 != $0
-    WriteRegExpandStr HKCU Environment Path $2
+    ; ReadUserPath cannot tell an empty value from one that is too long.
+    ${If} $2 == ""
+      DeleteRegValue HKCU Environment Path
+    ${Else}
+      WriteRegExpandStr HKCU Environment Path $2
+    ${EndIf}
     SendMessage ${HWND_BROADCAST} ${WM_SETTINGCHANGE} 0 "STR:Environment" /TIMEOUT=2000
   ${EndIf}
 !macroend
