@@ -353,6 +353,10 @@ void RebalanceTracker::attachTriggers() {
     const std::size_t room = kMostTriggers - std::min(kMostTriggers, rebalance.triggers.size());
     found.resize(std::min(found.size(), room));
     rebalance.triggers.insert(rebalance.triggers.end(), found.begin(), found.end());
+    // A coordinator that only refused our polls explains less than anything that is learned afterwards.
+    std::ranges::stable_partition(rebalance.triggers, [](const RebalanceTrigger& trigger) {
+        return trigger.reason != GroupReason::CoordinatorMoved || trigger.certainty != Certainty::Inferred;
+    });
     std::ranges::stable_partition(rebalance.triggers, [](const RebalanceTrigger& trigger) {
         return trigger.reason == GroupReason::Migration || trigger.reason == GroupReason::SessionTimeout ||
                trigger.reason == GroupReason::PollTimeout;

@@ -189,6 +189,20 @@ TEST(MissedRebalances, ACoordinatorThatDidNotKnowTheGroup) {
     EXPECT_EQ(timeline.rebalances()[0].triggers.at(0).reason, GroupReason::CoordinatorMoved);
 }
 
+TEST(MissedRebalances, AMemberThatIsGoneExplainsMoreThanACoordinatorThatWasLoading) {
+    GroupStory polled(GroupType::Classic, EventSource::Describe);
+    polled.at(1'000).say(range("Stable")).member(has("A", -1, {0, 1})).member(has("B", -1, {2})).roster({"A", "B"});
+    polled.at(5'000).say(CoordinatorSeen{-1, 14}).say(SourceBlind{"COORDINATOR_LOAD_IN_PROGRESS (14)", false});
+    polled.at(5'200).say(range("PreparingRebalance"));
+    polled.at(5'900).say(range("Stable")).member(has("A", -1, {0, 1, 2})).roster({"A"});
+    const GroupTimeline timeline = timelineOf(polled.events());
+    ASSERT_EQ(timeline.rebalances().size(), 1u) << dump(timeline);
+    const auto& triggers = timeline.rebalances()[0].triggers;
+    ASSERT_EQ(triggers.size(), 2u) << dump(timeline);
+    EXPECT_EQ(triggers[0].words, "B left or timed out");
+    EXPECT_EQ(triggers[1].reason, GroupReason::CoordinatorMoved);
+}
+
 // That members keep what they have shows in the generation that they come to with it.
 TEST(MissedRebalances, TheModeShowsInTheRebalanceItself) {
     GroupStory log(GroupType::Classic);
