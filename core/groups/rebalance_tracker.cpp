@@ -353,7 +353,7 @@ void RebalanceTracker::attachTriggers() {
     const std::size_t room = kMostTriggers - std::min(kMostTriggers, rebalance.triggers.size());
     found.resize(std::min(found.size(), room));
     rebalance.triggers.insert(rebalance.triggers.end(), found.begin(), found.end());
-    // A coordinator that only refused our polls explains less than anything that is learned afterwards.
+    // Unlike the other weak hints, a failed poll is no change of the group, so any later trigger comes before it.
     std::ranges::stable_partition(rebalance.triggers, [](const RebalanceTrigger& trigger) {
         return trigger.reason != GroupReason::CoordinatorMoved || trigger.certainty != Certainty::Inferred;
     });

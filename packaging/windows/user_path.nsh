@@ -32,7 +32,7 @@
 !macro WriteUserPath SIGN
   ${WordAdd} $0 ";" "${SIGN}$INSTDIR" $2
   ${If} $2 != $0
-    ; ReadUserPath cannot tell an empty value from one that is too long.
+    ; ReadUserPath cannot distinguish an empty value from one that is too long.
     ${If} $2 == ""
       DeleteRegValue HKCU Environment Path
     ${Else}

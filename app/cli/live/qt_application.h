@@ -9,7 +9,7 @@
 namespace brokerscope {
 
 // Newer releases of Qt derive the program's folder from the first argument on Linux. With a bare name that is not on
-// the PATH, they look for qt.conf and plugins in the working directory. Other systems tell Qt the folder themselves.
+// the PATH, they look for qt.conf and plugins in the working directory. Other systems report the folder to Qt.
 inline std::string programPathForQt() {
     std::error_code error;
     const std::filesystem::path program = std::filesystem::read_symlink("/proc/self/exe", error);

@@ -105,7 +105,7 @@ TEST_F(WindowOnACluster, AFileIsShownWithoutTheClustersNameAndHealth) {
     EXPECT_FALSE(m_connection.isHidden());
 }
 
-TEST_F(WindowOnACluster, EveryPageSaysWhyConnectingFailed) {
+TEST_F(WindowOnACluster, EveryPageShowsWhyConnectingFailed) {
     const QString address = addressOf(m_broker);
     m_window.showPage(Page::Groups);
     m_broker.close();
