@@ -2,7 +2,9 @@
 
 #include "core/net/dialer.h"
 
+#include <algorithm>
 #include <chrono>
+#include <limits>
 #include <utility>
 
 namespace brokerscope {

@@ -1,5 +1,4 @@
 #include "app/cli/proxy/findings_command.h"
-#include "app/cli/support/wildcards.h"
 #include "core/base/written_time.h"
 
 #include "app/cli/captures/captured_output.h"
@@ -14,6 +13,7 @@
 #include "app/cli/support/interruption.h"
 #include "app/cli/support/reading_progress.h"
 #include "app/cli/support/waiting_line.h"
+#include "app/cli/support/wildcards.h"
 #include "core/base/output_file.h"
 #include "core/findings/detail/known_errors.h"
 #include "core/investigation/detail/investigation.h"
