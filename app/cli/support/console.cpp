@@ -6,6 +6,7 @@
 #include <io.h>
 #include <windows.h>
 #else
+#include <fcntl.h>
 #include <termios.h>
 #include <unistd.h>
 #endif
@@ -78,6 +79,13 @@ bool isTerminal(StandardStream stream) {
 }
 
 bool prepareStandardStreams() {
+    for (const int descriptor : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
+        // open() returns the lowest free number. In the opposite direction, each read or write fails as if it were
+        // closed.
+        if (fcntl(descriptor, F_GETFD) < 0) {
+            static_cast<void>(open("/dev/null", descriptor == STDIN_FILENO ? O_WRONLY : O_RDONLY));
+        }
+    }
     return true;
 }
 

@@ -10,8 +10,9 @@ enum class StandardStream : std::uint8_t { Input, Output, Error };
 
 bool isTerminal(StandardStream stream);
 
-// Makes the standard streams behave as on Unix: bytes pass unchanged, and a console shows UTF-8 and colours. Only
-// Windows needs it. False: the console cannot show colours.
+// To be called before any file is opened. On Windows, bytes then pass unchanged, and a console shows UTF-8 and colours.
+// Elsewhere, it reserves the descriptor of a closed stream, so that no file or socket is taken for that stream.
+// False: the console cannot show colours.
 bool prepareStandardStreams();
 
 // Calls `read` while the terminal does not echo. False, without a call: it cannot hide what is typed.
