@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <istream>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -44,18 +45,26 @@ bool LineReader::fill() {
     return !chunk.empty();
 }
 
+void LineReader::skipRestOfLine() {
+    std::size_t end = std::string::npos;
+    while ((end = m_buffer.find('\n', m_at)) == std::string::npos) {
+        m_searched = m_at = m_buffer.size();
+        if (!fill()) {
+            return;
+        }
+    }
+    m_searched = m_at = end + 1;
+}
+
 bool LineReader::next(std::string_view& line) {
-    m_tooLong = false;
+    if (std::exchange(m_tooLong, false)) {
+        skipRestOfLine();
+    }
     std::size_t end = std::string::npos;
     bool atEnd = false;
-    while ((end = m_buffer.find('\n', m_searched)) == std::string::npos && !atEnd) {
+    while ((end = m_buffer.find('\n', m_searched)) == std::string::npos && !atEnd &&
+           m_buffer.size() - m_at <= m_limit) {
         m_searched = m_buffer.size();
-        if (m_buffer.size() - m_at > m_limit) {
-            // Enough was seen to refuse it: what follows of it is dropped as it comes.
-            m_tooLong = true;
-            m_buffer.resize(m_at + m_limit);
-            m_searched = m_buffer.size();
-        }
         atEnd = !fill();
     }
     if (end == std::string::npos) {
@@ -65,12 +74,9 @@ bool LineReader::next(std::string_view& line) {
         }
     }
     line = std::string_view(m_buffer).substr(m_at, end - m_at);
-    m_at = std::min(end + 1, m_buffer.size());
-    m_searched = m_at;
-    if (line.size() > m_limit) {
-        m_tooLong = true;
-        line = line.substr(0, m_limit);
-    }
+    m_tooLong = line.size() > m_limit;
+    m_searched = m_at = m_tooLong ? end : std::min(end + 1, m_buffer.size());
+    line = line.substr(0, m_limit);
     if (!line.empty() && line.back() == '\r') {
         line.remove_suffix(1);
     }

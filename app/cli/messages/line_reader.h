@@ -15,8 +15,8 @@ bool hasInput(std::istream& in);
 // that answers to what was already asked are not held back from someone who waits for them.
 class LineReader {
 public:
-    // `in` outlives the reader. A line longer than `limit` bytes is cut there and `isTooLong()` says so; its rest is
-    // skipped.
+    // `in` outlives the reader. A line longer than `limit` bytes is handed out as soon as it passes the limit, cut
+    // there, and `isTooLong()` says so. The next call skips its rest.
     LineReader(std::istream& in, std::uint64_t limit, std::function<void()> beforeWaiting);
 
     // Input passes through `decode` before it is split into lines; an empty chunk is its end.
@@ -28,6 +28,7 @@ public:
 
 private:
     bool fill();
+    void skipRestOfLine();
 
     std::istream& m_in;
     std::uint64_t m_limit;
