@@ -2,6 +2,7 @@
 
 #include "core/base/limits.h"
 #include "core/cluster/fetch_options.h"
+#include "core/records/partitioner.h"
 #include "core/schema/schema_registry.h"
 #include "core/security/connection_step.h"
 #include "core/topology/address_mapping.h"
@@ -42,6 +43,7 @@ struct ClusterSettings {
     // For views of ordinary topics; Workbench::fetch() follows its own options.
     IsolationLevel isolation = IsolationLevel::ReadUncommitted;
     bool noRecords = false;  // records of users' topics are fetched only on request, so their ages are unknown
+    PartitionerChoice partitioner = {};  // for records that views compose
 };
 
 }  // namespace brokerscope

@@ -291,7 +291,7 @@ void FetchPartitions::take(FetchPartition& partition, const FetchedData& data,
 }
 
 void FetchPartitions::reachEnd(FetchPartition& partition) {
-    const bool isCommitted = m_options.isolation == IsolationLevel::ReadCommitted;
+    const bool isCommitted = m_options.isolation == IsolationLevel::ReadCommitted && partition.lastStableOffset >= 0;
     const std::int64_t end = isCommitted ? partition.lastStableOffset : partition.highWatermark;
     if (partition.fetchedEnd >= 0) {
         fail(partition, problemFrom({message::kEndOffsetContradicted,
@@ -391,8 +391,12 @@ void FetchPartitions::outOfRange(FetchPartition& partition) {
         partition.phase = FetchPhase::StartWanted;
         return;
     }
-    fail(partition,
-         problemOf(error_code::kOffsetOutOfRange, fmt::format("offset {} is out of range", partition.position)));
+    std::string detail = fmt::format("offset {} is out of range", partition.position);
+    // For a committed reader, only a Fetch can show that its start is beyond the end.
+    if (partition.position > partition.logEnd && partition.logStart >= 0) {
+        detail += fmt::format(": the log spans {} to {} (last stable offset)", partition.logStart, partition.logEnd);
+    }
+    fail(partition, problemOf(error_code::kOffsetOutOfRange, detail));
 }
 
 bool FetchPartitions::isPatienceOver(FetchPartition& partition, std::int64_t sinceNs) const {

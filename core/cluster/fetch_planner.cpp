@@ -12,7 +12,6 @@ namespace brokerscope {
 namespace {
 
 constexpr int kFetchSessionsSince = 7;
-constexpr int kFetchIsolationSince = 4;
 constexpr int kFetchClientThrottlingSince = 8;  // older brokers delay the response themselves
 constexpr std::int64_t kMaxWaitMs = 500;
 constexpr std::int64_t kClosePatienceMs = 1000;

@@ -19,6 +19,7 @@ inline constexpr int kFetchTopicIdSince = 13;       // KIP-516
 inline constexpr int kMetadataNullIsAllSince = 1;   // topics: null asks for all, where an empty list did before
 inline constexpr int kMetadataNoCreationSince = 4;  // asking need not create topics
 inline constexpr int kListOffsetsIsolationSince = 2;
+inline constexpr int kFetchIsolationSince = 4;
 
 struct OffsetWanted {
     std::int32_t partition = 0;

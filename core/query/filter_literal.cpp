@@ -1,6 +1,7 @@
 #include "core/query/filter_literal.h"
 
 #include "core/base/ascii.h"
+#include "core/base/epoch_time.h"
 #include "core/base/nearest_name.h"
 
 #include <algorithm>
@@ -322,6 +323,10 @@ Result<FilterLiteral> literalFor(FilterLiteral literal, FilterKind kind, std::st
         case FilterKind::Time:
             if (!literal.time && (isName || !literal.integer)) {
                 return invalid(name, literal.text, expected, {});
+            }
+            if (literal.integer && looksLikeEpochSeconds(*literal.integer)) {
+                return invalid(name, literal.text,
+                               "a time in milliseconds. If it is in seconds, write " + literal.text + "000", {});
             }
             return literal;
         case FilterKind::Integer:

@@ -33,4 +33,14 @@ std::optional<std::int32_t> keyPartition(Partitioner partitioner, ByteView key, 
     return static_cast<std::int32_t>(crc32Ieee(key) % static_cast<std::uint32_t>(partitions));
 }
 
+std::optional<std::int32_t> PartitionerChoice::partitionOf(const std::optional<ByteBuffer>& key,
+                                                           std::int32_t partitions) const {
+    if (!known || (!key && !hashesMissingKey)) {
+        return std::nullopt;
+    }
+    const auto partition = keyPartition(*known, key ? ByteView(*key) : ByteView(), partitions);
+    // The CRC-32 of no bytes is 0.
+    return hashesMissingKey ? partition.value_or(0) : partition;
+}
+
 }  // namespace brokerscope

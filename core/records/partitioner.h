@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
 namespace brokerscope {
@@ -27,5 +28,15 @@ inline constexpr std::array kPartitioners{
 
 // `partitions` is above 0. Nothing: the key does not decide, as librdkafka treats an empty key like none.
 std::optional<std::int32_t> keyPartition(Partitioner partitioner, ByteView key, std::int32_t partitions);
+
+// How a producer places records. A value.
+struct PartitionerChoice {
+    std::optional<Partitioner> known = Partitioner::Java;  // nothing: the partition of a key cannot be computed
+    bool hashesMissingKey = false;  // null and empty keys have one partition, as with librdkafka's `consistent`
+    std::string setting = {};       // "partitioner=consistent"; empty: no configuration names it
+
+    // `partitions` is above 0. Nothing: the key does not decide, or the partitioner is not known.
+    std::optional<std::int32_t> partitionOf(const std::optional<ByteBuffer>& key, std::int32_t partitions) const;
+};
 
 }  // namespace brokerscope

@@ -97,7 +97,7 @@ Result<std::int64_t> readJsonTimestamp(const JsonValue& json, const std::string&
 }
 
 Result<NewRecord> readJsonRecord(const JsonValue& json, RecordJsonForm form, const std::string& path,
-                                 bool mayHavePartition = false) {
+                                 bool isLine = false) {
     const auto* members = json.as<JsonValue::Object>();
     if (members == nullptr) {
         return wrongType(path, "an object with a key, a value and headers", json);
@@ -117,7 +117,8 @@ Result<NewRecord> readJsonRecord(const JsonValue& json, RecordJsonForm form, con
             read = readJsonTimestamp(member.value, at).map([&](auto ms) { record.timestampMs = ms; });
         } else if (isFetched && (member.name == "masked" || member.name == "notRead")) {
             read = invalidMember(path, member, "allowed: the record's own bytes are missing");
-        } else if (member.name != "timestamp" && !(mayHavePartition && member.name == "partition") &&
+        } else if (member.name != "timestamp" && !(isLine && member.name == "partition") &&
+                   !(isLine && isFetched && member.name == "transaction") &&
                    !(isFetched && std::ranges::count(kFetchOnlyMembers, member.name) > 0)) {
             read = invalidMember(path, member, "key, value, headers or timestamp");
         }
@@ -280,21 +281,56 @@ bool haveSameBytes(const NewRecord& a, const NewRecord& b) {
            std::ranges::equal(a.headers, b.headers, {}, &NewRecord::Header::value, &NewRecord::Header::value);
 }
 
+const JsonValue* memberOfLine(const JsonValue& json, std::string_view name) {
+    const auto* members = json.as<JsonValue::Object>();
+    if (members == nullptr) {
+        return nullptr;
+    }
+    const auto found = std::ranges::find(*members, name, &JsonMember::name);
+    return found != members->end() ? &found->value : nullptr;
+}
+
+Result<RecordLineKind> kindOfFetchedLine(const JsonValue& json) {
+    if (memberOfLine(json, "control") != nullptr && memberOfLine(json, "offset") != nullptr) {
+        return RecordLineKind::Control;
+    }
+    const JsonValue* transaction = memberOfLine(json, "transaction");
+    if (transaction == nullptr || transaction->isNull()) {
+        return RecordLineKind::Record;
+    }
+    for (const auto& [name, kind] : {std::pair{"committed", RecordLineKind::Record},
+                                     {"aborted", RecordLineKind::Aborted},
+                                     {"pending", RecordLineKind::Pending}}) {
+        if (const auto* text = transaction->as<std::string>(); text != nullptr && *text == name) {
+            return kind;
+        }
+    }
+    return wrongType("record.transaction", "committed, aborted or pending", *transaction);
+}
+
 Result<RecordLine> readRecordLine(const JsonValue& json, RecordJsonForm form) {
+    const auto kind = form == RecordJsonForm::Fetched ? kindOfFetchedLine(json) : RecordLineKind::Record;
+    if (kind != RecordLineKind::Record) {
+        return kind.map([](RecordLineKind other) { return RecordLine{.record = {}, .kind = other}; });
+    }
     auto record = readJsonRecord(json, form, "record", true);
     if (!record) {
         return tl::unexpected(std::move(record.error()));
     }
     RecordLine line{std::move(*record)};
-    const auto& members = *json.as<JsonValue::Object>();
-    if (const auto found = std::ranges::find(members, "partition", &JsonMember::name); found != members.end()) {
-        if (const auto partition = integerFromJson(found->value, 0, INT32_MAX, "record.partition")) {
+    if (const JsonValue* found = memberOfLine(json, "partition")) {
+        if (const auto partition = integerFromJson(*found, 0, INT32_MAX, "record.partition")) {
             line.partition = static_cast<std::int32_t>(*partition);
         } else if (form == RecordJsonForm::Written) {
             return tl::unexpected(partition.error());
         }
     }
-    if (form == RecordJsonForm::Fetched && std::ranges::count(members, "offset", &JsonMember::name) == 0) {
+    if (memberOfLine(json, "offset") != nullptr) {
+        return line;
+    }
+    const JsonValue* time = memberOfLine(json, "timestamp");
+    line.isTimeUnitAssumed = time != nullptr && integerFromJson(*time, -1, kMaxJsonTimestamp, {}).has_value();
+    if (form == RecordJsonForm::Fetched) {
         const auto written = readJsonRecord(json, RecordJsonForm::Written, "record", true);
         line.isBase64Assumed = !written || !haveSameBytes(*written, line.record);
     }

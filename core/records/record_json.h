@@ -22,10 +22,21 @@ Result<NewRecord> fetchedRecordFromJson(std::string_view json, const Limits& lim
 // Whether strings are text, as in bodyFromJson(), or base64, as in fetchedRecordFromJson().
 enum class RecordJsonForm : std::uint8_t { Written, Fetched };
 
+// What a fetched line stands for. All but Record are invisible to a read_committed consumer.
+enum class RecordLineKind : std::uint8_t {
+    Record,
+    Aborted,  // "transaction":"aborted"
+    Pending,  // "transaction":"pending"
+    Control   // a transaction marker, as an export has it
+};
+
 struct RecordLine {
-    NewRecord record;
+    NewRecord record;                            // empty unless the kind is Record
     std::optional<std::int32_t> partition = {};  // absent also where a fetched record's is invalid
-    bool isBase64Assumed = false;  // a string was read as base64, though the line lacks the offset that fetch prints
+    RecordLineKind kind = RecordLineKind::Record;
+    // These two are false for a line that has an offset, as the output of fetch does.
+    bool isBase64Assumed = false;    // a string was read as base64
+    bool isTimeUnitAssumed = false;  // a number was read as epoch milliseconds
 };
 
 // One record of either form, which may name its "partition". Errors: as fetchedRecordFromJson().

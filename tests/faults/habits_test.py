@@ -69,7 +69,7 @@ class Help(unittest.TestCase):
             "groups list --dr": "",
             "consume t --isolation read_c": "read_committed",
             "groups simulate --assignor coo": "cooperative-sticky",
-            "produce t --input json-": "json-text",
+            "produce t --input json-t": "json-text",
             "recording f --to pc": "pcapng",
             "send Metadata --format c": "csv",
         }

@@ -131,7 +131,10 @@ class ManyPartitions(unittest.TestCase):
         self.write("first\n", 1)
         self.cluster.errors = [OUT_OF_ORDER]
         self.write("second\n", 2)
-        self.assertRegex(self.process.communicate()[1], "(?s)records before line 2 may be lost.*wrote 2 records")
+        self.assertRegex(
+            self.process.communicate()[1], "(?s)records before line 2 may be lost.*wrote 2 records to t; up to 1 may be lost"
+        )
+        self.assertEqual(self.process.returncode, 1)
 
     def test_a_closed_pipe_does_not_stop_the_writes(self):
         self.start([1], "--format", "json")
@@ -185,8 +188,9 @@ class Produce(unittest.TestCase):
     def written(self, form="%s"):
         return bscope("-b", self.broker.address, "fetch", "t", "--print", form + "\n").stdout.splitlines()
 
-    def assert_duplicate_reported(self, reason, *options, errors=(NOT_LEADER,)):
-        result = self.produce("--quiet", *options, errors=errors)
+    def assert_duplicate_reported(self, reason, *options, errors=(NOT_LEADER,), status=1):
+        result = self.produce("--quiet", *options, errors=errors, status=status)
+        self.assertEqual("wrote 40 records to t; 40 may have been written twice" in result.stderr, status == 1)
         self.assertEqual(self.written(), LINES * 2)
         self.assertRegex(result.stderr, f"possible duplicate.*lines 1 to 40.*{reason}")
         self.assertTrue(objects(result)[0]["possibleDuplicate"])
@@ -195,16 +199,50 @@ class Produce(unittest.TestCase):
         for hours, errors, is_reported in ((36, [CLOSE], True), (36, [CORRUPT], False), (36, [], False), (0, [CLOSE], False)):
             with self.subTest(hours=hours, errors=errors):
                 line = b'{"value":"v","timestamp":%d}\n' % ((time.time() - hours * 3600) * 1000)
-                result = self.produce("--input", "json-text", given=line, errors=errors)
+                result = self.produce("--input", "json-text", given=line, errors=errors, status=int(is_reported))
                 self.assertEqual(objects(result)[0].get("possibleDuplicate", False), is_reported)
                 self.assertEqual("producer.id.expiration.ms" in result.stderr, is_reported)
 
     def test_timestamps_are_times_or_milliseconds(self):
-        lines = b'{"timestamp":"2026-03-04T08:00:00Z"}\n{"timestamp":1772611200}\n{"timestamp":1772611201}\n'
-        result = self.produce("--input", "json-text", given=lines)
-        self.assertEqual(self.written("%T"), ["1772611200000", "1772611200", "1772611201"])
-        self.assertRegex(result.stderr, "line 2: timestamp.*If it is in seconds, write 1772611200000")
-        self.assertNotIn("line 3", result.stderr)
+        lines = b'{"timestamp":"2026-03-04T08:00:00Z"}\n{"timestamp":"1970-01-02"}\n{"timestamp":631152000000}\n'
+        self.produce("--input", "json-text", given=lines)
+        self.assertEqual(self.written("%T"), ["1772611200000", "86400000", "631152000000"])
+        for form in ("json", "json-text", "json-base64"):
+            for number in (b"1772611200", b'"1772611200"', b"1772611200000000"):
+                result = self.produce("--input", form, given=b'{"timestamp":%s}' % number, status=2)
+                self.assertRegex(result.stderr, "line 1: timestamp.*seconds, write 1772611200000 ")
+                self.assertEqual(self.written(), [])
+        self.produce("--input", "json", given=b'{"offset":0,"timestamp":1772611200}')
+        self.assertEqual(self.written("%T"), ["1772611200"])
+
+    def test_aborted_records_and_markers_are_skipped_and_pending_ones_refused(self):
+        lines = (
+            b'{"offset":0,"value":"YQ==","transaction":"committed"}\n{"offset":1,"value":"Yg==","transaction":"aborted"}\n'
+            b'{"offset":2,"control":{"type":0},"transactional":true,"transaction":"aborted"}\n{"offset":3,"value":"Yw=="}\n'
+        )
+        skipped = "skipped 1 aborted record and 1 transaction marker\n"
+        self.assertIn(skipped, self.produce("--input", "json", "--dry-run", given=lines).stderr)
+        self.assertEqual(self.produce("--input", "json", given=lines).stderr, "wrote 2 records to t; " + skipped)
+        self.assertEqual(self.written(), ["a", "c"])
+        for state in (b"pending", b"ABORTED"):
+            self.produce("--input", "json", given=b'{"offset":0,"value":"YQ==","transaction":"%s"}' % state, status=2)
+            self.assertEqual(self.written(), [])
+
+    def test_a_closed_standard_input_is_unreadable(self):
+        self.command = ["sh", "-c", 'exec "$@" <&-', "sh", *self.command]
+        self.assertIn("standard input", self.produce(status=2).stderr)
+
+    def test_no_connection_takes_the_place_of_a_closed_output(self):
+        self.command = ["sh", "-c", 'exec "$@" >&- 2>&-', "sh", *self.command]
+        self.produce(status=2)
+        self.assertEqual(self.written(), LINES)
+
+    def test_a_line_is_refused_at_the_limit_before_it_ends(self):
+        arguments = [*self.command, "--limit", "frame=10000"]
+        with subprocess.Popen(arguments, stdin=subprocess.PIPE, stderr=subprocess.PIPE, bufsize=0) as process:
+            process.stdin.write(b"a" * 20_000)
+            self.assertEqual(process.wait(120), 2)
+            self.assertIn(b"line 1: longer than the limit frame=10000", process.stderr.read())
 
     def test_a_retry_after_the_append_is_written_once(self):
         self.broker.init_errors = [LOADING]
@@ -252,13 +290,19 @@ class Produce(unittest.TestCase):
             self.assertIn("wrote 1 record to t;", process.stderr.read())
         self.assertEqual(self.broker.count("Produce"), 1)
 
-    def test_another_partitioner_in_the_configuration_is_a_warning(self):
-        setting = ("-X", "partitioner=consistent_random")
-        self.assertIn("pass --partitioner crc32", self.produce(*setting).stderr)
-        self.assertNotIn("warning", self.produce(*setting, "--partitioner", "librdkafka").stderr)
+    def test_a_key_needs_a_partition_if_the_partitioner_is_unknown(self):
+        for setting in ("partitioner.class=com.example.ByRegion", "partitioner=random", "partitioner=murmur2x"):
+            for options in ([], ["--dry-run"]):
+                self.assertIn(setting, self.produce("-X", setting, "-K:", *options, status=2).stderr)
+                self.assertEqual(self.written(), [])
+        self.produce("-X", setting)
+        self.produce("-X", setting, "-K:", "--partitioner", "java")
+        self.produce("-X", setting, "--input", "json-text", "--keep-partitions", given=b'{"key":"k","partition":0}')
+        self.command[self.command.index("t")] = "t:0"
+        self.produce("-X", setting, "-K:")
 
     def test_each_possible_duplicate_is_reported(self):
-        self.assert_duplicate_reported("acks=1", "--acks", "1")
+        self.assert_duplicate_reported("acks=1", "--acks", "1", status=0)
         self.assert_duplicate_reported("producer id expired", errors=[CLOSE, UNKNOWN_PRODUCER])
         self.broker.init_errors = [DENIED]
         self.assert_duplicate_reported("CLUSTER_AUTHORIZATION_FAILED")
@@ -319,7 +363,11 @@ class Produce(unittest.TestCase):
             self.assertIn("line 2: invalid UTF-16", self.produce(given=b"\xff\xfea\x00\n\x00" + tail, status=2).stderr)
             self.assertEqual(self.written(), ["a"])
         self.assertIn("UTF-32", self.produce(given="a\n".encode("utf-32"), status=2).stderr)
-        self.assertIn("without a byte order mark", self.produce(given="a\n".encode("utf-16-le")).stderr)
+        for encoding in ("utf-16-le", "utf-16-be"):
+            self.assertIn("without a byte order mark", self.produce(given="ab\n".encode(encoding), status=2).stderr)
+            self.assertEqual(self.written(), [])
+        self.produce(given=b"a\0b\n")
+        self.assertEqual(self.written(), ["a\0b"])
 
     def test_a_line_is_written_while_the_next_character_is_incomplete(self):
         data = "a\n😀".encode("utf-16")
@@ -329,8 +377,11 @@ class Produce(unittest.TestCase):
             process.communicate(data[-1:])
         self.assertEqual(self.written(), ["a", "😀"])
 
-    def test_base64_is_not_assumed_silently(self):
-        self.assertEqual(self.produce("--input", "json", given=b'{"value":"YQ=="}\n' * 2).stderr.count("json-text"), 1)
+    def test_base64_is_not_assumed(self):
+        refused = self.produce("--input", "json", given=b'{"key":"user","value":"paid"}', status=2)
+        self.assertRegex(refused.stderr, "line 1: .*json-text.*json-base64")
+        self.assertEqual(self.written(), [])
+        self.produce("--input", "json-base64", given=b'{"value":"YQ=="}\n' * 2)
         self.assertEqual(self.written(), ["a", "a"])
         explicit = b'{"offset":1,"value":"YQ=="}\n{"key":null,"value":{"base64":"YQ=="}}'
         self.assertNotIn("warning", self.produce("--input", "json", given=explicit).stderr)

@@ -242,6 +242,10 @@ TEST_F(TopicsOfTheWindow, AnOpenTransactionIsNamed) {
     EXPECT_EQ(cell(0, TopicRowsModel::SaysColumn), QStringLiteral(R"({"state":"paid"})"));
     EXPECT_EQ(cell(0, TopicRowsModel::TransactionColumn), QString());
     EXPECT_EQ(cell(1, TopicRowsModel::TransactionColumn), QStringLiteral("pending"));
+    ASSERT_TRUE(page().rows().chooseRecord(0, 1));
+    trigger(m_window, ActionId::ResendRecord);
+    EXPECT_THAT(page().messages().cause().toStdString(), HasSubstr("pending, so it cannot be resent"));
+    EXPECT_EQ(m_window.findChild<ProduceDialog*>(), nullptr);
     const auto stability = [&] { return page().rows().stability().toStdString(); };
     EXPECT_THAT(stability(), HasSubstr("last stable offset 1 of 2"));
     EXPECT_TRUE(waitUntil([&] { return stability().find(id) != std::string::npos; })) << stability();

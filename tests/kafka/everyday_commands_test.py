@@ -80,6 +80,16 @@ class Commands(unittest.TestCase):
         self.assertEqual(len(placed), 200)
         self.assertEqual(placed, sorted(read(theirs, "%p %o %k %s\n").splitlines()))
 
+    def test_keys_go_where_the_configurations_partitioner_puts_them(self):
+        keyed = "".join(f"ké{n**3}:{n}\n" for n in range(100))
+        for name in ("consistent", "consistent_random", "murmur2", "murmur2_random", "fnv1a", "fnv1a_random"):
+            topic, setting = self.topic(7, f"-{name}"), ("-X", f"partitioner={name}")
+            lines = keyed if name.endswith("_random") else keyed + ":empty key\nnull key\n"
+            self.produce(topic, lines, "-K", ":", *setting)
+            kcat("-P", "-t", topic, "-K", ":", *setting, given=lines)
+            places = read(topic, "%p %s\n").splitlines()
+            self.assertEqual((len(places), len(set(places))), (2 * lines.count("\n"), lines.count("\n")), name)
+
     def test_every_codec_and_acks_arrives_in_order(self):
         topic, lines = self.topic(), "".join(f"{n:0200}\n" for n in range(4000))
         for codec, acks in (("none", "all"), ("gzip", "1"), ("snappy", "-1"), ("lz4", "1"), ("zstd", "0")):
@@ -139,7 +149,7 @@ class Commands(unittest.TestCase):
             ([topic + "x", "--yes"], "a\n", 1, f'Did you mean "{topic}"'),
             ([topic + ":1", "--yes"], "a\n", 1, "has no partition 1 (partition count: 1)"),
             ([topic, "--yes"], "a" * 2000, 1, "1 record rejected: MESSAGE_TOO_LARGE"),
-            ([topic, "--yes", "--input", "json"], '{"value":"YQ=="}\n\n{"value":1}\n{}\n', 2, "line 3: "),
+            ([topic, "--yes", "--input", "json-base64"], '{"value":"YQ=="}\n\n{"value":1}\n{}\n', 2, "line 3: "),
         ):
             result = run("produce", *arguments, given=given)
             self.assertEqual(result.returncode, status, result.stderr)

@@ -150,7 +150,16 @@ TEST_P(FetchedTopics, TransactionsInBothIsolationLevels) {
     EXPECT_NE(text.err.find("25 aborted records"), std::string::npos) << text.err;
     EXPECT_NE(text.err.find("control records"), std::string::npos) << text.err;
     EXPECT_EQ(text.err.find("warning"), std::string::npos) << text.err;
-    EXPECT_NE(fetch({topic}).err.find("Pass --isolation read_committed"), std::string::npos);
+    EXPECT_EQ(recordsOf(fetch({topic, "--format", "json"}).out), recordsOfKcat(m_bootstrap, topic, kCommitted));
+    const std::string copy = topicName("copy");
+    peer.obey({{"do", "createTopic"}, {"topic", copy}});
+    const CliRun all = fetch({topic, "--format", "json", "-X", "isolation.level=read_uncommitted"});
+    for (const Json& record : objectsOf(all)) {
+        EXPECT_EQ(record.value("transaction", ""), textOf(record.at("value")) == "'abort'" ? "aborted" : "");
+    }
+    const CliRun copied = runBscope({"-b", m_bootstrap, "produce", copy, "--input", "json", "--yes"}, all.out);
+    EXPECT_NE(copied.err.find("wrote 25 records to " + copy + "; skipped 25 aborted records"), std::string::npos)
+        << copied.err;
     const std::string setting = "isolation.level=READ_COMMITTED";
     EXPECT_EQ(recordsOf(fetch({topic, "--format", "json", "-X", setting}).out).size(), 25U);
     EXPECT_EQ(recordsOf(fetch({topic, "--format", "json", "-X", setting, "--isolation", kUncommitted}).out).size(),
@@ -184,7 +193,9 @@ TEST_P(FetchedTopics, TransactionsInBothIsolationLevels) {
         EXPECT_NE(nothing.err.find("last stable offset 2, before the high watermark 5"), std::string::npos)
             << from << ": " << nothing.err;
     }
-    EXPECT_EQ(fetch({held, "--from", "9", "--isolation", kCommitted}).status, 1) << "no such offset";
+    const CliRun beyond = fetch({held, "--from", "9"});
+    EXPECT_EQ(beyond.status, 1);
+    EXPECT_NE(beyond.err.find("the log spans 0 to 2 (last stable offset)"), std::string::npos) << beyond.err;
 }
 
 TEST_P(FetchedTopics, FromATime) {

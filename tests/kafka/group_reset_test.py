@@ -103,7 +103,6 @@ class Reset(unittest.TestCase):
                 result = self.reset(option, "@" + number, "--yes")
                 self.assertEqual((result.returncode, result.stdout), (2, ""))
                 self.assertRegex(result.stderr, advice)
-        self.assertRegex(run("fetch", self.name, "--from", "@1798624800").stderr, "warning: --from @1798624800 .* 1970")
         self.assertEqual(self.committed(), [4, None])
 
     def test_the_plan_states_the_time_as_read(self):

@@ -95,7 +95,7 @@ class Apicurio(PayloadTest):
         self.assertEqual(result.returncode, 0, result.stderr)
 
     def test_a_filter_without_its_schema_gives_status_1(self):
-        self.produce([{"value": base64.b64encode(framed(4242, b"\2")).decode()}], "--input", "json")
+        self.produce([{"value": base64.b64encode(framed(4242, b"\2")).decode()}], "--input", "json-base64")
         self.assertEqual(bscope("fetch", "avro", "--from", -1, "--filter", "value.a:1", settings=self.settings).returncode, 1)
 
     def test_references_have_groups_and_versions(self):
@@ -142,7 +142,7 @@ class Apicurio(PayloadTest):
         schema = {"subject": "s", "version": 1, "id": 77, "schema": (DATA / "schemas/1.avsc").read_text()}
         as_json = ("--input", "json-text", "--key-as", "json", "--value-as", "json")
         self.produce([{"key": {"keytype": "SCHEMA"}, "value": schema}], *as_json, topic="_schemas")
-        self.produce([{"value": base64.b64encode(framed(77, b"\6Rio\4")).decode()}], "--input", "json")
+        self.produce([{"value": base64.b64encode(framed(77, b"\6Rio\4")).decode()}], "--input", "json-base64")
         fetch = ("-b", self.settings["bootstrap.servers"], "fetch", "avro", "--filter", "value.city:Rio")
         self.produce(objects(bscope(*fetch, "--format", "json")), "--input", "json")
         self.assertEqual(bscope(*fetch, "--print", "%{value.city} %{value};").stdout, 'Rio {"city":"Rio","dock":2};' * 2)

@@ -43,9 +43,8 @@ Result<OffsetReset> parseReset(const std::string& group, const ResetArguments& a
         return reset;
     }
     const std::string& to = arguments.to;
-    if (const std::string doubt = doubtAboutTime(to.empty() ? "--as-of" : "--to", to + arguments.asOf);
-        !doubt.empty()) {
-        return failure(MessageId::Other, {doubt});
+    if (const auto checked = checkTimeUnit(to.empty() ? "--as-of" : "--to", to + arguments.asOf); !checked) {
+        return tl::unexpected(checked.error());
     }
     const bool isShift = to.starts_with('+') || to.starts_with('-');
     FetchOptions position;

@@ -275,8 +275,6 @@ int run(const CommandContext& context, OffsetsOptions options) {
     if (const auto read = readFetchFrom(options.from, fetch); !read) {
         return context.fail(read.error());
     }
-    warnOfDoubtfulTime(context, "--from", options.from);
-    warnOfDoubtfulTime(context, "--at", options.at);
     fetch.follow = options.follow;
     auto printing = printingOf(context, options, fetch.topic, *format == "json");
     if (!printing) {

@@ -7,8 +7,11 @@
 #include "app/cli/topics/fetch_printer.h"
 #include "app/cli/topics/fetch_run.h"
 #include "app/cli/topics/metadata_run.h"
+#include "core/cluster/fetch_requests.h"
 #include "core/log_files/topic_of_file.h"
 #include "core/records/batch_header.h"
+#include "core/schema/api_keys.h"
+#include "core/topology/version_fallbacks.h"
 #include "core/workbench/detail/isolation_setting.h"
 
 #include <CLI/CLI.hpp>
@@ -37,14 +40,15 @@ Avro, Protobuf and JSON Schema payloads are decoded with the schemas of --schema
 the topic _schemas. Text has them on a line below their record; JSON has "keyPayload" and "valuePayload". In --print
 they are %{key}, %{value} and %{value.PATH}, and in --filter key.PATH and value.PATH.
 
-By default, records of open and aborted transactions are printed too, with a warning. --isolation read_committed, or
-isolation.level=read_committed in the configuration, omits them and stops at the last stable offset. If that is before
-the end of the log, the offset is reported; a consumer cannot see which transaction is blocking it.
+Only committed records are printed, unless --isolation or the configuration's isolation.level is read_uncommitted, which
+is also the default for internal topics. Standard error counts the aborted records, and gives the last stable offset if
+an open transaction ended the reading. With read_uncommitted, JSON has "transaction":"aborted" for an aborted record,
+and "transaction":"pending" if its marker was not read.
 
-The exit status is 1 if a response contains an error (unknown topic, offset out of range) or bytes are malformed, and 3
-if a broker cannot be reached within --timeout. Ctrl+C ends --follow with status 0. --follow waits for partitions whose
-leader is unavailable and continues at the new leader; records removed by an unclean election or by retention are
-reported on stderr.
+The exit status is 1 if a response contains an error (unknown topic, offset out of range), bytes are malformed, or
+retention removed records before they were read. It is 3 if a broker cannot be reached within --timeout. Ctrl+C ends
+--follow with status 0. --follow waits for partitions whose leader is unavailable and continues at the new leader;
+records removed by an unclean election or by retention are reported on stderr.
 
 Examples:
   bscope --bootstrap 127.0.0.1:9092 fetch orders
@@ -53,7 +57,7 @@ Examples:
   bscope --bootstrap 127.0.0.1:9092 fetch orders --from -5 --print '%p:%o %k %s\n'
   bscope --bootstrap 127.0.0.1:9092 fetch orders --from @2026-11-30T12:00:00Z --format json
   bscope --bootstrap 127.0.0.1:9092 fetch orders --json --value-as json | jq .valuePayload.decoded
-  bscope --bootstrap 127.0.0.1:9092 fetch orders --from end --follow --isolation read_committed
+  bscope --bootstrap 127.0.0.1:9092 fetch orders --from end --follow --isolation read_uncommitted
   bscope --bootstrap 127.0.0.1:9092 fetch __consumer_offsets --decode offsets)";
 
 // Answers are read once: those that failed are looked at, and no others.
@@ -70,7 +74,7 @@ struct FetchCommandOptions {
     DecodeOption decode;
 };
 
-Result<FetchOptions> readFetchOptions(const CommandContext& context, const FetchCommandOptions& options) {
+Result<FetchOptions> readFetchOptions(const FetchCommandOptions& options) {
     FetchOptions fetch;
     if (const auto read = readFetchTopic(options.topic, fetch); !read) {
         return tl::unexpected<Error>(read.error());
@@ -78,18 +82,29 @@ Result<FetchOptions> readFetchOptions(const CommandContext& context, const Fetch
     if (const auto read = readFetchFromOrTail(options.from, fetch); !read) {
         return tl::unexpected<Error>(read.error());
     }
-    warnOfDoubtfulTime(context, "--from", options.from);
     fetch.follow = options.follow;
-    fetch.isolation =
-        options.isolation == "read_committed" ? IsolationLevel::ReadCommitted : IsolationLevel::ReadUncommitted;
-    // An invalid configuration is reported when connecting.
-    if (!options.isolation && context.clientConfig) {
-        return isolationSetting(*context.clientConfig).map([&](IsolationLevel level) {
-            fetch.isolation = level;
-            return fetch;
-        });
-    }
     return fetch;
+}
+
+// Nothing: neither the option nor the configuration has one. An invalid configuration is reported when connecting.
+Result<std::optional<IsolationLevel>> requestedIsolation(const CommandContext& context,
+                                                         const FetchCommandOptions& options) {
+    if (options.isolation) {
+        return options.isolation == "read_committed" ? IsolationLevel::ReadCommitted : IsolationLevel::ReadUncommitted;
+    }
+    if (!context.clientConfig || context.clientConfig->find("isolation.level") == nullptr) {
+        return std::nullopt;
+    }
+    return isolationSetting(*context.clientConfig).map([](IsolationLevel level) { return std::optional(level); });
+}
+
+// An open transaction is part of what an internal topic shows. A broker without isolation levels has no transactions.
+IsolationLevel defaultIsolation(const CommandContext& context, const ClusterView& cluster, const std::string& topic) {
+    const bool isInternal = TopicRecordReader(context.registry(), context.choice()).topic(topic) != nullptr;
+    const int version =
+        ownRequestVersion(context.registry(), cluster.versions.get(), api_key::kFetch, context.choice());
+    return isInternal || version < kFetchIsolationSince ? IsolationLevel::ReadUncommitted
+                                                        : IsolationLevel::ReadCommitted;
 }
 
 // The records of a snapshot have no offsets in the log, so they are left out.
@@ -135,12 +150,12 @@ int runFetch(const CommandContext& context, const FetchCommandOptions& options) 
     if (!format) {
         return context.fail(format.error());
     }
-    const auto fetch = readFetchOptions(context, options);
-    if (!fetch) {
-        return context.fail(fetch.error());
+    auto fetch = readFetchOptions(options);
+    const auto isolation = requestedIsolation(context, options);
+    if (!fetch || !isolation) {
+        return context.fail(fetch ? isolation.error() : fetch.error());
     }
     FetchPrinterOptions printing{*format == "json", fetch->isolation, options.most, options.decode};
-    printing.warnsOfTransactions = fetch->isolation == IsolationLevel::ReadUncommitted;
     if (options.print) {
         auto parsed = RecordFormat::parse(*options.print);
         if (!parsed || printing.isJson) {
@@ -159,16 +174,16 @@ int runFetch(const CommandContext& context, const FetchCommandOptions& options) 
         return status;
     }
     context.payloads->useCluster(cluster.workbench(), cluster.view().snapshot.get());
+    fetch->isolation = isolation->value_or(defaultIsolation(context, cluster.view(), fetch->topic));
+    printing.isolation = fetch->isolation;
+    printing.warnsOfTransactions = !*isolation && fetch->isolation == IsolationLevel::ReadUncommitted;
     FetchPrinter printer(context, std::move(printing));
     const FetchTaker taker{[&printer](const FetchPiece& piece) { return printer.print(piece); },
                            [&printer] { printer.flush(); }};
     const int status = fetch->topic == kMetadataTopic ? fetchMetadataLog(context, cluster, *fetch, taker)
                                                       : runFetch(context, cluster, *fetch, taker);
-    if (status != kDone) {
-        return status;
-    }
-    printer.tellOmitted();
-    return printer.status();
+    printer.finish();
+    return std::max(status, printer.status());
 }
 
 }  // namespace
@@ -192,7 +207,7 @@ void addFetchCommand(CLI::App& app, CommandContext& context, CommandAction& acti
     command->add_flag("-f,--follow", options->follow, "Keep printing new records until Ctrl+C");
     command
         ->add_option("--isolation", options->isolation,
-                     "read_committed or read_uncommitted (default: isolation.level, else read_uncommitted)")
+                     "read_committed or read_uncommitted (default: isolation.level, else read_committed)")
         ->check(CLI::IsMember({"read_uncommitted", "read_committed"}))
         ->type_name("LEVEL");
     addDecodeOption(*command, options->decode);

@@ -4,6 +4,7 @@
 #include "app/cli/support/payload_session.h"
 #include "app/cli/support/text_stream.h"
 #include "app/cli/topics/fetch_run.h"
+#include "core/base/saturated.h"
 #include "core/records/batch_crc.h"
 #include "core/records/committed_view.h"
 #include "core/records/control_record.h"
@@ -16,11 +17,23 @@
 #include <ostream>
 
 namespace brokerscope {
+namespace {
+
+// The first and the last batch of a fetch may have records outside its range.
+std::uint64_t wantedRecordCount(const FetchPiece& piece, const BatchHeader& batch) {
+    const std::int64_t first = std::max(batch.baseOffset, piece.firstOffset);
+    const std::int64_t end = std::min(batch.nextOffset(), piece.endOffset);
+    return static_cast<std::uint64_t>(
+        std::clamp<std::int64_t>(saturatedDifference(end, first), 0, std::max(batch.recordsCount, 0)));
+}
+
+}  // namespace
 
 FetchPrinter::FetchPrinter(const CommandContext& context, FetchPrinterOptions options)
     : m_context(context)
     , m_options(std::move(options))
     , m_reader(context.limits)
+    , m_lookahead(context.limits)
     , m_topicRecords(context.registry(), context.choice(), context.limits, context.readable()) {}
 
 FetchPrinter::~FetchPrinter() {
@@ -80,13 +93,24 @@ void FetchPrinter::beginPartition(const FetchPiece& piece) {
 }
 
 bool FetchPrinter::print(const FetchPiece& piece) {
+    if (m_options.isJson && m_options.isolation == IsolationLevel::ReadUncommitted) {
+        return printChunks(m_lookahead.add(piece));
+    }
+    return printChunk(piece, {});
+}
+
+bool FetchPrinter::printChunks(const std::vector<TransactionLookahead::Chunk>& chunks) {
+    return std::ranges::all_of(chunks, [this](const auto& chunk) { return printChunk(chunk.fetched, chunk.open); });
+}
+
+bool FetchPrinter::printChunk(const FetchPiece& piece, const TransactionLookahead::OpenTransactions& open) {
     beginPartition(piece);
     tellLarge(piece);
     noteHeld(piece);
     CommittedView committed(piece.aborted);
     BatchIterator entries(piece.records);
     for (BatchEntry entry; entries.next(entry);) {
-        if (isVisible(entry, committed) && !printEntry(piece, entry)) {
+        if (beginBatch(piece, entry, committed, open) && !printEntry(piece, entry)) {
             return false;
         }
     }
@@ -97,21 +121,32 @@ bool FetchPrinter::print(const FetchPiece& piece) {
     return m_context.streams.out.good();
 }
 
-bool FetchPrinter::isVisible(const BatchEntry& entry, CommittedView& committed) {
+// False: its records are not printed.
+bool FetchPrinter::beginBatch(const FetchPiece& piece, const BatchEntry& entry, CommittedView& committed,
+                              const TransactionLookahead::OpenTransactions& open) {
+    m_transaction = {};
     if (entry.kind != EntryKind::Batch) {
         return entry.kind == EntryKind::Message;
     }
     const BatchHeader header = BatchHeader::read(entry.bytes);
-    const auto records = static_cast<std::uint64_t>(std::max(header.recordsCount, 0));
+    const auto records = wantedRecordCount(piece, header);
     const CommittedState state = committed.visit(header, header.isControl() ? firstControlRecord(m_reader, entry)
                                                                             : std::optional<ControlRecord>());
     if (state == CommittedState::Control) {
         m_controls += records;
         return false;
     }
-    const bool isHidden = state == CommittedState::Aborted && m_options.isolation == IsolationLevel::ReadCommitted;
-    m_aborted += isHidden ? records : 0;
-    return !isHidden;
+    if (state == CommittedState::Aborted && m_options.isolation == IsolationLevel::ReadCommitted) {
+        m_aborted += records;
+        return false;
+    }
+    const auto pending = header.isTransactional() ? open.find(header.producerId) : open.end();
+    if (state == CommittedState::Aborted) {
+        m_transaction = "aborted";
+    } else if (pending != open.end() && pending->second <= header.baseOffset) {
+        m_transaction = "pending";
+    }
+    return true;
 }
 
 bool FetchPrinter::printEntry(const FetchPiece& piece, const BatchEntry& entry) {
@@ -151,6 +186,10 @@ void FetchPrinter::printRecord(const RecordView& record) {
     } else if (m_options.isJson) {
         m_out += m_prefix;
         appendMembers(record);
+        if (!m_transaction.empty()) {
+            m_out.pop_back();
+            m_out += fmt::format(R"(,"transaction":"{}"}})", m_transaction);
+        }
         m_out += '\n';
     } else {
         appendText(record);
@@ -214,10 +253,10 @@ void FetchPrinter::noteHeld(const FetchPiece& piece) {
     if (m_options.isolation != IsolationLevel::ReadCommitted || piece.lastStableOffset < 0) {
         return;
     }
-    // The newest answer counts: a transaction may have ended meanwhile.
-    if (piece.lastStableOffset < piece.highWatermark) {
+    // Without --follow, the end stays where it was at the start, even if that transaction ends meanwhile.
+    if (piece.lastStableOffset < piece.highWatermark && piece.lastStableOffset <= piece.endOffset) {
         m_held[{piece.topic, piece.partition}] = {piece.lastStableOffset, piece.highWatermark};
-    } else {
+    } else if (piece.endOffset == FetchPiece::kNoEnd) {
         m_held.erase({piece.topic, piece.partition});
     }
 }
@@ -250,7 +289,11 @@ void FetchPrinter::tellRemark(const FetchPiece& piece, const BatchEntry& entry, 
     }
 }
 
-void FetchPrinter::tellOmitted() const {
+void FetchPrinter::finish() {
+    if (!hasEnough()) {
+        printChunks(m_lookahead.takeAll());
+    }
+    flush();
     tellCounts();
     tellHeld();
 }
@@ -268,13 +311,14 @@ void FetchPrinter::tellCounts() const {
 
 void FetchPrinter::tellHeld() const {
     // Whoever asked for so many did not come to the end.
-    if (m_options.most && m_printed >= *m_options.most) {
+    if (hasEnough()) {
         return;
     }
     for (const auto& [place, offsets] : m_held) {
-        m_context.remark(fmt::format(
-            "{}-{}: stopped at the last stable offset {}, before the high watermark {}: a transaction is still open",
-            place.first, place.second, offsets.first, offsets.second));
+        // Also with --quiet, because committed records may follow.
+        m_context.fail(kDone, fmt::format("{}-{}: stopped at the last stable offset {}, before the high watermark {}: "
+                                          "a transaction is still open",
+                                          place.first, place.second, offsets.first, offsets.second));
     }
 }
 

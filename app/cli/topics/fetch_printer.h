@@ -3,6 +3,7 @@
 #include "app/cli/output/plain_record_output.h"
 #include "app/cli/support/command_context.h"
 #include "app/cli/support/decode_option.h"
+#include "app/cli/topics/transaction_lookahead.h"
 #include "core/records/record_reader.h"
 #include "core/text/record_format.h"
 #include "core/text/record_texts.h"
@@ -28,8 +29,8 @@ struct FetchPrinterOptions {
 };
 
 // Prints the records of fetched pieces, one a line, and says on stderr what is wrong with them. Control records are no
-// data and are counted alone; with ReadCommitted so are the records of aborted transactions. Builds no trees but for
-// records of internal topics. Not thread safe.
+// data and are counted alone; with ReadCommitted so are the records of aborted transactions. With ReadUncommitted, JSON
+// marks aborted and pending records. Builds no trees but for records of internal topics. Not thread safe.
 class FetchPrinter {
 public:
     FetchPrinter(const CommandContext& context, FetchPrinterOptions options);
@@ -38,8 +39,9 @@ public:
     // False once as many as asked for are printed, or the output takes no more.
     bool print(const FetchPiece& piece);
     void flush();
-    // On stderr: what was left out, and where a transaction holds a committed reader back.
-    void tellOmitted() const;
+    // Prints the records that still wait for a transaction marker. Then, on stderr: what was left out, and where a
+    // transaction holds a committed reader back.
+    void finish();
 
     // 1 where an answer held an error or bytes were malformed, 3 where a partition could not be read to its end for
     // want of answers.
@@ -47,7 +49,11 @@ public:
 
 private:
     void beginPartition(const FetchPiece& piece);
-    bool isVisible(const BatchEntry& entry, CommittedView& committed);
+    bool printChunks(const std::vector<TransactionLookahead::Chunk>& chunks);
+    bool printChunk(const FetchPiece& piece, const TransactionLookahead::OpenTransactions& open);
+    bool beginBatch(const FetchPiece& piece, const BatchEntry& entry, CommittedView& committed,
+                    const TransactionLookahead::OpenTransactions& open);
+    bool hasEnough() const { return m_options.most && m_printed >= *m_options.most; }
     bool printEntry(const FetchPiece& piece, const BatchEntry& entry);
     void printRecord(const RecordView& record);
     void appendText(const RecordView& record);
@@ -67,6 +73,8 @@ private:
     const CommandContext& m_context;
     FetchPrinterOptions m_options;
     RecordReader m_reader;
+    TransactionLookahead m_lookahead;
+    std::string_view m_transaction;  // "aborted" or "pending", of the current batch; else empty
     TopicRecordText m_topicRecords;
     const InternalTopicFacts* m_decodedTopic = nullptr;  // null: keys and values stay bytes
     std::optional<PlainRecordOutput> m_plain;            // of m_topic

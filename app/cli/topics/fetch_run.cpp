@@ -19,7 +19,7 @@ constexpr std::chrono::milliseconds kFarewell{1000};
 constexpr std::chrono::milliseconds kPause{100};
 
 // False where the end did not come by itself.
-bool takeAll(FetchStream& stream, const FetchTaker& taker, const Interruption* interruption) {
+bool takeAll(FetchStream& stream, const FetchTaker& taker, const Interruption* interruption, bool& hasGap) {
     while (!stream.end()) {
         auto piece = stream.next();
         if (!piece) {
@@ -29,6 +29,7 @@ bool takeAll(FetchStream& stream, const FetchTaker& taker, const Interruption* i
         if (piece && taker.progress) {
             taker.progress(stream.progress());
         }
+        hasGap = hasGap || (piece && piece->problem && piece->problem->isGap);
         const bool isEnough = piece && !taker.take(*piece);
         if (isEnough || (interruption != nullptr && interruption->isAsked())) {
             return false;
@@ -59,15 +60,17 @@ int runFetch(const CommandContext& context, LiveCluster& cluster, const FetchOpt
         interruption.emplace();
     }
     const std::shared_ptr<FetchStream> stream = cluster.workbench().fetch(options);
-    const bool isWhole = takeAll(*stream, taker, interruption ? &*interruption : nullptr);
+    bool hasGap = false;
+    const bool isWhole = takeAll(*stream, taker, interruption ? &*interruption : nullptr, hasGap);
+    const int status = hasGap && !options.follow ? kDataError : kDone;
     taker.idle();
     if (!isWhole) {
         takeLeave(*stream);
-        return kDone;
+        return status;
     }
     const std::optional<FetchProblem> problem = stream->end()->problem;
     if (!problem) {
-        return kDone;
+        return status;
     }
     if (!isAnswer(*problem)) {
         return cluster.fail(context, problem->error);

@@ -15,7 +15,8 @@ struct FetchTaker {
 };
 
 // Fetches until the end, until the taker has enough or, where the fetch follows, until Ctrl+C. Says on stderr why
-// nothing could be fetched, and returns that status; 0: the pieces said everything.
+// nothing could be fetched, and returns that status. Else 1 if records of a bounded range vanished before they were
+// read, and 0: the pieces said everything.
 int runFetch(const CommandContext& context, LiveCluster& cluster, const FetchOptions& options, const FetchTaker& taker);
 
 // Says the problem of a piece on stderr; the status that it means: 1 where an answer held an error, 3 for want of

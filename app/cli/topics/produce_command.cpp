@@ -11,6 +11,7 @@
 #include "core/base/ascii.h"
 #include "core/text/assignment_text.h"
 #include "core/text/diagnostic_json.h"
+#include "core/workbench/detail/partitioner_setting.h"
 #include "core/workbench/topics/topic_producer.h"
 
 #include <CLI/CLI.hpp>
@@ -22,35 +23,39 @@ namespace {
 
 constexpr const char* kProduceFooter =
     R"(Writes one record per line of standard input. It needs confirmation on a terminal, and --yes elsewhere. The topic must
-exist. Keys go to the partition that the --partitioner gives them (default: Java's); records without a key change
+exist. Keys are placed by --partitioner, else by the configuration's partitioner or partitioner.class, else as Java does.
+If the configuration's is unknown, a record with a key needs --partitioner or a partition. Records without a key change
 partition with each batch, among those that have a leader. A line without the --key-separator has no key. A carriage
 return at the end of a line is dropped, and an empty line is a record with an empty value. A byte order mark is removed,
 and UTF-16 that has one is converted to UTF-8.
 
 --input json reads the objects that fetch --format json prints: key, value and header values are base64, and the
-timestamp is kept. Their topic and offset are ignored, and so is the partition without --keep-partitions.
+timestamp is kept. Their topic and offset are ignored, and so is the partition without --keep-partitions. Aborted
+records and transaction markers are skipped and counted; a record of a pending transaction is refused.
+--input json-base64 also takes such objects without an offset.
 --input json-text reads {"key":"k","value":"paid","headers":{"h":"v"}}: each is text, null or {"base64":"AAE="}.
+A timestamp is in epoch milliseconds or ISO 8601. One in seconds is refused, unless the line has an offset.
 
 --value-as and --key-as encode JSON with an existing schema: id:N, or latest for the subject TOPIC-value or TOPIC-key,
 in Confluent's framing; FILE.avsc and FILE.proto without a prefix. :MESSAGE selects a Protobuf message. No schema is
 registered.
 
 Writes are idempotent, and transient failures are retried for --timeout. Where --acks, ACLs or the broker rule out
-idempotence, a batch without a response is not sent again, and each possible duplicate is a warning. So is a resent batch
+idempotence, a batch without a response is not sent again, and each possible duplicate is reported. So is a resent batch
 whose timestamps are so old that the broker may have forgotten the producer. A batch that is too large for the topic is
 split.
 
 JSON output has one object per batch written: {"topic":"orders","partition":0,"baseOffset":7,"count":2}, with
-"possibleDuplicate":true after such a warning.
+"possibleDuplicate":true after such a report.
 
-The exit status is 1 if a broker rejects a batch, 2 if a line is invalid, and 3 if there is no response. The lines before
-an invalid one are written. The last message counts the records that were written, may have been written, and were not,
-also after Ctrl+C or SIGTERM.
+The exit status is 1 if a broker rejects a batch, or if records may be duplicated or lost with --acks all. It is 2 if a
+line is invalid, and 3 if there is no response. The lines before an invalid one are written. The last message counts the
+records that were written, may have been written, and were not, also after Ctrl+C or SIGTERM.
 
 Examples:
   echo hello | bscope --bootstrap 127.0.0.1:9092 produce orders --yes
   bscope --bootstrap 127.0.0.1:9092 produce orders --key-separator : --header source=cli --yes < orders.txt
-  bscope -b 127.0.0.1:9092 fetch orders --isolation read_committed --format json |
+  bscope -b 127.0.0.1:9092 fetch orders --format json |
     bscope -b 127.0.0.1:9092 produce copy --input json --keep-partitions --yes)";
 
 struct ProduceArguments {
@@ -58,20 +63,24 @@ struct ProduceArguments {
     ProduceInputOptions input;
     std::string compression = "none";
     std::string acks = "all";
-    std::string partitioner = "java";
+    std::string partitioner;  // empty: the configuration's
     bool keepsPartitions = false;
     bool isDryRun = false;
 };
 
-ProduceOptions produceOptions(const ProduceArguments& arguments, std::optional<std::int32_t> partition) {
+ProduceOptions produceOptions(const CommandContext& context, const ProduceArguments& arguments,
+                              std::optional<std::int32_t> partition) {
     ProduceOptions options{partition};
+    if (context.clientConfig) {
+        options.partitioner = partitionerSetting(*context.clientConfig);
+    }
     while (compressionName(options.compression) != arguments.compression) {
         options.compression = static_cast<CompressionType>(static_cast<int>(options.compression) + 1);
     }
     options.acks = static_cast<std::int16_t>(arguments.acks == "all" ? -1 : std::stoi(arguments.acks));
     for (const PartitionerInfo& info : kPartitioners) {
         if (equalIgnoringCase(arguments.partitioner, info.client) || arguments.partitioner == info.hash) {
-            options.partitioner = info.partitioner;
+            options.partitioner = {info.partitioner};
         }
     }
     return options;
@@ -91,40 +100,22 @@ Result<std::chrono::milliseconds> metadataMaxAge(const CommandContext& context) 
     return std::chrono::milliseconds(ms);
 }
 
-void warnOfOtherPartitioner(const CommandContext& context, const ProduceArguments& arguments) {
-    // By the start of librdkafka's names, which may end in _random.
-    constexpr auto kConfigured = std::to_array<std::pair<std::string_view, Partitioner>>(
-        {{"consistent", Partitioner::Librdkafka},
-         {"murmur2", Partitioner::Java},
-         {"fnv1a", Partitioner::Sarama},
-         {"org.apache.kafka.clients.producer.internals.DefaultPartitioner", Partitioner::Java}});
-    for (const char* key : {"partitioner", "partitioner.class"}) {
-        const std::string value = context.clientConfig ? context.clientConfig->text(key) : std::string();
-        const auto known =
-            std::ranges::find_if(kConfigured, [&value](const auto& row) { return value.starts_with(row.first); });
-        const bool isKnown = known != kConfigured.end();
-        if (value.empty() || (isKnown && known->second == produceOptions(arguments, {}).partitioner)) {
-            continue;
-        }
-        const std::string advice = isKnown ? fmt::format("; pass --partitioner {} to match it",
-                                                         kPartitioners.at(static_cast<std::size_t>(known->second)).hash)
-                                           : "";
-        context.fail(kDone,
-                     fmt::format("warning: the configuration has {}={}, but keys are placed by --partitioner {}{}", key,
-                                 escapedName(value), arguments.partitioner, advice));
-    }
-}
-
 std::string missingPartition(const std::string& topic, std::int32_t partition, std::size_t count) {
     return fmt::format("topic {} has no partition {} (partition count: {})", escapedName(topic), partition, count);
 }
 
 // Why the line cannot be written; empty: it can.
-std::string problemOfLine(const Result<RecordLine*>& read, const ProduceArguments& arguments, TopicProducer& producer) {
+std::string problemOfLine(const Result<RecordLine*>& read, const ProduceArguments& arguments,
+                          const ProduceOptions& options, TopicProducer& producer) {
     if (!read) {
         return errorLine(read.error());
     }
     const RecordLine* line = *read;
+    if (line->record.key && !options.partitioner.known && !options.partition && !arguments.keepsPartitions) {
+        return fmt::format("the partition of a key cannot be computed for {}. Pass --partitioner, TOPIC:PARTITION or "
+                           "--keep-partitions",
+                           escapedName(options.partitioner.setting));
+    }
     if (!arguments.keepsPartitions) {
         return line->partition && arguments.input.format == "json-text" ? "\"partition\" needs --keep-partitions"
                                                                         : std::string();
@@ -138,9 +129,9 @@ std::string problemOfLine(const Result<RecordLine*>& read, const ProduceArgument
     return {};
 }
 
-bool isKeyMoved(const RecordLine& line, Partitioner partitioner, std::int32_t partitionCount) {
+bool isKeyMoved(const RecordLine& line, const PartitionerChoice& partitioner, std::int32_t partitionCount) {
     return line.partition && line.record.key &&
-           keyPartition(partitioner, *line.record.key, partitionCount) != *line.partition;
+           partitioner.partitionOf(line.record.key, partitionCount) != line.partition;
 }
 
 Result<ProduceInputOptions> withEncoders(const CommandContext& context, const ProduceArguments& arguments,
@@ -167,13 +158,11 @@ int previewLines(const CommandContext& context, const ProduceArguments& argument
     std::map<std::int32_t, std::uint64_t> counts;
     ProduceInput input(context, reading, [] {});
     for (auto next = input.next(); !next || *next != nullptr; next = input.next()) {
-        if (const std::string problem = problemOfLine(next, arguments, producer); !problem.empty()) {
+        if (const std::string problem = problemOfLine(next, arguments, options, producer); !problem.empty()) {
             return context.fail(kUsageError, fmt::format("line {}: {}", input.lineNumber(), problem));
         }
         const RecordLine& line = **next;
-        const auto byKey = line.record.key
-                               ? keyPartition(options.partitioner, *line.record.key, producer.partitionCount())
-                               : std::nullopt;
+        const auto byKey = options.partitioner.partitionOf(line.record.key, producer.partitionCount());
         ++counts[(arguments.keepsPartitions ? line.partition : options.partition)
                      .value_or(byKey.value_or(kAnyPartition))];
     }
@@ -189,15 +178,14 @@ int previewLines(const CommandContext& context, const ProduceArguments& argument
                                      counted(count, "record", "records")));
         }
     }
-    context.remark("bscope: dry run: nothing was written");
+    const std::string skipped = input.skippedText();
+    context.remark("bscope: dry run: nothing was written" + (skipped.empty() ? "" : "; " + skipped));
     return kDone;
 }
 
 // Status 2 for an invalid line; the producer reports its own failures.
-int produceLines(const CommandContext& context, const ProduceArguments& arguments, const ProduceInputOptions& reading,
+int produceLines(const CommandContext& context, const ProduceArguments& arguments, ProduceInput& input,
                  const ProduceOptions& options, TopicProducer& producer, ProduceReport& report) {
-    ProduceInput input(context, reading,
-                       [&] { producer.flushUntil([&context] { return hasInput(context.streams.in); }); });
     bool warnsOfMovedKey = !arguments.keepsPartitions && !options.partition;
     for (;;) {
         const auto next = input.next();
@@ -209,7 +197,7 @@ int produceLines(const CommandContext& context, const ProduceArguments& argument
         if (next && *next == nullptr) {
             break;
         }
-        if (const std::string problem = problemOfLine(next, arguments, producer); !problem.empty()) {
+        if (const std::string problem = problemOfLine(next, arguments, options, producer); !problem.empty()) {
             report.stopBefore(input.lineNumber());
             return context.fail(kUsageError, fmt::format("line {}: {}", input.lineNumber(), problem));
         }
@@ -241,7 +229,7 @@ int produceToTopic(const CommandContext& context, const ProduceArguments& argume
         return context.fail(kDataError, missingPartition(topic->name, partition, topic->partitions.size()));
     }
     context.payloads->useCluster(cluster.workbench(), cluster.view().snapshot.get());
-    ProduceOptions options = produceOptions(arguments, target.partition);
+    ProduceOptions options = produceOptions(context, arguments, target.partition);
     options.versions = cluster.view().versions;
     options.metadataMaxAge = maxAge;
     options.cancel = interruption.token();
@@ -257,7 +245,10 @@ int produceToTopic(const CommandContext& context, const ProduceArguments& argume
         return previewLines(context, arguments, *reading, topic->name, options, producer);
     }
     interruption.defer();
-    const int inputStatus = produceLines(context, arguments, *reading, options, producer, report);
+    ProduceInput input(context, *reading,
+                       [&] { producer.flushUntil([&context] { return hasInput(context.streams.in); }); });
+    const int inputStatus = produceLines(context, arguments, input, options, producer, report);
+    report.setSkipped(input.skippedText());
     producer.flush();
     return std::max(report.finish(options.cancel.isCancelled()), inputStatus);
 }
@@ -289,9 +280,6 @@ int runProduce(const CommandContext& context, const ProduceArguments& arguments)
     if (context.connection.readOnly && !arguments.isDryRun) {
         return context.fail(kUsageError, change + ": refused in read-only mode");
     }
-    if (!target.partition && !arguments.keepsPartitions) {
-        warnOfOtherPartitioner(context, arguments);
-    }
     if (!arguments.isDryRun && !mayChangeCluster(context, change)) {
         return kUsageError;
     }
@@ -316,16 +304,17 @@ void addProduceCommand(CLI::App& app, CommandContext& context, CommandAction& ac
         ->check(CLI::IsMember({"none", "gzip", "snappy", "lz4", "zstd"}))
         ->type_name("CODEC")
         ->capture_default_str();
-    command->add_option("--partitioner", arguments->partitioner, "Place keys as this client does, or by this hash")
+    command
+        ->add_option("--partitioner", arguments->partitioner,
+                     "Place keys as this client does, or by this hash (default: the configuration's, else java)")
         ->check(CLI::IsMember({"java", "librdkafka", "sarama", "murmur2", "crc32", "fnv1a"}))
-        ->type_name("NAME")
-        ->capture_default_str();
+        ->type_name("NAME");
     command->add_option("--acks", arguments->acks, "Acknowledgements to wait for")
         ->check(CLI::IsMember({"all", "-1", "0", "1"}))
         ->type_name("ACKS")
         ->capture_default_str();
     command->add_option("--input", arguments->input.format, "Input format")
-        ->check(CLI::IsMember({"text", "json", "json-text"}))
+        ->check(CLI::IsMember({"text", "json", "json-text", "json-base64"}))
         ->type_name("FORMAT")
         ->capture_default_str();
     command->add_flag("--keep-partitions", arguments->keepsPartitions, "Write each JSON record to its \"partition\"");

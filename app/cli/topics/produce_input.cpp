@@ -1,6 +1,7 @@
 #include "app/cli/topics/produce_input.h"
 
-#include "app/cli/topics/fetch_from.h"
+#include "app/cli/support/counted.h"
+#include "core/base/epoch_time.h"
 #include "core/payloads/detail/json_walker.h"
 #include "core/text/diagnostic_json.h"
 #include "core/value/json_text.h"
@@ -21,6 +22,25 @@ NewRecord::Header headerOfOption(std::string_view option) {
     const std::size_t equals = option.find('=');
     return {std::string(option.substr(0, equals)),
             equals == std::string_view::npos ? std::nullopt : std::optional(bufferOfText(option.substr(equals + 1)))};
+}
+
+// ASCII in UTF-16 has a zero byte after each character (little-endian), or before each, including the line feed.
+bool isAsciiInUtf16(std::string_view line) {
+    const std::size_t zeroAt = line.starts_with('\0') ? 0 : 1;
+    for (std::size_t at = 0; at < line.size(); ++at) {
+        if ((line[at] == '\0') != (at % 2 == zeroAt)) {
+            return false;
+        }
+    }
+    return line.size() > 1 && line.ends_with('\0');
+}
+
+// Empty: it is plausible. A record may be older than a position to read from is likely to be.
+std::string doubtAboutRecordTime(const RecordLine& line) {
+    constexpr std::int64_t kYear1973Ms = 100'000'000'000;
+    constexpr std::int64_t kYear2001Ms = 978'307'200'000;
+    const std::int64_t ms = line.isTimeUnitAssumed ? line.record.timestampMs.value_or(0) : 0;
+    return ms >= kYear1973Ms && ms < kYear2001Ms ? std::string() : doubtAboutEpochMs("timestamp", "", ms);
 }
 
 }  // namespace
@@ -53,10 +73,26 @@ Result<RecordLine*> ProduceInput::next() {
         if (m_lines.isTooLong()) {
             return failure(MessageId::Other, {fmt::format("longer than the limit frame={}", m_context.limits.frame)});
         }
-        if (!isSkipped(line)) {
-            return parse(line);
+        if (isSkipped(line)) {
+            continue;
         }
+        auto parsed = parse(line);
+        if (!parsed || m_line.kind == RecordLineKind::Record) {
+            return parsed;
+        }
+        ++(m_line.kind == RecordLineKind::Aborted ? m_aborted : m_markers);
     }
+}
+
+std::string ProduceInput::skippedText() const {
+    std::string text;
+    if (m_aborted > 0) {
+        text = "skipped " + counted(m_aborted, "aborted record", "aborted records");
+    }
+    if (m_markers > 0) {
+        text += (text.empty() ? "skipped " : " and ") + counted(m_markers, "transaction marker", "transaction markers");
+    }
+    return text;
 }
 
 // A blank line is a record only where it is a valid value.
@@ -80,6 +116,10 @@ Result<RecordLine*> ProduceInput::parse(std::string_view line) {
         return failure(MessageId::Other, {"invalid UTF-16: a lone surrogate or a truncated character"});
     }
     if (m_lineNumber == 1 && m_decoder.encoding() == BomEncoding::None && line.find('\0') != std::string_view::npos) {
+        if (isAsciiInUtf16(line)) {
+            return failure(MessageId::Other, {"this is UTF-16 without a byte order mark. Convert it to UTF-8, or use "
+                                              "--input json-base64 for binary values"});
+        }
         warn("zero bytes are read as they are. If this is UTF-16 without a byte order mark, convert it to UTF-8");
     }
     if (m_isText) {
@@ -145,26 +185,30 @@ void ProduceInput::parseText(std::string_view line) {
     record.value.emplace(value.begin(), value.end());
 }
 
-Result<RecordLine> ProduceInput::parseJsonLine(std::string_view line) {
+Result<RecordLine> ProduceInput::parseJsonLine(std::string_view line) const {
     const auto read = [&](bool isBase64) {
         return recordLineFromJson(line, isBase64 ? RecordJsonForm::Fetched : RecordJsonForm::Written, m_context.limits);
     };
-    const bool isBase64 = m_options.format == "json";
+    const bool isBase64 = m_options.format != "json-text";
     auto parsed = read(isBase64);
     if (!parsed && read(!isBase64)) {
         const char* hint =
             isBase64 ? ". For text, use --input json-text" : ". For the output of fetch, use --input json";
         return failure(MessageId::Other, {errorLine(parsed.error()) + hint});
     }
-    if (parsed && parsed->isBase64Assumed && !std::exchange(m_hasWarnedOfBase64, true)) {
-        warn("not the output of fetch, but keys and values are decoded as base64. For text, use --input json-text");
+    if (!parsed) {
+        return parsed;
     }
-    if (parsed && !m_hasWarnedOfTime) {
-        const std::string doubt = doubtAboutEpochMs("timestamp", "", parsed->record.timestampMs.value_or(0));
-        m_hasWarnedOfTime = !doubt.empty();
-        if (m_hasWarnedOfTime) {
-            warn(doubt);
-        }
+    if (parsed->kind == RecordLineKind::Pending) {
+        return failure(MessageId::Other, {"the record's transaction is pending, and may be aborted. Fetch the records "
+                                          "with --isolation read_committed"});
+    }
+    if (parsed->isBase64Assumed && m_options.format == "json") {
+        return failure(MessageId::Other, {"not the output of fetch: it has no \"offset\". For text, use --input "
+                                          "json-text; for base64, --input json-base64"});
+    }
+    if (const std::string doubt = doubtAboutRecordTime(*parsed); !doubt.empty()) {
+        return failure(MessageId::Other, {doubt});
     }
     return parsed;
 }

@@ -9,13 +9,13 @@
 namespace brokerscope {
 
 struct ProduceInputOptions {
-    std::string format = "text";  // or "json", "json-text"
+    std::string format = "text";  // or "json", "json-text", "json-base64"
     std::optional<std::string> keySeparator;
     std::vector<std::string> headers;  // KEY=VALUE or KEY, added to every record
     std::map<RecordSide, PayloadEncoder> encoders = {};
 };
 
-// Reads the records of `produce` from standard input, and warns of lines that may be meant otherwise. Borrows the
+// Reads the records of `produce` from standard input, and refuses lines that are probably meant otherwise. Borrows the
 // context.
 class ProduceInput {
 public:
@@ -28,6 +28,7 @@ public:
     Result<RecordLine*> next();
     std::uint64_t lineNumber() const { return m_lineNumber; }  // of that record, from 1
     void warn(std::string_view text) const;                    // about that line, also with --quiet
+    std::string skippedText() const;  // "skipped 1 aborted record"; empty: no aborted record or marker was read
 
 private:
     bool isSkipped(std::string_view line) const;
@@ -35,7 +36,7 @@ private:
     Result<void> encode(NewRecord& record) const;
     std::string withPayloadsAsText(std::string_view line) const;
     void parseText(std::string_view line);
-    Result<RecordLine> parseJsonLine(std::string_view line);
+    Result<RecordLine> parseJsonLine(std::string_view line) const;
 
     const CommandContext& m_context;
     ProduceInputOptions m_options;
@@ -44,8 +45,8 @@ private:
     BomDecoder m_decoder;
     LineReader m_lines;
     std::uint64_t m_lineNumber = 0;
-    bool m_hasWarnedOfBase64 = false;
-    bool m_hasWarnedOfTime = false;
+    std::uint64_t m_aborted = 0;
+    std::uint64_t m_markers = 0;
 };
 
 }  // namespace brokerscope

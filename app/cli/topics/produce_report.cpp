@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 #include <ostream>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -42,15 +43,17 @@ std::string failureOfBatch(const CommandContext& context, const ProducedBatch& b
 }  // namespace
 
 ProduceReport::ProduceReport(const CommandContext& context, std::string topic, std::int16_t acks)
-    : m_context(context), m_topic(std::move(topic)), m_isAcknowledged(acks != 0) {}
+    : m_context(context), m_topic(std::move(topic)), m_acks(acks) {}
 
 void ProduceReport::add(const ProducedBatch& batch) {
     const auto partition = [&] { return partitionLabel(m_topic, batch.partition); };
     const auto subject = [&] { return fmt::format("{}: {}", partition(), counted(batch.count, "record", "records")); };
     if (batch.followsLoss) {
-        m_context.fail(kDone, fmt::format("warning: {}: records before line {} may be lost, although they were "
-                                          "acknowledged: the broker returned OUT_OF_ORDER_SEQUENCE_NUMBER",
-                                          partition(), batch.firstLine));
+        m_possiblyLost += std::exchange(m_writtenSinceLoss[batch.partition], 0);
+        m_status = std::max<int>(m_status, kDataError);
+        m_context.fail(kDataError, fmt::format("{}: records before line {} may be lost, although they were "
+                                               "acknowledged: the broker returned OUT_OF_ORDER_SEQUENCE_NUMBER",
+                                               partition(), batch.firstLine));
     }
     if (!batch.isWritten()) {
         (batch.uncertainty.empty() ? m_notWritten : m_unknown) += batch.count;
@@ -60,9 +63,14 @@ void ProduceReport::add(const ProducedBatch& batch) {
         return;
     }
     m_written += batch.count;
+    m_writtenSinceLoss[batch.partition] += batch.count;
     if (!batch.uncertainty.empty()) {
-        m_context.fail(kDone, fmt::format("warning: possible duplicate in {} ({}): {}", subject(), placeOfBatch(batch),
-                                          batch.uncertainty));
+        m_possibleDuplicates += batch.count;
+        // Whoever asks for fewer acknowledgements has given up idempotence.
+        const int status = m_acks < 0 ? kDataError : kDone;
+        m_status = std::max(m_status, status);
+        m_context.fail(status, fmt::format("{}possible duplicate in {} ({}): {}", status == kDone ? "warning: " : "",
+                                           subject(), placeOfBatch(batch), batch.uncertainty));
     }
     if (m_context.global.format == "json") {
         printJson(batch);
@@ -94,16 +102,25 @@ void ProduceReport::printJson(const ProducedBatch& batch) const {
 }
 
 int ProduceReport::finish(bool isInterrupted) const {
-    std::string summary = fmt::format("{} {} to {}", m_isAcknowledged ? "wrote" : "sent",
+    std::string summary = fmt::format("{} {} to {}", m_acks != 0 ? "wrote" : "sent",
                                       counted(m_written, "record", "records"), escapedName(m_topic));
-    if (!m_isAcknowledged) {
+    if (m_acks == 0) {
         summary += " (acks=0: whether they were written is unknown)";
+    }
+    if (m_possibleDuplicates > 0) {
+        summary += fmt::format("; {} may have been written twice", m_possibleDuplicates);
+    }
+    if (m_possiblyLost > 0) {
+        summary += fmt::format("; up to {} may be lost", m_possiblyLost);
     }
     if (m_unknown > 0) {
         summary += fmt::format("; {} may have been written", m_unknown);
     }
     if (m_notWritten > 0) {
         summary += fmt::format("; {} not written", m_notWritten);
+    }
+    if (!m_skipped.empty()) {
+        summary += "; " + m_skipped;
     }
     if (m_firstUnreadLine) {
         summary += fmt::format("; stopped before line {}", *m_firstUnreadLine);

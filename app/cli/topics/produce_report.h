@@ -16,7 +16,8 @@ public:
     void addThrottle(std::int32_t broker, std::chrono::milliseconds time);
     // This line and those behind it were not accepted.
     void stopBefore(std::uint64_t line) { m_firstUnreadLine = line; }
-    // Prints the summary, with --quiet only if something is missing. Returns the exit status.
+    void setSkipped(std::string text) { m_skipped = std::move(text); }  // for the summary
+    // Prints the summary, with --quiet only if something is missing or in doubt. Returns the exit status.
     int finish(bool isInterrupted) const;
 
 private:
@@ -24,10 +25,14 @@ private:
 
     const CommandContext& m_context;
     std::string m_topic;
-    bool m_isAcknowledged;
+    std::int16_t m_acks;
     std::uint64_t m_written = 0;
     std::uint64_t m_unknown = 0;
     std::uint64_t m_notWritten = 0;
+    std::uint64_t m_possibleDuplicates = 0;
+    std::uint64_t m_possiblyLost = 0;
+    std::map<std::int32_t, std::uint64_t> m_writtenSinceLoss;  // by partition
+    std::string m_skipped;
     std::optional<std::uint64_t> m_firstUnreadLine;
     int m_status = kDone;
     QDeadlineTimer m_nextThrottleMessage;

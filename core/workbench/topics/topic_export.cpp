@@ -38,6 +38,23 @@ std::string plainText(const NullableBytes& content) {
     return isPlainText(content.bytes) ? std::string(asText(content.bytes)) : "0x" + toHex(content.bytes);
 }
 
+// As in JSON lines, but with values as plainText(). Empty: it has none.
+std::string headersCell(const RecordView& record) {
+    std::string out;
+    RecordHeaders headers(record);
+    for (RecordHeaderView header; headers.next(header);) {
+        out += out.empty() ? '[' : ',';
+        JsonObject object(out);
+        object.add("key", header.key);
+        if (header.value.isNull) {
+            object.addNull("value");
+        } else {
+            object.add("value", plainText(header.value));
+        }
+    }
+    return out.empty() ? out : out + ']';
+}
+
 class RowWriter {
 public:
     RowWriter(const TopicExport& what, std::string& out)
@@ -51,7 +68,7 @@ public:
     void writeHead() {
         if (m_what.form == TopicExportForm::Csv) {
             m_out += "partition,offset,timestamp,type,typeId,group,about,tombstone,transaction,producerId,key,value,"
-                     "record,checkpoint\r\n";
+                     "record,checkpoint,headers\r\n";
         }
     }
     // False: its bytes are gone.
@@ -88,6 +105,11 @@ private:
                 m_payloads.extendObject(m_out);
             }
             m_out[brace] = ',';
+            const TransactionState state = m_what.transactions.of(batch.transaction);
+            if (state == TransactionState::Aborted || state == TransactionState::Pending) {
+                m_out.pop_back();
+                m_out += fmt::format(R"(,"transaction":"{}"}})", stateWord(state));
+            }
         } else {
             writeObject(piece, row, view);
         }
@@ -153,7 +175,9 @@ private:
             m_out += ',';
             appendCsv(m_out, text);
         }
-        m_out += batch.place.checkpoint >= 0 ? fmt::format(",{}\r\n", batch.place.checkpoint) : ",\r\n";
+        m_out += batch.place.checkpoint >= 0 ? fmt::format(",{},", batch.place.checkpoint) : ",,";
+        appendCsv(m_out, headersCell(view));
+        m_out += "\r\n";
     }
     std::string payloadsText(const RecordView& view) {
         if (!m_payloads.decode(view)) {
@@ -184,6 +208,7 @@ Result<ExportedRows> exportRows(const TopicExport& what, const std::string& path
     if (!file) {
         return tl::unexpected(file.error());
     }
+    file->makePrivate();
     Result<void> written;
     std::string out;
     ExportedRows done;

@@ -80,7 +80,7 @@ bool TopicProducer::addLine(NewRecord record, std::optional<std::int32_t> partit
 
 std::int32_t TopicProducer::choosePartition(const NewRecord& record) {
     const std::int32_t count = partitionCount();
-    if (const auto ofKey = record.key ? keyPartition(m_options.partitioner, *record.key, count) : std::nullopt) {
+    if (const auto ofKey = m_options.partitioner.partitionOf(record.key, count)) {
         return *ofKey;
     }
     if (m_sender->waitingBytes(m_stickyPartition) > 0 && m_sender->isAvailable(m_stickyPartition)) {

@@ -20,7 +20,7 @@ struct ProduceOptions {
     std::chrono::milliseconds metadataMaxAge = std::chrono::minutes(1);
     // No record is accepted after it. Those before get a few seconds, and are then reported as failed with Cancelled.
     CancelToken cancel = {};
-    Partitioner partitioner = Partitioner::Java;
+    PartitionerChoice partitioner = {};  // if it is not known, a record with a key needs a partition
 };
 
 // What became of one batch.

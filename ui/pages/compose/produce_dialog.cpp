@@ -86,8 +86,7 @@ ProduceDialog::ProduceDialog(const ReadingContext& context, TopicInfo topic, int
 
 void ProduceDialog::setUpPartitions(int partition) {
     m_partition->setAccessibleName(tr("Partition"));
-    m_partition->setToolTip(
-        tr("By key: the partitioner that fits the loaded keys, or else Java's; partition 0 for a null key"));
+    m_partition->setToolTip(tr("By key: the configuration's partitioner, or else the one that fits the loaded keys"));
     m_partition->addItem(tr("Partition by key"), kPartitionByKey);
     for (const PartitionInfo& each : m_topic.partitions) {
         m_partition->addItem(tr("Partition %1").arg(each.index), each.index);
@@ -98,14 +97,23 @@ void ProduceDialog::setUpPartitions(int partition) {
     connect(m_partition, &QComboBox::activated, this, [following] { disconnect(following); });
 }
 
-void ProduceDialog::setPartitioner(std::optional<Partitioner> partitioner) {
-    m_partitioner = partitioner.value_or(Partitioner::Java);
-    const std::string_view client = kPartitioners.at(static_cast<std::size_t>(m_partitioner)).client;
-    m_partition->setItemText(0, tr("Partition by key (%1)").arg(QString::fromUtf8(client)));
-    if (!partitioner) {
-        m_messages->showMessage(StatusKind::Warning, tr("No known partitioner fits all keys of this topic."),
-                                tr("To replace or delete a key, select the partition that has it."));
+void ProduceDialog::setPartitioner(PartitionerChoice partitioner) {
+    m_partitioner = std::move(partitioner);
+    if (!m_partitioner.known) {
+        m_partition->setItemText(0, tr("Select a partition"));
+        askForPartition(StatusKind::Warning);
+        return;
     }
+    const std::string_view client = kPartitioners.at(static_cast<std::size_t>(*m_partitioner.known)).client;
+    m_partition->setItemText(0, tr("Partition by key (%1)").arg(QString::fromUtf8(client)));
+}
+
+void ProduceDialog::askForPartition(StatusKind kind) {
+    const QString setting = QString::fromStdString(m_partitioner.setting);
+    m_messages->showMessage(kind,
+                            setting.isEmpty() ? tr("No known partitioner fits all keys of this topic.")
+                                              : tr("The partition of a key cannot be computed for %1.").arg(setting),
+                            tr("Select the partition for a record that has a key."));
 }
 
 ProduceDialog::~ProduceDialog() {
@@ -150,17 +158,20 @@ void ProduceDialog::finish(const PayloadEditor::Bytes& key, const PayloadEditor:
         m_messages->showMessage(StatusKind::Error, tr("A header is invalid."), invalid.front().input.reason);
         return;
     }
+    int partition = m_partition->currentData().toInt();
+    if (partition == kPartitionByKey && key && !m_partitioner.known) {
+        askForPartition(StatusKind::Error);
+        m_partition->setFocus();
+        return;
+    }
     for (const auto& [name, bytes] : {std::pair{"key", &key}, std::pair{"value", &value}}) {
         const QModelIndex row =
             m_draft.indexOfPath(kBatchPath + QStringLiteral("[0].records[0].") + QLatin1String(name));
         *bytes ? m_draft.setData(row, arrayOf(**bytes)) : m_draft.setNull(row, true);
     }
     m_draft.stampRecords(QDateTime::currentMSecsSinceEpoch());
-    int partition = m_partition->currentData().toInt();
     if (partition == kPartitionByKey) {
-        partition =
-            key ? keyPartition(m_partitioner, *key, static_cast<std::int32_t>(m_topic.partitions.size())).value_or(0)
-                : 0;
+        partition = m_partitioner.partitionOf(key, static_cast<std::int32_t>(m_topic.partitions.size())).value_or(0);
     }
     QDialog::accept();
     Q_EMIT composed(singleBatchBody(m_topic, partition, m_draft.node(m_draft.indexOfPath(kBatchPath)).content()));

@@ -5,6 +5,7 @@
 
 #include "core/records/partitioner.h"
 #include "ui/models/draft/draft_model.h"
+#include "ui/widgets/status_kind.h"
 #include <QDialog>
 
 class QComboBox;
@@ -26,8 +27,8 @@ public:
 
     ~ProduceDialog() override;
 
-    // The one that fits the topic's keys. Nothing: none does, so it uses Java's with a warning.
-    void setPartitioner(std::optional<Partitioner> partitioner);
+    // If it is not known, a record with a key needs a selected partition.
+    void setPartitioner(PartitionerChoice partitioner);
     MessageBar& messages() const { return *m_messages; }
     void accept() override;  // stays open if the input cannot be encoded
 
@@ -38,10 +39,11 @@ private:
     void setUpPartitions(int partition);
     QWidget* makeHeaders(const ReadingContext& context);
     QWidget* makeButtons();
+    void askForPartition(StatusKind kind);
     void finish(const PayloadEditor::Bytes& key, const PayloadEditor::Bytes& value);
 
     TopicInfo m_topic;
-    Partitioner m_partitioner = Partitioner::Java;
+    PartitionerChoice m_partitioner;
     DraftModel m_draft;  // a Produce request with one record, of which the dialog shows the headers
     DraftTree* m_headers = nullptr;
     QComboBox* m_partition;

@@ -62,7 +62,8 @@ void ProduceLauncher::open(const QString& topic, int partition, const RecordView
     const NewRecord record = original != nullptr ? recordToResend(*original) : NewRecord();
     auto* dialog = new ProduceDialog(m_context.reading.ofCluster(), *info, partition,
                                      original != nullptr ? &record : nullptr, &m_context.window);
-    dialog->setPartitioner(partitioner);
+    const PartitionerChoice configured = m_context.workbench.settings().partitioner;
+    dialog->setPartitioner(configured.setting.empty() ? PartitionerChoice{partitioner} : configured);
     if (m_context.session.isReadOnly()) {
         dialog->messages().showMessage(StatusKind::Warning,
                                        tr("The connection is read-only. The record opens in Compose but is not sent."));

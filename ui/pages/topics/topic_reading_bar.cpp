@@ -1,5 +1,7 @@
 #include "ui/pages/topics/topic_reading_bar.h"
 
+#include "core/base/epoch_time.h"
+#include "core/base/utc_time.h"
 #include "ui/models/base/local_zone.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/topics/models/topic_list_model.h"
@@ -49,12 +51,16 @@ std::optional<std::int64_t> offsetOf(const QString& text) {
     return isNumber && offset >= 0 ? std::optional<std::int64_t>(offset) : std::nullopt;
 }
 
+QString doubtAboutStartTime(std::int64_t ms) {
+    return QString::fromStdString(doubtAboutEpochMs("Start time", "", ms));
+}
+
 // Local time unless it says otherwise, or ms since 1970. A clock time alone is the latest such moment.
 std::optional<std::int64_t> timeOf(const QString& text) {
     bool isNumber = false;
     const qlonglong ms = text.trimmed().toLongLong(&isNumber);
     if (isNumber) {
-        return ms;
+        return ms >= 0 && doubtAboutStartTime(ms).isEmpty() ? std::optional<std::int64_t>(ms) : std::nullopt;
     }
     const auto time = readTime(text.trimmed().toStdString(), localZone());
     if (!time) {
@@ -224,6 +230,9 @@ void TopicReadingBar::setStart(const ReadingStart& start) {
     m_partition = start.partition;
     m_position = start.from;
     m_value->setText(needsStartValue(start.from) ? QString::number(start.value) : QString());
+    if (start.from == FetchFrom::Timestamp && !doubtAboutStartTime(start.value).isEmpty()) {
+        m_value->setText(QString::fromStdString(utcTime(start.value)));
+    }
     showPlace();
     m_follow->setChecked(start.follow);
 }
@@ -248,9 +257,12 @@ QString TopicReadingBar::problem() const {
     if (start()) {
         return {};
     }
-    return m_position == FetchFrom::Offset
-               ? tr("Enter an offset of 0 or more, such as 1204.")
-               : tr("Enter a time such as 10:41:07 or 2026-11-30 10:41:07, or epoch milliseconds.");
+    if (m_position == FetchFrom::Offset) {
+        return tr("Enter an offset of 0 or more, such as 1204.");
+    }
+    const QString doubt = doubtAboutStartTime(m_value->text().trimmed().toLongLong());
+    return doubt.isEmpty() ? tr("Enter a time such as 10:41:07 or 2026-11-30 10:41:07, or epoch milliseconds.")
+                           : doubt + u'.';
 }
 
 void TopicReadingBar::showPlace() {

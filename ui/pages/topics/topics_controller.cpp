@@ -98,6 +98,15 @@ void TopicsController::resend() {
         return;
     }
     const TopicRowsModel::Place place = m_page->rows().selected();
+    const TransactionState state = m_page->rows().model().transactions().of(place.batch().transaction);
+    if (state == TransactionState::Aborted || state == TransactionState::Pending) {
+        m_page->messages().showMessage(StatusKind::Warning,
+                                       state == TransactionState::Aborted
+                                           ? tr("This record's transaction was aborted, so it cannot be resent.")
+                                           : tr("This record's transaction is pending, so it cannot be resent."),
+                                       tr("To write it as a new record, copy its key and value into Produce."));
+        return;
+    }
     TopicRecordCursor cursor(context().reading.limits());
     if (const RecordView* record = cursor.record(*place.piece, *place.row)) {
         context().produce(m_page->picker().chosen()->name, place.batch().partition, record,

@@ -307,7 +307,7 @@ TEST(OffsetsCommand, AMomentOutsideTheLogIsSaid) {
         {"18:12", "offset 12 does not exist: the log ends at offset 11"},
         {"18:9", "the log starts after offset 9"},
         {"7:1", "__consumer_offsets-7: offset 1 does not exist: the partition has no records"},
-        {"@1000", "all records are later than that time"}};
+        {"@1970-01-01T00:00:01Z", "all records are later than that time"}};
     for (const auto& [moment, sentence] : outside) {
         const CliRun run = at(moment);
         EXPECT_EQ(run.status, 1) << moment;

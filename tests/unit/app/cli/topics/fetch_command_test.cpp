@@ -66,7 +66,7 @@ Printed print(const std::vector<FetchPiece>& pieces, FetchPrinterOptions options
         for (const FetchPiece& piece : pieces) {
             printed.goesOn = printed.goesOn && printer.print(piece);
         }
-        printer.tellOmitted();
+        printer.finish();
         printed.status = printer.status();
     }
     printed.out = out.str();
@@ -136,6 +136,35 @@ TEST(FetchPrinter, AbortedRecordsAreForUncommittedReadersAndMarkersForNone) {
     EXPECT_EQ(some.status, 0);
 }
 
+TEST(FetchPrinter, AbortedRecordsOutsideTheRangeAreNotCounted) {
+    FetchPiece chunk = piece({batch(7, 5, kTransactional, kRecord), batch(8, 5, kTransactional, kRecord)}, {{5, 7}});
+    chunk.endOffset = 8;
+    EXPECT_EQ(print({chunk}, {false, IsolationLevel::ReadCommitted, {}, {}}).err, "not shown: 1 aborted record\n");
+}
+
+// As a broker responds to read_uncommitted: without a list of aborted transactions.
+TEST(FetchPrinter, JsonMarksAbortedAndPendingRecordsAcrossResponses) {
+    constexpr std::string_view kCommit = "20 00 00 00 08 0000 0001 0c 0000 00000000 00";
+    std::vector<FetchPiece> chunks{
+        piece({batch(0, 5, kTransactional, kRecord), batch(1, 6, kTransactional, kRecord)}),
+        piece({batch(2, -1, kPlain, kRecord), batch(3, 6, kMarker, kCommit), batch(4, 6, kTransactional, kRecord)}),
+        piece({batch(5, 5, kMarker, kAbort), batch(6, 6, kMarker, kAbort), batch(7, 5, kTransactional, kRecord)}),
+        piece({batch(8, 5, kMarker, kCommit), batch(9, 5, kTransactional, kRecord)})};
+    FetchPrinterOptions options;
+    options.isJson = true;
+    // The reading ends at the high watermark, or is interrupted before it.
+    for (const std::int64_t highWatermark : {10, 99}) {
+        for (FetchPiece& chunk : chunks) {
+            chunk.highWatermark = highWatermark;
+        }
+        std::string states;
+        for (const auto& record : objectsOf({0, print(chunks, options).out, {}})) {
+            states += record.at("offset").dump() + record.value("transaction", "") + ' ';
+        }
+        EXPECT_EQ(states, "0aborted 1 2 4aborted 7 9pending ");
+    }
+}
+
 TEST(FetchPrinter, AWrongChecksumIsSaidAndChangesTheStatus) {
     ByteBuffer broken = batch(7, -1, kPlain, kRecord);
     broken[20] ^= 1;
@@ -186,8 +215,9 @@ TEST(FetchPrinter, WhatHoldsACommittedReaderBackIsSaid) {
     piece.highWatermark = 9;
     FetchPrinterOptions committed;
     committed.isolation = IsolationLevel::ReadCommitted;
-    EXPECT_EQ(print({piece}, committed).err,
-              "t-2: stopped at the last stable offset 3, before the high watermark 9: a transaction is still open\n");
+    EXPECT_EQ(
+        print({piece}, committed).err,
+        "bscope: t-2: stopped at the last stable offset 3, before the high watermark 9: a transaction is still open\n");
     EXPECT_EQ(print({piece}).err, "");
     FetchPiece later = piece;
     later.lastStableOffset = 9;
@@ -203,6 +233,18 @@ TEST(FetchCommand, ACountThatIsNoneIsRefusedInOneLine) {
     const auto run = runBscope({"--bootstrap", "127.0.0.1:1", "fetch", "t", "--max", "0"});
     EXPECT_EQ(run.status, 2);
     EXPECT_EQ(run.err, "bscope: --max: \"0\" is not a positive integer (see bscope help fetch)\n");
+}
+
+TEST(FetchCommand, ATimeInSecondsIsRefusedInEveryOption) {
+    for (std::vector<std::string> words : {std::vector<std::string>{"fetch", "t", "--from", "@1798624800"},
+                                           {"fetch", "t", "--filter", "time>1798624800"},
+                                           {"offsets", "--from", "@1798624800"},
+                                           {"offsets", "--at", "@1798624800"}}) {
+        words.insert(words.end(), {"--bootstrap", "127.0.0.1:1"});
+        const auto run = runBscope(words);
+        EXPECT_EQ(run.status, 2) << run.err;
+        EXPECT_NE(run.err.find("If it is in seconds, write"), std::string::npos) << run.err;
+    }
 }
 
 TEST(FetchCommand, WrongUsage) {

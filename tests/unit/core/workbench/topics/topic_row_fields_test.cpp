@@ -1,5 +1,6 @@
 #include "core/workbench/topics/topic_row_fields.h"
 
+#include "core/records/record_json.h"
 #include "core/workbench/topics/topic_export.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
 
@@ -169,9 +170,53 @@ TEST(TopicExport, OrdinaryRecords) {
     const auto lines = exported(csv);
     ASSERT_EQ(lines.size(), 3U);
     EXPECT_EQ(lines[0], "partition,offset,timestamp,type,typeId,group,about,tombstone,transaction,producerId,key,"
-                        "value,record,checkpoint\r");
-    EXPECT_EQ(lines[1], "3,11,1000,,,,,false,,,o-2,\"{\"\"state\"\":\"\"open, late\"\"}\",,\r");
-    EXPECT_EQ(lines[2], "3,12,1000,,,,,true,,,o-3,,,\r");
+                        "value,record,checkpoint,headers\r");
+    EXPECT_EQ(lines[1], "3,11,1000,,,,,false,,,o-2,\"{\"\"state\"\":\"\"open, late\"\"}\",,,\r");
+    EXPECT_EQ(lines[2], "3,12,1000,,,,,true,,,o-3,,,,\r");
+}
+
+TEST(TopicExport, CsvHasTheHeaders) {
+    WrittenBatch batch;
+    batch.records = {plainRecord("k", "v")};
+    batch.records[0].headers = {{"source", textBytes("cli")}, {"source", {0, 255}}};
+    const auto lines = exported({kOrders, TopicExportForm::Csv, {{pieceWith(kOrders, {sealed(batch, 0)}), {0}}}, {}});
+    EXPECT_THAT(
+        lines.back(),
+        ::testing::EndsWith(R"(,"[{""key"":""source"",""value"":""cli""},{""key"":""source"",""value"":""0x00ff""}]")"
+                            "\r"));
+}
+
+TEST(TopicExport, OnlyCommittedRecordsAreProducedFromIt) {
+    const auto data = [](std::int64_t offset) {
+        return sealed(transactionalBatch(5, {plainRecord("k", "v")}), offset);
+    };
+    const auto piece = pieceWith(
+        kOrders, {data(0), sealed(markerBatch(5, true), 1), data(2), sealed(markerBatch(5, false), 3), data(4)});
+    TopicExport what{kOrders, TopicExportForm::JsonLines, {{piece, {0, 1, 2, 3, 4}}}, {}};
+    what.transactions.note(piece->decided);
+    std::vector<RecordLineKind> kinds;
+    for (const std::string& line : exported(what)) {
+        kinds.push_back(recordLineFromJson(line, RecordJsonForm::Fetched).value().kind);
+    }
+    using Kind = RecordLineKind;
+    EXPECT_THAT(kinds, ElementsAre(Kind::Record, Kind::Control, Kind::Aborted, Kind::Control, Kind::Pending));
+}
+
+TEST(TopicExport, ItIsPrivateAndMasksTheSessionKey) {
+    WrittenBatch batch;
+    batch.records = {plainRecord("session-key", R"({"key":"hunter2","algorithm":"HmacSHA256"})")};
+    const auto piece = pieceWith(kOrders, {sealed(batch, 0)});
+    EXPECT_THAT(exported({kOrders, TopicExportForm::Csv, {{piece, {0}}}, {}}).back(),
+                ::testing::Not(HasSubstr("hunter2")));
+    const TopicExport what{kOrders, TopicExportForm::JsonLines, {{piece, {0}}}, {}};
+    EXPECT_THAT(exported(what).back(), HasSubstr(R"("value":"Kioq)"));
+#ifndef _WIN32
+    using std::filesystem::perms;
+    const auto path = temporaryPath("export-private");
+    ASSERT_TRUE(exportRows(what, path.string()));
+    EXPECT_EQ(std::filesystem::status(path).permissions(), perms::owner_read | perms::owner_write);
+    std::filesystem::remove(path);
+#endif
 }
 
 TEST(TopicExport, AFileThatCannotBeWrittenIsSaid) {

@@ -7,6 +7,7 @@
 #include "ui/models/base/byte_arrays.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QComboBox>
 #include <QJsonArray>
 #include <QJsonObject>
 #include <QPlainTextEdit>
@@ -143,8 +144,21 @@ TEST_F(ProduceDialogTest, ATombstoneFollowsTheDetectedPartitioner) {
         }
     }
     open("plain", &tombstone);
-    m_dialog->setPartitioner(placement.partitioner());
+    m_dialog->setPartitioner({placement.partitioner()});
     expectProduced(tombstone, partition);
+}
+
+TEST_F(ProduceDialogTest, AKeyNeedsAPartitionIfThePartitionerIsUnknown) {
+    const NewRecord record{hex("61"), hex("76"), {}, {}};
+    open("plain", &record);
+    m_dialog->setPartitioner({std::nullopt, false, "partitioner.class=ByRegion"});
+    m_dialog->accept();
+    ASSERT_TRUE(QTest::qWaitFor([this] { return m_dialog->messages().kind() == StatusKind::Error; }));
+    EXPECT_THAT(m_dialog->messages().cause().toStdString(), HasSubstr("ByRegion"));
+    EXPECT_FALSE(m_sent.isObject());
+    auto& partition = *m_dialog->findChild<QComboBox*>(QString(), Qt::FindDirectChildrenOnly);
+    partition.setCurrentIndex(partition.findData(3));
+    expectProduced(record, 3);
 }
 
 TEST_F(ProduceDialogTest, AnotherKeyGoesToItsOwnPartition) {

@@ -6,6 +6,7 @@
 
 #include <QAction>
 #include <QApplication>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QSignalSpy>
 
@@ -34,6 +35,15 @@ TEST_F(TopicReadingBarTest, TheEndIsNotChosenForFiles) {
     bar.setTopic(&topic);
     ASSERT_TRUE(bar.start());
     EXPECT_EQ(bar.start()->from, FetchFrom::Beginning);
+}
+
+TEST_F(TopicReadingBarTest, AStartTimeInSecondsIsRefused) {
+    constexpr std::int64_t kSeconds = 1'798'624'800;
+    bar.setStart({std::nullopt, FetchFrom::Timestamp, kSeconds, false});
+    EXPECT_EQ(bar.start().value_or(ReadingStart()).value, kSeconds) << "a time in 1970 is shown as a date";
+    bar.findChild<QLineEdit*>()->setText(QString::number(kSeconds));
+    EXPECT_FALSE(bar.start());
+    EXPECT_THAT(bar.problem().toStdString(), ::testing::HasSubstr("If it is in seconds, write 1798624800000"));
 }
 
 TEST_F(TopicReadingBarTest, AnExportCanBeCancelledWhileItIsWritten) {
