@@ -122,6 +122,12 @@ bool TopicRowBuilder::isChunkFull() const {
 void TopicRowBuilder::addBatch(TopicBatch batch, const BatchEntry& entry, const WantedRows& wanted, bool isOutside) {
     const std::int32_t partition = batch.partition;
     const std::size_t firstText = m_piece->texts.size();
+    // A marker may be among the offsets that were not captured, so the next one need not end the same transaction.
+    if (const auto last = m_lastOffsets.find(partition); batch.place.origin != BatchOrigin::Log &&
+                                                         last != m_lastOffsets.end() &&
+                                                         offsetsBetween(last->second, batch.baseOffset) > 0) {
+        std::erase_if(m_open, [partition](const auto& open) { return open.first.first == partition; });
+    }
     batch.firstRow = static_cast<std::uint32_t>(m_piece->rows.size());
     const bool isKept = readRows(batch, entry, wanted);
     if (isOutside) {

@@ -118,6 +118,23 @@ TEST(TopicRowBuilder, AMarkerWithoutItsTransactionDecidesNothing) {
     EXPECT_EQ(piece->text(piece->rows[0].about), "producer 9: no records of its transaction were read");
 }
 
+TEST(TopicRowBuilder, AMarkerBehindAGapInACaptureDoesNotCommitEarlierRecords) {
+    TopicRowBuilder builder = ordinaryRows();
+    const WrittenBatch data = transactionalBatch(5, {plainRecord("a", "1")});
+    // The abort marker at offset 1 was not captured.
+    for (const ByteBuffer& bytes : {sealed(data, 0), sealed(data, 2), sealed(markerBatch(5, true), 3)}) {
+        const auto response = std::make_shared<const ByteBuffer>(bytes);
+        BatchEntry entry;
+        ASSERT_TRUE(BatchIterator(*response).next(entry));
+        builder.add(0, entry, {response, nullptr, 0, BatchOrigin::Answer});
+    }
+    const SharedTopicPiece piece = builder.take();
+    TransactionStates states;
+    states.note(piece->decided);
+    EXPECT_EQ(states.of(piece->batches[0].transaction), TransactionState::Pending);
+    EXPECT_EQ(states.of(piece->batches[1].transaction), TransactionState::Committed);
+}
+
 // Of a producer whose first transaction lies before what is wanted.
 TEST(TopicRowBuilder, TransactionsThatAreNotWantedTouchNoOther) {
     const auto early = sealed(transactionalBatch(5, {plainRecord("a", "1"), plainRecord("b", "2")}), 0);
