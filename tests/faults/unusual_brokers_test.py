@@ -85,6 +85,28 @@ class Following(WithCluster):
             self.expect_offsets(follower, [0, 1, 1, 2])
             follower.wait_for_message("t-0: the log was truncated from offset 2 to 1")
 
+    def test_records_that_retention_removes_during_a_fetch_give_status_1(self):
+        fetched, listed = self.cluster.fetched, self.cluster.ListOffsets
+
+        def list_offsets(request):
+            response = listed(request)
+            partition = response["topics"][0]["partitions"][0]
+            partition["offset"] = max(partition["offset"], min(self.cluster.count("Fetch"), 1))
+            return response
+
+        self.cluster.ListOffsets = list_offsets
+        self.cluster.fetched = lambda request, topic, wanted: (
+            fetched(request, topic, wanted) if wanted["fetchOffset"] > 0 else {"partitionIndex": 0, "errorCode": 1}
+        )
+        self.assertEqual([record["offset"] for record in self.run_json("fetch", "t", status=1)], [1])
+
+    def test_a_broker_without_isolation_levels_is_read_by_default(self):
+        self.cluster.apis["Fetch"] = (1, 0, 3)
+        self.cluster.fetched = lambda request, topic, wanted, fetched=self.cluster.fetched: fetched(
+            request, topic, wanted | {"currentLeaderEpoch": 0}
+        )
+        self.assertEqual(len(self.run_json("fetch", "t")), 2)
+
     def redirect(self, replica):
         fetched = self.cluster.fetched
         self.cluster.fetched = lambda request, topic, wanted: (
