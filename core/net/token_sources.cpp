@@ -21,6 +21,9 @@ namespace {
 
 constexpr qint64 kMaxTokenSourceBytes = 1 << 20;
 constexpr qsizetype kQuotedErrorBytes = 300;
+// The defaults of Kafka's sasl.login.retry.backoff.ms and sasl.login.retry.backoff.max.ms.
+constexpr std::chrono::milliseconds kFirstTokenRetryDelay{100};
+constexpr std::chrono::milliseconds kMaxTokenRetryTime{10'000};
 
 // The command line may hold secrets, so messages name its key.
 Result<std::string> commandOutput(const std::string& command, const std::string& key, const TokenWait& wait,
@@ -80,8 +83,15 @@ QNetworkRequest tokenRequest(const OAuthSettings& oauth) {
     return request;
 }
 
-// `shown` names the endpoint in messages.
-Result<BearerToken> endpointToken(const OAuthSettings& oauth, const std::string& shown, const TokenWait& wait) {
+struct TokenResponse {
+    int status = 0;       // 0: there is none
+    std::string problem;  // why the body is not known; empty: it is
+    QJsonObject body = {};
+    std::chrono::seconds retryAfter{0};
+};
+
+// Errors: BadConfig.
+Result<TokenResponse> postTokenRequest(const OAuthSettings& oauth, const TokenWait& wait) {
     QNetworkRequest request = tokenRequest(oauth);
     detail::TokenEndpointTrust trust;
     if (const auto prepared = trust.prepare(request, oauth); !prepared) {
@@ -103,10 +113,43 @@ Result<BearerToken> endpointToken(const OAuthSettings& oauth, const std::string&
         problem = trust.rejection();
     }
     const int status = reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
-    const QJsonObject body = QJsonDocument::fromJson(reply->isOpen() ? reply->readAll() : QByteArray()).object();
-    if (problem.empty() && status == 200 && body[u"access_token"].isString()) {
+    if (problem.empty() && status == 0) {
+        problem = reply->errorString().toStdString();
+    }
+    return TokenResponse{status, problem,
+                         QJsonDocument::fromJson(reply->isOpen() ? reply->readAll() : QByteArray()).object(),
+                         std::chrono::seconds(reply->rawHeader("Retry-After").toInt())};
+}
+
+// Half of the timeout is left for the login, so that the endpoint's error is reported rather than a timeout.
+Result<TokenResponse> postWithRetries(const OAuthSettings& oauth, const TokenWait& wait) {
+    const QDeadlineTimer deadline(std::min(kMaxTokenRetryTime, wait.timeout / 2));
+    auto response = postTokenRequest(oauth, wait);
+    for (std::chrono::milliseconds backoff = kFirstTokenRetryDelay; response && isRetriableStatus(response->status);
+         backoff *= 2) {
+        if (!awaitRetry(std::max<std::chrono::milliseconds>(backoff, response->retryAfter), deadline, wait.cancel)) {
+            break;
+        }
+        response = postTokenRequest(oauth, {wait.timeout / 2, wait.cancel});
+    }
+    return response;
+}
+
+// `shown` names the endpoint in messages. Kafka's HttpJwtRetriever also takes status 201 and an id_token.
+Result<BearerToken> endpointToken(const OAuthSettings& oauth, const std::string& shown, const TokenWait& wait) {
+    constexpr int kHttpOk = 200;
+    constexpr int kHttpCreated = 201;
+    const auto response = postWithRetries(oauth, wait);
+    if (!response) {
+        return tl::unexpected(response.error());
+    }
+    const QJsonObject& body = response->body;
+    const QString accessToken = body[u"access_token"].toString();
+    const QString text = accessToken.isEmpty() ? body[u"id_token"].toString() : accessToken;
+    std::string problem = response->problem;
+    if (problem.empty() && (response->status == kHttpOk || response->status == kHttpCreated) && !text.isEmpty()) {
         const qint64 now = QDateTime::currentMSecsSinceEpoch();
-        return BearerToken::of(body[u"access_token"].toString().toStdString(), shown, now).map([&](BearerToken token) {
+        return BearerToken::of(text.toStdString(), shown, now).map([&](BearerToken token) {
             if (const int seconds = body[u"expires_in"].toInt(); !token.expiresAtMs && seconds > 0) {
                 token.expiresAtMs = now + qint64{seconds} * 1000;
             }
@@ -116,13 +159,16 @@ Result<BearerToken> endpointToken(const OAuthSettings& oauth, const std::string&
     if (problem.empty()) {
         const QString reason =
             body[u"error"].toString(QStringLiteral("no access_token")) + u' ' + body[u"error_description"].toString();
-        problem = status == 0
-                      ? reply->errorString().toStdString()
-                      : fmt::format("HTTP {}, {}", status, reason.trimmed().left(kQuotedErrorBytes).toStdString());
+        problem = fmt::format("HTTP {}, {}", response->status, reason.trimmed().left(kQuotedErrorBytes).toStdString());
+    }
+    std::string advice = "Check the client id, the client secret and the scope.";
+    if (response->status == 0) {
+        advice = "Check the URL; a private CA goes into https.ca.location.";
+    } else if (isRetriableStatus(response->status)) {
+        advice = "The endpoint is busy or failing. Try again later.";
     }
     return securityError(message::kTokenEndpoint, fmt::format("The token endpoint {} failed: {}", shown, problem),
-                         status == 0 ? "Check the URL; a private CA goes into https.ca.location."
-                                     : "Check the client id, the client secret and the scope.");
+                         advice);
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include <cstdlib>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
+#include <regex>
 
 namespace brokerscope {
 namespace {
@@ -69,12 +70,16 @@ Result<AwsCredentials> awsCredentialsOfJson(std::string_view json, const std::st
 }
 
 Result<std::string> awsRegion(const std::string& configured, const std::string& host) {
-    const std::vector<std::string> labels = splitList(host, ".");
-    const auto domain = std::ranges::find(labels, "amazonaws");
-    const std::string region = !configured.empty() ? configured
-                               : domain != labels.end() && domain != labels.begin()
-                                   ? *(domain - 1)
-                                   : environmentOr("AWS_REGION", environmentOr("AWS_DEFAULT_REGION"));
+    // A name may have it anywhere, as in ….us-east-1.vpce.amazonaws.com. An earlier one is part of a cluster's name.
+    static const std::regex s_region(
+        R"(\b(?:[a-z]{2}|eusc-de)(?:-gov|-iso[a-z]?)?-(?:central|(?:north|south)(?:east|west)?|east|west)-\d\d?)");
+    std::string region = environmentOr("AWS_REGION", environmentOr("AWS_DEFAULT_REGION"));
+    for (std::sregex_iterator found(host.begin(), host.end(), s_region); found != std::sregex_iterator(); ++found) {
+        region = found->str();
+    }
+    if (!configured.empty()) {
+        return configured;
+    }
     if (region.empty()) {
         return securityError(message::kBadConfig, "Cannot derive the AWS region from the host name " + host,
                              "Set sasl.aws.region or AWS_REGION.");

@@ -84,6 +84,22 @@ class Registry(PayloadTest):
         ):
             self.assertEqual((self.decoded(url, settings), server.requests[-1]["Authorization"]), (7, header))
 
+    def test_the_identity_pool_of_the_brokers_login_is_inherited(self):
+        server, issuer = self.serve(), self.serve(lambda _: (200, {"access_token": "issued"}))
+        settings = {
+            "bearer.auth.credentials.source": "SASL_OAUTHBEARER_INHERIT",
+            "sasl.oauthbearer.token.endpoint.url": issuer.url,
+            "sasl.jaas.config": 'M required clientId="c" clientSecret="s" extension_identityPoolId="pool-9";',
+        }
+        for own, pool in (({}, "pool-9"), ({"bearer.auth.identity.pool.id": "own"}, "own")):
+            self.assertEqual(self.decoded(server.url, settings | own), 7)
+            self.assertEqual(server.requests[-1]["Confluent-Identity-Pool-Id"], pool)
+
+    def test_the_v2_url_of_apicurio_2_and_3(self):
+        for base in ("/apis/ccompat/v6", "/apis/ccompat/v7"):
+            server = self.serve(lambda path, base=base: one_schema(path.removeprefix(base)))
+            self.assertEqual(self.decoded(server.url + "/apis/registry/v2"), 7)
+
     def test_credentials_go_to_the_configured_host_only(self):
         other, redirecting = self.serve(), self.serve(lambda _: (307, {}))
         self.assertEqual(self.decoded(redirecting.url, {"basic.auth.user.info": "ann:s3cret"}, "--schema-registry", other.url), 7)

@@ -3,13 +3,15 @@
 
 import base64
 import contextlib
+import http.client
 import json
 import socketserver
 import struct
+import tempfile
 import threading
 import unittest
 
-from bscope import diagnose
+from bscope import bscope, diagnose, objects
 
 API_VERSIONS, SASL_HANDSHAKE, SASL_AUTHENTICATE = 18, 17, 36
 SCRAM = {"security.protocol": "SASL_PLAINTEXT", "sasl.mechanism": "SCRAM-SHA-256", "sasl.username": "u", "sasl.password": "p"}
@@ -66,6 +68,19 @@ def scram_server(iterations=4096, nonce=None):
     return sasl_broker(challenge_for)
 
 
+def token_endpoint(*responses):
+    """Sends each (status, body) once, and then repeats the last."""
+    waiting = list(responses)
+
+    def script(connection):
+        connection.rfile.readline()
+        connection.rfile.read(int(http.client.parse_headers(connection.rfile)["Content-Length"]))
+        status, body = waiting.pop(0) if len(waiting) > 1 else waiting[0]
+        connection.wfile.write(f"HTTP/1.1 {status} X\r\nConnection: close\r\n\r\n{json.dumps(body)}".encode())
+
+    return script
+
+
 def stall(connection):
     connection.rfile.read()
 
@@ -119,6 +134,27 @@ class ScriptedPeers(unittest.TestCase):
         with peer(endlessly(b"HTTP/1.1 200 OK\r\n\r\n", b"x" * 4096)) as endpoint:
             settings = client | {"sasl.oauthbearer.token.endpoint.url": f"http://{endpoint}/"}
             self.expect(broker, settings, "TOKEN_ENDPOINT", "more than 1 MiB")
+
+    def test_a_token_endpoint_that_is_busy(self):
+        client = OAUTH | {"sasl.oauthbearer.client.id": "c", "sasl.oauthbearer.client.secret": "s"}
+        issued = (200, {"access_token": "t"})
+        for responses, cause, evidence in (
+            (((503, {}), (429, {}), issued), "TOKEN_REJECTED", "reached the broker"),
+            (((201, {"id_token": "t"}),), "TOKEN_REJECTED", "reached the broker"),
+            (((401, {}), issued), "TOKEN_ENDPOINT", "HTTP 401"),
+            (((503, {}),), "TOKEN_ENDPOINT", "HTTP 503"),
+        ):
+            with self.subTest(responses), peer(token_endpoint(*responses)) as endpoint:
+                settings = client | {"sasl.oauthbearer.token.endpoint.url": f"http://{endpoint}/"}
+                self.expect(sasl_broker(lambda token: "reached the broker"), settings, cause, evidence)
+
+    def test_a_challenge_is_not_called_accepted(self):
+        for challenge, info in (('{"status":"invalid_token"}', "challenge"), ("", "accepted")):
+            with peer(sasl_broker(lambda token, sent=challenge: sent)) as address, tempfile.TemporaryDirectory() as folder:
+                file = f"{folder}/login.bsrec"
+                bscope("-b", address, "topics", "--record", file, settings=OAUTH | {"sasl.oauthbearer.token": "t"})
+                exchanges = objects(bscope("recording", file, "--format", "json"))
+            self.assertEqual(next(each["info"] for each in exchanges if each["api"]["key"] == SASL_AUTHENTICATE), info)
 
     def test_c076_sni_is_sent_for_names_alone(self):
         hellos = []

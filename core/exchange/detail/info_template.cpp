@@ -75,6 +75,9 @@ struct InfoValues {
 
     void add(const NodeRef& node) {
         isFound = true;
+        if (node.kind() == NodeKind::Bytes && node.content().empty()) {
+            return;
+        }
         count +=
             node.kind() == NodeKind::Records ? static_cast<std::size_t>(recordSetExtent(node.content()).records) : 1;
         if (first.size() < kMaxInfoItems) {

@@ -1,9 +1,11 @@
 #include "core/net/detail/await_source.h"
 
-#include <QDeadlineTimer>
 #include <QEventLoop>
+#include <QThread>
 #include <QTimer>
 
+#include <algorithm>
+#include <array>
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -28,6 +30,24 @@ std::string awaitSource(const QIODevice& source, const std::function<bool()>& is
     poll.start(kPollMs);
     loop.exec();
     return problem;
+}
+
+// As in Confluent's RetryExecutor.
+bool isRetriableStatus(int status) {
+    constexpr std::array kStatuses{408, 429, 500, 502, 503, 504};
+    return std::ranges::count(kStatuses, status) > 0;
+}
+
+bool awaitRetry(std::chrono::milliseconds delay, const QDeadlineTimer& deadline, const CancelToken& cancel) {
+    constexpr int kPollMs = 10;
+    const QDeadlineTimer end(delay);
+    if (end > deadline) {
+        return false;
+    }
+    while (!end.hasExpired() && !cancel.isCancelled()) {
+        QThread::msleep(kPollMs);
+    }
+    return !cancel.isCancelled();
 }
 
 }  // namespace brokerscope

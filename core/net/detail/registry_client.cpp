@@ -13,10 +13,8 @@
 #include <QNetworkProxy>
 #include <QNetworkReply>
 #include <QRandomGenerator>
-#include <QThread>
 
 #include <algorithm>
-#include <array>
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -31,7 +29,6 @@ QUrl originOfUrl(QUrl url) {
 // As in Confluent's RetryExecutor. Its first delay is up to 1 s, which is long for a window.
 constexpr int kMaxRegistryRetries = 3;
 constexpr int kFirstRetryDelayMs = 250;
-constexpr std::array kRetriedStatuses{408, 429, 500, 502, 503, 504};
 
 struct RegistryResponse {
     int status = 0;  // 0: there is none, and `body` is the reason
@@ -95,6 +92,22 @@ public:
     }
 
     Result<SchemaText> find(const SchemaKey& key, const CancelToken& cancel) {
+        auto found = lookUp(key, cancel);
+        // Apicurio 3 still has its own API in v2, but Confluent's only from v7 on.
+        if (m_isNative && m_base.endsWith(u"/v6") && isSchemaNotFound(found)) {
+            m_base.back() = u'7';
+            found = lookUp(key, cancel);
+            if (!found) {
+                m_base.back() = u'6';
+            }
+        }
+        return found;
+    }
+
+private:
+    using References = std::vector<SchemaText::Reference>;
+
+    Result<SchemaText> lookUp(const SchemaKey& key, const CancelToken& cancel) {
         switch (key.kind) {
             case SchemaKey::Kind::Id:
                 return findId(key, cancel);
@@ -113,9 +126,6 @@ public:
             return artifact(path, references, key, cancel);
         });
     }
-
-private:
-    using References = std::vector<SchemaText::Reference>;
 
     tl::unexpected<Error> unavailable(const std::string& reason) const {
         return failure(message::kSchemaUnavailable, {m_name, reason});
@@ -317,7 +327,7 @@ private:
         }
         return {.status = status,
                 .body = reply->readAll().toStdString(),
-                .isRetriable = std::ranges::count(kRetriedStatuses, status) > 0,
+                .isRetriable = isRetriableStatus(status),
                 .retryAfter = std::chrono::seconds(reply->rawHeader("Retry-After").toInt())};
     }
 
@@ -331,19 +341,12 @@ private:
         for (int retry = 0; response.isRetriable && retry < kMaxRegistryRetries; ++retry) {
             const int backoffMs = kFirstRetryDelayMs << retry;
             const std::chrono::milliseconds jittered(QRandomGenerator::global()->bounded(backoffMs / 2, backoffMs));
-            const QDeadlineTimer delay(std::max(jittered, response.retryAfter));
-            if (delay > deadline) {
+            if (!awaitRetry(std::max(jittered, response.retryAfter), deadline, cancel)) {
                 break;
-            }
-            while (!delay.hasExpired() && !cancel.isCancelled()) {
-                QThread::msleep(10);
-            }
-            if (cancel.isCancelled()) {
-                return response;
             }
             response = send(target, cancel);
         }
-        if (response.isRetriable) {
+        if (response.isRetriable && !cancel.isCancelled()) {
             m_noRetriesUntil = QDeadlineTimer(SchemaStore::kRetryAfter);
         }
         return response;

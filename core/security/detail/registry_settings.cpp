@@ -13,6 +13,17 @@ namespace brokerscope {
 
 namespace {
 
+// Confluent's client takes the pool of the brokers' login, but not its logical cluster.
+std::string inheritedIdentityPool(const ClientConfig& config) {
+    constexpr std::string_view kPrefix = "identityPoolId=";
+    for (const std::string& extension : splitList(config.text("sasl.oauthbearer.extensions"), ",")) {
+        if (extension.starts_with(kPrefix)) {
+            return extension.substr(kPrefix.size());
+        }
+    }
+    return {};
+}
+
 Result<void> readRegistryLogin(const ClientConfig& config, RegistrySettings& settings) {
     const std::string basic = asciiLowered(config.text("basic.auth.credentials.source", "USER_INFO"));
     const std::string bearer = asciiLowered(
@@ -45,8 +56,9 @@ Result<void> readRegistryLogin(const ClientConfig& config, RegistrySettings& set
         return securityError(message::kBadConfig, "The bearer token has no source",
                              "Set bearer.auth.token or bearer.auth.issuer.endpoint.url.");
     }
+    const std::string pool = bearer == "sasl_oauthbearer_inherit" ? inheritedIdentityPool(config) : "";
     settings.headers = {{"target-sr-cluster", config.text("bearer.auth.logical.cluster")},
-                        {"Confluent-Identity-Pool-Id", config.text("bearer.auth.identity.pool.id")}};
+                        {"Confluent-Identity-Pool-Id", config.text("bearer.auth.identity.pool.id", pool)}};
     return {};
 }
 

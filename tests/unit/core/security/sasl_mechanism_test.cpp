@@ -61,6 +61,13 @@ TEST(MskIam, TheMechanismSignsTheBrokerName) {
     EXPECT_EQ(payload["version"], "2020_10_22");
 }
 
+TEST(MskIam, TheRegionMayBeAnywhereInTheName) {
+    EXPECT_EQ(awsRegion("", "vpce-0a1-b2.vpce-svc-3c.us-east-1.vpce.amazonaws.com").value(), "us-east-1");
+    EXPECT_EQ(awsRegion("", "b-1.eu-west-1-copy.c2.kafka.ap-southeast-2.amazonaws.com").value(), "ap-southeast-2");
+    EXPECT_EQ(awsRegion("", "kafka-us-gov-west-1.example.invalid").value(), "us-gov-west-1");
+    EXPECT_EQ(awsRegion("eu-north-1", "b-1.kafka.us-east-1.amazonaws.com").value(), "eu-north-1");
+}
+
 TEST(MskIam, TheBearerTokenIsASignedUrl) {
     const BearerToken token = mskIamBearerToken({"LABKEYID", "lab-secret", "a/b+c=", ""}, "eu-west-1", kSigningTimeMs);
     const std::string url(asText(fromBase64(token.value).value()));
