@@ -145,6 +145,7 @@ Result<ClientConfig> ClientConfig::fromProperties(const std::vector<Property>& p
     for (const Property& property : properties) {
         const std::string place = fmt::format("{}:{}", name, property.line);
         if (isOfKind(property.key, ConfigKeyKind::Command)) {
+            config.m_ignoredCommands[property.key] = place;
             config.m_warnings.push_back(
                 fmt::format("{}: {} is ignored: commands in imported files are never run", place, property.key));
         } else if (property.key == "username" || property.key == "password") {
@@ -319,6 +320,7 @@ void ClientConfig::merge(const ClientConfig& other) {
         m_entries.insert_or_assign(key, entry).first->second.layer += m_layer + 1;
     }
     m_layer += other.m_layer + 2;
+    m_ignoredCommands.insert(other.m_ignoredCommands.begin(), other.m_ignoredCommands.end());
     m_warnings.insert(m_warnings.end(), other.m_warnings.begin(), other.m_warnings.end());
 }
 

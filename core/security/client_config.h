@@ -52,6 +52,8 @@ public:
     const Entry* find(std::string_view key) const;  // null: not set
     std::string text(std::string_view key, std::string_view fallback = {}) const;
     const std::vector<std::string>& warnings() const { return m_warnings; }
+    // Where a file set a command, by its key.
+    const std::map<std::string, std::string>& ignoredCommands() const { return m_ignoredCommands; }
     void addWarning(std::string warning) { m_warnings.push_back(std::move(warning)); }
 
     // Of canonical keys. Unsupported ones count as secret, since nobody knows what they hold.
@@ -65,6 +67,7 @@ private:
 
     Entries m_entries;
     std::vector<std::string> m_warnings;
+    std::map<std::string, std::string> m_ignoredCommands;
     std::set<std::string> m_compoundKeys;  // that were set, even without options
     int m_layer = 0;                       // of the next entry
 };

@@ -7,8 +7,11 @@
 #include "core/collections/text_place.h"
 #include "core/security/client_config.h"
 #include "core/security/detail/registry_settings.h"
+#include "core/security/security_error.h"
 #include "core/workbench/client_settings.h"
+#include "core/workbench/config/detail/config_variants.h"
 #include "core/workbench/detail/isolation_setting.h"
+#include "core/workbench/detail/partitioner_setting.h"
 #include "core/workbench/detail/profile_answers.h"
 
 #include <QDir>
@@ -135,6 +138,52 @@ Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
     return profiles;
 }
 
+// An empty list if there is no file.
+Result<CommentedJson> readProfilesFile(const QString& path) {
+    QFile file(path);
+    if (!file.exists()) {
+        return CommentedJson::parse(R"({"profiles":[]})");
+    }
+    if (!file.open(QIODevice::ReadOnly) || file.size() > kLargestProfilesFile) {
+        return failure(MessageId::Other,
+                       {file.isOpen() ? "it is larger than 1 MiB" : file.errorString().toStdString()});
+    }
+    return CommentedJson::parse(QString::fromUtf8(file.read(kLargestProfilesFile)).toStdString());
+}
+
+// Without one of these, the login would go to another address, or records would be read.
+Result<void> checkKeySpellings(const Profile& profile) {
+    for (const QString& key : profile.unknownKeys.keys()) {
+        const QString letters = QString(key).removeIf([](QChar character) { return !character.isLetter(); });
+        for (const char* known : {"bootstrap", "config", "properties", "resolve", "socks5", "noRecords"}) {
+            if (letters.startsWith(QString::fromLatin1(known).remove(u'5'), Qt::CaseInsensitive)) {
+                return securityError(message::kBadConfig,
+                                     fmt::format("Profile \"{}\" has the unknown key \"{}\"",
+                                                 profile.name.toStdString(),
+                                                 escapedControls(key.toStdString(), LineBreaks::Escaped)),
+                                     fmt::format("Spell it \"{}\" in the profiles file, or remove it.", known));
+            }
+        }
+    }
+    return {};
+}
+
+// An address among the properties was given for this one connection.
+Result<ClientConfig> configFileOf(const Profile& profile) {
+    auto file = detail::loadAnsweredConfig(profile.config.toStdString(), detail::answersOf(profile));
+    const std::string imported = profile.properties.value(QLatin1String(detail::kConfigAddressKey)).toStdString();
+    const ClientConfig::Entry* address = file ? file->find("bootstrap.servers") : nullptr;
+    if (address == nullptr || imported.empty() || profile.bootstrap.isEmpty() ||
+        profile.properties.contains(QStringLiteral("bootstrap.servers")) ||
+        detail::sharesAddress(address->value, imported + ',' + profile.bootstrap.toStdString())) {
+        return file;
+    }
+    return securityError(message::kBadConfig,
+                         fmt::format("{} is not {}, as profile \"{}\" expects, so the login may be another cluster's",
+                                     address->origin, imported, profile.name.toStdString()),
+                         "Import the file into the profile again, or give bscope the address with -b.");
+}
+
 }  // namespace
 
 std::vector<Diagnostic> Profile::warnings() const {
@@ -150,8 +199,8 @@ std::vector<Diagnostic> Profile::warnings() const {
 }
 
 Result<ClientConfig> Profile::clientConfig() const {
-    auto merged =
-        config.isEmpty() ? ClientConfig() : detail::loadAnsweredConfig(config.toStdString(), detail::answersOf(*this));
+    auto merged = checkKeySpellings(*this).and_then(
+        [this]() -> Result<ClientConfig> { return config.isEmpty() ? ClientConfig() : configFileOf(*this); });
     ClientConfig own;
     for (const auto* values : {&properties, &secretValues}) {
         for (const auto& [key, value] : values->asKeyValueRange()) {
@@ -181,6 +230,7 @@ Result<ClusterSettings> Profile::clusterSettings() const {
     }
     ClusterSettings settings;
     settings.isolation = *isolation;
+    settings.partitioner = partitionerSetting(*client);
     settings.bootstrap = std::move(*addresses);
     settings.security = *security;
     settings.readOnly = readOnly;
@@ -210,17 +260,7 @@ QString profilesPath() {
 }
 
 Result<QList<Profile>> loadProfiles(const QString& path) {
-    QFile file(path);
-    if (!file.exists()) {
-        return QList<Profile>();
-    }
-    if (!file.open(QIODevice::ReadOnly) || file.size() > kLargestProfilesFile) {
-        return failure(
-            MessageId::FileUnreadable,
-            {path.toStdString(), file.isOpen() ? "it is larger than 1 MiB" : file.errorString().toStdString()});
-    }
-    auto profiles =
-        CommentedJson::parse(QString::fromUtf8(file.read(kLargestProfilesFile)).toStdString()).and_then(profilesOfJson);
+    auto profiles = readProfilesFile(path).and_then(profilesOfJson);
     return profiles ? profiles : failure(MessageId::FileUnreadable, {path.toStdString(), profiles.error().text()});
 }
 
@@ -247,6 +287,31 @@ Result<void> saveProfiles(const QString& path, const QList<Profile>& profiles) {
     const QJsonObject root{{QStringLiteral("version"), kProfilesVersion}, {QStringLiteral("profiles"), all}};
     QDir().mkpath(QFileInfo(path).path());
     return saveFile(path.toStdString(), asBytes(QJsonDocument(root).toJson().toStdString()));
+}
+
+Result<void> saveProfileValue(const QString& path, const QString& id, const QString& key, const QJsonValue& value) {
+    const auto json = readProfilesFile(path);
+    const auto profiles = json.and_then(profilesOfJson);
+    if (!profiles) {
+        return failure(MessageId::FileUnreadable, {path.toStdString(), profiles.error().text()});
+    }
+    const auto found = std::ranges::find(*profiles, id, &Profile::id);
+    if (found == profiles->end()) {
+        return failure(MessageId::Other, {path.toStdString() + " no longer has this profile"});
+    }
+    const JsonPart& object = json->nearestPart(fmt::format("profiles[{}]", found - profiles->begin()));
+    const std::string member =
+        QJsonDocument(QJsonObject{{key, value}}).toJson(QJsonDocument::Compact).mid(1).chopped(1).toStdString();
+    std::string text = json->text();
+    // Of a key that is there twice, the last one counts.
+    const auto written =
+        std::ranges::find(object.children.rbegin(), object.children.rend(), key.toStdString(), &JsonPart::name);
+    if (written == object.children.rend()) {
+        text.insert(object.begin + 1, member + ',');
+    } else {
+        text.replace(written->begin, written->end - written->begin, member.substr(member.find(':') + 1));
+    }
+    return saveFile(path.toStdString(), asBytes(text));
 }
 
 }  // namespace brokerscope

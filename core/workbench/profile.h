@@ -39,7 +39,8 @@ struct Profile {
 
     // A warning for each unknown key.
     std::vector<Diagnostic> warnings() const;
-    // The file, overridden by the properties and the known secrets. Errors: BadConfig.
+    // The file, overridden by the properties and the known secrets. Errors: BadConfig, also if the file's address
+    // has changed since the import, and for another spelling of a key that says where to connect.
     Result<ClientConfig> clientConfig() const;
     // Without definitions and limits; reads `config`. Errors: InvalidValue, BadConfig.
     Result<ClusterSettings> clusterSettings() const;
@@ -61,5 +62,8 @@ Result<QList<Profile>> loadProfiles(const QString& path);
 Result<Profile> loadProfile(const QString& path, const QString& name);
 // Whole or not at all. Errors: FileUnwritable.
 Result<void> saveProfiles(const QString& path, const QList<Profile>& profiles);
+// Sets one key of the profile with this id, and leaves the rest of the file as it is, comments included. Errors: as
+// loadProfiles() and saveProfiles(); Other, if the file no longer has the profile.
+Result<void> saveProfileValue(const QString& path, const QString& id, const QString& key, const QJsonValue& value);
 
 }  // namespace brokerscope

@@ -342,7 +342,7 @@ class Secrets(WithFolder):
             (FILES / "oauth-file.properties").read_text() + f"sasl.oauthbearer.token.command=touch {self.folder}/ran\n"
         )
         result = bscope("--config", file, "groups", "list")
-        self.assertEqual(result.returncode, 0)
+        self.assertEqual(result.returncode, 2)
         self.assertIn("never run", result.stderr)
         self.assertFalse((self.folder / "ran").exists())
 

@@ -5,19 +5,13 @@
 
 namespace brokerscope {
 
-void withConfigAnswers(QWidget& parent, const detail::ConfigSource& source, const detail::ConfigAnswers& answers,
-                       const std::function<void(const detail::ConfigAnswers&)>& done) {
-    const auto reading = detail::readConfig(source, answers);
-    if (!reading || !reading->question) {
-        done(answers);
-        return;
-    }
-    const detail::ConfigQuestion& question = *reading->question;
+void askConfigQuestion(QWidget& parent, const detail::ConfigQuestion& question,
+                       const std::function<void(const QString&)>& take) {
     const QString key = QString::fromStdString(question.key);
     const QString prompt = question.key == detail::kConfigProfileKey ? QInputDialog::tr("Profile") : key;
     auto* dialog = new QInputDialog(&parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(QInputDialog::tr("Import configuration"));
+    dialog->setWindowTitle(QInputDialog::tr("Client configuration"));
     dialog->setLabelText(QStringLiteral("%1.\n\n%2:").arg(QString::fromStdString(question.problem), prompt));
     if (question.choices.empty()) {
         dialog->setTextEchoMode(ClientConfig::isSecret(question.key) ? QLineEdit::Password : QLineEdit::Normal);
@@ -28,17 +22,25 @@ void withConfigAnswers(QWidget& parent, const detail::ConfigSource& source, cons
         dialog->setComboBoxItems(choices);
     }
     dialog->findChild<QLabel*>()->setWordWrap(true);
-    QObject::connect(
-        dialog, &QInputDialog::textValueSelected, &parent,
-        [&parent, source, answers, done, key](const QString& value) {
-            detail::ConfigAnswers more = answers;
-            if (!value.isEmpty()) {
-                more[key.toStdString()] = value.toStdString();
-            }
-            withConfigAnswers(parent, source, more, done);
-        },
-        Qt::QueuedConnection);
+    QObject::connect(dialog, &QInputDialog::textValueSelected, &parent, take, Qt::QueuedConnection);
     dialog->open();
+}
+
+void withConfigAnswers(QWidget& parent, const detail::ConfigSource& source, const detail::ConfigAnswers& answers,
+                       const std::function<void(const detail::ConfigAnswers&)>& done) {
+    const auto reading = detail::readConfig(source, answers);
+    if (!reading || !reading->question) {
+        done(answers);
+        return;
+    }
+    askConfigQuestion(parent, *reading->question,
+                      [&parent, source, answers, done, key = reading->question->key](const QString& value) {
+                          detail::ConfigAnswers more = answers;
+                          if (!value.isEmpty()) {
+                              more[key] = value.toStdString();
+                          }
+                          withConfigAnswers(parent, source, more, done);
+                      });
 }
 
 // textEdited comes before textChanged, so `before` is still the earlier text.

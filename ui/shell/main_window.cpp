@@ -244,9 +244,14 @@ void MainWindow::setUpFrameActions() {
         m_help->open(controller(page()).manual());
     });
     on(ActionId::ReadOnly, [this, hasAsked = std::make_shared<bool>(false)] {
-        const bool asks = m_session->isReadOnly() && !*hasAsked;
-        setReadOnly(asks || !m_session->isReadOnly());
-        if (!asks) {
+        if (!m_session->isReadOnly()) {
+            setReadOnly(true);
+            m_settings.profile.readOnly = !m_settings.profile.id.isEmpty();
+            Q_EMIT locked();
+            return;
+        }
+        setReadOnly(!*hasAsked);
+        if (*hasAsked) {
             return;
         }
         auto* box = new QMessageBox(QMessageBox::Warning, tr("Read-only"), tr("Leave read-only mode?"),
@@ -445,7 +450,11 @@ bool MainWindow::isUnused() const {
 }
 
 bool MainWindow::mayClose() {
-    return m_sources->mayClose(m_historyGuard->countUnsaved(m_session->isClusterGone()));
+    QString failedSave;
+    for (const auto& controller : m_controllers) {
+        failedSave += controller->saveBeforeClosing();
+    }
+    return m_sources->mayClose(m_historyGuard->countUnsaved(m_session->isClusterGone()), failedSave);
 }
 
 void MainWindow::openFiles(const QStringList& paths) {

@@ -80,6 +80,7 @@ Q_SIGNALS:
     void connected(const brokerscope::ClusterView& view);
     void connectFailed(const QString& sentence);
     void profilesWanted();
+    void locked();  // by the user
     void importWanted(const brokerscope::detail::ConfigSource& source);
 
 protected:

@@ -203,16 +203,9 @@ QWidget* ProfilesDialog::makeButtons() {
     connect(buttons->addButton(tr("Test connection"), QDialogButtonBox::ResetRole), &QPushButton::clicked, this,
             &ProfilesDialog::testConnection);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_save, &QPushButton::clicked, this, [this] {
-        if (save()) {
-            accept();
-        }
-    });
-    connect(m_connect, &QPushButton::clicked, this, [this] {
-        if (save()) {
-            Q_EMIT connectWanted(m_profiles.at(m_shown));
-        }
-    });
+    connect(m_save, &QPushButton::clicked, this, [this] { save([this] { accept(); }); });
+    connect(m_connect, &QPushButton::clicked, this,
+            [this] { save([this] { Q_EMIT connectWanted(m_profiles.at(m_shown)); }); });
     return buttons;
 }
 
@@ -320,7 +313,7 @@ void ProfilesDialog::takeImported(const Result<ImportedProfile>& imported) {
     if (!profile.config.isEmpty()) {
         outcome = tr("Imported. The file is read on each connect; its secrets are not copied.");
     } else if (!profile.secretValues.isEmpty()) {
-        outcome = tr("Imported. Secrets go into the system keychain; without one, you are asked after a restart.");
+        outcome = tr("Imported. Secrets go into the system keychain when you save.");
     }
     m_messages->showMessage(imported->warnings.isEmpty() ? StatusKind::Ok : StatusKind::Warning, outcome,
                             imported->warnings.join(u'\n'));
@@ -358,8 +351,7 @@ void ProfilesDialog::offerCorrection(DiagnosisDialog& dialog, const ConnectionDi
     }
 }
 
-// A secret that the keychain does not take is asked for, with the reason, when it is next needed.
-void ProfilesDialog::updateKeychain() {
+void ProfilesDialog::removeUnusedSecrets() {
     for (const Profile& before : m_stored) {
         const auto now = std::ranges::find(m_profiles, before.id, &Profile::id);
         for (const QString& key : before.secrets) {
@@ -368,11 +360,35 @@ void ProfilesDialog::updateKeychain() {
             }
         }
     }
-    for (const Profile& profile : m_profiles) {
-        for (const auto& [key, value] : profile.secretValues.asKeyValueRange()) {
-            keychain::write(profile.id, key, value);
+}
+
+// One at a time. After a refusal the others are written too, so that one message is enough.
+void ProfilesDialog::writeSecrets(const std::function<void()>& done) {
+    for (const Profile& profile : std::as_const(m_profiles)) {
+        for (auto secret = profile.secretValues.begin(); secret != profile.secretValues.end(); ++secret) {
+            const QString& key = secret.key();
+            if (std::exchange(m_offeredSecrets[{profile.id, key}], *secret) == *secret) {
+                continue;
+            }
+            setEnabled(false);
+            keychain::write(profile.id, key, *secret, this, [this, profile, key, done](const QString& problem) {
+                setEnabled(true);
+                if (problem.isEmpty()) {
+                    writeSecrets(done);
+                    return;
+                }
+                // The earlier secret must not be used in its place.
+                keychain::remove(profile.id, key);
+                m_messages->showMessage(
+                    StatusKind::Warning, tr("%1 of “%2” was not saved: %3.").arg(key, profile.name, problem),
+                    tr("You will be asked for it after a restart. Keep a private key in a file instead, or click the "
+                       "button again to continue."));
+                writeSecrets([] {});
+            });
+            return;
         }
     }
+    done();
 }
 
 void ProfilesDialog::choose(const QString& name) {
@@ -469,7 +485,13 @@ void ProfilesDialog::takeFields() {
     m_list->item(m_shown)->setIcon(tintIcon(profile.colour, palette()));
 }
 
-bool ProfilesDialog::save() {
+void ProfilesDialog::save(const std::function<void()>& done) {
+    if (saveFile()) {
+        writeSecrets(done);
+    }
+}
+
+bool ProfilesDialog::saveFile() {
     takeFields();
     for (int row = 0; row < m_list->count(); ++row) {
         const QString& name = m_profiles.at(row).name;
@@ -492,7 +514,7 @@ bool ProfilesDialog::save() {
         m_messages->showMessage(StatusKind::Error, QString::fromStdString(written.error().text()));
         return false;
     }
-    updateKeychain();
+    removeUnusedSecrets();
     m_stored = toSave;
     Q_EMIT saved(m_profiles);
     return true;

@@ -4,6 +4,8 @@
 
 #include <QDialog>
 
+#include <functional>
+
 class QCheckBox;
 class QComboBox;
 class QLineEdit;
@@ -55,20 +57,25 @@ private:
     QString unusedName(const QString& bootstrap) const;
     void testConnection();
     void offerCorrection(DiagnosisDialog& dialog, const ConnectionDiagnosis& diagnosis);
-    void updateKeychain();
+    void removeUnusedSecrets();
+    void writeSecrets(const std::function<void()>& done);
     void add(const Profile& profile);
     void addNew();
     void removeChosen();
     void restore(int row, const Profile& profile);
     void showProfile(int row);
     void takeFields();
-    bool save();
+    bool saveFile();
+    // Calls `done` once all is stored. If the keychain refuses a secret, that takes a second call.
+    void save(const std::function<void()>& done);
 
     QString m_path;
     QString m_firstBootstrap;
     QList<Profile> m_stored;    // as the file had them
     QList<Profile> m_profiles;  // by row
-    int m_shown = -1;           // whose values the fields have
+    // The secrets that the keychain has taken or refused, by profile id and key.
+    QMap<std::pair<QString, QString>, QString> m_offeredSecrets;
+    int m_shown = -1;  // whose values the fields have
     QListWidget* m_list = nullptr;
     QWidget* m_fields = nullptr;
     QLineEdit* m_name = nullptr;

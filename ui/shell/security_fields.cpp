@@ -159,6 +159,7 @@ void SecurityFields::readConfigFile() {
     m_fromFile.clear();
     const QString path = m_config->text().trimmed();
     Profile own;
+    own.bootstrap = m_bootstrap;
     store(own);
     const ClientConfig config =
         detail::readConfigFile(path.toStdString(), detail::answersOf(own)).value_or(detail::ConfigReading()).config;
@@ -178,6 +179,7 @@ void SecurityFields::readConfigFile() {
 
 void SecurityFields::showProviderSources() {
     Profile profile;
+    profile.bootstrap = m_bootstrap;
     store(profile);
     const auto sources = profile.clientConfig().value_or(ClientConfig()).providerSources();
     QStringList lines;
@@ -255,6 +257,7 @@ void SecurityFields::select(const QString& key, const QString& value) {
 
 void SecurityFields::load(const Profile& profile) {
     m_config->setText(profile.config);
+    m_bootstrap = profile.bootstrap;
     m_secrets = profile.secrets;
     m_otherSecrets = profile.secretValues;
     QMap<QString, QString> others = profile.properties;

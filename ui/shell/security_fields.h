@@ -48,6 +48,7 @@ private:
     QLabel* m_providerSources = nullptr;
     std::vector<Row> m_rows;
     QPlainTextEdit* m_others = nullptr;
+    QString m_bootstrap;  // of the loaded profile; it may select one of the file's profiles
     QMap<QString, QString> m_fromFile;
     QStringList m_secrets;                  // of the loaded profile, less those that were cleared
     QMap<QString, QString> m_otherSecrets;  // imported or typed ones that have no row

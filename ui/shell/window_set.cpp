@@ -1,7 +1,9 @@
 #include "ui/shell/window_set.h"
 
+#include "core/workbench/detail/profile_answers.h"
 #include "ui/pages/cluster/cluster_page.h"
 #include "ui/pages/cluster/start_page.h"
+#include "ui/shell/config_questions.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/profiles_dialog.h"
 #include "ui/shell/secret_prompt.h"
@@ -11,6 +13,7 @@
 
 #include <QEvent>
 #include <QMenu>
+#include <QMessageBox>
 #include <QUrl>
 
 #include <algorithm>
@@ -76,6 +79,9 @@ Result<MainWindow*> WindowSet::openUnconnected(const Profile& profile) {
         window = m_all.emplace_back(std::make_unique<MainWindow>(std::move(*registry), std::move(settings))).get();
         m_open.push_back(window);
         m_told[window] = window->settings();
+        window->setReadOnly(profile.readOnly);
+        connect(window, &MainWindow::locked, this,
+                [this, window] { saveValue(*window, QStringLiteral("readOnly"), true); });
         window->installEventFilter(this);
         offerProfiles(*window);
         connect(window, &MainWindow::profilesWanted, this, [this, window] { askForProfile(*window); });
@@ -88,15 +94,54 @@ Result<MainWindow*> WindowSet::openUnconnected(const Profile& profile) {
 }
 
 Result<MainWindow*> WindowSet::open(const Profile& profile) {
-    return openUnconnected(profile).map([&profile](MainWindow* window) {
+    return openUnconnected(profile).map([this, &profile](MainWindow* window) {
         if (!profile.name.isEmpty()) {
-            withSecrets(*window, profile, [window](const Profile& complete) {
-                window->connectAs(complete);
-                window->statusLine().setProblem(profileWarnings({complete}));
-            });
+            connectProfile(*window, profile);
         }
         return window;
     });
+}
+
+void WindowSet::connectProfile(MainWindow& window, const Profile& profile) {
+    const auto question = detail::readConfigFile(profile.config.toStdString(), detail::answersOf(profile))
+                              .value_or(detail::ConfigReading())
+                              .question;
+    // A placeholder is not asked for: a saved answer would override its variable from then on.
+    if (!question || question->choices.empty()) {
+        withSecrets(window, profile, [&window](const Profile& complete) {
+            window.connectAs(complete);
+            window.statusLine().setProblem(profileWarnings({complete}));
+        });
+        return;
+    }
+    askConfigQuestion(window, *question, [this, &window, profile, key = question->key](const QString& value) {
+        Profile answered = profile;
+        answered.properties.insert(QString::fromStdString(key), value);
+        QJsonObject properties;
+        for (const auto& [name, text] : answered.properties.asKeyValueRange()) {
+            properties.insert(name, text);
+        }
+        saveValue(window, QStringLiteral("properties"), properties);
+        connectProfile(window, answered);
+    });
+}
+
+void WindowSet::saveValue(MainWindow& window, const QString& key, const QJsonValue& value) {
+    const QString id = window.settings().profile.id;
+    if (id.isEmpty()) {
+        return;
+    }
+    if (const auto saved = saveProfileValue(m_profilesFile, id, key, value); !saved) {
+        auto* box = new QMessageBox(QMessageBox::Warning, tr("Profiles"),
+                                    tr("The profile was not saved, so the change applies only to this window."),
+                                    QMessageBox::Ok, &window);
+        box->setAttribute(Qt::WA_DeleteOnClose);
+        box->setInformativeText(QString::fromStdString(saved.error().text()));
+        box->open();
+    }
+    for (MainWindow* one : m_open) {
+        offerProfiles(*one);
+    }
 }
 
 Result<MainWindow*> WindowSet::openLast() {

@@ -45,6 +45,10 @@ private:
     MainWindow* windowOf(const Profile& profile) const;  // null: none is open
     Result<MainWindow*> openUnconnected(const Profile& profile);
     Result<std::shared_ptr<const SchemaRegistry>> registryOf(const Profile& profile) const;
+    // Asks first what the profile's file leaves open, and for its secrets.
+    void connectProfile(MainWindow& window, const Profile& profile);
+    // Nothing for a profile that is not saved. A failure is reported over the window.
+    void saveValue(MainWindow& window, const QString& key, const QJsonValue& value);
     void offerProfiles(MainWindow& window);  // on its start page
     // Brings the profile's window to the front, in place of `from` if that is unused.
     Result<MainWindow*> show(const Profile& profile, MainWindow& from);

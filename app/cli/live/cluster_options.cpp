@@ -2,6 +2,7 @@
 
 #include "app/cli/live/profile_secrets.h"
 #include "app/cli/support/standard_output.h"
+#include "core/base/nearest_name.h"
 #include "core/security/security_error.h"
 #include "core/workbench/client_settings.h"
 #include "core/workbench/config/detail/config_reader.h"
@@ -44,31 +45,66 @@ Result<ClientConfig> givenProperties(const ConnectionOptions& options, detail::C
     return given;
 }
 
-// In the order of precedence: the profile's, --config, -X.
-Result<ClientConfig> mergedClientConfig(Profile profile, const ConnectionOptions& options) {
+// Without one of these, a command would use another cluster, no TLS, or other records.
+Result<void> checkGivenKeys(const CommandContext& context) {
+    for (const std::string& property : context.connection.properties) {
+        const std::string key = property.substr(0, property.find_first_of("=: "));
+        if (ClientConfig::isSupported(key) || ClientConfig::isSecret(key) || key == detail::kConfigProfileKey) {
+            continue;
+        }
+        const std::string meant = nearestName(key, {"bootstrap.servers", "security.protocol", "isolation.level"});
+        if (!meant.empty()) {
+            return securityError(message::kBadConfig, "-X " + key + " is not a setting", "Did you mean " + meant + '?');
+        }
+        context.remark("warning: -X " + key + " is not a connection setting and has no effect");
+    }
+    return {};
+}
+
+// The command line also answers the questions about the profile's own file.
+Profile withAnswers(Profile profile, const ClientConfig& given, const ConnectionOptions& options,
+                    const std::string& selection) {
+    for (const auto& [key, entry] : given.entries()) {
+        profile.properties.insert(QString::fromStdString(key), QString::fromStdString(entry.value));
+    }
+    if (!options.bootstrap.empty()) {
+        profile.properties.insert(QStringLiteral("bootstrap.servers"), QString::fromStdString(options.bootstrap));
+    }
+    const QLatin1String selectionKey(detail::kConfigProfileKey);
+    const QLatin1String addressKey(detail::kConfigAddressKey);
+    if (options.config.empty() && !selection.empty() &&
+        profile.properties.value(selectionKey).toStdString() != selection) {
+        profile.properties.insert(selectionKey, QString::fromStdString(selection));
+        // The profile's address must not get the login of another selection.
+        profile.properties.insert(addressKey, profile.properties.value(addressKey, profile.bootstrap));
+    }
+    return profile;
+}
+
+// In the order of precedence: the profile's, --config, -X. Removes from the profile the secrets that those override.
+Result<ClientConfig> mergedClientConfig(Profile& profile, const ConnectionOptions& options) {
     detail::ConfigAnswers answers;
     const auto given = givenProperties(options, answers);
+    if (!given) {
+        return given;
+    }
     if (!options.bootstrap.empty()) {
         answers["bootstrap.servers"] = options.bootstrap;
     }
-    if (!options.configProfile.empty()) {
-        if (options.config.empty() && profile.config.isEmpty()) {
-            return securityError(message::kBadConfig, "--config-profile needs a file", "Add --config FILE.");
-        }
-        answers[detail::kConfigProfileKey] = options.configProfile;
-        if (options.config.empty()) {
-            profile.properties[QLatin1String(detail::kConfigProfileKey)] =
-                QString::fromStdString(options.configProfile);
-        }
+    std::string& selection = answers[detail::kConfigProfileKey];
+    selection = options.configProfile.empty() ? selection : options.configProfile;
+    if (!selection.empty() && options.config.empty() && profile.config.isEmpty()) {
+        return securityError(message::kBadConfig, "--config-profile needs a file", "Add --config FILE.");
     }
-    auto config = profile.clientConfig();
+    auto config =
+        (profile.config.isEmpty() ? profile : withAnswers(profile, *given, options, selection)).clientConfig();
     const auto file = options.config.empty() ? ClientConfig() : detail::loadAnsweredConfig(options.config, answers);
-    if (!config || !given) {
-        return config ? given : config;
+    if (!config || !file) {
+        return config ? file : config;
     }
-    if (!file) {
-        return file;
-    }
+    profile.secrets.removeIf([&](const QString& key) {
+        return file->find(key.toStdString()) != nullptr || given->find(key.toStdString()) != nullptr;
+    });
     for (const auto& [key, value] :
          {std::pair{"bootstrap.servers", profile.bootstrap}, {"client.id", profile.clientId}}) {
         if (!value.isEmpty()) {
@@ -91,13 +127,8 @@ Result<void> applyProfile(CommandContext& context) {
     for (const Diagnostic& warning : profile->warnings()) {
         context.remark("warning: " + warning.text());
     }
-    for (const std::string& property : options.properties) {
-        const std::string key = property.substr(0, property.find_first_of("=: "));
-        if (!ClientConfig::isSupported(key) && !ClientConfig::isSecret(key)) {
-            context.remark("warning: -X " + key + " is not a connection setting and has no effect");
-        }
-    }
-    context.clientConfig = mergedClientConfig(*profile, options).and_then([&](ClientConfig config) {
+    const auto merged = checkGivenKeys(context).and_then([&] { return mergedClientConfig(*profile, options); });
+    context.clientConfig = merged.and_then([&](ClientConfig config) {
         return addProfileSecrets(context, *profile, config).and_then([&config] { return config.resolved(); });
     });
     if (const auto proxy = options.socks5.empty() ? profileSocks5(context, *profile) : options.socks5) {

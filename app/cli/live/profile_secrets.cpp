@@ -64,12 +64,6 @@ Result<void> addProfileSecrets(const CommandContext& context, const Profile& pro
         if (key == kSocks5PasswordKey) {
             continue;
         }
-        // The profile's own file comes before its secrets, the command line after.
-        const ClientConfig::Entry* given = config.find(key.toStdString());
-        if (given != nullptr &&
-            (profile.config.isEmpty() || !given->origin.starts_with(profile.config.toStdString()))) {
-            continue;
-        }
         auto added = secretOf(context, profile, key).and_then([&](const std::string& value) {
             return config.set(key.toStdString(), value, "profile");
         });

@@ -5,7 +5,7 @@
 
 namespace brokerscope {
 
-// Adds the secrets that the profile lists and `config` lacks: from the keychain, else by asking on a terminal, without
+// Adds the secrets that the profile lists: from the keychain, else by asking on a terminal, without
 // echo. Errors: BadConfig.
 Result<void> addProfileSecrets(const CommandContext& context, const Profile& profile, ClientConfig& config);
 

@@ -34,9 +34,12 @@ void read(const QString& profileId, const QString& key, QObject* context,
     job->start();
 }
 
-void write(const QString& profileId, const QString& key, const QString& value) {
+void write(const QString& profileId, const QString& key, const QString& value, QObject* context,
+           std::function<void(const QString& problem)> done) {
     auto* job = newKeychainJob<QKeychain::WritePasswordJob>(profileId, key);
     job->setTextData(value);
+    QObject::connect(job, &QKeychain::Job::finished, context,
+                     [job, done = std::move(done)] { done(keychainProblem(*job)); });
     job->start();
 }
 

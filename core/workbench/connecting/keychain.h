@@ -13,8 +13,8 @@ namespace brokerscope::keychain {
 // `problem` is empty on success.
 void read(const QString& profileId, const QString& key, QObject* context,
           std::function<void(const QString& value, const QString& problem)> done);
-// A failure shows at the next read().
-void write(const QString& profileId, const QString& key, const QString& value);
+void write(const QString& profileId, const QString& key, const QString& value, QObject* context,
+           std::function<void(const QString& problem)> done);
 void remove(const QString& profileId, const QString& key);
 
 }  // namespace brokerscope::keychain

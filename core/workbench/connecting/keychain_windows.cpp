@@ -34,7 +34,8 @@ void read(const QString& profileId, const QString& key, QObject* context,
     QTimer::singleShot(0, context, [value, problem, done = std::move(done)] { done(value, problem); });
 }
 
-void write(const QString& profileId, const QString& key, const QString& value) {
+void write(const QString& profileId, const QString& key, const QString& value, QObject* context,
+           std::function<void(const QString& problem)> done) {
     std::wstring target = targetOf(profileId, key);
     std::wstring user = key.toStdWString();
     QByteArray bytes = value.toUtf8();
@@ -45,10 +46,14 @@ void write(const QString& profileId, const QString& key, const QString& value) {
     credential.CredentialBlob = reinterpret_cast<LPBYTE>(bytes.data());
     credential.CredentialBlobSize = static_cast<DWORD>(bytes.size());
     credential.Persist = CRED_PERSIST_LOCAL_MACHINE;
-    // A secret of more than 2,560 bytes is refused. The earlier one must not be used in its place.
+    QString problem;
     if (CredWriteW(&credential, 0) == 0) {
-        remove(profileId, key);
+        const DWORD error = GetLastError();
+        problem = bytes.size() > CRED_MAX_CREDENTIAL_BLOB_SIZE
+                      ? QObject::tr("the keychain takes at most %1 bytes").arg(CRED_MAX_CREDENTIAL_BLOB_SIZE)
+                      : QObject::tr("the keychain is not available (error %1)").arg(error);
     }
+    QTimer::singleShot(0, context, [problem, done = std::move(done)] { done(problem); });
 }
 
 void remove(const QString& profileId, const QString& key) {

@@ -16,6 +16,7 @@ inline ConfigAnswers answersOf(const Profile& profile) {
     }
     if (!profile.bootstrap.isEmpty()) {
         answers["bootstrap.servers"] = profile.bootstrap.toStdString();
+        answers[kSavedAddressKey] = profile.bootstrap.toStdString();
     }
     return answers;
 }

@@ -120,6 +120,16 @@ Result<FlatConfig> composeServices(const ConfigDocument& document, const std::st
         variables[dottedKey(variable.key)] = variable.value;
     }
     flat.sections = project.clients({variables, {}, true});
+    for (const char* variable : {"COMPOSE_FILE", "COMPOSE_ENV_FILES"}) {
+        const auto written = variables.find(dottedKey(variable));
+        const QString files =
+            qEnvironmentVariable(variable, QString::fromStdString(written != variables.end() ? written->second : ""));
+        if (!flat.sections.empty() && !files.isEmpty() && files != QFileInfo(QString::fromStdString(name)).fileName()) {
+            flat.sections.push_back({.condition = {},
+                                     .entries = {},
+                                     .problem = std::string(variable) + " selects other files, which are not read"});
+        }
+    }
     return flat;
 }
 

@@ -1,6 +1,7 @@
 #include "core/workbench/config/detail/config_profiles.h"
 
 #include "core/security/config_text.h"
+#include "core/workbench/config/detail/placeholders.h"
 #include "core/workbench/config/detail/text_pattern.h"
 
 #include <fmt/ranges.h>
@@ -38,8 +39,7 @@ std::vector<std::string> withAddedProfiles(const PlacedEntries& entries, std::ve
     for (std::size_t count = 0; count != profiles.size();) {
         count = profiles.size();
         for (const PlacedEntry& placed : entries) {
-            const bool isBelow =
-                placed.dotted == "spring.profiles.include" || placed.dotted == "quarkus.config.profile.parent";
+            const bool isBelow = includesProfiles(placed);
             const auto group = std::ranges::find_if(profiles, [&placed](const std::string& profile) {
                 return placed.dotted.starts_with("spring.profiles.group.") &&
                        placed.dotted == "spring.profiles.group." + dottedKey(profile);
@@ -53,10 +53,37 @@ std::vector<std::string> withAddedProfiles(const PlacedEntries& entries, std::ve
     return profiles;
 }
 
+// The profiles are not known yet, so only the entries outside of them fill these placeholders.
+void expandActivations(const FlatConfig& flat, PlacedEntries& entries) {
+    std::map<std::string, std::string> values;
+    for (const PlacedEntry& placed : entries) {
+        if (placed.section->condition.empty()) {
+            values[placed.dotted] = placed.entry.value;
+        }
+    }
+    Placeholders placeholders(std::move(values), {}, flat.hasShellPlaceholders);
+    for (PlacedEntry& placed : entries) {
+        if (placed.dotted.starts_with("spring.profiles.") || placed.dotted == "quarkus.profile" ||
+            includesProfiles(placed)) {
+            placed.entry.value = withEnvironmentValues(placeholders.expand(placed.entry.value));
+        }
+    }
+}
+
 }  // namespace
+
+bool includesProfiles(const PlacedEntry& placed) {
+    return placed.dotted == "spring.profiles.include" || placed.dotted == "spring.main.cloud.platform" ||
+           placed.dotted == "quarkus.config.profile.parent";
+}
+
+bool hasUnfilledProfile(std::string_view profiles) {
+    return profiles.find_first_of("$@{") != std::string_view::npos;
+}
 
 PlacedEntries placedEntries(const FlatConfig& flat) {
     static const TextPattern s_index(R"(\[\d+\]$)");
+    static const TextPattern s_variableName(R"(\A[A-Z0-9_]+\z)");
     PlacedEntries placed;
     for (const ConfigSection& section : flat.sections) {
         if (!section.problem.empty()) {
@@ -68,10 +95,14 @@ PlacedEntries placedEntries(const FlatConfig& flat) {
             if (isFurtherElement && !placed.empty() && placed.back().entry.key == entry.key) {
                 placed.back().entry.value += ',' + entry.value;
             } else {
-                placed.push_back({entry, dottedKey(entry.key), placeKey(entry), &section});
+                // Spring binds such a name only in the environment. In a file, it can fill a placeholder.
+                const bool isVariable = section.isImported && s_variableName.isIn(entry.key);
+                placed.push_back(
+                    {entry, dottedKey(entry.key), isVariable ? KeyPlacement() : placeKey(entry), &section});
             }
         }
     }
+    expandActivations(flat, placed);
     return placed;
 }
 
@@ -89,7 +120,9 @@ std::vector<const PlacedEntry*> activeEntries(const PlacedEntries& all, const st
             entries.push_back(&placed);
         }
     }
-    std::ranges::stable_sort(entries, {}, [&ranks](const PlacedEntry* placed) { return ranks.at(placed->section); });
+    std::ranges::stable_sort(entries, {}, [&ranks](const PlacedEntry* placed) {
+        return std::pair(placed->section->layer, ranks.at(placed->section));
+    });
     return entries;
 }
 
@@ -108,37 +141,25 @@ std::vector<std::string> profileNames(const FlatConfig& flat, bool isOnlyOffered
     return names;
 }
 
-ActivatedProfiles activatedProfiles(const PlacedEntries& entries) {
-    static const TextPattern s_variable(R"(\A\$\{([\w.]+)(?::(.*))?\}\z)");
-    static const TextPattern s_springKey(R"(\Aspring\.)");
-    static const TextPattern s_quarkusKey(R"(\A(?:quarkus|mp\.messaging)\.)");
+ActivatedProfiles activatedProfiles(const FlatConfig& flat, const PlacedEntries& entries) {
     std::string active;
     std::string fallback;
-    const char* variable = nullptr;
-    for (const PlacedEntry& placed : entries) {
-        const bool isOfProfile = !placed.section->condition.empty();
-        if (!isOfProfile && (placed.dotted == "spring.profiles.active" || placed.dotted == "quarkus.profile")) {
-            active = placed.entry.value;
-        } else if (!isOfProfile && placed.dotted == "spring.profiles.default") {
-            fallback = placed.entry.value;
-        }
-        // A file of variables is an environment itself.
-        if (s_springKey.isIn(placed.entry.key)) {
-            variable = "SPRING_PROFILES_ACTIVE";
-        } else if (s_quarkusKey.isIn(placed.entry.key) ||
-                   (placed.section->isOffered && !placed.section->profiles.empty())) {
-            variable = "QUARKUS_PROFILE";
+    for (const PlacedEntry* placed : activeEntries(entries, {})) {
+        const bool isOfProfile = !placed->section->condition.empty();
+        if (!isOfProfile && (placed->dotted == "spring.profiles.active" || placed->dotted == "quarkus.profile")) {
+            active = placed->entry.value;
+        } else if (!isOfProfile && placed->dotted == "spring.profiles.default") {
+            fallback = placed->entry.value;
         }
     }
     ActivatedProfiles result{active.empty() ? fallback : active, {}};
-    if (variable != nullptr && !qEnvironmentVariableIsEmpty(variable)) {
+    // A file of variables has no framework: it is an environment itself.
+    const char* variable = flat.framework == ConfigFramework::Quarkus ? "QUARKUS_PROFILE" : "SPRING_PROFILES_ACTIVE";
+    if (flat.framework != ConfigFramework::Unknown && !qEnvironmentVariableIsEmpty(variable)) {
         result = {qEnvironmentVariable(variable).toStdString(), variable};
-    } else if (const std::string name = s_variable.captured(result.profiles); !name.empty()) {
-        result.profiles =
-            qEnvironmentVariable(name.c_str(), s_variable.match(result.profiles).captured(2)).toStdString();
     }
-    const bool isKnown = result.profiles.find_first_of("$@") == std::string::npos;
-    result.profiles = isKnown ? fmt::format("{}", fmt::join(splitList(result.profiles, ", "), ",")) : "";
+    result.isUnknown = hasUnfilledProfile(result.profiles);
+    result.profiles = result.isUnknown ? "" : fmt::format("{}", fmt::join(splitList(result.profiles, ", "), ","));
     return result;
 }
 

@@ -17,7 +17,8 @@ struct PlacedEntry {
 };
 using PlacedEntries = std::vector<PlacedEntry>;
 
-// The elements of a list become one value, with commas. A section's problem is an entry without a key. Borrows `flat`.
+// The elements of a list become one value, with commas. A section's problem is an entry without a key. Placeholders in
+// the keys that activate profiles are expanded. Borrows `flat`.
 PlacedEntries placedEntries(const FlatConfig& flat);
 
 // Those that apply with these profiles and the ones that they activate. A later one overrides an earlier one.
@@ -26,10 +27,16 @@ std::vector<const PlacedEntry*> activeEntries(const PlacedEntries& all, const st
 // kDefaultVariant, and the profiles that sections depend on.
 std::vector<std::string> profileNames(const FlatConfig& flat, bool isOnlyOffered);
 
+// Whether the entry activates profiles beside the selected ones, whatever those are.
+bool includesProfiles(const PlacedEntry& placed);
+// Whether a list of profiles has a placeholder that nothing filled.
+bool hasUnfilledProfile(std::string_view profiles);
+
 struct ActivatedProfiles {
-    std::string profiles;  // empty: none, or that is left to a variable which is not set
-    std::string variable;  // that activates them; empty: the file does
+    std::string profiles;    // empty: none, or they are unknown
+    std::string variable;    // that activates them; empty: the file does
+    bool isUnknown = false;  // that is left to a placeholder which nothing fills
 };
-ActivatedProfiles activatedProfiles(const PlacedEntries& entries);
+ActivatedProfiles activatedProfiles(const FlatConfig& flat, const PlacedEntries& entries);
 
 }  // namespace brokerscope::detail

@@ -5,6 +5,7 @@
 #include "core/security/config_text.h"
 #include "core/security/detail/compound_settings.h"
 #include "core/security/security_error.h"
+#include "core/workbench/config/detail/config_profiles.h"
 #include "core/workbench/config/detail/config_variants.h"
 #include "core/workbench/config/detail/key_placement.h"
 #include "core/workbench/config/detail/placeholders.h"
@@ -24,6 +25,11 @@ constexpr const char* kAddressKey = "bootstrap.servers";
 constexpr const char* kProtocolKey = "security.protocol";
 constexpr const char* kMechanismKey = "sasl.mechanism";
 constexpr const char* kJaasReference = "sasl.jaas.reference";  // a sasl.jaas.config that is one ${…}
+
+std::string answerFor(const char* key, const ConfigAnswers& answers) {
+    const auto answer = answers.find(key);
+    return answer != answers.end() ? answer->second : std::string();
+}
 
 // Whether the file is one for Kafka's own clients, whose keys and values are taken as they are written.
 bool hasKafkasOwnKeys(const std::string& text, const std::string& name) {
@@ -97,6 +103,18 @@ public:
             return std::nullopt;
         }
         return ConfigQuestion{kAddressKey, entry->origin + " has a login or other settings beside its HOST:PORT"};
+    }
+
+    // Without its command, the login would fall back to other credentials, such as the environment's. Kerberos does
+    // not need its command.
+    std::optional<ConfigQuestion> command() const {
+        for (const auto& [key, place] : m_config.ignoredCommands()) {
+            if (usesSasl() && !usesPassword() && !key.starts_with("sasl.kerberos.") && !m_answers.contains(key)) {
+                return ConfigQuestion{key,
+                                      fmt::format("{}: {} is a command, which is never run from a file", place, key)};
+            }
+        }
+        return std::nullopt;
     }
 
     // A framework falls back to PLAINTEXT here, but its application may set the rest in code.
@@ -238,19 +256,16 @@ Result<ClientConfig> configOfVariant(const ConfigVariant& variant, const std::st
 
 Result<ConfigReading> readApplicationConfig(const std::string& text, const std::string& name, const std::string& folder,
                                             const ConfigAnswers& answers) {
-    const auto selection = answers.find(kConfigProfileKey);
+    const std::string selection = answerFor(kConfigProfileKey, answers);
     const auto found = flattenConfig(text, name, folder).and_then([&](FlatConfig flat) {
-        addProfileFiles(flat, name, folder);
-        return configVariants(flat, name, selection != answers.end() ? selection->second : "");
+        addProfileFiles(flat, name, folder, selection);
+        return configVariants(flat, name, selection, answerFor(kSavedAddressKey, answers));
     });
     if (!found) {
         return tl::unexpected(found.error());
     }
-    if (found->variants.size() > 1 || found->isInactive) {
-        ConfigQuestion question{kConfigProfileKey, name + " has several profiles that connect differently"};
-        if (found->isInactive) {
-            question.problem = name + " has connection settings only in a profile that is not active";
-        }
+    if (!found->question.empty()) {
+        ConfigQuestion question{kConfigProfileKey, name + ' ' + found->question};
         std::ranges::transform(found->variants, std::back_inserter(question.choices), &ConfigVariant::name);
         return ConfigReading{{}, question};
     }
@@ -276,25 +291,30 @@ Result<ConfigReading> readApplicationConfig(const std::string& text, const std::
     const OpenSettings open(*marked, answers);
     replaceUnfilledJaas(OpenSettings(*config, answers), name, *config);
     replaceUnfilledJaas(open, name, *marked);
-    for (const auto& question :
-         {open.unread(variant, name), open.security(variant, name), open.placeholder(false), open.address()}) {
+    for (const auto& question : {open.unread(variant, name), open.security(variant, name), open.placeholder(false),
+                                 open.address(), open.command()}) {
         if (question) {
             return ConfigReading{std::move(*config), question};
         }
     }
-    return ConfigReading{std::move(*config)};
+    return ConfigReading{std::move(*config), std::nullopt, variant.name};
 }
 
 Result<ConfigReading> readKafkaConfig(std::string_view bytes, const std::string& name, const std::string& folder,
                                       const ConfigAnswers& answers) {
-    if (const auto selection = answers.find(kConfigProfileKey); selection != answers.end()) {
-        return securityError(message::kBadConfig, fmt::format("{} has no profile \"{}\"", name, selection->second),
+    if (const std::string selection = answerFor(kConfigProfileKey, answers);
+        !selection.empty() && selection != kDefaultVariant) {
+        return securityError(message::kBadConfig, fmt::format("{} has no profile \"{}\"", name, selection),
                              "It has no profiles at all, so do not select one.");
     }
     return ClientConfig::parse(bytes, name, folder).map([&answers](const ClientConfig& config) {
         const OpenSettings open(config, answers);
-        const auto question = open.placeholder(true);
-        return ConfigReading{config, question ? question : open.address()};
+        for (const auto& question : {open.placeholder(true), open.address(), open.command()}) {
+            if (question) {
+                return ConfigReading{config, question};
+            }
+        }
+        return ConfigReading{config};
     });
 }
 

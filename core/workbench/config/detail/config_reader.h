@@ -12,6 +12,12 @@ namespace brokerscope::detail {
 // Selects one of a file's profiles, as an answer and among a Profile's properties.
 inline constexpr const char* kConfigProfileKey = "config.profile";
 
+// Among a Profile's properties: the address that its file had at the import. With another one, the file may hold the
+// login of another cluster.
+inline constexpr const char* kConfigAddressKey = "config.address";
+// As an answer: the address of a saved Profile. It selects one of the file's profiles, unless kConfigProfileKey does.
+inline constexpr const char* kSavedAddressKey = "saved.address";
+
 // What the user has set apart from the file, by canonical key. A secret's value may be empty.
 using ConfigAnswers = std::map<std::string, std::string, std::less<>>;
 
@@ -27,6 +33,7 @@ struct ConfigQuestion {
 struct ConfigReading {
     ClientConfig config;                          // without the answers; empty while the profile is open
     std::optional<ConfigQuestion> question = {};  // the first one; do not connect while there is any
+    std::string profile = {};  // selects the same settings again; empty for a file of Kafka's own clients
 };
 
 // `name` and `folder` are those of ClientConfig::parse(). Errors: BadConfig, also for a form that is not read.

@@ -10,6 +10,8 @@
 #include "core/workbench/config/detail/placeholders.h"
 #include "core/workbench/config/detail/text_pattern.h"
 
+#include <QProcess>
+
 #include <fmt/ranges.h>
 
 namespace brokerscope::detail {
@@ -99,6 +101,37 @@ void dropIncludedVariants(std::vector<ConfigVariant>& variants, bool areProfiles
     }
 }
 
+// A variable that the framework would prefer to the files, and that no placeholder brings in. Empty: there is none.
+std::string overridingVariable(const FlatConfig& flat) {
+    static const TextPattern s_spring(R"(\ASPRING_(?:APPLICATION_JSON|CONFIG_|PROFILES_(?:INCLUDE|DEFAULT|GROUP))"
+                                      R"(|(?:KAFKA|CLOUD_STREAM)_\w*(?:BOOTSTRAP|BROKERS|SECURITY|SASL|SSL|JAAS)))");
+    static const TextPattern s_quarkus(
+        R"(\A(?:QUARKUS_CONFIG_|(?:KAFKA|MP_MESSAGING_\w+)_(?:BOOTSTRAP_SERVERS|SECURITY_PROTOCOL|SASL_|SSL_)))");
+    if (flat.framework == ConfigFramework::Unknown) {
+        return {};
+    }
+    const TextPattern& overriding = flat.framework == ConfigFramework::Quarkus ? s_quarkus : s_spring;
+    std::set<std::string> names;
+    for (const QString& name : QProcessEnvironment::systemEnvironment().keys()) {
+        if (overriding.isIn(name.toStdString())) {
+            names.insert(name.toStdString());
+        }
+    }
+    std::string values;
+    for (const ConfigSection& section : flat.sections) {
+        for (const Property& entry : section.entries) {
+            values += entry.value.find("${") != std::string::npos ? entry.value : "";
+            // An imported .env file may also be loaded into the application's environment.
+            if (section.isImported && (overriding.isIn(entry.key) || entry.key == "SPRING_PROFILES_ACTIVE")) {
+                names.insert(entry.key);
+            }
+        }
+    }
+    const auto unused = std::ranges::find_if(
+        names, [&values](const std::string& name) { return values.find("${" + name) == std::string::npos; });
+    return unused != names.end() ? *unused : std::string();
+}
+
 // The entries of one set of active profiles.
 class ProfileReading {
 public:
@@ -122,11 +155,16 @@ public:
             m_common.otherFiles.push_back(flat.variablesFile);
         }
         for (const PlacedEntry& placed : all) {
-            if (placed.placement.kind != KeyPlacement::Kind::Other &&
-                placed.section->condition.find('(') != std::string::npos) {
-                m_common.doubt = fmt::format("The profile expression \"{}\" has parentheses, which are not understood",
-                                             placed.section->condition);
+            const std::string& condition = placed.section->condition;
+            const bool mayConnect = placed.placement.kind != KeyPlacement::Kind::Other || placed.entry.key.empty();
+            if (mayConnect && (condition.find('(') != std::string::npos || hasUnfilledProfile(condition))) {
+                m_common.doubt = fmt::format(
+                    "The profile expression \"{}\" has parentheses or a placeholder, which are not understood",
+                    condition);
             }
+        }
+        if (const std::string variable = overridingVariable(flat); !variable.empty()) {
+            m_common.doubt = fmt::format("The variable {} may override the file, and is not applied", variable);
         }
     }
 
@@ -179,8 +217,18 @@ private:
         } else if (!section.file.empty() && std::ranges::count(m_common.otherFiles, section.file) == 0) {
             m_common.otherFiles.push_back(section.file);
         }
-        m_common.hasImports = m_common.hasImports || placed.dotted == "spring.config.import" ||
-                              placed.dotted == "quarkus.config.locations" || placed.entry.key == kComposeImportKey;
+        const bool isImport = placed.dotted == "spring.config.import" || placed.dotted == "quarkus.config.locations";
+        const bool addsProfiles = includesProfiles(placed) || placed.dotted.starts_with("spring.profiles.group.");
+        if (placed.entry.key == "quarkus.config.locations") {
+            m_common.doubt = "quarkus.config.locations names other files, which are not read";
+        } else if (placed.dotted == "spring.application.json" &&
+                   placed.entry.value.find("kafka") != std::string::npos) {
+            m_common.doubt = placed.entry.key + " has Kafka settings, which are not read";
+        } else if (addsProfiles && hasUnfilledProfile(placed.entry.value)) {
+            m_common.doubt = placed.entry.key + " has an unfilled placeholder";
+        } else if (isImport || placed.entry.key == kComposeImportKey) {
+            m_common.hasImports = true;
+        }
     }
 
     // Which of two protocols counts depends on the release of Spring Boot, so TLS is not given up for that.
@@ -265,24 +313,42 @@ std::vector<ConfigVariant> variantsOfProfile(const FlatConfig& flat, const Place
     return variants;
 }
 
+// Whether any setting depends on the profile.
+bool hasProfile(const FlatConfig& flat, const PlacedEntries& entries, const std::string& profile) {
+    const std::string group = "spring.profiles.group." + dottedKey(profile);
+    const bool isBuiltIn =
+        flat.framework == ConfigFramework::Quarkus && (profile == "prod" || profile == "dev" || profile == "test");
+    const auto isNamedIn = [&profile](const ConfigSection& section) {
+        return std::ranges::count(splitList(section.condition + ',' + section.profiles, ",|&! ()"), profile) > 0;
+    };
+    return isBuiltIn || std::ranges::any_of(flat.sections, isNamedIn) ||
+           std::ranges::count(entries, group, &PlacedEntry::dotted) > 0;
+}
+
+// Without those that change nothing, so that the name remains a valid selection when others are activated.
+std::string effectiveProfiles(const FlatConfig& flat, const PlacedEntries& entries, const std::string& activated) {
+    std::vector<std::string> profiles = splitList(activated, ",");
+    if (profiles.size() > kMaxConfigProfiles) {
+        return activated;
+    }
+    std::erase_if(profiles, [&](const std::string& profile) { return !hasProfile(flat, entries, profile); });
+    if (profiles.empty()) {
+        return hasProfile(flat, entries, kDefaultVariant) ? activated : kDefaultVariant;
+    }
+    return fmt::format("{}", fmt::join(profiles, ","));
+}
+
 // Those that are read: the selected or activated ones, or else each that is a choice.
 std::vector<std::string> profilesToRead(const FlatConfig& flat, const PlacedEntries& entries,
                                         const std::string& selection, std::vector<std::string>& warnings) {
-    const std::vector<std::string> names = profileNames(flat, false);
-    const std::string selected = selection.substr(0, selection.find('/'));
-    const ActivatedProfiles activated = activatedProfiles(entries);
-    const bool isQuarkus = std::ranges::any_of(entries, [](const PlacedEntry& placed) {
-        return placed.dotted.starts_with("quarkus.") || placed.dotted.starts_with("mp.messaging.");
-    });
-    const auto isKnown = [&](const std::string& profile) {
-        const std::string group = "spring.profiles.group." + dottedKey(profile);
-        const bool isBuiltIn = isQuarkus && (profile == "prod" || profile == "dev" || profile == "test");
-        return isBuiltIn || profile == activated.profiles || std::ranges::count(names, profile) > 0 ||
-               std::ranges::count(entries, group, &PlacedEntry::dotted) > 0;
-    };
+    const ActivatedProfiles activated = activatedProfiles(flat, entries);
     if (!selection.empty()) {
-        return isKnown(selected) || std::ranges::all_of(splitList(selected, ","), isKnown) ? std::vector{selected}
-                                                                                           : names;
+        const std::string selected = selection.substr(0, selection.find('/'));
+        const bool isKnown = std::ranges::all_of(splitList(selected, ","), [&](const std::string& profile) {
+            return profile == kDefaultVariant || std::ranges::count(splitList(activated.profiles, ","), profile) > 0 ||
+                   hasProfile(flat, entries, profile);
+        });
+        return isKnown ? std::vector{selected} : profileNames(flat, false);
     }
     if (!flat.ownProfile.empty()) {
         return {kDefaultVariant};
@@ -292,12 +358,13 @@ std::vector<std::string> profilesToRead(const FlatConfig& flat, const PlacedEntr
                                ? fmt::format("activates the profile {}, which is used", activated.profiles)
                                : fmt::format("is read with the profile {}, which {} activates", activated.profiles,
                                              activated.variable));
-        return {activated.profiles};
+        return {effectiveProfiles(flat, entries, activated.profiles)};
     }
-    // The framework leaves the files of other profiles unread. They are a choice where nothing else connects.
-    const bool connects = std::ranges::any_of(entries, [](const PlacedEntry& placed) {
-        return placed.section->isOffered && placed.placement.kind != KeyPlacement::Kind::Other;
-    });
+    // Only Spring runs without a profile. The files of its profiles are then a choice where nothing else connects.
+    const bool connects = flat.framework == ConfigFramework::Spring && !activated.isUnknown &&
+                          std::ranges::any_of(entries, [](const PlacedEntry& placed) {
+                              return placed.section->isOffered && placed.placement.kind != KeyPlacement::Kind::Other;
+                          });
     std::set<std::string> unread;
     for (const PlacedEntry& placed : entries) {
         if (connects && !placed.section->isOffered && placed.placement.kind != KeyPlacement::Kind::Other &&
@@ -312,21 +379,76 @@ std::vector<std::string> profilesToRead(const FlatConfig& flat, const PlacedEntr
     return profileNames(flat, connects);
 }
 
-}  // namespace
-
-Result<ConfigVariants> configVariants(const FlatConfig& flat, const std::string& name, const std::string& selection) {
-    const PlacedEntries entries = placedEntries(flat);
-    ConfigVariants result;
-    const std::vector<std::string> profiles = profilesToRead(flat, entries, selection, result.warnings);
+Result<std::vector<ConfigVariant>> variantsOfProfiles(const FlatConfig& flat, const PlacedEntries& entries,
+                                                      const std::vector<std::string>& profiles,
+                                                      const std::string& name) {
+    std::vector<ConfigVariant> variants;
     for (const std::string& profile : profiles) {
-        std::ranges::move(variantsOfProfile(flat, entries, profile), std::back_inserter(result.variants));
-        if (profiles.size() > kMaxConfigProfiles || result.variants.size() > kMaxConfigClients) {
+        std::ranges::move(variantsOfProfile(flat, entries, profile), std::back_inserter(variants));
+        if (profiles.size() > kMaxConfigProfiles || variants.size() > kMaxConfigClients) {
             return securityError(
                 message::kBadConfig,
                 fmt::format("{} has more than {} profiles or {} clients", name, kMaxConfigProfiles, kMaxConfigClients),
                 "Copy the settings of one into a file of their own.");
         }
     }
+    return variants;
+}
+
+// Which profile was active when the address was saved is not known, so the address must identify it.
+ConfigVariants variantOfSavedAddress(ConfigVariants current, std::vector<ConfigVariant> all, const std::string& address,
+                                     bool areSeveralActive) {
+    const auto hasAddress = [&address](const ConfigVariant& variant) {
+        const auto own = variant.settings.find(kBootstrapKey);
+        return own != variant.settings.end() && sharesAddress(own->second.value, address);
+    };
+    if (current.variants.size() == 1 && hasAddress(current.variants.front())) {
+        return {current.variants, current.warnings};
+    }
+    all.insert(all.begin(), current.variants.begin(), current.variants.end());
+    ConfigVariants distinct{{}, {}, "has several profiles, and the saved address does not identify one"};
+    for (ConfigVariant& variant : all) {
+        const auto isEqual = [&variant](const ConfigVariant& other) {
+            return includesVariant(other, variant) && includesVariant(variant, other);
+        };
+        const bool isEmpty = includesVariant({}, variant);
+        if (!isEmpty && std::ranges::none_of(distinct.variants, isEqual)) {
+            distinct.variants.push_back(std::move(variant));
+        }
+    }
+    if (distinct.variants.size() <= 1) {
+        return current;
+    }
+    // One profile alone may lack the security that another one adds.
+    if (areSeveralActive || std::ranges::count_if(distinct.variants, hasAddress) != 1) {
+        return distinct;
+    }
+    const ConfigVariant& found = *std::ranges::find_if(distinct.variants, hasAddress);
+    return {{found}, {fmt::format("is read with the profile {}, which has the saved address", found.name)}};
+}
+
+}  // namespace
+
+bool sharesAddress(const std::string& first, const std::string& second) {
+    // Neither a listener's prefix nor the default port makes a difference.
+    static const TextPattern s_optionalParts(R"(\w+://|:9092\b)");
+    const auto addressesOf = [](const std::string& list) {
+        return splitList(s_optionalParts.replaced(asciiLowered(withEnvironmentValues(list)), ""), ", \t\r\n");
+    };
+    const std::vector<std::string> ours = addressesOf(first);
+    return std::ranges::find_first_of(ours, addressesOf(second)) != ours.end();
+}
+
+Result<ConfigVariants> configVariants(const FlatConfig& flat, const std::string& name, const std::string& selection,
+                                      const std::string& savedAddress) {
+    const PlacedEntries entries = placedEntries(flat);
+    ConfigVariants result;
+    const std::vector<std::string> profiles = profilesToRead(flat, entries, selection, result.warnings);
+    auto variants = variantsOfProfiles(flat, entries, profiles, name);
+    if (!variants) {
+        return tl::unexpected(variants.error());
+    }
+    result.variants = std::move(*variants);
     if (const auto selected = std::ranges::find(result.variants, selection, &ConfigVariant::name);
         selected != result.variants.end()) {
         return ConfigVariants{{*selected}, {}};
@@ -338,14 +460,29 @@ Result<ConfigVariants> configVariants(const FlatConfig& flat, const std::string&
         return securityError(message::kBadConfig, fmt::format("{} has no profile \"{}\"", name, selection),
                              fmt::format("Use one of: {}.", fmt::join(choices, ", ")));
     }
-    if (const std::string& only = result.variants.front().name;
-        result.variants.size() == 1 && only != kDefaultVariant && result.warnings.empty()) {
-        result.isInactive = selection.empty() &&
-                            std::ranges::count(profileNames(flat, true), only.substr(0, only.find('/'))) == 0 &&
-                            profiles.size() > 1;
+    const std::string only = result.variants.front().name;
+    const std::string profile = only.substr(0, only.find('/'));
+    const bool isGuess = selection.empty() && profiles.size() > 1 && profile != kDefaultVariant;
+    if (result.variants.size() > 1) {
+        result.question = "has several profiles that connect differently";
+    } else if (isGuess && !result.warnings.empty() && std::ranges::count(profiles, profile) > 0) {
+        // The files of other profiles are as likely as this one.
+        variants = variantsOfProfiles(flat, entries, profileNames(flat, false), name);
+        result = {variants.value_or(result.variants), {}, "activates no profile, and has its address only in profiles"};
+        dropIncludedVariants(result.variants, true);
+    } else if (only != kDefaultVariant && result.warnings.empty()) {
+        if (isGuess && std::ranges::count(profileNames(flat, true), profile) == 0) {
+            result.question = "has connection settings only in a profile that is not active";
+        }
         result.warnings.push_back(fmt::format("has its connection settings in {}, which is used", only));
     }
-    return result;
+    if (savedAddress.empty() || !selection.empty() || !flat.ownProfile.empty()) {
+        return result;
+    }
+    const bool areSeveralActive = activatedProfiles(flat, entries).profiles.find(',') != std::string::npos;
+    return variantsOfProfiles(flat, entries, profileNames(flat, false), name).map([&](std::vector<ConfigVariant> all) {
+        return variantOfSavedAddress(std::move(result), std::move(all), savedAddress, areSeveralActive);
+    });
 }
 
 }  // namespace brokerscope::detail

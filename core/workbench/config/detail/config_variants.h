@@ -17,18 +17,22 @@ struct ConfigVariant {
     std::vector<FileProperty> unplaced = {};       // security keys that are not among the settings, as written
     std::vector<std::string> otherFiles = {};      // that were read for it
     std::string doubt = {};                        // what was not understood, although it may decide the connection
-    bool hasImports = false;                       // which are not read
+    bool hasImports = false;                       // of a container or an environment, which cannot override it
 };
 
 struct ConfigVariants {
     std::vector<ConfigVariant> variants;  // those that connect differently; at least one
     std::vector<std::string> warnings;    // each continues a sentence that starts with the file's name
-    bool isInactive = false;              // the only variant is in the file of a profile that nothing activates
+    std::string question = {};  // the same; why the user must select one. Empty: there is only one, and it applies
 };
 
 // `selection` is a variant's name, or active profiles separated by commas. If it is empty, a profile that the file
-// activates is selected, and without one the result has every variant. Errors: BadConfig, for an unknown selection and
-// for too many variants.
-Result<ConfigVariants> configVariants(const FlatConfig& flat, const std::string& name, const std::string& selection);
+// activates is selected, and without one the result has every variant. With a `savedAddress`, only the variant that has
+// this address is selected unasked. Errors: BadConfig, for an unknown selection and for too many variants.
+Result<ConfigVariants> configVariants(const FlatConfig& flat, const std::string& name, const std::string& selection,
+                                      const std::string& savedAddress);
+
+// Whether two lists of bootstrap servers have an address in common. They may refer to the environment.
+bool sharesAddress(const std::string& first, const std::string& second);
 
 }  // namespace brokerscope::detail

@@ -1,5 +1,6 @@
 #include "core/workbench/config/detail/flat_config.h"
 
+#include "core/base/ascii.h"
 #include "core/collections/commented_json.h"
 #include "core/collections/text_place.h"
 #include "core/security/config_text.h"
@@ -143,21 +144,34 @@ Result<void> refuseOtherForms(const ConfigDocument& document, const std::string&
     return {};
 }
 
+ConfigFramework frameworkOfKey(const std::string& key) {
+    if (key.starts_with('%') || key.starts_with("quarkus.") || key.starts_with("mp.messaging.")) {
+        return ConfigFramework::Quarkus;
+    }
+    return key.starts_with("spring.") ? ConfigFramework::Spring : ConfigFramework::Unknown;
+}
+
 // Quarkus writes a profile before each key, and lets it override the plain key wherever that stands.
 void addSections(const ConfigDocument& document, FlatConfig& flat) {
     static const TextPattern s_springCondition(
-        R"(^spring\.(?:profiles|config\.activate\.on-?(?:[Pp]rofile|cloud-platform))(?:\[\d+\])?$)");
+        R"(^spring\.(?:profiles|config\.activate\.on-?[Pp]rofile)(?:\[\d+\])?$)");
+    static const TextPattern s_springPlatform(R"((?i)^spring\.config\.activate\.on-?cloud-?platform$)");
     ConfigSection section;
+    std::string platform;  // is selected like a profile
     std::map<std::string, ConfigDocument> profiles;
     for (const Property& entry : document) {
+        flat.framework = std::max(flat.framework, frameworkOfKey(entry.key));
         if (const std::size_t dot = entry.key.find('.'); entry.key.starts_with('%') && dot != std::string::npos) {
             profiles[entry.key.substr(1, dot - 1)].push_back({entry.key.substr(dot + 1), entry.value, entry.line});
         } else if (s_springCondition.isIn(entry.key)) {
             section.condition += (section.condition.empty() ? "" : ",") + entry.value;
+        } else if (s_springPlatform.isIn(entry.key)) {
+            platform = asciiLowered(entry.value);
         } else {
             section.entries.push_back(entry);
         }
     }
+    section.condition = bothConditions(section.condition, platform);
     flat.sections.push_back(std::move(section));
     // "%dev,test." comes first, since a single profile overrides it.
     for (const bool isList : {true, false}) {
@@ -198,6 +212,35 @@ ConfigSyntax configSyntaxOf(std::string_view text, const std::string& name) {
         return ConfigSyntax::Yaml;
     }
     return !s_property.isIn(text) && hasKafkaVariable(text) ? ConfigSyntax::Variables : ConfigSyntax::Properties;
+}
+
+std::string bothConditions(const std::string& first, const std::string& second) {
+    constexpr std::size_t kMaxConditionBytes = 1024;
+    if (first.empty() || second.empty()) {
+        return first + second;
+    }
+    std::string both;
+    const std::vector<std::string> others = splitList(second, ",|");
+    for (const std::string& one : splitList(first, ",|")) {
+        for (const std::string& other : others) {
+            both += fmt::format("{}{} & {}", both.empty() ? "" : ",", one, other);
+            // Parentheses lead to a question.
+            if (both.size() > kMaxConditionBytes) {
+                return "(too long)";
+            }
+        }
+    }
+    return both;
+}
+
+Result<FlatConfig> flattenConfigAs(ConfigSyntax syntax, std::string_view text, const std::string& name) {
+    return documentsOf(text, syntax, name).map([syntax](const ConfigDocuments& documents) {
+        FlatConfig flat{.syntax = syntax};
+        for (const ConfigDocument& document : documents) {
+            addSections(document, flat);
+        }
+        return flat;
+    });
 }
 
 bool isLoginFile(std::string_view text) {

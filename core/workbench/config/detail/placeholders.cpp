@@ -50,6 +50,23 @@ std::string withLiteralDollars(const std::string& value) {
     return QString::fromStdString(value).replace(QString::fromUtf8(kLiteralDollar), QStringLiteral("$")).toStdString();
 }
 
+std::string withEnvironmentValues(const std::string& value) {
+    const std::string opening = fmt::format("${{{}:", kEnvironmentProvider);
+    std::string result;
+    std::size_t at = 0;
+    while (result.size() < kMaxExpandedBytes) {
+        const std::size_t begin = value.find(opening, at);
+        const std::size_t end = value.find('}', begin);
+        if (end == std::string::npos) {
+            break;
+        }
+        const std::string name = value.substr(begin + opening.size(), end - begin - opening.size());
+        result += value.substr(at, begin - at) + qEnvironmentVariable(name.c_str()).toStdString();
+        at = end + 1;
+    }
+    return result + value.substr(at);
+}
+
 std::string Placeholders::expand(const std::string& value) {
     return expand(withBraces(value), 0);
 }

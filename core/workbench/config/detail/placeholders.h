@@ -40,6 +40,9 @@ private:
     std::size_t m_expandedBytes = 0;
 };
 
+// An expanded value with the environment's values in place of the references to them. Not for a secret.
+std::string withEnvironmentValues(const std::string& value);
+
 // The first placeholder in a value, such as {{ API_KEY }}, <password> or ${NAME}; empty: none. Kafka's clients take
 // these literally, so for their own files (`isLiteral`) only a value that is nothing else counts.
 std::string unfilledPlaceholder(std::string_view value, const std::vector<std::string>& providers, bool isLiteral);

@@ -17,6 +17,17 @@ const TextPattern& assignmentPattern() {
     return s_assignment;
 }
 
+// In a script and after other assignments, a final ";" is a separator. A .env file keeps it, and a JAAS entry needs
+// one.
+bool endsWithSeparator(const QRegularExpressionMatch& match) {
+    static const TextPattern s_jaasEnd(R"((?i)\S\s+(?:required|requisite|sufficient|optional)\b(?!.*;;$))");
+    const QString prefix = match.captured(Prefix);
+    const bool isInList =
+        match.capturedView().startsWith(u';') || prefix.startsWith(u"export") || prefix.startsWith(u'$');
+    const QString value = match.captured(Unquoted).trimmed();
+    return isInList && value.endsWith(u';') && !s_jaasEnd.isIn(value.toStdString());
+}
+
 std::string assignedValue(const QRegularExpressionMatch& match) {
     static const TextPattern s_dollar(R"(\$)");
     static const TextPattern s_shellEscapedDollar(R"(\\\\(*SKIP)(*F)|\\\$)");
@@ -33,6 +44,9 @@ std::string assignedValue(const QRegularExpressionMatch& match) {
         return s_dollar.replaced(s_doubledQuote.replaced(part(SingleQuoted), prefix.startsWith(u'$') ? "'" : ""), "$$");
     }
     std::string value = part(DoubleQuoted) + part(Unquoted);
+    if (endsWithSeparator(match)) {
+        value.erase(value.rfind(';'));
+    }
     if (prefix.endsWith(u'"') && value.ends_with('"')) {
         value.pop_back();
     }

@@ -78,6 +78,7 @@ Result<ImportedProfile> importConfig(Profile profile, const ConfigSource& source
             return tl::unexpected(set.error());
         }
     }
+    const std::string addressOfFile = reading->config.text("bootstrap.servers");
     reading->config.merge(given);
     auto imported = withoutOwnSecurity(std::move(profile), reading->config, configName(source));
     if (!imported) {
@@ -93,6 +94,14 @@ Result<ImportedProfile> importConfig(Profile profile, const ConfigSource& source
             values.insert(QString::fromStdString(key), QString::fromStdString(value));
         }
         result.properties.remove(QStringLiteral("bootstrap.servers"));
+        // The address is a copy, so the login must not follow the file to another cluster.
+        if (!reading->profile.empty()) {
+            result.properties.insert(QLatin1String(kConfigProfileKey), QString::fromStdString(reading->profile));
+        }
+        if (parseBootstrapServers(addressOfFile) && addressOfFile.find_first_of("$@{") == std::string::npos) {
+            result.properties.insert(QLatin1String(kConfigAddressKey),
+                                     QString::fromStdString(addressOfFile).simplified());
+        }
     }
     result.secrets += result.secretValues.keys();
     result.secrets.removeDuplicates();

@@ -1,6 +1,7 @@
 #include "tests/unit/app/cli/cli_run.h"
 
 #include "tests/support/temporary_path.h"
+#include "tests/unit/app/cli/bad_peers.h"
 
 #include <QByteArray>
 
@@ -38,6 +39,26 @@ TEST(ProfileOption, ALockThatIsMisspelledIsNoProfile) {
         EXPECT_EQ(run.status, 2);
         EXPECT_THAT(run.err, HasSubstr("line 2, column 12: profiles[0].read"));
     }
+}
+
+using ProfileAddress = testing::BadPeers;
+
+TEST_F(ProfileAddress, DoesNotGetTheLoginOfAnotherSelection) {
+    const testing::StubPeer dev([](auto&&...) {});
+    const testing::StubPeer prod([](auto&&...) {});
+    const std::string config = temporaryPath("stages.properties").generic_string();
+    std::ofstream(config) << "%dev.kafka.bootstrap.servers=" << address(dev)
+                          << "\n%prod.kafka.bootstrap.servers=" << address(prod);
+    const nlohmann::json profile{{"name", "p"}, {"bootstrap", address(dev)}, {"config", config}};
+    const auto run = [&profile](std::vector<std::string> arguments) {
+        arguments.insert(arguments.end(), {"--profile", "p", "--timeout", "100ms", "versions"});
+        return runWithProfiles(R"({"profiles":[)" + profile.dump() + "]}", arguments);
+    };
+    EXPECT_EQ(run({}).status, 3);
+    EXPECT_THAT(run({"--config-profile", "prod"}).err, HasSubstr("may be another cluster's"));
+    EXPECT_EQ(run({"--config-profile", "prod", "-b", address(prod)}).status, 3);
+    EXPECT_THAT(run({"-X", "bootstrap.server=" + address(prod)}).err, HasSubstr("Did you mean bootstrap.servers?"));
+    std::filesystem::remove(config);
 }
 
 TEST(ProfileOption, AnUnknownKeyIsAWarning) {

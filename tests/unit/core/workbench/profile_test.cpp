@@ -42,6 +42,23 @@ TEST_F(ProfilesFile, IsSavedWithItsVersionAndUnknownKeys) {
     EXPECT_EQ(loadProfiles(path()), profiles);
 }
 
+TEST_F(ProfilesFile, KeepsItsCommentsWhenOneValueIsSaved) {
+    ASSERT_TRUE(load(R"({"profiles":[{"name":"a","readOnly":false}, /* note */ {"name":"b"},{"name":"c"}]})"));
+    for (const char* id : {"a", "b"}) {
+        ASSERT_TRUE(saveProfileValue(path(), QLatin1String(id), QStringLiteral("readOnly"), true));
+    }
+    EXPECT_FALSE(saveProfileValue(path(), QStringLiteral("removed"), QStringLiteral("readOnly"), true));
+    QFile file(path());
+    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
+    EXPECT_EQ(file.readAll().toStdString(),
+              R"({"profiles":[{"name":"a","readOnly":true}, /* note */ {"readOnly":true,"name":"b"},{"name":"c"}]})");
+}
+
+TEST_F(ProfilesFile, AMisspelledTunnelIsNotBypassed) {
+    const auto profiles = load(R"({"profiles":[{"name":"p","bootstrap":"k:1","socks5Proxy":"h:1"}]})");
+    EXPECT_THAT(profiles.value().front().clusterSettings().error().text(), ::testing::HasSubstr("Spell it \"socks5\""));
+}
+
 TEST_F(ProfilesFile, AnUnknownKeyIsAWarningOfItsProfileAlone) {
     const auto profiles = load(R"({"version":1,"profiles":[{"name":"p","proxy":"x"},{"name":"q"}]})");
     ASSERT_TRUE(profiles);

@@ -1,3 +1,4 @@
+#include "core/workbench/connecting/keychain.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/profiles_dialog.h"
 #include "ui/shell/window_set.h"
@@ -10,15 +11,21 @@
 #include <QGuiApplication>
 #include <QInputDialog>
 #include <QLabel>
+#include <QMessageBox>
 #include <QMimeData>
 #include <QPlainTextEdit>
+#include <QPushButton>
+#include <QTcpServer>
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <fstream>
 #include <gtest/gtest.h>
 
 namespace brokerscope {
 namespace {
+
+constexpr int kKeychainWaitMs = 60'000;
 
 class PastedConfig : public ::testing::Test {
 protected:
@@ -91,6 +98,81 @@ TEST_F(PastedConfig, WhatItLeavesOpenIsAsked) {
     answer(QStringLiteral("hunter2"));
     ASSERT_TRUE(QTest::qWaitFor([this] { return !shownDialog<ProfilesDialog>()->messages().isHidden(); }));
     expectImported();
+}
+
+void clickButtonOf(const QWidget& parent, QStringView text) {
+    const QList<QPushButton*> buttons = parent.findChildren<QPushButton*>();
+    const auto found = std::ranges::find(buttons, text, &QPushButton::text);
+    ASSERT_NE(found, buttons.end());
+    (*found)->click();
+}
+
+TEST_F(PastedConfig, ASecretThatTheKeychainRefusesIsReported) {
+    QString problem;
+    keychain::read(QStringLiteral("absent"), QStringLiteral("absent"), &m_window,
+                   [&problem](const QString&, const QString& reason) { problem = reason; });
+    ASSERT_TRUE(QTest::qWaitFor([&problem] { return !problem.isEmpty(); }, kKeychainWaitMs));
+    if (!problem.contains(u"not available")) {
+        GTEST_SKIP() << "this desktop has a keychain, which a test must not write to";
+    }
+    m_window.workspace().openText(m_text);
+    auto* dialog = shownDialog<ProfilesDialog>();
+    clickButtonOf(*dialog, u"Save");
+    ASSERT_TRUE(QTest::qWaitFor([dialog] { return dialog->isEnabled(); }, kKeychainWaitMs));
+    EXPECT_TRUE(dialog->messages().cause().startsWith(u"sasl.password of “b:1” was not saved"));
+    EXPECT_TRUE(dialog->isVisible());
+    clickButtonOf(*dialog, u"Save");
+    EXPECT_EQ(shownDialog<ProfilesDialog>(), nullptr);
+}
+
+class WindowOfAProfile : public ::testing::Test {
+protected:
+    void SetUp() override {
+        m_profile.name = m_profile.id = QStringLiteral("staging");
+        ASSERT_TRUE(m_broker.listen(QHostAddress::LocalHost));
+        m_profile.bootstrap = QStringLiteral("127.0.0.1:%1").arg(m_broker.serverPort());
+    }
+
+    Profile stored() const { return loadProfile(m_file, m_profile.name).value(); }
+
+    QTemporaryDir m_folder;
+    QString m_file = m_folder.filePath(QStringLiteral("profiles.json"));
+    QTcpServer m_broker;
+    Profile m_profile;
+};
+
+TEST_F(WindowOfAProfile, LockingIsSavedAndUnlockingIsNot) {
+    ASSERT_TRUE(saveProfiles(m_file, {m_profile}));
+    WindowSet windows({}, {}, m_file);
+    const MainWindow& window = *windows.open(m_profile).value();
+    QAction* lock = window.findChild<Actions*>()->action(ActionId::ReadOnly);
+    lock->trigger();
+    EXPECT_TRUE(stored().readOnly);
+    lock->trigger();
+    clickButtonOf(*window.findChild<QMessageBox*>(), u"Allow writes");
+    EXPECT_FALSE(window.session().isReadOnly());
+    EXPECT_TRUE(stored().readOnly);
+
+    WindowSettings settings;
+    settings.lastProfile = m_profile.id;
+    WindowSet restarted(settings, {}, m_file);
+    EXPECT_TRUE(restarted.openLast().value()->session().isReadOnly());
+}
+
+TEST_F(WindowOfAProfile, AsksOnceWhichOfTheFilesProfilesItUses) {
+    m_profile.config = m_folder.filePath(QStringLiteral("application.properties"));
+    std::ofstream(m_profile.config.toStdString())
+        << "quarkus.profile=prod\n%dev.kafka.bootstrap.servers=a:1\n%prod.kafka.bootstrap.servers=b:1\n";
+    ASSERT_TRUE(saveProfiles(m_file, {m_profile}));
+    WindowSet windows({}, {}, m_file);
+    const MainWindow& window = *windows.open(m_profile).value();
+    EXPECT_TRUE(window.session().isUnused());
+    auto* question = window.findChild<QInputDialog*>();
+    ASSERT_NE(question, nullptr);
+    question->setTextValue(QStringLiteral("dev"));
+    question->accept();
+    EXPECT_TRUE(QTest::qWaitFor([&window] { return !window.session().isUnused(); }));
+    EXPECT_EQ(stored().properties.value(QLatin1String(detail::kConfigProfileKey)), u"dev");
 }
 
 TEST_F(PastedConfig, AMappingOfTheWindowGoesOnlyIntoItsOwnProfile) {

@@ -1,8 +1,10 @@
 #include "core/workbench/config/detail/config_reader.h"
 
 #include "core/security/security_settings.h"
+#include "core/workbench/client_settings.h"
 #include "core/workbench/connecting/detail/config_import.h"
 
+#include <QDir>
 #include <QFile>
 #include <QScopeGuard>
 #include <QTemporaryDir>
@@ -45,6 +47,7 @@ auto setVariable(const char* name, const char* value) {
 
 QString writeConfig(const QTemporaryDir& folder, const char* name, const std::string& text) {
     QFile file(folder.filePath(QLatin1String(name)));
+    QDir().mkpath(QFileInfo(file).path());
     EXPECT_TRUE(file.open(QIODevice::WriteOnly));
     file.write(QByteArray::fromStdString(text));
     return file.fileName();
@@ -139,9 +142,32 @@ TEST(ConfigReader, VariablesAreReadAsShellsAndIdesWriteThem) {
         for (const auto& [name, value] : variables) {
             text += fmt::format(fmt::runtime(form), name, value);
         }
-        text.erase(text.find_last_not_of("; &\\\n") + 1);
+        text.erase(text.find_last_not_of(" &\\\n") + 1);
         EXPECT_EQ(readingOf(text), "b:1 SASL_SSL u:p") << text;
         EXPECT_TRUE(isConfigText(text)) << text;
+    }
+}
+
+TEST(ConfigReader, AFinalSemicolonSeparatesOnlyInAListOrAScript) {
+    const std::string login = "KAFKA_SECURITY_PROTOCOL=SASL_SSL;KAFKA_SASL_MECHANISM=PLAIN;KAFKA_SASL_USERNAME=u";
+    for (const char* last :
+         {";KAFKA_SASL_PASSWORD=p;", ";KAFKA_SASL_PASSWORD=p; \n", "\nexport KAFKA_SASL_PASSWORD=p;",
+          ";KAFKA_SASL_JAAS_CONFIG=M required password='p';", ";KAFKA_SASL_JAAS_CONFIG=M required password='p';;",
+          ";KAFKA_SASL_JAAS_CONFIG=M required password='p';KAFKA_CLIENT_ID=c;"}) {
+        EXPECT_EQ(readingOf(login + last), " SASL_SSL u:p") << last;
+    }
+    for (const char* last : {"\nKAFKA_SASL_PASSWORD=p;", ";KAFKA_SASL_PASSWORD='p;';"}) {
+        EXPECT_EQ(readingOf(login + last), " SASL_SSL u:p;") << last;
+    }
+}
+
+TEST(ConfigReader, ACommandThatIsNotRunIsNotReplacedByOtherCredentials) {
+    for (const std::string prefix : {"", "kafka."}) {
+        const std::string text = fmt::format("{0}security.protocol=SASL_SSL\n{0}sasl.mechanism=AWS_MSK_IAM\n"
+                                             "{0}sasl.aws.credentials.command=x\n",
+                                             prefix);
+        EXPECT_THAT(readingOf(text), StartsWith("? sasl.aws.credentials.command [] f:3"));
+        EXPECT_EQ(readingOf(text, {{"sasl.aws.credentials.command", "x"}}), " SASL_SSL :");
     }
 }
 
@@ -184,9 +210,31 @@ TEST(ConfigReader, WhatIsNotUnderstoodIsAQuestion) {
                                     "spring.kafka.bootstrap-servers: b:1\n";
     EXPECT_THAT(readingOf(parentheses), AllOf(HasSubstr("? bootstrap.servers"), HasSubstr("parentheses")));
     EXPECT_THAT(readingOf(parentheses, {{"bootstrap.servers", "c:1"}}), HasSubstr("? security.protocol"));
-    const std::string imports = "spring.config.import=other.yml\nspring.kafka.bootstrap-servers=a:1\n";
-    EXPECT_THAT(readingOf(imports), HasSubstr("? security.protocol"));
-    EXPECT_EQ(readingOf(imports + "spring.kafka.security.protocol=SSL\n"), "a:1 SSL :");
+    const std::string complete = "spring.kafka.bootstrap-servers=a:1\nspring.kafka.security.protocol=SSL\n";
+    for (const char* line : {"spring.config.import=other.yml", "spring.config.import=configserver:http://u:hunter2@h",
+                             "quarkus.config.locations=other.properties", "spring.profiles.include=${UNSET_BY_TEST}"}) {
+        EXPECT_THAT(readingOf(complete + line), AllOf(StartsWith("? bootstrap.servers"), Not(HasSubstr("hunter2"))));
+        EXPECT_EQ(readingOf(complete + line, {{"bootstrap.servers", "c:1"}, {"security.protocol", "SSL"}}),
+                  "a:1 SSL :");
+    }
+}
+
+TEST(ConfigReader, AVariableThatWouldOverrideTheFileIsAQuestion) {
+    const auto variable = setVariable("SPRING_KAFKA_BOOTSTRAP_SERVERS", "b:1");
+    EXPECT_THAT(readingOf("spring.kafka.bootstrap-servers=a:1"),
+                HasSubstr("SPRING_KAFKA_BOOTSTRAP_SERVERS may override"));
+    EXPECT_EQ(readingOf("spring.kafka.bootstrap-servers=${SPRING_KAFKA_BOOTSTRAP_SERVERS:a:1}"), "b:1  :");
+}
+
+TEST(ConfigReader, ADocumentForAPlatformNeedsItsProfileToo) {
+    const std::string text =
+        "spring.profiles.active=prod\nspring.kafka.bootstrap-servers=a:1\n#---\n"
+        "spring.config.activate.on-profile=qa,prod\n"
+        "spring.config.activate.on-cloud-platform=kubernetes\nspring.kafka.bootstrap-servers=b:1\n";
+    EXPECT_EQ(readingOf(text), "a:1  :");
+    EXPECT_EQ(readingOf(text, {{kConfigProfileKey, "kubernetes"}}), "a:1  :");
+    EXPECT_EQ(readingOf(text, {{kConfigProfileKey, "prod,kubernetes"}}), "b:1  :");
+    EXPECT_EQ(readingOf("spring.main.cloud-platform=kubernetes\n" + text), "b:1  :");
 }
 
 class ConfigFolder : public ::testing::Test {
@@ -204,9 +252,177 @@ protected:
                            fmt::join(reading.config.warnings(), "; "));
     }
 
+    QString path(const char* name) const { return m_folder.filePath(QLatin1String(name)); }
+
 private:
     QTemporaryDir m_folder;
 };
+
+TEST_F(ConfigFolder, AnImportOverridesTheDocumentThatNamesIt) {
+    write("application.yml", "spring:\n  config.import: [optional:file:kafka.yml, optional:file:absent.yml]\n"
+                             "  kafka: {bootstrap-servers: base:1, security.protocol: PLAINTEXT}\n---\n"
+                             "spring.config.activate.on-profile: prod\nspring.config.import: more/prod.properties\n");
+    write("kafka.yml", "spring.kafka.bootstrap-servers: kafka:1\n");
+    write("more/prod.properties", "spring.config.import=tls.yml\nspring.kafka.bootstrap-servers=prod:1\n");
+    write("more/tls.yml", "spring.kafka.security.protocol: SSL\nspring.config.import: prod.properties\n");
+    EXPECT_THAT(read("application.yml", {{kConfigProfileKey, "default"}}),
+                AllOf(StartsWith("kafka:1 PLAINTEXT"), HasSubstr("kafka.yml")));
+    EXPECT_THAT(read("application.yml", {{kConfigProfileKey, "prod"}}), StartsWith("prod:1 SSL"));
+    write("kafka-prod.yml", "spring.kafka.bootstrap-servers: other:1\n");
+    EXPECT_EQ(read("application.yml", {{kConfigProfileKey, "prod"}}), "? bootstrap.servers");
+}
+
+TEST_F(ConfigFolder, AnImportedDotEnvFillsPlaceholders) {
+    const std::string text = "spring.config.import=optional:file:.env[.properties]\n"
+                             "spring.kafka.bootstrap-servers=${BY_TEST:base:1}\n"
+                             "spring.kafka.security.protocol=${BY_TEST_PROTOCOL:PLAINTEXT}\n";
+    for (const std::string folder : {"plain/", "project/src/main/resources/"}) {
+        const std::string name = folder + "application.properties";
+        const std::string variables = folder.substr(0, folder.find('/')) + "/.env";
+        write(name.c_str(), text);
+        write(variables.c_str(), "BY_TEST=file:1\nBY_TEST_PROTOCOL=SSL\nKAFKA_PASSWORD=of-another-client\n");
+        EXPECT_THAT(read(name.c_str()), StartsWith("file:1 SSL"));
+        write(variables.c_str(), "SPRING_KAFKA_BOOTSTRAP_SERVERS=file:1\n");
+        EXPECT_EQ(read(name.c_str()), "? bootstrap.servers");
+    }
+}
+
+TEST_F(ConfigFolder, AnImportThatIsNotReadIsAQuestion) {
+    write("damaged.yml", "a: [\n");
+    write("large.yml", std::string(300'000, '#'));
+    for (int depth = 0; depth < 10; ++depth) {
+        write(fmt::format("{}.yml", depth).c_str(), fmt::format("spring.config.import: optional:{}.yml\n", depth + 1));
+    }
+    std::string many;
+    for (int count = 0; count < 70; ++count) {
+        many += "9.yml,";
+    }
+    for (const std::string& location :
+         std::vector<std::string>{"absent.yml", "optional:classpath:absent.yml", "optional:configtree:/run/secrets/",
+                                  "optional:file:${user.home}/a.yml", "damaged.yml", "large.yml", "0.yml", many}) {
+        write("application.properties", "spring.kafka.bootstrap-servers=a:1\nspring.kafka.security.protocol=SSL\n"
+                                        "spring.config.import=" +
+                                            location);
+        EXPECT_EQ(read("application.properties"), "? bootstrap.servers") << location;
+    }
+}
+
+TEST_F(ConfigFolder, TheActiveProfilesAreExpandedLikeAnyValue) {
+    write("application-prod.properties", "spring.kafka.bootstrap-servers=prod:1\n");
+    const auto readWith = [this](const std::string& active) {
+        write("application.properties",
+              "stage=prod\nspring.kafka.bootstrap-servers=base:1\nspring.profiles.active=" + active);
+        return read("application.properties");
+    };
+    EXPECT_THAT(readWith("${UNSET_BY_TEST:prod},cloud"), StartsWith("prod:1 "));
+    EXPECT_THAT(readWith("${stage:dev}"), StartsWith("prod:1 "));
+    EXPECT_EQ(readWith("@activatedProperties@"), "? config.profile");
+    EXPECT_EQ(readWith("${BY_TEST}"), "? config.profile");
+    const auto variable = setVariable("BY_TEST", "prod");
+    EXPECT_THAT(readWith("cloud,${BY_TEST}"), StartsWith("prod:1 "));
+}
+
+TEST_F(ConfigFolder, TheConfigFolderAndFilesOutsideTheJarOverride) {
+    write("src/main/resources/application.yml", "spring.profiles.active: prod\nspring.kafka.security.protocol: SSL\n");
+    write("src/main/resources/application-prod.yml", "spring.kafka.bootstrap-servers: packaged:1\n");
+    EXPECT_THAT(read("src/main/resources/application.yml"), StartsWith("packaged:1 SSL"));
+    write("application.properties", "spring.kafka.bootstrap-servers=outside:1\n");
+    EXPECT_THAT(read("application.properties"), StartsWith("outside:1 SSL"));
+    write("config/application.yml", "spring.kafka.bootstrap-servers: config:1\n");
+    for (const char* name :
+         {"src/main/resources/application.yml", "application.properties", "config/application.yml"}) {
+        EXPECT_THAT(read(name), StartsWith("config:1 SSL")) << name;
+    }
+    write("config/kafka/application.yml", "spring.kafka.bootstrap-servers: deeper:1\n");
+    EXPECT_EQ(read("application.properties"), "? bootstrap.servers");
+}
+
+TEST_F(ConfigFolder, QuarkusPrefersYamlAndAlwaysHasAProfile) {
+    write("application.properties", "quarkus.application.name=a\nkafka.bootstrap.servers=properties:1\n");
+    write("application.yaml", "kafka:\n  bootstrap:\n    servers: yaml:1\n");
+    EXPECT_THAT(read("application.properties"), StartsWith("yaml:1 "));
+    write("application.yaml", "other: 1\n");
+    write("application-prod.properties", "kafka.bootstrap.servers=prod:1\n");
+    EXPECT_EQ(read("application.properties"), "? config.profile");
+    EXPECT_THAT(read("application.properties", {{kConfigProfileKey, "prod"}}), StartsWith("prod:1 "));
+    write(".env", "KAFKA_BOOTSTRAP_SERVERS=variable:1\n");
+    EXPECT_EQ(read("application.properties", {{kConfigProfileKey, "prod"}}), "? bootstrap.servers");
+}
+
+TEST_F(ConfigFolder, OtherComposeFilesAreAQuestion) {
+    write("compose.yaml", "services:\n  app:\n    environment:\n      KAFKA_BROKERS: a:1\n");
+    write(".env", "COMPOSE_FILE=compose.yaml:compose.prod.yaml\n");
+    EXPECT_EQ(read("compose.yaml"), "? bootstrap.servers");
+    write(".env", "COMPOSE_FILE=compose.yaml\n");
+    EXPECT_THAT(read("compose.yaml"), StartsWith("a:1 "));
+}
+
+class SavedProfile : public ConfigFolder {
+protected:
+    void SetUp() override {
+        activate("dev");
+        writeStage("dev", "dev:1");
+        writeStage("prod", "prod:1");
+    }
+
+    void activate(const std::string& profiles) {
+        write("application.yml", "spring.kafka:\n  security.protocol: SASL_SSL\n  properties.sasl.mechanism: PLAIN\n"
+                                 "spring.profiles.active: " +
+                                     profiles);
+    }
+    void writeStage(const std::string& stage, const std::string& address) {
+        write(fmt::format("application-{}.properties", stage).c_str(),
+              fmt::format("spring.kafka.bootstrap-servers={}\nspring.kafka.properties.sasl.jaas.config="
+                          "M required username='u' password='{}';\n",
+                          address, stage));
+    }
+    // "ADDRESS PASSWORD", or the error.
+    static std::string loginOf(const Profile& profile) {
+        const auto settings = profile.clusterSettings();
+        return settings ? settings->bootstrap.front().toString() + ' ' + securityOf(*settings).sasl.value().password
+                        : settings.error().text();
+    }
+};
+
+TEST_F(SavedProfile, KeepsTheProfileThatWasActiveAtTheImport) {
+    activate("dev,without-settings");
+    const Profile profile = importConfigFile({}, path("application.yml")).value().profile;
+    EXPECT_EQ(profile.properties.value(QLatin1String(kConfigProfileKey)), u"dev");
+    activate("prod");
+    EXPECT_EQ(loginOf(profile), "dev:1 dev");
+    const auto variable = setVariable("SPRING_PROFILES_ACTIVE", "prod");
+    EXPECT_EQ(loginOf(profile), "dev:1 dev");
+}
+
+TEST_F(SavedProfile, OfAProfilesOwnFileKeepsThatFile) {
+    const Profile profile = importConfigFile({}, path("application-prod.properties")).value().profile;
+    activate("prod");
+    EXPECT_EQ(loginOf(profile), "prod:1 prod");
+}
+
+TEST_F(SavedProfile, WithoutASelectionTakesTheOneThatHasItsAddress) {
+    Profile profile;
+    profile.config = path("application.yml");
+    profile.bootstrap = QStringLiteral("dev:1");
+    EXPECT_EQ(loginOf(profile), "dev:1 dev");
+    activate("prod");
+    EXPECT_EQ(loginOf(profile), "dev:1 dev");
+    writeStage("qa", "dev:1");
+    EXPECT_THAT(loginOf(profile), HasSubstr("does not identify one"));
+    profile.bootstrap = QStringLiteral("tunnel:1");
+    EXPECT_THAT(loginOf(profile), HasSubstr("does not identify one"));
+}
+
+TEST_F(SavedProfile, IsRefusedOnceItsFileHasAnotherAddress) {
+    const std::string login = "security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.username=u\nsasl.password=";
+    write("client.properties", login + "dev\nbootstrap.servers=dev:1");
+    Profile profile = importConfigFile({}, path("client.properties")).value().profile;
+    profile.bootstrap = QStringLiteral("tunnel:1");
+    write("client.properties", login + "new\nbootstrap.servers=dev:2,DEV:1");
+    EXPECT_EQ(loginOf(profile), "tunnel:1 new");
+    write("client.properties", login + "prod\nbootstrap.servers=prod:1");
+    EXPECT_THAT(loginOf(profile), HasSubstr("client.properties:5: bootstrap.servers is not dev:1"));
+}
 
 TEST_F(ConfigFolder, AProfilesFileIsReadWithItsBaseFile) {
     write("application.yml", "spring.kafka:\n  bootstrap-servers: base:1\n  security.protocol: SSL\n");
@@ -231,6 +447,8 @@ TEST_F(ConfigFolder, AProfileThatNothingActivatesIsAQuestion) {
     write("application-cloud.properties", "spring.kafka.bootstrap-servers=cloud:1\n");
     EXPECT_EQ(read("application.properties"), "? config.profile");
     EXPECT_THAT(read("application.properties", {{kConfigProfileKey, "cloud"}}), StartsWith("cloud:1 "));
+    write("application.properties", "spring.config.activate.on-profile=qa\nspring.kafka.bootstrap-servers=qa:1\n");
+    EXPECT_EQ(read("application.properties"), "? config.profile");
 }
 
 TEST_F(ConfigFolder, AnActiveProfileWhoseFileIsDamagedIsAQuestion) {
@@ -450,7 +668,8 @@ TEST(ConfigReader, AProfileStoresTheAnswersAboutItsFile) {
         importConfig({}, {.path = path}, {{kConfigProfileKey, "prod"}, {"sasl.password", "p"}}).value();
     EXPECT_THAT(imported.warnings.join(u' ').toStdString(), HasSubstr("application-prod.yml"));
     EXPECT_EQ(imported.profile.bootstrap, u"b:1");
-    EXPECT_EQ(imported.profile.properties.keys(), QStringList{QLatin1String(kConfigProfileKey)});
+    EXPECT_EQ(imported.profile.properties.keys(),
+              (QStringList{QLatin1String(kConfigAddressKey), QLatin1String(kConfigProfileKey)}));
     EXPECT_EQ(securitySettings(imported.profile.clientConfig().value()).value().sasl->password, "p");
 }
 
