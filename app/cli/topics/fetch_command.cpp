@@ -7,11 +7,8 @@
 #include "app/cli/topics/fetch_printer.h"
 #include "app/cli/topics/fetch_run.h"
 #include "app/cli/topics/metadata_run.h"
-#include "core/cluster/fetch_requests.h"
 #include "core/log_files/topic_of_file.h"
 #include "core/records/batch_header.h"
-#include "core/schema/api_keys.h"
-#include "core/topology/version_fallbacks.h"
 #include "core/workbench/detail/isolation_setting.h"
 
 #include <CLI/CLI.hpp>
@@ -98,15 +95,6 @@ Result<std::optional<IsolationLevel>> requestedIsolation(const CommandContext& c
     return isolationSetting(*context.clientConfig).map([](IsolationLevel level) { return std::optional(level); });
 }
 
-// An open transaction is part of what an internal topic shows. A broker without isolation levels has no transactions.
-IsolationLevel defaultIsolation(const CommandContext& context, const ClusterView& cluster, const std::string& topic) {
-    const bool isInternal = TopicRecordReader(context.registry(), context.choice()).topic(topic) != nullptr;
-    const int version =
-        ownRequestVersion(context.registry(), cluster.versions.get(), api_key::kFetch, context.choice());
-    return isInternal || version < kFetchIsolationSince ? IsolationLevel::ReadUncommitted
-                                                        : IsolationLevel::ReadCommitted;
-}
-
 // The records of a snapshot have no offsets in the log, so they are left out.
 int fetchMetadataLog(const CommandContext& context, LiveCluster& cluster, const FetchOptions& fetch,
                      const FetchTaker& taker) {
@@ -174,7 +162,8 @@ int runFetch(const CommandContext& context, const FetchCommandOptions& options) 
         return status;
     }
     context.payloads->useCluster(cluster.workbench(), cluster.view().snapshot.get());
-    fetch->isolation = isolation->value_or(defaultIsolation(context, cluster.view(), fetch->topic));
+    fetch->isolation = isolation->value_or(
+        defaultFetchIsolation(context.registry(), context.choice(), cluster.view().versions.get(), fetch->topic));
     printing.isolation = fetch->isolation;
     printing.warnsOfTransactions = !*isolation && fetch->isolation == IsolationLevel::ReadUncommitted;
     FetchPrinter printer(context, std::move(printing));

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/cluster/fetch_piece.h"
 #include "core/records/record_reader.h"
+#include "core/workbench/fetch_stream.h"
 
 #include <deque>
 #include <map>

@@ -1,5 +1,10 @@
 #include "core/workbench/detail/isolation_setting.h"
 
+#include "core/cluster/fetch_requests.h"
+#include "core/internal_topics/topic_record_reader.h"
+#include "core/schema/api_keys.h"
+#include "core/topology/version_fallbacks.h"
+
 #include <QByteArray>
 
 namespace brokerscope {
@@ -15,6 +20,13 @@ Result<IsolationLevel> isolationSetting(const ClientConfig& config) {
         return failure(MessageId::InvalidValue, {entry->origin, shown, "read_committed or read_uncommitted"});
     }
     return level == "read_committed" ? IsolationLevel::ReadCommitted : IsolationLevel::ReadUncommitted;
+}
+
+IsolationLevel defaultFetchIsolation(const SchemaRegistry& registry, const SchemaChoice& choice,
+                                     const BrokerVersions* versions, const std::string& topic) {
+    const bool isInternal = TopicRecordReader(registry, choice).topic(topic) != nullptr;
+    const bool hasTransactions = ownRequestVersion(registry, versions, api_key::kFetch, choice) >= kFetchIsolationSince;
+    return hasTransactions && !isInternal ? IsolationLevel::ReadCommitted : IsolationLevel::ReadUncommitted;
 }
 
 }  // namespace brokerscope
