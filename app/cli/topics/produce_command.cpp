@@ -306,9 +306,10 @@ void addProduceCommand(CLI::App& app, CommandContext& context, CommandAction& ac
         ->capture_default_str();
     command
         ->add_option("--partitioner", arguments->partitioner,
-                     "Place keys as this client does, or by this hash (default: the configuration's, else java)")
+                     "Place keys as this client does, or by this hash; overrides the configuration's partitioner")
         ->check(CLI::IsMember({"java", "librdkafka", "sarama", "murmur2", "crc32", "fnv1a"}))
-        ->type_name("NAME");
+        ->type_name("NAME")
+        ->default_str("java");
     command->add_option("--acks", arguments->acks, "Acknowledgements to wait for")
         ->check(CLI::IsMember({"all", "-1", "0", "1"}))
         ->type_name("ACKS")
