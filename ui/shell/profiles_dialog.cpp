@@ -379,10 +379,10 @@ void ProfilesDialog::writeSecrets(const std::function<void()>& done) {
                 }
                 // The earlier secret must not be used in its place.
                 keychain::remove(profile.id, key);
-                m_messages->showMessage(
-                    StatusKind::Warning, tr("%1 of “%2” was not saved: %3.").arg(key, profile.name, problem),
-                    tr("You will be asked for it after a restart. Keep a private key in a file instead, or click the "
-                       "button again to continue."));
+                m_messages->showMessage(StatusKind::Warning,
+                                        tr("%1 of “%2” was not saved: %3.").arg(key, profile.name, problem),
+                                        tr("Click the button again to continue; you will be asked for the secret after "
+                                           "a restart. A private key cannot be typed, so keep it in a file."));
                 writeSecrets([] {});
             });
             return;

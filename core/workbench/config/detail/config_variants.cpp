@@ -406,7 +406,8 @@ ConfigVariants variantOfSavedAddress(ConfigVariants current, std::vector<ConfigV
         return {current.variants, current.warnings};
     }
     all.insert(all.begin(), current.variants.begin(), current.variants.end());
-    ConfigVariants distinct{{}, {}, "has several profiles, and the saved address does not identify one"};
+    ConfigVariants distinct{
+        {}, {}, "has several profiles, and the saved address " + address + " does not identify one"};
     for (ConfigVariant& variant : all) {
         const auto isEqual = [&variant](const ConfigVariant& other) {
             return includesVariant(other, variant) && includesVariant(variant, other);
