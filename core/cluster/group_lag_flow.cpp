@@ -436,6 +436,9 @@ void GroupLagFlow::planEnds(const ClusterSnapshot& snapshot) {
                 leaders[leader->endpoint][offsets.topic][offsets.partition] = partition->leaderEpoch;
             } else if (topic != nullptr && topic->errorCode != 0) {
                 offsets.endProblem = m_context.registry.errorName(topic->errorCode);
+                if (topic->errorCode == error_code::kTopicAuthorizationFailed && offsets.position() < 0) {
+                    offsets.errorCode = topic->errorCode;  // its commit is hidden too
+                }
             } else {
                 offsets.endProblem = partition != known.end()
                                          ? m_context.registry.errorName(error_code::kLeaderNotAvailable)

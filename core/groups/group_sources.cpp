@@ -416,10 +416,6 @@ void GroupSources::timeFetch(const Exchange& exchange) {
     }
 }
 
-std::int64_t GroupSources::wallBehindMs() const {
-    return m_builders->wall.behindMs();
-}
-
 void GroupSources::records(std::int32_t partition, ByteView set, std::vector<GroupEvent>& events) {
     m_builders->out = &events;
     const std::size_t first = events.size();
@@ -452,11 +448,11 @@ void GroupSources::describeBlind(const std::vector<std::string>& groups, std::in
                                  std::vector<GroupEvent>& events) {
     const std::size_t first = events.size();
     for (const std::string& group : groups) {
-        m_builders->describe.blind(group, nowMs + wallBehindMs(), why, events);
+        m_builders->describe.blind(group, nowMs, why, events);
     }
     for (const auto& [group, type] : m_builders->groups) {
         if (groups.empty()) {
-            m_builders->describe.blind(group, nowMs + wallBehindMs(), why, events);
+            m_builders->describe.blind(group, nowMs, why, events);
         }
     }
     m_builders->settle(events, first);
@@ -464,8 +460,7 @@ void GroupSources::describeBlind(const std::vector<std::string>& groups, std::in
 
 void GroupSources::recordsBlind(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs,
                                 std::string_view why, std::vector<GroupEvent>& events, std::int64_t lastedMs) {
-    m_builders->tellRecords(partition, partitions, nowMs + wallBehindMs(), SourceBlind{std::string(why), false}, events,
-                            lastedMs);
+    m_builders->tellRecords(partition, partitions, nowMs, SourceBlind{std::string(why), false}, events, lastedMs);
 }
 
 void GroupSources::recordsFromStart(std::int32_t partition) {
@@ -482,19 +477,19 @@ void GroupSources::recordsTruncated(std::int32_t partition) {
 
 void GroupSources::recordsSeen(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs,
                                std::vector<GroupEvent>& events) {
-    m_builders->tellRecords(partition, partitions, nowMs + wallBehindMs(), SourceBlind{std::string(), true}, events);
+    m_builders->tellRecords(partition, partitions, nowMs, SourceBlind{std::string(), true}, events);
 }
 
 void GroupSources::recordsDelayed(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs,
                                   std::string_view why, std::vector<GroupEvent>& events, std::int64_t lastedMs) {
     const SourceBlind gap{.why = std::string(why), .isOver = false, .isRecoverable = true};
-    m_builders->tellRecords(partition, partitions, nowMs + wallBehindMs(), gap, events, lastedMs);
+    m_builders->tellRecords(partition, partitions, nowMs, gap, events, lastedMs);
 }
 
 void GroupSources::recordsCaughtUp(std::int32_t partition, std::int32_t partitions, std::int64_t nowMs,
                                    std::vector<GroupEvent>& events) {
     const SourceBlind end{.why = "the missed records have been read", .isOver = true, .isRecoverable = true};
-    m_builders->tellRecords(partition, partitions, nowMs + wallBehindMs(), end, events);
+    m_builders->tellRecords(partition, partitions, nowMs, end, events);
 }
 
 std::vector<std::string> GroupSources::topics() const {

@@ -42,8 +42,6 @@ public:
     // Before records() is given what a Fetch brought: it tells how the coordinators' clocks stand (RecordClocks).
     // Nothing where exchange() reads Fetch answers itself.
     void timeFetch(const Exchange& exchange);
-    // By how much the times of events are ahead of this machine's clock, since that was set back; else 0.
-    std::int64_t wallBehindMs() const;
     // A record set of a partition of __consumer_offsets, offsets ascending from call to call; a cut last batch is left
     // for the next call. What is below the last offset is passed over.
     void records(std::int32_t partition, ByteView set, std::vector<GroupEvent>& events);

@@ -70,20 +70,8 @@ struct GroupOffsets {
     std::string problem;                         // set: nothing could be asked about the group
     std::vector<PartitionOffsets> partitions;    // ascending by topic and partition
     std::set<std::int32_t> offlineBrokers = {};  // replicas of those that Metadata does not list as brokers
-
-    // The sum over the partitions with an offset. One beyond the log end counts as 0, so that it hides no lag. Empty if
-    // there are none, or the lag of one is unknown.
-    std::optional<std::int64_t> totalLag() const {
-        std::optional<std::int64_t> total;
-        for (const PartitionOffsets& partition : partitions) {
-            if (const auto lag = partition.lag()) {
-                total = total.value_or(0) + std::clamp<std::int64_t>(*lag, 0, INT64_MAX - total.value_or(0));
-            } else if (partition.committed >= 0 || partition.shareStart >= 0 || partition.errorCode != 0) {
-                return std::nullopt;
-            }
-        }
-        return total;
-    }
+    // Of a lasting transaction, which holds no partition of the group any more: its offsets were deleted.
+    std::shared_ptr<const PendingCommit> deletedCommit = {};
 };
 
 }  // namespace brokerscope

@@ -39,6 +39,38 @@ Result<ValueDraft> offsetFetchBody(const SchemaRegistry& registry, int version, 
     return body;
 }
 
+Result<ValueDraft> stableOffsetsBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,
+                                     const std::string& group,
+                                     const std::map<std::string, std::set<std::int32_t>>& partitions) {
+    constexpr int kRequireStableSince = 7;
+    if (version < kRequireStableSince) {
+        return failure(MessageId::Other, {"the broker does not report pending offsets"});
+    }
+    auto body = newRequestBody(registry, api_key::kOffsetFetch, version, choice);
+    if (!body) {
+        return body;
+    }
+    const auto fill = [&](DraftStruct& ofGroup) {
+        std::vector<DraftStruct> topics;
+        for (const auto& [name, indexes] : partitions) {
+            DraftStruct& topic = topics.emplace_back(newElement(ofGroup, "Topics"));
+            setField(topic, "Name", DraftText{name});
+            setField(topic, "PartitionIndexes", arrayOfNumbers({indexes.begin(), indexes.end()}));
+        }
+        setField(ofGroup, "GroupId", DraftText{group});
+        setField(ofGroup, "Topics", arrayOf(std::move(topics)));
+    };
+    if (asksForManyGroups(version)) {
+        DraftStruct element = newElement(body->root, "Groups");
+        fill(element);
+        setField(body->root, "Groups", arrayOfOne(std::move(element)));
+    } else {
+        fill(body->root);
+    }
+    setField(body->root, "RequireStable", std::int64_t{1});
+    return body;
+}
+
 std::vector<GroupOffsets> fetchedOffsets(const SchemaRegistry& registry, const Exchange& exchange,
                                          const SchemaChoice& choice, const Limits& limits) {
     const NodeRef body = bodyOf(responseTree(registry, exchange, choice, limits));

@@ -21,6 +21,11 @@ bool asksForManyGroups(int version);
 // SchemaRegistry::request().
 Result<ValueDraft> offsetFetchBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,
                                    const std::vector<std::string>& groups);
+// Those partitions of one group, by topic. One with a pending offset gets UNSTABLE_OFFSET_COMMIT (KIP-447). Errors: as
+// above, and a version that cannot ask that.
+Result<ValueDraft> stableOffsetsBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,
+                                     const std::string& group,
+                                     const std::map<std::string, std::set<std::int32_t>>& partitions);
 // What the answer tells of each group. Of versions below 8 the group is not in the answer: empty.
 std::vector<GroupOffsets> fetchedOffsets(const SchemaRegistry& registry, const Exchange& exchange,
                                          const SchemaChoice& choice, const Limits& limits);

@@ -23,13 +23,45 @@ bool asksForEnds(const NodeRef& request) {
     });
 }
 
+void setListedEnd(PartitionOffsets& partition, const ListedOffset& end, bool isStable, const SchemaRegistry& registry) {
+    std::int64_t& known = isStable ? partition.lastStable : partition.logEnd;
+    if (known >= 0) {
+        return;
+    }
+    if (end.errorCode == 0) {
+        known = end.offset;
+        partition.endProblem.clear();
+    } else {
+        partition.endProblem = registry.errorName(end.errorCode);
+    }
+}
+
 }  // namespace
+
+TimedOffsets withListedTopics(TimedOffsets reading, const std::set<std::string>& topics) {
+    if (reading.listed == nullptr || reading.offsets.errorCode != 0) {
+        return reading;
+    }
+    const auto placeOf = [](const PartitionOffsets& one) { return std::tie(one.topic, one.partition); };
+    std::vector<PartitionOffsets>& rows = reading.offsets.partitions;
+    for (const std::string& topic : topics) {
+        for (const PartitionOffsets& listed :
+             std::ranges::equal_range(reading.listed->partitions, topic, {}, &PartitionOffsets::topic)) {
+            const auto row = std::ranges::lower_bound(rows, placeOf(listed), {}, placeOf);
+            if (row == rows.end() || placeOf(*row) != placeOf(listed)) {
+                const auto commitIsr = rows.empty() ? nullptr : rows.front().commitIsr;
+                rows.insert(row, listed)->commitIsr = commitIsr;
+            }
+        }
+    }
+    return reading;
+}
 
 void RecordedOffsets::take(const Exchange& exchange, std::vector<TimedOffsets>& told) {
     if (!exchange.internal || exchange.response == nullptr || failureOf(exchange)) {
         return;
     }
-    if (exchange.apiKey == api_key::kOffsetFetch) {
+    if (exchange.apiKey == api_key::kOffsetFetch && !isPendingOffsetsProbe(m_registry, exchange, m_limits)) {
         begin(exchange, fetchedOffsets(m_registry, exchange, {}, m_limits), told);
     } else if (exchange.apiKey == api_key::kDescribeShareGroupOffsets) {
         begin(exchange, shareOffsets(m_registry, exchange, {}, m_limits), told);
@@ -59,8 +91,15 @@ void RecordedOffsets::take(const Exchange& exchange, std::vector<TimedOffsets>& 
 
 void RecordedOffsets::endProbes() {
     if (const auto probes = std::exchange(m_probes, nullptr)) {
+        const auto listed = std::make_shared<GroupOffsets>();
+        for (auto& [place, partition] : std::exchange(m_listed, {})) {
+            std::tie(partition.topic, partition.partition) = place;
+            listed->partitions.push_back(std::move(partition));
+        }
+        probes->addLogs(*listed, {});
         for (const std::string& group : std::exchange(m_polled, {})) {
             TimedOffsets& round = m_rounds.at(group);
+            round.listed = listed;
             probes->addLogs(round.offsets, {});
             m_memory->commits.addTo(round.offsets, round.timeMs);
         }
@@ -101,22 +140,21 @@ void RecordedOffsets::takeEnds(const Exchange& exchange) {
     }
     const bool isStable = integerField(request, "isolationLevel", 0) != 0;
     auto listed = listedOffsets(m_registry, exchange, {}, m_limits);
+    for (const auto& [topic, ends] : listed) {
+        for (const auto& [partition, end] : ends) {
+            if (!m_polled.empty()) {
+                setListedEnd(m_listed[{topic, partition}], end, isStable, m_registry);
+            }
+        }
+    }
     for (auto& [group, round] : m_rounds) {
         if (exchange.times.wallMs - round.timeMs > kSameRoundMs) {
             continue;
         }
         for (PartitionOffsets& partition : round.offsets.partitions) {
             const auto& ends = listed[partition.topic];
-            const auto end = ends.find(partition.partition);
-            std::int64_t& known = isStable ? partition.lastStable : partition.logEnd;
-            if (known >= 0 || end == ends.end()) {
-                continue;
-            }
-            if (end->second.errorCode == 0) {
-                known = end->second.offset;
-                partition.endProblem.clear();
-            } else {
-                partition.endProblem = m_registry.errorName(end->second.errorCode);
+            if (const auto end = ends.find(partition.partition); end != ends.end()) {
+                setListedEnd(partition, end->second, isStable, m_registry);
             }
         }
     }

@@ -17,7 +17,12 @@ struct TimedOffsets {
     std::int64_t timeMs = 0;  // when the committed offsets were asked for, since 1970
     GroupOffsets offsets;
     std::optional<std::int64_t> clockAheadMs = {};  // that clock, of the cluster's; nothing: it was not measured
+    // In a recording: the ends of all partitions that its poll listed, for whichever group, without commits.
+    std::shared_ptr<const GroupOffsets> listed = {};
 };
+
+// With the listed partitions of those topics for which the group has no commit.
+TimedOffsets withListedTopics(TimedOffsets reading, const std::set<std::string>& topics);
 
 // What GroupLagFlow was told, put together again from its exchanges: the offsets of a group, and the ends of its
 // partitions that were listed right after. Exchanges of other clients are passed over: they ask about a part of a
@@ -44,6 +49,7 @@ private:
     std::map<std::string, TimedOffsets> m_rounds;  // the last one of each group
     std::set<std::string> m_polled;                // the groups of the latest poll
     std::shared_ptr<LogProbes> m_probes;           // of that poll; null: it has listed no offsets yet
+    std::map<std::pair<std::string, std::int32_t>, PartitionOffsets> m_listed;  // by that poll
     std::shared_ptr<ProbeMemory> m_memory;
     ReplicaStates m_replicas;
     std::optional<std::int64_t> m_clockAheadMs;

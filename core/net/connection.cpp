@@ -1,5 +1,6 @@
 #include "core/net/connection.h"
 
+#include "core/exchange/local_clock.h"
 #include "core/net/dialer.h"
 
 #include <algorithm>
@@ -11,8 +12,7 @@ namespace brokerscope {
 
 StreamTime currentTime() {
     using namespace std::chrono;
-    return {duration_cast<nanoseconds>(steady_clock::now().time_since_epoch()).count(),
-            duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count()};
+    return {duration_cast<nanoseconds>(steady_clock::now().time_since_epoch()).count(), localTimeMs()};
 }
 
 Connection::Connection(const SchemaRegistry& registry, ConnectionSettings settings, Endpoint address, QObject* parent)

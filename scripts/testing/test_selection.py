@@ -59,6 +59,7 @@ TOOLS = (
     program("openssl", r"^fixture:secure|/payloads:http_registry"),
     program("protoc", r"/payloads:(libraries|apicurio)"),
     program("tshark", r"PacketsAreReadByTshark"),
+    program("faketime", r"/proxy:lag$"),
     program("zstd", r"/faults:archives"),
     program(
         "kcat",

@@ -244,6 +244,7 @@ class NoOffsetsTopic(WithCluster):
         self.cluster.groups = {"g": (2, TWO_MEMBERS)}
 
     def test_a_group_is_described(self):
+        self.cluster.topics["t"] = [Partition(2), Partition(2)]
         self.cluster.fenced = set(self.cluster.servers) - {self.cluster.groups["g"][0]}  # its list is the last response
         result = bscope(*self.at, "groups", "describe", "g", "--format", "json")
         self.assertEqual((result.returncode, result.stderr, len(json.loads(result.stdout)["members"])), (0, "", 2))

@@ -101,7 +101,7 @@ class Reports(StoredLogs):
     def test_a_padded_table_without_members(self):
         rows = ("GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID", "g t 0 5 105 100 -", "g t 1 - 50 - -")
         [finding] = self.findings(self.write("empty.txt", ("".join(cell.ljust(16) for cell in row.split()) for row in rows)))
-        self.assertRegex(finding["message"], "lag of 100.*without an owner: 2 of 2.*without a committed offset: 1 of 2")
+        self.assertRegex(finding["message"], "lag of >=100.*without an owner: 2 of 2.*without a committed offset: 1 of 2")
 
     def test_other_failures_are_not_blamed_on_kafka(self):
         lines = [

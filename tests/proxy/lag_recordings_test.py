@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 """Recordings of `bscope findings` on Kafka 4.4.0, with one reading of librdkafka groups whose truth is known."""
 
+import tempfile
 import unittest
+from pathlib import Path
 
 from bscope import bscope, objects
 from diagnosis_test import findings, path_of
@@ -39,6 +41,22 @@ class LagRecordings(unittest.TestCase):
         text = texts_by_group("lag-two-outages")["connect-archive-sink"]
         self.assertRegex(text, "^warning GROUP_STOPPED .* 2 min 43 s ago")
         self.assertRegex(text, r"note GROUP_STOPPED .* 6 partitions .* stopped for 4 min \d+ s; the lag reached \d{4}")
+
+    def test_a_partition_without_a_commit_makes_the_total_a_lower_bound(self):
+        watch = ("groups", "watch", "readings", "--file", path_of("lag-uncommitted"), "--report")
+        lag = objects(bscope(*watch, "--format=json"))[-1]["lag"]
+        self.assertEqual((lag["lag"], lag["lagIsPartial"], lag["verdict"]), (0, True, "unknown"))
+        self.assertIn("The lag leaves out meters-3", bscope(*watch).stdout)
+
+    def test_negative_lags_in_a_table_are_no_lag_of_zero(self):
+        with tempfile.TemporaryDirectory() as folder:
+            table = Path(folder) / "table.txt"
+            table.write_text(
+                "GROUP    TOPIC   PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG    CONSUMER-ID  HOST  CLIENT-ID\n"
+                "resizer  photos  0          900             16              -884   -            -     -\n"
+                "resizer  photos  1          750             12              -738   -            -     -\n"
+            )
+            self.assertRegex(bscope("findings", table).stdout, "shows a lag of >=0.* leaves out photos-0, photos-1")
 
     def test_the_scheduled_delay_of_connect(self):
         report = bscope("groups", "watch", "connect-cluster", "--file", path_of("lag-connect-delay"), "--report").stdout

@@ -81,6 +81,7 @@ LineChart::LineChart(const QString& title, QWidget* parent)
 void LineChart::clear() {
     m_graph->data()->clear();
     m_inferred->data()->clear();
+    m_lowerBounds.clear();
     setToolTip({});
     m_latest.clear();
     updateRange();
@@ -92,6 +93,7 @@ void LineChart::append(std::int64_t timeMs, std::int64_t value) {
     QCPGraphDataContainer& points = *m_graph->data();
     if (points.size() > kMostPoints) {
         points.removeBefore(points.at(points.size() - kMostPoints)->key);
+        m_lowerBounds.erase(m_lowerBounds.begin(), m_lowerBounds.lower_bound(points.at(0)->key));
     }
     m_latest = value < 0 ? QString() : shownNumber(known);
     setAccessibleDescription(m_latest);
@@ -106,6 +108,16 @@ void LineChart::appendInferred(std::int64_t timeMs, std::int64_t value) {
     m_inferred->addData(static_cast<double>(timeMs) / kSecond, static_cast<double>(value));
     setToolTip(tr("A dashed part is inferred, and nothing was read in a blank one."));
     updateRange();
+}
+
+void LineChart::markLowerBound(std::int64_t timeMs) {
+    const double key = static_cast<double>(timeMs) / kSecond;
+    m_lowerBounds.insert(key);
+    const QCPGraphDataContainer& points = *m_graph->data();
+    if (!points.isEmpty() && points.at(points.size() - 1)->key == key) {
+        m_latest = tr("≥ %1").arg(shownNumber(points.at(points.size() - 1)->value));
+        setAccessibleDescription(m_latest);
+    }
 }
 
 void LineChart::setTrend(const QString& trend) {
@@ -133,7 +145,9 @@ QString LineChart::valueText() const {
             continue;
         }
         if (const double value = std::prev(later)->value; !std::isnan(value)) {
-            return (graph == m_graph ? tr("%1 at the pointer") : tr("about %1 at the pointer")).arg(shownNumber(value));
+            const bool isLowerBound = m_lowerBounds.contains(std::prev(later)->key);
+            return (graph == m_graph ? tr("%1 at the pointer") : tr("about %1 at the pointer"))
+                .arg(isLowerBound ? tr("≥ %1").arg(shownNumber(value)) : shownNumber(value));
         }
         break;
     }

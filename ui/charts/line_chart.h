@@ -4,6 +4,7 @@
 #include <QWidget>
 
 #include <cstdint>
+#include <set>
 
 class QCPGraph;
 class QCPItemStraightLine;
@@ -27,6 +28,8 @@ public:
     void append(std::int64_t timeMs, std::int64_t value);
     // A value that was not measured, from before those that were. It is drawn dashed.
     void appendInferred(std::int64_t timeMs, std::int64_t value);
+    // The value at exactly that time is written with "≥".
+    void markLowerBound(std::int64_t timeMs);
     // The moments at the left and right edge of the plot, which begins `left` pixels from the widget's left edge and
     // ends `right` pixels before its right one.
     void showTime(std::int64_t fromMs, std::int64_t toMs, int left, int right);
@@ -60,6 +63,7 @@ private:
     QString m_scale;  // what the axis reaches to
     QString m_latest;
     QString m_trend;
+    std::set<double> m_lowerBounds;  // keys of the graphs
     QCustomPlot* m_plot = nullptr;
     QCPGraph* m_graph = nullptr;
     QCPGraph* m_inferred = nullptr;

@@ -17,14 +17,16 @@ constexpr std::int64_t kUpToDateMs = 10'000;  // two commits at the default inte
 
 QString progressSummary(const GroupHealth& health) {
     if (health.behindMs >= kUpToDateMs) {
-        return HealthTexts::tr("%1 behind").arg(briefSpanText(health.behindMs));
+        const bool isLowerBound = health.listing.isLagPartial;
+        return (isLowerBound ? HealthTexts::tr("≥ %1 behind") : HealthTexts::tr("%1 behind"))
+            .arg(briefSpanText(health.behindMs));
     }
     if (health.verdict == LagState::Ok &&
         (health.listing.row.members > 0 || health.commitsOnly || health.listing.lag == 0)) {
         return health.listing.lag > 0 ? HealthTexts::tr("keeping up") : HealthTexts::tr("up to date");
     }
     if (health.listing.lag >= 0) {
-        return HealthTexts::tr("lag %1").arg(grouped(health.listing.lag));
+        return HealthTexts::tr("lag %1").arg(totalLagText(health.listing.lag, health.listing.isLagPartial));
     }
     return QString::fromStdString(health.listing.row.state);
 }
@@ -67,7 +69,12 @@ QString overviewSummary(const GroupHealth& health) {
     return countText(static_cast<std::uint64_t>(listing.row.members), HealthTexts::tr("member"),
                      HealthTexts::tr("members")) +
            QStringLiteral(" · ") +
-           (hasLag ? HealthTexts::tr("lag %1").arg(grouped(listing.lag)) : HealthTexts::tr("lag unknown"));
+           (hasLag ? HealthTexts::tr("lag %1").arg(totalLagText(listing.lag, listing.isLagPartial))
+                   : HealthTexts::tr("lag unknown"));
+}
+
+QString totalLagText(std::int64_t lag, bool isPartial) {
+    return isPartial ? HealthTexts::tr("≥ %1").arg(grouped(lag)) : grouped(lag);
 }
 
 QString lagStateText(LagState state) {

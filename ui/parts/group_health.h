@@ -7,6 +7,8 @@
 
 namespace brokerscope {
 
+// "1,200", or "≥ 1,200" for a total that leaves out partitions.
+QString totalLagText(std::int64_t lag, bool isPartial);
 QString lagStateText(LagState state);                              // "stuck", "no owner"
 QString healthSummary(const GroupHealth& health);                  // "stuck · 6 min behind"
 QString overviewSummary(const GroupHealth& health);                // "2 members · lag 4", or its present problem

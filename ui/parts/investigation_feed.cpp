@@ -1,8 +1,7 @@
 #include "ui/parts/investigation_feed.h"
 
+#include "core/exchange/local_clock.h"
 #include "core/workbench/groups/detail/watched_cluster.h"
-
-#include <QDateTime>
 
 namespace brokerscope {
 
@@ -61,7 +60,7 @@ std::int64_t InvestigationFeed::nowMs() const {
     if (isPaused()) {
         return m_snapshot->cluster.pausedMs;
     }
-    return isLive() ? QDateTime::currentMSecsSinceEpoch() + m_snapshot->cluster.wallBehindMs : m_snapshot->lastMs;
+    return isLive() ? localTimeMs() : m_snapshot->lastMs;
 }
 
 std::shared_ptr<const ExchangeStore> InvestigationFeed::exchanges() const {

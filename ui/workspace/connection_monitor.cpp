@@ -1,10 +1,10 @@
 #include "ui/workspace/connection_monitor.h"
 
+#include "core/exchange/local_clock.h"
 #include "core/topology/detail/cluster_identity.h"
 #include "core/workbench/connecting/detail/mapping_search.h"
 #include "core/workbench/connecting/failure_cause.h"
 
-#include <QDateTime>
 #include <QElapsedTimer>
 
 namespace brokerscope {
@@ -193,7 +193,7 @@ void ConnectionMonitor::setPolling(bool polling) {
         return;
     }
     polling ? m_timer.start() : m_timer.stop();
-    if (polling && m_snapshot && QDateTime::currentMSecsSinceEpoch() - m_snapshot->wallMs > m_timer.interval()) {
+    if (polling && m_snapshot && localTimeMs() - m_snapshot->wallMs > m_timer.interval()) {
         poll();
     }
 }

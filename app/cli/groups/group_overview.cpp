@@ -162,7 +162,7 @@ int describeGroups(const CommandContext& context, const std::vector<std::string>
         DescribedForPrint printed{group};
         if (const auto own = offsets.find(group.group); own != offsets.end()) {
             printed.offsets = &own->second.offsets;
-            printed.status = own->second.status.get();
+            printed.status = own->second.lag.status.get();
             printed.timeline = own->second.timeline.get();
             printed.settings = own->second.settings.get();
         }

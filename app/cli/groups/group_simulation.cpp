@@ -48,8 +48,7 @@ SimulatedSource groupOfCluster(const CommandContext& context, const std::string&
     SimulatedSource source;
     if (const auto surveyed = surveyOneGroup(context, group, source.status)) {
         source.timeline = surveyed->timeline;
-        source.lag = lagOf({0, surveyed->offsets}, context.registry());
-        source.lag.status = surveyed->status;
+        source.lag = surveyed->lag;
     }
     return source;
 }

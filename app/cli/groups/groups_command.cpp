@@ -12,6 +12,7 @@
 #include "app/cli/support/interruption.h"
 #include "app/cli/support/option_words.h"
 #include "app/cli/support/wildcards.h"
+#include "core/exchange/local_clock.h"
 #include "core/investigation/detail/investigation.h"
 #include "core/text/assignment_text.h"
 #include "core/workbench/groups/detail/log_zone.h"
@@ -157,11 +158,6 @@ int watchFiles(const CommandContext& context, const GroupsOptions& options, Watc
     return status;
 }
 
-std::int64_t wallMs() {
-    const auto since = std::chrono::system_clock::now().time_since_epoch();
-    return std::chrono::duration_cast<std::chrono::milliseconds>(since).count();
-}
-
 // After Ctrl+C the report makes do with the latest poll, unless the brokers respond quickly.
 void readLagForReport(const CommandContext& context, WatchedCluster& source, Investigation& investigation,
                       const Interruption& interruption, bool isDetailed) {
@@ -202,7 +198,7 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
     wanted.poll.groups = {options.groups.begin(), options.groups.end()};
     wanted.poll.isDescribing = !setup.ignoredSources.contains(EventSource::Describe);
     wanted.isReadingRecords = !setup.ignoredSources.contains(EventSource::Offsets);
-    wanted.recordsSinceMs = since ? std::optional(wallMs() - since->count()) : std::nullopt;
+    wanted.recordsSinceMs = since ? std::optional(localTimeMs() - since->count()) : std::nullopt;
     wanted.poll.calmMs = pace ? pace->count() : options.groups.empty() ? wanted.poll.calmMs : kNamedGroupsCalmMs;
     wanted.poll.maxGroupsPerSecond = pace ? 0 : wanted.poll.maxGroupsPerSecond;
     const auto source =
@@ -218,7 +214,8 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
         if (snapshot->cluster.isWatching && !snapshot->files.isReading) {
             watched.printLiveStatus(wanted.poll, passed > kSilence);
         }
-        const bool isOver = duration && passed >= *duration && !snapshot->files.isReading;
+        const bool isReadingPast = snapshot->files.isReading || snapshot->cluster.isCatchingUp;
+        const bool isOver = duration && passed >= *duration && !isReadingPast;
         if (isOver || interruption.isAsked() || !snapshot->cluster.failure.empty() || !context.streams.out.good()) {
             done.cancel();
         }

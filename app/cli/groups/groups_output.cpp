@@ -72,8 +72,8 @@ void addListed(std::string& out, const SurveyedGroup& group, const OffsetsByGrou
     object.add("members", memberCount(group));
     object.add("coordinator", knownNumber(group.coordinator));
     if (lag != nullptr) {
-        const SurveyedLag& own = lagOfGroup(*lag, group);
-        object.add("lag", own.offsets.totalLag());
+        const GroupLag& own = lagOfGroup(*lag, group).lag;
+        addTotalLagJson(object, own);
         addGroupVerdictJson(object, own.status.get());
     }
     addProblem(object, out, group);
@@ -268,10 +268,12 @@ std::string groupListText(const GroupSurveyResult& survey, const OffsetsByGroup*
         LagState verdict = LagState::Unknown;
         const std::size_t verdictColumn = cells.size() + 1;
         if (lag != nullptr) {
-            const auto& [offsets, status, timeline, settings] = lagOfGroup(*lag, group);
-            verdict = status ? status->worst : verdict;
-            cells.insert(cells.end(), {numberText(offsets.totalLag()), std::string(lagCondition(verdict)),
-                                       durationCell(status ? status->ageMs : -1)});
+            const GroupLag& own = lagOfGroup(*lag, group).lag;
+            verdict = own.status ? own.status->worst : verdict;
+            const std::int64_t ageMs = own.status ? own.status->ageMs : -1;
+            const std::string atLeast = own.isPartial() ? ">=" : "";
+            cells.insert(cells.end(), {atLeast + numberText(own.lag), std::string(lagCondition(verdict)),
+                                       (ageMs >= 0 ? atLeast : "") + durationCell(ageMs)});
         }
         table.add(std::move(cells));
         if (hasColours) {

@@ -109,6 +109,13 @@ void addVerdictJson(JsonObject& object, const PartitionVerdict& verdict) {
     }
 }
 
+void addTotalLagJson(JsonObject& object, const GroupLag& lag) {
+    object.add("lag", unlessNegative(lag.lag));
+    if (lag.isPartial()) {
+        object.addJson("lagIsPartial", "true");
+    }
+}
+
 void addGroupVerdictJson(JsonObject& object, const LagStatus* status) {
     object.add("ageMs", unlessNegative(status != nullptr ? status->ageMs : -1));
     object.add("verdict", lagVerdict(status != nullptr ? status->worst : LagState::Unknown));
@@ -119,7 +126,7 @@ std::string lagJson(const GroupLag& lag) {
     {
         JsonObject object(out);
         object.add("time", eventTime(lag.timeMs));
-        object.add("lag", unlessNegative(lag.lag));
+        addTotalLagJson(object, lag);
         if (lag.status == nullptr) {
             object.add("problem", shownName(lag.problem));
         } else {

@@ -16,6 +16,7 @@ void addVerdictJson(JsonObject& object, const PartitionVerdict& verdict);
 // {"time","lag","ageMs","verdict","partitions":[…]}, or with "problem" in place of the last three.
 std::string lagJson(const GroupLag& lag);
 // "ageMs" and "verdict" of a whole group; `status` may be null.
+void addTotalLagJson(JsonObject& object, const GroupLag& lag);
 void addGroupVerdictJson(JsonObject& object, const LagStatus* status);
 // "-" below 0.
 std::string durationCell(std::int64_t ms);

@@ -60,7 +60,8 @@ std::string lagReport(const GroupLag& lag, GroupType type, bool hasColours) {
         return {};
     }
     return "\nLag at " + eventTime(lag.timeMs) + ", judged by the commits of this watch (--since adds earlier ones)\n" +
-           lagTable(*lag.partitions, lag.status.get(), type == GroupType::Share, {}, hasColours);
+           lagTable(*lag.partitions, lag.status.get(), type == GroupType::Share, {}, hasColours) +
+           (lag.problem.empty() ? "" : escapedName(lag.problem) + '\n');
 }
 
 }  // namespace

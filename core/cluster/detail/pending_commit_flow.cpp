@@ -2,6 +2,7 @@
 
 #include "core/exchange/request_body.h"
 #include "core/internal_topics/group_type.h"
+#include "core/lag/offset_fetch.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/error_codes.h"
 #include "core/topology/node_values.h"
@@ -48,6 +49,8 @@ void PendingCommitFlow::planStage() {
             return planOffsets();
         case Stage::Producers:
             return planProducers();
+        case Stage::StableOffsets:
+            return planStableOffsets();
         default:
             return planTransactionalIds();
     }
@@ -141,6 +144,23 @@ void PendingCommitFlow::planProducers() {
     }
 }
 
+// The leader of a group's partition is its coordinator.
+void PendingCommitFlow::planStableOffsets() {
+    for (const auto& [leader, partitions] : m_partitions) {
+        for (const std::int32_t partition : partitions) {
+            for (const auto& written : m_memory->commits.writtenOffsets(partition)) {
+                if (std::ranges::count(m_groups, written.first) == 0) {
+                    continue;
+                }
+                addProbe(leader, api_key::kOffsetFetch, [this, written](int version) {
+                    return stableOffsetsBody(m_context.registry, version, m_context.choice, written.first,
+                                             written.second);
+                });
+            }
+        }
+    }
+}
+
 void PendingCommitFlow::planTransactionalIds() {
     const std::vector<std::int64_t> producers = m_memory->commits.takeUnnamedProducers(m_nowMs);
     if (producers.empty()) {
@@ -181,13 +201,16 @@ void PendingCommitFlow::take(const AnsweredResult& result) {
         takeMetadata(exchange);
         return;
     }
+    m_memory->commits.take(m_context.registry, exchange, m_context.choice, m_context.limits);
+    if (exchange.apiKey == api_key::kOffsetFetch) {
+        return;  // its errors are about the group's topics
+    }
     for (const ErrorFinding& error : exchange.errors.findings) {
         m_memory->offsetsLeaders.clear();
         if (error.code == error_code::kTopicAuthorizationFailed) {
             m_memory->offsetsTopicHiddenUntilMs = m_nowMs + kHiddenOffsetsTopicPauseMs;
         }
     }
-    m_memory->commits.take(m_context.registry, exchange, m_context.choice, m_context.limits);
 }
 
 void PendingCommitFlow::takeMetadata(const Exchange& exchange) {

@@ -8,7 +8,8 @@ namespace brokerscope {
 //
 //   Metadata, unless the leaders are known -> ListOffsets for the high watermarks and last stable offsets
 //   -> Fetch of the one batch at a last stable offset that is behind
-//   -> if that transaction lasts: DescribeProducers for later ones, Fetch of their first batches, and ListTransactions
+//   -> if that transaction lasts: DescribeProducers for later ones, Fetch of their first batches, OffsetFetch to
+//      see which of their offsets are still pending, and ListTransactions
 //
 // The results are in the options' memory. The flow has no failure: what it could not read stays as it was. If the topic
 // is denied or missing, it sends nothing for some minutes. Borrows the context's registry. Not thread safe.
@@ -23,13 +24,14 @@ public:
     void avoid(const Endpoint& broker) override;
 
 private:
-    enum class Stage : std::uint8_t { Metadata, Offsets, Producers, TransactionalIds, Done };
+    enum class Stage : std::uint8_t { Metadata, Offsets, Producers, StableOffsets, TransactionalIds, Done };
 
     void planStage();
     void planMetadata();
     void planOffsets();
     void planFetches();
     void planProducers();
+    void planStableOffsets();
     void planTransactionalIds();
     void addProbe(const Endpoint& broker, std::int16_t apiKey, MakeProbeBody makeBody);
     void take(const AnsweredResult& result);

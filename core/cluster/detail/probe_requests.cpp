@@ -2,6 +2,7 @@
 
 #include "core/exchange/request_body.h"
 #include "core/exchange/request_frame.h"
+#include "core/lag/offset_fetch.h"
 #include "core/schema/api_keys.h"
 
 namespace brokerscope {
@@ -47,6 +48,8 @@ tl::expected<flow_step::Ask, std::string> probeRequest(const GroupLagFlow::Conte
     std::int16_t version = ownRequestVersion(context.registry, versions->get(), apiKey, context.choice);
     if (apiKey == api_key::kFetch) {
         version = std::min(version, kMaxProbeFetchVersion);
+    } else if (apiKey == api_key::kOffsetFetch) {
+        version = std::min(version, kOffsetFetchNamesUntil);
     }
     auto body = makeBody(version);
     if (!body) {

@@ -180,9 +180,7 @@ private:
         const PartitionVerdict& one = verdict(at);
         const std::string name = partitionOfLag(row(at));
         std::string missing;
-        if (!row(at).problem.empty()) {
-            missing = fmt::format("The lag of {} is not known: {}", name, row(at).problem);
-        } else if (one.isRecordUnreadable) {
+        if (one.isRecordUnreadable) {
             missing = fmt::format("The oldest unread record of {} could not be fetched: {}", name, one.ageProblem);
         } else if (isUnknown(at) && one.mayBeOld && (unread(at) > 1 || one.stalledMs >= kMinUnexplainedMs)) {
             missing = fmt::format("Whether the group keeps up with {} is not known: {}", name, one.reason);
@@ -288,6 +286,22 @@ void reportPendingCommits(const GroupLag& lag, FindingTallies& tallies) {
     }
 }
 
+void reportDeletedCommit(const GroupLag& lag, FindingTallies& tallies) {
+    const PendingCommit* commit = lag.status->deletedCommit.get();
+    if (commit == nullptr) {
+        return;
+    }
+    const std::string detail = fmt::format("An open transaction of {} keeps compaction of {}-{} from passing offset {}",
+                                           producerText(commit->transactionalId, commit->producerId), kOffsetsTopic,
+                                           commit->record.partition, commit->record.offset);
+    tallies.hit("BLOCKED_BY_TRANSACTION/compaction", {{}, lag.group},
+                {.timeMs = lag.timeMs,
+                 .evidence = {},
+                 .detail = detail,
+                 .records = {commit->record},
+                 .values = {.isOngoing = true}});
+}
+
 // A stall is over for each partition by itself.
 void reportPastEpisodes(const GroupLag& lag, FindingTallies& tallies) {
     static const std::map<LagState, std::string_view> kCodes{{LagState::Stopped, "GROUP_STOPPED/over"},
@@ -366,7 +380,7 @@ Occurrence pastStall(const std::string& partition, const CommitPause& pause) {
 }
 
 void LagFindings::set(const GroupLag& lag) {
-    if (lag.status == nullptr && lag.problem.empty()) {
+    if (lag.status == nullptr && (lag.problem.empty() || lag.partitions != nullptr)) {
         m_lags.erase(lag.group);
         return;
     }
@@ -460,7 +474,13 @@ void LagFindings::report(FindingTallies& tallies) const {
             !clock.empty() && !std::exchange(hasReportedClock, true)) {
             tallies.hit("CLOCK_OFFSET", {}, {.timeMs = lag.timeMs, .evidence = {}, .detail = clock});
         }
+        // LAG_SNAPSHOT says that of a pasted table.
+        if (!lag.problem.empty() && !isUndated(lag.timeMs)) {
+            tallies.hit("NOT_OBSERVED/partitions", {{}, group},
+                        {.timeMs = lag.timeMs, .evidence = {}, .detail = lag.problem});
+        }
         reportPendingCommits(lag, tallies);
+        reportDeletedCommit(lag, tallies);
         const std::vector<PartitionLag>& rows = *lag.partitions;
         for (std::size_t first = 0, end = 0; first < rows.size(); first = end) {
             while (end < rows.size() && rows[end].topic == rows[first].topic) {

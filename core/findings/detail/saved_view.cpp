@@ -8,6 +8,7 @@
 #include "core/findings/group_findings.h"
 #include "core/groups/detail/lag_episodes.h"
 #include "core/groups/detail/member_details.h"
+#include "core/lag/detail/partial_lag.h"
 #include "core/records/batch_iterator.h"
 
 #include <set>
@@ -556,6 +557,7 @@ std::shared_ptr<const SavedView> readSavedView(ByteView payload) {
         return nullptr;
     }
     addLagEpisodes(*view, lagEpisodes);
+    markPartialLags(view->lags, view->timelines);
     return view;
 }
 

@@ -17,6 +17,7 @@ struct GroupListing {
     std::string group;
     GroupRow row;
     std::int64_t lag = -1;  // committed offsets against the ends of the logs, all partitions together; -1: not known
+    bool isLagPartial = false;
 
     bool operator==(const GroupListing&) const = default;
 };
@@ -38,10 +39,15 @@ struct GroupLag {
     std::int64_t timeMs = 0;
     std::int64_t lag = -1;                                        // -1: not known then, a gap
     std::shared_ptr<const std::vector<PartitionLag>> partitions;  // ascending; null: only the sum is known
-    std::string problem;                                          // why nothing is known; empty: it is
+    std::string problem;                                          // why not all is known; empty: it is
     std::shared_ptr<const LagStatus> status = {};                 // null: it was not judged
     bool isInferred = false;                           // rebuilt from the commits and the timestamps in the logs
     std::shared_ptr<const LagEpisodes> episodes = {};  // of the group, up to this reading or gap; null: none
+
+    // `lag` leaves out partitions, and is a lower bound.
+    bool isPartial() const { return lag >= 0 && !problem.empty(); }
+    // For a reading of which only the total is stored.
+    void setPartial(bool isLowerBound) { problem = isLowerBound ? "partial" : ""; }
 };
 
 }  // namespace brokerscope

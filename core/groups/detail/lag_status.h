@@ -130,6 +130,7 @@ struct LagStatus {
     LagNeeds needs = {};
     std::shared_ptr<const ShrunkIsr> shrunkIsr = {};  // null: none is known
     std::vector<SilentMember> silentMembers = {};
+    std::shared_ptr<const PendingCommit> deletedCommit = {};  // see GroupOffsets; null until it is a finding
     bool commitsOnly = false;  // it is running without members, as a consumer that uses assign() does
 };
 

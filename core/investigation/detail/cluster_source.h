@@ -26,7 +26,6 @@ struct PastRecordsStatus {
 };
 
 struct ClusterStatus {
-    std::int64_t wallBehindMs = 0;           // to be added to this machine's clock for that of the events
     std::uint64_t records = 0;               // of __consumer_offsets, so far
     bool isListed = false;                   // a broker has reported which groups it has
     bool isCatchingUp = false;               // the events are of the past

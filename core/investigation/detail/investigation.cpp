@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "core/base/utc_time.h"
+#include "core/exchange/local_clock.h"
 #include "core/internal_topics/group_type.h"
 #include "core/investigation/detail/finding_selection.h"
 #include "core/investigation/detail/frame_numbers.h"
@@ -179,13 +180,8 @@ void Investigation::takeClusterNews(ClusterNews news, const CancelToken& cancel)
     addOffsets(news.offsets);
     addGaps(news.gaps);
     if (m_next.cluster.isWatching) {
-        m_timelines.advance(liveNowMs());
+        m_timelines.advance(localTimeMs());
     }
-}
-
-std::int64_t Investigation::liveNowMs() const {
-    return std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1) +
-           m_next.cluster.wallBehindMs;
 }
 
 void Investigation::addHistory(std::vector<GroupEvent> history) {
@@ -197,7 +193,7 @@ void Investigation::addHistory(std::vector<GroupEvent> history) {
             m_lag.dropCommits(event.group);
         }
     }
-    m_lag.addEvents(history, liveNowMs());
+    m_lag.addEvents(history, localTimeMs());
     m_analysis.observeEvents(history);
     const std::vector<GroupEvent> events = m_liveEvents.mergedWith(std::move(history));
     m_timelines.rebuild(events);
@@ -306,7 +302,7 @@ void Investigation::fold(std::vector<GroupEvent> events) {
         m_analysis.observeEvents(events);
     }
     if (m_sources.cluster != nullptr || !m_sources.files.recordings.empty()) {
-        m_lag.addEvents(events, m_sources.cluster != nullptr ? std::optional(liveNowMs()) : std::nullopt);
+        m_lag.addEvents(events, m_sources.cluster != nullptr ? std::optional(localTimeMs()) : std::nullopt);
     }
     m_next.omittedEvents = m_timelines.leftOut();
     m_areFindingsStale = true;

@@ -75,7 +75,6 @@ private:
     void observeOwnRead(const Exchange& exchange, std::uint32_t feed);
     void fold(std::vector<GroupEvent> events);
     void addHistory(std::vector<GroupEvent> history);
-    std::int64_t liveNowMs() const;
     std::int64_t commitsSinceMs(const std::string& group) const;
     void noteCompaction();
     void noteRefusals(const std::vector<GroupEvent>& events);

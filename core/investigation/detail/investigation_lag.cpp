@@ -3,6 +3,8 @@
 #include "core/internal_topics/group_type.h"
 #include "core/investigation/detail/investigation.h"
 #include "core/investigation/detail/lag_histories.h"
+#include "core/lag/detail/partial_lag.h"
+#include "core/lag/detail/partition_owners.h"
 
 #include <algorithm>
 #include <utility>
@@ -67,11 +69,17 @@ void Investigation::replayReadings(std::vector<GroupEvent> events, const std::ve
         const auto end =
             std::find_if(next, events.end(), [&](const GroupEvent& event) { return event.timeMs > reading.timeMs; });
         fold({std::make_move_iterator(std::exchange(next, end)), std::make_move_iterator(end)});
-        addReading(reading, superseded);
         const auto found = m_timelines.timelines().find(reading.offsets.group);
-        if (found != m_timelines.timelines().end() && latest.at(reading.offsets.group) != &reading) {
-            GroupLag lag = lagOf(reading, m_registry);
-            lag.status = m_lag.judge(reading, *found->second.snapshot());
+        if (found == m_timelines.timelines().end()) {
+            addReading(reading, superseded);
+            continue;
+        }
+        const SharedTimeline timeline = found->second.snapshot();
+        const TimedOffsets complete = withListedTopics(reading, partitionOwners(*timeline, reading.timeMs).topics);
+        addReading(complete, superseded);
+        if (latest.at(reading.offsets.group) != &reading) {
+            GroupLag lag = lagOf(complete, m_registry);
+            lag.status = m_lag.judge(complete, *timeline);
             m_lag.addEpisodes(lag);
         }
     }
@@ -95,6 +103,7 @@ void Investigation::judgeReadings() {
         if (timeline->type == GroupType::Share) {
             m_analysis.addShareDrops(lag, m_next.cluster.shareStateProblem);
         }
+        sumUpLag(lag, timeline.get());
         m_lag.addEpisodes(lag);
         m_analysis.setLag(lag);
         if (const SharedTimeline corrected = m_lag.corrected(timeline); corrected != timeline) {

@@ -18,6 +18,7 @@ std::vector<GroupListing> InvestigationSnapshot::groupsWithLag() const {
     for (GroupListing& listing : listings) {
         if (lags != nullptr && lags->contains(listing.group)) {
             listing.lag = lags->at(listing.group).back().lag;
+            listing.isLagPartial = lags->at(listing.group).back().isPartial();
         }
     }
     return listings;

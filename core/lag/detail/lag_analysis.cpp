@@ -3,6 +3,7 @@
 #include "core/base/saturated.h"
 #include "core/groups/detail/lag_episodes.h"
 #include "core/groups/timeline_set.h"
+#include "core/lag/detail/partial_lag.h"
 
 namespace brokerscope {
 namespace {
@@ -18,6 +19,19 @@ void addPause(RecordedCommits& commits, const CommitPause& pause) {
     std::vector<CommitPause>& pauses = commits.pauses;
     pauses.insert(std::ranges::upper_bound(pauses, pause.lengthMs(), std::greater(), &CommitPause::lengthMs), pause);
     pauses.resize(std::min(pauses.size(), kMaxPauses));
+}
+
+// Our clock falls behind the cluster's when it does not count a sleep.
+void noticeLostTime(GroupHistory& history, ClockOffset clock, std::int64_t nowMs) {
+    if (!clock.isKnown) {
+        return;
+    }
+    if (history.clockAheadMs.value_or(clock.aheadMs) - clock.aheadMs >= kTimestampToleranceMs) {
+        for (auto& [partition, offsets] : history.partitions) {
+            offsets.dropReadingsOfProgress(nowMs);
+        }
+    }
+    history.clockAheadMs = clock.aheadMs;
 }
 
 // -1: unknown.
@@ -67,8 +81,8 @@ GroupLag lagOf(const TimedOffsets& round, const SchemaRegistry& registry) {
         partitions->push_back({one.topic, one.partition, one.position(), one.logEnd, one.lastStable, one.lag(),
                                refused.empty() ? one.endProblem : refused});
     }
-    lag.lag = offsets.totalLag().value_or(-1);
     lag.partitions = std::move(partitions);
+    sumUpLag(lag, nullptr);
     return lag;
 }
 
@@ -197,6 +211,7 @@ std::shared_ptr<const LagStatus> LagAnalysis::judge(const TimedOffsets& reading,
     history.commits.isCompacted = complete != m_completeSinceMs.end() && complete->second >= history.commits.firstMs;
     settleDepartures(timeline, history, m_departures[offsets.group]);
     const ClockOffset clock = clockOf(history);
+    noticeLostTime(history, clock, reading.timeMs);
     auto status = std::make_shared<LagStatus>(judgeLag(reading, history, timeline, clock));
     if (std::ranges::any_of(status->partitions, [](const auto& one) { return one.pendingMs >= kMinBehindMs; })) {
         history.heldUntilMs = reading.timeMs;

@@ -9,7 +9,14 @@ namespace brokerscope {
 
 void LagQuery::add(const TimelineSnapshot& group) {
     m_options.groups.push_back(group.group);
-    m_options.subscribedTopics[group.group] = partitionOwners(group, m_nowMs).topics;
+    const PartitionOwners owners = partitionOwners(group, m_nowMs);
+    m_options.subscribedTopics[group.group] = owners.topics;
+    // Neither OffsetFetch nor Metadata has the partitions of a topic that the user may not describe.
+    for (const auto& [partition, owner] : owners.owners) {
+        if (!partition.first.empty()) {
+            m_options.assignedPartitions[group.group][partition.first].insert(partition.second);
+        }
+    }
     if (group.type == GroupType::Share) {
         m_options.shareGroups.insert(group.group);
     }

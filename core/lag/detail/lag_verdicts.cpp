@@ -176,6 +176,10 @@ private:
         if (lacksAge) {
             m_status.ageMs = -1;
         }
+        if (m_offsets.deletedCommit != nullptr &&
+            datePendingCommit(*m_offsets.deletedCommit) >= kMaxUsualTransactionMs) {
+            m_status.deletedCommit = m_offsets.deletedCommit;
+        }
         m_status.needs.readings = m_status.needs.readings || m_hasUndatedCommit;
         m_status.needs.clock = !m_clock.isKnown && (m_status.worst > LagState::Ok || m_hasUndatedCommit);
     }

@@ -63,6 +63,21 @@ void OffsetHistory::addProbe(std::int64_t timeMs, const PartitionOffsets& readin
     m_log.pastEnds.clear();
 }
 
+void OffsetHistory::dropReadingsOfProgress(std::int64_t nowMs) {
+    if (!m_polled.hasChanged() || nowMs - m_polled.last().timeMs >= kMinBehindMs) {
+        return;
+    }
+    for (OffsetSeries* series : {&m_polled, &m_ends}) {
+        const OffsetPoint last = series->last();
+        *series = {};
+        if (last.offset >= 0) {
+            series->addSample(last.untilMs, last.offset);
+        }
+    }
+    m_polledIntervals = {};
+    m_stampedEnds.clear();
+}
+
 void OffsetHistory::trim(std::size_t maxPoints) {
     for (OffsetSeries* series : {&m_recorded, &m_polled, &m_ends, &m_starts}) {
         series->trim(maxPoints);

@@ -16,6 +16,8 @@ public:
     void dropCommits();
     // `isTopicFresh`: some partition of the topic has a record whose timestamp is the time of this reading.
     void addReading(std::int64_t timeMs, const PartitionOffsets& reading, bool isTopicFresh);
+    // The readings so far give no rates together with later ones. Those of a commit that stands still remain.
+    void dropReadingsOfProgress(std::int64_t nowMs);
     void trim(std::size_t maxPoints);  // drops the oldest
 
     // All of it by our clock, up to the latest reading. `recordsSinceMs`: every commit since then was added, or -1.
@@ -71,6 +73,7 @@ struct GroupHistory {
     std::map<TopicAndPartition, OffsetHistory> partitions = {};
     RecordedCommits commits = {};
     std::int64_t firstReadingMs = -1;
+    std::optional<std::int64_t> clockAheadMs = {};  // at the latest verdict that knew it
     std::int64_t heldUntilMs = -1;  // the last reading in which a transaction had held a commit for long
     std::shared_ptr<const LagEpisodes> episodes = {};  // null: none
 

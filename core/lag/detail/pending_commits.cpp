@@ -7,8 +7,10 @@
 #include "core/lag/detail/cluster_clock.h"
 #include "core/lag/detail/lag_trend.h"
 #include "core/lag/listed_offsets.h"
+#include "core/lag/offset_fetch.h"
 #include "core/records/record_reader.h"
 #include "core/schema/api_keys.h"
+#include "core/schema/error_codes.h"
 #include "core/topology/node_values.h"
 
 #include <algorithm>
@@ -50,6 +52,13 @@ void addPendingCommit(GroupOffsets& group, const std::string& topic, std::int32_
     }
 }
 
+bool isPendingOffsetsProbe(const SchemaRegistry& registry, const Exchange& exchange, const Limits& limits) {
+    if (exchange.apiKey != api_key::kOffsetFetch) {
+        return false;
+    }
+    return boolField(bodyOf(requestTree(registry, exchange, {}, limits)), "requireStable", false);
+}
+
 // The clocks are not compared yet, so a timestamp in the future may be old too.
 bool PendingCommits::Transaction::isLasting() const {
     return isOpen && !offsets.empty() &&
@@ -75,6 +84,14 @@ void PendingCommits::take(const SchemaRegistry& registry, const Exchange& exchan
         }
     } else if (exchange.apiKey == api_key::kListTransactions) {
         takeTransactionalIds(bodyOf(responseTree(registry, exchange, choice, limits)));
+    } else if (isPendingOffsetsProbe(registry, exchange, limits)) {
+        for (GroupOffsets& group : fetchedOffsets(registry, exchange, choice, limits)) {
+            if (group.group.empty()) {
+                group.group =
+                    textField(bodyOf(requestTree(registry, exchange, choice, limits)), "groupId").value_or("");
+            }
+            takeStableOffsets(group);
+        }
     } else if (isProbeFetch(registry, exchange, limits)) {
         const auto takeRecords = [&](std::int32_t partition, ByteView records) {
             takeBatch(partition, records, registry, choice, limits);
@@ -132,6 +149,24 @@ void PendingCommits::takeProducers(std::int32_t partition, const NodeRef& result
     std::erase_if(m_logs[partition].transactions, [&](const auto& one) { return !firstOffsets.contains(one.first); });
     for (const std::int64_t offset : firstOffsets) {
         confirm(partition, offset);
+    }
+}
+
+void PendingCommits::takeStableOffsets(const GroupOffsets& group) {
+    for (auto& [index, log] : m_logs) {
+        for (auto& [first, transaction] : log.transactions) {
+            if (group.errorCode != 0 || !transaction.offsets.contains(group.group)) {
+                continue;
+            }
+            auto& deleted = transaction.deleted[group.group];
+            for (const PartitionOffsets& partition : group.partitions) {
+                if (partition.errorCode == 0) {
+                    deleted.emplace(partition.topic, partition.partition);
+                } else if (partition.errorCode == error_code::kUnstableOffsetCommit) {
+                    deleted.erase({partition.topic, partition.partition});
+                }
+            }
+        }
     }
 }
 
@@ -213,6 +248,26 @@ std::vector<std::int64_t> PendingCommits::takeUnnamedProducers(std::int64_t nowM
     return producers;
 }
 
+std::map<std::string, std::map<std::string, std::set<std::int32_t>>>
+PendingCommits::writtenOffsets(std::int32_t partition) const {
+    std::map<std::string, std::map<std::string, std::set<std::int32_t>>> written;
+    const auto log = m_logs.find(partition);
+    if (log == m_logs.end()) {
+        return written;
+    }
+    for (const auto& [first, transaction] : log->second.transactions) {
+        if (!transaction.isLasting()) {
+            continue;
+        }
+        for (const auto& [group, partitions] : transaction.offsets) {
+            for (const auto& [topic, index] : partitions) {
+                written[group][topic].insert(index);
+            }
+        }
+    }
+    return written;
+}
+
 void PendingCommits::addTo(GroupOffsets& group, std::int64_t nowMs) const {
     if (!group.problem.empty() || group.errorCode != 0) {
         return;
@@ -225,8 +280,15 @@ void PendingCommits::addTo(GroupOffsets& group, std::int64_t nowMs) const {
                 continue;
             }
             const auto commit = std::make_shared<const PendingCommit>(transaction.commit);
-            for (const auto& [topic, partition] : held->second) {
+            auto pending = held->second;
+            if (const auto deleted = transaction.deleted.find(group.group); deleted != transaction.deleted.end()) {
+                std::erase_if(pending, [&deleted](const auto& one) { return deleted->second.contains(one); });
+            }
+            for (const auto& [topic, partition] : pending) {
                 addPendingCommit(group, topic, partition, commit);
+            }
+            if (pending.empty() && group.deletedCommit == nullptr) {
+                group.deletedCommit = commit;
             }
         }
     }

@@ -3,6 +3,7 @@
 #include "core/base/detail/shell_word.h"
 #include "core/base/utf8.h"
 #include "core/groups/undated_time.h"
+#include "core/lag/detail/lag_analysis.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -88,8 +89,11 @@ TimedOffsets DescribeTable::offsets() const {
 LoggedProblem DescribeTable::summary() const {
     const auto lagOfRow = [](const auto& row) { return row.second.offsets.lag().value_or(0); };
     const Row& worst = std::ranges::max_element(rows, {}, lagOfRow)->second;
-    const std::optional<std::int64_t> total = offsets().offsets.totalLag();
-    std::string text = total ? fmt::format("The table shows a lag of {}", *total) : "The total lag is unknown";
+    const GroupLag total = lagOf(offsets(), SchemaRegistry::embedded());
+    std::string text = "The total lag is unknown";
+    if (total.lag >= 0) {
+        text = fmt::format("The table shows a lag of {}{}", total.isPartial() ? ">=" : "", total.lag);
+    }
     if (const std::int64_t lag = worst.offsets.lag().value_or(0); lag > 0) {
         text += fmt::format("; the largest part, {}, is in {}-{} from offset {}", lag, worst.offsets.topic,
                             worst.offsets.partition, worst.offsets.committed);
@@ -103,6 +107,9 @@ LoggedProblem DescribeTable::summary() const {
     addCount("without an owner", [this](const Row& row) { return hasOwnerColumn && row.memberId.empty(); });
     addCount("without a committed offset", [](const Row& row) { return row.offsets.committed < 0; });
     addCount("committed beyond the log end", [](const Row& row) { return row.offsets.lag().value_or(0) < 0; });
+    if (total.isPartial()) {
+        text += ". " + total.problem;
+    }
     LoggedProblem problem{
         .finding = "LAG_SNAPSHOT", .subject = {.group = group}, .lines = {{kTableMs, evidenceOfRow(worst)}}};
     problem.latest.detail = std::move(text);

@@ -222,7 +222,6 @@ GroupWatchStatus GroupWatch::status() const {
     GroupWatchStatus status = m_status;
     status.requests = m_poll->requests();
     status.lost = m_poll->lost();
-    status.wallBehindMs = m_sources.wallBehindMs();
     status.recordsProblem = m_status.recordsProblem.empty() ? m_problems.text() : m_status.recordsProblem;
     return status;
 }
@@ -558,7 +557,7 @@ void GroupWatch::recordsLost(std::int32_t partition, const FetchProblem& problem
         m_missed->end(partition, events);
         m_sources.recordsBlind(partition, m_status.offsetsPartitions, nowMs, why, events, problem.lastedMs);
     } else {
-        m_missed->begin(partition, nowMs + m_sources.wallBehindMs() - problem.lastedMs);
+        m_missed->begin(partition, nowMs - problem.lastedMs);
         m_sources.recordsDelayed(partition, m_status.offsetsPartitions, nowMs, why, events, problem.lastedMs);
     }
 }

@@ -36,7 +36,6 @@ struct GroupWatchStatus {
     std::uint64_t requests = 0;  // of the poll, since the start
     std::uint64_t lost = 0;      // its answers that were not read in time and dropped
     std::uint64_t records = 0;
-    std::int64_t wallBehindMs = 0;  // to be added to this machine's clock for that of the events, since it was set back
     std::int32_t offsetsPartitions = 0;  // of __consumer_offsets; 0: not known yet
     bool isListed = false;               // a broker has told which groups it has, be it none
     bool isTopicRefused = false;         // the user may not read it

@@ -1,5 +1,6 @@
 #include "ui/pages/cluster/attention_items.h"
 
+#include "core/exchange/local_clock.h"
 #include "core/investigation/detail/investigation_snapshot.h"
 #include "core/topology/cluster_snapshot.h"
 #include "ui/forms/severity_kind.h"
@@ -7,7 +8,6 @@
 #include "ui/parts/group_health.h"
 
 #include <QCoreApplication>
-#include <QDateTime>
 
 #include <set>
 
@@ -30,7 +30,7 @@ public:
             return one.leader >= 0 && one.inSync.size() < one.replicas.size();
         });
         addUnknownTopics(cluster);
-        const std::int64_t nowMs = QDateTime::currentMSecsSinceEpoch() + groups.cluster.wallBehindMs;
+        const std::int64_t nowMs = localTimeMs();
         addPresentGroups(groups, nowMs);
         addFindings(groups, nowMs);
         addUnknownGroups(groups);

@@ -12,6 +12,9 @@ void addLagPoint(LineChart& chart, const GroupLag& lag) {
     } else {
         chart.append(lag.timeMs, lag.lag);
     }
+    if (lag.isPartial()) {
+        chart.markLowerBound(lag.timeMs);
+    }
 }
 
 void showLags(LineChart& chart, const LagHistory& history) {

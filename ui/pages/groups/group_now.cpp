@@ -6,6 +6,7 @@
 #include "core/groups/detail/rebalance_stall.h"
 #include "core/groups/member_names.h"
 #include "core/groups/undated_time.h"
+#include "core/lag/detail/partial_lag.h"
 #include "core/text/detail/group_labels.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/groups/timeline/member_rows.h"
@@ -136,14 +137,27 @@ void GroupNow::addLag(std::uint32_t lane, LagRow row) {
     m_otherInputs.emplace(lane, row);
 }
 
-// Nothing: that of some input is not known.
-std::optional<std::int64_t> GroupNow::totalLag(std::uint32_t lane) const {
-    std::optional<std::int64_t> total = m_lagByLane.at(lane).offsets->lag;
-    for (auto [other, end] = m_otherInputs.equal_range(lane); other != end && total; ++other) {
-        const std::optional<std::int64_t> lag = other->second.offsets->lag;
-        total = lag ? std::optional(saturatedSum(*total, *lag)) : std::nullopt;
+// Of all their inputs. A single one is shown even if it is negative.
+QString GroupNow::lagText(std::span<const std::uint32_t> lanes) const {
+    std::vector<LagRow> rows;
+    for (const std::uint32_t lane : lanes) {
+        const std::optional<LagRow> worst = lagOf(lane);
+        if (worst && (lanes.size() == 1 || worst->verdict->state != LagState::Unsubscribed)) {
+            rows.push_back(*worst);
+            for (auto [other, end] = m_otherInputs.equal_range(lane); other != end; ++other) {
+                rows.push_back(other->second);
+            }
+        }
     }
-    return total;
+    std::optional<std::int64_t> total;
+    bool isPartial = false;
+    for (const LagRow& row : rows) {
+        if (const std::optional<std::int64_t> lag = row.offsets->lag) {
+            total = rows.size() == 1 ? *lag : saturatedSum(total.value_or(0), std::max<std::int64_t>(*lag, 0));
+        }
+        isPartial = isPartial || (rows.size() > 1 && isLeftOutOfLag(*row.offsets, row.verdict));
+    }
+    return total ? totalLagText(*total, isPartial) : QStringLiteral("–");
 }
 
 std::vector<GroupNow::TaskCopy> GroupNow::copiesOf(std::uint32_t lane, std::int64_t timeMs) const {
@@ -357,8 +371,7 @@ LaneStatus GroupNow::ofPartition(std::uint32_t partition) const {
         return isKnown ? LaneStatus{{memberText(m_timeline->lanes, intervals.back().owner)}} : LaneStatus();
     }
     const PartitionVerdict& verdict = *row->verdict;
-    const std::optional<std::int64_t> lag = totalLag(partition);
-    LaneStatus status{.kind = kindOfLag(verdict.state), .lag = lag ? grouped(*lag) : QStringLiteral("–")};
+    LaneStatus status{.kind = kindOfLag(verdict.state), .lag = lagText({&partition, 1})};
     if (verdict.ageMs >= 0) {
         status.age = briefSpanText(verdict.ageMs);
     }
@@ -377,7 +390,6 @@ LaneStatus GroupNow::ofPartition(std::uint32_t partition) const {
 
 LaneStatus GroupNow::ofPartitions(std::span<const std::uint32_t> lanes) const {
     std::map<LagState, int> counts;
-    std::optional<std::int64_t> lag;
     std::int64_t ageMs = -1;
     for (const std::uint32_t lane : lanes) {
         const std::optional<LagRow> row = lagOf(lane);
@@ -386,9 +398,6 @@ LaneStatus GroupNow::ofPartitions(std::span<const std::uint32_t> lanes) const {
         }
         ++counts[row->verdict->state];
         ageMs = std::max(ageMs, row->verdict->ageMs);
-        if (const std::optional<std::int64_t> own = totalLag(lane)) {
-            lag = saturatedSum(lag.value_or(0), std::max<std::int64_t>(0, *own));
-        }
     }
     if (counts.empty()) {
         return {};
@@ -396,7 +405,7 @@ LaneStatus GroupNow::ofPartitions(std::span<const std::uint32_t> lanes) const {
     const auto [worst, count] = *counts.rbegin();
     return {{grouped(count) + u' ' + lagStateText(worst), lagStateText(worst)},
             kindOfLag(worst),
-            lag ? grouped(*lag) : QStringLiteral("–"),
+            lagText(lanes),
             ageMs < 0 ? QString() : briefSpanText(ageMs)};
 }
 

@@ -52,7 +52,7 @@ private:
     void joinLag();
     void placeEpisodes();
     void addLag(std::uint32_t lane, LagRow row);
-    std::optional<std::int64_t> totalLag(std::uint32_t lane) const;
+    QString lagText(std::span<const std::uint32_t> lanes) const;
     QStringList taskActivity(std::uint32_t lane) const;
     bool isUnobserved() const;
     LaneStatus ofGroup(std::int64_t nowMs) const;

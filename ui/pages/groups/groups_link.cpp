@@ -1,5 +1,6 @@
 #include "ui/pages/groups/groups_link.h"
 
+#include "core/exchange/local_clock.h"
 #include "core/workbench/groups/detail/log_zone.h"
 #include "core/workbench/groups/detail/watched_cluster.h"
 #include "core/workbench/recordings/run_recording.h"
@@ -252,7 +253,7 @@ void GroupsLink::investigateLive(bool isWatched) {
         options.defersRecords = m_liveFiles.isEmpty();  // files can be merged only with a complete history
         options.proxiedAfter = m_earlierClusters;
         if (m_past.count() > 0) {
-            options.recordsSinceMs = QDateTime::currentMSecsSinceEpoch() - std::chrono::milliseconds(m_past).count();
+            options.recordsSinceMs = localTimeMs() - std::chrono::milliseconds(m_past).count();
         }
         sources.files = m_liveFiles;
         sources.cluster =

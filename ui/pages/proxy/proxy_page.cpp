@@ -1,6 +1,7 @@
 #include "ui/pages/proxy/proxy_page.h"
 
 #include "core/exchange/frame_facts.h"
+#include "core/exchange/local_clock.h"
 #include "core/groups/member_names.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/base/value_format.h"
@@ -16,7 +17,6 @@
 
 #include <QApplication>
 #include <QClipboard>
-#include <QDateTime>
 #include <QGridLayout>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -160,7 +160,7 @@ void ProxyPage::poll() {
     for (const auto& exchange : exchanges) {
         m_clients.observe(*exchange, m_context.limits());
     }
-    m_clients.expire(QDateTime::currentMSecsSinceEpoch());
+    m_clients.expire(localTimeMs());
     m_rules->showHits(m_status.ruleHits);
     showState();
     if (!exchanges.empty()) {

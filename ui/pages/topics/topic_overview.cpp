@@ -1,11 +1,13 @@
 #include "ui/pages/topics/topic_overview.h"
 
+#include "core/lag/detail/lag_analysis.h"
 #include "core/workbench/client/detail/cluster_client.h"
 #include "core/workbench/detail/await_result.h"
 #include "core/workbench/groups/group_survey.h"
 #include "core/workbench/topics/log_bounds.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/base/value_format.h"
+#include "ui/parts/group_health.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/text_table.h"
@@ -73,6 +75,12 @@ OverviewRows partitionRows(const ListedTopic& topic, const TopicInfo* info, Topi
     return found;
 }
 
+std::ptrdiff_t membersReading(const SurveyedGroup& group, const std::string& topic) {
+    return std::ranges::count_if(group.members, [&topic](const MemberStatus& member) {
+        return member.assigned != nullptr && std::ranges::count(*member.assigned, topic, &AssignedTopic::name) > 0;
+    });
+}
+
 // Those with offsets of the topic, or with a member that has some of it.
 OverviewRows consumerRows(Workbench& workbench, const ReadingContext& context, const std::string& topic,
                           const CancelToken& cancel) {
@@ -87,6 +95,9 @@ OverviewRows consumerRows(Workbench& workbench, const ReadingContext& context, c
     GroupOffsetsOptions wanted;
     for (const SurveyedGroup& group : survey.groups) {
         wanted.groups.push_back(group.group);
+        if (membersReading(group, topic) > 0) {
+            wanted.subscribedTopics[group.group] = {topic};
+        }
         if (group.type == GroupType::Share) {
             wanted.shareGroups.insert(group.group);
         }
@@ -100,12 +111,13 @@ OverviewRows consumerRows(Workbench& workbench, const ReadingContext& context, c
         const SurveyedGroup& group = *std::ranges::lower_bound(survey.groups, offsets.group, {}, &SurveyedGroup::group);
         found.problem = offsets.problem.empty() ? found.problem : offsets.group + ": " + offsets.problem;
         std::erase_if(offsets.partitions, [&topic](const PartitionOffsets& each) { return each.topic != topic; });
-        const auto members = std::ranges::count_if(group.members, [&topic](const MemberStatus& member) {
-            return member.assigned != nullptr && std::ranges::count(*member.assigned, topic, &AssignedTopic::name) > 0;
-        });
+        const auto members = membersReading(group, topic);
         if (members > 0 || !offsets.partitions.empty()) {
-            found.rows.push_back({QString::fromStdString(group.group), grouped(members),
-                                  grouped(std::ssize(offsets.partitions)), knownNumber(offsets.totalLag()),
+            const GroupLag lag = lagOf({0, offsets}, context.registry());
+            const auto committed = std::ranges::count_if(
+                offsets.partitions, [](const PartitionOffsets& each) { return each.position() >= 0; });
+            found.rows.push_back({QString::fromStdString(group.group), grouped(members), grouped(committed),
+                                  lag.lag >= 0 ? totalLagText(lag.lag, lag.isPartial()) : QString(),
                                   QString::fromStdString(group.status.state)});
         }
     }

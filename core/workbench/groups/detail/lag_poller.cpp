@@ -297,9 +297,10 @@ bool LagPoller::awaitsResponse(const InvestigationSnapshot& latest, ClusterNews&
         state.hasPastLag = false;
         state.probed.reset();
     }
+    noticeClockChange();
     measureClock(latest);
     if (m_asked.empty()) {
-        return !news.history.empty();
+        return m_isClockInDoubt || !news.history.empty();
     }
     if (m_response.isFinished()) {
         takeResponse(news);
@@ -329,24 +330,41 @@ void LagPoller::takeResponse(ClusterNews& news) {
     }
 }
 
+// The machine may have slept, and a virtual one does not count that. The commits and the log ends of a reading that is
+// under way may then lie far apart.
+void LagPoller::noticeClockChange() {
+    const std::int64_t offsetMs = systemClockOffsetMs();
+    if (std::abs(offsetMs - std::exchange(m_systemOffsetMs, offsetMs)) < kTimestampToleranceMs) {
+        return;
+    }
+    for (const std::string& group : std::exchange(m_asked, {})) {
+        m_groups[group] = {.isKnown = m_groups[group].isKnown, .isStale = true};
+    }
+    m_closingReadings = 0;
+    m_clockResponse.reset();
+    m_clockAsked.reset();
+    m_isClockInDoubt = true;
+}
+
 // On a connection of its own, because the broker forwards it to a controller that may hang.
 void LagPoller::measureClock(const InvestigationSnapshot& latest) {
     if (m_clockResponse && m_clockResponse->future.isFinished()) {
         if (const auto quorum = m_clockResponse->waitForOne()) {
             const auto aheadMs = measuredClockOffset(m_registry, *quorum->exchange, {});
-            m_clockAheadMs = aheadMs ? std::optional(*aheadMs + latest.cluster.wallBehindMs) : m_clockAheadMs;
+            m_clockAheadMs = aheadMs ? aheadMs : m_clockAheadMs;
         }
         for (auto& [group, state] : m_groups) {
             const LagStatus* status = latestStatus(latest, group);
             state.isStale = state.isStale || (m_clockAheadMs && status != nullptr && status->needs.clock);
         }
         m_clockResponse.reset();
+        m_isClockInDoubt = false;
     }
     const auto needsClock = [this](const GroupLag& lag) {
         return lag.status != nullptr && lag.status->needs.clock && m_groups[lag.group].hasRates;
     };
     if ((m_clockAsked && Clock::now() - *m_clockAsked < kClockInterval) ||
-        (!m_clockAheadMs && std::ranges::none_of(latest.newLags, needsClock))) {
+        (!m_isClockInDoubt && !m_clockAheadMs && std::ranges::none_of(latest.newLags, needsClock))) {
         return;
     }
     // Not retried, because a command waits for it and can do without.

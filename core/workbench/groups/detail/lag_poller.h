@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/exchange/local_clock.h"
 #include "core/groups/detail/lag_status.h"
 #include "core/investigation/detail/investigation_snapshot.h"
 #include "core/lag/detail/lag_query.h"
@@ -56,8 +57,8 @@ private:
     using Clock = ByteBudget::Clock;
 
     struct GroupState {
-        std::optional<Clock::time_point> read;
-        std::optional<Clock::time_point> probed;
+        std::optional<Clock::time_point> read = {};
+        std::optional<Clock::time_point> probed = {};
         bool hasRates = false;
         bool hasPastLag = false;
         bool isKnown = false;  // it has a lag since its last gap
@@ -68,6 +69,7 @@ private:
 
     bool awaitsResponse(const InvestigationSnapshot& latest, ClusterNews& news);
     void takeResponse(ClusterNews& news);
+    void noticeClockChange();
     void measureClock(const InvestigationSnapshot& latest);
     bool hasNewNeeds(const InvestigationSnapshot& latest, const std::string& group);
     std::vector<SharedTimeline> nextTurn(const InvestigationSnapshot& latest, bool isDue, std::int64_t nowMs);
@@ -95,6 +97,8 @@ private:
     std::optional<PendingRead<SendResult>> m_clockResponse;
     std::optional<Clock::time_point> m_clockAsked;
     std::optional<std::int64_t> m_clockAheadMs;
+    std::int64_t m_systemOffsetMs = systemClockOffsetMs();
+    bool m_isClockInDoubt = false;  // no reading is taken until it has been measured again
 
     std::optional<Clock::time_point> m_surveyBegan;
     int m_closingReadings = 0;

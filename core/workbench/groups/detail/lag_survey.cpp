@@ -67,12 +67,15 @@ public:
         std::size_t open = 0;
         bool lacksHistory = false;
         std::string clock;
-        for (auto& [group, lag] : m_result.groups) {
-            lag.settings = latest.settings;
-            if (lag.status != nullptr) {
-                open += lag.status->worst == LagState::Unknown && lag.status->needs.readings ? 1 : 0;
-                lacksHistory = lacksHistory || lag.status->needs.history;
-                clock = clock.empty() ? clockOffsetText(lag.status->clockAheadMs) : clock;
+        for (auto& [group, surveyed] : m_result.groups) {
+            surveyed.settings = latest.settings;
+            if (const LagStatus* status = surveyed.lag.status.get()) {
+                open += status->worst == LagState::Unknown && status->needs.readings ? 1 : 0;
+                lacksHistory = lacksHistory || status->needs.history;
+                clock = clock.empty() ? clockOffsetText(status->clockAheadMs) : clock;
+                if (!surveyed.lag.problem.empty()) {
+                    m_result.notices.push_back(fmt::format("group {}: {}", group, surveyed.lag.problem));
+                }
             }
         }
         if (!m_historyProblem.empty()) {
@@ -108,7 +111,7 @@ private:
         const bool observesAll = m_options.observation > std::chrono::seconds(0);
         bool needsWatch = false;
         for (const GroupLag& lag : latest.newLags) {
-            m_result.groups[lag.group].status = lag.status;
+            m_result.groups[lag.group].lag = lag;
             const bool isOpen = lag.status != nullptr && (observesAll || wantsHistory(*lag.status));
             needsWatch = needsWatch || isOpen;
             // Every group that may be read again needs the records of its partition.

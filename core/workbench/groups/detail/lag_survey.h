@@ -10,7 +10,7 @@ namespace brokerscope {
 
 struct SurveyedLag {
     GroupOffsets offsets = {};
-    std::shared_ptr<const LagStatus> status = {};        // of `offsets.partitions`; null: those could not be read
+    GroupLag lag = {};                                   // of `offsets`; without a status if those could not be read
     SharedTimeline timeline = {};                        // of the survey alone; may be null
     std::shared_ptr<const GroupSettings> settings = {};  // of the cluster; may be null
 };

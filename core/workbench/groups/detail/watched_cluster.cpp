@@ -1,8 +1,8 @@
 #include "core/workbench/groups/detail/watched_cluster.h"
 #include "core/workbench/workbench.h"
 
+#include "core/exchange/local_clock.h"
 #include "core/investigation/detail/investigation_snapshot.h"
-#include "core/net/connection.h"
 #include "core/workbench/client/detail/cluster_client.h"
 
 #include <fmt/format.h>
@@ -30,7 +30,7 @@ WatchedCluster::WatchedCluster(Workbench& workbench, const SchemaRegistry& regis
     , m_earlierBackgroundBytes(ClusterClient::backgroundBytes(workbench))
     , m_poll(options.poll)
     , m_paceMs(options.poll.calmMs)
-    , m_recordsSinceMs(options.isReadingRecords ? options.recordsSinceMs.value_or(currentTime().wallMs) : -1)
+    , m_recordsSinceMs(options.isReadingRecords ? options.recordsSinceMs.value_or(localTimeMs()) : -1)
     , m_watch(workbench, registry, options, limits)
     , m_lag(workbench, registry, m_budget)
     , m_expiry(registry, workbench.exchanges(), limits)
@@ -102,10 +102,10 @@ void WatchedCluster::pause() {
     }
     m_watch.cancel();  // next() must not wait with the mutex
     const std::lock_guard lock(m_mutex);
-    m_pausedMs = nowMs();
+    m_pausedMs = localTimeMs();
     m_steppedMs = -1;
     std::ranges::move(m_watch.suspend(), std::back_inserter(m_news.events));
-    m_lag.stop(nowMs(), m_news);
+    m_lag.stop(localTimeMs(), m_news);
     m_shareState.stop();
     if (m_history) {
         m_history->stop();
@@ -114,11 +114,11 @@ void WatchedCluster::pause() {
 
 // The steady clock of some systems stands still while they sleep.
 void WatchedCluster::noticeSleep() {
-    const std::int64_t wallMs = currentTime().wallMs;
+    const std::int64_t wallMs = localTimeMs();
     const std::int64_t sinceMs = std::exchange(m_steppedMs, wallMs);
     if (sinceMs >= 0 && wallMs - sinceMs >= kMinSleepMs) {
         m_watch.interrupt(sinceMs, m_news.events);
-        m_lag.stop(nowMs() - (wallMs - sinceMs), m_news);
+        m_lag.stop(sinceMs, m_news);
     }
 }
 
@@ -168,12 +168,13 @@ ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chron
     }
     if (isAsking && attention && !survey && latest.groups && !m_watch.isResuming()) {
         attention->isIdle = m_isIdle;
-        m_lag.poll(latest, *attention, nowMs(), m_news);
+        m_lag.poll(latest, *attention, localTimeMs(), m_news);
         m_expiry.run(latest, Clock::now().time_since_epoch());
     }
     m_news.status = status();
     const bool isReadingOwn = m_settings.isReading() || m_shareState.isLoading();
-    m_news.status.hasAllLag = isAsking && survey && !isReadingOwn && m_lag.readAll(latest, *survey, nowMs(), m_news);
+    m_news.status.hasAllLag =
+        isAsking && survey && !isReadingOwn && m_lag.readAll(latest, *survey, localTimeMs(), m_news);
     return std::exchange(m_news, {});
 }
 
@@ -230,10 +231,6 @@ void WatchedCluster::markBusyGroups(const InvestigationSnapshot& latest, const s
     m_busy = std::move(busy);
 }
 
-std::int64_t WatchedCluster::nowMs() const {
-    return currentTime().wallMs + m_watch.status().wallBehindMs;
-}
-
 ClusterStatus WatchedCluster::status() {
     GroupWatchStatus watch = m_watch.status();
     if (m_history) {
@@ -242,8 +239,7 @@ ClusterStatus WatchedCluster::status() {
     if (watch.isCatchingUp) {
         m_caughtUp = Clock::now();
     }
-    ClusterStatus status{.wallBehindMs = watch.wallBehindMs,
-                         .records = watch.records,
+    ClusterStatus status{.records = watch.records,
                          .isListed = watch.isListed,
                          .isCatchingUp = watch.isCatchingUp,
                          .missingPast = watch.isTopicRefused ? watch.recordsProblem : watch.pastProblem,

@@ -43,7 +43,6 @@ private:
     using Clock = std::chrono::steady_clock;
 
     void markBusyGroups(const InvestigationSnapshot& latest, const std::string& selected);
-    std::int64_t nowMs() const;
     void noticeSleep();
     void updateIdle(const GroupWatchStatus& watch);
     void readHistory(const InvestigationSnapshot& latest, const std::string& selected);

@@ -1,4 +1,5 @@
 #include "core/cluster/group_lag_flow.h"
+#include "core/lag/detail/lag_analysis.h"
 #include "tests/unit/core/cluster/malformed_answer.h"
 #include "tests/unit/core/cluster/scripted_fetch.h"
 
@@ -120,22 +121,6 @@ TEST(GroupLagFlow, AnAnswerThatDoesNotDecodeTellsNothing) {
     EXPECT_NE(lag.outcome()[0].problem.find("malformed response"), std::string::npos) << lag.outcome()[0].problem;
     EXPECT_TRUE(lag.isDone);
     EXPECT_TRUE(lag.outcome()[0].partitions.empty());
-}
-
-TEST(GroupOffsets, TheTotalLagHidesNoLagAndGuessesNone) {
-    const auto total = [](const std::vector<std::pair<std::int64_t, std::int64_t>>& committedAndEnd) {
-        GroupOffsets group;
-        for (const auto& [committed, end] : committedAndEnd) {
-            group.partitions.emplace_back().committed = committed;
-            group.partitions.back().logEnd = end;
-        }
-        return group.totalLag();
-    };
-    EXPECT_EQ(total({{5, 25}, {50, 45}, {-1, 9}}), 20);
-    EXPECT_EQ(total({{100, 25}}), 0);
-    EXPECT_EQ(total({{0, INT64_MAX}, {0, 1}}), INT64_MAX);
-    EXPECT_EQ(total({{5, 25}, {5, -1}}), std::nullopt);
-    EXPECT_EQ(total({{-1, 9}}), std::nullopt);
 }
 
 TEST(GroupLagFlow, AsksCoordinatorThenLeaders) {
@@ -268,7 +253,7 @@ TEST(GroupLagFlow, StartsAgainAfterARetriableErrorOrAClosedConnection) {
     lag.answer(endOf(1, 8));
     ASSERT_TRUE(lag.isDone);
     EXPECT_EQ(lag.waits, 2);
-    EXPECT_EQ(lag.outcome().at(0).totalLag(), 4 + 1);
+    EXPECT_EQ(lagOf({0, lag.outcome().at(0)}, SchemaRegistry::embedded()).lag, 4 + 1);
 }
 
 TEST(GroupLagFlow, ALastingErrorIsRetriedThreeTimesAndADenialNever) {

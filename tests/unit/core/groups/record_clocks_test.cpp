@@ -146,14 +146,12 @@ TEST_F(WatchedClocks, ThatAgreeAreNotDoubtedForAQuotaOrASleep) {
     fetch(8'400, 608'700);
     EXPECT_THAT(marks(), ::testing::IsEmpty());
     EXPECT_EQ(m_events.back().timeMs, kWatchNoon + 608'700);
-    EXPECT_EQ(m_sources.wallBehindMs(), 0);
 }
 
 TEST_F(WatchedClocks, GoOnTogetherWhenTheWallClockIsSetBack) {
     fetch(1'000);
     m_setByMs = -60'000;
     fetch(1'400, 1'700);
-    EXPECT_EQ(m_sources.wallBehindMs(), 60'000);
     Exchange listed = testing::exchangeOf(
         "ListGroups", 5, "{}",
         R"({"groups":[{"groupId":"g","protocolType":"consumer","groupState":"Stable","groupType":"classic"}]})", 2'000,

@@ -1,6 +1,7 @@
 #include "core/findings/finding_analysis.h"
 #include "core/lag/detail/lag_analysis.h"
 #include "core/lag/detail/lag_query.h"
+#include "core/lag/detail/partial_lag.h"
 
 #include <gmock/gmock.h>
 
@@ -9,6 +10,7 @@ namespace {
 
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
+using ::testing::Pair;
 using Curve = std::function<std::int64_t(std::int64_t second)>;  // an offset over time
 
 constexpr std::int64_t kStartMs = 1'800'000'000'000;
@@ -60,7 +62,9 @@ protected:
         m_lag.addReading(m_reading, kStartMs);
         GroupLag lag = lagOf(m_reading, SchemaRegistry::embedded());
         lag.status = m_lag.judge(m_reading, *m_timeline);
+        sumUpLag(lag, m_timeline.get());
         m_lag.addEpisodes(lag);
+        m_total = lag;
         m_verdicts = lag.status->partitions;
         FindingAnalysis analysis(SchemaRegistry::embedded(), {}, {});
         analysis.setTimeline(m_lag.corrected(m_timeline));
@@ -85,6 +89,7 @@ protected:
     std::optional<std::int64_t> m_pendingSecond;  // since then a transaction holds a commit in partition 0
     LagAnalysis m_lag;
     TimedOffsets m_reading{msAt(kLastSecond), {"g", 0, {}, {}}};
+    GroupLag m_total;
     std::vector<PartitionVerdict> m_verdicts;
     std::vector<Finding> m_findings;
 
@@ -352,7 +357,73 @@ TEST_F(LagOfAGroup, TheWaitForTheFirstCommitMayBeRepeated) {
 
 TEST_F(LagOfAGroup, ACommitBeyondTheLogEndIsAWarning) {
     play({{perSecond(1), [](std::int64_t) { return 500'000; }}});
-    EXPECT_THAT(codes(), ElementsAre("OFFSET_OUT_OF_RANGE"));
+    EXPECT_THAT(codes(), ElementsAre("OFFSET_OUT_OF_RANGE", "NOT_OBSERVED (note)"));
+    EXPECT_TRUE(m_total.isPartial());
+}
+
+TEST(TotalLag, IsALowerBoundIfItLeavesOutAPartition) {
+    const auto total = [](const std::vector<std::pair<std::int64_t, std::int64_t>>& committedAndEnd) {
+        GroupOffsets group;
+        for (const auto& [committed, end] : committedAndEnd) {
+            PartitionOffsets& one = group.partitions.emplace_back();
+            one.topic = "t";
+            one.partition = static_cast<std::int32_t>(group.partitions.size()) - 1;
+            one.committed = committed;
+            one.logEnd = end;
+            one.endProblem = end < 0 ? "LEADER_NOT_AVAILABLE" : "";
+        }
+        const GroupLag lag = lagOf({0, group}, SchemaRegistry::embedded());
+        return std::pair(lag.lag, lag.problem);
+    };
+    EXPECT_THAT(total({{5, 25}, {-1, 0}}), Pair(20, ""));
+    EXPECT_THAT(total({{0, INT64_MAX}, {0, 1}}), Pair(INT64_MAX, ""));
+    EXPECT_THAT(total({{5, 25}, {5, -1}}), Pair(20, "The lag leaves out t-1: LEADER_NOT_AVAILABLE"));
+    EXPECT_THAT(total({{5, 25}, {50, 45}, {-1, 9}}), Pair(20, "The lag leaves out t-1: committed beyond the log end; "
+                                                              "t-2: no committed offset, up to 9 unread"));
+    EXPECT_EQ(total({{-1, 9}}).first, -1);
+}
+
+TEST_F(LagOfAGroup, AnAssignedPartitionThatWasNotReadIsNotOk) {
+    play({{perSecond(1, 400), perSecond(1, 400)}, {perSecond(1, 400), perSecond(1, 400)}});
+    EXPECT_EQ(m_total.status->worst, LagState::Ok);
+    m_reading.offsets.partitions.pop_back();
+    judge();
+    EXPECT_TRUE(m_total.isPartial());
+    EXPECT_EQ(m_total.status->worst, LagState::Unknown);
+    ASSERT_THAT(codes(), ElementsAre("NOT_OBSERVED (note)"));
+    EXPECT_EQ(m_findings[0].message, "The lag leaves out t-1: offsets not read");
+}
+
+TEST_F(LagOfAGroup, APartitionWithoutRecordsNeedsNoCommit) {
+    m_logStart = 400;
+    play({{perSecond(1, 400), perSecond(1, 400)}, {perSecond(1, 400), [](std::int64_t) { return -1; }}});
+    EXPECT_FALSE(m_total.isPartial());
+    EXPECT_EQ(m_total.status->worst, LagState::Ok);
+}
+
+TEST_F(LagOfAGroup, ADeletedPendingCommitBlocksOnlyCompaction) {
+    m_reading.offsets.deletedCommit = std::make_shared<const PendingCommit>(
+        PendingCommit{{12, 40}, 7, "tx", msAt(400), msAt(kLastSecond - 1), m_reading.timeMs});
+    play({{perSecond(10), perSecond(10)}});
+    EXPECT_EQ(m_total.status->worst, LagState::Ok);
+    ASSERT_THAT(codes(), ElementsAre("BLOCKED_BY_TRANSACTION (note)"));
+    EXPECT_THAT(m_findings[0].message, HasSubstr("keeps compaction of __consumer_offsets-12 from passing offset 40"));
+}
+
+TEST_F(LagOfAGroup, ASleepThatOurClockDidNotCountGivesNoRate) {
+    m_reading.clockAheadMs = 0;
+    play({{perSecond(10), perSecond(10)}});
+    PartitionOffsets& offsets = m_reading.offsets.partitions[0];
+    offsets.log = nullptr;
+    m_reading.clockAheadMs = -7'200'000;
+    for (const std::int64_t seconds : {7'200, 5, 5, 5}) {
+        m_reading.timeMs += 5'000;
+        offsets.committed += 10 * seconds;
+        offsets.lastStable = offsets.logEnd += 10 * seconds;
+        judge();
+        EXPECT_FALSE(isLagProblem(m_total.status->worst));
+        EXPECT_LE(m_verdicts[0].writtenPerHour, 36'000);
+    }
 }
 
 TEST_F(LagOfAGroup, AWrongClockIsANote) {

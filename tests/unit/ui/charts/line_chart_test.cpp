@@ -126,6 +126,17 @@ TEST_F(LineChartTest, ShowsTheValueAtThePointer) {
     }
 }
 
+TEST_F(LineChartTest, MarksALowerBound) {
+    chart.append(kFrom, 40);
+    chart.append(kFrom + 10'000, 7);
+    chart.markLowerBound(kFrom + 10'000);
+    for (const auto& [timeMs, text] :
+         {std::pair(kFrom + 5'000, u"40 at the pointer"), {kFrom + 15'000, u"≥ 7 at the pointer"}, {-1, u"≥ 7"}}) {
+        chart.showValueAt(timeMs);
+        EXPECT_EQ(chart.valueText(), QStringView(text));
+    }
+}
+
 TEST_F(LineChartTest, ZeroIsALineAndNoGap) {
     chart.append(kFrom, 0);
     chart.append(kFrom + 400'000, 0);

@@ -1,4 +1,5 @@
 #include "tests/unit/ui/pages/groups/story_feed.h"
+#include "ui/charts/line_chart.h"
 #include "ui/pages/groups/group_details.h"
 #include "ui/pages/groups/group_findings_list.h"
 #include "ui/pages/groups/group_now.h"
@@ -82,6 +83,17 @@ TEST_F(StuckGroup, ItsPartitionKeepsARowAndEverythingIsInView) {
     EXPECT_EQ(m_view.statuses()->ofPartitions(std::span(m_view.rows().partitions()).subspan(1)).texts.value(0),
               u"1\u202f999 ok");
     EXPECT_EQ(m_page.list().currentIndex().parent().data().toString(), u"Now");
+}
+
+TEST_F(StuckGroup, ABandWithAPartitionOfUnknownLagHasALowerBound) {
+    const std::vector<PartitionLag> partitions{{"orders", 0, 7, 9, 9, 2, {}},
+                                               {"orders", 1, 7, -1, -1, std::nullopt, "LEADER_NOT_AVAILABLE"}};
+    const LagStatus status{.partitions = {{LagState::Ok}, {LagState::Unknown}}};
+    m_feed.lag({"app", m_feed.now + 1, 2, std::make_shared<const std::vector<PartitionLag>>(partitions), "partial",
+                std::make_shared<const LagStatus>(status)});
+    QCoreApplication::sendPostedEvents();
+    EXPECT_EQ(m_view.statuses()->ofPartitions(m_view.rows().partitions()).lag, u"≥ 2");
+    EXPECT_EQ(m_page.lag().valueText(), u"≥ 2");
 }
 
 TEST_F(StuckGroup, DetailsHaveTheAdviceAndTheRecordAsPlainText) {

@@ -67,6 +67,14 @@ TEST_F(GroupListModelTest, groupsThatNeedAttentionComeFirstAndUnknownIsNotHealth
     EXPECT_EQ(summary("f"), "3 members · as of 3 min ago");
 }
 
+TEST_F(GroupListModelTest, aPartialLagIsALowerBound) {
+    GroupListing partial = listing("a", GroupType::Classic, "Stable", 3);
+    partial.lag = 0;
+    partial.isLagPartial = true;
+    show({partial});
+    EXPECT_EQ(model.indexOf("a").data(GroupListModel::SummaryRole).toString(), u"3 members · lag ≥ 0");
+}
+
 TEST_F(GroupListModelTest, aNewListChangesWhatDiffers) {
     show({listing("a", GroupType::Classic, "Stable", 1), listing("b", GroupType::Classic, "Stable", 2),
           listing("d", GroupType::Classic, "Stable", 4)});
