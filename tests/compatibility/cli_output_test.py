@@ -15,7 +15,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 JSON_KEYS = tomllib.loads((HERE.parents[1] / "app/cli/json_keys.toml").read_text(encoding="utf-8"))
-RELEASES = ["b457a55a", "10f86e45", "4e3b6fce", "964ccef0", "a97491c4", "c442fc01"]
+RELEASES = ["b457a55a", "10f86e45", "4e3b6fce", "964ccef0", "a97491c4", "c442fc01", "a8fda1d4"]
 INPUTS = HERE / RELEASES[0]
 GROUPS = "../../kafka/data/groups"
 PAYLOADS = "../../payloads/data"
@@ -135,6 +135,8 @@ OFFLINE = {
     "findings-migration": f"findings {SCENARIOS}/migration-refused.pcap.zst",
     "groups-watch-restoring": f"groups watch views-new-b --file {SCENARIOS}/lag-streams-restoring.bsrec.zst --report",
     "groups-watch-migration": f"groups watch billing-b --file {SCENARIOS}/lag-migration-half-done.bsrec.zst --report",
+    "findings-pending-commit": f"findings {SCENARIOS}/lag-pending-commit.bsrec.xz",
+    "recording-filter-operators": "recording ../a8fda1d4/data/history.bsrec --filter api:ListOffsets||api:OffsetFetch",
     "encode-message-set": "encode Produce --version 2 --body "
     '{"topicData":[{"name":"orders","partitionData":[{"records":{"magic":1,"batch":[{"timestamp":1,"value":"v"}]}}]}]}',
 }
@@ -189,6 +191,10 @@ LIVE = {
     "groups-reset-plan-from-group": "groups reset billing --from-group shipping",
     "groups-reset-plan-from-file": "groups reset billing --from-file ../c442fc01/offsets.csv",
     "topics-config-profile": "topics payments --config ../c442fc01/application.yml --config-profile prod",
+    "groups-reset-dry-run": "groups reset billing --topic orders:0 --to beginning --dry-run --yes",
+    "produce-dry-run": "produce customers:0 --dry-run",
+    "topics-describe": "topics describe customers",
+    "fetch-short-options": "fetch customers:0 -n 2 --from earliest",
     # The rest changes offsets, so the order matters.
     "groups-reset": "groups reset billing --topic orders:0 --to -2 --yes",
     "produce": "produce customers:0 --yes",
@@ -228,6 +234,7 @@ TYPE_ONLY = {
 }
 # These lists may gain elements at any position.
 GROWING = {"commands", "limits", "names", "options", "releases"}
+GROWING |= {"groups-watch-lag[16].lag.partitions"}  # earlier releases omitted those without a commit
 
 
 def kind(value):
@@ -254,7 +261,7 @@ def differences(stored, present, volatile, path="", key=""):
                 yield from differences(value, present[name], volatile, f"{path}.{name}", name)
             else:
                 yield f"{path}.{name}: missing"
-    elif isinstance(stored, list) and key in GROWING:
+    elif isinstance(stored, list) and GROWING & {key, path}:
         for index, old in enumerate(stored):
             place = f"{path}[{index}]"
             if all(any(differences(old, new, volatile)) for new in present):

@@ -51,6 +51,8 @@ TEST(ReleasedLibrary, EveryLaterDiagnosticCodeHasItsMessage) {
     std::ranges::copy(releasedList("diagnostic_codes.txt", "4e3b6fce"), std::back_inserter(codes));
     std::ranges::copy(releasedList("diagnostic_codes.txt", "964ccef0"), std::back_inserter(codes));
     std::ranges::copy(releasedList("diagnostic_codes.txt", "c442fc01"), std::back_inserter(codes));
+    std::ranges::copy(releasedList("diagnostic_codes.txt", "a8fda1d4"), std::back_inserter(codes));
+    ASSERT_THAT(codes, ::testing::Contains("TOPIC_ID_CONFLICT"));
     ASSERT_THAT(codes, ::testing::Contains("BATCH_IN_OLD_PRODUCE"));
     ASSERT_THAT(codes, ::testing::Contains("BROKER_LOST"));
     ASSERT_THAT(codes, ::testing::Contains("SCHEMA_NOT_FOUND"));
