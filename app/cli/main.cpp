@@ -39,6 +39,7 @@ int main(int argc, char** argv) {
     // A file that may not grow is an error of that write, not the end of the program.
     std::signal(SIGXFSZ, SIG_IGN);
 #endif
+    brokerscope::removeOutputsOnSignals();
     brokerscope::InputBuffer input(static_cast<int>(StandardStream::Input));
     std::istream in(&input);
     brokerscope::PipeBuffer buffer(static_cast<int>(StandardStream::Output), brokerscope::endByClosedPipe);

@@ -10,8 +10,10 @@ Result<ByteBuffer> ByteSource::bytes(std::uint64_t offset, std::uint64_t length)
     if (!all) {
         return tl::unexpected<Error>(all.error());
     }
-    // The length may come from foreign bytes: what is there bounds the allocation.
-    ByteBuffer read(static_cast<std::size_t>(std::min(length, *all > offset ? *all - offset : 0)));
+    // The length may come from foreign bytes: what is there bounds the allocation. One byte more lets read() meet the
+    // end, and so notice a file that has shrunk.
+    const std::uint64_t available = *all > offset ? *all - offset : 0;
+    ByteBuffer read(static_cast<std::size_t>(std::min(length, available + 1)));
     const auto count = this->read(offset, read);
     if (!count) {
         return tl::unexpected<Error>(count.error());

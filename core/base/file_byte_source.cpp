@@ -62,7 +62,25 @@ Result<std::unique_ptr<FileByteSource>> FileByteSource::open(const std::string& 
         return failure(MessageId::FileUnreadable, {path, errno != 0 ? std::strerror(errno) : "cannot be opened"});
     }
     std::setvbuf(source->m_file.get(), nullptr, _IONBF, 0);
+    source->m_knownSize = source->size().value_or(0);
     return source;
+}
+
+Result<std::size_t> FileByteSource::read(std::uint64_t offset, std::span<std::uint8_t> into) const {
+    const std::uint64_t known = m_knownSize;
+    const auto count = readAt(offset, into);
+    if (!count) {
+        return count;
+    }
+    const std::uint64_t end = offset + *count;
+    if (*count > 0 && end > known) {
+        m_knownSize = end;
+    } else if (*count < into.size()) {
+        if (const std::uint64_t now = size().value_or(known); now < known) {
+            return failure(MessageId::FileShrank, {std::to_string(known), std::to_string(now), m_path});
+        }
+    }
+    return count;
 }
 
 #ifdef _WIN32
@@ -75,7 +93,7 @@ Result<std::uint64_t> FileByteSource::size() const {
     return static_cast<std::uint64_t>(end);
 }
 
-Result<std::size_t> FileByteSource::read(std::uint64_t offset, std::span<std::uint8_t> into) const {
+Result<std::size_t> FileByteSource::readAt(std::uint64_t offset, std::span<std::uint8_t> into) const {
     if (into.empty()) {
         return std::size_t{0};
     }
@@ -97,7 +115,7 @@ Result<std::uint64_t> FileByteSource::size() const {
     return end >= 0 ? Result<std::uint64_t>(static_cast<std::uint64_t>(end)) : tl::unexpected<Error>(broken());
 }
 
-Result<std::size_t> FileByteSource::read(std::uint64_t offset, std::span<std::uint8_t> into) const {
+Result<std::size_t> FileByteSource::readAt(std::uint64_t offset, std::span<std::uint8_t> into) const {
     std::size_t filled = 0;
     while (filled < into.size()) {
         const ssize_t count = ::pread(::fileno(m_file.get()), into.data() + filled, into.size() - filled,

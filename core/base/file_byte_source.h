@@ -2,8 +2,8 @@
 
 #include "core/base/byte_source.h"
 
+#include <atomic>
 #include <cstdio>
-#include <fstream>  // programs written against 0.1.0 may rely on it
 #include <memory>
 #include <mutex>
 #include <string>
@@ -11,7 +11,8 @@
 namespace brokerscope {
 
 // A regular file, open as long as the source lives: one that is renamed or deleted meanwhile can still be read. A read
-// goes past every buffer, so that it sees what another process wrote a moment ago.
+// goes past every buffer, so that it sees what another process wrote a moment ago. A read that ends early because the
+// file has lost bytes since it was opened or last read is the error FileShrank, so that no reader takes it for the end.
 class FileByteSource : public ByteSource {
 public:
     // Errors: FileUnreadable with the reason; also for folders, pipes and devices, which have no places to read at.
@@ -24,10 +25,12 @@ public:
 
 private:
     explicit FileByteSource(std::string path) : m_path(std::move(path)) {}
+    Result<std::size_t> readAt(std::uint64_t offset, std::span<std::uint8_t> into) const;
     Error broken() const { return {MessageId::FileUnreadable, {m_path, "read error"}, std::nullopt, {}}; }
 
     std::string m_path;
-    mutable std::mutex m_mutex;  // on Windows, where the stream has one position to read at
+    mutable std::atomic<std::uint64_t> m_knownSize = 0;  // the file has been at least this long
+    mutable std::mutex m_mutex;                          // on Windows, where the stream has one position to read at
     std::unique_ptr<std::FILE, int (*)(std::FILE*)> m_file{nullptr, nullptr};
 };
 

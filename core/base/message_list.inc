@@ -237,7 +237,7 @@ BROKERSCOPE_MESSAGE(FileNameDiffers, "FILE_NAME_DIFFERS", "the file name indicat
 BROKERSCOPE_MESSAGE(RecordsMissing, "RECORDS_MISSING",
                     "the state is missing {0:records} no longer in the log, the first at offset {1}")
 // {0} bytes that were read or expected, {1} size now
-BROKERSCOPE_MESSAGE(FileShrank, "FILE_SHRANK", "truncated while being read: from {0:bytes} to {1}")
+BROKERSCOPE_MESSAGE(FileShrank, "FILE_SHRANK", "{2} was truncated while it was read, from {0:bytes} to {1}")
 // {0} line, {1} column, {2} reason
 BROKERSCOPE_MESSAGE(FileTextInvalid, "FILE_TEXT_INVALID", "line {0}, column {1}: {2}")
 BROKERSCOPE_MESSAGE(FileCountDiffers, "FILE_COUNT_DIFFERS", "{0} entries declared, {1} found")  // {0} said, {1} found
@@ -429,3 +429,8 @@ BROKERSCOPE_MESSAGE(BrokerLost, "BROKER_LOST", "the broker stopped responding af
 BROKERSCOPE_MESSAGE(BatchInOldProduce, "BATCH_IN_OLD_PRODUCE", "Produce v{0} carries message sets, but this is a record batch (magic 2); it is sent as it is. For a message set, set magic to {1}")
 BROKERSCOPE_MESSAGE(LibrdkafkaSpareBytes, "BYTES_LEFT", "3 spare bytes, which librdkafka sends when it asks for all topics; Apache Kafka ignores them")
 BROKERSCOPE_MESSAGE(TopicIdConflict, "TOPIC_ID_CONFLICT", "the body names topic {0}, but v{1} sends the ID beside that name, which belongs to {2}")
+// {0} field, {1} version
+BROKERSCOPE_MESSAGE(WriteLacksField, "FIELD_NOT_IN_VERSION", "the write is refused: {0} does not exist in version {1}, so the broker would act without it. Select a version that has the field, or remove it")
+// as TopicIdConflict
+BROKERSCOPE_MESSAGE(WriteToOtherTopic, "TOPIC_ID_CONFLICT", "the write is refused: it names topic {0}, but v{1} sends the ID beside that name, which belongs to {2}. Remove the ID or the name")
+BROKERSCOPE_MESSAGE(WriteHasMask, "INVALID_VALUE", "the write is refused: it would set a secret to the * that mask it. Enter the secret again")

@@ -1,9 +1,12 @@
 #include "core/base/output_file.h"
 
+#include <array>
+#include <atomic>
 #include <cerrno>
 #include <cstring>
 #include <optional>
 #include <ostream>
+#include <tuple>
 
 #ifdef _WIN32
 #include <fcntl.h>
@@ -55,6 +58,21 @@ void syncFolder(const std::filesystem::path& folder) {
     }
 }
 #endif
+
+// The paths of temporary files. Whoever takes one out of its slot owns it. More outputs at once stay unregistered.
+constexpr std::size_t kMaxUnfinishedOutputs = 8;
+std::array<std::atomic<const std::string*>, kMaxUnfinishedOutputs> g_unfinishedOutputs{};
+
+std::shared_ptr<void> registerUnfinished(const std::filesystem::path& temporary) {
+    auto path = std::make_unique<const std::string>(temporary.string());
+    for (auto& slot : g_unfinishedOutputs) {
+        if (const std::string* none = nullptr; slot.compare_exchange_strong(none, path.get())) {
+            std::ignore = path.release();
+            return {&slot, [&slot](void*) { const std::unique_ptr<const std::string> taken(slot.exchange(nullptr)); }};
+        }
+    }
+    return nullptr;
+}
 
 // Where the links end, whether a file is there or not. Nothing: at a descriptor (/dev/fd/N, /dev/stdout), or nowhere.
 std::optional<std::filesystem::path> targetOfLinks(std::filesystem::path path) {
@@ -110,7 +128,11 @@ Result<void> OutputFile::openTemporary() {
             break;
         }
     }
-    return m_file ? Result<void>() : refused();
+    if (!m_file) {
+        return refused();
+    }
+    m_registration = registerUnfinished(m_temporary);
+    return {};
 }
 
 OutputFile::~OutputFile() {
@@ -158,6 +180,7 @@ Result<void> OutputFile::finish() {
     }
     std::error_code code;
     std::filesystem::rename(m_temporary, m_target, code);
+    m_registration.reset();
     if (code) {
         const std::string reason = code.message();
         std::filesystem::remove(m_temporary, code);
@@ -165,6 +188,18 @@ Result<void> OutputFile::finish() {
     }
     syncFolder(m_target.parent_path());
     return {};
+}
+
+bool isDescriptorPath(const std::string& path) {
+    return !targetOfLinks(path);
+}
+
+void removeUnfinishedOutputs() {
+    for (auto& slot : g_unfinishedOutputs) {
+        if (const std::string* path = slot.exchange(nullptr)) {
+            ::unlink(path->c_str());
+        }
+    }
 }
 
 Result<void> checkNotInput(const std::string& output, const std::string& input) {
@@ -175,7 +210,7 @@ Result<void> checkNotInput(const std::string& output, const std::string& input) 
     return {};
 }
 
-Result<void> saveFile(const std::string& path, ByteView bytes) {
+Result<void> saveFile(const std::string& path, ByteView bytes, FileAccess access) {
     std::error_code code;
     if (std::filesystem::exists(path, code) && !std::filesystem::is_regular_file(path, code)) {
         return failure(MessageId::FileUnwritable, {path, "not a regular file"});
@@ -183,6 +218,9 @@ Result<void> saveFile(const std::string& path, ByteView bytes) {
     auto output = OutputFile::toFile(path);
     if (!output) {
         return tl::unexpected<Error>(output.error());
+    }
+    if (access == FileAccess::OwnerOnly) {
+        output->makePrivate();
     }
     return output->write(bytes).and_then([&output] { return output->finish(); });
 }

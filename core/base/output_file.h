@@ -34,7 +34,6 @@ public:
 
     // Only its owner can read the file; to be called before anything is written. No effect on what is written directly.
     void makePrivate();
-    void keepPermissions() {}  // they always are; for callers of release 0.1.0
     // Errors: FileUnwritable.
     Result<void> write(ByteView bytes);
     Result<void> write(std::string_view text) { return write(asBytes(text)); }
@@ -56,13 +55,22 @@ private:
     std::filesystem::path m_temporary;  // empty: written directly
     std::ostream* m_out;
     std::unique_ptr<std::FILE, Closer> m_file;
+    std::shared_ptr<void> m_registration;  // of the temporary file, for removeUnfinishedOutputs()
 };
+
+// Whether it leads to an open descriptor, as /dev/stdout does.
+bool isDescriptorPath(const std::string& path);
+
+// Removes the temporary files of all outputs that are not finished. For a signal handler, just before the program ends.
+void removeUnfinishedOutputs();
 
 // Errors: FileUnwritable where both paths lead to one file, by whichever name or link.
 Result<void> checkNotInput(const std::string& output, const std::string& input);
 
-// The file has these bytes, or stays as it was. One that is there keeps its permissions, and a link still leads to it.
+enum class FileAccess : std::uint8_t { Usual, OwnerOnly };  // Usual: a file that is there keeps its permissions
+
+// The file has these bytes, or stays as it was. A link still leads to it.
 // Errors: those of OutputFile, and FileUnwritable for what is no plain file: a FIFO would block.
-Result<void> saveFile(const std::string& path, ByteView bytes);
+Result<void> saveFile(const std::string& path, ByteView bytes, FileAccess access = FileAccess::Usual);
 
 }  // namespace brokerscope

@@ -286,7 +286,7 @@ void CaptureFiles::readAll(const std::function<bool(CaptureOutput output)>& take
 
 std::optional<Error> CaptureFiles::failure() const {
     auto stopped = error();
-    if (stopped && stopped->id == MessageId::FileUnreadable) {
+    if (stopped && (stopped->id == MessageId::FileUnreadable || stopped->id == MessageId::FileShrank)) {
         return stopped;
     }
     if (!stopped && (!m_isFinished || m_source->statistics().bytes > 0)) {

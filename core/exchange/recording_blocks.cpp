@@ -74,8 +74,13 @@ Result<void> RecordingBlocks::readFileHead() {
 }
 
 ByteBuffer RecordingBlocks::bytesAt(std::uint64_t offset, std::uint64_t length) const {
-    // A read that fails is as one of bytes that are not there: what could be read stays good.
-    return m_source->bytes(offset, length).value_or(ByteBuffer());
+    // A read that fails is as one of bytes that are not there: what could be read stays good. finish() reports it.
+    auto bytes = m_source->bytes(offset, length);
+    if (!bytes) {
+        m_readFailure = bytes.error();
+        return {};
+    }
+    return std::move(*bytes);
 }
 
 std::optional<RecordingBlocks::Head> RecordingBlocks::headAt(std::uint64_t offset,
@@ -198,6 +203,10 @@ void RecordingBlocks::tellTooLarge(std::uint64_t size) {
 }
 
 void RecordingBlocks::finish() {
+    if (const auto error = std::exchange(m_readFailure, std::nullopt)) {
+        m_diagnostics.push_back({Severity::Error, error->id, error->arguments, {BufferId::Main, m_position, 0}, {}});
+        return;
+    }
     const std::uint64_t size = m_source->size().value_or(m_position);
     if (size > m_position) {
         tellDamage(size, "end of the recording");

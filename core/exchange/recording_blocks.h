@@ -71,6 +71,7 @@ private:
     std::uint32_t m_falseHeads = 0;  // whole heads with a damaged payload, met in the present search
     std::uint64_t m_damagedBytes = 0;
     std::vector<Diagnostic> m_diagnostics;
+    mutable std::optional<Error> m_readFailure;
 };
 
 }  // namespace brokerscope

@@ -1,5 +1,6 @@
 #include "core/exchange/recording_file.h"
 
+#include "core/base/output_kind.h"
 #include "core/exchange/recording_fields.h"
 #include "core/records/crc.h"
 
@@ -51,6 +52,7 @@ std::int64_t writeFile(int file, const std::uint8_t* bytes, std::size_t size) {
 bool cutFile(int file, std::uint64_t size) {
     return _chsize_s(file, static_cast<std::int64_t>(size)) == 0;
 }
+void makeOwnerOnly(int /*file*/) {}
 bool syncFile(int file) {
     return _commit(file) == 0;
 }
@@ -80,6 +82,9 @@ ssize_t writeFile(int file, const std::uint8_t* bytes, std::size_t size) {
 bool cutFile(int file, std::uint64_t size) {
     return ::ftruncate(file, static_cast<off_t>(size)) == 0;
 }
+void makeOwnerOnly(int file) {
+    ::fchmod(file, S_IRUSR | S_IWUSR);
+}
 bool syncFile(int file) {
     return ::fsync(file) == 0;
 }
@@ -91,6 +96,11 @@ int closeFile(int file) {
 }  // namespace
 
 Result<RecordingFile> RecordingFile::open(const std::string& path) {
+    constexpr OutputKind kRecordingOutput{"a recording",
+                                          [](std::string_view start) { return isRecording(asBytes(start)); }};
+    if (const auto allowed = checkReplaceable(path, kRecordingOutput); !allowed) {
+        return tl::unexpected<Error>(allowed.error());
+    }
     errno = 0;
     const int file = openedFile(path);
     if (file < 0) {
@@ -129,18 +139,17 @@ Result<void> RecordingFile::begin() {
         return refused(kOtherRecorder);
     }
     if (size == 0) {
+        makeOwnerOnly(m_file);  // an empty file may have been there, as from mktemp or touch
         m_marker = newMarker();
         return append(makeRecordingHead(m_marker));
     }
     ByteBuffer head(kRecordingHeadBytes);
     const auto read = readFile(m_file, head.data(), head.size());
     const std::size_t covered = kRecordingHeadBytes - 4;
-    if (read != static_cast<std::int64_t>(head.size()) || !isRecording(head)) {
-        return refused("it already exists and is not a recording");
-    }
     RecordingFields fields(ByteView(head).subspan(kRecordingMagic.size()));
     const auto format = fields.number(2);
-    if (RecordingFields(ByteView(head).subspan(covered)).number(4) != crc32c(ByteView(head).first(covered))) {
+    if (read != std::ssize(head) ||
+        RecordingFields(ByteView(head).subspan(covered)).number(4) != crc32c(ByteView(head).first(covered))) {
         return refused("the recording's header is corrupt");
     }
     if (format != kRecordingFormat) {

@@ -40,8 +40,9 @@ Result<std::optional<Diagnostic>> OutlineCheck::check(const OutlinedBatch& batch
         return tl::unexpected<Error>(bytes.error());
     }
     if (bytes->size() < batch.size) {
-        return warning(batch, MessageId::FileShrank,
-                       {std::to_string(batch.position + batch.size), std::to_string(batch.position + bytes->size())});
+        return warning(
+            batch, MessageId::FileShrank,
+            {std::to_string(batch.position + batch.size), std::to_string(batch.position + bytes->size()), "the file"});
     }
     BatchEntry entry;
     BatchIterator(*bytes).next(entry);

@@ -37,14 +37,6 @@ void SegmentScan::feed() {
         return;
     }
     if (*count == 0) {
-        const std::uint64_t size = m_source.size().value_or(m_read);
-        if (size < m_read) {
-            m_shrinking = Diagnostic{Severity::Warning,
-                                     MessageId::FileShrank,
-                                     {std::to_string(m_read), std::to_string(size)},
-                                     {BufferId::Main, size, m_read - size},
-                                     {}};
-        }
         m_reader.finish();
         return;
     }

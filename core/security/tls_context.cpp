@@ -1,5 +1,6 @@
 #include "core/security/tls_context.h"
 
+#include "core/base/output_kind.h"
 #include "core/security/config_text.h"
 #include "core/security/detail/redaction.h"
 #include "core/security/openssl_handle.h"
@@ -148,6 +149,9 @@ Result<void> TlsContext::openKeyLog() {
     const std::string& path = m_settings.keyLogFile;
     if (path.empty()) {
         return {};
+    }
+    if (const auto allowed = checkReplaceable(path, kKeyLogOutput); !allowed) {
+        return securityError(message::kBadConfig, "Key log: " + allowed.error().text(), "Choose another name.");
     }
     std::FILE* file = std::fopen(path.c_str(), "a");
     std::error_code error(file == nullptr ? errno : 0, std::generic_category());

@@ -36,9 +36,6 @@ TopicSegmentReader::Step TopicSegmentReader::next() {
         return Step::Part;
     }
     m_failure = m_scan->failure();
-    if (const auto& cut = m_scan->shrinking(); cut && !m_failure) {
-        m_failure = Error{cut->id, cut->arguments, cut->span, cut->path};
-    }
     m_done += segment().size;
     m_position = 0;
     m_scan.reset();

@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
-"""What --output does to whatever is at its path."""
+"""What an option that writes a file does to whatever is at its path."""
 
 import os
+import signal
+import socket
 import stat
 import subprocess
 import tempfile
@@ -40,8 +42,56 @@ class OutputFiles(unittest.TestCase):
         self.assertIn("it is the input file", result.stderr)
         self.assertEqual(self.output.read_text(), "client.id=c\n")
 
-    def test_permissions_and_other_files_stay(self):
-        self.output.touch(mode=0o600)
+    def test_an_output_replaces_only_an_empty_file_or_its_own_kind(self):
+        (self.folder / "1.request").write_text("api: ApiVersions\n")
+        log = "[2027-01-05 10:00:00,000] INFO started\n"
+        key = "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n"
+        with FakeCluster() as cluster:
+            proxy = ["-b", cluster.address, "proxy", "--listen", 0]
+            for arguments in (
+                ["findings", self.recording, "--html", self.output],
+                ["-b", cluster.address, "run", self.folder, "--junit", self.output],
+                ["-b", cluster.address, "check", "ApiVersions", "--junit", self.output],
+                ["-b", cluster.address, "versions", "--record", self.output],
+                [*proxy, "--tls-generate", self.output, "--", "true"],
+                [*proxy, "--ready-file", self.output, "--", "true"],
+            ):
+                with self.subTest(arguments):
+                    self.output.write_text("")
+                    for _ in ("empty", "its own"):
+                        self.assertNotEqual(bscope(*arguments).returncode, 2)
+                    own = self.output.read_text() if "--tls-generate" in arguments else ""
+                    for other in (log, own + key):
+                        self.output.write_text(other)
+                        result = bscope(*arguments)
+                        self.assertEqual((result.returncode, self.output.read_text()), (2, other))
+                        self.assertIn("it already exists and is not", result.stderr)
+
+    def silent_address(self):
+        """It accepts connections, and never responds."""
+        server = self.enterContext(socket.create_server(("127.0.0.1", 0)))
+        return f"127.0.0.1:{server.getsockname()[1]}"
+
+    def test_tls_keys_are_appended_only_to_a_key_log(self):
+        connect = ["-b", self.silent_address(), "-X", "security.protocol=SSL", "--timeout", "100ms", "--keylog", self.output]
+        for text, status in (("INFO started\n", 2), ("# comment\nCLIENT_RANDOM 00 11\n", 3), ("", 3)):
+            self.output.write_text(text)
+            self.assertEqual((bscope(*connect, "versions").returncode, self.output.read_text()), (status, text))
+
+    def test_a_signal_leaves_no_temporary_file(self):
+        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+            # A shell makes its background jobs ignore Ctrl+C, and they pass that on.
+            self.addCleanup(signal.signal, number, signal.signal(number, signal.SIG_DFL))
+            with socket.create_server(("127.0.0.1", 0)) as server:
+                address = f"127.0.0.1:{server.getsockname()[1]}"
+                with subprocess.Popen(command("-b", address, "check", "--junit", self.output)) as process, server.accept()[0]:
+                    self.assertTrue((self.folder / "out.json.part").exists())
+                    process.send_signal(number)
+                    process.wait()
+            self.assertEqual((process.returncode, list(self.folder.iterdir())), (-number, [self.recording]))
+
+    def test_an_export_is_private_and_other_files_stay(self):
+        self.output.touch(mode=0o644)
         part = self.folder / "out.json.part"
         part.write_text("mine")
         self.export(self.output)

@@ -12,7 +12,7 @@
 namespace brokerscope {
 
 QString saveToFile(ByteView bytes, const QString& path) {
-    if (const auto saved = saveFile(path.toStdString(), bytes); !saved) {
+    if (const auto saved = saveFile(path.toStdString(), bytes, FileAccess::OwnerOnly); !saved) {
         return QString::fromStdString(saved.error().text());
     }
     return QCoreApplication::translate("SaveBytes", "Saved %1 to %2.")

@@ -7,7 +7,6 @@
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/option_words.h"
 #include "app/cli/support/payload_session.h"
-#include "core/base/output_file.h"
 #include "core/capture/exchange_fields.h"
 #include "core/exchange/recording_blocks.h"
 #include "core/exchange/recording_format.h"
@@ -132,7 +131,7 @@ int useRecording(const CommandContext& context, const RecordingCommandOptions& o
     if (!file) {
         return context.fail(file.error());
     }
-    if (const auto apart = context.checkOutput(options.output, options.file); !apart) {
+    if (const auto apart = context.checkOutput(options.output, kAnyOutput, options.file); !apart) {
         return context.fail(apart.error());
     }
     if (!options.to.empty()) {

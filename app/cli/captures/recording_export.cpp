@@ -114,9 +114,7 @@ int exportRecording(const CommandContext& context, std::shared_ptr<const ByteSou
     if (!output) {
         return context.fail(output.error());
     }
-    if (context.global.unmask) {
-        output->makePrivate();
-    }
+    output->makePrivate();
     RecordingSelection::Options options = selectionOptions(context, std::move(what.filter));
     const auto form = std::find_if(kTextForms.begin(), kTextForms.end(),
                                    [&what](const TextExport& known) { return known.name == what.form; });

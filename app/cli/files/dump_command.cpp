@@ -21,7 +21,7 @@ constexpr const char* kDumpFooter =
   .kafka_cleanshutdown    their lines or properties
 For a folder, lists partitions and files with their sizes and batch, record and entry counts; --batches-only adds the
 batches of its logs. Checksums are verified (except in a folder listing), damage is reported with its position and
-skipped, and a truncated last batch is marked. A file may grow or be truncated while it is read, and may be larger than
+skipped, and a truncated last batch is marked. A file may grow while it is read, and may be larger than
 memory. --from and --to select batches, records and index entries by offset.
 A file may be compressed, and a zip or tar archive is a folder: logs.tar.gz/orders-0 is a path.
 Records of internal topics are decoded; the topic comes from the folder name, a .checkpoint file's name, or --decode.

@@ -174,14 +174,14 @@ FileOutcome FileDump::dumpLog(const PrintedFile& printed, const RecognizedFile& 
         isMore = output.take(part, scan.isAtEnd());
     }
     m_printer.flush();
-    if (scan.failure()) {
-        return unreadable(*scan.failure());
+    if (const auto& error = scan.failure()) {
+        if (error->id != MessageId::FileShrank) {
+            return unreadable(*error);
+        }
+        remarks.push_back({Severity::Error, error->id, error->arguments, {}, {}});
     }
     if (output.isUnknown()) {
         return notKnown(printed.path, MessageId::SegmentNotKnown, file.first);
-    }
-    if (scan.shrinking()) {
-        remarks.push_back(*scan.shrinking());
     }
     if (isSnapshot && isMore) {
         const auto missing = frame.finish(end);

@@ -142,17 +142,6 @@ int writeHtmlReport(const CommandContext& context, const FindingsOptions& option
     return saved ? kDone : context.fail(saved.error());
 }
 
-// The report must not replace an input, be it one in a folder.
-Result<void> checkHtmlPath(const CommandContext& context, const FindingsOptions& options, const SourceFiles& files) {
-    Result<void> checked = options.html.empty() ? Result<void>() : context.checkOutput(options.html);
-    for (const auto& inputs : {options.paths, files.logs, files.exchangeFiles()}) {
-        for (const std::string& input : options.html.empty() ? std::vector<std::string>() : inputs) {
-            checked = checked.and_then([&] { return checkNotInput(options.html, input); });
-        }
-    }
-    return checked;
-}
-
 int findInFiles(const CommandContext& context, const FindingsOptions& options, bool isJson) {
     PipeCopies copies(context);
     const auto logs = logOptionsForZone(options.logZone);
@@ -163,14 +152,18 @@ int findInFiles(const CommandContext& context, const FindingsOptions& options, b
     }
     int status = kDone;
     const SourceFiles files = classifyFiles(*paths, context.limits);
-    if (const auto checked = checkHtmlPath(context, options, files); !checked) {
+    if (const auto checked = context.checkOutput(options.html, kHtmlOutput); !checked) {
         return context.fail(checked.error());
     }
     FileProblemSinks problems = printFileProblems(context, status);
     // Captures of running clients have gaps as a rule.
     if (files.logs.empty() && files.offsets.empty()) {
-        problems.capture = [&context](const std::string&, const CaptureDiagnostic& diagnostic) {
-            context.remark(captureRemarkLine(diagnostic));
+        problems.capture = [&context, &status](const std::string&, const CaptureDiagnostic& diagnostic) {
+            if (diagnostic.diagnostic.id == MessageId::FileShrank) {
+                status = context.fail(kDataError, captureRemarkLine(diagnostic));
+            } else {
+                context.remark(captureRemarkLine(diagnostic));
+            }
         };
     }
     InvestigationOptions wanted = investigationOptions(context, options.groups, *logs);
@@ -179,8 +172,10 @@ int findInFiles(const CommandContext& context, const FindingsOptions& options, b
     investigation.run({});
     const InvestigationSnapshot& snapshot = *investigation.finish();
     printLogReports(context, snapshot.files.logs);
-    status = reportFindings(context, options, snapshot, isJson,
-                            snapshot.files.captures.progress.failure ? kUsageError : status);
+    if (const auto& unread = snapshot.files.captures.progress.failure) {
+        status = std::max<int>(status, unread->id == MessageId::FileShrank ? kDataError : kUsageError);
+    }
+    status = reportFindings(context, options, snapshot, isJson, status);
     return std::max(status,
                     writeHtmlReport(context, options, fmt::format("{}", fmt::join(options.paths, " + ")), snapshot));
 }
@@ -199,7 +194,7 @@ int reportUnread(const CommandContext& context, const InvestigationSnapshot& sna
 }
 
 int findInCluster(const CommandContext& context, const FindingsOptions& options, bool isJson) {
-    const auto since = checkHtmlPath(context, options, {}).and_then([&] {
+    const auto since = context.checkOutput(options.html, kHtmlOutput).and_then([&] {
         return parseDuration("--since", options.since.empty() ? "1h" : options.since);
     });
     if (!since) {

@@ -79,7 +79,7 @@ Result<ProxySettings> readProxySettings(const CommandContext& context, const Pro
         const char* password = std::getenv("BROKERSCOPE_TLS_PASSWORD");
         tls = givenClientTls(options.certificate, options.key, password != nullptr ? password : "");
     } else if (!options.generatedCertificate.empty()) {
-        tls = context.checkOutput(options.generatedCertificate, options.rulesFile).and_then([&] {
+        tls = context.checkOutput(options.generatedCertificate, kCertificateOutput, options.rulesFile).and_then([&] {
             return generatedClientTls(options.advertise.empty() ? listen->host : options.advertise,
                                       options.generatedCertificate);
         });
@@ -147,13 +147,7 @@ int runProxy(const CommandContext& context, const ProxyCommandOptions& options) 
     });
     auto proxy = recording.and_then([&](const auto&) { return Proxy::start(*settings, store, *rules); });
     // Only with the port: a second proxy must leave the first one's file.
-    const auto started = proxy
-                             .and_then([&](const auto&) {
-                                 return options.readyFile.empty()
-                                            ? Result<void>()
-                                            : context.checkOutput(options.readyFile, options.rulesFile);
-                             })
-                             .and_then([&] { return removeReadyFile(options.readyFile); });
+    const auto started = proxy.and_then([&](const auto&) { return removeReadyFile(options.readyFile); });
     if (!started) {
         return context.fail(started.error());
     }

@@ -3,6 +3,7 @@
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/support/counted.h"
 #include "core/base/output_file.h"
+#include "core/base/output_kind.h"
 #include "core/security/security_error.h"
 #include "core/workbench/detail/user_command.h"
 
@@ -36,19 +37,21 @@ std::string readyFileText(const ProxyStatus& status) {
 }  // namespace
 
 Result<void> removeReadyFile(const std::string& path) {
-    const QByteArray start = R"({"bootstrap":)";
+    constexpr OutputKind kReadyFile{"a ready file",
+                                    [](std::string_view start) { return start.starts_with(R"({"bootstrap":)"); }};
     QFile file(QString::fromStdString(path));
     if (path.empty() || !file.exists()) {
         return {};
     }
-    const bool isOurs =
-        QFileInfo(file).isFile() && file.open(QIODevice::ReadOnly) && start.startsWith(file.read(start.size()));
-    if (!isOurs || !file.remove()) {
-        return failure(MessageId::Other,
-                       {fmt::format("--ready-file {}: {}", path,
-                                    isOurs ? file.errorString().toStdString() : "it exists and is not a ready file")});
-    }
-    return {};
+    return checkReplaceable(path, kReadyFile).and_then([&]() -> Result<void> {
+        if (!QFileInfo(file).isFile() || isDescriptorPath(path)) {
+            return failure(MessageId::FileUnwritable, {path, "not a regular file"});
+        }
+        if (!file.remove()) {
+            return failure(MessageId::FileUnwritable, {path, file.errorString().toStdString()});
+        }
+        return {};
+    });
 }
 
 ProxySupervisor::ProxySupervisor(Proxy& proxy, RuleSource& source, std::vector<FaultRule> rules, Options options)

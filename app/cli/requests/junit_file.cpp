@@ -6,7 +6,7 @@ int JunitFile::open(const CommandContext& context, const std::string& path) {
     if (path.empty()) {
         return kDone;
     }
-    auto opened = context.checkOutput(path).and_then([&path] { return OutputFile::toFile(path); });
+    auto opened = context.checkOutput(path, kJunitOutput).and_then([&path] { return OutputFile::toFile(path); });
     if (!opened) {
         return context.fail(opened.error());
     }

@@ -105,16 +105,17 @@ Result<std::string> CommandContext::format(std::initializer_list<std::string_vie
     return failure(MessageId::InvalidValue, {"--format", global.format, "one of " + list});
 }
 
-// Whatever a line was made of, only our own colours reach a terminal as commands.
-Result<void> CommandContext::checkOutput(const std::string& output, const std::string& input) const {
+Result<void> CommandContext::checkOutput(const std::string& output, const OutputKind& kind,
+                                         const std::string& input) const {
     for (const std::string& other : {input, connection.config, connection.keyLog, connection.record.value_or("")}) {
         if (auto apart = checkNotInput(output, other); !apart) {
             return apart;
         }
     }
-    return {};
+    return checkReplaceable(output, kind);
 }
 
+// Whatever a line was made of, only our own colours reach a terminal as commands.
 void CommandContext::line(std::string_view text) const {
     for (std::size_t at = colours() ? text.find("\x1b[") : std::string_view::npos; at != std::string_view::npos;
          at = text.find("\x1b[")) {
@@ -175,7 +176,8 @@ void CommandContext::failAfterCommand(int status, std::string_view sentence) con
 int CommandContext::fail(const Error& error) const {
     const bool isNothingNear =
         error.id == MessageId::UnknownMessage && error.arguments.size() > 1 && error.arguments[1].empty();
-    return fail(kUsageError, errorLine(error) + (isNothingNear ? "; run bscope apis to list the APIs" : ""));
+    const int status = error.id == MessageId::FileShrank ? kDataError : kUsageError;
+    return fail(status, errorLine(error) + (isNothingNear ? "; run bscope apis to list the APIs" : ""));
 }
 
 }  // namespace brokerscope

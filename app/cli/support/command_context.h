@@ -4,6 +4,7 @@
 #include "app/cli/support/cli_streams.h"
 #include "app/cli/support/exit_status.h"
 #include "core/base/limits.h"
+#include "core/base/output_kind.h"
 #include "core/schema/schema_registry.h"
 #include "core/security/client_config.h"
 #include "core/text/readable_value.h"
@@ -60,7 +61,7 @@ public:
     Result<std::string> format(std::initializer_list<std::string_view> known) const;
 
     // Errors: FileUnwritable where writing `output` would destroy `input` or a file of the connection options.
-    Result<void> checkOutput(const std::string& output, const std::string& input = {}) const;
+    Result<void> checkOutput(const std::string& output, const OutputKind& kind, const std::string& input = {}) const;
 
     void line(std::string_view text) const;    // to stdout
     void remark(std::string_view text) const;  // to stderr, unless --quiet

@@ -1,6 +1,7 @@
 #include "app/cli/support/interruption.h"
 
 #include "app/cli/support/standard_output.h"
+#include "core/base/output_file.h"
 
 #include <atomic>
 #include <csignal>
@@ -26,6 +27,7 @@ std::atomic<const std::string*> g_notice = nullptr;
 std::atomic<CancelToken*> g_token = nullptr;
 
 void endBySignal(int number) {
+    removeUnfinishedOutputs();
     std::signal(number, SIG_DFL);
     std::raise(number);
 }
@@ -136,6 +138,16 @@ void WriteInterruption::endAtOnce(const std::string& outcome) {
 
 void WriteInterruption::defer() {
     g_notice = nullptr;
+}
+
+void removeOutputsOnSignals() {
+#ifndef _WIN32
+    for (const int number : {SIGINT, SIGTERM, SIGHUP, SIGPIPE}) {
+        if (std::signal(number, endBySignal) == SIG_IGN) {  // as under nohup
+            std::signal(number, SIG_IGN);
+        }
+    }
+#endif
 }
 
 void endByDeferredSignal() {

@@ -52,6 +52,9 @@ private:
     Interruption m_interruption;
 };
 
+// From now on, a signal that ends the program leaves no temporary file of an output behind.
+void removeOutputsOnSignals();
+
 // Returns if no WriteInterruption has deferred a signal.
 void endByDeferredSignal();
 

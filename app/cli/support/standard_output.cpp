@@ -1,6 +1,7 @@
 #include "app/cli/support/standard_output.h"
 
 #include "app/cli/support/console.h"
+#include "core/base/output_file.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -89,6 +90,7 @@ bool PipeBuffer::write(const char* text, std::size_t size) {
 // Whoever started the program, or Qt, may have made the signal do nothing.
 void endByClosedPipe() {
 #ifndef _WIN32
+    removeUnfinishedOutputs();
     std::signal(SIGPIPE, SIG_DFL);
     std::raise(SIGPIPE);
 #endif

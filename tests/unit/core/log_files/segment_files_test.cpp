@@ -105,18 +105,8 @@ TEST(SegmentScan, ReadsOnWhenTheFileGrows) {
     source.setAfter(segment(3));
     SegmentScan scan(source);
     EXPECT_THAT(scanned(scan), ElementsAre("0 at 0", "1 at 70", "2 at 140"));
-    EXPECT_FALSE(scan.shrinking());
+    EXPECT_FALSE(scan.failure());
     EXPECT_TRUE(scan.isAtEnd());
-}
-
-TEST(SegmentScan, SaysThatTheFileWasCutOff) {
-    ByteBuffer bytes = segment(3);
-    ChangingSource source(bytes);
-    source.setAfter(segment(1));
-    SegmentScan scan(source);
-    EXPECT_THAT(scanned(scan), ElementsAre("0 at 0", "1 at 70", "2 at 140"));
-    ASSERT_TRUE(scan.shrinking());
-    EXPECT_EQ(scan.shrinking()->text(), "truncated while being read: from 210 bytes to 70");
 }
 
 TEST(SegmentScan, AReadThatFailsEndsIt) {
