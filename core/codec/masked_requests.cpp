@@ -23,4 +23,20 @@ ByteBuffer maskedRequests(const SchemaRegistry& registry, ByteView frames) {
     return masked;
 }
 
+std::vector<ByteSpan> placesOfSecrets(const std::vector<ByteBuffer>& secrets, ByteView bytes) {
+    constexpr std::size_t kShortest = 4;
+    const std::string_view all = asText(bytes);
+    std::vector<ByteSpan> places;
+    for (const ByteBuffer& secret : secrets) {
+        const std::string_view text = asText(secret);
+        if (text.size() < kShortest || text.find_first_not_of('*') == std::string_view::npos) {
+            continue;
+        }
+        for (auto at = all.find(text); at != std::string_view::npos; at = all.find(text, at + text.size())) {
+            places.push_back({BufferId::Main, at, text.size()});
+        }
+    }
+    return places;
+}
+
 }  // namespace brokerscope

@@ -9,4 +9,8 @@ namespace brokerscope {
 // no whole frame is the last one. Any thread.
 ByteBuffer maskedRequests(const SchemaRegistry& registry, ByteView frames);
 
+// Where `secrets` stand in `bytes`. Those of less than four bytes are not looked for: any frame may have them by
+// chance.
+std::vector<ByteSpan> placesOfSecrets(const std::vector<ByteBuffer>& secrets, ByteView bytes);
+
 }  // namespace brokerscope

@@ -1,8 +1,10 @@
 #pragma once
 
+#include "core/base/bytes.h"
 #include "core/base/delivery.h"
 
 #include <string>
+#include <vector>
 
 namespace brokerscope {
 
@@ -14,6 +16,8 @@ struct ExchangeAnnotation {
     bool isRepeat = false;  // of a request that was sent just before, to measure it: in no history
     bool isPinned = false;
     std::string note = {};  // UTF-8; empty: none
+    // Secrets that an edit of the bytes has moved out of their fields, for withoutSecrets(). They are never stored.
+    std::vector<ByteBuffer> straySecrets = {};
 
     bool operator==(const ExchangeAnnotation&) const = default;
 };

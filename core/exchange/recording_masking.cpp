@@ -2,6 +2,9 @@
 
 #include "core/codec/frame_layouts.h"
 #include "core/codec/frame_size.h"
+#include "core/codec/masked_requests.h"
+#include "core/document/secret_records.h"
+#include "core/exchange/exchange_annotation.h"
 #include "core/exchange/topic_names.h"
 #include "core/records/detail/masked_batch.h"
 #include "core/schema/api_keys.h"
@@ -59,14 +62,74 @@ void maskRecordsBelow(const NodeRef& node, const Exchange& exchange, ByteBuffer&
     }
 }
 
+bool mayCarryRecords(const Exchange& exchange) {
+    return exchange.apiKey == api_key::kProduce || exchange.apiKey == api_key::kFetch ||
+           exchange.apiKey == api_key::kShareFetch || exchange.apiKey == api_key::kFetchSnapshot;
+}
+
+// Masks whole batches: a secret in one may be compressed, and the checksum covers it.
+struct SecretBatchMasker {
+    void visit(const NodeRef& node) {
+        if (!node.isValid() || node.isNull()) {
+            return;
+        }
+        if (node.kind() == NodeKind::Records) {
+            mask(node);
+        } else {
+            for (std::size_t at = 0; at < node.childCount(); ++at) {
+                visit(node.child(at));
+            }
+        }
+    }
+
+    void mask(const NodeRef& records) {
+        for (const BatchEntry& entry : batchesWithSecrets(registry, topics, records, CompressedSearch::All, limits)) {
+            if (copy == nullptr) {
+                copy = std::make_shared<ByteBuffer>(*records.tree().bytes);
+            }
+            const std::size_t start = records.span().end() - records.content().size();
+            const auto rest =
+                std::span(*copy).subspan(start + entry.position, records.content().size() - entry.position);
+            if (entry.kind == EntryKind::Batch || entry.kind == EntryKind::Message) {
+                maskRecordSet(rest.first(entry.bytes.size()));
+            } else if (isUnaligned && entry.position == 0) {
+                std::ranges::fill(rest, kMaskedByte);  // it may begin within a batch
+            } else {
+                maskRecordSet(rest);
+            }
+        }
+    }
+
+    const SchemaRegistry& registry;
+    TopicRecordReader topics;
+    const Limits& limits;
+    bool isUnaligned = false;
+    std::shared_ptr<ByteBuffer> copy = {};  // null: nothing is masked
+};
+
+void maskSecretBatches(const SchemaRegistry& registry, Exchange& exchange, const SchemaChoice& choice,
+                       const Limits& limits) {
+    const bool isProduce = exchange.apiKey == api_key::kProduce;
+    Frame& frame = isProduce ? exchange.request : exchange.response;
+    if (frame == nullptr || !mayCarryRecords(exchange)) {
+        return;
+    }
+    SecretBatchMasker masker{registry, TopicRecordReader(registry, choice), limits,
+                             exchange.apiKey == api_key::kFetchSnapshot};
+    masker.visit(bodyOf(isProduce ? requestTree(registry, exchange, choice, limits)
+                                  : responseTree(registry, exchange, choice, limits)));
+    if (masker.copy != nullptr) {
+        frame = std::move(masker.copy);
+    }
+}
+
 }  // namespace
 
 Exchange withoutRecordContents(const SchemaRegistry& registry, const Exchange& exchange, const Limits& limits) {
     Exchange masked = exchange;
     const bool isProduce = exchange.apiKey == api_key::kProduce;
     Frame& frame = isProduce ? masked.request : masked.response;
-    if (frame == nullptr || !(isProduce || !exchange.apiKey || exchange.apiKey == api_key::kFetch ||
-                              exchange.apiKey == api_key::kShareFetch || exchange.apiKey == api_key::kFetchSnapshot)) {
+    if (frame == nullptr || (exchange.apiKey && !mayCarryRecords(exchange))) {
         return masked;
     }
     const auto tree =
@@ -97,6 +160,10 @@ RecordedExchange withoutSecrets(const SchemaRegistry& registry, const Exchange& 
         if (exchange.response && responseMayHoldSecrets(registry, apiKey, version, choice)) {
             masked.response = withoutHidden(exchange.response, responseTree(registry, exchange, choice, limits));
         }
+        maskSecretBatches(registry, masked, choice, limits);
+    }
+    if (exchange.annotation != nullptr && masked.request != nullptr) {
+        masked.request = hidden(masked.request, placesOfSecrets(exchange.annotation->straySecrets, *exchange.request));
     }
     recorded.isRequestMasked = exchange.isRequestMasked || masked.request != exchange.request;
     recorded.isResponseMasked = exchange.isResponseMasked || masked.response != exchange.response;

@@ -2,12 +2,17 @@
 
 #include "core/records/batch_header.h"
 #include "core/records/crc.h"
+#include "core/records/detail/masked_batch.h"
 #include "core/records/message_header.h"
 #include "core/value/value_tree.h"
 
 #include <fmt/format.h>
 
 namespace brokerscope {
+
+namespace message {
+extern const MessageId kRecordsLeftOut;
+}
 
 std::optional<CrcRange> crcRange(const BatchEntry& entry) {
     switch (entry.kind) {
@@ -32,6 +37,7 @@ std::optional<CrcCheck> checkCrc(const BatchEntry& entry) {
     check.stored = static_cast<std::uint32_t>(readInteger(FieldType::UInt32, entry.bytes.data() + range->at));
     const ByteView covered = entry.bytes.subspan(range->first);
     check.computed = isBatch ? crc32c(covered) : crc32Ieee(covered);
+    check.isMasked = !check.isGood() && maskedBatchNote(entry.bytes, 0);
     if (!check.isGood() && check.stored == (isBatch ? crc32Ieee(covered) : crc32c(covered))) {
         check.kindFound = isBatch ? "CRC-32" : "CRC-32C";
     }
@@ -43,6 +49,9 @@ std::optional<Diagnostic> CrcCheck::remark(std::uint64_t position) const {
         return std::nullopt;
     }
     const ByteSpan span{BufferId::Main, position + range.at, 4};
+    if (isMasked) {
+        return Diagnostic{Severity::Note, message::kRecordsLeftOut, {}, {BufferId::Main, position, range.end}, {}};
+    }
     const auto hex = [](std::uint32_t crc) { return fmt::format("{:08x}", crc); };
     if (!kindFound.empty()) {
         return Diagnostic{Severity::Error,

@@ -25,9 +25,11 @@ struct CrcCheck {
     CrcRange range;
     std::string_view kind;       // "CRC-32C", "CRC-32"
     std::string_view kindFound;  // of a wrong one that is the other kind's; else empty
+    bool isMasked = false;       // by maskRecordSet(), so that there is nothing to check
 
     bool isGood() const { return stored == computed; }
-    // What is wrong, nothing where it is right. The span is that of the stored checksum plus `position`.
+    // What is wrong, a note if it is masked, nothing where it is right. The span is that of the stored checksum plus
+    // `position`.
     std::optional<Diagnostic> remark(std::uint64_t position) const;
 };
 

@@ -46,7 +46,12 @@ bool RecordReader::open(const BatchEntry& entry) {
     m_snappy = SnappyFraming::NotSnappy;
     m_isMessage = entry.kind == EntryKind::Message;
     m_isOpen = false;
-    if (m_isMessage) {
+    if (auto masked = maskedBatchNote(entry.bytes, 0); masked && (m_isMessage || entry.kind == EntryKind::Batch)) {
+        if (!m_isMessage) {
+            m_header = BatchHeader::read(entry.bytes);
+        }
+        m_remarks.push_back(std::move(*masked));
+    } else if (m_isMessage) {
         m_isOpen = openMessage(entry);
     } else if (entry.kind == EntryKind::Batch) {
         m_isOpen = openBatch(entry);
@@ -61,10 +66,6 @@ bool RecordReader::open(const BatchEntry& entry) {
 
 bool RecordReader::openBatch(const BatchEntry& entry) {
     m_header = BatchHeader::read(entry.bytes);
-    if (auto masked = maskedBatchNote(entry.bytes, 0)) {
-        m_remarks.push_back(std::move(*masked));
-        return false;
-    }
     const ByteSpan attributes{BufferId::Main, BatchHeader::kAttributesAt, 2};
     if (const std::uint16_t unknown = m_header.unknownAttributes(); unknown != 0) {
         remark(Severity::Note, MessageId::AttributeBitsUnknown, {fmt::format("0x{:04x}", unknown)}, attributes,

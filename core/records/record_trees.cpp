@@ -118,7 +118,7 @@ OpenedRecords openRecords(const NodeRef& element, const Limits& limits) {
     const ByteView content = contentOf(element, isBatch ? "records" : "value");
     const auto count = static_cast<std::int32_t>(numberOf(element, "recordsCount"));
     const ByteSpan span = spanOf(tree, content);
-    if (isBatch && maskedBatchNote(ByteView(*tree.bytes).subspan(element.span().offset, element.span().length), 0)) {
+    if (maskedBatchNote(ByteView(*tree.bytes).subspan(element.span().offset, element.span().length), 0)) {
         return opened;
     }
     if (!codec) {

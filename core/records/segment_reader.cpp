@@ -110,7 +110,7 @@ bool SegmentReader::read(SegmentPart& part) {
         return startSearch(part, fmt::format("invalid length {}", entry.length));
     }
     const auto crc = checkCrc(entry);
-    if (crc && crc->isGood()) {
+    if (crc && (crc->isGood() || crc->isMasked)) {
         return hand(part, entry, crc);
     }
     const Verdict follows = continuesAt(entry.wholeSize);

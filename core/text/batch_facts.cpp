@@ -120,7 +120,7 @@ BatchFacts batchFacts(const BatchEntry& entry, const std::optional<CrcCheck>& cr
     facts.position = entry.position;
     facts.size = entry.bytes.size();
     facts.magic = static_cast<int>(entry.magic);
-    facts.crc = crc;
+    facts.crc = crc && crc->isMasked ? std::nullopt : crc;
     if (entry.bytes.size() >= BatchHeader::kLengthEnd) {
         facts.baseOffset = entry.offset;
     }

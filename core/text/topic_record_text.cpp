@@ -4,6 +4,7 @@
 #include "core/base/hex.h"
 #include "core/codec/json_sink.h"
 #include "core/codec/walk.h"
+#include "core/document/secret_records.h"
 #include "core/internal_topics/record_phrase.h"
 #include "core/records/record_trees.h"
 #include "core/text/hex_dump.h"
@@ -146,22 +147,9 @@ std::shared_ptr<const ValueTree> TopicRecordText::treeOf(const TopicRecordPart& 
                         {BufferId::Main, part.fieldsAt, content.size() - part.fieldsAt}, m_limits);
 }
 
-std::vector<ByteSpan> TopicRecordText::secretsOf(const TopicRecordPart& part, const NullableBytes& content,
-                                                 bool isHidden) const {
-    const std::vector<ByteSpan> all{{BufferId::Main, part.fieldsAt, content.bytes.size() - part.fieldsAt}};
-    if (content.isNull || isHidden) {
-        return content.isNull ? std::vector<ByteSpan>() : all;
-    }
-    if (part.layout == nullptr || !mayHoldSecrets(*part.layout->spec)) {
-        return {};
-    }
-    const auto tree = treeOf(part, content.bytes);
-    return tree->unread == 0 && !tree->hasErrors() ? hiddenSpans(NodeRef::root(tree)) : all;
-}
-
 std::optional<ByteBuffer> TopicRecordText::maskedBytes(const TopicRecordPart& part, const NullableBytes& content,
                                                        bool isHidden) const {
-    const std::vector<ByteSpan> secrets = secretsOf(part, content, isHidden);
+    const std::vector<ByteSpan> secrets = secretSpans(part, content, isHidden, m_limits);
     if (secrets.empty()) {
         return std::nullopt;
     }

@@ -86,7 +86,6 @@ public:
     }
 
 private:
-    std::vector<ByteSpan> secretsOf(const TopicRecordPart& part, const NullableBytes& content, bool isHidden) const;
     std::optional<ByteBuffer> maskedBytes(const TopicRecordPart& part, const NullableBytes& content,
                                           bool isHidden) const;
     bool isHidden(const TopicRecord& record) const { return m_options.mask && m_reader.mayHideSecrets(record); }

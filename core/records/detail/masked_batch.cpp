@@ -27,8 +27,12 @@ void maskRecordSet(std::span<std::uint8_t> set) {
 }
 
 std::optional<Diagnostic> maskedBatchNote(ByteView batch, std::uint64_t position) {
-    if (batch.size() < BatchHeader::kSize || asText(batch.subspan(BatchHeader::kCrcAt, 4)) != "****" ||
-        asText(batch).find_first_not_of('*', BatchHeader::kSize) != std::string_view::npos) {
+    constexpr std::size_t kAfterMagic = BatchHeader::kMagicAt + 1;
+    const bool isLegacy = batch.size() > kAfterMagic && batch[BatchHeader::kMagicAt] < 2;
+    const bool hasMaskedCrc =
+        batch.size() >= BatchHeader::kSize && asText(batch.subspan(BatchHeader::kCrcAt, 4)) == "****";
+    if ((!isLegacy && !hasMaskedCrc) ||
+        asText(batch).find_first_not_of('*', isLegacy ? kAfterMagic : BatchHeader::kSize) != std::string_view::npos) {
         return std::nullopt;
     }
     return Diagnostic{Severity::Note, message::kRecordsLeftOut, {}, {BufferId::Main, position, batch.size()}, {}};

@@ -12,7 +12,7 @@ namespace brokerscope {
 // brokers reject the result.
 void maskRecordSet(std::span<std::uint8_t> set);
 
-// The note that takes the place of errors for such a batch; nothing for any other.
+// The note that takes the place of errors for such a batch or legacy message; nothing for any other.
 std::optional<Diagnostic> maskedBatchNote(ByteView batch, std::uint64_t position);
 
 }  // namespace brokerscope

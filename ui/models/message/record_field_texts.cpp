@@ -99,6 +99,9 @@ QString crcLine(const NodeRef& entry) {
     if (!crc) {
         return RecordTexts::tr("The batch is truncated, so its checksum cannot be computed.");
     }
+    if (crc->isMasked) {
+        return RecordTexts::tr("The batch is masked, so its checksum cannot be verified.");
+    }
     const std::uint64_t base = entry.span().offset;
     QString line =
         RecordTexts::tr("%1 over bytes %2 to %3 (%4): computed %5, stored %6: %7")
