@@ -2,7 +2,9 @@
 
 #include "core/base/ascii.h"
 #include "core/base/file_byte_source.h"
+#include "core/base/output_file.h"
 #include "core/collections/request_file_changes.h"
+#include "core/collections/request_secrets.h"
 #include "core/collections/request_writing.h"
 
 #include <filesystem>
@@ -44,9 +46,8 @@ std::vector<std::string> EditedRequest::assertions() const {
     return values;
 }
 
-Result<std::vector<std::string>> EditedRequest::saveWithAssertions(const std::string& path, const ComposedRequest& now,
-                                                                   const std::vector<std::string>& assertions,
-                                                                   const SchemaRegistry& registry) {
+Result<NewRequestFile> EditedRequest::asSaved(const ComposedRequest& now, const std::vector<std::string>& assertions,
+                                              const SchemaRegistry& registry) const {
     NewRequestFile written;
     if (m_text.empty()) {
         written = newRequestFile(now, registry);
@@ -61,13 +62,25 @@ Result<std::vector<std::string>> EditedRequest::saveWithAssertions(const std::st
     if (assertions != this->assertions()) {
         written.file.setHeaders(kExpectKey, assertions);
     }
-    if (const auto saved = saveRequestFile(path, written.file); !saved) {
+    return written;
+}
+
+Result<std::vector<std::string>> EditedRequest::saveWithAssertions(const std::string& path, const ComposedRequest& now,
+                                                                   const std::vector<std::string>& assertions,
+                                                                   const SchemaRegistry& registry) {
+    auto written = asSaved(now, assertions, registry);
+    if (!written) {
+        return tl::unexpected<Error>(written.error());
+    }
+    const std::string& text = written->file.text();
+    const FileAccess access = revealsSecret(text, now, registry) ? FileAccess::OwnerOnly : FileAccess::Usual;
+    if (const auto saved = saveFile(path, asBytes(text), access); !saved) {
         return tl::unexpected<Error>(saved.error());
     }
     m_path = path;
-    m_text = written.file.text();
+    m_text = text;
     m_request = now.clone();
-    return std::move(written.lost);
+    return std::move(written->lost);
 }
 
 }  // namespace brokerscope

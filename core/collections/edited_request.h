@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/collections/composed_request.h"
+#include "core/collections/request_writing.h"
 #include "core/collections/variable_scope.h"
 #include "core/schema/schema_registry.h"
 
@@ -32,9 +33,13 @@ public:
     Result<std::vector<std::string>> save(const std::string& path, const ComposedRequest& now,
                                           const SchemaRegistry& registry);
     // The same, but the `expect` lines become `assertions`.
+    // A file that holds a secret is readable only by its owner.
     Result<std::vector<std::string>> saveWithAssertions(const std::string& path, const ComposedRequest& now,
                                                         const std::vector<std::string>& assertions,
                                                         const SchemaRegistry& registry);
+    // What that would write. Errors: those of RequestFile::parse().
+    Result<NewRequestFile> asSaved(const ComposedRequest& now, const std::vector<std::string>& assertions,
+                                   const SchemaRegistry& registry) const;
     std::vector<std::string> assertions() const;  // the values of its `expect` lines, as they are written
 
     EditedRequest clone() const { return {m_path, m_text, m_request.clone(), m_scope}; }

@@ -208,8 +208,10 @@ void RequestHeaders::noteUnknownKey(const HeaderLine& line) {
         return;
     }
     const std::string nearest = nearestName(line.key, requestKeys());
+    // Without these, another request would be sent, or to another broker.
+    const bool isDecisive = (nearest == "target" || nearest == "version") && line.key.size() <= nearest.size() + 1;
     m_plan.remarks.push_back(
-        {Severity::Note,
+        {isDecisive ? Severity::Warning : Severity::Note,
          MessageId::Other,
          {fmt::format("unknown key \"{}\" has no effect{}", line.key, nearest.empty() ? "" : "; nearest: " + nearest)},
          ByteSpan{BufferId::Main, line.keyAt, line.key.size()},

@@ -31,22 +31,10 @@ std::vector<ByteBuffer> secretsOf(const ComposedRequest& request, const SchemaRe
 
 std::vector<ByteSpan> straySecrets(const std::vector<ByteBuffer>& secrets, ByteView frames,
                                    const SchemaRegistry& registry) {
-    constexpr std::size_t kShortest = 4;
-    const auto placesIn = [&secrets](std::string_view bytes) {
-        std::vector<ByteSpan> places;
-        for (const ByteBuffer& secret : secrets) {
-            const std::string_view text = asText(secret);
-            if (text.size() < kShortest || text.find_first_not_of('*') == std::string_view::npos) {
-                continue;
-            }
-            for (auto at = bytes.find(text); at != std::string_view::npos; at = bytes.find(text, at + text.size())) {
-                places.push_back({BufferId::Main, at, text.size()});
-            }
-        }
-        return places;
-    };
-    return placesIn(asText(frames)).empty() ? std::vector<ByteSpan>()
-                                            : placesIn(asText(maskedRequests(registry, frames)));
+    if (placesOfSecrets(secrets, frames).empty()) {
+        return {};
+    }
+    return placesOfSecrets(secrets, maskedRequests(registry, frames));
 }
 
 bool revealsSecret(std::string_view text, const ComposedRequest& request, const SchemaRegistry& registry) {

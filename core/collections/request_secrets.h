@@ -12,8 +12,7 @@ namespace brokerscope {
 // thread.
 std::vector<ByteBuffer> secretsOf(const ComposedRequest& request, const SchemaRegistry& registry);
 
-// Where `secrets` stand in request frames and are not masked, since damage has moved them or renamed their API. Those
-// of less than four bytes are not looked for: any frame may have them by chance.
+// Where `secrets` stand in request frames and are not masked, since damage has moved them or renamed their API.
 std::vector<ByteSpan> straySecrets(const std::vector<ByteBuffer>& secrets, ByteView frames,
                                    const SchemaRegistry& registry);
 

@@ -2,20 +2,20 @@
 
 #include "core/cluster/auto_target.h"
 #include "core/cluster/detail/coordinator_topic_check.h"
+#include "core/cluster/detail/topic_id_flow.h"
 #include "core/cluster/flow_runner.h"
 #include "core/cluster/request_coverage.h"
-#include "core/cluster/topic_ids.h"
 #include "core/codec/decoder.h"
 #include "core/codec/encoder.h"
 #include "core/codec/frame_size.h"
 #include "core/exchange/exchange_annotation.h"
-#include "core/records/record_json.h"
 #include "core/schema/api_keys.h"
 #include "core/schema/overlays.h"
 #include "core/topology/detail/named_topic_ids.h"
 #include "core/topology/node_values.h"
 #include "core/topology/own_versions.h"
 #include "core/value/detail/draft_nulls.h"
+#include "core/workbench/detail/request_body.h"
 #include "core/workbench/minimal_requests.h"
 #include "core/workbench/raw_request.h"
 
@@ -31,13 +31,6 @@ namespace {
 // The trees of a larger exchange are built on a worker thread, so that other connections are not stalled.
 constexpr std::size_t kMaxBytesDecodedInline = 262'144;
 
-template <class... Alternatives>
-struct Overloaded : Alternatives... {
-    using Alternatives::operator()...;
-};
-template <class... Alternatives>
-Overloaded(Alternatives...) -> Overloaded<Alternatives...>;
-
 std::string listedText(const ApiUsability& api) {
     return api.advertised.isEmpty() ? std::string("the broker does not advertise the API")
                                     : "the broker advertises " + api.advertised.toString();
@@ -45,6 +38,7 @@ std::string listedText(const ApiUsability& api) {
 
 std::shared_ptr<const ExchangeAnnotation> annotationOf(const SendRequest& request) {
     ExchangeAnnotation said{request.target.toString(), request.delivery, request.isRepeat};
+    said.straySecrets = request.straySecrets;
     return request.isInternal || said == ExchangeAnnotation()
                ? nullptr
                : std::make_shared<const ExchangeAnnotation>(std::move(said));
@@ -176,11 +170,34 @@ void SendJob::findGuide() {
 }
 
 void SendJob::guidePrepared(const PreparedResult& result) {
-    if (const auto encoded = encode(result->get()); !encoded) {
+    const auto encoded = encode(result->get());
+    // Without negotiation nothing may come before the request.
+    const bool readsIds = !m_request.usesCachedTopicIds && !m_request.isInternal && m_session.settings().negotiate;
+    if (readsIds && !m_topicNames.empty()) {
+        readTopicIds(*result);
+    } else if (!encoded) {
         fail(encoded.error());
-        return;
+    } else {
+        lookUp();
     }
-    lookUp();
+}
+
+// A topic may have been created, or deleted and created again, since the cluster's metadata was read.
+void SendJob::readTopicIds(const std::shared_ptr<const BrokerVersions>& versions) {
+    const ClusterSettings& settings = m_session.settings();
+    const auto flow = std::make_shared<TopicIdFlow>(
+        TopicIdFlow::Context{m_session.registry(), settings.schemas, settings.limits, m_home}, m_topicNames);
+    runFlow(*pool(), m_session.registry(), settings, flow, [this, self = shared_from_this(), flow, versions] {
+        if (!m_done) {
+            return;
+        }
+        m_topics = flow->outcome().value_or(std::vector<TopicInfo>());
+        if (pool() == m_session.pool()) {
+            m_session.updateTopicIds(m_topics);
+        }
+        const auto encoded = flow->outcome().and_then([&](const auto&) { return encode(versions.get()); });
+        encoded ? lookUp() : fail(encoded.error());
+    });
 }
 
 Result<std::int16_t> SendJob::chooseVersion(const BrokerVersions* versions) const {
@@ -246,45 +263,19 @@ std::int16_t SendJob::layoutVersionOf(std::int16_t version) const {
     return settings.negotiate ? version : own.nearest(version);
 }
 
-Result<DraftWithRemarks> SendJob::makeBody(const MessageLayout& layout, const BrokerVersions* versions) const {
-    const auto fromJson = [&](const std::shared_ptr<const MessageSpec>& spec, const std::string& text) {
-        return bodyFromJson(spec, text, m_session.settings().limits);
-    };
-    // The table of minimal requests has the fields of the newest definition; those that a chosen release lacks go when
-    // the draft is bound to it.
-    const auto newest = m_session.registry().request(m_request.apiKey, layout.version);
-    const auto& minimalSpec = newest ? (*newest)->spec : layout.spec;
-    const auto withTopicIds = [&](DraftWithRemarks made) {
-        std::ranges::move(resolveTopicNames(made.draft.root, layout.version, m_session.view().snapshot.get()),
-                          std::back_inserter(made.diagnostics));
-        return made;
-    };
-    const auto withProblems = [&](DraftWithRemarks made) {
-        std::ranges::move(validateDraft(layout, made.draft), std::back_inserter(made.diagnostics));
-        return made;
-    };
-    return std::visit(
-        Overloaded{[&](const MinimalBody&) {
-                       const ClusterSnapshot* snapshot = m_session.view().snapshot.get();
-                       // Only brokers serve Produce.
-                       const bool onController = snapshot != nullptr ? snapshot->fromController
-                                                                     : versions != nullptr && !versions->apis.empty() &&
-                                                                           versions->api(api_key::kProduce) == nullptr;
-                       return fromJson(minimalSpec, minimalBodyText(MinimalRequests::embedded().find(
-                                                                        m_request.apiKey, layout.version, onController),
-                                                                    requestVariables(snapshot)));
-                   },
-                   [&](const JsonBody& json) {
-                       auto made = fromJson(layout.spec, json.text);
-                       if (made && json.complete) {
-                           json.complete(made->draft.root);
-                       }
-                       return std::move(made).map(withTopicIds).map(withProblems);
-                   },
-                   [&](const ValueDraft& draft) -> Result<DraftWithRemarks> {
-                       return withProblems({draft.clone(), {}});
-                   }},
-        m_request.body);
+Result<DraftWithRemarks> SendJob::makeBody(const MessageLayout& layout, const BrokerVersions* versions) {
+    const auto cluster = withTopicIds(m_session.view().snapshot, m_topics);
+    // Only brokers serve Produce.
+    const bool lacksProduce = versions != nullptr && !versions->apis.empty() && !versions->api(api_key::kProduce);
+    auto body = givenBody(m_session.registry(), m_request, layout, m_session.settings().limits, cluster.get(),
+                          cluster != nullptr ? cluster->fromController : lacksProduce);
+    if (body && !std::holds_alternative<MinimalBody>(m_request.body)) {
+        const auto diagnostics = std::back_inserter(body->diagnostics);
+        m_topicNames = namesSentAsIds(body->draft.root, layout.version);
+        std::ranges::move(resolveTopicNames(body->draft.root, layout.version, cluster.get()), diagnostics);
+        std::ranges::move(validateDraft(layout, body->draft), diagnostics);
+    }
+    return body;
 }
 
 Result<void> SendJob::encode(const BrokerVersions* versions) {
@@ -343,7 +334,11 @@ bool SendJob::mayMakeTopics() const {
 // Judged by what goes out: raw bytes and forced fields may hold several requests.
 Result<void> SendJob::refuseChange() const {
     const ClusterSettings& settings = m_session.settings();
-    if (m_endsAtTarget || (!settings.readOnly && m_request.mayChange)) {
+    Result<void> faithful = refuseMisleadingWrite(m_remarks);
+    if (faithful && !m_request.rawFrame) {
+        faithful = refuseMaskedSecret(bodyOf(m_tree));
+    }
+    if (m_endsAtTarget || (!settings.readOnly && m_request.mayChange && faithful)) {
         return {};
     }
     const auto change = changeByRawBytes(m_session.registry(), *m_frame.bytes, settings.schemas, settings.limits);
@@ -351,7 +346,7 @@ Result<void> SendJob::refuseChange() const {
         return {};
     }
     if (!settings.readOnly) {
-        return failure(MessageId::ChangeNotAllowed, {change->sentence()});
+        return faithful ? failure(MessageId::ChangeNotAllowed, {change->sentence()}) : faithful;
     }
     return change->what.empty()
                ? failure(MessageId::Other, {fmt::format("{}: refused in read-only mode", change->sentence())})

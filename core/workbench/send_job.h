@@ -36,12 +36,13 @@ public:
 private:
     void findGuide();
     void guidePrepared(const PreparedResult& result);
+    void readTopicIds(const std::shared_ptr<const BrokerVersions>& versions);
     void timeIsOver();
     Result<void> encode(const BrokerVersions* versions);
     Result<void> encodeRaw();
     Result<std::int16_t> chooseVersion(const BrokerVersions* versions) const;
     std::int16_t layoutVersionOf(std::int16_t version) const;
-    Result<DraftWithRemarks> makeBody(const MessageLayout& layout, const BrokerVersions* versions) const;
+    Result<DraftWithRemarks> makeBody(const MessageLayout& layout, const BrokerVersions* versions);
     Result<void> refuseChange() const;
     bool mayMakeTopics() const;
     void noteVersion(const BrokerVersions* versions);
@@ -74,6 +75,8 @@ private:
     std::int16_t m_version = -1;
     RequestFrame m_frame;
     std::vector<Diagnostic> m_remarks;
+    std::vector<std::string> m_topicNames;    // of the body, which are sent as ids
+    std::vector<TopicInfo> m_topics;          // as they were read for this request
     std::shared_ptr<const ValueTree> m_tree;  // over m_frame
     ResolvedTarget m_target;
     std::shared_ptr<const BrokerVersions> m_targetVersions;

@@ -47,6 +47,9 @@ struct SendRequest {
     bool isInternal = false;        // as Exchange::internal: greyed in lists, and in no history
     bool isRepeat = false;          // as ExchangeAnnotation::isRepeat
     bool hasOwnConnection = false;  // a response that the broker holds back then delays no other request
+    // False: where the version sends ids for the body's topic names, the broker is asked for them first.
+    bool usesCachedTopicIds = false;
+    std::vector<ByteBuffer> straySecrets = {};  // as ExchangeAnnotation::straySecrets
 };
 
 // What came of a request that was sent. `exchange->failure` says why there is no answer; `exchange->noResponseByDesign`

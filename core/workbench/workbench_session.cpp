@@ -5,6 +5,7 @@
 #include "core/cluster/flow_runner.h"
 #include "core/net/connection_security.h"
 #include "core/topology/detail/cluster_identity.h"
+#include "core/topology/detail/named_topic_ids.h"
 #include "core/topology/version_fallbacks.h"
 #include "core/workbench/check_job.h"
 #include "core/workbench/group_offsets_job.h"
@@ -179,6 +180,16 @@ void WorkbenchSession::adopt(const ClusterView& view) {
         m_pool->nameBroker(broker.endpoint, broker.id);
     }
     Q_EMIT clusterChanged(view);
+}
+
+void WorkbenchSession::updateTopicIds(const std::vector<TopicInfo>& topics) {
+    if (m_view.snapshot == nullptr) {
+        return;
+    }
+    if (auto updated = withTopicIds(m_view.snapshot, topics); updated != m_view.snapshot) {
+        m_view.snapshot = std::move(updated);
+        Q_EMIT clusterChanged(m_view);
+    }
 }
 
 std::shared_ptr<LookUpJob> WorkbenchSession::startLooking(const Found& found) {

@@ -58,6 +58,8 @@ public:
     // For an address that the user named. It may belong to any cluster, so routed requests never share its connection.
     ConnectionPool* poolForAddress(const Endpoint& address);
     const ClusterView& view() const { return m_view; }
+    // Brings the ids of the view up to date with what a job has just read.
+    void updateTopicIds(const std::vector<TopicInfo>& topics);
     // The address that "any" means: the one that answered when connecting; without that the first that can be connected
     // to.
     using Found = std::function<void(const tl::expected<Endpoint, TransportError>&)>;

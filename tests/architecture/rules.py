@@ -86,7 +86,7 @@ PAGE_MODEL_FOLDERS = ["ui/pages/groups/models", "ui/pages/topics/models"]
 # The beginnings of the paths that may name SendRequest. All other code reads through ClusterClient.
 MAY_SEND = [
     # The mechanism, and the client on top of it.
-    "core/workbench/workbench", "core/workbench/send_", "core/workbench/client/",
+    "core/workbench/workbench", "core/workbench/send_", "core/workbench/detail/request_body.", "core/workbench/client/",
     # The user's own requests, and their review.
     "core/workbench/preview/detail/write_gate.", "core/workbench/preview/detail/destinations.",
     "core/workbench/request_series.", "core/workbench/check_job.", "core/workbench/collections/", "core/workbench/recordings/recording_replay.",

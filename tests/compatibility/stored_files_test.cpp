@@ -444,6 +444,32 @@ TEST_F(FilesOfA97491c4, ASavedWorkspaceOpensWithItsEpisodes) {
     EXPECT_EQ(finding.isOngoing, false);
 }
 
+class FilesOfA8fda1d4 : public ReleasedFiles {
+protected:
+    FilesOfA8fda1d4() : ReleasedFiles("a8fda1d4") {}
+};
+
+TEST_F(FilesOfA8fda1d4, TheWindowStartsFromThem) {
+    WindowSettings settings = readStoredSettings();
+    settings.dataFolder = path("data");
+    MainWindow window(nullptr, settings);
+    EXPECT_EQ(window.page(), Page::Compose);
+    ComposePage& compose = window.compose();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return compose.apiKey() == 2 && compose.history().file(); }, 30'000));
+    EXPECT_EQ(compose.history().file()->list()->size(), 4U);
+    EXPECT_THAT(draftToJson(compose.draft().storedBody(), -1).text, ::testing::HasSubstr(R"("name":"customers")"));
+}
+
+TEST_F(FilesOfA8fda1d4, ASavedWorkspaceOpensWithItsGroups) {
+    const auto view = savedViewOf(FileByteSource::open(path("workspace.bsrec").toStdString()).value()).value();
+    ASSERT_NE(view, nullptr);
+    EXPECT_EQ(view->timelines.size(), 3U);
+    MainWindow window(nullptr, {});
+    window.show();
+    window.openFiles({path("workspace.bsrec")});
+    EXPECT_TRUE(QTest::qWaitFor([&] { return window.groups().group() == u"audit"; }, 30'000));
+}
+
 class FilesOfC442fc01 : public ReleasedFiles {
 protected:
     FilesOfC442fc01() : ReleasedFiles("c442fc01") {}

@@ -189,16 +189,29 @@ TEST_F(ToolsOfARequest, RepeatsAreDrawnAndEndWithTheirCluster) {
     EXPECT_FALSE(window.isRunning());
 }
 
-TEST_F(ToolsOfARequest, AnOldVersionThatWouldCreateATopicIsNotSentUnasked) {
+TEST_F(ToolsOfARequest, AnOldVersionThatWouldCreateATopicIsSkipped) {
     m_page.request().setShowingJson(true);
     m_page.request().json().editor().setPlainText(
         QStringLiteral(R"({"topics":[{"name":"unwanted"}],"allowAutoTopicCreation":false})"));
+    choose("Send at all versions");
+    const AllVersionsWindow& window = m_tools.allVersions();
+    ASSERT_TRUE(waitUntil([&] { return !window.isRunning(); }));
+    EXPECT_EQ(window.table().model()->rowCount(), 10);
+    EXPECT_EQ(window.table().model()->index(0, 0).data().toString().toStdString(), "v4");
+    EXPECT_EQ(window.messages().cause().toStdString(), "Skipped: v0, v1, v2, v3.");
+    EXPECT_THAT(window.messages().nextStep().toStdString(),
+                ::testing::HasSubstr("allowAutoTopicCreation does not exist in version 3"));
+}
+
+TEST_F(ToolsOfARequest, AllVersionsOfAWriteAreNotSentUnasked) {
+    m_page.request().setShowingJson(true);
+    m_page.request().json().editor().setPlainText(QStringLiteral(R"({"topics":[{"name":"unwanted"}]})"));
     choose("Send at all versions");
     ASSERT_TRUE(waitUntil([&] { return !m_tools.allVersions().isRunning(); }));
     EXPECT_EQ(m_tools.allVersions().table().model()->rowCount(), 0);
     const PreviewPane& question = *m_tools.allVersions().findChild<PreviewPane*>();
     ASSERT_TRUE(waitUntil([&] { return question.sendButton().isEnabled(); }));
-    ASSERT_EQ(question.previews().size(), 4U) << "v0 to v3 lack the flag";
+    ASSERT_EQ(question.previews().size(), 14U);
     EXPECT_EQ(question.previews().back().onlyResource(), "topic unwanted");
 }
 

@@ -139,6 +139,84 @@ TEST_F(RestartedTabs, AConnectionLeavesAnEditorAndItsDialogAlone) {
     EXPECT_NE(editor, nullptr);
 }
 
+TEST_F(RestartedTabs, TheTabsOfEveryReleaseKeepTheirBodies) {
+    const std::string fixtures = BROKERSCOPE_SOURCE_DIR "/tests/compatibility/";
+    const auto bodyOfTab = [](const StoredTab& tab) { return draftToJson(tab.request->body.value(), -1).text; };
+    for (const char* file : {"b457a55a/data/drafts.jsonl", "10f86e45/data/drafts.jsonl", "4e3b6fce/data/drafts.jsonl",
+                             "964ccef0/data/drafts.jsonl", "a97491c4/data/tabs.jsonl", "c442fc01/data/tabs.jsonl",
+                             "a8fda1d4/data/tabs.jsonl", "tabs_format_1.jsonl"}) {
+        SCOPED_TRACE(file);
+        m_running.reset();
+        const std::string folder = m_data.path().toStdString();
+        std::filesystem::remove(folder + "/tabs.jsonl");
+        const char* name = std::string_view(file).ends_with("drafts.jsonl") ? "/drafts.jsonl" : "/tabs.jsonl";
+        std::filesystem::copy_file(fixtures + file, folder + name, std::filesystem::copy_options::overwrite_existing);
+        const auto load = [&] {
+            return TabFile(folder + "/tabs.jsonl", m_window.registry()).load(folder + "/drafts.jsonl").tabs;
+        };
+        const std::vector<StoredTab> released = load();
+        ASSERT_FALSE(released.empty());
+        for (const bool connects : {false, true}) {
+            restart();
+            ASSERT_EQ(page().tabs().bar().tabs().size(), std::ssize(released));
+            if (connects) {
+                m_running->connectTo(fixtureBootstrap());
+                ASSERT_TRUE(waitUntil([this] { return page().current().cluster().versions != nullptr; }));
+            }
+            for (const SharedTab& tab : QList(page().tabs().bar().tabs())) {
+                page().tabs().select(tab);
+            }
+            EXPECT_EQ(page().tabs().store().saveAndWait(), QString());
+            const std::vector<StoredTab> saved = load();
+            ASSERT_EQ(saved.size(), released.size());
+            for (std::size_t i = 0; i < saved.size(); ++i) {
+                EXPECT_EQ(bodyOfTab(saved[i]), bodyOfTab(released[i]));
+                EXPECT_EQ(saved[i].request->version, released[i].request->version);
+                EXPECT_EQ(saved[i].assertions, released[i].assertions);
+            }
+        }
+    }
+}
+
+TEST_F(RestartedTabs, AnExampleThatWasSentKeepsItsTopicAtAnotherVersion) {
+    restart();
+    m_running->connectTo(fixtureBootstrap());
+    ASSERT_TRUE(waitUntil([this] { return page().current().cluster().versions != nullptr; }));
+    const auto send = [this] {
+        page().send();
+        ASSERT_TRUE(waitUntil([this] { return !page().tab().responses.empty(); }));
+    };
+    page().chooseApi(api_key::kListOffsets);
+    const std::string topic = entered("topics[0].name");
+    const SharedTab example = page().tabs().current();
+    send();
+    page().tabs().duplicate();
+    typeIntoField("topics[0].name", QStringLiteral("another"));
+    send();
+    page().tabs().select(example);
+    page().setVersion(5);
+    EXPECT_EQ(entered("topics[0].name"), topic);
+}
+
+TEST_F(RestartedTabs, ClosingAsksWhileATabCannotBeSaved) {
+    restart();
+    const std::string file = m_data.path().toStdString() + "/tabs.jsonl";
+    page().chooseApi(api_key::kListOffsets);
+    EXPECT_EQ(page().tabs().store().saveAndWait(), QString());
+    std::filesystem::permissions(file, std::filesystem::perms::owner_read);
+    page().chooseApi(api_key::kFetch);
+    EXPECT_TRUE(m_running->mayClose()) << "an unedited example is no loss";
+    page().chooseApi(api_key::kListOffsets);
+    typeIntoField("topics[0].name", QStringLiteral("unsaved"));
+    EXPECT_FALSE(m_running->mayClose());
+    std::filesystem::permissions(file, std::filesystem::perms::owner_write, std::filesystem::perm_options::add);
+    ASSERT_TRUE(clickLast(*m_running, QStringLiteral("Try again")));
+    ASSERT_TRUE(waitUntil([this] { return !m_running->isVisible(); }));
+    EXPECT_TRUE(m_running->mayClose());
+    restart();
+    EXPECT_EQ(entered("topics[0].name"), "unsaved");
+}
+
 TEST_F(RestartedTabs, StepsStayInOneTab) {
     std::filesystem::copy_file(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/tabs_format_1_steps.jsonl",
                                m_data.path().toStdString() + "/tabs.jsonl");

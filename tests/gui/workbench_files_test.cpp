@@ -245,6 +245,7 @@ TEST_F(KeptRequests, ASecretThatDamageHasLaidBareStaysOutOfTheHistory) {
     };
     ASSERT_TRUE(waitUntil([&] { return kept().find("afterwards") != std::string::npos; }));
     EXPECT_EQ(kept().find("hunter22"), std::string::npos);
+    EXPECT_NE(kept().find("********"), std::string::npos) << "it is masked by the rule that exports follow too";
 }
 
 TEST_F(KeptRequests, ACollectionIsRunAndARequestChangedAndSaved) {

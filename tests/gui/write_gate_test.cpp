@@ -47,6 +47,64 @@ TEST_F(OneGate, ComposeAndRepeatNameAnotherClusterFirstEvenAfterAWaiver) {
     EXPECT_TRUE(waitUntil([this] { return m_other.state().requests["DeleteTopics"] == 2; }));
 }
 
+TEST_F(OneGate, AWriteThatLacksAFieldIsRefusedEvenAfterAWaiver) {
+    open("UpdateFeatures", 1);
+    page().request().setShowingJson(true);
+    page().request().json().editor().setPlainText(QStringLiteral(R"({"validateOnly":true})"));
+    page().setVersion(0);
+    page().send();
+    ASSERT_TRUE(waitUntil([this] { return preview().banner().cause() == u"Nothing can be sent."; }));
+    EXPECT_THAT(preview().banner().nextStep().toStdString(), ::testing::HasSubstr("validateOnly does not exist"));
+    EXPECT_FALSE(preview().sendButton().isEnabled());
+    preview().waiver().setChecked(true);
+    Q_EMIT preview().confirmed();
+    ASSERT_TRUE(waitUntil([this] { return page().messages().cause().contains(u"the write is refused"); }));
+    EXPECT_TRUE(page().current()->responses.empty());
+}
+
+TEST_F(OneGate, ATopicThatWasCreatedAgainGetsItsNewIdAndTheBytesKeepIt) {
+    Workbench elsewhere;
+    const auto view = elsewhere.connectToCluster(m_window.workbench().settings());
+    ASSERT_TRUE(waitUntil([&] { return view.isFinished(); }));
+    const auto sendElsewhere = [&](std::int16_t apiKey, const char* json) {
+        const auto sent = elsewhere.send({.apiKey = apiKey, .body = JsonBody{json}});
+        return waitUntil([&] { return sent.isFinished(); }) && sent.result().value().exchange->errors.isEmpty();
+    };
+    const auto createAgain = [&] {
+        sendElsewhere(api_key::kDeleteTopics, R"({"topics":[{"name":"again"}],"timeoutMs":30000})");
+        const char* metadata = R"({"topics":[{"name":"again"}],"allowAutoTopicCreation":false})";
+        ASSERT_TRUE(waitUntil([&] { return !sendElsewhere(api_key::kMetadata, metadata); }));
+        ASSERT_TRUE(sendElsewhere(
+            api_key::kCreateTopics,
+            R"({"topics":[{"name":"again","numPartitions":1,"replicationFactor":1}],"timeoutMs":30000})"));
+        ASSERT_TRUE(waitUntil([&] {
+            return sendElsewhere(api_key::kListOffsets,
+                                 R"({"replicaId":-1,"topics":[{"name":"again","partitions":[{"timestamp":-1}]}]})");
+        }));
+    };
+    const auto refresh = [this] {
+        const auto refreshed = m_window.workbench().refresh();
+        ASSERT_TRUE(waitUntil([&] {
+            const auto& shown = page().current().cluster().snapshot;
+            return refreshed.isFinished() && shown->topics == refreshed.result().value().snapshot->topics;
+        }));
+    };
+    createAgain();
+    refresh();
+    open("Produce", 13);
+    page().request().setShowingJson(true);
+    page().request().json().editor().setPlainText(
+        QStringLiteral(R"({"acks":1,"topicData":[{"name":"again","partitionData":[{"records":[{"value":"v"}]}]}]})"));
+    createAgain();
+    const auto sent = sendAndWait("Send Produce");
+    ASSERT_NE(sent, nullptr);
+    EXPECT_TRUE(sent->errors.isEmpty());
+    EXPECT_TRUE(page().messages().isHidden()) << "the new id is no edit";
+    createAgain();
+    refresh();
+    EXPECT_EQ(page().request().frame(), *sent->request);
+}
+
 TEST_F(OneGate, ACollectionListsEveryWrite) {
     const QTemporaryDir folder;
     std::ofstream(folder.filePath(QStringLiteral("1.request")).toStdString())

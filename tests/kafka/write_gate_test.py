@@ -13,7 +13,7 @@ import unittest
 import uuid
 from pathlib import Path
 
-from bscope import bscope, command, objects, wait_until
+from bscope import Proxy, bscope, command, objects, wait_until
 from real_kafka import kafka
 
 SEED = int(os.environ.get("SEED", "1"))
@@ -365,15 +365,56 @@ class Commands(unittest.TestCase):
         self.assertEqual((shown["effects"][0]["from"], shown["complete"]), ("unknown", False))
         self.assertIn("belongs to another cluster", on_terminal(arguments, b"y\n").stdout)
         self.assertFalse(self.exists("other"))
-        self.assertIn("belongs to another cluster", bscope(*arguments, "--yes").stderr)
-        self.assertTrue(self.exists("other"))
+        refused = bscope(*arguments, "--yes")
+        self.assertIn("belongs to another cluster", refused.stdout)
+        self.assertEqual((refused.returncode, self.exists("other")), (2, False))
+
+    def test_a_write_is_refused_without_the_field_that_makes_it_harmless(self):
+        def level():
+            features = send("ApiVersions", {"clientSoftwareName": "t", "clientSoftwareVersion": "1"}, at="other")
+            return {one["name"]: one["maxVersionLevel"] for one in features["finalizedFeatures"]}["group.version"]
+
+        body = {"featureUpdates": [{"feature": "group.version", "maxVersionLevel": 0, "allowDowngrade": True}]}
+        body["validateOnly"] = True
+        (self.folder / "1.request").write_text(f"api: CreateTopics\n\n{json.dumps(creation(self.topic, 1))}")
+        (self.folder / "2.request").write_text(f"api: UpdateFeatures\n\n{json.dumps(body)}")
+        with Proxy("-b", ADDRESS["other"], rules=["api:ApiVersions => cap UpdateFeatures=0"]) as proxy:
+            send_it = ["send", "UpdateFeatures", "--body", json.dumps(body)]
+            for arguments in (send_it, [*send_it, "--dry-run"], [*send_it, "--no-negotiation", "--version", 0], ["run", self.folder]):
+                with self.subTest(arguments):
+                    result = bscope("-b", proxy.address, "--yes", *arguments)
+                    self.assertEqual(result.returncode, 2, result)
+                    self.assertIn("validateOnly does not exist in version 0", result.stderr)
+        self.assertEqual((level(), self.exists("other")), (1, False))
+
+    def test_several_versions_skip_those_that_would_write(self):
+        body = {"topics": [{"name": self.topic}], "allowAutoTopicCreation": False}
+        for versions, first in (("all", 4), ("2..5", 4)):
+            result = run("Metadata", body, "--version", versions, "--quiet", at="other")
+            self.assertEqual(objects(result)[0]["api"]["version"], first, result)
+            self.assertIn("skipped v3: the write is refused: allowAutoTopicCreation", result.stderr)
+        self.assertEqual(run("Metadata", body, "--version", "0..3", "--yes", at="other").returncode, 2)
+        self.assertFalse(self.exists("other"))
+
+    def test_a_run_produces_by_name_to_a_topic_that_it_creates_again(self):
+        produce = {"acks": 1, "topicData": [{"name": self.topic, "partitionData": [{"records": [{"value": "v"}]}]}]}
+        send("CreateTopics", creation(self.topic, 1) | {"timeoutMs": 30_000}, at="other")
+        deletion = {"topics": [{"name": self.topic}], "timeoutMs": 30_000}
+        (self.folder / "1.request").write_text(f"api: DeleteTopics\n\n{json.dumps(deletion)}")
+        (self.folder / "2.request").write_text(f"api: CreateTopics\n\n{json.dumps(creation(self.topic, 1) | {'timeoutMs': 30_000})}")
+        error = "response.responses[0].partitionResponses[0].errorCode"
+        (self.folder / "3.request").write_text(
+            f"api: Produce\nversion: 13\nretry: while {error} != NONE for 30s\nexpect: {error} == NONE\n\n{json.dumps(produce)}"
+        )
+        result = bscope("-b", ADDRESS["other"], "--yes", "run", self.folder)
+        self.assertEqual(result.returncode, 0, result)
 
     def test_a_run_states_what_only_sending_decides(self):
         body = json.dumps(creation("t-{{nowMs}}", 1))
-        (self.folder / "1.request").write_text(f"api: CreateTopics\ntraget: 1\nretry: while latency > 1s for 2s\n\n{body}")
+        (self.folder / "1.request").write_text(f"api: CreateTopics\nowner: 1\nretry: while latency > 1s for 2s\n\n{body}")
         (shown,) = objects(bscope("-b", ADDRESS["main"], "run", self.folder, "--dry-run", "--format", "json"))
         self.assertEqual([one["resource"] for one in shown["effects"]], ["partition unknown-0"])
-        self.assertRegex(" ".join(shown["caveats"]), "each attempt may write.*traget")
+        self.assertRegex(" ".join(shown["caveats"]), "each attempt may write.*owner")
 
     def test_the_records_of_a_producer_that_the_run_creates_are_listed(self):
         (self.folder / "1.request").write_text('api: InitProducerId\nset: id = response.producerId\n\n{"transactionalId":null}')
@@ -396,6 +437,10 @@ class Commands(unittest.TestCase):
             (["send", "CreateTopics", "--body", json.dumps(body | {"validateOnly": None})], "validateOnly: .*null"),
             (["send", "CreateTopics", "--body", json.dumps(body), "--format", "table", "--rows", "x"], "--rows"),
             (["run", self.folder], "2.request:2:1: "),
+            (
+                ["send", "AlterConfigs", "--body", json.dumps(alter("BROKER", "1", {"name": "ssl.key.password", "value": "***"}))],
+                "it would set a secret to the [*] that mask it",
+            ),
         ):
             result = bscope("-b", ADDRESS["other"], "--yes", *arguments)
             self.assertEqual((result.returncode, self.exists("other")), (2, False), result)

@@ -254,6 +254,12 @@ class Previews(unittest.TestCase):
         partition = {"index": 1, "records": [{"key": "k", "value": "paid"}]}
         body = {"acks": 1, "topicData": [{"name": "named", "topicId": meant["topicId"], "partitionData": [partition]}]}
         self.assertIn(r'key \"k\", value \"paid\"', run("Produce", body, "--dry-run", "--version", 9).stdout)
+        if not VERSION.startswith("3."):  # Produce v13 has the ids
+            for options in (["--yes"], ["--dry-run"], ["--yes", "--target", BROKER["bootstrap"]]):
+                refused = run("Produce", body, *options)
+                self.assertEqual(refused.returncode, 2, refused)
+                self.assertRegex(refused.stderr, "the write is refused: it names topic named.*belongs to topic meant")
+            self.assertNotIn("paid", bscope("-b", BROKER["bootstrap"], "fetch", "meant").stdout)
         fetched = {"topic": "named", "topicId": meant["topicId"], "partitions": [{"partitionMaxBytes": 1000}]}
         result = run("Fetch", {"topics": [fetched]}, "--version", 13)
         self.assertEqual(result.returncode, 0, result)
@@ -414,6 +420,18 @@ class OwnReads(unittest.TestCase):
                     rule = f"api:{api} => {fault} count=1"
                     with self.subTest(rule, command=arguments[:2]), Proxy("-b", BROKER["bootstrap"], rules=[rule]) as proxy:
                         self.assertEqual(outcome(proxy.address, arguments), expected)
+
+    def test_a_recording_of_the_metadata_log_has_no_secret_that_is_masked_on_screen(self):
+        setting = {"name": "listener.name.plaintext.ssl.key.password", "value": "hunter2-of-the-key"}
+        for configs in ([setting], [setting | {"configOperation": "DELETE"}]):
+            send("IncrementalAlterConfigs", {"resources": [{"resourceType": "BROKER", "resourceName": "1", "configs": configs}]})
+        for options in (["--unmask"], []):
+            with tempfile.TemporaryDirectory() as folder:
+                recording = Path(folder) / "run.bsrec"
+                arguments = ["-b", BROKER["bootstrap"], "offsets", "--topic", "__cluster_metadata", "--record", recording]
+                wait_until(lambda arguments=arguments, options=options: setting["name"] in bscope(*arguments, *options).stdout, "the record")
+                self.assertEqual(setting["value"].encode() in recording.read_bytes(), bool(options))
+                self.assertIn(b"metadata.version", recording.read_bytes())
 
     def test_fetch_reads_the_metadata_log(self):
         create("in-the-log")

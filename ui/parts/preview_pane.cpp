@@ -1,5 +1,6 @@
 #include "ui/parts/preview_pane.h"
 
+#include "core/base/diagnostic_line.h"
 #include "ui/models/base/value_format.h"
 #include "ui/parts/effect_rows.h"
 #include "ui/style/destructive_button.h"
@@ -155,7 +156,7 @@ void PreviewPane::review() {
             if (!previews) {
                 m_send->setEnabled(false);
                 m_banner->showMessage(StatusKind::Error, tr("Nothing can be sent."),
-                                      effectText(previews.error().text()));
+                                      effectText(errorLine(previews.error())));
                 return;
             }
             const bool wasWaiting = !m_send->isEnabled();

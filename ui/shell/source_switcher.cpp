@@ -107,7 +107,7 @@ void SourceSwitcher::ask(const QString& question, const QString& discard, const 
     });
 }
 
-bool SourceSwitcher::mayClose(std::uint64_t unsavedRebalances) {
+bool SourceSwitcher::mayClose(std::uint64_t unsavedRebalances, const QString& failedSave) {
     QStringList losses;
     SourceId toSave = SourceId::Live;
     for (const auto& [id, source] : m_context.workspace.sources()) {
@@ -120,19 +120,28 @@ bool SourceSwitcher::mayClose(std::uint64_t unsavedRebalances) {
         losses.append(tr("The unsaved group history has %1 that cannot be rebuilt from __consumer_offsets.")
                           .arg(countText(unsavedRebalances, tr("rebalance"), tr("rebalances"))));
     }
-    if (losses.isEmpty() || m_mayDiscard) {
+    if ((losses.isEmpty() && failedSave.isEmpty()) || m_mayDiscard) {
         return true;
     }
-    m_context.workspace.select(toSave);
+    const auto closeAgain = [this, quits = g_isQuitting] {
+        if (m_context.window.close() && quits) {
+            quitAllWindows();
+        }
+    };
+    const auto discard = [this, closeAgain] {
+        m_mayDiscard = true;
+        closeAgain();
+    };
+    const QString discardLabel = g_isQuitting ? tr("Discard and quit") : tr("Discard and close");
     m_context.window.raise();
-    ask(losses.join(u' '), g_isQuitting ? tr("Discard and quit") : tr("Discard and close"),
-        [this, quits = g_isQuitting] {
-            m_mayDiscard = true;
-            m_context.window.close();
-            if (quits) {
-                quitAllWindows();
-            }
-        });
+    if (failedSave.isEmpty()) {
+        m_context.workspace.select(toSave);
+        ask(losses.join(u' '), discardLabel, discard);
+        return false;
+    }
+    m_messages->showMessage(StatusKind::Warning, failedSave, losses.join(u' '));
+    connect(m_messages->addAction(tr("Try again")), &QPushButton::clicked, this, closeAgain, Qt::QueuedConnection);
+    connect(m_messages->addAction(discardLabel), &QPushButton::clicked, this, discard);
     return false;
 }
 

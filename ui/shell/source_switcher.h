@@ -22,7 +22,8 @@ public:
 
     // False: closing the window would lose pins, notes or those rebalances, and the user is asked. After Discard it
     // closes, and the other windows follow if the user was quitting.
-    bool mayClose(std::uint64_t unsavedRebalances);
+    // `failedSave`: as PageController::saveBeforeClosing().
+    bool mayClose(std::uint64_t unsavedRebalances, const QString& failedSave);
 
 Q_SIGNALS:
     void profilesWanted(QMenu& menu);  // their items are to be added to it

@@ -58,6 +58,8 @@ public:
     // What File > Save writes of the current source. False: it is still being read.
     virtual bool addTo(SaveContent& /*content*/) { return true; }
     virtual bool hasUnsavedChanges(const Source& /*source*/) { return false; }
+    // Writes what the page stores by itself, before the window closes. Returns what would be lost; empty: nothing.
+    virtual QString saveBeforeClosing() { return {}; }
     virtual QString status() const { return {}; }         // replaces the counts of the live cluster
     virtual std::uint64_t warnings() const { return 0; }  // the same
 

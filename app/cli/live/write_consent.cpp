@@ -41,10 +41,6 @@ PreviewSource previewSourceOf(LiveCluster& cluster) {
     return {&cluster.workbench(), cluster.workbench().settings(), cluster.view()};
 }
 
-void warnOfDestination(const CommandContext& context, const std::string& warning) {
-    context.streams.err << "bscope: warning: " << escapedName(warning) << '\n';
-}
-
 WriteConsent consentToWrites(const CommandContext& context, LiveCluster* cluster, const PlannedRequests& requests) {
     const bool asks = context.streams.inIsTerminal && !context.connection.yes && !context.connection.readOnly;
     auto writes = reviewFor(context, cluster, requests, asks ? ReviewDepth::WriteEffects : ReviewDepth::TypedAddresses);
@@ -61,8 +57,9 @@ WriteConsent consentToWrites(const CommandContext& context, LiveCluster* cluster
     const bool isElsewhere =
         std::ranges::any_of(*writes, [](const WritePreview& one) { return one.destination.isOtherCluster(); });
     if (asks || isElsewhere) {
-        std::ranges::for_each(destinationWarnings(*writes),
-                              [&context](const std::string& warning) { warnOfDestination(context, warning); });
+        for (const std::string& warning : destinationWarnings(*writes)) {
+            context.streams.err << "bscope: warning: " << escapedName(warning) << '\n';
+        }
     }
     std::string question = changeSummary(*writes);
     if (asks) {

@@ -17,8 +17,6 @@ PreviewSource previewSourceOf(LiveCluster& cluster);  // which is connected, and
 // previews, or with --yes warns of a destination in another cluster.
 WriteConsent consentToWrites(const CommandContext& context, LiveCluster* cluster, const PlannedRequests& requests);
 
-void warnOfDestination(const CommandContext& context, const std::string& warning);  // even with --quiet
-
 // The same for --dry-run: validates, and once connected prints the previews. Returns the exit status.
 int printDryRun(const CommandContext& context, LiveCluster* cluster, const PlannedRequests& requests, bool isJson);
 

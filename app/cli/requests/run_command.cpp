@@ -6,7 +6,6 @@
 #include "app/cli/requests/junit_file.h"
 #include "app/cli/requests/run_report.h"
 #include "app/cli/support/interruption.h"
-#include "core/base/output_file.h"
 #include "core/collections/collection.h"
 #include "core/collections/environment_file.h"
 #include "core/workbench/collections/collection_preparation.h"
@@ -112,15 +111,7 @@ CollectionRunOptions consentedOptions(const CommandContext& context, LiveCluster
     for (const WritePreview& write : consent.writes) {
         running.mayChangeBy.insert(write.origin.label);
     }
-    running.checkAddress =
-        [&context, check = unlistedAddressCheck(previewSourceOf(cluster), consent.writes)](const Endpoint& address) {
-            auto checked = check(address);
-            if (checked || !context.connection.yes) {
-                return checked;
-            }
-            warnOfDestination(context, checked.error().text());
-            return Result<void>();
-        };
+    running.checkAddress = unlistedAddressCheck(previewSourceOf(cluster), consent.writes);
     return running;
 }
 
@@ -138,9 +129,6 @@ int runCollection(const CommandContext& context, const RunOptions& options) {
     }
     if (const int status = consentToWrites(context, nullptr, prepared.requests()).status; status != kDone) {
         return status;
-    }
-    if (const auto apart = checkNotInput(options.junit, options.path); !apart) {
-        return context.fail(apart.error());
     }
     JunitFile junit;
     if (const int status = junit.open(context, options.junit); status != kDone) {

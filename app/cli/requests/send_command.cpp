@@ -27,6 +27,7 @@
 #include <fmt/format.h>
 #include <numeric>
 #include <ostream>
+#include <set>
 
 namespace brokerscope {
 namespace {
@@ -35,6 +36,8 @@ constexpr const char* kSendFooter =
     R"(--version defaults to the highest stable version that both client and broker support, and --body to the minimal request
 that check sends. Requests that change the cluster or would make a broker create a coordinator's internal topic, and raw
 bytes that cannot be decoded, need confirmation on a terminal, and --yes elsewhere.
+A write is refused if its version lacks a field of the body that is not ignorable, or if it names one topic and has
+the ID of another. Of several versions, such a one is skipped.
 With --no-negotiation, unknown versions can be sent too, using the layout of the nearest known version.
 
 Formats: text; json (one object per exchange, and one per unsolicited frame); table and csv (the
@@ -265,7 +268,11 @@ private:
         for (const std::size_t number : numbers) {
             const ByteBuffer* frame = m_plan.raw ? &m_plan.rawFrames[number % m_plan.rawFrames.size()] : nullptr;
             requests.push_back(makeRequest(m_plan, version, frame, m_mayMakeTopics));
+            // A repeated request measures the broker, so nothing else is sent between its copies.
+            requests.back().usesCachedTopicIds =
+                m_plan.target.kind != TargetKind::Address && (number > 0 || m_sentVersions.contains(version));
         }
+        m_sentVersions.insert(version);
         auto sending = m_cluster.workbench().sendPipelined(std::move(requests));
         const WaitingLine waiting(m_context, "waiting for the response");
         std::ignore = awaitResult(sending);
@@ -313,6 +320,7 @@ private:
     LiveCluster& m_cluster;
     std::optional<TableOutput> m_table;
     bool m_mayMakeTopics;  // a look-up of a coordinator makes the internal topic behind it
+    std::set<std::optional<std::int16_t>> m_sentVersions;
     int m_status = kDone;
 };
 
@@ -324,6 +332,29 @@ PlannedRequests plannedSend(const SendPlan& plan, const std::vector<std::optiona
         planned.push_back({makeRequest(plan, version, plan.raw ? &*plan.raw : nullptr, false)});
     }
     return plannedList(std::move(planned));
+}
+
+// Removes those of several versions at which the write is refused, and returns the reasons. If all are, they all stay,
+// for the gate to refuse.
+std::vector<std::string> skipRefusedVersions(const SendPlan& plan, const PreviewSource& source,
+                                             std::vector<std::optional<std::int16_t>>& versions) {
+    if (versions.size() < 2) {
+        return {};
+    }
+    std::vector<std::string> reasons;
+    std::vector<std::optional<std::int16_t>> remaining;
+    for (const auto& version : versions) {
+        if (const auto reason = reasonToSkipVersion(source, makeRequest(plan, version, nullptr, false))) {
+            reasons.push_back(fmt::format("skipped v{}: {}", version.value_or(-1), reason->text()));
+        } else {
+            remaining.push_back(version);
+        }
+    }
+    if (remaining.empty()) {
+        return {};
+    }
+    versions = std::move(remaining);
+    return reasons;
 }
 
 // A response is printed only after its request has had its effect, so --rows is tried on an empty one first.
@@ -386,15 +417,17 @@ int runSend(const CommandContext& context, const SendOptions& options) {
     if (!plan) {
         return context.fail(plan.error());
     }
-    if (const auto settings = clusterSettings(context); !settings) {
+    const auto settings = clusterSettings(context);
+    if (!settings) {
         return context.fail(settings.error());
     }
     if (const auto checked = checkVersions(context, *plan); !checked) {
         return context.fail(checked.error());
     }
     // Which of all versions are sent is known only after connecting.
-    const PlannedRequests first = plannedSend(*plan, plan->versions.all ? std::vector<std::optional<std::int16_t>>(1)
-                                                                        : versionsOf(context, *plan, {}));
+    auto versions = plan->versions.all ? std::vector<std::optional<std::int16_t>>(1) : versionsOf(context, *plan, {});
+    skipRefusedVersions(*plan, {nullptr, *settings, {}}, versions);
+    const PlannedRequests first = plannedSend(*plan, versions);
     const WriteConsent early = options.isDryRun ? WriteConsent{printDryRun(context, nullptr, first, plan->json), {}}
                                                 : consentToWrites(context, nullptr, first);
     if (early.status != kDone) {
@@ -411,9 +444,12 @@ int runSend(const CommandContext& context, const SendOptions& options) {
         }
         return status;
     }
-    const auto versions = versionsOf(context, *plan, cluster.view());
+    versions = versionsOf(context, *plan, cluster.view());
     if (versions.empty()) {
         return context.fail(kUsageError, "no version of " + plan->apiName + " is supported by both client and broker");
+    }
+    for (const std::string& reason : skipRefusedVersions(*plan, previewSourceOf(cluster), versions)) {
+        context.fail(kDone, reason);
     }
     if (const auto checked = checkRows(context, *plan, options.rows, previewSourceOf(cluster), versions); !checked) {
         return context.fail(checked.error());

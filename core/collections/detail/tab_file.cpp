@@ -178,9 +178,7 @@ void TabFile::discardUnreadable() {
 
 Result<void> TabFile::save(const StoredTabs& tabs) {
     TabLines stored = readTabLines(m_path);
-    if (stored.format > kTabFileFormat) {
-        return failure(MessageId::Other, {newerTabFormat(m_path)});
-    }
+    m_lacksTabs = false;
     std::vector<std::string> changedElsewhere;
     for (const KnownLine& line : m_known) {
         if (stored.exists && !removeTabLine(stored.lines, line.inFile)) {
@@ -197,6 +195,9 @@ Result<void> TabFile::save(const StoredTabs& tabs) {
         }
         const std::string line = lineOfTab(*storable);
         known.push_back({line, line});
+        if (!storable->isPreview && std::ranges::count(m_known, line, &KnownLine::asWritten) == 0) {
+            m_lacksTabs = true;
+        }
         if (removeTabLine(changedElsewhere, line)) {
             continue;
         }
@@ -206,6 +207,9 @@ Result<void> TabFile::save(const StoredTabs& tabs) {
         removeTabLine(stored.lines, line);  // two windows that have the same tab store it once
         lines.push_back(line);
     }
+    if (stored.format > kTabFileFormat) {
+        return failure(MessageId::Other, {newerTabFormat(m_path)});
+    }
     auto file = OutputFile::toFile(m_path);
     if (!file) {
         return tl::unexpected(file.error());
@@ -213,7 +217,10 @@ Result<void> TabFile::save(const StoredTabs& tabs) {
     file->makePrivate();
     const std::string text = fmt::format("{{\"format\":{},\"current\":{}}}\n{}{}", kTabFileFormat, current,
                                          fmt::join(lines, ""), fmt::join(stored.lines, ""));
-    return file->write(text).and_then([&file] { return file->finish(); }).map([&] { m_known = std::move(known); });
+    return file->write(text).and_then([&file] { return file->finish(); }).map([&] {
+        m_known = std::move(known);
+        m_lacksTabs = false;
+    });
 }
 
 }  // namespace brokerscope

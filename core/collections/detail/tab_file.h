@@ -35,7 +35,7 @@ struct StoredTab {
     std::shared_ptr<const ComposedRequest> request;  // with header and body
     std::string subject;                             // for its title
     std::chrono::milliseconds timeout{0};            // 0: the default
-    bool isExample = false;                          // the unedited example, which is generated again
+    bool isExample = false;                          // the body is an unedited example
     bool isPreview = false;                          // the next request may replace it
     std::vector<std::string> assertions = {};
     std::vector<StoredInput> inputs = {};
@@ -63,6 +63,8 @@ public:
     // are left out, and their fields become inputs without text. Errors: FileUnwritable; Other if the file has a newer
     // format.
     Result<void> save(const StoredTabs& tabs);
+    // The last save failed, and the file lacks a tab of it that is more than a preview.
+    bool lacksTabs() const { return m_lacksTabs; }
     // The next save removes the lines that the last load could not read.
     void discardUnreadable();
 
@@ -76,6 +78,7 @@ private:
     const SchemaRegistry& m_registry;
     std::vector<KnownLine> m_known;
     std::vector<std::string> m_unreadable;
+    bool m_lacksTabs = false;
 };
 
 }  // namespace brokerscope

@@ -4,6 +4,7 @@
 #include "core/value/detail/draft_elements.h"
 
 #include <algorithm>
+#include <set>
 #include <span>
 
 namespace brokerscope {
@@ -14,14 +15,14 @@ extern const MessageId kTopicIdConflict;
 
 namespace {
 
-// Calls visit(structure, idField, name, id) for each structure with a name and an id that is not zero.
+// Calls visit(structure, idField, name) for each structure with a name that later versions replace by an id.
 template <typename Struct, typename Visit>
-void forEachNamedTopicId(Struct& structure, const Visit& visit) {
+void forEachTopicName(Struct& structure, const Visit& visit) {
     for (const DraftValue& value : structure.fields) {
         const DraftArray* array = arrayIn(value);
         for (const DraftValue& element : array != nullptr ? std::span(array->elements) : std::span(&value, 1)) {
             if (Struct* inner = structIn(element)) {
-                forEachNamedTopicId(*inner, visit);
+                forEachTopicName(*inner, visit);
             }
         }
     }
@@ -31,13 +32,55 @@ void forEachNamedTopicId(Struct& structure, const Visit& visit) {
         return;
     }
     const auto* name = std::get_if<DraftText>(&structure.fields[nameField->index]);
-    const auto* id = std::get_if<Uuid>(&structure.fields[idField->index]);
-    if (name != nullptr && !name->bytes.empty() && id != nullptr && !id->isZero()) {
-        visit(structure, *idField, name->bytes, Uuid(*id));
+    if (name != nullptr && !name->bytes.empty()) {
+        visit(structure, *idField, name->bytes);
     }
 }
 
+// Calls visit(structure, idField, name, id) for those that also have an id that is not zero.
+template <typename Struct, typename Visit>
+void forEachNamedTopicId(Struct& body, const Visit& visit) {
+    forEachTopicName(body, [&visit](Struct& structure, const FieldSpec& idField, const std::string& name) {
+        const auto* id = std::get_if<Uuid>(&structure.fields[idField.index]);
+        if (id != nullptr && !id->isZero()) {
+            visit(structure, idField, name, Uuid(*id));
+        }
+    });
+}
+
 }  // namespace
+
+std::vector<std::string> namesSentAsIds(const DraftStruct& body, int version) {
+    std::set<std::string> names;
+    forEachTopicName(body, [&](const DraftStruct&, const FieldSpec& idField, const std::string& name) {
+        if (idField.versions.contains(version)) {
+            names.insert(name);
+        }
+    });
+    return {names.begin(), names.end()};
+}
+
+std::shared_ptr<const ClusterSnapshot> withTopicIds(std::shared_ptr<const ClusterSnapshot> cluster,
+                                                    const std::vector<TopicInfo>& topics) {
+    const auto isKnown = [&cluster](const TopicInfo& topic) {
+        const TopicInfo* known = cluster != nullptr ? cluster->topic(topic.name) : nullptr;
+        return known != nullptr ? known->id == topic.id : topic.id.isZero();
+    };
+    if (std::ranges::all_of(topics, isKnown)) {
+        return cluster;
+    }
+    auto updated = std::make_shared<ClusterSnapshot>(cluster != nullptr ? *cluster : ClusterSnapshot());
+    for (const TopicInfo& topic : topics) {
+        auto place = std::ranges::lower_bound(updated->topics, topic.name, {}, &TopicInfo::name);
+        if (place != updated->topics.end() && place->name == topic.name) {
+            place = updated->topics.erase(place);
+        }
+        if (!topic.id.isZero()) {
+            updated->topics.insert(place, topic);
+        }
+    }
+    return updated;
+}
 
 std::vector<Diagnostic> topicIdConflicts(const DraftStruct& body, int version, const ClusterSnapshot* cluster) {
     std::vector<Diagnostic> conflicts;

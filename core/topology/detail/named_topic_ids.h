@@ -1,11 +1,18 @@
 #pragma once
 
 #include "core/topology/topic_ids.h"
+#include <memory>
 
 namespace brokerscope {
 
 // Bodies that have both a topic's name and its id, where a version sends only one of them. `cluster` may be null.
 
+// The distinct topic names that the version replaces by ids.
+std::vector<std::string> namesSentAsIds(const DraftStruct& body, int version);
+// `cluster` with `topics` in the place of those with the same names, and without those that have the zero id. The same
+// pointer if no id differs.
+std::shared_ptr<const ClusterSnapshot> withTopicIds(std::shared_ptr<const ClusterSnapshot> cluster,
+                                                    const std::vector<TopicInfo>& topics);
 // A warning for each id that the version sends and that the cluster knows to be another topic than the name beside it.
 std::vector<Diagnostic> topicIdConflicts(const DraftStruct& body, int version, const ClusterSnapshot* cluster);
 // fillTopicIds(), with those warnings before its own.

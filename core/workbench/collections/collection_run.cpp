@@ -157,7 +157,8 @@ Result<SendRequest> CollectionRun::requestOf(const RequestPlan& plan, std::strin
     const bool isListed = m_options.mayChangeBy.contains(path);
     request->mayChange = m_options.mayChange || isListed;
     request->timeout = m_options.timeout;
-    if (isListed && request->target.kind == TargetKind::Address && m_options.checkAddress) {
+    const bool isWrite = isListed || (request->mayChange && isPlannedWrite(plan, m_context));
+    if (isWrite && request->target.kind == TargetKind::Address && m_options.checkAddress) {
         return m_options.checkAddress(request->target.address).map([&request] { return std::move(*request); });
     }
     return request;

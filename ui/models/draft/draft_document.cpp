@@ -137,7 +137,8 @@ const ValueDraft& DraftDocument::writtenBody() const {
         m_topicWarnings.clear();
         if (m_context != nullptr && resolvesTopicNames()) {
             m_writtenBody = m_writtenBody ? std::move(*m_writtenBody) : body().clone();
-            m_topicWarnings = resolveTopicNames(m_writtenBody->root, m_version, m_context->cluster.get());
+            const auto& cluster = m_heldCluster != nullptr ? m_heldCluster : m_context->cluster;
+            m_topicWarnings = resolveTopicNames(m_writtenBody->root, m_version, cluster.get());
         }
         m_isBodyWritten = true;
     }

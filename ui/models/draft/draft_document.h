@@ -12,6 +12,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace brokerscope {
@@ -43,6 +44,11 @@ public:
     // As the version writes it (withNullsAsEmpty), with the ids of topics that have only a name.
     const ValueDraft& writtenBody() const;
     bool resolvesTopicNames() const;  // the version has topic ids where others have names
+    // Topic names are resolved with this cluster, unless it is null, instead of the context's. Returns the previous
+    // one.
+    std::shared_ptr<const ClusterSnapshot> holdCluster(std::shared_ptr<const ClusterSnapshot> cluster) {
+        return std::exchange(m_heldCluster, std::move(cluster));
+    }
     // With api key, version, correlation and client id filled in where they are untouched.
     const ValueDraft& filledHeader() const;
     const MessageLayout* layout(bool ofHeader) const;  // null: no such version
@@ -62,6 +68,7 @@ private:
     Result<std::shared_ptr<const MessageLayout>> knownBody(int version) const;
 
     std::shared_ptr<const DraftContext> m_context;
+    std::shared_ptr<const ClusterSnapshot> m_heldCluster;
     const SchemaRegistry& m_registry;
     ValueDraft m_header;
     ValueDraft m_body;

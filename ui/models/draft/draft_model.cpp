@@ -124,6 +124,16 @@ void DraftModel::setAutomatic(const QString& clientId, std::int32_t correlationI
     }
 }
 
+void DraftModel::holdTopicIds(bool isHeld) {
+    if (isEmpty() || !m_state->document->resolvesTopicNames()) {
+        return;
+    }
+    const auto before = m_state->document->holdCluster(isHeld ? context().cluster : nullptr);
+    if (before != nullptr && before != context().cluster) {
+        announce();
+    }
+}
+
 void DraftModel::setOffers(EntityOffers offers) {
     m_state->offers = std::move(offers);
 }

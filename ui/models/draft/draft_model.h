@@ -47,6 +47,7 @@ public:
     void setOffers(EntityOffers offers);
     const EntityOffers& offers() const;
     void setNames(const EntityNames& names);  // a topic's id then takes a name too, which is stored alone
+    void holdTopicIds(bool isHeld);  // the bytes keep the ids that their names have now, at most until the next edit
 
     void showSecrets(bool shown);  // in each new draft their rows read "***"; EditRole always has the value
     bool showsSecrets() const;
@@ -54,7 +55,7 @@ public:
 
     const ValueDraft& body() const;
     const ValueDraft& storedBody() const;              // for tabs, files and JSON: a record may lack its timestamp
-    const ValueDraft& writtenBody() const;             // as the version says it: what is sent
+    const ValueDraft& writtenBody() const;             // as the version says it, with the known topic ids
     ValueDraft header() const;                         // with its automatic fields filled in
     const ValueDraft& writtenHeader() const;           // as it was written: automatic fields are untouched
     std::shared_ptr<OpenDocument> document() const;    // the preview, with the batches and structures that have rows
@@ -133,7 +134,6 @@ private:
     void setInvalidInput(DraftRow& row, const std::optional<InvalidInput>& input);
     void restore(ValueDraft header, ValueDraft body, int version, const InvalidFields& invalid = {});
     QString overrideText(const DraftRow& row) const;
-
     QString text(const DraftRow& row, int column) const;
     QString valueText(const DraftRow& row) const;
     QString copiedValue(const DraftRow& row) const;

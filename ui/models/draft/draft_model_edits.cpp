@@ -9,6 +9,7 @@
 
 namespace brokerscope {
 void DraftModel::remember(const DraftRow* typedIn) {
+    m_state->document->holdCluster(nullptr);
     if (typedIn != nullptr && typedIn == m_state->typedIn) {
         return;
     }

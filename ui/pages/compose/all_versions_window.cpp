@@ -1,5 +1,6 @@
 #include "ui/pages/compose/all_versions_window.h"
 
+#include "core/workbench/preview/detail/write_gate.h"
 #include "ui/inspector/comparison_view.h"
 #include "ui/parts/exchange_documents.h"
 #include "ui/parts/exchange_texts.h"
@@ -8,6 +9,7 @@
 #include "ui/style/metrics.h"
 #include "ui/widgets/first_size.h"
 #include "ui/widgets/kept_sizes.h"
+#include "ui/widgets/message_bar.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/text_table.h"
 
@@ -53,14 +55,33 @@ AllVersionsWindow::AllVersionsWindow(Workbench& workbench, const ReadingContext&
 }
 
 std::size_t AllVersionsWindow::count() const {
-    return static_cast<std::size_t>(wanted().versions.max - wanted().versions.min) + 1;
+    return m_versions.size();
 }
 
 SendRequest AllVersionsWindow::request(std::size_t number) const {
-    return requestAt(wanted().versions.min + static_cast<int>(number));
+    return requestAt(m_versions[number]);
+}
+
+void AllVersionsWindow::selectVersions() {
+    m_versions.clear();
+    QStringList skipped;
+    QString reason;
+    for (int version = wanted().versions.min; version <= wanted().versions.max; ++version) {
+        if (const auto refusal = reasonToSkipVersion(previewSource(), requestAt(version))) {
+            skipped.append(QStringLiteral("v%1").arg(version));
+            reason = QString::fromStdString(refusal->text());
+        } else {
+            m_versions.push_back(version);
+        }
+    }
+    if (!skipped.isEmpty()) {
+        messages().showMessage(StatusKind::Warning, tr("Skipped: %1.").arg(skipped.join(QStringLiteral(", "))),
+                               tr("At %1, %2.").arg(skipped.back(), reason));
+    }
 }
 
 void AllVersionsWindow::clearResults() {
+    selectVersions();
     m_rows->setRowCount(0);
     m_results.clear();
     m_against->clear();
@@ -72,7 +93,7 @@ void AllVersionsWindow::take(const SendResult& result) {
     const SchemaRegistry& registry = context().registry();
     const Exchange& exchange = *result.exchange;
     const int row = m_rows->rowCount();
-    const int version = wanted().versions.min + row;
+    const int version = m_versions[static_cast<std::size_t>(row)];
     QStringList notes{summaryText(registry, exchange), versionStory(registry, wanted().request.apiKey, version).line};
     // What this version could not express is often why it was refused.
     if (hasProblem(exchange) && !result.remarks.empty()) {

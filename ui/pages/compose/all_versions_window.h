@@ -29,8 +29,10 @@ private:
     SendRequest request(std::size_t number) const override;
     void clearResults() override;
     void take(const SendResult& result) override;
+    void selectVersions();
     void compare();
 
+    std::vector<int> m_versions;        // that are sent
     std::vector<SendResult> m_results;  // by row
     TextTable* m_rows;
     SegmentedControl* m_side;

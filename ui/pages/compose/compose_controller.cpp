@@ -250,6 +250,10 @@ void ComposeController::show(const Location& location) {
     }
 }
 
+QString ComposeController::saveBeforeClosing() {
+    return m_page->tabs().store().saveAndWait();
+}
+
 void ComposeController::restore(const WindowSettings& settings) {
     if (!settings.dataFolder.isEmpty()) {
         m_page->history().open(settings.dataFolder + QStringLiteral("/history.bsrec"));

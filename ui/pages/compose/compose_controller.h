@@ -18,6 +18,7 @@ public:
     Location location() const override;
     void restore(const WindowSettings& settings) override;
     void store(WindowSettings& settings) const override;
+    QString saveBeforeClosing() override;
     void addDestinations(std::vector<Destination>& all) override;
     Inspector* inspector() const override;
     MessageNavigator* navigator() const override;

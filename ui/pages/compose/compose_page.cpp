@@ -239,12 +239,22 @@ void ComposePage::setCluster(const ClusterView& view) {
     }
     showVersion();
     if (view.versions && !wasKnown && m_current.isUntouched() && !isEditorOpen()) {
-        applyVersion(tab().isReusable() ? m_current.newestVersion(apiKey()) : version());
+        adaptExampleToCluster();
     }
     if (view.versions && m_connectButton) {
         m_messages->clear();  // there is a cluster now; what else is said stays
     }
     warnOfTypedAddress();
+}
+
+// An example that was sent or stored keeps its body, and its version as long as the cluster supports that.
+void ComposePage::adaptExampleToCluster() {
+    const int newest = m_current.newestVersion(apiKey());
+    if (tab().followsCluster && tab().link->assertions.empty()) {
+        applyVersion(tab().isReusable() ? newest : version(), ExampleNames::Recent);
+    } else if (tab().isReusable() && newest < version()) {
+        applyVersion(newest, ExampleNames::Present);
+    }
 }
 
 // A dialog has not changed the draft yet, and neither has an editor that was only opened.
@@ -264,7 +274,8 @@ void ComposePage::setState(ClusterState state) {
 }
 
 EditorValues ComposePage::editorValues() const {
-    return {m_request->editedFrame(), target().value(), m_delivery->delivery(), m_delivery->timeout()};
+    return {m_request->editedFrame(), target().value(), m_delivery->delivery(), m_delivery->timeout(),
+            m_request->secretsAstray()};
 }
 
 void ComposePage::chooseApi(int apiKey) {
@@ -369,25 +380,26 @@ ServedPartitions ComposePage::servedPartitions(const QModelIndex& array) const {
 
 // Requests that modify the cluster keep their example: it must not come to name another topic unnoticed.
 void ComposePage::renewExample() {
-    if (m_draft.isEmpty() || !m_current.isUntouched() || m_sender.isCorrelationIdUsed() || !tab().responses.empty() ||
-        Workbench::isMutating(tab().apiKey) || m_request->isAncestorOf(focusWidget()) || isEditorOpen()) {
+    if (m_draft.isEmpty() || !m_current.isUntouched() || !tab().followsCluster || m_sender.isCorrelationIdUsed() ||
+        !tab().link->assertions.empty() || !tab().responses.empty() || Workbench::isMutating(tab().apiKey) ||
+        m_request->isAncestorOf(focusWidget()) || isEditorOpen()) {
         return;
     }
-    applyVersion(version());
+    applyVersion(version(), ExampleNames::Recent);
 }
 
 void ComposePage::setVersion(int version) {
     if (version != m_draft.version()) {
-        applyVersion(version);
+        applyVersion(version, tab().followsCluster ? ExampleNames::Recent : ExampleNames::Present);
         m_tabs->keepCurrent();
     }
 }
 
-void ComposePage::applyVersion(int version) {
+void ComposePage::applyVersion(int version, ExampleNames names) {
     m_header->setVersion(version);
     // The example of one version may be refused at another (null topics), so an unedited one is generated again.
-    if (m_current.isUntouched()) {
-        m_draft.setDraft(m_current.example(apiKey(), version), version);
+    if (m_current.isUntouched() && tab().isExampleNew) {
+        m_draft.setDraft(m_current.example(apiKey(), version, names), version);
     } else {
         m_draft.setVersion(version);
     }

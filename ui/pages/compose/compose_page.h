@@ -97,7 +97,8 @@ private:
     void showResponse(bool isNew = false);
     void showOutcome(const CollectedOutcome& outcome);
     void stepResponse(int by);
-    void applyVersion(int version);
+    void adaptExampleToCluster();
+    void applyVersion(int version, ExampleNames names);
     void openFile(const ComposedRequest& request, const std::string& file);
     ServedPartitions servedPartitions(const QModelIndex& array) const;
     void report(const QString& sentence);  // why nothing was sent

@@ -41,8 +41,6 @@ void ComposePage::setUpSending() {
         connect(m_connectButton, &QPushButton::clicked, this, &ComposePage::connectWanted);
         Q_EMIT notSent(m_messages->cause());
     });
-    connect(&m_sender, &RequestSender::rawRequestCreated, this,
-            [this] { m_history->keepOut(m_request->secretsAstray()); });
     connect(&m_sender, &RequestSender::aboutToSend, this, [this] {
         m_request->clearVersionMarks();
         m_messages->clear();
@@ -91,6 +89,7 @@ void ComposePage::send() {
         tab().sending.cancel();
         return;
     }
+    m_draft.holdTopicIds(false);
     if (reportInvalidInput() || m_tools->askAboutVariables()) {
         return;
     }

@@ -48,6 +48,7 @@ std::size_t RepeatWindow::inFlight() const {
 SendRequest RepeatWindow::request(std::size_t number) const {
     SendRequest made = requestAt(wanted().request.version);
     made.isRepeat = number > 0;
+    made.usesCachedTopicIds = made.isRepeat && made.target.kind != TargetKind::Address;
     return made;
 }
 

@@ -491,7 +491,7 @@ void RequestPane::showFrame(const std::shared_ptr<const ValueTree>& frame) {
     if (!m_stray.empty()) {
         m_messages->showMessage(
             StatusKind::Warning, tr("A secret is outside a secret field in these bytes."),
-            tr("It is masked here and omitted from the history, but not masked in copies, Traffic or recordings."));
+            tr("It stays masked here and in what you copy or save, but the byte view of Traffic shows it."));
     } else if (const std::size_t frames = wholeRequests(*frame->bytes).size(); frames > 1) {
         m_messages->showMessage(
             StatusKind::Info, tr("These bytes contain %1 complete frames, sent in one write.").arg(frames),

@@ -209,7 +209,10 @@ void RequestTools::fillCopies(QMenu& menu) {
         return;
     }
     // The tree is that of the first frame, and does not know where the secrets of those behind it are.
-    const auto masked = std::make_shared<const ByteBuffer>(maskedRequests(m_context.registry(), *frame->bytes));
+    const auto masked = std::make_shared<ByteBuffer>(maskedRequests(m_context.registry(), *frame->bytes));
+    for (const ByteSpan& stray : placesOfSecrets(m_parts.request.secretsAstray(), *frame->bytes)) {
+        std::ranges::fill(std::span(*masked).subspan(stray.offset, stray.length), '*');
+    }
     const bool isMasked = *masked != *frame->bytes || !hiddenSpans(NodeRef::root(frame)).empty();
     if (isMasked) {
         menu.addAction(tr("Secrets are masked"))->setEnabled(false);
@@ -370,7 +373,10 @@ std::optional<SeriesRequest> RequestTools::seriesRequest() {
                          m_current.cluster(),
                          [this, opened = requestFingerprint(m_current, m_parts.guard)] {
                              return opened == requestFingerprint(m_current, m_parts.guard);
-                         }};
+                         },
+                         {},
+                         {},
+                         once->straySecrets};
 }
 
 void RequestTools::sendAtAllVersions() {

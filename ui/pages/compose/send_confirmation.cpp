@@ -6,7 +6,6 @@
 #include "ui/pages/compose/target_box.h"
 #include "ui/widgets/message_bar.h"
 
-#include "core/topology/detail/named_topic_ids.h"
 #include "core/topology/node_values.h"
 #include "core/value/json_reader.h"
 #include "core/value/json_writer.h"
@@ -88,11 +87,6 @@ std::optional<SendConfirmation::Change> SendConfirmation::change() const {
         return Change{api, tr("%1 cannot be decoded and may modify the cluster.").arg(api)};
     }
     const QString api = QString::fromStdString(found->subject);
-    const DraftModel& draft = m_current.draft();
-    const auto conflicts = topicIdConflicts(draft.body().root, draft.version(), m_current.cluster().snapshot.get());
-    if (!conflicts.empty() && !m_current.isEditingBytes()) {
-        return Change{api, tr("The topic's name and ID disagree. Send %1 with the ID?").arg(api)};
-    }
     const std::vector<ByteBuffer> requests = wholeRequests(frame);
     const bool isOneRequest = requests.size() == 1 && requests.front().size() == frame.size();
     return Change{api, isOneRequest ? QString() : tr("These bytes contain %1, which modifies the cluster.").arg(api)};

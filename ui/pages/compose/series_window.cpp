@@ -1,6 +1,5 @@
 #include "ui/pages/compose/series_window.h"
 
-#include "core/topology/topic_ids.h"
 #include "core/workbench/workbench.h"
 #include "ui/forms/whole_number_box.h"
 #include "ui/models/base/field_texts.h"
@@ -95,6 +94,7 @@ SendRequest SeriesWindow::requestAt(int version) const {
     made.timeout = m_wanted.timeout;
     made.delivery = composed.delivery;
     made.rawFrame = composed.raw;
+    made.straySecrets = m_wanted.straySecrets;
     if (!composed.raw) {
         DraftDocument document(m_context.registry(), composed.header->clone(), composed.body->clone(),
                                composed.version);
@@ -103,9 +103,7 @@ SendRequest SeriesWindow::requestAt(int version) const {
         }
         document.setVersion(version);
         made.version = static_cast<std::int16_t>(version);
-        ValueDraft body = document.writtenBody().clone();
-        fillTopicIds(body.root, version, m_wanted.cluster.snapshot.get());
-        made.body = std::move(body);
+        made.body = document.writtenBody().clone();
         made.header = document.header().clone();
     }
     return made;
@@ -133,6 +131,10 @@ void SeriesWindow::tellRefusal(const Error& error) {
     ask();
 }
 
+PreviewSource SeriesWindow::previewSource() const {
+    return {&m_workbench, m_workbench.settings(), m_wanted.cluster};
+}
+
 void SeriesWindow::ask() {
     std::vector<PlannedRequest> planned;
     for (std::size_t number = 0; number < (hasEqualRequests() ? 1 : count()); ++number) {
@@ -143,7 +145,7 @@ void SeriesWindow::ask() {
     }
     const QString headline =
         (hasEqualRequests() ? tr("Send %1 %2 times?") : tr("Send %1 at %2 versions?")).arg(m_wanted.name).arg(count());
-    m_question->ask({.source = {&m_workbench, m_workbench.settings(), m_wanted.cluster},
+    m_question->ask({.source = previewSource(),
                      .requests = plannedList(std::move(planned)),
                      .button = tr("Send %1 times").arg(count()),
                      .headline = [headline](const std::vector<WritePreview>& /*previews*/) { return headline; }});
@@ -162,6 +164,9 @@ void SeriesWindow::start(bool mayChange) {
     }
     m_messages->clear();
     clearResults();
+    if (count() == 0) {
+        return;
+    }
     const auto make = [this, mayChange](std::size_t number) {
         SendRequest made = request(number);
         made.mayChange = mayChange;

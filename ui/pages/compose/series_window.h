@@ -18,6 +18,7 @@ namespace brokerscope {
 class ElidedLabel;
 class MessageBar;
 class PreviewPane;
+struct PreviewSource;
 
 // What is sent more than once: a copy of the form, as it was when that was asked for.
 struct SeriesRequest {
@@ -30,6 +31,7 @@ struct SeriesRequest {
     std::function<bool()> isCurrent;    // Compose still shows this request
     std::function<void()> reload = {};  // opens the window again with the one that it shows
     EntityNames names = {};
+    std::vector<ByteBuffer> straySecrets = {};
 };
 
 // A window that sends one request several times: title, Send and Stop, and the question before what changes the
@@ -53,6 +55,7 @@ protected:
     const SeriesRequest& wanted() const { return m_wanted; }
     const ReadingContext& context() const { return m_context; }
     SendRequest requestAt(int version) const;
+    PreviewSource previewSource() const;
     void closeEvent(QCloseEvent* event) override;
 
     virtual std::size_t count() const = 0;

@@ -221,10 +221,11 @@ void TabController::loadDraft(RequestTab& tab) {
         tab.version = m_current.newestVersion(tab.apiKey);  // raw bytes may name any
     }
     tab.isFromExample = tab.stored.isExample;
+    tab.isExampleNew = !request->body;
+    tab.followsCluster = tab.isExampleNew;
     ValueDraft header =
         request->header ? request->header->clone() : ValueDraft::fromDefaults(*model.registry().spec("RequestHeader"));
-    ValueDraft body =
-        request->body && !tab.isFromExample ? request->body->clone() : m_current.example(tab.apiKey, tab.version);
+    ValueDraft body = request->body ? request->body->clone() : m_current.example(tab.apiKey, tab.version);
     tab.draft = model.makeContent(std::move(header), std::move(body), tab.version);
     model.setContent(tab.draft);
     if (request->raw) {

@@ -48,7 +48,7 @@ PlannedRequest plannedRequestOf(const CollectedRequest& file, const RequestPlan&
     if (const auto target = pendingHeader(file.content, "target", scope)) {
         planned.pendingTarget = target->find(':') != std::string::npos ? PendingTarget::Address : PendingTarget::Broker;
         planned.caveats.emplace_back(
-            "An earlier response gives the target. If that is in another cluster, only --yes sends the request.");
+            "An earlier response gives the target. If that is in another cluster, the request is not sent.");
     }
     if (plan.retry) {
         planned.caveats.push_back(

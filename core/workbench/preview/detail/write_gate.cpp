@@ -5,11 +5,10 @@
 #include "core/codec/encoder.h"
 #include "core/exchange/frame_facts.h"
 #include "core/exchange/request_frame.h"
-#include "core/records/record_json.h"
 #include "core/topology/detail/named_topic_ids.h"
 #include "core/topology/own_versions.h"
 #include "core/value/detail/draft_nulls.h"
-#include "core/workbench/minimal_requests.h"
+#include "core/workbench/detail/request_body.h"
 #include "core/workbench/mutation.h"
 #include "core/workbench/preview/detail/destinations.h"
 #include "core/workbench/preview/detail/pending_values.h"
@@ -28,23 +27,8 @@ struct EncodedRequest {
     NodeRef body = {};
     ByteBuffer frames = {};
     bool areResourcesKnown = true;
+    Result<void> faithful = {};  // as refuseMisleadingWrite(), should it be a write
 };
-
-Result<DraftWithRemarks> plannedBody(const PreviewSource& source, const SendRequest& request,
-                                     const MessageLayout& layout) {
-    if (const auto* draft = std::get_if<ValueDraft>(&request.body)) {
-        return DraftWithRemarks{draft->clone(), {}};
-    }
-    const ClusterSnapshot* cluster = source.view.snapshot.get();
-    if (const auto* json = std::get_if<JsonBody>(&request.body)) {
-        return bodyFromJson(layout.spec, json->text, source.settings.limits);
-    }
-    // The minimal requests have the fields of the newest definition.
-    const auto newest = source.registry().request(request.apiKey, layout.version);
-    const MinimalRequest* minimal =
-        MinimalRequests::embedded().find(request.apiKey, layout.version, cluster != nullptr && cluster->fromController);
-    return bodyFromJson(newest ? (*newest)->spec : layout.spec, minimalBodyText(minimal, requestVariables(cluster)));
-}
 
 // An earlier request of a run may create a topic, whose id is unknown until then. Older versions have its name.
 std::int16_t versionThatNamesTopics(const PreviewSource& source, const ValueDraft& body, std::int16_t version,
@@ -59,6 +43,27 @@ std::int16_t versionThatNamesTopics(const PreviewSource& source, const ValueDraf
     return version;
 }
 
+// What is not known yet is left to SendJob: values of earlier responses, the version before a broker has listed its
+// own, and the topic ids at an address that may belong to another cluster.
+Result<void> checkFaithful(const PreviewSource& source, const PlannedRequest& planned, const MessageLayout& layout,
+                           const ValueDraft& body) {
+    const SendRequest& request = planned.request;
+    if (std::holds_alternative<MinimalBody>(request.body) || (!request.version && source.view.versions == nullptr)) {
+        return {};
+    }
+    ValueDraft resolved = body.clone();
+    const ClusterSnapshot* cluster = source.view.snapshot.get();
+    const bool knowsTopics = !planned.isPending && request.target.kind != TargetKind::Address;
+    std::vector<Diagnostic> diagnostics =
+        resolveTopicNames(resolved.root, layout.version, knowsTopics ? cluster : nullptr);
+    for (Diagnostic& diagnostic : validateDraft(layout, resolved)) {
+        if (!planned.isPending || !planned.isPending(diagnostic.path)) {
+            diagnostics.push_back(std::move(diagnostic));
+        }
+    }
+    return refuseMisleadingWrite(diagnostics);
+}
+
 Result<void> encodePlannedBody(const PreviewSource& source, const PlannedRequest& planned, EncodedRequest& encoded) {
     const SendRequest& request = planned.request;
     const SchemaChoice& choice = source.settings.schemas;
@@ -67,7 +72,11 @@ Result<void> encodePlannedBody(const PreviewSource& source, const PlannedRequest
     // Without negotiation, a version that nobody knows is sent in the form of another.
     std::int16_t version = own.nearest(static_cast<std::int16_t>(encoded.preview.version));
     auto layout = source.registry().request(request.apiKey, version, choice);
-    auto body = layout.and_then([&](const auto& found) { return plannedBody(source, request, *found); });
+    const ClusterSnapshot* cluster = source.view.snapshot.get();
+    auto body = layout.and_then([&](const auto& found) {
+        return givenBody(source.registry(), request, *found, source.settings.limits, cluster,
+                         cluster != nullptr && cluster->fromController);
+    });
     if (!body) {
         return tl::unexpected(body.error());
     }
@@ -77,24 +86,25 @@ Result<void> encodePlannedBody(const PreviewSource& source, const PlannedRequest
     if (auto valid = refuseUnwritableNulls(body->draft.root); !valid) {
         return valid;
     }
-    for (const Diagnostic& conflict : topicIdConflicts(body->draft.root, version, source.view.snapshot.get())) {
-        addPreviewSentence(encoded.preview.warnings, fmt::format("Check the topic: {}.", conflict.text()));
+    encoded.faithful = checkFaithful(source, planned, **layout, body->draft);
+    const bool isJson = std::holds_alternative<JsonBody>(request.body);
+    if (isJson && !planned.origin.label.empty() && isMutatingApi(source.registry(), request.apiKey)) {
+        version = versionThatNamesTopics(source, body->draft, version, own.range.min);
+        layout = source.registry().request(request.apiKey, version, choice).value_or(*layout);
     }
-    if (std::holds_alternative<JsonBody>(request.body)) {
-        if (!planned.origin.label.empty() && isMutatingApi(source.registry(), request.apiKey)) {
-            version = versionThatNamesTopics(source, body->draft, version, own.range.min);
-            layout = source.registry().request(request.apiKey, version, choice).value_or(*layout);
-        }
-        std::vector<Diagnostic> diagnostics = fillTopicIds(body->draft.root, version, source.view.snapshot.get());
+    std::vector<Diagnostic> diagnostics = fillTopicIds(body->draft.root, version, cluster);
+    if (isJson && encoded.areResourcesKnown) {
         std::ranges::move(validateDraft(**layout, body->draft), std::back_inserter(diagnostics));
         for (const Diagnostic& diagnostic : diagnostics) {
-            if (diagnostic.severity != Severity::Note && encoded.areResourcesKnown) {
+            if (diagnostic.severity != Severity::Note) {
                 addPreviewSentence(encoded.preview.warnings, fmt::format("In the body, {}.", diagnostic.text()));
             }
         }
     }
+    const NodeRef written = NodeRef::root(encodeMessage(*layout, body->draft));
+    encoded.faithful = encoded.faithful.and_then([&written] { return refuseMaskedSecret(written); });
     if (!request.header) {
-        encoded.body = NodeRef::root(encodeMessage(*layout, body->draft));
+        encoded.body = written;
         return {};
     }
     // A header may name another API or version, so only the bytes show what the request is.
@@ -204,6 +214,11 @@ Result<std::vector<WritePreview>> reviewWrites(const PreviewSource& source, cons
         if (!encoded) {
             return tl::unexpected(encoded.error());
         }
+        if (!encoded->preview.change.empty() && !encoded->faithful) {
+            Error refusal = encoded->faithful.error();
+            refusal.path = planned->origin.label;
+            return tl::unexpected(std::move(refusal));
+        }
         if (encoded->preview.change.empty() && !planned->origin.label.empty()) {
             continue;
         }
@@ -224,6 +239,16 @@ Result<std::vector<WritePreview>> reviewWrites(const PreviewSource& source, cons
     return previews;
 }
 
+std::optional<Error> reasonToSkipVersion(const PreviewSource& source, SendRequest request) {
+    std::vector<PlannedRequest> planned;
+    planned.push_back({std::move(request)});
+    const auto reviewed = reviewWrites(source, plannedList(std::move(planned)), ReviewDepth::Requests);
+    if (reviewed || !isMisleadingWrite(reviewed.error())) {
+        return std::nullopt;
+    }
+    return reviewed.error();
+}
+
 std::function<Result<void>(const Endpoint&)> unlistedAddressCheck(PreviewSource source,
                                                                   const std::vector<WritePreview>& listed) {
     std::map<std::string, std::string> warnings;  // by the address that is connected to
@@ -233,7 +258,12 @@ std::function<Result<void>(const Endpoint&)> unlistedAddressCheck(PreviewSource 
     return [source = std::move(source), warnings](const Endpoint& address) mutable -> Result<void> {
         const auto [entry, isNew] = warnings.try_emplace(mappedAddress(source.settings.resolve, address).toString());
         if (isNew) {
-            entry->second = Destinations(source, {}).ofAddress(address).warning;
+            const WriteDestination found = Destinations(source, {}).ofAddress(address);
+            // Where the ids cannot be compared, the list of brokers is all that there is to go by.
+            const bool isListedBroker = source.view.snapshot != nullptr && source.view.snapshot->brokerAt(address);
+            if (found.isSameCluster ? found.isOtherCluster() : !isListedBroker) {
+                entry->second = found.warning;
+            }
         }
         return entry->second.empty() ? Result<void>() : failure(MessageId::Other, {entry->second});
     };

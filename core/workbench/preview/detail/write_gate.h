@@ -50,9 +50,13 @@ enum class ReviewDepth : std::uint8_t {
 
 // The gate that the user's requests pass before any of them is sent. It sends only reads. Returns one preview for each
 // write, in order, and one for a read without an origin. An error means that nothing may be sent: those of
-// bodyFromJson() and refuseUnwritableNulls(), and UnknownVersion. Blocks, in any thread but the network's.
+// bodyFromJson(), refuseUnwritableNulls() and refuseMisleadingWrite(), and UnknownVersion. Blocks, in any thread but
+// the network's.
 Result<std::vector<WritePreview>> reviewWrites(const PreviewSource& source, const PlannedRequests& requests,
                                                ReviewDepth depth, const CancelToken& cancel = {});
+
+// For a body that is sent at several versions: why the gate refuses it at this one alone. Sends nothing.
+std::optional<Error> reasonToSkipVersion(const PreviewSource& source, SendRequest request);
 
 // For CollectionRunOptions::checkAddress. An address that `listed` does not name is asked for its cluster id, and gets
 // an error unless it belongs to the connected cluster. The first call for such an address blocks, for up to 10 s.

@@ -111,6 +111,7 @@ QFuture<Result<SendResult>> sendProduce(Workbench& workbench, const ProduceOptio
     request.timeout = std::chrono::milliseconds(
         std::min<std::int64_t>(workbench.settings().timeout.count() * (requestsAhead + 1), INT32_MAX));
     request.body = JsonBody{std::move(body), std::move(addBatches)};
+    request.usesCachedTopicIds = true;
     return workbench.send(std::move(request));
 }
 

@@ -88,6 +88,12 @@ TEST(RequestPlan, UnknownKeysAreNotes) {
     EXPECT_FALSE(planned("api: 3\nowner: me").hasErrors());
 }
 
+TEST(RequestPlan, AMisspelledKeyThatDecidesWhatIsSentIsAnError) {
+    EXPECT_TRUE(planned("api: 3\ntraget: 127.0.0.1:19092").hasErrors());
+    EXPECT_TRUE(planned("api: 3\nverison: 4").hasErrors());
+    EXPECT_FALSE(planned("api: 3\ntargets-reviewed-by: me\nwhy: a test\nwhat: a test").hasErrors());
+}
+
 TEST(RequestPlan, AConditionUnderAnUnknownKeyIsAnErrorButTheFileOpens) {
     for (const std::string condition :
          {"response.errorCode == 99", "latency<1s", "some response.topics[].name ~ a", "response.brokers count 3",

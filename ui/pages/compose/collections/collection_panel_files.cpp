@@ -20,23 +20,22 @@
 namespace brokerscope {
 namespace {
 
-// `lost`: what the file cannot say.
-void warnOfSaved(MessageBar& messages, const std::vector<std::string>& lost, bool hasSecret) {
-    messages.clear();
-    QStringList paths;
-    std::ranges::transform(lost, std::back_inserter(paths), &QString::fromStdString);
-    const QString ofSecret =
-        hasSecret ? CollectionPanel::tr(
-                        "To keep the secret out of the file, replace it with a variable such as {{password}}.")
-                  : QString();
-    if (!paths.isEmpty()) {
-        messages.showMessage(StatusKind::Warning,
-                             CollectionPanel::tr("Saved, but the text format cannot represent: %1.")
-                                 .arg(paths.join(QStringLiteral(", "))),
-                             ofSecret);
-    } else if (!ofSecret.isEmpty()) {
-        messages.showMessage(StatusKind::Warning, CollectionPanel::tr("Saved. The file contains a secret."), ofSecret);
+// What the user must agree to before the file is written; empty: nothing.
+QStringList objectionsToSaving(const std::string& file, const EditedRequest& edited, const NewRequestFile& written,
+                               const ComposedRequest& request, const SchemaRegistry& registry) {
+    QStringList objections;
+    if (revealsSecret(written.file.text(), request, registry) &&
+        (edited.path() != file || !revealsSecret(edited.text(), edited.request(), registry))) {
+        objections.append(CollectionPanel::tr("The file would contain a secret. To keep it out, replace it with a "
+                                              "variable such as {{password}}."));
     }
+    QStringList paths;
+    std::ranges::transform(written.lost, std::back_inserter(paths), &QString::fromStdString);
+    if (!paths.isEmpty()) {
+        objections.append(
+            CollectionPanel::tr("The text format cannot represent: %1.").arg(paths.join(QStringLiteral(", "))));
+    }
+    return objections;
 }
 
 // "list-offsets.request", or "list-offsets-2.request" if that exists.
@@ -123,13 +122,36 @@ void CollectionPanel::saveOver() {
     saveInto(m_link->file->path(), m_link->file->clone(), *request);
 }
 
-// `edited` gives its comments and expectations. Undo leaves the form as it is: that has an undo of its own.
+// `edited` gives its comments and expectations.
 void CollectionPanel::saveInto(std::string file, EditedRequest edited, const ComposedRequest& request) {
+    const auto written = edited.asSaved(request, m_link->assertions, m_context.registry());
+    const QStringList objections =
+        written ? objectionsToSaving(file, edited, *written, request, m_context.registry()) : QStringList();
+    if (objections.isEmpty()) {
+        writeInto(std::move(file), std::move(edited), request);
+        return;
+    }
+    m_messages->showMessage(StatusKind::Warning, tr("Not saved: %1.").arg(requestTitle(file)), objections.join(u'\n'));
+    const auto asked = std::make_shared<EditedRequest>(std::move(edited));
+    const auto saveAnyway = [this, file, asked, link = m_link, form = formText()] {
+        m_messages->clear();
+        // The question was about this request, and about the file as it was.
+        const auto now = link == m_link && form == formText() ? m_composed() : std::nullopt;
+        if (now && (asked->path() != file || asked->isUnchanged())) {
+            writeInto(file, asked->clone(), *now);
+        } else {
+            save();
+        }
+    };
+    connect(m_messages->addAction(tr("Save anyway")), &QPushButton::clicked, this, saveAnyway);
+}
+
+// Undo leaves the form as it is: that has an undo of its own.
+void CollectionPanel::writeInto(std::string file, EditedRequest edited, const ComposedRequest& request) {
     FileChange change(file);
     const bool isOtherFile = !m_link->file || m_link->file->path() != file;
-    const auto lost = edited.saveWithAssertions(file, request, m_link->assertions, m_context.registry());
-    if (!lost) {
-        tell(lost.error());
+    if (const auto saved = edited.saveWithAssertions(file, request, m_link->assertions, m_context.registry()); !saved) {
+        tell(saved.error());
         return;
     }
     const auto before = std::make_shared<std::optional<EditedRequest>>(std::exchange(m_link->file, std::move(edited)));
@@ -138,7 +160,7 @@ void CollectionPanel::saveInto(std::string file, EditedRequest edited, const Com
     if (m_path.isEmpty()) {
         m_path = QFileInfo(QString::fromStdString(file)).path();
     }
-    warnOfSaved(*m_messages, *lost, revealsSecret(m_link->file->text(), request, m_context.registry()));
+    m_messages->clear();
     readSaved(file);
     if (!change.finish()) {
         return;

@@ -1,6 +1,5 @@
 #include "ui/pages/compose/history/request_history.h"
 
-#include "core/collections/request_secrets.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/value_format.h"
 
@@ -57,15 +56,8 @@ void RequestHistory::takeNew() {
     }
     for (auto& exchange : m_store->since(m_fed)) {
         m_fed = exchange->id;
-        if (exchange->request == nullptr || straySecrets(m_keptOut, *exchange->request, m_context.registry()).empty()) {
-            m_feed->record(std::move(exchange));
-        }
+        m_feed->record(std::move(exchange));
     }
-}
-
-void RequestHistory::keepOut(const std::vector<ByteBuffer>& secrets) {
-    std::ranges::copy_if(secrets, std::back_inserter(m_keptOut),
-                         [this](const ByteBuffer& secret) { return std::ranges::count(m_keptOut, secret) == 0; });
 }
 
 bool RequestHistory::learnTopicNames(const ClusterSnapshot& cluster) {

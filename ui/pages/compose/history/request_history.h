@@ -28,9 +28,7 @@ public:
 
     // Does nothing while one is open. What comes of it: changed().
     void open(const QString& path);
-    void takeNew();  // the store has new exchanges
-    // From now on requests are left out in which masking would miss one of these.
-    void keepOut(const std::vector<ByteBuffer>& secrets);
+    void takeNew();                                                          // the store has new exchanges
     const std::shared_ptr<ExchangeHistory>& file() const { return m_file; }  // null: none is open
     const QString& path() const { return m_path; }                           // empty: none was asked for
     // The file has only the ids of topics. Their names are those of the clusters that were connected in this run.
@@ -48,7 +46,6 @@ private:
 
     ReadingContext m_context;
     std::shared_ptr<const ExchangeStore> m_store;
-    std::vector<ByteBuffer> m_keptOut;
     std::shared_ptr<TopicNames> m_topicNames = std::make_shared<TopicNames>();
     QString m_path;
     QString m_failure;  // to open it

@@ -26,7 +26,7 @@ int CurrentTab::newestVersion(int apiKey) const {
     return startingVersion(m_context.registry(), m_cluster.versions.get(), apiKey);
 }
 
-ValueDraft CurrentTab::example(int apiKey, int version) {
+ValueDraft CurrentTab::example(int apiKey, int version, ExampleNames names) {
     const std::int64_t now = QDateTime::currentMSecsSinceEpoch();
     if (apiKey == api_key::kProduce) {
         m_draft.context().setNow(now);
@@ -35,6 +35,9 @@ ValueDraft CurrentTab::example(int apiKey, int version) {
     if (!Workbench::isMutating(static_cast<std::int16_t>(apiKey))) {
         source.topic = m_lastTopic;
         source.group = m_lastGroup;
+        if (names == ExampleNames::Present) {
+            readNames(source.topic, source.group);
+        }
     }
     auto draft = startingDraft(source, m_context.registry(), apiKey, version);
     if (draft) {
@@ -48,17 +51,23 @@ ValueDraft CurrentTab::example(int apiKey, int version) {
     return m_draft.body().clone();
 }
 
-void CurrentTab::rememberNames() {
+void CurrentTab::readNames(QString& topic, QString& group) const {
     const auto frame = tree();
-    if (frame == nullptr || isUntouched()) {
+    if (frame == nullptr) {
         return;
     }
     const MessageEntities named = messageEntities(bodyOf(frame), topicLookup(m_names));
     if (!named.topics.empty()) {
-        m_lastTopic = QString::fromStdString(named.topics.front());
+        topic = QString::fromStdString(named.topics.front());
     }
     if (!named.groups.empty()) {
-        m_lastGroup = QString::fromStdString(named.groups.front());
+        group = QString::fromStdString(named.groups.front());
+    }
+}
+
+void CurrentTab::rememberNames() {
+    if (!isUntouched()) {
+        readNames(m_lastTopic, m_lastGroup);
     }
 }
 

@@ -11,6 +11,13 @@ struct EditorValues {
     QString target;
     Delivery delivery;
     std::chrono::milliseconds timeout;
+    std::vector<ByteBuffer> straySecrets = {};  // that the edited bytes have outside their fields
+};
+
+// The topic and the group that the example of a read names.
+enum class ExampleNames : std::uint8_t {
+    Recent,  // those of the last request that was sent
+    Present  // those that the form has
 };
 
 // The current tab of Compose, with its request as it is being edited. It has no widgets. GUI thread.
@@ -32,7 +39,7 @@ public:
     const ClusterView& cluster() const { return m_cluster; }
     const EntityNames& names() const { return m_names; }
     int newestVersion(int apiKey) const;
-    ValueDraft example(int apiKey, int version);
+    ValueDraft example(int apiKey, int version, ExampleNames names = ExampleNames::Recent);
     void rememberNames();  // the examples of reads then start from this request's topic and group
 
     bool isEditingBytes() const { return editors().editedFrame != nullptr; }
@@ -54,6 +61,8 @@ Q_SIGNALS:
     void exampleFailed(const QString& reason);
 
 private:
+    void readNames(QString& topic, QString& group) const;  // each stays if the request has none
+
     ReadingContext m_context;
     std::function<EditorValues()> m_editors;
     SharedTab m_tab;

@@ -1,6 +1,7 @@
 #include "ui/pages/compose/tabs/request_sender.h"
 
 #include "core/schema/api_keys.h"
+#include "core/value/draft_emptiness.h"
 #include "core/workbench/detail/write_outcome.h"
 #include "core/workbench/raw_request.h"
 #include "ui/models/base/pool_work.h"
@@ -64,12 +65,14 @@ SendRequest RequestSender::requestTo(RequestTarget target) {
     request.delivery = m_current.editors().delivery;
     if (m_current.isSentAsBytes()) {
         request.rawFrame = m_current.frame();
-        Q_EMIT rawRequestCreated();
+        request.straySecrets = m_current.editors().straySecrets;
         return request;
     }
     const DraftModel& draft = m_current.draft();
     request.version = static_cast<std::int16_t>(draft.version());
-    request.body = draft.writtenBody().clone();
+    // With its topic names: their ids are read when it is sent.
+    auto written = withNullsAsEmpty(draft.body(), draft.version());
+    request.body = written ? std::move(*written) : draft.body().clone();
     request.header = draft.header();
     return request;
 }
@@ -94,6 +97,7 @@ void RequestSender::start(SendRequest request) {
     m_current.rememberNames();
     m_current.showPlaceholder(tr("Waiting for the response…"));
     const SharedTab tab = m_current.tab();
+    tab->followsCluster = false;
     tab->sending = m_workbench.send(std::move(request));
     const ByteBuffer sent = m_current.frame();
     const auto outcome = [this, sent, sending = tab->sending] {
@@ -108,7 +112,13 @@ void RequestSender::start(SendRequest request) {
                 return;
             }
             tab->addResponse(*result);
-            Q_EMIT responseAdded(tab, outcome(), m_current->lastUse == use && sent != m_current.frame());
+            // The form follows a topic's new id, which is no edit.
+            const ByteBuffer shown = m_current.frame();
+            const bool showsSentBytes = result->exchange->request != nullptr && *result->exchange->request == shown;
+            if (showsSentBytes) {
+                m_current.draft().holdTopicIds(true);
+            }
+            Q_EMIT responseAdded(tab, outcome(), m_current->lastUse == use && sent != shown && !showsSentBytes);
             Q_EMIT finished(tab, *result);
         },
         [this, outcome, tab] {

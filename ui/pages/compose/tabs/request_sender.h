@@ -27,7 +27,6 @@ public:
 
 Q_SIGNALS:
     void notConnected();
-    void rawRequestCreated();
     void aboutToSend();
     void started(const brokerscope::SharedTab& tab);
     // `outcome` states whether a write may have taken effect; it is empty for other requests.

@@ -69,10 +69,12 @@ struct RequestTab {
     QString placeholder;  // in place of a response
 
     bool isFromExample = false;
-    bool isBlank = false;     // created by New tab: it takes the next API, even one that has a tab already
-    bool isRestored = false;  // from an earlier run, and not shown since
-    bool isPastStep = false;  // of a conversation of an earlier run
-    bool isOneShot = false;   // sent on behalf of another page, and reusable afterwards
+    bool isExampleNew = false;    // it was generated for this tab, not stored: another version gets its own example
+    bool followsCluster = false;  // and it has not been sent: it takes the names that a cluster has
+    bool isBlank = false;         // created by New tab: it takes the next API, even one that has a tab already
+    bool isRestored = false;      // from an earlier run, and not shown since
+    bool isPastStep = false;      // of a conversation of an earlier run
+    bool isOneShot = false;       // sent on behalf of another page, and reusable afterwards
     std::uint64_t lastUse = 0;
 
     // Another request may take its place, because that loses no work.

@@ -53,6 +53,12 @@ void TabStore::flush() {
     save();
 }
 
+QString TabStore::saveAndWait() {
+    flush();
+    m_writer.waitForDone();
+    return m_file != nullptr && m_file->lacksTabs() ? m_failure : QString();
+}
+
 void TabStore::save() {
     if (m_file == nullptr) {
         return;
@@ -62,8 +68,13 @@ void TabStore::save() {
         QLockFile lock(lockPath);
         lock.tryLock(kTabLockTimeoutMs);
         const auto saved = file->save(tabs);
-        if (!std::exchange(m_hasFailed, !saved) && !saved) {
-            Q_EMIT failed(tr("Cannot save the tabs: %1").arg(QString::fromStdString(saved.error().text())));
+        const bool hadFailed = !m_failure.isEmpty();
+        m_failure.clear();
+        if (!saved) {
+            m_failure = tr("Cannot save the tabs: %1").arg(QString::fromStdString(saved.error().text()));
+            if (!hadFailed) {
+                Q_EMIT failed(m_failure);
+            }
         }
     });
 }

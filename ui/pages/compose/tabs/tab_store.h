@@ -21,6 +21,8 @@ public:
     void noteChange();
     void discardUnreadable();
     void flush();  // the changes are in the file once this object is destroyed
+    // Saves at once and waits for it. Returns why a tab is not in the file; empty: none would be lost by quitting.
+    QString saveAndWait();
 
 Q_SIGNALS:
     void loaded(const brokerscope::StoredTabs& tabs);
@@ -34,8 +36,8 @@ private:
     QString m_lockPath;
     std::shared_ptr<TabFile> m_file;  // null: not loaded yet
     QTimer m_delay;
-    bool m_hasFailed = false;  // of the writer's thread, to report a failure once
-    QThreadPool m_writer;      // one thread, to write in order; the last member, since it waits
+    QString m_failure;     // of the last save, in the writer's thread; a failure is reported once
+    QThreadPool m_writer;  // one thread, to write in order; the last member, since it waits
 };
 
 }  // namespace brokerscope

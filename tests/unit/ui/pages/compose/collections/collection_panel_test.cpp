@@ -432,15 +432,18 @@ TEST_F(CollectionPanelTest, WhatWasEditedAsTextIsUndone) {
     EXPECT_EQ(opened->request.apiKey, 3) << "the form follows its file";
 }
 
-TEST_F(CollectionPanelTest, ASecretIsNotSavedWithoutAWord) {
+TEST_F(CollectionPanelTest, ASecretIsSavedOnlyOnRequestAndOnlyForItsOwner) {
     write("4-login.request", "api: SaslAuthenticate\nversion: 2\n\n{\"authBytes\": \"aHVudGVyMjI=\"}\n");
     openFolder();
     openRequest("4-login.request");
     composed = opened->request.clone();
     panel.saveAs(QString::fromStdString(fileOf("5-copy.request")));
     EXPECT_EQ(panel.messages().kind(), StatusKind::Warning);
-    EXPECT_TRUE(panel.messages().cause().contains(QStringLiteral("secret")));
-    EXPECT_TRUE(panel.messages().offersUndo());
+    EXPECT_TRUE(panel.messages().nextStep().contains(QStringLiteral("secret")));
+    EXPECT_FALSE(std::filesystem::exists(fileOf("5-copy.request")));
+    press(QStringLiteral("Save anyway"));
+    using std::filesystem::perms;
+    EXPECT_EQ(std::filesystem::status(fileOf("5-copy.request")).permissions(), perms::owner_read | perms::owner_write);
 }
 
 TEST_F(CollectionPanelTest, ASecretThatAVariableStandsForIsNoneOfTheFile) {

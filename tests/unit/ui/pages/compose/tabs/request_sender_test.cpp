@@ -41,13 +41,13 @@ TEST_F(RequestSenderTest, RequestHasTheDraftAndTheEditorValues) {
 }
 
 TEST_F(RequestSenderTest, EditedBytesReplaceTheDraft) {
-    const QSignalSpy raw(&m_sender, &RequestSender::rawRequestCreated);
+    m_editors.straySecrets = {{1, 2, 3, 4}};
     m_editors.editedFrame = m_current.draft().preview();
     m_current.draft().setVersion(kVersion - 1);
     const auto request = m_sender.makeRequest();
     ASSERT_TRUE(request);
     EXPECT_EQ(request->rawFrame, *m_editors.editedFrame->bytes);
-    EXPECT_EQ(raw.size(), 1);
+    EXPECT_EQ(request->straySecrets, m_editors.straySecrets);
 }
 
 TEST_F(RequestSenderTest, InvalidInputIsNotSent) {
