@@ -173,14 +173,21 @@ Result<ClientConfig> configFileOf(const Profile& profile) {
     auto file = detail::loadAnsweredConfig(profile.config.toStdString(), detail::answersOf(profile));
     const std::string imported = profile.properties.value(QLatin1String(detail::kConfigAddressKey)).toStdString();
     const ClientConfig::Entry* address = file ? file->find("bootstrap.servers") : nullptr;
-    if (address == nullptr || imported.empty() || profile.bootstrap.isEmpty() ||
+    if (address == nullptr || profile.bootstrap.isEmpty() ||
         profile.properties.contains(QStringLiteral("bootstrap.servers")) ||
         detail::sharesAddress(address->value, imported + ',' + profile.bootstrap.toStdString())) {
         return file;
     }
+    // Without the address of the import, an override cannot be told from a file that has moved to another cluster.
+    const bool hasSecret =
+        std::ranges::any_of(file->entries(), [](const auto& entry) { return ClientConfig::isSecret(entry.first); });
+    if (imported.empty() && (!hasSecret || profile.properties.contains(QLatin1String(detail::kConfigProfileKey)))) {
+        return file;
+    }
     return securityError(message::kBadConfig,
                          fmt::format("{} is not {}, as profile \"{}\" expects, so the login may be another cluster's",
-                                     address->origin, imported, profile.name.toStdString()),
+                                     address->origin, imported.empty() ? profile.bootstrap.toStdString() : imported,
+                                     profile.name.toStdString()),
                          "Import the file into the profile again, or give bscope the address with -b.");
 }
 

@@ -10,6 +10,7 @@
 #include <QTemporaryDir>
 
 #include <fmt/ranges.h>
+#include <fstream>
 #include <gmock/gmock.h>
 
 namespace brokerscope::detail {
@@ -671,6 +672,22 @@ TEST(ConfigReader, AProfileStoresTheAnswersAboutItsFile) {
     EXPECT_EQ(imported.profile.properties.keys(),
               (QStringList{QLatin1String(kConfigAddressKey), QLatin1String(kConfigProfileKey)}));
     EXPECT_EQ(securitySettings(imported.profile.clientConfig().value()).value().sasl->password, "p");
+}
+
+TEST(StoredProfile, TheLoginOfAFileThatHasAnotherAddressIsNotUsed) {
+    const QTemporaryDir folder;
+    Profile profile;
+    profile.bootstrap = QStringLiteral("dev:9092");
+    profile.config = folder.filePath(QStringLiteral("client.properties"));
+    const auto isUsable = [&profile](const char* text) {
+        std::ofstream(profile.config.toStdString()) << text;
+        return profile.clientConfig().has_value();
+    };
+    EXPECT_TRUE(isUsable("bootstrap.servers=dev:9092\nsasl.password=p\n"));
+    EXPECT_TRUE(isUsable("bootstrap.servers=prod:9092\n"));
+    EXPECT_FALSE(isUsable("bootstrap.servers=prod:9092\nsasl.password=p\n"));
+    profile.properties.insert(QLatin1String(kConfigAddressKey), QStringLiteral("prod:9092"));
+    EXPECT_TRUE(isUsable("bootstrap.servers=prod:9092\nsasl.password=p\n")) << "the address was changed on purpose";
 }
 
 }  // namespace
