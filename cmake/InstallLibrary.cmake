@@ -12,14 +12,12 @@ block()
   set(core_data brokerscope_embedded)
   if(BROKERSCOPE_QT)
     list(APPEND components live)
-    install(DIRECTORY ${PROJECT_BINARY_DIR}/include/ DESTINATION ${include_dir} ${development})
   endif()
   # An export set each, so that Brokerscope::core loads without Qt.
   foreach(component IN LISTS components)
     get_property(libraries GLOBAL PROPERTY brokerscope_${component}_libraries)
-    get_property(former_names GLOBAL PROPERTY brokerscope_${component}_former_names)
     set_target_properties(brokerscope_${component} PROPERTIES EXPORT_NAME ${component})
-    install(TARGETS brokerscope_${component} ${libraries} ${former_names} ${${component}_data} EXPORT ${component}
+    install(TARGETS brokerscope_${component} ${libraries} ${${component}_data} EXPORT ${component}
             ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR}/brokerscope ${development}
             INCLUDES DESTINATION ${include_dir})
     install(EXPORT ${component} NAMESPACE Brokerscope:: FILE ${component}-targets.cmake DESTINATION ${package_dir} ${development})

@@ -11,12 +11,11 @@ Usage: scripts/test.sh [--all | --quick | --full] [--filter REGEX]
 Without options: one build, all unit and offline tests, and the window's five main tasks on one real broker. The build is that
 of scripts/run.sh if it has run and there is no build/dev.
 
-  --filter REGEX  build and run only the tests whose name matches, such as unit/core/lag or Suite.Case
+  --filter REGEX  build and run only the tests whose name matches, such as unit/core/groups or Suite.Case
   --all           what CI runs: also sanitizers, fuzz corpora, linters, and secured and failing brokers
   --quick         as --all, but without the sanitizer build and its fuzz corpora
   --full          as --all, and also fuzzing, the oldest Kafka and every variant of the broker tests, the default compiler,
-                  the build without Qt, the compile checks for macOS and mingw, the comparison with the released headers,
-                  and the newest toolchain (needs micromamba)
+                  the build without Qt, the compile checks for macOS and mingw, and the newest toolchain (needs micromamba)
 
 Tests that lack an optional tool are skipped and named. With CI=true in the environment that is a failure.
 TEXT

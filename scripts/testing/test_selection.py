@@ -48,7 +48,6 @@ TOOLS = (
         "/usr/bin/python3 -c 'import confluent_kafka'",
         r"/proxy:(secured|cluster)|Kafka/(GroupScenarios|MemberCommands)\.",
     ),
-    Tool("python3-clang-16", "/usr/bin/python3 -c 'import clang.cindex'", r"/compatibility:headers"),
     # Other versions format some constructs differently.
     Tool("clang-format 14", "clang-format --version | grep 'version 14'", r"/architecture:format"),
     program("clang-format", r"/architecture:self_test"),

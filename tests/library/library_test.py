@@ -142,10 +142,9 @@ class Installed(UsersProject):
             for folder in (PROJECT, BUILD, self.folder):
                 self.assertNotIn(f"{folder}/", path.read_text(), path)
 
-    def test_it_has_the_released_headers_and_what_they_include(self):
+    def test_it_has_the_documented_headers_and_what_they_include(self):
         root = self.prefix / "include/brokerscope"
-        wanted = {name for listing in PROJECT.glob("tests/compatibility/*/headers.txt") for name in listing.read_text().split()}
-        wanted |= set(re.findall(r"`(core/\S+\.h)`", (PROJECT / "docs/development/library.md").read_text()))
+        wanted = set(re.findall(r"`(core/\S+\.h)`", (PROJECT / "docs/development/library.md").read_text()))
         for header in root.rglob("*.*"):
             wanted |= set(re.findall(r'^#include "(.+)"', header.read_text(), re.MULTILINE))
         self.assertEqual(sorted(name for name in wanted if not (root / name).is_file()), [])
@@ -174,7 +173,7 @@ class InstalledInFull(UsersProject):
 
     def test_all_headers_compile_after_qt_with_its_keywords(self):
         root = self.prefix / "include/brokerscope"
-        headers = sorted(path.relative_to(root) for path in root.rglob("*.h") if path.parent.name != "detail")
+        headers = sorted(path.relative_to(root) for path in root.rglob("*.h"))
         source = self.folder / "all_headers.cpp"
         source.write_text("#include <QObject>\n" + "".join(f'#include "{header}"\n' for header in headers))
         command = compile_commands(self.build)[EXAMPLES / "send_request.cpp"]

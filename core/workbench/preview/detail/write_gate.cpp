@@ -1,12 +1,12 @@
 #include "core/workbench/preview/detail/write_gate.h"
 
-#include "core/cluster/topic_ids.h"
 #include "core/codec/decoder.h"
 #include "core/codec/encoder.h"
 #include "core/exchange/frame_facts.h"
 #include "core/exchange/request_frame.h"
 #include "core/topology/detail/named_topic_ids.h"
 #include "core/topology/own_versions.h"
+#include "core/topology/topic_ids.h"
 #include "core/value/detail/draft_nulls.h"
 #include "core/workbench/detail/request_body.h"
 #include "core/workbench/mutation.h"

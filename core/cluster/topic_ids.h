@@ -1,3 +1,0 @@
-#pragma once
-
-#include "core/topology/topic_ids.h"

@@ -1,4 +1,0 @@
-#pragma once
-
-// The released include path of fitsPlainly().
-#include "core/codec/detail/plain_fit.h"
