@@ -61,9 +61,9 @@ std::string configTextAsUtf8(std::string_view bytes) {
 }
 
 std::string_view trimBlanks(std::string_view text) {
-    constexpr std::string_view kBlanks = " \t\f\r\n";
-    const std::size_t first = text.find_first_not_of(kBlanks);
-    return first == text.npos ? std::string_view() : text.substr(first, text.find_last_not_of(kBlanks) - first + 1);
+    constexpr std::string_view kTrimmed = " \t\f\r\n";
+    const std::size_t first = text.find_first_not_of(kTrimmed);
+    return first == text.npos ? std::string_view() : text.substr(first, text.find_last_not_of(kTrimmed) - first + 1);
 }
 
 std::vector<std::string> splitList(std::string_view text, std::string_view separators) {

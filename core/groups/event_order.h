@@ -1,7 +1,9 @@
 #pragma once
 
 #include "core/groups/group_event.h"
-#include "core/groups/group_timeline.h"
+#include "core/groups/timeline_event.h"
+#include "core/groups/timeline_limits.h"
+#include "core/groups/timeline_snapshot.h"
 
 #include <cstdint>
 #include <deque>

@@ -5,8 +5,10 @@
 #include "core/groups/fold_journal.h"
 #include "core/groups/group_cells.h"
 #include "core/groups/group_incident.h"
-#include "core/groups/group_timeline.h"
 #include "core/groups/partition_directory.h"
+#include "core/groups/timeline_event.h"
+#include "core/groups/timeline_limits.h"
+#include "core/groups/timeline_snapshot.h"
 
 #include <deque>
 #include <map>

@@ -1,5 +1,6 @@
 #include "core/internal_topics/key_history.h"
 
+#include "core/internal_topics/make_subject_reader.h"
 #include "core/internal_topics/needed_records.h"
 
 #include <algorithm>

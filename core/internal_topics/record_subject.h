@@ -59,10 +59,6 @@ public:
     virtual FactPath factPath(ByteView key) = 0;
 };
 
-// Null for topics without state (makeTopicState). Borrows reader and topic.
-std::unique_ptr<SubjectReader> makeSubjectReader(const TopicRecordReader& reader, const InternalTopicFacts& topic,
-                                                 const Limits& limits = {});
-
 // What a record deletes, in words: "group payments: members[c-3].target", "transactionalId tx-1". `path` may be empty.
 std::string deletionText(const StateObjectId& object, const FactPath& path);
 

@@ -54,9 +54,4 @@ public:
     virtual void clear() = 0;
 };
 
-// An empty state for a partition of `topic`, which is one of the reader's. Null for topics whose records make no state
-// here (__remote_log_metadata). Borrows the reader.
-std::unique_ptr<TopicState> makeTopicState(const TopicRecordReader& reader, const InternalTopicFacts& topic,
-                                           std::int32_t partition, const Limits& limits = {});
-
 }  // namespace brokerscope

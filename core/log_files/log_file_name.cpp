@@ -15,23 +15,21 @@ struct KindRow {
     std::string_view phrase;
 };
 
-using enum LogFileKind;
-
 constexpr std::array kKinds{
-    KindRow{Unknown, "unknown", "an unknown file type"},
-    KindRow{Log, "log", "a log segment"},
-    KindRow{OffsetIndex, "index", "an offset index"},
-    KindRow{TimeIndex, "timeindex", "a time index"},
-    KindRow{TransactionIndex, "txnindex", "a transaction index"},
-    KindRow{ProducerSnapshot, "snapshot", "a producer snapshot"},
-    KindRow{MetadataSnapshot, "checkpoint", "a metadata snapshot"},
-    KindRow{LeaderEpochCheckpoint, "leader-epoch-checkpoint", "a leader epoch checkpoint"},
-    KindRow{OffsetCheckpoint, "offset-checkpoint", "an offset checkpoint"},
-    KindRow{PartitionMetadata, "partition.metadata", "partition metadata"},
-    KindRow{MetaProperties, "meta.properties", "log directory properties"},
-    KindRow{QuorumState, "quorum-state", "a quorum state file"},
-    KindRow{CleanShutdown, "clean-shutdown", "a clean shutdown marker"},
-    KindRow{Lock, "lock", "a log directory lock"},
+    KindRow{LogFileKind::Unknown, "unknown", "an unknown file type"},
+    KindRow{LogFileKind::Log, "log", "a log segment"},
+    KindRow{LogFileKind::OffsetIndex, "index", "an offset index"},
+    KindRow{LogFileKind::TimeIndex, "timeindex", "a time index"},
+    KindRow{LogFileKind::TransactionIndex, "txnindex", "a transaction index"},
+    KindRow{LogFileKind::ProducerSnapshot, "snapshot", "a producer snapshot"},
+    KindRow{LogFileKind::MetadataSnapshot, "checkpoint", "a metadata snapshot"},
+    KindRow{LogFileKind::LeaderEpochCheckpoint, "leader-epoch-checkpoint", "a leader epoch checkpoint"},
+    KindRow{LogFileKind::OffsetCheckpoint, "offset-checkpoint", "an offset checkpoint"},
+    KindRow{LogFileKind::PartitionMetadata, "partition.metadata", "partition metadata"},
+    KindRow{LogFileKind::MetaProperties, "meta.properties", "log directory properties"},
+    KindRow{LogFileKind::QuorumState, "quorum-state", "a quorum state file"},
+    KindRow{LogFileKind::CleanShutdown, "clean-shutdown", "a clean shutdown marker"},
+    KindRow{LogFileKind::Lock, "lock", "a log directory lock"},
 };
 
 const KindRow& row(LogFileKind kind) {
@@ -44,25 +42,25 @@ struct NameRow {
 };
 
 constexpr std::array kWholeNames{
-    NameRow{"leader-epoch-checkpoint", LeaderEpochCheckpoint},
-    NameRow{"recovery-point-offset-checkpoint", OffsetCheckpoint},
-    NameRow{"log-start-offset-checkpoint", OffsetCheckpoint},
-    NameRow{"replication-offset-checkpoint", OffsetCheckpoint},
-    NameRow{"cleaner-offset-checkpoint", OffsetCheckpoint},
-    NameRow{"partition.metadata", PartitionMetadata},
-    NameRow{"meta.properties", MetaProperties},
-    NameRow{"quorum-state", QuorumState},
-    NameRow{".kafka_cleanshutdown", CleanShutdown},
-    NameRow{".lock", Lock},
+    NameRow{"leader-epoch-checkpoint", LogFileKind::LeaderEpochCheckpoint},
+    NameRow{"recovery-point-offset-checkpoint", LogFileKind::OffsetCheckpoint},
+    NameRow{"log-start-offset-checkpoint", LogFileKind::OffsetCheckpoint},
+    NameRow{"replication-offset-checkpoint", LogFileKind::OffsetCheckpoint},
+    NameRow{"cleaner-offset-checkpoint", LogFileKind::OffsetCheckpoint},
+    NameRow{"partition.metadata", LogFileKind::PartitionMetadata},
+    NameRow{"meta.properties", LogFileKind::MetaProperties},
+    NameRow{"quorum-state", LogFileKind::QuorumState},
+    NameRow{".kafka_cleanshutdown", LogFileKind::CleanShutdown},
+    NameRow{".lock", LogFileKind::Lock},
 };
 constexpr std::array kEndings{
-    NameRow{".log", Log},
-    NameRow{".index", OffsetIndex},
-    NameRow{".timeindex", TimeIndex},
-    NameRow{".txnindex", TransactionIndex},
-    NameRow{".snapshot", ProducerSnapshot},
-    NameRow{".checkpoint", MetadataSnapshot},
-    NameRow{".leader_epoch_checkpoint", LeaderEpochCheckpoint},
+    NameRow{".log", LogFileKind::Log},
+    NameRow{".index", LogFileKind::OffsetIndex},
+    NameRow{".timeindex", LogFileKind::TimeIndex},
+    NameRow{".txnindex", LogFileKind::TransactionIndex},
+    NameRow{".snapshot", LogFileKind::ProducerSnapshot},
+    NameRow{".checkpoint", LogFileKind::MetadataSnapshot},
+    NameRow{".leader_epoch_checkpoint", LogFileKind::LeaderEpochCheckpoint},
 };
 constexpr std::array<std::string_view, 5> kSuffixes{"deleted", "cleaned", "swap", "tmp", "part"};
 constexpr std::array<std::string_view, 3> kFolderSuffixes{"delete", "future", "stray"};
@@ -117,7 +115,8 @@ LogFileName readLogFileName(std::string_view name) {
         }
         found.kind = ending.kind;
         std::string_view stem = withoutTieredId(name.substr(0, name.size() - ending.name.size()));
-        if (const std::size_t dash = stem.find('-'); found.kind == MetadataSnapshot && dash != std::string_view::npos) {
+        if (const std::size_t dash = stem.find('-');
+            found.kind == LogFileKind::MetadataSnapshot && dash != std::string_view::npos) {
             found.epoch = numberOf<std::int32_t>(stem.substr(dash + 1));
             stem = stem.substr(0, dash);
         }

@@ -15,12 +15,12 @@ namespace {
 
 constexpr const char* kCleanerCheckpoint = "cleaner-offset-checkpoint";
 
-struct Extent {
+struct SegmentExtent {
     std::int64_t last = 0;
     bool isThinned = false;
 };
 
-Extent extentOf(const BatchEntry& entry) {
+SegmentExtent segmentExtentOf(const BatchEntry& entry) {
     if (entry.kind != EntryKind::Batch) {
         return {entry.offset, false};
     }
@@ -43,7 +43,7 @@ std::string missingText(const MissingRecords& missing) {
 
 std::optional<MissingRecords> SegmentGaps::take(const TopicSegment& segment, const BatchEntry& entry) {
     Segments& segments = m_partitions[segment.partition];
-    const Extent extent = extentOf(entry);
+    const SegmentExtent extent = segmentExtentOf(entry);
     const bool isNew = segments.empty() || segments.back().path != segment.path;
     if (isNew) {
         segments.push_back({segment.path, segment.offset, segment.offset, false});

@@ -22,7 +22,7 @@ struct Agreement {
 
 AssignorGroup groupOfCase(const nlohmann::json& one) {
     AssignorGroup group;
-    group.owners = one.at("before").get<PartitionOwners>();
+    group.owners = one.at("before").get<OwnersByPartition>();
     group.topics.resize(group.owners.size());
     for (const auto& member : one.at("members")) {
         const auto id = member.at("id").get<std::string>();
@@ -33,7 +33,7 @@ AssignorGroup groupOfCase(const nlohmann::json& one) {
 }
 
 // Each subscribed partition is with a subscriber, and no other subscriber has two fewer.
-bool isBalanced(const AssignorGroup& group, const PartitionOwners& owners) {
+bool isBalanced(const AssignorGroup& group, const OwnersByPartition& owners) {
     const std::vector<std::int64_t> counts = group.counts(owners);
     for (std::size_t member = 0; member < counts.size(); ++member) {
         for (const std::uint32_t topic : group.members[member].topics) {
@@ -63,8 +63,8 @@ void compareCase(const nlohmann::json& one, std::map<std::string, Agreement>& ag
     const AssignorInfo& info =
         *std::ranges::find(kAssignors, one.at("assignor").get<std::string>(), &AssignorInfo::name);
     const AssignorGroup group = groupOfCase(one);
-    const PartitionOwners ours = assignPartitions(info.assignor, group);
-    const auto theirs = one.at("after").get<PartitionOwners>();
+    const OwnersByPartition ours = assignPartitions(info.assignor, group);
+    const auto theirs = one.at("after").get<OwnersByPartition>();
     const bool countsAgree = std::ranges::is_permutation(group.counts(ours), group.counts(theirs));
     const bool movesAgree = movedPartitions(group.owners, ours) == movedPartitions(group.owners, theirs);
     const bool areEqual = group.hasEqualSubscriptions();

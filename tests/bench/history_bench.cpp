@@ -2,6 +2,7 @@
 // state of everything where twenty thousand keys are alive, and to that of one group where a million are.
 #include "core/codec/byte_writer.h"
 #include "core/internal_topics/key_history.h"
+#include "core/internal_topics/make_topic_state.h"
 #include "tests/bench/offset_batches.h"
 
 #include <algorithm>

@@ -12,6 +12,7 @@
 #include "app/cli/topics/fetch_from.h"
 #include "core/base/ascii.h"
 #include "core/base/nearest_name.h"
+#include "core/internal_topics/make_topic_state.h"
 #include "core/log_files/log_folder.h"
 
 #include <CLI/CLI.hpp>

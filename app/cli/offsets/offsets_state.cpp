@@ -3,6 +3,7 @@
 #include "app/cli/support/counted.h"
 #include "app/cli/topics/fetch_from.h"
 #include "core/internal_topics/consumer_protocol.h"
+#include "core/internal_topics/make_topic_state.h"
 #include "core/internal_topics/record_sizes.h"
 #include "core/text/assignment_text.h"
 

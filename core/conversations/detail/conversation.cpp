@@ -15,7 +15,7 @@
 namespace brokerscope {
 namespace {
 
-std::vector<std::string> namesIn(const ConversationJson& object, const char* key) {
+std::vector<std::string> namesUnder(const ConversationJson& object, const char* key) {
     return object.value(key, std::vector<std::string>());
 }
 
@@ -146,12 +146,12 @@ std::optional<Conversation::Note> Conversation::add(const ConversationTurn& turn
     const auto holds = [&](const std::string& condition) { return isTrue(condition, &turn); };
     const ConversationJson& rules = conversationTable().at("rules");
     const auto rule = std::find_if(rules.begin(), rules.end(), [&](const ConversationJson& one) {
-        return std::ranges::count(namesIn(one, "apis"), turn.api) > 0 &&
+        return std::ranges::count(namesUnder(one, "apis"), turn.api) > 0 &&
                std::ranges::count(one.value("errors", std::vector{std::string()}), turn.error) > 0 &&
-               std::ranges::all_of(namesIn(one, "when"), holds);
+               std::ranges::all_of(namesUnder(one, "when"), holds);
     });
-    if (rule == rules.end() ||
-        (m_requests.empty() && !(rule->contains("starts") && std::ranges::all_of(namesIn(*rule, "starts"), holds)))) {
+    if (rule == rules.end() || (m_requests.empty() && !(rule->contains("starts") &&
+                                                        std::ranges::all_of(namesUnder(*rule, "starts"), holds)))) {
         return std::nullopt;
     }
     ++m_turnCount;
@@ -167,7 +167,7 @@ std::optional<Conversation::Note> Conversation::add(const ConversationTurn& turn
     const std::pair before(m_holding, state());
     takeValues(turn, static_cast<std::size_t>(rule - rules.begin()));
     if (isStep || before != std::pair(m_holding, state())) {
-        m_next = namesIn(*rule, "next");
+        m_next = namesUnder(*rule, "next");
     }
     if (isBackground && turn.error.empty()) {
         std::erase(m_next, heartbeatStep());
@@ -182,7 +182,7 @@ void Conversation::takeValues(const ConversationTurn& turn, std::size_t ruleInde
         first.body = toJson(turn.request);
     }
     first.version = turn.version;
-    for (const std::string& variable : namesIn(rule, "resets")) {
+    for (const std::string& variable : namesUnder(rule, "resets")) {
         reset(variable);
     }
     for (const auto& [variable, path] : rule.value("set", std::map<std::string, std::string>())) {
@@ -207,7 +207,7 @@ void Conversation::takeValues(const ConversationTurn& turn, std::size_t ruleInde
 
 bool Conversation::isOffered(const std::string& step) const {
     return !step.empty() &&
-           std::ranges::all_of(namesIn(conversationTable().at("steps").at(step), "when"),
+           std::ranges::all_of(namesUnder(conversationTable().at("steps").at(step), "when"),
                                [this](const std::string& condition) { return isTrue(condition, nullptr); });
 }
 
@@ -229,7 +229,7 @@ std::string Conversation::heartbeatStep() const {
 
 std::vector<std::string> Conversation::endSteps() const {
     auto steps = m_holding.empty() ? std::vector<std::string>()
-                                   : namesIn(conversationTable().at("holdings").at(m_holding), "end");
+                                   : namesUnder(conversationTable().at("holdings").at(m_holding), "end");
     std::erase_if(steps, [this](const std::string& step) { return !isOffered(step); });
     return steps;
 }

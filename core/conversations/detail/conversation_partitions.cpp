@@ -220,7 +220,7 @@ std::string proposedAssignments(const ConversationTurn& turn) {
                                     : AssignorGroup();
     const Assignor assignor =
         assignorOfProtocol(textField(turn.response, "protocolName").value_or(""), false).value_or(Assignor::Range);
-    PartitionOwners owners = assignPartitions(assignor, group);
+    OwnersByPartition owners = assignPartitions(assignor, group);
     for (std::size_t topic = 0; topic < owners.size() && !assignorInfo(assignor).isEager; ++topic) {
         std::ranges::transform(owners[topic], group.owners[topic], owners[topic].begin(),
                                [](std::uint32_t next, std::uint32_t present) {

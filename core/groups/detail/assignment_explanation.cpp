@@ -107,7 +107,7 @@ void explainCounts(const ObservedAssignment& observed, const AssignorGroup& grou
     }
 }
 
-std::vector<double> trafficByMember(const ObservedAssignment& observed, const PartitionOwners& owners) {
+std::vector<double> trafficByMember(const ObservedAssignment& observed, const OwnersByPartition& owners) {
     std::vector<double> traffic(observed.group.members.size());
     for (std::size_t topic = 0; topic < observed.writtenPerHour.size(); ++topic) {
         for (std::size_t at = 0; at < owners[topic].size(); ++at) {

@@ -167,7 +167,7 @@ Result<AssignmentPrediction> predictAssignment(const ObservedAssignment& observe
     }
     group.members.resize(std::min(members, group.members.size()));
     const bool arePlaced = addNewMembers(group, change.newMembers, members);
-    const PartitionOwners owners = assignPartitions(*assignor, group);
+    const OwnersByPartition owners = assignPartitions(*assignor, group);
     const std::vector<std::int64_t> owned = observed.group.counts(observed.group.owners);
     AssignmentPrediction prediction;
     prediction.assignor = *assignor;

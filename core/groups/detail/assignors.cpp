@@ -26,7 +26,7 @@ std::vector<MemberList> subscribersOf(const AssignorGroup& group) {
     return subscribers;
 }
 
-void assignRanges(const AssignorGroup& group, PartitionOwners& owners) {
+void assignRanges(const AssignorGroup& group, OwnersByPartition& owners) {
     const std::vector<MemberList> subscribers = subscribersOf(group);
     for (std::size_t topic = 0; topic < owners.size(); ++topic) {
         const MemberList& members = subscribers[topic];
@@ -38,7 +38,7 @@ void assignRanges(const AssignorGroup& group, PartitionOwners& owners) {
     }
 }
 
-void assignRoundRobin(const AssignorGroup& group, PartitionOwners& owners) {
+void assignRoundRobin(const AssignorGroup& group, OwnersByPartition& owners) {
     const std::vector<MemberList> subscribers = subscribersOf(group);
     const auto keyOf = [&group](std::uint32_t member) -> std::string_view { return group.members[member].sortKey; };
     std::string_view previous;
@@ -59,7 +59,7 @@ void assignRoundRobin(const AssignorGroup& group, PartitionOwners& owners) {
 }
 
 // All members subscribe to the same topics. Each keeps up to its quota, and the rest is dealt to those with room.
-void assignByQuota(const AssignorGroup& group, PartitionOwners& owners) {
+void assignByQuota(const AssignorGroup& group, OwnersByPartition& owners) {
     const std::vector<std::uint32_t>& topics = group.members.front().topics;
     std::size_t total = 0;
     for (const std::uint32_t topic : topics) {
@@ -155,7 +155,7 @@ void restoreOwners(std::vector<std::uint32_t>& owners, const std::vector<std::ui
 }
 
 // Topics with few subscribers leave the least choice, so they go first.
-void assignByBalancing(const AssignorGroup& group, PartitionOwners& owners) {
+void assignByBalancing(const AssignorGroup& group, OwnersByPartition& owners) {
     const std::vector<MemberList> subscribers = subscribersOf(group);
     std::vector<std::size_t> topics(owners.size());
     std::iota(topics.begin(), topics.end(), 0);
@@ -207,7 +207,7 @@ bool AssignorGroup::hasEqualSubscriptions() const {
     return std::ranges::adjacent_find(members, std::not_equal_to(), &AssignorMember::topics) == members.end();
 }
 
-std::vector<Assignment> AssignorGroup::assignments(const PartitionOwners& assigned) const {
+std::vector<Assignment> AssignorGroup::assignments(const OwnersByPartition& assigned) const {
     std::vector<Assignment> all(members.size());
     for (std::size_t topic = 0; topic < assigned.size(); ++topic) {
         for (std::size_t partition = 0; partition < assigned[topic].size(); ++partition) {
@@ -224,7 +224,7 @@ std::vector<Assignment> AssignorGroup::assignments(const PartitionOwners& assign
     return all;
 }
 
-std::vector<std::int64_t> AssignorGroup::counts(const PartitionOwners& assigned) const {
+std::vector<std::int64_t> AssignorGroup::counts(const OwnersByPartition& assigned) const {
     std::vector<std::int64_t> all(members.size());
     for (const auto& topic : assigned) {
         for (const std::uint32_t owner : topic) {
@@ -256,10 +256,10 @@ Result<void> checkAssignorLimits(std::uint64_t members, std::uint64_t topics, st
     return {};
 }
 
-PartitionOwners assignPartitions(Assignor assignor, const AssignorGroup& group) {
+OwnersByPartition assignPartitions(Assignor assignor, const AssignorGroup& group) {
     const bool isSticky = assignorInfo(assignor).isSticky;
     const bool areEqual = isSticky && !group.members.empty() && group.hasEqualSubscriptions();
-    PartitionOwners owners = group.owners;
+    OwnersByPartition owners = group.owners;
     for (std::uint32_t topic = 0; topic < owners.size(); ++topic) {
         const auto subscribes = [&](std::uint32_t member) {
             return std::ranges::binary_search(group.members[member].topics, topic);
@@ -283,7 +283,7 @@ PartitionOwners assignPartitions(Assignor assignor, const AssignorGroup& group) 
     return owners;
 }
 
-std::uint64_t movedPartitions(const PartitionOwners& before, const PartitionOwners& after) {
+std::uint64_t movedPartitions(const OwnersByPartition& before, const OwnersByPartition& after) {
     std::uint64_t moved = 0;
     for (std::size_t topic = 0; topic < before.size(); ++topic) {
         for (std::size_t at = 0; at < before[topic].size(); ++at) {

@@ -38,7 +38,7 @@ std::optional<Assignor> assignorOfProtocol(std::string_view protocolName, bool i
 
 inline constexpr std::uint32_t kNoOwner = UINT32_MAX;
 // By topic and partition: a position in AssignorGroup::members. One beyond them is a member that has left.
-using PartitionOwners = std::vector<std::vector<std::uint32_t>>;
+using OwnersByPartition = std::vector<std::vector<std::uint32_t>>;
 
 struct AssignorMember {
     std::string id;
@@ -53,14 +53,14 @@ struct AssignorMember {
 struct AssignorGroup {
     std::vector<AssignorMember> members;
     std::vector<std::string> topics;  // ascending
-    PartitionOwners owners;           // at present; this also gives the partition counts
+    OwnersByPartition owners;         // at present; this also gives the partition counts
 
     std::uint32_t topicIndex(std::string_view topic) const;  // it must be among `topics`
     std::vector<std::uint32_t> memberOrder() const;          // as assignors sort them
     bool hasEqualSubscriptions() const;
     // By member.
-    std::vector<Assignment> assignments(const PartitionOwners& assigned) const;
-    std::vector<std::int64_t> counts(const PartitionOwners& assigned) const;
+    std::vector<Assignment> assignments(const OwnersByPartition& assigned) const;
+    std::vector<std::int64_t> counts(const OwnersByPartition& assigned) const;
 };
 
 // Static members come first, by their instance id.
@@ -73,8 +73,8 @@ inline constexpr std::uint64_t kMaxAssignorSubscriptions = 5'000'000;  // member
 Result<void> checkAssignorLimits(std::uint64_t members, std::uint64_t topics, std::uint64_t partitions);
 
 // The owners after all rounds of a rebalance. A topic without subscribers gets none.
-PartitionOwners assignPartitions(Assignor assignor, const AssignorGroup& group);
+OwnersByPartition assignPartitions(Assignor assignor, const AssignorGroup& group);
 // The partitions that had an owner, and have another. `after` has at least the partitions of `before`.
-std::uint64_t movedPartitions(const PartitionOwners& before, const PartitionOwners& after);
+std::uint64_t movedPartitions(const OwnersByPartition& before, const OwnersByPartition& after);
 
 }  // namespace brokerscope

@@ -19,7 +19,7 @@ constexpr std::int64_t kMaxUsualReadingGapMs = 45'000;
 constexpr std::int64_t kMaxCommitSpreadMs = 10'000;  // of members that start together
 // A new partition has no owner until the group learns of it, and a topic that is created again has old commits.
 constexpr std::int64_t kMinLastingMs = 15'000;
-constexpr std::int64_t kMinMeasuredMs = 1'000;  // a shorter episode had only one reading
+constexpr std::int64_t kMinEpisodeMs = 1'000;  // a shorter episode had only one reading
 
 bool hasEpisodes(LagState state) {
     return isLagProblem(state) && state != LagState::Dropping;  // drops are counted from records
@@ -270,7 +270,7 @@ const LagEpisode::Part& LagEpisode::longestPart() const {
 
 std::string LagEpisode::lengthText() const {
     const bool isLowerBound = longestPart().isLowerBound || (isOpen() && !isOngoing());
-    if (toMs() - fromMs() < kMinMeasuredMs) {
+    if (toMs() - fromMs() < kMinEpisodeMs) {
         return "one reading";
     }
     return (isLowerBound ? "at least " : "") + roundedDuration(toMs() - fromMs());

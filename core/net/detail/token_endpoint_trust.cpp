@@ -1,5 +1,6 @@
 #include "core/net/detail/token_endpoint_trust.h"
 
+#include "core/security/client_identity_pem.h"
 #include "core/security/detail/registry_settings.h"
 #include "core/security/security_error.h"
 #include "core/security/tls_session.h"

@@ -2,12 +2,7 @@
 
 #include "core/base/ascii.h"
 #include "core/security/config_text.h"
-#include "core/security/openssl_handle.h"
 #include "core/security/security_error.h"
-#include "core/security/tls_context.h"
-
-#include <openssl/pem.h>
-#include <openssl/ssl.h>
 
 namespace brokerscope {
 
@@ -82,19 +77,6 @@ Result<RegistrySettings> registrySettings(const ClientConfig& config) {
     const std::string check = asciiLowered(ssl("endpoint.identification.algorithm", "https"));
     settings.tls.verifyHostName = !check.empty() && check != "none";
     return readRegistryLogin(config, settings).map([&settings] { return settings; });
-}
-
-std::string clientIdentityPem(const TlsContext& context) {
-    if (context.clientChain().empty()) {
-        return {};
-    }
-    const BioHandle out(BIO_new(BIO_s_mem()));
-    PEM_write_bio_PrivateKey_traditional(out.get(), SSL_CTX_get0_privatekey(context.get()), nullptr, nullptr, 0,
-                                         nullptr, nullptr);
-    for (const Certificate& certificate : context.clientChain()) {
-        PEM_write_bio_X509(out.get(), certificate.get());
-    }
-    return std::string(asText(drainBio(out.get())));
 }
 
 }  // namespace brokerscope

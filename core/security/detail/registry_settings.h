@@ -5,8 +5,6 @@
 
 namespace brokerscope {
 
-class TlsContext;
-
 // How a schema registry is reached, by the keys of Confluent's serializers. A value; it holds secrets.
 struct RegistrySettings {
     std::vector<std::string> urls;  // each may have "user:password@"
@@ -23,8 +21,5 @@ Result<RegistrySettings> registrySettings(const ClientConfig& config);
 inline bool isRegistryKey(std::string_view key) {
     return key.starts_with("schema.registry.") || key.starts_with("basic.auth.") || key.starts_with("bearer.auth.");
 }
-
-// The client's key and certificate chain as PEM, for another TLS library; empty: it has none.
-std::string clientIdentityPem(const TlsContext& context);
 
 }  // namespace brokerscope

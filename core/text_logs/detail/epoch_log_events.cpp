@@ -9,7 +9,7 @@ namespace brokerscope {
 namespace {
 
 constexpr std::size_t kMaxLinesToEpoch = 50;
-constexpr std::int64_t kMaxHeartbeatMs = 6'000;
+constexpr std::int64_t kMaxLoggedHeartbeatMs = 6'000;
 constexpr std::int64_t kWatchSlackMs = 1'000;
 
 class EpochLog {
@@ -118,7 +118,7 @@ private:
             if (cause != nullptr) {
                 m_writer.arrive(cause->member, false);
                 details = {.memberId = cause->member, .trigger = cause->reason, .cause = cause->evidence()};
-            } else if (m_subscription != nullptr && entry.timeMs - m_subscription->timeMs <= kMaxHeartbeatMs) {
+            } else if (m_subscription != nullptr && entry.timeMs - m_subscription->timeMs <= kMaxLoggedHeartbeatMs) {
                 details = {.memberId = m_subscription->member,
                            .trigger = GroupReason::SubscriptionChanged,
                            .certainty = Certainty::Inferred,

@@ -9,7 +9,7 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::int64_t kMaxTopicCreationMs = 5'000;
+constexpr std::int64_t kMaxLoggedTopicCreationMs = 5'000;
 constexpr std::int64_t kMaxGrowthNoticeMs = 60'000;
 
 // A controller logs new partitions. Each group's first rejoin or epoch soon after gets the topic's name.
@@ -23,7 +23,7 @@ void markTopicGrowth(std::vector<LogEntry>& entries) {
         for (const AssignedTopic& topic : loggedPartitions(isAdded ? entry.text(LogField::Partitions) : "")) {
             if (topic.partitions.front() == 0) {
                 createdMs[topic.name] = entry.timeMs;
-            } else if (entry.timeMs - createdMs[topic.name] > kMaxTopicCreationMs) {
+            } else if (entry.timeMs - createdMs[topic.name] > kMaxLoggedTopicCreationMs) {
                 grown = topic.name;
                 grownMs = entry.timeMs;
                 marked.clear();

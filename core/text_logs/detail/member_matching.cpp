@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::int64_t kSameStepMs = 1'000;
 constexpr std::int64_t kMaxNoticeMs = 600'000;  // between a departure and the member's own line about it
-constexpr std::int64_t kMaxRejoinMs = 5'000;
+constexpr std::int64_t kMaxLoggedRejoinMs = 5'000;
 constexpr std::ptrdiff_t kMaxCandidates = 1000;
 
 struct Membership {
@@ -89,7 +89,7 @@ private:
         if (all.empty() || (isJoin && all.back().toMs != INT64_MAX)) {
             if (!all.empty()) {
                 all.back().returnsAtOnce =
-                    all.back().reason == GroupReason::Left && entry.timeMs - all.back().toMs <= kMaxRejoinMs;
+                    all.back().reason == GroupReason::Left && entry.timeMs - all.back().toMs <= kMaxLoggedRejoinMs;
             }
             all.push_back({entry.group, id, isJoin ? entry.timeMs : 0});
         }
@@ -153,7 +153,7 @@ private:
         const auto distance = [&entry](const Membership* one) { return std::abs(one->toMs - entry.timeMs); };
         auto found = candidates(entry, name, [&](const Membership& one) {
             return one.reason != GroupReason::SessionTimeout && one.toMs >= entry.timeMs - kSameStepMs &&
-                   distance(&one) <= (one.reason == GroupReason::Unknown ? kMaxRejoinMs : kSameStepMs);
+                   distance(&one) <= (one.reason == GroupReason::Unknown ? kMaxLoggedRejoinMs : kSameStepMs);
         });
         std::ranges::sort(found, {}, distance);
         return found.size() == 1 || (found.size() > 1 && found[0]->reason != GroupReason::Unknown &&

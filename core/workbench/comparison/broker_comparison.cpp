@@ -1,6 +1,7 @@
 #include "core/workbench/comparison/broker_comparison.h"
 
 #include "core/internal_topics/group_topic_state.h"
+#include "core/internal_topics/make_topic_state.h"
 #include "core/workbench/comparison/detail/state_reads.h"
 #include "core/workbench/topics/batch_bytes.h"
 #include "core/workbench/workbench.h"

@@ -2,6 +2,7 @@
 
 #include "core/internal_topics/group_topic_state.h"
 #include "core/internal_topics/hanging_transactions.h"
+#include "core/internal_topics/make_topic_state.h"
 #include "core/internal_topics/record_phrase.h"
 
 #include <algorithm>

@@ -2,6 +2,8 @@
 
 #include "core/internal_topics/group_object.h"
 #include "core/internal_topics/group_topic_state.h"
+#include "core/internal_topics/make_subject_reader.h"
+#include "core/internal_topics/make_topic_state.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,6 +1,7 @@
 #include "core/workbench/state/partition_history.h"
 
 #include "core/internal_topics/group_type.h"
+#include "core/internal_topics/make_topic_state.h"
 #include "core/log_files/log_file_name.h"
 
 #include <algorithm>

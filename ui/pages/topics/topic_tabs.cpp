@@ -1,5 +1,6 @@
 #include "ui/pages/topics/topic_tabs.h"
 
+#include "core/internal_topics/make_topic_state.h"
 #include "core/internal_topics/topic_state.h"
 #include "core/payloads/detail/payload_settings.h"
 #include "ui/pages/topics/models/topic_sources.h"

@@ -98,7 +98,7 @@ PlacedEntries placedEntries(const FlatConfig& flat) {
                 // Spring binds such a name only in the environment. In a file, it can fill a placeholder.
                 const bool isVariable = section.isImported && s_variableName.isIn(entry.key);
                 placed.push_back(
-                    {entry, dottedKey(entry.key), isVariable ? KeyPlacement() : placeKey(entry), &section});
+                    {entry, dottedKey(entry.key), isVariable ? ConfigKeyPlacement() : placeKey(entry), &section});
             }
         }
     }

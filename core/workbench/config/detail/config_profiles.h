@@ -12,7 +12,7 @@ inline constexpr const char* kDefaultVariant = "default";
 struct PlacedEntry {
     Property entry;
     std::string dotted;
-    KeyPlacement placement;
+    ConfigKeyPlacement placement;
     const ConfigSection* section = nullptr;
 };
 using PlacedEntries = std::vector<PlacedEntry>;

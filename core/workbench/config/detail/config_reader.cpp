@@ -52,7 +52,7 @@ bool hasKafkasOwnKeys(const std::string& text, const std::string& name) {
         return false;
     }
     return std::ranges::none_of(properties, [hasBootstrap](const Property& property) {
-        const KeyPlacement place = placeKey(property);
+        const ConfigKeyPlacement place = placeKey(property);
         if (hasBootstrap) {
             return place.hasFrameworkPrefix && place.key == kProtocolKey;
         }
@@ -376,7 +376,7 @@ bool isConfigText(std::string_view bytes) {
         return true;
     }
     const auto isConnectionEntry = [](const Property& entry) {
-        const KeyPlacement place = placeKey(entry);
+        const ConfigKeyPlacement place = placeKey(entry);
         const bool isCentral = place.key == "bootstrap.servers" || place.key == kProtocolKey || place.key == kJaasKey ||
                                place.key == "sasl.password";
         return isCentral && (place.hasFrameworkPrefix || !dottedKey(entry.key).ends_with("brokers"));

@@ -142,7 +142,7 @@ public:
             const PlacedEntry& placed = *active;
             values[placed.dotted] = placed.entry.value;
             noteSource(placed);
-            if (placed.placement.kind != KeyPlacement::Kind::Other) {
+            if (placed.placement.kind != ConfigKeyPlacement::Kind::Other) {
                 m_entries.push_back(&placed);
             }
             if (placed.placement.key == "config.providers") {
@@ -156,7 +156,8 @@ public:
         }
         for (const PlacedEntry& placed : all) {
             const std::string& condition = placed.section->condition;
-            const bool mayConnect = placed.placement.kind != KeyPlacement::Kind::Other || placed.entry.key.empty();
+            const bool mayConnect =
+                placed.placement.kind != ConfigKeyPlacement::Kind::Other || placed.entry.key.empty();
             if (mayConnect && (condition.find('(') != std::string::npos || hasUnfilledProfile(condition))) {
                 m_common.doubt = fmt::format(
                     "The profile expression \"{}\" has parentheses or a placeholder, which are not understood",
@@ -172,8 +173,8 @@ public:
     std::vector<ConfigVariant> variants() {
         std::set<Client> clients;
         for (const PlacedEntry* placed : m_entries) {
-            const KeyPlacement& place = placed->placement;
-            if (place.kind == KeyPlacement::Kind::Setting && place.hasFrameworkPrefix) {
+            const ConfigKeyPlacement& place = placed->placement;
+            if (place.kind == ConfigKeyPlacement::Kind::Setting && place.hasFrameworkPrefix) {
                 clients.insert({Client{}, Client{false, place.client}});
             } else if (place.key == kBootstrapKey) {
                 clients.insert({true, place.client});
@@ -189,9 +190,9 @@ public:
             }
         }
         for (const PlacedEntry* placed : m_entries) {
-            const KeyPlacement& place = placed->placement;
+            const ConfigKeyPlacement& place = placed->placement;
             const bool isOfClient = place.hasFrameworkPrefix || clients.contains({true, place.client});
-            const bool isLost = place.kind == KeyPlacement::Kind::Unknown
+            const bool isLost = place.kind == ConfigKeyPlacement::Kind::Unknown
                                     ? isOfClient || place.concernsKafkaSecurity
                                     : !isOfClient && place.concernsKafkaSecurity && !placed->entry.value.empty();
             if (isLost && !m_placeholders->wasUsed(placed->dotted)) {
@@ -249,9 +250,9 @@ private:
         variant.name = client.hasOwnPrefix && client.name.empty() ? "top-level" : client.name;
         std::map<std::string, bool> isOfMap;
         for (const PlacedEntry* placed : m_entries) {
-            const KeyPlacement& place = placed->placement;
+            const ConfigKeyPlacement& place = placed->placement;
             const bool isCommon = place.hasFrameworkPrefix && place.client.empty();
-            if (place.kind == KeyPlacement::Kind::Setting && place.hasFrameworkPrefix != client.hasOwnPrefix &&
+            if (place.kind == ConfigKeyPlacement::Kind::Setting && place.hasFrameworkPrefix != client.hasOwnPrefix &&
                 (isCommon || place.client == client.name)) {
                 set(*placed, std::exchange(isOfMap[place.key], !place.overridesMaps) && place.overridesMaps, variant);
             }
@@ -361,13 +362,14 @@ std::vector<std::string> profilesToRead(const FlatConfig& flat, const PlacedEntr
         return {effectiveProfiles(flat, entries, activated.profiles)};
     }
     // Only Spring runs without a profile. The files of its profiles are then a choice where nothing else connects.
-    const bool connects = flat.framework == ConfigFramework::Spring && !activated.isUnknown &&
-                          std::ranges::any_of(entries, [](const PlacedEntry& placed) {
-                              return placed.section->isOffered && placed.placement.kind != KeyPlacement::Kind::Other;
-                          });
+    const bool connects =
+        flat.framework == ConfigFramework::Spring && !activated.isUnknown &&
+        std::ranges::any_of(entries, [](const PlacedEntry& placed) {
+            return placed.section->isOffered && placed.placement.kind != ConfigKeyPlacement::Kind::Other;
+        });
     std::set<std::string> unread;
     for (const PlacedEntry& placed : entries) {
-        if (connects && !placed.section->isOffered && placed.placement.kind != KeyPlacement::Kind::Other &&
+        if (connects && !placed.section->isOffered && placed.placement.kind != ConfigKeyPlacement::Kind::Other &&
             placed.section->profiles != kDefaultVariant) {
             unread.insert(placed.section->profiles);
         }

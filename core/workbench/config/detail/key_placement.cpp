@@ -14,7 +14,7 @@ namespace brokerscope::detail {
 namespace {
 
 // Fills in the client and rank of a framework's prefix.
-void placePrefix(const std::string& prefix, KeyPlacement& placement) {
+void placePrefix(const std::string& prefix, ConfigKeyPlacement& placement) {
     // In the order of precedence of Spring Boot's KafkaProperties, SmallRye's Kafka connector and Spring Cloud Stream's
     // binder. The first group is the client.
     static const std::array s_prefixes{
@@ -112,13 +112,13 @@ std::string dottedKey(std::string_view key) {
     return s_store.replaced(s_joinedWords.replaced(dotted, R"(\1.\2)"), R"(\1store)");
 }
 
-KeyPlacement placeKey(const Property& entry) {
+ConfigKeyPlacement placeKey(const Property& entry) {
     static const TextPattern s_securityPart(
         R"((?:^|\.)((?:(?:use|enable)\.)?(?:ssl|tls|sasl|security|jaas)(?:\..*)?)$)");
     static const TextPattern s_kafkaSecurity(
         R"((?:^|\.)(?:security\.prot|sasl(?:\.|$))|kafka.*(?:ssl|tls|jaas)(?:\.|$)|kafka\.security|^mp\.messaging\..*\.tls\.)");
     static const TextPattern s_otherService(R"((?:registry|rabbitmq|amqp|ldap|mail|zookeeper)\.)");
-    KeyPlacement placement;
+    ConfigKeyPlacement placement;
     if (entry.key.size() > kMaxConfigKeyBytes) {
         return placement;
     }
@@ -138,13 +138,13 @@ KeyPlacement placeKey(const Property& entry) {
             return {};
         }
         if (!placement.key.empty()) {
-            placement.kind = KeyPlacement::Kind::Setting;
+            placement.kind = ConfigKeyPlacement::Kind::Setting;
             placePrefix(prefix, placement);
         }
     }
     placement.concernsKafkaSecurity = s_kafkaSecurity.isIn(key) && !s_otherService.isIn(key);
     const std::string part = s_securityPart.captured(key);
-    if (placement.kind == KeyPlacement::Kind::Setting || part.empty()) {
+    if (placement.kind == ConfigKeyPlacement::Kind::Setting || part.empty()) {
         return placement;
     }
     const bool isKafkaNamespace =
@@ -152,7 +152,7 @@ KeyPlacement placeKey(const Property& entry) {
     const bool hasNoEffect = (isKafkaNamespace && !affectsSecurity(part)) || !refusalReason(part, entry.value) ||
                              equalIgnoringCase(entry.value, "false");
     if (!hasNoEffect) {
-        placement.kind = KeyPlacement::Kind::Unknown;
+        placement.kind = ConfigKeyPlacement::Kind::Unknown;
         placePrefix(key.substr(0, key.size() - part.size()), placement);
     }
     return placement;

@@ -14,7 +14,7 @@ inline constexpr const char* kTlsSwitchKey = "tls.enabled";
 inline constexpr const char* kSaslSwitchKey = "sasl.enabled";
 
 // What a key of an application's configuration means for Kafka.
-struct KeyPlacement {
+struct ConfigKeyPlacement {
     enum class Kind : std::uint8_t {
         Other,    // no connection setting
         Setting,  // `key` is Kafka's
@@ -35,6 +35,6 @@ struct KeyPlacement {
 // A key in lower case, with dots between its words: Spring's relaxed binding and Quarkus's names of variables.
 std::string dottedKey(std::string_view key);
 
-KeyPlacement placeKey(const Property& entry);
+ConfigKeyPlacement placeKey(const Property& entry);
 
 }  // namespace brokerscope::detail

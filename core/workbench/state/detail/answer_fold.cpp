@@ -1,5 +1,6 @@
 #include "core/workbench/state/detail/answer_fold.h"
 
+#include "core/internal_topics/make_topic_state.h"
 #include "core/lag/detail/progress_verdicts.h"
 
 #include <algorithm>

@@ -44,7 +44,7 @@ TEST(TopicMetadata, AnInternalTopicIsNotNamedWhereThatWouldCreateIt) {
 }
 
 // An answer to (key, version): hex after the correlation id.
-AnsweredResult answerOf(std::int16_t apiKey, std::int16_t version, std::string_view hex) {
+AnsweredResult answeredWithHex(std::int16_t apiKey, std::int16_t version, std::string_view hex) {
     const ByteBuffer rest = *fromHex(hex);
     ByteBuffer frame{0, 0, 0, static_cast<std::uint8_t>(rest.size() + 4), 0, 0, 0, 1};
     frame.insert(frame.end(), rest.begin(), rest.end());
@@ -81,11 +81,12 @@ TEST(LookupFlow, RetriesUntilTheCoordinatorIsThere) {
     FlowStep step = flow.prepared(listing({{10, {0, 0}}}));
     ASSERT_TRUE(std::holds_alternative<flow_step::Ask>(step));
     EXPECT_EQ(std::get<flow_step::Ask>(step).version, 0);
-    EXPECT_TRUE(std::holds_alternative<flow_step::Wait>(flow.answered(answerOf(10, 0, kNotAvailable))));
+    EXPECT_TRUE(std::holds_alternative<flow_step::Wait>(flow.answered(answeredWithHex(10, 0, kNotAvailable))));
     EXPECT_TRUE(std::holds_alternative<flow_step::Ask>(flow.waited()));
-    EXPECT_TRUE(std::holds_alternative<flow_step::Wait>(flow.answered(answerOf(10, 0, "000e ffffffff 0000 ffffffff"))));
+    EXPECT_TRUE(
+        std::holds_alternative<flow_step::Wait>(flow.answered(answeredWithHex(10, 0, "000e ffffffff 0000 ffffffff"))));
     EXPECT_TRUE(std::holds_alternative<flow_step::Ask>(flow.waited()));
-    EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.answered(answerOf(10, 0, kBroker2))));
+    EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.answered(answeredWithHex(10, 0, kBroker2))));
     ASSERT_TRUE(flow.outcome());
     EXPECT_EQ(flow.outcome()->endpoint.toString(), "b:9092");
     EXPECT_EQ(flow.outcome()->sentence, "coordinator of group g1 is broker 2");
@@ -95,7 +96,7 @@ TEST(LookupFlow, StopsAtTheDeadlineAndNamesTheError) {
     LookupFlow flow = lookup(groupTarget(), nullptr, false, true);
     flow.start();
     flow.prepared(listing({{10, {0, 0}}}));
-    EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.answered(answerOf(10, 0, kNotAvailable))));
+    EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.answered(answeredWithHex(10, 0, kNotAvailable))));
     ASSERT_FALSE(flow.outcome());
     EXPECT_EQ(flow.outcome().error().error.id, MessageId::NoBroker);
     EXPECT_NE(flow.outcome().error().text().find("COORDINATOR_NOT_AVAILABLE"), std::string::npos);
@@ -114,7 +115,7 @@ TEST(LookupFlow, AnAnswerWithoutCoordinatorsNamesNone) {
     LookupFlow flow = lookup(groupTarget(), nullptr, false, false);
     flow.start();
     flow.prepared(listing({{10, {0, 4}}}));
-    EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.answered(answerOf(10, 4, "00 00000000 01 00"))));
+    EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.answered(answeredWithHex(10, 4, "00 00000000 01 00"))));
     ASSERT_FALSE(flow.outcome());
     EXPECT_EQ(flow.outcome().error().error.id, MessageId::NoBroker);
     EXPECT_THAT(flow.outcome().error().text(), ::testing::HasSubstr("returned no coordinator"));
@@ -165,7 +166,7 @@ TEST(LookupFlow, ABrokerThatHasJustJoinedIsAskedFor) {
         LookupFlow flow = lookup(target, std::move(snapshot), false, false);
         EXPECT_TRUE(std::holds_alternative<flow_step::Prepare>(flow.start()));
         EXPECT_TRUE(std::holds_alternative<flow_step::Ask>(flow.prepared(listing({{3, {0, 0}}}))));
-        flow.answered(answerOf(3, 0, "00000002 00000001 000161 00000001 00000007 000168 00002384 00000000"));
+        flow.answered(answeredWithHex(3, 0, "00000002 00000001 000161 00000001 00000007 000168 00002384 00000000"));
         return flow.outcome();
     };
     EXPECT_EQ(outcomeFor(7).value().endpoint.toString(), "h:9092");
@@ -232,7 +233,7 @@ TEST(BootstrapFlow, TriesTheAddressesInTurn) {
     EXPECT_EQ(std::get<flow_step::Prepare>(flow.answered(refused())).endpoint, kHome);
     EXPECT_TRUE(std::holds_alternative<flow_step::Ask>(flow.prepared(listing({{3, {0, 0}}}))));
     EXPECT_TRUE(std::holds_alternative<flow_step::Done>(
-        flow.answered(answerOf(3, 0, "00000001 00000007 000168 00002384 00000000"))));
+        flow.answered(answeredWithHex(3, 0, "00000001 00000007 000168 00002384 00000000"))));
     ASSERT_TRUE(flow.outcome());
     EXPECT_EQ(flow.outcome()->snapshot.answeredBy, kHome);
     EXPECT_EQ(flow.outcome()->snapshot.brokers.at(0).endpoint.toString(), "h:9092");
@@ -247,7 +248,7 @@ TEST(BootstrapFlow, MetadataThatALimitCutsIsNone) {
     BootstrapFlow flow(registry(), {}, limits, {kHome});
     flow.start();
     flow.prepared(listing({{3, {0, 0}}}));
-    flow.answered(answerOf(3, 0, "00000001 00000007 000168 00002384 00000000"));
+    flow.answered(answeredWithHex(3, 0, "00000001 00000007 000168 00002384 00000000"));
     ASSERT_FALSE(flow.outcome());
     EXPECT_EQ(flow.outcome().error().error.id, MessageId::AnswerMalformed);
     EXPECT_THAT(flow.outcome().error().text(), ::testing::HasSubstr("the \"nodes\" limit"));
@@ -285,7 +286,7 @@ TEST(LookupFlow, APortThatIsNoneIsNotAnother) {
     LookupFlow flow = lookup(groupTarget(), nullptr, false, false);
     flow.start();
     flow.prepared(listing({{10, {0, 0}}}));
-    flow.answered(answerOf(10, 0, "0000 00000002 000162 00012384"));
+    flow.answered(answeredWithHex(10, 0, "0000 00000002 000162 00012384"));
     ASSERT_TRUE(flow.outcome());
     EXPECT_EQ(flow.outcome()->endpoint.port, 0);
 }
@@ -313,7 +314,7 @@ TEST(BootstrapFlow, AnAnswerThatDoesNotDecodeIsNoCluster) {
     BootstrapFlow flow(registry(), {}, {}, {{"odd", 1}, kHome});
     flow.start();
     flow.prepared(listing({{3, {0, 0}}}));
-    const auto good = answerOf(3, 0, "00000001 00000007 000168 00002384 00000000");
+    const auto good = answeredWithHex(3, 0, "00000001 00000007 000168 00002384 00000000");
     FlowStep step = flow.answered(testing::cutOff(**good));
     ASSERT_TRUE(std::holds_alternative<flow_step::Prepare>(step));
     EXPECT_EQ(std::get<flow_step::Prepare>(step).endpoint, kHome);
@@ -328,7 +329,8 @@ TEST(LookupFlow, AnAnswerThatDoesNotDecodeIsAFailure) {
     LookupFlow flow = lookup(groupTarget(), nullptr, true, false);
     flow.start();
     flow.prepared(listing({{10, {0, 0}}}));
-    EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.answered(testing::cutOff(**answerOf(10, 0, kBroker2)))));
+    EXPECT_TRUE(
+        std::holds_alternative<flow_step::Done>(flow.answered(testing::cutOff(**answeredWithHex(10, 0, kBroker2)))));
     ASSERT_FALSE(flow.outcome());
     EXPECT_EQ(flow.outcome().error().error.id, MessageId::AnswerMalformed);
     EXPECT_NE(flow.outcome().error().text().find(": byte 17, port: needs 4 bytes, 3 left"), std::string::npos)

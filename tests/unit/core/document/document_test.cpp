@@ -39,7 +39,7 @@ std::shared_ptr<const ValueTree> fetched(std::string_view topic, std::string_vie
     return decodeBody("FetchResponse", 4, hex);
 }
 
-constexpr std::string_view kPath = "responses[0].partitions[0].records";
+constexpr std::string_view kRecordsPath = "responses[0].partitions[0].records";
 // C103: two tombstones, types 1 and 2.
 constexpr std::string_view kTombstones = "00000000000000000000005000000000024f7d491a0000000000010000018bcfe568000000018"
                                          "bcfe56800ffffffffffffffffffffffffffff000000"
@@ -47,11 +47,11 @@ constexpr std::string_view kTombstones = "00000000000000000000005000000000024f7d
 
 TEST(Document, OpensRecordsStepByStepInOneBuffer) {
     Document document(fetched("t", testing::kC028_0), {});
-    const DocumentPart* set = document.open(document.root(), at(document.root(), kPath));
+    const DocumentPart* set = document.open(document.root(), at(document.root(), kRecordsPath));
     ASSERT_NE(set, nullptr);
     EXPECT_EQ(set->kind, PartKind::RecordSet);
     EXPECT_EQ(set->parent, &document.root());
-    EXPECT_EQ(set->owner.path(), kPath);
+    EXPECT_EQ(set->owner.path(), kRecordsPath);
     EXPECT_EQ(set->tree->bytes, document.root().tree->bytes);
     const DocumentPart* records = document.open(*set, at(*set, "batches[0].records"));
     ASSERT_NE(records, nullptr);
@@ -68,7 +68,7 @@ TEST(Document, OpensRecordsStepByStepInOneBuffer) {
 
 TEST(Document, WhatWasDecompressedIsABufferOfItsOwn) {
     Document document(fetched("t", testing::kC059_0), {});
-    const DocumentPart* set = document.open(document.root(), at(document.root(), kPath));
+    const DocumentPart* set = document.open(document.root(), at(document.root(), kRecordsPath));
     ASSERT_NE(set, nullptr);
     const DocumentPart* records = document.open(*set, at(*set, "batches[0].records"));
     ASSERT_NE(records, nullptr);
@@ -82,7 +82,7 @@ TEST(Document, WhatWasDecompressedIsABufferOfItsOwn) {
 
 TEST(Document, RecordsOfAnInternalTopicByTheNameInTheMessage) {
     Document document(fetched("__consumer_offsets", kTombstones), {});
-    const DocumentPart* set = document.open(document.root(), at(document.root(), kPath));
+    const DocumentPart* set = document.open(document.root(), at(document.root(), kRecordsPath));
     ASSERT_NE(set, nullptr);
     ASSERT_NE(set->topic, nullptr);
     EXPECT_EQ(set->topic->word, "offsets");
@@ -117,7 +117,7 @@ TEST(Document, RecordsOfTheMetadataTopic) {
 
 TEST(Document, ControlRecordsAreOpenedAsSuchInEveryTopic) {
     Document document(fetched("__consumer_offsets", testing::kC039_0), {});
-    const DocumentPart* set = document.open(document.root(), at(document.root(), kPath));
+    const DocumentPart* set = document.open(document.root(), at(document.root(), kRecordsPath));
     const DocumentPart* records = document.open(*set, at(*set, "batches[0].records"));
     const DocumentPart* value = document.open(*records, at(*records, "records[0].value"));
     ASSERT_NE(value, nullptr);

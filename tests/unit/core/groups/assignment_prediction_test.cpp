@@ -10,7 +10,7 @@ namespace {
 using ::testing::HasSubstr;
 
 // Members m0, m1 and so on, which subscribe to all of the topics t0, t1 and so on.
-ObservedAssignment groupAssignedBy(const std::string& assignor, int members, PartitionOwners owners) {
+ObservedAssignment groupAssignedBy(const std::string& assignor, int members, OwnersByPartition owners) {
     ObservedAssignment observed;
     observed.assignorName = assignor;
     observed.assignor = assignorOfProtocol(assignor, false);

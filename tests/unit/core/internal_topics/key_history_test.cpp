@@ -1,5 +1,6 @@
 #include "core/internal_topics/key_history.h"
 
+#include "core/internal_topics/make_topic_state.h"
 #include "core/internal_topics/state_difference.h"
 #include "tests/unit/core/internal_topics/group_values.h"
 #include "tests/unit/core/internal_topics/replayed_log.h"

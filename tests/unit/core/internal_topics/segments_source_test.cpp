@@ -1,6 +1,7 @@
 #include "core/internal_topics/segments_source.h"
 
 #include "core/internal_topics/key_history.h"
+#include "core/internal_topics/make_topic_state.h"
 #include "tests/unit/core/internal_topics/replayed_log.h"
 #include "tests/unit/core/internal_topics/state_log.h"
 

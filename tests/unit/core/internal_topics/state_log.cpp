@@ -1,5 +1,6 @@
 #include "tests/unit/core/internal_topics/state_log.h"
 
+#include "core/internal_topics/make_topic_state.h"
 #include "tests/unit/core/internal_topics/replayed_log.h"
 
 #include <gtest/gtest.h>

@@ -42,12 +42,12 @@ std::vector<std::string> metadataDifferences(std::string_view before, std::strin
         differencesOf(treeOf("MetadataResponse", oldVersion, before), treeOf("MetadataResponse", newVersion, after)));
 }
 
-constexpr std::string_view kTwoTopics = R"({"brokers":[{"nodeId":1,"host":"a","port":9092}],"topics":[
+constexpr std::string_view kBothTopics = R"({"brokers":[{"nodeId":1,"host":"a","port":9092}],"topics":[
     {"name":"orders","partitions":[{"partitionIndex":0,"leaderId":1,"replicaNodes":[1,2,3]}]},
     {"name":"payments","partitions":[]}]})";
 
 TEST(TreeDifference, TheSameMessageHasNone) {
-    EXPECT_THAT(metadataDifferences(kTwoTopics, kTwoTopics), IsEmpty());
+    EXPECT_THAT(metadataDifferences(kBothTopics, kBothTopics), IsEmpty());
 }
 
 TEST(TreeDifference, AValueIsNamedByItsPathWithItsBytes) {
@@ -65,11 +65,11 @@ TEST(TreeDifference, ElementsWithMapKeysAreTheSameByThem) {
     constexpr std::string_view kOtherOrder = R"({"brokers":[{"nodeId":1,"host":"a","port":9092}],"topics":[
         {"name":"payments","partitions":[]},
         {"name":"orders","partitions":[{"partitionIndex":0,"leaderId":1,"replicaNodes":[1,2,3]}]}]})";
-    EXPECT_THAT(metadataDifferences(kTwoTopics, kOtherOrder), IsEmpty());
+    EXPECT_THAT(metadataDifferences(kBothTopics, kOtherOrder), IsEmpty());
     constexpr std::string_view kOneMore = R"({"brokers":[{"nodeId":1,"host":"b","port":9092}],"topics":[
         {"name":"audit"},
         {"name":"payments","partitions":[],"isInternal":true}]})";
-    EXPECT_THAT(metadataDifferences(kTwoTopics, kOneMore),
+    EXPECT_THAT(metadataDifferences(kBothTopics, kOneMore),
                 ElementsAre("~ brokers[0].host", "+ topics[0]", "- topics[0]", "~ topics[1].isInternal"));
 }
 

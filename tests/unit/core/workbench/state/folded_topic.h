@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/codec/encoder.h"
-#include "core/internal_topics/topic_state.h"
-#include "core/topic_files/topic_state_fold.h"
+#include "core/investigation/topic_files/topic_state_fold.h"
+#include "core/storage/history/make_topic_state.h"
 #include "core/value/json_reader.h"
 #include "core/value/node_ref.h"
 #include "tests/unit/core/internal_topics/group_log.h"

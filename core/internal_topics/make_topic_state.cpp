@@ -1,4 +1,4 @@
-#include "core/internal_topics/topic_state.h"
+#include "core/internal_topics/make_topic_state.h"
 
 #include "core/internal_topics/group_topic_state.h"
 #include "core/internal_topics/metadata_image_replay.h"
