@@ -82,11 +82,11 @@ endif()
 # The folders of the offline core that are not compiled like that. Without this list, all of them are optimized.
 set(decoder_folders core/base core/schema core/value core/codec core/records)
 if(BROKERSCOPE_OPTIMIZE_DECODER_ONLY)
-  set(BROKERSCOPE_OPTIMIZED_FOLDERS ${decoder_folders} core/notation core/identify)
+  set(BROKERSCOPE_OPTIMIZED_FOLDERS ${decoder_folders} core/capture/identify)
 elseif(CMAKE_BUILD_TYPE STREQUAL "Release")
   # The jobs of scripts/bench.sh spend their time here.
-  set(BROKERSCOPE_OPTIMIZED_FOLDERS ${decoder_folders} core/capture core/exchange core/internal_topics core/payloads core/query
-                                    core/text core/text_logs core/log_line_formats)
+  set(BROKERSCOPE_OPTIMIZED_FOLDERS ${decoder_folders} core/payloads core/storage core/exchange core/capture
+                                    core/investigation/text_logs core/text)
 endif()
 
 if(BROKERSCOPE_SANITIZE)

@@ -7,7 +7,7 @@ target_link_libraries(brokerscope_cli_pch PRIVATE brokerscope_qt_config brokersc
 target_precompile_headers(brokerscope_cli_pch PRIVATE ${BROKERSCOPE_PCH_HEADERS} <CLI/CLI.hpp>)
 
 # Everything but main() is a library, so that tests call the commands without starting a process.
-brokerscope_library(FOLDER app/cli QT NO_MOC PCH brokerscope_cli_pch LINKS core_text core_identify core_log_files core_exchange core_capture core_workbench core_findings core_proxy CLI11::CLI11
+brokerscope_library(FOLDER app/cli QT NO_MOC PCH brokerscope_cli_pch LINKS core_text core_capture core_storage core_exchange core_workbench core_investigation core_proxy CLI11::CLI11
                     nlohmann_json::nlohmann_json PRIVATE_LINKS brokerscope_unoptimized)
 get_target_property(cli_sources app_cli SOURCES)
 list(FILTER cli_sources EXCLUDE REGEX "/(main|lazy_archive)\\.cpp$")

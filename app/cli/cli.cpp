@@ -9,7 +9,7 @@
 #include "app/cli/support/command_context.h"
 #include "app/cli/support/option_words.h"
 #include "app/cli/support/payload_session.h"
-#include "core/base/nearest_name.h"
+#include "core/base/strings/nearest_name.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "app/cli/support/cli_streams.h"
+#include "app/cli/streams/cli_streams.h"
 
 #include <string>
 #include <vector>

@@ -4,7 +4,7 @@
 #include "app/cli/other_tools.h"
 #include "app/cli/support/option_words.h"
 #include "core/base/limit_names.h"
-#include "core/base/nearest_name.h"
+#include "core/base/strings/nearest_name.h"
 #include "core/security/config_text.h"
 
 #include <CLI/CLI.hpp>

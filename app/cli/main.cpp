@@ -1,9 +1,9 @@
 #include "app/cli/cli.h"
-#include "app/cli/support/console.h"
+#include "app/cli/streams/console.h"
+#include "app/cli/streams/input_buffer.h"
+#include "app/cli/streams/interruption.h"
+#include "app/cli/streams/standard_output.h"
 #include "app/cli/support/exit_status.h"
-#include "app/cli/support/input_buffer.h"
-#include "app/cli/support/interruption.h"
-#include "app/cli/support/standard_output.h"
 
 #include <csignal>
 #include <cstdio>

@@ -5,7 +5,7 @@
 #include "app/gui/platform_remarks.h"
 #include "app/gui/stored_settings.h"
 #include "app/gui/termination.h"
-#include "core/workbench/connecting/detail/config_import.h"
+#include "core/workbench/connecting/config_import.h"
 #include "ui/pictures/tour_runner.h"
 #include "ui/shell/first_steps.h"
 #include "ui/shell/main_window.h"

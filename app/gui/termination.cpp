@@ -1,6 +1,6 @@
 #include "app/gui/termination.h"
 
-#include "core/workbench/detail/write_outcome.h"
+#include "core/workbench/client/write_outcome.h"
 #include "ui/shell/main_window.h"
 
 #include <QApplication>

@@ -3,7 +3,7 @@
 #include <map>
 #include <string>
 
-// The blob that core/schema/schema_blob.h describes, while it is being made.
+// The blob that core/schema/definitions/schema_blob.h describes, while it is being made.
 class PackedBlob {
 public:
     // `path` is relative to the source tree. JSON is minified; a JSON object with "type" and "name" under schemas/ is a

@@ -1,10 +1,10 @@
 #include "core/capture/capture_files.h"
 #include <thread>
 
+#include "core/base/files/file_signature.h"
+#include "core/base/files/input_path.h"
 #include "core/capture/capture_paths.h"
-#include "core/capture/detail/protocol_logs.h"
-#include "core/input/file_signature.h"
-#include "core/input/input_path.h"
+#include "core/capture/protocol_logs.h"
 
 #include <algorithm>
 #include <fmt/format.h>

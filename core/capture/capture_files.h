@@ -1,9 +1,9 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
-#include "core/base/written_time.h"
+#include "core/base/strings/written_time.h"
 #include "core/capture/exchange_source.h"
-#include "core/capture/tcpdump_text.h"
+#include "core/capture/packets/tcpdump_text.h"
 
 #include <map>
 #include <string>

@@ -1,11 +1,11 @@
 #include "core/capture/capture_paths.h"
 
-#include "core/capture/capture_file_parser.h"
-#include "core/capture/tcpdump_text.h"
-#include "core/exchange/recording_format.h"
-#include "core/input/file_signature.h"
-#include "core/input/input_path.h"
-#include "core/log_line_formats/detail/protocol_log_file.h"
+#include "core/base/files/file_signature.h"
+#include "core/base/files/input_path.h"
+#include "core/capture/log_lines/protocol_log_file.h"
+#include "core/capture/packets/capture_file_parser.h"
+#include "core/capture/packets/tcpdump_text.h"
+#include "core/exchange/recording/recording_format.h"
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,6 @@
 #include "core/capture/capture_reader.h"
 
-#include "core/capture/tunnel.h"
+#include "core/capture/packets/tunnel.h"
 #include "core/exchange/topic_names.h"
 
 #include <algorithm>

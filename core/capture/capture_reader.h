@@ -1,11 +1,11 @@
 #pragma once
 
-#include "core/capture/capture_file_parser.h"
-#include "core/capture/capture_options.h"
-#include "core/capture/captured_exchange.h"
-#include "core/capture/ip_fragments.h"
-#include "core/capture/link_layer.h"
-#include "core/capture/tcp_connections.h"
+#include "core/capture/packets/capture_file_parser.h"
+#include "core/capture/packets/ip_fragments.h"
+#include "core/capture/packets/link_layer.h"
+#include "core/capture/streams/capture_options.h"
+#include "core/capture/streams/captured_exchange.h"
+#include "core/capture/streams/tcp_connections.h"
 
 #include <cstdint>
 #include <memory>

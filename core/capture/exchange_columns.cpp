@@ -1,10 +1,10 @@
 #include "core/capture/exchange_columns.h"
 
-#include "core/base/uuid.h"
+#include "core/base/strings/uuid.h"
 #include "core/codec/column_sink.h"
 #include "core/exchange/exchange_walk.h"
 #include "core/exchange/topic_names.h"
-#include "core/schema/field_meaning.h"
+#include "core/schema/overlays/field_meaning.h"
 
 namespace brokerscope {
 namespace {

@@ -2,8 +2,8 @@
 
 #include "core/codec/walk_path.h"
 #include "core/exchange/exchange.h"
-#include "core/query/filter_path.h"
 #include "core/schema/schema_registry.h"
+#include "core/value/filter/filter_path.h"
 #include "core/value/leaf_value.h"
 
 #include <cstddef>

@@ -2,12 +2,12 @@
 
 #include "core/capture/exchange_columns.h"
 #include "core/capture/wire_size.h"
-#include "core/exchange/detail/message_entities.h"
-#include "core/exchange/detail/rebuilt_exchange.h"
-#include "core/exchange/exchange_info.h"
-#include "core/query/path_values.h"
-#include "core/schema/api_keys.h"
-#include "core/topology/node_values.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/exchange/summary/exchange_info.h"
+#include "core/exchange/summary/message_entities.h"
+#include "core/exchange/summary/rebuilt_exchange.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/value/filter/path_values.h"
 
 #include <algorithm>
 #include <array>

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "core/capture/captured_exchange.h"
-#include "core/query/field_source.h"
-#include "core/query/filter_vocabulary.h"
+#include "core/capture/streams/captured_exchange.h"
 #include "core/schema/schema_registry.h"
+#include "core/value/filter/field_source.h"
+#include "core/value/filter/filter_vocabulary.h"
 #include "core/value/value_tree.h"
 
 #include <memory>

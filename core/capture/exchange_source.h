@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/base/byte_source.h"
-#include "core/capture/capture_options.h"
+#include "core/base/files/byte_source.h"
 #include "core/capture/capture_reader.h"
+#include "core/capture/streams/capture_options.h"
 
 #include <functional>
 #include <memory>

@@ -1,7 +1,7 @@
 #include "core/capture/history_search.h"
 
-#include "core/capture/detail/named_history_search.h"
 #include "core/capture/exchange_fields.h"
+#include "core/capture/named_history_search.h"
 #include "core/capture/recorded_exchanges.h"
 
 #include <algorithm>

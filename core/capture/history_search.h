@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
-#include "core/exchange/exchange_history.h"
-#include "core/query/filter.h"
+#include "core/exchange/recording/exchange_history.h"
+#include "core/value/filter/filter.h"
 
 #include <cstdint>
 #include <functional>

@@ -1,9 +1,9 @@
 #include "core/capture/pcapng_export.h"
 
-#include "core/capture/pcapng_blocks.h"
-#include "core/capture/tcp_packets.h"
+#include "core/capture/packets/pcapng_blocks.h"
+#include "core/capture/packets/tcp_packets.h"
 #include "core/codec/frame_size.h"
-#include "core/exchange/detail/rebuilt_exchange.h"
+#include "core/exchange/summary/rebuilt_exchange.h"
 #include "core/value/value_tree.h"
 
 #include <algorithm>

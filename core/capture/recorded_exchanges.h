@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/capture/exchange_source.h"
-#include "core/exchange/recording_reader.h"
+#include "core/exchange/recording/recording_reader.h"
 #include "core/exchange/wall_offset.h"
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 #include "core/capture/recording_selection.h"
 
-#include "core/exchange/recording_masking.h"
+#include "core/exchange/recording/recording_masking.h"
 
 namespace brokerscope {
 

@@ -3,7 +3,7 @@
 #include "core/base/cancel_token.h"
 #include "core/capture/exchange_fields.h"
 #include "core/capture/recorded_exchanges.h"
-#include "core/query/filter.h"
+#include "core/value/filter/filter.h"
 
 #include <cstdint>
 #include <functional>

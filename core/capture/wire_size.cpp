@@ -1,8 +1,8 @@
 #include "core/capture/wire_size.h"
 
-#include "core/capture/frame_stream.h"
-#include "core/exchange/detail/rebuilt_exchange.h"
-#include "core/notation/notation_text.h"
+#include "core/base/notation/notation_text.h"
+#include "core/capture/streams/frame_stream.h"
+#include "core/exchange/summary/rebuilt_exchange.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "core/codec/byte_reader.h"
 #include "core/codec/encoder.h"
 #include "core/codec/wire_prefix.h"
-#include "core/value/draft_defaults.h"
+#include "core/value/draft/draft_defaults.h"
 #include "core/value/exact_bytes.h"
 
 #include <algorithm>

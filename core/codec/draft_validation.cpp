@@ -1,9 +1,9 @@
 #include "core/base/limits.h"
-#include "core/base/utf8.h"
+#include "core/base/strings/utf8.h"
 #include "core/codec/encoder.h"
-#include "core/schema/default_value.h"
-#include "core/schema/field_meaning.h"
-#include "core/value/draft_defaults.h"
+#include "core/schema/definitions/default_value.h"
+#include "core/schema/overlays/field_meaning.h"
+#include "core/value/draft/draft_defaults.h"
 
 #include <algorithm>
 #include <array>

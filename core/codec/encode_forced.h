@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/schema/message_layout.h"
+#include "core/schema/definitions/message_layout.h"
 
 #include <memory>
 #include <vector>

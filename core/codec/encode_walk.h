@@ -4,8 +4,8 @@
 #include "core/codec/byte_writer.h"
 #include "core/codec/encode_forced.h"
 #include "core/codec/null_sink.h"
-#include "core/value/draft_defaults.h"
-#include "core/value/value_draft.h"
+#include "core/value/draft/draft_defaults.h"
+#include "core/value/draft/value_draft.h"
 #include "core/value/value_tree.h"
 
 #include <algorithm>

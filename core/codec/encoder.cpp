@@ -4,7 +4,7 @@
 #include "core/codec/encode_walk.h"
 #include "core/codec/frame_size.h"
 #include "core/codec/tree_builder.h"
-#include "core/value/draft_rebind.h"
+#include "core/value/draft/draft_rebind.h"
 
 #include <optional>
 

@@ -1,7 +1,7 @@
 #include "core/codec/frame_layouts.h"
 
-#include "core/schema/api_keys.h"
-#include "core/schema/error_codes.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/schema/definitions/error_codes.h"
 #include "core/value/overlay_values.h"
 #include "core/value/value_tree.h"
 

@@ -4,7 +4,7 @@
 #include "core/codec/frame_layouts.h"
 #include "core/codec/frame_size.h"
 #include "core/codec/walk.h"
-#include "core/schema/api_keys.h"
+#include "core/schema/definitions/api_keys.h"
 #include "core/schema/schema_registry.h"
 #include "core/value/value_tree.h"
 

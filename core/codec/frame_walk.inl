@@ -1,7 +1,7 @@
 // Part of core/codec/frame_walk.h: what stands where in a frame.
 #pragma once
 
-#include "core/codec/detail/response_variant.h"
+#include "core/codec/response_variant.h"
 #include "core/codec/frame_walk.h"
 
 namespace brokerscope {

@@ -1,6 +1,6 @@
 #include "core/codec/json_sink.h"
 
-#include "core/schema/field_meaning.h"
+#include "core/schema/overlays/field_meaning.h"
 #include "core/value/overlay_values.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/diagnostic.h"
-#include "core/schema/message_layout.h"
+#include "core/schema/definitions/message_layout.h"
 #include "core/value/value_tree.h"
 
 #include <memory>

@@ -2,10 +2,10 @@
 
 #include "core/base/diagnostic.h"
 #include "core/base/limits.h"
-#include "core/base/utf8.h"
+#include "core/base/strings/utf8.h"
 #include "core/codec/byte_reader.h"
 #include "core/codec/walk_path.h"
-#include "core/schema/message_layout.h"
+#include "core/schema/definitions/message_layout.h"
 
 #include <algorithm>
 #include <string>

@@ -4,9 +4,9 @@
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
 #include "core/exchange/broker_log.h"
-#include "core/schema/api_keys.h"
-#include "core/topology/own_versions.h"
-#include "core/topology/release_guess.h"
+#include "core/exchange/brokers/own_versions.h"
+#include "core/exchange/brokers/release_guess.h"
+#include "core/schema/definitions/api_keys.h"
 #include "core/value/value_tree.h"
 
 #include <algorithm>

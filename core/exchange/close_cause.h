@@ -1,9 +1,9 @@
 #pragma once
 
 #include "core/base/bytes.h"
+#include "core/exchange/brokers/broker_versions.h"
 #include "core/exchange/frame_facts.h"
 #include "core/schema/schema_registry.h"
-#include "core/topology/broker_versions.h"
 
 #include <cstdint>
 #include <optional>

@@ -2,11 +2,11 @@
 
 #include "core/base/diagnostic.h"
 #include "core/base/limits.h"
+#include "core/exchange/brokers/endpoint.h"
 #include "core/exchange/error_summary.h"
 #include "core/exchange/fetch_session_state.h"
 #include "core/exchange/stream_time.h"
 #include "core/exchange/transport_error.h"
-#include "core/topology/endpoint.h"
 
 #include <cstdint>
 #include <memory>

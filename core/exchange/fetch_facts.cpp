@@ -2,8 +2,8 @@
 
 #include "core/codec/column_sink.h"
 #include "core/codec/frame_walk.h"
-#include "core/query/filter_path.h"
-#include "core/schema/api_keys.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/value/filter/filter_path.h"
 
 #include <array>
 #include <string_view>

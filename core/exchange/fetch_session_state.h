@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/base/uuid.h"
+#include "core/base/strings/uuid.h"
 
 #include <compare>
 #include <cstdint>

@@ -1,8 +1,8 @@
 #include "core/exchange/frame_fault.h"
 
 #include "core/codec/frame_size.h"
+#include "core/exchange/brokers/node_values.h"
 #include "core/exchange/frame_facts.h"
-#include "core/topology/node_values.h"
 
 namespace brokerscope {
 namespace {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/schema/schema_registry.h"
-#include "core/value/value_draft.h"
+#include "core/value/draft/value_draft.h"
 
 #include <string>
 #include <string_view>

@@ -1,7 +1,7 @@
 #include "core/exchange/request_frame.h"
 
 #include "core/codec/encoder.h"
-#include "core/value/draft_rebind.h"
+#include "core/value/draft/draft_rebind.h"
 
 #include <algorithm>
 #include <cassert>

@@ -3,7 +3,7 @@
 #include "core/base/bytes.h"
 #include "core/exchange/frame_facts.h"
 #include "core/schema/schema_registry.h"
-#include "core/value/value_draft.h"
+#include "core/value/draft/value_draft.h"
 
 #include <cstdint>
 #include <memory>

@@ -1,10 +1,10 @@
 #include "core/exchange/sasl_token.h"
 
-#include "core/base/utf8.h"
+#include "core/base/strings/utf8.h"
 #include "core/codec/frame_size.h"
 #include "core/exchange/frame_facts.h"
-#include "core/schema/field_meaning.h"
-#include "core/schema/schema_loader.h"
+#include "core/schema/definitions/schema_loader.h"
+#include "core/schema/overlays/field_meaning.h"
 #include "core/value/value_tree.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "core/exchange/topic_names.h"
 
-#include "core/schema/field_meaning.h"
+#include "core/schema/overlays/field_meaning.h"
 
 #include <algorithm>
 #include <unordered_map>

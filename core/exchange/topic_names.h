@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/base/uuid.h"
+#include "core/base/strings/uuid.h"
 #include "core/value/node_ref.h"
 
 #include <cstddef>

@@ -1,6 +1,6 @@
 #include "core/groups/group_rows.h"
 
-#include "core/groups/detail/log_details.h"
+#include "core/groups/events/log_details.h"
 
 #include <algorithm>
 #include <utility>

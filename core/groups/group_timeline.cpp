@@ -1,13 +1,13 @@
 #include "core/groups/group_timeline.h"
 
-#include "core/groups/event_order.h"
-#include "core/groups/lane_writer.h"
-#include "core/groups/moment_end.h"
-#include "core/groups/rebalance_tracker.h"
-#include "core/groups/source_views.h"
-#include "core/groups/timeline_state.h"
-#include "core/groups/trigger_finder.h"
-#include "core/groups/undated_time.h"
+#include "core/groups/events/undated_time.h"
+#include "core/groups/folding/event_order.h"
+#include "core/groups/folding/lane_writer.h"
+#include "core/groups/folding/moment_end.h"
+#include "core/groups/folding/rebalance_tracker.h"
+#include "core/groups/folding/source_views.h"
+#include "core/groups/folding/timeline_state.h"
+#include "core/groups/folding/trigger_finder.h"
 
 #include <fmt/format.h>
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/groups/timeline_event.h"
-#include "core/groups/timeline_limits.h"
-#include "core/groups/timeline_snapshot.h"
+#include "core/groups/timeline/timeline_event.h"
+#include "core/groups/timeline/timeline_limits.h"
+#include "core/groups/timeline/timeline_snapshot.h"
 
 #include <cstdint>
 #include <memory>

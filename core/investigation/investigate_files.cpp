@@ -1,6 +1,6 @@
 #include "core/investigation/investigate_files.h"
 
-#include "core/investigation/detail/investigation.h"
+#include "core/investigation/investigation.h"
 
 namespace brokerscope {
 

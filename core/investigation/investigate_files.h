@@ -2,10 +2,10 @@
 
 #include "core/base/cancel_token.h"
 #include "core/base/limits.h"
-#include "core/findings/finding.h"
-#include "core/groups/timeline_snapshot.h"
+#include "core/groups/timeline/timeline_snapshot.h"
+#include "core/investigation/findings/finding.h"
+#include "core/investigation/text_logs/text_logs.h"
 #include "core/schema/schema_registry.h"
-#include "core/text_logs/text_logs.h"
 
 namespace brokerscope {
 

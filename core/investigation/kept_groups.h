@@ -2,12 +2,12 @@
 
 #include "core/base/cancel_token.h"
 #include "core/exchange/exchange_store.h"
-#include "core/groups/group_sources.h"
-#include "core/lag/recorded_offsets.h"
-#include "core/text_logs/text_logs.h"
-#include "core/topic_files/file_progress.h"
-#include "core/topic_files/record_faults.h"
-#include "core/topic_files/topic_file_reader.h"
+#include "core/groups/lag/recorded_offsets.h"
+#include "core/groups/sources/group_sources.h"
+#include "core/investigation/text_logs/text_logs.h"
+#include "core/investigation/topic_files/file_progress.h"
+#include "core/investigation/topic_files/record_faults.h"
+#include "core/investigation/topic_files/topic_file_reader.h"
 #include "core/value/value_tree.h"
 
 #include <cstdint>

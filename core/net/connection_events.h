@@ -1,8 +1,8 @@
 #pragma once
 
+#include "core/exchange/brokers/broker_versions.h"
 #include "core/exchange/exchange.h"
 #include "core/net/paced_writes.h"
-#include "core/topology/broker_versions.h"
 
 #include <cstdint>
 #include <memory>

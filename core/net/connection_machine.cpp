@@ -1,13 +1,13 @@
 #include "core/net/connection_machine.h"
 
 #include "core/codec/decoder.h"
+#include "core/exchange/brokers/cluster_identity.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/exchange/brokers/own_versions.h"
 #include "core/exchange/request_frame.h"
-#include "core/net/connection_security.h"
+#include "core/net/login/connection_security.h"
 #include "core/net/tls_layer.h"
-#include "core/schema/api_keys.h"
-#include "core/topology/detail/cluster_identity.h"
-#include "core/topology/node_values.h"
-#include "core/topology/own_versions.h"
+#include "core/schema/definitions/api_keys.h"
 
 #include <algorithm>
 

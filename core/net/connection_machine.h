@@ -1,12 +1,12 @@
 #pragma once
 
-#include "core/exchange/connection_decoder.h"
+#include "core/exchange/connection/connection_decoder.h"
 #include "core/net/byte_layer.h"
 #include "core/net/connection_events.h"
 #include "core/net/connection_settings.h"
-#include "core/net/detail/identity_check.h"
+#include "core/net/identity_check.h"
+#include "core/net/login/sasl_session.h"
 #include "core/net/sasl_login.h"
-#include "core/net/sasl_session.h"
 #include "core/net/version_negotiation.h"
 
 #include <deque>

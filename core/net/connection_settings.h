@@ -1,10 +1,10 @@
 #pragma once
 
+#include "core/exchange/brokers/socks5_proxy.h"
 #include "core/exchange/exchange.h"
 #include "core/net/byte_layer.h"
 #include "core/net/software_version.h"
 #include "core/security/connection_step.h"
-#include "core/topology/socks5_proxy.h"
 
 #include <functional>
 #include <memory>

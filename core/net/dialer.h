@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/topology/socks5_proxy.h"
+#include "core/exchange/brokers/socks5_proxy.h"
 
 #include <QHostAddress>
 #include <QObject>

@@ -1,14 +1,14 @@
 #include "core/net/sasl_login.h"
 
-#include "core/base/control_characters.h"
-#include "core/base/utf8.h"
+#include "core/base/strings/control_characters.h"
+#include "core/base/strings/utf8.h"
+#include "core/exchange/brokers/node_values.h"
 #include "core/exchange/request_frame.h"
 #include "core/exchange/sasl_token.h"
-#include "core/net/connection_security.h"
 #include "core/net/connection_settings.h"
-#include "core/schema/api_keys.h"
+#include "core/net/login/connection_security.h"
+#include "core/schema/definitions/api_keys.h"
 #include "core/security/security_error.h"
-#include "core/topology/node_values.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

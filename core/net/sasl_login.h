@@ -1,8 +1,8 @@
 #pragma once
 
+#include "core/exchange/brokers/broker_versions.h"
 #include "core/exchange/exchange.h"
 #include "core/security/sasl_mechanism.h"
-#include "core/topology/broker_versions.h"
 
 #include <future>
 

@@ -1,7 +1,7 @@
 #include "core/net/schema_registry_client.h"
 
-#include "core/net/detail/registry_client.h"
-#include "core/payloads/detail/schema_store.h"
+#include "core/net/registry_client.h"
+#include "core/payloads/schema_store.h"
 
 namespace brokerscope {
 

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "core/exchange/brokers/endpoint.h"
 #include "core/net/byte_layer.h"
-#include "core/security/tls_session.h"
-#include "core/topology/endpoint.h"
+#include "core/security/tls/tls_session.h"
 
 namespace brokerscope {
 

@@ -1,6 +1,6 @@
 #include "core/net/version_negotiation.h"
 
-#include "core/schema/api_keys.h"
+#include "core/schema/definitions/api_keys.h"
 
 #include <algorithm>
 

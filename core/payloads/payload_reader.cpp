@@ -1,7 +1,7 @@
 #include "core/payloads/payload_reader.h"
 
-#include "core/payloads/detail/payload_decoder.h"
-#include "core/payloads/detail/schema_store.h"
+#include "core/payloads/payload_decoder.h"
+#include "core/payloads/schema_store.h"
 
 namespace brokerscope {
 

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "core/exchange/brokers/endpoint.h"
 #include "core/proxy/message_edits.h"
 #include "core/schema/overlays.h"
-#include "core/topology/endpoint.h"
 
 #include <vector>
 

@@ -4,7 +4,7 @@
 #include "core/exchange/error_summary.h"
 #include "core/exchange/frame_facts.h"
 #include "core/exchange/request_frame.h"
-#include "core/schema/api_keys.h"
+#include "core/schema/definitions/api_keys.h"
 
 #include <algorithm>
 #include <set>

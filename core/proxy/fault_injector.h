@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/proxy/fault_rule.h"
-#include "core/query/field_source.h"
+#include "core/value/filter/field_source.h"
 
 #include <random>
 

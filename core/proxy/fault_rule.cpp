@@ -1,5 +1,5 @@
 #include "core/proxy/fault_rule.h"
-#include "core/proxy/detail/path_edit.h"
+#include "core/proxy/path_edit.h"
 #include "core/value/json_reader_document.h"
 
 #include "core/capture/exchange_fields.h"

@@ -2,7 +2,7 @@
 
 #include "core/base/delivery.h"
 #include "core/proxy/message_edits.h"
-#include "core/query/filter.h"
+#include "core/value/filter/filter.h"
 
 #include <optional>
 #include <span>

@@ -1,10 +1,10 @@
 #include "core/proxy/message_edits.h"
-#include "core/proxy/detail/path_edit.h"
+#include "core/proxy/path_edit.h"
 
 #include "core/codec/encoder.h"
 #include "core/exchange/request_frame.h"
-#include "core/schema/default_value.h"
-#include "core/schema/field_path.h"
+#include "core/schema/definitions/default_value.h"
+#include "core/schema/definitions/field_path.h"
 
 #include <algorithm>
 #include <fmt/format.h>

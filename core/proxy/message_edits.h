@@ -1,9 +1,9 @@
 #pragma once
 
-#include "core/query/filter_literal.h"
-#include "core/query/filter_path.h"
 #include "core/schema/schema_registry.h"
-#include "core/value/value_draft.h"
+#include "core/value/draft/value_draft.h"
+#include "core/value/filter/filter_literal.h"
+#include "core/value/filter/filter_path.h"
 #include "core/value/value_tree.h"
 
 #include <functional>

@@ -1,10 +1,10 @@
 #include "core/proxy/proxy.h"
 
-#include "core/base/output_file.h"
-#include "core/net/connection_security.h"
+#include "core/base/files/output_file.h"
+#include "core/net/login/connection_security.h"
 #include "core/proxy/proxy_machine.h"
 #include "core/proxy/proxy_server.h"
-#include "core/security/self_signed.h"
+#include "core/security/tls/self_signed.h"
 
 namespace brokerscope {
 namespace {

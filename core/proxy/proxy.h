@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/exchange/exchange_queue.h"
+#include "core/exchange/connection/exchange_summarizer.h"
 #include "core/exchange/exchange_store.h"
-#include "core/exchange/exchange_summarizer.h"
+#include "core/exchange/recording/exchange_queue.h"
 #include "core/proxy/fault_rule.h"
 #include "core/proxy/proxy_settings.h"
 #include "core/proxy/proxy_status.h"

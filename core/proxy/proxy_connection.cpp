@@ -1,9 +1,9 @@
 #include "core/proxy/proxy_connection.h"
 
+#include "core/exchange/brokers/cluster_identity.h"
 #include "core/net/connection.h"
 #include "core/net/dialer.h"
-#include "core/proxy/detail/upstream_guard.h"
-#include "core/topology/detail/cluster_identity.h"
+#include "core/proxy/upstream_guard.h"
 
 #include <algorithm>
 

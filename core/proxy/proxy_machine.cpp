@@ -1,11 +1,11 @@
 #include "core/proxy/proxy_machine.h"
 
+#include "core/exchange/brokers/node_values.h"
+#include "core/exchange/connection/no_response.h"
 #include "core/exchange/frame_facts.h"
-#include "core/exchange/no_response.h"
 #include "core/exchange/sasl_token.h"
 #include "core/exchange/topic_names.h"
-#include "core/schema/api_keys.h"
-#include "core/topology/node_values.h"
+#include "core/schema/definitions/api_keys.h"
 
 #include <algorithm>
 #include <fmt/format.h>

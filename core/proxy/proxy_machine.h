@@ -1,9 +1,9 @@
 #pragma once
 
-#include "core/exchange/exchange_summarizer.h"
-#include "core/exchange/frame_splitter.h"
-#include "core/exchange/sasl_stage.h"
-#include "core/proxy/detail/client_state.h"
+#include "core/exchange/connection/exchange_summarizer.h"
+#include "core/exchange/connection/frame_splitter.h"
+#include "core/exchange/connection/sasl_stage.h"
+#include "core/proxy/client_state.h"
 #include "core/proxy/proxy_policy.h"
 
 #include <deque>

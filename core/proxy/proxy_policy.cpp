@@ -1,16 +1,16 @@
 #include "core/proxy/proxy_policy.h"
-#include "core/proxy/detail/fault_actions.h"
+#include "core/proxy/fault_actions.h"
 
 #include "core/capture/exchange_fields.h"
-#include "core/cluster/fetch_requests.h"
 #include "core/codec/decoder.h"
+#include "core/exchange/brokers/cluster_identity.h"
+#include "core/exchange/brokers/node_values.h"
 #include "core/exchange/frame_facts.h"
 #include "core/exchange/topic_names.h"
-#include "core/proxy/detail/metadata_edits.h"
-#include "core/schema/api_keys.h"
-#include "core/schema/error_codes.h"
-#include "core/topology/detail/cluster_identity.h"
-#include "core/topology/node_values.h"
+#include "core/net/cluster/fetch_requests.h"
+#include "core/proxy/metadata_edits.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/schema/definitions/error_codes.h"
 #include "core/workbench/mutation.h"
 
 #include <algorithm>

@@ -1,11 +1,11 @@
 #include "core/proxy/proxy_server.h"
 
-#include "core/base/open_file_limit.h"
+#include "core/base/files/open_file_limit.h"
+#include "core/exchange/brokers/cluster_identity.h"
+#include "core/exchange/brokers/version_fallbacks.h"
 #include "core/net/connection.h"
 #include "core/net/connection_ids.h"
-#include "core/proxy/detail/broker_discovery.h"
-#include "core/topology/detail/cluster_identity.h"
-#include "core/topology/version_fallbacks.h"
+#include "core/proxy/broker_discovery.h"
 
 #include <algorithm>
 #include <fmt/format.h>

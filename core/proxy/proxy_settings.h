@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/cluster/cluster_settings.h"
+#include "core/net/cluster/cluster_settings.h"
 
 #include <memory>
 #include <string>

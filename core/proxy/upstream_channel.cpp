@@ -1,6 +1,6 @@
 #include "core/proxy/upstream_channel.h"
 
-#include "core/net/connection_security.h"
+#include "core/net/login/connection_security.h"
 
 namespace brokerscope {
 

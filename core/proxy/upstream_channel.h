@@ -1,10 +1,10 @@
 #pragma once
 
-#include "core/exchange/connection_decoder.h"
+#include "core/exchange/connection/connection_decoder.h"
 #include "core/net/connection_settings.h"
+#include "core/net/login/sasl_session.h"
 #include "core/net/sasl_login.h"
-#include "core/net/sasl_session.h"
-#include "core/security/tls_session.h"
+#include "core/security/tls/tls_session.h"
 
 namespace brokerscope {
 

@@ -1,8 +1,8 @@
 #include "core/records/batch_crc.h"
 
 #include "core/records/batch_header.h"
-#include "core/records/crc.h"
-#include "core/records/detail/masked_batch.h"
+#include "core/records/compression/crc.h"
+#include "core/records/masked_batch.h"
 #include "core/records/message_header.h"
 #include "core/value/value_tree.h"
 

@@ -2,7 +2,7 @@
 
 #include "core/codec/walk.h"
 #include "core/records/batch_crc.h"
-#include "core/records/detail/masked_batch.h"
+#include "core/records/masked_batch.h"
 #include "core/records/record_formats.h"
 #include "core/records/record_reader.h"
 

@@ -1,7 +1,7 @@
 #include "core/records/large_record.h"
 
-#include "core/base/text_scan.h"
-#include "core/base/utf8.h"
+#include "core/base/strings/text_scan.h"
+#include "core/base/strings/utf8.h"
 #include "core/records/plain_record.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/records/byte_pieces.h"
+#include "core/records/compression/byte_pieces.h"
 #include "core/records/record_view.h"
 #include "core/records/record_window.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/records/batch_iterator.h"
-#include "core/records/decompressor.h"
+#include "core/records/compression/decompressor.h"
 #include "core/records/record_sink.h"
 #include "core/records/record_window.h"
 

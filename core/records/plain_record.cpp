@@ -1,6 +1,6 @@
 #include "core/records/plain_record.h"
 
-#include "core/base/utf8.h"
+#include "core/base/strings/utf8.h"
 
 #ifdef _MSC_VER
 #define BROKERSCOPE_ALWAYS_INLINE __forceinline

@@ -1,6 +1,6 @@
 #include "core/records/record_reader.h"
 
-#include "core/records/detail/masked_batch.h"
+#include "core/records/masked_batch.h"
 
 #include <fmt/format.h>
 

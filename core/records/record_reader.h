@@ -2,7 +2,7 @@
 
 #include "core/records/batch_iterator.h"
 #include "core/records/batch_records.h"
-#include "core/records/decompressor.h"
+#include "core/records/compression/decompressor.h"
 #include "core/records/message_records.h"
 #include "core/records/record_view.h"
 

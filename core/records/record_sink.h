@@ -2,7 +2,7 @@
 
 #include "core/base/diagnostic.h"
 #include "core/records/record_view.h"
-#include "core/schema/message_layout.h"
+#include "core/schema/definitions/message_layout.h"
 #include "core/value/value_tree.h"
 
 #include <array>

@@ -1,8 +1,8 @@
 #include "core/records/record_trees.h"
 
 #include "core/records/batch_header.h"
-#include "core/records/detail/masked_batch.h"
 #include "core/records/entry_tree.h"
+#include "core/records/masked_batch.h"
 #include "core/records/record_formats.h"
 #include "core/records/record_reader.h"
 #include "core/records/span_tree.h"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/limits.h"
-#include "core/records/decompressor.h"
+#include "core/records/compression/decompressor.h"
 #include "core/value/node_ref.h"
 #include "core/value/value_tree.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/records/decompressor.h"
+#include "core/records/compression/decompressor.h"
 
 #include <cstdint>
 

@@ -1,6 +1,6 @@
 #include "core/schema/definition_lookup.h"
 
-#include "core/base/nearest_name.h"
+#include "core/base/strings/nearest_name.h"
 #include "core/schema/message_name.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "core/schema/definition_releases.h"
 
-#include "core/schema/header_versions.h"
+#include "core/schema/definitions/header_versions.h"
 
 namespace brokerscope {
 namespace {

@@ -1,7 +1,7 @@
 #include "core/schema/definition_store.h"
 
+#include "core/schema/definitions/schema_loader.h"
 #include "core/schema/field_meanings.h"
-#include "core/schema/schema_loader.h"
 
 #include <algorithm>
 #include <iterator>

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "core/base/error.h"
-#include "core/schema/definition_head.h"
-#include "core/schema/message_layout.h"
-#include "core/schema/schema_blob.h"
-#include "core/schema/schema_sources.h"
+#include "core/schema/definitions/definition_head.h"
+#include "core/schema/definitions/message_layout.h"
+#include "core/schema/definitions/schema_blob.h"
+#include "core/schema/definitions/schema_sources.h"
 
 #include <cstddef>
 #include <memory>

@@ -1,9 +1,9 @@
 #include "core/schema/field_meanings.h"
 
-#include "core/schema/field_path.h"
-#include "core/schema/field_rules.h"
-#include "core/schema/overlay_reader.h"
-#include "core/schema/schema_blob.h"
+#include "core/schema/definitions/field_path.h"
+#include "core/schema/definitions/schema_blob.h"
+#include "core/schema/overlays/field_rules.h"
+#include "core/schema/overlays/overlay_reader.h"
 #include "core/schema/schema_registry.h"
 
 #include <algorithm>

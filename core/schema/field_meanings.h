@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/base/error.h"
-#include "core/schema/field_meaning.h"
-#include "core/schema/message_spec.h"
+#include "core/schema/definitions/message_spec.h"
+#include "core/schema/overlays/field_meaning.h"
 
 #include <memory>
 #include <string>

@@ -1,6 +1,6 @@
 #include "core/schema/overlay_selectors.h"
 
-#include "core/schema/overlay_reader.h"
+#include "core/schema/overlays/overlay_reader.h"
 
 #include <algorithm>
 #include <array>

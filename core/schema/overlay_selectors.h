@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/schema/nested_rules.h"
+#include "core/schema/definitions/schema_object.h"
 #include "core/schema/overlay_tables.h"
-#include "core/schema/schema_object.h"
+#include "core/schema/overlays/nested_rules.h"
 
 namespace brokerscope {
 

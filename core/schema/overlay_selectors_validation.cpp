@@ -1,4 +1,4 @@
-#include "core/schema/field_path.h"
+#include "core/schema/definitions/field_path.h"
 #include "core/schema/overlay_selectors.h"
 #include "core/schema/own_formats.h"
 

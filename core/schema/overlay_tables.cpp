@@ -1,7 +1,7 @@
 #include "core/schema/overlay_tables.h"
 
-#include "core/schema/overlay_reader.h"
 #include "core/schema/overlay_selectors.h"
+#include "core/schema/overlays/overlay_reader.h"
 
 #include <algorithm>
 #include <array>

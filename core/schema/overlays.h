@@ -1,9 +1,9 @@
 #pragma once
 
+#include "core/schema/definitions/record_types.h"
 #include "core/schema/field_meanings.h"
-#include "core/schema/nested_rules.h"
-#include "core/schema/overlay_condition.h"
-#include "core/schema/record_types.h"
+#include "core/schema/overlays/nested_rules.h"
+#include "core/schema/overlays/overlay_condition.h"
 
 #include <cstdint>
 #include <memory>

@@ -1,8 +1,8 @@
 #include "core/schema/own_formats.h"
 
+#include "core/schema/definitions/schema_blob.h"
+#include "core/schema/definitions/schema_loader.h"
 #include "core/schema/field_meanings.h"
-#include "core/schema/schema_blob.h"
-#include "core/schema/schema_loader.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #include "core/schema/release_facts.h"
 
-#include "core/schema/schema_fault.h"
-#include "core/schema/schema_object.h"
+#include "core/schema/definitions/schema_fault.h"
+#include "core/schema/definitions/schema_object.h"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 #include "core/schema/release_history.h"
 
-#include "core/schema/embedded_text.h"
+#include "core/schema/definitions/embedded_text.h"
 
 #include <algorithm>
 #include <map>

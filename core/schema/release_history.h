@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/schema/version_range.h"
+#include "core/schema/definitions/version_range.h"
 
 #include <string>
 #include <string_view>

@@ -3,10 +3,10 @@
 #include "core/schema/api_table.h"
 #include "core/schema/definition_lookup.h"
 #include "core/schema/definition_store.h"
-#include "core/schema/embedded_text.h"
-#include "core/schema/field_rules.h"
-#include "core/schema/header_versions.h"
+#include "core/schema/definitions/embedded_text.h"
+#include "core/schema/definitions/header_versions.h"
 #include "core/schema/overlays.h"
+#include "core/schema/overlays/field_rules.h"
 #include "core/schema/own_formats.h"
 #include "core/schema/release_facts.h"
 

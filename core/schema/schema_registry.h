@@ -2,8 +2,8 @@
 
 #include "core/base/error.h"
 #include "core/base/limits.h"
-#include "core/schema/definition_head.h"
-#include "core/schema/message_layout.h"
+#include "core/schema/definitions/definition_head.h"
+#include "core/schema/definitions/message_layout.h"
 
 #include <cstddef>
 #include <memory>

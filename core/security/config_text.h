@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/error.h"
-#include "core/base/text_conversion.h"
+#include "core/base/strings/text_conversion.h"
 
 #include <string>
 

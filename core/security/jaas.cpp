@@ -1,6 +1,6 @@
 #include "core/security/jaas.h"
 
-#include "core/base/ascii.h"
+#include "core/base/strings/ascii.h"
 #include "core/security/config_text.h"
 
 #include <fmt/format.h>

@@ -1,8 +1,8 @@
 #include "core/security/msk_iam.h"
 
-#include "core/base/ascii.h"
 #include "core/base/hex.h"
-#include "core/base/utc_time.h"
+#include "core/base/strings/ascii.h"
+#include "core/base/strings/utc_time.h"
 #include "core/security/digest.h"
 #include "core/security/security_error.h"
 

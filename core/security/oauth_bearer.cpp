@@ -1,7 +1,7 @@
 #include "core/security/oauth_bearer.h"
 
-#include "core/base/base64.h"
-#include "core/base/utc_time.h"
+#include "core/base/strings/base64.h"
+#include "core/base/strings/utc_time.h"
 #include "core/security/config_text.h"
 #include "core/security/security_error.h"
 

@@ -1,6 +1,6 @@
 #include "core/security/scram.h"
 
-#include "core/base/base64.h"
+#include "core/base/strings/base64.h"
 #include "core/security/config_text.h"
 #include "core/security/digest.h"
 #include "core/security/security_error.h"

@@ -1,12 +1,12 @@
 #include "core/security/security_settings.h"
 
-#include "core/base/ascii.h"
+#include "core/base/strings/ascii.h"
 #include "core/security/client_config.h"
 #include "core/security/config_text.h"
-#include "core/security/detail/registry_settings.h"
-#include "core/security/detail/unsupported_keys.h"
+#include "core/security/registry_settings.h"
 #include "core/security/scram.h"
 #include "core/security/security_error.h"
+#include "core/security/unsupported_keys.h"
 
 #include <algorithm>
 #include <array>

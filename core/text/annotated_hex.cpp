@@ -1,12 +1,12 @@
 #include "core/text/annotated_hex.h"
 
-#include "core/base/control_characters.h"
-#include "core/base/text_scan.h"
-#include "core/payloads/detail/payload_framing.h"
+#include "core/base/strings/control_characters.h"
+#include "core/base/strings/text_scan.h"
+#include "core/payloads/payload_framing.h"
 #include "core/records/record_trees.h"
 #include "core/text/annotation.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/hex_dump.h"
+#include "core/text/formats/hex_dump.h"
 #include "core/text/record_secrets.h"
 #include "core/value/json_text.h"
 

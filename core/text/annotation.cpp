@@ -3,9 +3,9 @@
 #include "core/base/hex.h"
 #include "core/codec/byte_reader.h"
 #include "core/codec/wire_prefix.h"
-#include "core/value/detail/node_descriptions.h"
 #include "core/value/json_text.h"
 #include "core/value/json_writer.h"
+#include "core/value/node_descriptions.h"
 #include "core/value/node_lookup.h"
 #include "core/value/overlay_values.h"
 

@@ -1,9 +1,9 @@
 #include "core/text/batch_facts.h"
 
-#include "core/base/utc_time.h"
+#include "core/base/strings/utc_time.h"
+#include "core/records/compression/snappy_framing.h"
 #include "core/records/message_header.h"
-#include "core/records/snappy_framing.h"
-#include "core/text/json_object.h"
+#include "core/text/formats/json_object.h"
 #include "core/value/value_tree.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #include "core/text/byte_readings.h"
 
-#include "core/base/utc_time.h"
-#include "core/base/utf8.h"
-#include "core/base/uuid.h"
+#include "core/base/strings/utc_time.h"
+#include "core/base/strings/utf8.h"
+#include "core/base/strings/uuid.h"
 
 #include <algorithm>
 #include <bit>

@@ -1,10 +1,10 @@
 #include "core/text/decode_answer.h"
-#include "core/text/detail/hint_text.h"
+#include "core/text/hint_text.h"
 #include <algorithm>
 
 #include "core/text/annotation.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/json_object.h"
+#include "core/text/formats/json_object.h"
 #include "core/value/json_writer.h"
 
 namespace brokerscope {

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/base/diagnostic.h"
-#include "core/base/diagnostic_line.h"
 #include "core/base/error.h"
+#include "core/base/strings/diagnostic_line.h"
 #include "core/value/value_tree.h"
 
 #include <span>

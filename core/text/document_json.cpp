@@ -1,6 +1,6 @@
 #include "core/text/document_json.h"
 
-#include "core/text/indented_json.h"
+#include "core/text/formats/indented_json.h"
 #include "core/text/nested_view.h"
 #include "core/value/overlay_values.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/document/document_part.h"
+#include "core/exchange/document/document_part.h"
 #include "core/value/json_writer.h"
 
 #include <functional>

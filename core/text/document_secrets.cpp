@@ -1,9 +1,9 @@
 #include "core/text/document_secrets.h"
 
-#include "core/document/detail/record_node.h"
-#include "core/document/records_topic.h"
-#include "core/payloads/detail/payload_framing.h"
-#include "core/schema/field_meaning.h"
+#include "core/exchange/document/record_node.h"
+#include "core/exchange/document/records_topic.h"
+#include "core/payloads/payload_framing.h"
+#include "core/schema/overlays/field_meaning.h"
 #include "core/value/overlay_values.h"
 
 namespace brokerscope {

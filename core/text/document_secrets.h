@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/document/document.h"
+#include "core/exchange/document/document.h"
 #include "core/text/topic_record_text.h"
 
 #include <functional>

@@ -1,6 +1,6 @@
 #include "core/text/error_texts.h"
 
-#include "core/schema/embedded_text.h"
+#include "core/schema/definitions/embedded_text.h"
 
 #include <map>
 #include <nlohmann/json.hpp>

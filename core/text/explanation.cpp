@@ -1,10 +1,10 @@
 #include "core/text/explanation.h"
 
-#include "core/base/utf8.h"
-#include "core/base/uuid.h"
+#include "core/base/strings/utf8.h"
+#include "core/base/strings/uuid.h"
 #include "core/codec/byte_reader.h"
-#include "core/text/hex_dump.h"
-#include "core/value/detail/node_descriptions.h"
+#include "core/text/formats/hex_dump.h"
+#include "core/value/node_descriptions.h"
 
 #include <algorithm>
 #include <fmt/format.h>

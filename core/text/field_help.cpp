@@ -1,6 +1,6 @@
 #include "core/text/field_help.h"
 
-#include "core/schema/embedded_text.h"
+#include "core/schema/definitions/embedded_text.h"
 
 #include <nlohmann/json.hpp>
 #include <unordered_map>

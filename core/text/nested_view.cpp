@@ -1,9 +1,9 @@
 #include "core/text/nested_view.h"
 
-#include "core/schema/field_meaning.h"
+#include "core/schema/overlays/field_meaning.h"
 #include "core/text/decode_answer.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/json_object.h"
+#include "core/text/formats/json_object.h"
 #include "core/value/json_builder.h"
 #include "core/value/overlay_values.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/document/nested_opener.h"
+#include "core/exchange/document/nested_opener.h"
 #include "core/value/json_writer.h"
 
 #include <functional>

@@ -1,12 +1,12 @@
 #include "core/text/readable_value.h"
 
-#include "core/base/utc_time.h"
-#include "core/base/uuid.h"
-#include "core/schema/field_meaning.h"
-#include "core/text/hex_dump.h"
-#include "core/value/detail/named_numbers.h"
-#include "core/value/detail/node_descriptions.h"
+#include "core/base/strings/utc_time.h"
+#include "core/base/strings/uuid.h"
+#include "core/schema/overlays/field_meaning.h"
+#include "core/text/formats/hex_dump.h"
 #include "core/value/json_text.h"
+#include "core/value/named_numbers.h"
+#include "core/value/node_descriptions.h"
 #include "core/value/overlay_values.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "core/text/record_secrets.h"
 
-#include "core/document/secret_records.h"
+#include "core/exchange/document/secret_records.h"
 
 namespace brokerscope {
 namespace {

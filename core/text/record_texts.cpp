@@ -1,14 +1,14 @@
 #include "core/text/record_texts.h"
 
-#include "core/base/base64.h"
 #include "core/base/hex.h"
-#include "core/base/text_scan.h"
-#include "core/base/utf8.h"
-#include "core/records/byte_pieces.h"
-#include "core/text/json_object.h"
-#include "core/value/detail/verbatim_text.h"
+#include "core/base/strings/base64.h"
+#include "core/base/strings/text_scan.h"
+#include "core/base/strings/utf8.h"
+#include "core/records/compression/byte_pieces.h"
+#include "core/text/formats/json_object.h"
 #include "core/value/json_text.h"
 #include "core/value/json_writer.h"
+#include "core/value/verbatim_text.h"
 
 #include <fmt/format.h>
 

@@ -1,9 +1,9 @@
 #include "core/text/test_vector.h"
 
 #include "core/base/hex.h"
-#include "core/document/record_sets.h"
+#include "core/exchange/document/record_sets.h"
 #include "core/text/decode_answer.h"
-#include "core/text/json_object.h"
+#include "core/text/formats/json_object.h"
 
 namespace brokerscope {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/limits.h"
-#include "core/document/nested_opener.h"
+#include "core/exchange/document/nested_opener.h"
 #include "core/value/node_ref.h"
 
 #include <string>

@@ -1,9 +1,9 @@
 #include "core/text/text_tree.h"
 
-#include "core/schema/header_versions.h"
-#include "core/text/assignment_text.h"
+#include "core/schema/definitions/header_versions.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/hex_dump.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/formats/hex_dump.h"
 #include "core/value/overlay_values.h"
 
 #include <algorithm>

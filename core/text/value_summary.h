@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/internal_topics/topic_record_reader.h"
+#include "core/storage/layouts/topic_record_reader.h"
 #include "core/text/readable_value.h"
 
 #include <string>

@@ -1,8 +1,8 @@
 #include "core/value/draft_json.h"
 
-#include "core/base/base64.h"
-#include "core/base/utf8.h"
-#include "core/value/detail/draft_json_records.h"
+#include "core/base/strings/base64.h"
+#include "core/base/strings/utf8.h"
+#include "core/value/draft_json_records.h"
 #include "core/value/json_builder.h"
 #include "core/value/json_reader_overrides.h"
 

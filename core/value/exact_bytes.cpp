@@ -1,7 +1,7 @@
 #include "core/value/exact_bytes.h"
 
-#include "core/base/utf8.h"
-#include "core/value/draft_defaults.h"
+#include "core/base/strings/utf8.h"
+#include "core/value/draft/draft_defaults.h"
 
 #include <algorithm>
 #include <bit>

@@ -1,9 +1,9 @@
 #include "core/value/json_builder.h"
 
-#include "core/base/base64.h"
 #include "core/base/hex.h"
-#include "core/base/utf8.h"
-#include "core/base/uuid.h"
+#include "core/base/strings/base64.h"
+#include "core/base/strings/utf8.h"
+#include "core/base/strings/uuid.h"
 #include "core/value/json_text.h"
 
 #include <fmt/format.h>

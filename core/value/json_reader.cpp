@@ -1,11 +1,11 @@
 #include "core/value/json_reader.h"
 
-#include "core/base/nearest_name.h"
-#include "core/schema/field_meaning.h"
-#include "core/value/detail/named_numbers.h"
+#include "core/base/strings/nearest_name.h"
+#include "core/schema/overlays/field_meaning.h"
 #include "core/value/json_reader_document.h"
 #include "core/value/json_reader_overrides.h"
 #include "core/value/json_reader_scalars.h"
+#include "core/value/named_numbers.h"
 
 #include <algorithm>
 #include <limits>

@@ -3,7 +3,7 @@
 #include "core/base/diagnostic.h"
 #include "core/base/error.h"
 #include "core/base/limits.h"
-#include "core/value/value_draft.h"
+#include "core/value/draft/value_draft.h"
 
 #include <string_view>
 #include <vector>

@@ -1,8 +1,8 @@
 #include "core/value/json_reader_document.h"
 
-#include "core/base/json_fault.h"
-#include "core/base/utf8.h"
-#include "core/value/detail/exact_json.h"
+#include "core/base/strings/json_fault.h"
+#include "core/base/strings/utf8.h"
+#include "core/value/exact_json.h"
 
 #include <algorithm>
 #include <array>

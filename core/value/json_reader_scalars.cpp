@@ -1,9 +1,9 @@
 #include "core/value/json_reader_scalars.h"
 
-#include "core/base/base64.h"
 #include "core/base/hex.h"
-#include "core/base/utf8.h"
-#include "core/schema/default_value.h"
+#include "core/base/strings/base64.h"
+#include "core/base/strings/utf8.h"
+#include "core/schema/definitions/default_value.h"
 
 #include <array>
 #include <charconv>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/base/error.h"
+#include "core/value/draft/value_draft.h"
 #include "core/value/json_reader_document.h"
-#include "core/value/value_draft.h"
 
 #include <string>
 

@@ -1,8 +1,8 @@
 #include "core/value/json_text.h"
 
-#include "core/base/detail/layout_control.h"
-#include "core/base/utf8.h"
-#include "core/value/detail/verbatim_text.h"
+#include "core/base/strings/layout_control.h"
+#include "core/base/strings/utf8.h"
+#include "core/value/verbatim_text.h"
 
 #include <algorithm>
 #include <cmath>

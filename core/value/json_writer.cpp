@@ -1,9 +1,9 @@
 #include "core/value/json_writer.h"
 
-#include "core/value/detail/node_descriptions.h"
 #include "core/value/exact_bytes.h"
 #include "core/value/json_builder.h"
 #include "core/value/json_reader_overrides.h"
+#include "core/value/node_descriptions.h"
 #include "core/value/overlay_values.h"
 
 namespace brokerscope {

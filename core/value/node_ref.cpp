@@ -1,7 +1,7 @@
 #include "core/value/node_ref.h"
 
-#include "core/base/utf8.h"
-#include "core/value/detail/node_descriptions.h"
+#include "core/base/strings/utf8.h"
+#include "core/value/node_descriptions.h"
 
 #include <charconv>
 

@@ -1,8 +1,8 @@
 #include "core/value/overlay_values.h"
 
-#include "core/base/uuid.h"
-#include "core/schema/field_meaning.h"
-#include "core/value/value_draft.h"
+#include "core/base/strings/uuid.h"
+#include "core/schema/overlays/field_meaning.h"
+#include "core/value/draft/value_draft.h"
 
 #include <algorithm>
 #include <charconv>

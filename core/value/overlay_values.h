@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/schema/overlay_condition.h"
+#include "core/schema/overlays/overlay_condition.h"
 #include "core/value/node_ref.h"
 
 #include <vector>

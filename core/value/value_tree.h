@@ -2,7 +2,7 @@
 
 #include "core/base/bytes.h"
 #include "core/base/diagnostic.h"
-#include "core/schema/message_layout.h"
+#include "core/schema/definitions/message_layout.h"
 
 #include <map>
 #include <memory>

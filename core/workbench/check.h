@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/base/diagnostic.h"
+#include "core/exchange/brokers/endpoint.h"
 #include "core/exchange/exchange.h"
-#include "core/topology/endpoint.h"
 #include "core/workbench/check_result.h"
 #include "core/workbench/expected_outcome.h"
 

@@ -1,12 +1,12 @@
 #include "core/workbench/check_job.h"
 
-#include "core/schema/api_keys.h"
-#include "core/topology/detail/cluster_identity.h"
-#include "core/topology/own_versions.h"
-#include "core/topology/release_guess.h"
+#include "core/exchange/brokers/cluster_identity.h"
+#include "core/exchange/brokers/own_versions.h"
+#include "core/exchange/brokers/release_guess.h"
+#include "core/schema/definitions/api_keys.h"
 #include "core/workbench/check_verdict.h"
-#include "core/workbench/detail/transient_failure.h"
 #include "core/workbench/mutation.h"
+#include "core/workbench/transient_failure.h"
 
 #include <QTimer>
 

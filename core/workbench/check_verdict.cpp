@@ -1,6 +1,6 @@
 #include "core/workbench/check_verdict.h"
 
-#include "core/schema/error_codes.h"
+#include "core/schema/definitions/error_codes.h"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 #include "core/workbench/client_settings.h"
 
-#include "core/net/connection_security.h"
+#include "core/net/login/connection_security.h"
 #include "core/security/config_text.h"
 #include "core/security/security_error.h"
 

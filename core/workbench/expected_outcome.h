@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/topology/kafka_release.h"
+#include "core/exchange/brokers/kafka_release.h"
 #include "core/workbench/check_result.h"
 
 #include <map>

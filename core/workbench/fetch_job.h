@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/cluster/fetch_planner.h"
+#include "core/net/fetch/fetch_planner.h"
 #include "core/workbench/fetch_stream.h"
 #include "core/workbench/planned_job.h"
 

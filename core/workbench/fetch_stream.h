@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/cluster/fetch_piece.h"
+#include "core/net/fetch/fetch_piece.h"
 #include "core/workbench/job_stream.h"
 
 #include <chrono>

@@ -1,8 +1,8 @@
 #include "core/workbench/group_offsets_job.h"
 
-#include "core/cluster/detail/log_probe_flow.h"
-#include "core/cluster/detail/pending_commit_flow.h"
-#include "core/cluster/group_lag_flow.h"
+#include "core/net/polling/group_lag_flow.h"
+#include "core/net/polling/log_probe_flow.h"
+#include "core/net/polling/pending_commit_flow.h"
 
 namespace brokerscope {
 namespace {

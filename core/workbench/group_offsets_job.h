@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/lag/group_offsets.h"
+#include "core/groups/offsets/group_offsets.h"
 #include "core/workbench/job.h"
 #include "core/workbench/workbench_session.h"
 

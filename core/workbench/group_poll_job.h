@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/cluster/group_poller.h"
+#include "core/net/polling/group_poller.h"
 #include "core/workbench/group_poll_stream.h"
 #include "core/workbench/planned_job.h"
 

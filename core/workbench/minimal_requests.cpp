@@ -1,7 +1,7 @@
 #include "core/workbench/minimal_requests.h"
 #include "core/net/software_version.h"
 
-#include "core/schema/embedded_text.h"
+#include "core/schema/definitions/embedded_text.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/schema/version_range.h"
-#include "core/topology/cluster_snapshot.h"
+#include "core/exchange/brokers/cluster_snapshot.h"
+#include "core/schema/definitions/version_range.h"
 #include "core/workbench/expected_outcome.h"
 
 #include <QHash>

@@ -1,7 +1,7 @@
 #include "core/workbench/mutation.h"
 
 #include "core/codec/encoder.h"
-#include "core/records/record_json.h"
+#include "core/records/writing/record_json.h"
 #include "core/schema/overlays.h"
 #include "core/value/overlay_values.h"
 

@@ -1,7 +1,7 @@
 #include "core/workbench/planned_job.h"
 
+#include "core/exchange/brokers/cluster_identity.h"
 #include "core/exchange/request_frame.h"
-#include "core/topology/detail/cluster_identity.h"
 
 #include <QTimer>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/cluster/connection_pool.h"
+#include "core/net/cluster/connection_pool.h"
 #include "core/workbench/job.h"
 #include "core/workbench/workbench_session.h"
 

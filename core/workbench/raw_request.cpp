@@ -2,9 +2,9 @@
 
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
+#include "core/exchange/brokers/node_values.h"
 #include "core/exchange/close_cause.h"
 #include "core/exchange/frame_facts.h"
-#include "core/topology/node_values.h"
 #include "core/workbench/mutation.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/cluster/lookup_flow.h"
 #include "core/exchange/request_frame.h"
+#include "core/net/cluster/lookup_flow.h"
 #include "core/value/json_reader.h"
 #include "core/workbench/job.h"
 #include "core/workbench/send_request.h"

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "core/base/delivery.h"
-#include "core/cluster/request_target.h"
 #include "core/exchange/exchange.h"
-#include "core/value/value_draft.h"
+#include "core/net/cluster/request_target.h"
+#include "core/value/draft/value_draft.h"
 
 #include <chrono>
 #include <cstdint>

@@ -1,7 +1,7 @@
 #include "core/workbench/workbench.h"
 
+#include "core/exchange/brokers/cluster_identity.h"
 #include "core/schema/overlays.h"
-#include "core/topology/detail/cluster_identity.h"
 #include "core/workbench/fetch_job.h"
 #include "core/workbench/group_poll_job.h"
 #include "core/workbench/minimal_requests.h"

@@ -1,12 +1,12 @@
 #pragma once
 
-#include "core/cluster/bootstrap_failure.h"
-#include "core/cluster/cluster_settings.h"
-#include "core/cluster/fetch_options.h"
-#include "core/cluster/group_poll_options.h"
+#include "core/exchange/brokers/broker_versions.h"
 #include "core/exchange/exchange_store.h"
-#include "core/lag/group_offsets.h"
-#include "core/topology/broker_versions.h"
+#include "core/groups/offsets/group_offsets.h"
+#include "core/net/cluster/bootstrap_failure.h"
+#include "core/net/cluster/cluster_settings.h"
+#include "core/net/cluster/fetch_options.h"
+#include "core/net/polling/group_poll_options.h"
 #include "core/workbench/check.h"
 #include "core/workbench/fetch_stream.h"
 #include "core/workbench/group_poll_stream.h"

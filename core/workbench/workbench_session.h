@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/cluster/bootstrap_failure.h"
-#include "core/cluster/cluster_settings.h"
-#include "core/cluster/connection_pool.h"
+#include "core/net/cluster/bootstrap_failure.h"
+#include "core/net/cluster/cluster_settings.h"
+#include "core/net/cluster/connection_pool.h"
 #include "core/workbench/job.h"
 #include "core/workbench/workbench.h"
 #include <QTimer>

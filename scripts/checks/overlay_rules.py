@@ -200,7 +200,7 @@ def check_overlays(schemas):
             problems += SELECTOR_CHECKS[path.stem](overlay, definitions)
         elif path.stem in RULE_KEYS:
             problems += OverlayCheck(path.stem, overlay, definitions).run()
-        elif path.stem != "structs":  # tests/unit/core/schema/struct_rules_test.cpp checks that one
+        elif path.stem != "structs":  # tests/unit/core/schema/overlays/struct_rules_test.cpp checks that one
             problems.append(f"{path.name}: unknown overlay")
         rules += sum(len(overlay.get(key, [])) for key in ("rules", "topics", "records"))
     return problems, f"{rules} rules in {len(paths)} overlays"

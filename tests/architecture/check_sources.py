@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Rules for the sources: `check_sources.py includes|subfolders|links|sizes|format|file_map|habits|analysis|own_reads|hidden_names|schemas_text ROOT`. Prints each break, exits 1 on any."""
+"""Rules for the sources: `check_sources.py includes|folders|links|sizes|format|file_map|habits|analysis|own_reads|hidden_names|schemas_text ROOT`. Prints each break, exits 1 on any."""
 import json
 import pathlib
 import re
@@ -8,11 +8,10 @@ import subprocess
 import sys
 
 from qt_headers import qt_module
-from rules import (ANALYSIS, EVERYWHERE, LIBRARY_OF, LIBRARY_OF_TARGET, MAX_CLASSES, MAX_PAGE_CLASSES, MAY_INCLUDE, MAY_SEND, OWN_TARGETS,
-                   PAGE_MODEL_FOLDERS, PAGES, PARTS, STANDARD, SUBFOLDERS, SYSTEM, SYSTEM_FOLDERS)
+from rules import (ANALYSIS, EVERYWHERE, FOLDERS, LIBRARIES, LIBRARY_OF, LIBRARY_OF_TARGET, MAX_HEADERS, MAY_SEND, ONLY_INCLUDED_BY,
+                   OWN_TARGETS, PAGES, STANDARD, SYSTEM, SYSTEM_FOLDERS)
 
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]', re.M)
-PART_OF = {f"core/{name}": rank for rank, names in enumerate(PARTS.values()) for name in names}
 HEADER_LINES, SOURCE_LINES, FUNCTION_LINES = 150, 600, 60
 
 
@@ -23,23 +22,18 @@ def sources(root, tops=("core", "ui", "app")):
                 yield path
 
 
-def owner_of(path):
-    """The folder that a file counts as part of: `detail/` in core/ belongs to the folder above it."""
-    return path.parent.parent if path.parent.name == "detail" and "core" in path.parts else path.parent
-
-
 def folder_of(root, path):
     """The folder of the library or test program that the file is compiled into."""
-    parent = owner_of(path).relative_to(root)
-    for folder in SUBFOLDERS:
-        for candidate in (folder, f"tests/unit/{folder}"):
-            if parent.is_relative_to(candidate):
-                return candidate
-    return parent.as_posix()
+    parts = path.parent.relative_to(root).parts
+    return "/".join(parts[: 4 if parts[:2] == ("tests", "unit") else 2])
 
 
-def subfolder_of(root, path):
-    return owner_of(path).relative_to(root / folder_of(root, path)).as_posix()
+def is_within(folder, others):
+    return any(f"{folder}/".startswith(f"{other}/") for other in ([others] if isinstance(others, str) else others))
+
+
+def libraries_of(folder):
+    return LIBRARIES[max((path for path in LIBRARIES if is_within(folder, path)), key=len)] + EVERYWHERE
 
 
 def library_of(name):
@@ -47,57 +41,41 @@ def library_of(name):
     return LIBRARY_OF.get(first) or qt_module(first)
 
 
+def why_not_included(folder, target):
+    if target not in FOLDERS:
+        return "it is not written from the root"
+    if FOLDERS.index(target) > FOLDERS.index(folder):
+        return f"{target} comes after {folder} (FOLDERS in tests/architecture/rules.py)"
+    if is_within(folder, PAGES) and is_within(target, PAGES) and folder.split("/")[2] != target.split("/")[2]:
+        return "a page may not include another page; move what they share to ui/parts"
+    for private, users in ONLY_INCLUDED_BY.items():
+        if is_within(target, private) and not is_within(folder, users):
+            return f"{private} is not for {folder}"
+    return None
+
+
 def includes(root):
     for path in sources(root):
-        folder = folder_of(root, path)
-        if folder not in MAY_INCLUDE:
-            yield f"{folder}: not in the include table (tests/architecture/rules.py)"
+        folder = path.parent.relative_to(root).as_posix()
+        if folder not in FOLDERS:
+            yield f"{folder}: not in FOLDERS (tests/architecture/rules.py)"
             continue
-        folders, libraries = MAY_INCLUDE[folder]
-        if path.parent.relative_to(root).as_posix() in PAGE_MODEL_FOLDERS:
-            libraries = MAY_INCLUDE["ui/models"][1]
         for bracket, name in INCLUDE.findall(path.read_text()):
+            library = library_of(name)
             if bracket == '"':
-                target = folder_of(root, root / name)
-                if target.split("/")[0] not in ("core", "ui", "app"):
-                    if not name.endswith(".moc"):
-                        yield f"{path}: include \"{name}\" is not written from the root"
-                elif target != folder and target not in folders:
-                    yield f"{path}: {folder} may not include {target}"
-                elif PART_OF.get(target, -1) > PART_OF.get(folder, len(PARTS)):
-                    yield f"{path}: {target} is in a later part of the core than {folder}"
-            else:
-                library = library_of(name)
-                if library is None:
-                    if name not in STANDARD and not (name in SYSTEM and folder in SYSTEM_FOLDERS):
-                        yield f"{path}: <{name}> is in no table (tests/architecture/rules.py)"
-                elif library not in libraries and library not in EVERYWHERE:
-                    yield f"{path}: {folder} may not use {library} (<{name}>)"
+                if not name.endswith(".moc") and (why := why_not_included(folder, name.rpartition("/")[0])):
+                    yield f"{path}: may not include {name}: {why}"
+            elif library is None:
+                if name not in STANDARD and not (name in SYSTEM and is_within(folder, SYSTEM_FOLDERS)):
+                    yield f"{path}: <{name}> is in no table (tests/architecture/rules.py)"
+            elif library not in libraries_of(folder):
+                yield f"{path}: {folder} may not use {library} (<{name}>)"
 
 
-def subfolders(root):
-    """Sub-folders include each other in one direction and stay small. Forwarding headers are for other people's programs."""
-    classes = {}
-    for path in sources(root):
-        folder, own = folder_of(root, path), subfolder_of(root, path)
-        order = SUBFOLDERS.get(folder, ["."])
-        if folder in SUBFOLDERS or folder.startswith("app/"):
-            classes.setdefault(path.parent, set()).add(path.stem)
-        if own not in order:
-            yield f"{path}: {folder}/{own} is not in the table of sub-folders (tests/architecture/rules.py)"
-            continue
-        for _, name in INCLUDE.findall(path.read_text()):
-            target, other = folder_of(root, root / name), subfolder_of(root, root / name)
-            if target in SUBFOLDERS and not (root / name).exists():
-                yield f"{path}: {name} is not in the source tree; name its sub-folder"
-            elif target == folder == PAGES and other.split("/")[0] != own.split("/")[0]:
-                yield f"{path}: a page may not include another page ({name}); move what they share to ui/parts"
-            elif target == folder and other not in order[:order.index(own) + 1]:
-                yield f"{path}: {folder}/{own} may not include {folder}/{other}"
-    for parent, names in classes.items():
-        limit = MAX_PAGE_CLASSES if parent.parent == root / PAGES else MAX_CLASSES
-        if len(names) > limit:
-            yield f"{parent}: {len(names)} classes, at most {limit}"
+def folders(root):
+    for folder in sorted({path.parent for path in sources(root)}):
+        if (count := len(list(folder.glob("*.h")))) > MAX_HEADERS:
+            yield f"{folder}: {count} headers, at most {MAX_HEADERS}"
 
 
 LIBRARY = re.compile(r"^\s*brokerscope_(?:ui_)?library\(\s*FOLDER\s+(\S+)([^)]*)\)", re.M)
@@ -112,7 +90,7 @@ def link_lists(path, text):
             yield folder, rest
     for target, rest in LINKED.findall(text):
         if not target.endswith("_pch") and "$" not in target:
-            yield path, rest
+            yield target.replace("_", "/", 1) if target.startswith("core_") else path, rest
 
 
 def links(root):
@@ -120,17 +98,18 @@ def links(root):
     for top in ("core", "ui", "app"):
         for path in sorted((root / top).rglob("CMakeLists.txt")):
             for folder, rest in link_lists(folder_of(root, path), re.sub(r"#.*", "", path.read_text())):
-                folders, libraries = MAY_INCLUDE.get(folder, ([], []))
+                own = [each for each in FOLDERS if is_within(each, folder)]
                 for target in re.sub(r"\bPCH\s+\S+", "", rest).split():
                     if target in NO_LINK or target in OWN_TARGETS:
                         continue
                     linked = target.replace("_", "/", 1)
                     if linked.split("/")[0] in ("core", "ui", "app"):
-                        if linked != folder and linked not in folders:
+                        first = next((each for each in FOLDERS if is_within(each, linked)), None)
+                        if why_not_included(own[-1], first):
                             yield f"{path}: {folder} may not link {linked}"
                     elif target not in LIBRARY_OF_TARGET:
                         yield f"{path}: {target} is not in the table of targets (tests/architecture/rules.py)"
-                    elif not set(LIBRARY_OF_TARGET[target]) <= set(libraries) | set(EVERYWHERE):
+                    elif not set(LIBRARY_OF_TARGET[target]) <= {library for each in own for library in libraries_of(each)}:
                         yield f"{path}: {folder} may not link {target}"
 
 
@@ -181,7 +160,7 @@ def format(root):
 
 def file_map(root):
     text = (root / "docs/development/architecture.md").read_text()
-    folders = {name for p in sources(root) for name in (folder_of(root, p), owner_of(p).relative_to(root).as_posix())}
+    folders = {folder_of(root, path) for path in sources(root)}
     named = set(re.findall(r"^\| `([a-z_/]+)` \|", text, re.M))
     for folder in sorted(folders - named):
         yield f"docs/development/architecture.md: the file map lacks {folder}"

@@ -1,100 +1,89 @@
-"""The include table: what each folder may include besides itself and the standard library."""
+"""What each folder may include."""
 
-OFFLINE = [
-    "core/base", "core/input", "core/notation", "core/identify", "core/schema", "core/value", "core/codec", "core/records", "core/log_files", "core/security",
-    "core/internal_topics", "core/document", "core/query", "core/topology", "core/exchange", "core/groups", "core/findings", "core/capture", "core/collections", "core/text", "core/text_logs", "core/conversations", "core/payloads",
-    "core/lag", "core/log_line_formats", "core/topic_files", "core/investigation",
-]
-CORE = OFFLINE + ["core/net", "core/cluster", "core/workbench"]
-UI_LEAVES = ["ui/style", "ui/widgets", "ui/models", "ui/selection", "ui/hexview", "ui/charts", "ui/forms", "ui/inspector"]
-BELOW_PARTS = OFFLINE + ["core/workbench", "core/proxy"] + UI_LEAVES
-WIDGETS = ["QtCore", "QtGui", "QtWidgets", "QtSvg"]
-EXCHANGE = ["core/base", "core/schema", "core/value", "core/codec", "core/records", "core/internal_topics",
-            "core/payloads", "core/document", "core/query", "core/topology"]
-
-# folder -> (folders, libraries)
-MAY_INCLUDE = {
-    "core/base": ([], []),
-    "core/input": (["core/base"], ["archive", "zlib"]),
-    "core/notation": (["core/base"], []),
-    "core/security": (["core/base"], ["nlohmann", "openssl"]),
-    "core/schema": (["core/base", "core/input"], ["nlohmann"]),
-    "core/value": (["core/base", "core/schema"], ["nlohmann"]),
-    "core/codec": (["core/base", "core/schema", "core/value"], []),
-    "core/records": (["core/base", "core/schema", "core/value", "core/codec"], ["zstd", "lz4", "snappy", "zlib", "isal"]),
-    "core/internal_topics": (["core/base", "core/schema", "core/value", "core/codec", "core/records"], []),
-    "core/payloads": (["core/base", "core/input", "core/schema", "core/value", "core/codec", "core/records"], ["nlohmann", "protobuf", "zlib"]),
-    "core/document": (["core/base", "core/payloads", "core/schema", "core/value", "core/codec", "core/records", "core/internal_topics"], []),
-    "core/log_files": (["core/base", "core/input", "core/schema", "core/value", "core/codec", "core/records"], []),
-    "core/topology": (["core/base", "core/schema", "core/value"], []),
-    "core/query": (["core/base", "core/schema", "core/value"], []),
-    "core/exchange": (EXCHANGE, ["nlohmann"]),
-    "core/groups": (EXCHANGE + ["core/exchange"], []),
-    "core/findings": (EXCHANGE + ["core/identify", "core/exchange", "core/groups", "core/lag"], ["nlohmann"]),
-    "core/capture": (EXCHANGE + ["core/exchange", "core/input", "core/notation", "core/security", "core/log_line_formats"], []),
-    "core/log_line_formats": (EXCHANGE + ["core/exchange", "core/notation", "core/security"], ["nlohmann"]),
-    "core/identify": (EXCHANGE + ["core/notation", "core/exchange", "core/capture"], []),
-    "core/collections": (["core/base", "core/notation", "core/schema", "core/value", "core/codec", "core/records", "core/document", "core/query"], ["nlohmann"]),
-    "core/conversations": (EXCHANGE + ["core/exchange", "core/collections", "core/groups"], ["nlohmann"]),
-    "core/text": ([folder for folder in OFFLINE if folder not in ("core/topic_files", "core/investigation")], ["nlohmann"]),
-    "core/text_logs": (EXCHANGE + ["core/findings", "core/groups", "core/lag", "core/log_line_formats"], ["nlohmann"]),
-    "core/lag": (EXCHANGE + ["core/exchange", "core/groups"], ["nlohmann"]),
-    "core/topic_files": (EXCHANGE + ["core/exchange", "core/input", "core/log_files", "core/capture"], []),
-    "core/investigation": (OFFLINE, []),
-    "core/net": (OFFLINE, ["QtCore", "QtNetwork"]),
-    "core/cluster": (OFFLINE + ["core/net"], ["QtCore", "QtNetwork"]),
-    "core/workbench": (CORE, ["QtCore", "QtNetwork", "keychain", "yaml"]),
-    "core/proxy": (CORE, ["QtCore", "QtNetwork"]),
-    "ui/style": ([], WIDGETS),
-    "ui/widgets": (["ui/style"], WIDGETS),
-    "ui/models": (OFFLINE + ["ui/selection"], ["QtCore"]),
-    "ui/selection": (OFFLINE, ["QtCore"]),
-    "ui/hexview": (["core/base", "ui/style", "ui/widgets"], WIDGETS),
-    "ui/charts": (["ui/style"], WIDGETS + ["qcustomplot"]),
-    "ui/forms": (OFFLINE + ["ui/models", "ui/hexview", "ui/widgets", "ui/style"], WIDGETS),
-    "ui/inspector": (OFFLINE + ["ui/models", "ui/selection", "ui/hexview", "ui/widgets", "ui/style"], WIDGETS),
-    "ui/parts": (BELOW_PARTS, WIDGETS),
-    "ui/workspace": (BELOW_PARTS + ["ui/parts"], WIDGETS),
-    "ui/pages": (BELOW_PARTS + ["ui/parts", "ui/workspace"], WIDGETS),
-    "ui/shell": (BELOW_PARTS + ["ui/parts", "ui/workspace", "ui/pages"], WIDGETS),
-    "ui/pictures": (BELOW_PARTS + ["ui/parts", "ui/workspace", "ui/pages", "ui/shell"], WIDGETS),
-    "app/cli": (OFFLINE + ["core/workbench", "core/proxy"], ["CLI", "nlohmann", "QtCore", "archive"]),
-    "app/gui": (["core/workbench", "ui/workspace", "ui/shell", "ui/pictures"], WIDGETS),
-}
-# The parts of the core, lowest first, as docs/development/architecture.md draws them. No folder includes one of a later part.
-PARTS = {
-    "base": ["base", "input", "notation"],
-    "protocol": ["schema", "value", "codec", "records", "payloads", "document", "query", "topology", "internal_topics", "log_files"],
-    "traffic": ["security", "exchange", "capture", "identify", "log_line_formats"],
-    "analysis": ["groups", "lag", "findings", "text_logs", "topic_files", "investigation"],
-    "requests": ["collections", "conversations"],
-    "text": ["text"],
-    "live": ["net", "cluster", "workbench", "proxy"],
-}
-# folder -> its sub-folders, lowest first: each may include those before it. "." stands for the files directly in the folder.
-SUBFOLDERS = {
-    "core/workbench": ["config", ".", "client", "connecting", "tasks", "files", "topics", "state", "groups", "comparison", "preview", "collections", "recordings"],
-    "ui/models": ["base", "message", "draft"],
-    "ui/pages": ["cluster", "compose/collections", "compose/history", "compose/tabs", "compose", "files", "groups/models", "groups/timeline",
-                 "groups/overview", "groups", "proxy", "reference", "topics/models", "topics/state", "topics/overview", "topics", "traffic"],
-    "app/cli": ["support", "output", "live", "messages", "requests", "files", "captures", "topics", "proxy", "groups", "offsets", "."],
-}
+# Every folder with sources. A file includes only its own folder and those before it. The first two names of a path are its library.
+FOLDERS = """
+core/base core/base/strings core/base/files core/base/notation
+core/schema/definitions core/schema/overlays core/schema
+core/value/draft core/value core/value/diff core/value/filter core/value/json_edits
+core/codec
+core/records/compression core/records core/records/writing
+core/payloads/formats core/payloads
+core/storage/files core/storage/layouts core/storage/state core/storage/consumer_offsets core/storage/coordinators
+    core/storage/cluster_metadata core/storage/history
+core/security core/security/tls
+core/exchange/brokers core/exchange/document core/exchange core/exchange/connection core/exchange/summary core/exchange/recording
+core/capture/packets core/capture/streams core/capture/log_lines core/capture core/capture/identify
+core/groups/events core/groups/sources core/groups/timeline core/groups/folding core/groups core/groups/offsets core/groups/lag
+    core/groups/assignors
+core/investigation/findings core/investigation/delivery core/investigation/detectors core/investigation/text_logs
+    core/investigation/topic_files core/investigation
+core/requests/assertions core/requests/files core/requests/collections core/requests/tabs core/requests/conversations
+core/text/formats core/text core/text/reference core/text/records core/text/exchanges core/text/groups
+core/net/login core/net core/net/cluster core/net/fetch core/net/polling
+core/workbench/config core/workbench core/workbench/client core/workbench/connecting core/workbench/files core/workbench/topics
+    core/workbench/produce core/workbench/state core/workbench/groups core/workbench/comparison core/workbench/preview
+    core/workbench/collections core/workbench/recordings
+core/proxy
+ui/style
+ui/widgets/behaviour ui/widgets ui/widgets/tables
+ui/selection
+ui/models/base ui/models/message ui/models/draft
+ui/hexview
+ui/charts
+ui/forms
+ui/inspector/search ui/inspector
+ui/parts/exchanges ui/parts
+ui/workspace
+ui/pages/cluster ui/pages/compose/collections ui/pages/compose/history ui/pages/compose/tabs ui/pages/compose/request
+    ui/pages/compose/response ui/pages/compose/conversation ui/pages/compose ui/pages/files ui/pages/groups/models ui/pages/groups/timeline
+    ui/pages/groups/overview ui/pages/groups/details ui/pages/groups ui/pages/proxy ui/pages/reference ui/pages/topics/models
+    ui/pages/topics/state ui/pages/topics/overview ui/pages/topics ui/pages/traffic/models ui/pages/traffic
+ui/shell
+ui/pictures
+app/gui
+app/cli/streams app/cli/support app/cli/output app/cli/live app/cli/messages app/cli/requests app/cli/files app/cli/captures app/cli/topics
+    app/cli/proxy app/cli/groups app/cli/offsets app/cli
+""".split()
+MAX_HEADERS = 25  # in one folder
+# The front ends reach brokers through core/workbench and core/proxy, and neither includes the other.
+ONLY_INCLUDED_BY = {"core/net": "core", "ui": ("ui", "app/gui"), "app/gui": "app/gui"}
 # Each folder directly below this one is a page, and includes no other page.
 PAGES = "ui/pages"
-# The item models of a page are on Qt Core alone, like ui/models.
-PAGE_MODEL_FOLDERS = ["ui/pages/groups/models", "ui/pages/topics/models"]
+
+WIDGETS = ["QtCore", "QtGui", "QtWidgets", "QtSvg"]
+# Libraries of others, by the longest of these paths that a folder begins with.
+LIBRARIES = {
+    "core": ["nlohmann"],
+    "core/base": [],
+    "core/base/files": ["archive", "zlib"],
+    "core/records": ["zstd", "lz4", "snappy", "zlib", "isal"],
+    "core/payloads": ["nlohmann", "protobuf", "zlib"],
+    "core/security": ["nlohmann", "openssl"],
+    "core/net": ["nlohmann", "QtCore", "QtNetwork"],
+    "core/workbench": ["nlohmann", "QtCore", "QtNetwork", "keychain", "yaml"],
+    "core/proxy": ["nlohmann", "QtCore", "QtNetwork"],
+    "ui": WIDGETS,
+    "ui/charts": [*WIDGETS, "qcustomplot"],
+    # Item models need no widgets.
+    "ui/selection": ["QtCore"],
+    "ui/models": ["QtCore"],
+    "ui/pages/groups/models": ["QtCore"],
+    "ui/pages/topics/models": ["QtCore"],
+    "app/gui": WIDGETS,
+    "app/cli": ["CLI", "nlohmann", "QtCore", "archive"],
+}
 # The beginnings of the paths that may name SendRequest. All other code reads through ClusterClient.
 MAY_SEND = [
     # The mechanism, and the client on top of it.
-    "core/workbench/workbench", "core/workbench/send_", "core/workbench/detail/request_body.", "core/workbench/client/",
+    "core/workbench/workbench", "core/workbench/send_", "core/workbench/request_body.", "core/workbench/client/",
     # The user's own requests, and their review.
-    "core/workbench/preview/detail/write_gate.", "core/workbench/preview/detail/destinations.",
-    "core/workbench/request_series.", "core/workbench/check_job.", "core/workbench/collections/", "core/workbench/recordings/recording_replay.",
+    "core/workbench/preview/write_gate.", "core/workbench/preview/destinations.",
+    "core/workbench/collections/request_series.", "core/workbench/check_job.", "core/workbench/collections/", "core/workbench/recordings/recording_replay.",
     "ui/pages/compose/all_versions_window.", "ui/pages/compose/repeat_window.", "ui/pages/compose/series_window.",
-    "ui/pages/compose/conversations.", "ui/pages/compose/send_confirmation.", "ui/pages/compose/tabs/request_sender.",
+    "ui/pages/compose/conversation/conversations.", "ui/pages/compose/request/send_confirmation.", "ui/pages/compose/tabs/request_sender.",
     "ui/pages/compose/compose_page.h", "app/cli/requests/send_command.",
     # Writes.
-    "core/workbench/topics/detail/producer_requests.", "core/workbench/groups/detail/reset_writes.",
+    "core/workbench/produce/producer_requests.", "core/workbench/groups/reset_writes.",
     # Released types that hold a request: the client sends a StateQuestion, and the metadata log is fetched by a planner of its own.
     "core/workbench/comparison/state_questions.h", "core/workbench/topics/metadata_log_reading.", "core/workbench/topics/metadata_topic_source.",
 ]
@@ -102,10 +91,6 @@ MAY_SEND = [
 ANALYSIS = ["TimelineSet", "GroupTimeline", "GroupSources", "GroupRows", "GroupWatch", "FindingAnalysis", "FindingTallies",
             "MembershipDetectors", "TextLogs", "KeptGroups", "LagPoller", "LagAnalysis",
             "groupFindings", "applyTimelineRules", "relateEpisodes"]
-# Classes (a header and its source count once) in one folder of those above, or of app/.
-MAX_CLASSES = 30
-# The folder of a page has its widgets, models and controller.
-MAX_PAGE_CLASSES = 45
 # Every folder may use these.
 EVERYWHERE = ["fmt", "tl"]
 
@@ -140,4 +125,4 @@ source_location span sstream stack stdexcept streambuf string string_view system
 typeinfo unordered_map unordered_set utility valarray variant vector version""".split())
 SYSTEM = {"dlfcn.h", "fcntl.h", "io.h", "share.h", "sys/file.h", "sys/resource.h", "sys/stat.h", "sys/ioctl.h", "sys/select.h", "termios.h", "unistd.h", "windows.h", "wincred.h", "wincrypt.h",
           "arm_acle.h", "intrin.h", "malloc.h", "poll.h", "nmmintrin.h", "sys/auxv.h"}
-SYSTEM_FOLDERS = {"app/cli", "app/gui", "core/base", "core/exchange", "core/input", "core/net", "core/records", "core/security", "core/workbench"}
+SYSTEM_FOLDERS = {"app/cli", "app/gui", "core/base", "core/exchange", "core/net", "core/records", "core/security", "core/workbench"}

@@ -16,9 +16,9 @@ target_link_libraries(offset_batches PUBLIC core_records PRIVATE brokerscope_con
 add_executable(offset_maker offset_maker.cpp)
 target_link_libraries(offset_maker PRIVATE offset_batches brokerscope_config)
 add_executable(offsets_bench offsets_bench.cpp)
-target_link_libraries(offsets_bench PRIVATE offset_batches core_internal_topics Threads::Threads brokerscope_config)
+target_link_libraries(offsets_bench PRIVATE offset_batches core_storage Threads::Threads brokerscope_config)
 add_executable(history_bench history_bench.cpp)
-target_link_libraries(history_bench PRIVATE offset_batches core_internal_topics brokerscope_config)
+target_link_libraries(history_bench PRIVATE offset_batches core_storage brokerscope_config)
 
 # What the window takes to show a segment and to filter exchanges; scripts/bench.sh ui.
 if(TARGET ui_pages)
@@ -50,7 +50,7 @@ endif()
 
 # Rates of `bscope decode` without a name; scripts/bench.sh identify.
 add_executable(identify_bench identify_bench.cpp seeded_mistakes.cpp ${CMAKE_SOURCE_DIR}/tests/conformance/vector_file.cpp)
-target_link_libraries(identify_bench PRIVATE core_identify nlohmann_json::nlohmann_json brokerscope::zstd brokerscope_config)
+target_link_libraries(identify_bench PRIVATE core_capture nlohmann_json::nlohmann_json brokerscope::zstd brokerscope_config)
 
 # scripts/bench.sh assignors
 add_executable(assignor_bench assignor_check.cpp)

@@ -1,5 +1,5 @@
 // Reads the lines of `scripts/conformance.sh assignors`, and compares our assignors' results and times with Kafka's.
-#include "core/groups/detail/assignors.h"
+#include "core/groups/assignors/assignors.h"
 
 #include <algorithm>
 #include <chrono>

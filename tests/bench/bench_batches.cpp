@@ -1,7 +1,7 @@
 #include "tests/bench/bench_batches.h"
 
-#include "core/records/batch_composer.h"
 #include "core/records/record_formats.h"
+#include "core/records/writing/batch_composer.h"
 
 #include <array>
 #include <string>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/bytes.h"
-#include "core/records/compression_type.h"
+#include "core/records/compression/compression_type.h"
 
 #include <cstdint>
 #include <random>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/groups/group_event.h"
+#include "core/groups/events/group_event.h"
 
 #include <cstdint>
 #include <vector>

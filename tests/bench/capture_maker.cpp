@@ -2,7 +2,7 @@
 // segments of up to 65483 bytes. Eight connections take turns in producing (Produce v8, a batch of 150 records) and
 // fetching (Fetch v11, four partitions of two such batches), with Metadata v8 in each round: uncompressed, lz4, zstd,
 // gzip and snappy batches. All versions are ones that the tshark of Debian 12 knows.
-#include "core/base/base64.h"
+#include "core/base/strings/base64.h"
 #include "core/codec/byte_writer.h"
 #include "core/codec/encoder.h"
 #include "core/value/json_reader.h"

@@ -5,7 +5,7 @@
 #include "bench_life.h"
 
 #include "tests/unit/ui/models/reading.h"
-#include "ui/pages/groups/group_tables.h"
+#include "ui/pages/groups/details/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/models/group_timelines.h"
 #include "ui/pages/groups/timeline/timeline_view.h"

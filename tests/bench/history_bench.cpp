@@ -1,8 +1,8 @@
 // history_bench RECORDS: indexes so many offset commits of __consumer_offsets and jumps to moments of them: to the
 // state of everything where twenty thousand keys are alive, and to that of one group where a million are.
 #include "core/codec/byte_writer.h"
-#include "core/internal_topics/key_history.h"
-#include "core/internal_topics/make_topic_state.h"
+#include "core/storage/history/key_history.h"
+#include "core/storage/history/make_topic_state.h"
 #include "tests/bench/offset_batches.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 #include "core/codec/byte_writer.h"
 #include "core/records/batch_header.h"
-#include "core/records/crc.h"
+#include "core/records/compression/crc.h"
 
 #include <fmt/format.h>
 #include <string>

@@ -1,8 +1,8 @@
 // offsets_bench RECORDS: replays so many offset commits of __consumer_offsets, a million live keys, as the CLI's
 // `offsets` does: one partition alone, the same with every operation put together, and two partitions on two threads.
 #include "core/codec/byte_writer.h"
-#include "core/internal_topics/group_state_replay.h"
 #include "core/records/batch_iterator.h"
+#include "core/storage/consumer_offsets/group_state_replay.h"
 #include "tests/bench/offset_batches.h"
 
 #include <chrono>

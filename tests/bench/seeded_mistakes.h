@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/identify/detail/encoding_repair.h"
+#include "core/capture/identify/encoding_repair.h"
 #include "core/value/node_ref.h"
 #include <map>
 

@@ -1,7 +1,7 @@
 // tail_bench HOST:PORT: how long it takes from the request that makes a coordinator write a record to the painted lane
 // on the Groups page, for scripts/bench.sh timeline. Groups are not described, so that the record alone tells.
-#include "core/schema/api_keys.h"
-#include "core/workbench/groups/detail/watched_cluster.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/workbench/groups/watched_cluster.h"
 #include "core/workbench/workbench.h"
 #include "tests/unit/ui/models/reading.h"
 #include "ui/pages/groups/groups_page.h"

@@ -1,1 +1,1 @@
-brokerscope_test(FOLDER cases LINKS core_codec core_query core_text)
+brokerscope_test(FOLDER cases LINKS core_codec core_value core_text)

@@ -1,5 +1,5 @@
 // What group members put into bytes that brokers store unparsed, as people reported it, byte for byte.
-#include "core/document/nested_opener.h"
+#include "core/exchange/document/nested_opener.h"
 #include "core/text/nested_view.h"
 #include "tests/support/decoding.h"
 

@@ -2,9 +2,9 @@
 // records decoded by topic and record type.
 #include "core/base/hex.h"
 #include "core/codec/decoder.h"
-#include "core/internal_topics/record_phrase.h"
 #include "core/records/batch_crc.h"
 #include "core/records/record_reader.h"
+#include "core/storage/history/record_phrase.h"
 #include "core/text/record_texts.h"
 #include "core/text/topic_record_text.h"
 #include "core/value/node_ref.h"

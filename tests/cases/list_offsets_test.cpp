@@ -1,7 +1,7 @@
 // Questions for offsets as people reported them, byte for byte.
 #include "core/codec/decoder.h"
-#include "core/query/path_values.h"
 #include "core/text/readable_value.h"
+#include "core/value/filter/path_values.h"
 #include "tests/support/decoding.h"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
-#include "core/collections/detail/tab_file.h"
-#include "core/collections/draft_file.h"
-#include "core/records/detail/editable_body.h"
+#include "core/records/writing/editable_body.h"
+#include "core/requests/tabs/draft_file.h"
+#include "core/requests/tabs/tab_file.h"
 #include <QTemporaryDir>
 #include <gmock/gmock.h>
 

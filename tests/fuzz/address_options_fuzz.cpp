@@ -1,6 +1,6 @@
 // --resolve and --socks5: what is accepted reads the same from its own text.
-#include "core/topology/address_mapping.h"
-#include "core/topology/socks5_proxy.h"
+#include "core/exchange/brokers/address_mapping.h"
+#include "core/exchange/brokers/socks5_proxy.h"
 
 #include <cstdlib>
 

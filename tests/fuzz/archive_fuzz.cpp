@@ -1,5 +1,5 @@
 // Any bytes as an archive: the limits hold, no name leaves the archive, and every file can be read to its size.
-#include "core/input/unpacked_archive.h"
+#include "core/base/files/unpacked_archive.h"
 
 #include <cstdlib>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/records/compressor.h"
-#include "core/records/decompressor.h"
+#include "core/records/compression/compressor.h"
+#include "core/records/compression/decompressor.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,5 +1,5 @@
 // Applications' configurations: YAML, JSON, variables, JAAS files, profiles, imports and placeholders.
-#include "core/workbench/config/detail/config_reader.h"
+#include "core/workbench/config/config_reader.h"
 
 #include <QDir>
 #include <QTemporaryDir>

@@ -1,6 +1,6 @@
 // One connection: the input is cut into pieces (direction, length, bytes) that arrive at both ends; then the peer
 // closes.
-#include "core/exchange/connection_decoder.h"
+#include "core/exchange/connection/connection_decoder.h"
 
 #include <cstdlib>
 

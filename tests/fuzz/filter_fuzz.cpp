@@ -1,7 +1,7 @@
 // A filter text: parsed, asked of a row that has every kind of value, and completed at a place that its first byte
 // names.
-#include "core/query/filter.h"
-#include "core/query/filter_completion.h"
+#include "core/value/filter/filter.h"
+#include "core/value/filter/filter_completion.h"
 
 #include <cstdlib>
 

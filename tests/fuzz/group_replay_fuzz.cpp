@@ -1,7 +1,7 @@
 // Any records as __consumer_offsets: replay never fails, operations chain without a gap, and what is put together for a
 // taker does not change the state.
-#include "core/internal_topics/fact_slot.h"
-#include "core/internal_topics/group_state_replay.h"
+#include "core/storage/consumer_offsets/fact_slot.h"
+#include "core/storage/consumer_offsets/group_state_replay.h"
 #include "tests/fuzz/record_items.h"
 
 #include <cstdlib>

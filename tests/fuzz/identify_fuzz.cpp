@@ -1,8 +1,8 @@
 // Any text or file: read in every notation, identified, and given hints as a failed decode.
-#include "core/identify/decode_hints.h"
-#include "core/identify/detail/hints.h"
-#include "core/identify/identification.h"
-#include "core/notation/read_notation.h"
+#include "core/base/notation/read_notation.h"
+#include "core/capture/identify/decode_hints.h"
+#include "core/capture/identify/hints.h"
+#include "core/capture/identify/identification.h"
 
 #include <cstdlib>
 

@@ -1,6 +1,6 @@
-#include "core/log_files/entry_format.h"
-#include "core/log_files/fixed_entry_reader.h"
-#include "core/log_files/log_check.h"
+#include "core/storage/files/entry_format.h"
+#include "core/storage/files/fixed_entry_reader.h"
+#include "core/storage/files/log_check.h"
 #include "core/value/node_ref.h"
 
 #include <array>

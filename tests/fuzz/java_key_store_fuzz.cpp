@@ -1,5 +1,5 @@
 // JKS files, and the protected keys within them.
-#include "core/security/java_key_store.h"
+#include "core/security/tls/java_key_store.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace brokerscope;

@@ -1,5 +1,5 @@
 // Two JSON texts with comments, a zero byte between them: the first is changed to say what the second says.
-#include "core/collections/json_merge.h"
+#include "core/value/json_edits/json_merge.h"
 
 #include <cstdlib>
 

@@ -4,7 +4,7 @@
 #include "core/codec/column_sink.h"
 #include "core/codec/encoder.h"
 #include "core/codec/frame_walk.h"
-#include "core/query/filter_path.h"
+#include "core/value/filter/filter_path.h"
 
 #include <cstdlib>
 

@@ -1,9 +1,9 @@
 // Any bytes as a compressed set within a wrapper of magic 0 or 1, so that what is fuzzed is not hidden by compression:
 // the first byte chooses magic and codec, the rest is the set.
-#include "core/records/batch_composer.h"
 #include "core/records/record_formats.h"
 #include "core/records/record_reader.h"
 #include "core/records/record_trees.h"
+#include "core/records/writing/batch_composer.h"
 #include "tests/support/fuzzed_tree.h"
 
 #include <cstdlib>

@@ -1,4 +1,4 @@
-#include "core/document/document.h"
+#include "core/exchange/document/document.h"
 #include "core/text/nested_view.h"
 #include "core/text/topic_record_text.h"
 #include "tests/support/fuzzed_tree.h"

@@ -1,5 +1,5 @@
 // The file of `groups reset --from-file`: what is accepted has only offsets that a plan can hold.
-#include "core/lag/detail/offset_file.h"
+#include "core/groups/offsets/offset_file.h"
 
 #include <cstdlib>
 

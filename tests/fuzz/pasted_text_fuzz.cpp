@@ -1,6 +1,6 @@
 // Whatever is on the clipboard: read as a request, and completed as the JSON of one.
-#include "core/collections/json_completion.h"
-#include "core/collections/pasted_request.h"
+#include "core/requests/files/json_completion.h"
+#include "core/requests/files/pasted_request.h"
 
 #include <cstdlib>
 

@@ -1,9 +1,9 @@
 // SCHEMA, 0xff, VALUE: the schema is read as each format, the value is decoded and shown, and its JSON is encoded
 // again. VALUE is also encoded as JSON, and the two are read as a record of _schemas and as an Avro file.
-#include "core/input/input_path.h"
-#include "core/payloads/detail/payload_encoder.h"
-#include "core/payloads/detail/payload_tree.h"
-#include "core/text/detail/payload_text.h"
+#include "core/base/files/input_path.h"
+#include "core/payloads/payload_encoder.h"
+#include "core/payloads/payload_tree.h"
+#include "core/text/payload_text.h"
 #include "tests/support/fuzzed_tree.h"
 
 #include <nlohmann/json.hpp>

@@ -1,5 +1,5 @@
 // A pcapng file byte by byte and at once: the same packets, and no byte is counted twice.
-#include "core/capture/capture_file_parser.h"
+#include "core/capture/packets/capture_file_parser.h"
 
 #include <cstdlib>
 #include <vector>

@@ -1,6 +1,6 @@
 // A protocol debug log through to its findings. A rebuilt message must decode.
-#include "core/capture/detail/protocol_logs.h"
-#include "core/findings/finding_analysis.h"
+#include "core/capture/protocol_logs.h"
+#include "core/investigation/detectors/finding_analysis.h"
 
 using namespace brokerscope;
 

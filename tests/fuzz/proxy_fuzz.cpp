@@ -1,5 +1,5 @@
-#include "core/exchange/exchange_summarizer.h"
-#include "core/findings/finding_analysis.h"
+#include "core/exchange/connection/exchange_summarizer.h"
+#include "core/investigation/detectors/finding_analysis.h"
 #include "core/proxy/proxy_machine.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // Any bytes as a record set: the bulk path and the trees see the same records, every byte is named, and a batch that is
 // read without a fault is written again byte for byte.
 #include "core/codec/encoder.h"
-#include "core/lag/detail/unread_record.h"
+#include "core/groups/offsets/unread_record.h"
 #include "core/records/batch_crc.h"
 #include "core/records/control_record.h"
 #include "core/records/record_formats.h"

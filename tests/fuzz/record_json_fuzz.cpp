@@ -1,10 +1,10 @@
 #include "core/records/batch_iterator.h"
-#include "core/records/detail/editable_body.h"
-#include "core/records/record_json.h"
 #include "core/records/record_reader.h"
+#include "core/records/writing/editable_body.h"
+#include "core/records/writing/record_json.h"
 #include "core/schema/schema_registry.h"
-#include "core/security/detail/bom_decoder.h"
-#include "core/text/record_format.h"
+#include "core/security/bom_decoder.h"
+#include "core/text/records/record_format.h"
 
 #include <cstdlib>
 

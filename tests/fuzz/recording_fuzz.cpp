@@ -1,6 +1,6 @@
 #include "core/capture/pcapng_export.h"
-#include "core/exchange/history_content.h"
-#include "core/exchange/recording_reader.h"
+#include "core/exchange/recording/history_content.h"
+#include "core/exchange/recording/recording_reader.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,7 +1,7 @@
 // A request file: read, planned with a few variables, its headers and its body set to what they are.
-#include "core/collections/request_draft.h"
-#include "core/collections/request_plan.h"
-#include "core/collections/text_place.h"
+#include "core/requests/files/request_draft.h"
+#include "core/requests/files/request_plan.h"
+#include "core/value/json_edits/text_place.h"
 
 #include <algorithm>
 #include <cstdlib>

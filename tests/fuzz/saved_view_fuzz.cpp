@@ -1,8 +1,8 @@
 // The View block of a recording, through to its reports and findings.
-#include "core/findings/detail/saved_view.h"
-#include "core/findings/group_findings.h"
-#include "core/text/group_report.h"
-#include "core/text/group_report_json.h"
+#include "core/investigation/detectors/group_findings.h"
+#include "core/investigation/saved_view.h"
+#include "core/text/groups/group_report.h"
+#include "core/text/groups/group_report_json.h"
 
 using namespace brokerscope;
 

@@ -1,6 +1,6 @@
 // A message definition as --schemas would load it; what loads is laid out for every version.
-#include "core/schema/message_layout.h"
-#include "core/schema/schema_loader.h"
+#include "core/schema/definitions/message_layout.h"
+#include "core/schema/definitions/schema_loader.h"
 
 using namespace brokerscope;
 

@@ -1,6 +1,6 @@
-#include "core/log_files/batch_outline.h"
-#include "core/log_files/file_summary.h"
-#include "core/log_files/snapshot_frame.h"
+#include "core/storage/files/batch_outline.h"
+#include "core/storage/files/file_summary.h"
+#include "core/storage/files/snapshot_frame.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,4 +1,4 @@
-#include "core/log_files/log_file.h"
+#include "core/storage/files/log_file.h"
 
 #include <array>
 #include <cstdlib>

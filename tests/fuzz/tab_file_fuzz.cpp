@@ -1,4 +1,4 @@
-#include "core/collections/detail/tab_file.h"
+#include "core/requests/tabs/tab_file.h"
 
 #include <cstdlib>
 #include <filesystem>

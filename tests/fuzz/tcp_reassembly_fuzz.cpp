@@ -1,7 +1,7 @@
 // Segments of one connection, cut out of a known stream or with bytes of their own: 8 bytes each (side and flags,
 // offset of 16 bits, length, acknowledged offset of 16 bits, bytes cut off, bytes changed). Whatever the order, each
 // byte is handed out once or is in a gap, and bytes that were not changed are the stream's.
-#include "core/capture/stream_assembler.h"
+#include "core/capture/streams/stream_assembler.h"
 
 #include <cstdlib>
 

@@ -1,6 +1,6 @@
 // Any text in two chunks: the result is a valid pcap file that does not depend on where the text is cut.
-#include "core/capture/capture_file_parser.h"
-#include "core/capture/tcpdump_text.h"
+#include "core/capture/packets/capture_file_parser.h"
+#include "core/capture/packets/tcpdump_text.h"
 
 #include <cstdlib>
 

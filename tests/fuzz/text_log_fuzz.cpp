@@ -1,10 +1,10 @@
 // Text logs, separated by form feeds, through to their timelines, reports and findings.
-#include "core/findings/group_findings.h"
+#include "core/capture/log_lines/log_secrets.h"
 #include "core/groups/timeline_set.h"
-#include "core/log_line_formats/detail/log_secrets.h"
-#include "core/text/group_report.h"
-#include "core/text_logs/log_excerpt.h"
-#include "core/text_logs/text_logs.h"
+#include "core/investigation/detectors/group_findings.h"
+#include "core/investigation/text_logs/log_excerpt.h"
+#include "core/investigation/text_logs/text_logs.h"
+#include "core/text/groups/group_report.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 // A key log and a captured TLS connection: input = keyLog:u16-sized *( isFromClient:u8 bytes:u16-sized ).
 #include "core/security/byte_cursor.h"
-#include "core/security/tls_decryptor.h"
+#include "core/security/tls/tls_decryptor.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace brokerscope;

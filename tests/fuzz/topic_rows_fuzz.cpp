@@ -5,7 +5,7 @@
 #include "core/workbench/state/piece_answers.h"
 #include "core/workbench/topics/topic_row_builder.h"
 #include "tests/fuzz/record_items.h"
-#include "tests/unit/core/internal_topics/group_log.h"
+#include "tests/unit/core/storage/consumer_offsets/group_log.h"
 
 #include <algorithm>
 #include <array>

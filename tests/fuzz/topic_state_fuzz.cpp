@@ -1,10 +1,10 @@
 // Any records as an internal topic; the first byte says which. Replay never fails, objects and facts can be printed,
 // and the history makes the state of any moment: the same one where every record has a subject of its own.
-#include "core/internal_topics/key_history.h"
-#include "core/internal_topics/make_topic_state.h"
-#include "core/internal_topics/state_difference.h"
+#include "core/storage/history/key_history.h"
+#include "core/storage/history/make_topic_state.h"
+#include "core/storage/history/state_difference.h"
 #include "tests/fuzz/record_items.h"
-#include "tests/unit/core/internal_topics/group_log.h"
+#include "tests/unit/core/storage/consumer_offsets/group_log.h"
 
 #include <array>
 #include <cstdlib>

@@ -1,18 +1,18 @@
 #include "tests/gui/connected_window.h"
 
-#include "core/schema/api_keys.h"
+#include "core/schema/definitions/api_keys.h"
 #include "ui/inspector/comparison_window.h"
 #include "ui/inspector/element_table_pane.h"
 #include "ui/models/message/comparison_model.h"
-#include "ui/pages/compose/answer_views.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/request_tools.h"
-#include "ui/pages/compose/response_panel.h"
-#include "ui/widgets/text_table.h"
+#include "ui/pages/compose/response/answer_views.h"
+#include "ui/pages/compose/response/response_panel.h"
+#include "ui/widgets/tables/text_table.h"
 
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
-#include "ui/pages/compose/request_pane.h"
+#include "ui/pages/compose/request/request_pane.h"
 #include "ui/widgets/search_field.h"
 #include <QAbstractItemModelTester>
 #include <QClipboard>

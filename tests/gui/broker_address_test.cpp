@@ -1,4 +1,4 @@
-#include "core/schema/api_keys.h"
+#include "core/schema/definitions/api_keys.h"
 #include "tests/gui/connected_window.h"
 #include "tests/unit/core/workbench/stub_broker.h"
 #include "ui/pages/groups/groups_page.h"

@@ -9,7 +9,7 @@
 #include "ui/workspace/actions.h"
 
 #include "ui/inspector/bytes_pane.h"
-#include "ui/pages/compose/request_pane.h"
+#include "ui/pages/compose/request/request_pane.h"
 #include <QApplication>
 #include <QDialog>
 #include <QLineEdit>

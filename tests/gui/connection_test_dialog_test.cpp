@@ -1,4 +1,4 @@
-#include "core/schema/api_keys.h"
+#include "core/schema/definitions/api_keys.h"
 #include "tests/gui/connected_window.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/parts/diagnosis_dialog.h"

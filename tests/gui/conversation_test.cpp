@@ -1,9 +1,9 @@
 #include "tests/gui/connected_window.h"
 
+#include "core/exchange/brokers/node_values.h"
 #include "core/proxy/proxy.h"
-#include "core/records/record_json.h"
-#include "core/schema/api_keys.h"
-#include "core/topology/node_values.h"
+#include "core/records/writing/record_json.h"
+#include "core/schema/definitions/api_keys.h"
 #include "core/value/draft_json.h"
 #include "ui/forms/draft_tree.h"
 #include "ui/inspector/inspector.h"
@@ -12,12 +12,12 @@
 #include "ui/pages/compose/api_panel.h"
 #include "ui/pages/compose/collections/collection_panel.h"
 #include "ui/pages/compose/compose_page.h"
-#include "ui/pages/compose/conversation_panel.h"
-#include "ui/pages/compose/holding_bar.h"
-#include "ui/pages/compose/join_bar.h"
-#include "ui/pages/compose/produce_dialog.h"
-#include "ui/pages/compose/request_pane.h"
-#include "ui/pages/compose/response_panel.h"
+#include "ui/pages/compose/conversation/conversation_panel.h"
+#include "ui/pages/compose/conversation/holding_bar.h"
+#include "ui/pages/compose/conversation/join_bar.h"
+#include "ui/pages/compose/conversation/produce_dialog.h"
+#include "ui/pages/compose/request/request_pane.h"
+#include "ui/pages/compose/response/response_panel.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/reset_dialog.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
@@ -35,9 +35,9 @@
 #include <QTest>
 #include <QUuid>
 
-#include "ui/pages/compose/compose_header.h"
-#include "ui/pages/compose/step_row.h"
-#include "ui/pages/compose/tab_controller.h"
+#include "ui/pages/compose/request/compose_header.h"
+#include "ui/pages/compose/request/step_row.h"
+#include "ui/pages/compose/request/tab_controller.h"
 #include <gmock/gmock.h>
 
 namespace brokerscope {

@@ -11,7 +11,7 @@
 #include "ui/pages/files/file_list_model.h"
 #include "ui/pages/files/file_view.h"
 #include "ui/pages/files/files_page.h"
-#include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/widgets/message_bar.h"

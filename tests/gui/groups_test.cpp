@@ -1,6 +1,6 @@
 #include "tests/gui/connected_window.h"
 
-#include "core/schema/api_keys.h"
+#include "core/schema/definitions/api_keys.h"
 #include "core/workbench/workbench.h"
 #include "tests/support/open_source.h"
 #include "tests/support/temporary_path.h"

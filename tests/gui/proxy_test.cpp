@@ -1,11 +1,11 @@
 #include "tests/gui/connected_window.h"
 
-#include "core/schema/api_keys.h"
+#include "core/schema/definitions/api_keys.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/proxy/fault_rules_panel.h"
 #include "ui/pages/proxy/proxy_form.h"
 #include "ui/pages/proxy/proxy_page.h"
-#include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/parts/filter_field.h"
 #include "ui/parts/findings_panel.h"

@@ -2,7 +2,7 @@
 #include "core/value/node_lookup.h"
 #include "tests/gui/typing_window.h"
 #include "ui/forms/json_editor.h"
-#include "ui/pages/compose/tab_controller.h"
+#include "ui/pages/compose/request/tab_controller.h"
 #include <QDateTime>
 #include <QJsonArray>
 #include <QJsonDocument>

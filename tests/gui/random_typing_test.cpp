@@ -4,8 +4,8 @@
 #include "ui/forms/bytes_editor.h"
 #include "ui/forms/draft_json_view.h"
 #include "ui/forms/json_editor.h"
+#include "ui/pages/compose/request/target_box.h"
 #include "ui/pages/compose/request_tools.h"
-#include "ui/pages/compose/target_box.h"
 #include "ui/widgets/segmented_control.h"
 #include <QAbstractSpinBox>
 #include <QDialogButtonBox>

@@ -1,8 +1,8 @@
 #include "tests/gui/connected_window.h"
 
 #include "core/base/hex.h"
-#include "core/collections/draft_file.h"
-#include "core/schema/api_keys.h"
+#include "core/requests/tabs/draft_file.h"
+#include "core/schema/definitions/api_keys.h"
 #include "core/value/draft_json.h"
 #include "ui/charts/histogram_chart.h"
 #include "ui/forms/draft_form.h"
@@ -20,16 +20,16 @@
 #include "ui/pages/compose/all_versions_window.h"
 #include "ui/pages/compose/collections/collection_model.h"
 #include "ui/pages/compose/collections/collection_panel.h"
-#include "ui/pages/compose/compose_header.h"
 #include "ui/pages/compose/compose_page.h"
-#include "ui/pages/compose/delivery_bar.h"
 #include "ui/pages/compose/repeat_window.h"
-#include "ui/pages/compose/request_pane.h"
+#include "ui/pages/compose/request/compose_header.h"
+#include "ui/pages/compose/request/delivery_bar.h"
+#include "ui/pages/compose/request/request_pane.h"
+#include "ui/pages/compose/request/target_box.h"
 #include "ui/pages/compose/request_tools.h"
-#include "ui/pages/compose/response_panel.h"
-#include "ui/pages/compose/target_box.h"
+#include "ui/pages/compose/response/response_panel.h"
 #include "ui/pages/traffic/traffic_page.h"
-#include "ui/parts/latency_panel.h"
+#include "ui/parts/exchanges/latency_panel.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
@@ -54,7 +54,7 @@
 #include <QToolTip>
 #include <QTreeView>
 
-#include "ui/pages/compose/tab_controller.h"
+#include "ui/pages/compose/request/tab_controller.h"
 #include <QLineEdit>
 #include <QThreadPool>
 #include <fstream>

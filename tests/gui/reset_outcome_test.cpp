@@ -1,8 +1,8 @@
 #include "tests/gui/connected_window.h"
 
 #include "core/proxy/proxy.h"
-#include "core/schema/api_keys.h"
-#include "core/workbench/detail/write_outcome.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/workbench/client/write_outcome.h"
 #include "ui/pages/groups/reset_dialog.h"
 #include "ui/widgets/message_bar.h"
 

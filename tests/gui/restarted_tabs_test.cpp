@@ -2,7 +2,7 @@
 #include "tests/gui/typing_window.h"
 #include "ui/pages/compose/collections/collection_model.h"
 #include "ui/pages/compose/collections/collection_panel.h"
-#include "ui/pages/compose/tab_controller.h"
+#include "ui/pages/compose/request/tab_controller.h"
 #include <QDateTime>
 #include <QFileDialog>
 #include <QSignalSpy>

@@ -1,12 +1,12 @@
 #include "tests/gui/connected_window.h"
 
-#include "core/base/base64.h"
-#include "core/schema/api_keys.h"
-#include "core/topology/node_values.h"
+#include "core/base/strings/base64.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/schema/definitions/api_keys.h"
 #include "core/workbench/workbench.h"
 #include "tests/support/open_source.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
-#include "ui/pages/compose/produce_dialog.h"
+#include "ui/pages/compose/conversation/produce_dialog.h"
 #include "ui/pages/groups/groups_link.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/models/group_timelines.h"
@@ -21,7 +21,7 @@
 #include "ui/pages/topics/topics_page.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/segmented_control.h"
-#include "ui/widgets/text_table.h"
+#include "ui/widgets/tables/text_table.h"
 #include "ui/workspace/workspace.h"
 
 #include <QDateTime>

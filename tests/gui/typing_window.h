@@ -1,13 +1,13 @@
 #pragma once
 
-#include "core/schema/api_keys.h"
+#include "core/schema/definitions/api_keys.h"
 #include "core/value/node_lookup.h"
 #include "tests/gui/connected_window.h"
 #include "ui/forms/draft_form.h"
 #include "ui/forms/draft_json_view.h"
 #include "ui/models/base/roles.h"
 #include "ui/pages/compose/compose_page.h"
-#include "ui/pages/compose/request_pane.h"
+#include "ui/pages/compose/request/request_pane.h"
 #include "ui/widgets/message_bar.h"
 #include <QApplication>
 #include <QLineEdit>

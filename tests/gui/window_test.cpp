@@ -2,23 +2,23 @@
 
 #include "ui/forms/draft_form.h"
 #include "ui/hexview/hex_view.h"
-#include "ui/inspector/find_bar.h"
 #include "ui/inspector/inspector.h"
 #include "ui/inspector/message_navigator.h"
+#include "ui/inspector/search/find_bar.h"
 #include "ui/models/base/roles.h"
 #include "ui/pages/cluster/cluster_page.h"
 #include "ui/pages/cluster/connection_story.h"
 #include "ui/pages/compose/compose_page.h"
-#include "ui/pages/compose/request_pane.h"
-#include "ui/pages/compose/response_panel.h"
-#include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/compose/request/request_pane.h"
+#include "ui/pages/compose/response/response_panel.h"
+#include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/shell/settings_dialog.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/version_slider.h"
 
-#include "core/topology/node_values.h"
+#include "core/exchange/brokers/node_values.h"
 #include "ui/inspector/explanation_pane.h"
 
 #include <QAbstractItemModelTester>

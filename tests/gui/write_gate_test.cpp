@@ -2,9 +2,9 @@
 #include "tests/unit/core/workbench/client/simulated_cluster.h"
 #include "ui/pages/compose/collections/collection_panel.h"
 #include "ui/pages/compose/repeat_window.h"
+#include "ui/pages/compose/request/target_box.h"
 #include "ui/pages/compose/request_tools.h"
-#include "ui/pages/compose/response_panel.h"
-#include "ui/pages/compose/target_box.h"
+#include "ui/pages/compose/response/response_panel.h"
 
 #include <QTemporaryDir>
 #include <fstream>

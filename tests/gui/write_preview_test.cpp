@@ -1,5 +1,5 @@
+#include "core/exchange/brokers/node_values.h"
 #include "core/security/digest.h"
-#include "core/topology/node_values.h"
 #include "tests/gui/typing_window.h"
 #include "ui/pages/compose/password_bar.h"
 #include <QUuid>

@@ -1,6 +1,6 @@
 #include "core/base/hex.h"
+#include "core/exchange/brokers/broker_versions.h"
 #include "core/text/decode_answer.h"
-#include "core/topology/broker_versions.h"
 #include "core/workbench/workbench.h"
 #include "tests/kafka/broker_fixture.h"
 #include "tests/support/kafka_releases.h"

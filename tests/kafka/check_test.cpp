@@ -1,4 +1,4 @@
-#include "core/topology/own_versions.h"
+#include "core/exchange/brokers/own_versions.h"
 #include "core/workbench/workbench.h"
 #include "tests/kafka/broker_fixture.h"
 #include "tests/support/kafka_releases.h"

@@ -1,4 +1,4 @@
-#include "core/collections/collection_template.h"
+#include "core/requests/collections/collection_template.h"
 #include "tests/kafka/broker_fixture.h"
 #include "tests/kafka/broker_release.h"
 #include "tests/support/documented_collection.h"

@@ -1,4 +1,4 @@
-#include "core/base/base64.h"
+#include "core/base/strings/base64.h"
 #include "tests/kafka/broker_fixture.h"
 #include "tests/kafka/broker_release.h"
 #include "tests/kafka/kafka_peer.h"

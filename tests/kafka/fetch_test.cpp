@@ -1,5 +1,5 @@
-#include "core/base/base64.h"
-#include "core/cluster/fetch_partition.h"
+#include "core/base/strings/base64.h"
+#include "core/net/fetch/fetch_partition.h"
 #include "core/workbench/workbench.h"
 #include "tests/kafka/broker_fixture.h"
 #include "tests/kafka/kafka_peer.h"

@@ -1,4 +1,4 @@
-#include "core/cluster/fetch_partition.h"
+#include "core/net/fetch/fetch_partition.h"
 #include "core/workbench/workbench.h"
 #include "tests/kafka/broker_fixture.h"
 #include "tests/kafka/broker_release.h"

@@ -1,6 +1,6 @@
 #include "tests/kafka/group_lives.h"
 
-#include "core/topology/endpoint.h"
+#include "core/exchange/brokers/endpoint.h"
 #include "tests/kafka/broker_fixture.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/app/cli/cli_run.h"

@@ -1,6 +1,6 @@
 #include "tests/kafka/kafka_formatters.h"
 
-#include "core/log_files/log_file_name.h"
+#include "core/storage/files/log_file_name.h"
 
 #include <QProcess>
 #include <QString>

@@ -1,4 +1,4 @@
-#include "core/base/base64.h"
+#include "core/base/strings/base64.h"
 #include "tests/kafka/broker_fixture.h"
 #include "tests/kafka/members_peer.h"
 #include "tests/support/kafka_releases.h"

@@ -1,7 +1,7 @@
 #include "tests/kafka/record_comparison.h"
 
-#include "core/base/base64.h"
 #include "core/base/hex.h"
+#include "core/base/strings/base64.h"
 #include "tests/unit/app/cli/cli_run.h"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
-#include "core/base/file_byte_source.h"
-#include "core/exchange/recording_reader.h"
+#include "core/base/files/file_byte_source.h"
+#include "core/exchange/recording/recording_reader.h"
 #include "core/workbench/recordings/run_recording.h"
 #include "core/workbench/workbench.h"
 #include "tests/kafka/broker_fixture.h"

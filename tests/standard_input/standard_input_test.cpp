@@ -1,5 +1,5 @@
 #include "app/cli/messages/line_reader.h"
-#include "app/cli/support/input_buffer.h"
+#include "app/cli/streams/input_buffer.h"
 
 #include <gtest/gtest.h>
 #include <iostream>

@@ -3,7 +3,7 @@
 #include "core/base/hex.h"
 #include "core/codec/encoder.h"
 #include "core/exchange/exchange.h"
-#include "core/schema/header_versions.h"
+#include "core/schema/definitions/header_versions.h"
 #include "core/value/json_reader.h"
 
 #include <fmt/format.h>

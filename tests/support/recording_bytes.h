@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/base/hex.h"
-#include "core/exchange/recording_format.h"
-#include "core/exchange/recording_payload.h"
+#include "core/exchange/recording/recording_format.h"
+#include "core/exchange/recording/recording_payload.h"
 
 #include <memory>
 #include <string_view>

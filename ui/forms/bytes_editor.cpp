@@ -1,12 +1,12 @@
 #include "ui/forms/bytes_editor.h"
 
-#include "core/base/base64.h"
 #include "core/base/hex.h"
+#include "core/base/strings/base64.h"
 #include "ui/models/base/byte_arrays.h"
 #include "ui/models/base/value_format.h"
 #include "ui/style/icons.h"
-#include "ui/widgets/font_follower.h"
-#include "ui/widgets/whole_text.h"
+#include "ui/widgets/behaviour/font_follower.h"
+#include "ui/widgets/behaviour/whole_text.h"
 
 #include <QComboBox>
 #include <QFile>

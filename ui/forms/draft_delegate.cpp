@@ -12,9 +12,9 @@
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/field_cell.h"
+#include "ui/widgets/tables/field_cell.h"
 
-#include "ui/widgets/row_keys.h"
+#include "ui/widgets/tables/row_keys.h"
 #include <QAbstractItemView>
 #include <QComboBox>
 #include <QCoreApplication>

@@ -1,11 +1,11 @@
 #include "ui/forms/draft_json_view.h"
 
-#include "core/records/detail/editable_body.h"
+#include "core/records/writing/editable_body.h"
 #include "ui/forms/json_editor.h"
 #include "ui/models/draft/draft_model.h"
+#include "ui/widgets/behaviour/whole_text.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/whole_text.h"
 
 #include <QScopedValueRollback>
 #include <QVBoxLayout>

@@ -7,9 +7,9 @@
 #include "ui/forms/row_bytes.h"
 #include "ui/models/base/roles.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/field_columns.h"
-#include "ui/widgets/minor_rows.h"
-#include "ui/widgets/row_keys.h"
+#include "ui/widgets/tables/field_columns.h"
+#include "ui/widgets/tables/minor_rows.h"
+#include "ui/widgets/tables/row_keys.h"
 
 #include <QContextMenuEvent>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "ui/models/draft/draft_model.h"
-#include "ui/widgets/tree_view_state.h"
+#include "ui/widgets/tables/tree_view_state.h"
 
 #include <QTreeView>
 

@@ -8,7 +8,7 @@
 #include "ui/models/base/byte_arrays.h"
 #include "ui/models/base/roles.h"
 #include "ui/models/draft/draft_assistance.h"
-#include "ui/widgets/row_keys.h"
+#include "ui/widgets/tables/row_keys.h"
 
 #include <QClipboard>
 #include <QContextMenuEvent>

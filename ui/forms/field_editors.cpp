@@ -1,15 +1,15 @@
 #include "ui/forms/field_editors.h"
 
-#include "core/base/uuid.h"
-#include "core/schema/default_value.h"
+#include "core/base/strings/uuid.h"
+#include "core/schema/definitions/default_value.h"
 #include "ui/forms/bytes_editor.h"
 #include "ui/forms/whole_number_box.h"
 #include "ui/models/base/roles.h"
 #include "ui/models/draft/draft_assistance.h"
 #include "ui/models/draft/draft_model.h"
-#include "ui/widgets/popup_click.h"
+#include "ui/widgets/behaviour/popup_click.h"
+#include "ui/widgets/behaviour/whole_text.h"
 #include "ui/widgets/problem_outline.h"
-#include "ui/widgets/whole_text.h"
 
 #include <QComboBox>
 #include <QCompleter>

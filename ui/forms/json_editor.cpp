@@ -1,14 +1,14 @@
 #include "ui/forms/json_editor.h"
 
-#include "core/collections/commented_json.h"
-#include "core/collections/json_completion.h"
-#include "core/collections/text_place.h"
-#include "core/records/detail/editable_body.h"
+#include "core/records/writing/editable_body.h"
+#include "core/requests/files/json_completion.h"
+#include "core/value/json_edits/commented_json.h"
+#include "core/value/json_edits/text_place.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/font_follower.h"
+#include "ui/widgets/behaviour/font_follower.h"
+#include "ui/widgets/behaviour/popup_click.h"
+#include "ui/widgets/behaviour/whole_text.h"
 #include "ui/widgets/json_colours.h"
-#include "ui/widgets/popup_click.h"
-#include "ui/widgets/whole_text.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/value/node_ref.h"
-#include "ui/widgets/shaped_texts.h"
+#include "ui/widgets/tables/shaped_texts.h"
 
 #include <QList>
 #include <QPainter>

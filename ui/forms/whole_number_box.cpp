@@ -1,9 +1,9 @@
 #include "ui/forms/whole_number_box.h"
 
-#include "core/schema/default_value.h"
+#include "core/schema/definitions/default_value.h"
 #include "ui/models/draft/invalid_input.h"
+#include "ui/widgets/behaviour/whole_text.h"
 #include "ui/widgets/problem_outline.h"
-#include "ui/widgets/whole_text.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>

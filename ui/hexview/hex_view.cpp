@@ -3,7 +3,7 @@
 #include "ui/hexview/hex_painter.h"
 #include "ui/style/fonts.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/accessible_steps.h"
+#include "ui/widgets/behaviour/accessible_steps.h"
 
 #include <QEvent>
 #include <QPainter>

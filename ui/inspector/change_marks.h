@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/value/tree_difference.h"
+#include "core/value/diff/tree_difference.h"
 
 #include <vector>
 

@@ -7,9 +7,9 @@
 #include "ui/models/message/comparison_model.h"
 #include "ui/models/message/open_document.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/job_board.h"
-#include "ui/widgets/kept_sizes.h"
-#include "ui/widgets/plain_table.h"
+#include "ui/widgets/behaviour/job_board.h"
+#include "ui/widgets/behaviour/kept_sizes.h"
+#include "ui/widgets/tables/plain_table.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QScopedValueRollback>

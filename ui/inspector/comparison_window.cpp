@@ -1,7 +1,7 @@
 #include "ui/inspector/comparison_window.h"
 
 #include "ui/style/metrics.h"
-#include "ui/widgets/first_size.h"
+#include "ui/widgets/behaviour/first_size.h"
 
 #include <QAction>
 #include <QVBoxLayout>

@@ -1,9 +1,9 @@
 #include "ui/inspector/copy_formats.h"
 
-#include "core/base/base64.h"
 #include "core/base/hex.h"
-#include "core/text/byte_literal.h"
-#include "core/text/hex_dump.h"
+#include "core/base/strings/base64.h"
+#include "core/text/formats/byte_literal.h"
+#include "core/text/formats/hex_dump.h"
 #include "core/text/test_vector.h"
 #include "core/value/json_writer.h"
 #include "ui/models/message/hidden_bytes.h"

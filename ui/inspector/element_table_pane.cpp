@@ -1,16 +1,16 @@
 #include "ui/inspector/element_table_pane.h"
 
-#include "core/topology/node_values.h"
+#include "core/exchange/brokers/node_values.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/copied_text.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
 #include "ui/selection/selection_link.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/plain_table.h"
 #include "ui/widgets/search_field.h"
+#include "ui/widgets/tables/plain_table.h"
 
-#include "ui/widgets/font_follower.h"
+#include "ui/widgets/behaviour/font_follower.h"
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QHeaderView>

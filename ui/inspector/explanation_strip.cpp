@@ -3,7 +3,7 @@
 #include "ui/inspector/explanation_pane.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/font_follower.h"
+#include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/json_colours.h"
 
 #include <QHBoxLayout>

@@ -5,7 +5,7 @@
 #include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/remark_row.h"
+#include "ui/widgets/tables/remark_row.h"
 
 #include <QHeaderView>
 #include <QPainter>

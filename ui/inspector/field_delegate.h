@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/widgets/shaped_texts.h"
+#include "ui/widgets/tables/shaped_texts.h"
 
 #include <QPersistentModelIndex>
 #include <QStyledItemDelegate>

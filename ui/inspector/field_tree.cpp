@@ -6,8 +6,8 @@
 #include "ui/models/message/hidden_bytes.h"
 #include "ui/models/message/value_tree_model.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/field_columns.h"
-#include "ui/widgets/minor_rows.h"
+#include "ui/widgets/tables/field_columns.h"
+#include "ui/widgets/tables/minor_rows.h"
 
 #include <QContextMenuEvent>
 #include <QMenu>

@@ -3,7 +3,7 @@
 #include "core/value/node_ref.h"
 #include "ui/inspector/copy_formats.h"
 #include "ui/selection/selection_link.h"
-#include "ui/widgets/tree_view_state.h"
+#include "ui/widgets/tables/tree_view_state.h"
 
 #include <QMenu>
 #include <QPersistentModelIndex>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/widgets/hand_sized.h"
+#include "ui/widgets/behaviour/hand_sized.h"
 
 #include <QSplitter>
 

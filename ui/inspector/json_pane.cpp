@@ -7,7 +7,7 @@
 #include "ui/models/message/hidden_bytes.h"
 #include "ui/models/message/open_document.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/font_follower.h"
+#include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/json_colours.h"
 
 #include <QScrollBar>

@@ -2,7 +2,7 @@
 
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
-#include "ui/inspector/find_bar.h"
+#include "ui/inspector/search/find_bar.h"
 #include "ui/models/message/open_document.h"
 
 #include <QAction>

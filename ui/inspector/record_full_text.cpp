@@ -1,8 +1,8 @@
 #include "ui/inspector/record_full_text.h"
 
-#include "core/internal_topics/record_phrase.h"
-#include "core/text/detail/payload_text.h"
-#include "core/text/indented_json.h"
+#include "core/storage/history/record_phrase.h"
+#include "core/text/formats/indented_json.h"
+#include "core/text/payload_text.h"
 #include "core/text/topic_record_text.h"
 #include "ui/models/base/value_format.h"
 

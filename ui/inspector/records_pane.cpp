@@ -1,6 +1,6 @@
 #include "ui/inspector/records_pane.h"
 
-#include "core/document/detail/record_node.h"
+#include "core/exchange/document/record_node.h"
 #include "ui/inspector/record_full_text.h"
 #include "ui/inspector/record_row_delegate.h"
 #include "ui/models/base/copied_text.h"
@@ -10,8 +10,8 @@
 #include "ui/models/message/record_sets.h"
 #include "ui/models/message/record_table_model.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/plain_table.h"
 #include "ui/widgets/segmented_control.h"
+#include "ui/widgets/tables/plain_table.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QCheckBox>

@@ -1,6 +1,6 @@
 #include "ui/inspector/repair_bar.h"
 
-#include "core/identify/detail/hints.h"
+#include "core/capture/identify/hints.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/message/open_document.h"
 #include "ui/models/message/record_sets.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/identify/detail/encoding_repair.h"
+#include "core/capture/identify/encoding_repair.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/widgets/message_bar.h"
 

@@ -1,6 +1,6 @@
 #include "ui/inspector/save_bytes.h"
 
-#include "core/base/output_file.h"
+#include "core/base/files/output_file.h"
 #include "ui/models/base/byte_arrays.h"
 #include "ui/models/base/value_format.h"
 

@@ -1,6 +1,6 @@
 #include "ui/inspector/visible_parts.h"
 
-#include "core/payloads/detail/payload_decoder.h"
+#include "core/payloads/payload_decoder.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/models/message/open_document.h"
 #include "ui/style/metrics.h"

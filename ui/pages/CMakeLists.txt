@@ -1,1 +1,1 @@
-brokerscope_ui_library(FOLDER ui/pages LINKS core_conversations core_proxy ui_workspace PRIVATE_LINKS Qt6::Svg)
+brokerscope_ui_library(FOLDER ui/pages LINKS core_requests core_proxy ui_workspace PRIVATE_LINKS Qt6::Svg)

@@ -1,1 +1,1 @@
-brokerscope_ui_library(FOLDER ui/parts LINKS core_workbench core_findings core_identify core_text ui_forms ui_inspector ui_models ui_charts ui_widgets ui_style)
+brokerscope_ui_library(FOLDER ui/parts LINKS core_workbench core_investigation core_capture core_text ui_forms ui_inspector ui_models ui_charts ui_widgets ui_style)

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/widgets/line_delegate.h"
+#include "ui/widgets/tables/line_delegate.h"
 
 namespace brokerscope {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/topology/cluster_snapshot.h"
+#include "core/exchange/brokers/cluster_snapshot.h"
 #include "ui/models/base/entity_names.h"
 
 namespace brokerscope {

@@ -3,7 +3,7 @@
 #include "core/workbench/client_settings.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/first_size.h"
+#include "ui/widgets/behaviour/first_size.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QClipboard>

@@ -3,7 +3,7 @@
 #include "ui/models/base/value_format.h"
 #include "ui/parts/preview_pane.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/text_table.h"
+#include "ui/widgets/tables/text_table.h"
 
 #include <algorithm>
 #include <fmt/ranges.h>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workbench/preview/detail/write_preview.h"
+#include "core/workbench/preview/write_preview.h"
 
 #include <QPalette>
 #include <QStringList>

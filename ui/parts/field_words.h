@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/schema/message_spec.h"
+#include "core/schema/definitions/message_spec.h"
 
 #include <QString>
 

@@ -1,9 +1,9 @@
 #include "ui/parts/filter_field.h"
 
-#include "core/query/filter.h"
-#include "core/query/filter_completion.h"
-#include "ui/widgets/kept_sizes.h"
-#include "ui/widgets/popup_click.h"
+#include "core/value/filter/filter.h"
+#include "core/value/filter/filter_completion.h"
+#include "ui/widgets/behaviour/kept_sizes.h"
+#include "ui/widgets/behaviour/popup_click.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/error.h"
-#include "core/query/filter_vocabulary.h"
+#include "core/value/filter/filter_vocabulary.h"
 #include "ui/widgets/problem_outline.h"
 #include "ui/widgets/search_field.h"
 

@@ -1,5 +1,5 @@
 #include "ui/parts/finding_links.h"
-#include "core/base/control_characters.h"
+#include "core/base/strings/control_characters.h"
 
 #include <QClipboard>
 #include <QEvent>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/findings/finding.h"
+#include "core/investigation/findings/finding.h"
 
 #include <QLabel>
 

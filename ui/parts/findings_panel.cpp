@@ -1,15 +1,15 @@
 #include "ui/parts/findings_panel.h"
-#include "core/text/detail/finding_text.h"
+#include "core/text/groups/finding_text.h"
 
-#include "core/text/assignment_text.h"
+#include "core/text/formats/assignment_text.h"
 #include "ui/forms/severity_kind.h"
 #include "ui/parts/diagnosis_dialog.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/font_follower.h"
-#include "ui/widgets/list_placeholder.h"
+#include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/status_kind.h"
-#include "ui/widgets/text_table.h"
+#include "ui/widgets/tables/list_placeholder.h"
+#include "ui/widgets/tables/text_table.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

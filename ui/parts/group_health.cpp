@@ -1,6 +1,6 @@
 #include "ui/parts/group_health.h"
 
-#include "core/lag/detail/progress_verdicts.h"
+#include "core/groups/lag/progress_verdicts.h"
 #include "ui/models/base/value_format.h"
 #include "ui/parts/group_words.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/investigation/detail/group_assessment.h"
+#include "core/investigation/group_assessment.h"
 #include "ui/widgets/status_kind.h"
 
 #include <QString>

@@ -1,8 +1,8 @@
 #include "ui/parts/group_words.h"
 
-#include "core/groups/detail/connect_delay.h"
-#include "core/text/assignment_text.h"
-#include "core/text/detail/group_labels.h"
+#include "core/groups/timeline/connect_delay.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/groups/group_labels.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/text/detail/rebalance_rows.h"
+#include "core/text/groups/rebalance_rows.h"
 
 #include <QStringList>
 #include <QTimeZone>

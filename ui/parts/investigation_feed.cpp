@@ -1,7 +1,7 @@
 #include "ui/parts/investigation_feed.h"
 
 #include "core/exchange/local_clock.h"
-#include "core/workbench/groups/detail/watched_cluster.h"
+#include "core/workbench/groups/watched_cluster.h"
 
 namespace brokerscope {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/investigation/detail/investigation.h"
+#include "core/investigation/investigation.h"
 #include "ui/models/base/reading_context.h"
 
 #include <QObject>

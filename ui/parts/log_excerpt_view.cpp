@@ -1,7 +1,7 @@
 #include "ui/parts/log_excerpt_view.h"
 
-#include "core/base/control_characters.h"
-#include "core/input/input_path.h"
+#include "core/base/files/input_path.h"
+#include "core/base/strings/control_characters.h"
 #include "ui/style/fonts.h"
 
 #include <QTextBlock>

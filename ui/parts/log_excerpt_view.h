@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/groups/event_evidence.h"
-#include "core/text_logs/log_excerpt.h"
+#include "core/groups/events/event_evidence.h"
+#include "core/investigation/text_logs/log_excerpt.h"
 #include "ui/models/base/pool_work.h"
 
 #include <QPlainTextEdit>

@@ -1,8 +1,8 @@
 #include "ui/parts/pasted_bytes.h"
 
-#include "core/identify/detail/payload_candidates.h"
-#include "core/input/input_path.h"
-#include "core/notation/read_notation.h"
+#include "core/base/files/input_path.h"
+#include "core/base/notation/read_notation.h"
+#include "core/capture/identify/payload_candidates.h"
 
 #include <QCoreApplication>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/error.h"
-#include "core/identify/identification.h"
+#include "core/capture/identify/identification.h"
 #include "ui/models/base/reading_context.h"
 
 #include <QString>

@@ -1,12 +1,12 @@
 #include "ui/parts/preview_pane.h"
 
-#include "core/base/diagnostic_line.h"
+#include "core/base/strings/diagnostic_line.h"
 #include "ui/models/base/value_format.h"
 #include "ui/parts/effect_rows.h"
 #include "ui/style/destructive_button.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/text_table.h"
+#include "ui/widgets/tables/text_table.h"
 #include "ui/widgets/title_bar.h"
 #include <QBoxLayout>
 #include <QHeaderView>

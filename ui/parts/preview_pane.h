@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workbench/preview/detail/write_gate.h"
+#include "core/workbench/preview/write_gate.h"
 #include "ui/models/base/pool_work.h"
 
 #include <QCheckBox>

@@ -1,9 +1,9 @@
 #include "ui/parts/request_draft.h"
 
-#include "core/base/base64.h"
+#include "core/base/strings/base64.h"
 #include "core/codec/encoder.h"
-#include "core/records/detail/message_set.h"
-#include "core/topology/detail/named_topic_ids.h"
+#include "core/exchange/brokers/named_topic_ids.h"
+#include "core/records/writing/message_set.h"
 #include "core/value/json_reader.h"
 #include "core/workbench/minimal_requests.h"
 #include "ui/models/base/byte_arrays.h"

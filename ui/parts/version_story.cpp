@@ -1,7 +1,7 @@
 #include "ui/parts/version_story.h"
 
-#include "core/text/layout_diff.h"
-#include "core/text/version_notes.h"
+#include "core/text/reference/layout_diff.h"
+#include "core/text/reference/version_notes.h"
 
 #include <QCoreApplication>
 #include <QStringList>

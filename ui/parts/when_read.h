@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workbench/client/detail/cluster_client.h"
+#include "core/workbench/client/cluster_client.h"
 #include "ui/models/base/pool_work.h"
 
 namespace brokerscope {

@@ -1,11 +1,11 @@
 #include "ui/pictures/picture_samples.h"
 
-#include "core/exchange/recording_writer.h"
+#include "core/exchange/recording/recording_writer.h"
 #include "core/records/batch_iterator.h"
-#include "core/schema/api_keys.h"
+#include "core/schema/definitions/api_keys.h"
 #include "ui/models/message/open_document.h"
 #include "ui/models/message/record_sets.h"
-#include "ui/parts/exchange_documents.h"
+#include "ui/parts/exchanges/exchange_documents.h"
 
 #include <QDir>
 #include <QFile>

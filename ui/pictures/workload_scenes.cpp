@@ -1,8 +1,8 @@
 #include "ui/pictures/workload_scenes.h"
 
-#include "ui/pages/groups/group_details.h"
-#include "ui/pages/groups/group_findings_list.h"
-#include "ui/pages/groups/group_tables.h"
+#include "ui/pages/groups/details/group_details.h"
+#include "ui/pages/groups/details/group_findings_list.h"
+#include "ui/pages/groups/details/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/topics/topic_rows_view.h"

@@ -1,14 +1,14 @@
 #include "ui/shell/first_steps.h"
 
-#include "core/schema/api_keys.h"
-#include "core/text/hex_dump.h"
-#include "core/topology/node_values.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/text/formats/hex_dump.h"
 #include "core/value/json_writer.h"
 #include "ui/inspector/inspector.h"
 #include "ui/inspector/save_bytes.h"
 #include "ui/pages/compose/compose_page.h"
-#include "ui/pages/compose/response_panel.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/pages/compose/response/response_panel.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/shell/main_window.h"
 
 #include <QTextStream>

@@ -3,7 +3,7 @@
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/first_size.h"
+#include "ui/widgets/behaviour/first_size.h"
 #include "ui/widgets/search_field.h"
 
 #include <QAbstractTextDocumentLayout>

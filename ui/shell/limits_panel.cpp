@@ -1,7 +1,7 @@
 #include "ui/shell/limits_panel.h"
 
 #include "ui/style/metrics.h"
-#include "ui/widgets/font_follower.h"
+#include "ui/widgets/behaviour/font_follower.h"
 
 #include <QDoubleSpinBox>
 #include <QFormLayout>

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "core/workbench/connecting/detail/config_import.h"
+#include "core/workbench/connecting/config_import.h"
 #include "core/workbench/workbench.h"
 #include "ui/inspector/comparison_view.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/shell/window_parts.h"
-#include "ui/widgets/hand_sized.h"
+#include "ui/widgets/behaviour/hand_sized.h"
 #include "ui/workspace/page.h"
 #include "ui/workspace/page_controller.h"
 #include "ui/workspace/window_settings.h"

@@ -1,7 +1,7 @@
 #include "ui/shell/paste_filter.h"
-#include "core/investigation/detail/pasted_text.h"
-#include "core/notation/read_notation.h"
-#include "core/text_logs/text_logs.h"
+#include "core/base/notation/read_notation.h"
+#include "core/investigation/pasted_text.h"
+#include "core/investigation/text_logs/text_logs.h"
 #include "ui/shell/config_questions.h"
 #include "ui/workspace/workspace.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workbench/connecting/detail/config_import.h"
+#include "core/workbench/connecting/config_import.h"
 
 #include <QDialog>
 

@@ -1,7 +1,7 @@
 #include "ui/shell/security_fields.h"
 
 #include "core/security/client_config.h"
-#include "core/workbench/detail/profile_answers.h"
+#include "core/workbench/connecting/profile_answers.h"
 #include "ui/style/icons.h"
 #include "ui/widgets/form_heading.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workbench/profile.h"
+#include "core/workbench/connecting/profile.h"
 
 #include <QObject>
 

@@ -3,8 +3,8 @@
 #include "ui/shell/limits_panel.h"
 #include "ui/shell/shortcuts_panel.h"
 #include "ui/style/fonts.h"
-#include "ui/widgets/first_size.h"
-#include "ui/widgets/font_follower.h"
+#include "ui/widgets/behaviour/first_size.h"
+#include "ui/widgets/behaviour/font_follower.h"
 
 #include <QCheckBox>
 #include <QComboBox>

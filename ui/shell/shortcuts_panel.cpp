@@ -2,7 +2,7 @@
 
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/search_field.h"
-#include "ui/widgets/text_table.h"
+#include "ui/widgets/tables/text_table.h"
 
 #include <QKeyEvent>
 #include <QKeySequenceEdit>

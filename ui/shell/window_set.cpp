@@ -1,6 +1,6 @@
 #include "ui/shell/window_set.h"
 
-#include "core/workbench/detail/profile_answers.h"
+#include "core/workbench/connecting/profile_answers.h"
 #include "ui/pages/cluster/cluster_page.h"
 #include "ui/pages/cluster/start_page.h"
 #include "ui/shell/config_questions.h"

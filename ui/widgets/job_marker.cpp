@@ -1,6 +1,6 @@
 #include "ui/widgets/job_marker.h"
 
-#include "ui/widgets/job_board.h"
+#include "ui/widgets/behaviour/job_board.h"
 
 #include <QAbstractButton>
 #include <QEvent>

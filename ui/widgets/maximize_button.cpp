@@ -1,7 +1,7 @@
 #include "ui/widgets/maximize_button.h"
 
 #include "ui/style/icons.h"
-#include "ui/widgets/shortcut_tip.h"
+#include "ui/widgets/behaviour/shortcut_tip.h"
 
 #include <QHideEvent>
 #include <QSplitter>

@@ -2,7 +2,7 @@
 
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/font_follower.h"
+#include "ui/widgets/behaviour/font_follower.h"
 
 #include <QButtonGroup>
 #include <QPainter>

@@ -2,9 +2,9 @@
 
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
+#include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/chip_row.h"
 #include "ui/widgets/elided_label.h"
-#include "ui/widgets/font_follower.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

@@ -1,8 +1,8 @@
 #include "ui/workspace/actions.h"
 
 #include "ui/style/icons.h"
-#include "ui/widgets/default_keys.h"
-#include "ui/widgets/row_keys.h"
+#include "ui/widgets/behaviour/default_keys.h"
+#include "ui/widgets/tables/row_keys.h"
 #include "ui/workspace/action_specs.h"
 
 #include <QActionGroup>

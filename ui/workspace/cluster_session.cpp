@@ -1,6 +1,6 @@
 #include "ui/workspace/cluster_session.h"
 
-#include "core/topology/release_guess.h"
+#include "core/exchange/brokers/release_guess.h"
 #include "core/workbench/client_settings.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/value_format.h"

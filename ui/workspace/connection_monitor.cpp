@@ -1,9 +1,9 @@
 #include "ui/workspace/connection_monitor.h"
 
+#include "core/exchange/brokers/cluster_identity.h"
 #include "core/exchange/local_clock.h"
-#include "core/topology/detail/cluster_identity.h"
-#include "core/workbench/connecting/detail/mapping_search.h"
 #include "core/workbench/connecting/failure_cause.h"
+#include "core/workbench/connecting/mapping_search.h"
 
 #include <QElapsedTimer>
 

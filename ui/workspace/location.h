@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/exchange/exchange.h"
-#include "core/groups/event_evidence.h"
-#include "core/internal_topics/group_type.h"
+#include "core/groups/events/event_evidence.h"
+#include "core/storage/consumer_offsets/group_type.h"
 #include "ui/workspace/page.h"
 
 #include <QJsonObject>

@@ -1,9 +1,9 @@
 #include "ui/workspace/object_menu.h"
 
 #include "core/exchange/broker_log.h"
-#include "core/groups/member_names.h"
-#include "core/internal_topics/detail/share_drafts.h"
-#include "core/schema/api_keys.h"
+#include "core/groups/timeline/member_names.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/storage/coordinators/share_drafts.h"
 #include "ui/parts/filter_field.h"
 #include "ui/parts/findings_panel.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/findings/finding.h"
+#include "core/investigation/findings/finding.h"
 #include "ui/parts/finding_links.h"
 #include "ui/workspace/page_controller.h"
 

@@ -1,14 +1,14 @@
 #pragma once
 
 #include "ui/inspector/comparison_window.h"
-#include "ui/inspector/message_search.h"
+#include "ui/inspector/search/message_search.h"
 #include "ui/workspace/actions.h"
 #include "ui/workspace/cluster_session.h"
 #include "ui/workspace/quick_go.h"
 #include "ui/workspace/status_line.h"
 #include "ui/workspace/workspace.h"
 
-#include "core/records/partitioner.h"
+#include "core/records/writing/partitioner.h"
 #include <QBoxLayout>
 
 namespace brokerscope {

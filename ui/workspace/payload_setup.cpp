@@ -1,9 +1,9 @@
 #include "ui/workspace/payload_setup.h"
 
-#include "core/base/output_file.h"
-#include "core/findings/detail/saved_view.h"
-#include "core/workbench/recordings/detail/saved_schemas.h"
-#include "core/workbench/topics/detail/schema_sources.h"
+#include "core/base/files/output_file.h"
+#include "core/investigation/saved_view.h"
+#include "core/workbench/recordings/saved_schemas.h"
+#include "core/workbench/topics/schema_sources.h"
 #include "ui/workspace/cluster_session.h"
 #include "ui/workspace/window_settings.h"
 

@@ -1,5 +1,5 @@
 #include "ui/workspace/quick_go.h"
-#include "core/investigation/detail/pasted_text.h"
+#include "core/investigation/pasted_text.h"
 
 #include "ui/style/icons.h"
 

@@ -1,14 +1,14 @@
 #include "ui/workspace/save_dialog.h"
 #include <QPushButton>
 
-#include "core/base/output_file.h"
-#include "core/workbench/recordings/detail/saved_schemas.h"
+#include "core/base/files/output_file.h"
+#include "core/workbench/recordings/saved_schemas.h"
 #include "ui/models/base/value_format.h"
-#include "ui/parts/exchange_texts.h"
-#include "ui/parts/traffic_exporter.h"
+#include "ui/parts/exchanges/exchange_texts.h"
+#include "ui/parts/exchanges/traffic_exporter.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/behaviour/save_path.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/save_path.h"
 #include "ui/workspace/payload_setup.h"
 
 #include <QCheckBox>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/workbench/recordings/detail/view_saving.h"
 #include "core/workbench/recordings/exchange_export.h"
+#include "core/workbench/recordings/view_saving.h"
 #include "ui/workspace/page_controller.h"
 
 #include <QDialog>

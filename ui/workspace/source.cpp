@@ -2,8 +2,8 @@
 #include "core/capture/capture_paths.h"
 #include <QThread>
 
-#include "core/input/input_path.h"
-#include "core/text_logs/text_logs.h"
+#include "core/base/files/input_path.h"
+#include "core/investigation/text_logs/text_logs.h"
 #include "ui/parts/pasted_bytes.h"
 
 #include <QDir>

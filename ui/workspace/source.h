@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
-#include "core/input/detail/pipe_spool.h"
-#include "core/investigation/detail/source_files.h"
+#include "core/base/files/pipe_spool.h"
+#include "core/investigation/source_files.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/workspace/location.h"
 

@@ -1,12 +1,12 @@
 #include "ui/workspace/status_line.h"
 
 #include "ui/models/base/value_format.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/style/fonts.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/font_follower.h"
+#include "ui/widgets/behaviour/font_follower.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

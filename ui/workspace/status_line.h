@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/exchange/exchange_store.h"
-#include "ui/widgets/job_board.h"
+#include "ui/widgets/behaviour/job_board.h"
 
 #include <QWidget>
 

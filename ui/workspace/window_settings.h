@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/limits.h"
-#include "core/workbench/profile.h"
+#include "core/workbench/connecting/profile.h"
 #include "ui/hexview/hex_options.h"
 #include "ui/style/theme.h"
 

@@ -1,7 +1,7 @@
 #include "ui/workspace/workspace.h"
 
-#include "core/workbench/config/detail/config_reader.h"
-#include "ui/widgets/job_board.h"
+#include "core/workbench/config/config_reader.h"
+#include "ui/widgets/behaviour/job_board.h"
 
 #include <QDir>
 #include <QFileInfo>

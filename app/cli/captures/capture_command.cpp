@@ -2,16 +2,16 @@
 #include "app/cli/captures/delivery_output.h"
 
 #include "app/cli/captures/capture_printer.h"
-#include "app/cli/support/freed_memory.h"
+#include "app/cli/streams/freed_memory.h"
+#include "app/cli/streams/interruption.h"
 #include "app/cli/support/input_files.h"
-#include "app/cli/support/interruption.h"
 #include "app/cli/support/payload_session.h"
 #include "app/cli/support/wildcards.h"
+#include "core/base/files/file_signature.h"
 #include "core/capture/capture_paths.h"
 #include "core/capture/exchange_fields.h"
-#include "core/exchange/recording_format.h"
-#include "core/input/file_signature.h"
-#include "core/workbench/groups/detail/log_zone.h"
+#include "core/exchange/recording/recording_format.h"
+#include "core/workbench/groups/log_zone.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>

@@ -1,10 +1,10 @@
 #include "app/cli/captures/capture_printer.h"
 
+#include "app/cli/streams/text_stream.h"
 #include "app/cli/support/counted.h"
-#include "app/cli/support/text_stream.h"
 #include "core/capture/exchange_fields.h"
+#include "core/exchange/brokers/node_values.h"
 #include "core/exchange/topic_names.h"
-#include "core/topology/node_values.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -3,8 +3,8 @@
 #include "app/cli/captures/capture_summary.h"
 #include "app/cli/captures/captured_fields.h"
 #include "app/cli/captures/captured_output.h"
-#include "app/cli/support/ordered_work.h"
-#include "core/query/filter.h"
+#include "app/cli/streams/ordered_work.h"
+#include "core/value/filter/filter.h"
 
 #include <atomic>
 #include <memory>

@@ -2,10 +2,10 @@
 
 #include "app/cli/captures/captured_output.h"
 #include "app/cli/support/counted.h"
-#include "core/base/control_characters.h"
+#include "core/base/strings/control_characters.h"
 #include "core/capture/wire_size.h"
-#include "core/exchange/detail/rebuilt_exchange.h"
-#include "core/text/json_object.h"
+#include "core/exchange/summary/rebuilt_exchange.h"
+#include "core/text/formats/json_object.h"
 
 #include <algorithm>
 #include <array>

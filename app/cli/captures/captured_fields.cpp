@@ -1,12 +1,12 @@
 #include "app/cli/captures/captured_fields.h"
 
-#include "core/base/control_characters.h"
-#include "core/base/nearest_name.h"
+#include "core/base/strings/control_characters.h"
+#include "core/base/strings/nearest_name.h"
 #include "core/capture/exchange_fields.h"
 #include "core/capture/wire_size.h"
-#include "core/exchange/detail/rebuilt_exchange.h"
-#include "core/query/field_names.h"
-#include "core/text/json_object.h"
+#include "core/exchange/summary/rebuilt_exchange.h"
+#include "core/text/formats/json_object.h"
+#include "core/value/filter/field_names.h"
 #include "core/value/json_text.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/captures/captured_values.h"
-#include "core/query/filter_path.h"
+#include "core/value/filter/filter_path.h"
 
 #include <cstddef>
 #include <functional>

@@ -1,16 +1,16 @@
 #include "app/cli/captures/captured_output.h"
 
 #include "app/cli/support/data_fault.h"
-#include "core/base/control_characters.h"
-#include "core/base/utc_time.h"
-#include "core/capture/frame_stream.h"
-#include "core/exchange/detail/rebuilt_exchange.h"
-#include "core/exchange/exchange_info.h"
-#include "core/schema/field_meaning.h"
+#include "core/base/strings/control_characters.h"
+#include "core/base/strings/utc_time.h"
+#include "core/capture/streams/frame_stream.h"
+#include "core/exchange/summary/exchange_info.h"
+#include "core/exchange/summary/rebuilt_exchange.h"
 #include "core/schema/overlays.h"
+#include "core/schema/overlays/field_meaning.h"
 #include "core/text/decode_answer.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/json_object.h"
+#include "core/text/formats/json_object.h"
 #include "core/text/text_tree.h"
 
 #include <algorithm>

@@ -2,9 +2,9 @@
 
 #include "app/cli/output/exchange_output.h"
 #include "app/cli/output/record_set_output.h"
-#include "core/capture/captured_exchange.h"
-#include "core/document/group_facts.h"
-#include "core/text/captured_json.h"
+#include "core/capture/streams/captured_exchange.h"
+#include "core/exchange/document/group_facts.h"
+#include "core/text/exchanges/captured_json.h"
 
 #include <cstdint>
 #include <string>

@@ -1,9 +1,9 @@
 #include "app/cli/captures/captured_values.h"
 
 #include "core/capture/exchange_columns.h"
-#include "core/query/path_values.h"
-#include "core/schema/field_meaning.h"
-#include "core/topology/node_values.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/schema/overlays/field_meaning.h"
+#include "core/value/filter/path_values.h"
 #include "core/value/json_writer.h"
 #include "core/value/overlay_values.h"
 

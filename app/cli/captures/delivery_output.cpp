@@ -2,9 +2,9 @@
 
 #include "app/cli/captures/file_problems.h"
 #include "app/cli/support/input_files.h"
-#include "core/investigation/detail/investigation.h"
-#include "core/text/assignment_text.h"
-#include "core/text/json_object.h"
+#include "core/investigation/investigation.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/formats/json_object.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 

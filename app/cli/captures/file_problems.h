@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/topic_files/topic_file_reader.h"
+#include "core/investigation/topic_files/topic_file_reader.h"
 
 namespace brokerscope {
 

@@ -7,10 +7,10 @@
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/option_words.h"
 #include "app/cli/support/payload_session.h"
+#include "core/base/files/input_path.h"
 #include "core/capture/exchange_fields.h"
-#include "core/exchange/recording_blocks.h"
-#include "core/exchange/recording_format.h"
-#include "core/input/input_path.h"
+#include "core/exchange/recording/recording_blocks.h"
+#include "core/exchange/recording/recording_format.h"
 
 #include <CLI/CLI.hpp>
 

@@ -2,9 +2,9 @@
 
 #include "app/cli/captures/captured_output.h"
 #include "app/cli/support/counted.h"
-#include "core/base/output_file.h"
+#include "core/base/files/output_file.h"
 #include "core/capture/pcapng_export.h"
-#include "core/text/exported_exchange.h"
+#include "core/text/exchanges/exported_exchange.h"
 
 #include <algorithm>
 #include <array>

@@ -6,11 +6,11 @@
 #include "app/cli/live/write_consent.h"
 #include "app/cli/output/difference_output.h"
 #include "app/cli/output/exchange_output.h"
+#include "app/cli/streams/interruption.h"
 #include "app/cli/support/counted.h"
-#include "app/cli/support/interruption.h"
 #include "core/codec/frame_layouts.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/json_object.h"
+#include "core/text/formats/json_object.h"
 #include "core/workbench/recordings/recording_replay.h"
 
 #include <algorithm>

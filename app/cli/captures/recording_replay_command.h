@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/query/filter.h"
+#include "core/value/filter/filter.h"
 
 #include <memory>
 #include <string>

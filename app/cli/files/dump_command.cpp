@@ -4,7 +4,7 @@
 #include "app/cli/files/segment_listing.h"
 #include "app/cli/support/payload_session.h"
 #include "app/cli/support/wildcards.h"
-#include "core/input/input_path.h"
+#include "core/base/files/input_path.h"
 
 #include <CLI/CLI.hpp>
 

@@ -1,12 +1,12 @@
 #include "app/cli/files/file_dump.h"
 
 #include "app/cli/support/input_files.h"
-#include "core/input/file_signature.h"
-#include "core/input/input_path.h"
-#include "core/log_files/log_folder.h"
-#include "core/log_files/segment_scan.h"
-#include "core/log_files/snapshot_frame.h"
-#include "core/text/hex_dump.h"
+#include "core/base/files/file_signature.h"
+#include "core/base/files/input_path.h"
+#include "core/storage/files/log_folder.h"
+#include "core/storage/files/segment_scan.h"
+#include "core/storage/files/snapshot_frame.h"
+#include "core/text/formats/hex_dump.h"
 
 #include <algorithm>
 #include <filesystem>

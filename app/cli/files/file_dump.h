@@ -1,8 +1,8 @@
 #pragma once
 
 #include "app/cli/files/file_entry_output.h"
-#include "core/base/byte_source.h"
-#include "core/log_files/log_file.h"
+#include "core/base/files/byte_source.h"
+#include "core/storage/files/log_file.h"
 
 namespace brokerscope {
 

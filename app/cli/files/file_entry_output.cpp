@@ -1,10 +1,10 @@
 #include "app/cli/files/file_entry_output.h"
 
-#include "app/cli/support/text_stream.h"
-#include "core/base/utf8.h"
-#include "core/text/assignment_text.h"
+#include "app/cli/streams/text_stream.h"
+#include "core/base/strings/utf8.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/json_object.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/formats/json_object.h"
 
 #include <algorithm>
 #include <ostream>

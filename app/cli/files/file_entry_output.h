@@ -2,9 +2,9 @@
 
 #include "app/cli/output/segment_printer.h"
 #include "app/cli/support/command_context.h"
-#include "core/log_files/entry_reader.h"
-#include "core/log_files/log_check.h"
-#include "core/log_files/log_file_name.h"
+#include "core/storage/files/entry_reader.h"
+#include "core/storage/files/log_check.h"
+#include "core/storage/files/log_file_name.h"
 
 #include <string>
 

@@ -5,10 +5,10 @@
 #include "app/cli/support/input_bytes.h"
 #include "app/cli/support/input_text.h"
 #include "app/cli/support/payload_session.h"
+#include "core/base/files/input_path.h"
 #include "core/base/hex.h"
-#include "core/input/input_path.h"
-#include "core/log_files/log_file.h"
-#include "core/notation/read_notation.h"
+#include "core/base/notation/read_notation.h"
+#include "core/storage/files/log_file.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>

@@ -1,14 +1,14 @@
 #include "app/cli/files/segment_listing.h"
 
+#include "app/cli/streams/ordered_work.h"
 #include "app/cli/support/counted.h"
-#include "app/cli/support/ordered_work.h"
-#include "core/base/control_characters.h"
-#include "core/base/utf8.h"
-#include "core/input/input_path.h"
-#include "core/log_files/log_check.h"
+#include "core/base/files/input_path.h"
+#include "core/base/strings/control_characters.h"
+#include "core/base/strings/utf8.h"
+#include "core/storage/files/log_check.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/hex_dump.h"
-#include "core/text/json_object.h"
+#include "core/text/formats/hex_dump.h"
+#include "core/text/formats/json_object.h"
 
 #include <algorithm>
 #include <fmt/format.h>

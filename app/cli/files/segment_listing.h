@@ -1,8 +1,8 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/log_files/file_summary.h"
-#include "core/log_files/log_folder.h"
+#include "core/storage/files/file_summary.h"
+#include "core/storage/files/log_folder.h"
 
 #include <atomic>
 #include <functional>

@@ -1,6 +1,6 @@
 #include "app/cli/groups/group_names.h"
 
-#include "core/workbench/client/detail/cluster_client.h"
+#include "core/workbench/client/cluster_client.h"
 
 namespace brokerscope {
 

@@ -5,8 +5,8 @@
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/support/not_found.h"
 #include "app/cli/support/waiting_line.h"
-#include "core/schema/error_codes.h"
-#include "core/text/assignment_text.h"
+#include "core/schema/definitions/error_codes.h"
+#include "core/text/formats/assignment_text.h"
 #include "core/workbench/groups/group_location.h"
 
 #include <algorithm>

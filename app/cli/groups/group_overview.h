@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/workbench/groups/detail/lag_survey.h"
+#include "core/workbench/groups/lag_survey.h"
 
 #include <string>
 #include <vector>

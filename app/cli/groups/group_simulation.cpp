@@ -3,11 +3,11 @@
 #include "app/cli/captures/file_problems.h"
 #include "app/cli/groups/group_overview.h"
 #include "app/cli/support/input_files.h"
-#include "core/groups/detail/assignment_explanation.h"
-#include "core/groups/detail/assignment_prediction.h"
-#include "core/investigation/detail/investigation.h"
-#include "core/text/assignment_text.h"
-#include "core/text/group_event_text.h"
+#include "core/groups/assignors/assignment_explanation.h"
+#include "core/groups/assignors/assignment_prediction.h"
+#include "core/investigation/investigation.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/groups/group_event_text.h"
 
 #include <CLI/CLI.hpp>
 #include <charconv>

@@ -8,15 +8,15 @@
 #include "app/cli/groups/watched_groups.h"
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
+#include "app/cli/streams/interruption.h"
 #include "app/cli/support/input_files.h"
-#include "app/cli/support/interruption.h"
 #include "app/cli/support/option_words.h"
 #include "app/cli/support/wildcards.h"
 #include "core/exchange/local_clock.h"
-#include "core/investigation/detail/investigation.h"
-#include "core/text/assignment_text.h"
-#include "core/workbench/groups/detail/log_zone.h"
-#include "core/workbench/groups/detail/watched_cluster.h"
+#include "core/investigation/investigation.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/workbench/groups/log_zone.h"
+#include "core/workbench/groups/watched_cluster.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/workbench/groups/detail/lag_survey.h"
 #include "core/workbench/groups/group_survey.h"
+#include "core/workbench/groups/lag_survey.h"
 #include "core/workbench/workbench.h"
 
 #include <string>

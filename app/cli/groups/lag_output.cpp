@@ -1,9 +1,9 @@
 #include "app/cli/groups/lag_output.h"
 
-#include "app/cli/support/text_columns.h"
-#include "core/text/assignment_text.h"
-#include "core/text/group_event_json.h"
-#include "core/text/group_event_text.h"
+#include "app/cli/streams/text_columns.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/groups/group_event_json.h"
+#include "core/text/groups/group_event_text.h"
 
 #include <fmt/format.h>
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/base/diagnostic.h"
-#include "core/groups/detail/lag_status.h"
-#include "core/text/json_object.h"
+#include "core/groups/lag/lag_status.h"
+#include "core/text/formats/json_object.h"
 
 namespace brokerscope {
 

@@ -3,12 +3,12 @@
 #include "app/cli/groups/lag_output.h"
 #include "app/cli/output/log_reports.h"
 #include "app/cli/support/counted.h"
-#include "core/groups/member_names.h"
-#include "core/text/assignment_text.h"
-#include "core/text/detail/event_reports.h"
-#include "core/text/detail/member_json.h"
-#include "core/text/group_event_json.h"
-#include "core/text/group_event_text.h"
+#include "core/groups/timeline/member_names.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/groups/event_reports.h"
+#include "core/text/groups/group_event_json.h"
+#include "core/text/groups/group_event_text.h"
+#include "core/text/groups/member_json.h"
 
 #include <algorithm>
 #include <fmt/format.h>

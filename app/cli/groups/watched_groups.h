@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/investigation/detail/investigation_snapshot.h"
+#include "core/investigation/investigation_snapshot.h"
 #include "core/workbench/groups/group_watch.h"
 
 #include <map>

@@ -1,12 +1,12 @@
 #include "app/cli/live/cluster_options.h"
 
 #include "app/cli/live/profile_secrets.h"
-#include "app/cli/support/standard_output.h"
-#include "core/base/nearest_name.h"
+#include "app/cli/streams/standard_output.h"
+#include "core/base/strings/nearest_name.h"
 #include "core/security/security_error.h"
 #include "core/workbench/client_settings.h"
-#include "core/workbench/config/detail/config_reader.h"
-#include "core/workbench/profile.h"
+#include "core/workbench/config/config_reader.h"
+#include "core/workbench/connecting/profile.h"
 
 #include <array>
 #include <charconv>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/text/schema_json.h"
+#include "core/text/reference/schema_json.h"
 
 #include <map>
 #include <vector>

@@ -1,8 +1,8 @@
 #include "app/cli/live/profile_secrets.h"
 
 #include "app/cli/live/qt_application.h"
-#include "app/cli/support/console.h"
-#include "core/base/control_characters.h"
+#include "app/cli/streams/console.h"
+#include "core/base/strings/control_characters.h"
 #include "core/security/security_error.h"
 #include "core/workbench/connecting/keychain.h"
 

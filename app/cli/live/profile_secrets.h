@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/workbench/profile.h"
+#include "core/workbench/connecting/profile.h"
 
 namespace brokerscope {
 

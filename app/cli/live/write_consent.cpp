@@ -3,7 +3,7 @@
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/output/preview_output.h"
 #include "app/cli/support/counted.h"
-#include "core/text/assignment_text.h"
+#include "core/text/formats/assignment_text.h"
 
 #include <algorithm>
 #include <fmt/format.h>

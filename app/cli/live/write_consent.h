@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/live/live_cluster.h"
-#include "core/workbench/preview/detail/write_gate.h"
+#include "core/workbench/preview/write_gate.h"
 
 namespace brokerscope {
 

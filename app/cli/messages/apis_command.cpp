@@ -2,7 +2,7 @@
 
 #include "app/cli/live/live_apis.h"
 #include "core/schema/definition_choice.h"
-#include "core/text/schema_json.h"
+#include "core/text/reference/schema_json.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>

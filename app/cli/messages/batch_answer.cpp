@@ -5,10 +5,10 @@
 #include "app/cli/messages/message_encoding.h"
 #include "app/cli/support/message_choice.h"
 #include "core/base/hex.h"
-#include "core/document/record_sets.h"
+#include "core/exchange/document/record_sets.h"
 #include "core/text/decode_answer.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/json_object.h"
+#include "core/text/formats/json_object.h"
 
 #include <array>
 #include <limits>

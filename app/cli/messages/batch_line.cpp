@@ -1,6 +1,6 @@
 #include "app/cli/messages/batch_line.h"
 
-#include "core/base/json_fault.h"
+#include "core/base/strings/json_fault.h"
 
 #include <limits>
 #include <nlohmann/json.hpp>

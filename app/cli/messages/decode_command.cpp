@@ -7,11 +7,11 @@
 #include "app/cli/support/count_option.h"
 #include "app/cli/support/message_choice.h"
 #include "app/cli/support/payload_session.h"
-#include "core/identify/detail/hints.h"
-#include "core/identify/detail/payload_candidates.h"
-#include "core/identify/message_candidates.h"
-#include "core/text/detail/hint_text.h"
-#include "core/text/json_object.h"
+#include "core/capture/identify/hints.h"
+#include "core/capture/identify/message_candidates.h"
+#include "core/capture/identify/payload_candidates.h"
+#include "core/text/formats/json_object.h"
+#include "core/text/hint_text.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>

@@ -3,10 +3,10 @@
 #include "app/cli/support/input_bytes.h"
 #include "app/cli/support/input_text.h"
 #include "core/base/hex.h"
+#include "core/base/notation/read_notation.h"
 #include "core/capture/capture_paths.h"
-#include "core/capture/tcpdump_text.h"
-#include "core/identify/detail/payload_candidates.h"
-#include "core/notation/read_notation.h"
+#include "core/capture/identify/payload_candidates.h"
+#include "core/capture/packets/tcpdump_text.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

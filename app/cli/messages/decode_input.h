@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/notation/notation_reading.h"
+#include "core/base/notation/notation_reading.h"
 
 #include <span>
 #include <string>

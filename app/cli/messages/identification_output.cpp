@@ -1,13 +1,13 @@
 #include "app/cli/messages/identification_output.h"
-#include "core/text/detail/hint_text.h"
+#include "core/text/hint_text.h"
 
 #include "app/cli/output/tree_output.h"
 #include "core/base/hex.h"
-#include "core/identify/detail/hints.h"
+#include "core/capture/identify/hints.h"
 #include "core/text/decode_answer.h"
-#include "core/text/detail/payload_text.h"
-#include "core/text/hex_dump.h"
-#include "core/text/json_object.h"
+#include "core/text/formats/hex_dump.h"
+#include "core/text/formats/json_object.h"
+#include "core/text/payload_text.h"
 #include "core/value/json_text.h"
 #include "core/value/json_writer.h"
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/identify/detail/encoding_repair.h"
-#include "core/identify/identification.h"
+#include "core/capture/identify/encoding_repair.h"
+#include "core/capture/identify/identification.h"
 
 #include <string>
 

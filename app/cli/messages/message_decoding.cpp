@@ -1,9 +1,9 @@
 #include "app/cli/messages/message_decoding.h"
 
 #include "core/codec/decoder.h"
-#include "core/log_files/entry_format.h"
 #include "core/records/record_formats.h"
 #include "core/records/record_trees.h"
+#include "core/storage/files/entry_format.h"
 
 namespace brokerscope {
 namespace {

@@ -1,7 +1,7 @@
 #include "app/cli/messages/message_encoding.h"
 
 #include "core/codec/encoder.h"
-#include "core/records/record_json.h"
+#include "core/records/writing/record_json.h"
 #include "core/schema/definition_choice.h"
 
 #include <algorithm>

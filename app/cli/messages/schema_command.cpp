@@ -3,11 +3,11 @@
 #include "app/cli/support/count_option.h"
 #include "app/cli/support/message_choice.h"
 #include "core/schema/definition_choice.h"
-#include "core/text/layout_bnf.h"
-#include "core/text/layout_dump.h"
-#include "core/text/schema_json.h"
-#include "core/text/schema_text.h"
-#include "core/text/version_comparison.h"
+#include "core/text/reference/layout_bnf.h"
+#include "core/text/reference/layout_dump.h"
+#include "core/text/reference/schema_json.h"
+#include "core/text/reference/schema_text.h"
+#include "core/text/reference/version_comparison.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>

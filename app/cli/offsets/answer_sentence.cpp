@@ -1,10 +1,10 @@
 #include "app/cli/offsets/answer_sentence.h"
 
 #include "app/cli/support/counted.h"
-#include "core/base/detail/rounded_duration.h"
-#include "core/base/utc_time.h"
-#include "core/internal_topics/group_type.h"
-#include "core/text/assignment_text.h"
+#include "core/base/strings/rounded_duration.h"
+#include "core/base/strings/utc_time.h"
+#include "core/storage/consumer_offsets/group_type.h"
+#include "core/text/formats/assignment_text.h"
 
 #include <array>
 #include <fmt/format.h>

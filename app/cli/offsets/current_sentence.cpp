@@ -1,8 +1,8 @@
 #include "app/cli/offsets/current_sentence.h"
 
-#include "core/internal_topics/fact_slot.h"
-#include "core/internal_topics/group_type.h"
-#include "core/text/assignment_text.h"
+#include "core/storage/consumer_offsets/fact_slot.h"
+#include "core/storage/consumer_offsets/group_type.h"
+#include "core/text/formats/assignment_text.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

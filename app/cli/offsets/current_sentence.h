@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/internal_topics/group_fact_reader.h"
-#include "core/internal_topics/group_record_reader.h"
-#include "core/internal_topics/record_phrase.h"
+#include "core/storage/consumer_offsets/group_fact_reader.h"
+#include "core/storage/consumer_offsets/group_record_reader.h"
+#include "core/storage/history/record_phrase.h"
 
 #include <string>
 

@@ -10,10 +10,10 @@
 #include "app/cli/support/option_words.h"
 #include "app/cli/support/wildcards.h"
 #include "app/cli/topics/fetch_from.h"
-#include "core/base/ascii.h"
-#include "core/base/nearest_name.h"
-#include "core/internal_topics/make_topic_state.h"
-#include "core/log_files/log_folder.h"
+#include "core/base/strings/ascii.h"
+#include "core/base/strings/nearest_name.h"
+#include "core/storage/files/log_folder.h"
+#include "core/storage/history/make_topic_state.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>

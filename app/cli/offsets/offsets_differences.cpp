@@ -1,8 +1,8 @@
 #include "app/cli/offsets/offsets_differences.h"
 
 #include "app/cli/support/counted.h"
-#include "core/text/assignment_text.h"
-#include "core/text/json_object.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/formats/json_object.h"
 #include "core/workbench/comparison/broker_comparison.h"
 
 #include <algorithm>

@@ -2,12 +2,12 @@
 
 #include "app/cli/offsets/answer_sentence.h"
 #include "app/cli/support/counted.h"
-#include "core/base/utc_time.h"
-#include "core/internal_topics/fact_list.h"
-#include "core/text/assignment_text.h"
-#include "core/text/json_object.h"
-#include "core/workbench/comparison/detail/state_reads.h"
+#include "core/base/strings/utc_time.h"
+#include "core/storage/consumer_offsets/fact_list.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/formats/json_object.h"
 #include "core/workbench/comparison/hanging_producers.h"
+#include "core/workbench/comparison/state_reads.h"
 #include "core/workbench/state/answer_collector.h"
 #include "core/workbench/state/object_history.h"
 

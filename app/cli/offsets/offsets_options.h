@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/internal_topics/group_type.h"
+#include "core/storage/consumer_offsets/group_type.h"
 
 #include <cstdint>
 #include <optional>

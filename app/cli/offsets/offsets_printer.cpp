@@ -1,7 +1,7 @@
 #include "app/cli/offsets/offsets_printer.h"
 
 #include "app/cli/offsets/offsets_state.h"
-#include "app/cli/support/text_stream.h"
+#include "app/cli/streams/text_stream.h"
 
 #include <algorithm>
 #include <ostream>

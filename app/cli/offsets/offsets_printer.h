@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/offsets/offsets_text.h"
-#include "app/cli/support/ordered_work.h"
+#include "app/cli/streams/ordered_work.h"
 
 #include <atomic>
 #include <deque>

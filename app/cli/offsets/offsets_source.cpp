@@ -1,8 +1,8 @@
 #include "app/cli/offsets/offsets_source.h"
 
 #include "app/cli/support/reading_progress.h"
-#include "core/topic_files/file_metadata.h"
-#include "core/topic_files/topic_file_reader.h"
+#include "core/investigation/topic_files/file_metadata.h"
+#include "core/investigation/topic_files/topic_file_reader.h"
 #include "core/workbench/groups/group_location.h"
 #include "core/workbench/topics/metadata_log_reading.h"
 

@@ -2,9 +2,9 @@
 
 #include "app/cli/offsets/offsets_options.h"
 #include "app/cli/topics/topic_reading.h"
-#include "core/internal_topics/metadata_image_replay.h"
-#include "core/internal_topics/record_phrase.h"
-#include "core/topic_files/state_segments.h"
+#include "core/investigation/topic_files/state_segments.h"
+#include "core/storage/cluster_metadata/metadata_image_replay.h"
+#include "core/storage/history/record_phrase.h"
 #include "core/workbench/state/topic_existence.h"
 
 #include <memory>

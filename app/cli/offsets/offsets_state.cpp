@@ -2,10 +2,10 @@
 
 #include "app/cli/support/counted.h"
 #include "app/cli/topics/fetch_from.h"
-#include "core/internal_topics/consumer_protocol.h"
-#include "core/internal_topics/make_topic_state.h"
-#include "core/internal_topics/record_sizes.h"
-#include "core/text/assignment_text.h"
+#include "core/storage/consumer_offsets/consumer_protocol.h"
+#include "core/storage/history/make_topic_state.h"
+#include "core/storage/history/record_sizes.h"
+#include "core/text/formats/assignment_text.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/internal_topics/record_phrase.h"
-#include "core/internal_topics/topic_state.h"
-#include "core/topic_files/detail/compaction_horizon.h"
-#include "core/topic_files/topic_state_fold.h"
+#include "core/investigation/topic_files/compaction_horizon.h"
+#include "core/investigation/topic_files/topic_state_fold.h"
+#include "core/storage/history/record_phrase.h"
+#include "core/storage/state/topic_state.h"
 
 #include <map>
 #include <memory>

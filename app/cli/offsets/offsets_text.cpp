@@ -1,16 +1,16 @@
 #include "app/cli/offsets/offsets_text.h"
 
 #include "app/cli/support/counted.h"
-#include "core/base/ascii.h"
-#include "core/base/control_characters.h"
-#include "core/base/utc_time.h"
-#include "core/internal_topics/detail/share_drafts.h"
-#include "core/internal_topics/group_type.h"
+#include "core/base/strings/ascii.h"
+#include "core/base/strings/control_characters.h"
+#include "core/base/strings/utc_time.h"
+#include "core/investigation/topic_files/log_start.h"
 #include "core/records/control_record.h"
+#include "core/storage/consumer_offsets/group_type.h"
+#include "core/storage/coordinators/share_drafts.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/json_object.h"
+#include "core/text/formats/json_object.h"
 #include "core/text/record_texts.h"
-#include "core/topic_files/detail/log_start.h"
 #include "core/value/json_text.h"
 
 #include <algorithm>

@@ -2,13 +2,13 @@
 
 #include "app/cli/offsets/current_sentence.h"
 #include "app/cli/support/command_context.h"
-#include "core/internal_topics/record_phrase.h"
+#include "core/investigation/topic_files/topic_state_fold.h"
 #include "core/records/record_reader.h"
-#include "core/text/detail/record_info.h"
-#include "core/text/flat_record_text.h"
+#include "core/storage/history/record_phrase.h"
 #include "core/text/record_texts.h"
+#include "core/text/records/flat_record_text.h"
+#include "core/text/records/record_info.h"
 #include "core/text/topic_record_text.h"
-#include "core/topic_files/topic_state_fold.h"
 #include "core/workbench/topics/entry_filter.h"
 
 #include <array>

@@ -2,9 +2,9 @@
 
 #include "app/cli/output/send_options.h"
 #include "app/cli/support/command_context.h"
-#include "core/text/exchange_json.h"
-#include "core/text/json_object.h"
-#include "core/workbench/detail/write_outcome.h"
+#include "core/text/exchanges/exchange_json.h"
+#include "core/text/formats/json_object.h"
+#include "core/workbench/client/write_outcome.h"
 #include "core/workbench/send_request.h"
 
 #include <initializer_list>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/text_logs/text_logs.h"
+#include "core/investigation/text_logs/text_logs.h"
 
 namespace brokerscope {
 

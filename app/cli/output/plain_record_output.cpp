@@ -1,9 +1,9 @@
 #include "app/cli/output/plain_record_output.h"
 
 #include "app/cli/support/payload_session.h"
-#include "core/base/control_characters.h"
-#include "core/base/text_scan.h"
-#include "core/base/utc_time.h"
+#include "core/base/strings/control_characters.h"
+#include "core/base/strings/text_scan.h"
+#include "core/base/strings/utc_time.h"
 #include "core/text/diagnostic_json.h"
 
 #include <fmt/format.h>

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/text/detail/payload_text.h"
-#include "core/text/record_format.h"
+#include "core/text/payload_text.h"
 #include "core/text/record_texts.h"
-#include "core/workbench/topics/detail/record_filter.h"
+#include "core/text/records/record_format.h"
+#include "core/workbench/topics/record_filter.h"
 
 #include <algorithm>
 #include <set>

@@ -1,8 +1,8 @@
 #include "app/cli/output/preview_output.h"
 
-#include "app/cli/support/text_columns.h"
-#include "core/text/assignment_text.h"
-#include "core/text/json_object.h"
+#include "app/cli/streams/text_columns.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/formats/json_object.h"
 #include "core/value/json_text.h"
 #include <fmt/ranges.h>
 

@@ -1,12 +1,12 @@
 #include "app/cli/output/record_set_output.h"
 
 #include "app/cli/support/payload_session.h"
-#include "core/document/record_sets.h"
-#include "core/document/records_remarks.h"
-#include "core/document/records_topic.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/exchange/document/record_sets.h"
+#include "core/exchange/document/records_remarks.h"
+#include "core/exchange/document/records_topic.h"
 #include "core/exchange/topic_names.h"
 #include "core/text/diagnostic_json.h"
-#include "core/topology/node_values.h"
 #include "core/value/json_text.h"
 
 #include <algorithm>

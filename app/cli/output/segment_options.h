@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/support/decode_option.h"
-#include "core/query/filter.h"
+#include "core/value/filter/filter.h"
 
 #include <cstdint>
 #include <limits>

@@ -1,6 +1,6 @@
 #include "app/cli/output/segment_printer.h"
 
-#include "app/cli/support/text_stream.h"
+#include "app/cli/streams/text_stream.h"
 #include "core/records/record_set_check.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/output/segment_text.h"
-#include "app/cli/support/ordered_work.h"
+#include "app/cli/streams/ordered_work.h"
 #include "core/records/committed_view.h"
 #include "core/records/producer_continuity.h"
 

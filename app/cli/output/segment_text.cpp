@@ -1,10 +1,10 @@
 #include "app/cli/output/segment_text.h"
 
 #include "app/cli/support/payload_session.h"
-#include "core/log_files/log_file_name.h"
 #include "core/records/offset_gaps.h"
+#include "core/storage/files/log_file_name.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/json_object.h"
+#include "core/text/formats/json_object.h"
 
 #include <algorithm>
 #include <filesystem>

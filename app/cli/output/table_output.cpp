@@ -1,11 +1,11 @@
 #include "app/cli/output/table_output.h"
 
 #include "app/cli/output/exchange_output.h"
-#include "app/cli/support/text_columns.h"
-#include "core/base/control_characters.h"
-#include "core/text/detail/table_rows.h"
-#include "core/topology/node_values.h"
-#include "core/workbench/detail/write_outcome.h"
+#include "app/cli/streams/text_columns.h"
+#include "core/base/strings/control_characters.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/text/exchanges/table_rows.h"
+#include "core/workbench/client/write_outcome.h"
 
 namespace brokerscope {
 

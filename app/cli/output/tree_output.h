@@ -2,7 +2,7 @@
 
 #include "app/cli/output/record_set_output.h"
 #include "app/cli/support/command_context.h"
-#include "core/identify/detail/encoding_repair.h"
+#include "core/capture/identify/encoding_repair.h"
 #include "core/text/nested_view.h"
 #include "core/value/node_ref.h"
 

@@ -1,10 +1,10 @@
 #include "app/cli/proxy/explain_command.h"
-#include "core/investigation/detail/pasted_text.h"
+#include "core/investigation/pasted_text.h"
 
 #include "app/cli/support/input_files.h"
-#include "core/base/control_characters.h"
-#include "core/findings/detail/known_errors.h"
-#include "core/investigation/detail/investigation.h"
+#include "core/base/strings/control_characters.h"
+#include "core/investigation/findings/known_errors.h"
+#include "core/investigation/investigation.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>

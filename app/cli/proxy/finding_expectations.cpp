@@ -1,6 +1,6 @@
 #include "app/cli/proxy/finding_expectations.h"
 
-#include "core/findings/finding_catalog.h"
+#include "core/investigation/findings/finding_catalog.h"
 
 #include <algorithm>
 

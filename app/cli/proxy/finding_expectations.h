@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/findings/finding.h"
+#include "core/investigation/findings/finding.h"
 
 #include <CLI/CLI.hpp>
 

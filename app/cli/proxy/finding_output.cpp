@@ -1,9 +1,9 @@
 #include "app/cli/proxy/finding_output.h"
 
-#include "app/cli/support/status_colour.h"
-#include "core/base/control_characters.h"
-#include "core/text/detail/finding_text.h"
-#include "core/text/group_event_text.h"
+#include "app/cli/streams/status_colour.h"
+#include "core/base/strings/control_characters.h"
+#include "core/text/groups/finding_text.h"
+#include "core/text/groups/group_event_text.h"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>

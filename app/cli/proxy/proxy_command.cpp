@@ -6,7 +6,7 @@
 #include "app/cli/proxy/finding_expectations.h"
 #include "app/cli/proxy/proxy_output.h"
 #include "app/cli/proxy/proxy_supervisor.h"
-#include "app/cli/support/interruption.h"
+#include "app/cli/streams/interruption.h"
 #include "core/capture/exchange_fields.h"
 #include "core/proxy/proxy.h"
 

@@ -4,7 +4,7 @@
 #include "app/cli/support/counted.h"
 #include "app/cli/support/input_files.h"
 #include "core/capture/recorded_exchanges.h"
-#include "core/text/assignment_text.h"
+#include "core/text/formats/assignment_text.h"
 
 #include <fmt/format.h>
 

@@ -2,7 +2,7 @@
 
 #include "app/cli/captures/capture_printer.h"
 #include "core/exchange/exchange_store.h"
-#include "core/investigation/detail/investigation.h"
+#include "core/investigation/investigation.h"
 #include "core/proxy/fault_rule.h"
 #include "core/proxy/proxy_status.h"
 

@@ -2,10 +2,10 @@
 
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/support/counted.h"
-#include "core/base/output_file.h"
-#include "core/base/output_kind.h"
+#include "core/base/files/output_file.h"
+#include "core/base/files/output_kind.h"
 #include "core/security/security_error.h"
-#include "core/workbench/detail/user_command.h"
+#include "core/workbench/connecting/user_command.h"
 
 #include <QDeadlineTimer>
 #include <QFile>

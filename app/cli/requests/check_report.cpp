@@ -1,11 +1,11 @@
 #include "app/cli/requests/check_report.h"
-#include "core/text/detail/hint_text.h"
+#include "core/text/hint_text.h"
 
 #include "app/cli/output/exchange_output.h"
 #include "app/cli/support/counted.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/json_object.h"
-#include "core/text/junit_report.h"
+#include "core/text/formats/json_object.h"
+#include "core/text/formats/junit_report.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -2,9 +2,9 @@
 
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/qt_application.h"
-#include "app/cli/support/status_colour.h"
+#include "app/cli/streams/status_colour.h"
 #include "app/cli/support/waiting_line.h"
-#include "core/base/control_characters.h"
+#include "core/base/strings/control_characters.h"
 #include "core/workbench/connecting/connection_diagnosis.h"
 
 #include <CLI/CLI.hpp>

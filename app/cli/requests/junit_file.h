@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/base/output_file.h"
+#include "core/base/files/output_file.h"
 
 #include <optional>
 #include <string>

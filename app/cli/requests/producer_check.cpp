@@ -6,13 +6,13 @@
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/requests/producer_verdict.h"
-#include "app/cli/support/interruption.h"
+#include "app/cli/streams/interruption.h"
 #include "core/proxy/proxy.h"
-#include "core/schema/embedded_text.h"
-#include "core/text/assignment_text.h"
-#include "core/text/json_object.h"
-#include "core/text/junit_report.h"
-#include "core/workbench/collections/detail/scenario_run.h"
+#include "core/schema/definitions/embedded_text.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/formats/json_object.h"
+#include "core/text/formats/junit_report.h"
+#include "core/workbench/collections/scenario_run.h"
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 

@@ -1,8 +1,8 @@
 #include "app/cli/requests/producer_program.h"
 
-#include "core/base/detail/rounded_duration.h"
-#include "core/schema/api_keys.h"
-#include "core/workbench/detail/user_command.h"
+#include "core/base/strings/rounded_duration.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/workbench/connecting/user_command.h"
 #include <QDeadlineTimer>
 #include <fmt/format.h>
 

@@ -1,8 +1,8 @@
 #include "app/cli/requests/producer_verdict.h"
 
+#include "core/exchange/brokers/node_values.h"
 #include "core/records/control_record.h"
 #include "core/records/record_reader.h"
-#include "core/topology/node_values.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 

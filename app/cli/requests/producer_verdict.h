@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/requests/producer_program.h"
-#include "core/workbench/collections/detail/scenario_result.h"
+#include "core/workbench/collections/scenario_result.h"
 
 namespace brokerscope {
 

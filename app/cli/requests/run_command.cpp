@@ -5,12 +5,12 @@
 #include "app/cli/live/write_consent.h"
 #include "app/cli/requests/junit_file.h"
 #include "app/cli/requests/run_report.h"
-#include "app/cli/support/interruption.h"
-#include "core/collections/collection.h"
-#include "core/collections/environment_file.h"
+#include "app/cli/streams/interruption.h"
+#include "core/requests/collections/collection.h"
+#include "core/requests/collections/environment_file.h"
 #include "core/workbench/collections/collection_preparation.h"
 #include "core/workbench/collections/collection_run.h"
-#include "core/workbench/collections/detail/planned_collection.h"
+#include "core/workbench/collections/planned_collection.h"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>

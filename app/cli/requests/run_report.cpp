@@ -3,11 +3,11 @@
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/output/exchange_output.h"
 #include "app/cli/support/counted.h"
-#include "core/text/assignment_text.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/json_object.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/formats/json_object.h"
 #include "core/value/json_text.h"
-#include "core/workbench/detail/write_outcome.h"
+#include "core/workbench/client/write_outcome.h"
 
 #include <algorithm>
 #include <array>

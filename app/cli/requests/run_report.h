@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/text/junit_report.h"
+#include "core/text/formats/junit_report.h"
 #include "core/workbench/collections/collection_run.h"
 
 #include <string>

@@ -4,12 +4,12 @@
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/output/exchange_output.h"
 #include "app/cli/requests/junit_file.h"
+#include "app/cli/streams/interruption.h"
 #include "app/cli/support/counted.h"
-#include "app/cli/support/interruption.h"
-#include "core/text/assignment_text.h"
-#include "core/text/junit_report.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/formats/junit_report.h"
 #include "core/value/json_text.h"
-#include "core/workbench/collections/detail/scenario_run.h"
+#include "core/workbench/collections/scenario_run.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/workbench/collections/detail/scenario_run.h"
+#include "core/workbench/collections/scenario_run.h"
 
 #include <string>
 #include <vector>

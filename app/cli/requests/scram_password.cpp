@@ -1,9 +1,9 @@
 #include "app/cli/requests/scram_password.h"
 
-#include "core/value/detail/draft_elements.h"
+#include "core/value/draft/draft_elements.h"
 #include "core/value/draft_json.h"
 #include "core/value/json_reader.h"
-#include "core/workbench/preview/detail/scram_credential.h"
+#include "core/workbench/preview/scram_credential.h"
 #include <QStringDecoder>
 #include <QStringList>
 #include <fstream>

@@ -1,8 +1,8 @@
 #include "app/cli/requests/versions_output.h"
 
-#include "core/text/assignment_text.h"
-#include "core/text/json_object.h"
-#include "core/topology/release_guess.h"
+#include "core/exchange/brokers/release_guess.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/formats/json_object.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/topology/broker_versions.h"
-#include "core/topology/cluster_snapshot.h"
+#include "core/exchange/brokers/broker_versions.h"
+#include "core/exchange/brokers/cluster_snapshot.h"
 
 #include <memory>
 #include <string>

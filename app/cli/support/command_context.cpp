@@ -1,8 +1,8 @@
 #include "app/cli/support/command_context.h"
 
 #include "app/cli/support/payload_session.h"
-#include "core/base/control_characters.h"
-#include "core/base/output_file.h"
+#include "core/base/files/output_file.h"
+#include "core/base/strings/control_characters.h"
 #include "core/schema/message_name.h"
 #include "core/text/diagnostic_json.h"
 

@@ -1,10 +1,10 @@
 #pragma once
 
+#include "app/cli/streams/cli_streams.h"
 #include "app/cli/support/cli_options.h"
-#include "app/cli/support/cli_streams.h"
 #include "app/cli/support/exit_status.h"
+#include "core/base/files/output_kind.h"
 #include "core/base/limits.h"
-#include "core/base/output_kind.h"
 #include "core/schema/schema_registry.h"
 #include "core/security/client_config.h"
 #include "core/text/readable_value.h"

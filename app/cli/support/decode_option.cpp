@@ -1,7 +1,7 @@
 #include "app/cli/support/decode_option.h"
 
-#include "core/internal_topics/topic_record_reader.h"
-#include "core/log_files/topic_of_file.h"
+#include "core/storage/files/topic_of_file.h"
+#include "core/storage/layouts/topic_record_reader.h"
 
 #include <CLI/CLI.hpp>
 

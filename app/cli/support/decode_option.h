@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/schema/record_types.h"
+#include "core/schema/definitions/record_types.h"
 
 #include <optional>
 #include <string>

@@ -1,8 +1,8 @@
 #include "app/cli/support/input_bytes.h"
 
 #include "core/base/hex.h"
-#include "core/notation/read_notation.h"
-#include "core/workbench/config/detail/config_reader.h"
+#include "core/base/notation/read_notation.h"
+#include "core/workbench/config/config_reader.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "app/cli/support/input_files.h"
 
-#include "core/input/temporary_file.h"
+#include "core/base/files/temporary_file.h"
 
 #include <filesystem>
 

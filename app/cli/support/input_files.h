@@ -1,10 +1,10 @@
 #pragma once
 
+#include "app/cli/streams/piece_reader.h"
 #include "app/cli/support/command_context.h"
-#include "app/cli/support/piece_reader.h"
+#include "core/base/files/input_path.h"
+#include "core/base/files/pipe_spool.h"
 #include "core/capture/capture_files.h"
-#include "core/input/detail/pipe_spool.h"
-#include "core/input/input_path.h"
 #include "core/investigation/investigate_files.h"
 
 #include <list>

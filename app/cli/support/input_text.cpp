@@ -1,10 +1,10 @@
 #include "app/cli/support/input_text.h"
 
 #include "app/cli/support/input_files.h"
+#include "core/base/files/file_signature.h"
+#include "core/base/files/input_path.h"
 #include "core/base/saturated.h"
-#include "core/collections/commented_json.h"
-#include "core/input/file_signature.h"
-#include "core/input/input_path.h"
+#include "core/value/json_edits/commented_json.h"
 
 #include <algorithm>
 #include <cerrno>

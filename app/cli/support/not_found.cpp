@@ -1,7 +1,7 @@
 #include "app/cli/support/not_found.h"
 
-#include "core/base/nearest_name.h"
-#include "core/text/assignment_text.h"
+#include "core/base/strings/nearest_name.h"
+#include "core/text/formats/assignment_text.h"
 
 #include <fmt/format.h>
 

@@ -1,9 +1,9 @@
 #include "app/cli/support/payload_session.h"
 
-#include "core/payloads/detail/payload_encoder.h"
+#include "core/exchange/brokers/cluster_snapshot.h"
+#include "core/payloads/payload_encoder.h"
 #include "core/text/diagnostic_json.h"
-#include "core/topology/cluster_snapshot.h"
-#include "core/workbench/topics/detail/schema_sources.h"
+#include "core/workbench/topics/schema_sources.h"
 #include "core/workbench/topics/topic_row_fields.h"
 
 #include <CLI/CLI.hpp>

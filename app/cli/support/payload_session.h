@@ -1,8 +1,8 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/payloads/detail/payload_settings.h"
-#include "core/query/filter.h"
+#include "core/payloads/payload_settings.h"
+#include "core/value/filter/filter.h"
 
 #include <chrono>
 #include <mutex>

@@ -7,9 +7,9 @@
 #include "app/cli/topics/fetch_printer.h"
 #include "app/cli/topics/fetch_run.h"
 #include "app/cli/topics/metadata_run.h"
-#include "core/log_files/topic_of_file.h"
 #include "core/records/batch_header.h"
-#include "core/workbench/detail/isolation_setting.h"
+#include "core/storage/files/topic_of_file.h"
+#include "core/workbench/connecting/isolation_setting.h"
 
 #include <CLI/CLI.hpp>
 

@@ -1,7 +1,7 @@
 #include "app/cli/topics/fetch_from.h"
 
-#include "core/base/epoch_time.h"
-#include "core/base/written_time.h"
+#include "core/base/strings/epoch_time.h"
+#include "core/base/strings/written_time.h"
 
 #include <charconv>
 #include <optional>

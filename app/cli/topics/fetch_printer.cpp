@@ -1,8 +1,8 @@
 #include "app/cli/topics/fetch_printer.h"
 
+#include "app/cli/streams/text_stream.h"
 #include "app/cli/support/counted.h"
 #include "app/cli/support/payload_session.h"
-#include "app/cli/support/text_stream.h"
 #include "app/cli/topics/fetch_run.h"
 #include "core/base/saturated.h"
 #include "core/records/batch_crc.h"

@@ -5,8 +5,8 @@
 #include "app/cli/support/decode_option.h"
 #include "app/cli/topics/transaction_lookahead.h"
 #include "core/records/record_reader.h"
-#include "core/text/record_format.h"
 #include "core/text/record_texts.h"
+#include "core/text/records/record_format.h"
 #include "core/text/topic_record_text.h"
 #include "core/workbench/workbench.h"
 

@@ -1,10 +1,10 @@
 #include "app/cli/topics/fetch_run.h"
 
-#include "app/cli/support/freed_memory.h"
-#include "app/cli/support/interruption.h"
+#include "app/cli/streams/freed_memory.h"
+#include "app/cli/streams/interruption.h"
 #include "app/cli/topics/topic_lookup.h"
-#include "core/internal_topics/group_type.h"
-#include "core/schema/error_codes.h"
+#include "core/schema/definitions/error_codes.h"
+#include "core/storage/consumer_offsets/group_type.h"
 #include "core/text/diagnostic_json.h"
 
 #include <chrono>

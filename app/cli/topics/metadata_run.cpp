@@ -1,9 +1,9 @@
 #include "app/cli/topics/metadata_run.h"
 
-#include "app/cli/support/interruption.h"
+#include "app/cli/streams/interruption.h"
 #include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"
-#include "core/workbench/detail/await_result.h"
+#include "core/workbench/await_result.h"
 #include "core/workbench/topics/metadata_log_reading.h"
 
 #include <fmt/format.h>

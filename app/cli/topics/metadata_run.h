@@ -1,8 +1,8 @@
 #pragma once
 
 #include "app/cli/live/live_cluster.h"
-#include "core/topic_files/state_segments.h"
-#include "core/topic_files/topic_state_fold.h"
+#include "core/investigation/topic_files/state_segments.h"
+#include "core/investigation/topic_files/topic_state_fold.h"
 
 #include <functional>
 

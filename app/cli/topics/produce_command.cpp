@@ -1,18 +1,18 @@
 #include "app/cli/topics/produce_command.h"
 
 #include "app/cli/live/cluster_options.h"
+#include "app/cli/streams/interruption.h"
 #include "app/cli/support/counted.h"
-#include "app/cli/support/interruption.h"
 #include "app/cli/support/payload_session.h"
 #include "app/cli/topics/fetch_from.h"
 #include "app/cli/topics/produce_input.h"
 #include "app/cli/topics/produce_report.h"
 #include "app/cli/topics/topic_lookup.h"
-#include "core/base/ascii.h"
-#include "core/text/assignment_text.h"
+#include "core/base/strings/ascii.h"
 #include "core/text/diagnostic_json.h"
-#include "core/workbench/detail/partitioner_setting.h"
-#include "core/workbench/topics/topic_producer.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/workbench/connecting/partitioner_setting.h"
+#include "core/workbench/produce/topic_producer.h"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>

@@ -1,8 +1,8 @@
 #include "app/cli/topics/produce_input.h"
 
 #include "app/cli/support/counted.h"
-#include "core/base/epoch_time.h"
-#include "core/payloads/detail/json_walker.h"
+#include "core/base/strings/epoch_time.h"
+#include "core/payloads/formats/json_walker.h"
 #include "core/text/diagnostic_json.h"
 #include "core/value/json_text.h"
 

@@ -2,9 +2,9 @@
 
 #include "app/cli/messages/line_reader.h"
 #include "app/cli/support/command_context.h"
-#include "core/payloads/detail/payload_encoder.h"
-#include "core/records/record_json.h"
-#include "core/security/detail/bom_decoder.h"
+#include "core/payloads/payload_encoder.h"
+#include "core/records/writing/record_json.h"
+#include "core/security/bom_decoder.h"
 
 namespace brokerscope {
 

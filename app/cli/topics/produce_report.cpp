@@ -1,9 +1,9 @@
 #include "app/cli/topics/produce_report.h"
 
 #include "app/cli/support/counted.h"
-#include "core/text/assignment_text.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/json_object.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/formats/json_object.h"
 
 #include <fmt/format.h>
 #include <ostream>

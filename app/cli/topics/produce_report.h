@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/workbench/topics/topic_producer.h"
+#include "core/workbench/produce/topic_producer.h"
 #include <QDeadlineTimer>
 
 namespace brokerscope {

@@ -1,8 +1,8 @@
 #include "app/cli/topics/topic_lookup.h"
 
 #include "app/cli/support/not_found.h"
-#include "core/log_files/topic_of_file.h"
-#include "core/text/assignment_text.h"
+#include "core/storage/files/topic_of_file.h"
+#include "core/text/formats/assignment_text.h"
 
 #include <algorithm>
 #include <fmt/format.h>

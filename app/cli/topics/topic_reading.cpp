@@ -4,7 +4,7 @@
 #include "app/cli/support/input_files.h"
 #include "app/cli/topics/fetch_run.h"
 #include "app/cli/topics/metadata_run.h"
-#include "core/exchange/fetched_records.h"
+#include "core/exchange/summary/fetched_records.h"
 #include "core/records/batch_crc.h"
 #include "core/text/diagnostic_json.h"
 #include "core/workbench/topics/metadata_log_reading.h"

@@ -2,9 +2,9 @@
 
 #include "app/cli/live/live_cluster.h"
 #include "core/exchange/topic_names.h"
+#include "core/investigation/topic_files/state_segments.h"
+#include "core/investigation/topic_files/topic_state_fold.h"
 #include "core/records/batch_iterator.h"
-#include "core/topic_files/state_segments.h"
-#include "core/topic_files/topic_state_fold.h"
 
 #include <functional>
 #include <string>

@@ -1,10 +1,10 @@
 #include "app/cli/topics/topics_command.h"
 
-#include "app/cli/support/text_columns.h"
+#include "app/cli/streams/text_columns.h"
 #include "app/cli/support/waiting_line.h"
 #include "app/cli/topics/topic_lookup.h"
-#include "core/text/assignment_text.h"
-#include "core/text/json_object.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/formats/json_object.h"
 #include "core/workbench/topics/log_bounds.h"
 
 #include <CLI/CLI.hpp>

@@ -1,6 +1,6 @@
 #include "core/workbench/collections/collection_changes.h"
 
-#include "core/topology/own_versions.h"
+#include "core/exchange/brokers/own_versions.h"
 #include "core/workbench/minimal_requests.h"
 #include "core/workbench/mutation.h"
 #include "core/workbench/raw_request.h"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/collections/chain_run.h"
-#include "core/collections/collection.h"
+#include "core/requests/collections/chain_run.h"
+#include "core/requests/collections/collection.h"
 
 #include <string>
 #include <vector>

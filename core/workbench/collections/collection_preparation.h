@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/collections/collection.h"
-#include "core/collections/request_plan.h"
-#include "core/collections/variable_scope.h"
+#include "core/requests/collections/collection.h"
+#include "core/requests/files/request_plan.h"
+#include "core/requests/files/variable_scope.h"
 #include "core/workbench/collections/collection_changes.h"
 
 #include <string>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/cluster/cluster_settings.h"
-#include "core/collections/chain_run.h"
-#include "core/collections/collection.h"
+#include "core/net/cluster/cluster_settings.h"
+#include "core/requests/collections/chain_run.h"
+#include "core/requests/collections/collection.h"
 #include "core/workbench/send_request.h"
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 #include "core/workbench/collections/collection_task.h"
 
-#include "core/workbench/tasks/file_task.h"
+#include "core/workbench/files/file_task.h"
 
 namespace brokerscope {
 

@@ -1,8 +1,8 @@
 #include "core/workbench/comparison/broker_comparison.h"
 
-#include "core/internal_topics/group_topic_state.h"
-#include "core/internal_topics/make_topic_state.h"
-#include "core/workbench/comparison/detail/state_reads.h"
+#include "core/storage/consumer_offsets/group_topic_state.h"
+#include "core/storage/history/make_topic_state.h"
+#include "core/workbench/comparison/state_reads.h"
 #include "core/workbench/topics/batch_bytes.h"
 #include "core/workbench/workbench.h"
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
-#include "core/topic_files/topic_state_fold.h"
-#include "core/topology/cluster_snapshot.h"
+#include "core/exchange/brokers/cluster_snapshot.h"
+#include "core/investigation/topic_files/topic_state_fold.h"
 #include "core/workbench/comparison/state_comparison.h"
 #include "core/workbench/topics/topic_source.h"
 

@@ -1,10 +1,10 @@
 #include "core/workbench/comparison/hanging_producers.h"
 
-#include "core/internal_topics/fact_list.h"
-#include "core/internal_topics/transaction_state_replay.h"
-#include "core/schema/api_keys.h"
-#include "core/topology/node_values.h"
-#include "core/workbench/client/detail/read_plans.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/storage/consumer_offsets/fact_list.h"
+#include "core/storage/coordinators/transaction_state_replay.h"
+#include "core/workbench/client/read_plans.h"
 
 #include <algorithm>
 #include <array>

@@ -1,17 +1,17 @@
 #include "core/workbench/comparison/metadata_questions.h"
 
-#include "core/groups/group_config_events.h"
-#include "core/internal_topics/fact_list.h"
-#include "core/internal_topics/metadata_changes.h"
-#include "core/internal_topics/metadata_image_replay.h"
-#include "core/log_files/topic_of_file.h"
-#include "core/schema/api_keys.h"
-#include "core/schema/config_resources.h"
-#include "core/schema/error_codes.h"
-#include "core/topology/node_values.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/groups/sources/group_config_events.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/schema/definitions/config_resources.h"
+#include "core/schema/definitions/error_codes.h"
+#include "core/storage/cluster_metadata/metadata_changes.h"
+#include "core/storage/cluster_metadata/metadata_image_replay.h"
+#include "core/storage/consumer_offsets/fact_list.h"
+#include "core/storage/files/topic_of_file.h"
 #include "core/value/leaf_value.h"
-#include "core/workbench/client/detail/acl_filter.h"
-#include "core/workbench/client/detail/read_plans.h"
+#include "core/workbench/client/acl_filter.h"
+#include "core/workbench/client/read_plans.h"
 
 #include <algorithm>
 #include <array>

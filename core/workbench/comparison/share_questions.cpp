@@ -1,10 +1,10 @@
 #include "core/workbench/comparison/share_questions.h"
 
-#include "core/internal_topics/fact_list.h"
-#include "core/internal_topics/share_state_replay.h"
-#include "core/lag/share_offsets.h"
-#include "core/schema/api_keys.h"
-#include "core/topology/node_values.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/groups/offsets/share_offsets.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/storage/consumer_offsets/fact_list.h"
+#include "core/storage/coordinators/share_state_replay.h"
 
 #include <fmt/format.h>
 #include <map>

@@ -1,7 +1,7 @@
 #include "core/workbench/comparison/state_comparison.h"
 
-#include "core/schema/error_codes.h"
-#include "core/text/assignment_text.h"
+#include "core/schema/definitions/error_codes.h"
+#include "core/text/formats/assignment_text.h"
 
 #include <fmt/format.h>
 #include <map>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/internal_topics/group_state_replay.h"
-#include "core/internal_topics/state_object.h"
-#include "core/lag/group_offsets.h"
+#include "core/groups/offsets/group_offsets.h"
+#include "core/storage/consumer_offsets/group_state_replay.h"
+#include "core/storage/state/state_object.h"
 #include "core/workbench/groups/group_survey.h"
 
 #include <cstdint>

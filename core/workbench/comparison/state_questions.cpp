@@ -1,7 +1,7 @@
 #include "core/workbench/comparison/state_questions.h"
 
-#include "core/internal_topics/fact_list.h"
-#include "core/topology/node_values.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/storage/consumer_offsets/fact_list.h"
 #include "core/workbench/comparison/metadata_questions.h"
 #include "core/workbench/comparison/share_questions.h"
 #include "core/workbench/comparison/transaction_questions.h"

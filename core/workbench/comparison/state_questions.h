@@ -1,7 +1,7 @@
 #pragma once
 
+#include "core/exchange/brokers/cluster_snapshot.h"
 #include "core/schema/schema_registry.h"
-#include "core/topology/cluster_snapshot.h"
 #include "core/workbench/comparison/told_state.h"
 #include "core/workbench/send_request.h"
 

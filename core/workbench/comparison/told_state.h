@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/internal_topics/topic_state.h"
+#include "core/storage/state/topic_state.h"
 #include "core/workbench/comparison/state_comparison.h"
 
 #include <cstdint>

@@ -1,9 +1,9 @@
 #include "core/workbench/comparison/transaction_questions.h"
 
-#include "core/internal_topics/fact_list.h"
-#include "core/schema/api_keys.h"
-#include "core/schema/error_codes.h"
-#include "core/topology/node_values.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/schema/definitions/error_codes.h"
+#include "core/storage/consumer_offsets/fact_list.h"
 #include "core/workbench/comparison/hanging_producers.h"
 
 #include <algorithm>

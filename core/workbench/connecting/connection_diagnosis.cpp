@@ -1,13 +1,13 @@
 #include "core/workbench/connecting/connection_diagnosis.h"
 
-#include "core/net/connection_security.h"
-#include "core/schema/api_keys.h"
+#include "core/exchange/brokers/cluster_identity.h"
+#include "core/net/login/connection_security.h"
+#include "core/schema/definitions/api_keys.h"
 #include "core/security/security_error.h"
-#include "core/topology/detail/cluster_identity.h"
-#include "core/workbench/client/detail/cluster_client.h"
+#include "core/workbench/client/cluster_client.h"
 #include "core/workbench/client_settings.h"
-#include "core/workbench/connecting/detail/cluster_warnings.h"
-#include "core/workbench/connecting/detail/mapping_search.h"
+#include "core/workbench/connecting/cluster_warnings.h"
+#include "core/workbench/connecting/mapping_search.h"
 #include "core/workbench/workbench.h"
 
 #include <QElapsedTimer>

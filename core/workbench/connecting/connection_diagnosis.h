@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
-#include "core/cluster/cluster_settings.h"
+#include "core/net/cluster/cluster_settings.h"
 #include "core/workbench/connecting/failure_cause.h"
 
 namespace brokerscope {

@@ -1,7 +1,7 @@
 #include "core/workbench/connecting/failure_cause.h"
 
+#include "core/exchange/brokers/cluster_identity.h"
 #include "core/security/security_error.h"
-#include "core/topology/detail/cluster_identity.h"
 
 #include <algorithm>
 #include <array>

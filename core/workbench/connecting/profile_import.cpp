@@ -1,8 +1,8 @@
 #include "core/workbench/connecting/profile_import.h"
 
 #include "core/security/config_text.h"
-#include "core/workbench/config/detail/flat_config.h"
-#include "core/workbench/connecting/detail/config_import.h"
+#include "core/workbench/config/flat_config.h"
+#include "core/workbench/connecting/config_import.h"
 
 #include <QFileInfo>
 

@@ -1,9 +1,9 @@
 #include "core/workbench/files/batch_checking.h"
 
-#include "core/input/input_path.h"
-#include "core/log_files/outline_check.h"
-#include "core/workbench/tasks/file_task.h"
-#include "core/workbench/tasks/piece_pace.h"
+#include "core/base/files/input_path.h"
+#include "core/storage/files/outline_check.h"
+#include "core/workbench/files/file_task.h"
+#include "core/workbench/files/piece_pace.h"
 
 #include <utility>
 

@@ -1,13 +1,13 @@
 #include "core/workbench/files/file_reading.h"
 
+#include "core/base/files/input_path.h"
 #include "core/capture/capture_files.h"
-#include "core/input/input_path.h"
-#include "core/log_files/log_check.h"
-#include "core/log_files/log_file.h"
-#include "core/log_files/log_folder.h"
-#include "core/topic_files/detail/capture_tally.h"
-#include "core/workbench/tasks/file_task.h"
-#include "core/workbench/tasks/piece_pace.h"
+#include "core/investigation/topic_files/capture_tally.h"
+#include "core/storage/files/log_check.h"
+#include "core/storage/files/log_file.h"
+#include "core/storage/files/log_folder.h"
+#include "core/workbench/files/file_task.h"
+#include "core/workbench/files/piece_pace.h"
 
 #include <chrono>
 #include <filesystem>

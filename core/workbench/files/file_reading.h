@@ -2,10 +2,10 @@
 
 #include "core/base/limits.h"
 #include "core/exchange/exchange_store.h"
-#include "core/log_files/batch_outline.h"
-#include "core/log_files/log_file_entry.h"
-#include "core/topic_files/file_entry.h"
-#include "core/topic_files/file_progress.h"
+#include "core/investigation/topic_files/file_entry.h"
+#include "core/investigation/topic_files/file_progress.h"
+#include "core/storage/files/batch_outline.h"
+#include "core/storage/files/log_file_entry.h"
 
 #include <QFuture>
 

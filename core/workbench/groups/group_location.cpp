@@ -1,8 +1,8 @@
 #include "core/workbench/groups/group_location.h"
 
-#include "core/internal_topics/detail/group_key.h"
-#include "core/internal_topics/group_type.h"
 #include "core/records/record_reader.h"
+#include "core/storage/consumer_offsets/group_type.h"
+#include "core/storage/layouts/group_key.h"
 #include "core/workbench/workbench.h"
 
 #include <chrono>

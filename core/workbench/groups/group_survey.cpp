@@ -1,12 +1,12 @@
 #include "core/workbench/groups/group_survey.h"
 
-#include "core/cluster/group_requests.h"
-#include "core/groups/group_answer.h"
-#include "core/schema/api_keys.h"
-#include "core/schema/error_codes.h"
-#include "core/topology/cluster_snapshot.h"
-#include "core/topology/coordinator_errors.h"
-#include "core/topology/node_values.h"
+#include "core/exchange/brokers/cluster_snapshot.h"
+#include "core/exchange/brokers/coordinator_errors.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/groups/sources/group_answer.h"
+#include "core/net/cluster/group_requests.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/schema/definitions/error_codes.h"
 #include "core/workbench/workbench.h"
 
 #include <fmt/format.h>

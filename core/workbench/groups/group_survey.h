@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/groups/group_sources.h"
-#include "core/topology/endpoint.h"
+#include "core/exchange/brokers/endpoint.h"
+#include "core/groups/sources/group_sources.h"
 
 #include <chrono>
 #include <cstdint>

@@ -1,13 +1,13 @@
 #include "core/workbench/groups/group_watch.h"
 
-#include "core/cluster/group_requests.h"
-#include "core/groups/group_config_events.h"
-#include "core/internal_topics/group_type.h"
+#include "core/groups/sources/group_config_events.h"
+#include "core/net/cluster/group_requests.h"
 #include "core/net/connection.h"
-#include "core/schema/api_keys.h"
-#include "core/schema/error_codes.h"
-#include "core/workbench/groups/detail/byte_budget.h"
-#include "core/workbench/groups/detail/missed_records.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/schema/definitions/error_codes.h"
+#include "core/storage/consumer_offsets/group_type.h"
+#include "core/workbench/groups/byte_budget.h"
+#include "core/workbench/groups/missed_records.h"
 #include "core/workbench/workbench.h"
 
 #include <set>

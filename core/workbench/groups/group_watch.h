@@ -1,9 +1,9 @@
 #pragma once
 
-#include "core/cluster/detail/denial_backoff.h"
-#include "core/cluster/fetch_options.h"
-#include "core/cluster/group_poll_options.h"
-#include "core/groups/group_sources.h"
+#include "core/groups/sources/group_sources.h"
+#include "core/net/cluster/denial_backoff.h"
+#include "core/net/cluster/fetch_options.h"
+#include "core/net/polling/group_poll_options.h"
 #include "core/workbench/fetch_stream.h"
 #include "core/workbench/group_poll_stream.h"
 #include "core/workbench/groups/partition_problems.h"

@@ -1,11 +1,11 @@
 #include "core/workbench/recordings/exchange_comparison.h"
 
-#include "core/schema/field_meaning.h"
+#include "core/exchange/brokers/node_values.h"
 #include "core/schema/overlays.h"
-#include "core/topology/node_values.h"
+#include "core/schema/overlays/field_meaning.h"
+#include "core/value/diff/node_pairing.h"
 #include "core/value/json_text.h"
 #include "core/value/json_writer.h"
-#include "core/value/node_pairing.h"
 #include "core/value/overlay_values.h"
 
 #include <algorithm>

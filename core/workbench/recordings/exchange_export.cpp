@@ -1,15 +1,15 @@
 #include "core/workbench/recordings/exchange_export.h"
 
-#include "core/base/byte_source.h"
-#include "core/base/output_file.h"
+#include "core/base/files/byte_source.h"
+#include "core/base/files/output_file.h"
 #include "core/capture/pcapng_export.h"
 #include "core/capture/recorded_exchanges.h"
-#include "core/exchange/recording_masking.h"
-#include "core/exchange/recording_payload.h"
-#include "core/text/exported_exchange.h"
+#include "core/exchange/recording/recording_masking.h"
+#include "core/exchange/recording/recording_payload.h"
+#include "core/text/exchanges/exported_exchange.h"
 #include "core/text/record_secrets.h"
+#include "core/workbench/files/file_task.h"
 #include "core/workbench/recordings/run_recording.h"
-#include "core/workbench/tasks/file_task.h"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
 #include "core/workbench/recordings/history_opening.h"
 
-#include "core/exchange/recording_file.h"
+#include "core/exchange/recording/recording_file.h"
+#include "core/workbench/files/file_task.h"
 #include "core/workbench/recordings/run_recording.h"
-#include "core/workbench/tasks/file_task.h"
 
 #include <filesystem>
 

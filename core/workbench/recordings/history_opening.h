@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/exchange/exchange_history.h"
+#include "core/exchange/recording/exchange_history.h"
 
 #include <QFuture>
 

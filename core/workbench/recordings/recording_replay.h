@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/capture/recording_selection.h"
-#include "core/cluster/cluster_settings.h"
+#include "core/net/cluster/cluster_settings.h"
 #include "core/workbench/recordings/exchange_comparison.h"
 #include "core/workbench/recordings/replay_identities.h"
 #include "core/workbench/send_request.h"

@@ -1,7 +1,7 @@
 #include "core/workbench/recordings/replay_facts.h"
 
-#include "core/schema/embedded_text.h"
-#include "core/schema/field_meaning.h"
+#include "core/schema/definitions/embedded_text.h"
+#include "core/schema/overlays/field_meaning.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

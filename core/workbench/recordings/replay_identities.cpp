@@ -3,10 +3,10 @@
 #include "core/codec/byte_writer.h"
 #include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"
-#include "core/records/crc.h"
-#include "core/schema/field_meaning.h"
+#include "core/records/compression/crc.h"
+#include "core/schema/overlays/field_meaning.h"
+#include "core/value/diff/node_pairing.h"
 #include "core/value/leaf_value.h"
-#include "core/value/node_pairing.h"
 
 #include <algorithm>
 #include <fmt/format.h>

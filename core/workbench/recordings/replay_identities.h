@@ -1,7 +1,7 @@
 #pragma once
 
+#include "core/value/draft/value_draft.h"
 #include "core/value/node_ref.h"
-#include "core/value/value_draft.h"
 #include "core/workbench/recordings/replay_facts.h"
 
 #include <cstdint>

@@ -1,8 +1,8 @@
 #include "core/workbench/recordings/replay_task.h"
 
-#include "core/base/byte_source.h"
-#include "core/workbench/preview/detail/write_gate.h"
-#include "core/workbench/tasks/file_task.h"
+#include "core/base/files/byte_source.h"
+#include "core/workbench/files/file_task.h"
+#include "core/workbench/preview/write_gate.h"
 
 namespace brokerscope {
 namespace {

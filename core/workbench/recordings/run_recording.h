@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/cluster/cluster_settings.h"
 #include "core/exchange/exchange_store.h"
-#include "core/exchange/recording_writer.h"
+#include "core/exchange/recording/recording_writer.h"
+#include "core/net/cluster/cluster_settings.h"
 
 #include <memory>
 #include <string>

@@ -1,9 +1,9 @@
 #include "core/workbench/state/answer_collector.h"
 
-#include "core/internal_topics/group_topic_state.h"
-#include "core/internal_topics/hanging_transactions.h"
-#include "core/internal_topics/make_topic_state.h"
-#include "core/internal_topics/record_phrase.h"
+#include "core/storage/consumer_offsets/group_topic_state.h"
+#include "core/storage/coordinators/hanging_transactions.h"
+#include "core/storage/history/make_topic_state.h"
+#include "core/storage/history/record_phrase.h"
 
 #include <algorithm>
 #include <fmt/format.h>

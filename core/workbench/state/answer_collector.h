@@ -1,10 +1,10 @@
 #pragma once
 
-#include "core/internal_topics/commit_activity.h"
-#include "core/internal_topics/group_answers.h"
-#include "core/internal_topics/record_sizes.h"
-#include "core/topic_files/topic_state_fold.h"
-#include "core/workbench/state/detail/offsets_survey.h"
+#include "core/investigation/topic_files/topic_state_fold.h"
+#include "core/storage/consumer_offsets/commit_activity.h"
+#include "core/storage/consumer_offsets/group_answers.h"
+#include "core/storage/history/record_sizes.h"
+#include "core/workbench/state/offsets_survey.h"
 #include "core/workbench/state/producer_transaction.h"
 #include "core/workbench/state/topic_answers.h"
 

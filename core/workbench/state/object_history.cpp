@@ -1,9 +1,9 @@
 #include "core/workbench/state/object_history.h"
 
-#include "core/internal_topics/group_object.h"
-#include "core/internal_topics/group_topic_state.h"
-#include "core/internal_topics/make_subject_reader.h"
-#include "core/internal_topics/make_topic_state.h"
+#include "core/storage/consumer_offsets/group_object.h"
+#include "core/storage/consumer_offsets/group_topic_state.h"
+#include "core/storage/history/make_subject_reader.h"
+#include "core/storage/history/make_topic_state.h"
 
 #include <algorithm>
 #include <fmt/format.h>

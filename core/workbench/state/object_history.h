@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/internal_topics/group_operation.h"
-#include "core/internal_topics/record_subject.h"
-#include "core/internal_topics/state_difference.h"
+#include "core/storage/consumer_offsets/group_operation.h"
+#include "core/storage/history/state_difference.h"
+#include "core/storage/state/record_subject.h"
 #include "core/workbench/state/partition_holders.h"
 
 #include <cstdint>

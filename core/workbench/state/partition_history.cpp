@@ -1,8 +1,8 @@
 #include "core/workbench/state/partition_history.h"
 
-#include "core/internal_topics/group_type.h"
-#include "core/internal_topics/make_topic_state.h"
-#include "core/log_files/log_file_name.h"
+#include "core/storage/consumer_offsets/group_type.h"
+#include "core/storage/files/log_file_name.h"
+#include "core/storage/history/make_topic_state.h"
 
 #include <algorithm>
 #include <filesystem>

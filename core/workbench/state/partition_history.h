@@ -1,10 +1,10 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
-#include "core/internal_topics/key_history.h"
-#include "core/internal_topics/state_difference.h"
-#include "core/topic_files/record_faults.h"
-#include "core/topic_files/state_doubts.h"
+#include "core/investigation/topic_files/record_faults.h"
+#include "core/investigation/topic_files/state_doubts.h"
+#include "core/storage/history/key_history.h"
+#include "core/storage/history/state_difference.h"
 #include "core/workbench/state/object_history.h"
 #include "core/workbench/topics/batch_bytes.h"
 #include "core/workbench/topics/topic_row_fields.h"

@@ -1,6 +1,6 @@
 #include "core/workbench/state/partition_holders.h"
 
-#include "core/internal_topics/fact_list.h"
+#include "core/storage/consumer_offsets/fact_list.h"
 
 #include <algorithm>
 #include <charconv>

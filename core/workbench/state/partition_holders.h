@@ -1,9 +1,9 @@
 #pragma once
 
-#include "core/groups/member_data.h"
-#include "core/internal_topics/group_state_replay.h"
-#include "core/internal_topics/record_phrase.h"
-#include "core/internal_topics/state_object.h"
+#include "core/groups/sources/member_data.h"
+#include "core/storage/consumer_offsets/group_state_replay.h"
+#include "core/storage/history/record_phrase.h"
+#include "core/storage/state/state_object.h"
 
 #include <optional>
 #include <string>

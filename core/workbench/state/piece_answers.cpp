@@ -1,6 +1,6 @@
 #include "core/workbench/state/piece_answers.h"
 
-#include "core/workbench/state/detail/answer_fold.h"
+#include "core/workbench/state/answer_fold.h"
 #include "core/workbench/topics/batch_bytes.h"
 
 namespace brokerscope {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/internal_topics/record_place.h"
+#include "core/storage/layouts/record_place.h"
 
 #include <cstdint>
 #include <string>

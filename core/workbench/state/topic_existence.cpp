@@ -1,7 +1,7 @@
 #include "core/workbench/state/topic_existence.h"
 
-#include "core/schema/error_codes.h"
-#include "core/workbench/client/detail/cluster_client.h"
+#include "core/schema/definitions/error_codes.h"
+#include "core/workbench/client/cluster_client.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include "core/workbench/topics/batch_bytes.h"
 
-#include "core/input/input_path.h"
+#include "core/base/files/input_path.h"
 
 namespace brokerscope {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/error.h"
-#include "core/base/file_byte_source.h"
+#include "core/base/files/file_byte_source.h"
 #include "core/workbench/topics/topic_piece.h"
 
 #include <memory>

@@ -1,6 +1,6 @@
 #include "core/workbench/topics/captured_topic_source.h"
 
-#include "core/topic_files/offset_distance.h"
+#include "core/investigation/topic_files/offset_distance.h"
 
 #include <algorithm>
 #include <limits>

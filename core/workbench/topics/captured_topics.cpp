@@ -2,9 +2,9 @@
 
 #include "core/capture/capture_files.h"
 #include "core/exchange/topic_names.h"
-#include "core/internal_topics/topic_record_reader.h"
 #include "core/records/batch_header.h"
-#include "core/workbench/tasks/file_task.h"
+#include "core/storage/layouts/topic_record_reader.h"
+#include "core/workbench/files/file_task.h"
 
 #include <algorithm>
 #include <optional>

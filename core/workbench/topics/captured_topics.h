@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
-#include "core/exchange/carried_records.h"
+#include "core/exchange/summary/carried_records.h"
 #include "core/records/batch_iterator.h"
 #include "core/workbench/files/file_reading.h"
 #include "core/workbench/topics/topic_piece.h"

@@ -1,6 +1,6 @@
 #include "core/workbench/topics/log_bounds.h"
 
-#include "core/workbench/client/detail/cluster_client.h"
+#include "core/workbench/client/cluster_client.h"
 
 namespace brokerscope {
 

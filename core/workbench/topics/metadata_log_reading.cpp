@@ -1,12 +1,12 @@
 #include "core/workbench/topics/metadata_log_reading.h"
 
+#include "core/exchange/brokers/node_values.h"
 #include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"
-#include "core/schema/api_keys.h"
-#include "core/schema/error_codes.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/schema/definitions/error_codes.h"
 #include "core/schema/overlays.h"
-#include "core/topology/node_values.h"
-#include "core/workbench/client/detail/read_plans.h"
+#include "core/workbench/client/read_plans.h"
 
 #include <algorithm>
 #include <climits>

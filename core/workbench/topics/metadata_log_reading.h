@@ -1,9 +1,9 @@
 #pragma once
 
 #include "core/base/limits.h"
-#include "core/log_files/topic_of_file.h"
+#include "core/exchange/brokers/endpoint.h"
 #include "core/schema/schema_registry.h"
-#include "core/topology/endpoint.h"
+#include "core/storage/files/topic_of_file.h"
 #include "core/value/node_ref.h"
 #include "core/workbench/send_request.h"
 

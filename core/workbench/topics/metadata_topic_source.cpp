@@ -1,7 +1,7 @@
 #include "core/workbench/topics/metadata_topic_source.h"
 
 #include "core/records/batch_iterator.h"
-#include "core/workbench/detail/await_result.h"
+#include "core/workbench/await_result.h"
 #include "core/workbench/workbench.h"
 
 #include <algorithm>

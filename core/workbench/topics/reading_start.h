@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/cluster/fetch_options.h"
+#include "core/net/cluster/fetch_options.h"
 
 #include <cstdint>
 #include <optional>

@@ -1,9 +1,9 @@
 #include "core/workbench/topics/record_preview.h"
 
 #include "core/base/hex.h"
-#include "core/base/text_scan.h"
-#include "core/base/utf8.h"
-#include "core/text/distinct_text.h"
+#include "core/base/strings/text_scan.h"
+#include "core/base/strings/utf8.h"
+#include "core/text/formats/distinct_text.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -15,7 +15,7 @@ std::string recordPreview(const NullableBytes& content, std::size_t most);
 // never does. Ids count from 1, and 8 bytes are taken for a number.
 std::optional<std::uint32_t> schemaIdOf(ByteView content);
 
-// isPlainText() of core/base/text_scan.h; of bytes that were cut the last character may be broken.
+// isPlainText() of core/base/strings/text_scan.h; of bytes that were cut the last character may be broken.
 bool isPlainText(ByteView bytes, bool isCut);
 
 }  // namespace brokerscope

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
-#include "core/topic_files/topic_segment_reader.h"
+#include "core/investigation/topic_files/topic_segment_reader.h"
 #include "core/workbench/topics/topic_source.h"
 
 #include <vector>

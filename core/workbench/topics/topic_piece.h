@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/base/bytes.h"
-#include "core/internal_topics/detail/recorded_reset.h"
-#include "core/records/compression_type.h"
+#include "core/records/compression/compression_type.h"
+#include "core/storage/consumer_offsets/recorded_reset.h"
 
 #include <cstdint>
 #include <memory>

@@ -1,7 +1,7 @@
 #include "core/workbench/topics/topic_reading.h"
 
-#include "core/workbench/tasks/piece_pace.h"
-#include "core/workbench/topics/detail/topic_scan.h"
+#include "core/workbench/files/piece_pace.h"
+#include "core/workbench/topics/topic_scan.h"
 
 #include <utility>
 

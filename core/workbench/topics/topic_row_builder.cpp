@@ -1,14 +1,14 @@
 #include "core/workbench/topics/topic_row_builder.h"
 
+#include "core/investigation/topic_files/offset_distance.h"
 #include "core/records/batch_crc.h"
 #include "core/records/control_record.h"
-#include "core/records/detail/masked_batch.h"
-#include "core/text/detail/payload_text.h"
-#include "core/text/detail/record_info.h"
+#include "core/records/masked_batch.h"
+#include "core/text/payload_text.h"
+#include "core/text/records/record_info.h"
 #include "core/text/value_summary.h"
-#include "core/topic_files/offset_distance.h"
-#include "core/workbench/topics/detail/topic_scan.h"
 #include "core/workbench/topics/record_preview.h"
+#include "core/workbench/topics/topic_scan.h"
 
 #include <algorithm>
 #include <fmt/format.h>

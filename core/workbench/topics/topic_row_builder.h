@@ -1,9 +1,9 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
-#include "core/internal_topics/record_phrase.h"
-#include "core/internal_topics/topic_record_reader.h"
 #include "core/records/record_reader.h"
+#include "core/storage/history/record_phrase.h"
+#include "core/storage/layouts/topic_record_reader.h"
 #include "core/text/readable_value.h"
 #include "core/workbench/topics/topic_piece.h"
 

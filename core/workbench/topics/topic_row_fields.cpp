@@ -1,13 +1,13 @@
 #include "core/workbench/topics/topic_row_fields.h"
 
-#include "core/base/nearest_name.h"
-#include "core/base/real_number.h"
-#include "core/base/text_scan.h"
-#include "core/base/utf8.h"
-#include "core/payloads/detail/json_walker.h"
-#include "core/payloads/detail/payload_decoder.h"
-#include "core/query/path_values.h"
+#include "core/base/strings/nearest_name.h"
+#include "core/base/strings/real_number.h"
+#include "core/base/strings/text_scan.h"
+#include "core/base/strings/utf8.h"
+#include "core/payloads/formats/json_walker.h"
+#include "core/payloads/payload_decoder.h"
 #include "core/records/record_trees.h"
+#include "core/value/filter/path_values.h"
 
 #include <algorithm>
 #include <array>

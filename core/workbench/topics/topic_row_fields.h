@@ -1,10 +1,10 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
-#include "core/internal_topics/record_phrase.h"
-#include "core/internal_topics/topic_record_reader.h"
-#include "core/query/field_source.h"
-#include "core/query/filter.h"
+#include "core/storage/history/record_phrase.h"
+#include "core/storage/layouts/topic_record_reader.h"
+#include "core/value/filter/field_source.h"
+#include "core/value/filter/filter.h"
 #include "core/value/node_ref.h"
 #include "core/workbench/topics/topic_record_cursor.h"
 

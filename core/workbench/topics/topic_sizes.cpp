@@ -1,6 +1,6 @@
 #include "core/workbench/topics/topic_sizes.h"
 
-#include "core/topology/node_values.h"
+#include "core/exchange/brokers/node_values.h"
 
 #include <algorithm>
 

@@ -1,11 +1,11 @@
 // Record sets written by Kafka's classes: read equal, and written again: byte for byte where nothing is compressed.
 // What was written is left in written.tsv, for Kafka to read (batches.sh compare).
 #include "core/base/hex.h"
-#include "core/records/batch_composer.h"
 #include "core/records/batch_crc.h"
 #include "core/records/record_formats.h"
 #include "core/records/record_reader.h"
 #include "core/records/record_trees.h"
+#include "core/records/writing/batch_composer.h"
 
 #include <fstream>
 #include <gmock/gmock.h>

@@ -1,12 +1,12 @@
 // Files that real brokers wrote, against what kafka-dump-log prints of them.
 #include "core/base/hex.h"
-#include "core/log_files/batch_outline.h"
-#include "core/log_files/log_check.h"
-#include "core/log_files/log_file.h"
-#include "core/log_files/log_folder.h"
-#include "core/log_files/snapshot_frame.h"
 #include "core/records/batch_header.h"
-#include "core/records/decompressor.h"
+#include "core/records/compression/decompressor.h"
+#include "core/storage/files/batch_outline.h"
+#include "core/storage/files/log_check.h"
+#include "core/storage/files/log_file.h"
+#include "core/storage/files/log_folder.h"
+#include "core/storage/files/snapshot_frame.h"
 
 #include <filesystem>
 #include <fstream>

@@ -1,10 +1,10 @@
 // Internal topics that real brokers wrote, against the state that Kafka's own classes make of them.
 #include "core/base/hex.h"
-#include "core/internal_topics/key_history.h"
-#include "core/internal_topics/make_topic_state.h"
-#include "core/internal_topics/metadata_image_replay.h"
-#include "core/internal_topics/segments_source.h"
-#include "core/records/decompressor.h"
+#include "core/records/compression/decompressor.h"
+#include "core/storage/cluster_metadata/metadata_image_replay.h"
+#include "core/storage/history/key_history.h"
+#include "core/storage/history/make_topic_state.h"
+#include "core/storage/history/segments_source.h"
 
 #include <algorithm>
 #include <cctype>

@@ -1,6 +1,6 @@
 #include "ui/models/base/copied_text.h"
 
-#include "core/base/text_scan.h"
+#include "core/base/strings/text_scan.h"
 #include "ui/models/base/value_format.h"
 #include <QRegularExpression>
 

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "core/base/uuid.h"
-#include "core/exchange/detail/message_entities.h"
+#include "core/base/strings/uuid.h"
+#include "core/exchange/summary/message_entities.h"
 #include "core/schema/schema_registry.h"
-#include "core/value/detail/draft_moves.h"
+#include "core/value/draft/draft_moves.h"
 #include "core/value/node_ref.h"
 #include "ui/models/base/entity_names.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/base/written_time.h"
+#include "core/base/strings/written_time.h"
 
 namespace brokerscope {
 

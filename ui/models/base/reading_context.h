@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/limits.h"
-#include "core/document/document.h"
+#include "core/exchange/document/document.h"
 #include "core/schema/schema_registry.h"
 
 #include <memory>

@@ -1,6 +1,6 @@
 #include "ui/models/base/value_format.h"
 
-#include "core/text/hex_dump.h"
+#include "core/text/formats/hex_dump.h"
 #include "ui/models/base/roles.h"
 
 #include <QCoreApplication>

@@ -23,7 +23,7 @@ QString grouped(std::int64_t value);
 QString countText(std::uint64_t count, const QString& one, const QString& many);  // "1 element", "3 elements"
 // "12 bytes  0a 0b 0c …", the first two dozen of them.
 QString bytesText(ByteView bytes);
-// As core/text/hex_dump.h says, for the window.
+// As core/text/formats/hex_dump.h says, for the window.
 QString hexText(ByteView bytes, std::size_t limit);
 // The offset or the length, as `column` (a TreeColumn) asks.
 QString spanText(const ByteSpan& span, int column);

@@ -1,8 +1,8 @@
 #include "ui/models/draft/batch_form.h"
 
 #include "core/records/record_formats.h"
-#include "core/value/detail/draft_elements.h"
-#include "core/value/draft_defaults.h"
+#include "core/value/draft/draft_defaults.h"
+#include "core/value/draft/draft_elements.h"
 
 #include <span>
 #include <unordered_map>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/limits.h"
-#include "core/value/value_draft.h"
+#include "core/value/draft/value_draft.h"
 
 #include <set>
 

@@ -1,8 +1,8 @@
 #include "ui/models/draft/batch_writer.h"
 
-#include "core/records/batch_composer.h"
 #include "core/records/record_formats.h"
-#include "core/value/detail/draft_elements.h"
+#include "core/records/writing/batch_composer.h"
+#include "core/value/draft/draft_elements.h"
 #include "ui/models/draft/batch_form.h"
 
 namespace brokerscope {

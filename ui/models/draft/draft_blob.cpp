@@ -1,7 +1,7 @@
 #include "ui/models/draft/draft_blob.h"
 
-#include "core/base/utf8.h"
-#include "core/text/distinct_text.h"
+#include "core/base/strings/utf8.h"
+#include "core/text/formats/distinct_text.h"
 #include "ui/models/base/byte_arrays.h"
 #include "ui/models/base/value_format.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/bytes.h"
-#include "core/value/value_draft.h"
+#include "core/value/draft/value_draft.h"
 #include "ui/models/base/roles.h"
 
 #include <QString>

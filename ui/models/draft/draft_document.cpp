@@ -1,9 +1,9 @@
 #include "ui/models/draft/draft_document.h"
 
-#include "core/schema/detail/struct_rules.h"
-#include "core/topology/detail/named_topic_ids.h"
-#include "core/value/draft_emptiness.h"
-#include "core/value/draft_rebind.h"
+#include "core/exchange/brokers/named_topic_ids.h"
+#include "core/schema/overlays/struct_rules.h"
+#include "core/value/draft/draft_emptiness.h"
+#include "core/value/draft/draft_rebind.h"
 
 #include <algorithm>
 #include <iterator>

@@ -2,8 +2,8 @@
 
 #include "core/codec/encoder.h"
 #include "core/schema/schema_registry.h"
-#include "core/value/detail/draft_moves.h"
-#include "core/value/value_draft.h"
+#include "core/value/draft/draft_moves.h"
+#include "core/value/draft/value_draft.h"
 #include "ui/models/draft/draft_problems.h"
 #include "ui/models/draft/embedded_values.h"
 #include "ui/models/draft/path_remarks.h"

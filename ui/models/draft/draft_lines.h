@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/error.h"
-#include "core/value/value_draft.h"
+#include "core/value/draft/value_draft.h"
 
 #include <QString>
 

@@ -1,6 +1,6 @@
 #include "ui/models/draft/draft_model.h"
 
-#include "core/value/detail/element_key.h"
+#include "core/value/element_key.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/draft/draft_model_state.h"
 #include <QDateTime>

@@ -1,5 +1,5 @@
-#include "core/value/detail/draft_elements.h"
-#include "core/value/draft_defaults.h"
+#include "core/value/draft/draft_defaults.h"
+#include "core/value/draft/draft_elements.h"
 #include "ui/models/draft/draft_lines.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/models/draft/draft_model_state.h"

@@ -1,7 +1,7 @@
 // What a DraftModel shows in the rows of batches, records and embedded structures.
-#include "core/exchange/detail/message_entities.h"
-#include "core/records/compression_type.h"
-#include "core/value/draft_defaults.h"
+#include "core/exchange/summary/message_entities.h"
+#include "core/records/compression/compression_type.h"
+#include "core/value/draft/draft_defaults.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/draft/draft_blob.h"
 #include "ui/models/draft/draft_model_state.h"

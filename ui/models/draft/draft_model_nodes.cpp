@@ -1,5 +1,5 @@
 // From the rows of a DraftModel to the nodes of its preview, and back.
-#include "core/document/nested_opener.h"
+#include "core/exchange/document/nested_opener.h"
 #include "core/records/record_trees.h"
 #include "core/value/node_lookup.h"
 #include "ui/models/draft/draft_model_state.h"

@@ -1,5 +1,5 @@
-#include "core/schema/field_meaning.h"
-#include "core/value/draft_defaults.h"
+#include "core/schema/overlays/field_meaning.h"
+#include "core/value/draft/draft_defaults.h"
 #include "core/value/overlay_values.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/models/draft/draft_model_state.h"

@@ -3,7 +3,7 @@
 #include "core/codec/encoder.h"
 #include "core/records/batch_crc.h"
 #include "core/records/record_reader.h"
-#include "core/value/draft_defaults.h"
+#include "core/value/draft/draft_defaults.h"
 #include "core/value/json_reader_overrides.h"
 #include "ui/models/draft/batch_form.h"
 #include "ui/models/draft/embedded_values.h"

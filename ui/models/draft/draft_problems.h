@@ -2,7 +2,7 @@
 
 #include "core/base/diagnostic.h"
 #include "core/base/limits.h"
-#include "core/value/value_draft.h"
+#include "core/value/draft/value_draft.h"
 
 namespace brokerscope {
 

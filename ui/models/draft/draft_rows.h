@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/schema/message_layout.h"
-#include "core/value/value_draft.h"
+#include "core/schema/definitions/message_layout.h"
+#include "core/value/draft/value_draft.h"
 #include "ui/models/base/roles.h"
 #include "ui/models/draft/invalid_input.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/value/value_draft.h"
+#include "core/value/draft/value_draft.h"
 
 #include <cstddef>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/value/value_draft.h"
+#include "core/value/draft/value_draft.h"
 #include "ui/models/base/field_texts.h"
 #include "ui/models/base/roles.h"
 

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "core/document/document.h"
-#include "core/records/detail/editable_body.h"
-#include "core/topology/cluster_snapshot.h"
-#include "core/value/detail/draft_elements.h"
+#include "core/exchange/brokers/cluster_snapshot.h"
+#include "core/exchange/document/document.h"
+#include "core/records/writing/editable_body.h"
+#include "core/value/draft/draft_elements.h"
 
 #include <functional>
 #include <set>

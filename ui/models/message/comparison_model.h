@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/value/tree_difference.h"
+#include "core/value/diff/tree_difference.h"
 #include "ui/models/base/field_texts.h"
 #include "ui/models/message/open_document.h"
 

@@ -1,7 +1,7 @@
 #include "ui/models/message/compression_texts.h"
 
-#include "core/records/compression_type.h"
-#include "core/records/snappy_framing.h"
+#include "core/records/compression/compression_type.h"
+#include "core/records/compression/snappy_framing.h"
 #include "ui/models/base/value_format.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 #include "ui/models/message/copied_values.h"
 
-#include "core/document/nested_opener.h"
-#include "core/payloads/detail/payload_decoder.h"
+#include "core/exchange/document/nested_opener.h"
+#include "core/payloads/payload_decoder.h"
 #include "core/text/value_summary.h"
 #include "ui/models/base/copied_text.h"
 #include "ui/models/message/hidden_bytes.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/text/detail/table_rows.h"
+#include "core/text/exchanges/table_rows.h"
 #include "ui/models/base/field_texts.h"
 #include "ui/models/base/pool_work.h"
 

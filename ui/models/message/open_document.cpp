@@ -1,7 +1,7 @@
 #include "ui/models/message/open_document.h"
 
-#include "core/document/detail/record_node.h"
-#include "core/payloads/detail/payload_framing.h"
+#include "core/exchange/document/record_node.h"
+#include "core/payloads/payload_framing.h"
 #include "core/value/node_lookup.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/message/record_sets.h"

@@ -1,8 +1,8 @@
 #include "ui/models/message/part_opening.h"
 
-#include "core/document/detail/record_node.h"
-#include "core/payloads/detail/payload_framing.h"
-#include "core/records/compression_type.h"
+#include "core/exchange/document/record_node.h"
+#include "core/payloads/payload_framing.h"
+#include "core/records/compression/compression_type.h"
 #include "core/records/record_formats.h"
 #include "core/value/node_lookup.h"
 #include "ui/models/message/open_document.h"

@@ -1,7 +1,7 @@
 #include "ui/models/message/record_field_texts.h"
 
 #include "core/records/batch_crc.h"
-#include "core/records/compression_type.h"
+#include "core/records/compression/compression_type.h"
 #include "core/records/record_formats.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/compression_texts.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/document/document_part.h"
+#include "core/exchange/document/document_part.h"
 
 #include <QString>
 #include <QStringList>

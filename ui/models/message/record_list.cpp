@@ -1,9 +1,9 @@
 #include "ui/models/message/record_list.h"
 
-#include "core/internal_topics/record_phrase.h"
 #include "core/records/record_reader.h"
-#include "core/text/detail/payload_text.h"
-#include "core/text/hex_dump.h"
+#include "core/storage/history/record_phrase.h"
+#include "core/text/formats/hex_dump.h"
+#include "core/text/payload_text.h"
 #include "core/text/value_summary.h"
 
 #include <fmt/format.h>

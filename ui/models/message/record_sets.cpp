@@ -1,8 +1,8 @@
 #include "ui/models/message/record_sets.h"
 
-#include "core/records/compression_type.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/records/compression/compression_type.h"
 #include "core/records/record_formats.h"
-#include "core/topology/node_values.h"
 #include "ui/models/message/open_document.h"
 
 #include <algorithm>

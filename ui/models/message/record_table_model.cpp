@@ -1,9 +1,9 @@
 #include "ui/models/message/record_table_model.h"
 
 #include "core/base/hex.h"
-#include "core/base/utf8.h"
-#include "core/text/distinct_text.h"
-#include "core/text/indented_json.h"
+#include "core/base/strings/utf8.h"
+#include "core/text/formats/distinct_text.h"
+#include "core/text/formats/indented_json.h"
 #include "ui/models/base/copied_text.h"
 #include "ui/models/base/value_format.h"
 

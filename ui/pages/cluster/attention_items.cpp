@@ -1,8 +1,8 @@
 #include "ui/pages/cluster/attention_items.h"
 
+#include "core/exchange/brokers/cluster_snapshot.h"
 #include "core/exchange/local_clock.h"
-#include "core/investigation/detail/investigation_snapshot.h"
-#include "core/topology/cluster_snapshot.h"
+#include "core/investigation/investigation_snapshot.h"
 #include "ui/forms/severity_kind.h"
 #include "ui/models/base/value_format.h"
 #include "ui/parts/group_health.h"

@@ -2,10 +2,10 @@
 
 #include "ui/models/base/column_model.h"
 #include "ui/models/base/value_format.h"
-#include "ui/parts/titled_panel.h"
+#include "ui/parts/exchanges/titled_panel.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/font_follower.h"
-#include "ui/widgets/plain_table.h"
+#include "ui/widgets/behaviour/font_follower.h"
+#include "ui/widgets/tables/plain_table.h"
 
 #include <QApplication>
 #include <QDateTime>

@@ -9,15 +9,15 @@
 #include "ui/pages/cluster/scenario_panel.h"
 #include "ui/pages/cluster/start_page.h"
 #include "ui/parts/diagnosis_dialog.h"
-#include "ui/parts/titled_panel.h"
+#include "ui/parts/exchanges/titled_panel.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/font_follower.h"
-#include "ui/widgets/kept_sizes.h"
+#include "ui/widgets/behaviour/font_follower.h"
+#include "ui/widgets/behaviour/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/plain_table.h"
 #include "ui/widgets/search_field.h"
 #include "ui/widgets/segmented_control.h"
+#include "ui/widgets/tables/plain_table.h"
 
 #include <QEvent>
 #include <QLineEdit>

@@ -1,10 +1,10 @@
 #include "ui/pages/cluster/connection_story.h"
 
-#include "core/schema/api_keys.h"
+#include "core/exchange/brokers/version_fallbacks.h"
+#include "core/schema/definitions/api_keys.h"
 #include "core/security/security_settings.h"
-#include "core/topology/version_fallbacks.h"
 #include "ui/models/base/value_format.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 
 #include <QCoreApplication>
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/workbench/collections/detail/scenario_result.h"
+#include "core/workbench/collections/scenario_result.h"
 #include "ui/models/base/reading_context.h"
-#include "ui/parts/exchange_documents.h"
+#include "ui/parts/exchanges/exchange_documents.h"
 
 #include <QWidget>
 

@@ -4,8 +4,8 @@
 #include "ui/pages/cluster/scenario_details.h"
 #include "ui/pages/cluster/scenario_worker.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/font_follower.h"
-#include "ui/widgets/kept_sizes.h"
+#include "ui/widgets/behaviour/font_follower.h"
+#include "ui/widgets/behaviour/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QCheckBox>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workbench/collections/detail/scenario_result.h"
+#include "core/workbench/collections/scenario_result.h"
 #include "ui/models/base/reading_context.h"
 
 #include <QWidget>

@@ -1,7 +1,7 @@
 #include "ui/pages/cluster/scenario_worker.h"
 
-#include "core/workbench/collections/detail/scenario_run.h"
-#include "core/workbench/detail/await_result.h"
+#include "core/workbench/await_result.h"
+#include "core/workbench/collections/scenario_run.h"
 #include "core/workbench/workbench.h"
 
 namespace brokerscope {

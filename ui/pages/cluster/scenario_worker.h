@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
-#include "core/workbench/collections/detail/scenario_result.h"
+#include "core/workbench/collections/scenario_result.h"
 
 #include <QThread>
 

@@ -1,6 +1,6 @@
 #include "ui/pages/cluster/start_page.h"
 
-#include "ui/parts/titled_panel.h"
+#include "ui/parts/exchanges/titled_panel.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"

@@ -1,17 +1,17 @@
 #include "ui/pages/compose/all_versions_window.h"
 
-#include "core/workbench/preview/detail/write_gate.h"
+#include "core/workbench/preview/write_gate.h"
 #include "ui/inspector/comparison_view.h"
-#include "ui/parts/exchange_documents.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_documents.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/parts/remark_delegate.h"
 #include "ui/parts/version_story.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/first_size.h"
-#include "ui/widgets/kept_sizes.h"
+#include "ui/widgets/behaviour/first_size.h"
+#include "ui/widgets/behaviour/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/segmented_control.h"
-#include "ui/widgets/text_table.h"
+#include "ui/widgets/tables/text_table.h"
 
 #include <QComboBox>
 #include <QSplitter>

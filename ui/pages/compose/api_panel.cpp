@@ -3,8 +3,8 @@
 #include "ui/models/base/roles.h"
 #include "ui/parts/api_delegate.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/search_field.h"
+#include "ui/widgets/tables/list_placeholder.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>

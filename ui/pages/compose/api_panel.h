@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/topology/broker_versions.h"
+#include "core/exchange/brokers/broker_versions.h"
 #include "ui/parts/api_list_model.h"
 
 #include <QWidget>

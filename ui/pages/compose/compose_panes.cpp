@@ -7,16 +7,16 @@
 #include "ui/inspector/message_navigator.h"
 #include "ui/models/base/field_texts.h"
 #include "ui/models/base/value_format.h"
-#include "ui/pages/compose/request_pane.h"
-#include "ui/pages/compose/response_panel.h"
+#include "ui/pages/compose/request/request_pane.h"
+#include "ui/pages/compose/response/response_panel.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/kept_sizes.h"
+#include "ui/widgets/behaviour/kept_sizes.h"
 #include "ui/widgets/maximize_button.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"
 
 #include "ui/style/icons.h"
-#include "ui/widgets/font_follower.h"
+#include "ui/widgets/behaviour/font_follower.h"
 #include <QApplication>
 #include <QGridLayout>
 #include <QTimer>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/exchange/detail/message_entities.h"
+#include "core/exchange/summary/message_entities.h"
 #include "ui/models/base/entity_names.h"
 
 #include "ui/parts/preview_pane.h"

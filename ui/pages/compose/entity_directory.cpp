@@ -1,6 +1,6 @@
 #include "ui/pages/compose/entity_directory.h"
 
-#include "core/schema/api_keys.h"
+#include "core/schema/definitions/api_keys.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/models/draft/draft_text.h"
 #include "ui/parts/cluster_names.h"

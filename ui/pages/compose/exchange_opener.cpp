@@ -2,8 +2,8 @@
 
 #include "core/exchange/exchange_annotation.h"
 #include "ui/models/base/pool_work.h"
-#include "ui/pages/compose/tab_controller.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/pages/compose/request/tab_controller.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/widgets/message_bar.h"
 
 namespace brokerscope {

@@ -1,10 +1,10 @@
 #include "ui/pages/compose/password_bar.h"
 
 #include "core/base/hex.h"
+#include "core/exchange/brokers/node_values.h"
 #include "core/security/digest.h"
-#include "core/topology/node_values.h"
-#include "core/value/detail/draft_elements.h"
-#include "core/workbench/preview/detail/scram_credential.h"
+#include "core/value/draft/draft_elements.h"
+#include "core/workbench/preview/scram_credential.h"
 #include "ui/models/base/roles.h"
 #include <QHBoxLayout>
 #include <fmt/format.h>

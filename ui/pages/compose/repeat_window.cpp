@@ -1,10 +1,10 @@
 #include "ui/pages/compose/repeat_window.h"
 
-#include "core/workbench/detail/write_outcome.h"
+#include "core/workbench/client/write_outcome.h"
 #include "ui/models/base/value_format.h"
-#include "ui/parts/exchange_texts.h"
-#include "ui/parts/latency_panel.h"
-#include "ui/widgets/first_size.h"
+#include "ui/parts/exchanges/exchange_texts.h"
+#include "ui/parts/exchanges/latency_panel.h"
+#include "ui/widgets/behaviour/first_size.h"
 #include "ui/widgets/message_bar.h"
 
 namespace brokerscope {

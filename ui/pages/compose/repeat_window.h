@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/exchange/exchange_statistics.h"
+#include "core/exchange/summary/exchange_statistics.h"
 #include "ui/forms/whole_number_box.h"
 #include "ui/pages/compose/series_window.h"
 

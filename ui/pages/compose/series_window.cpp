@@ -7,8 +7,8 @@
 #include "ui/parts/preview_pane.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/behaviour/job_board.h"
 #include "ui/widgets/elided_label.h"
-#include "ui/widgets/job_board.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QLabel>

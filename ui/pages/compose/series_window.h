@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/collections/composed_request.h"
-#include "core/workbench/request_series.h"
+#include "core/requests/files/composed_request.h"
+#include "core/workbench/collections/request_series.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/base/entity_names.h"
 #include "ui/models/base/reading_context.h"

@@ -1,6 +1,6 @@
 #include "ui/pages/compose/served_partitions.h"
 
-#include "core/exchange/detail/message_entities.h"
+#include "core/exchange/summary/message_entities.h"
 #include "core/schema/overlays.h"
 #include "core/value/overlay_values.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/log_files/batch_outline.h"
+#include "core/storage/files/batch_outline.h"
 #include "core/workbench/files/batch_checking.h"
 
 #include <QAbstractTableModel>

@@ -1,9 +1,9 @@
 #include "ui/pages/files/file_list_model.h"
 
 #include "core/capture/capture_paths.h"
-#include "core/exchange/recording_format.h"
+#include "core/exchange/recording/recording_format.h"
 #include "ui/models/base/value_format.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 
 #include <algorithm>
 #include <filesystem>

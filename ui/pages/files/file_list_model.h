@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/topic_files/file_entry.h"
+#include "core/investigation/topic_files/file_entry.h"
 
 #include <QStandardItemModel>
 

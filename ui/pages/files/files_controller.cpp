@@ -1,8 +1,8 @@
 #include "ui/pages/files/files_controller.h"
 
+#include "core/base/files/input_path.h"
 #include "core/capture/capture_paths.h"
-#include "core/input/input_path.h"
-#include "core/text_logs/text_logs.h"
+#include "core/investigation/text_logs/text_logs.h"
 #include "ui/inspector/inspector.h"
 #include "ui/pages/files/file_view.h"
 

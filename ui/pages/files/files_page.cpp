@@ -1,10 +1,10 @@
 #include "ui/pages/files/files_page.h"
-#include "core/investigation/detail/pasted_text.h"
+#include "core/investigation/pasted_text.h"
 
-#include "core/capture/tcpdump_text.h"
-#include "core/identify/decode_hints.h"
-#include "core/input/unpacked_archive.h"
-#include "core/topic_files/file_listing.h"
+#include "core/base/files/unpacked_archive.h"
+#include "core/capture/identify/decode_hints.h"
+#include "core/capture/packets/tcpdump_text.h"
+#include "core/investigation/topic_files/file_listing.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
@@ -17,13 +17,13 @@
 #include "ui/parts/remark_delegate.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/behaviour/font_follower.h"
+#include "ui/widgets/behaviour/kept_sizes.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/empty_page.h"
-#include "ui/widgets/font_follower.h"
-#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/row_keys.h"
 #include "ui/widgets/search_field.h"
+#include "ui/widgets/tables/row_keys.h"
 
 #include <QCheckBox>
 #include <QComboBox>

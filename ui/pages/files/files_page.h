@@ -2,8 +2,8 @@
 
 #include "core/base/cancel_token.h"
 #include "core/base/error.h"
-#include "core/input/input_path.h"
-#include "core/topic_files/file_entry.h"
+#include "core/base/files/input_path.h"
+#include "core/investigation/topic_files/file_entry.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
 

@@ -1,13 +1,13 @@
 #include "ui/pages/groups/all_groups_panel.h"
 
-#include "core/groups/undated_time.h"
+#include "core/groups/events/undated_time.h"
 #include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/groups/overview/overview_view.h"
 #include "ui/pages/groups/timeline_bar.h"
+#include "ui/parts/exchanges/titled_panel.h"
 #include "ui/parts/investigation_feed.h"
-#include "ui/parts/titled_panel.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/kept_sizes.h"
+#include "ui/widgets/behaviour/kept_sizes.h"
 
 #include <QSplitter>
 #include <QVBoxLayout>

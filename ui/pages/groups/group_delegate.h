@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/widgets/name_elider.h"
+#include "ui/widgets/behaviour/name_elider.h"
 
 #include <QStyledItemDelegate>
 

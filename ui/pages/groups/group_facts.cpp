@@ -1,6 +1,6 @@
 #include "ui/pages/groups/group_facts.h"
 
-#include "core/text/detail/group_labels.h"
+#include "core/text/groups/group_labels.h"
 #include "ui/parts/group_words.h"
 
 #include <QCoreApplication>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/investigation/detail/investigation_snapshot.h"
+#include "core/investigation/investigation_snapshot.h"
 
 namespace brokerscope {
 

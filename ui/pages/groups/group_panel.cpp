@@ -1,17 +1,17 @@
 #include "ui/pages/groups/group_panel.h"
 
-#include "core/text/assignment_text.h"
-#include "core/text/detail/group_situation.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/groups/group_situation.h"
 #include "ui/charts/line_chart.h"
-#include "ui/pages/groups/group_details.h"
-#include "ui/pages/groups/group_findings_list.h"
-#include "ui/pages/groups/group_tables.h"
+#include "ui/pages/groups/details/group_details.h"
+#include "ui/pages/groups/details/group_findings_list.h"
+#include "ui/pages/groups/details/group_tables.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/groups/timeline_bar.h"
 #include "ui/parts/group_words.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/behaviour/kept_sizes.h"
 #include "ui/widgets/empty_page.h"
-#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QEvent>

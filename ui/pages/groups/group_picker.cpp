@@ -3,9 +3,9 @@
 #include "ui/pages/groups/group_delegate.h"
 #include "ui/pages/groups/models/group_list_model.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/list_placeholder.h"
-#include "ui/widgets/pointer_watch.h"
+#include "ui/widgets/behaviour/pointer_watch.h"
 #include "ui/widgets/search_field.h"
+#include "ui/widgets/tables/list_placeholder.h"
 
 #include <QTreeView>
 #include <QVBoxLayout>

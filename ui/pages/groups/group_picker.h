@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-#include "core/investigation/detail/group_assessment.h"
+#include "core/investigation/group_assessment.h"
 
 class QTreeView;
 

@@ -1,7 +1,7 @@
 #include "ui/pages/groups/group_requests.h"
 
-#include "core/schema/api_keys.h"
-#include "core/topology/broker_versions.h"
+#include "core/exchange/brokers/broker_versions.h"
+#include "core/schema/definitions/api_keys.h"
 #include "ui/pages/groups/timeline/member_rows.h"
 
 #include <QJsonArray>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/groups/detail/group_lag.h"
-#include "core/groups/timeline_snapshot.h"
+#include "core/groups/lag/group_lag.h"
+#include "core/groups/timeline/timeline_snapshot.h"
 #include "ui/workspace/location.h"
 
 namespace brokerscope {

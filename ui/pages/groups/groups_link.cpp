@@ -1,16 +1,16 @@
 #include "ui/pages/groups/groups_link.h"
 
 #include "core/exchange/local_clock.h"
-#include "core/workbench/groups/detail/log_zone.h"
-#include "core/workbench/groups/detail/watched_cluster.h"
+#include "core/workbench/groups/log_zone.h"
+#include "core/workbench/groups/watched_cluster.h"
 #include "core/workbench/recordings/run_recording.h"
 #include "ui/models/base/value_format.h"
-#include "ui/pages/groups/evidence_finder.h"
-#include "ui/pages/groups/group_tables.h"
+#include "ui/pages/groups/details/evidence_finder.h"
+#include "ui/pages/groups/details/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/groups_source_bar.h"
+#include "ui/widgets/behaviour/save_path.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/save_path.h"
 #include "ui/workspace/save_dialog.h"
 
 #include <QDateTime>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/groups/event_evidence.h"
-#include "core/text_logs/text_logs.h"
-#include "core/workbench/groups/detail/watched_cluster.h"
+#include "core/groups/events/event_evidence.h"
+#include "core/investigation/text_logs/text_logs.h"
+#include "core/workbench/groups/watched_cluster.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/workspace/workspace.h"

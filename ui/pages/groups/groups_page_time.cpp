@@ -1,7 +1,7 @@
 // The time range of GroupsPage: one for both of its views, and for their events.
 #include "ui/pages/groups/all_groups_panel.h"
-#include "ui/pages/groups/group_details.h"
-#include "ui/pages/groups/group_now.h"
+#include "ui/pages/groups/details/group_details.h"
+#include "ui/pages/groups/details/group_now.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/models/group_timelines.h"
 #include "ui/pages/groups/overview/event_table.h"

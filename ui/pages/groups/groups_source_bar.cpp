@@ -1,8 +1,8 @@
 #include "ui/pages/groups/groups_source_bar.h"
 
-#include "core/investigation/detail/cluster_source.h"
+#include "core/investigation/cluster_source.h"
 #include "core/workbench/groups/group_watch.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/job_marker.h"
 

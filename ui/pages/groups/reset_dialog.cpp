@@ -1,12 +1,12 @@
 #include "ui/pages/groups/reset_dialog.h"
 
-#include "core/base/utc_time.h"
+#include "core/base/strings/utc_time.h"
 #include "ui/models/base/local_zone.h"
 #include "ui/models/base/value_format.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/text_table.h"
+#include "ui/widgets/tables/text_table.h"
 
 #include <QComboBox>
 #include <QDateTime>

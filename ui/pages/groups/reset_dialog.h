@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workbench/groups/detail/offset_reset.h"
+#include "core/workbench/groups/offset_reset.h"
 #include "ui/models/base/pool_work.h"
 
 #include <QDialog>

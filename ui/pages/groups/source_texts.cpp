@@ -1,7 +1,7 @@
 #include "ui/pages/groups/source_texts.h"
 
 #include "ui/models/base/value_format.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/parts/investigation_feed.h"
 
 #include <QCoreApplication>

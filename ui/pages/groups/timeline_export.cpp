@@ -1,16 +1,16 @@
 #include "ui/pages/groups/timeline_export.h"
 
-#include "core/base/control_characters.h"
-#include "core/base/output_file.h"
-#include "core/text/assignment_text.h"
-#include "core/text/detail/event_reports.h"
-#include "core/text/detail/html_report.h"
-#include "core/text/xml_text.h"
-#include "core/workbench/groups/detail/snapshot_report.h"
+#include "core/base/files/output_file.h"
+#include "core/base/strings/control_characters.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/formats/xml_text.h"
+#include "core/text/groups/event_reports.h"
+#include "core/text/groups/html_report.h"
+#include "core/workbench/groups/snapshot_report.h"
 #include "ui/charts/line_chart.h"
 #include "ui/models/base/byte_arrays.h"
 #include "ui/pages/groups/all_groups_panel.h"
-#include "ui/pages/groups/group_findings_list.h"
+#include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/models/group_timelines.h"
 #include "ui/pages/groups/overview/event_table.h"
@@ -20,7 +20,7 @@
 #include "ui/parts/group_words.h"
 #include "ui/style/fonts.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/save_path.h"
+#include "ui/widgets/behaviour/save_path.h"
 
 #include <QBuffer>
 #include <QCoreApplication>

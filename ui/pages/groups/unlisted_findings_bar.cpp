@@ -1,5 +1,5 @@
 #include "ui/pages/groups/unlisted_findings_bar.h"
-#include "core/text/detail/event_sentences.h"
+#include "core/text/groups/event_sentences.h"
 #include "ui/forms/severity_kind.h"
 
 #include <QPushButton>

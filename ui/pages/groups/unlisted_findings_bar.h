@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/investigation/detail/investigation_snapshot.h"
+#include "core/investigation/investigation_snapshot.h"
 #include "ui/widgets/message_bar.h"
 
 namespace brokerscope {

@@ -1,15 +1,15 @@
 #include "ui/pages/proxy/fault_rules_panel.h"
 #include <QLineEdit>
 
-#include "core/base/output_file.h"
-#include "core/input/input_path.h"
+#include "core/base/files/input_path.h"
+#include "core/base/files/output_file.h"
 #include "ui/parts/filter_field.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/list_placeholder.h"
+#include "ui/widgets/behaviour/save_path.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/plain_table.h"
-#include "ui/widgets/save_path.h"
+#include "ui/widgets/tables/list_placeholder.h"
+#include "ui/widgets/tables/plain_table.h"
 
 #include <QFileDialog>
 #include <QHBoxLayout>

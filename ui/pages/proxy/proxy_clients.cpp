@@ -1,8 +1,8 @@
 #include "ui/pages/proxy/proxy_clients.h"
 
-#include "core/findings/finding_tallies.h"
-#include "core/schema/api_keys.h"
-#include "core/topology/node_values.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/investigation/findings/finding_tallies.h"
+#include "core/schema/definitions/api_keys.h"
 
 namespace brokerscope {
 namespace {

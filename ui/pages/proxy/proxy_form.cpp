@@ -3,7 +3,7 @@
 #include "core/proxy/proxy.h"
 #include "core/security/security_error.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/save_path.h"
+#include "ui/widgets/behaviour/save_path.h"
 
 #include <QCheckBox>
 #include <QComboBox>

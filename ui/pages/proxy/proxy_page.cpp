@@ -2,18 +2,18 @@
 
 #include "core/exchange/frame_facts.h"
 #include "core/exchange/local_clock.h"
-#include "core/groups/member_names.h"
+#include "core/groups/timeline/member_names.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/proxy/fault_rules_panel.h"
 #include "ui/pages/proxy/proxy_form.h"
-#include "ui/parts/titled_panel.h"
+#include "ui/parts/exchanges/titled_panel.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
-#include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/text_table.h"
+#include "ui/widgets/tables/list_placeholder.h"
+#include "ui/widgets/tables/text_table.h"
 
 #include <QApplication>
 #include <QClipboard>

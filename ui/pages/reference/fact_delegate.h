@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/widgets/wrapping_delegate.h"
+#include "ui/widgets/tables/wrapping_delegate.h"
 
 namespace brokerscope {
 

@@ -4,10 +4,10 @@
 #include "ui/pages/reference/fact_delegate.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/font_follower.h"
-#include "ui/widgets/kept_sizes.h"
-#include "ui/widgets/plain_table.h"
+#include "ui/widgets/behaviour/font_follower.h"
+#include "ui/widgets/behaviour/kept_sizes.h"
 #include "ui/widgets/search_field.h"
+#include "ui/widgets/tables/plain_table.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QEvent>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/text/lesson.h"
+#include "core/text/reference/lesson.h"
 #include "ui/pages/reference/lesson_drawing.h"
 
 #include <QTextBrowser>

@@ -2,7 +2,7 @@
 
 #include "core/schema/definition_choice.h"
 #include "core/schema/release_history.h"
-#include "core/text/layout_bnf.h"
+#include "core/text/reference/layout_bnf.h"
 #include "ui/pages/reference/fact_table_view.h"
 #include "ui/pages/reference/layout_delegate.h"
 #include "ui/pages/reference/reference_changes.h"
@@ -10,7 +10,7 @@
 #include "ui/pages/reference/reference_tables.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/font_follower.h"
+#include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"
 

@@ -8,8 +8,8 @@
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/badge.h"
+#include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/chip_row.h"
-#include "ui/widgets/font_follower.h"
 #include "ui/widgets/version_slider.h"
 
 #include <QComboBox>

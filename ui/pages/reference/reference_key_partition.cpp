@@ -2,10 +2,10 @@
 
 #include "core/base/hex.h"
 #include "core/codec/byte_writer.h"
-#include "core/records/partitioner.h"
+#include "core/records/writing/partitioner.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/segmented_control.h"
-#include "ui/widgets/text_table.h"
+#include "ui/widgets/tables/text_table.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QFormLayout>

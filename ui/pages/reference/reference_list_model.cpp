@@ -2,10 +2,10 @@
 
 #include "core/schema/overlays.h"
 #include "core/schema/own_formats.h"
-#include "core/text/lesson.h"
-#include "core/text/primitive_types.h"
-#include "core/text/record_type_table.h"
-#include "core/text/version_notes.h"
+#include "core/text/reference/lesson.h"
+#include "core/text/reference/primitive_types.h"
+#include "core/text/reference/record_type_table.h"
+#include "core/text/reference/version_notes.h"
 #include "ui/parts/field_words.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "ui/pages/reference/reference_page.h"
 
 #include "core/schema/overlays.h"
-#include "core/text/lesson.h"
+#include "core/text/reference/lesson.h"
 #include "ui/pages/reference/fact_table_view.h"
 #include "ui/pages/reference/lesson_view.h"
 #include "ui/pages/reference/reference_definition.h"
@@ -10,7 +10,7 @@
 #include "ui/pages/reference/reference_partition.h"
 #include "ui/pages/reference/reference_primitives.h"
 #include "ui/pages/reference/reference_tables.h"
-#include "ui/widgets/kept_sizes.h"
+#include "ui/widgets/behaviour/kept_sizes.h"
 
 #include <QDataStream>
 #include <QIODevice>

@@ -1,14 +1,14 @@
 #include "ui/pages/reference/reference_partition.h"
 
-#include "core/base/uuid.h"
-#include "core/internal_topics/share_state_replay.h"
+#include "core/base/strings/uuid.h"
 #include "core/schema/overlays.h"
+#include "core/storage/coordinators/share_state_replay.h"
 #include "ui/pages/reference/fact_table_model.h"
 #include "ui/pages/reference/fact_table_view.h"
 #include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/font_follower.h"
+#include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"
 

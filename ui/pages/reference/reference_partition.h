@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/schema/schema_registry.h"
-#include "core/text/partition_steps.h"
+#include "core/text/reference/partition_steps.h"
 
 #include <QWidget>
 

@@ -2,15 +2,15 @@
 
 #include "core/base/hex.h"
 #include "core/text/byte_readings.h"
-#include "core/text/hex_dump.h"
+#include "core/text/formats/hex_dump.h"
 #include "ui/models/base/value_format.h"
 #include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/font_follower.h"
-#include "ui/widgets/kept_sizes.h"
+#include "ui/widgets/behaviour/font_follower.h"
+#include "ui/widgets/behaviour/kept_sizes.h"
+#include "ui/widgets/behaviour/whole_text.h"
 #include "ui/widgets/title_bar.h"
-#include "ui/widgets/whole_text.h"
 
 #include <QComboBox>
 #include <QEvent>

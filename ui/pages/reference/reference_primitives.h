@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/text/primitive_calculator.h"
+#include "core/text/reference/primitive_calculator.h"
 
 #include <QWidget>
 

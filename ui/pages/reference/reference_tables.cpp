@@ -3,8 +3,8 @@
 #include "core/schema/definition_releases.h"
 #include "core/schema/release_history.h"
 #include "core/text/error_texts.h"
-#include "core/text/record_type_table.h"
-#include "core/text/version_notes.h"
+#include "core/text/reference/record_type_table.h"
+#include "core/text/reference/version_notes.h"
 #include "ui/pages/reference/reference_target.h"
 
 #include <QCoreApplication>

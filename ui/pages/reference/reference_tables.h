@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/schema/record_types.h"
+#include "core/schema/definitions/record_types.h"
 #include "core/schema/schema_registry.h"
-#include "core/text/version_comparison.h"
+#include "core/text/reference/version_comparison.h"
 #include "ui/pages/reference/fact_table_model.h"
 
 #include <string>

@@ -4,7 +4,7 @@
 #include "ui/pages/topics/models/topic_words.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/accessible_steps.h"
+#include "ui/widgets/behaviour/accessible_steps.h"
 
 #include <QEvent>
 #include <QHelpEvent>

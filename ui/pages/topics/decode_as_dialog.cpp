@@ -1,6 +1,6 @@
 #include "ui/pages/topics/decode_as_dialog.h"
 
-#include "core/workbench/topics/detail/schema_sources.h"
+#include "core/workbench/topics/schema_sources.h"
 #include "ui/parts/format_field.h"
 #include "ui/widgets/message_bar.h"
 

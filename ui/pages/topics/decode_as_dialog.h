@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/payloads/detail/payload_settings.h"
+#include "core/payloads/payload_settings.h"
 
 #include <QDialog>
 

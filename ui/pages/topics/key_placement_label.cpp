@@ -1,6 +1,6 @@
 #include "ui/pages/topics/key_placement_label.h"
 
-#include "core/workbench/topics/detail/key_placement.h"
+#include "core/workbench/produce/key_placement.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 

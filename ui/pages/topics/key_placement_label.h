@@ -2,7 +2,7 @@
 
 #include "ui/pages/topics/models/topic_rows_model.h"
 
-#include "core/records/partitioner.h"
+#include "core/records/writing/partitioner.h"
 #include <QLabel>
 #include <QTimer>
 

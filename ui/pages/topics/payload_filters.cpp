@@ -1,10 +1,10 @@
 #include "ui/pages/topics/payload_filters.h"
 
-#include "core/payloads/detail/json_walker.h"
+#include "core/payloads/formats/json_walker.h"
 #include "core/records/record_formats.h"
-#include "core/value/detail/node_descriptions.h"
 #include "core/value/json_reader_document.h"
 #include "core/value/json_writer.h"
+#include "core/value/node_descriptions.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/message/open_document.h"

@@ -1,7 +1,7 @@
 #include "ui/pages/topics/record_feed.h"
 
-#include "core/internal_topics/group_type.h"
-#include "core/workbench/topics/detail/topic_scan.h"
+#include "core/storage/consumer_offsets/group_type.h"
+#include "core/workbench/topics/topic_scan.h"
 #include "ui/pages/topics/models/log_gaps.h"
 #include "ui/pages/topics/models/row_matches.h"
 #include "ui/pages/topics/models/topic_list_model.h"

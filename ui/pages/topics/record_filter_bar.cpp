@@ -1,6 +1,6 @@
 #include "ui/pages/topics/record_filter_bar.h"
 
-#include "core/internal_topics/group_type.h"
+#include "core/storage/consumer_offsets/group_type.h"
 #include "ui/models/base/value_format.h"
 #include "ui/parts/filter_field.h"
 #include "ui/style/metrics.h"

@@ -4,8 +4,8 @@
 #include "ui/inspector/field_tree.h"
 #include "ui/models/message/record_sets.h"
 #include "ui/models/message/value_tree_model.h"
-#include "ui/widgets/field_columns.h"
-#include "ui/widgets/minor_rows.h"
+#include "ui/widgets/tables/field_columns.h"
+#include "ui/widgets/tables/minor_rows.h"
 #include "ui/widgets/title_bar.h"
 
 namespace brokerscope {

@@ -2,7 +2,7 @@
 
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/value_format.h"
-#include "ui/widgets/save_path.h"
+#include "ui/widgets/behaviour/save_path.h"
 
 namespace brokerscope {
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "ui/widgets/line_delegate.h"
-#include "ui/widgets/name_elider.h"
+#include "ui/widgets/behaviour/name_elider.h"
+#include "ui/widgets/tables/line_delegate.h"
 
 namespace brokerscope {
 

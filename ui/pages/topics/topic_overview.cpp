@@ -1,8 +1,8 @@
 #include "ui/pages/topics/topic_overview.h"
 
-#include "core/lag/detail/lag_analysis.h"
-#include "core/workbench/client/detail/cluster_client.h"
-#include "core/workbench/detail/await_result.h"
+#include "core/groups/lag/lag_analysis.h"
+#include "core/workbench/await_result.h"
+#include "core/workbench/client/cluster_client.h"
 #include "core/workbench/groups/group_survey.h"
 #include "core/workbench/topics/log_bounds.h"
 #include "core/workbench/workbench.h"
@@ -10,7 +10,7 @@
 #include "ui/parts/group_health.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
-#include "ui/widgets/text_table.h"
+#include "ui/widgets/tables/text_table.h"
 
 #include <QTableView>
 #include <QTime>

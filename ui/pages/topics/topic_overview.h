@@ -3,7 +3,7 @@
 // First: moc cannot read <compare> where nothing of the standard library came before it.
 #include <QWidget>
 
-#include "core/workbench/state/detail/offsets_overview.h"
+#include "core/workbench/state/offsets_overview.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/pages/topics/models/topic_list_model.h"

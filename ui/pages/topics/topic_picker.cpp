@@ -4,10 +4,10 @@
 #include "ui/pages/topics/topic_list_delegate.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/font_follower.h"
+#include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/job_marker.h"
-#include "ui/widgets/plain_table.h"
 #include "ui/widgets/search_field.h"
+#include "ui/widgets/tables/plain_table.h"
 
 #include <QActionGroup>
 #include <QHeaderView>

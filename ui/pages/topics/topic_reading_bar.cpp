@@ -1,18 +1,18 @@
 #include "ui/pages/topics/topic_reading_bar.h"
 
-#include "core/base/epoch_time.h"
-#include "core/base/utc_time.h"
+#include "core/base/strings/epoch_time.h"
+#include "core/base/strings/utc_time.h"
 #include "ui/models/base/local_zone.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/topics/models/topic_list_model.h"
 #include "ui/pages/topics/models/topic_sources.h"
 #include "ui/pages/topics/models/topic_words.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/behaviour/font_follower.h"
+#include "ui/widgets/behaviour/job_board.h"
 #include "ui/widgets/elided_label.h"
-#include "ui/widgets/font_follower.h"
-#include "ui/widgets/job_board.h"
 
 #include <QDateTime>
 #include <QHBoxLayout>

@@ -9,8 +9,8 @@
 #include "ui/pages/topics/state/key_history_panel.h"
 #include "ui/pages/topics/tab_row.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/elided_label.h"
-#include "ui/widgets/font_follower.h"
 #include "ui/widgets/json_colours.h"
 #include "ui/widgets/segmented_control.h"
 

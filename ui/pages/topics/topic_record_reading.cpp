@@ -1,17 +1,17 @@
 #include "ui/pages/topics/topic_record_reading.h"
 
-#include "core/internal_topics/group_record_reader.h"
-#include "core/internal_topics/group_type.h"
 #include "core/records/record_trees.h"
-#include "core/text/detail/payload_text.h"
-#include "core/text/hex_dump.h"
-#include "core/text/indented_json.h"
+#include "core/storage/consumer_offsets/group_record_reader.h"
+#include "core/storage/consumer_offsets/group_type.h"
+#include "core/text/formats/hex_dump.h"
+#include "core/text/formats/indented_json.h"
+#include "core/text/payload_text.h"
 #include "core/text/record_texts.h"
 #include "core/text/topic_record_text.h"
 #include "core/workbench/topics/record_preview.h"
 #include "core/workbench/topics/topic_record_cursor.h"
 #include "ui/models/base/value_format.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 
 #include <QCoreApplication>
 

@@ -4,7 +4,7 @@
 #include "ui/pages/topics/models/topic_rows_model.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/exact_values.h"
+#include "ui/widgets/tables/exact_values.h"
 
 #include <QApplication>
 #include <QPainter>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/query/filter.h"
-#include "ui/widgets/line_delegate.h"
-#include "ui/widgets/name_elider.h"
+#include "core/value/filter/filter.h"
+#include "ui/widgets/behaviour/name_elider.h"
+#include "ui/widgets/tables/line_delegate.h"
 
 #include <QRegularExpression>
 

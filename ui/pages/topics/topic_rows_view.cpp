@@ -5,8 +5,8 @@
 #include "ui/pages/topics/topic_row_delegate.h"
 #include "ui/parts/filter_field.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/end_follower.h"
-#include "ui/widgets/plain_table.h"
+#include "ui/widgets/tables/end_follower.h"
+#include "ui/widgets/tables/plain_table.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>

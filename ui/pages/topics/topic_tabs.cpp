@@ -1,8 +1,8 @@
 #include "ui/pages/topics/topic_tabs.h"
 
-#include "core/internal_topics/make_topic_state.h"
-#include "core/internal_topics/topic_state.h"
-#include "core/payloads/detail/payload_settings.h"
+#include "core/payloads/payload_settings.h"
+#include "core/storage/history/make_topic_state.h"
+#include "core/storage/state/topic_state.h"
 #include "ui/pages/topics/models/topic_sources.h"
 #include "ui/pages/topics/overview/overview_tab.h"
 #include "ui/pages/topics/state/state_panel.h"

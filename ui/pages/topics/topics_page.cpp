@@ -1,7 +1,7 @@
 #include "ui/pages/topics/topics_page.h"
 
-#include "core/internal_topics/group_type.h"
-#include "core/workbench/groups/detail/byte_budget.h"
+#include "core/storage/consumer_offsets/group_type.h"
+#include "core/workbench/groups/byte_budget.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/topics/models/topic_directory.h"
 #include "ui/pages/topics/models/topic_sources.h"
@@ -20,8 +20,8 @@
 #include "ui/pages/topics/topic_tabs.h"
 #include "ui/parts/cluster_names.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/behaviour/kept_sizes.h"
 #include "ui/widgets/empty_page.h"
-#include "ui/widgets/kept_sizes.h"
 
 #include <QSplitter>
 #include <QTableView>

@@ -1,5 +1,5 @@
 // The part of TopicsPage that finds a group's records in __consumer_offsets.
-#include "core/internal_topics/group_type.h"
+#include "core/storage/consumer_offsets/group_type.h"
 #include "ui/pages/topics/models/topic_sources.h"
 #include "ui/pages/topics/overview/overview_tab.h"
 #include "ui/pages/topics/topic_picker.h"

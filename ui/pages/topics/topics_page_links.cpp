@@ -1,5 +1,5 @@
 // The part of TopicsPage that opens the record of a link, in the topic that has its name now.
-#include "core/log_files/topic_of_file.h"
+#include "core/storage/files/topic_of_file.h"
 #include "ui/pages/topics/topic_message_bar.h"
 #include "ui/pages/topics/topic_opener.h"
 #include "ui/pages/topics/topic_picker.h"

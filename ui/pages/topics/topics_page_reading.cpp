@@ -1,5 +1,5 @@
 // The part of TopicsPage that decides which records are read.
-#include "core/internal_topics/group_type.h"
+#include "core/storage/consumer_offsets/group_type.h"
 #include "ui/pages/topics/models/topic_directory.h"
 #include "ui/pages/topics/models/topic_sources.h"
 #include "ui/pages/topics/overview/overview_tab.h"

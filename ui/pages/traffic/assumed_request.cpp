@@ -1,6 +1,6 @@
 #include "ui/pages/traffic/assumed_request.h"
 
-#include "core/exchange/exchange_summarizer.h"
+#include "core/exchange/connection/exchange_summarizer.h"
 #include "core/exchange/foreign_bytes.h"
 
 namespace brokerscope {

@@ -2,7 +2,7 @@
 
 #include "core/value/json_writer.h"
 #include "core/value/overlay_values.h"
-#include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/parts/filter_field.h"
 
 #include <QRegularExpression>

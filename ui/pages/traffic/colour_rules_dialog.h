@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/pages/traffic/colour_rule.h"
+#include "ui/pages/traffic/models/colour_rule.h"
 
 #include <QDialog>
 

@@ -1,8 +1,8 @@
 #include "ui/pages/traffic/delivery_in_range.h"
 
-#include "core/investigation/detail/stored_delivery.h"
+#include "core/investigation/stored_delivery.h"
 #include "ui/pages/traffic/delivery_panel.h"
-#include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/traffic/models/traffic_model.h"
 
 #include <QEvent>
 

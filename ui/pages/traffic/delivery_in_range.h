@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/findings/detail/delivery_report.h"
+#include "core/investigation/delivery/delivery_report.h"
 #include "ui/models/base/pool_work.h"
 
 namespace brokerscope {

@@ -1,15 +1,15 @@
 #include "ui/pages/traffic/delivery_panel.h"
 #include "ui/parts/filter_field.h"
 
-#include "core/groups/event_evidence.h"
-#include "core/text/assignment_text.h"
+#include "core/groups/events/event_evidence.h"
+#include "core/text/formats/assignment_text.h"
 #include "ui/models/base/value_format.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/legend.h"
-#include "ui/widgets/list_placeholder.h"
-#include "ui/widgets/text_table.h"
+#include "ui/widgets/tables/list_placeholder.h"
+#include "ui/widgets/tables/text_table.h"
 #include <QBoxLayout>
 #include <QEvent>
 #include <QHeaderView>

@@ -1,17 +1,17 @@
 #include "ui/pages/traffic/replay_window.h"
 
 #include "ui/models/base/value_format.h"
-#include "ui/pages/traffic/replay_model.h"
+#include "ui/pages/traffic/models/replay_model.h"
 #include "ui/parts/preview_pane.h"
 #include "ui/parts/remark_delegate.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/behaviour/first_size.h"
+#include "ui/widgets/behaviour/job_board.h"
+#include "ui/widgets/behaviour/kept_sizes.h"
 #include "ui/widgets/elided_label.h"
-#include "ui/widgets/first_size.h"
-#include "ui/widgets/job_board.h"
-#include "ui/widgets/kept_sizes.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/plain_table.h"
+#include "ui/widgets/tables/plain_table.h"
 
 #include <QCheckBox>
 #include <QCloseEvent>

@@ -3,12 +3,12 @@
 #include "ui/widgets/elided_label.h"
 
 #include "ui/models/base/value_format.h"
-#include "ui/pages/traffic/traffic_model.h"
-#include "ui/parts/exchange_texts.h"
-#include "ui/parts/latency_panel.h"
+#include "ui/pages/traffic/models/traffic_model.h"
+#include "ui/parts/exchanges/exchange_texts.h"
+#include "ui/parts/exchanges/latency_panel.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/job_board.h"
-#include "ui/widgets/text_table.h"
+#include "ui/widgets/behaviour/job_board.h"
+#include "ui/widgets/tables/text_table.h"
 
 #include <QPushButton>
 #include <QTableView>

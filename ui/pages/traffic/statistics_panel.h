@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/exchange/exchange_statistics.h"
+#include "core/exchange/summary/exchange_statistics.h"
 #include "ui/models/base/pool_work.h"
 
 #include <QWidget>

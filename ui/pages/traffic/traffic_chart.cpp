@@ -1,8 +1,8 @@
 #include "ui/pages/traffic/traffic_chart.h"
 
-#include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/font_follower.h"
+#include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/segmented_control.h"
 #include <QBoxLayout>
 #include <QDateTime>

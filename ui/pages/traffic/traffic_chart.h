@@ -1,7 +1,7 @@
 #pragma once
 
 #include "ui/models/base/pool_work.h"
-#include "ui/pages/traffic/traffic_series.h"
+#include "ui/pages/traffic/models/traffic_series.h"
 #include <QComboBox>
 #include <QFrame>
 #include <QPushButton>

@@ -1,6 +1,6 @@
 #include "ui/pages/traffic/traffic_delegate.h"
 
-#include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/status_kind.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "ui/pages/traffic/colour_rule.h"
-#include "ui/widgets/line_delegate.h"
+#include "ui/pages/traffic/models/colour_rule.h"
+#include "ui/widgets/tables/line_delegate.h"
 
 #include <optional>
 #include <vector>

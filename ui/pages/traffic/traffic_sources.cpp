@@ -1,11 +1,11 @@
 #include "ui/pages/traffic/traffic_sources.h"
 
 #include "ui/models/base/value_format.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/parts/page_metrics.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/elided_label.h"
-#include "ui/widgets/font_follower.h"
 #include "ui/widgets/job_marker.h"
 
 #include <QFileInfo>

@@ -2,14 +2,14 @@
 #include "ui/pages/traffic/traffic_tabs.h"
 
 #include "ui/pages/traffic/colour_rules_dialog.h"
+#include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/pages/traffic/statistics_panel.h"
 #include "ui/pages/traffic/traffic_delegate.h"
-#include "ui/pages/traffic/traffic_model.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/end_follower.h"
-#include "ui/widgets/font_follower.h"
-#include "ui/widgets/plain_table.h"
+#include "ui/widgets/behaviour/font_follower.h"
+#include "ui/widgets/tables/end_follower.h"
+#include "ui/widgets/tables/plain_table.h"
 
 #include <QHeaderView>
 #include <QInputDialog>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/pages/traffic/traffic_columns.h"
+#include "ui/pages/traffic/models/traffic_columns.h"
 
 #include <QPushButton>
 

@@ -1,1 +1,1 @@
-brokerscope_test(FOLDER unit/core/base LINKS core_base)
+brokerscope_test(FOLDER unit/core/base LINKS core_base brokerscope::archive)

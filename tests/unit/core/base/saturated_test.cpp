@@ -1,6 +1,6 @@
 #include "core/base/saturated.h"
 
-#include "core/base/written_time.h"
+#include "core/base/strings/written_time.h"
 
 #include <gtest/gtest.h>
 

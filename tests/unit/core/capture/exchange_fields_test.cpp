@@ -1,7 +1,7 @@
 #include "core/capture/capture_reader.h"
 #include "core/capture/exchange_fields.h"
 #include "core/exchange/topic_names.h"
-#include "core/query/filter.h"
+#include "core/value/filter/filter.h"
 
 #include "core/base/hex.h"
 #include "tests/support/capture_writer.h"

@@ -2,7 +2,7 @@
 
 #include "core/capture/exchange_fields.h"
 #include "tests/support/temporary_path.h"
-#include "tests/unit/core/exchange/recorded_run.h"
+#include "tests/unit/core/exchange/recording/recorded_run.h"
 
 #include <gmock/gmock.h>
 

@@ -1,8 +1,8 @@
-#include "core/capture/detail/protocol_logs.h"
+#include "core/capture/protocol_logs.h"
 
+#include "core/capture/log_lines/java_text.h"
 #include "core/capture/pcapng_export.h"
 #include "core/capture/wire_size.h"
-#include "core/log_line_formats/detail/java_text.h"
 #include "tests/support/recording_bytes.h"
 
 #include <fstream>

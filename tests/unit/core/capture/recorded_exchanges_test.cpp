@@ -1,9 +1,9 @@
 #include "core/capture/recorded_exchanges.h"
 
 #include "core/capture/exchange_fields.h"
-#include "core/query/filter.h"
+#include "core/value/filter/filter.h"
 #include "tests/support/capture_writer.h"
-#include "tests/unit/core/exchange/recorded_run.h"
+#include "tests/unit/core/exchange/recording/recorded_run.h"
 
 #include <gtest/gtest.h>
 

@@ -2,7 +2,7 @@
 
 #include "core/base/hex.h"
 #include "core/codec/encoder.h"
-#include "core/schema/schema_loader.h"
+#include "core/schema/definitions/schema_loader.h"
 #include "core/value/json_reader.h"
 #include "tests/support/decoding.h"
 

@@ -1,6 +1,6 @@
 #include "core/codec/byte_reader.h"
 #include "core/codec/decoder.h"
-#include "core/schema/schema_loader.h"
+#include "core/schema/definitions/schema_loader.h"
 #include "tests/support/decoding.h"
 
 #include <fmt/format.h>

@@ -3,8 +3,8 @@
 #include "core/codec/frame_walk.h"
 #include "core/codec/json_sink.h"
 #include "core/codec/walk.h"
-#include "core/query/filter_path.h"
-#include "core/schema/schema_loader.h"
+#include "core/schema/definitions/schema_loader.h"
+#include "core/value/filter/filter_path.h"
 #include "tests/support/decoding.h"
 
 #include <fmt/format.h>

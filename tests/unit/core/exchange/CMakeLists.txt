@@ -1,1 +1,1 @@
-brokerscope_test(FOLDER unit/core/exchange LINKS core_exchange)
+brokerscope_test(FOLDER unit/core/exchange LINKS core_exchange core_text)

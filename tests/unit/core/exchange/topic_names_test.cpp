@@ -2,7 +2,7 @@
 
 #include "core/base/hex.h"
 #include "core/codec/decoder.h"
-#include "core/exchange/connection_decoder.h"
+#include "core/exchange/connection/connection_decoder.h"
 
 #include <gtest/gtest.h>
 

@@ -1,3 +1,3 @@
-brokerscope_test(FOLDER unit/core/groups LINKS core_groups core_conversations nlohmann_json::nlohmann_json)
+brokerscope_test(FOLDER unit/core/groups LINKS core_groups core_requests core_investigation)
 # Records as coordinators write them.
-target_sources(unit_core_groups PRIVATE ${CMAKE_SOURCE_DIR}/tests/unit/core/internal_topics/group_values.cpp)
+target_sources(unit_core_groups PRIVATE ${CMAKE_SOURCE_DIR}/tests/unit/core/storage/consumer_offsets/group_values.cpp)

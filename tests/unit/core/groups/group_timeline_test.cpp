@@ -1,6 +1,6 @@
 #include "core/groups/group_timeline.h"
 
-#include "core/groups/group_moment.h"
+#include "core/groups/timeline/group_moment.h"
 #include "group_story.h"
 
 #include <gtest/gtest.h>

@@ -1,8 +1,8 @@
 #include "core/groups/timeline_set.h"
 
-#include "core/groups/conclusions.h"
+#include "core/groups/folding/conclusions.h"
 #include "group_story.h"
-#include "known_rebalances.h"
+#include "tests/unit/core/groups/sources/known_rebalances.h"
 
 #include <gtest/gtest.h>
 

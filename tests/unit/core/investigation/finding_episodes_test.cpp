@@ -1,6 +1,6 @@
-#include "core/base/utc_time.h"
-#include "core/findings/detail/partition_progress.h"
-#include "core/input/input_path.h"
+#include "core/base/files/input_path.h"
+#include "core/base/strings/utc_time.h"
+#include "core/investigation/detectors/partition_progress.h"
 #include "core/investigation/investigate_files.h"
 #include <fmt/format.h>
 #include <gmock/gmock.h>

@@ -1,7 +1,7 @@
-#include "core/investigation/detail/investigation.h"
+#include "core/investigation/investigation.h"
 
-#include "core/text/group_report_json.h"
-#include "core/text_logs/detail/log_statements.h"
+#include "core/investigation/text_logs/log_statements.h"
+#include "core/text/groups/group_report_json.h"
 #include "tests/support/temporary_path.h"
 
 #include <gmock/gmock.h>

@@ -1,4 +1,4 @@
-#include "core/findings/detail/partition_ledger.h"
+#include "core/investigation/delivery/partition_ledger.h"
 
 #include <gtest/gtest.h>
 #include <random>

@@ -1,4 +1,4 @@
-#include "core/investigation/detail/investigation.h"
+#include "core/investigation/investigation.h"
 #include <gmock/gmock.h>
 
 namespace brokerscope {

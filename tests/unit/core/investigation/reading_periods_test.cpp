@@ -1,4 +1,4 @@
-#include "core/investigation/detail/reading_periods.h"
+#include "core/investigation/reading_periods.h"
 
 #include <gmock/gmock.h>
 

@@ -1,8 +1,8 @@
-#include "core/investigation/detail/group_assessment.h"
-#include "core/investigation/detail/investigation.h"
+#include "core/investigation/group_assessment.h"
+#include "core/investigation/investigation.h"
 #include "core/records/batch_crc.h"
 #include "tests/support/temporary_path.h"
-#include "tests/unit/core/internal_topics/group_log.h"
+#include "tests/unit/core/storage/consumer_offsets/group_log.h"
 
 #include <fstream>
 #include <gmock/gmock.h>

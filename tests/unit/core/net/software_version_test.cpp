@@ -1,8 +1,8 @@
 #include "core/net/software_version.h"
 
 #include "core/codec/decoder.h"
-#include "core/schema/field_meaning.h"
-#include "core/topology/node_values.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/schema/overlays/field_meaning.h"
 #include "tests/unit/core/net/playbook.h"
 
 #include <gtest/gtest.h>

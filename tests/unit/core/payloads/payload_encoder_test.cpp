@@ -1,7 +1,7 @@
-#include "core/payloads/detail/payload_encoder.h"
+#include "core/payloads/payload_encoder.h"
 
 #include "core/base/hex.h"
-#include "core/payloads/detail/payload_decoder.h"
+#include "core/payloads/payload_decoder.h"
 
 #include <gmock/gmock.h>
 

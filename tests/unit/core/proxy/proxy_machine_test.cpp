@@ -3,10 +3,10 @@
 #include "core/base/hex.h"
 #include "core/codec/decoder.h"
 #include "core/codec/encoder.h"
+#include "core/exchange/brokers/node_values.h"
 #include "core/exchange/request_frame.h"
 #include "core/proxy/error_response.h"
-#include "core/schema/api_keys.h"
-#include "core/topology/node_values.h"
+#include "core/schema/definitions/api_keys.h"
 #include "core/value/json_reader.h"
 
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include "core/schema/field_meanings.h"
 
-#include "core/schema/field_path.h"
+#include "core/schema/definitions/field_path.h"
 #include "core/schema/overlays.h"
 #include "core/schema/schema_registry.h"
 

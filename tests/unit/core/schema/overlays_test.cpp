@@ -1,6 +1,6 @@
 #include "core/schema/overlays.h"
 
-#include "core/schema/schema_blob.h"
+#include "core/schema/definitions/schema_blob.h"
 #include "core/schema/schema_registry.h"
 
 #include <gtest/gtest.h>

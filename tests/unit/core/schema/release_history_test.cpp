@@ -1,6 +1,6 @@
 #include "core/schema/release_history.h"
 
-#include "core/schema/api_keys.h"
+#include "core/schema/definitions/api_keys.h"
 #include "core/schema/schema_registry.h"
 #include "tests/support/kafka_releases.h"
 

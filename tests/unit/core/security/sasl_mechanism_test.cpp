@@ -1,4 +1,4 @@
-#include "core/base/base64.h"
+#include "core/base/strings/base64.h"
 #include "core/security/msk_iam.h"
 #include "core/security/scram.h"
 

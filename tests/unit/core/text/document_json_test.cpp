@@ -1,6 +1,6 @@
 #include "core/text/document_json.h"
 
-#include "core/document/document.h"
+#include "core/exchange/document/document.h"
 #include "core/records/record_trees.h"
 #include "tests/support/decoding.h"
 #include "tests/unit/core/records/case_bytes.h"

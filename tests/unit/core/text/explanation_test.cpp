@@ -1,7 +1,7 @@
 #include "core/text/explanation.h"
 
 #include "core/codec/decoder.h"
-#include "core/schema/schema_loader.h"
+#include "core/schema/definitions/schema_loader.h"
 #include "tests/support/decoding.h"
 
 #include <gtest/gtest.h>

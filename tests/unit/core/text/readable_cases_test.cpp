@@ -1,4 +1,4 @@
-#include "core/schema/schema_loader.h"
+#include "core/schema/definitions/schema_loader.h"
 #include "core/text/explanation.h"
 #include "core/text/readable_value.h"
 #include "core/text/text_tree.h"

@@ -1,16 +1,16 @@
 #include "core/text/record_texts.h"
 
-#include "core/base/base64.h"
 #include "core/base/hex.h"
-#include "core/base/text_scan.h"
+#include "core/base/strings/base64.h"
+#include "core/base/strings/text_scan.h"
 #include "core/records/batch_records.h"
 #include "core/records/record_reader.h"
 #include "core/text/batch_facts.h"
-#include "core/text/json_object.h"
-#include "core/value/detail/verbatim_text.h"
+#include "core/text/formats/json_object.h"
 #include "core/value/json_text.h"
+#include "core/value/verbatim_text.h"
 #include "tests/unit/core/records/case_bytes.h"
-#include "tests/unit/core/records/large_batches.h"
+#include "tests/unit/core/records/compression/large_batches.h"
 
 #include <gmock/gmock.h>
 #include <nlohmann/json.hpp>

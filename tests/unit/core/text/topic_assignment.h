@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/internal_topics/group_assignment.h"
+#include "core/storage/consumer_offsets/group_assignment.h"
 
 #include <memory>
 #include <string>

@@ -1,7 +1,7 @@
 #include "core/text/topic_record_text.h"
 
 #include "core/base/hex.h"
-#include "core/internal_topics/record_phrase.h"
+#include "core/storage/history/record_phrase.h"
 
 #include <gmock/gmock.h>
 #include <nlohmann/json.hpp>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/hex.h"
-#include "core/cluster/cluster_settings.h"
+#include "core/net/cluster/cluster_settings.h"
 #include "tests/support/stub_peer.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "core/workbench/workbench.h"
 
 #include "core/base/hex.h"
-#include "core/topology/own_versions.h"
+#include "core/exchange/brokers/own_versions.h"
 #include "core/value/json_reader.h"
 #include "core/workbench/mutation.h"
 #include "tests/unit/core/workbench/stub_broker.h"

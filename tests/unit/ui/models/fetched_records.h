@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/base/base64.h"
-#include "core/records/batch_composer.h"
+#include "core/base/strings/base64.h"
 #include "core/records/record_formats.h"
+#include "core/records/writing/batch_composer.h"
 #include "core/value/json_reader.h"
 #include "tests/support/decoding.h"
 #include "tests/unit/core/records/case_bytes.h"

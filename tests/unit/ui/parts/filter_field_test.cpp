@@ -1,6 +1,6 @@
 #include "ui/parts/filter_field.h"
 
-#include "ui/widgets/kept_sizes.h"
+#include "ui/widgets/behaviour/kept_sizes.h"
 
 #include <QTest>
 #include <gtest/gtest.h>

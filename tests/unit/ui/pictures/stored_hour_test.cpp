@@ -1,5 +1,5 @@
 #include "tests/support/open_source.h"
-#include "ui/pages/groups/group_tables.h"
+#include "ui/pages/groups/details/group_tables.h"
 #include "ui/pages/groups/groups_link.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/timeline/timeline_view.h"

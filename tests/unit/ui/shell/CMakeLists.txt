@@ -1,6 +1,6 @@
 brokerscope_widget_test(FOLDER unit/ui/shell EXTRA_FOLDER unit/ui/workspace LINKS ui_shell)
 if(TARGET unit_ui_shell)
-  target_sources(unit_ui_shell PRIVATE ${CMAKE_SOURCE_DIR}/tests/unit/core/internal_topics/group_values.cpp)
+  target_sources(unit_ui_shell PRIVATE ${CMAKE_SOURCE_DIR}/tests/unit/core/storage/consumer_offsets/group_values.cpp)
   add_dependencies(unit_ui_shell bscope)
   target_compile_definitions(unit_ui_shell PRIVATE BROKERSCOPE_BSCOPE="$<TARGET_FILE:bscope>")
   get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)

@@ -1,14 +1,14 @@
 #include "tests/support/open_source.h"
 #include "ui/pages/cluster/cluster_page.h"
 #include "ui/pages/files/files_page.h"
-#include "ui/pages/groups/group_details.h"
-#include "ui/pages/groups/group_findings_list.h"
-#include "ui/pages/groups/group_tables.h"
+#include "ui/pages/groups/details/group_details.h"
+#include "ui/pages/groups/details/group_findings_list.h"
+#include "ui/pages/groups/details/group_tables.h"
 #include "ui/pages/groups/groups_link.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/topics/topic_picker.h"
 #include "ui/pages/topics/topics_page.h"
-#include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/parts/log_excerpt_view.h"
@@ -39,7 +39,7 @@
 
 #include <gtest/gtest.h>
 
-#include "ui/widgets/row_keys.h"
+#include "ui/widgets/tables/row_keys.h"
 #include <set>
 
 namespace brokerscope {

@@ -15,7 +15,7 @@
 #include "ui/pages/topics/topic_tabs.h"
 #include "ui/pages/topics/topics_page.h"
 #include "ui/widgets/problem_list.h"
-#include "ui/widgets/text_table.h"
+#include "ui/widgets/tables/text_table.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QDateTime>

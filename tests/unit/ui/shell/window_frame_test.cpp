@@ -3,7 +3,7 @@
 #include "ui/shell/connection_message_bar.h"
 #include "ui/shell/history_guard.h"
 #include "ui/shell/main_window.h"
-#include "ui/widgets/first_size.h"
+#include "ui/widgets/behaviour/first_size.h"
 #include "ui/workspace/connection_bar.h"
 
 #include <QPushButton>

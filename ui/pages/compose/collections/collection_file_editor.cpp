@@ -1,12 +1,12 @@
 #include "ui/pages/compose/collections/collection_file_editor.h"
 
-#include "core/base/ascii.h"
-#include "core/base/output_file.h"
-#include "core/collections/collection.h"
+#include "core/base/files/output_file.h"
+#include "core/base/strings/ascii.h"
+#include "core/requests/collections/collection.h"
 #include "core/schema/schema_registry.h"
 #include "ui/models/base/byte_arrays.h"
-#include "ui/widgets/first_size.h"
-#include "ui/widgets/font_follower.h"
+#include "ui/widgets/behaviour/first_size.h"
+#include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QDialogButtonBox>

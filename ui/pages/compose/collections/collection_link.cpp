@@ -1,7 +1,7 @@
 #include "ui/pages/compose/collections/collection_link.h"
 
-#include "core/collections/request_writing.h"
-#include "core/records/crc.h"
+#include "core/records/compression/crc.h"
+#include "core/requests/collections/request_writing.h"
 
 namespace brokerscope {
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/collections/detail/tab_file.h"
-#include "core/collections/edited_request.h"
+#include "core/requests/collections/edited_request.h"
+#include "core/requests/tabs/tab_file.h"
 
 #include <optional>
 

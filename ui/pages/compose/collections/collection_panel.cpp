@@ -1,18 +1,18 @@
 #include "ui/pages/compose/collections/collection_panel.h"
 
-#include "core/collections/collection_template.h"
-#include "core/collections/detail/editable_file_body.h"
-#include "core/workbench/detail/write_outcome.h"
+#include "core/requests/collections/collection_template.h"
+#include "core/requests/files/editable_file_body.h"
+#include "core/workbench/client/write_outcome.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/compose/collections/collection_model.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/parts/request_draft.h"
 #include "ui/parts/two_line_delegate.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/row_keys.h"
+#include "ui/widgets/tables/row_keys.h"
 
 #include <QComboBox>
 #include <QDir>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/collections/request_opening.h"
+#include "core/requests/collections/request_opening.h"
 #include "core/workbench/collections/collection_preparation.h"
 #include "core/workbench/collections/collection_task.h"
 #include "core/workbench/workbench.h"

@@ -1,13 +1,13 @@
-#include "core/collections/collection_template.h"
-#include "core/collections/file_change.h"
-#include "core/collections/request_file_changes.h"
-#include "core/collections/request_secrets.h"
-#include "core/collections/request_writing.h"
+#include "core/requests/collections/collection_template.h"
+#include "core/requests/collections/file_change.h"
+#include "core/requests/collections/request_file_changes.h"
+#include "core/requests/collections/request_writing.h"
+#include "core/requests/files/request_secrets.h"
 #include "ui/pages/compose/collections/collection_file_editor.h"
 #include "ui/pages/compose/collections/collection_model.h"
 #include "ui/pages/compose/collections/collection_panel.h"
+#include "ui/widgets/behaviour/save_path.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/save_path.h"
 
 #include <QComboBox>
 #include <QDir>

@@ -1,10 +1,10 @@
-#include "core/workbench/collections/detail/planned_collection.h"
-#include "core/workbench/detail/write_outcome.h"
+#include "core/workbench/client/write_outcome.h"
+#include "core/workbench/collections/planned_collection.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/compose/collections/collection_model.h"
 #include "ui/pages/compose/collections/collection_panel.h"
 #include "ui/style/icons.h"
-#include "ui/widgets/job_board.h"
+#include "ui/widgets/behaviour/job_board.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QHideEvent>

@@ -1,9 +1,9 @@
 #include "ui/pages/compose/history/history_model.h"
 
-#include "core/exchange/exchange_info.h"
+#include "core/exchange/summary/exchange_info.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/value_format.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/widgets/status_kind.h"
 
 #include <QDateTime>

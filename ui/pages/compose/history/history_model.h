@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/exchange/exchange_history.h"
-#include "core/topology/cluster_snapshot.h"
+#include "core/exchange/brokers/cluster_snapshot.h"
+#include "core/exchange/recording/exchange_history.h"
 
 #include <QAbstractListModel>
 

@@ -1,21 +1,21 @@
 #include "ui/pages/compose/history/history_panel.h"
 
-#include "core/capture/detail/named_history_search.h"
 #include "core/capture/exchange_fields.h"
-#include "core/exchange/exchange_info.h"
+#include "core/capture/named_history_search.h"
+#include "core/exchange/summary/exchange_info.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/compose/history/history_model.h"
 #include "ui/pages/compose/history/request_history.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/parts/filter_field.h"
 #include "ui/parts/two_line_delegate.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/behaviour/job_board.h"
 #include "ui/widgets/elided_label.h"
-#include "ui/widgets/job_board.h"
-#include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/row_keys.h"
+#include "ui/widgets/tables/list_placeholder.h"
+#include "ui/widgets/tables/row_keys.h"
 
 #include <QAction>
 #include <QListView>

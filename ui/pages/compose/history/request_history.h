@@ -1,9 +1,9 @@
 #pragma once
 
+#include "core/exchange/brokers/cluster_snapshot.h"
 #include "core/exchange/exchange_store.h"
-#include "core/exchange/history_feed.h"
+#include "core/exchange/recording/history_feed.h"
 #include "core/exchange/topic_names.h"
-#include "core/topology/cluster_snapshot.h"
 #include "core/workbench/recordings/history_opening.h"
 #include "ui/models/base/reading_context.h"
 

@@ -1,9 +1,9 @@
 #include "ui/pages/compose/tabs/current_tab.h"
 
-#include "core/exchange/detail/message_entities.h"
+#include "core/exchange/brokers/node_values.h"
 #include "core/exchange/frame_facts.h"
-#include "core/schema/api_keys.h"
-#include "core/topology/node_values.h"
+#include "core/exchange/summary/message_entities.h"
+#include "core/schema/definitions/api_keys.h"
 #include "core/value/json_writer.h"
 #include "ui/models/draft/embedded_values.h"
 #include "ui/parts/cluster_names.h"

@@ -1,8 +1,8 @@
 #include "ui/pages/compose/tabs/request_sender.h"
 
-#include "core/schema/api_keys.h"
-#include "core/value/draft_emptiness.h"
-#include "core/workbench/detail/write_outcome.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/value/draft/draft_emptiness.h"
+#include "core/workbench/client/write_outcome.h"
 #include "core/workbench/raw_request.h"
 #include "ui/models/base/pool_work.h"
 

@@ -1,12 +1,12 @@
 #pragma once
 
-#include "core/collections/chain_run.h"
-#include "core/collections/detail/tab_file.h"
-#include "core/conversations/detail/conversation.h"
+#include "core/requests/collections/chain_run.h"
+#include "core/requests/conversations/conversation.h"
+#include "core/requests/tabs/tab_file.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/pages/compose/collections/collection_link.h"
-#include "ui/widgets/tree_view_state.h"
+#include "ui/widgets/tables/tree_view_state.h"
 
 #include <QList>
 #include <deque>

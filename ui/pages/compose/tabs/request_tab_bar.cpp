@@ -4,7 +4,7 @@
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/shortcut_tip.h"
+#include "ui/widgets/behaviour/shortcut_tip.h"
 
 #include <QFileInfo>
 #include <QHBoxLayout>

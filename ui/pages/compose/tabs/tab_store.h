@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/collections/detail/tab_file.h"
+#include "core/requests/tabs/tab_file.h"
 
 #include <QObject>
 #include <QThreadPool>

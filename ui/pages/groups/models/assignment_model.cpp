@@ -1,6 +1,6 @@
 #include "ui/pages/groups/models/assignment_model.h"
 
-#include "core/groups/partition_order.h"
+#include "core/groups/timeline/partition_order.h"
 #include "ui/parts/group_words.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "ui/pages/groups/models/group_timelines.h"
 
-#include "core/groups/member_names.h"
+#include "core/groups/timeline/member_names.h"
 #include "ui/parts/group_words.h"
 
 #include <algorithm>

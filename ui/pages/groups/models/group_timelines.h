@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/groups/detail/group_lag.h"
+#include "core/groups/lag/group_lag.h"
 #include "core/groups/timeline_set.h"
 
 #include <QObject>

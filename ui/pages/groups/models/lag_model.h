@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/groups/detail/lag_status.h"
+#include "core/groups/lag/lag_status.h"
 #include "ui/models/base/column_model.h"
 
 namespace brokerscope {

@@ -1,6 +1,6 @@
 #include "ui/pages/groups/models/members_model.h"
 
-#include "core/text/detail/group_situation.h"
+#include "core/text/groups/group_situation.h"
 #include "ui/models/base/copied_text.h"
 #include "ui/models/base/value_format.h"
 #include "ui/parts/group_words.h"

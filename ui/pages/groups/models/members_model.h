@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/groups/group_moment.h"
+#include "core/groups/timeline/group_moment.h"
 
 #include <QAbstractTableModel>
 

@@ -1,6 +1,6 @@
 #include "ui/pages/groups/models/moves_model.h"
 
-#include "core/text/detail/group_labels.h"
+#include "core/text/groups/group_labels.h"
 #include "ui/parts/group_words.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/groups/timeline_snapshot.h"
+#include "core/groups/timeline/timeline_snapshot.h"
 
 #include <QAbstractTableModel>
 

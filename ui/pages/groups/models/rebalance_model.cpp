@@ -1,7 +1,7 @@
 #include "ui/pages/groups/models/rebalance_model.h"
 
-#include "core/groups/undated_time.h"
-#include "core/text/detail/group_labels.h"
+#include "core/groups/events/undated_time.h"
+#include "core/text/groups/group_labels.h"
 #include "ui/models/base/value_format.h"
 #include "ui/parts/group_words.h"
 

@@ -1,16 +1,16 @@
 #include "ui/pages/groups/overview/event_table.h"
 
-#include "core/groups/undated_time.h"
-#include "core/text/assignment_text.h"
+#include "core/groups/events/undated_time.h"
+#include "core/text/formats/assignment_text.h"
 #include "ui/forms/severity_kind.h"
 #include "ui/models/base/column_model.h"
 #include "ui/models/base/copied_text.h"
 #include "ui/pages/groups/timeline/time_ticks.h"
 #include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/list_placeholder.h"
-#include "ui/widgets/plain_table.h"
-#include "ui/widgets/wrapping_delegate.h"
+#include "ui/widgets/tables/list_placeholder.h"
+#include "ui/widgets/tables/plain_table.h"
+#include "ui/widgets/tables/wrapping_delegate.h"
 
 #include <QDateTime>
 #include <QHeaderView>

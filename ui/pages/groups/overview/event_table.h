@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/text/detail/event_sentences.h"
+#include "core/text/groups/event_sentences.h"
 
 #include <QWidget>
 

@@ -8,8 +8,8 @@
 #include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/accessible_steps.h"
-#include "ui/widgets/pointer_watch.h"
+#include "ui/widgets/behaviour/accessible_steps.h"
+#include "ui/widgets/behaviour/pointer_watch.h"
 
 #include <QKeyEvent>
 #include <QPainter>

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "core/groups/detail/group_activity.h"
-#include "core/investigation/detail/group_assessment.h"
-#include "core/text/detail/event_sentences.h"
+#include "core/groups/lag/group_activity.h"
+#include "core/investigation/group_assessment.h"
+#include "core/text/groups/event_sentences.h"
 #include "ui/pages/groups/timeline/time_view.h"
-#include "ui/widgets/name_elider.h"
+#include "ui/widgets/behaviour/name_elider.h"
 
 #include <set>
 

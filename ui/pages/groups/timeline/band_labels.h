@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/groups/group_lanes.h"
+#include "core/groups/events/group_lanes.h"
 
 #include <QRect>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/groups/event_evidence.h"
+#include "core/groups/events/event_evidence.h"
 
 #include <QColor>
 #include <QRect>

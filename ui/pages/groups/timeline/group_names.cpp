@@ -1,6 +1,6 @@
 #include "ui/pages/groups/timeline/group_names.h"
 
-#include "core/groups/member_names.h"
+#include "core/groups/timeline/member_names.h"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/groups/timeline_snapshot.h"
-#include "ui/widgets/name_elider.h"
+#include "core/groups/timeline/timeline_snapshot.h"
+#include "ui/widgets/behaviour/name_elider.h"
 
 #include <tuple>
 

@@ -1,6 +1,6 @@
 #include "ui/pages/groups/timeline/lane_names.h"
 
-#include "core/text/detail/group_situation.h"
+#include "core/text/groups/group_situation.h"
 #include "ui/pages/groups/timeline/member_rows.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
 #include "ui/pages/groups/timeline/timeline_scene.h"

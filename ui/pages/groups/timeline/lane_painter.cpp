@@ -1,6 +1,6 @@
 #include "ui/pages/groups/timeline/lane_painter.h"
 
-#include "core/groups/detail/departures.h"
+#include "core/groups/timeline/departures.h"
 #include "ui/pages/groups/timeline/bar_painter.h"
 #include "ui/pages/groups/timeline/lane_names.h"
 #include "ui/pages/groups/timeline/member_rows.h"

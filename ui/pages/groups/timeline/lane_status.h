@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/groups/group_lanes.h"
+#include "core/groups/events/group_lanes.h"
 #include "ui/pages/groups/timeline/lane_layout.h"
 #include "ui/widgets/status_kind.h"
 

@@ -1,6 +1,6 @@
 #include "ui/pages/groups/timeline/time_ticks.h"
 
-#include "core/groups/undated_time.h"
+#include "core/groups/events/undated_time.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

@@ -1,8 +1,8 @@
 #include "ui/pages/groups/timeline/timeline_lanes.h"
 
-#include "core/groups/detail/departures.h"
-#include "core/groups/member_names.h"
-#include "core/groups/partition_order.h"
+#include "core/groups/timeline/departures.h"
+#include "core/groups/timeline/member_names.h"
+#include "core/groups/timeline/partition_order.h"
 #include "ui/pages/groups/timeline/member_rows.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/groups/detail/group_tasks.h"
-#include "core/groups/timeline_snapshot.h"
+#include "core/groups/timeline/group_tasks.h"
+#include "core/groups/timeline/timeline_snapshot.h"
 #include "ui/pages/groups/timeline/group_names.h"
 #include "ui/pages/groups/timeline/lane_layout.h"
 #include "ui/pages/groups/timeline/lane_tracks.h"

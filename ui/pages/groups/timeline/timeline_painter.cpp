@@ -1,6 +1,6 @@
 #include "ui/pages/groups/timeline/timeline_scene.h"
 
-#include "core/groups/detail/group_activity.h"
+#include "core/groups/lag/group_activity.h"
 #include "ui/pages/groups/timeline/bar_painter.h"
 #include "ui/pages/groups/timeline/broker_lane.h"
 #include "ui/pages/groups/timeline/lane_painter.h"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/groups/group_lanes.h"
-#include "core/text/detail/event_sentences.h"
+#include "core/groups/events/group_lanes.h"
+#include "core/text/groups/event_sentences.h"
 #include "ui/pages/groups/timeline/lane_status.h"
 #include "ui/pages/groups/timeline/timeline_frame.h"
 

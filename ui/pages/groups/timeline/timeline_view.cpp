@@ -6,7 +6,7 @@
 #include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/accessible_steps.h"
+#include "ui/widgets/behaviour/accessible_steps.h"
 
 #include <QPainter>
 #include <QScrollBar>

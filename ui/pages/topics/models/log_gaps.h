@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/topic_files/detail/compaction_horizon.h"
+#include "core/investigation/topic_files/compaction_horizon.h"
 
 #include <map>
 #include <mutex>

@@ -1,8 +1,8 @@
 #include "ui/pages/topics/models/record_field_cells.h"
 
 #include "core/base/hex.h"
-#include "core/base/text_scan.h"
-#include "core/payloads/detail/json_walker.h"
+#include "core/base/strings/text_scan.h"
+#include "core/payloads/formats/json_walker.h"
 #include "ui/models/base/value_format.h"
 
 #include <QCoreApplication>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/payloads/detail/payload_decoder.h"
+#include "core/payloads/payload_decoder.h"
 #include "core/text/document_secrets.h"
 #include "core/workbench/topics/topic_row_fields.h"
 

@@ -1,6 +1,6 @@
 #include "ui/pages/topics/models/record_lines.h"
 
-#include "core/internal_topics/fact_slot.h"
+#include "core/storage/consumer_offsets/fact_slot.h"
 
 #include <algorithm>
 #include <functional>

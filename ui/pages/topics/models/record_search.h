@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/query/filter.h"
+#include "core/value/filter/filter.h"
 
 #include <QString>
 

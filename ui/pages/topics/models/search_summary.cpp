@@ -3,7 +3,7 @@
 #include "ui/models/base/value_format.h"
 #include "ui/pages/topics/models/record_search.h"
 #include "ui/pages/topics/models/topic_rows_model.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 
 #include <QCoreApplication>
 

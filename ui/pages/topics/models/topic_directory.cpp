@@ -1,10 +1,10 @@
 #include "ui/pages/topics/models/topic_directory.h"
 
+#include "core/base/files/input_path.h"
 #include "core/capture/capture_paths.h"
-#include "core/input/input_path.h"
-#include "core/topic_files/file_metadata.h"
-#include "core/workbench/comparison/detail/state_reads.h"
-#include "core/workbench/groups/detail/byte_budget.h"
+#include "core/investigation/topic_files/file_metadata.h"
+#include "core/workbench/comparison/state_reads.h"
+#include "core/workbench/groups/byte_budget.h"
 #include "ui/pages/topics/models/topic_sources.h"
 #include "ui/parts/when_read.h"
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
-#include "core/internal_topics/record_phrase.h"
-#include "core/topic_files/file_topics.h"
+#include "core/investigation/topic_files/file_topics.h"
+#include "core/storage/history/record_phrase.h"
 #include "core/workbench/comparison/hanging_producers.h"
 #include "core/workbench/topics/captured_topics.h"
 #include "core/workbench/topics/topic_sizes.h"

@@ -1,6 +1,6 @@
 #include "ui/pages/topics/models/topic_fold.h"
 
-#include "core/workbench/topics/detail/topic_scan.h"
+#include "core/workbench/topics/topic_scan.h"
 
 namespace brokerscope {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/topic_files/topic_state_fold.h"
+#include "core/investigation/topic_files/topic_state_fold.h"
 #include "core/workbench/topics/topic_reading.h"
 
 #include <QObject>

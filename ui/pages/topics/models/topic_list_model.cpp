@@ -1,9 +1,9 @@
 #include "ui/pages/topics/models/topic_list_model.h"
 
-#include "core/topic_files/state_segments.h"
+#include "core/investigation/topic_files/state_segments.h"
 #include "core/workbench/topics/metadata_log_reading.h"
 #include "ui/models/base/value_format.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 
 #include <algorithm>
 #include <set>

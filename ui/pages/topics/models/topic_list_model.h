@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/topic_files/file_topics.h"
-#include "core/topology/cluster_snapshot.h"
+#include "core/exchange/brokers/cluster_snapshot.h"
+#include "core/investigation/topic_files/file_topics.h"
 #include "core/workbench/topics/captured_topics.h"
 #include "core/workbench/topics/topic_sizes.h"
 #include "ui/models/base/column_model.h"

@@ -1,7 +1,7 @@
 #include "ui/pages/topics/models/topic_sources.h"
 
-#include "core/internal_topics/group_type.h"
-#include "core/internal_topics/topic_record_reader.h"
+#include "core/storage/consumer_offsets/group_type.h"
+#include "core/storage/layouts/topic_record_reader.h"
 #include "core/workbench/topics/captured_topic_source.h"
 #include "core/workbench/topics/fetch_topic_source.h"
 #include "core/workbench/topics/metadata_topic_source.h"

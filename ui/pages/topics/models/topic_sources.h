@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/internal_topics/record_phrase.h"
-#include "core/topology/cluster_snapshot.h"
+#include "core/exchange/brokers/cluster_snapshot.h"
+#include "core/storage/history/record_phrase.h"
 #include "core/workbench/topics/reading_start.h"
 #include "core/workbench/topics/topic_reading.h"
 #include "core/workbench/topics/topic_source.h"

@@ -1,7 +1,7 @@
 #include "ui/pages/topics/models/topic_words.h"
 
 #include "ui/models/base/value_format.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

@@ -5,7 +5,7 @@
 #include "ui/parts/group_words.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/plain_table.h"
+#include "ui/widgets/tables/plain_table.h"
 
 #include <QCoreApplication>
 #include <QPainter>

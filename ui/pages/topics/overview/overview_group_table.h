@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workbench/state/detail/offsets_overview.h"
+#include "core/workbench/state/offsets_overview.h"
 #include "ui/models/base/column_model.h"
 #include "ui/models/base/word_filter_model.h"
 

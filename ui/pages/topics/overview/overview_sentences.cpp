@@ -4,7 +4,7 @@
 #include "ui/pages/topics/models/search_summary.h"
 #include "ui/pages/topics/models/topic_sources.h"
 #include "ui/pages/topics/models/topic_words.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/parts/group_words.h"
 
 #include <QCoreApplication>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workbench/state/detail/offsets_overview.h"
+#include "core/workbench/state/offsets_overview.h"
 #include "core/workbench/state/topic_answers.h"
 #include "ui/widgets/status_kind.h"
 

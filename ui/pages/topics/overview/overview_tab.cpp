@@ -1,7 +1,7 @@
 #include "ui/pages/topics/overview/overview_tab.h"
 
-#include "core/internal_topics/group_type.h"
-#include "core/workbench/state/detail/answer_fold.h"
+#include "core/storage/consumer_offsets/group_type.h"
+#include "core/workbench/state/answer_fold.h"
 #include "core/workbench/state/topic_existence.h"
 #include "core/workbench/topics/log_bounds.h"
 #include "ui/models/base/value_format.h"
@@ -11,9 +11,9 @@
 #include "ui/pages/topics/overview/offsets_overview_panel.h"
 #include "ui/pages/topics/state/topic_answer_models.h"
 #include "ui/pages/topics/state/topic_answers_panel.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
+#include "ui/widgets/behaviour/job_board.h"
 #include "ui/widgets/empty_page.h"
-#include "ui/widgets/job_board.h"
 
 #include <QDateTime>
 

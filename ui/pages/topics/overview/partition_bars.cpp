@@ -1,11 +1,11 @@
 #include "ui/pages/topics/overview/partition_bars.h"
 
 #include "ui/models/base/value_format.h"
-#include "ui/parts/exchange_texts.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
-#include "ui/widgets/accessible_steps.h"
+#include "ui/widgets/behaviour/accessible_steps.h"
 
 #include <QHelpEvent>
 #include <QKeyEvent>

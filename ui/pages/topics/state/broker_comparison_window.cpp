@@ -4,9 +4,9 @@
 #include "ui/models/base/value_format.h"
 #include "ui/pages/topics/models/topic_list_model.h"
 #include "ui/pages/topics/models/topic_sources.h"
-#include "ui/widgets/first_size.h"
+#include "ui/widgets/behaviour/first_size.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/text_table.h"
+#include "ui/widgets/tables/text_table.h"
 
 #include <QProgressBar>
 #include <QTableView>

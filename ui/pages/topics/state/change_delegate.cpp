@@ -1,8 +1,8 @@
 #include "ui/pages/topics/state/change_delegate.h"
 
 #include "ui/style/metrics.h"
-#include "ui/widgets/exact_values.h"
-#include "ui/widgets/name_elider.h"
+#include "ui/widgets/behaviour/name_elider.h"
+#include "ui/widgets/tables/exact_values.h"
 
 namespace brokerscope {
 

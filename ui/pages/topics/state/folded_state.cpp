@@ -1,7 +1,7 @@
 #include "ui/pages/topics/state/folded_state.h"
 
-#include "core/internal_topics/group_type.h"
-#include "core/internal_topics/make_topic_state.h"
+#include "core/storage/consumer_offsets/group_type.h"
+#include "core/storage/history/make_topic_state.h"
 
 namespace brokerscope {
 

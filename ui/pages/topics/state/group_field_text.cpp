@@ -1,7 +1,7 @@
 #include "ui/pages/topics/state/group_field_text.h"
 
-#include "core/internal_topics/consumer_protocol.h"
-#include "core/text/assignment_text.h"
+#include "core/storage/consumer_offsets/consumer_protocol.h"
+#include "core/text/formats/assignment_text.h"
 #include "core/value/json_reader_document.h"
 #include "ui/models/base/value_format.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/internal_topics/record_phrase.h"
-#include "core/internal_topics/state_object.h"
+#include "core/storage/history/record_phrase.h"
+#include "core/storage/state/state_object.h"
 
 #include <QString>
 

@@ -4,7 +4,7 @@
 #include "ui/pages/topics/models/search_summary.h"
 #include "ui/pages/topics/state/change_delegate.h"
 #include "ui/pages/topics/state/key_record_model.h"
-#include "ui/widgets/plain_table.h"
+#include "ui/widgets/tables/plain_table.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QPushButton>

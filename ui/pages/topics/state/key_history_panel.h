@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/internal_topics/record_phrase.h"
+#include "core/storage/history/record_phrase.h"
 #include "core/workbench/state/key_records.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/pages/topics/state/shared_history.h"

@@ -1,6 +1,6 @@
 #include "ui/pages/topics/state/key_record_model.h"
 
-#include "core/groups/member_names.h"
+#include "core/groups/timeline/member_names.h"
 #include "ui/models/base/copied_text.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/topics/models/copied_record.h"

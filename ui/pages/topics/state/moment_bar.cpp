@@ -3,7 +3,7 @@
 #include "ui/models/base/value_format.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/font_follower.h"
+#include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/problem_outline.h"
 
 #include <QHBoxLayout>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/internal_topics/record_phrase.h"
+#include "core/storage/history/record_phrase.h"
 #include "core/workbench/state/partition_history.h"
 #include "ui/pages/topics/state/group_field_text.h"
 

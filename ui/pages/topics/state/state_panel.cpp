@@ -6,9 +6,9 @@
 #include "ui/pages/topics/state/folded_state.h"
 #include "ui/pages/topics/state/moment_bar.h"
 #include "ui/pages/topics/state/state_models.h"
-#include "ui/widgets/kept_sizes.h"
-#include "ui/widgets/plain_table.h"
+#include "ui/widgets/behaviour/kept_sizes.h"
 #include "ui/widgets/segmented_control.h"
+#include "ui/widgets/tables/plain_table.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QLineEdit>

@@ -4,8 +4,8 @@
 #include "ui/models/base/value_format.h"
 #include "ui/pages/topics/state/change_delegate.h"
 #include "ui/pages/topics/state/topic_answer_models.h"
-#include "ui/widgets/kept_sizes.h"
-#include "ui/widgets/plain_table.h"
+#include "ui/widgets/behaviour/kept_sizes.h"
+#include "ui/widgets/tables/plain_table.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QSplitter>

@@ -1,12 +1,12 @@
 #include "core/base/hex.h"
 #include "core/codec/byte_writer.h"
-#include "core/exchange/recording_reader.h"
-#include "core/records/crc.h"
+#include "core/exchange/recording/recording_reader.h"
+#include "core/records/compression/crc.h"
 #include "tests/support/recording_bytes.h"
 #include "tests/support/stub_peer.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/app/cli/cli_run.h"
-#include "tests/unit/core/exchange/recorded_run.h"
+#include "tests/unit/core/exchange/recording/recorded_run.h"
 
 #include <QCoreApplication>
 

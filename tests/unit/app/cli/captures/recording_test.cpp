@@ -2,7 +2,7 @@
 #include "tests/support/stub_peer.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/app/cli/cli_run.h"
-#include "tests/unit/core/exchange/recorded_run.h"
+#include "tests/unit/core/exchange/recording/recorded_run.h"
 
 #include <QCoreApplication>
 

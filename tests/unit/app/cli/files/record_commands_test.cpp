@@ -1,10 +1,10 @@
 #include "core/base/hex.h"
-#include "core/records/crc.h"
+#include "core/records/compression/crc.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/app/cli/batch_bytes.h"
 #include "tests/unit/app/cli/cli_run.h"
 #include "tests/unit/core/records/case_bytes.h"
-#include "tests/unit/core/records/large_batches.h"
+#include "tests/unit/core/records/compression/large_batches.h"
 
 #include <gmock/gmock.h>
 #include <nlohmann/json.hpp>

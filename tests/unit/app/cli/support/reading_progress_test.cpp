@@ -1,6 +1,6 @@
 #include "app/cli/support/reading_progress.h"
 
-#include "tests/unit/core/internal_topics/group_log.h"
+#include "tests/unit/core/storage/consumer_offsets/group_log.h"
 
 #include <gmock/gmock.h>
 

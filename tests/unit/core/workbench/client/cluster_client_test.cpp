@@ -1,10 +1,10 @@
-#include "core/workbench/client/detail/cluster_client.h"
+#include "core/workbench/client/cluster_client.h"
 
-#include "core/schema/api_keys.h"
-#include "core/schema/config_resources.h"
-#include "core/schema/error_codes.h"
-#include "core/topology/node_values.h"
-#include "core/workbench/preview/detail/write_gate.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/schema/definitions/config_resources.h"
+#include "core/schema/definitions/error_codes.h"
+#include "core/workbench/preview/write_gate.h"
 #include "tests/unit/core/workbench/client/simulated_cluster.h"
 
 #include <fmt/ranges.h>

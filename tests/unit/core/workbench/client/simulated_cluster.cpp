@@ -2,13 +2,13 @@
 
 #include "core/codec/decoder.h"
 #include "core/codec/encoder.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/exchange/brokers/own_versions.h"
 #include "core/exchange/frame_facts.h"
 #include "core/exchange/request_frame.h"
 #include "core/proxy/error_response.h"
-#include "core/records/record_json.h"
-#include "core/schema/error_codes.h"
-#include "core/topology/node_values.h"
-#include "core/topology/own_versions.h"
+#include "core/records/writing/record_json.h"
+#include "core/schema/definitions/error_codes.h"
 #include "core/value/json_writer.h"
 
 #include <gtest/gtest.h>

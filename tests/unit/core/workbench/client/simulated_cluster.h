@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/cluster/cluster_settings.h"
+#include "core/net/cluster/cluster_settings.h"
 #include "tests/support/stub_peer.h"
 
 #include <nlohmann/json.hpp>

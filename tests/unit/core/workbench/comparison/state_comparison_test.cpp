@@ -2,7 +2,7 @@
 
 #include "core/base/hex.h"
 #include "core/records/record_reader.h"
-#include "core/schema/error_codes.h"
+#include "core/schema/definitions/error_codes.h"
 
 #include <gmock/gmock.h>
 

@@ -1,7 +1,7 @@
 #include "core/workbench/comparison/state_questions.h"
 
 #include "core/base/hex.h"
-#include "tests/unit/core/internal_topics/metadata_log.h"
+#include "tests/unit/core/storage/consumer_offsets/metadata_log.h"
 #include "tests/unit/core/workbench/state/folded_topic.h"
 #include "tests/unit/core/workbench/topics/metadata_answers.h"
 

@@ -1,8 +1,8 @@
-#include "core/workbench/config/detail/config_reader.h"
+#include "core/workbench/config/config_reader.h"
 
 #include "core/security/security_settings.h"
 #include "core/workbench/client_settings.h"
-#include "core/workbench/connecting/detail/config_import.h"
+#include "core/workbench/connecting/config_import.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,9 +1,9 @@
 #include "core/workbench/files/file_reading.h"
 
 #include "core/base/hex.h"
-#include "core/topic_files/file_listing.h"
+#include "core/investigation/topic_files/file_listing.h"
 #include "tests/support/temporary_path.h"
-#include "tests/unit/core/exchange/recorded_run.h"
+#include "tests/unit/core/exchange/recording/recorded_run.h"
 #include "tests/unit/core/records/case_bytes.h"
 
 #include <filesystem>

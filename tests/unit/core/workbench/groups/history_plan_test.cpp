@@ -1,4 +1,4 @@
-#include "core/workbench/groups/detail/history_plan.h"
+#include "core/workbench/groups/history_plan.h"
 
 #include <gmock/gmock.h>
 

@@ -1,4 +1,4 @@
-#include "core/workbench/groups/detail/missed_records.h"
+#include "core/workbench/groups/missed_records.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
-#include "core/base/base64.h"
-#include "core/workbench/groups/detail/poll_expiry.h"
-#include "core/workbench/recordings/detail/view_saving.h"
+#include "core/base/strings/base64.h"
+#include "core/workbench/groups/poll_expiry.h"
+#include "core/workbench/recordings/view_saving.h"
 #include "tests/support/group_exchanges.h"
 #include <gmock/gmock.h>
 

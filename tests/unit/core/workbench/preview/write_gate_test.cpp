@@ -1,8 +1,8 @@
-#include "core/workbench/preview/detail/write_gate.h"
+#include "core/workbench/preview/write_gate.h"
 
-#include "core/schema/embedded_text.h"
+#include "core/schema/definitions/embedded_text.h"
 #include "core/schema/overlays.h"
-#include "core/workbench/preview/detail/preview_rules.h"
+#include "core/workbench/preview/preview_rules.h"
 #include "tests/unit/core/workbench/client/simulated_cluster.h"
 
 #include <gmock/gmock.h>

@@ -1,10 +1,10 @@
 #include "core/workbench/recordings/replay_identities.h"
 
 #include "core/codec/encoder.h"
-#include "core/records/batch_composer.h"
 #include "core/records/batch_crc.h"
 #include "core/records/batch_header.h"
 #include "core/records/record_formats.h"
+#include "core/records/writing/batch_composer.h"
 #include "core/schema/schema_registry.h"
 #include "core/value/json_reader.h"
 #include "core/value/json_writer.h"

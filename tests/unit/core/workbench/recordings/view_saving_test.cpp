@@ -1,6 +1,6 @@
-#include "core/workbench/recordings/detail/view_saving.h"
+#include "core/workbench/recordings/view_saving.h"
 
-#include "core/groups/detail/lag_status.h"
+#include "core/groups/lag/lag_status.h"
 
 #include <gmock/gmock.h>
 

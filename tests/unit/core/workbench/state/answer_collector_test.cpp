@@ -1,7 +1,7 @@
 #include "core/workbench/state/answer_collector.h"
 
 #include "core/base/hex.h"
-#include "tests/unit/core/internal_topics/group_values.h"
+#include "tests/unit/core/storage/consumer_offsets/group_values.h"
 #include "tests/unit/core/workbench/state/answer_lines.h"
 
 #include <gmock/gmock.h>

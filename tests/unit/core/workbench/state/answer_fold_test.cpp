@@ -1,4 +1,4 @@
-#include "core/text/detail/record_info.h"
+#include "core/text/records/record_info.h"
 #include "tests/unit/core/workbench/state/answer_lines.h"
 #include "tests/unit/core/workbench/state/offsets_log.h"
 

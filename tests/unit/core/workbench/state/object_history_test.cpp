@@ -1,7 +1,7 @@
 #include "core/workbench/state/object_history.h"
 
-#include "tests/unit/core/internal_topics/group_values.h"
-#include "tests/unit/core/internal_topics/metadata_log.h"
+#include "tests/unit/core/storage/consumer_offsets/group_values.h"
+#include "tests/unit/core/storage/consumer_offsets/metadata_log.h"
 #include "tests/unit/core/workbench/state/folded_topic.h"
 
 #include <fmt/format.h>

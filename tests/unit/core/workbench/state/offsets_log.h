@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/workbench/state/detail/answer_fold.h"
-#include "tests/unit/core/internal_topics/group_values.h"
+#include "core/workbench/state/answer_fold.h"
+#include "tests/unit/core/storage/consumer_offsets/group_values.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "core/workbench/state/piece_answers.h"
 
-#include "tests/unit/core/internal_topics/group_values.h"
+#include "tests/unit/core/storage/consumer_offsets/group_values.h"
 #include "tests/unit/core/workbench/state/answer_lines.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
 

@@ -1,5 +1,5 @@
-#include "core/groups/group_sources.h"
 #include "core/groups/group_timeline.h"
+#include "core/groups/sources/group_sources.h"
 #include "tests/unit/core/workbench/state/offsets_log.h"
 
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include "core/workbench/topics/captured_topic_source.h"
 
-#include "core/base/base64.h"
+#include "core/base/strings/base64.h"
 #include "core/exchange/topic_names.h"
 #include "tests/support/group_exchanges.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "core/base/base64.h"
+#include "core/base/strings/base64.h"
 #include "core/codec/encoder.h"
 #include "core/value/json_reader.h"
 #include "core/workbench/send_request.h"
-#include "tests/unit/core/internal_topics/metadata_log.h"
+#include "tests/unit/core/storage/consumer_offsets/metadata_log.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
 
 #include <fmt/format.h>

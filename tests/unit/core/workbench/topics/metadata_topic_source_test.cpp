@@ -1,6 +1,6 @@
 #include "core/workbench/topics/metadata_topic_source.h"
 
-#include "core/schema/api_keys.h"
+#include "core/schema/definitions/api_keys.h"
 #include "core/workbench/state/partition_history.h"
 #include "tests/unit/core/workbench/topics/metadata_answers.h"
 

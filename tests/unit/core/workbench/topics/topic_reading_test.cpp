@@ -1,9 +1,9 @@
 #include "core/workbench/topics/topic_reading.h"
 
-#include "core/workbench/topics/detail/topic_scan.h"
 #include "core/workbench/topics/fetch_topic_source.h"
 #include "core/workbench/topics/segment_topic_source.h"
 #include "core/workbench/topics/topic_record_cursor.h"
+#include "core/workbench/topics/topic_scan.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
 
 #include <chrono>

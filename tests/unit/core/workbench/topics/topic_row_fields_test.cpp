@@ -1,6 +1,6 @@
 #include "core/workbench/topics/topic_row_fields.h"
 
-#include "core/records/record_json.h"
+#include "core/records/writing/record_json.h"
 #include "core/workbench/topics/topic_export.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
 

@@ -3,7 +3,7 @@
 #include "core/records/batch_crc.h"
 #include "core/workbench/topics/topic_row_builder.h"
 #include "tests/support/temporary_path.h"
-#include "tests/unit/core/internal_topics/group_log.h"
+#include "tests/unit/core/storage/consumer_offsets/group_log.h"
 
 #include <cstdint>
 #include <filesystem>

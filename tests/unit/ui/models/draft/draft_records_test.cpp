@@ -1,7 +1,7 @@
 #include "core/base/hex.h"
 #include "core/records/batch_header.h"
-#include "core/records/record_json.h"
 #include "core/records/record_reader.h"
+#include "core/records/writing/record_json.h"
 #include "core/value/node_lookup.h"
 #include "ui/models/base/byte_arrays.h"
 #include "ui/models/draft/draft_model.h"

@@ -1,5 +1,5 @@
-#include "core/investigation/detail/investigation_snapshot.h"
-#include "core/topology/cluster_snapshot.h"
+#include "core/exchange/brokers/cluster_snapshot.h"
+#include "core/investigation/investigation_snapshot.h"
 #include "ui/pages/cluster/attention_items.h"
 
 #include <gmock/gmock.h>

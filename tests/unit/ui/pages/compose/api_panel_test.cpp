@@ -2,7 +2,7 @@
 
 #include "ui/models/base/roles.h"
 #include "ui/style/application_style.h"
-#include "ui/widgets/list_placeholder.h"
+#include "ui/widgets/tables/list_placeholder.h"
 
 #include <QApplication>
 #include <QLineEdit>

@@ -1,5 +1,5 @@
 #include "core/base/hex.h"
-#include "core/investigation/detail/pasted_text.h"
+#include "core/investigation/pasted_text.h"
 #include "tests/unit/core/records/case_bytes.h"
 #include "tests/unit/ui/models/reading.h"
 #include "ui/pages/files/batch_list_model.h"

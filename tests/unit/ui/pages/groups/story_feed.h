@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/groups/detail/lag_episodes.h"
-#include "tests/unit/core/groups/known_rebalances.h"
+#include "core/groups/lag/lag_episodes.h"
+#include "tests/unit/core/groups/sources/known_rebalances.h"
 #include "tests/unit/ui/models/reading.h"
 #include "ui/parts/investigation_feed.h"
 

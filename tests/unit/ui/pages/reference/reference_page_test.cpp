@@ -1,5 +1,5 @@
-#include "core/text/layout_bnf.h"
-#include "core/text/lesson.h"
+#include "core/text/reference/layout_bnf.h"
+#include "core/text/reference/lesson.h"
 #include "tests/support/kafka_releases.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/reference/fact_table_view.h"

@@ -1,6 +1,6 @@
 #include "ui/pages/topics/topics_page.h"
 
-#include "core/base/base64.h"
+#include "core/base/strings/base64.h"
 #include "tests/support/capture_writer.h"
 #include "tests/support/group_exchanges.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"

@@ -8,7 +8,7 @@
 #include "ui/inspector/inspector.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/traffic/assumed_request_box.h"
-#include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/widgets/title_bar.h"

@@ -3,7 +3,7 @@
 #include "core/workbench/workbench.h"
 #include "tests/unit/ui/models/reading.h"
 #include "tests/unit/ui/parts/sample_exchanges.h"
-#include "ui/pages/traffic/replay_model.h"
+#include "ui/pages/traffic/models/replay_model.h"
 #include "ui/parts/preview_pane.h"
 #include "ui/widgets/message_bar.h"
 

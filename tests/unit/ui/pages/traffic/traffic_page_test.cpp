@@ -2,10 +2,10 @@
 
 #include "tests/unit/ui/models/reading.h"
 #include "tests/unit/ui/parts/sample_exchanges.h"
-#include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/elided_label.h"
-#include "ui/widgets/list_placeholder.h"
+#include "ui/widgets/tables/list_placeholder.h"
 
 #include <QTableView>
 #include <QTest>

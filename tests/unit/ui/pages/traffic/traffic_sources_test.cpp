@@ -4,7 +4,7 @@
 #include "tests/unit/ui/models/reading.h"
 #include "tests/unit/ui/parts/sample_exchanges.h"
 #include "ui/inspector/inspector.h"
-#include "ui/pages/traffic/traffic_model.h"
+#include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/title_bar.h"

@@ -7,8 +7,8 @@
 #include "ui/pages/compose/history/history_model.h"
 #include "ui/pages/compose/history/request_history.h"
 #include "ui/parts/filter_field.h"
-#include "ui/widgets/list_placeholder.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/tables/list_placeholder.h"
 
 #include <QAbstractItemModelTester>
 #include <QDateTime>

@@ -1,6 +1,6 @@
 #include "ui/pages/compose/tabs/request_sender.h"
 
-#include "core/schema/api_keys.h"
+#include "core/schema/definitions/api_keys.h"
 #include "tests/unit/ui/models/reading.h"
 
 #include <QSignalSpy>

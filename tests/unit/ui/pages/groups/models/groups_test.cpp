@@ -1,8 +1,8 @@
 #include "tests/unit/ui/models/model_text.h"
 
-#include "core/text/detail/rebalance_sentences.h"
-#include "core/text/group_report.h"
-#include "tests/unit/core/groups/known_rebalances.h"
+#include "core/text/groups/group_report.h"
+#include "core/text/groups/rebalance_sentences.h"
+#include "tests/unit/core/groups/sources/known_rebalances.h"
 #include "tests/unit/ui/models/fetched_records.h"
 #include "ui/pages/groups/models/assignment_model.h"
 #include "ui/pages/groups/models/group_list_model.h"

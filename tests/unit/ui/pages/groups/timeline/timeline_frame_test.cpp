@@ -1,6 +1,6 @@
 #include "ui/pages/groups/timeline/timeline_frame.h"
 
-#include "tests/unit/core/groups/known_rebalances.h"
+#include "tests/unit/core/groups/sources/known_rebalances.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
 
 #include <gmock/gmock.h>

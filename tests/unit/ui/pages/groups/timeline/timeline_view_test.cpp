@@ -1,7 +1,7 @@
 #include "ui/pages/groups/timeline/timeline_view.h"
 
 #include "tests/support/spoken_step.h"
-#include "tests/unit/core/groups/known_rebalances.h"
+#include "tests/unit/core/groups/sources/known_rebalances.h"
 #include "ui/pages/groups/timeline/timeline_colours.h"
 #include "ui/pages/groups/timeline_tips.h"
 #include "ui/style/application_style.h"

@@ -1,6 +1,6 @@
 #include "ui/pages/topics/models/topic_rows_model.h"
 
-#include "tests/unit/core/internal_topics/group_values.h"
+#include "tests/unit/core/storage/consumer_offsets/group_values.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
 #include "ui/pages/topics/ruler_batches.h"
 

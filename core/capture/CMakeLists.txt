@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/capture LINKS core_exchange core_input core_log_line_formats core_notation core_query core_security)

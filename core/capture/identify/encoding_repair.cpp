@@ -1,0 +1,285 @@
+#include "core/capture/identify/encoding_repair.h"
+
+#include "core/capture/identify/batch_repair.h"
+#include "core/capture/identify/mistake_walk.h"
+#include "core/capture/identify/plausibility.h"
+#include "core/codec/decoder.h"
+#include "core/codec/frame_size.h"
+#include "core/exchange/document/record_sets.h"
+#include "core/records/record_trees.h"
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+#include <set>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::uint64_t kMaxRepairSteps = 5'000'000;
+constexpr std::size_t kMaxConfirmedBytes = 67'108'864;
+constexpr std::size_t kMaxConfirmations = 200;
+constexpr std::size_t kMaxListedRepairs = 3;
+constexpr double kMaxRepairBehindBest = 10;  // bits
+constexpr double kFurtherPlaceCost = 1;
+constexpr std::uint64_t kMaxSurplusBytes = 8;
+constexpr double kSurplusCost = 3;
+constexpr std::uint64_t kDecodedBytesPerStep = 4;
+
+// In bits. A mistake in the framing of flexible versions is more frequent than one in a certain field.
+double mistakeCost(const Mistake& mistake, const ByteSplice& first, int version) {
+    if (mistake.kind == Mistake::Kind::WrongWidth) {
+        return first.length == 2 * first.bytes.size() || 2 * first.length == first.bytes.size() ? 5 : 8;
+    }
+    if (mistake.kind == Mistake::Kind::FieldOmitted) {
+        const bool wasAddedLater = static_cast<const FieldSpec*>(mistake.part)->versions.min > 0;
+        return wasAddedLater ? 2 : 4;
+    }
+    if (mistake.kind == Mistake::Kind::OtherVersionField) {
+        // Encoders confuse neighbouring versions.
+        const auto& versions = static_cast<const FieldSpec*>(mistake.part)->versions;
+        const int distance = std::max(versions.min - version, version - versions.max);
+        return 4 * std::clamp(distance, 1, 4) - 2;
+    }
+    return 0;
+}
+
+class RepairSearch {
+public:
+    RepairSearch(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& tree,
+                 std::shared_ptr<const MessageLayout> body)
+        : m_registry(registry)
+        , m_tree(tree)
+        , m_layouts(tree->layouts)
+        , m_isFrame(tree->nodes.front().kind == NodeKind::Frame)
+        , m_start(tree->nodes.front().offset) {
+        m_hasSize = m_isFrame && tree->nodes.size() > 1 && (tree->nodes[1].flags & NodeDerived) == 0;
+        m_start += m_hasSize ? kFrameSizeBytes : 0;
+        const ByteView header = ByteView(*tree->bytes).subspan(std::min(m_start, tree->bytes->size()));
+        if (m_isFrame && m_layouts.size() == 1) {
+            if (m_layouts.front()->spec->name == "RequestHeader" && header.size() >= kCertainHeaderBytes) {
+                body = registry
+                           .request(static_cast<int>(readInteger(FieldType::Int16, header.data())),
+                                    static_cast<int>(readInteger(FieldType::Int16, &header[2])))
+                           .value_or(nullptr);
+            }
+            m_layouts.push_back(std::move(body));
+        }
+    }
+
+    RepairResult run() {
+        if (m_layouts.back() == nullptr || m_layouts.back()->unknownBody || m_start > m_tree->bytes->size()) {
+            return {};
+        }
+        const std::string& name = m_layouts.back()->spec->name;
+        m_isRecordSet = name == "RecordSet" || name == "RecordBatch";
+        m_isRecordSet || decodes(*m_tree) ? repairRecords() : repairFields();
+        std::ranges::stable_sort(m_found, {}, &EncodingRepair::cost);
+        EncodingRepairs best;
+        for (EncodingRepair& repair : m_found) {
+            const auto isSame = [&repair](const EncodingRepair& one) {
+                return one.kind == repair.kind && one.path == repair.path;
+            };
+            if (best.empty() ||
+                (best.size() < kMaxListedRepairs && repair.cost <= best.front().cost + kMaxRepairBehindBest &&
+                 std::ranges::none_of(best, isSame))) {
+                best.push_back(std::move(repair));
+            }
+        }
+        return {std::move(best), m_isExhaustive, m_steps};
+    }
+
+private:
+    static bool decodes(const ValueTree& tree) { return !tree.hasErrors() && tree.unread == 0; }
+
+    void repairFields() {
+        const ByteView bytes = *m_tree->bytes;
+        MistakeWalk walk(bytes, m_start, m_layouts);
+        const auto following = static_cast<std::int64_t>(bytes.size() - m_start);
+        const std::int64_t size = m_hasSize ? readInteger(FieldType::Int32, bytes.data()) : following;
+        if (size != following) {
+            if (following - size == static_cast<std::int64_t>(m_tree->unread)) {
+                removeSurplus();
+            }
+            const bool countsItself = size == std::ssize(bytes);
+            confirm({countsItself ? "sizeCountsItself" : "wrongSize",
+                     {BufferId::Main, 0, kFrameSizeBytes},
+                     "size",
+                     fmt::format("the size at byte 0 is {}{}, but must count the {} bytes after it", size,
+                                 countsItself ? ", which includes itself" : "", following)},
+                    {});
+            return;
+        }
+        // A valid message that a limit has cut needs no repair.
+        const auto isLimit = [](const NodeDiagnostic& one) { return one.diagnostic.id == MessageId::LimitExceeded; };
+        if (std::ranges::any_of(m_tree->diagnostics, isLimit) && walk.fits({})) {
+            return;
+        }
+        removeSurplus();
+        const std::vector<Mistake> candidates = walk.candidates();
+        std::set<std::tuple<Mistake::Kind, const void*, std::uint32_t>> seen;
+        for (Mistake mistake : candidates) {
+            mistake.reach = Mistake::Reach::EveryElement;
+            if (seen.emplace(mistake.kind, mistake.part, mistake.width).second) {
+                attempt(walk, mistake, 0);
+            }
+            if (mistake.kind <= Mistake::Kind::ExtraTags) {
+                attemptInHelper(walk, mistake);
+            }
+        }
+        std::for_each(candidates.rbegin(), candidates.rend(),
+                      [&](const Mistake& one) { attempt(walk, one, kFurtherPlaceCost); });
+        m_steps += walk.steps();
+    }
+
+    void removeSurplus() {
+        const auto isLeftOver = [](const NodeDiagnostic& one) { return one.diagnostic.id == MessageId::BytesLeft; };
+        const std::uint64_t count = m_tree->unread;
+        if (count == 0 || count > kMaxSurplusBytes || std::ranges::none_of(m_tree->diagnostics, isLeftOver)) {
+            return;
+        }
+        const std::size_t end = m_tree->bytes->size() - count;
+        const ByteSplice surplus{end, count};
+        confirm({.kind = "surplusBytes",
+                 .span = {BufferId::Main, end, count},
+                 .message = fmt::format("the message ends at byte {}, with {} {} too many after it", end, count,
+                                        count == 1 ? "byte" : "bytes"),
+                 .cost = kSurplusCost + droppedCost(ByteView(*m_tree->bytes).subspan(end))},
+                {&surplus, 1});
+    }
+
+    // A mistake in a function that many fields share shows first at the first of those fields.
+    void attemptInHelper(MistakeWalk& walk, Mistake mistake) {
+        const auto* field =
+            mistake.kind <= Mistake::Kind::CompactLength ? static_cast<const FieldSpec*>(mistake.part) : nullptr;
+        const auto attemptFirst = [&](Mistake::Reach reach, bool isArray, FieldType type) {
+            mistake.reach = reach;
+            if (m_helpers.emplace(mistake.kind, mistake.isInHeader, reach, isArray, type).second) {
+                attempt(walk, mistake, kFurtherPlaceCost);
+            }
+        };
+        attemptFirst(Mistake::Reach::Everywhere, false, {});
+        if (field != nullptr) {
+            attemptFirst(Mistake::Reach::EveryArray, field->isArray, {});
+            attemptFirst(Mistake::Reach::EveryOfType, field->isArray, field->type);
+        }
+    }
+
+    void attempt(MistakeWalk& walk, const Mistake& mistake, double cost) {
+        const bool isWithinLimits =
+            walk.steps() < kMaxRepairSteps &&
+            m_confirmed.size() < std::min(kMaxConfirmations, kMaxConfirmedBytes / (m_tree->bytes->size() + 1));
+        m_isExhaustive = m_isExhaustive && isWithinLimits;
+        if (isWithinLimits && walk.fits(mistake) && !walk.splices().empty() &&
+            m_confirmed.emplace(mistake.kind, mistake.part, mistake.offset, walk.splices().size()).second) {
+            EncodingRepair repair = walk.describe();
+            repair.cost = cost + mistakeCost(mistake, walk.splices().front(), m_layouts.back()->version);
+            for (const ByteSplice& splice : walk.splices()) {
+                if (mistake.kind == Mistake::Kind::OtherVersionField) {
+                    repair.cost += droppedCost(ByteView(*m_tree->bytes).subspan(splice.offset, splice.length));
+                }
+            }
+            confirm(std::move(repair), walk.splices());
+        }
+    }
+
+    // Dropping bytes must not be cheaper than explaining them.
+    static double droppedCost(ByteView bytes) {
+        return 8 * static_cast<double>(
+                       std::ranges::count_if(bytes, [](std::uint8_t byte) { return byte > 1 && byte != 0xff; }));
+    }
+
+    void repairRecords() {
+        std::optional<EncodingRepair> first;
+        std::vector<ByteSplice> splices;
+        const auto repairSet = [&](ByteView set, const NodeRef& field) {
+            const auto offset = static_cast<std::size_t>(set.data() - m_tree->bytes->data());
+            auto repaired = repairBatches(set, offset);
+            if (repaired && field.isValid()) {
+                repaired->first.path.insert(0, field.path() + '.');
+                splices.push_back({field.prefixSpan().offset, field.prefixSpan().length,
+                                   lengthPrefixBytes(*field.field(), std::ssize(repaired->bytes))});
+            }
+            if (repaired) {
+                first = first.value_or(repaired->first);
+                splices.push_back({offset, set.size(), std::move(repaired->bytes)});
+            }
+        };
+        if (m_isRecordSet) {
+            repairSet(ByteView(*m_tree->bytes).subspan(m_start), {});
+        } else {
+            forEachRecordSet(NodeRef::root(m_tree),
+                             [&](const NodeRef& field, const NodeRef&) { repairSet(field.content(), field); });
+        }
+        if (first) {
+            first->message.insert(0, first->path + ": ");
+            confirm(std::move(*first), splices);
+        }
+    }
+
+    void confirm(EncodingRepair repair, std::span<const ByteSplice> splices) {
+        ByteBuffer bytes;
+        auto copied = m_tree->bytes->begin();
+        for (const ByteSplice& splice : splices) {
+            const auto at = m_tree->bytes->begin() + static_cast<std::ptrdiff_t>(splice.offset);
+            bytes.insert(bytes.end(), copied, at);
+            bytes.insert(bytes.end(), splice.bytes.begin(), splice.bytes.end());
+            copied = at + static_cast<std::ptrdiff_t>(splice.length);
+        }
+        bytes.insert(bytes.end(), copied, m_tree->bytes->end());
+        if (m_hasSize) {
+            fitFrameSize(bytes);
+        }
+        m_steps += bytes.size() / kDecodedBytesPerStep;
+        repair.repaired = decode(std::make_shared<const ByteBuffer>(std::move(bytes)));
+        if (decodes(*repair.repaired)) {
+            repair.cost += m_isRecordSet ? 0 : treeCost(m_registry, repair.repaired);
+            m_found.push_back(std::move(repair));
+        }
+    }
+
+    std::shared_ptr<const ValueTree> decode(const std::shared_ptr<const ByteBuffer>& bytes) const {
+        const MessageLayout& body = *m_layouts.back();
+        const ByteSpan span{BufferId::Main, m_start, bytes->size() - m_start};
+        if (!m_isFrame) {
+            return m_isRecordSet ? openRecordSet(bytes, span, {}) : decodeWithin(m_layouts.back(), bytes, span, {});
+        }
+        if (body.spec->type == MessageType::Request) {
+            return m_hasSize ? decodeRequestFrame(m_registry, bytes) : decodeRequestWithin(m_registry, bytes, span);
+        }
+        const int apiKey = body.spec->apiKey.value_or(-1);
+        return m_hasSize ? decodeResponseFrame(m_registry, apiKey, body.version, bytes)
+                         : decodeResponseWithin(m_registry, apiKey, body.version, bytes, span);
+    }
+
+    const SchemaRegistry& m_registry;
+    std::shared_ptr<const ValueTree> m_tree;
+    std::vector<std::shared_ptr<const MessageLayout>> m_layouts;
+    bool m_isFrame;
+    std::size_t m_start;
+    bool m_hasSize = false;
+    bool m_isRecordSet = false;
+    bool m_isExhaustive = true;
+    std::uint64_t m_steps = 0;
+    std::set<std::tuple<Mistake::Kind, const void*, std::size_t, std::size_t>> m_confirmed;
+    std::set<std::tuple<Mistake::Kind, bool, Mistake::Reach, bool, FieldType>> m_helpers;
+    EncodingRepairs m_found;
+};
+
+}  // namespace
+
+bool mayHaveRepair(const Diagnostic& diagnostic) {
+    return diagnostic.severity != Severity::Note || diagnostic.id == MessageId::BatchPartial;
+}
+
+RepairResult searchRepairs(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& tree,
+                           std::shared_ptr<const MessageLayout> body) {
+    if (tree->nodes.empty() || tree->layouts.empty()) {
+        return {};
+    }
+    if (tree->bytes->size() > kMaxRepairedBytes) {
+        return {.isExhaustive = false};
+    }
+    return RepairSearch(registry, tree, std::move(body)).run();
+}
+
+}  // namespace brokerscope

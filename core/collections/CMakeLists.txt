@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/collections LINKS core_document core_query core_records core_notation)

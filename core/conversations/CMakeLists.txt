@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/conversations LINKS core_collections core_exchange PRIVATE_LINKS core_groups nlohmann_json::nlohmann_json)

@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/document LINKS core_internal_topics core_payloads)

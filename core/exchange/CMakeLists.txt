@@ -1,2 +1,0 @@
-brokerscope_library(FOLDER core/exchange LINKS core_document core_records core_topology core_codec core_query)
-target_link_libraries(core_exchange PRIVATE nlohmann_json::nlohmann_json)

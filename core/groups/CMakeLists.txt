@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/groups LINKS core_exchange core_document)

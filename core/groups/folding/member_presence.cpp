@@ -1,0 +1,359 @@
+#include "core/groups/folding/source_views.h"
+
+#include "core/groups/folding/departure_cause.h"
+#include "core/groups/folding/incident_recording.h"
+#include "core/groups/folding/log_folding.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace brokerscope {
+namespace {
+
+// Of a member that was touched.
+void setSuccessor(TimelineState& state, MemberIndex member, const std::string& successorId) {
+    state.member(member).replacedBy = successorId;
+    if (!successorId.empty()) {
+        state.predecessors.emplace(successorId, member);
+    }
+}
+
+MemberIndex touchedPredecessor(TimelineState& state, const std::string& memberId) {
+    for (auto entry = state.predecessors.lower_bound({memberId, MemberIndex{0}});
+         entry != state.predecessors.end() && entry->first == memberId; ++entry) {
+        if (state.touched.contains(entry->second) && state.member(entry->second).replacedBy == memberId) {
+            return entry->second;
+        }
+    }
+    return MemberIndex::None;
+}
+
+}  // namespace
+
+MemberIndex SourceViews::find(const std::string& memberId) const {
+    const auto known = m_state.memberIds.find(memberId);
+    return known != m_state.memberIds.end() && m_state.present.contains(known->second) ? known->second
+                                                                                       : MemberIndex::None;
+}
+
+MemberIndex SourceViews::lane(const std::string& memberId) {
+    const auto known = m_state.memberIds.find(memberId);
+    if (known != m_state.memberIds.end()) {
+        return known->second;
+    }
+    if (m_state.lanes.members.size() >= m_state.limits.members) {
+        m_state.group.isLimited = true;
+        return MemberIndex::None;
+    }
+    const MemberIndex index{static_cast<std::uint32_t>(m_state.lanes.members.size())};
+    MemberLane lane;
+    lane.memberId = memberId;
+    m_state.lanes.members.push_back(std::move(lane));
+    if (m_state.members.size() < m_state.lanes.members.size()) {
+        m_state.members.emplace_back();
+    }
+    m_state.memberIds.emplace(memberId, index);
+    TimelineState& state = m_state;
+    m_state.journal.add([&state, memberId] {
+        state.memberIds.erase(memberId);
+        state.lanes.members.pop_back();
+    });
+    return index;
+}
+
+MemberIndex SourceViews::arrive(const GroupEvent& event, const MemberStatus& status) {
+    const MemberIndex index = lane(status.memberId);
+    if (index == MemberIndex::None) {
+        return index;
+    }
+    MemberCell& cell = m_state.touch(index);
+    if (isOlderView(event, cell.presence)) {
+        ++m_state.group.stale;
+        return MemberIndex::None;
+    }
+    if (cell.presence.timeMs >= 0) {
+        explainByReturn(index);
+    }
+    recordReturn(m_state, event);
+    m_state.group.isDeleted = false;
+    cell = MemberCell();
+    cell.isPresent = true;
+    cell.presence = saidBy(event);
+    cell.arrivedMs = event.timeMs;
+    cell.isLoaded = isLoaded(event);
+    cell.now.memberId = status.memberId;
+    m_state.insert(m_state.present, index);
+    if (!cell.isLoaded) {
+        welcome(event, index, status.instanceId.value_or(std::string()));
+        // A static member takes its place again without a rebalance (KIP-345).
+        const MemberIndex before = m_state.lane(index).replaces;
+        if (before == MemberIndex::None || m_state.member(before).replacedBy != status.memberId) {
+            noteLook(event);
+        }
+    }
+    m_state.group.isRecounted = true;
+    return index;
+}
+
+// The same consumer joins again, so it was not closed. One whose session expired learns that only at a later heartbeat.
+void SourceViews::explainByReturn(MemberIndex index) {
+    constexpr std::int64_t kAtOnceMs = 1'000;
+    const MemberCell& cell = m_state.member(index);
+    const bool hasLeft = cell.heardMs >= 0 ? cell.goneWhy == GroupReason::Left && cell.goneWords.empty()
+                                           : cell.activity.commitMs >= 0 && cell.goneWhy != GroupReason::PollTimeout &&
+                                                 m_state.momentMs - cell.presence.timeMs <= kAtOnceMs;
+    if ((hasLeft && cell.activity.wasStalled) || (cell.goneWhy == GroupReason::Unknown && cell.hadPending)) {
+        m_tracker.explain(index, GroupReason::PollTimeout, Certainty::Inferred);
+        m_state.member(index).goneWords = "it left and joined again";
+        correctDeparture(m_state, index);
+    }
+}
+
+// It came just now. A member that it replaces gives the better reason.
+void SourceViews::welcome(const GroupEvent& event, MemberIndex index, const std::string& instance) {
+    m_state.member(index).isLoaded = false;
+    takeInstance(event, index, instance, true);
+}
+
+void SourceViews::takeInstance(const GroupEvent& event, MemberIndex index, const std::string& instance, bool isNew) {
+    TimelineState& state = m_state;
+    MemberIndex before = MemberIndex::None;
+    const auto known = m_state.instances.find(instance);
+    if (!instance.empty() && (known == m_state.instances.end() || known->second != index)) {
+        MemberLane& lane = m_state.change(index);
+        m_state.journal.add([&state, index, name = lane.instanceId, replaces = lane.replaces] {
+            state.change(index).instanceId = name;
+            state.change(index).replaces = replaces;
+        });
+        lane.instanceId = instance;
+        if (known != m_state.instances.end()) {
+            before = known->second;
+            m_state.journal.add([&state, instance, before] { state.instances[instance] = before; });
+            known->second = index;
+            // Lanes are older the lower they stand: an id that comes back begins no circle.
+            lane.replaces = before < index ? before : lane.replaces;
+        } else {
+            m_state.journal.add([&state, instance] { state.instances.erase(instance); });
+            m_state.instances.emplace(instance, index);
+        }
+    }
+    if (before == MemberIndex::None && isNew && !instance.empty()) {
+        before = touchedPredecessor(m_state, m_state.lane(index).memberId);
+    }
+    const bool isReplacing = before != MemberIndex::None && m_state.present.contains(before);
+    const bool wasReplaced = before != MemberIndex::None && m_state.member(before).presence.timeMs == event.timeMs &&
+                             !m_state.member(before).isPresent;
+    if (isReplacing) {
+        depart(event, before,
+               {m_state.lane(before).memberId, GroupReason::StaticReplaced, {}, m_state.lane(index).memberId});
+    }
+    if (isReplacing || wasReplaced) {
+        MemberCell& old = m_state.touch(before);
+        setSuccessor(m_state, before, m_state.lane(index).memberId);
+        old.goneWhy = GroupReason::StaticReplaced;
+        correctDeparture(m_state, before);
+        std::erase_if(m_state.group.hints,
+                      [&](const TriggerHint& told) { return told.member == before || told.member == index; });
+        hint(event, GroupReason::StaticReplaced, index, {}, true);  // most come back to what they had
+    } else if (isNew) {
+        hint(event, GroupReason::Joined, index);
+    }
+}
+
+// Nobody is given what another has: who fell silent, and did not let go of what is given away, is in the group no more.
+void SourceViews::departSilent(const GroupEvent& event, MemberIndex index, const Assignment& gained) {
+    if (m_state.group.type == GroupType::Share || m_state.isClassic()) {
+        return;
+    }
+    std::set<MemberIndex> silent;
+    for (const AssignedTopic& topic : gained) {
+        if (topic.role != TaskRole::Active) {
+            continue;
+        }
+        const PartitionDirectory::Topic number = m_state.directory.topic(topic);
+        for (const std::int32_t partition : topic.partitions) {
+            const PartitionIndex known = m_state.directory.known(number, partition);
+            if (known == PartitionIndex::None || static_cast<std::size_t>(known) >= m_state.partitions.size()) {
+                continue;
+            }
+            for (const PartitionOwner& owner : m_state.partition(known).owners) {
+                const MemberCell& cell = m_state.member(owner.member);
+                if (owner.member != index && cell.isPresent &&
+                    m_triggers.whyGone(cell, event.timeMs, event.timeMs).reason == GroupReason::SessionTimeout) {
+                    silent.insert(owner.member);
+                }
+            }
+        }
+    }
+    for (const MemberIndex member : silent) {
+        depart(event, member, {m_state.lane(member).memberId, GroupReason::Unknown, {}, {}}, Certainty::Inferred);
+    }
+}
+
+// The witness is told of a change that nothing explains. No request says that a session ended: it is that of whoever
+// fell silent while the witness was still heard, which rules out a coordinator or a capture that was away.
+void SourceViews::departMissed(const GroupEvent& event, MemberIndex witness) {
+    if (m_tracker.expectsChange()) {
+        return;
+    }
+    const auto isWitnessed = [&event, &told = m_state.member(witness)](std::int64_t sinceMs) {
+        const std::int64_t pauseMs = told.longestSilenceEndMs > sinceMs ? told.longestSilenceMs : 0;
+        return 2 * std::max(pauseMs, told.firstSignMs - sinceMs) < event.timeMs - sinceMs;
+    };
+    const std::set<MemberIndex> members = m_state.present;
+    for (const MemberIndex index : members) {
+        const MemberCell& cell = m_state.member(index);
+        if (cell.heardMs >= 0 && isWitnessed(cell.aliveMs) && !cell.now.isAway.value_or(false) &&
+            m_triggers.whyGone(cell, event.timeMs, event.timeMs).reason == GroupReason::SessionTimeout) {
+            depart(event, index, {m_state.lane(index).memberId, GroupReason::Unknown, {}, {}}, Certainty::Inferred);
+        }
+    }
+}
+
+// A generation formed without a member that had fallen silent. Only the leader gets the list that proves it.
+void SourceViews::departExpired(const GroupEvent& event, std::int32_t generation) {
+    if (generation <= m_state.group.now.epoch) {
+        return;
+    }
+    const std::set<MemberIndex> members = m_state.present;
+    for (const MemberIndex index : members) {
+        const MemberCell& cell = m_state.member(index);
+        if (cell.heardMs >= 0 && !cell.isJoining && cell.phase != RebalancePhaseKind::Rejoin &&
+            cell.now.epoch + 1 == generation && cell.now.sessionTimeoutMs > 0 &&
+            event.timeMs - cell.aliveMs >= cell.now.sessionTimeoutMs) {
+            depart(event, index, {m_state.lane(index).memberId, GroupReason::Unknown, {}, {}}, Certainty::Inferred);
+        }
+    }
+}
+
+// When a member that the event misses was still there for certain. The record of a generation comes when those who stay
+// have joined, which may be long after a member went.
+std::int64_t SourceViews::lastThereMs(const GroupEvent& event) const {
+    if (event.evidence.source == EventSource::Describe) {
+        return event.earliestMs;
+    }
+    const bool isGeneration = m_state.isClassic() && m_state.group.now.state != "Empty";
+    return isGeneration ? m_state.group.lookedMs : event.timeMs;
+}
+
+void SourceViews::depart(const GroupEvent& event, MemberIndex index, const MemberGone& gone, Certainty ofMoment) {
+    MemberCell& cell = m_state.touch(index);
+    TriggerFinder::Guess why{gone.reason, gone.words};
+    Certainty certainty = Certainty::Observed;
+    if (event.log) {
+        certainty = event.log->certainty;
+        why.isTimeout = why.reason == GroupReason::SessionTimeout;
+        if (auto guess = m_triggers.whyGone(cell, event.timeMs, event.timeMs);
+            event.log->mayHidePollTimeout && guess.reason == GroupReason::PollTimeout) {
+            why = std::move(guess);
+            certainty = Certainty::Inferred;
+        }
+    } else if (why.reason == GroupReason::Unknown) {
+        if (cell.goneWhy == GroupReason::Fenced) {
+            why.reason = GroupReason::Fenced;
+        } else if (why.words.empty() || event.evidence.source == EventSource::Exchange) {
+            why = m_triggers.whyGone(cell, lastThereMs(event), event.timeMs);
+            why.words = why.words.empty() ? gone.words : why.words;
+        }
+        certainty = why.reason == GroupReason::Unknown && !why.isTimeout ? Certainty::Observed : Certainty::Inferred;
+    }
+    cell.isPresent = false;
+    cell.presence = saidBy(event, ofMoment);
+    cell.goneWhy = why.reason;
+    cell.goneCertainty = certainty;
+    cell.goneWords = why.words;
+    setSuccessor(m_state, index, gone.replacedBy);
+    cell.hadPending = cell.pendingSinceMs >= 0;
+    cell.activity.wasStalled = mayHaveStalled(m_state, cell, event.timeMs);
+    recordDeparture(m_state, index, why.isTimeout);
+    m_state.erase(m_state.present, index);
+    m_state.group.lastGoneMs = event.timeMs;
+    m_state.group.isRecounted = true;
+    if (why.reason != GroupReason::StaticReplaced) {
+        noteLook(event);
+        const std::int64_t aliveMs = why.reason == GroupReason::SessionTimeout || why.isTimeout ? cell.aliveMs : -1;
+        m_triggers.hint({why.reason, index, event.timeMs, certainty, causeOf(event), why.words, false, aliveMs});
+    }
+    m_tracker.memberGone(index);
+}
+
+// Records that are read from the middle may tell of a member for the first time when it goes. It has a lane without
+// intervals, so that it can be named.
+void SourceViews::departUnseen(const GroupEvent& event, const MemberGone& gone) {
+    const bool isRecord = event.evidence.source == EventSource::Offsets && !m_state.isClassic();
+    const MemberIndex index = isRecord ? lane(gone.memberId) : MemberIndex::None;
+    if (index == MemberIndex::None) {
+        return;
+    }
+    MemberCell& cell = m_state.touch(index);
+    cell = MemberCell();
+    cell.presence = saidBy(event);
+    cell.goneWhy = gone.reason;
+    setSuccessor(m_state, index, gone.replacedBy);
+    m_state.conclude(MemberDeparted{gone, {}, {}}, event.evidence);
+    if (gone.reason != GroupReason::StaticReplaced) {
+        hint(event, gone.reason, index);
+    }
+}
+
+void SourceViews::takeSaid(const GroupEvent& event, const MemberGone& gone) {
+    const MemberIndex index = find(gone.memberId);
+    if (index != MemberIndex::None) {
+        if (!isOlderView(event, m_state.member(index).presence)) {
+            depart(event, index, gone);
+        }
+        return;
+    }
+    const auto known = m_state.memberIds.find(gone.memberId);
+    if (known == m_state.memberIds.end()) {
+        departUnseen(event, gone);
+        return;
+    }
+    // Told once more, and perhaps better.
+    MemberCell& cell = m_state.member(known->second);
+    const bool isGuess = cell.goneWhy == GroupReason::Unknown || cell.goneCertainty == Certainty::Inferred;
+    // A broker logs most poll timeouts as a plain leave or an expired session.
+    const bool isBetter =
+        event.log && (gone.reason == GroupReason::PollTimeout || cell.goneWhy == GroupReason::PollTimeout)
+            ? gone.reason == GroupReason::PollTimeout
+            : isGuess;
+    if (isBetter && gone.reason != GroupReason::Unknown &&
+        event.timeMs - cell.presence.timeMs <= TriggerFinder::kLookAheadMs) {
+        m_tracker.explain(known->second, gone.reason, event.log ? event.log->certainty : Certainty::Observed);
+        m_state.touch(known->second).goneWords = gone.words;
+        correctDeparture(m_state, known->second);
+    }
+}
+
+void SourceViews::takeSaid(const GroupEvent& event, const MemberRoster& roster) {
+    if (!roster.memberIds) {
+        return;
+    }
+    const std::set<MemberIndex> present = m_state.present;
+    for (const MemberIndex index : present) {
+        const MemberCell& cell = m_state.member(index);
+        if (cell.isJoining || isOlderView(event, cell.presence) ||
+            std::ranges::binary_search(*roster.memberIds, m_state.lane(index).memberId)) {
+            continue;
+        }
+        depart(event, index, {m_state.lane(index).memberId, GroupReason::Unknown, {}, {}});
+    }
+    for (const std::string& memberId : *roster.memberIds) {
+        if (!memberId.empty() && find(memberId) == MemberIndex::None) {
+            MemberStatus status;
+            status.memberId = memberId;
+            arrive(event, status);
+        }
+    }
+    // The leader's list before this one lacked them.
+    const bool isNext = event.evidence.source == EventSource::Exchange && m_state.group.listedMs >= 0;
+    for (const MemberIndex index : m_state.touched) {
+        const MemberCell& cell = m_state.member(index);
+        if (isNext && cell.isPresent && cell.isLoaded && cell.arrivedMs == event.timeMs) {
+            welcome(event, index, m_state.lane(index).instanceId);
+        }
+    }
+    m_state.group.listedMs = event.evidence.source == EventSource::Exchange ? event.timeMs : m_state.group.listedMs;
+}
+
+}  // namespace brokerscope

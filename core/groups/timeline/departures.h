@@ -1,0 +1,29 @@
+#pragma once
+
+#include "core/groups/timeline/timeline_snapshot.h"
+
+#include <ranges>
+
+namespace brokerscope {
+
+// How a timeline's departures are presented, the same in findings, events, flags and lanes.
+
+// The reason to show. A silence that fits both the session and the poll timeout has the reason Unknown, and is shown as
+// a timeout.
+GroupReason shownReason(const GroupIncident& departure);
+GroupReason shownReason(const RebalanceTrigger& trigger);
+
+// The member was removed, or left because it had stopped polling.
+bool isFailure(GroupReason reason);
+bool isFailedDeparture(const GroupIncident& incident);
+
+// False for None. The lanes of a file end just after its last event.
+bool isPresentAtEnd(const TimelineSnapshot& timeline, MemberIndex member);
+
+// Both ends belong to the period.
+std::ranges::subrange<IncidentList::Iterator> incidentsIn(const TimelineSnapshot& timeline, const LaneSpan& period);
+
+// Whether a group was deleted so soon after its last use that its offsets cannot have expired.
+bool wasDeletedOnRequest(const TimelineSnapshot& timeline, std::int64_t deletedMs);
+
+}  // namespace brokerscope

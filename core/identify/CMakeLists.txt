@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/identify LINKS core_notation core_capture core_document)

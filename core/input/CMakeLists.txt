@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/input LINKS core_base PRIVATE_LINKS brokerscope::archive ZLIB::ZLIB)

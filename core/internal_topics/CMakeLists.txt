@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/internal_topics LINKS core_records)

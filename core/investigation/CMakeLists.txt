@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/investigation LINKS core_findings core_lag core_text core_text_logs core_topic_files)

@@ -1,0 +1,101 @@
+#include "core/investigation/detectors/member_lifetimes.h"
+#include "core/groups/timeline/group_moment.h"
+#include <utility>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::int64_t kMaxShortLifeMs = 180'000;
+constexpr std::int64_t kMaxRestartDelayMs = 330'000;  // Kubernetes backs off for up to five minutes
+constexpr std::int64_t kDefaultSessionMs = 45'000;
+constexpr std::int64_t kMinProcessLifeMs = 5'000;  // instances that start together are no restarts of each other
+constexpr std::int64_t kMinJobPeriodMs = 55'000;   // cron starts a job at most once a minute
+
+// A process that crashed is restarted before its session expires. A broker's log does not say when it fell silent.
+std::int64_t processEnd(const GroupIncident& departure) {
+    if (departure.silentSinceMs >= 0) {
+        return departure.silentSinceMs;
+    }
+    if (departure.reason != GroupReason::SessionTimeout) {
+        return departure.timeMs;
+    }
+    return std::min(departure.timeMs,
+                    std::max(departure.timeMs - kDefaultSessionMs, departure.joinedMs + kMinProcessLifeMs));
+}
+
+bool endsShortLife(const GroupIncident& incident) {
+    return incident.kind == GroupIncident::Kind::Departure && incident.joinedMs >= 0 &&
+           incident.reason != GroupReason::PollTimeout && incident.timeMs - incident.joinedMs <= kMaxShortLifeMs;
+}
+
+}  // namespace
+
+bool isHarmfulLoop(const TimelineSnapshot& timeline, const Departures& run, bool neverLeaves) {
+    const auto timeouts = std::ranges::count_if(run, [&timeline](const GroupIncident* one) {
+        return one->reason == GroupReason::SessionTimeout &&
+               timeline.lanes.members[static_cast<std::size_t>(one->member)].instanceId.empty();
+    });
+    if (!neverLeaves && 2 * timeouts > std::ssize(run)) {
+        return true;
+    }
+    const std::int64_t fromMs = run.front()->timeMs;
+    const std::int64_t toMs = run.back()->joinedMs;
+    const auto isInterrupted = [&](const MemberAt& other) {
+        return timeline.lanes.members[static_cast<std::size_t>(other.member)].intervals.back().span.toMs > toMs;
+    };
+    return toMs - run.front()->joinedMs < kMinJobPeriodMs * (std::ssize(run) - 1) &&
+           std::ranges::any_of(membersAt(timeline, fromMs), isInterrupted);
+}
+
+std::multimap<std::string, Departures>
+successiveLifetimes(const TimelineSnapshot& timeline, const std::function<std::string(const MemberLane&)>& identityOf) {
+    std::multimap<std::string, Departures> runs;
+    std::map<std::string, Departures> current;
+    for (const GroupIncident& one : timeline.incidents) {
+        if (!endsShortLife(one)) {
+            continue;
+        }
+        const std::string identity = identityOf(timeline.lanes.members[static_cast<std::size_t>(one.member)]);
+        Departures& run = current[identity];
+        const std::int64_t endedMs = run.empty() ? one.joinedMs : processEnd(*run.back());
+        if (one.joinedMs - endedMs > kMaxRestartDelayMs) {
+            runs.emplace(identity, std::exchange(run, {}));
+        }
+        if (one.joinedMs >= endedMs) {
+            run.push_back(&one);
+        }
+    }
+    runs.merge(current);
+    return runs;
+}
+
+Departures withOverlappingLifetimes(const TimelineSnapshot& timeline, const Departures& run) {
+    const auto identityOf = [&timeline](const GroupIncident& departure) {
+        return clientIdentity(timeline.lanes.members[static_cast<std::size_t>(departure.member)]);
+    };
+    const std::string identity = identityOf(*run.front());
+    Departures all;
+    for (const GroupIncident& one : timeline.incidents) {
+        if (endsShortLife(one) && one.timeMs >= run.front()->joinedMs && one.joinedMs <= run.back()->timeMs &&
+            identityOf(one) == identity) {
+            all.push_back(&one);
+        }
+    }
+    return all;
+}
+
+std::string clientIdentity(const MemberLane& member) {
+    if (!member.instanceId.empty()) {
+        return member.instanceId;
+    }
+    // Java numbers the consumers of a process: consumer-orders-1, consumer-orders-2.
+    const std::string& id = member.clientId.empty() ? member.memberId : member.clientId;
+    return member.host + ' ' + (id.starts_with("consumer-") ? id.substr(0, id.find_last_not_of("0123456789") + 1) : id);
+}
+
+std::string applicationOf(const MemberLane& member) {
+    constexpr std::size_t kClientKindLength = 3;  // of a client id's start
+    return member.host + member.clientId.substr(0, kClientKindLength);
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,29 @@
+#pragma once
+
+#include "core/groups/timeline/timeline_snapshot.h"
+
+#include <functional>
+
+namespace brokerscope {
+
+using Departures = std::vector<const GroupIncident*>;  // ascending by time
+
+// The runs of short memberships of which each began after the previous one ended, for each identity. A rolling
+// restart adds one to a run however many instances there are, because their lifetimes overlap; a loop adds one per
+// restart.
+std::multimap<std::string, Departures>
+successiveLifetimes(const TimelineSnapshot& timeline, const std::function<std::string(const MemberLane&)>& identityOf);
+
+// Such a run of one clientIdentity(), with the short memberships of that client that overlap it. `run` is not empty.
+Departures withOverlappingLifetimes(const TimelineSnapshot& timeline, const Departures& run);
+
+// Whether most memberships of such a run timed out, or they interrupted a lasting member more often than a job would.
+// `neverLeaves`: these clients time out even if they are closed.
+bool isHarmfulLoop(const TimelineSnapshot& timeline, const Departures& run, bool neverLeaves);
+// What stays the same when a client restarts: its instance id, or its host and client id.
+std::string clientIdentity(const MemberLane& member);
+
+// Equal for members that may be in one process.
+std::string applicationOf(const MemberLane& member);
+
+}  // namespace brokerscope

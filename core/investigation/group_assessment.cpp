@@ -1,0 +1,195 @@
+#include "core/investigation/group_assessment.h"
+
+#include "core/groups/events/undated_time.h"
+#include "core/groups/lag/group_activity.h"
+#include "core/groups/lag/lag_episodes.h"
+#include "core/groups/timeline/rebalance_stall.h"
+#include "core/investigation/investigation_snapshot.h"
+#include <fmt/format.h>
+#include <tuple>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::int64_t kRecentVerdictMs = 120'000;
+// A group flaps while it has rebalanced in each of so many last periods: a rolling restart is over sooner.
+constexpr int kFlappingPeriods = 5;
+constexpr std::int64_t kFlappingPeriodMs = 120'000;
+
+constexpr std::int64_t kMaybeOngoingMs = 60'000;  // a finding is over once its subject has worked for that long
+
+struct GroupWarning {
+    const Finding* finding = nullptr;
+    std::optional<std::int64_t> ageMs = {};
+
+    // The lowest is shown. A broker's event never displaces a group's own problem.
+    auto order() const { return std::tuple(ageMs.has_value(), !finding->subject.group, ageMs); }
+};
+
+std::map<std::string, GroupWarning> warningsByGroup(const InvestigationSnapshot& snapshot, std::int64_t nowMs,
+                                                    std::int64_t maxAgeMs) {
+    std::map<std::string, GroupWarning> warnings;
+    if (snapshot.findings == nullptr) {
+        return warnings;
+    }
+    for (const Finding& finding : *snapshot.findings) {
+        const GroupWarning warning{.finding = &finding, .ageMs = ageOfFinding(finding, nowMs)};
+        if (finding.severity < Severity::Warning || warning.ageMs > maxAgeMs) {
+            continue;
+        }
+        for (const std::string& group :
+             finding.subject.group ? std::vector{*finding.subject.group} : finding.affectedGroups) {
+            GroupWarning& shown = warnings.try_emplace(group, warning).first->second;
+            shown = std::ranges::min(shown, warning, {}, &GroupWarning::order);
+        }
+    }
+    return warnings;
+}
+
+void assessPresent(GroupHealth& health, const TimelineSnapshot& timeline, const GroupLag& lag, std::int64_t nowMs) {
+    if (!health.listing.row.problem.empty()) {
+        return;
+    }
+    health.silentMembers = stillSilentMembers(timeline, lag);
+    if (!health.silentMembers.empty()) {
+        health.silentMs = nowMs - health.silentMembers.front().sinceMs;
+    }
+    if (!timeline.rebalances.empty() && timeline.rebalances.back().span.toMs == kStillGoing) {
+        const std::int64_t lengthMs = nowMs - timeline.rebalances.back().span.fromMs;
+        health.rebalancingMs = lengthMs >= kMinRebalanceStallMs && !isUndated(timeline.lastMs) ? lengthMs : -1;
+    }
+}
+
+// One that is over takes the place of a warning, unless that is ongoing or came much later.
+void addLatestEpisode(GroupHealth& health, const GroupLag& lag, std::int64_t nowMs, std::int64_t maxAgeMs) {
+    static const std::map<LagState, std::string_view> kTitles{{LagState::Stuck, "Stuck"},
+                                                              {LagState::Stopped, "Stopped"},
+                                                              {LagState::Blocked, "Blocked"},
+                                                              {LagState::Growing, "Lag grew"}};
+    const LagEpisode* latest = nullptr;
+    for (const LagEpisode& episode : episodesOf(lag)) {
+        if (kTitles.contains(episode.state) && !episode.isOngoing() && (!latest || episode.toMs() > latest->toMs())) {
+            latest = &episode;
+        }
+    }
+    if (latest == nullptr || (!health.finding.empty() && !health.findingAgeMs)) {
+        return;
+    }
+    const std::int64_t ageMs = std::max<std::int64_t>(0, nowMs - latest->toMs());
+    if (ageMs <= maxAgeMs && ageMs - kMaybeOngoingMs <= health.findingAgeMs.value_or(INT64_MAX)) {
+        health.finding = fmt::format("{} for {}{}", kTitles.at(latest->state), latest->lengthText(),
+                                     latest->maxLag > 0 ? fmt::format(", lag {}", latest->maxLag) : "");
+        health.findingAgeMs = ageMs;
+    }
+}
+
+std::int64_t longestStallMs(const LagStatus& status) {
+    std::int64_t longestMs = -1;
+    for (const PartitionVerdict& partition : status.partitions) {
+        if (partition.state == status.worst) {
+            longestMs = std::max(longestMs, partition.stalledMs);
+        }
+    }
+    return longestMs;
+}
+
+}  // namespace
+
+bool GroupHealth::hasProblem() const {
+    return isLagProblem(verdict) || rebalanceIntervalMs >= 0 || !silentMembers.empty() || rebalancingMs >= 0 ||
+           (!finding.empty() && !findingAgeMs);
+}
+
+GroupHealth::Section GroupHealth::section() const {
+    if (hasProblem() || verdict == LagState::Restoring) {
+        return Section::Now;
+    }
+    if (!finding.empty()) {
+        return Section::Earlier;
+    }
+    if (!listing.row.problem.empty()) {
+        return Section::NoVerdict;
+    }
+    if ((listing.row.state == "Empty" && !commitsOnly) || listing.row.state == "Dead" ||
+        listing.row.state == kDeletedGroup) {
+        return Section::Empty;
+    }
+    return verdict == LagState::Ok ? Section::Healthy : Section::NoVerdict;
+}
+
+std::int64_t GroupHealth::rank() const {
+    constexpr std::int64_t kRanksPerSection = std::int64_t{1} << 56;
+    std::int64_t inSection = 0;
+    if (section() == Section::Now && !isLagUrgent(verdict)) {
+        inSection = isLagProblem(verdict) || !silentMembers.empty() ? 1 : 2;
+    } else if (section() == Section::Earlier) {
+        inSection = std::min(findingAgeMs.value_or(0), kRanksPerSection - 1);
+    }
+    return static_cast<std::int64_t>(section()) * kRanksPerSection + inSection;
+}
+
+std::optional<std::int64_t> ageOfFinding(const Finding& finding, std::int64_t nowMs) {
+    const std::int64_t endMs = finding.episodes.empty() ? finding.timeMs : finding.episodes.back().toMs;
+    const std::int64_t ageMs = std::max<std::int64_t>(nowMs - endMs, 0);
+    const bool mayBeOngoing = ageMs < kMaybeOngoingMs || endMs <= 0 || !finding.blockingRecords.empty();
+    return finding.isOngoing.value_or(mayBeOngoing) ? std::nullopt : std::optional(ageMs);
+}
+
+std::int64_t flappingIntervalMs(const TimelineSnapshot& timeline, std::int64_t nowMs) {
+    const RebalanceList& all = timeline.rebalances;
+    if (all.empty() || nowMs - all.back().span.fromMs > kFlappingPeriodMs) {
+        return -1;
+    }
+    // The periods end at the last rebalance, so that the mere passing of time never makes a group flap.
+    const std::int64_t endMs = all.back().span.fromMs;
+    std::int64_t count = 0;
+    for (int period = 1; period <= kFlappingPeriods; ++period) {
+        const auto first = std::ranges::lower_bound(all, endMs - period * kFlappingPeriodMs, {},
+                                                    [](const Rebalance& rebalance) { return rebalance.span.fromMs; });
+        if (all.end() - first <= count) {
+            return -1;
+        }
+        count = all.end() - first;
+    }
+    return kFlappingPeriods * kFlappingPeriodMs / count;
+}
+
+std::vector<GroupHealth> assessGroups(const InvestigationSnapshot& snapshot, std::optional<std::int64_t> liveNowMs) {
+    const std::vector<SharedTimeline> timelines = snapshot.timelinesByName();
+    const std::int64_t nowMs = liveNowMs.value_or(snapshot.lastMs);
+    const std::int64_t maxAgeMs = liveNowMs ? kRecentFindingMs : INT64_MAX;
+    const auto warnings = warningsByGroup(snapshot, nowMs, maxAgeMs);
+    std::vector<GroupHealth> groups;
+    for (GroupListing& listing : snapshot.groupsWithLag()) {
+        GroupHealth health{.listing = std::move(listing)};
+        const std::string& name = health.listing.group;
+        const LagHistory lags = snapshot.lagOf(name);
+        if (!lags.empty() && lags.back().status != nullptr && snapshot.cluster.failure.empty()) {
+            health.verdict = lags.back().status->worst;
+            health.commitsOnly = lags.back().status->commitsOnly;
+            health.behindMs = lags.back().status->ageMs;
+            health.stalledMs = longestStallMs(*lags.back().status);
+            if (liveNowMs && nowMs - lags.back().timeMs >= kRecentVerdictMs) {
+                health.verdictAgeMs = nowMs - lags.back().timeMs;
+            }
+        }
+        if (const auto warning = warnings.find(name); warning != warnings.end()) {
+            health.finding = warning->second.finding->title;
+            health.findingAgeMs = warning->second.ageMs;
+        }
+        if (!lags.empty()) {
+            addLatestEpisode(health, lags.back(), nowMs, maxAgeMs);
+        }
+        const auto timeline = std::ranges::lower_bound(timelines, name, {}, &TimelineSnapshot::group);
+        if (timeline != timelines.end() && (*timeline)->group == name) {
+            health.rebalances = static_cast<int>((*timeline)->rebalances.size());
+            health.rebalanceIntervalMs = flappingIntervalMs(**timeline, nowMs);
+            // What a file shows of other groups says nothing about this one.
+            assessPresent(health, **timeline, snapshot.latestLag(name), liveNowMs.value_or((*timeline)->lastMs));
+        }
+        groups.push_back(std::move(health));
+    }
+    return groups;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,121 @@
+#include "core/investigation/text_logs/error_wording.h"
+
+#include "core/base/strings/ascii.h"
+#include "core/base/strings/shell_word.h"
+#include "core/schema/schema_registry.h"
+#include <algorithm>
+#include <functional>
+
+namespace brokerscope {
+namespace {
+
+using PlaceholderValue = std::function<std::string(std::string_view name)>;
+
+std::string missingValueName(std::string_view name) {
+    std::string capitals(name == "address" || name == "bootstrap" ? "HOST:PORT" : name);
+    std::ranges::transform(capitals, capitals.begin(),
+                           [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
+    return capitals;
+}
+
+// A [part] is left out if one of its placeholders has no value.
+std::string filledTemplate(std::string_view text, const PlaceholderValue& valueOf) {
+    std::string filled;
+    std::size_t partStart = 0;
+    bool isPartComplete = true;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        if (text[at] == '[') {
+            partStart = filled.size();
+            isPartComplete = true;
+        } else if (text[at] == ']') {
+            filled.resize(isPartComplete ? filled.size() : partStart);
+        } else if (text[at] == '{') {
+            const std::string_view name = text.substr(at + 1, text.find('}', at) - at - 1);
+            const std::string value = valueOf(name);
+            isPartComplete = isPartComplete && !value.empty();
+            filled += value.empty() ? missingValueName(name) : value;
+            at += name.size() + 1;
+        } else {
+            filled += text[at];
+        }
+    }
+    return filled;
+}
+
+// By FIND_COORDINATOR, FindCoordinator or librdkafka's ApiVersion. Nothing: unknown.
+std::optional<ApiInfo> apiOfError(const LogEntry& error) {
+    std::string name = error.text(LogField::Api);
+    std::erase(name, '_');
+    const SchemaRegistry& registry = SchemaRegistry::embedded();
+    for (const ApiInfo& api : registry.apis({registry.releases().front()})) {
+        if (equalIgnoringCase(api.name, name) || api.name == name + 's') {
+            return api;
+        }
+    }
+    return std::nullopt;
+}
+
+// The longest name of a protocol error that the text spells out, as in "unknown topic ID". Empty: none.
+std::string spelledError(const std::string& text) {
+    std::string words = asciiLowered(text);
+    std::ranges::replace(words, ' ', '_');
+    std::string longest;
+    for (const ErrorCodeInfo& error : SchemaRegistry::embedded().errorCodes()) {
+        if (std::ranges::count(error.name, '_') > 1 && error.name.size() > longest.size() &&
+            words.find(asciiLowered(error.name)) != std::string::npos) {
+            longest = error.name;
+        }
+    }
+    return longest;
+}
+
+}  // namespace
+
+std::string valueOfError(const LogEntry& error, LogField field) {
+    const std::string& topic = error.text(LogField::Topic);
+    const std::string& partition = error.text(LogField::Partition);
+    if (field == LogField::TopicPartition && !topic.empty() && !partition.empty()) {
+        return topic + '-' + partition;
+    }
+    return field == LogField::Group ? error.group : error.text(field);
+}
+
+std::optional<TopicRecordPlace> recordOfError(const LogEntry& error) {
+    const TopicRecordPlace record{error.text(LogField::Topic), error.number(LogField::Partition),
+                                  logNumber(error.text(LogField::Offset)).value_or(-1)};
+    return !record.topic.empty() && record.partition >= 0 && record.offset >= 0 ? std::optional(record) : std::nullopt;
+}
+
+Occurrence textsOfError(const KnownError& known, const LogEntry& error, const std::string& bootstrap) {
+    const auto api = error.text(LogField::Api).empty() ? std::nullopt : apiOfError(error);
+    const auto valueOf = [&](std::string_view name) {
+        if (name == "oldest") {
+            const std::int32_t version = error.number(LogField::Version);
+            return api && version >= 0 && version < api->request.min ? std::to_string(api->request.min) : std::string();
+        }
+        if (name == "spelled") {
+            return spelledError(error.text(LogField::Reason));
+        }
+        if (name == "api" && api) {
+            return api->name;
+        }
+        return name == "bootstrap" ? bootstrap : valueOfError(error, logFieldByName(name));
+    };
+    const auto argumentOf = [&valueOf](std::string_view name) {
+        return suggestedArgument(valueOf(name == "address" && valueOf(name).empty() ? "bootstrap" : name));
+    };
+    const std::string ofApi = api && known.isProtocolError ? errorProperty(api->name, known.error, "advice") : "";
+    return {.evidence = {},
+            .detail = filledTemplate(known.meaning, valueOf),
+            .isInferred = error.isInferred && error.statement != &unrecognizedStatement(),
+            .advice = filledTemplate(ofApi.empty() ? known.advice : ofApi, valueOf),
+            .blockingRecord = known.isOfRecord ? recordOfError(error) : std::nullopt,
+            .next = filledTemplate(known.next, argumentOf),
+            .values = {.error = known.error,
+                       .broker = known.isOfAddress ? error.number(LogField::Broker) : -1,
+                       .known = &known,
+                       .process = error.clock,
+                       .library = error.text(LogField::Library)}};
+}
+
+}  // namespace brokerscope

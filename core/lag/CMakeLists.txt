@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/lag LINKS core_groups PRIVATE_LINKS nlohmann_json::nlohmann_json)

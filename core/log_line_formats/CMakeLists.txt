@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/log_line_formats LINKS core_exchange core_notation PRIVATE_LINKS core_security nlohmann_json::nlohmann_json)

@@ -1,0 +1,200 @@
+#include "core/net/polling/log_probe_flow.h"
+
+#include "core/exchange/brokers/node_values.h"
+#include "core/exchange/request_body.h"
+#include "core/schema/definitions/api_keys.h"
+
+namespace brokerscope {
+namespace {
+
+constexpr std::uint64_t kMaxCheapBatchBytes = 65'536;
+constexpr std::size_t kMaxDescribedTransactions = 500;  // of each coordinator
+constexpr std::int64_t kHiddenTransactionsPauseMs = 300'000;
+
+Result<ValueDraft> bodyWithTexts(const GroupLagFlow::Context& context, std::int16_t apiKey, int version,
+                                 std::string_view field, const std::vector<std::string>& texts) {
+    auto body = newRequestBody(context.registry, apiKey, version, context.choice);
+    if (body) {
+        setField(body->root, field, arrayOfTexts(texts));
+    }
+    return body;
+}
+
+}  // namespace
+
+LogProbeFlow::LogProbeFlow(GroupLagFlow::Context context, LogProbeOptions options, std::vector<GroupOffsets> groups,
+                           std::map<std::int32_t, Endpoint> leaders, std::int64_t nowMs)
+    : m_context(std::move(context))
+    , m_options(std::move(options))
+    , m_groups(std::move(groups))
+    , m_leaders(std::move(leaders))
+    , m_nowMs(nowMs)
+    , m_probes(m_context.registry, m_context.choice, m_context.limits, m_options.memory, nowMs) {}
+
+std::int64_t LogProbeFlow::planRound() {
+    if (!std::exchange(m_hasPlannedLookups, true)) {
+        selectPartitions();
+        planLookups();
+    }
+    if (!hasRequests() && !m_hasPlannedTransactions && m_options.mayFetch && !m_context.isLate()) {
+        planFetches();
+    }
+    if (!hasRequests() && !std::exchange(m_hasPlannedTransactions, true)) {
+        planTransactions();
+    }
+    for (GroupOffsets& group : m_groups) {
+        if (!hasRequests() && m_options.pastTimes.contains(group.group)) {
+            m_probes.addLogs(group, omission());
+        }
+    }
+    return 0;
+}
+
+std::string LogProbeFlow::omission() const {
+    if (!m_options.mayFetch) {
+        return "reading records is turned off";
+    }
+    return m_context.isLate() ? "the record was not fetched within half of the timeout"
+                              : "the record was not fetched, to save traffic";
+}
+
+void LogProbeFlow::selectPartitions() {
+    for (const GroupOffsets& group : m_groups) {
+        const auto times = m_options.pastTimes.find(group.group);
+        const auto records = m_options.records.find(group.group);
+        for (const PartitionOffsets& one : group.partitions) {
+            if (times != m_options.pastTimes.end() && one.logEnd >= 0 && m_leaders.contains(one.leader)) {
+                const bool isSuspect =
+                    records != m_options.records.end() && records->second.contains({one.topic, one.partition});
+                const bool isWanted = isSuspect || m_options.wholeGroups.contains(group.group);
+                // The ages of a group's first few partitions are not worth the whole budget.
+                const std::uint64_t share =
+                    m_options.maxBytes / (isSuspect ? records->second.size() : group.partitions.size());
+                m_partitions.push_back({&one, &times->second, isWanted, std::max(share, kMaxCheapBatchBytes)});
+            }
+        }
+    }
+    const auto hasLag = [](const Probed& one) { return one.offsets->lag().value_or(one.offsets->logEnd) > 0; };
+    std::ranges::stable_partition(m_partitions, hasLag);
+    std::ranges::stable_partition(m_partitions, &Probed::isRecordWanted);
+    if (std::cmp_less_equal(std::ranges::count_if(m_partitions, hasLag), m_options.maxOtherRecords)) {
+        for (Probed& one : m_partitions) {
+            one.isRecordWanted = true;
+        }
+    }
+}
+
+// A partition may appear only once in a request.
+void LogProbeFlow::planLookups() {
+    std::map<std::pair<std::int32_t, TopicAndPartition>, std::set<std::int64_t>> timestamps;  // with the leader
+    std::size_t count = 0;
+    for (const Probed& one : m_partitions) {
+        std::set<std::int64_t>& wanted =
+            timestamps[{one.offsets->leader, {one.offsets->topic, one.offsets->partition}}];
+        wanted.insert(kEarliestOffset);
+        if (count < m_options.maxLookups && one.offsets->logEnd > 0) {
+            const std::size_t before = wanted.size();
+            wanted.insert(one.pastTimes->begin(), one.pastTimes->end());
+            count += wanted.size() - before;
+        }
+    }
+    std::map<std::pair<std::int32_t, std::size_t>, OffsetsWanted> requests;  // by leader and number
+    for (const auto& [place, wanted] : timestamps) {
+        const auto& [topic, partition] = place.second;
+        std::size_t number = 0;
+        for (const std::int64_t timestamp : wanted) {
+            requests[{place.first, number++}][topic].push_back({.partition = partition, .timestamp = timestamp});
+        }
+    }
+    for (auto& [key, lookups] : requests) {
+        addProbe(m_leaders.at(key.first), api_key::kListOffsets, [this, wanted = std::move(lookups)](int version) {
+            return listOffsetsBody(m_context.registry, version, m_context.choice, IsolationLevel::ReadUncommitted,
+                                   wanted, kEarliestOffset, m_context.timeoutMs);
+        });
+    }
+}
+
+void LogProbeFlow::planFetches() {
+    std::uint64_t budget =
+        std::min(kMaxProbeResponseBytes, m_options.maxBytes - std::min(m_options.maxBytes, m_fetchedBytes));
+    std::map<std::pair<std::int32_t, bool>, std::map<TopicAndPartition, ProbeFetch>>
+        requests;  // by leader and isolation
+    for (const Probed& one : m_partitions) {
+        const auto fetch = one.isRecordWanted ? m_probes.nextFetch(*one.offsets) : std::nullopt;
+        if (fetch && fetch->expectedBytes <= std::min(budget, one.maxBatchBytes)) {
+            auto& fetches = requests[{one.offsets->leader, fetch->readsCommitted}];
+            if (fetches.try_emplace({one.offsets->topic, one.offsets->partition}, *fetch).second) {
+                budget -= fetch->expectedBytes;
+            }
+        }
+    }
+    for (auto& [key, fetches] : requests) {
+        addProbe(m_leaders.at(key.first), api_key::kFetch, [this, wanted = std::move(fetches)](int version) {
+            return probeFetchBody(m_context, version, wanted);
+        });
+    }
+}
+
+// A user without DESCRIBE on transactional ids gets empty lists, and the brokers log each denial.
+void LogProbeFlow::planTransactions() {
+    const auto isHeld = [this](const Probed& one) { return m_probes.isHeldByTransaction(*one.offsets); };
+    if (m_nowMs < m_options.memory->transactionsHiddenUntilMs || std::ranges::none_of(m_partitions, isHeld)) {
+        return;
+    }
+    m_options.memory->transactionsHiddenUntilMs = m_nowMs + kHiddenTransactionsPauseMs;
+    for (const Endpoint& broker : m_context.brokers) {
+        addProbe(broker, api_key::kListTransactions, [this](int version) {
+            return bodyWithTexts(m_context, api_key::kListTransactions, version, "StateFilters", {"Ongoing"});
+        });
+    }
+}
+
+void LogProbeFlow::describeTransactions(const Endpoint& coordinator, const Exchange& list) {
+    const NodeRef body = bodyOf(responseTree(m_context.registry, list, m_context.choice, m_context.limits));
+    std::vector<std::string> ids;
+    for (const NodeRef& state : elementsField(body, "transactionStates")) {
+        if (ids.size() < kMaxDescribedTransactions) {
+            ids.push_back(textField(state, "transactionalId").value_or(""));
+        }
+    }
+    if (!ids.empty()) {
+        m_options.memory->transactionsHiddenUntilMs = 0;
+        addProbe(coordinator, api_key::kDescribeTransactions, [this, ids = std::move(ids)](int version) {
+            return bodyWithTexts(m_context, api_key::kDescribeTransactions, version, "TransactionalIds", ids);
+        });
+    }
+}
+
+void LogProbeFlow::addProbe(const Endpoint& broker, std::int16_t apiKey, MakeProbeBody makeBody) {
+    auto make = [this, broker, apiKey,
+                 makeBody = std::move(makeBody)](const PreparedResult& result) -> std::optional<flow_step::Ask> {
+        auto probe = probeRequest(m_context, broker, apiKey, result, makeBody);
+        if (!probe) {
+            giveUp(broker, probe.error());
+            return std::nullopt;
+        }
+        return std::move(*probe);
+    };
+    addRequest({broker, std::move(make), std::bind_front(&LogProbeFlow::take, this, broker, apiKey)});
+}
+
+void LogProbeFlow::take(const Endpoint& broker, std::int16_t apiKey, const AnsweredResult& result) {
+    if (const auto failed = failureOf(result)) {
+        giveUp(broker, failed->text());
+    } else if (apiKey == api_key::kListTransactions) {
+        describeTransactions(broker, **result);
+    } else {
+        m_fetchedBytes += apiKey == api_key::kFetch ? (*result)->responseBytes() : 0;
+        m_probes.take(**result);
+    }
+}
+
+void LogProbeFlow::giveUp(const Endpoint& broker, const std::string& reason) {
+    for (const Probed& one : m_partitions) {
+        if (!m_hasPlannedTransactions && m_leaders.at(one.offsets->leader) == broker) {
+            m_probes.setProblem({one.offsets->topic, one.offsets->partition}, reason);
+        }
+    }
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,56 @@
+#pragma once
+
+#include "core/net/polling/probe_requests.h"
+
+namespace brokerscope {
+
+// Looks into the logs of the partitions that a GroupLagFlow has returned:
+//
+//   ListOffsets for the log starts and past log ends -> Fetch of the oldest unread records, in several rounds
+//   -> ListTransactions and DescribeTransactions, if an open transaction holds a partition
+//
+// Groups are served in their order, and within the limits of the options. The flow has no failure: what it could not
+// read stays unknown. Borrows the context's registry. Not thread safe.
+class LogProbeFlow : public RoundFlow {
+public:
+    // `nowMs` is since 1970.
+    LogProbeFlow(GroupLagFlow::Context context, LogProbeOptions options, std::vector<GroupOffsets> groups,
+                 std::map<std::int32_t, Endpoint> leaders, std::int64_t nowMs);
+
+    std::int64_t planRound() override;
+    bool hasAlternative() const override { return m_hasPlannedTransactions; }
+    void avoid(const Endpoint& /*broker*/) override { abandonRound(); }
+
+    const std::vector<GroupOffsets>& outcome() const { return m_groups; }  // once it is done
+
+private:
+    struct Probed {
+        const PartitionOffsets* offsets;
+        const std::set<std::int64_t>* pastTimes;
+        bool isRecordWanted = false;
+        std::uint64_t maxBatchBytes = 0;
+    };
+
+    void selectPartitions();
+    void planLookups();
+    void planFetches();
+    void planTransactions();
+    void describeTransactions(const Endpoint& coordinator, const Exchange& list);
+    void addProbe(const Endpoint& broker, std::int16_t apiKey, MakeProbeBody makeBody);
+    void take(const Endpoint& broker, std::int16_t apiKey, const AnsweredResult& result);
+    void giveUp(const Endpoint& broker, const std::string& reason);
+    std::string omission() const;
+
+    GroupLagFlow::Context m_context;
+    LogProbeOptions m_options;
+    std::vector<GroupOffsets> m_groups;
+    std::map<std::int32_t, Endpoint> m_leaders;
+    std::int64_t m_nowMs;
+    std::vector<Probed> m_partitions;  // into m_groups and m_options
+    LogProbes m_probes;
+    std::uint64_t m_fetchedBytes = 0;
+    bool m_hasPlannedLookups = false;
+    bool m_hasPlannedTransactions = false;
+};
+
+}  // namespace brokerscope

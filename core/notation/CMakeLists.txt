@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/notation LINKS core_base)

@@ -1,0 +1,51 @@
+#pragma once
+
+#include "core/base/limits.h"
+#include "core/payloads/payload_settings.h"
+#include "core/records/record_view.h"
+
+namespace brokerscope {
+
+// How a key or value names its schema. Ids are big-endian.
+//
+//   Confluent, Apicurio 3   00 id(4)  |  01 guid(16);  as a prefix, or in the header __{key,value}_schema_id
+//   Apicurio 2              00 globalId(8);  or the header apicurio.{key,value}.{globalId,contentId}, beside
+//                           apicurio.{key,value}.encoding and apicurio.protobuf.type[.key]
+//   AWS Glue                03 ( 00 | 05: zlib ) version(16)
+//   Avro single object      c3 01 fingerprint(8, little-endian)
+struct PayloadFraming {
+    enum class Kind : std::uint8_t { None, Confluent, ConfluentHeader, Apicurio, ApicurioHeader, Glue, SingleObject };
+
+    Kind kind = Kind::None;
+    SchemaKey key = {};
+    std::size_t size = 0;  // of the prefix
+    // Other data seldom looks like it, so it is worth showing even without the schema.
+    bool isPlausible = true;
+    bool isCompressed = false;
+    ByteView inHeader = {};   // Confluent's message indexes, or Apicurio's message name; borrowed
+    bool isAvroJson = false;  // Apicurio can write Avro in its JSON encoding
+
+    bool isHeader() const { return kind == Kind::ConfluentHeader || kind == Kind::ApicurioHeader; }
+    std::string_view name() const;  // "confluent-header"
+};
+
+// A header wins. A prefix is only what the first bytes would mean.
+PayloadFraming framingOf(const RecordView& record, RecordSide side);
+
+// The body of a compressed Glue value. Errors: Other.
+Result<ByteBuffer> inflatePayload(ByteView compressed, const Limits& limits);
+
+// MirrorMaker's definition for the record, if its topic's name suggests one or it looks like a heartbeat; else empty.
+std::string mirrorMakerDefinition(std::string_view topic, const RecordView& record, RecordSide side);
+
+// Kafka Connect signs its workers' requests with the value of this record of its config topic.
+inline constexpr std::string_view kSessionKeyName = "session-key";
+inline bool isSessionKey(const RecordView& record) {
+    return asText(record.key.bytes) == kSessionKeyName &&
+           asText(record.value.bytes).find("\"algorithm\"") != std::string_view::npos;
+}
+RecordView withMaskedValue(RecordView record);
+// Whether uncompressed records may include that one.
+bool mayHoldSessionKey(ByteView records);
+
+}  // namespace brokerscope

@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/proxy LINKS core_workbench QT)

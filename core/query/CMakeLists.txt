@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/query LINKS core_value)

@@ -1,0 +1,86 @@
+#include "core/requests/collections/edited_request.h"
+
+#include "core/base/files/file_byte_source.h"
+#include "core/base/files/output_file.h"
+#include "core/base/strings/ascii.h"
+#include "core/requests/collections/request_file_changes.h"
+#include "core/requests/collections/request_writing.h"
+#include "core/requests/files/request_secrets.h"
+
+#include <filesystem>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::string_view kExpectKey = "expect";
+
+}  // namespace
+
+bool EditedRequest::isUnchanged() const {
+    std::error_code code;
+    if (std::filesystem::symlink_status(m_path, code).type() == std::filesystem::file_type::not_found) {
+        return true;
+    }
+    const auto file = FileByteSource::open(m_path);
+    const auto size = file ? (*file)->size() : tl::unexpected<Error>(file.error());
+    if (!size || *size != m_text.size()) {
+        return false;
+    }
+    const auto bytes = (*file)->bytes(0, *size);
+    return bytes && asText(*bytes) == m_text;
+}
+
+Result<std::vector<std::string>> EditedRequest::save(const std::string& path, const ComposedRequest& now,
+                                                     const SchemaRegistry& registry) {
+    return saveWithAssertions(path, now, assertions(), registry);
+}
+
+std::vector<std::string> EditedRequest::assertions() const {
+    std::vector<std::string> values;
+    const auto file = RequestFile::parse(m_text);
+    for (const HeaderLine& line : file ? file->headers() : std::vector<HeaderLine>()) {
+        if (equalIgnoringCase(line.key, kExpectKey)) {
+            values.emplace_back(line.value);
+        }
+    }
+    return values;
+}
+
+Result<NewRequestFile> EditedRequest::asSaved(const ComposedRequest& now, const std::vector<std::string>& assertions,
+                                              const SchemaRegistry& registry) const {
+    NewRequestFile written;
+    if (m_text.empty()) {
+        written = newRequestFile(now, registry);
+    } else {
+        auto file = RequestFile::parse(m_text);
+        if (!file) {
+            return tl::unexpected<Error>(file.error());
+        }
+        written.file = std::move(*file);
+        written.lost = writeRequest(written.file, now, {&m_request, &m_scope}, registry);
+    }
+    if (assertions != this->assertions()) {
+        written.file.setHeaders(kExpectKey, assertions);
+    }
+    return written;
+}
+
+Result<std::vector<std::string>> EditedRequest::saveWithAssertions(const std::string& path, const ComposedRequest& now,
+                                                                   const std::vector<std::string>& assertions,
+                                                                   const SchemaRegistry& registry) {
+    auto written = asSaved(now, assertions, registry);
+    if (!written) {
+        return tl::unexpected<Error>(written.error());
+    }
+    const std::string& text = written->file.text();
+    const FileAccess access = revealsSecret(text, now, registry) ? FileAccess::OwnerOnly : FileAccess::Usual;
+    if (const auto saved = saveFile(path, asBytes(text), access); !saved) {
+        return tl::unexpected<Error>(saved.error());
+    }
+    m_path = path;
+    m_text = text;
+    m_request = now.clone();
+    return std::move(written->lost);
+}
+
+}  // namespace brokerscope

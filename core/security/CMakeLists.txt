@@ -1,5 +1,0 @@
-brokerscope_library(FOLDER core/security LINKS core_base PRIVATE_LINKS OpenSSL::SSL OpenSSL::Crypto nlohmann_json::nlohmann_json)
-brokerscope_system_sources(system_roots.cpp)
-if(WIN32)
-  target_link_libraries(core_security PRIVATE crypt32 ws2_32)
-endif()

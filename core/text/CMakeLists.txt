@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/text LINKS core_groups core_findings core_identify core_capture core_exchange core_document nlohmann_json::nlohmann_json)

@@ -1,0 +1,388 @@
+#include "core/text/groups/event_sentences.h"
+
+#include "core/base/saturated.h"
+#include "core/base/strings/rounded_duration.h"
+#include "core/groups/events/undated_time.h"
+#include "core/groups/lag/group_activity.h"
+#include "core/groups/lag/lag_episodes.h"
+#include "core/groups/timeline/connect_delay.h"
+#include "core/groups/timeline/departures.h"
+#include "core/groups/timeline/member_names.h"
+#include "core/groups/timeline/rebalance_stall.h"
+#include "core/text/groups/group_labels.h"
+#include "core/text/groups/group_report.h"
+#include "core/text/groups/rebalance_sentences.h"
+
+#include <fmt/format.h>
+#include <map>
+#include <set>
+
+namespace brokerscope {
+namespace {
+
+// A poll notices a missing broker some time after its partitions have moved.
+constexpr std::int64_t kOutageLeadMs = 15'000;
+// A group shows its new coordinator with its next commit.
+constexpr std::int64_t kMaxMoveSpreadMs = 15'000;
+// A session runs from the last heartbeat, which may follow the last commit.
+constexpr std::int64_t kExpiryToleranceMs = 10'000;
+
+// Without its message.
+EventSentence rebalanceEvent(const TimelineSnapshot& timeline, std::size_t position) {
+    const Rebalance& rebalance = timeline.rebalances[position];
+    EventSentence event{.fromMs = rebalance.span.fromMs, .toMs = rebalance.span.toMs, .message = {}, .isRoutine = true};
+    const auto failure = std::ranges::find_if(rebalance.triggers,
+                                              [](const RebalanceTrigger& one) { return isFailure(shownReason(one)); });
+    const auto stall = rebalanceStall(timeline, rebalance);
+    if (failure != rebalance.triggers.end()) {
+        event.fromMs = std::max(event.fromMs, failure->timeMs);
+        event.memberId = memberName(timeline.lanes, failure->member);
+    } else if (stall) {
+        event.fromMs = std::min(event.fromMs, stall->fromMs);
+    }
+    if (stall || failure != rebalance.triggers.end() || connectDelayAfter(timeline, position)) {
+        event.severity = Severity::Warning;
+        event.isRoutine = false;
+    }
+    return event;
+}
+
+void addRebalanceEvents(const TimelineSnapshot& timeline, const EventQuery& query, std::vector<EventSentence>& events) {
+    const RebalanceList& all = timeline.rebalances;
+    const auto later =
+        std::ranges::upper_bound(all, query.untilMs, {}, [](const Rebalance& one) { return one.span.fromMs; });
+    for (auto end = static_cast<std::size_t>(later - all.begin()); end > 0 && events.size() < query.max; --end) {
+        if (const auto replacement = replacementEndingAt(timeline, end - 1)) {
+            events.push_back({.fromMs = all[replacement->first].span.fromMs,
+                              .toMs = all[replacement->last].span.toMs,
+                              .message = replacementSentence(timeline, *replacement)});
+            end = replacement->first + 1;
+        } else if (!all[end - 1].triggers.empty()) {
+            if (EventSentence event = rebalanceEvent(timeline, end - 1); !(event.isRoutine && query.omitsRoutine)) {
+                event.message = rebalanceSentence(timeline, end - 1);
+                events.push_back(std::move(event));
+            }
+        }
+    }
+}
+
+// Nothing: it is no event of its own. `lastMove` is the previous move of the coordinator, or null.
+std::optional<EventSentence> markEvent(const TimelineSnapshot& timeline, const LaneMark& mark,
+                                       const LaneMark* lastMove) {
+    EventSentence event{.fromMs = mark.timeMs, .toMs = mark.timeMs, .message = {}};
+    const std::int32_t coordinator = lastMove != nullptr ? lastMove->broker : -1;
+    const bool isBackwards = mark.kind == LaneMark::Kind::BackwardCommit || mark.kind == LaneMark::Kind::OffsetReset;
+    // Clients retry the commits that failed during the move, and those may arrive out of order.
+    if (isBackwards && lastMove != nullptr && mark.timeMs - lastMove->timeMs <= kMaxMoveSpreadMs) {
+        event.message = fmt::format("A commit went backwards just after the coordinator moved: {}.", mark.words);
+        event.isRoutine = true;
+        return event;
+    }
+    switch (mark.kind) {
+        case LaneMark::Kind::CoordinatorMoved:
+            event.isRoutine = true;
+            event.isCoordinatorMove = true;
+            event.message = "A coordinator loaded the group again.";
+            if (mark.evidence.source == EventSource::Offsets) {
+                event.message = "The coordinator moved (inferred).";
+            } else if (mark.broker >= 0) {
+                const bool hasOrigin = coordinator >= 0 && coordinator != mark.broker;
+                event.message = fmt::format("The coordinator moved{} to broker {}.",
+                                            hasOrigin ? fmt::format(" from broker {}", coordinator) : "", mark.broker);
+            }
+            return event;
+        case LaneMark::Kind::Deleted:
+            event.message = wasDeletedOnRequest(timeline, mark.timeMs) ? "The group was deleted."
+                                                                       : "The group was deleted, or it expired.";
+            return event;
+        case LaneMark::Kind::TopicChanged:
+            event.message = fmt::format("The topic {}.", mark.words);
+            return event;
+        case LaneMark::Kind::BackwardCommit:
+            event.message = fmt::format("A commit went backwards: {}.", mark.words);
+            event.memberId = memberName(timeline.lanes, mark.member);
+            event.isRoutine = true;  // mostly a retry that its successor overtook; a reset has a mark of its own
+            return event;
+        case LaneMark::Kind::OffsetReset:
+            event.message = fmt::format("Offsets were reset: {}.", mark.words);
+            return event;
+        case LaneMark::Kind::OffsetsSet:
+            event.message = mark.words.empty() ? "Offsets were set from outside the group."
+                                               : fmt::format("Offsets were reset forward: {}.", mark.words);
+            return event;
+        default:
+            return std::nullopt;
+    }
+}
+
+void addMarkEvents(const TimelineSnapshot& timeline, std::vector<EventSentence>& events) {
+    const LaneMark* lastMove = nullptr;
+    for (const LaneMark& mark : timeline.lanes.marks) {
+        if (mark.kind == LaneMark::Kind::Committed) {
+            continue;
+        }
+        if (auto event = markEvent(timeline, mark, lastMove)) {
+            events.push_back(std::move(*event));
+        }
+        if (mark.kind == LaneMark::Kind::CoordinatorMoved) {
+            lastMove = &mark;
+        }
+    }
+}
+
+// A static member comes back without a rebalance.
+void addIncidentEvents(const TimelineSnapshot& timeline, std::vector<EventSentence>& events) {
+    for (const GroupIncident& incident : timeline.incidents) {
+        EventSentence event{.fromMs = incident.timeMs, .toMs = incident.timeMs, .message = {}};
+        const std::size_t next = firstEndingAfter(timeline.rebalances, incident.timeMs - 1);
+        const bool isInRebalance =
+            next < timeline.rebalances.size() && timeline.rebalances[next].span.fromMs <= incident.timeMs;
+        if (incident.kind == GroupIncident::Kind::OffsetsLost) {
+            event.message = "The group returned without its offsets.";
+            event.severity = Severity::Warning;
+        } else if (incident.reason == GroupReason::StaticReplaced && !isInRebalance) {
+            event.message = shortMemberName(timeline.lanes, incident.member) + " restarted and kept its partitions.";
+            event.isRoutine = true;
+        }
+        if (!event.message.empty()) {
+            events.push_back(std::move(event));
+        }
+    }
+}
+
+std::string ongoingSentence(const LagEpisode& episode) {
+    const LagEpisode::Part& worst = episode.longestPart();
+    const std::string name = worst.name();
+    const auto count = static_cast<std::size_t>(std::ranges::count_if(episode.parts, &LagEpisode::Part::isConfirmed));
+    const std::string others = count > 1 ? fmt::format(" So far this affects {} partitions.", count) : "";
+    switch (episode.state) {
+        case LagState::Stuck:
+            return fmt::format("{} has been stuck at offset {} for {}{}.{}", name, worst.unreadOffset,
+                               worst.isLowerBound ? "at least " : "", roundedDuration(worst.lengthMs()), others);
+        case LagState::Blocked:
+            return fmt::format("{} is blocked by an open transaction.{}", name, others);
+        case LagState::Stopped:
+            return fmt::format("The group has stopped, and records wait in {}.", countLabel(count, "partition"));
+        case LagState::Unassigned:
+            return fmt::format("{} has no owner.{}", name, others);
+        case LagState::Expired:
+            return fmt::format("Records of {} were deleted before they were committed.{}", name, others);
+        default:
+            return fmt::format("The lag of {} is growing.{}", name, others);
+    }
+}
+
+void addEpisodeEvents(const GroupLag& lag, std::vector<EventSentence>& events) {
+    for (const LagEpisode& episode : episodesOf(lag)) {
+        EventSentence event{.fromMs = episode.fromMs(),
+                            .toMs = episode.toMs(),
+                            .message = episode.pastText() + '.',
+                            .severity = Severity::Warning};
+        if (episode.isOngoing()) {
+            event.toMs = kStillGoing;
+            event.message = ongoingSentence(episode);
+            event.severity = isLagUrgent(episode.state) ? Severity::Error : Severity::Warning;
+        } else if (episode.isOpen()) {
+            event.message += " Its end has not been seen.";
+        }
+        events.push_back(std::move(event));
+    }
+    if (!events.empty() && lag.episodes->omitted > 0) {
+        const std::int64_t firstMs = std::ranges::min(events, {}, &EventSentence::fromMs).fromMs;
+        events.push_back({.fromMs = firstMs,
+                          .toMs = firstMs,
+                          .message = fmt::format("Earlier problems of its lag that are no longer stored: {}.",
+                                                 lag.episodes->omitted)});
+    }
+}
+
+// The verdicts that have no episodes.
+void addPresentEvents(const GroupLag& lag, std::vector<EventSentence>& events) {
+    const std::vector<PartitionVerdict>& verdicts = lag.status->partitions;
+    for (const LagState state : {LagState::Restoring, LagState::Dropping}) {
+        const auto count = std::ranges::count(verdicts, state, &PartitionVerdict::state);
+        if (count == 0) {
+            continue;
+        }
+        const auto worst = std::ranges::max_element(verdicts, {}, [state](const PartitionVerdict& one) {
+            return std::pair(one.state == state, one.stalledMs);
+        });
+        EventSentence event{.fromMs = lag.timeMs, .toMs = kStillGoing, .message = {}};
+        if (state == LagState::Restoring) {
+            event.fromMs = saturatedDifference(lag.timeMs, std::max<std::int64_t>(worst->stalledMs, 0));
+            event.message = worst->reason + (count > 1 ? ". Other tasks are restoring too." : ".");
+        } else {
+            event.severity = Severity::Warning;
+            event.message =
+                fmt::format("Records of {} are dropped at the delivery limit.{}",
+                            partitionOfLag((*lag.partitions)[static_cast<std::size_t>(worst - verdicts.begin())]),
+                            count > 1 ? fmt::format(" So far this affects {} partitions.", count) : "");
+        }
+        events.push_back(std::move(event));
+    }
+}
+
+// Empty: it is no event of a broker.
+std::string brokerCaption(const Finding& finding, const FindingEpisode& episode, bool isOngoing) {
+    if (finding.subject.clientId || finding.subject.group || finding.subject.topic) {
+        return {};
+    }
+    const std::string broker = finding.subject.broker ? fmt::format("Broker {}", *finding.subject.broker) : "A broker";
+    if (finding.code == "BROKER_SHUTDOWN") {
+        return broker + " shut down in an orderly way";
+    }
+    if (finding.code == "BELOW_MIN_ISR") {
+        return fmt::format("The offsets topic {} too few replicas in sync", isOngoing ? "has" : "had");
+    }
+    if (finding.code == "CLUSTER_DISRUPTED") {
+        return finding.cause == "moved" ? "Coordinators moved, and commits paused"
+                                        : "Several groups or clients failed together";
+    }
+    if (finding.code != "BROKER_UNRESPONSIVE") {
+        return {};
+    }
+    if (isOngoing) {
+        return broker + " is away";
+    }
+    const bool hasLength = episode.toMs > episode.fromMs && !isUndated(episode.fromMs);
+    return broker + " was away" + (hasLength ? " for " + roundedDuration(episode.toMs - episode.fromMs) : "");
+}
+
+// Empty: nothing is known to have happened.
+std::string meanwhileSentence(const EventSentence& outage, std::span<const SharedTimeline> timelines) {
+    const std::int64_t fromMs = outage.fromMs - kOutageLeadMs;
+    std::size_t moved = 0;
+    std::size_t rebalanced = 0;
+    for (const SharedTimeline& timeline : timelines) {
+        const auto& marks = timeline->lanes.marks;
+        const auto first = std::ranges::lower_bound(marks, fromMs, {}, &LaneMark::timeMs);
+        const auto end = std::ranges::upper_bound(first, marks.end(), outage.toMs, {}, &LaneMark::timeMs);
+        moved += std::ranges::find(first, end, LaneMark::Kind::CoordinatorMoved, &LaneMark::kind) != end ? 1 : 0;
+        const std::size_t next = firstEndingAfter(timeline->rebalances, outage.fromMs);
+        rebalanced +=
+            next < timeline->rebalances.size() && timeline->rebalances[next].span.fromMs <= outage.toMs ? 1 : 0;
+    }
+    const std::string moves = countLabel(moved, "group") + " got a new coordinator";
+    if (rebalanced == 0) {
+        return moved > 0 ? fmt::format(" {}.", moves) : "";
+    }
+    return fmt::format(" {}{} rebalanced meanwhile.", moved > 0 ? moves + ", and " : "",
+                       countLabel(rebalanced, "group"));
+}
+
+}  // namespace
+
+void sortNewestFirst(std::vector<EventSentence>& events, std::size_t max) {
+    std::ranges::stable_sort(events, std::greater(), &EventSentence::fromMs);
+    events.resize(std::min(events.size(), max));
+}
+
+std::vector<EventSentence> timelineEvents(const TimelineSnapshot& timeline, const EventQuery& query) {
+    std::vector<EventSentence> events;
+    addRebalanceEvents(timeline, query, events);
+    addMarkEvents(timeline, events);
+    addIncidentEvents(timeline, events);
+    std::erase_if(events, [&query](const EventSentence& event) {
+        return event.fromMs > query.untilMs || (query.omitsRoutine && event.isRoutine && !event.isCoordinatorMove);
+    });
+    sortNewestFirst(events, query.max);
+    std::ranges::for_each(events, [&timeline](EventSentence& event) { event.group = timeline.group; });
+    return events;
+}
+
+std::vector<EventSentence> lagEvents(const TimelineSnapshot& timeline, const GroupLag& lag) {
+    std::vector<EventSentence> events;
+    addEpisodeEvents(lag, events);
+    if (lag.status != nullptr && lag.partitions != nullptr) {
+        addPresentEvents(lag, events);
+    }
+    for (const SilentMember& silent : stillSilentMembers(timeline, lag)) {
+        if (!silent.isStuck) {
+            events.push_back({.fromMs = silent.sinceMs,
+                              .toMs = kStillGoing,
+                              .message = fmt::format("{} stopped committing. It holds {}, where records wait.",
+                                                     silent.name, countLabel(silent.partitions, "partition")),
+                              .severity = Severity::Warning,
+                              .memberId = silent.memberId});
+        }
+    }
+    sortNewestFirst(events);
+    std::ranges::for_each(events, [&timeline](EventSentence& event) { event.group = timeline.group; });
+    return events;
+}
+
+std::vector<EventSentence> groupEvents(const TimelineSnapshot& timeline, const GroupLag& lag, std::size_t max) {
+    std::vector<EventSentence> events = lagEvents(timeline, lag);
+    std::ranges::move(timelineEvents(timeline, {.max = max}), std::back_inserter(events));
+    sortNewestFirst(events, max);
+    return events;
+}
+
+std::vector<EventSentence> brokerEvents(std::span<const Finding> findings, std::span<const SharedTimeline> timelines) {
+    std::vector<EventSentence> events;
+    for (const Finding& finding : findings) {
+        for (const FindingEpisode& episode : finding.episodes) {
+            const bool isOngoing = finding.isOngoing == true && &episode == &finding.episodes.back();
+            EventSentence event{.fromMs = episode.fromMs,
+                                .toMs = isOngoing ? kStillGoing : episode.toMs,
+                                .message = {},
+                                .severity = finding.severity,
+                                .caption = brokerCaption(finding, episode, isOngoing)};
+            if (event.caption.empty()) {
+                break;
+            }
+            event.message = event.caption + (finding.certainty == Certainty::Inferred ? " (inferred)." : ".");
+            // The finding does not say in which of its episodes a group stopped.
+            if (!finding.affectedGroups.empty() && finding.episodes.size() == 1) {
+                event.message += fmt::format(" {} stopped.", countLabel(finding.affectedGroups.size(), "group"));
+            }
+            event.message += meanwhileSentence(event, timelines);
+            events.push_back(std::move(event));
+        }
+    }
+    sortNewestFirst(events);
+    return events;
+}
+
+void addCoordinatorMoves(std::vector<EventSentence>& ofBrokers, std::span<const EventSentence> ofGroups) {
+    std::multimap<std::int64_t, std::string_view> moves;
+    for (const EventSentence& event : ofGroups) {
+        const auto covers = [&event](const EventSentence& outage) {
+            return event.fromMs >= outage.fromMs - kOutageLeadMs && event.fromMs <= outage.toMs;
+        };
+        if (event.isCoordinatorMove && std::ranges::none_of(ofBrokers, covers)) {
+            moves.emplace(event.fromMs, event.group);
+        }
+    }
+    for (auto next = moves.begin(); next != moves.end();) {
+        EventSentence event{.fromMs = next->first, .toMs = next->first, .message = {}};
+        std::set<std::string_view> groups;
+        for (; next != moves.end() && next->first <= event.fromMs + kMaxMoveSpreadMs; ++next) {
+            event.toMs = next->first;
+            groups.insert(next->second);
+        }
+        if (groups.size() > 1) {
+            event.caption = fmt::format("{} groups got a new coordinator", groups.size());
+            event.message = event.caption + ", as when a broker stops or leaders are elected.";
+            ofBrokers.push_back(std::move(event));
+        }
+    }
+    sortNewestFirst(ofBrokers);
+}
+
+std::string silenceSentence(const SilentMember& member, std::int64_t nowMs) {
+    const std::string fact = fmt::format("{} has not committed for {}; it usually does every {}.", member.name,
+                                         roundedDuration(nowMs - member.sinceMs), roundedDuration(member.usualMs));
+    if (member.expiresMs < 0) {
+        return fact;
+    }
+    if (nowMs > member.expiresMs + kExpiryToleranceMs) {
+        return fact + " Its session has not expired, so it is still running.";
+    }
+    constexpr std::int64_t kSecondMs = 1'000;
+    const std::int64_t seconds = (member.expiresMs - nowMs) / kSecondMs;
+    return fmt::format("{} If it has died, the broker removes it {}.", fact,
+                       seconds > 1 ? fmt::format("in about {} s", seconds) : "about now");
+}
+
+}  // namespace brokerscope

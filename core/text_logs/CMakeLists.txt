@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/text_logs LINKS core_findings core_groups core_lag core_log_line_formats PRIVATE_LINKS nlohmann_json::nlohmann_json)

@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/topic_files LINKS core_capture core_internal_topics core_log_files)

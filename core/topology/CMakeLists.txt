@@ -1,1 +1,0 @@
-brokerscope_library(FOLDER core/topology LINKS core_value)

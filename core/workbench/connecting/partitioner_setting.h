@@ -1,0 +1,12 @@
+#pragma once
+
+#include "core/records/writing/partitioner.h"
+#include "core/security/client_config.h"
+
+namespace brokerscope {
+
+// What the configuration's `partitioner` and `partitioner.class` name; without them Java's default. It is not known if
+// it is the application's own, if it ignores keys, or if the two keys disagree.
+PartitionerChoice partitionerSetting(const ClientConfig& config);
+
+}  // namespace brokerscope

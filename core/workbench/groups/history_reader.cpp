@@ -1,0 +1,220 @@
+#include "core/workbench/groups/history_reader.h"
+
+#include "core/base/saturated.h"
+#include "core/groups/lag/lag_status.h"
+#include "core/storage/consumer_offsets/group_type.h"
+#include "core/workbench/workbench.h"
+
+namespace brokerscope {
+namespace {
+
+constexpr std::uint64_t kAssumedRecordBytes = 80;  // a commit, until some are measured
+constexpr std::int64_t kMinMeasuredOffsets = 100;
+constexpr std::chrono::seconds kMaxListedAge{30};
+constexpr std::chrono::seconds kFollowingPeriod{60};
+constexpr std::chrono::milliseconds kMaxStepTime{50};  // the live view must not wait for longer
+
+}  // namespace
+
+void HistoryReader::step(const InvestigationSnapshot& latest, const Demand& demand, ClusterNews& news) {
+    const GroupWatchStatus watch = m_watch.status();
+    m_partitionCount = watch.offsetsPartitions;
+    m_isWaiting = m_partitionCount == 0 && watch.recordsProblem.empty();
+    for (const Clock::time_point until = Clock::now() + kMaxStepTime; m_stream != nullptr && Clock::now() < until;) {
+        if (const auto chunk = m_stream->next()) {
+            takeChunk(*chunk);
+        } else if (m_stream->end()) {
+            finishPass(news);
+        } else {
+            break;
+        }
+    }
+    if (m_stream == nullptr && m_partitionCount > 0 && Clock::now() >= m_notBefore) {
+        const HistoryWishes wished = wishes(latest, demand);
+        limitFollowing(wished, news);
+        begin(wished, news);
+    }
+}
+
+HistoryWishes HistoryReader::wishes(const InvestigationSnapshot& latest, const Demand& demand) const {
+    HistoryWishes wished{.wantsOthers = demand.wantsOthers && !m_isTooBusy,
+                         .isRequested = demand.isRequested,
+                         .budgetBytes = demand.budgetBytes};
+    for (const std::string& group : demand.selected) {
+        wished.selected.insert(groupPartition(group, m_partitionCount));
+    }
+    if (latest.lags == nullptr || m_isTooBusy || std::ssize(m_commitsSinceMs) == m_partitionCount) {
+        return wished;
+    }
+    for (const auto& [group, lags] : *latest.lags) {
+        const LagStatus* status = lags.back().status.get();
+        if (status == nullptr || !status->needs.history) {
+            continue;
+        }
+        const std::int32_t partition = groupPartition(group, m_partitionCount);
+        if (std::ranges::count(wished.suspects, partition) == 0) {
+            const bool hasMembers = status->worst != LagState::Inactive;
+            wished.suspects.insert(hasMembers ? wished.suspects.begin() : wished.suspects.end(), partition);
+        }
+    }
+    return wished;
+}
+
+void HistoryReader::begin(const HistoryWishes& wished, ClusterNews& news) {
+    m_starts = planHistory(m_partitions, wished, bytesPerOffset());
+    if (m_listed && m_starts.empty()) {
+        return;
+    }
+    FetchOptions fetch;
+    fetch.topic = kOffsetsTopic;
+    fetch.isInternal = true;
+    fetch.from = FetchFrom::Timestamp;
+    fetch.value = m_sinceMs;
+    fetch.listsRanges = !m_listed || Clock::now() - *m_listed > kMaxListedAge;
+    if (fetch.listsRanges) {
+        m_starts.clear();
+        m_problem.clear();
+    }
+    fetch.startOffsets = m_starts;
+    bool wasFollowed = false;
+    for (const auto& [partition, offset] : m_starts) {
+        fetch.partitions.insert(partition);
+        wasFollowed = std::exchange(m_partitions[partition].readFrom, -1) >= 0 || wasFollowed;
+    }
+    if (wasFollowed) {
+        updateWatch(news);
+    }
+    const std::uint64_t allowedBytes = std::max<std::uint64_t>(
+        wished.budgetBytes, kMaxGroupHistoryBytes * std::max<std::size_t>(1, wished.selected.size()));
+    m_maxPassBytes = wished.isRequested ? UINT64_MAX : 2 * allowedBytes;
+    m_stream = m_workbench.fetch(std::move(fetch));
+}
+
+void HistoryReader::takeChunk(const FetchPiece& chunk) {
+    if (chunk.problem && chunk.problem->isFinal) {
+        m_failed.insert(chunk.partition);
+        m_problem = chunk.problem->error.text();
+    } else if (m_starts.empty() && chunk.endOffset != FetchPiece::kNoEnd) {
+        HistoryPartition& partition = m_partitions[chunk.partition];
+        partition.firstOffset = std::min(chunk.firstOffset, chunk.endOffset);
+        partition.endOffset = chunk.endOffset;
+    } else if (!chunk.records.empty()) {
+        const auto [events, isFirst] = m_events.try_emplace(chunk.partition);
+        m_watch.takePast(chunk, isFirst, events->second);
+        m_bytes += chunk.records.size();
+    }
+    // The records are far larger than was assumed: the next plan takes fewer.
+    if (m_stream->progress().bytes > m_maxPassBytes) {
+        m_measured = m_stream->progress();
+        m_notBefore = Clock::now() + std::chrono::milliseconds(m_retries.nextMs());
+        stop();
+    }
+}
+
+void HistoryReader::finishPass(ClusterNews& news) {
+    const std::optional<FetchProblem> failure = m_stream->end().value_or(FetchStream::End()).problem;
+    if (m_starts.empty()) {
+        m_listed = Clock::now();
+    } else {
+        m_measured.bytes += m_stream->progress().bytes;
+        m_measured.offsetsDone = saturatedSum(m_measured.offsetsDone, m_stream->progress().offsetsDone);
+    }
+    for (const auto& [index, offset] : m_starts) {
+        if (failure || m_failed.contains(index)) {
+            continue;
+        }
+        std::vector<GroupEvent>& events = m_events[index];
+        const bool isWhole = offset <= m_partitions[index].firstOffset;
+        const std::int64_t firstMs = events.empty() ? -1 : events.front().timeMs - events.front().clockBehindMs;
+        m_commitsSinceMs[index] = isWhole ? m_sinceMs : firstMs;
+        m_partitions[index].readFrom = offset;
+        std::ranges::move(events, std::back_inserter(news.history));
+    }
+    if (failure) {
+        m_problem = failure->error.text();
+    }
+    // Where only some partitions could be listed, those are read first.
+    if (!m_problem.empty() &&
+        (!m_starts.empty() || planHistory(m_partitions, {.isRequested = true}, 1).empty() || failure)) {
+        m_listed.reset();
+        m_notBefore = Clock::now() + std::chrono::milliseconds(m_retries.nextMs());
+    }
+    if (!failure && m_starts.size() > m_failed.size()) {
+        updateWatch(news);
+    }
+    stop();
+}
+
+void HistoryReader::limitFollowing(const HistoryWishes& wished, ClusterNews& news) {
+    const auto period = std::chrono::duration_cast<std::chrono::seconds>(Clock::now() - m_followingSince);
+    if (period < kFollowingPeriod) {
+        return;
+    }
+    m_followingSince = Clock::now();
+    const std::uint64_t total = m_watch.status().recordBytes;
+    const std::uint64_t bytes = total - std::exchange(m_followedBytes, total);
+    if (wished.isRequested || bytes <= wished.budgetBytes ||
+        std::cmp_less_equal(bytes, ByteBudget::kRecordBytesPerSecond * period.count())) {
+        return;
+    }
+    m_isTooBusy = true;
+    bool hasChanged = false;
+    for (auto& [index, partition] : m_partitions) {
+        if (!wished.selected.contains(index) && partition.readFrom >= 0) {
+            partition.readFrom = -1;
+            hasChanged = true;
+        }
+    }
+    if (hasChanged) {
+        m_listed.reset();
+        updateWatch(news);
+    }
+}
+
+void HistoryReader::updateWatch(ClusterNews& news) {
+    std::map<std::int32_t, std::int64_t> starts;
+    for (const auto& [index, partition] : m_partitions) {
+        if (partition.readFrom >= 0) {
+            starts[index] = partition.readFrom;
+        } else {
+            m_commitsSinceMs.erase(index);
+        }
+    }
+    m_watch.follow(std::move(starts), news.events);
+}
+
+void HistoryReader::stop() {
+    if (m_stream != nullptr) {
+        std::exchange(m_stream, nullptr)->cancel();
+    }
+    m_starts.clear();
+    m_events.clear();
+    m_failed.clear();
+}
+
+std::uint64_t HistoryReader::bytesPerOffset() const {
+    if (m_measured.offsetsDone <= 0 ||
+        (m_measured.offsetsDone < kMinMeasuredOffsets && m_measured.bytes < kMaxGroupHistoryBytes)) {
+        return kAssumedRecordBytes;
+    }
+    return std::max(kAssumedRecordBytes / 2, m_measured.bytes / static_cast<std::uint64_t>(m_measured.offsetsDone));
+}
+
+PastRecordsStatus HistoryReader::status() const {
+    PastRecordsStatus status{.isDeferred = true,
+                             .isLoading = m_stream != nullptr || m_isWaiting,
+                             .readBytes = m_bytes,
+                             .partitions = m_partitionCount,
+                             .commitsSinceMs = m_commitsSinceMs};
+    for (const auto& [index, partition] : m_partitions) {
+        status.missingBytes += static_cast<std::uint64_t>(partition.missingOffsets()) * bytesPerOffset();
+    }
+    status.isComplete =
+        m_partitionCount > 0 && std::ssize(m_commitsSinceMs) >= m_partitionCount && status.missingBytes == 0;
+    if (m_stream != nullptr) {
+        status.missingBytes -= std::min(status.missingBytes, m_stream->progress().bytes);
+    }
+    return status;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,17 @@
+#include "core/workbench/groups/snapshot_report.h"
+
+namespace brokerscope {
+
+HtmlReport htmlReportOf(const InvestigationSnapshot& snapshot, const std::string& source) {
+    HtmlReport report{.source = source,
+                      .findings = snapshot.findings != nullptr ? *snapshot.findings : std::vector<Finding>(),
+                      .timelines = snapshot.timelinesByName(),
+                      .notices = snapshot.problems(),
+                      .brokersKnown = snapshot.brokersKnown};
+    for (const SharedTimeline& timeline : snapshot.timelines) {
+        report.lags[timeline->group] = snapshot.latestLag(timeline->group);
+    }
+    return report;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,76 @@
+#pragma once
+
+#include "core/storage/layouts/record_place.h"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace brokerscope {
+
+// What the records of __consumer_offsets show of each group and partition. Times are in ms since 1970, -1 if unknown.
+
+enum class GroupPresence : std::uint8_t {
+    HasMembers,
+    CommitsOnly,  // it has offsets and has never had members, as far as the records show
+    Empty,
+    Removed
+};
+
+struct GroupOverview {
+    std::string id;
+    std::int32_t partition = -1;
+    GroupPresence presence = GroupPresence::Empty;
+    bool isBlocked = false;  // an overdue transaction holds one of its commits
+    std::size_t members = 0;
+    std::uint64_t records = 0;    // of any type
+    double recordsPerSecond = 0;  // the `perSecond` of its answer
+    std::size_t offsets = 0;
+    std::int64_t lastCommitMs = -1;
+    std::int64_t lastResetMs = -1;
+    std::int64_t removedMs = -1;
+    std::int64_t emptyForMs = -1;  // how long it had been empty when it was removed
+};
+
+struct PartitionOverview {
+    std::int32_t partition = -1;
+    std::uint64_t records = 0;
+    std::uint64_t bytes = 0;         // of its batches
+    std::uint64_t blockedBytes = 0;  // from its oldest overdue transaction on, which the log cleaner does not pass
+    std::int64_t rateSinceMs = -1;   // the first commit after its last gap in offsets
+    std::string busiestGroup;        // the one with the most records
+    std::int64_t ratePeriodMs = 0;   // what the rates of its groups are over, from rateSinceMs on
+};
+
+// A transaction without a marker.
+struct OpenOffsetsTransaction {
+    RecordPlace first;
+    std::int64_t producerId = -1;
+    std::int64_t startMs = -1;
+    std::vector<std::string> groups;  // whose commits it holds
+    std::uint64_t blockedBytes = 0;   // of the partition, from `first` on
+    std::int64_t openMs = 0;          // until now, or else until the last record of its partition
+    bool isOverdue = false;           // by the limit of the verdict `blocked`
+};
+
+struct ResetOverview {
+    std::string group;
+    RecordPlace first;
+    std::int64_t timestampMs = -1;
+    std::uint64_t partitionsBack = 0;
+    std::uint64_t partitionsForward = 0;
+    std::uint64_t offsetsBack = 0;  // summed over those partitions
+    std::uint64_t offsetsForward = 0;
+};
+
+struct OffsetsOverview {
+    std::vector<GroupOverview> groups;                 // by id, removed ones too
+    std::vector<PartitionOverview> partitions;         // ascending; those with a batch
+    std::vector<OpenOffsetsTransaction> transactions;  // the oldest first
+    std::vector<ResetOverview> resets;                 // the latest first
+    std::uint64_t droppedResets = 0;                   // older ones beyond the limit
+    std::uint64_t otherBackwardCommits = 0;            // records that are not part of a reset
+    std::int64_t latestMs = -1;                        // of any record
+};
+
+}  // namespace brokerscope

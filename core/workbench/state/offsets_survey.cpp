@@ -1,0 +1,205 @@
+#include "core/workbench/state/offsets_survey.h"
+
+#include "core/investigation/topic_files/log_start.h"
+#include "core/storage/consumer_offsets/fact_slot.h"
+#include "core/storage/consumer_offsets/group_topic_state.h"
+
+#include <algorithm>
+#include <tuple>
+
+namespace brokerscope {
+namespace {
+
+bool hasNothingLeft(const GroupState& group) {
+    return group.isGone || (group.isEmpty() && group.pendingOffsets == 0);
+}
+
+void addGroupState(const GroupState& state, GroupOverview& group) {
+    group.members = state.members.size() + (state.classic != nullptr ? state.classic->members.size() : 0);
+    group.offsets = state.offsets.size();
+    if (group.members > 0) {
+        group.presence = GroupPresence::HasMembers;
+    } else if (!hasFacts(state) && !hasNothingLeft(state)) {
+        group.presence = GroupPresence::CommitsOnly;
+    }
+}
+
+void addRates(const CommitActivity& activity, OffsetsOverview& overview) {
+    for (const CommitRate& rate : activity.rates()) {
+        const auto group = std::ranges::lower_bound(overview.groups, rate.group, {}, &GroupOverview::id);
+        if (group != overview.groups.end() && group->id == rate.group) {
+            group->recordsPerSecond = rate.roundedPerSecond();
+            group->lastCommitMs = rate.lastMs;
+        }
+    }
+    for (PartitionOverview& partition : overview.partitions) {
+        const RatePeriod period = activity.ratePeriod(partition.partition);
+        partition.rateSinceMs = period.sinceMs;
+        partition.ratePeriodMs = period.lengthMs;
+    }
+}
+
+}  // namespace
+
+void OffsetsSurvey::beginBatch(const TopicEntry& entry, const TopicStateFold& fold) {
+    const auto [found, isFirst] = m_partitions.try_emplace(entry.partition);
+    if (isFirst) {
+        found->second.isFromStart = isAtLogStart(entry);
+    }
+    const auto state = fold.states().find(entry.partition);
+    found->second.bytesBeforeBatch = state != fold.states().end() ? state->second->counts().bytes : 0;
+}
+
+void OffsetsSurvey::takeRecord(std::int32_t partition, const RecordView& view, const BatchContext& batch) {
+    Partition& known = m_partitions[partition];
+    known.latestMs = std::max(known.latestMs, view.timestamp);
+    if (!batch.isTransactional) {
+        return;
+    }
+    if (batch.isControl) {
+        known.transactions.erase(batch.producerId);
+    } else {
+        known.transactions.try_emplace(batch.producerId, TransactionStart{view.timestamp, known.bytesBeforeBatch});
+    }
+}
+
+void OffsetsSurvey::takeOperation(const GroupOperation& operation) {
+    // A marker repeats the changes of its transaction's records.
+    if (operation.kind == GroupOperationKind::TransactionCommitted ||
+        operation.kind == GroupOperationKind::TransactionAborted) {
+        return;
+    }
+    Partition& partition = m_partitions[operation.partition];
+    auto found = partition.groups.find(operation.group->id);
+    if (found == partition.groups.end()) {
+        found = partition.groups.emplace(operation.group->id, Group{GroupRecordTracker(partition.isFromStart)}).first;
+    }
+    Group& group = found->second;
+    group.records += operation.changes.size();
+    for (const GroupStateChange& change : operation.changes) {
+        if (!isOffsetCommit(change.key.type)) {
+            group.tracker.takeGroupRecord(change.key, change.isTombstone, change.after, operation.timestampMs);
+        } else if (!change.isTombstone && operation.group->doubtful.empty()) {
+            takeCommit(group, operation, change);
+        }
+    }
+    const bool isRemoved = operation.changes.back().isTombstone && hasNothingLeft(*operation.group);
+    group.removedMs = isRemoved ? std::max<std::int64_t>(operation.timestampMs, 0) : -1;
+}
+
+void OffsetsSurvey::takeCommit(Group& group, const GroupOperation& operation, const GroupStateChange& change) {
+    TrackedCommit commit{.place = change.record, .timestampMs = operation.timestampMs};
+    commit.isTransactional = change.pending != nullptr;
+    commit.offset = commit.isTransactional ? change.pending->offset : change.commitAfter->offset;
+    if (change.commitBefore != nullptr) {
+        commit.previousOffset = change.commitBefore->offset;
+        commit.previousRecord = change.commitBefore->record;
+    }
+    m_changes.clear();
+    group.tracker.takeCommit(commit, m_changes);
+    for (const RecordedReset& reset : m_changes) {
+        std::erase_if(group.resets, [&reset](const RecordedReset& known) { return known.first == reset.first; });
+        if (!reset.isWithdrawn) {
+            group.resets.push_back(reset);
+        }
+    }
+    if (group.resets.size() > kMaxResetsOfGroup) {
+        group.droppedPartitionsBack += group.resets.front().partitionsBack;
+        group.resets.erase(group.resets.begin());
+        ++group.droppedResets;
+    }
+}
+
+void OffsetsSurvey::addGroups(const Partition& partition, const GroupStateReplay& replay,
+                              const CommitActivity& activity, OffsetsOverview& overview) {
+    std::uint64_t busiestRecords = 0;
+    for (const auto& [id, known] : partition.groups) {
+        GroupOverview& group = overview.groups.emplace_back();
+        group.id = id;
+        group.partition = replay.partition();
+        group.records = known.records;
+        if (known.removedMs >= 0) {
+            group.presence = GroupPresence::Removed;
+            group.removedMs = known.removedMs;
+            group.emptyForMs = known.tracker.emptyBeforeRemovalMs();
+        } else if (const GroupState* state = replay.find(id)) {
+            addGroupState(*state, group);
+        }
+        std::uint64_t backInResets = known.droppedPartitionsBack;
+        for (const RecordedReset& reset : known.resets) {
+            backInResets += reset.partitionsBack;
+            group.lastResetMs = reset.timestampMs;
+            overview.resets.push_back({id, reset.first, reset.timestampMs, reset.partitionsBack,
+                                       reset.partitionsForward, reset.offsetsBack, reset.offsetsForward});
+        }
+        const std::uint64_t backward = activity.backwardCount(id);
+        overview.otherBackwardCommits += backward - std::min(backward, backInResets);
+        if (known.records > busiestRecords) {
+            busiestRecords = known.records;
+            overview.partitions.back().busiestGroup = id;
+        }
+    }
+}
+
+void OffsetsSurvey::addTransactions(const Partition& partition, const GroupStateReplay& replay,
+                                    OffsetsOverview& overview) {
+    std::map<std::int64_t, std::vector<std::string>> groupsByProducer;
+    for (const GroupState* group : replay.groups()) {
+        for (const PendingOffsets::OfGroup& pending : replay.pending().of(group->id)) {
+            std::vector<std::string>& groups = groupsByProducer[pending.producerId];
+            if (groups.empty() || groups.back() != group->id) {
+                groups.push_back(group->id);
+            }
+        }
+    }
+    for (const auto& [producerId, firstOffset] : replay.pending().open()) {
+        OpenOffsetsTransaction& transaction = overview.transactions.emplace_back();
+        transaction.first = {replay.partition(), firstOffset, -1};
+        transaction.producerId = producerId;
+        transaction.groups = groupsByProducer[producerId];
+        if (const auto start = partition.transactions.find(producerId); start != partition.transactions.end()) {
+            const std::uint64_t bytes = replay.counts().bytes;
+            transaction.startMs = start->second.timestampMs;
+            transaction.blockedBytes = bytes - start->second.bytesBefore.value_or(bytes);
+            transaction.openMs = partition.latestMs - std::max<std::int64_t>(transaction.startMs, 0);
+        }
+    }
+}
+
+OffsetsOverview OffsetsSurvey::overview(const TopicStateFold& fold, const CommitActivity& activity) const {
+    OffsetsOverview overview;
+    for (const auto& [number, state] : fold.states()) {
+        const auto* groups = dynamic_cast<const GroupTopicState*>(state.get());
+        const auto partition = m_partitions.find(number);
+        if (groups == nullptr || partition == m_partitions.end()) {
+            continue;
+        }
+        PartitionOverview& sizes = overview.partitions.emplace_back();
+        sizes.partition = number;
+        sizes.records = state->counts().records;
+        sizes.bytes = state->counts().bytes;
+        addGroups(partition->second, groups->replay(), activity, overview);
+        addTransactions(partition->second, groups->replay(), overview);
+    }
+    std::ranges::stable_sort(overview.groups, {}, &GroupOverview::id);
+    std::ranges::sort(overview.transactions, {},
+                      [](const OpenOffsetsTransaction& one) { return std::tuple(one.startMs, one.first); });
+    std::ranges::sort(overview.resets, std::ranges::greater(),
+                      [](const ResetOverview& one) { return std::tuple(one.timestampMs, one.first); });
+    addRates(activity, overview);
+    overview.droppedResets = droppedResets({});
+    overview.latestMs = fold.latestMs();
+    return overview;
+}
+
+std::uint64_t OffsetsSurvey::droppedResets(const std::set<std::string>& groups) const {
+    std::uint64_t dropped = 0;
+    for (const auto& [number, partition] : m_partitions) {
+        for (const auto& [id, group] : partition.groups) {
+            dropped += groups.empty() || groups.contains(id) ? group.droppedResets : 0;
+        }
+    }
+    return dropped;
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,61 @@
+#pragma once
+
+#include "core/investigation/topic_files/topic_state_fold.h"
+#include "core/workbench/topics/topic_row_builder.h"
+
+#include <functional>
+#include <optional>
+#include <set>
+#include <string>
+
+namespace brokerscope {
+
+// What a reading does with its batches, besides or in place of making a row of each record. The functions are called
+// in the reading's thread.
+struct TopicScan {
+    static constexpr std::size_t kDefaultChunkRows = 20'000;
+
+    // Gets every batch, before its rows are built. False ends the reading.
+    std::function<bool(const TopicEntry&)> takeEntry = {};
+    bool buildsRows = true;
+
+    // The next three make it a search, which keeps only the rows that pass all of them, the markers of their
+    // transactions, and corrupt batches.
+    std::optional<std::string> group = {};  // of __consumer_offsets
+    std::int64_t firstOffset = 0;           // earlier records only supply the previous values of later ones
+    // Returns the ascending numbers of the rows that match, among those from `firstRow` on.
+    std::function<std::vector<std::uint32_t>(const TopicPiece& chunk, std::uint32_t firstRow)> findRows = {};
+
+    std::uint64_t pauseAfterBytes = 0;  // the reading pauses once, unless it has caught up by then; 0: never
+    std::size_t chunkRows = kDefaultChunkRows;
+
+    bool isSearch() const { return group || firstOffset > 0 || findRows; }
+};
+
+// Applies a TopicScan for a TopicRowBuilder. Not thread safe.
+class TopicScanner {
+public:
+    explicit TopicScanner(TopicScan scan) : m_scan(std::move(scan)) {}
+
+    const TopicScan& scan() const { return m_scan; }
+    bool hasEnded() const { return m_hasEnded; }
+
+    // False: its checksum is wrong. That is checked only if no rows are built.
+    bool takeEntry(std::int32_t partition, const BatchEntry& entry, const BatchPlace& place, const WantedRows& wanted);
+    // Whether the record is certain not to match, by its offset and key alone.
+    bool skips(const RecordView& record, bool isControl) const;
+    // Reduces the chunk's last batch to its matches and gives it a copy of its bytes, or removes it. Its texts start at
+    // `firstText`.
+    void narrowLastBatch(TopicPiece& chunk, std::size_t firstText, ByteView bytes);
+
+private:
+    const TopicSegment* segmentOf(std::int32_t partition, const BatchEntry& entry, const BatchPlace& place);
+    std::vector<std::uint32_t> matchesOf(const TopicPiece& chunk, const TopicBatch& batch);
+
+    TopicScan m_scan;
+    TopicSegment m_segment;                      // of the previous batch
+    std::set<TransactionNumber> m_transactions;  // open ones that have a match
+    bool m_hasEnded = false;
+};
+
+}  // namespace brokerscope

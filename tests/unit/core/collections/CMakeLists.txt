@@ -1,1 +1,0 @@
-brokerscope_test(FOLDER unit/core/collections LINKS core_collections core_codec)

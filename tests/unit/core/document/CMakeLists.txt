@@ -1,1 +1,0 @@
-brokerscope_test(FOLDER unit/core/document LINKS core_document core_text)

@@ -1,1 +1,0 @@
-brokerscope_test(FOLDER unit/core/findings LINKS core_findings core_capture)

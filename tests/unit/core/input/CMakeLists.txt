@@ -1,1 +1,0 @@
-brokerscope_test(FOLDER unit/core/input LINKS core_input brokerscope::archive)

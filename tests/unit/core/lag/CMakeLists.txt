@@ -1,1 +1,0 @@
-brokerscope_test(FOLDER unit/core/lag LINKS core_lag core_findings)

@@ -1,1 +1,0 @@
-brokerscope_test(FOLDER unit/core/log_line_formats LINKS core_log_line_formats)

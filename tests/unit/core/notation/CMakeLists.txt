@@ -1,1 +1,0 @@
-brokerscope_test(FOLDER unit/core/notation LINKS core_notation)

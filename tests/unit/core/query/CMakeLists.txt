@@ -1,1 +1,0 @@
-brokerscope_test(FOLDER unit/core/query LINKS core_query core_codec)

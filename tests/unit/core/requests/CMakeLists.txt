@@ -1,0 +1,1 @@
+brokerscope_test(FOLDER unit/core/requests LINKS core_requests)

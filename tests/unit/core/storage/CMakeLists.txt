@@ -1,0 +1,1 @@
+brokerscope_test(FOLDER unit/core/storage LINKS core_storage core_text)

@@ -1,1 +1,0 @@
-brokerscope_test(FOLDER unit/core/topology LINKS core_topology core_codec)

@@ -1,0 +1,103 @@
+#include "ui/pages/groups/details/details_text.h"
+
+#include "core/text/formats/assignment_text.h"
+#include "ui/style/metrics.h"
+#include "ui/style/palette.h"
+
+#include <QEvent>
+#include <QScrollBar>
+
+#include <utility>
+
+namespace brokerscope {
+namespace {
+
+QString detailHtml(const std::string& text) {
+    return QString::fromStdString(escapedName(text)).toHtmlEscaped();
+}
+
+QString colouredDetail(const QColor& colour, const QString& html) {
+    return QStringLiteral("<span style='color:%1'>%2</span>").arg(colour.name(), html);
+}
+
+QString detailParagraph(const QString& text, const QString& style) {
+    return text.isEmpty()
+               ? QString()
+               : QStringLiteral("<div style='margin:3px 1px;%1'>%2</div>").arg(style, detailHtml(text.toStdString()));
+}
+
+}  // namespace
+
+DetailsText::DetailsText(const QString& accessibleName, QWidget* parent) : QTextBrowser(parent) {
+    setFrameShape(QFrame::NoFrame);
+    setOpenLinks(false);
+    setAccessibleName(accessibleName);
+    document()->setDocumentMargin(Metrics::Spacing);
+    connect(this, &QTextBrowser::anchorClicked, this, [this](const QUrl& link) {
+        if (const std::size_t at = link.path().toUInt(); at < m_links.size()) {
+            Q_EMIT evidenceWanted(EventEvidence(m_links[at]));
+        }
+    });
+}
+
+void DetailsText::setDetails(std::vector<SelectionDetails> sections, SharedTimeline timeline) {
+    if (sections.empty() || m_sections.empty() || sections.front().title != m_sections.front().title) {
+        verticalScrollBar()->setValue(0);
+    } else if (hasFocus() && textCursor().hasSelection()) {
+        return;  // the user is copying text, or is on a link
+    }
+    m_sections = std::move(sections);
+    m_timeline = std::move(timeline);
+    showHtml();
+}
+
+QString DetailsText::rowsHtml(const SelectionDetails& details) {
+    const Palette& colours = Palette::of(palette());
+    QString html;
+    for (const RebalanceRow& row : details.rows) {
+        QString value = colouredDetail(row.isPressing ? colours.warning : colours.text, detailHtml(row.text));
+        if (row.evidence) {
+            value = QStringLiteral("<a style='color:%1;text-decoration:none' href='evidence:%2'>%3</a>")
+                        .arg(colours.accent.name(), QString::number(m_links.size()), detailHtml(row.text));
+            m_links.push_back(*row.evidence);
+        } else if (row.member != MemberIndex::None) {
+            value.prepend(colouredDetail(m_tints.colourOf(m_timeline, row.member), QStringLiteral("■ ")));
+        }
+        html += QStringLiteral("<tr><td style='white-space:pre;padding-right:14px'>%1</td>"
+                               "<td><span title=\"%2\">%3</span></td></tr>")
+                    .arg(colouredDetail(colours.muted, detailHtml(row.label)), detailHtml(row.note), value);
+    }
+    return html.isEmpty() ? html : QStringLiteral("<table cellspacing='0' cellpadding='1'>%1</table>").arg(html);
+}
+
+void DetailsText::showHtml() {
+    const Palette& colours = Palette::of(palette());
+    m_links.clear();
+    QString html;
+    for (const SelectionDetails& details : m_sections) {
+        const QColor advice = details.isWarning ? colours.warning : colours.text;
+        const QString title =
+            html.isEmpty() ? QStringLiteral("font-weight:bold") : QStringLiteral("font-weight:bold;margin-top:10px");
+        html += detailParagraph(details.title, title) + detailParagraph(details.lead, {}) + rowsHtml(details) +
+                detailParagraph(details.advice, QStringLiteral("color:") + advice.name());
+    }
+    if (html != std::exchange(m_html, html)) {
+        // A countdown must not scroll away what is read.
+        const int scrolled = verticalScrollBar()->value();
+        setHtml(html);
+        verticalScrollBar()->setValue(scrolled);
+    }
+}
+
+std::optional<EventEvidence> DetailsText::firstEvidence() const {
+    return m_links.empty() ? std::nullopt : std::optional(m_links.front());
+}
+
+void DetailsText::changeEvent(QEvent* event) {
+    QTextBrowser::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange) {
+        showHtml();
+    }
+}
+
+}  // namespace brokerscope

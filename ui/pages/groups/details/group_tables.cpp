@@ -1,0 +1,440 @@
+#include "ui/pages/groups/details/group_tables.h"
+
+#include "core/groups/assignors/migration_check.h"
+#include "core/groups/timeline/group_moment.h"
+#include "core/text/formats/assignment_text.h"
+#include "ui/inspector/bytes_pane.h"
+#include "ui/inspector/explanation_strip.h"
+#include "ui/inspector/field_tree.h"
+#include "ui/inspector/inspector.h"
+#include "ui/models/base/value_format.h"
+#include "ui/models/message/open_document.h"
+#include "ui/pages/groups/details/group_details.h"
+#include "ui/pages/groups/details/member_chip_delegate.h"
+#include "ui/pages/groups/details/sequence_view.h"
+#include "ui/pages/groups/details/what_if_panel.h"
+#include "ui/pages/groups/models/assignment_model.h"
+#include "ui/pages/groups/models/lag_model.h"
+#include "ui/pages/groups/models/members_model.h"
+#include "ui/pages/groups/models/moves_model.h"
+#include "ui/pages/groups/models/rebalance_model.h"
+#include "ui/pages/groups/timeline/time_ticks.h"
+#include "ui/pages/groups/timeline/timeline_lanes.h"
+#include "ui/parts/log_excerpt_view.h"
+#include "ui/style/metrics.h"
+#include "ui/widgets/segmented_control.h"
+#include "ui/widgets/tables/list_placeholder.h"
+#include "ui/widgets/tables/plain_table.h"
+#include "ui/widgets/title_bar.h"
+
+#include <QCheckBox>
+#include <QHeaderView>
+#include <QLabel>
+#include <QPushButton>
+#include <QSignalBlocker>
+#include <QSplitter>
+#include <QStackedWidget>
+#include <QTabBar>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+namespace brokerscope {
+namespace {
+
+constexpr int kRebalanceTableShare = 600;
+constexpr int kMoveTableShare = 400;
+
+// From the proxy or a capture.
+bool hasMembersRequests(const TimelineSnapshot& timeline) {
+    return std::ranges::any_of(timeline.lanes.members, [](const MemberLane& member) {
+        return std::ranges::any_of(member.intervals, [](const MemberInterval& interval) {
+            return interval.evidence.source == EventSource::Exchange;
+        });
+    });
+}
+
+}  // namespace
+
+GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
+    : QFrame(parent)
+    , m_zone(QTimeZone::systemTimeZone())
+    , m_moves(new MovesModel(this))
+    , m_members(new MembersModel(this))
+    , m_assignment(new AssignmentModel(this))
+    , m_rebalances(new RebalanceModel(this))
+    , m_lag(new LagModel(this))
+    , m_title(new TitleBar({}, TitleBar::Height::Panel, this))
+    , m_choice(new QTabBar(this))
+    , m_stack(new QStackedWidget(this)) {
+    setFrameShape(QFrame::StyledPanel);
+    setUpTitle();
+    m_moveTable = makeTable(*m_moves, tr("Partitions that the rebalance moved"));
+    m_noMoves = new ListPlaceholder(*m_moveTable, tr("No partitions moved."));
+    m_details = new GroupDetails(this);
+    m_stack->addWidget(m_details);
+    m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_memberTable = makeTable(*m_members, tr("Members"));
+    // States are long words, and mostly the same.
+    m_memberTable->horizontalHeader()->moveSection(MembersModel::StateColumn, MembersModel::CurrentColumn);
+    m_stack->addWidget(m_memberTable);
+    m_stack->addWidget(makeAssignment());
+    m_rebalanceTable = makeTable(*m_rebalances, tr("Rebalances"));
+    auto* rebalances = new QSplitter(this);
+    rebalances->addWidget(m_rebalanceTable);
+    rebalances->addWidget(m_moveTable);
+    rebalances->setSizes({kRebalanceTableShare, kMoveTableShare});
+    m_stack->addWidget(rebalances);
+    m_rebalanceTable->horizontalHeader()->moveSection(RebalanceModel::WhyColumn, RebalanceModel::TookColumn);
+    QTableView* lagTable = makeTable(*m_lag, tr("Lag of each partition"));
+    new ListPlaceholder(*lagTable, tr("No offsets available. Offsets are fetched while a cluster is being watched, and "
+                                      "are included in recordings saved from this page."));
+    m_stack->addWidget(lagTable);
+    m_inspector = new Inspector(registry, this);
+    m_inspector->fieldTree().setHeaderHidden(true);
+    // Below the timeline there is room for the bytes only.
+    ExplanationStrip* explanation = &m_inspector->bytesPane().strip();
+    explanation->hide();
+    connect(this, &GroupTables::maximizeToggled, explanation, &QWidget::setVisible);
+    m_inspector->setEmptyText(tr("Select a timeline interval and press Enter, or click an evidence link, to see the "
+                                 "exchange, record or log line."));
+    m_logLines = new LogExcerptView(this);
+    m_evidence = new QStackedWidget(this);
+    m_evidence->addWidget(m_inspector);
+    m_evidence->addWidget(m_logLines);
+    m_stack->addWidget(m_evidence);
+    m_sequence = new SequenceView(registry, this);
+    m_stack->addWidget(m_sequence);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(1, 1, 1, 1);
+    layout->setSpacing(0);
+    layout->addWidget(m_title);
+    m_note = new QLabel(this);
+    m_note->setTextFormat(Qt::PlainText);
+    m_note->setWordWrap(true);
+    m_note->setMargin(Metrics::Spacing);
+    layout->addWidget(m_note);
+    layout->addWidget(m_stack, 1);
+    setUpChoices();
+    showTable();
+}
+
+void GroupTables::setUpTitle() {
+    m_choice->setAccessibleName(tr("Views of the group"));
+    m_choice->setDrawBase(false);
+    m_choice->setExpanding(false);
+    for (const auto& [table, title] : {std::pair{Table::Details, tr("Events")},
+                                       {Table::Rebalances, tr("Rebalances")},
+                                       {Table::Members, tr("Members")},
+                                       {Table::Owners, tr("Assignment")},
+                                       {Table::Lag, tr("Lag")},
+                                       {Table::Evidence, tr("Evidence")},
+                                       {Table::Sequence, tr("Sequence")}}) {
+        m_choice->setTabData(m_choice->addTab(title), static_cast<int>(table));
+    }
+    m_title->addBefore(m_choice);
+    const auto addButton = [this](const QString& name) {
+        auto* button = new QToolButton(this);
+        button->setText(name);
+        button->setAutoRaise(true);
+        m_title->addAfter(button);
+        return button;
+    };
+    m_byPartition = addButton(tr("By partition"));
+    m_byPartition->setCheckable(true);
+    for (const int step : {-1, 1}) {
+        QToolButton* button = addButton(step < 0 ? tr("Previous rebalance (p)") : tr("Next rebalance (n)"));
+        button->setIcon(icon(step < 0 ? QStringLiteral("chevron-left") : QStringLiteral("chevron-right")));
+        button->setToolTip(button->text());
+        connect(button, &QToolButton::clicked, this, [this, step] { Q_EMIT stepWanted(step); });
+    }
+    QToolButton* legend = addButton(tr("Legend"));
+    legend->setCheckable(true);
+    connect(legend, &QToolButton::toggled, this, &GroupTables::legendToggled);
+    m_maximize = addButton(tr("Maximize"));
+    m_maximize->setCheckable(true);
+    connect(m_maximize, &QToolButton::toggled, this, &GroupTables::maximizeToggled);
+}
+
+QTableView* GroupTables::makeTable(QAbstractItemModel& model, const QString& name) {
+    QTableView* table = makePlainTable(model, name, this);
+    table->setFrameShape(QFrame::NoFrame);
+    table->setItemDelegate(new MemberChipDelegate(m_timeline, table));
+    growColumns(*table);
+    return table;
+}
+
+QWidget* GroupTables::makeAssignment() {
+    auto* page = new QWidget(this);
+    auto* bar = new QWidget(page);
+    m_comparison = new SegmentedControl({tr("Target"), tr("Before"), tr("Pinned")}, bar);
+    m_comparison->setAccessibleName(tr("Compare with"));
+    m_comparison->setToolTip(
+        tr("Compare the assignment with the target, the state before the rebalance, or the pinned time"));
+    m_pin = new QPushButton(tr("Pin this time"), bar);
+    m_pin->setToolTip(tr("Pin the assignment at this time to compare it with any other time you select"));
+    m_onlyDifferences = new QCheckBox(tr("Differences only"), bar);
+    auto* row = new QHBoxLayout(bar);
+    row->setContentsMargins(Metrics::Margin, Metrics::Spacing / 2, Metrics::Margin, Metrics::Spacing / 2);
+    row->setSpacing(Metrics::Spacing);
+    row->addWidget(m_comparison);
+    row->addWidget(m_pin);
+    row->addWidget(m_onlyDifferences);
+    row->addStretch(1);
+    m_assignmentTable = makeTable(*m_assignment, tr("Assignment"));
+    auto* layout = new QVBoxLayout(page);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(bar);
+    layout->addWidget(m_assignmentTable, 1);
+    auto* views = new QStackedWidget(this);
+    m_whatIf = new WhatIfPanel(views);
+    views->addWidget(m_whatIf);
+    views->addWidget(page);
+    connect(m_byPartition, &QToolButton::toggled, this, [this, views](bool isByPartition) {
+        views->setCurrentIndex(isByPartition ? 1 : 0);
+        updateRemark();
+    });
+    return views;
+}
+
+void GroupTables::setUpChoices() {
+    connect(m_choice, &QTabBar::currentChanged, this, &GroupTables::showTable);
+    connect(m_comparison, &SegmentedControl::currentIndexChanged, this, &GroupTables::refreshTable);
+    connect(m_pin, &QPushButton::clicked, this, &GroupTables::pinMoment);
+    connect(m_onlyDifferences, &QCheckBox::toggled, this, [this](bool only) {
+        m_assignment->setOnlyDifferences(only);
+        updateRemark();
+    });
+    connect(m_inspector, &Inspector::pathHovered, this, &GroupTables::pathHovered);
+    for (QTableView* table : objectTables()) {
+        connect(table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
+                [this, table] { chooseCurrent(*table); });
+    }
+    connect(m_rebalanceTable, &QTableView::doubleClicked, this, [this] { setTable(Table::Sequence); });
+}
+
+void GroupTables::chooseCurrent(const QTableView& table) {
+    const QModelIndex row = table.currentIndex();
+    if (!row.isValid() || m_isShowing) {
+        return;
+    }
+    if (&table == m_memberTable) {
+        Q_EMIT memberChosen(row.data(MembersModel::MemberRole).toUInt());
+    } else if (&table == m_rebalanceTable) {
+        Q_EMIT rebalanceChosen(row.data(RebalanceModel::NumberRole).toUInt());
+    } else {
+        Q_EMIT partitionChosen(
+            row.data(&table == m_moveTable ? int{MovesModel::PartitionRole} : int{AssignmentModel::PartitionRole})
+                .toUInt());
+    }
+}
+
+void GroupTables::setTimeline(const SharedTimeline& timeline) {
+    m_pinnedMs = -1;
+    m_isShowing = true;
+    m_rebalances->setTimeline(timeline);
+    m_isShowing = false;
+    m_comparison->setCurrentIndex(static_cast<int>(Comparison::Target));
+    m_inspector->clear();
+    m_evidence->setCurrentWidget(m_inspector);
+    m_inspector->titleBar().setHeading({});
+    m_lag->clear();
+    m_latestLag = {};
+    m_whatIf->clear();
+    show(timeline, timeline != nullptr ? timeline->lastMs : 0, 0);
+}
+
+void GroupTables::show(const SharedTimeline& timeline, std::int64_t timeMs, std::uint32_t rebalance) {
+    const int sequenceTab = m_choice->count() - 1;
+    const bool isSameGroup = timeline != nullptr && m_timeline != nullptr && timeline->group == m_timeline->group;
+    const bool hasTraffic =
+        (isSameGroup && m_choice->isTabVisible(sequenceTab)) || (timeline != nullptr && hasMembersRequests(*timeline));
+    m_timeline = timeline;
+    m_timeMs = timeMs;
+    m_rebalance = rebalance;
+    if (!isSameGroup) {
+        m_maximize->setChecked(false);
+    }
+    if (!hasTraffic && table() == Table::Sequence) {
+        setTable(Table::Details);
+    }
+    // Qt 6.4 drops a pending layout if this is called without a change.
+    if (hasTraffic != m_choice->isTabVisible(sequenceTab)) {
+        m_choice->setTabVisible(sequenceTab, hasTraffic);
+    }
+    refreshTable();
+}
+
+void GroupTables::refreshTable() {
+    m_isShowing = true;
+    switch (table()) {
+        case Table::Members:
+            m_members->show(m_timeline, m_timeMs);
+            break;
+        case Table::Owners:
+            showAssignment();
+            m_whatIf->setGroup(m_timeline, m_timeMs, m_latestLag);
+            break;
+        case Table::Rebalances:
+            showRebalances();
+            break;
+        case Table::Sequence:
+            m_sequence->showRebalance(m_timeline, shownRebalance());
+            break;
+        case Table::Details:
+        case Table::Lag:
+        case Table::Evidence:
+            break;
+    }
+    m_isShowing = false;
+    updateRemark();
+}
+
+void GroupTables::takeLag(const GroupLag& lag) {
+    m_lag->take(lag);
+    if (!lag.isInferred) {
+        m_latestLag = lag;
+    }
+    updateRemark();
+}
+
+void GroupTables::setSettings(std::shared_ptr<const GroupSettings> settings) {
+    if (m_settings != settings) {
+        m_settings = std::move(settings);
+        updateRemark();
+    }
+}
+
+const Rebalance* GroupTables::shownRebalance() const {
+    const int at = m_timeline != nullptr ? rebalanceWithNumber(m_timeline->rebalances, m_rebalance) : -1;
+    return at < 0 ? nullptr : &m_timeline->rebalances[static_cast<std::size_t>(at)];
+}
+
+void GroupTables::showRebalances() {
+    m_rebalances->update(m_timeline);
+    m_moves->show(m_timeline, shownRebalance());
+    m_noMoves->setText(m_moves->areMovesUnknown() ? tr("The sources do not show which partitions moved.")
+                                                  : tr("No partitions moved."));
+    if (const QModelIndex index = m_rebalances->indexOf(m_rebalance); index.isValid()) {
+        m_rebalanceTable->setCurrentIndex(index);
+    } else {
+        m_rebalanceTable->clearSelection();
+    }
+}
+
+void GroupTables::setTable(Table table) {
+    for (int tab = 0; tab < m_choice->count(); ++tab) {
+        if (m_choice->tabData(tab) == static_cast<int>(table) && m_choice->isTabVisible(tab)) {
+            m_choice->setCurrentIndex(tab);
+        }
+    }
+}
+
+GroupTables::Table GroupTables::table() const {
+    return static_cast<Table>(m_choice->tabData(m_choice->currentIndex()).toInt());
+}
+
+void GroupTables::setComparison(Comparison comparison) {
+    m_byPartition->setChecked(true);
+    m_comparison->setCurrentIndex(static_cast<int>(comparison));
+}
+
+void GroupTables::pinMoment() {
+    m_pinnedMs = m_timeMs;
+    m_comparison->setItemEnabled(static_cast<int>(Comparison::Moment), true);
+    setComparison(Comparison::Moment);
+    refreshTable();
+}
+
+void GroupTables::showTable() {
+    m_byPartition->setVisible(table() == Table::Owners);
+    m_stack->setCurrentIndex(static_cast<int>(table()));
+    refreshTable();
+    Q_EMIT tableChanged();
+}
+
+void GroupTables::showAssignment() {
+    const Rebalance* rebalance = shownRebalance();
+    m_comparison->setItemEnabled(static_cast<int>(Comparison::Before), rebalance != nullptr);
+    m_comparison->setItemEnabled(static_cast<int>(Comparison::Moment), m_pinnedMs >= 0);
+    auto comparison = static_cast<Comparison>(m_comparison->currentIndex());
+    if (comparison == Comparison::Before && rebalance != nullptr) {
+        const LaneSpan& span = rebalance->span;
+        const std::int64_t after = span.toMs == kStillGoing ? m_timeline->lastMs : span.toMs;
+        m_assignment->showComparison(m_timeline, span.fromMs - 1, after);
+    } else if (comparison == Comparison::Moment && m_pinnedMs >= 0) {
+        m_assignment->showComparison(m_timeline, m_pinnedMs, m_timeMs);
+    } else {
+        m_assignment->showTarget(m_timeline, m_timeMs);
+    }
+}
+
+void GroupTables::updateRemark() {
+    QString remark;
+    std::string note;
+    const QString moment = m_timeline != nullptr ? clockText(m_timeMs, m_zone) : QString();
+    switch (table()) {
+        case Table::Details:
+            break;
+        case Table::Members:
+            if (m_timeline != nullptr) {
+                remark =
+                    tr("%1 at %2")
+                        .arg(countText(static_cast<std::uint64_t>(m_members->rowCount()), tr("member"), tr("members")),
+                             moment);
+                if (!m_members->assignor().empty()) {
+                    remark += QStringLiteral(" · ") + QString::fromStdString(m_members->assignor());
+                }
+                const auto check = checkMigration(*m_timeline, m_settings.get());
+                note = check ? escapedName(check->text()) : "";
+            }
+            break;
+        case Table::Owners:
+            if (m_timeline != nullptr && m_byPartition->isChecked()) {
+                remark = tr("%1 at %2")
+                             .arg(countText(static_cast<std::uint64_t>(m_assignment->differenceCount()),
+                                            tr("difference"), tr("differences")),
+                                  moment);
+            }
+            break;
+        case Table::Rebalances:
+            remark = countText(static_cast<std::uint64_t>(m_rebalances->rowCount()), tr("rebalance"), tr("rebalances"));
+            break;
+        case Table::Lag:
+            remark = m_lag->timeMs() > 0 ? tr("at %1").arg(clockText(m_lag->timeMs(), m_zone)) : tr("not fetched");
+            note = m_lag->problem();
+            break;
+        case Table::Sequence:
+            remark = m_rebalance > 0 ? tr("Rebalance %1, without idle heartbeats").arg(m_rebalance) : QString();
+            break;
+        case Table::Evidence:
+            remark = m_evidence->currentWidget() == m_logLines ? m_logPlace : QString();
+            break;
+    }
+    const bool isOfMoment = table() == Table::Members || table() == Table::Owners;
+    if (isOfMoment && m_timeline != nullptr && isBlindAt(*m_timeline, m_timeMs)) {
+        remark = tr("no data at %1").arg(moment);
+    }
+    m_title->setFacts(remark);
+    m_note->setText(QString::fromStdString(note));
+    m_note->setVisible(!note.empty());
+}
+
+void GroupTables::showEvidence(const LogPlace& line, const std::optional<std::string>& savedText) {
+    m_logPlace = QString::fromStdString(line.toString()).section(u'/', -1);
+    m_logLines->showLine(line, savedText);
+    m_evidence->setCurrentWidget(m_logLines);
+    updateRemark();
+}
+
+void GroupTables::showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document) {
+    m_inspector->setDocument(document);
+    m_evidence->setCurrentWidget(m_inspector);
+    m_inspector->titleBar().setHeading(title);
+    if (document == nullptr) {
+        m_inspector->setEmptyText(title);
+    }
+    updateRemark();
+}
+
+}  // namespace brokerscope

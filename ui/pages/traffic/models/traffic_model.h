@@ -1,0 +1,150 @@
+#pragma once
+
+#include "core/exchange/exchange_store.h"
+#include "ui/models/base/pool_work.h"
+#include "ui/models/base/reading_context.h"
+#include "ui/pages/traffic/models/cell_text_cache.h"
+#include "ui/pages/traffic/models/filter_texts.h"
+#include "ui/pages/traffic/models/traffic_columns.h"
+#include "ui/pages/traffic/models/traffic_filter.h"
+#include "ui/pages/traffic/models/traffic_marks.h"
+
+#include <QElapsedTimer>
+#include <QTimer>
+
+#include <deque>
+#include <functional>
+#include <map>
+#include <vector>
+
+namespace brokerscope {
+
+class ExchangeDigests;
+class FrameNumbers;
+struct DeliveryReport;
+
+// The exchanges of a store that match the filter and the time range, by the time of their requests. Words are searched
+// in slices of a few milliseconds, and other filters on the pool; rows are inserted in batches, and removed when they
+// are evicted. A summary that the pool reads may add its row later. GUI thread. The registry must outlive that work
+// too.
+class TrafficModel : public ColumnModel<TrafficRow, TrafficColumn>, public TrafficColumnIds {
+    Q_OBJECT
+
+public:
+    enum Role : int {
+        ExchangeIdRole = Qt::UserRole + 1,  // qulonglong
+        InternalRole,                       // bool: sent by the program for itself
+        ProblemRole,                        // bool: an error code, a failure, bytes left over
+        OutcomeRole,                        // int: StatusKind, how bad it is
+        PinnedRole                          // bool
+    };
+
+    TrafficModel(const ReadingContext& context, std::shared_ptr<const ExchangeStore> store, QObject* parent = nullptr);
+
+    // Shows the exchanges of another store. Without `frames`, they are numbered by their ids.
+    void setStore(std::shared_ptr<const ExchangeStore> store, std::shared_ptr<const FrameNumbers> frames = {});
+    std::pair<std::shared_ptr<const ExchangeStore>, std::shared_ptr<const FrameNumbers>> source() const;
+    std::uint64_t frameOf(const Exchange& exchange) const;
+    QString info(const Exchange& exchange) const;  // its note and summary
+    void append();                                 // takes over what is new in the store
+    // Shows what the filter lets through; words are looked for in every column, in any case.
+    void setFilter(TrafficFilter filter);
+    // Calls `done` once every exchange that the store has now is filtered, at once if it is; with false if the filter
+    // or the store changes before that.
+    void whenFiltered(const std::function<void(bool)>& done);
+    void setShowInternal(bool show);
+    using TimeRange = std::optional<std::pair<qint64, qint64>>;  // of requests, in ms since 1970, without its end
+    void setTimeRange(TimeRange range);
+    TimeRange timeRange() const { return m_range; }
+    std::function<std::vector<std::shared_ptr<const Exchange>>()> matching() const;  // at any time; for the pool
+    void setDelivery(const DeliveryReport* report);                                  // its notes follow the summaries
+    void setFieldColumns(const QStringList& paths);  // of the filter language; they follow ColumnCount
+    const QStringList& fieldColumns() const { return m_fields; }
+    void sort(int column, Qt::SortOrder order) override;
+    void setGrouped(bool byConnection);  // the rows of a connection stand together, oldest first
+    bool isGrouped() const { return m_isGrouped; }
+    // Marks stay with their store while it is open; a recording brings its own. A note precedes the summary.
+    void setPinned(const QModelIndex& index, bool pinned);
+    void setNote(const QModelIndex& index, const QString& note);
+    QString note(ExchangeId id) const;
+    // The next row with a problem, around the end; invalid: none has one.
+    QModelIndex nextProblem(const QModelIndex& from, bool backwards) const;
+
+    std::shared_ptr<const Exchange> exchange(const QModelIndex& index) const;  // null: no such row
+    std::vector<std::shared_ptr<const Exchange>> shown() const;                // all rows, in store order
+    std::vector<std::shared_ptr<const Exchange>> shownWithMarks() const;       // the same, to be saved
+    void copyMarks(const std::shared_ptr<const ExchangeStore>& from, const std::shared_ptr<const ExchangeStore>& to);
+    bool hasUnsavedMarks(const std::shared_ptr<const ExchangeStore>& store) const;
+    std::shared_ptr<const Exchange> withMarks(const std::shared_ptr<const Exchange>& exchange) const;
+    bool showsAllMarks() const;  // the filter hides no row with a note
+    void setMarksSaved() { m_marks.isUnsaved = false; }
+    QModelIndex indexOf(ExchangeId id) const;  // invalid where it is not shown
+    std::uint64_t hiddenCount() const;         // kept and looked at, but not shown
+    std::uint64_t waitingCount() const;        // kept, but not looked at yet
+
+    int rowCount(const QModelIndex& parent = {}) const override;
+    int columnCount(const QModelIndex& parent = {}) const override;
+    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
+
+Q_SIGNALS:
+    void lookedOn();  // further through the store
+    void matchesAdded();
+
+protected:
+    TrafficRow rowAt(int row) const override;
+    QVariant rowData(const TrafficRow& row, int role) const override;
+
+private:
+    using Row = std::shared_ptr<const Exchange>;
+    using SortKey = std::pair<double, QString>;
+
+    SortKey sortKey(const Exchange& exchange) const;
+    void reload();
+    void lookOn();
+    void lookAtSome();
+    void askFilter();
+    void takeAsked(const std::vector<Row>& rows, const std::vector<bool>& holds);
+    void insertFound();
+    void applyTimeRange();
+    bool isInRange(const Exchange& exchange) const;
+    void showRows(std::size_t at, const std::vector<Row>& rows);
+    void showDigests(const std::vector<Row>& rows);
+    bool isBefore(const Row& first, const Row& second) const;
+    void reorder(const std::function<void()>& change);
+    bool isGone(const Row& row) const;
+    std::size_t positionOf(const Row& wanted) const;
+    QString summary(const Exchange& exchange) const;
+    void dropEvicted();
+    bool matches(const Exchange& exchange);
+    std::string allTexts(const Exchange& exchange);
+    QString text(const Exchange& exchange, int column) const;
+
+    ReadingContext m_context;
+    std::shared_ptr<const ExchangeStore> m_store;
+    std::shared_ptr<const FrameNumbers> m_frames;
+    std::deque<Row> m_rows;
+    TimeRange m_range;
+    std::vector<Row> m_outOfRange;
+    std::map<ExchangeId, QString> m_deliveryNotes;
+    std::vector<Row> m_found;              // to be inserted with the next batch
+    QElapsedTimer m_inserted;              // since the last one
+    ExchangeId m_last = ExchangeId::None;  // that was looked at
+    EvictedExchanges m_evicted;
+    ExchangeDigests* m_digests = nullptr;
+    FilterTexts m_texts;
+    CellTextCache m_cells;
+    TrafficFilter m_filter;
+    LatestWork m_asking;  // the filter, of the next rows
+    QTimer m_more;
+    bool m_showInternal = true;
+    bool m_isGrouped = false;
+    bool m_isDescending = false;
+    int m_sortColumn = TimeColumn;
+    mutable std::map<ExchangeId, SortKey> m_sortKeys;
+    QStringList m_fields;
+    TrafficMarks m_marks;
+    std::map<std::weak_ptr<const ExchangeStore>, TrafficMarks, std::owner_less<>> m_otherMarks;
+};
+
+}  // namespace brokerscope

@@ -1,0 +1,104 @@
+#include "ui/widgets/behaviour/popup_click.h"
+
+#include <QAbstractItemView>
+#include <QApplication>
+#include <QComboBox>
+#include <QCompleter>
+#include <QLineEdit>
+#include <QMouseEvent>
+#include <QPointer>
+#include <QTimer>
+
+namespace brokerscope {
+namespace {
+
+void replayClick(QWidget& target, QPointF global) {
+    QWidget* focusable = &target;
+    while (focusable != nullptr && (focusable->focusPolicy() & Qt::ClickFocus) == 0) {
+        focusable = focusable->parentWidget();
+    }
+    const QPointer<QWidget> alive(&target);  // the change of focus may close an editor
+    if (focusable != nullptr) {
+        focusable->setFocus(Qt::MouseFocusReason);
+    }
+    for (const QEvent::Type type : {QEvent::MouseButtonPress, QEvent::MouseButtonRelease}) {
+        if (alive != nullptr) {
+            const Qt::MouseButtons held = type == QEvent::MouseButtonPress ? Qt::LeftButton : Qt::NoButton;
+            QMouseEvent event(type, target.mapFromGlobal(global), global, Qt::LeftButton, held, {});
+            QCoreApplication::sendEvent(&target, &event);
+        }
+    }
+}
+
+class PopupClick : public QObject {
+public:
+    explicit PopupClick(QWidget& popup) : QObject(&popup), m_popup(popup) {}
+
+protected:
+    bool eventFilter(QObject* /*watched*/, QEvent* event) override {
+        const auto* press = event->type() == QEvent::MouseButtonPress ? static_cast<QMouseEvent*>(event) : nullptr;
+        if (press == nullptr || press->button() != Qt::LeftButton || m_popup.rect().contains(press->pos())) {
+            return false;
+        }
+        const QPointF global = press->globalPosition();
+        if (QWidget* target = QApplication::widgetAt(global.toPoint())) {
+            // Once the popup has closed.
+            QTimer::singleShot(0, target, [target, global] { replayClick(*target, global); });
+        }
+        return false;
+    }
+
+private:
+    QWidget& m_popup;
+};
+
+class SuggestionKeys : public QObject {
+public:
+    explicit SuggestionKeys(QComboBox& box) : QObject(&box), m_box(box) {}
+
+protected:
+    // The completer then passes the key on, which ends the editing as it does without a list.
+    bool eventFilter(QObject* /*watched*/, QEvent* event) override {
+        const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
+        if (key != Qt::Key_Tab && key != Qt::Key_Return && key != Qt::Key_Enter) {
+            return false;
+        }
+        QAbstractItemView& list = *m_box.completer()->popup();
+        bool isNumber = false;
+        m_box.currentText().toLongLong(&isNumber);
+        if (list.currentIndex().isValid()) {
+            m_box.setEditText(list.currentIndex().data().toString());
+        } else if (list.model()->rowCount() == 1 && !isNumber) {
+            m_box.setEditText(list.model()->index(0, 0).data().toString());
+        }
+        list.hide();
+        return false;
+    }
+
+private:
+    QComboBox& m_box;
+};
+
+}  // namespace
+
+void refineCompletion(QComboBox& box) {
+    QAbstractItemView* list = box.completer()->popup();
+    passClicksThrough(*list);
+    list->installEventFilter(new SuggestionKeys(box));
+    // Queued, because the list opens after the text has changed.
+    QObject::connect(
+        box.lineEdit(), &QLineEdit::textEdited, list,
+        [&box, list] {
+            if (box.findText(box.currentText()) >= 0) {
+                list->hide();
+            }
+        },
+        Qt::QueuedConnection);
+}
+
+void passClicksThrough(QWidget& popup) {
+    popup.setAttribute(Qt::WA_NoMouseReplay);  // some platforms would deliver the press as well
+    popup.installEventFilter(new PopupClick(popup));
+}
+
+}  // namespace brokerscope
