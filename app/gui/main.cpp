@@ -45,14 +45,14 @@ Result<Profile> profileOf(const CommandLine& line) {
     if (line.config.isEmpty()) {
         return line.profile.isEmpty() ? Profile() : loadProfile(profilesPath(), line.profile);
     }
-    detail::ConfigAnswers answers;
+    ConfigAnswers answers;
     for (const auto& [key, value] :
-         {std::pair{"bootstrap.servers", line.bootstrap}, {detail::kConfigProfileKey, line.configProfile}}) {
+         {std::pair{"bootstrap.servers", line.bootstrap}, {kConfigProfileKey, line.configProfile}}) {
         if (!value.isEmpty()) {
             answers[key] = value.toStdString();
         }
     }
-    return detail::importConfig({}, {.path = line.config}, answers).map([&line](ImportedProfile imported) {
+    return importConfig({}, {.path = line.config}, answers).map([&line](ImportedProfile imported) {
         const QFileInfo file(line.config);
         imported.profile.name = file.completeBaseName().isEmpty() ? file.fileName() : file.completeBaseName();
         return imported.profile;

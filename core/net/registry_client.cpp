@@ -250,7 +250,7 @@ private:
         });
     }
 
-    Result<void> prepare(QNetworkRequest& request, detail::TokenEndpointTrust& trust, const CancelToken& cancel) {
+    Result<void> prepare(QNetworkRequest& request, TokenEndpointTrust& trust, const CancelToken& cancel) {
         if (!m_isValid) {
             return failure(
                 MessageId::Other,
@@ -298,7 +298,7 @@ private:
             url.setQuery(url.hasQuery() ? url.query(QUrl::FullyEncoded) + u'&' + query : query);
         }
         QNetworkRequest request(url);
-        detail::TokenEndpointTrust trust;
+        TokenEndpointTrust trust;
         if (const auto prepared = prepare(request, trust, cancel); !prepared) {
             return {.body = prepared.error().text()};
         }

@@ -74,21 +74,21 @@ std::string_view spellingOf(const ClientConfig::Entry& entry) {
 }
 
 // Neither a command nor a provider's result is expanded, and nothing is read for a key that cannot be honoured.
-std::vector<detail::ProviderReference> referencesOf(const ClientConfig& config, std::string_view key) {
+std::vector<ProviderReference> referencesOf(const ClientConfig& config, std::string_view key) {
     const ClientConfig::Entry* entry = config.find(key);
     if (entry == nullptr || !entry->reference.empty() || findConfigKey(key) == nullptr ||
         isOfKind(key, ConfigKeyKind::Command)) {
         return {};
     }
-    auto references = detail::findReferences(entry->value, splitList(config.text("config.providers"), ","));
-    for (detail::ProviderReference& reference : references) {
+    auto references = findReferences(entry->value, splitList(config.text("config.providers"), ","));
+    for (ProviderReference& reference : references) {
         reference.path = existingPath(reference.path, entry->folder);
     }
     return references;
 }
 
 tl::unexpected<Error> referenceError(Error error, const ClientConfig::Entry& entry,
-                                     const detail::ProviderReference& reference) {
+                                     const ProviderReference& reference) {
     error.arguments.front().insert(0, fmt::format("{}: {}: ", entry.origin, reference.text));
     return tl::unexpected(std::move(error));
 }
@@ -105,20 +105,20 @@ bool endsWithPort(std::string_view address) {
 
 Result<ClientConfig::Entry> resolvedEntry(const ClientConfig& config, std::string_view key) {
     ClientConfig::Entry entry = *config.find(key);
-    const bool isJaasOption = entry.parent == detail::kJaasKey && key != kJaasReferenceKey;
+    const bool isJaasOption = entry.parent == kJaasKey && key != kJaasReferenceKey;
     entry.reference = entry.value;
     const auto references = referencesOf(config, key);
     for (auto reference = references.rbegin(); reference != references.rend(); ++reference) {
-        auto value = detail::readReference(*reference, config);
+        auto value = readReference(*reference, config);
         if (!value) {
             return referenceError(value.error(), entry, *reference);
         }
         value->erase(value->find_last_not_of("\r\n") + 1);
         entry.value.replace(reference->offset, reference->text.size(), isJaasOption ? asJaasValue(*value) : *value);
-        if (references.size() > detail::kMaxProviderReferences || entry.value.size() > kMaxSecurityFileBytes) {
-            return securityError(message::kBadConfig, entry.origin + " is too large",
-                                 fmt::format("Use at most {} references and {} bytes.", detail::kMaxProviderReferences,
-                                             kMaxSecurityFileBytes));
+        if (references.size() > kMaxProviderReferences || entry.value.size() > kMaxSecurityFileBytes) {
+            return securityError(
+                message::kBadConfig, entry.origin + " is too large",
+                fmt::format("Use at most {} references and {} bytes.", kMaxProviderReferences, kMaxSecurityFileBytes));
         }
     }
     if (!isJaasOption) {
@@ -168,7 +168,7 @@ Result<ClientConfig> ClientConfig::fromProperties(const std::vector<Property>& p
             entry.value = existingPath(entry.value, folder);
         }
         if (findConfigKey(key) != nullptr && !config.isUnresolved(key) &&
-            !detail::findReferences(entry.value, {"env", "file", "dir", "directory"}).empty()) {
+            !findReferences(entry.value, {"env", "file", "dir", "directory"}).empty()) {
             config.m_warnings.push_back(entry.origin +
                                         " is taken literally unless config.providers lists its provider");
         }
@@ -191,7 +191,7 @@ Result<void> ClientConfig::set(std::string_view key, std::string value, const st
 }
 
 Result<void> ClientConfig::add(std::string_view key, Entry entry) {
-    if (key == detail::kJaasKey || key == detail::kUnsecuredConfigKey) {
+    if (key == kJaasKey || key == kUnsecuredConfigKey) {
         return addOptions(key, entry);
     }
     if (key == "config.providers" && entry.value.size() > kMaxProviderListBytes) {
@@ -206,9 +206,9 @@ Result<void> ClientConfig::add(std::string_view key, Entry entry) {
 }
 
 Result<void> ClientConfig::addOptions(std::string_view key, const Entry& compound) {
-    const bool isReference = key == detail::kJaasKey && compound.reference.empty() &&
-                             compound.value.starts_with("${") && compound.value.find('}') == compound.value.size() - 1;
-    const auto setting = detail::splitCompoundSetting(key, isReference ? "" : compound.value, compound.origin);
+    const bool isReference = key == kJaasKey && compound.reference.empty() && compound.value.starts_with("${") &&
+                             compound.value.find('}') == compound.value.size() - 1;
+    const auto setting = splitCompoundSetting(key, isReference ? "" : compound.value, compound.origin);
     if (!setting) {
         return tl::unexpected(setting.error());
     }
@@ -263,7 +263,7 @@ Result<ClientConfig> ClientConfig::resolved() const {
         }
         config.m_entries.erase(std::string(kJaasReferenceKey));
         const auto added = resolvedEntry(*this, kJaasReferenceKey).and_then([&config](const Entry& entry) {
-            return config.addOptions(detail::kJaasKey, entry);
+            return config.addOptions(kJaasKey, entry);
         });
         if (!added) {
             return tl::unexpected(added.error());
@@ -288,12 +288,12 @@ Result<ClientConfig> ClientConfig::resolved() const {
 Result<std::vector<std::string>> ClientConfig::providerSources() const {
     std::vector<std::string> sources;
     for (const auto& [key, entry] : m_entries) {
-        for (const detail::ProviderReference& reference : referencesOf(*this, key)) {
-            const auto source = detail::referenceSource(reference, *this);
+        for (const ProviderReference& reference : referencesOf(*this, key)) {
+            const auto source = referenceSource(reference, *this);
             if (!source) {
                 return referenceError(source.error(), entry, reference);
             }
-            sources.push_back(fmt::format("{} for {}", *source, key == kJaasReferenceKey ? detail::kJaasKey : key));
+            sources.push_back(fmt::format("{} for {}", *source, key == kJaasReferenceKey ? kJaasKey : key));
         }
     }
     return sources;

@@ -10,7 +10,7 @@
 #include <array>
 #include <map>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 using OptionValues = std::map<std::string, std::string>;
@@ -104,4 +104,4 @@ Result<CompoundSetting> splitCompoundSetting(std::string_view key, std::string_v
     return key == kJaasKey ? splitJaas(text, origin) : splitUnsecuredConfig(text);
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -7,7 +7,7 @@
 #include <vector>
 
 // Settings whose value is a list of options: sasl.jaas.config and librdkafka's sasl.oauthbearer.config.
-namespace brokerscope::detail {
+namespace brokerscope {
 
 inline constexpr std::string_view kJaasKey = "sasl.jaas.config";
 inline constexpr std::string_view kUnsecuredConfigKey = "sasl.oauthbearer.config";
@@ -26,4 +26,4 @@ struct CompoundSetting {
 // `key` is one of the two above. Errors: BadConfig, which begins with `origin` and has none of the text.
 Result<CompoundSetting> splitCompoundSetting(std::string_view key, std::string_view text, const std::string& origin);
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

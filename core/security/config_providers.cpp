@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 #include <regex>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 constexpr std::size_t kMaxAllowlistBytes = 256;
@@ -168,4 +168,4 @@ Result<std::string> readReference(const ProviderReference& reference, const Clie
     });
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -4,7 +4,7 @@
 
 // Kafka's built-in config providers: env (KIP-887), file (KIP-297) and directory (KIP-632).
 //   reference = "${" provider ":" [ path ":" ] key "}"
-namespace brokerscope::detail {
+namespace brokerscope {
 
 inline constexpr std::size_t kMaxProviderReferences = 100;  // in one value
 
@@ -26,4 +26,4 @@ Result<std::string> referenceSource(const ProviderReference& reference, const Cl
 // Waits for the disk. Errors: the same, also if there is no such value. None contains anything that was read.
 Result<std::string> readReference(const ProviderReference& reference, const ClientConfig& config);
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -2,7 +2,7 @@
 
 #include <cctype>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 bool isInsideWord(std::string_view text, std::size_t at) {
@@ -89,4 +89,4 @@ std::unique_ptr<SaslMechanism> redacted(std::unique_ptr<SaslMechanism> mechanism
     return std::make_unique<RedactedMechanism>(std::move(mechanism), values);
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -272,7 +272,7 @@ Result<SecuritySettings> securitySettings(const ClientConfig& config) {
         const bool isOfSasl = key.starts_with("sasl.") || key.starts_with("enable.sasl.") || key.starts_with("https.");
         const bool isInUse = isOfSasl ? usesSasl : usesTls || key.starts_with("security.");
         if (isInUse && !reader.error() && !ClientConfig::isSupported(key)) {
-            if (const auto reason = detail::refusalReason(key, entry.value)) {
+            if (const auto reason = refusalReason(key, entry.value)) {
                 reader.refuse(key, "is not supported", std::string(*reason));
             }
         }

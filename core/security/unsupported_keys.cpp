@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 // The lists are separated by blanks.
@@ -77,4 +77,4 @@ std::optional<std::string_view> refusalReason(std::string_view key, std::string_
     return "Correct or remove it; docs/reference/configuration.md lists the supported keys.";
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

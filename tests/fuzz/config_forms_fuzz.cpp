@@ -31,15 +31,15 @@ std::string writeOtherConfigFiles(std::string_view text) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace brokerscope;
     const std::string_view text = asText({data, size});
-    std::ignore = detail::isConfigText(text);
+    std::ignore = isConfigText(text);
     const std::string folder = writeOtherConfigFiles(text);
-    detail::ConfigAnswers answers;
+    ConfigAnswers answers;
     if (size % 2 == 1) {
-        answers[detail::kSavedAddressKey] = "b:1";
+        answers[kSavedAddressKey] = "b:1";
     }
     for (int round = 0; round < 3; ++round) {
-        const auto reading = folder.empty() ? detail::readConfigText(text, "fuzz", {}, answers)
-                                            : detail::readConfigFile(folder + "/application.yml", answers);
+        const auto reading = folder.empty() ? readConfigText(text, "fuzz", {}, answers)
+                                            : readConfigFile(folder + "/application.yml", answers);
         if (!reading || !reading->question) {
             break;
         }

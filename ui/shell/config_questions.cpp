@@ -5,10 +5,10 @@
 
 namespace brokerscope {
 
-void askConfigQuestion(QWidget& parent, const detail::ConfigQuestion& question,
+void askConfigQuestion(QWidget& parent, const ConfigQuestion& question,
                        const std::function<void(const QString&)>& take) {
     const QString key = QString::fromStdString(question.key);
-    const QString prompt = question.key == detail::kConfigProfileKey ? QInputDialog::tr("Profile") : key;
+    const QString prompt = question.key == kConfigProfileKey ? QInputDialog::tr("Profile") : key;
     auto* dialog = new QInputDialog(&parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(QInputDialog::tr("Client configuration"));
@@ -26,16 +26,16 @@ void askConfigQuestion(QWidget& parent, const detail::ConfigQuestion& question,
     dialog->open();
 }
 
-void withConfigAnswers(QWidget& parent, const detail::ConfigSource& source, const detail::ConfigAnswers& answers,
-                       const std::function<void(const detail::ConfigAnswers&)>& done) {
-    const auto reading = detail::readConfig(source, answers);
+void withConfigAnswers(QWidget& parent, const ConfigSource& source, const ConfigAnswers& answers,
+                       const std::function<void(const ConfigAnswers&)>& done) {
+    const auto reading = readConfig(source, answers);
     if (!reading || !reading->question) {
         done(answers);
         return;
     }
     askConfigQuestion(parent, *reading->question,
                       [&parent, source, answers, done, key = reading->question->key](const QString& value) {
-                          detail::ConfigAnswers more = answers;
+                          ConfigAnswers more = answers;
                           if (!value.isEmpty()) {
                               more[key] = value.toStdString();
                           }
@@ -50,7 +50,7 @@ void divertConfigText(QLineEdit& field, const std::function<void(const QString&)
         const bool isTyped = std::abs(text.size() - before->size()) <= 1;
         // A copy, since setText() changes the argument.
         const QString inserted = text.startsWith(*before) ? text.mid(before->size()) : text;
-        if (!isTyped && detail::isConfigText(inserted.toStdString())) {
+        if (!isTyped && isConfigText(inserted.toStdString())) {
             field.setText(QString(*before));
             take(inserted);
         }

@@ -81,7 +81,7 @@ Q_SIGNALS:
     void connectFailed(const QString& sentence);
     void profilesWanted();
     void locked();  // by the user
-    void importWanted(const brokerscope::detail::ConfigSource& source);
+    void importWanted(const brokerscope::ConfigSource& source);
 
 protected:
     void changeEvent(QEvent* event) override;

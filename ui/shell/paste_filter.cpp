@@ -55,7 +55,7 @@ bool PasteFilter::eventFilter(QObject* watched, QEvent* event) {
         return false;
     }
     if (isAddressField(watched) && !clipboardHoldsLog() && !clipboardHoldsBytes() &&
-        !detail::isConfigText(QApplication::clipboard()->text().toStdString())) {
+        !isConfigText(QApplication::clipboard()->text().toStdString())) {
         return false;
     }
     event->ignore();

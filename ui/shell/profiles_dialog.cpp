@@ -225,7 +225,7 @@ QPushButton* ProfilesDialog::makeImportButton() {
     return button;
 }
 
-void ProfilesDialog::importAsNew(const detail::ConfigSource& source) {
+void ProfilesDialog::importAsNew(const ConfigSource& source) {
     if (m_save->isEnabled() && (!m_name->text().isEmpty() || !m_resolve->toPlainText().isEmpty())) {
         addNew();
     }
@@ -238,11 +238,11 @@ void ProfilesDialog::importText(const QString& text) {
     importConfig({.text = text});
 }
 
-void ProfilesDialog::importConfig(const detail::ConfigSource& source) {
+void ProfilesDialog::importConfig(const ConfigSource& source) {
     m_messages->clear();
-    withConfigAnswers(*this, source, {}, [this, source](const detail::ConfigAnswers& answers) {
+    withConfigAnswers(*this, source, {}, [this, source](const ConfigAnswers& answers) {
         takeFields();
-        takeImported(detail::importConfig(m_profiles.value(m_shown), source, answers));
+        takeImported(brokerscope::importConfig(m_profiles.value(m_shown), source, answers));
     });
 }
 
@@ -342,7 +342,7 @@ void ProfilesDialog::offerCorrection(DiagnosisDialog& dialog, const ConnectionDi
     QStringList mappings;
     std::ranges::transform(stepDetail(diagnosis, ConnectionStep::Brokers, "mappings"), std::back_inserter(mappings),
                            &QString::fromStdString);
-    if (const auto setting = detail::suggestedSetting(diagnosis)) {
+    if (const auto setting = suggestedSetting(diagnosis)) {
         const QString value = QString::fromStdString(setting->value);
         offer(tr("Use %1").arg(value),
               [this, key = QString::fromStdString(setting->key), value] { m_security->select(key, value); });

@@ -33,7 +33,7 @@ public:
     // To the selected profile if it has those bootstrap servers, else to a new one.
     void addMappings(const QString& bootstrap, const QStringList& mappings);
     // As a new profile unless the selected one has no name yet. What the configuration leaves open is asked first.
-    void importAsNew(const detail::ConfigSource& source);
+    void importAsNew(const ConfigSource& source);
     // Into the selected profile.
     void importText(const QString& text);
     MessageBar& messages() const { return *m_messages; }
@@ -52,7 +52,7 @@ private:
     QWidget* makeFields();
     QWidget* makeButtons();
     QPushButton* makeImportButton();
-    void importConfig(const detail::ConfigSource& source);
+    void importConfig(const ConfigSource& source);
     void takeImported(const Result<ImportedProfile>& imported);
     QString unusedName(const QString& bootstrap) const;
     void testConnection();

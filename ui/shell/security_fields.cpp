@@ -162,7 +162,7 @@ void SecurityFields::readConfigFile() {
     own.bootstrap = m_bootstrap;
     store(own);
     const ClientConfig config =
-        detail::readConfigFile(path.toStdString(), detail::answersOf(own)).value_or(detail::ConfigReading()).config;
+        brokerscope::readConfigFile(path.toStdString(), answersOf(own)).value_or(ConfigReading()).config;
     for (const auto& [key, entry] : config.entries()) {
         m_fromFile.insert(QString::fromStdString(key),
                           isSecretSetting(QString::fromStdString(key), QString::fromStdString(entry.value))

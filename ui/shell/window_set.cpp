@@ -86,7 +86,7 @@ Result<MainWindow*> WindowSet::openUnconnected(const Profile& profile) {
         offerProfiles(*window);
         connect(window, &MainWindow::profilesWanted, this, [this, window] { askForProfile(*window); });
         connect(window, &MainWindow::importWanted, this,
-                [this, window](const detail::ConfigSource& source) { askForProfile(*window).importAsNew(source); });
+                [this, window](const ConfigSource& source) { askForProfile(*window).importAsNew(source); });
         connect(&window->sources(), &SourceSwitcher::profilesWanted, this,
                 [this, window](QMenu& menu) { listProfiles(menu, *window); });
     }
@@ -103,9 +103,8 @@ Result<MainWindow*> WindowSet::open(const Profile& profile) {
 }
 
 void WindowSet::connectProfile(MainWindow& window, const Profile& profile) {
-    const auto question = detail::readConfigFile(profile.config.toStdString(), detail::answersOf(profile))
-                              .value_or(detail::ConfigReading())
-                              .question;
+    const auto question =
+        readConfigFile(profile.config.toStdString(), answersOf(profile)).value_or(ConfigReading()).question;
     // A placeholder is not asked for: a saved answer would override its variable from then on.
     if (!question || question->choices.empty()) {
         withSecrets(window, profile, [&window](const Profile& complete) {

@@ -154,7 +154,7 @@ void ConnectionMonitor::checkAddresses() {
     }
     if (m_addressProblem && !m_addressProblem->isReplaced && !std::exchange(m_hasSearchedMappings, true)) {
         const auto search = [settings = m_workbench.settings()](const CancelToken& cancel) {
-            detail::searchBrokerMappings(settings, cancel);
+            searchBrokerMappings(settings, cancel);
             return true;
         };
         m_mappingSearch.start(this, search, [this](bool /*isDone*/) { checkAddresses(); });

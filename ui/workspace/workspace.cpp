@@ -179,7 +179,7 @@ void Workspace::select(SourceId id) {
 }
 
 void Workspace::openText(const QString& text) {
-    if (detail::isConfigText(text.toStdString())) {
+    if (isConfigText(text.toStdString())) {
         Q_EMIT configPasted(text);
     } else {
         go({.page = Page::Files, .view = {{QStringLiteral("text"), text}}});

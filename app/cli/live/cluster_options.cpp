@@ -26,7 +26,7 @@ std::string bootstrapOfEnvironment(const CommandContext& context) {
 }
 
 // The settings of -X, which are also answers to the questions about a --config file.
-Result<ClientConfig> givenProperties(const ConnectionOptions& options, detail::ConfigAnswers& answers) {
+Result<ClientConfig> givenProperties(const ConnectionOptions& options, ConfigAnswers& answers) {
     ClientConfig given;
     for (const std::string& property : options.properties) {
         const std::size_t equals = property.find_first_of("=: ");
@@ -49,7 +49,7 @@ Result<ClientConfig> givenProperties(const ConnectionOptions& options, detail::C
 Result<void> checkGivenKeys(const CommandContext& context) {
     for (const std::string& property : context.connection.properties) {
         const std::string key = property.substr(0, property.find_first_of("=: "));
-        if (ClientConfig::isSupported(key) || ClientConfig::isSecret(key) || key == detail::kConfigProfileKey) {
+        if (ClientConfig::isSupported(key) || ClientConfig::isSecret(key) || key == kConfigProfileKey) {
             continue;
         }
         const std::string meant = nearestName(key, {"bootstrap.servers", "security.protocol", "isolation.level"});
@@ -70,8 +70,8 @@ Profile withAnswers(Profile profile, const ClientConfig& given, const Connection
     if (!options.bootstrap.empty()) {
         profile.properties.insert(QStringLiteral("bootstrap.servers"), QString::fromStdString(options.bootstrap));
     }
-    const QLatin1String selectionKey(detail::kConfigProfileKey);
-    const QLatin1String addressKey(detail::kConfigAddressKey);
+    const QLatin1String selectionKey(kConfigProfileKey);
+    const QLatin1String addressKey(kConfigAddressKey);
     if (options.config.empty() && !selection.empty() &&
         profile.properties.value(selectionKey).toStdString() != selection) {
         profile.properties.insert(selectionKey, QString::fromStdString(selection));
@@ -83,7 +83,7 @@ Profile withAnswers(Profile profile, const ClientConfig& given, const Connection
 
 // In the order of precedence: the profile's, --config, -X. Removes from the profile the secrets that those override.
 Result<ClientConfig> mergedClientConfig(Profile& profile, const ConnectionOptions& options) {
-    detail::ConfigAnswers answers;
+    ConfigAnswers answers;
     const auto given = givenProperties(options, answers);
     if (!given) {
         return given;
@@ -91,14 +91,14 @@ Result<ClientConfig> mergedClientConfig(Profile& profile, const ConnectionOption
     if (!options.bootstrap.empty()) {
         answers["bootstrap.servers"] = options.bootstrap;
     }
-    std::string& selection = answers[detail::kConfigProfileKey];
+    std::string& selection = answers[kConfigProfileKey];
     selection = options.configProfile.empty() ? selection : options.configProfile;
     if (!selection.empty() && options.config.empty() && profile.config.isEmpty()) {
         return securityError(message::kBadConfig, "--config-profile needs a file", "Add --config FILE.");
     }
     auto config =
         (profile.config.isEmpty() ? profile : withAnswers(profile, *given, options, selection)).clientConfig();
-    const auto file = options.config.empty() ? ClientConfig() : detail::loadAnsweredConfig(options.config, answers);
+    const auto file = options.config.empty() ? ClientConfig() : loadAnsweredConfig(options.config, answers);
     if (!config || !file) {
         return config ? file : config;
     }

@@ -9,7 +9,7 @@
 namespace brokerscope {
 
 Result<void> refuseConfigText(std::string_view text) {
-    if (detail::isConfigText(text)) {
+    if (isConfigText(text)) {
         return failure(MessageId::Other,
                        {"this is a client configuration, not bytes; connect with: bscope --config FILE diagnose"});
     }

@@ -9,7 +9,7 @@
 #include <unistd.h>
 #endif
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 QStringList searchPathOf(const QProcessEnvironment& environment) {
@@ -78,4 +78,4 @@ ChildProcess::Group groupForPrompts() {
                                                                        : ChildProcess::Group::Own;
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

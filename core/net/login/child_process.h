@@ -2,7 +2,7 @@
 
 #include <QProcess>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 
 // A command of the user's, found as in a terminal. A desktop launcher passes on a short PATH, so the folders of
 // Homebrew and of the user's own programs are added to it. On Windows a name also finds a .cmd or .bat file.
@@ -30,4 +30,4 @@ private:
 // Own, unless this program has a terminal on which the command might prompt.
 ChildProcess::Group groupForPrompts();
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

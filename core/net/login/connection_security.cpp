@@ -39,9 +39,9 @@ ConnectionSecurity::PendingMechanism ConnectionSecurity::newMechanism(const std:
         [this, host, timeout]() -> Result<std::unique_ptr<SaslMechanism>> {
             auto created = createMechanism(host, timeout);
             if (!created) {
-                return tl::unexpected(detail::redacted(created.error(), m_settings.sasl->provided));
+                return tl::unexpected(redacted(created.error(), m_settings.sasl->provided));
             }
-            return detail::redacted(std::move(*created), m_settings.sasl->provided);
+            return redacted(std::move(*created), m_settings.sasl->provided);
         });
     PendingMechanism mechanism = task->get_future();
     if (m_settings.sasl->password.empty()) {

@@ -9,7 +9,7 @@
 #include <QSslConfiguration>
 #include <QSslKey>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 
 Result<void> TokenEndpointTrust::prepare(QNetworkRequest& request, const OAuthSettings& oauth) {
     if (request.url().scheme() != u"https") {
@@ -69,4 +69,4 @@ bool TokenEndpointTrust::accepts(const QNetworkReply& reply) {
     return verified.has_value();
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

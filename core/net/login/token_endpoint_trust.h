@@ -5,7 +5,7 @@
 class QNetworkReply;
 class QNetworkRequest;
 
-namespace brokerscope::detail {
+namespace brokerscope {
 
 // Verifies an HTTPS token endpoint or registry with the code that verifies brokers. Qt gets no trust anchors, so it
 // fails every handshake, before it sends the request, unless this class accepts the certificate. In the thread of the
@@ -29,4 +29,4 @@ private:
     std::string m_rejection;
 };
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -28,7 +28,7 @@ constexpr std::chrono::milliseconds kMaxTokenRetryTime{10'000};
 // The command line may hold secrets, so messages name its key.
 Result<std::string> commandOutput(const std::string& command, const std::string& key, const TokenWait& wait,
                                   const QProcessEnvironment& environment = QProcessEnvironment::systemEnvironment()) {
-    detail::ChildProcess process(detail::groupForPrompts(), environment);
+    ChildProcess process(groupForPrompts(), environment);
     process.setStandardInputFile(QProcess::nullDevice());
     process.startCommandLine(QString::fromStdString(command));
     QByteArray errors;
@@ -93,7 +93,7 @@ struct TokenResponse {
 // Errors: BadConfig.
 Result<TokenResponse> postTokenRequest(const OAuthSettings& oauth, const TokenWait& wait) {
     QNetworkRequest request = tokenRequest(oauth);
-    detail::TokenEndpointTrust trust;
+    TokenEndpointTrust trust;
     if (const auto prepared = trust.prepare(request, oauth); !prepared) {
         return tl::unexpected(prepared.error());
     }
@@ -211,7 +211,7 @@ Result<BearerToken> obtainBearerToken(const SaslSettings& settings, const std::s
     if (isFile) {
         return readSecurityFile(location)
             .map_error([&](const Error& error) {
-                return detail::redacted(error, {{location, shown}});
+                return redacted(error, {{location, shown}});
             })
             .and_then(asToken(shown));
     }

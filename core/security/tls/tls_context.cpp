@@ -50,7 +50,7 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::create(TlsSettings setting
     for (const auto step :
          {&TlsContext::setCipherSuites, &TlsContext::loadTrust, &TlsContext::loadIdentity, &TlsContext::openKeyLog}) {
         if (const auto done = (*context.*step)(); !done) {
-            return tl::unexpected(detail::redacted(done.error(), context->m_settings.provided));
+            return tl::unexpected(redacted(done.error(), context->m_settings.provided));
         }
     }
     return context;

@@ -165,7 +165,7 @@ Error TlsSession::explain(bool isClose) {
     m_evidence.reason = isClose ? std::string() : takeOpenSslReason();
     m_evidence.chain = peerChain();
     m_evidence.verifyResult = m_context->settings().verifyCertificate ? SSL_get_verify_result(m_ssl.get()) : X509_V_OK;
-    return detail::redacted(explainTlsFailure(m_evidence, *m_context), m_context->settings().provided);
+    return redacted(explainTlsFailure(m_evidence, *m_context), m_context->settings().provided);
 }
 
 StepDetails TlsSession::details() const {

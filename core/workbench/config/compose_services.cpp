@@ -8,7 +8,7 @@
 
 #include <QDir>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 // Empty: it does not exist.
@@ -133,4 +133,4 @@ Result<FlatConfig> composeServices(const ConfigDocument& document, const std::st
     return flat;
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

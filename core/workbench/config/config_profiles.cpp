@@ -7,7 +7,7 @@
 #include <fmt/ranges.h>
 #include <set>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 // Spring's profile expressions, without parentheses.
@@ -163,4 +163,4 @@ ActivatedProfiles activatedProfiles(const FlatConfig& flat, const PlacedEntries&
     return result;
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

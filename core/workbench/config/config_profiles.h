@@ -4,7 +4,7 @@
 #include "core/workbench/config/key_placement.h"
 
 // Which entries of a configuration apply with which profiles, and in what order.
-namespace brokerscope::detail {
+namespace brokerscope {
 
 inline constexpr std::size_t kMaxConfigProfiles = 32;
 inline constexpr const char* kDefaultVariant = "default";
@@ -39,4 +39,4 @@ struct ActivatedProfiles {
 };
 ActivatedProfiles activatedProfiles(const FlatConfig& flat, const PlacedEntries& entries);
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -18,7 +18,7 @@
 #include <filesystem>
 #include <fmt/ranges.h>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 constexpr const char* kAddressKey = "bootstrap.servers";
@@ -386,4 +386,4 @@ bool isConfigText(std::string_view bytes) {
         [&](const ConfigSection& section) { return std::ranges::any_of(section.entries, isConnectionEntry); });
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

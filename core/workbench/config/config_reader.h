@@ -7,7 +7,7 @@
 // The one reader of the files in which people keep a Kafka login (docs/reference/configuration.md): Kafka's and
 // librdkafka's properties, Spring's and Quarkus's properties and YAML, JSON, variables, Docker Compose files and JAAS
 // files. It waits for the disk; any thread.
-namespace brokerscope::detail {
+namespace brokerscope {
 
 // Selects one of a file's profiles, as an answer and among a Profile's properties.
 inline constexpr const char* kConfigProfileKey = "config.profile";
@@ -46,4 +46,4 @@ Result<ClientConfig> loadAnsweredConfig(const std::string& path, const ConfigAns
 // Whether a text is a configuration, which may hold secrets, and not a log or a notation of bytes. It may be invalid.
 bool isConfigText(std::string_view bytes);
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -14,7 +14,7 @@
 
 #include <fmt/ranges.h>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 constexpr std::size_t kMaxConfigClients = 64;
@@ -488,4 +488,4 @@ Result<ConfigVariants> configVariants(const FlatConfig& flat, const std::string&
     });
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

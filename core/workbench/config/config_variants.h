@@ -4,7 +4,7 @@
 
 #include <map>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 
 struct FileProperty : Property {
     std::string file = {};  // empty: the one that was named
@@ -35,4 +35,4 @@ Result<ConfigVariants> configVariants(const FlatConfig& flat, const std::string&
 // Whether two lists of bootstrap servers have an address in common. They may refer to the environment.
 bool sharesAddress(const std::string& first, const std::string& second);
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

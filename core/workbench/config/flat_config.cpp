@@ -13,7 +13,7 @@
 #include <fmt/ranges.h>
 #include <map>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 using ConfigDocuments = std::vector<ConfigDocument>;
@@ -287,4 +287,4 @@ Result<FlatConfig> flattenConfig(std::string_view text, const std::string& name,
     return flat;
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -5,7 +5,7 @@
 #include <map>
 #include <optional>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 
 inline constexpr std::size_t kMaxFlatConfigBytes = 1U << 18U;
 inline constexpr std::size_t kMaxConfigKeyBytes = 256;  // a longer one is no connection setting
@@ -62,4 +62,4 @@ std::string bothConditions(const std::string& first, const std::string& second);
 // recognized by.
 bool isLoginFile(std::string_view text);
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -10,7 +10,7 @@
 #include <array>
 #include <map>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 // Fills in the client and rank of a framework's prefix.
@@ -158,4 +158,4 @@ ConfigKeyPlacement placeKey(const Property& entry) {
     return placement;
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 
 // The parts of a Spring `jaas` block, as keys.
 inline constexpr std::string_view kJaasPartPrefix = "jaas.";
@@ -37,4 +37,4 @@ std::string dottedKey(std::string_view key);
 
 ConfigKeyPlacement placeKey(const Property& entry);
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -7,7 +7,7 @@
 #include <cstdlib>
 #include <fmt/format.h>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 constexpr int kMaxPlaceholderDepth = 16;
@@ -154,4 +154,4 @@ std::string unfilledPlaceholder(std::string_view value, const std::vector<std::s
     return {};
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

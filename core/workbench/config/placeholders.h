@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 
 // The name under which expanded values refer to Kafka's EnvVarConfigProvider.
 inline constexpr std::string_view kEnvironmentProvider = "environment";
@@ -47,4 +47,4 @@ std::string withEnvironmentValues(const std::string& value);
 // these literally, so for their own files (`isLiteral`) only a value that is nothing else counts.
 std::string unfilledPlaceholder(std::string_view value, const std::vector<std::string>& providers, bool isLiteral);
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

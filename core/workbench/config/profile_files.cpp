@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 constexpr std::size_t kMaxOtherFiles = 64;
@@ -307,4 +307,4 @@ void addProfileFiles(FlatConfig& flat, const std::string& name, const std::strin
     }
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -2,7 +2,7 @@
 
 #include "core/workbench/config/flat_config.h"
 
-namespace brokerscope::detail {
+namespace brokerscope {
 
 // Such as application.yml or application-prod.properties.
 bool isProfileFileName(const std::string& name);
@@ -13,4 +13,4 @@ bool isProfileFileName(const std::string& name);
 void addProfileFiles(FlatConfig& flat, const std::string& name, const std::string& folder,
                      const std::string& selection);
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

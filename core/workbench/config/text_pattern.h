@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 
 // A regular expression for UTF-8 text, in which ^ and $ match at each line. Any thread.
 class TextPattern {
@@ -31,4 +31,4 @@ private:
     QRegularExpression m_expression;
 };
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

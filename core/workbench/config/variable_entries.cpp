@@ -3,7 +3,7 @@
 #include "core/security/config_text.h"
 #include "core/workbench/config/text_pattern.h"
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 enum AssignmentPart : std::uint8_t { Prefix = 1, Name, DoubleQuoted, SingleQuoted, Unquoted };
@@ -90,4 +90,4 @@ ConfigDocument variableEntries(std::string_view text) {
     return entries;
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

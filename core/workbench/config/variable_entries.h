@@ -2,7 +2,7 @@
 
 #include "core/workbench/config/yaml_entries.h"
 
-namespace brokerscope::detail {
+namespace brokerscope {
 
 // Whether a line assigns a variable whose name concerns Kafka.
 bool hasKafkaVariable(std::string_view text);
@@ -11,4 +11,4 @@ bool hasKafkaVariable(std::string_view text);
 // variables get a shell's form, and a "$" that stands for itself is written as "$$".
 ConfigDocument variableEntries(std::string_view text);
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

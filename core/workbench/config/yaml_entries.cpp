@@ -8,7 +8,7 @@
 #include <set>
 #include <yaml.h>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 constexpr int kMaxYamlDepth = 32;
@@ -174,4 +174,4 @@ Result<std::vector<ConfigDocument>> yamlEntries(std::string_view text, const std
     return YamlFlattener(text).read(name);
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -3,7 +3,7 @@
 #include "core/base/error.h"
 #include "core/security/properties.h"
 
-namespace brokerscope::detail {
+namespace brokerscope {
 
 using ConfigDocument = std::vector<Property>;
 
@@ -12,4 +12,4 @@ using ConfigDocument = std::vector<Property>;
 // or for aliases that expand without bounds. No error has any of the text.
 Result<std::vector<ConfigDocument>> yamlEntries(std::string_view text, const std::string& name);
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

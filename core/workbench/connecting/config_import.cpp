@@ -5,7 +5,7 @@
 
 #include <QFileInfo>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 std::string configName(const ConfigSource& source) {
@@ -108,4 +108,4 @@ Result<ImportedProfile> importConfig(Profile profile, const ConfigSource& source
     return imported;
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -3,7 +3,7 @@
 #include "core/workbench/config/config_reader.h"
 #include "core/workbench/connecting/profile_import.h"
 
-namespace brokerscope::detail {
+namespace brokerscope {
 
 // A client configuration that the user dropped, opened or pasted.
 struct ConfigSource {
@@ -17,4 +17,4 @@ Result<ConfigReading> readConfig(const ConfigSource& source, const ConfigAnswers
 // an open question.
 Result<ImportedProfile> importConfig(Profile profile, const ConfigSource& source, const ConfigAnswers& answers);
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -106,7 +106,7 @@ ConnectionDiagnosis diagnoseBrokers(Workbench& workbench, const ClusterView& vie
     const AllVersions versions = awaitResult(workbench.brokerVersions(), cancel).value_or(AllVersions());
     ClusterSettings searched = workbench.settings();
     searched.bootstrap = allBootstrap;
-    detail::searchBrokerMappings(searched, cancel);
+    searchBrokerMappings(searched, cancel);
     for (const auto& broker : versions) {
         const std::string address = broker->endpoint.toString();
         const BrokerInfo* advertised = cluster.broker(broker->brokerId);

@@ -8,7 +8,7 @@
 
 #include <ranges>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 constexpr std::chrono::milliseconds kMappingProbeTimeout{5000};
@@ -126,4 +126,4 @@ void searchBrokerMappings(const ClusterSettings& settings, const CancelToken& ca
     }
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -3,7 +3,7 @@
 #include "core/base/cancel_token.h"
 #include "core/net/cluster/cluster_settings.h"
 
-namespace brokerscope::detail {
+namespace brokerscope {
 
 // Looks for the brokers whose advertised addresses have never worked: at the bootstrap addresses, and then on their
 // advertised ports of the bootstrap hosts. No other host is contacted. If the cluster id and the broker id are verified
@@ -11,4 +11,4 @@ namespace brokerscope::detail {
 // Waits: call it in a thread without a running event loop.
 void searchBrokerMappings(const ClusterSettings& settings, const CancelToken& cancel);
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

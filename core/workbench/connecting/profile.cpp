@@ -170,18 +170,18 @@ Result<void> checkKeySpellings(const Profile& profile) {
 
 // An address among the properties was given for this one connection.
 Result<ClientConfig> configFileOf(const Profile& profile) {
-    auto file = detail::loadAnsweredConfig(profile.config.toStdString(), detail::answersOf(profile));
-    const std::string imported = profile.properties.value(QLatin1String(detail::kConfigAddressKey)).toStdString();
+    auto file = loadAnsweredConfig(profile.config.toStdString(), answersOf(profile));
+    const std::string imported = profile.properties.value(QLatin1String(kConfigAddressKey)).toStdString();
     const ClientConfig::Entry* address = file ? file->find("bootstrap.servers") : nullptr;
     if (address == nullptr || profile.bootstrap.isEmpty() ||
         profile.properties.contains(QStringLiteral("bootstrap.servers")) ||
-        detail::sharesAddress(address->value, imported + ',' + profile.bootstrap.toStdString())) {
+        sharesAddress(address->value, imported + ',' + profile.bootstrap.toStdString())) {
         return file;
     }
     // Without the address of the import, an override cannot be told from a file that has moved to another cluster.
     const bool hasSecret =
         std::ranges::any_of(file->entries(), [](const auto& entry) { return ClientConfig::isSecret(entry.first); });
-    if (imported.empty() && (!hasSecret || profile.properties.contains(QLatin1String(detail::kConfigProfileKey)))) {
+    if (imported.empty() && (!hasSecret || profile.properties.contains(QLatin1String(kConfigProfileKey)))) {
         return file;
     }
     return securityError(message::kBadConfig,

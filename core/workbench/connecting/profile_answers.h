@@ -3,7 +3,7 @@
 #include "core/workbench/config/config_reader.h"
 #include "core/workbench/connecting/profile.h"
 
-namespace brokerscope::detail {
+namespace brokerscope {
 
 // What a profile's own fields answer of the questions about its client configuration.
 inline ConfigAnswers answersOf(const Profile& profile) {
@@ -21,4 +21,4 @@ inline ConfigAnswers answersOf(const Profile& profile) {
     return answers;
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

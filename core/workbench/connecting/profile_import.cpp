@@ -9,19 +9,19 @@
 namespace brokerscope {
 
 Result<ImportedProfile> importConfigFile(Profile profile, const QString& path) {
-    return detail::importConfig(std::move(profile), {.path = path}, {});
+    return importConfig(std::move(profile), {.path = path}, {});
 }
 
 Result<ImportedProfile> importConfigText(Profile profile, const QString& text) {
-    return detail::importConfig(std::move(profile), {.text = text}, {});
+    return importConfig(std::move(profile), {.text = text}, {});
 }
 
 bool isClientConfigFile(const QString& path) {
     if (!QFileInfo(path).isFile()) {
         return false;
     }
-    const auto bytes = readSecurityFile(path.toStdString(), detail::kMaxFlatConfigBytes);
-    return bytes && detail::isConfigText(*bytes);
+    const auto bytes = readSecurityFile(path.toStdString(), kMaxFlatConfigBytes);
+    return bytes && isConfigText(*bytes);
 }
 
 }  // namespace brokerscope

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 
 std::optional<SuggestedSetting> suggestedSetting(const ConnectionDiagnosis& diagnosis) {
     const std::string cause = diagnosis.cause ? diagnosis.cause->code : "";
@@ -30,4 +30,4 @@ std::optional<SuggestedSetting> suggestedSetting(const ConnectionDiagnosis& diag
     return SuggestedSetting{"security.protocol", std::string(hasSasl ? "SASL_" : "") + (hasTls ? "SSL" : "PLAINTEXT")};
 }
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -2,7 +2,7 @@
 
 #include "core/workbench/connecting/connection_diagnosis.h"
 
-namespace brokerscope::detail {
+namespace brokerscope {
 
 struct SuggestedSetting {
     std::string key;
@@ -14,4 +14,4 @@ struct SuggestedSetting {
 // What the broker has shown that it needs instead; nothing: no setting follows from the cause.
 std::optional<SuggestedSetting> suggestedSetting(const ConnectionDiagnosis& diagnosis);
 
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

@@ -5,6 +5,6 @@
 namespace brokerscope {
 
 // For the front ends, which do not include core/net.
-using UserCommand = detail::ChildProcess;
+using UserCommand = ChildProcess;
 
 }  // namespace brokerscope

@@ -265,7 +265,7 @@ void RequestTools::resetToExample() {
 
 void RequestTools::paste() {
     const QString text = QGuiApplication::clipboard()->text();
-    if (detail::isConfigText(text.toStdString())) {
+    if (isConfigText(text.toStdString())) {
         Q_EMIT configPasted(text);
         return;
     }

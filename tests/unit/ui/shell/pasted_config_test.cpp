@@ -172,7 +172,7 @@ TEST_F(WindowOfAProfile, AsksOnceWhichOfTheFilesProfilesItUses) {
     question->setTextValue(QStringLiteral("dev"));
     question->accept();
     EXPECT_TRUE(QTest::qWaitFor([&window] { return !window.session().isUnused(); }));
-    EXPECT_EQ(stored().properties.value(QLatin1String(detail::kConfigProfileKey)), u"dev");
+    EXPECT_EQ(stored().properties.value(QLatin1String(kConfigProfileKey)), u"dev");
 }
 
 TEST_F(PastedConfig, AMappingOfTheWindowGoesOnlyIntoItsOwnProfile) {

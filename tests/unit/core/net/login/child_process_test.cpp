@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 #ifdef Q_OS_UNIX
@@ -40,4 +40,4 @@ TEST(ChildProcess, EndsItsChildrenToo) {
 #endif
 
 }  // namespace
-}  // namespace brokerscope::detail
+}  // namespace brokerscope

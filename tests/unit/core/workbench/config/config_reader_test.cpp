@@ -13,7 +13,7 @@
 #include <fstream>
 #include <gmock/gmock.h>
 
-namespace brokerscope::detail {
+namespace brokerscope {
 namespace {
 
 using ::testing::AllOf;
@@ -691,4 +691,4 @@ TEST(StoredProfile, TheLoginOfAFileThatHasAnotherAddressIsNotUsed) {
 }
 
 }  // namespace
-}  // namespace brokerscope::detail
+}  // namespace brokerscope
