@@ -413,7 +413,7 @@ BROKERSCOPE_MESSAGE(OneCoordinator, "ONE_COORDINATOR", "{0} covers only the brok
 BROKERSCOPE_MESSAGE(ClusterMismatch, "CLUSTER_MISMATCH", "{0}. {1}")
 BROKERSCOPE_MESSAGE(BrokerMismatch, "BROKER_MISMATCH", "{0}. {1}")
 BROKERSCOPE_MESSAGE(PossibleSaslToken, "POSSIBLE_SASL_TOKEN", "this frame has no request header and may be a SASL token, so it is masked; brokers accept raw tokens only after SaslHandshake v0")
-BROKERSCOPE_MESSAGE(RecordsLeftOut, "RECORDS_LEFT_OUT", "the contents of these records were left out when the file was saved")
+BROKERSCOPE_MESSAGE(RecordsLeftOut, "RECORDS_LEFT_OUT", "these records were masked when the file was saved, because one held a secret or because record contents were not included")
 BROKERSCOPE_MESSAGE(RecordingHasView, "RECORDING_HAS_VIEW", "the file also holds saved timelines, which the Groups page shows; they may cover more than its exchanges")
 BROKERSCOPE_MESSAGE(PayloadInvalid, "PAYLOAD_INVALID", "{0}")
 BROKERSCOPE_MESSAGE(SchemaNotFound, "SCHEMA_NOT_FOUND", "{0} was not found in {1}")
@@ -433,4 +433,4 @@ BROKERSCOPE_MESSAGE(TopicIdConflict, "TOPIC_ID_CONFLICT", "the body names topic 
 BROKERSCOPE_MESSAGE(WriteLacksField, "FIELD_NOT_IN_VERSION", "the write is refused: {0} does not exist in version {1}, so the broker would act without it. Select a version that has the field, or remove it")
 // as TopicIdConflict
 BROKERSCOPE_MESSAGE(WriteToOtherTopic, "TOPIC_ID_CONFLICT", "the write is refused: it names topic {0}, but v{1} sends the ID beside that name, which belongs to {2}. Remove the ID or the name")
-BROKERSCOPE_MESSAGE(WriteHasMask, "INVALID_VALUE", "the write is refused: it would set a secret to the * that mask it. Enter the secret again")
+BROKERSCOPE_MESSAGE(WriteHasMask, "INVALID_VALUE", "the write is refused: a secret is still masked (***), and would be set to that mask. Enter the secret again")

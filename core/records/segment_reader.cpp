@@ -153,7 +153,7 @@ bool SegmentReader::hand(SegmentPart& part, BatchEntry entry, std::optional<CrcC
         part.remark->id = isCut ? MessageId::BatchIncomplete : part.remark->id;
     } else if (crc && crc->isGood()) {
         m_lastOffset = entry.kind == EntryKind::Batch ? BatchHeader::read(entry.bytes).lastOffset() : entry.offset;
-    } else if (crc) {
+    } else if (crc && !crc->isMasked) {  // the reader of its records has that note
         part.remark = crc->remark(entry.position);
     }
     part.entry = entry;

@@ -334,10 +334,8 @@ bool SendJob::mayMakeTopics() const {
 // Judged by what goes out: raw bytes and forced fields may hold several requests.
 Result<void> SendJob::refuseChange() const {
     const ClusterSettings& settings = m_session.settings();
-    Result<void> faithful = refuseMisleadingWrite(m_remarks);
-    if (faithful && !m_request.rawFrame) {
-        faithful = refuseMaskedSecret(bodyOf(m_tree));
-    }
+    const Result<void> faithful =
+        refuseMisleadingWrite(m_remarks).and_then([this] { return refuseMaskedSecret(bodyOf(m_tree)); });
     if (m_endsAtTarget || (!settings.readOnly && m_request.mayChange && faithful)) {
         return {};
     }

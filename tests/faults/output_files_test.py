@@ -61,11 +61,16 @@ class OutputFiles(unittest.TestCase):
                     for _ in ("empty", "its own"):
                         self.assertNotEqual(bscope(*arguments).returncode, 2)
                     own = self.output.read_text() if "--tls-generate" in arguments else ""
-                    for other in (log, own + key):
+                    for other in (log, own + key, own * 2 or log):
                         self.output.write_text(other)
                         result = bscope(*arguments)
                         self.assertEqual((result.returncode, self.output.read_text()), (2, other))
                         self.assertIn("it already exists and is not", result.stderr)
+
+    def test_a_report_does_not_replace_the_recording_of_its_command(self):
+        result = bscope("-b", self.silent_address(), "findings", "--html", self.output, "--record", self.output)
+        self.assertEqual(result.returncode, 2)
+        self.assertIn("another option names it too", result.stderr)
 
     def silent_address(self):
         """It accepts connections, and never responds."""

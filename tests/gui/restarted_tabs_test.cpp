@@ -198,6 +198,18 @@ TEST_F(RestartedTabs, AnExampleThatWasSentKeepsItsTopicAtAnotherVersion) {
     EXPECT_EQ(entered("topics[0].name"), topic);
 }
 
+TEST_F(RestartedTabs, EscapeDoesNotTurnAnOmittedSecretIntoAnEmptyOne) {
+    std::filesystem::copy_file(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/c442fc01/data/tabs.jsonl",
+                               m_data.path().toStdString() + "/tabs.jsonl");
+    restart();
+    page().tabs().select(page().tabs().bar().tabs().back());
+    page().request().form().goTo(QStringLiteral("authBytes"));
+    QTest::keyClick(&form(), Qt::Key_Escape);
+    EXPECT_EQ(page().draft().invalidFields().size(), 1);
+    typeIntoField("authBytes", QStringLiteral("61"));
+    EXPECT_TRUE(page().draft().invalidFields().isEmpty());
+}
+
 TEST_F(RestartedTabs, ClosingAsksWhileATabCannotBeSaved) {
     restart();
     const std::string file = m_data.path().toStdString() + "/tabs.jsonl";

@@ -153,9 +153,10 @@ TEST_F(TypedInput, TheQuestionHasTheValueAndAConflictIsNeverWaived) {
     page().draft().adopt(page().draft().writtenHeader().clone(), std::move(body), 13);
     page().send();
     EXPECT_TRUE(waitUntil([&] {
-        const QString warnings = preview().banner().nextStep();
-        return preview().isVisible() && warnings.contains(named) && warnings.contains(meant);
-    })) << preview().banner().nextStep().toStdString();
+        const QString refusal = page().messages().cause();
+        return refusal.contains(u"refused") && refusal.contains(named) && refusal.contains(meant);
+    })) << page().messages().cause().toStdString();
+    EXPECT_EQ(answered.size(), 1);
 }
 
 TEST_F(TypedInput, ALongLineOfJsonIsShownOnRequest) {

@@ -439,7 +439,7 @@ class Commands(unittest.TestCase):
             (["run", self.folder], "2.request:2:1: "),
             (
                 ["send", "AlterConfigs", "--body", json.dumps(alter("BROKER", "1", {"name": "ssl.key.password", "value": "***"}))],
-                "it would set a secret to the [*] that mask it",
+                "a secret is still masked",
             ),
         ):
             result = bscope("-b", ADDRESS["other"], "--yes", *arguments)

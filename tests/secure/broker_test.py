@@ -133,7 +133,7 @@ class Logins(WithFolder):
             "name": "p",
             "bootstrap": "127.0.0.1:1",
             "config": str(FILES / "plain.conf"),
-            "properties": {"sasl.username": "x"},
+            "properties": {"sasl.username": "x", "config.address": at("sasl_plaintext")[1]},
         }
         (self.folder / "profiles.json").write_text(json.dumps({"profiles": [profile]}))
         options = {"environment": {"BROKERSCOPE_PROFILES": str(self.folder / "profiles.json")}}

@@ -155,6 +155,7 @@ void PreviewPane::review() {
         [this](const Result<std::vector<WritePreview>>& previews) {
             if (!previews) {
                 m_send->setEnabled(false);
+                m_waiver->hide();
                 m_banner->showMessage(StatusKind::Error, tr("Nothing can be sent."),
                                       effectText(errorLine(previews.error())));
                 return;

@@ -139,7 +139,9 @@ bool SourceSwitcher::mayClose(std::uint64_t unsavedRebalances, const QString& fa
         ask(losses.join(u' '), discardLabel, discard);
         return false;
     }
-    m_messages->showMessage(StatusKind::Warning, failedSave, losses.join(u' '));
+    losses.prepend(failedSave);
+    m_messages->showMessage(StatusKind::Warning, tr("Closing would lose your latest edits in Compose."),
+                            losses.join(u'\n'));
     connect(m_messages->addAction(tr("Try again")), &QPushButton::clicked, this, closeAgain, Qt::QueuedConnection);
     connect(m_messages->addAction(discardLabel), &QPushButton::clicked, this, discard);
     return false;

@@ -28,8 +28,7 @@ SaveDialog::SaveDialog(PageContext& context, const std::vector<std::unique_ptr<P
     , m_context(context)
     , m_pages(pages)
     , m_summary(new QLabel(tr("Reading the source…"), this))
-    , m_withRecords(
-          new QCheckBox(tr("Include record contents, unmasked (keys, values, headers and their schemas)"), this))
+    , m_withRecords(new QCheckBox(tr("Include record contents (keys, values, headers and their schemas)"), this))
     , m_messages(new MessageBar(this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Save"));

@@ -207,6 +207,9 @@ Result<void> checkNotInput(const std::string& output, const std::string& input) 
     if (std::filesystem::is_regular_file(output, code) && std::filesystem::equivalent(output, input, code)) {
         return failure(MessageId::FileUnwritable, {output, "it is the input file. Choose another name"});
     }
+    if (!input.empty() && !std::filesystem::exists(output, code) && targetOfLinks(output) == targetOfLinks(input)) {
+        return failure(MessageId::FileUnwritable, {output, "another option names it too. Choose another name"});
+    }
     return {};
 }
 

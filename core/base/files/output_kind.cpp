@@ -28,15 +28,11 @@ bool isJunitReport(std::string_view start) {
     return startsWithTag(start, "<testsuite");
 }
 
-bool hasOnlyCertificates(std::string_view start) {
+// A second block may be a key, or the rest of a trust store.
+bool isOneCertificate(std::string_view start) {
     constexpr std::string_view kAnyBlock = "-----BEGIN ";
-    constexpr std::string_view kCertificateBlock = "-----BEGIN CERTIFICATE-----";
-    for (std::size_t at = start.find(kAnyBlock); at != std::string_view::npos; at = start.find(kAnyBlock, at + 1)) {
-        if (!start.substr(at).starts_with(kCertificateBlock)) {
-            return false;
-        }
-    }
-    return start.size() < kOutputProbeBytes && startsWithTag(start, kCertificateBlock);
+    return start.size() < kOutputProbeBytes && startsWithTag(start, "-----BEGIN CERTIFICATE-----") &&
+           start.find(kAnyBlock) == start.rfind(kAnyBlock);
 }
 
 // After any comments, a line is a label such as CLIENT_RANDOM or SERVER_TRAFFIC_SECRET_0, and two hex strings.
@@ -54,11 +50,14 @@ bool isKeyLogText(std::string_view start) {
 const OutputKind kAnyOutput{"any file", nullptr};
 const OutputKind kHtmlOutput{"an HTML page", isHtmlPage};
 const OutputKind kJunitOutput{"a JUnit report", isJunitReport};
-const OutputKind kCertificateOutput{"a certificate without a key", hasOnlyCertificates};
+const OutputKind kCertificateOutput{"a single certificate without a key", isOneCertificate};
 const OutputKind kKeyLogOutput{"a TLS key log", isKeyLogText};
 
 Result<void> checkReplaceable(const std::string& path, const OutputKind& kind) {
     std::error_code code;
+    if (std::filesystem::is_directory(path, code)) {
+        return failure(MessageId::FileUnwritable, {path, "it is a folder"});
+    }
     if (kind.matches == nullptr || !std::filesystem::is_regular_file(path, code) || isDescriptorPath(path)) {
         return {};
     }

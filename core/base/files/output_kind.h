@@ -19,11 +19,11 @@ inline constexpr std::size_t kOutputProbeBytes = 1'048'576;
 extern const OutputKind kAnyOutput;  // for --output, and for a dialog that has asked before replacing a file
 extern const OutputKind kHtmlOutput;
 extern const OutputKind kJunitOutput;
-extern const OutputKind kCertificateOutput;  // PEM, without a key
+extern const OutputKind kCertificateOutput;  // one, as PEM
 extern const OutputKind kKeyLogOutput;       // of TLS, in the format of SSLKEYLOGFILE
 
 // The one decision whether an output may replace, or append to, what is at `path`: nothing, an empty file, a file of
-// its own kind, or something that is not a regular file. Errors: FileUnwritable, also if that file cannot be read.
+// its own kind, a pipe or a device. Errors: FileUnwritable, also if that file cannot be read.
 Result<void> checkReplaceable(const std::string& path, const OutputKind& kind);
 
 }  // namespace brokerscope

@@ -116,7 +116,8 @@ Result<NewRecord> readJsonRecord(const JsonValue& json, RecordJsonForm form, con
         } else if (member.name == "timestamp" && !member.value.isNull()) {
             read = readJsonTimestamp(member.value, at).map([&](auto ms) { record.timestampMs = ms; });
         } else if (isFetched && (member.name == "masked" || member.name == "notRead")) {
-            read = invalidMember(path, member, "allowed: the record's own bytes are missing");
+            read = invalidMember(
+                path, member, "allowed: the record's own bytes are missing; fetch prints secrets only with --unmask");
         } else if (member.name != "timestamp" && !(isLine && member.name == "partition") &&
                    !(isLine && isFetched && member.name == "transaction") &&
                    !(isFetched && std::ranges::count(kFetchOnlyMembers, member.name) > 0)) {

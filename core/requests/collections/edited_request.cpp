@@ -74,7 +74,7 @@ Result<std::vector<std::string>> EditedRequest::saveWithAssertions(const std::st
     }
     const std::string& text = written->file.text();
     const FileAccess access = revealsSecret(text, now, registry) ? FileAccess::OwnerOnly : FileAccess::Usual;
-    if (const auto saved = saveFile(path, asBytes(text), access); !saved) {
+    if (const auto saved = saveRequestFile(path, written->file, access); !saved) {
         return tl::unexpected<Error>(saved.error());
     }
     m_path = path;

@@ -3,6 +3,7 @@
 #include "core/base/files/output_file.h"
 #include "core/requests/collections/collection.h"
 
+#include <algorithm>
 #include <filesystem>
 
 namespace brokerscope {
@@ -22,8 +23,14 @@ Result<std::string> requestFileName(const std::string& name) {
     return name.ends_with(kRequestSuffix) ? name : name + std::string(kRequestSuffix);
 }
 
-Result<void> saveRequestFile(const std::string& path, const RequestFile& file) {
-    return saveFile(path, asBytes(file.text()));
+Result<void> saveRequestFile(const std::string& path, const RequestFile& file, FileAccess access) {
+    const bool mayHoldRecords = std::ranges::any_of(file.headers(), [](const HeaderLine& line) {
+        return line.key == "raw" || (line.key == "api" && line.value == "Produce");
+    });
+    if (std::error_code code; mayHoldRecords && !std::filesystem::exists(path, code)) {
+        access = FileAccess::OwnerOnly;
+    }
+    return saveFile(path, asBytes(file.text()), access);
 }
 
 Result<void> renameRequestFile(const std::string& from, const std::string& to) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/error.h"
+#include "core/base/files/output_file.h"
 #include "core/requests/files/request_file.h"
 
 #include <string>
@@ -15,7 +16,8 @@ namespace brokerscope {
 Result<std::string> requestFileName(const std::string& name);
 
 // A file that is there keeps its permissions, and a link still leads to it. Errors: FileUnwritable.
-Result<void> saveRequestFile(const std::string& path, const RequestFile& file);
+// A new file that may hold records is readable only by its owner.
+Result<void> saveRequestFile(const std::string& path, const RequestFile& file, FileAccess access = FileAccess::Usual);
 // Nothing is replaced. Errors: FileUnwritable, also where `to` is there already.
 Result<void> renameRequestFile(const std::string& from, const std::string& to);
 // Errors: FileUnwritable.

@@ -16,6 +16,9 @@ namespace brokerscope {
 // "omitted":true; "file":{"path":…,"checksum":…,"edited":false} if it belongs to a request file; and "step":1 with
 // "hidden":true or false if it is one of several steps that share a tab. Those follow each other, numbered from 1.
 
+// The reason of the input that stands for a secret. It is stored, and only entering a value removes that input.
+inline constexpr std::string_view kOmittedSecretReason = "Secrets are not stored. Enter it again.";
+
 // Text that was entered and is no value of its field.
 struct StoredInput {
     std::string path;  // empty: the whole body, as JSON

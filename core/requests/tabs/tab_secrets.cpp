@@ -33,7 +33,7 @@ void clearSecretFields(const NodeRef& node, DraftStruct& structure, std::vector<
             clearSecretElements(child, *array, inputs);
         } else if (child.isValid() && !child.content().empty() && isHidden(child)) {
             value = blankElement(field);
-            inputs.push_back({child.path(), {}, "Secrets are not stored. Enter it again."});
+            inputs.push_back({child.path(), {}, std::string(kOmittedSecretReason)});
         }
     }
 }

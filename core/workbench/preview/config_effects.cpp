@@ -227,7 +227,11 @@ private:
         addCaveatOf(effect.name);
         if (isSecret) {
             effect.from = kMaskedEffectValue;
-            effect.to = kMaskedEffectValue;
+            if (effect.to == "") {
+                effect.note = "the secret becomes empty";
+            } else {
+                effect.to = kMaskedEffectValue;
+            }
             m_out.warnIrreversible("A secret's old value cannot be read back.");
         }
         if (mayExpireRecords(effect)) {

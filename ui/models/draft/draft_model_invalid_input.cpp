@@ -1,3 +1,4 @@
+#include "core/requests/tabs/tab_file.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/models/draft/draft_model_state.h"
 
@@ -24,6 +25,10 @@ void DraftModel::setInvalidFields(const InvalidFields& fields) {
 }
 
 void DraftModel::setInvalidInput(DraftRow& row, const std::optional<InvalidInput>& input) {
+    // Without its input, the field would silently hold an empty secret.
+    if (!input && row.invalid != nullptr && row.invalid->reason.toStdString() == kOmittedSecretReason) {
+        return;
+    }
     // Every keystroke is committed, so the field holds a prefix of the text by now: the 1 of "1,067".
     if (input && row.invalid == nullptr && m_state->typedIn == &row && !hasEmbedded(row)) {
         m_state->revertTyping(row);

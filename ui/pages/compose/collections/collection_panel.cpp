@@ -417,6 +417,9 @@ VariableScope CollectionPanel::variables() const {
 }
 
 void CollectionPanel::setLink(const std::shared_ptr<CollectionLink>& link) {
+    if (link != m_link && m_saveAnyway != nullptr) {
+        m_messages->clear();  // the question was about another tab
+    }
     m_link = link;
     std::erase_if(m_links, [this](const auto& known) { return known == m_link || known.use_count() == 1; });
     m_links.push_back(link);

@@ -9,6 +9,8 @@
 #include "ui/parts/preview_pane.h"
 #include "ui/widgets/status_kind.h"
 
+#include <QPointer>
+#include <QPushButton>
 #include <functional>
 #include <memory>
 #include <string>
@@ -126,6 +128,7 @@ private:
     QString m_path;
     QString m_preferred;
     std::shared_ptr<const ReadCollection> m_read;
+    QPointer<QPushButton> m_saveAnyway;  // null: that question is not shown
     std::shared_ptr<CollectionLink> m_link = std::make_shared<CollectionLink>();
     std::vector<std::shared_ptr<CollectionLink>> m_links{m_link};  // of all tabs
     LatestWork m_reading;

@@ -133,17 +133,19 @@ void CollectionPanel::saveInto(std::string file, EditedRequest edited, const Com
     }
     m_messages->showMessage(StatusKind::Warning, tr("Not saved: %1.").arg(requestTitle(file)), objections.join(u'\n'));
     const auto asked = std::make_shared<EditedRequest>(std::move(edited));
-    const auto saveAnyway = [this, file, asked, link = m_link, form = formText()] {
+    const auto saveAnyway = [this, file, asked, form = formText()] {
         m_messages->clear();
         // The question was about this request, and about the file as it was.
-        const auto now = link == m_link && form == formText() ? m_composed() : std::nullopt;
+        const auto now = form == formText() ? m_composed() : std::nullopt;
         if (now && (asked->path() != file || asked->isUnchanged())) {
             writeInto(file, asked->clone(), *now);
         } else {
-            save();
+            m_messages->showMessage(StatusKind::Warning,
+                                    tr("Not saved: the request or its file has changed meanwhile."));
         }
     };
-    connect(m_messages->addAction(tr("Save anyway")), &QPushButton::clicked, this, saveAnyway);
+    m_saveAnyway = m_messages->addAction(tr("Save anyway"));
+    connect(m_saveAnyway, &QPushButton::clicked, this, saveAnyway);
 }
 
 // Undo leaves the form as it is: that has an undo of its own.

@@ -446,6 +446,16 @@ TEST_F(CollectionPanelTest, ASecretIsSavedOnlyOnRequestAndOnlyForItsOwner) {
     EXPECT_EQ(std::filesystem::status(fileOf("5-copy.request")).permissions(), perms::owner_read | perms::owner_write);
 }
 
+TEST_F(CollectionPanelTest, ANewFileWithRecordsIsOnlyForItsOwner) {
+    write("4-produce.request", "api: Produce\nversion: 9\n\n{}\n");
+    openFolder();
+    openRequest("4-produce.request");
+    composed = opened->request.clone();
+    panel.saveAs(QString::fromStdString(fileOf("5-copy.request")));
+    using std::filesystem::perms;
+    EXPECT_EQ(std::filesystem::status(fileOf("5-copy.request")).permissions(), perms::owner_read | perms::owner_write);
+}
+
 TEST_F(CollectionPanelTest, ASecretThatAVariableStandsForIsNoneOfTheFile) {
     write("4-login.request", "api: SaslAuthenticate\nversion: 2\n\n{\"authBytes\": \"{{login}}\"}\n");
     write("environments/local.json", "{\"login\": \"aHVudGVyMjI=\"}\n");
