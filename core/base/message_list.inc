@@ -1,7 +1,7 @@
 // Every sentence that the offline half can say about a failure or about data: its name here, its code in JSON, its
 // English template. A place {0} takes the argument of that number; {0:bytes} puts the noun after it, without its s after 1;
 // {0:ms} is a duration in milliseconds, said in the largest unit that it is a whole number of.
-// The comment of a message tells what its arguments are. Included by message_text.cpp alone.
+// The comment of a message tells what its arguments are.
 
 // Reading bytes.
 BROKERSCOPE_MESSAGE(TruncatedValue, "TRUNCATED_VALUE", "needs {0:bytes}, {1} left")  // {0} needed bytes, {1} left
@@ -324,9 +324,6 @@ BROKERSCOPE_MESSAGE(RecordTypeNotDefined, "RECORD_TYPE_NOT_DEFINED",
 BROKERSCOPE_MESSAGE(RecordVariantRead, "RECORD_VARIANT", "non-standard layout of {0}: {1}")
 BROKERSCOPE_MESSAGE(RecordFrameUnknown, "RECORD_FRAME_UNKNOWN", "unknown frame version {0}: the value is not decoded")
 BROKERSCOPE_MESSAGE(Other, "OTHER", "{0}")  // {0} sentence
-
-// No message: the rows above are the enumerators of MessageId, in their order. New messages go below (message_id.h).
-BROKERSCOPE_MESSAGE(Count, "", "")
 
 // Profiles.
 // {0} profile, {1} key

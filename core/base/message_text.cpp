@@ -20,26 +20,6 @@ constexpr std::array kRows{
 #undef BROKERSCOPE_MESSAGE
 };
 
-enum class RowIndex : std::uint16_t {
-#define BROKERSCOPE_MESSAGE(name, code, text) name,
-#include "core/base/message_list.inc"
-#undef BROKERSCOPE_MESSAGE
-};
-
-// A template, so that a row without an enumerator is no error.
-template <typename Id>
-constexpr bool enumeratorsMatchRows() {
-    bool allMatch = true;
-#define BROKERSCOPE_MESSAGE(name, code, text)                                                                          \
-    if constexpr (requires { Id::name; }) {                                                                            \
-        allMatch = allMatch && Id::name == static_cast<Id>(RowIndex::name);                                            \
-    }
-#include "core/base/message_list.inc"
-#undef BROKERSCOPE_MESSAGE
-    return allMatch;
-}
-static_assert(enumeratorsMatchRows<MessageId>(), "add new messages at the end of message_list.inc");
-
 const Row& row(MessageId id) {
     return kRows[static_cast<std::size_t>(id)];
 }
@@ -86,15 +66,9 @@ std::size_t putPlace(std::string_view pattern, const std::vector<std::string>& a
 
 }  // namespace
 
-namespace message {
-#define BROKERSCOPE_MESSAGE(name, code, text) extern const MessageId k##name = static_cast<MessageId>(RowIndex::name);
-#include "core/base/message_list.inc"
-#undef BROKERSCOPE_MESSAGE
-}  // namespace message
-
 MessageId messageIdOf(std::string_view code) {
     const auto found = std::ranges::find(kRows, code, &Row::code);
-    return found == kRows.end() ? MessageId::Count : static_cast<MessageId>(found - kRows.begin());
+    return found == kRows.end() ? MessageId::Other : static_cast<MessageId>(found - kRows.begin());
 }
 
 std::string_view messageCode(MessageId id) {

@@ -12,7 +12,7 @@ namespace brokerscope {
 
 // The stable SCREAMING name of a message, such as "TRUNCATED_VALUE".
 std::string_view messageCode(MessageId id);
-// The message with that code; MessageId::Count if there is none.
+// The message with that code; MessageId::Other if there is none.
 MessageId messageIdOf(std::string_view code);
 
 // The English template with {0}, {1} … places.

@@ -7,11 +7,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kConnectionsSkipped;
-extern const MessageId kPacketsSkipped;
-}  // namespace message
-
 namespace {
 
 // Packets of a large chunk are emitted before the next part is copied, while they are in the processor's cache.
@@ -41,8 +36,8 @@ std::vector<Diagnostic> skippedTraffic(const CaptureStatistics& statistics) {
             notes.push_back({Severity::Note, id, {std::to_string(counts.total()), counts.text()}, {}, {}});
         }
     };
-    add(message::kConnectionsSkipped, statistics.skippedConnections);
-    add(message::kPacketsSkipped, statistics.skippedPackets);
+    add(MessageId::ConnectionsSkipped, statistics.skippedConnections);
+    add(MessageId::PacketsSkipped, statistics.skippedPackets);
     return notes;
 }
 

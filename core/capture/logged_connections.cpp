@@ -11,10 +11,6 @@
 #include <fmt/format.h>
 
 namespace brokerscope {
-namespace message {
-extern const MessageId kRequestCancelled;
-}
-
 namespace {
 
 using LineKind = ProtocolLine::Kind;
@@ -83,7 +79,7 @@ bool LoggedConnections::add(const std::string& file, const ProtocolLogEntry& ent
         // A failure without any bytes would mean a failed connection attempt.
         if (pending->exchange.request != nullptr) {
             pending->exchange.failure = TransportError{
-                {message::kRequestCancelled, {std::to_string(entry.line)}, std::nullopt, {}}, std::nullopt};
+                {MessageId::RequestCancelled, {std::to_string(entry.line)}, std::nullopt, {}}, std::nullopt};
         }
         complete(channel, std::move(*pending));
     }

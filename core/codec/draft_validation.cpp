@@ -11,9 +11,6 @@
 #include <set>
 
 namespace brokerscope {
-namespace message {
-extern const MessageId kBatchInOldProduce;
-}
 namespace {
 
 // Java writes the length of any string as a positive int16, and refuses longer ones in compact form too.
@@ -253,7 +250,7 @@ private:
         constexpr int kLastVersionWithMessages = 2;
         if (field.type == FieldType::Records && m_layout.version <= kLastVersionWithMessages &&
             m_layout.spec->name == "ProduceRequest" && records.size() > kMagicAt && records[kMagicAt] == 2) {
-            report(Severity::Note, message::kBatchInOldProduce,
+            report(Severity::Note, MessageId::BatchInOldProduce,
                    {std::to_string(m_layout.version), m_layout.version == kLastVersionWithMessages ? "1" : "0"});
         }
     }

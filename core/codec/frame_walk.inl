@@ -1,8 +1,8 @@
 // Part of core/codec/frame_walk.h: what stands where in a frame.
 #pragma once
 
-#include "core/codec/response_variant.h"
 #include "core/codec/frame_walk.h"
+#include "core/codec/response_variant.h"
 
 namespace brokerscope {
 
@@ -129,7 +129,7 @@ std::uint64_t FrameWalk<Sink>::body(const Result<std::shared_ptr<const MessageLa
     const bool hasSpareBytes = hasLibrdkafkaSpareBytes(**layout, rest());
     const bool isRead = read(*layout, false);
     if (hasSpareBytes) {
-        diagnose(Severity::Note, brokerscope::message::kLibrdkafkaSpareBytes, {}, m_at, m_end - m_at, {});
+        diagnose(Severity::Note, brokerscope::MessageId::LibrdkafkaSpareBytes, {}, m_at, m_end - m_at, {});
     }
     return finish(isRead && !hasSpareBytes ? layout->get() : nullptr);
 }

@@ -19,8 +19,4 @@ std::optional<ResponseVariant> responseVariant(const SchemaRegistry& registry, c
 // as the whole request, and ignores the rest.
 bool hasLibrdkafkaSpareBytes(const MessageLayout& layout, ByteView body);
 
-namespace message {
-extern const MessageId kLibrdkafkaSpareBytes;
-}
-
 }  // namespace brokerscope

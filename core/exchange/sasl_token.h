@@ -26,8 +26,4 @@ inline constexpr std::int16_t kSaslAuthenticateKey = 36;
 // Exchange::saslMechanism of such a frame.
 inline constexpr std::string_view kUnknownSaslMechanism = "?";
 
-namespace message {
-extern const MessageId kPossibleSaslToken;
-}
-
 }  // namespace brokerscope

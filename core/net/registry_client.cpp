@@ -44,7 +44,7 @@ QString urlSegment(std::string_view text) {
 
 template <typename T>
 bool isSchemaNotFound(const Result<T>& result) {
-    return !result && result.error().id == message::kSchemaNotFound;
+    return !result && result.error().id == MessageId::SchemaNotFound;
 }
 
 // Apicurio's own API returns the text alone.
@@ -119,7 +119,7 @@ private:
                 break;
         }
         if (key.kind != SchemaKey::Kind::GlobalId || m_apicurio.isEmpty()) {
-            return failure(message::kSchemaNotFound, {key.toString(), m_name});
+            return failure(MessageId::SchemaNotFound, {key.toString(), m_name});
         }
         const QString path = m_apicurio + QStringLiteral("/ids/globalIds/") + QString::number(key.number);
         return artifactReferences(path, key, cancel).and_then([&](const References& references) {
@@ -128,7 +128,7 @@ private:
     }
 
     tl::unexpected<Error> unavailable(const std::string& reason) const {
-        return failure(message::kSchemaUnavailable, {m_name, reason});
+        return failure(MessageId::SchemaUnavailable, {m_name, reason});
     }
 
     Result<JsonValue> getJson(const QString& path, const SchemaKey& key, const CancelToken& cancel) {
@@ -216,7 +216,7 @@ private:
         for (std::size_t i = 0; list != nullptr && i < list->size(); ++i) {
             const auto id = globalIdOf((*list)[i], cancel);
             if (!id) {
-                return failure(message::kSchemaUnavailable, {key.toString(), id.error().text()});
+                return failure(MessageId::SchemaUnavailable, {key.toString(), id.error().text()});
             }
             references.push_back({memberAs<std::string>((*list)[i], "name"), {SchemaKey::Kind::GlobalId, *id}});
         }
@@ -365,7 +365,7 @@ private:
             case 401:
                 return markDown("HTTP 401. Check basic.auth.user.info or bearer.auth.token", cancel);
             case 404:
-                return failure(message::kSchemaNotFound, {key.toString(), m_name});
+                return failure(MessageId::SchemaNotFound, {key.toString(), m_name});
             default:
                 return unavailable(fmt::format("HTTP {} for {}{}", response.status, key.toString(),
                                                response.status / 100 == 3 ? "; redirects are not followed" : ""));
@@ -399,9 +399,9 @@ SchemaSource registrySource(const RegistryAccess& access) {
     }
     return [servers, problem = settings ? "it has no URL" : settings.error().text()](
                const SchemaKey& key, const CancelToken& cancel) mutable {
-        Result<SchemaText> found = failure(message::kSchemaUnavailable, {"the schema registry", problem});
+        Result<SchemaText> found = failure(MessageId::SchemaUnavailable, {"the schema registry", problem});
         for (auto server = servers.begin();
-             server != servers.end() && !found && found.error().id != message::kSchemaNotFound; ++server) {
+             server != servers.end() && !found && found.error().id != MessageId::SchemaNotFound; ++server) {
             found = server->find(key, cancel);
         }
         return found;

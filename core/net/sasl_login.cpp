@@ -126,20 +126,20 @@ Result<SaslLogin::Step> SaslLogin::takeHandshake(const NodeRef& body) {
     const std::string address = m_settings.broker.toString();
     m_offered = offeredMechanisms(body);
     if (code == kIllegalSaslState || (code == kUnsupportedSaslMechanism && m_offered.empty())) {
-        return securityError(message::kSaslNotOffered,
+        return securityError(MessageId::SaslNotOffered,
                              address + " does not use SASL: SaslHandshake got " +
                                  m_registry.errorName(static_cast<int>(code)),
                              fmt::format("Set security.protocol={}, or use the SASL port.",
                                          m_settings.security->settings().tls ? "SSL" : "PLAINTEXT"));
     }
     if (code == kUnsupportedSaslMechanism) {
-        return securityError(message::kMechanismNotEnabled,
+        return securityError(MessageId::MechanismNotEnabled,
                              fmt::format("{} does not offer {} (UNSUPPORTED_SASL_MECHANISM)", address,
                                          m_settings.security->settings().sasl->mechanism),
                              fmt::format("Set sasl.mechanism to one of: {}.", fmt::join(m_offered, ", ")));
     }
     if (code != 0) {
-        return securityError(message::kSaslProtocol,
+        return securityError(MessageId::SaslProtocol,
                              address + " failed SaslHandshake with " + m_registry.errorName(static_cast<int>(code)),
                              "Check the broker's log.");
     }
@@ -160,7 +160,7 @@ Result<SaslLogin::Step> SaslLogin::takeAuthenticate(const NodeRef& body) {
 
 Result<SaslLogin::Step> SaslLogin::takeChallenge(std::string_view challenge) {
     if (m_rounds.size() >= kMaxSaslMessages || challenge.size() > kMaxChallengeBytes) {
-        return securityError(message::kSaslProtocol,
+        return securityError(MessageId::SaslProtocol,
                              m_settings.broker.toString() + " sends more SASL data than any mechanism needs",
                              "Check that this address points to the intended broker.");
     }

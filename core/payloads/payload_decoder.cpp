@@ -144,7 +144,7 @@ PayloadDecoder::PayloadDecoder(std::shared_ptr<const PayloadSettings> settings, 
     , m_hasChoice(m_choices != PayloadChoices())
     , m_limits(limits)
     , m_cancel(std::move(cancel))
-    , m_skipped(failure(message::kSchemaUnavailable, {"schema not looked up", "too many unknown IDs"})) {}
+    , m_skipped(failure(MessageId::SchemaUnavailable, {"schema not looked up", "too many unknown IDs"})) {}
 
 const PayloadDecoder::Lookup& PayloadDecoder::schemaOf(const SchemaKey& key, RecordSide side, bool isPlausible) {
     auto& schemas = m_schemas[static_cast<std::size_t>(side)];
@@ -242,7 +242,7 @@ bool PayloadDecoder::decodeFramed(RecordSide side, Payload& payload) {
         payload.isGuess = payload.isGuess || (!fits && !framing.isHeader());
         return fits || framing.isHeader() || bytes.size() != sizeof(std::int64_t);
     }
-    m_isSourceDown = schema.error().id != message::kSchemaNotFound && &schema != &m_skipped;
+    m_isSourceDown = schema.error().id != MessageId::SchemaNotFound && &schema != &m_skipped;
     if (!framing.isPlausible) {
         return false;
     }

@@ -109,7 +109,7 @@ Result<void> SchemaCatalog::addIndex(const std::string& path, const std::map<std
         ++number;
         const auto object = parseJson(line, m_limits);
         if (!object || memberAs<std::int64_t>(*object, "id") <= 0) {
-            return failure(message::kSchemaUnavailable,
+            return failure(MessageId::SchemaUnavailable,
                            {fmt::format("{}, entry {}", path, number),
                             object ? "\"id\" must be a positive integer" : object.error().text()});
         }
@@ -175,7 +175,7 @@ Result<const SchemaCatalog::Entry*> SchemaCatalog::findId(const SchemaKey& key) 
     for (const auto& [otherContext, other] : found->second) {
         if (!context.empty() && other.schema->text != entry.schema->text) {
             return failure(
-                message::kSchemaUnavailable,
+                MessageId::SchemaUnavailable,
                 {key.toString(), fmt::format("{0}{2} and {1}{2} have different schemas for this ID. Use the URL of "
                                              "one context",
                                              context, otherContext, key.text)});
@@ -237,7 +237,7 @@ Result<SchemaText> SchemaCatalog::find(const SchemaKey& key) const {
         entry = findFingerprint(key.number);
     }
     if (entry == nullptr) {
-        return failure(message::kSchemaNotFound, {key.toString(), m_origin});
+        return failure(MessageId::SchemaNotFound, {key.toString(), m_origin});
     }
     SchemaText schema = *entry->schema;
     // A reference means the version that had this number when the schema was registered.

@@ -13,10 +13,10 @@ Result<SchemaText> SchemaStore::fetch(const SchemaKey& key, const CancelToken& c
         return readSchemaFile(key.text, m_limits);
     }
     if (!hasSources()) {
-        return failure(message::kSchemaUnavailable, {key.toString(), "no schema registry is configured"});
+        return failure(MessageId::SchemaUnavailable, {key.toString(), "no schema registry is configured"});
     }
     for (const SchemaSource& source : m_sources) {
-        if (!found && found.error().id == message::kSchemaNotFound) {
+        if (!found && found.error().id == MessageId::SchemaNotFound) {
             found = source(key, cancel);
         }
     }
@@ -33,7 +33,7 @@ Result<SchemaText> SchemaStore::withNeighbours(const SchemaKey& key, SchemaText 
     }
     auto references = m_neighbours.referencesOf(schema);
     if (!references) {
-        return failure(message::kSchemaUnavailable, {key.toString(), references.error().text()});
+        return failure(MessageId::SchemaUnavailable, {key.toString(), references.error().text()});
     }
     schema.references = std::move(*references);
     return schema;
@@ -42,7 +42,7 @@ Result<SchemaText> SchemaStore::withNeighbours(const SchemaKey& key, SchemaText 
 Result<void> SchemaStore::compile(PayloadSchema& schema, const SchemaText::Reference& part, int depth,
                                   const CancelToken& cancel) {
     const auto refuse = [&part](const std::string& reason) {
-        return failure(message::kSchemaUnavailable, {part.key.toString(), reason});
+        return failure(MessageId::SchemaUnavailable, {part.key.toString(), reason});
     };
     if (depth > kMaxReferenceDepth || schema.needed.size() > kMaxReferences) {
         return refuse(
@@ -99,7 +99,7 @@ SchemaLookup SchemaStore::find(const SchemaKey& key, const CancelToken& cancel) 
     const auto schema = std::make_shared<PayloadSchema>();
     const auto compiled = fetching ? compile(*schema, {"(schema)", key}, 0, cancel) : Result<void>();
     if (cancel.isCancelled()) {
-        return failure(message::kSchemaUnavailable, {key.toString(), "not loaded"});
+        return failure(MessageId::SchemaUnavailable, {key.toString(), "not loaded"});
     }
     schema->source = schema->needed[key];
     SchemaLookup found = compiled ? SchemaLookup(schema) : tl::unexpected(compiled.error());

@@ -7,11 +7,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kSchemaNotFound;
-extern const MessageId kSchemaUnavailable;
-}  // namespace message
-
 struct JsonValue;
 
 enum class PayloadFormat : std::uint8_t {

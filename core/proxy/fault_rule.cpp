@@ -124,7 +124,7 @@ private:
     // `at` is part of the line.
     tl::unexpected<Error> invalid(std::string_view at, std::string cause) const {
         const auto column = std::count_if(m_line.data(), at.data(), [](char c) { return (c & 0xC0) != 0x80; }) + 1;
-        return failure(message::kRuleInvalid, {std::to_string(m_number), std::to_string(column), std::move(cause)});
+        return failure(MessageId::RuleInvalid, {std::to_string(m_number), std::to_string(column), std::move(cause)});
     }
 
     std::string_view takeWord() {
@@ -415,10 +415,10 @@ std::span<const FaultPreset> faultPresets() {
 
 Result<std::vector<FaultRule>> parseFaultRules(std::string_view text, const SchemaRegistry& registry) {
     if (text.size() > kMaxFaultRulesBytes) {
-        return failure(message::kRuleInvalid, {"1", "1", fmt::format("more than {} bytes", kMaxFaultRulesBytes)});
+        return failure(MessageId::RuleInvalid, {"1", "1", fmt::format("more than {} bytes", kMaxFaultRulesBytes)});
     }
     if (text.find('\0') != std::string_view::npos) {
-        return failure(message::kRuleInvalid, {"1", "1", "not UTF-8 text; save the file as UTF-8"});
+        return failure(MessageId::RuleInvalid, {"1", "1", "not UTF-8 text; save the file as UTF-8"});
     }
     text.remove_prefix(text.starts_with("\xEF\xBB\xBF") ? 3 : 0);
     const FilterVocabulary vocabulary = exchangeVocabulary(registry);
@@ -432,7 +432,7 @@ Result<std::vector<FaultRule>> parseFaultRules(std::string_view text, const Sche
             continue;
         }
         if (rules.size() == kMaxFaultRules) {
-            return failure(message::kRuleInvalid,
+            return failure(MessageId::RuleInvalid,
                            {std::to_string(number), "1", fmt::format("more than {} rules", kMaxFaultRules)});
         }
         auto rule = RuleParser(line, number, vocabulary).parse();

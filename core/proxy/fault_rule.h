@@ -61,8 +61,4 @@ std::span<const FaultPreset> faultPresets();
 // The rules of a text; blank lines and comments (#) are skipped. Errors: kRuleInvalid, with line and column.
 Result<std::vector<FaultRule>> parseFaultRules(std::string_view text, const SchemaRegistry& registry);
 
-namespace message {
-extern const MessageId kRuleInvalid;
-}
-
 }  // namespace brokerscope

@@ -119,7 +119,7 @@ void ProxyMachine::takeRequest(FrameBytes frame, StreamTime now) {
                isEarly || m_sasl.takesStrayToken(*exchange.request)) {
         exchange.saslMechanism = isEarly ? std::string_view() : kUnknownSaslMechanism;
         if (!isEarly) {
-            exchange.notes.push_back({Severity::Warning, message::kPossibleSaslToken, {}, {}, {}});
+            exchange.notes.push_back({Severity::Warning, MessageId::PossibleSaslToken, {}, {}, {}});
         }
         // Without a successful handshake the broker reads it as a request.
         if (m_policy.options().readOnly) {
@@ -138,7 +138,7 @@ void ProxyMachine::takeRequest(FrameBytes frame, StreamTime now) {
     if (m_drop && m_drop->isSingle) {
         entry->outcome = Outcome::Close;
         exchange.notes.push_back(
-            {Severity::Warning, message::kProxyAltered, {"closed the connection after " + m_drop->rule}, {}, {}});
+            {Severity::Warning, MessageId::ProxyAltered, {"closed the connection after " + m_drop->rule}, {}, {}});
         enqueue(entry);
         return;
     }
@@ -430,7 +430,7 @@ void ProxyMachine::finish(Entry& entry, const std::string& whyNoResponse) {
         brokerSide->response = entry.received;
         brokerSide->times = entry.brokerTimes;
         brokerSide->internal = true;
-        brokerSide->notes = {{Severity::Note, message::kProxyBrokerSide, {}, {}, {}}};
+        brokerSide->notes = {{Severity::Note, MessageId::ProxyBrokerSide, {}, {}, {}}};
     }
     if (exchange.response == nullptr) {
         exchange.times.firstByteNs = exchange.times.lastByteNs = -1;
@@ -439,9 +439,9 @@ void ProxyMachine::finish(Entry& entry, const std::string& whyNoResponse) {
         // Every consumer that exits leaves a long poll open.
         const bool isLongPoll = exchange.apiKey == api_key::kFetch || exchange.apiKey == api_key::kShareFetch;
         if (isLongPoll && m_hasClientClosed && entry.isWritten && exchange.notes.empty()) {
-            exchange.notes.push_back({Severity::Note, message::kProxyNoResponse, {whyNoResponse}, {}, {}});
+            exchange.notes.push_back({Severity::Note, MessageId::ProxyNoResponse, {whyNoResponse}, {}, {}});
         } else if (!exchange.noResponseByDesign) {
-            exchange.failure = {{message::kProxyNoResponse, {whyNoResponse}, std::nullopt, {}}, std::nullopt};
+            exchange.failure = {{MessageId::ProxyNoResponse, {whyNoResponse}, std::nullopt, {}}, std::nullopt};
         }
     }
     m_publish(std::move(exchange));

@@ -20,7 +20,7 @@ namespace brokerscope {
 namespace {
 
 void markAltered(ProxiedExchange& proxied, std::string cause, Severity severity = Severity::Warning) {
-    proxied.exchange.notes.push_back({severity, message::kProxyAltered, {std::move(cause)}, {}, {}});
+    proxied.exchange.notes.push_back({severity, MessageId::ProxyAltered, {std::move(cause)}, {}, {}});
 }
 
 bool replaceFrame(FrameBytes& frame, FrameBytes edited) {

@@ -8,12 +8,6 @@ namespace brokerscope {
 
 class ClusterIdentity;
 
-namespace message {
-extern const MessageId kProxyAltered;
-extern const MessageId kProxyBrokerSide;
-extern const MessageId kProxyNoResponse;
-}  // namespace message
-
 // One request on its way through the proxy, with its response.
 struct ProxiedExchange {
     enum class Outcome : std::uint8_t { Pass, Drop, Close };

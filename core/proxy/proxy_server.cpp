@@ -92,7 +92,7 @@ ProxyServer::~ProxyServer() {
 
 Result<void> ProxyServer::chooseAddress() {
     const auto refuse = [this](std::string cause) {
-        return failure(message::kProxyCannotListen, {m_settings.listen.toString(), std::move(cause)});
+        return failure(MessageId::ProxyCannotListen, {m_settings.listen.toString(), std::move(cause)});
     };
     m_address = addressOfHost(m_settings.listen.host);
     if (m_address.isNull()) {
@@ -134,7 +134,7 @@ Result<void> ProxyServer::listen() {
     return chooseAddress().and_then([this]() -> Result<void> {
         QTcpServer* listener = makeListener(this).release();
         if (!listener->listen(m_address, m_settings.listen.port)) {
-            return failure(message::kProxyCannotListen,
+            return failure(MessageId::ProxyCannotListen,
                            {m_settings.listen.toString(), listener->errorString().toStdString()});
         }
         accept(*listener, std::nullopt);

@@ -45,8 +45,4 @@ private:
     std::map<ConnectionId, ProxyConnection*> m_connections;  // children
 };
 
-namespace message {
-extern const MessageId kProxyCannotListen;
-}
-
 }  // namespace brokerscope

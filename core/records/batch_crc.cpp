@@ -10,10 +10,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kRecordsLeftOut;
-}
-
 std::optional<CrcRange> crcRange(const BatchEntry& entry) {
     switch (entry.kind) {
         case EntryKind::Batch:
@@ -50,7 +46,7 @@ std::optional<Diagnostic> CrcCheck::remark(std::uint64_t position) const {
     }
     const ByteSpan span{BufferId::Main, position + range.at, 4};
     if (isMasked) {
-        return Diagnostic{Severity::Note, message::kRecordsLeftOut, {}, {BufferId::Main, position, range.end}, {}};
+        return Diagnostic{Severity::Note, MessageId::RecordsLeftOut, {}, {BufferId::Main, position, range.end}, {}};
     }
     const auto hex = [](std::uint32_t crc) { return fmt::format("{:08x}", crc); };
     if (!kindFound.empty()) {

@@ -6,10 +6,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kRecordsLeftOut;
-}  // namespace message
-
 void maskRecordSet(std::span<std::uint8_t> set) {
     BatchIterator entries(set);
     std::size_t end = 0;
@@ -35,7 +31,7 @@ std::optional<Diagnostic> maskedBatchNote(ByteView batch, std::uint64_t position
         asText(batch).find_first_not_of('*', isLegacy ? kAfterMagic : BatchHeader::kSize) != std::string_view::npos) {
         return std::nullopt;
     }
-    return Diagnostic{Severity::Note, message::kRecordsLeftOut, {}, {BufferId::Main, position, batch.size()}, {}};
+    return Diagnostic{Severity::Note, MessageId::RecordsLeftOut, {}, {BufferId::Main, position, batch.size()}, {}};
 }
 
 }  // namespace brokerscope

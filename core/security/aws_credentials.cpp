@@ -48,7 +48,7 @@ Result<AwsCredentials> localAwsCredentials(const std::string& profile) {
         credentials.source = fmt::format("profile {} of {}", name, path);
     }
     if (credentials.keyId.empty() || credentials.secret.empty()) {
-        return securityError(message::kBadConfig, "No AWS credentials found in " + credentials.source,
+        return securityError(MessageId::BadConfig, "No AWS credentials found in " + credentials.source,
                              "Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. For SSO and roles, set "
                              "sasl.aws.credentials.command to \"aws configure export-credentials\".");
     }
@@ -63,7 +63,7 @@ Result<AwsCredentials> awsCredentialsOfJson(std::string_view json, const std::st
     };
     AwsCredentials credentials{text("AccessKeyId"), text("SecretAccessKey"), text("SessionToken"), source};
     if (credentials.keyId.empty() || credentials.secret.empty()) {
-        return securityError(message::kTokenEndpoint, "No AWS credentials found in the output of " + source,
+        return securityError(MessageId::TokenEndpoint, "No AWS credentials found in the output of " + source,
                              "It must print JSON with AccessKeyId and SecretAccessKey.");
     }
     return credentials;
@@ -81,7 +81,7 @@ Result<std::string> awsRegion(const std::string& configured, const std::string& 
         return configured;
     }
     if (region.empty()) {
-        return securityError(message::kBadConfig, "Cannot derive the AWS region from the host name " + host,
+        return securityError(MessageId::BadConfig, "Cannot derive the AWS region from the host name " + host,
                              "Set sasl.aws.region or AWS_REGION.");
     }
     return region;

@@ -117,7 +117,7 @@ Result<ClientConfig::Entry> resolvedEntry(const ClientConfig& config, std::strin
         entry.value.replace(reference->offset, reference->text.size(), isJaasOption ? asJaasValue(*value) : *value);
         if (references.size() > kMaxProviderReferences || entry.value.size() > kMaxSecurityFileBytes) {
             return securityError(
-                message::kBadConfig, entry.origin + " is too large",
+                MessageId::BadConfig, entry.origin + " is too large",
                 fmt::format("Use at most {} references and {} bytes.", kMaxProviderReferences, kMaxSecurityFileBytes));
         }
     }
@@ -126,7 +126,7 @@ Result<ClientConfig::Entry> resolvedEntry(const ClientConfig& config, std::strin
     }
     // Addresses are shown and looked up, which must not happen to a secret that is referred to by mistake.
     if (key == "bootstrap.servers" && !std::ranges::all_of(splitList(entry.value, ", \t\r\n"), endsWithPort)) {
-        return securityError(message::kBadConfig,
+        return securityError(MessageId::BadConfig,
                              fmt::format("{}: {} is not a list of HOST:PORT", entry.origin, entry.reference),
                              "Check the value; an address from a config provider needs its port.");
     }
@@ -195,7 +195,7 @@ Result<void> ClientConfig::add(std::string_view key, Entry entry) {
         return addOptions(key, entry);
     }
     if (key == "config.providers" && entry.value.size() > kMaxProviderListBytes) {
-        return securityError(message::kBadConfig,
+        return securityError(MessageId::BadConfig,
                              fmt::format("{} is longer than {} bytes", entry.origin, kMaxProviderListBytes),
                              "List only the providers that are used.");
     }
@@ -258,7 +258,7 @@ Result<ClientConfig> ClientConfig::resolved() const {
     // The JAAS entry comes first, since its options may override other references.
     if (const Entry* jaas = find(kJaasReferenceKey)) {
         if (referencesOf(*this, kJaasReferenceKey).empty()) {
-            return securityError(message::kBadConfig, jaas->origin + " refers to an unknown config provider",
+            return securityError(MessageId::BadConfig, jaas->origin + " refers to an unknown config provider",
                                  "Add the provider to config.providers.");
         }
         config.m_entries.erase(std::string(kJaasReferenceKey));

@@ -51,7 +51,7 @@ void dropUnusedKeytab(OptionValues& options) {
 Result<CompoundSetting> splitJaas(std::string_view text, const std::string& origin) {
     const auto entry = parseJaas(text);
     if (!entry) {
-        return securityError(message::kBadConfig, origin + ": " + entry.error().text(),
+        return securityError(MessageId::BadConfig, origin + ": " + entry.error().text(),
                              "Write it as: LoginModule required username=\"NAME\" password=\"SECRET\";");
     }
     CompoundSetting setting{{}, !isStandardLoginModule(entry->module)};

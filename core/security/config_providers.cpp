@@ -48,16 +48,16 @@ std::optional<bool> matchesAllowlist(const std::string& name, const std::string&
 
 Result<ProviderSource> variableSource(const ProviderReference& reference, const ClientConfig::Entry* allowlist) {
     if (!reference.path.empty()) {
-        return securityError(message::kBadConfig, "EnvVarConfigProvider takes no path or default value",
+        return securityError(MessageId::BadConfig, "EnvVarConfigProvider takes no path or default value",
                              fmt::format("Write ${{{}:NAME}}.", reference.provider));
     }
     const auto isAllowed = allowlist == nullptr ? true : matchesAllowlist(reference.key, allowlist->value);
     if (!isAllowed.has_value()) {
-        return securityError(message::kBadConfig, allowlist->origin + " is invalid or too complex",
+        return securityError(MessageId::BadConfig, allowlist->origin + " is invalid or too complex",
                              "Use a simple regular expression, such as KAFKA_.*|APP_.*.");
     }
     if (!*isAllowed) {
-        return securityError(message::kBadConfig, allowlist->origin + " excludes " + reference.key,
+        return securityError(MessageId::BadConfig, allowlist->origin + " excludes " + reference.key,
                              "Use another variable, or extend the pattern.");
     }
     return ProviderSource{ProviderSource::Kind::Variable, reference.key};
@@ -74,14 +74,14 @@ Result<ProviderSource> fileSource(const ProviderReference& reference, ProviderSo
     const bool isWhole = kind == ProviderSource::Kind::WholeFile;
     if (reference.path.empty() || (isWhole && reference.key.find_first_of("/\\") != std::string::npos)) {
         return securityError(
-            message::kBadConfig, "The reference is invalid",
+            MessageId::BadConfig, "The reference is invalid",
             fmt::format("Write ${{{}:{}}}.", reference.provider, isWhole ? "DIRECTORY:FILE_NAME" : "FILE:KEY"));
     }
     const std::string path = isWhole ? reference.path + '/' + reference.key : reference.path;
     if (allowedPaths != nullptr && !allowedPaths->value.empty() &&
         std::ranges::none_of(splitList(allowedPaths->value, ","),
                              [&path](const std::string& allowed) { return isWithinPath(path, allowed); })) {
-        return securityError(message::kBadConfig, allowedPaths->origin + " excludes " + path,
+        return securityError(MessageId::BadConfig, allowedPaths->origin + " excludes " + path,
                              "Use another file, or add its path.");
     }
     return ProviderSource{kind, path};
@@ -100,7 +100,7 @@ Result<ProviderSource> providerSource(const ProviderReference& reference, const 
                           config.find(prefix + ".param.allowed.paths"));
     }
     return securityError(
-        message::kBadConfig,
+        MessageId::BadConfig,
         className.empty() ? prefix + ".class is missing"
                           : fmt::format("{}.class is the Java class {}, which cannot be run here", prefix, className),
         "Use " + package + "EnvVarConfigProvider, FileConfigProvider or DirectoryConfigProvider.");
@@ -111,12 +111,12 @@ Result<std::string> readProviderSource(const ProviderSource& source, const std::
         if (const char* value = std::getenv(source.name.c_str())) {
             return value;
         }
-        return securityError(message::kBadConfig, "The environment variable " + source.name + " is not set",
+        return securityError(MessageId::BadConfig, "The environment variable " + source.name + " is not set",
                              "Set it before starting Brokerscope.");
     }
     // A pipe or a terminal would block.
     if (std::error_code ignored; std::filesystem::is_other(source.name, ignored)) {
-        return securityError(message::kBadConfig, source.name + " is not a regular file", "Check the path.");
+        return securityError(MessageId::BadConfig, source.name + " is not a regular file", "Check the path.");
     }
     auto text = readSecurityFile(source.name).map(configTextAsUtf8);
     if (!text || source.kind == ProviderSource::Kind::WholeFile) {
@@ -125,7 +125,7 @@ Result<std::string> readProviderSource(const ProviderSource& source, const std::
     const std::vector<Property> properties = parseProperties(*text, PropertySyntax::Java);
     const auto last = std::ranges::find(properties.rbegin(), properties.rend(), key, &Property::key);
     if (last == properties.rend()) {
-        return securityError(message::kBadConfig, fmt::format("{} has no key \"{}\"", source.name, key),
+        return securityError(MessageId::BadConfig, fmt::format("{} has no key \"{}\"", source.name, key),
                              "Add it, or correct the reference.");
     }
     return last->value;

@@ -29,7 +29,7 @@ std::string adviceOnUnreadablePath(const std::string& path) {
 
 Result<std::string> readSecurityFile(const std::string& path, std::size_t maxBytes) {
     const auto refuse = [&path](std::string_view why) {
-        return securityError(message::kBadConfig, fmt::format("Cannot read {}: {}", path, why),
+        return securityError(MessageId::BadConfig, fmt::format("Cannot read {}: {}", path, why),
                              adviceOnUnreadablePath(path));
     };
     std::ifstream file(path, std::ios::binary);

@@ -70,7 +70,7 @@ public:
     // Success is a JSON object with a request id.
     Result<std::optional<SaslToken>> respond(std::string_view) override { return std::nullopt; }
     Error explainRefusal(const std::string& refusal) const override {
-        return securityError(message::kBadCredentials,
+        return securityError(MessageId::BadCredentials,
                              fmt::format("The AWS credentials from {} were rejected: {}", m_source, refusal),
                              "Check that they are current and that their policy allows kafka-cluster:Connect.")
             .value();

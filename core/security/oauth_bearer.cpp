@@ -60,7 +60,7 @@ public:
     Error explainRefusal(const std::string& refusal) const override {
         const bool isQuoted = !m_challenge || refusal.find(*m_challenge) != refusal.npos;
         return securityError(
-                   message::kTokenRejected,
+                   MessageId::TokenRejected,
                    fmt::format("The token from {} was rejected: {}{}. {}", m_token.source, refusal,
                                isQuoted ? "" : ", " + *m_challenge,
                                m_token.claims.empty() ? "It is not a JWT" : "It has " + m_token.claims),
@@ -85,7 +85,7 @@ Result<BearerToken> BearerToken::of(std::string_view text, std::string source, s
     BearerToken token{std::string(trimBlanks(text)), std::move(source), std::nullopt, {}};
     if (token.value.empty() || token.value.size() > kMaxTokenBytes ||
         !std::ranges::all_of(token.value, [](char c) { return c > ' ' && c <= '~'; })) {
-        return securityError(message::kTokenEndpoint, "No token was returned by " + token.source,
+        return securityError(MessageId::TokenEndpoint, "No token was returned by " + token.source,
                              "It must return only the token, without whitespace and at most 64 KiB.");
     }
     const nlohmann::json claims = jwtClaims(token.value);
@@ -104,7 +104,7 @@ Result<BearerToken> BearerToken::of(std::string_view text, std::string source, s
     token.claims = fmt::format("{}", fmt::join(shown, ", "));
     token.expiresAtMs = claimTimeMs(claims, "exp");
     if (token.expiresAtMs && *token.expiresAtMs <= nowMs) {
-        return securityError(message::kTokenExpired,
+        return securityError(MessageId::TokenExpired,
                              fmt::format("The token from {} expired at {}", token.source, utcTime(*token.expiresAtMs)),
                              "Get a new one, or check this machine's clock.");
     }

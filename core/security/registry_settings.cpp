@@ -24,7 +24,7 @@ Result<void> readRegistryLogin(const ClientConfig& config, RegistrySettings& set
     const std::string bearer = asciiLowered(
         config.text("bearer.auth.credentials.source", config.text("bearer.auth.token").empty() ? "" : "STATIC_TOKEN"));
     if (basic != "url" && basic != "user_info" && basic != "sasl_inherit" && !basic.empty()) {
-        return securityError(message::kBadConfig,
+        return securityError(MessageId::BadConfig,
                              config.find("basic.auth.credentials.source")->origin + " is not supported",
                              "Use URL, USER_INFO or SASL_INHERIT.");
     }
@@ -48,7 +48,7 @@ Result<void> readRegistryLogin(const ClientConfig& config, RegistrySettings& set
     oauth.endpointCaPem = config.text("https.ca.pem");
     oauth.endpointCaPassword = config.text("https.ca.password");
     if (oauth.token.empty() && oauth.endpoint.empty()) {
-        return securityError(message::kBadConfig, "The bearer token has no source",
+        return securityError(MessageId::BadConfig, "The bearer token has no source",
                              "Set bearer.auth.token or bearer.auth.issuer.endpoint.url.");
     }
     const std::string pool = bearer == "sasl_oauthbearer_inherit" ? inheritedIdentityPool(config) : "";
@@ -62,7 +62,7 @@ Result<void> readRegistryLogin(const ClientConfig& config, RegistrySettings& set
 Result<RegistrySettings> registrySettings(const ClientConfig& config) {
     for (const auto& [key, entry] : config.entries()) {
         if (isRegistryKey(key) && config.isUnresolved(key)) {
-            return securityError(message::kBadConfig, entry.origin + " refers to a value that cannot be read",
+            return securityError(MessageId::BadConfig, entry.origin + " refers to a value that cannot be read",
                                  "Check its file or environment variable.");
         }
     }

@@ -15,7 +15,7 @@ public:
     SaslToken first() override { return SaslToken::withSecret('\0' + m_username + '\0', m_password); }
     Result<std::optional<SaslToken>> respond(std::string_view) override { return std::nullopt; }
     Error explainRefusal(const std::string& refusal) const override {
-        return securityError(message::kBadCredentials,
+        return securityError(MessageId::BadCredentials,
                              fmt::format("The PLAIN login of \"{}\" failed: {}", m_username, refusal),
                              "Check the user name and the password.")
             .value();

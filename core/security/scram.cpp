@@ -52,7 +52,7 @@ public:
         const std::string& mechanism = m_settings.mechanism;
         if (m_serverSignature.empty()) {
             return securityError(
-                       message::kUnknownUser,
+                       MessageId::UnknownUser,
                        fmt::format("The broker has no {} credentials for \"{}\": {}", mechanism, m_settings.username,
                                    refusal),
                        m_settings.isDelegationToken
@@ -60,7 +60,7 @@ public:
                            : "Check the user name. SCRAM-SHA-256 and SCRAM-SHA-512 have separate credentials.")
                 .value();
         }
-        return securityError(message::kBadCredentials,
+        return securityError(MessageId::BadCredentials,
                              fmt::format("Wrong {} password for \"{}\": {}", mechanism, m_settings.username, refusal),
                              "The user exists; check the password.")
             .value();
@@ -73,7 +73,7 @@ private:
     }
 
     tl::unexpected<Error> violation(const std::string& what) const {
-        return securityError(message::kSaslProtocol,
+        return securityError(MessageId::SaslProtocol,
                              fmt::format("The server's {} message is invalid: {}", m_settings.mechanism, what),
                              "Check that this address points to the intended broker.");
     }

@@ -40,7 +40,7 @@ public:
     void refuse(std::string_view key, std::string_view problem, std::string nextStep) {
         const ClientConfig::Entry* entry = m_config.find(key);
         if (!m_error && !m_config.isUnresolved(key)) {
-            m_error = securityError(message::kBadConfig, fmt::format("{} {}", entry ? entry->origin : key, problem),
+            m_error = securityError(MessageId::BadConfig, fmt::format("{} {}", entry ? entry->origin : key, problem),
                                     std::move(nextStep))
                           .value();
         }
@@ -287,7 +287,7 @@ Result<SecuritySettings> securitySettings(const ClientConfig& config) {
     }
     for (const auto& [key, entry] : config.entries()) {
         if (!reader.error() && config.isUnresolved(key) && !isRegistryKey(key)) {
-            return securityError(message::kBadConfig, "Unresolved reference to config.providers in " + entry.origin,
+            return securityError(MessageId::BadConfig, "Unresolved reference to config.providers in " + entry.origin,
                                  "Call ClientConfig::resolved() first.");
         }
     }

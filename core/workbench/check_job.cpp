@@ -15,10 +15,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kBrokerLost;
-}
-
 namespace {
 
 constexpr std::chrono::milliseconds kRetryPause{200};
@@ -266,7 +262,7 @@ void CheckJob::sent(const Item& item, Result<SendResult> result) {
         ->prepare(m_lastBroker, [self = shared_from_this(), item, result](const PreparedResult& broker) {
             if (!broker) {
                 self->fail(
-                    {message::kBrokerLost,
+                    {MessageId::BrokerLost,
                      {self->m_lastSent, std::to_string(self->m_items.size() - self->m_at), broker.error().error.text()},
                      std::nullopt,
                      {}});

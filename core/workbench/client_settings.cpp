@@ -36,7 +36,7 @@ Result<std::shared_ptr<ConnectionSecurity>> connectionSecurity(const ClientConfi
         [&](SecuritySettings settings) -> Result<std::shared_ptr<ConnectionSecurity>> {
             if (settings.sasl && !settings.tls && bootstrap.find("SSL://") != bootstrap.npos) {
                 return securityError(
-                    message::kBadConfig,
+                    MessageId::BadConfig,
                     "The address has an SSL prefix, but security.protocol=SASL_PLAINTEXT would log in unencrypted",
                     "Set security.protocol=SASL_SSL, or remove the prefix.");
             }

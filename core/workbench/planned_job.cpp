@@ -73,7 +73,7 @@ void PlannedJob::connectionFailed(const Endpoint& broker, const Error& error) {
     }
     // An address that has worked may lead to another broker for a while, as when pods are replaced.
     const bool hasWorked = identity->wasReached(broker);
-    const bool mayRecover = error.id == message::kBrokerMismatch && hasWorked && !identity->isBootstrap(broker);
+    const bool mayRecover = error.id == MessageId::BrokerMismatch && hasWorked && !identity->isBootstrap(broker);
     if (isMismatch(error) ? !mayRecover : !hasWorked && identity->isEveryBrokerUnusable()) {
         failed(error);
     } else if (!hasWorked && !std::exchange(m_hasTriedAllBrokers, true)) {

@@ -6,13 +6,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kTopicIdConflict;
-extern const MessageId kWriteHasMask;
-extern const MessageId kWriteLacksField;
-extern const MessageId kWriteToOtherTopic;
-}  // namespace message
-
 Result<DraftWithRemarks> givenBody(const SchemaRegistry& registry, const SendRequest& request,
                                    const MessageLayout& layout, const Limits& limits, const ClusterSnapshot* cluster,
                                    bool isForController) {
@@ -37,17 +30,17 @@ Result<DraftWithRemarks> givenBody(const SchemaRegistry& registry, const SendReq
 Result<void> refuseMisleadingWrite(const std::vector<Diagnostic>& diagnostics) {
     for (const Diagnostic& diagnostic : diagnostics) {
         if (diagnostic.id == MessageId::FieldNotInVersion) {
-            return failure(message::kWriteLacksField, diagnostic.arguments);
+            return failure(MessageId::WriteLacksField, diagnostic.arguments);
         }
-        if (diagnostic.id == message::kTopicIdConflict) {
-            return failure(message::kWriteToOtherTopic, diagnostic.arguments);
+        if (diagnostic.id == MessageId::TopicIdConflict) {
+            return failure(MessageId::WriteToOtherTopic, diagnostic.arguments);
         }
     }
     return {};
 }
 
 bool isMisleadingWrite(const Error& error) {
-    return error.id == message::kWriteLacksField || error.id == message::kWriteToOtherTopic;
+    return error.id == MessageId::WriteLacksField || error.id == MessageId::WriteToOtherTopic;
 }
 
 Result<void> refuseMaskedSecret(const NodeRef& body) {
@@ -58,7 +51,7 @@ Result<void> refuseMaskedSecret(const NodeRef& body) {
     for (const ByteSpan& span : hiddenSpans(body)) {
         const std::string_view secret = asText(*body.tree().bytes).substr(span.offset, span.length);
         if (secret.size() >= kShortestMask && secret.find_first_not_of('*') == std::string_view::npos) {
-            return failure(message::kWriteHasMask);
+            return failure(MessageId::WriteHasMask);
         }
     }
     return {};

@@ -124,7 +124,7 @@ std::optional<ConnectionMonitor::AddressProblem> ConnectionMonitor::findAddressP
     const auto mismatch =
         std::ranges::find_if(problems, [](const auto& entry) { return isMismatch(entry.second.error); });
     const auto& [address, first] = mismatch != problems.end() ? *mismatch : *problems.begin();
-    const bool isOtherCluster = first.error.id == message::kClusterMismatch;
+    const bool isOtherCluster = first.error.id == MessageId::ClusterMismatch;
     std::string text = failureCause(withoutExplanation(first.error)).message + '.';
     if (!isMismatch(first.error)) {
         text.insert(0, identity.explainUnreachable(address).evidence + ": ");

@@ -74,7 +74,7 @@ std::vector<SchemaSource> PayloadSetup::schemaSources(const Source& source) cons
         } else if (!m_settings.profile.socks5.isEmpty() && (access.urls.empty() || isRegistryUrl(access.urls))) {
             // Without the tunnel, the same URL may be another registry.
             refusal = [reason = cluster.error().text()](const SchemaKey& key, const CancelToken&) {
-                return failure(message::kSchemaUnavailable, {key.toString(), reason});
+                return failure(MessageId::SchemaUnavailable, {key.toString(), reason});
             };
         }
     }

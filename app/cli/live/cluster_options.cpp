@@ -32,7 +32,7 @@ Result<ClientConfig> givenProperties(const ConnectionOptions& options, ConfigAns
         const std::size_t equals = property.find_first_of("=: ");
         const auto set =
             equals == std::string::npos || property[equals] != '='
-                ? securityError(message::kBadConfig, "-X is missing \"=\" after the key", "Use -X KEY=VALUE.")
+                ? securityError(MessageId::BadConfig, "-X is missing \"=\" after the key", "Use -X KEY=VALUE.")
                 : given.set(property.substr(0, equals), property.substr(equals + 1), "-X");
         if (!set) {
             return tl::unexpected(set.error());
@@ -54,7 +54,8 @@ Result<void> checkGivenKeys(const CommandContext& context) {
         }
         const std::string meant = nearestName(key, {"bootstrap.servers", "security.protocol", "isolation.level"});
         if (!meant.empty()) {
-            return securityError(message::kBadConfig, "-X " + key + " is not a setting", "Did you mean " + meant + '?');
+            return securityError(MessageId::BadConfig, "-X " + key + " is not a setting",
+                                 "Did you mean " + meant + '?');
         }
         context.remark("warning: -X " + key + " is not a connection setting and has no effect");
     }
@@ -94,7 +95,7 @@ Result<ClientConfig> mergedClientConfig(Profile& profile, const ConnectionOption
     std::string& selection = answers[kConfigProfileKey];
     selection = options.configProfile.empty() ? selection : options.configProfile;
     if (!selection.empty() && options.config.empty() && profile.config.isEmpty()) {
-        return securityError(message::kBadConfig, "--config-profile needs a file", "Add --config FILE.");
+        return securityError(MessageId::BadConfig, "--config-profile needs a file", "Add --config FILE.");
     }
     auto config =
         (profile.config.isEmpty() ? profile : withAnswers(profile, *given, options, selection)).clientConfig();

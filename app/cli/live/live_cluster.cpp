@@ -29,12 +29,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kBrokerLost;
-extern const MessageId kGroupUnanswered;
-extern const MessageId kRequestRefused;
-}  // namespace message
-
 namespace {
 
 constexpr std::size_t kToldBytes = 256;  // of an answer that cannot be read
@@ -346,11 +340,11 @@ int LiveCluster::readVersions(const CommandContext& context,
 }
 
 int statusOfError(const Error& error) {
-    if (error.id == MessageId::AnswerMalformed || error.id == message::kRequestRefused ||
-        error.id == message::kBrokerLost) {
+    if (error.id == MessageId::AnswerMalformed || error.id == MessageId::RequestRefused ||
+        error.id == MessageId::BrokerLost) {
         return kDataError;
     }
-    if (isSecurityError(error.id) || isMismatch(error) || error.id == message::kGroupUnanswered) {
+    if (isSecurityError(error.id) || isMismatch(error) || error.id == MessageId::GroupUnanswered) {
         return isConfigError(error.id) ? kUsageError : kNoAnswer;
     }
     static constexpr std::array kUnreached{

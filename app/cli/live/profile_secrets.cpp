@@ -41,7 +41,7 @@ Result<std::string> secretOf(const CommandContext& context, const Profile& profi
     if (const auto known = problem.empty() ? secret : askWithoutEcho(context.streams, what + ": ")) {
         return *known;
     }
-    return securityError(message::kBadConfig, fmt::format("{} is required, but {}", what, problem),
+    return securityError(MessageId::BadConfig, fmt::format("{} is required, but {}", what, problem),
                          fmt::format("Run this in a terminal to be prompted for it, or set it {}.",
                                      key == kSocks5PasswordKey ? "with --socks5" : "in a --config file"));
 }

@@ -136,7 +136,7 @@ private:
     void noteDamage(const std::string& member, const Error& error) {
         if (!m_archive.damage) {
             m_archive.damage =
-                failure(message::kArchiveDamaged, {member.empty() ? m_name : m_name + '/' + member, error.text()})
+                failure(MessageId::ArchiveDamaged, {member.empty() ? m_name : m_name + '/' + member, error.text()})
                     .value();
         }
     }

@@ -11,10 +11,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kArchiveDamaged;
-}
-
 // The files of an archive, end to end in one temporary file. Their names are only keys: nothing is written to a path
 // that the archive chooses.
 struct UnpackedArchive {

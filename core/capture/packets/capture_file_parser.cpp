@@ -11,10 +11,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kTextNotKnown;
-}
-
 namespace {
 
 constexpr std::size_t kPcapHeader = 24;
@@ -220,7 +216,7 @@ bool CaptureFileParser::recognize() {
     }
     const ByteView first = bytes.first(std::min<std::size_t>(bytes.size(), 16));
     if (isPlainText(first)) {
-        stop(message::kTextNotKnown, {});
+        stop(MessageId::TextNotKnown, {});
         return false;
     }
     stop(MessageId::CaptureNotKnown, {toHex(first)});

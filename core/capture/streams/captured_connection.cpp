@@ -4,10 +4,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kUnrecognizedBytesSkipped;
-}  // namespace message
-
 CapturedConnection::CapturedConnection(ConnectionId id, std::array<SocketAddress, 2> addresses,
                                        const CaptureContext& context)
     : m_context(context)
@@ -258,7 +254,7 @@ void CapturedConnection::beginKafka(std::size_t client, StreamRecognizer& recogn
     m_summary.skipped = recognizer.letGo();
     m_summary.client = endpointOf(client);
     m_summary.server = endpointOf(1 - client);
-    remarkOnCount(message::kUnrecognizedBytesSkipped, m_summary.skipped, 0);
+    remarkOnCount(MessageId::UnrecognizedBytesSkipped, m_summary.skipped, 0);
     for (const HeldEvent& event : recognizer.takeHeld()) {
         if (!m_tls) {
             handOn(event);

@@ -158,7 +158,7 @@ Error ClusterIdentity::clusterMismatch(const Endpoint& address, const std::strin
     const std::string& ownId = m_cluster->clusterId;
     const std::string source = fmt::format("{} is cluster {}", m_cluster->answeredBy.toString(), ownId);
     const auto mismatch = [](std::string evidence, std::string nextStep) {
-        return failure(message::kClusterMismatch, {std::move(evidence), std::move(nextStep)}).value();
+        return failure(MessageId::ClusterMismatch, {std::move(evidence), std::move(nextStep)}).value();
     };
     if (mappedAddress(m_mappings, address) == mappedAddress(m_mappings, m_cluster->answeredBy)) {
         return mismatch(
@@ -176,7 +176,7 @@ Error ClusterIdentity::clusterMismatch(const Endpoint& address, const std::strin
 Error ClusterIdentity::brokerMismatch(const Endpoint& address, std::int32_t expected,
                                       std::optional<std::int32_t> found) const {
     const std::lock_guard lock(m_mutex);
-    return failure(message::kBrokerMismatch,
+    return failure(MessageId::BrokerMismatch,
                    {fmt::format("Broker {} is expected at {}, which leads to {}", expected, withMapping(address),
                                 found ? fmt::format("broker {}", *found) : "another broker"),
                     "Correct " + mappingAdvice(address)})

@@ -8,13 +8,8 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kClusterMismatch;
-extern const MessageId kBrokerMismatch;
-}  // namespace message
-
 inline bool isMismatch(const Error& error) {
-    return error.id == message::kClusterMismatch || error.id == message::kBrokerMismatch;
+    return error.id == MessageId::ClusterMismatch || error.id == MessageId::BrokerMismatch;
 }
 
 // The id of the only broker that advertises `address`. kBootstrapNode if none does, or several do, as behind a gateway.

@@ -9,10 +9,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kTopicIdConflict;
-}
-
 namespace {
 
 // Calls visit(structure, idField, name) for each structure with a name that later versions replace by an id.
@@ -97,7 +93,7 @@ std::vector<Diagnostic> topicIdConflicts(const DraftStruct& body, int version, c
             const std::string other =
                 owner != cluster->topics.end() ? "topic " + owner->name : "no topic in the cluster's metadata";
             conflicts.push_back(
-                {Severity::Warning, message::kTopicIdConflict, {name, std::to_string(version), other}, {}, {}});
+                {Severity::Warning, MessageId::TopicIdConflict, {name, std::to_string(version), other}, {}, {}});
         }
     });
     return conflicts;

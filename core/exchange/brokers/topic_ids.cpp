@@ -6,10 +6,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kTopicIdUnknown;
-}
-
 namespace {
 
 // The scalar field of that entity type which the version has, or lacks.
@@ -45,7 +41,7 @@ struct TopicIdFiller {
         const TopicInfo* topic = cluster != nullptr ? cluster->topic(name->bytes) : nullptr;
         if (topic == nullptr || topic->id.isZero()) {
             warnings.push_back(
-                {Severity::Warning, message::kTopicIdUnknown, {name->bytes, std::to_string(version)}, {}, {}});
+                {Severity::Warning, MessageId::TopicIdUnknown, {name->bytes, std::to_string(version)}, {}, {}});
         } else {
             structure.fields[idField->index] = topic->id;
         }

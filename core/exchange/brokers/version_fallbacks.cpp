@@ -6,14 +6,10 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kVersionFallback;
-}
-
 bool VersionFallbacks::lower(const ApiUsability& api, std::int16_t version, std::int16_t oldest, const Error& why) {
     const std::lock_guard lock(m_mutex);
     const Diagnostic first{
-        Severity::Warning, message::kVersionFallback, {why.text(), api.name, std::to_string(version), {}}, {}, {}};
+        Severity::Warning, MessageId::VersionFallback, {why.text(), api.name, std::to_string(version), {}}, {}, {}};
     Fallback& fallback = m_fallbacks.try_emplace(api.key, Fallback{version, first}).first->second;
     fallback.max = version > oldest ? std::min(fallback.max, static_cast<std::int16_t>(version - 1)) : std::int16_t{-1};
     fallback.warning.arguments.back() = std::to_string(fallback.max);

@@ -101,7 +101,7 @@ void ConnectionDecoder::read(Exchange& exchange, bool isToken) {
     exchange.requestDiagnostics = 0;
     if (isStray) {
         exchange.saslMechanism = kUnknownSaslMechanism;
-        exchange.notes.push_back(pairingNote(Severity::Warning, message::kPossibleSaslToken, {}));
+        exchange.notes.push_back(pairingNote(Severity::Warning, MessageId::PossibleSaslToken, {}));
         return;
     }
     if (isToken) {

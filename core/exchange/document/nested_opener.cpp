@@ -13,11 +13,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kOlderLayout;
-extern const MessageId kOtherLayout;
-}  // namespace message
-
 namespace {
 
 constexpr std::size_t kPrefixSize = 2;
@@ -168,7 +163,7 @@ NestedStructure NestedOpener::readBest(const NestedRule& rule, const NestedSelec
             continue;
         }
         if (NestedStructure other = readAs(selector, facts, place); fitsExactly(other.tree)) {
-            remark(other, Severity::Note, message::kOtherLayout, {first.definition}, place.span, place.path);
+            remark(other, Severity::Note, MessageId::OtherLayout, {first.definition}, place.span, place.path);
             return other;
         }
     }
@@ -216,7 +211,7 @@ void NestedOpener::read(NestedStructure& structure, const NestedSelector& select
     const auto declared = static_cast<std::int16_t>(structure.tree->layouts.back()->version);
     const VersionRange older{versionsOf(selector).min, static_cast<std::int16_t>(declared - 1)};
     if (auto tree = fitting(selector, older, {bytes, span, path})) {
-        remark(structure, Severity::Warning, message::kOlderLayout,
+        remark(structure, Severity::Warning, MessageId::OlderLayout,
                {selector.definition, std::to_string(version), std::to_string(tree->layouts.back()->version)}, whole,
                path);
         structure.tree = std::move(tree);

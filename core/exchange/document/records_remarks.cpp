@@ -7,10 +7,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kLastOffsetDeltaDiffers;
-}  // namespace message
-
 namespace {
 
 // The leader assigns them when it appends; a producer counts from 0, or leaves all 0 (message sets).
@@ -30,7 +26,7 @@ std::optional<Diagnostic> lastOffsetDeltaRemark(const NodeRef& records) {
         if (header.recordsCount != header.lastOffsetDelta + 1LL) {
             const std::uint64_t at = contentSpan(records).offset + entry.position + BatchHeader::kAttributesAt + 2;
             return Diagnostic{Severity::Warning,
-                              message::kLastOffsetDeltaDiffers,
+                              MessageId::LastOffsetDeltaDiffers,
                               {std::to_string(header.lastOffsetDelta), std::to_string(header.recordsCount)},
                               {BufferId::Main, at, 4},
                               records.path()};

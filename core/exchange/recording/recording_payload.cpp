@@ -70,8 +70,7 @@ Message readMessage(RecordingFields& fields) {
     message.span.length = fields.number(8);
     message.path = fields.text();
     std::string sentence = fields.text();
-    if (message.id == MessageId::Count) {
-        message.id = MessageId::Other;
+    if (message.id == MessageId::Other) {
         message.arguments = {std::move(sentence)};
     }
     return message;

@@ -3,10 +3,6 @@
 #include <fmt/format.h>
 
 namespace brokerscope {
-namespace message {
-extern const MessageId kRecordingHasView;
-}  // namespace message
-
 namespace {
 
 // Room for two frames and all that stands beside them.
@@ -51,7 +47,7 @@ std::optional<RecordedExchange> RecordingReader::next() {
             }
         } else if (block->kind == RecordingKind::View) {
             m_diagnostics.push_back(
-                {Severity::Note, message::kRecordingHasView, {}, {BufferId::Main, block->offset, block->size}, {}});
+                {Severity::Note, MessageId::RecordingHasView, {}, {BufferId::Main, block->offset, block->size}, {}});
         } else if (block->kind == RecordingKind::Lost) {
             if (const auto loss = readLoss(block->payload)) {
                 noteLoss(*block, *loss);

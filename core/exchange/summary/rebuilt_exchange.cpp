@@ -8,10 +8,6 @@
 #include <fmt/ranges.h>
 
 namespace brokerscope {
-namespace message {
-extern const MessageId kRebuiltFromLog;
-}
-
 namespace {
 
 // Positions of the note's arguments. Recordings store them, so only append.
@@ -66,11 +62,11 @@ void markRebuilt(Exchange& exchange, const RebuiltOrigin& origin) {
             arguments.push_back(std::to_string(number));
         }
     }
-    exchange.notes.push_back({Severity::Note, message::kRebuiltFromLog, std::move(arguments), {}, {}});
+    exchange.notes.push_back({Severity::Note, MessageId::RebuiltFromLog, std::move(arguments), {}, {}});
 }
 
 const Diagnostic* rebuiltNote(const Exchange& exchange) {
-    const auto note = std::ranges::find(exchange.notes, message::kRebuiltFromLog, &Diagnostic::id);
+    const auto note = std::ranges::find(exchange.notes, MessageId::RebuiltFromLog, &Diagnostic::id);
     return note != exchange.notes.end() && note->arguments.size() >= RebuiltArgument::kCount ? &*note : nullptr;
 }
 

@@ -85,7 +85,7 @@ bool isNewerThanDefinitions(const SchemaRegistry& registry, const Exchange& exch
 
 bool hasSpareBytes(const ValueTree& request) {
     return std::ranges::any_of(request.diagnostics, [](const NodeDiagnostic& one) {
-        return one.diagnostic.id == message::kLibrdkafkaSpareBytes;
+        return one.diagnostic.id == MessageId::LibrdkafkaSpareBytes;
     });
 }
 

@@ -22,7 +22,7 @@ void CaptureTally::add(CaptureOutput& output, const CaptureFiles& files) {
         captured.exchange.client = m_client;
     }
     for (const CaptureDiagnostic& one : output.diagnostics) {
-        if (one.diagnostic.id == message::kArchiveDamaged) {
+        if (one.diagnostic.id == MessageId::ArchiveDamaged) {
             m_total.archiveDamage = one.diagnostic.text();
         }
         if (one.diagnostic.severity != Severity::Note && ++m_total.remarks <= kMaxQuotedDiagnostics) {

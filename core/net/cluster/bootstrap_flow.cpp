@@ -162,7 +162,7 @@ TransportError BootstrapFlow::afterSaslProbe(const NodeRef& body) const {
     if (offered.empty()) {
         return m_closed;
     }
-    return {securityError(message::kSaslRequired,
+    return {securityError(MessageId::SaslRequired,
                           m_addresses[m_at].toString() + " closed the connection: this listener requires SASL",
                           fmt::format("Set security.protocol={}, and sasl.mechanism to one of: {}.",
                                       m_usesTls ? "SASL_SSL" : "SASL_PLAINTEXT", fmt::join(offered, ", ")))

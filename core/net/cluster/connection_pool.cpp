@@ -207,7 +207,7 @@ void ConnectionPool::connectionEnded(const Endpoint& endpoint, Connection* conne
         }
     }
     // The address may have passed to another broker: the next connection goes by the current metadata.
-    if (error.error.id == message::kBrokerMismatch && !m_settings.identity->isBootstrap(endpoint)) {
+    if (error.error.id == MessageId::BrokerMismatch && !m_settings.identity->isBootstrap(endpoint)) {
         m_brokerIds.erase(endpoint);
     }
     // What was handed over by queued calls and not yet taken is told by the ended machine as not sent, before this

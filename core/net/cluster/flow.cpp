@@ -23,7 +23,7 @@ std::optional<TransportError> refusalOf(const Exchange& exchange) {
         return std::nullopt;
     }
     const SchemaRegistry& names = SchemaRegistry::embedded();
-    return TransportError{{message::kRequestRefused,
+    return TransportError{{MessageId::RequestRefused,
                            {exchange.broker.toString(), names.api(*exchange.apiKey)->name, names.errorName(top->code)},
                            std::nullopt,
                            {}},
@@ -31,7 +31,7 @@ std::optional<TransportError> refusalOf(const Exchange& exchange) {
 }
 
 bool isOfResponse(const TransportError& failure) {
-    return failure.error.id == MessageId::AnswerMalformed || failure.error.id == message::kRequestRefused;
+    return failure.error.id == MessageId::AnswerMalformed || failure.error.id == MessageId::RequestRefused;
 }
 
 bool fallBack(const SchemaRegistry& registry, const BrokerVersions* versions, const SchemaChoice& choice,

@@ -11,10 +11,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kRequestRefused;
-}
-
 // What a flow wants next. It wants one thing at a time.
 namespace flow_step {
 struct Prepare {  // a usable connection and what its broker lists

@@ -13,11 +13,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kSeveralLeaders;
-extern const MessageId kOneCoordinator;
-}  // namespace message
-
 namespace {
 
 const TopicInfo* topicByNameOrId(const ClusterSnapshot& cluster, const std::vector<OverlayValue>& values) {
@@ -60,7 +55,7 @@ std::optional<Diagnostic> coverageNote(const SchemaRegistry& registry, int apiKe
     }
     if (apiKey == api_key::kListGroups || apiKey == api_key::kListTransactions) {
         return Diagnostic{Severity::Note,
-                          message::kOneCoordinator,
+                          MessageId::OneCoordinator,
                           {registry.api(apiKey)->name, std::to_string(cluster.brokers.size())},
                           {},
                           {}};
@@ -73,7 +68,7 @@ std::optional<Diagnostic> coverageNote(const SchemaRegistry& registry, int apiKe
     if (leaders.size() < 2) {
         return std::nullopt;
     }
-    return Diagnostic{Severity::Note, message::kSeveralLeaders, {fmt::format("{}", fmt::join(leaders, ", "))}, {}, {}};
+    return Diagnostic{Severity::Note, MessageId::SeveralLeaders, {fmt::format("{}", fmt::join(leaders, ", "))}, {}, {}};
 }
 
 }  // namespace brokerscope

@@ -10,10 +10,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kEndOffsetContradicted;
-}
-
 namespace {
 
 constexpr std::uint64_t kGreatestMaxBytes = 1U << 30;
@@ -120,7 +116,7 @@ void FetchPartitions::epochEndReceived(FetchPartition& partition, const EpochEnd
     if (partition.position == reached) {
         return;
     }
-    reportGap(partition, problemFrom({message::kLogTruncated,
+    reportGap(partition, problemFrom({MessageId::LogTruncated,
                                       {std::to_string(reached), std::to_string(partition.position),
                                        std::to_string(partition.leaderEpoch)},
                                       std::nullopt,
@@ -139,7 +135,7 @@ void FetchPartitions::throttled(const Endpoint& broker, std::int32_t throttleMs,
             reportLasting(
                 *partition,
                 problemFrom(
-                    {message::kFetchThrottled, {broker.toString(), std::to_string(throttleMs)}, std::nullopt, {}}));
+                    {MessageId::FetchThrottled, {broker.toString(), std::to_string(throttleMs)}, std::nullopt, {}}));
         }
     }
 }
@@ -294,7 +290,7 @@ void FetchPartitions::reachEnd(FetchPartition& partition) {
     const bool isCommitted = m_options.isolation == IsolationLevel::ReadCommitted && partition.lastStableOffset >= 0;
     const std::int64_t end = isCommitted ? partition.lastStableOffset : partition.highWatermark;
     if (partition.fetchedEnd >= 0) {
-        fail(partition, problemFrom({message::kEndOffsetContradicted,
+        fail(partition, problemFrom({MessageId::EndOffsetContradicted,
                                      {std::to_string(partition.fetchedEnd), std::to_string(partition.logEnd)},
                                      std::nullopt,
                                      {}}));

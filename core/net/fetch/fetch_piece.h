@@ -13,11 +13,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kLogTruncated;
-extern const MessageId kFetchThrottled;
-}  // namespace message
-
 // What is wrong with a partition, or worth a remark.
 struct FetchProblem {
     Error error;

@@ -72,7 +72,7 @@ Result<std::unique_ptr<SaslMechanism>> ConnectionSecurity::createMechanism(const
     if (sasl.kind != SaslKind::OAuthBearer) {
         const std::string nonce = toHex(secureRandomBytes(18));
         if (nonce.empty()) {
-            return securityError(message::kBadConfig, "OpenSSL cannot generate random numbers for SCRAM",
+            return securityError(MessageId::BadConfig, "OpenSSL cannot generate random numbers for SCRAM",
                                  "Check openssl.cnf.");
         }
         return scramMechanism(sasl, nonce);

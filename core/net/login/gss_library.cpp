@@ -35,7 +35,7 @@ Result<Library> loadGssLibrary() {
             return library;
         }
     }
-    return securityError(message::kKerberos, "No GSS-API library is installed", kInstallAdvice);
+    return securityError(MessageId::Kerberos, "No GSS-API library is installed", kInstallAdvice);
 }
 
 }  // namespace

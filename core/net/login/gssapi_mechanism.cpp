@@ -49,7 +49,7 @@ public:
     }
 
     Error explainRefusal(const std::string& refusal) const override {
-        return securityError(message::kKerberos,
+        return securityError(MessageId::Kerberos,
                              fmt::format("The Kerberos ticket for {} was rejected: {}", m_service, refusal),
                              "Check the broker's keytab, its principal-to-local rules and both clocks.")
             .value();
@@ -63,7 +63,7 @@ private:
             return {};
         }
         return securityError(
-            message::kKerberos, fmt::format("Kerberos for {} failed: {}", m_service, m_gss.describe(major, m_minor)),
+            MessageId::Kerberos, fmt::format("Kerberos for {} failed: {}", m_service, m_gss.describe(major, m_minor)),
             "Check sasl.kerberos.service.name and krb5.conf, and run kinit or set sasl.kerberos.keytab.");
     }
 
@@ -78,7 +78,7 @@ private:
         }
         if (m_gss.acquireCredFrom == nullptr) {
             return securityError(
-                message::kKerberos, "This system's GSS-API library only uses the default ticket cache",
+                MessageId::Kerberos, "This system's GSS-API library only uses the default ticket cache",
                 "Run kinit, and remove the principal, keytab and ticket cache from the configuration.");
         }
         // Tickets from a keytab stay in this process, and leave the user's cache alone.

@@ -44,7 +44,7 @@ Result<std::string> commandOutput(const std::string& command, const std::string&
         problem = fmt::format("exit status {}: {}", process.exitCode(), errors.trimmed().toStdString());
     }
     if (!problem.empty()) {
-        return securityError(message::kTokenEndpoint, fmt::format("{} failed: {}", key, problem),
+        return securityError(MessageId::TokenEndpoint, fmt::format("{} failed: {}", key, problem),
                              "Try the command in a terminal.");
     }
     return process.readAllStandardOutput().toStdString();
@@ -167,7 +167,7 @@ Result<BearerToken> endpointToken(const OAuthSettings& oauth, const std::string&
     } else if (isRetriableStatus(response->status)) {
         advice = "The endpoint is busy or failing. Try again later.";
     }
-    return securityError(message::kTokenEndpoint, fmt::format("The token endpoint {} failed: {}", shown, problem),
+    return securityError(MessageId::TokenEndpoint, fmt::format("The token endpoint {} failed: {}", shown, problem),
                          advice);
 }
 

@@ -8,10 +8,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kPayloadInvalid;
-}
-
 namespace {
 constexpr std::uint64_t kMaxStackDepth = 1024;
 // Items may have no bytes, so a few bytes could otherwise cost the whole limit "nodes", record after record.
@@ -83,7 +79,7 @@ std::string PayloadWalk::path() const {
 
 Diagnostic PayloadWalk::diagnostic(Severity severity, std::string reason, std::size_t where) const {
     return {severity,
-            message::kPayloadInvalid,
+            MessageId::PayloadInvalid,
             {std::move(reason)},
             {BufferId::Main, where, where < bytes.size() ? 1U : 0U},
             {}};

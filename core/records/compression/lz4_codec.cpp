@@ -10,11 +10,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kLz4LinkedBlocks;
-extern const MessageId kLz4SecondFrame;
-}  // namespace message
-
 namespace {
 
 constexpr std::array<std::uint8_t, 4> kLz4Magic{0x04, 0x22, 0x4d, 0x18};
@@ -117,7 +112,7 @@ bool Lz4Codec::beginFrame(CodecRun& run) {
         return false;
     }
     if (m_at > 0 && m_frame == 0 && isFrame(rest)) {
-        run.say(Severity::Warning, message::kLz4SecondFrame, {}, m_at, kLz4Magic.size());
+        run.say(Severity::Warning, MessageId::Lz4SecondFrame, {}, m_at, kLz4Magic.size());
     }
     LZ4F_resetDecompressionContext(m_context->lz4);
     m_isWithin = true;
@@ -127,7 +122,7 @@ bool Lz4Codec::beginFrame(CodecRun& run) {
     constexpr std::uint8_t kIndependentBlocks = 0x20;
     if (!m_skipsChecksums && isFrame(rest) && rest.size() > kLz4Magic.size() &&
         (rest[kLz4Magic.size()] & kIndependentBlocks) == 0) {
-        run.say(Severity::Warning, message::kLz4LinkedBlocks, {}, m_at + kLz4Magic.size(), 1);
+        run.say(Severity::Warning, MessageId::Lz4LinkedBlocks, {}, m_at + kLz4Magic.size(), 1);
     }
     m_headerEnd = mendHeader(run);
     return true;

@@ -74,7 +74,7 @@ Result<JavaKeyStore> parseJavaKeyStore(ByteView bytes, const std::string& passwo
     const ByteView stored = cursor.take(kSha1Bytes);
     if (!cursor.ok() || !isKnown) {
         return securityError(
-            message::kBadConfig,
+            MessageId::BadConfig,
             fmt::format("{} is corrupt, or has an unsupported entry, near byte {}", name, content.size()),
             "Check it with keytool -list.");
     }
@@ -91,7 +91,7 @@ Result<ByteBuffer> recoverJavaKey(ByteView protectedKey, const std::string& pass
     ByteCursor algorithm(takeDer(info));
     const ByteView data = takeDer(info);
     if (!std::ranges::equal(takeDer(algorithm), kJksKeyProtector) || data.size() <= 2 * kSha1Bytes) {
-        return securityError(message::kBadConfig, "The key in " + name + " uses an unsupported protection algorithm",
+        return securityError(MessageId::BadConfig, "The key in " + name + " uses an unsupported protection algorithm",
                              "Convert the store: keytool -importkeystore -deststoretype PKCS12.");
     }
     // data = salt:20 body check:20; the key stream is a chain of SHA-1(password + previous block), from the salt on.

@@ -26,7 +26,7 @@ Result<KeyLog> KeyLog::forCapture(const std::string& capturePath, const std::str
     return readSecurityFile(named, kMaxKeyLogBytes).and_then([&](const std::string& text) -> Result<KeyLog> {
         log.add(text);
         if (log.isEmpty()) {
-            return securityError(message::kBadConfig, named + " has no TLS secrets",
+            return securityError(MessageId::BadConfig, named + " has no TLS secrets",
                                  "docs/reference/inputs.md shows how to get a key log.");
         }
         return std::move(log);

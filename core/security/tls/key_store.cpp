@@ -22,7 +22,7 @@ struct StoreRequest {
 };
 
 tl::unexpected<Error> unreadableStore(const StoreRequest& request, const std::string& why) {
-    return securityError(message::kBadConfig, "Cannot read " + request.name + ": " + why,
+    return securityError(MessageId::BadConfig, "Cannot read " + request.name + ": " + why,
                          "Supported formats: PEM, DER, PKCS#12 and JKS.");
 }
 
@@ -229,7 +229,7 @@ void addCertificateFolder(const std::string& folder, KeyStore& store) {
 Result<KeyStore> loadKeyStore(const StoreSource& source, const std::optional<std::string>& keyPassword) {
     ERR_clear_error();
     if (source.location.find("-----BEGIN") != std::string::npos) {
-        return securityError(message::kBadConfig, "A location setting contains PEM text instead of a path",
+        return securityError(MessageId::BadConfig, "A location setting contains PEM text instead of a path",
                              "Inline PEM goes into ssl.ca.pem, ssl.certificate.pem or ssl.key.pem.");
     }
     KeyStore store;

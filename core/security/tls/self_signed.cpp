@@ -47,7 +47,7 @@ Result<SelfSigned> makeSelfSigned(const std::vector<std::string>& hosts) {
         X509_sign(x509, key.get(), EVP_sha256()) > 0 && PEM_write_bio_X509(certificateText.get(), x509) == 1 &&
         PEM_write_bio_PrivateKey(keyText.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr) == 1;
     if (!isMade) {
-        return securityError(message::kBadConfig, "Cannot generate a certificate: " + takeOpenSslReason(),
+        return securityError(MessageId::BadConfig, "Cannot generate a certificate: " + takeOpenSslReason(),
                              "Give the proxy a certificate instead.");
     }
     return SelfSigned{std::string(asText(drainBio(certificateText.get()))),

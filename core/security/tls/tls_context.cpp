@@ -39,7 +39,8 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::create(TlsSettings setting
     context->m_context.reset(SSL_CTX_new(TLS_client_method()), SSL_CTX_free);
     SSL_CTX* const native = context->get();
     if (native == nullptr) {
-        return securityError(message::kBadConfig, "OpenSSL cannot start: " + takeOpenSslReason(), "Check openssl.cnf.");
+        return securityError(MessageId::BadConfig, "OpenSSL cannot start: " + takeOpenSslReason(),
+                             "Check openssl.cnf.");
     }
     SSL_CTX_set_min_proto_version(native, static_cast<int>(context->m_settings.minVersion));
     SSL_CTX_set_max_proto_version(native, static_cast<int>(context->m_settings.maxVersion));
@@ -71,7 +72,7 @@ Result<void> TlsContext::setCipherSuites() {
                        (of13.empty() || SSL_CTX_set_ciphersuites(get(), of13.c_str()) == 1);
     ERR_clear_error();
     if (!isSet || (!m_settings.cipherSuites.empty() && upTo12.empty() && of13.empty())) {
-        return securityError(message::kBadConfig, "ssl.cipher.suites names no suite that OpenSSL supports",
+        return securityError(MessageId::BadConfig, "ssl.cipher.suites names no suite that OpenSSL supports",
                              "See openssl ciphers -stdname.");
     }
     if (upTo12.empty() && !of13.empty()) {
@@ -87,7 +88,7 @@ Result<void> TlsContext::loadTrust() {
     }
     return loadKeyStore(m_settings.trust).and_then([this](const KeyStore& store) -> Result<void> {
         if (store.certificates.empty()) {
-            return securityError(message::kBadConfig, "No certificate found in " + storeName(m_settings.trust),
+            return securityError(MessageId::BadConfig, "No certificate found in " + storeName(m_settings.trust),
                                  "The truststore needs the certificate of the brokers' CA.");
         }
         for (const Certificate& certificate : store.certificates) {
@@ -109,7 +110,7 @@ Result<void> TlsContext::loadIdentity() {
         return tl::unexpected(keyStore.error());
     }
     if (keyStore->key == nullptr) {
-        return securityError(message::kBadConfig,
+        return securityError(MessageId::BadConfig,
                              "No private key found in " + storeName(isKeyApart ? m_settings.key : m_settings.identity),
                              "Use a keystore with a key, or set ssl.key.location.");
     }
@@ -117,7 +118,7 @@ Result<void> TlsContext::loadIdentity() {
     m_otherIdentities = identity->otherIdentities;
     if (m_clientChain.empty()) {
         return securityError(
-            message::kBadConfig, "No client certificate matches the private key",
+            MessageId::BadConfig, "No client certificate matches the private key",
             "Check ssl.keystore.location (librdkafka: ssl.certificate.location) and ssl.key.location.");
     }
     bool isTaken = SSL_CTX_use_cert_and_key(get(), m_clientChain.front().get(), keyStore->key.get(), nullptr, 1) == 1;
@@ -125,7 +126,7 @@ Result<void> TlsContext::loadIdentity() {
         isTaken = isTaken && SSL_CTX_add1_chain_cert(get(), m_clientChain[i].get()) == 1;
     }
     if (!isTaken) {
-        return securityError(message::kBadConfig, "OpenSSL rejected the client certificate: " + takeOpenSslReason(),
+        return securityError(MessageId::BadConfig, "OpenSSL rejected the client certificate: " + takeOpenSslReason(),
                              "Use a certificate with a stronger key or signature.");
     }
     return {};
@@ -151,7 +152,7 @@ Result<void> TlsContext::openKeyLog() {
         return {};
     }
     if (const auto allowed = checkReplaceable(path, kKeyLogOutput); !allowed) {
-        return securityError(message::kBadConfig, "Key log: " + allowed.error().text(), "Choose another name.");
+        return securityError(MessageId::BadConfig, "Key log: " + allowed.error().text(), "Choose another name.");
     }
     std::FILE* file = std::fopen(path.c_str(), "a");
     std::error_code error(file == nullptr ? errno : 0, std::generic_category());
@@ -163,7 +164,8 @@ Result<void> TlsContext::openKeyLog() {
         }
     }
     if (error) {
-        return securityError(message::kBadConfig, fmt::format("Cannot write the key log {}: {}", path, error.message()),
+        return securityError(MessageId::BadConfig,
+                             fmt::format("Cannot write the key log {}: {}", path, error.message()),
                              "Check the path and its permissions.");
     }
     SSL_CTX_set_app_data(get(), file);

@@ -26,7 +26,7 @@ const Certificate* firstOutsideValidity(const std::vector<Certificate>& chain) {
 tl::unexpected<Error> explainServerCertificate(const TlsEvidence& evidence, const TlsSettings& settings) {
     const long result = evidence.verifyResult;
     if (result == X509_V_ERR_HOSTNAME_MISMATCH || result == X509_V_ERR_IP_ADDRESS_MISMATCH) {
-        return securityError(message::kHostnameMismatch,
+        return securityError(MessageId::HostnameMismatch,
                              fmt::format("The certificate of {} is for {}, not {}", evidence.address,
                                          fmt::join(evidence.chain.front().hostNames(), ", "), evidence.serverName),
                              "Connect by one of its names, with an address mapping (--resolve) if needed, or turn the "
@@ -35,7 +35,7 @@ tl::unexpected<Error> explainServerCertificate(const TlsEvidence& evidence, cons
     if (result == X509_V_ERR_CERT_HAS_EXPIRED || result == X509_V_ERR_CERT_NOT_YET_VALID) {
         const Certificate* invalid = firstOutsideValidity(evidence.chain);
         return securityError(
-            message::kCertificateExpired,
+            MessageId::CertificateExpired,
             invalid == nullptr
                 ? fmt::format("The trusted CA {} is expired or not valid yet", evidence.chain.back().issuer())
                 : fmt::format("The certificate {} of {} is only valid {}", invalid->subject(), evidence.address,
@@ -46,7 +46,7 @@ tl::unexpected<Error> explainServerCertificate(const TlsEvidence& evidence, cons
                                 : settings.trust.pem.empty()     ? "the system truststore"
                                                                  : "the inline PEM text";
     return securityError(
-        message::kUntrustedCertificate,
+        MessageId::UntrustedCertificate,
         fmt::format("The certificate of {} chains to the issuer {} and cannot be verified against {} ({})",
                     evidence.address, evidence.chain.back().issuer(), anchors, X509_verify_cert_error_string(result)),
         "Set ssl.truststore.location (librdkafka: ssl.ca.location) to that CA's certificate.");
@@ -59,19 +59,20 @@ tl::unexpected<Error> explainClientCertificate(const TlsEvidence& evidence, cons
             : fmt::format(" The broker accepts: {}.", fmt::join(evidence.acceptedIssuers, "; "));
     if (chain.empty()) {
         return securityError(
-            message::kClientCertificateRequired,
+            MessageId::ClientCertificateRequired,
             fmt::format("{} requires a client certificate ({})", evidence.address, peerReaction(evidence)),
             "Set ssl.keystore.location (librdkafka: ssl.certificate.location and ssl.key.location)." + issuers);
     }
     const std::string refused = fmt::format("{} rejected the client certificate {} ({})", evidence.address,
                                             chain.front().subject(), peerReaction(evidence));
     if (const Certificate* invalid = firstOutsideValidity(chain)) {
-        return securityError(message::kClientCertificateExpired,
+        return securityError(MessageId::ClientCertificateExpired,
                              fmt::format("{}: {} is only valid {}", refused, invalid->subject(), invalid->validity()),
                              "Renew it, or check this machine's clock.");
     }
     if (!chain.front().allowsClientAuthentication()) {
-        return securityError(message::kClientCertificateRejected, refused + ": its extended key usage lacks clientAuth",
+        return securityError(MessageId::ClientCertificateRejected,
+                             refused + ": its extended key usage lacks clientAuth",
                              "Use a certificate that was issued for clients.");
     }
     const bool isIssuerNamed = std::ranges::any_of(chain, [&evidence](const Certificate& certificate) {
@@ -79,11 +80,11 @@ tl::unexpected<Error> explainClientCertificate(const TlsEvidence& evidence, cons
     });
     if (!isIssuerNamed && !issuers.empty()) {
         return securityError(
-            message::kClientCertificateRejected,
+            MessageId::ClientCertificateRejected,
             fmt::format("{}: the broker does not list its issuer {}", refused, chain.back().issuer()),
             "Add the intermediate certificates to the keystore, or use a certificate of an accepted CA." + issuers);
     }
-    return securityError(message::kClientCertificateRejected, refused,
+    return securityError(MessageId::ClientCertificateRejected, refused,
                          "Check the broker's truststore and revocation settings.");
 }
 
@@ -94,7 +95,7 @@ tl::unexpected<Error> explainHandshake(const TlsEvidence& evidence, const TlsSet
         const std::string reaction = evidence.firstBytes.empty()
                                          ? "closed the connection at the TLS ClientHello"
                                          : "responded to the TLS ClientHello with " + toHex(evidence.firstBytes);
-        return securityError(message::kTlsNotOffered, evidence.address + ' ' + reaction,
+        return securityError(MessageId::TlsNotOffered, evidence.address + ' ' + reaction,
                              "This listener probably has no TLS: set security.protocol to PLAINTEXT or SASL_PLAINTEXT, "
                              "or use the TLS port.");
     }
@@ -103,11 +104,11 @@ tl::unexpected<Error> explainHandshake(const TlsEvidence& evidence, const TlsSet
         const std::string offered =
             settings.minVersion == settings.maxVersion ? fmt::format("1.{}", minor(settings.minVersion)) : "1.2 or 1.3";
         return securityError(
-            message::kTlsVersion,
+            MessageId::TlsVersion,
             fmt::format("{} does not accept TLS {} ({})", evidence.address, offered, peerReaction(evidence)),
             "Compare ssl.enabled.protocols with the listener's. Versions below 1.2 are not supported.");
     }
-    return securityError(message::kTlsFailed,
+    return securityError(MessageId::TlsFailed,
                          fmt::format("TLS with {} failed: {}", evidence.address, peerReaction(evidence)),
                          "Compare ssl.cipher.suites with the listener's, and check any proxy in between.");
 }

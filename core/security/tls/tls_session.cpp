@@ -153,7 +153,7 @@ std::vector<Certificate> TlsSession::peerChain() const {
 
 Error TlsSession::explain(bool isClose) {
     if (SSL_is_server(m_ssl.get()) == 1) {
-        return securityError(message::kTlsFailed, "TLS with a client failed: " + takeOpenSslReason(),
+        return securityError(MessageId::TlsFailed, "TLS with a client failed: " + takeOpenSslReason(),
                              "It needs security.protocol=SSL or SASL_SSL, and must trust the proxy's certificate.")
             .value();
     }
@@ -211,7 +211,7 @@ Result<void> verifyServerChain(const TlsContext& context, const std::vector<Byte
         X509_STORE_CTX_init(check.get(), SSL_CTX_get_cert_store(context.get()), evidence.chain.front().get(),
                             sent.get()) != 1) {
         ERR_clear_error();
-        return securityError(message::kUntrustedCertificate, host + " sent no readable certificate",
+        return securityError(MessageId::UntrustedCertificate, host + " sent no readable certificate",
                              "Check the server.");
     }
     X509_STORE_CTX_set_default(check.get(), "ssl_server");

@@ -304,7 +304,7 @@ Result<ConfigReading> readKafkaConfig(std::string_view bytes, const std::string&
                                       const ConfigAnswers& answers) {
     if (const std::string selection = answerFor(kConfigProfileKey, answers);
         !selection.empty() && selection != kDefaultVariant) {
-        return securityError(message::kBadConfig, fmt::format("{} has no profile \"{}\"", name, selection),
+        return securityError(MessageId::BadConfig, fmt::format("{} has no profile \"{}\"", name, selection),
                              "It has no profiles at all, so do not select one.");
     }
     return ClientConfig::parse(bytes, name, folder).map([&answers](const ClientConfig& config) {
@@ -327,7 +327,7 @@ Error ConfigQuestion::error() const {
     } else if (key == kConfigProfileKey) {
         advice = fmt::format("Select one with --config-profile: {}.", fmt::join(choices, ", "));
     }
-    return securityError(message::kBadConfig, problem, advice).value();
+    return securityError(MessageId::BadConfig, problem, advice).value();
 }
 
 Result<ConfigReading> readConfigText(std::string_view bytes, const std::string& name, const std::string& folder,

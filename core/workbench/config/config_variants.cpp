@@ -389,7 +389,7 @@ Result<std::vector<ConfigVariant>> variantsOfProfiles(const FlatConfig& flat, co
         std::ranges::move(variantsOfProfile(flat, entries, profile), std::back_inserter(variants));
         if (profiles.size() > kMaxConfigProfiles || variants.size() > kMaxConfigClients) {
             return securityError(
-                message::kBadConfig,
+                MessageId::BadConfig,
                 fmt::format("{} has more than {} profiles or {} clients", name, kMaxConfigProfiles, kMaxConfigClients),
                 "Copy the settings of one into a file of their own.");
         }
@@ -460,7 +460,7 @@ Result<ConfigVariants> configVariants(const FlatConfig& flat, const std::string&
     if (!selection.empty() && profiles != std::vector{selection}) {
         std::vector<std::string> choices;
         std::ranges::transform(result.variants, std::back_inserter(choices), &ConfigVariant::name);
-        return securityError(message::kBadConfig, fmt::format("{} has no profile \"{}\"", name, selection),
+        return securityError(MessageId::BadConfig, fmt::format("{} has no profile \"{}\"", name, selection),
                              fmt::format("Use one of: {}.", fmt::join(choices, ", ")));
     }
     const std::string only = result.variants.front().name;

@@ -51,7 +51,7 @@ Result<ConfigDocuments> jaasDocuments(std::string_view text, const std::string& 
                                                                       {"IAMLoginModule", "AWS_MSK_IAM"}};
     const QRegularExpressionMatch client = s_client.match(text);
     if (!client.hasMatch()) {
-        return securityError(message::kBadConfig, name + " is a JAAS file without a complete KafkaClient section",
+        return securityError(MessageId::BadConfig, name + " is a JAAS file without a complete KafkaClient section",
                              "Use a client's file, or set sasl.username and sasl.password.");
     }
     const auto line = static_cast<std::size_t>(QString::fromUtf8(text).first(client.capturedStart()).count(u'\n')) + 1;
@@ -107,7 +107,8 @@ Result<ConfigDocuments> documentsOf(std::string_view text, ConfigSyntax syntax, 
     const auto json = CommentedJson::parse(std::string(text));
     if (!json) {
         const TextPlace place = remarkOn(name, text, json.error()).place.value_or(TextPlace());
-        return securityError(message::kBadConfig, fmt::format("{}:{}:{}: invalid JSON", name, place.line, place.column),
+        return securityError(MessageId::BadConfig,
+                             fmt::format("{}:{}:{}: invalid JSON", name, place.line, place.column),
                              "Correct that line.");
     }
     ConfigDocument entries;
@@ -133,12 +134,12 @@ std::string listenerAdvice(const ConfigDocument& document) {
 Result<void> refuseOtherForms(const ConfigDocument& document, const std::string& name) {
     const std::string kind = valueIn(document, "apiVersion").empty() ? "" : valueIn(document, "kind");
     if (kind == "Secret") {
-        return securityError(message::kBadConfig, name + " is a Kubernetes Secret, not a client configuration",
+        return securityError(MessageId::BadConfig, name + " is a Kubernetes Secret, not a client configuration",
                              "Take sasl.jaas.config or the password from it (values under \"data\" are base64), "
                              "and set that together with security.protocol and sasl.mechanism.");
     }
     if (!kind.empty()) {
-        return securityError(message::kBadConfig, name + " is a Kubernetes manifest, not a client configuration",
+        return securityError(MessageId::BadConfig, name + " is a Kubernetes manifest, not a client configuration",
                              "Copy the application's properties or variables out of it.");
     }
     return {};
@@ -250,11 +251,11 @@ bool isLoginFile(std::string_view text) {
 
 Result<FlatConfig> flattenConfig(std::string_view text, const std::string& name, const std::string& folder) {
     if (text.size() > kMaxFlatConfigBytes) {
-        return securityError(message::kBadConfig, fmt::format("{} is larger than {} bytes", name, kMaxFlatConfigBytes),
+        return securityError(MessageId::BadConfig, fmt::format("{} is larger than {} bytes", name, kMaxFlatConfigBytes),
                              "Copy its Kafka settings into a file of their own.");
     }
     if (isApiKeyFile(text)) {
-        return securityError(message::kBadConfig,
+        return securityError(MessageId::BadConfig,
                              name + " is a Confluent Cloud API key file, not a client configuration",
                              "Set security.protocol=SASL_SSL and sasl.mechanism=PLAIN, with the API key as "
                              "sasl.username and the API secret as sasl.password.");
@@ -275,12 +276,13 @@ Result<FlatConfig> flattenConfig(std::string_view text, const std::string& name,
             if (auto services = composeServices(document, name, folder); !services || !services->sections.empty()) {
                 return services;
             }
-            return securityError(message::kBadConfig,
+            return securityError(MessageId::BadConfig,
                                  name + " is a Docker Compose file without a client of brokers outside its network",
                                  advice.empty() ? "Connect to a port that its broker publishes." : advice);
         }
         if (flat.syntax == ConfigSyntax::Variables && !advice.empty() && text.find("BOOTSTRAP") == text.npos) {
-            return securityError(message::kBadConfig, name + " has the variables of a broker, not of a client", advice);
+            return securityError(MessageId::BadConfig, name + " has the variables of a broker, not of a client",
+                                 advice);
         }
         addSections(document, flat);
     }

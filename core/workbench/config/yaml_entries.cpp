@@ -44,7 +44,7 @@ public:
             }
         }
         if (!m_problem.empty()) {
-            return securityError(message::kBadConfig, fmt::format("{}:{}: invalid YAML: {}", name, m_line, m_problem),
+            return securityError(MessageId::BadConfig, fmt::format("{}:{}: invalid YAML: {}", name, m_line, m_problem),
                                  "Correct that line; a template must be rendered first.");
         }
         for (ConfigDocument& document : documents) {

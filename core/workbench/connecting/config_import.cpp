@@ -14,7 +14,7 @@ std::string configName(const ConfigSource& source) {
 
 Result<ImportedProfile> withoutOwnSecurity(Profile profile, const ClientConfig& config, const std::string& name) {
     if (config.entries().empty()) {
-        return securityError(message::kBadConfig, name + " has no connection settings",
+        return securityError(MessageId::BadConfig, name + " has no connection settings",
                              "Use the configuration of a Kafka client or application.");
     }
     // A missing value can be typed afterwards; what is written and cannot be honoured must not be dropped silently.

@@ -69,7 +69,7 @@ ConnectionStep stepAfter(ConnectionStep last, const SecuritySettings& security, 
     if (last < ConnectionStep::ApiVersions) {
         return ConnectionStep::ApiVersions;
     }
-    const bool wantsSasl = security.sasl || cause.code == messageCode(message::kSaslRequired);
+    const bool wantsSasl = security.sasl || cause.code == messageCode(MessageId::SaslRequired);
     return last < ConnectionStep::Sasl && wantsSasl ? ConnectionStep::Sasl : ConnectionStep::Metadata;
 }
 
@@ -80,7 +80,7 @@ FailureCause stateOfBroker(const BrokerVersions& broker) {
     if (broker.api(api_key::kMetadata) != nullptr || broker.api(api_key::kDescribeQuorum) == nullptr) {
         return {{}, "reachable", {}};
     }
-    return {std::string(messageCode(message::kControllerListener)),
+    return {std::string(messageCode(MessageId::ControllerListener)),
             fmt::format("Broker {} advertises {}, which is a controller listener: it serves no topics or groups",
                         broker.brokerId, broker.endpoint.toString()),
             "Correct that broker's advertised.listeners, so that it names the port of the listener itself."};
@@ -122,7 +122,7 @@ ConnectionDiagnosis diagnoseBrokers(Workbench& workbench, const ClusterView& vie
             cause = own;
         } else if (!cause) {
             const auto explanation = workbench.settings().identity->explainUnreachable(broker->endpoint);
-            cause = {std::string(messageCode(message::kAdvertisedListenerUnreachable)),
+            cause = {std::string(messageCode(MessageId::AdvertisedListenerUnreachable)),
                      explanation.evidence + ": " + own.message, explanation.nextStep};
         }
     }
@@ -192,7 +192,7 @@ ConnectionDiagnosis diagnoseAddress(ClusterSettings settings, const Endpoint& ad
     if (cluster.fromController) {
         return log.fail(
             ConnectionStep::Metadata,
-            {std::string(messageCode(message::kControllerListener)),
+            {std::string(messageCode(MessageId::ControllerListener)),
              cluster.answeredBy.toString() + " is a controller listener: it serves no Metadata, topics or groups",
              "Use a broker's port, unless you mean to send requests to the controller."});
     }

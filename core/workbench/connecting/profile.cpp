@@ -157,7 +157,7 @@ Result<void> checkKeySpellings(const Profile& profile) {
         const QString letters = QString(key).removeIf([](QChar character) { return !character.isLetter(); });
         for (const char* known : {"bootstrap", "config", "properties", "resolve", "socks5", "noRecords"}) {
             if (letters.startsWith(QString::fromLatin1(known).remove(u'5'), Qt::CaseInsensitive)) {
-                return securityError(message::kBadConfig,
+                return securityError(MessageId::BadConfig,
                                      fmt::format("Profile \"{}\" has the unknown key \"{}\"",
                                                  profile.name.toStdString(),
                                                  escapedControls(key.toStdString(), LineBreaks::Escaped)),
@@ -184,7 +184,7 @@ Result<ClientConfig> configFileOf(const Profile& profile) {
     if (imported.empty() && (!hasSecret || profile.properties.contains(QLatin1String(kConfigProfileKey)))) {
         return file;
     }
-    return securityError(message::kBadConfig,
+    return securityError(MessageId::BadConfig,
                          fmt::format("{} is not {}, as profile \"{}\" expects, so the login may be another cluster's",
                                      address->origin, imported.empty() ? profile.bootstrap.toStdString() : imported,
                                      profile.name.toStdString()),
@@ -197,7 +197,7 @@ std::vector<Diagnostic> Profile::warnings() const {
     std::vector<Diagnostic> diagnostics;
     for (const QString& key : unknownKeys.keys()) {
         diagnostics.push_back({Severity::Warning,
-                               message::kProfileKeyUnknown,
+                               MessageId::ProfileKeyUnknown,
                                {name.toStdString(), escapedControls(key.toStdString(), LineBreaks::Escaped)},
                                {},
                                {}});

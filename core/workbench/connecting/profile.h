@@ -13,10 +13,6 @@ namespace brokerscope {
 
 class ClientConfig;
 
-namespace message {
-extern const MessageId kProfileKeyUnknown;
-}
-
 // A cluster by name, with how to reach it and how to behave there; for the window and `bscope --profile`. A value, its
 // parts as they were written.
 struct Profile {

@@ -10,7 +10,7 @@ std::optional<SuggestedSetting> suggestedSetting(const ConnectionDiagnosis& diag
     const std::string cause = diagnosis.cause ? diagnosis.cause->code : "";
     const std::vector<std::string> offered = stepDetail(diagnosis, ConnectionStep::Sasl, "offered");
     for (const char* mechanism : {"SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN", "OAUTHBEARER", "AWS_MSK_IAM", "GSSAPI"}) {
-        if (cause == messageCode(message::kMechanismNotEnabled) && std::ranges::count(offered, mechanism) > 0) {
+        if (cause == messageCode(MessageId::MechanismNotEnabled) && std::ranges::count(offered, mechanism) > 0) {
             return SuggestedSetting{"sasl.mechanism", mechanism};
         }
     }
@@ -20,10 +20,10 @@ std::optional<SuggestedSetting> suggestedSetting(const ConnectionDiagnosis& diag
     }
     bool hasTls = protocol.front().ends_with("SSL");
     bool hasSasl = protocol.front().starts_with("SASL");
-    if (cause == kTlsRequired || cause == messageCode(message::kTlsNotOffered)) {
+    if (cause == kTlsRequired || cause == messageCode(MessageId::TlsNotOffered)) {
         hasTls = cause == kTlsRequired;
-    } else if (cause == messageCode(message::kSaslRequired) || cause == messageCode(message::kSaslNotOffered)) {
-        hasSasl = cause == messageCode(message::kSaslRequired);
+    } else if (cause == messageCode(MessageId::SaslRequired) || cause == messageCode(MessageId::SaslNotOffered)) {
+        hasSasl = cause == messageCode(MessageId::SaslRequired);
     } else {
         return std::nullopt;
     }

@@ -504,7 +504,7 @@ void GroupWatch::takePiece(const FetchPiece& piece, std::vector<GroupEvent>& eve
     if (piece.problem) {
         recordsLost(piece.partition, *piece.problem, events);
     }
-    if (piece.problem && piece.problem->error.id == message::kLogTruncated) {
+    if (piece.problem && piece.problem->error.id == MessageId::LogTruncated) {
         m_missed->end(piece.partition, events);
         m_missed->forget(piece.partition);
         m_sources.recordsTruncated(piece.partition);

@@ -10,10 +10,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kGroupUnanswered;
-}
-
 namespace {
 
 std::string resetRefusal(const SurveyedGroup& group) {
@@ -242,7 +238,7 @@ Result<OffsetResetter::Current> OffsetResetter::current(const std::string& group
         {group, metadata->clusterId, {}, resetRefusal(described), described.errorCode == error_code::kGroupIdNotFound}};
     if (described.outcome != SurveyOutcome::Told && !now.plan.isNewGroup) {
         const bool isUnanswered = described.outcome == SurveyOutcome::Unanswered;
-        return failure(isUnanswered ? message::kGroupUnanswered : MessageId::Other, {described.problem});
+        return failure(isUnanswered ? MessageId::GroupUnanswered : MessageId::Other, {described.problem});
     }
     now.coordinator = described.coordinator;
     for (const TopicInfo& topic : metadata->topics) {
@@ -259,7 +255,7 @@ Result<OffsetResetter::Current> OffsetResetter::current(const std::string& group
         return failure(MessageId::Cancelled);
     }
     if (!offsets) {
-        return failure(offsets.error().code != 0 ? MessageId::Other : message::kGroupUnanswered,
+        return failure(offsets.error().code != 0 ? MessageId::Other : MessageId::GroupUnanswered,
                        {std::string(kUnread) + offsets.error().error.text()});
     }
     for (const PartitionOffsets& one : offsets->partitions) {

@@ -122,7 +122,7 @@ private:
             }
             if (code == codes.end()) {
                 attempts.push_back(
-                    {.error = failure(message::kPartitionNotListed, {api}).value(), .mayBeApplied = true});
+                    {.error = failure(MessageId::PartitionNotListed, {api}).value(), .mayBeApplied = true});
             } else {
                 attempts.push_back(attemptOf(code->second));
             }

@@ -133,7 +133,7 @@ std::vector<ProducedBatch> produceResults(const Result<SendResult>& sent, const 
             result.errorMessage = textField(response->second, "errorMessage").value_or("");
             result.baseOffset = integerField(response->second, "baseOffset", -1);
         } else if (hasResponse) {
-            result.failure = {message::kPartitionNotListed, {"Produce"}, std::nullopt, {}};
+            result.failure = {MessageId::PartitionNotListed, {"Produce"}, std::nullopt, {}};
         }
     }
     return results;

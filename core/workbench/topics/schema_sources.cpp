@@ -41,7 +41,7 @@ Result<SchemaCatalog> fetchSchemas(Workbench& workbench, const Limits& limits,
         }
     }
     problem = problem ? problem : stream->end()->problem;
-    return problem ? failure(message::kSchemaUnavailable, {kSchemasTopic, problem->error.text()})
+    return problem ? failure(MessageId::SchemaUnavailable, {kSchemasTopic, problem->error.text()})
                    : Result<SchemaCatalog>(std::move(catalog));
 }
 

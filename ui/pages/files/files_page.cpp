@@ -293,7 +293,7 @@ void FilesPage::take(const QString& path, const Result<std::vector<FileEntry>>& 
     updateShown();
     // Traffic reports the damage of a capture.
     if (const auto& damage = files->back().remark;
-        damage && damage->id == message::kArchiveDamaged && (segment != files->end() || capture == files->end())) {
+        damage && damage->id == MessageId::ArchiveDamaged && (segment != files->end() || capture == files->end())) {
         m_troubles.append(QString::fromStdString(damage->text()));
     }
 }

@@ -75,7 +75,7 @@ Result<std::shared_ptr<const TlsContext>> ProxyForm::askForTls(const std::string
         return failure(MessageId::Cancelled);
     }
     auto tls = isGenerated ? generatedClientTls(host, path) : givenClientTls(path, {}, {});
-    if (!tls && (tls.error().id == message::kStorePassword || tls.error().id == message::kKeyPassword)) {
+    if (!tls && (tls.error().id == MessageId::StorePassword || tls.error().id == MessageId::KeyPassword)) {
         const QString password = QInputDialog::getText(this, tr("Key store"), tr("Password"), QLineEdit::Password);
         tls = givenClientTls(path, {}, password.toStdString());
     }

@@ -14,10 +14,6 @@
 
 namespace brokerscope {
 
-namespace message {
-extern const MessageId kTopicIdUnknown;
-}
-
 namespace {
 
 constexpr int kTopicTypingPauseMs = 250;
@@ -100,7 +96,7 @@ QStringList InputGuard::topicsWithoutId() const {
         return names;
     }
     for (const Diagnostic& problem : m_draft.problems()) {
-        if (problem.id == message::kTopicIdUnknown) {
+        if (problem.id == MessageId::TopicIdUnknown) {
             names.append(QString::fromStdString(problem.arguments.front()));
         }
     }

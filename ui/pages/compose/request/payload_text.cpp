@@ -77,7 +77,7 @@ PayloadText PayloadTextCodec::blank(const CancelToken& cancel) const {
         empty.hint = PayloadWording::tr("JSON for this %1 schema: %2")
                          .arg(QString::fromUtf8(payloadFormatTitle(schema.format)),
                               QString::fromStdString(schema.text).simplified().left(kMaxHintLength));
-    } else if (isAutomatic && found.error().id == message::kSchemaNotFound) {
+    } else if (isAutomatic && found.error().id == MessageId::SchemaNotFound) {
         return {.hint = PayloadWording::tr("The registry has no subject %1").arg(QString::fromStdString(key.text))};
     } else {
         // Falling back to text could write a record that the topic's consumers cannot read.

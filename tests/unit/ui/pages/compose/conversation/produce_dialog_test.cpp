@@ -31,10 +31,10 @@ protected:
 
     static Result<SchemaText> lookUp(const SchemaKey& key, const CancelToken& /*cancel*/) {
         if (key.text == "offline-value") {
-            return failure(message::kSchemaUnavailable, {key.toString(), "connection refused"});
+            return failure(MessageId::SchemaUnavailable, {key.toString(), "connection refused"});
         }
         if (key.text != "orders-value") {
-            return failure(message::kSchemaNotFound, {key.toString(), "the registry"});
+            return failure(MessageId::SchemaNotFound, {key.toString(), "the registry"});
         }
         return SchemaText{.text = R"({"type":"record","name":"Order","fields":[{"name":"amount","type":"int"}]})",
                           .id = key.kind == SchemaKey::Kind::Id ? key.number : 7};
