@@ -10,7 +10,8 @@
 
 namespace brokerscope {
 
-enum class Severity : std::uint8_t { Note, Warning, Error };
+// Stored files depend on these numbers.
+enum class Severity : std::uint8_t { Note = 0, Warning = 1, Error = 2 };
 
 std::string_view severityName(Severity severity);  // "note", "warning", "error"
 

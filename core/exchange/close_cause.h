@@ -14,17 +14,18 @@ namespace brokerscope {
 // "the size prefix says 100 bytes and 8 were sent: a broker waits for the rest"; empty where a frame is whole.
 std::string missingBytes(ByteView frame);
 
+// Stored files depend on these numbers.
 enum class CloseReason : std::uint8_t {
-    BadSize,
-    EmptyFrame,
-    UnreadableHeader,
-    UnknownApi,
-    RemovedApi,
-    DisabledApi,
-    UnsupportedVersion,
-    RefusedVersion,
-    MalformedBody,
-    UnexpectedClose
+    BadSize = 0,
+    EmptyFrame = 1,
+    UnreadableHeader = 2,
+    UnknownApi = 3,
+    RemovedApi = 4,
+    DisabledApi = 5,
+    UnsupportedVersion = 6,
+    RefusedVersion = 7,
+    MalformedBody = 8,
+    UnexpectedClose = 9
 };
 
 // Why a broker probably closed a connection instead of answering, and what to look for in its log.

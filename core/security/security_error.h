@@ -25,7 +25,7 @@ inline tl::unexpected<Error> wrongKeyPassword(const std::string& store, const st
                          "Check ssl.key.password.");
 }
 
-// Whether the id is one of the messages above.
+// Whether the id says why a secured connection failed. The code of such a message is its cause in `bscope diagnose`.
 inline bool isSecurityError(MessageId id) {
     return id >= MessageId::BadConfig && id <= MessageId::ControllerListener;
 }

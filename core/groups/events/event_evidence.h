@@ -12,14 +12,15 @@
 namespace brokerscope {
 
 // Where something about a group was learnt.
+// Stored files depend on these numbers.
 enum class EventSource : std::uint8_t {
-    Offsets,    // records of __consumer_offsets
-    Exchange,   // a member's own requests and their answers, seen on the wire
-    Describe,   // answers to list and describe requests
-    Metadata,   // answers about the cluster
-    Timeline,   // concluded from others
-    BrokerLog,  // a coordinator's text log
-    ClientLog   // a member's text log
+    Offsets = 0,    // records of __consumer_offsets
+    Exchange = 1,   // a member's own requests and their answers, seen on the wire
+    Describe = 2,   // answers to list and describe requests
+    Metadata = 3,   // answers about the cluster
+    Timeline = 4,   // concluded from others
+    BrokerLog = 5,  // a coordinator's text log
+    ClientLog = 6   // a member's text log
 };
 inline constexpr std::size_t kEventSourceCount = 7;
 
@@ -62,11 +63,12 @@ struct EventEvidence {
 };
 
 // How sure a fact is.
+// Stored files depend on these numbers.
 enum class Certainty : std::uint8_t {
-    Observed,  // a source said it for that moment
-    Inferred,  // it follows from what was said before and after
-    Blind,     // nobody could say: drawn as unknown
-    Thinned    // it was known in more detail, which was given up for memory
+    Observed = 0,  // a source said it for that moment
+    Inferred = 1,  // it follows from what was said before and after
+    Blind = 2,     // nobody could say: drawn as unknown
+    Thinned = 3    // it was known in more detail, which was given up for memory
 };
 std::string_view certaintyName(Certainty certainty);  // "observed", "inferred", "blind", "thinned"
 

@@ -7,18 +7,19 @@ namespace brokerscope {
 
 // Something that happened to a group and may be a problem; core/findings decides. Times in ms since 1970.
 struct GroupIncident {
+    // Stored files depend on these numbers.
     enum class Kind : std::uint8_t {
-        Departure,
-        RemovedMemberAlive,  // a member sent a request after its session had expired
-        DuplicateInstance,   // a live process was fenced or refused for its group.instance.id
-        BackwardCommit,
-        OffsetsReset,  // a backward commit by no member
-        OffsetsLost,   // the group returned after its offsets were deleted
+        Departure = 0,
+        RemovedMemberAlive = 1,  // a member sent a request after its session had expired
+        DuplicateInstance = 2,   // a live process was fenced or refused for its group.instance.id
+        BackwardCommit = 3,
+        OffsetsReset = 4,  // a backward commit by no member
+        OffsetsLost = 5,   // the group returned after its offsets were deleted
         // From a member's log.
-        CommitRejected,
-        PositionReset,  // to auto.offset.reset, or by a seek to the beginning or end
-        OutOfRange,
-        PollTimeout  // without a departure for it
+        CommitRejected = 6,
+        PositionReset = 7,  // to auto.offset.reset, or by a seek to the beginning or end
+        OutOfRange = 8,
+        PollTimeout = 9  // without a departure for it
     };
 
     Kind kind = Kind::Departure;

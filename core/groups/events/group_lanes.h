@@ -70,11 +70,12 @@ struct MemberLane {
     SharedMemberDetails details = {};    // the latest
 };
 
+// Stored files depend on these numbers.
 enum class Ownership : std::uint8_t {
-    Owned,
-    PendingRevocation,  // the owner must give it up and still has it
-    Unowned,
-    Unknown
+    Owned = 0,
+    PendingRevocation = 1,  // the owner must give it up and still has it
+    Unowned = 2,
+    Unknown = 3
 };
 
 struct OwnershipInterval {
@@ -105,17 +106,18 @@ struct BlindInterval {
 
 // A moment that is drawn as a mark.
 struct LaneMark {
+    // Stored files depend on these numbers.
     enum class Kind : std::uint8_t {
-        Committed,
-        Refused,
-        StaleCommit,
-        Deleted,
-        CoordinatorMoved,
-        ClockJump,
-        BackwardCommit,
-        OffsetReset,
-        OffsetsSet,   // forwards, by no member, in a group whose members have left
-        TopicChanged  // `words` says how: "orders was deleted"
+        Committed = 0,
+        Refused = 1,
+        StaleCommit = 2,
+        Deleted = 3,
+        CoordinatorMoved = 4,
+        ClockJump = 5,
+        BackwardCommit = 6,
+        OffsetReset = 7,
+        OffsetsSet = 8,   // forwards, by no member, in a group whose members have left
+        TopicChanged = 9  // `words` says how: "orders was deleted"
     };
     std::int64_t timeMs = 0;
     Kind kind = Kind::Committed;

@@ -46,23 +46,24 @@ struct MemberStatus {
 };
 
 // Why a member is not in the group any more, and why a group rebalances.
+// Stored files depend on these numbers.
 enum class GroupReason : std::uint8_t {
-    Unknown,
-    Joined,
-    Left,
-    SessionTimeout,
-    PollTimeout,
-    Fenced,
-    StaticReplaced,
-    SubscriptionChanged,
-    MetadataChanged,
-    ConfigChanged,
-    AssignorChanged,
-    CoordinatorMoved,
-    Migration,
-    LeaderRejoined,  // classic: its JoinGroup always starts a rebalance, and nothing else explains this one
-    Rejoined,        // classic: another member sent JoinGroup without being asked to
-    Probing          // classic Kafka Streams: the leader checks whether warm-up tasks have caught up
+    Unknown = 0,
+    Joined = 1,
+    Left = 2,
+    SessionTimeout = 3,
+    PollTimeout = 4,
+    Fenced = 5,
+    StaticReplaced = 6,
+    SubscriptionChanged = 7,
+    MetadataChanged = 8,
+    ConfigChanged = 9,
+    AssignorChanged = 10,
+    CoordinatorMoved = 11,
+    Migration = 12,
+    LeaderRejoined = 13,  // classic: its JoinGroup always starts a rebalance, and nothing else explains this one
+    Rejoined = 14,        // classic: another member sent JoinGroup without being asked to
+    Probing = 15          // classic Kafka Streams: the leader checks whether warm-up tasks have caught up
 };
 std::string_view groupReasonName(GroupReason reason);  // "sessionTimeout"
 // PollTimeout if the reason in a LeaveGroup is the Java client's for that; else Left.

@@ -10,19 +10,21 @@
 namespace brokerscope {
 
 // Steps of a rebalance, in each protocol's own order (KIP-62, KIP-429, KIP-848).
+// Stored files depend on these numbers.
 enum class RebalancePhaseKind : std::uint8_t {
-    Notice,  // the coordinator cannot call: until the next heartbeat is answered with error 27, or a new epoch alone
+    // the coordinator cannot call: until the next heartbeat is answered with error 27, or a new epoch alone
+    Notice = 0,
 
     // Classic.
-    Rejoin,    // from there to its JoinGroup
-    JoinWait,  // JoinGroup sent to answered
-    Sync,      // to the SyncGroup answer; then it owns
+    Rejoin = 1,    // from there to its JoinGroup
+    JoinWait = 2,  // JoinGroup sent to answered
+    Sync = 3,      // to the SyncGroup answer; then it owns
     // Consumer and streams.
-    TargetWait,    // group epoch above assignment epoch: the assignment interval, then any member's heartbeat
-    ToldToRevoke,  // target computed to the answer that takes partitions away
-    Revoke,        // from there to the acknowledgement
-    Take,          // freed to told, by the taker's next heartbeat
-    NotLogged      // the sources do not show what was between: records of classic groups
+    TargetWait = 4,    // group epoch above assignment epoch: the assignment interval, then any member's heartbeat
+    ToldToRevoke = 5,  // target computed to the answer that takes partitions away
+    Revoke = 6,        // from there to the acknowledgement
+    Take = 7,          // freed to told, by the taker's next heartbeat
+    NotLogged = 8      // the sources do not show what was between: records of classic groups
 };
 std::string_view rebalancePhaseName(RebalancePhaseKind kind);  // "joinWait"
 

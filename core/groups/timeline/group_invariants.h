@@ -11,16 +11,17 @@ namespace brokerscope {
 
 // Rules that hold whatever happens to a group. What a source did not see is no violation: a jump of states between two
 // polls is a blind period.
+// Stored files depend on these numbers.
 enum class GroupRule : std::uint8_t {
-    OneOwner,            // two members own an active partition at one time; not in share groups
-    StateTransition,     // observed without a gap, and none that the protocol has
-    MemberTransition,    // UNREVOKED -> UNREVOKED, STABLE, UNRELEASED; …
-    EpochBackwards,      // group epoch, generation, assignment epoch or member epoch of one member
-    AssignmentAhead,     // assignment epoch above group epoch
-    MemberAhead,         // member epoch above group epoch
-    RevokedNotOwned,     // told to revoke what it did not have
-    UnrevokedAdvanced,   // the epoch rose while it still had to revoke
-    AssignedNotInTarget  // at the assignment epoch, STABLE, with what its target lacks
+    OneOwner = 0,            // two members own an active partition at one time; not in share groups
+    StateTransition = 1,     // observed without a gap, and none that the protocol has
+    MemberTransition = 2,    // UNREVOKED -> UNREVOKED, STABLE, UNRELEASED; …
+    EpochBackwards = 3,      // group epoch, generation, assignment epoch or member epoch of one member
+    AssignmentAhead = 4,     // assignment epoch above group epoch
+    MemberAhead = 5,         // member epoch above group epoch
+    RevokedNotOwned = 6,     // told to revoke what it did not have
+    UnrevokedAdvanced = 7,   // the epoch rose while it still had to revoke
+    AssignedNotInTarget = 8  // at the assignment epoch, STABLE, with what its target lacks
 };
 std::string_view groupRuleName(GroupRule rule);      // "oneOwner"
 std::string_view groupRuleSentence(GroupRule rule);  // "A partition has one owner at any time."

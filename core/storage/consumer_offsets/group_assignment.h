@@ -12,7 +12,8 @@
 namespace brokerscope {
 
 // What a partition is assigned as. All but Active are of streams groups; only active tasks have one owner.
-enum class TaskRole : std::uint8_t { Active, Standby, Warmup };
+// Stored files depend on these numbers.
+enum class TaskRole : std::uint8_t { Active = 0, Standby = 1, Warmup = 2 };
 
 // Partitions of one topic, or tasks of one subtopology of a streams group, that belong together.
 struct AssignedTopic {

@@ -8,7 +8,8 @@ namespace brokerscope {
 
 // The protocol by which a group assigns partitions (GroupType of ListGroups v5). A protocol type does not tell it:
 // "consumer" is said by classic and by KIP-848 groups alike.
-enum class GroupType : std::uint8_t { Unknown, Classic, Consumer, Share, Streams };
+// Stored files depend on these numbers.
+enum class GroupType : std::uint8_t { Unknown = 0, Classic = 1, Consumer = 2, Share = 3, Streams = 4 };
 
 std::string_view groupTypeName(GroupType type);                   // "classic"; "unknown"
 std::optional<GroupType> groupTypeByName(std::string_view name);  // upper and lower case alike, as brokers do
