@@ -2,7 +2,7 @@
 
 #include "core/codec/encoder.h"
 #include "core/investigation/topic_files/topic_state_fold.h"
-#include "core/storage/state/topic_state.h"
+#include "core/storage/history/make_topic_state.h"
 #include "core/value/json_reader.h"
 #include "core/value/node_ref.h"
 #include "tests/unit/core/storage/consumer_offsets/group_log.h"
