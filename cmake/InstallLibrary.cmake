@@ -10,6 +10,7 @@ block()
 
   set(components core)
   set(core_data brokerscope_embedded)
+  set(installed_parts "")
   if(BROKERSCOPE_QT)
     list(APPEND components live)
   endif()
@@ -21,10 +22,13 @@ block()
             ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR}/brokerscope ${development}
             INCLUDES DESTINATION ${include_dir})
     install(EXPORT ${component} NAMESPACE Brokerscope:: FILE ${component}-targets.cmake DESTINATION ${package_dir} ${development})
-    list(TRANSFORM libraries REPLACE "^core_" "core/" OUTPUT_VARIABLE folders)
-    install(DIRECTORY ${folders} DESTINATION ${include_dir}/core ${development}
-            FILES_MATCHING PATTERN *.h PATTERN *.inc PATTERN *.inl)
+    list(APPEND installed_parts ${libraries})
   endforeach()
+
+  list(TRANSFORM installed_parts REPLACE "^core_" "")
+  list(JOIN installed_parts "|" installed_parts)
+  configure_file(cmake/install_headers.cmake.in ${generated_dir}/install_headers.cmake @ONLY)
+  install(SCRIPT ${generated_dir}/install_headers.cmake ${development})
 
   # The package defines the targets of Compression.cmake, Protobuf.cmake and Yaml.cmake again. It names files without their folders.
   get_directory_property(dependencies IMPORTED_TARGETS)
@@ -44,7 +48,7 @@ block()
   endforeach()
 
   configure_file(cmake/BrokerscopeConfig.cmake.in ${generated_dir}/BrokerscopeConfig.cmake @ONLY)
-  # Every release keeps the interfaces of the earlier ones (docs/development/compatibility.md).
+  # Every release keeps what the manual shows of the earlier ones (docs/development/compatibility.md).
   write_basic_package_version_file(${generated_dir}/BrokerscopeConfigVersion.cmake COMPATIBILITY AnyNewerVersion)
   install(FILES ${generated_dir}/BrokerscopeConfig.cmake ${generated_dir}/BrokerscopeConfigVersion.cmake
           DESTINATION ${package_dir} ${development})

@@ -21,6 +21,9 @@ BUILD = Path(os.environ["BUILD_DIR"])
 CMAKE = os.environ["CMAKE"]
 WITHOUT_QT = "-DCMAKE_DISABLE_FIND_PACKAGE_Qt6=ON"
 MAX_EXAMPLE_LINES = 49
+MANUAL = (PROJECT / "docs/development/library.md").read_text()
+HEADERS = sorted(set(re.findall(r"core/[a-z_/]+\.h", MANUAL)))
+RELEASED_HEADER_COUNT = 17
 # ApiVersions v0 with correlation id 7 and client id "app".
 FRAME = "0000000d" + "0012" + "0000" + "00000007" + "0003" + "617070"
 # Include paths, the standard, and what Qt, fmt and CMake themselves add.
@@ -142,12 +145,32 @@ class Installed(UsersProject):
             for folder in (PROJECT, BUILD, self.folder):
                 self.assertNotIn(f"{folder}/", path.read_text(), path)
 
-    def test_it_has_the_documented_headers_and_what_they_include(self):
+    def check_syntax(self, text):
+        source = self.folder / "contract.cpp"
+        source.write_text(text)
+        command = compile_commands(self.build)[EXAMPLES / "send_request.cpp"]
+        run(*command[: command.index("-o")], "-fsyntax-only", source)
+
+    def test_it_has_only_the_documented_headers_and_what_they_include(self):
         root = self.prefix / "include/brokerscope"
-        wanted = set(re.findall(r"`(core/\S+\.h)`", (PROJECT / "docs/development/library.md").read_text()))
-        for header in root.rglob("*.*"):
-            wanted |= set(re.findall(r'^#include "(.+)"', header.read_text(), re.MULTILINE))
-        self.assertEqual(sorted(name for name in wanted if not (root / name).is_file()), [])
+        wanted, pending = set(), set(HEADERS)
+        while pending:
+            header = pending.pop()
+            wanted.add(header)
+            pending |= set(re.findall(r'^#include "(.+)"', (root / header).read_text(), re.MULTILINE)) - wanted
+        self.assertEqual({path.relative_to(root).as_posix() for path in root.rglob("*.*")}, wanted)
+
+    def test_each_documented_header_compiles_alone(self):
+        self.assertGreaterEqual(len(HEADERS), RELEASED_HEADER_COUNT)
+        for header in HEADERS:
+            self.check_syntax(f'#include "{header}"\n')
+
+    def test_the_documented_names_exist_after_qt_with_its_keywords(self):
+        section = MANUAL[MANUAL.index("## Headers") : MANUAL.index("## Examples")]
+        names = set(re.findall(r"`([A-Za-z]+)(?:<T>)?`", section)) - {"brokerscope", "live"}
+        self.assertLessEqual({"Result", "ValueTree", "openSchemaRegistry"}, names)
+        includes = "".join(f'#include "{header}"\n' for header in HEADERS)
+        self.check_syntax("#include <QObject>\n" + includes + "".join(f"using brokerscope::{name};\n" for name in names))
 
     def test_a_default_install_has_no_library(self):
         run(CMAKE, "--install", BUILD, "--prefix", self.folder / "default")
@@ -155,7 +178,7 @@ class Installed(UsersProject):
 
     def test_the_manual_has_the_examples(self):
         sources = [path.read_text() for path in EXAMPLES.glob("*.cpp")]
-        shown = re.findall(r"```cpp\n(.*?)```", (PROJECT / "docs/development/library.md").read_text(), re.DOTALL)
+        shown = re.findall(r"```cpp\n(.*?)```", MANUAL, re.DOTALL)
         self.assertCountEqual(shown, sources)
         self.assertLessEqual(max(source.count("\n") for source in sources), MAX_EXAMPLE_LINES)
 
@@ -170,14 +193,6 @@ class InstalledInFull(UsersProject):
     def test_the_default_linker_links_the_examples(self):
         run(CMAKE, "--build", self.build, "--parallel", 1)
         self.assert_decodes_frame(self.build / "decode_frame")
-
-    def test_all_headers_compile_after_qt_with_its_keywords(self):
-        root = self.prefix / "include/brokerscope"
-        headers = sorted(path.relative_to(root) for path in root.rglob("*.h"))
-        source = self.folder / "all_headers.cpp"
-        source.write_text("#include <QObject>\n" + "".join(f'#include "{header}"\n' for header in headers))
-        command = compile_commands(self.build)[EXAMPLES / "send_request.cpp"]
-        run(*command[: command.index("-o")], "-fsyntax-only", source)
 
 
 class SubProject(UsersProject):
