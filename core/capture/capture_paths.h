@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-// Which files are captures, and which belong together. Paths are those of core/input.
+// Which files are captures, and which belong together. Paths are those of core/base/files.
 namespace brokerscope {
 
 enum class ExchangeFormat : std::uint8_t { None, Capture, TcpdumpText, Recording, ProtocolLog };

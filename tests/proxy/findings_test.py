@@ -26,7 +26,7 @@ class Findings(unittest.TestCase):
     def test_every_finding_has_a_recording_and_is_documented(self):
         covered = {code_of(path) for path in RECORDINGS.glob("*.bad.*")} | {"MEMBER_DEPARTED", "BROKER_SHUTDOWN"}
         covered |= {warning.partition("@")[0] for _, warnings, _ in ROWS for warning in warnings} & CATALOG
-        covered |= {"HOT_PARTITION", "CLOCK_OFFSET"}  # see lag_test.py and tests/unit/core/lag
+        covered |= {"HOT_PARTITION", "CLOCK_OFFSET"}  # see lag_test.py and tests/unit/core/groups/lag
         covered |= {"RECORDS_LOST", "RECORDS_REORDERED"}  # see delivery_test.py
         covered.add("TASK_RESTORING")  # see group_kinds_test.py
         covered.add("UNEVEN_ASSIGNMENT")  # see tests/kafka/assignors_test.py

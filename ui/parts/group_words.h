@@ -10,7 +10,7 @@
 
 namespace brokerscope {
 
-// The wording of core/text/detail as Qt strings.
+// The wording of core/text/groups as Qt strings.
 
 EventTextOptions textOptionsIn(const QTimeZone& zone);
 QStringList stringListOf(const std::vector<std::string>& texts);

@@ -13,7 +13,7 @@ constexpr std::uint32_t kPlaceBits = 20;
 constexpr std::uint64_t kIsInOrder = std::uint64_t{1} << 62U;
 constexpr std::uint32_t kPacketBits = 32;
 constexpr std::uint64_t kPacketMask = (std::uint64_t{1} << kPacketBits) - 1;
-constexpr std::uint64_t kSerialMask = (std::uint64_t{1} << 29U) - 1;  // bit 61 is left to core/findings
+constexpr std::uint64_t kSerialMask = (std::uint64_t{1} << 29U) - 1;  // bit 61 is left to the findings
 
 }  // namespace
 

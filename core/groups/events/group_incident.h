@@ -5,7 +5,7 @@
 
 namespace brokerscope {
 
-// Something that happened to a group and may be a problem; core/findings decides. Times in ms since 1970.
+// Something that happened to a group and may be a problem; the detectors decide. Times in ms since 1970.
 struct GroupIncident {
     // Stored files depend on these numbers.
     enum class Kind : std::uint8_t {

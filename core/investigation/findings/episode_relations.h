@@ -4,7 +4,7 @@
 
 namespace brokerscope {
 
-// Applies the rows of resources/finding_relations.json in order; docs/development/architecture.md has the keys. It
+// Applies the rows of resources/finding_relations.json in order; docs/development/extending.md has the keys. It
 // removes the parts that repeat others, and links effects with their causes. Thread safe.
 void relateEpisodes(std::vector<EpisodePart>& parts);
 // Whether the part is in that named set of the same file.

@@ -11,7 +11,7 @@
 namespace brokerscope {
 
 // An error that logs state: an entry of resources/log_errors.json, or a protocol error with what
-// resources/error_advice.json has about it. docs/development/architecture.md describes both files.
+// resources/error_advice.json has about it. docs/development/extending.md describes both files.
 struct KnownError {
     struct Wording {
         std::string pattern;

@@ -70,7 +70,7 @@ struct ConditionResult {
 //   subject   = "latency" | "failure" | "request." path | "response." path | "header." path | "records" …
 //   operator  = "==" | "=" | "!=" | "<" | "<=" | ">" | ">=" | "~"
 //   value     = quoted | bare                  ; bare: up to the end, or the next comma of a list
-// Paths, values and how they compare are those of filters (core/query). Where the path names several values all of them
+// Paths, values and how they compare are those of filters (filter.h). Where the path names several values all of them
 // must hold, and there must be one; after "some" one of them is enough. "failure" is there where an answer that was due
 // did not come. Immutable.
 class Expectation {

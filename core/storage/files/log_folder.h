@@ -28,7 +28,7 @@ struct LogFolder {
     bool isKnown() const;
 };
 
-// Follows no folder below, except in an archive (core/input): there the result is the one log directory or partition
+// Follows no folder below, except in an archive (input_path.h): there the result is the one log directory or partition
 // folder that it holds, at any depth. What goes away while it is read is left out. Errors: those of listInput();
 // FileUnreadable for an archive of several log directories.
 Result<LogFolder> readLogFolder(const std::string& path, const Limits& limits = {});
