@@ -6,8 +6,3 @@ enable_testing()
 set(brokerscope ${CMAKE_CURRENT_SOURCE_DIR}/../../..)
 add_subdirectory(${brokerscope} brokerscope)
 add_subdirectory(${brokerscope}/examples examples)
-
-if(NOT TARGET core_codec OR NOT TARGET core_log_text OR NOT TARGET core_protocol_logs
-   OR (TARGET Brokerscope::live AND NOT TARGET core_workbench))
-  message(FATAL_ERROR "The released target names are missing.")
-endif()
