@@ -70,8 +70,7 @@ struct MemberLane {
     SharedMemberDetails details = {};    // the latest
 };
 
-// Stored files depend on these numbers.
-enum class Ownership : std::uint8_t {
+enum class Ownership : std::uint8_t {  // stored files depend on these numbers
     Owned = 0,
     PendingRevocation = 1,  // the owner must give it up and still has it
     Unowned = 2,
@@ -106,8 +105,7 @@ struct BlindInterval {
 
 // A moment that is drawn as a mark.
 struct LaneMark {
-    // Stored files depend on these numbers.
-    enum class Kind : std::uint8_t {
+    enum class Kind : std::uint8_t {  // stored files depend on these numbers
         Committed = 0,
         Refused = 1,
         StaleCommit = 2,
