@@ -1,5 +1,5 @@
-# The compression libraries, shared or static as the system has them: brokerscope::zstd, ::lz4, ::snappy, ::archive, and
-# ::isal, which is empty where ISA-L is not used. Their own CMake packages name the targets differently everywhere.
+# The compression libraries, shared or static as the system has them: brokerscope::zstd, ::lz4, ::snappy and ::archive.
+# Their own CMake packages name the targets differently everywhere.
 find_package(ZLIB REQUIRED)
 find_package(LibArchive 3.4 REQUIRED)
 
@@ -12,7 +12,6 @@ function(brokerscope_find name header)
   if(BROKERSCOPE_${name}_INCLUDE_DIR AND BROKERSCOPE_${name}_LIBRARY)
     target_include_directories(brokerscope::${name} INTERFACE ${BROKERSCOPE_${name}_INCLUDE_DIR})
     target_link_libraries(brokerscope::${name} INTERFACE ${BROKERSCOPE_${name}_LIBRARY})
-    set(${name}_is_found TRUE PARENT_SCOPE)
   elseif(arg_REQUIRED)
     message(FATAL_ERROR "${name} is missing (${header}); docs/development/building.md lists the packages.")
   endif()
@@ -21,16 +20,6 @@ endfunction()
 brokerscope_find(zstd zstd.h zstd zstd_static REQUIRED)
 brokerscope_find(snappy snappy.h snappy REQUIRED)
 brokerscope_find(lz4 lz4frame.h lz4 REQUIRED)
-
-option(BROKERSCOPE_ISAL "Use ISA-L for CRC-32C where it is installed" ON)
-if(BROKERSCOPE_ISAL)
-  brokerscope_find(isal isa-l/crc.h isal isa-l)
-else()
-  add_library(brokerscope::isal INTERFACE IMPORTED)
-endif()
-if(isal_is_found)
-  target_compile_definitions(brokerscope::isal INTERFACE BROKERSCOPE_HAS_ISAL)
-endif()
 
 add_library(brokerscope::archive INTERFACE IMPORTED)
 target_link_libraries(brokerscope::archive INTERFACE LibArchive::LibArchive)

@@ -1,29 +1,96 @@
 #include "core/records/compression/crc.h"
 
-#include "core/records/compression/crc32c_fallback.h"
-
-#include <algorithm>
-#include <limits>
+#include <array>
+#include <cstring>
 #include <zlib.h>
-#ifdef BROKERSCOPE_HAS_ISAL
-#include <isa-l/crc.h>
+
+#if defined(_M_X64) || defined(_M_ARM64)
+#include <intrin.h>
+#elif defined(__x86_64__)
+#include <nmmintrin.h>
+#elif defined(__aarch64__)
+#include <arm_acle.h>
+#endif
+#if defined(__aarch64__) && defined(__linux__)
+#include <sys/auxv.h>
+#endif
+
+// The instruction is enabled for one function, so that the program still starts on a CPU without it.
+#if defined(__x86_64__) && defined(__GNUC__)
+#define BROKERSCOPE_CRC_TARGET __attribute__((target("sse4.2")))
+#elif defined(__aarch64__) && defined(__clang__)
+#define BROKERSCOPE_CRC_TARGET __attribute__((target("crc")))
+#elif defined(__aarch64__)
+#define BROKERSCOPE_CRC_TARGET __attribute__((target("+crc")))
+#elif defined(_M_X64) || defined(_M_ARM64)
+#define BROKERSCOPE_CRC_TARGET
 #endif
 
 namespace brokerscope {
+namespace {
+
+constexpr auto kCrc32cTable = [] {
+    constexpr std::uint32_t kReflectedPolynomial = 0x82f63b78;
+    std::array<std::uint32_t, 256> table{};
+    for (std::uint32_t byte = 0; byte < table.size(); ++byte) {
+        std::uint32_t crc = byte;
+        for (int bit = 0; bit < 8; ++bit) {
+            crc = (crc >> 1) ^ ((crc & 1) != 0 ? kReflectedPolynomial : 0);
+        }
+        table.at(byte) = crc;
+    }
+    return table;
+}();
+
+std::uint32_t updateByTable(std::uint32_t crc, ByteView bytes) {
+    for (const std::uint8_t byte : bytes) {
+        crc = kCrc32cTable[(crc ^ byte) & 0xff] ^ (crc >> 8);
+    }
+    return crc;
+}
+
+#ifdef BROKERSCOPE_CRC_TARGET
+bool hasCrcInstruction() {
+#if defined(__x86_64__)
+    return __builtin_cpu_supports("sse4.2");
+#elif defined(_M_X64)
+    std::array<int, 4> registers{};
+    __cpuid(registers.data(), 1);
+    return (registers[2] & (1 << 20)) != 0;
+#elif defined(__linux__)
+    return (getauxval(AT_HWCAP) & HWCAP_CRC32) != 0;
+#else
+    return true;  // macOS and Windows require it
+#endif
+}
+
+BROKERSCOPE_CRC_TARGET std::uint32_t updateByInstruction(std::uint32_t crc, ByteView bytes) {
+    for (std::uint64_t word = 0; bytes.size() >= sizeof(word); bytes = bytes.subspan(sizeof(word))) {
+        std::memcpy(&word, bytes.data(), sizeof(word));
+#if defined(__x86_64__) || defined(_M_X64)
+        crc = static_cast<std::uint32_t>(_mm_crc32_u64(crc, word));
+#else
+        crc = __crc32cd(crc, word);
+#endif
+    }
+    return updateByTable(crc, bytes);
+}
+#endif
+
+}  // namespace
 
 std::uint32_t crc32c(ByteView bytes) {
-#ifdef BROKERSCOPE_HAS_ISAL
-    std::uint32_t crc = 0xffffffff;
-    // The library takes an int and, though it only reads, a plain pointer.
-    while (!bytes.empty()) {
-        const std::size_t taken = std::min<std::size_t>(bytes.size(), std::numeric_limits<int>::max());
-        crc = crc32_iscsi(const_cast<unsigned char*>(bytes.data()), static_cast<int>(taken), crc);
-        bytes = bytes.subspan(taken);
+#ifdef BROKERSCOPE_CRC_TARGET
+    static const bool hasInstruction = hasCrcInstruction();
+    if (hasInstruction) {
+        return ~updateByInstruction(UINT32_MAX, bytes);
     }
-    return ~crc;
-#else
-    return crc32cFallback(bytes);
 #endif
+    return crc32cByTable(bytes);
+}
+
+std::uint32_t crc32cByTable(ByteView bytes) {
+    return ~updateByTable(UINT32_MAX, bytes);
 }
 
 std::uint32_t crc32Ieee(ByteView bytes) {
