@@ -5,7 +5,7 @@ brokerscope_library(FOLDER core/schema LINKS core_base nlohmann_json::nlohmann_j
 brokerscope_library(FOLDER core/value LINKS core_schema)
 brokerscope_library(FOLDER core/codec LINKS core_value)
 brokerscope_library(FOLDER core/records LINKS core_codec
-                    PRIVATE_LINKS brokerscope::zstd brokerscope::snappy ZLIB::ZLIB brokerscope::lz4)
+                    PRIVATE_LINKS brokerscope::zstd brokerscope::snappy ZLIB::ZLIB brokerscope::lz4 brokerscope::xxhash)
 brokerscope_library(FOLDER core/payloads LINKS core_records PRIVATE_LINKS brokerscope::protobuf ZLIB::ZLIB)
 brokerscope_library(FOLDER core/storage LINKS core_records)
 brokerscope_library(FOLDER core/security LINKS core_base PRIVATE_LINKS OpenSSL::SSL OpenSSL::Crypto nlohmann_json::nlohmann_json)

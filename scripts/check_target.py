@@ -16,7 +16,8 @@ FLAGS = [
     *('-DBROKERSCOPE_VERSION="0"', "-DQT_NO_KEYWORDS", "-DQT_NO_CAST_FROM_ASCII", "-DQT_NO_OPENGL"),
 ]
 # Linked one by one: the rest of /usr/include is Linux.
-HEADERS = "CLI archive*.h fmt google lz4*.h nlohmann openssl qcustomplot.h qt6keychain snappy*.h tl yaml.h zconf.h zlib.h zstd*.h"
+HEADERS = """CLI archive*.h fmt google lz4*.h nlohmann openssl qcustomplot.h qt6keychain snappy*.h tl
+    xxhash.h yaml.h zconf.h zlib.h zstd*.h"""
 
 
 def host_folder() -> Path:

@@ -14,9 +14,9 @@ esac
 
 # Remove this folder to get newer versions.
 export BROKERSCOPE_CONDA_PREFIX=${BROKERSCOPE_CONDA_PREFIX:-$PWD/build/$folder} CCACHE_DISABLE=1
-[ -x "$BROKERSCOPE_CONDA_PREFIX/bin/clang++" ] ||
+[ -f "$BROKERSCOPE_CONDA_PREFIX/include/xxhash.h" ] ||
   micromamba create --quiet --yes --prefix "$BROKERSCOPE_CONDA_PREFIX" --override-channels --channel conda-forge \
-    clangxx fmt nlohmann_json cli11 cpp-expected libarchive zstd lz4-c snappy zlib openssl yaml "${packages[@]}"
+    clangxx fmt nlohmann_json cli11 cpp-expected libarchive zstd lz4-c xxhash snappy zlib openssl yaml "${packages[@]}"
 
 # conda-forge's is built for libstdc++.
 build_protobuf() {

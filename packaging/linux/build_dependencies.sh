@@ -24,12 +24,12 @@ build_qtkeychain() {
   basename ../*.orig.tar.gz .orig.tar.gz | tr _ ' ' >"$prefix/qtkeychain.version"
 }
 
-if [ ! -f "$prefix/qtkeychain.version" ] || [ ! -f "$prefix/include/yaml.h" ]; then
+if [ ! -f "$prefix/qtkeychain.version" ] || [ ! -f "$prefix/include/xxhash.h" ]; then
   command -v micromamba >/dev/null || { echo "package: the tarball needs micromamba on the PATH" >&2; exit 1; }
   {
     rm -rf "$prefix"
     CONDA_OVERRIDE_GLIBC=2.28 micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge \
-      clangxx sysroot_linux-64=2.28 libgl-devel qt6-main fmt nlohmann_json cli11 cpp-expected libarchive zstd lz4-c snappy zlib \
+      clangxx sysroot_linux-64=2.28 libgl-devel qt6-main fmt nlohmann_json cli11 cpp-expected libarchive zstd lz4-c xxhash snappy zlib \
       openssl libprotobuf yaml libsecret glib libgcrypt-devel
     update_sources
     (build_package qcustomplot)

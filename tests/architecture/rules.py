@@ -56,7 +56,7 @@ LIBRARIES = {
     "core": ["nlohmann"],
     "core/base": [],
     "core/base/files": ["archive", "zlib"],
-    "core/records": ["zstd", "lz4", "snappy", "zlib"],
+    "core/records": ["zstd", "lz4", "snappy", "zlib", "xxhash"],
     "core/payloads": ["nlohmann", "protobuf", "zlib"],
     "core/security": ["nlohmann", "openssl"],
     "core/net": ["nlohmann", "QtCore", "QtNetwork"],
@@ -98,7 +98,7 @@ EVERYWHERE = ["fmt", "tl"]
 LIBRARY_OF = {
     "nlohmann": "nlohmann", "archive.h": "archive", "archive_entry.h": "archive", "fmt": "fmt", "tl": "tl", "CLI": "CLI", "openssl": "openssl", "qt6keychain": "keychain", "yaml.h": "yaml",
     "QtCore": "QtCore", "QtGui": "QtGui", "QtWidgets": "QtWidgets", "QtNetwork": "QtNetwork",
-    "zstd.h": "zstd", "lz4frame.h": "lz4", "snappy.h": "snappy", "snappy-sinksource.h": "snappy", "zlib.h": "zlib", "google": "protobuf",
+    "zstd.h": "zstd", "lz4frame.h": "lz4", "snappy.h": "snappy", "snappy-sinksource.h": "snappy", "zlib.h": "zlib", "xxhash.h": "xxhash", "google": "protobuf",
     "qcustomplot.h": "qcustomplot", "QtSvg": "QtSvg", "QtSvgWidgets": "QtSvg", "QtConcurrent": "QtConcurrent", "QtTest": "QtTest", "QtMath": "QtCore",
 }
 
@@ -109,7 +109,7 @@ LIBRARY_OF_TARGET = {
     "brokerscope::protobuf": ["protobuf"], "CLI11::CLI11": ["CLI"], "Qt6::Core": ["QtCore"], "Qt6::Network": ["QtNetwork"],
     "Qt6::Gui": ["QtGui"], "Qt6::Widgets": ["QtWidgets"], "Qt6::Svg": ["QtSvg"],
     "QCustomPlotQt6::QCustomPlotQt6": ["qcustomplot"], "OpenSSL::SSL": ["openssl"], "OpenSSL::Crypto": ["openssl"], "qt6keychain": ["keychain"],
-    "brokerscope::yaml": ["yaml"],
+    "brokerscope::yaml": ["yaml"], "brokerscope::xxhash": ["xxhash"],
 }
 # Targets of the build that are no libraries of others.
 OWN_TARGETS = {"Threads::Threads", "${CMAKE_DL_LIBS}", "crypt32", "ws2_32", "brokerscope_embedded", "brokerscope_unoptimized", "brokerscope_config", "brokerscope_qt_config",

@@ -1,8 +1,8 @@
 #include "core/groups/folding/departure_cause.h"
 
+#include "core/base/bytes.h"
 #include "core/groups/events/undated_time.h"
 #include "core/groups/folding/trigger_finder.h"
-#include "core/records/compression/xxh32.h"
 
 #include <algorithm>
 #include <array>
@@ -53,7 +53,7 @@ std::uint64_t hashOfPositions(const std::vector<OffsetsCommitted::Position>& pos
                                                   static_cast<std::uint64_t>(position.partition),
                                                   static_cast<std::uint64_t>(position.offset)};
         const auto bytes = std::bit_cast<std::array<std::uint8_t, sizeof(fields)>>(fields);
-        sum += xxh32(bytes);
+        sum += static_cast<std::uint32_t>(std::hash<std::string_view>()(asText(bytes)));
     }
     return sum;
 }

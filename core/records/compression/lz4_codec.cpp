@@ -1,12 +1,15 @@
 #include "core/records/compression/lz4_codec.h"
 
-#include "core/records/compression/xxh32.h"
-
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
 #include <lz4frame.h>
 #include <string_view>
+
+// liblz4 does not export its own copy.
+#define XXH_INLINE_ALL
+#define XXH_NO_LONG_LONG
+#include <xxhash.h>
 
 namespace brokerscope {
 
@@ -35,7 +38,7 @@ std::size_t checksumAt(ByteView frame) {
 }
 
 std::uint8_t checksumOf(ByteView bytes) {
-    return static_cast<std::uint8_t>(xxh32(bytes) >> 8);
+    return static_cast<std::uint8_t>(XXH32(bytes.data(), bytes.size(), 0) >> 8);
 }
 
 std::string hexByte(std::uint8_t byte) {

@@ -1,7 +1,6 @@
 // The cases about compression, and every codec both ways.
 #include "core/records/compression/compressor.h"
 #include "core/records/compression/crc.h"
-#include "core/records/compression/xxh32.h"
 #include "tests/unit/core/records/case_bytes.h"
 #include "tests/unit/core/records/record_set_support.h"
 
@@ -237,8 +236,6 @@ TEST(Compression, NoBytesGiveNoBytes) {
 TEST(Checksums, PublishedValues) {
     EXPECT_EQ(crc32c(asBytes("123456789")), 0xe3069283U);
     EXPECT_EQ(crc32Ieee(asBytes("123456789")), 0xcbf43926U);
-    EXPECT_EQ(xxh32({}), 0x02cc5d05U);
-    EXPECT_EQ(xxh32(asBytes("Nobody inspects the spammish repetition")), 0xe2293b2fU);
 }
 
 }  // namespace
