@@ -1,9 +1,10 @@
 #include "core/base/strings/base64.h"
 
+#include <algorithm>
+#include <openssl/evp.h>
+
 namespace brokerscope {
 namespace {
-
-constexpr char kAlphabet[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
 int sextet(char c) {
     if (c >= 'A' && c <= 'Z') {
@@ -24,25 +25,12 @@ int sextet(char c) {
 }  // namespace
 
 std::string toBase64(ByteView bytes) {
-    std::string text((bytes.size() + 2) / 3 * 4, '=');
-    char* out = text.data();
-    const std::size_t whole = bytes.size() / 3 * 3;
-    for (std::size_t i = 0; i < whole; i += 3) {
-        const std::uint32_t group =
-            static_cast<std::uint32_t>(bytes[i]) << 16 | static_cast<std::uint32_t>(bytes[i + 1]) << 8 | bytes[i + 2];
-        *out++ = kAlphabet[group >> 18];
-        *out++ = kAlphabet[group >> 12 & 63];
-        *out++ = kAlphabet[group >> 6 & 63];
-        *out++ = kAlphabet[group & 63];
-    }
-    if (const std::size_t left = bytes.size() - whole; left > 0) {
-        const std::uint32_t second = left > 1 ? bytes[whole + 1] : 0;
-        const std::uint32_t group = static_cast<std::uint32_t>(bytes[whole]) << 16 | second << 8;
-        *out++ = kAlphabet[group >> 18];
-        *out++ = kAlphabet[group >> 12 & 63];
-        if (left > 1) {
-            *out = kAlphabet[group >> 6 & 63];
-        }
+    constexpr std::size_t kMaxBlockBytes = std::size_t{3} << 28U;  // OpenSSL counts in int
+    std::string text((bytes.size() + 2) / 3 * 4, '\0');
+    for (auto* out = reinterpret_cast<unsigned char*>(text.data()); !bytes.empty();) {
+        const std::size_t size = std::min(bytes.size(), kMaxBlockBytes);
+        out += EVP_EncodeBlock(out, bytes.data(), static_cast<int>(size));
+        bytes = bytes.subspan(size);
     }
     return text;
 }
