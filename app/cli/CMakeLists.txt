@@ -10,20 +10,11 @@ target_precompile_headers(brokerscope_cli_pch PRIVATE ${BROKERSCOPE_PCH_HEADERS}
 brokerscope_library(FOLDER app/cli QT NO_MOC PCH brokerscope_cli_pch LINKS core_text core_capture core_storage core_exchange core_workbench core_investigation core_proxy CLI11::CLI11
                     nlohmann_json::nlohmann_json PRIVATE_LINKS brokerscope_unoptimized)
 get_target_property(cli_sources app_cli SOURCES)
-list(FILTER cli_sources EXCLUDE REGEX "/(main|lazy_archive)\\.cpp$")
+list(FILTER cli_sources EXCLUDE REGEX "/main\\.cpp$")
 set_target_properties(app_cli PROPERTIES SOURCES "${cli_sources}")
 target_compile_definitions(app_cli PRIVATE BROKERSCOPE_VERSION="${PROJECT_VERSION}")
 
 add_executable(bscope main.cpp)
 target_link_libraries(bscope PRIVATE app_cli)
-# libarchive and the libraries behind it are a tenth of the start-up time, and few commands need them.
-file(REAL_PATH "${LibArchive_LIBRARY}" archive_file)
-if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND archive_file MATCHES "libarchive\\.so\\.[0-9]+")
-  target_sources(bscope PRIVATE lazy_archive.cpp)
-  target_compile_definitions(bscope PRIVATE BROKERSCOPE_ARCHIVE_LIBRARY="${CMAKE_MATCH_0}")
-  target_include_directories(bscope PRIVATE ${LibArchive_INCLUDE_DIRS})
-  target_link_libraries(bscope PRIVATE ${CMAKE_DL_LIBS})
-  target_link_options(bscope PRIVATE LINKER:--as-needed)
-endif()
 brokerscope_program(bscope DESCRIPTION "Brokerscope on the command line")
 brokerscope_system_sources(support/console.cpp support/input_buffer.cpp support/standard_output.cpp)

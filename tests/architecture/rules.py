@@ -71,7 +71,7 @@ LIBRARIES = {
     "ui/pages/groups/models": ["QtCore"],
     "ui/pages/topics/models": ["QtCore"],
     "app/gui": WIDGETS,
-    "app/cli": ["CLI", "nlohmann", "QtCore", "archive"],
+    "app/cli": ["CLI", "nlohmann", "QtCore"],
 }
 # The beginnings of the paths that may name SendRequest. All other code reads through ClusterClient.
 MAY_SEND = [
