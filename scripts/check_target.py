@@ -53,12 +53,12 @@ def compiler(target: str) -> list[str]:
 
 
 def units() -> list[Path]:
-    """One for each library, as in a unity build. A source with <windows.h> is a unit of its own."""
+    """One for each library, as in a unity build. A source with a header of Windows is a unit of its own."""
     sources: dict[Path, list[Path]] = {}
     for top in ("core", "ui", "app"):
         for source in sorted((PROJECT / top).rglob("*.cpp")):
             relative = source.relative_to(PROJECT)
-            is_alone = source.name == "main.cpp" or "<windows.h>" in source.read_text()
+            is_alone = source.name == "main.cpp" or any(header in source.read_text() for header in ("<windows.h>", "<ws2tcpip.h>"))
             sources.setdefault(relative.with_suffix("") if is_alone else Path(*relative.parts[:2]), []).append(relative)
     files = {OUTPUT / ("_".join(unit.parts) + ".cpp"): members for unit, members in sources.items()}
     for file, members in files.items():

@@ -20,8 +20,7 @@ struct IpAddress {
 
     // 4 or 16 bytes; anything else is our own mistake (asserted).
     static IpAddress fromBytes(ByteView bytes);
-    // The forms of toString(), and other spellings of an IPv6 address without zone and without an IPv4 part. Nothing:
-    // a name, or no address.
+    // Any spelling without a zone. Nothing: a name, or no address.
     static std::optional<IpAddress> parse(std::string_view text);
     // "10.0.0.1"; IPv6 as RFC 5952 writes it: "2001:db8::1".
     std::string toString() const;
