@@ -7,7 +7,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 preset=${1:-}
 case $preset in
-  latest) folder=conda packages=(qt6-main libprotobuf) ;;
+  latest) folder=conda packages=(qt6-main libprotobuf libutf8proc) ;;
   libcxx) folder=conda-libcxx packages=(libcxx-devel) ;;
   *) sed -n '2,4s/^# //p' scripts/check_toolchain.sh; [[ $preset == -h || $preset == --help ]] || exit 2; exit 0 ;;
 esac

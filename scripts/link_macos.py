@@ -11,7 +11,7 @@ from pathlib import Path
 
 from check_target import FLAGS, OUTPUT, PROJECT, ZIG, compile_all, compiler, host_folder, library_flags, units
 
-LIBRARIES = ("archive", "crypto", "lz4", "protobuf", "snappy", "ssl", "yaml", "z", "zstd", "c++", "System")
+LIBRARIES = ("archive", "crypto", "lz4", "protobuf", "snappy", "ssl", "utf8proc", "yaml", "z", "zstd", "c++", "System")
 # How the names of each program's units start, and its Qt modules, besides the core's.
 PROGRAMS = {
     "bscope": (("app_cli",), ()),

@@ -1,4 +1,8 @@
 find_package(CLI11 REQUIRED)
+brokerscope_find(utf8proc utf8proc.h utf8proc utf8proc_static REQUIRED)
+if(BROKERSCOPE_utf8proc_LIBRARY MATCHES "\\.a$" AND NOT BROKERSCOPE_utf8proc_LIBRARY MATCHES "\\.dll\\.a$")
+  target_compile_definitions(brokerscope::utf8proc INTERFACE UTF8PROC_STATIC)
+endif()
 
 # Every command includes CLI11, which costs more to read than the command itself.
 add_library(brokerscope_cli_pch STATIC ${PROJECT_BINARY_DIR}/pch/anchor.cpp)
@@ -8,7 +12,7 @@ target_precompile_headers(brokerscope_cli_pch PRIVATE ${BROKERSCOPE_PCH_HEADERS}
 
 # Everything but main() is a library, so that tests call the commands without starting a process.
 brokerscope_library(FOLDER app/cli QT NO_MOC PCH brokerscope_cli_pch LINKS core_text core_capture core_storage core_exchange core_workbench core_investigation core_proxy CLI11::CLI11
-                    nlohmann_json::nlohmann_json PRIVATE_LINKS brokerscope_unoptimized)
+                    nlohmann_json::nlohmann_json PRIVATE_LINKS brokerscope_unoptimized brokerscope::utf8proc)
 get_target_property(cli_sources app_cli SOURCES)
 list(FILTER cli_sources EXCLUDE REGEX "/main\\.cpp$")
 set_target_properties(app_cli PROPERTIES SOURCES "${cli_sources}")

@@ -14,7 +14,7 @@ install_binaries() {
   local wheels=(python3 -m pip install --quiet --no-deps --no-compile --only-binary :all: --target "$prefix/wheels") compiler
   rm -rf "$prefix"
   CONDA_OVERRIDE_OSX=14.4 micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge \
-    --platform osx-arm64 libcxx libarchive zstd lz4-c zlib openssl yaml
+    --platform osx-arm64 libcxx libarchive zstd lz4-c zlib openssl yaml libutf8proc
   python3 -m venv "$cache/venv"
   PATH=$cache/venv/bin:$PATH
   "${wheels[@]}" "$zig"
@@ -46,7 +46,7 @@ build_protobuf() {
 build_fmtlib() { "$prefix/bin/c++" -std=c++20 -w -Iinclude -c src/format.cc -o "$prefix/lib/fmt.o"; }
 
 {
-  [ -f "$prefix/lib/libSystem.tbd" ] || install_binaries
+  [[ -f $prefix/lib/libSystem.tbd && -f $prefix/include/utf8proc.h ]] || install_binaries
   for package in snappy protobuf fmtlib qcustomplot; do
     [ ! -f "$prefix/$package.version" ] || continue
     update_sources

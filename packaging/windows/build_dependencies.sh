@@ -57,6 +57,7 @@ build_openssl() {
 }
 build_protobuf() { with_cmake . -Dprotobuf_BUILD_{TESTS,PROTOC_BINARIES}=OFF -Dprotobuf_WITH_ZLIB=OFF; }
 build_libyaml() { with_cmake . -DBUILD_TESTING=OFF; }
+build_utf8proc() { with_cmake .; }
 build_fmtlib() { with_cmake . -DFMT_{TEST,DOC}=OFF; }
 build_googletest() { with_cmake .; }
 # Qt stays shared, so that users can replace it (LGPL). Debian's source lacks the header that tablet events need.
@@ -83,7 +84,7 @@ if [ $# = 1 ]; then
 fi
 is_updated=0
 # A version file marks its package as built.
-for package in zlib bzip2 xz-utils libzstd lz4 snappy libarchive protobuf libyaml fmtlib qcustomplot qt6-base qt6-svg openssl googletest; do
+for package in zlib bzip2 xz-utils libzstd lz4 snappy libarchive protobuf libyaml utf8proc fmtlib qcustomplot qt6-base qt6-svg openssl googletest; do
   [ ! -f "$prefix/$package.version" ] || continue
   [ $is_updated = 1 ] || update_sources >&2
   is_updated=1

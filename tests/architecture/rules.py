@@ -71,7 +71,7 @@ LIBRARIES = {
     "ui/pages/groups/models": ["QtCore"],
     "ui/pages/topics/models": ["QtCore"],
     "app/gui": WIDGETS,
-    "app/cli": ["CLI", "nlohmann", "QtCore"],
+    "app/cli": ["CLI", "nlohmann", "QtCore", "utf8proc"],
 }
 # The beginnings of the paths that may name SendRequest. All other code reads through ClusterClient.
 MAY_SEND = [
@@ -99,7 +99,8 @@ EVERYWHERE = ["fmt", "tl"]
 LIBRARY_OF = {
     "nlohmann": "nlohmann", "archive.h": "archive", "archive_entry.h": "archive", "fmt": "fmt", "tl": "tl", "CLI": "CLI", "openssl": "openssl", "qt6keychain": "keychain", "yaml.h": "yaml",
     "QtCore": "QtCore", "QtGui": "QtGui", "QtWidgets": "QtWidgets", "QtNetwork": "QtNetwork",
-    "zstd.h": "zstd", "lz4frame.h": "lz4", "snappy.h": "snappy", "snappy-sinksource.h": "snappy", "zlib.h": "zlib", "xxhash.h": "xxhash", "google": "protobuf",
+    "zstd.h": "zstd", "lz4frame.h": "lz4", "snappy.h": "snappy", "snappy-sinksource.h": "snappy", "zlib.h": "zlib", "xxhash.h": "xxhash",
+    "utf8proc.h": "utf8proc", "google": "protobuf",
     "qcustomplot.h": "qcustomplot", "QtSvg": "QtSvg", "QtSvgWidgets": "QtSvg", "QtConcurrent": "QtConcurrent", "QtTest": "QtTest", "QtMath": "QtCore",
 }
 
@@ -110,7 +111,7 @@ LIBRARY_OF_TARGET = {
     "brokerscope::protobuf": ["protobuf"], "CLI11::CLI11": ["CLI"], "Qt6::Core": ["QtCore"], "Qt6::Network": ["QtNetwork"],
     "Qt6::Gui": ["QtGui"], "Qt6::Widgets": ["QtWidgets"], "Qt6::Svg": ["QtSvg"],
     "QCustomPlotQt6::QCustomPlotQt6": ["qcustomplot"], "OpenSSL::SSL": ["openssl"], "OpenSSL::Crypto": ["openssl"], "qt6keychain": ["keychain"],
-    "brokerscope::yaml": ["yaml"], "brokerscope::xxhash": ["xxhash"],
+    "brokerscope::yaml": ["yaml"], "brokerscope::xxhash": ["xxhash"], "brokerscope::utf8proc": ["utf8proc"],
 }
 # Targets of the build that are no libraries of others.
 OWN_TARGETS = {"Threads::Threads", "${CMAKE_DL_LIBS}", "crypt32", "ws2_32", "brokerscope_embedded", "brokerscope_unoptimized", "brokerscope_config", "brokerscope_qt_config",

@@ -1,43 +1,20 @@
 #include "app/cli/streams/terminal_width.h"
 
-#include <QList>
-#include <QString>
-#include <QTextBoundaryFinder>
+#include "core/base/strings/utf8.h"
 
 #include <algorithm>
-#include <array>
+#include <utf8proc.h>
+#include <utility>
 
 namespace brokerscope {
 namespace {
 
-// East Asian Width W and F of Unicode 14 (Annex #11) and the letters of flags, with unassigned gaps merged.
-constexpr auto kWideCharacters = std::to_array<std::pair<char32_t, char32_t>>(
-    {{0x1100, 0x115F},   {0x231A, 0x231B},   {0x2329, 0x232A},   {0x23E9, 0x23EC},   {0x23F0, 0x23F0},
-     {0x23F3, 0x23F3},   {0x25FD, 0x25FE},   {0x2614, 0x2615},   {0x2648, 0x2653},   {0x267F, 0x267F},
-     {0x2693, 0x2693},   {0x26A1, 0x26A1},   {0x26AA, 0x26AB},   {0x26BD, 0x26BE},   {0x26C4, 0x26C5},
-     {0x26CE, 0x26CE},   {0x26D4, 0x26D4},   {0x26EA, 0x26EA},   {0x26F2, 0x26F3},   {0x26F5, 0x26F5},
-     {0x26FA, 0x26FA},   {0x26FD, 0x26FD},   {0x2705, 0x2705},   {0x270A, 0x270B},   {0x2728, 0x2728},
-     {0x274C, 0x274C},   {0x274E, 0x274E},   {0x2753, 0x2755},   {0x2757, 0x2757},   {0x2795, 0x2797},
-     {0x27B0, 0x27B0},   {0x27BF, 0x27BF},   {0x2B1B, 0x2B1C},   {0x2B50, 0x2B50},   {0x2B55, 0x2B55},
-     {0x2E80, 0x303E},   {0x3041, 0x3247},   {0x3250, 0x4DBF},   {0x4E00, 0xA4C6},   {0xA960, 0xA97C},
-     {0xAC00, 0xD7A3},   {0xF900, 0xFAD9},   {0xFE10, 0xFE6B},   {0xFF01, 0xFF60},   {0xFFE0, 0xFFE6},
-     {0x16FE0, 0x1B2FB}, {0x1F004, 0x1F004}, {0x1F0CF, 0x1F0CF}, {0x1F18E, 0x1F18E}, {0x1F191, 0x1F19A},
-     {0x1F1E6, 0x1F320}, {0x1F32D, 0x1F335}, {0x1F337, 0x1F37C}, {0x1F37E, 0x1F393}, {0x1F3A0, 0x1F3CA},
-     {0x1F3CF, 0x1F3D3}, {0x1F3E0, 0x1F3F0}, {0x1F3F4, 0x1F3F4}, {0x1F3F8, 0x1F43E}, {0x1F440, 0x1F440},
-     {0x1F442, 0x1F4FC}, {0x1F4FF, 0x1F53D}, {0x1F54B, 0x1F54E}, {0x1F550, 0x1F567}, {0x1F57A, 0x1F57A},
-     {0x1F595, 0x1F596}, {0x1F5A4, 0x1F5A4}, {0x1F5FB, 0x1F64F}, {0x1F680, 0x1F6C5}, {0x1F6CC, 0x1F6CC},
-     {0x1F6D0, 0x1F6D2}, {0x1F6D5, 0x1F6DF}, {0x1F6EB, 0x1F6EC}, {0x1F6F4, 0x1F6FC}, {0x1F7E0, 0x1F7F0},
-     {0x1F90C, 0x1F93A}, {0x1F93C, 0x1F945}, {0x1F947, 0x1F9FF}, {0x1FA70, 0x1FAFF}, {0x20000, 0x3FFFD}});
-constexpr char16_t kEmojiPresentation = 0xFE0F;
+constexpr utf8proc_int32_t kEmojiPresentation = 0xFE0F;
 
-std::size_t clusterWidth(QStringView cluster) {
-    const char32_t first = cluster.toUcs4().front();
-    if (QChar::category(first) == QChar::Mark_NonSpacing || QChar::category(first) == QChar::Other_Format) {
-        return 0;
-    }
-    const bool isWide = std::ranges::any_of(
-        kWideCharacters, [first](auto range) { return range.first <= first && first <= range.second; });
-    return isWide || cluster.contains(QChar(kEmojiPresentation)) ? 2 : 1;
+// Of a grapheme cluster with this code point in it, at least.
+std::size_t cellsOfCodePoint(utf8proc_int32_t code) {
+    const bool isOfFlag = utf8proc_get_property(code)->boundclass == UTF8PROC_BOUNDCLASS_REGIONAL_INDICATOR;
+    return isOfFlag || code == kEmojiPresentation ? 2 : static_cast<std::size_t>(utf8proc_charwidth(code));
 }
 
 }  // namespace
@@ -46,13 +23,20 @@ std::size_t terminalWidth(std::string_view text) {
     if (std::ranges::all_of(text, [](char byte) { return (byte & 0x80) == 0; })) {
         return text.size();
     }
-    const QString decoded = QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size()));
-    QTextBoundaryFinder clusters(QTextBoundaryFinder::Grapheme, decoded);
+    const std::string valid = displayUtf8(asBytes(text));
     std::size_t width = 0;
-    for (qsizetype start = 0; clusters.toNextBoundary() > start; start = clusters.position()) {
-        width += clusterWidth(QStringView(decoded).sliced(start, clusters.position() - start));
+    std::size_t clusterWidth = 0;
+    utf8proc_int32_t previous = 0;
+    utf8proc_int32_t state = 0;
+    for (ByteView rest = asBytes(valid); !rest.empty();) {
+        utf8proc_int32_t code = 0;
+        rest = rest.subspan(static_cast<std::size_t>(utf8proc_iterate(rest.data(), std::ssize(rest), &code)));
+        if (utf8proc_grapheme_break_stateful(std::exchange(previous, code), code, &state)) {
+            width += std::exchange(clusterWidth, 0);
+        }
+        clusterWidth = std::max(clusterWidth, cellsOfCodePoint(code));
     }
-    return width;
+    return width + clusterWidth;
 }
 
 }  // namespace brokerscope
