@@ -6,7 +6,7 @@ find_package(LibArchive 3.4 REQUIRED)
 # brokerscope_find(<name> <header> [<library name>...] [REQUIRED]). Without a library name it is header-only.
 function(brokerscope_find name header)
   cmake_parse_arguments(arg "REQUIRED" "" "" ${ARGN})
-  find_path(BROKERSCOPE_${name}_INCLUDE_DIR ${header})
+  find_path(BROKERSCOPE_${name}_INCLUDE_DIR ${header} PATH_SUFFIXES ${name})
   if(arg_UNPARSED_ARGUMENTS)
     find_library(BROKERSCOPE_${name}_LIBRARY NAMES ${arg_UNPARSED_ARGUMENTS})
   endif()

@@ -17,7 +17,7 @@ FLAGS = [
 ]
 # Linked one by one: the rest of /usr/include is Linux.
 HEADERS = """CLI archive*.h fmt google lz4*.h nlohmann openssl qcustomplot.h qt6keychain snappy*.h tl
-    utf8proc.h xxhash.h yaml.h zconf.h zlib.h zstd*.h"""
+    utf8 utf8.h utf8proc.h xxhash.h yaml.h zconf.h zlib.h zstd*.h"""
 
 
 def host_folder() -> Path:

@@ -74,7 +74,7 @@ private:
             octal = static_cast<char16_t>(octal * 8 + m_text[m_at] - '0');
         }
         if (m_at > begin) {
-            return utf8OfUtf16({&octal, 1});
+            return utf8OfCodePoint(octal);
         }
         const char letter = m_text[m_at++];
         const std::size_t named = std::string_view("abfnrtv").find(letter);

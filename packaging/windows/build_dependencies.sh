@@ -99,5 +99,5 @@ for package in zlib bzip2 xz-utils libzstd lz4 snappy libarchive protobuf libyam
     exit 1
   fi
 done
-for package in libexpected-dev nlohmann-json3-dev libcli11-dev libxxhash-dev; do copy_headers $package; done
+for package in libexpected-dev nlohmann-json3-dev libcli11-dev libxxhash-dev libutfcpp-dev; do copy_headers $package; done
 echo "$prefix"

@@ -55,7 +55,7 @@ WIDGETS = ["QtCore", "QtGui", "QtWidgets", "QtSvg"]
 LIBRARIES = {
     "core": ["nlohmann"],
     "core/base": [],
-    "core/base/strings": ["openssl"],
+    "core/base/strings": ["openssl", "utfcpp"],
     "core/base/files": ["archive", "zlib"],
     "core/records": ["zstd", "lz4", "snappy", "zlib", "xxhash"],
     "core/payloads": ["nlohmann", "protobuf", "zlib"],
@@ -100,7 +100,7 @@ LIBRARY_OF = {
     "nlohmann": "nlohmann", "archive.h": "archive", "archive_entry.h": "archive", "fmt": "fmt", "tl": "tl", "CLI": "CLI", "openssl": "openssl", "qt6keychain": "keychain", "yaml.h": "yaml",
     "QtCore": "QtCore", "QtGui": "QtGui", "QtWidgets": "QtWidgets", "QtNetwork": "QtNetwork",
     "zstd.h": "zstd", "lz4frame.h": "lz4", "snappy.h": "snappy", "snappy-sinksource.h": "snappy", "zlib.h": "zlib", "xxhash.h": "xxhash",
-    "utf8proc.h": "utf8proc", "google": "protobuf",
+    "utf8proc.h": "utf8proc", "utf8.h": "utfcpp", "google": "protobuf",
     "qcustomplot.h": "qcustomplot", "QtSvg": "QtSvg", "QtSvgWidgets": "QtSvg", "QtConcurrent": "QtConcurrent", "QtTest": "QtTest", "QtMath": "QtCore",
 }
 
@@ -111,7 +111,7 @@ LIBRARY_OF_TARGET = {
     "brokerscope::protobuf": ["protobuf"], "CLI11::CLI11": ["CLI"], "Qt6::Core": ["QtCore"], "Qt6::Network": ["QtNetwork"],
     "Qt6::Gui": ["QtGui"], "Qt6::Widgets": ["QtWidgets"], "Qt6::Svg": ["QtSvg"],
     "QCustomPlotQt6::QCustomPlotQt6": ["qcustomplot"], "OpenSSL::SSL": ["openssl"], "OpenSSL::Crypto": ["openssl"], "qt6keychain": ["keychain"],
-    "brokerscope::yaml": ["yaml"], "brokerscope::xxhash": ["xxhash"], "brokerscope::utf8proc": ["utf8proc"],
+    "brokerscope::yaml": ["yaml"], "brokerscope::xxhash": ["xxhash"], "brokerscope::utf8proc": ["utf8proc"], "brokerscope::utf8cpp": ["utfcpp"],
 }
 # Targets of the build that are no libraries of others.
 OWN_TARGETS = {"Threads::Threads", "${CMAKE_DL_LIBS}", "crypt32", "ws2_32", "brokerscope_embedded", "brokerscope_unoptimized", "brokerscope_config", "brokerscope_qt_config",

@@ -1,6 +1,7 @@
 #include "core/base/notation/escaped_string.h"
 
 #include "core/base/notation/notation_text.h"
+#include "core/base/strings/text_conversion.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -26,15 +27,10 @@ std::size_t firstNumericEscape(std::string_view text) {
 }
 
 void appendCharacter(ByteBuffer& bytes, std::uint32_t code, EscapeDialect dialect) {
-    const auto append = [&bytes](std::uint32_t byte) { bytes.push_back(static_cast<std::uint8_t>(byte)); };
-    if (code < 0x80 || (dialect.isLatin1 && code <= 0xff)) {
-        append(code);
-        return;
-    }
-    const std::uint32_t following = code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
-    append((0xff80U >> following) | (code >> (6 * following)));
-    for (std::uint32_t i = following; i-- > 0;) {
-        append(0x80U | ((code >> (6 * i)) & 0x3fU));
+    if (dialect.isLatin1 && code <= 0xff) {
+        bytes.push_back(static_cast<std::uint8_t>(code));
+    } else {
+        std::ranges::copy(utf8OfCodePoint(code), std::back_inserter(bytes));
     }
 }
 

@@ -3,46 +3,36 @@
 #include "core/base/strings/utf8.h"
 
 #include <algorithm>
-#include <bit>
-#include <cstdint>
+#include <iterator>
+#include <utf8.h>
 
 namespace brokerscope {
 
-std::string utf8OfUtf16(std::u16string_view text) {
-    std::string out;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        char32_t code = text[i];
-        if (code >> 10 == 0x36 && i + 1 < text.size() && text[i + 1] >> 10 == 0x37) {
-            code = 0x10000 + ((code & 0x3ff) << 10) + (text[++i] & 0x3ff);
-        } else if (code >> 11 == 0x1b) {
-            code = 0xfffd;
-        }
-        const int following = int{code >= 0x80} + int{code >= 0x800} + int{code >= 0x10000};
-        out += static_cast<char>(following == 0 ? code : (0xff80U >> following) | code >> (6 * following));
-        for (int left = following - 1; left >= 0; --left) {
-            out += static_cast<char>(0x80 | (code >> (6 * left) & 0x3f));
-        }
+std::string utf8OfCodePoint(char32_t code) {
+    std::string text;
+    utf8::unchecked::append(code, std::back_inserter(text));
+    return text;
+}
+
+bool appendUtf16(std::string& out, std::u16string_view units) {
+    try {
+        utf8::utf16to8(units.begin(), units.end(), std::back_inserter(out));
+        return true;
+    } catch (const utf8::exception&) {
+        return false;
     }
-    return out;
 }
 
 std::u16string utf16OfUtf8(std::string_view text) {
     const std::string valid = displayUtf8(asBytes(text));
-    std::u16string out;
-    for (std::size_t i = 0; i < valid.size();) {
-        const auto lead = static_cast<std::uint8_t>(valid[i++]);
-        const int length = std::countl_one(lead);
-        char32_t code = lead & (0x7fU >> length);
-        for (int left = length - 1; left > 0; --left) {
-            code = code << 6 | (valid[i++] & 0x3f);
-        }
-        if (code >= 0x10000) {
-            out += static_cast<char16_t>(0xd800 + ((code - 0x10000) >> 10));
-            code = 0xdc00 + (code & 0x3ff);
-        }
-        out += static_cast<char16_t>(code);
-    }
-    return out;
+    std::u16string units;
+    utf8::utf8to16(valid.begin(), valid.end(), std::back_inserter(units));
+    return units;
+}
+
+std::string utf8OfUtf16(std::u16string_view units) {
+    std::string text;
+    return appendUtf16(text, units) ? text : text + "\xef\xbf\xbd";
 }
 
 std::string configTextAsUtf8(std::string_view bytes) {

@@ -9,8 +9,13 @@ namespace brokerscope {
 // A text file as UTF-8 without a byte order mark. It may be UTF-16 with such a mark; other invalid UTF-8 is ISO-8859-1.
 std::string configTextAsUtf8(std::string_view bytes);
 
-// Conversions for Java's strings. Invalid input gives U+FFFD.
-std::string utf8OfUtf16(std::u16string_view text);
+// `code` is at most U+10FFFF, and no surrogate.
+std::string utf8OfCodePoint(char32_t code);
+// Appends it as UTF-8, up to the first lone surrogate. False: there is one.
+bool appendUtf16(std::string& out, std::u16string_view units);
+// Ends with U+FFFD at a lone surrogate.
+std::string utf8OfUtf16(std::u16string_view units);
+// As Java holds the string. Each invalid byte gives U+FFFD.
 std::u16string utf16OfUtf8(std::string_view text);
 
 std::string_view trimBlanks(std::string_view text);

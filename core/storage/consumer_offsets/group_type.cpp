@@ -1,8 +1,7 @@
 #include "core/storage/consumer_offsets/group_type.h"
 
-#include "core/base/bytes.h"
 #include "core/base/strings/ascii.h"
-#include "core/base/strings/utf8.h"
+#include "core/base/strings/text_conversion.h"
 
 #include <algorithm>
 #include <array>
@@ -31,19 +30,6 @@ constexpr std::int32_t kTypeWithoutDefinition = 18;
 constexpr std::array<std::string_view, 4> kPartitionStates{"STABLE", "UNREVOKED_PARTITIONS", "UNRELEASED_PARTITIONS",
                                                            "UNKNOWN"};
 constexpr std::array<std::string_view, 4> kTaskStates{"STABLE", "UNREVOKED_TASKS", "UNRELEASED_TASKS", "UNKNOWN"};
-
-// A code point of text that is valid UTF-8; moves on.
-std::uint32_t nextCodePoint(std::string_view text, std::size_t& at) {
-    const auto byte = [&](std::size_t i) { return static_cast<std::uint32_t>(static_cast<unsigned char>(text[i])); };
-    const std::uint32_t lead = byte(at);
-    const std::size_t size = lead < 0x80 ? 1 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
-    std::uint32_t point = size == 1 ? lead : lead & (0xffU >> (size + 1));
-    for (std::size_t i = 1; i < size; ++i) {
-        point = (point << 6) | (byte(at + i) & 0x3f);
-    }
-    at += size;
-    return point;
-}
 
 }  // namespace
 
@@ -77,16 +63,9 @@ std::string_view reconciliationName(GroupType type, Reconciliation state) {
 }
 
 std::int32_t javaHash(std::string_view text) {
-    const std::string valid = firstInvalidUtf8(asBytes(text)) ? displayUtf8(asBytes(text)) : std::string(text);
     std::uint32_t hash = 0;
-    for (std::size_t at = 0; at < valid.size();) {
-        const std::uint32_t point = nextCodePoint(valid, at);
-        if (point >= 0x10000) {
-            hash = hash * 31 + (0xd800 + ((point - 0x10000) >> 10));
-            hash = hash * 31 + (0xdc00 + ((point - 0x10000) & 0x3ff));
-        } else {
-            hash = hash * 31 + point;
-        }
+    for (const char16_t unit : utf16OfUtf8(text)) {
+        hash = hash * 31 + unit;
     }
     return static_cast<std::int32_t>(hash);
 }

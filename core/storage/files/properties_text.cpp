@@ -1,5 +1,6 @@
 #include "core/storage/files/properties_text.h"
 
+#include "core/base/strings/text_conversion.h"
 #include "core/base/strings/uuid.h"
 #include "core/storage/files/single_entry.h"
 #include "core/storage/files/text_lines.h"
@@ -32,19 +33,6 @@ constexpr std::array kPartitionKeys{
 };
 constexpr std::string_view kPropertySpace = " \t\f";
 
-void appendUtf8(std::string& out, unsigned point) {
-    if (point < 0x80) {
-        out += static_cast<char>(point);
-    } else if (point < 0x800) {
-        out += static_cast<char>(0xc0 | (point >> 6));
-        out += static_cast<char>(0x80 | (point & 0x3f));
-    } else {
-        out += static_cast<char>(0xe0 | (point >> 12));
-        out += static_cast<char>(0x80 | ((point >> 6) & 0x3f));
-        out += static_cast<char>(0x80 | (point & 0x3f));
-    }
-}
-
 // What an escape at `at` (behind the backslash) stands for; moves past it.
 void appendEscape(std::string& out, std::string_view text, std::size_t& at) {
     static constexpr std::string_view kLetters = "tnrf";
@@ -53,7 +41,7 @@ void appendEscape(std::string& out, std::string_view text, std::size_t& at) {
         unsigned point = 0;
         const char* const first = text.data() + at + 1;
         if (std::from_chars(first, first + 4, point, 16).ptr == first + 4) {
-            appendUtf8(out, point);
+            out += utf8OfUtf16(std::u16string(1, static_cast<char16_t>(point)));
             at += 5;
             return;
         }
