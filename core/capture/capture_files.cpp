@@ -1,4 +1,5 @@
 #include "core/capture/capture_files.h"
+#include "core/base/files/text_decoder.h"
 #include <thread>
 
 #include "core/base/files/file_signature.h"
@@ -193,10 +194,16 @@ Result<ByteView> CaptureFiles::nextChunk() {
             m_text.emplace();
             m_hasText = true;
         }
-        if (m_position == 0 && format == ExchangeFormat::None &&
-            asText(*raw).substr(0, kPipeProbeBytes).find(": Flags [") != std::string_view::npos) {
-            return brokerscope::failure(MessageId::FileUnreadable,
-                                        {path(), "tcpdump text without bytes; run tcpdump with -X or -w"});
+        if (m_position == 0 && format == ExchangeFormat::None) {
+            TextDecoder decoder;
+            const std::string_view text = decoder.decode(asText(*raw).substr(0, kPipeProbeBytes), false);
+            if (const auto& error = decoder.error()) {
+                return brokerscope::failure(MessageId::FileUnreadable, {path(), error->text()});
+            }
+            if (text.find(": Flags [") != std::string_view::npos) {
+                return brokerscope::failure(MessageId::FileUnreadable,
+                                            {path(), "tcpdump text without bytes; run tcpdump with -X or -w"});
+            }
         }
         m_position += raw->size();
         m_read += raw->size();

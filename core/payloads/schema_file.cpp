@@ -1,8 +1,8 @@
 #include "core/payloads/schema_file.h"
 
 #include "core/base/files/input_path.h"
+#include "core/base/files/text_decoder.h"
 #include "core/base/strings/ascii.h"
-#include "core/base/strings/text_conversion.h"
 #include "core/payloads/formats/avro_schema.h"
 #include "core/payloads/formats/payload_walk.h"
 #include "core/payloads/formats/protobuf_schema.h"
@@ -83,8 +83,12 @@ Result<SchemaText> readSchemaFile(const std::string& path, const Limits& limits)
     if (text.size() > limits.schemaFile) {
         return failure(MessageId::LimitExceeded, {"schemaFile", path, std::to_string(limits.schemaFile)});
     }
+    auto decoded = decodeText(text, NonUtf8::Keep);
+    if (!decoded) {
+        return failure(MessageId::FileUnreadable, {path, decoded.error().text()});
+    }
     SchemaText schema{.format = isAvroFileName(path) ? PayloadFormat::Avro : PayloadFormat::Json,
-                      .text = configTextAsUtf8(text),
+                      .text = std::move(*decoded),
                       .origin = path,
                       .path = path};
     if (asciiLowered(path).ends_with(".proto")) {

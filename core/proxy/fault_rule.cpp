@@ -1,4 +1,5 @@
 #include "core/proxy/fault_rule.h"
+#include "core/base/files/text_decoder.h"
 #include "core/proxy/path_edit.h"
 #include "core/value/json_reader_document.h"
 
@@ -413,14 +414,15 @@ std::span<const FaultPreset> faultPresets() {
     return kFaultPresets;
 }
 
-Result<std::vector<FaultRule>> parseFaultRules(std::string_view text, const SchemaRegistry& registry) {
-    if (text.size() > kMaxFaultRulesBytes) {
+Result<std::vector<FaultRule>> parseFaultRules(std::string_view bytes, const SchemaRegistry& registry) {
+    if (bytes.size() > kMaxFaultRulesBytes) {
         return failure(MessageId::RuleInvalid, {"1", "1", fmt::format("more than {} bytes", kMaxFaultRulesBytes)});
     }
-    if (text.find('\0') != std::string_view::npos) {
-        return failure(MessageId::RuleInvalid, {"1", "1", "not UTF-8 text; save the file as UTF-8"});
+    const auto decoded = decodeText(bytes, NonUtf8::Refuse);
+    if (!decoded) {
+        return failure(MessageId::RuleInvalid, {"1", "1", decoded.error().text()});
     }
-    text.remove_prefix(text.starts_with("\xEF\xBB\xBF") ? 3 : 0);
+    std::string_view text = *decoded;
     const FilterVocabulary vocabulary = exchangeVocabulary(registry);
     std::vector<FaultRule> rules;
     for (std::size_t number = 1; !text.empty(); ++number) {

@@ -59,6 +59,6 @@ inline constexpr std::size_t kMaxFaultRulesBytes = 1'048'576;
 std::span<const FaultPreset> faultPresets();
 
 // The rules of a text; blank lines and comments (#) are skipped. Errors: kRuleInvalid, with line and column.
-Result<std::vector<FaultRule>> parseFaultRules(std::string_view text, const SchemaRegistry& registry);
+Result<std::vector<FaultRule>> parseFaultRules(std::string_view bytes, const SchemaRegistry& registry);
 
 }  // namespace brokerscope

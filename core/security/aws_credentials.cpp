@@ -21,7 +21,7 @@ std::string environmentOr(const char* name, const std::string& fallback = {}) {
 AwsCredentials credentialsOfProfile(const std::string& file, const std::string& profile) {
     AwsCredentials credentials;
     bool isInProfile = false;
-    for (const Property& line : parseProperties(configTextAsUtf8(file), PropertySyntax::Librdkafka)) {
+    for (const Property& line : parseProperties(file, PropertySyntax::Librdkafka)) {
         if (line.key.starts_with('[')) {
             isInProfile = line.key == '[' + profile + ']';
         } else if (isInProfile && line.key == "aws_access_key_id") {
@@ -44,7 +44,11 @@ Result<AwsCredentials> localAwsCredentials(const std::string& profile) {
         const std::string name = profile.empty() ? environmentOr("AWS_PROFILE", "default") : profile;
         const std::string path = environmentOr(
             "AWS_SHARED_CREDENTIALS_FILE", environmentOr("HOME", environmentOr("USERPROFILE")) + "/.aws/credentials");
-        credentials = credentialsOfProfile(readSecurityFile(path).value_or(""), name);
+        const auto text = decodeConfigText(readSecurityFile(path).value_or(""), path);
+        if (!text) {
+            return tl::unexpected(text.error());
+        }
+        credentials = credentialsOfProfile(*text, name);
         credentials.source = fmt::format("profile {} of {}", name, path);
     }
     if (credentials.keyId.empty() || credentials.secret.empty()) {

@@ -136,7 +136,9 @@ Result<ClientConfig::Entry> resolvedEntry(const ClientConfig& config, std::strin
 }  // namespace
 
 Result<ClientConfig> ClientConfig::parse(std::string_view bytes, const std::string& name, const std::string& folder) {
-    return fromProperties(propertiesInTheirDialect(configTextAsUtf8(bytes)), name, folder);
+    return decodeConfigText(bytes, name).and_then([&](const std::string& text) {
+        return fromProperties(propertiesInTheirDialect(text), name, folder);
+    });
 }
 
 Result<ClientConfig> ClientConfig::fromProperties(const std::vector<Property>& properties, const std::string& name,

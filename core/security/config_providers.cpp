@@ -118,7 +118,9 @@ Result<std::string> readProviderSource(const ProviderSource& source, const std::
     if (std::error_code ignored; std::filesystem::is_other(source.name, ignored)) {
         return securityError(MessageId::BadConfig, source.name + " is not a regular file", "Check the path.");
     }
-    auto text = readSecurityFile(source.name).map(configTextAsUtf8);
+    auto text = readSecurityFile(source.name).and_then([&source](const std::string& bytes) {
+        return decodeConfigText(bytes, source.name);
+    });
     if (!text || source.kind == ProviderSource::Kind::WholeFile) {
         return text;
     }

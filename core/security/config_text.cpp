@@ -1,5 +1,6 @@
 #include "core/security/config_text.h"
 
+#include "core/base/files/text_decoder.h"
 #include "core/security/security_error.h"
 
 #include <array>
@@ -43,6 +44,11 @@ Result<std::string> readSecurityFile(const std::string& path, std::size_t maxByt
         return refuse(fmt::format("it is larger than {} bytes", maxBytes));
     }
     return file.eof() ? Result<std::string>(std::move(text)) : refuse(std::strerror(errno));
+}
+
+Result<std::string> decodeConfigText(std::string_view bytes, const std::string& name) {
+    auto text = decodeText(bytes, NonUtf8::Latin1);
+    return text ? text : securityError(MessageId::BadConfig, "Cannot read " + name, text.error().text() + '.');
 }
 
 }  // namespace brokerscope

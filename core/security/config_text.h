@@ -12,4 +12,7 @@ inline constexpr std::size_t kMaxSecurityFileBytes = 4U << 20U;
 // A whole configuration, key store, token or key log. Errors: BadConfig, also beyond `maxBytes`.
 Result<std::string> readSecurityFile(const std::string& path, std::size_t maxBytes = kMaxSecurityFileBytes);
 
+// The text of a client configuration, or of a file that it names; it may also be ISO-8859-1. Errors: BadConfig.
+Result<std::string> decodeConfigText(std::string_view bytes, const std::string& name);
+
 }  // namespace brokerscope

@@ -1,9 +1,9 @@
+#include "core/base/files/text_decoder.h"
 #include "core/records/batch_iterator.h"
 #include "core/records/record_reader.h"
 #include "core/records/writing/editable_body.h"
 #include "core/records/writing/record_json.h"
 #include "core/schema/schema_registry.h"
-#include "core/security/bom_decoder.h"
 #include "core/text/records/record_format.h"
 
 #include <cstdlib>
@@ -13,12 +13,13 @@ using namespace brokerscope;
 namespace {
 
 std::string decodedInChunks(std::string_view text, std::size_t size) {
-    BomDecoder decoder;
+    TextDecoder decoder;
     std::string decoded;
     for (std::size_t at = 0; at < text.size(); at += size) {
-        decoded += decoder.decode(text.substr(at, size));
+        decoded += decoder.decode(text.substr(at, size), false);
     }
-    return decoded + decoder.decode({});
+    decoded += decoder.decode({}, true);
+    return decoder.error() ? decoded + decoder.error()->text() : decoded;
 }
 
 }  // namespace

@@ -76,8 +76,13 @@ class Wrappers(StoredLogs):
     def test_encodings(self):
         text = "\r\n".join(self.lines(BROKER))
         broken = text.replace("-da45ad1a-08", "-da45ad1a-\r\n08").encode()
-        for content in (*map(text.encode, ("utf-8-sig", "utf-16", "utf-16-be")), gzip.compress(text.encode()), broken):
+        for content in (*map(text.encode, ("utf-8-sig", "utf-16")), gzip.compress(text.encode()), broken):
             self.assertEqual(self.story(self.write("encoded", content)), self.story(BROKER))
+        self.assertEqual(self.story(self.write("encoded", ("\ufeff" + text).encode("utf-16-be"))), self.story(BROKER))
+        for encoding, cause in (("utf-16-be", "UTF-16 without a byte order mark"), ("utf-32", "UTF-32")):
+            result = self.run_watch([self.write("encoded", text.encode(encoding))], "java-eager")
+            self.assertEqual(result.returncode, 2)
+            self.assertIn(cause, result.stderr)
 
     def test_rotated_files_in_a_folder(self):
         for name in (BROKER, DORA):

@@ -42,6 +42,9 @@ int runBatch(const CommandContext& context) {
     if (context.streams.in.bad()) {
         return context.fail(Error{MessageId::FileUnreadable, {"standard input", "read error"}, std::nullopt, {}});
     }
+    if (const auto& error = lines.error()) {
+        return context.fail(Error{MessageId::FileUnreadable, {"standard input", error->text()}, std::nullopt, {}});
+    }
     return kDone;
 }
 

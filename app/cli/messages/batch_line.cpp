@@ -115,11 +115,6 @@ tl::unexpected<Error> wrongType(std::string_view key, const char* expected, std:
 }  // namespace
 
 Result<BatchLine> BatchLine::parse(std::string_view line) {
-    // As files of some editors begin; the parser passes over it too.
-    constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
-    if (line.starts_with(kByteOrderMark)) {
-        line.remove_prefix(kByteOrderMark.size());
-    }
     if (!Json::accept(line)) {
         return syntaxError(line);
     }

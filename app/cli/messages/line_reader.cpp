@@ -39,9 +39,12 @@ bool LineReader::fill() {
     m_buffer.erase(0, m_at);
     m_searched -= m_at;
     m_at = 0;
+    if (error()) {
+        return false;
+    }
     m_beforeWaiting();
     const std::string chunk = nextInputChunk(m_in);
-    m_buffer += m_decode ? m_decode(chunk) : chunk;
+    m_buffer += m_decoder.decode(chunk, chunk.empty());
     return !chunk.empty();
 }
 
@@ -69,7 +72,7 @@ bool LineReader::next(std::string_view& line) {
     }
     if (end == std::string::npos) {
         end = m_buffer.size();
-        if (end == m_at) {
+        if (end == m_at || error()) {
             return false;
         }
     }

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "core/base/files/text_decoder.h"
+
 #include <cstdint>
 #include <functional>
 #include <iosfwd>
@@ -11,7 +13,7 @@ namespace brokerscope {
 // Whether a LineReader can read on without waiting.
 bool hasInput(std::istream& in);
 
-// Hands out the lines of a stream as they arrive. Before it has to wait for more input it calls `beforeWaiting`, so
+// Hands out the lines of a text as they arrive. Before it has to wait for more input it calls `beforeWaiting`, so
 // that answers to what was already asked are not held back from someone who waits for them.
 class LineReader {
 public:
@@ -19,12 +21,11 @@ public:
     // there, and `isTooLong()` says so. The next call skips its rest.
     LineReader(std::istream& in, std::uint64_t limit, std::function<void()> beforeWaiting);
 
-    // Input passes through `decode` before it is split into lines; an empty chunk is its end.
-    void setDecoder(std::function<std::string(std::string_view)> decode) { m_decode = std::move(decode); }
-
     // The next line without its line feed (and carriage return); the view holds until the next call. False at the end.
     bool next(std::string_view& line);
     bool isTooLong() const { return m_tooLong; }
+    // Once next() is false: why the rest of the input is no text.
+    const std::optional<Error>& error() const { return m_decoder.error(); }
 
 private:
     bool fill();
@@ -33,7 +34,7 @@ private:
     std::istream& m_in;
     std::uint64_t m_limit;
     std::function<void()> m_beforeWaiting;
-    std::function<std::string(std::string_view)> m_decode;
+    TextDecoder m_decoder;
     std::string m_buffer;
     std::size_t m_at = 0;        // first byte that was not handed out
     std::size_t m_searched = 0;  // up to here there is no line feed

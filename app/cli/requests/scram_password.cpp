@@ -1,10 +1,10 @@
 #include "app/cli/requests/scram_password.h"
 
+#include "core/base/files/text_decoder.h"
 #include "core/value/draft/draft_elements.h"
 #include "core/value/draft_json.h"
 #include "core/value/json_reader.h"
 #include "core/workbench/preview/scram_credential.h"
-#include <QStringDecoder>
 #include <QStringList>
 #include <fstream>
 
@@ -15,10 +15,9 @@ Result<std::string> readPasswordLine(std::istream& in) {
     constexpr qsizetype kMaxFileBytes = 4096;
     QByteArray bytes(kMaxFileBytes + 1, '\0');
     bytes.resize(in.read(bytes.data(), bytes.size()).gcount());
-    QStringDecoder decode(QStringDecoder::encodingForData(bytes).value_or(QStringDecoder::Utf8),
-                          QStringDecoder::Flag::Stateless);
-    const QStringList lines = QString(decode(bytes)).replace(u'\r', u'\n').split(u'\n', Qt::SkipEmptyParts);
-    if (bytes.size() > kMaxFileBytes || decode.hasError() || lines.size() != 1 || lines.front().contains(u'\0')) {
+    const std::string text = decodeText(bytes.toStdString(), NonUtf8::Refuse).value_or("");
+    const QStringList lines = QString::fromStdString(text).replace(u'\r', u'\n').split(u'\n', Qt::SkipEmptyParts);
+    if (bytes.size() > kMaxFileBytes || lines.size() != 1 || lines.front().contains(u'\0')) {
         return failure(MessageId::Other, {"--scram-password-file needs one line of UTF-8, of at most 4 KiB"});
     }
     return lines.front().toStdString();

@@ -3,6 +3,7 @@
 #include "app/cli/support/input_files.h"
 #include "core/base/files/file_signature.h"
 #include "core/base/files/input_path.h"
+#include "core/base/files/text_decoder.h"
 #include "core/base/saturated.h"
 #include "core/value/json_edits/commented_json.h"
 
@@ -97,12 +98,16 @@ Result<std::string> readJsonOption(const std::string& option, std::istream& in, 
     if (looksLikeJson || (nlohmann::json::accept(option) && !std::filesystem::exists(option, code))) {
         return strictJson(option);
     }
-    auto text = readInput(option, in, {"jsonInput", limits.jsonInput});
-    if (text && text->find_first_not_of(" \t\r\n") == std::string::npos) {
-        return failure(MessageId::FileUnreadable,
-                       {option == "-" ? "standard input" : option, "it is empty; use {} for all defaults"});
-    }
-    return text.and_then(strictJson);
+    const std::string name = option == "-" ? "standard input" : option;
+    return readInput(option, in, {"jsonInput", limits.jsonInput})
+        .and_then([&name](const std::string& bytes) -> Result<std::string> {
+            const auto text = decodeText(bytes, NonUtf8::Keep);
+            if (!text || text->find_first_not_of(" \t\r\n") == std::string::npos) {
+                return failure(MessageId::FileUnreadable,
+                               {name, text ? "it is empty; use {} for all defaults" : text.error().text()});
+            }
+            return strictJson(*text);
+        });
 }
 
 }  // namespace brokerscope

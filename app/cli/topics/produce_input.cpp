@@ -24,17 +24,6 @@ NewRecord::Header headerOfOption(std::string_view option) {
             equals == std::string_view::npos ? std::nullopt : std::optional(bufferOfText(option.substr(equals + 1)))};
 }
 
-// ASCII in UTF-16 has a zero byte after each character (little-endian), or before each, including the line feed.
-bool isAsciiInUtf16(std::string_view line) {
-    const std::size_t zeroAt = line.starts_with('\0') ? 0 : 1;
-    for (std::size_t at = 0; at < line.size(); ++at) {
-        if ((line[at] == '\0') != (at % 2 == zeroAt)) {
-            return false;
-        }
-    }
-    return line.size() > 1 && line.ends_with('\0');
-}
-
 // Empty: it is plausible. A record may be older than a position to read from is likely to be.
 std::string doubtAboutRecordTime(const RecordLine& line) {
     constexpr std::int64_t kYear1973Ms = 100'000'000'000;
@@ -57,7 +46,6 @@ ProduceInput::ProduceInput(const CommandContext& context, ProduceInputOptions op
     if (m_options.keySeparator == "\\t") {
         m_options.keySeparator = "\t";
     }
-    m_lines.setDecoder([this](std::string_view chunk) { return m_decoder.decode(chunk); });
 }
 
 Result<RecordLine*> ProduceInput::next() {
@@ -66,6 +54,10 @@ Result<RecordLine*> ProduceInput::next() {
         ++m_lineNumber;
         if (m_context.streams.in.bad()) {
             return failure(MessageId::FileUnreadable, {"standard input", "read error"});
+        }
+        if (const auto& error = m_lines.error(); error && !hasLine) {
+            const char* hint = m_lineNumber == 1 ? ", or use --input json-base64 for binary values" : "";
+            return failure(MessageId::Other, {error->text() + hint});
         }
         if (!hasLine) {
             return nullptr;
@@ -109,17 +101,7 @@ void ProduceInput::warn(std::string_view text) const {
 }
 
 Result<RecordLine*> ProduceInput::parse(std::string_view line) {
-    if (m_decoder.encoding() == BomEncoding::Utf32) {
-        return failure(MessageId::Other, {"UTF-32 is not supported. Convert the input to UTF-8"});
-    }
-    if (m_decoder.isInvalid(line)) {
-        return failure(MessageId::Other, {"invalid UTF-16: a lone surrogate or a truncated character"});
-    }
-    if (m_lineNumber == 1 && m_decoder.encoding() == BomEncoding::None && line.find('\0') != std::string_view::npos) {
-        if (isAsciiInUtf16(line)) {
-            return failure(MessageId::Other, {"this is UTF-16 without a byte order mark. Convert it to UTF-8, or use "
-                                              "--input json-base64 for binary values"});
-        }
+    if (m_lineNumber == 1 && line.find('\0') != std::string_view::npos) {
         warn("zero bytes are read as they are. If this is UTF-16 without a byte order mark, convert it to UTF-8");
     }
     if (m_isText) {

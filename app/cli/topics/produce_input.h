@@ -4,7 +4,6 @@
 #include "app/cli/support/command_context.h"
 #include "core/payloads/payload_encoder.h"
 #include "core/records/writing/record_json.h"
-#include "core/security/bom_decoder.h"
 
 namespace brokerscope {
 
@@ -42,7 +41,6 @@ private:
     ProduceInputOptions m_options;
     bool m_isText;
     RecordLine m_line;
-    BomDecoder m_decoder;
     LineReader m_lines;
     std::uint64_t m_lineNumber = 0;
     std::uint64_t m_aborted = 0;

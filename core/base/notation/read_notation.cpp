@@ -1,5 +1,6 @@
 #include "core/base/notation/read_notation.h"
 
+#include "core/base/files/text_decoder.h"
 #include "core/base/hex.h"
 #include "core/base/notation/escaped_string.h"
 #include "core/base/notation/notation_text.h"
@@ -17,25 +18,6 @@ namespace {
 using namespace notation;
 
 constexpr std::size_t kMinWrappedWord = 16;  // shorter lines are elements of a list
-
-// ASCII text in UTF-16, as PowerShell's redirection writes it. Other characters occur in text columns only.
-std::optional<std::string> fromUtf16(std::string_view text) {
-    const bool isBigEndian = text.starts_with("\xfe\xff");
-    const bool hasBom = isBigEndian || text.starts_with("\xff\xfe");
-    if (text.size() % 2 != 0 || text.size() < 4) {
-        return std::nullopt;
-    }
-    std::string ascii;
-    for (std::size_t at = hasBom ? 2 : 0; at < text.size(); at += 2) {
-        const char low = text[at + (isBigEndian ? 1 : 0)];
-        const bool isAscii = text[at + (isBigEndian ? 0 : 1)] == 0 && static_cast<unsigned char>(low) < 0x80;
-        if (!isAscii && !hasBom) {
-            return std::nullopt;
-        }
-        ascii += isAscii ? std::string(1, low) : "\xef\xbf\xbd";
-    }
-    return isPlainText(asBytes(ascii)) ? std::optional(ascii) : std::nullopt;
-}
 
 std::string replaced(std::string_view text, std::string_view from, std::string_view to) {
     std::string result;
@@ -94,9 +76,7 @@ std::string withoutRules(const std::string& text) {
 }
 
 std::string normalised(std::string_view pasted) {
-    std::string text =
-        fromUtf16(pasted).value_or(std::string(pasted.substr(pasted.starts_with("\xef\xbb\xbf") ? 3 : 0)));
-    text = withoutColours(replaced(replaced(text, "\r\n", "\n"), "\r", "\n"));
+    std::string text = withoutColours(replaced(replaced(pasted, "\r\n", "\n"), "\r", "\n"));
     const auto has = [&text](std::string_view escape) { return text.find(escape) != std::string::npos; };
     if (!has("\\x") && !has("\\u00") && !has("\\0")) {  // in an escaped string these characters are data
         text = replaced(replaced(text, "\xc2\xa0", " "), "\xe2\x80\xa6", kEllipsis);
@@ -220,7 +200,11 @@ Result<NotationReadings> tokenised(std::string_view text, bool isPlainHex, const
 }  // namespace
 
 Result<NotationReadings> readNotation(std::string_view pasted, const Limits& limits) {
-    const std::string text = normalised(pasted);
+    const auto decoded = decodeText(pasted, NonUtf8::Keep);
+    if (!decoded) {
+        return tl::unexpected(decoded.error());
+    }
+    const std::string text = normalised(*decoded);
     auto hex = fromHex(text);
     constexpr std::size_t kLargeHex = 1U << 20U;  // too large to be anything else by accident, unless it has offsets
     auto found =
@@ -241,7 +225,8 @@ Result<NotationReadings> readNotation(std::string_view pasted, const Limits& lim
 }
 
 Result<NotationReadings> readNotationOrBinary(std::string_view content, const Limits& limits) {
-    const bool isText = isPlainText(asBytes(withoutColours(content))) || fromUtf16(content);
+    const auto text = decodeText(content, NonUtf8::Keep);
+    const bool isText = text && isPlainText(asBytes(withoutColours(*text)));
     auto readings = isText ? readNotation(content, limits) : NotationReadings();
     if (!readings && readings.error().id != MessageId::InvalidHex) {
         return readings;

@@ -6,8 +6,8 @@
 namespace brokerscope {
 
 // Every way to read a text as bytes, the most usual first; at least one, and no two with the same bytes. The text may
-// be UTF-8 or UTF-16, with a BOM, CRLF, Markdown fences, titles and log prefixes. Any thread.
-// Errors: InvalidValue with the line, element or byte; InvalidHex; HexOddDigits; LimitExceeded (frame).
+// have CRLF, Markdown fences, titles and log prefixes. Any thread. Errors: those of decodeText(); InvalidValue with the
+// line, element or byte; InvalidHex; HexOddDigits; LimitExceeded (frame).
 Result<NotationReadings> readNotation(std::string_view text, const Limits& limits);
 
 // The same for the content of a file, which may also be the bytes themselves: that reading is always the last.

@@ -35,21 +35,6 @@ std::string utf8OfUtf16(std::u16string_view units) {
     return appendUtf16(text, units) ? text : text + "\xef\xbf\xbd";
 }
 
-std::string configTextAsUtf8(std::string_view bytes) {
-    const bool isBigEndian = bytes.starts_with("\xfe\xff");
-    if (isBigEndian || bytes.starts_with("\xff\xfe")) {
-        const ByteView raw = asBytes(bytes);
-        std::u16string units;
-        for (std::size_t i = 2; i + 1 < raw.size(); i += 2) {
-            units += static_cast<char16_t>(isBigEndian ? raw[i] << 8 | raw[i + 1] : raw[i + 1] << 8 | raw[i]);
-        }
-        return utf8OfUtf16(units);
-    }
-    bytes.remove_prefix(bytes.starts_with("\xef\xbb\xbf") ? 3 : 0);
-    const ByteView raw = asBytes(bytes);
-    return firstInvalidUtf8(raw) ? utf8OfUtf16(std::u16string(raw.begin(), raw.end())) : std::string(bytes);
-}
-
 std::string_view trimBlanks(std::string_view text) {
     constexpr std::string_view kTrimmed = " \t\f\r\n";
     const std::size_t first = text.find_first_not_of(kTrimmed);

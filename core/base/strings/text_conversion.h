@@ -6,9 +6,6 @@
 
 namespace brokerscope {
 
-// A text file as UTF-8 without a byte order mark. It may be UTF-16 with such a mark; other invalid UTF-8 is ISO-8859-1.
-std::string configTextAsUtf8(std::string_view bytes);
-
 // `code` is at most U+10FFFF, and no surrogate.
 std::string utf8OfCodePoint(char32_t code);
 // Appends it as UTF-8, up to the first lone surrogate. False: there is one.

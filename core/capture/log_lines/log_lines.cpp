@@ -1,11 +1,11 @@
 #include "core/capture/log_lines/log_lines.h"
 
+#include "core/base/files/text_decoder.h"
 #include "core/base/strings/uuid.h"
 #include "core/capture/log_lines/csv_layout.h"
 #include "core/capture/log_lines/json_record_splitter.h"
 #include "core/capture/log_lines/keyed_values.h"
 #include "core/capture/log_lines/log_time.h"
-#include "core/security/bom_decoder.h"
 
 #include <algorithm>
 #include <array>
@@ -204,15 +204,6 @@ private:
     bool m_isBinary = false;
 };
 
-// Of UTF-16 that lacks it, as `tail` leaves it.
-std::string_view missingByteOrderMark(std::string_view head) {
-    std::string zeros;
-    for (const char c : head.substr(0, 16)) {
-        zeros += c == '\0' ? '0' : 'x';
-    }
-    return zeros == "x0x0x0x0x0x0x0x0" ? "\xff\xfe" : zeros == "0x0x0x0x0x0x0x0x" ? "\xfe\xff" : "";
-}
-
 }  // namespace
 
 std::string plainLogText(std::string_view text) {
@@ -243,7 +234,7 @@ Result<LogLineCounts> readLogLines(const ByteSource& source, const LogLineSinks&
     const auto finish = [&](bool isComplete) {
         return isJson == true ? splitter.finish(isComplete) : joiner.finish(isComplete);
     };
-    BomDecoder decoder;
+    TextDecoder decoder;
     ByteBuffer buffer(std::clamp<std::uint64_t>(source.size().value_or(0), 64, kLogChunkBytes));
     // Rotation by copytruncate leaves a hole at the start.
     for (std::uint64_t offset = source.skipHole(0); joiner.isWanted() && splitter.isWanted();) {
@@ -251,17 +242,25 @@ Result<LogLineCounts> readLogLines(const ByteSource& source, const LogLineSinks&
         if (!size) {
             return tl::unexpected(size.error());
         }
-        const std::string_view chunk = asText(ByteView(buffer).first(*size));
-        if (const std::string_view mark = missingByteOrderMark(chunk); offset == 0 && !mark.empty()) {
-            decoder.decode(mark);
+        addChunk(decoder.decode(asText(ByteView(buffer).first(*size)), *size == 0));
+        if (const auto& error = decoder.error()) {
+            finish(true);
+            return tl::unexpected(*error);
         }
-        decoder.encoding() == BomEncoding::None ? addChunk(chunk) : addChunk(decoder.decode(chunk));
         offset += *size;
         if (*size == 0 || !sinks.progress(offset)) {
             return finish(*size == 0);
         }
     }
     return finish(false);
+}
+
+LogLineCounts splitLogLines(std::string_view text, const LogLineSinks& sinks) {
+    const auto split = [text](auto&& splitter) {
+        splitter.addChunk(text);
+        return splitter.finish(true);
+    };
+    return JsonRecordSplitter::isNeededFor(text) ? split(JsonRecordSplitter(sinks)) : split(LineJoiner(sinks));
 }
 
 }  // namespace brokerscope

@@ -16,12 +16,8 @@ constexpr std::uint64_t kProtocolSamples = 32;
 constexpr std::uint64_t kMaxWholeLogBytes = 268'435'456;
 constexpr std::int64_t kMaxLoggedTimeMs = 4'102'444'800'000;  // the year 2100; times are kept in ns
 
-bool listsRequests(const ByteSource& source, std::uint64_t offset, std::uint64_t length, bool isUtf16) {
-    ByteBuffer sample = source.bytes(offset, length).value_or(ByteBuffer());
-    if (isUtf16) {
-        std::erase_if(sample, [](std::uint8_t byte) { return byte == 0 || byte > INT8_MAX; });
-    }
-    if (!mentionsRequests(asText(sample))) {
+bool listsRequests(std::string_view sample) {
+    if (!mentionsRequests(sample)) {
         return false;
     }
     bool isFound = false;
@@ -29,7 +25,8 @@ bool listsRequests(const ByteSource& source, std::uint64_t offset, std::uint64_t
         isFound = mentionsRequests(line) && findProtocolStatement(line, 0);
         return !isFound;
     };
-    return readLogLines(MemoryByteSource(std::move(sample)), {check, [](std::uint64_t) { return true; }}) && isFound;
+    splitLogLines(sample, {check, {}});
+    return isFound;
 }
 
 // It cannot be cut at line ends.
@@ -52,43 +49,59 @@ bool isNewestFirst(const std::deque<ProtocolLogEntry>& entries) {
 
 bool isProtocolLog(const ByteSource& source) {
     constexpr std::uint64_t kTextProbeBytes = 256;
-    const ByteBuffer first = source.bytes(0, kTextProbeBytes).value_or(ByteBuffer());
-    const bool isUtf16 = asText(first).starts_with("\xff\xfe") || asText(first).starts_with("\xfe\xff");
+    const auto textAt = [&source](TextDecoder& decoder, std::uint64_t offset, std::uint64_t length) {
+        return std::string(decoder.decode(asText(source.bytes(offset, length).value_or(ByteBuffer())), false));
+    };
+    TextDecoder started;
+    const std::string first = textAt(started, 0, kTextProbeBytes);
     // The records of a segment may hold log lines.
-    if (!isUtf16 && std::ranges::count(first, 0) > 0) {
+    if (first.find('\0') != std::string::npos) {
         return false;
     }
-    if (listsRequests(source, 0, kProtocolHeadBytes, isUtf16)) {
+    if (TextDecoder decoder; listsRequests(textAt(decoder, 0, kProtocolHeadBytes))) {
         return true;
     }
     // The level is often raised while a program runs.
     const std::uint64_t size = source.size().value_or(0);
     const std::uint64_t step = std::max(kProtocolSampleBytes, size / kProtocolSamples);
     for (std::uint64_t end = size; end > kProtocolHeadBytes; end -= std::min(end, step)) {
-        if (listsRequests(source, end - kProtocolSampleBytes, kProtocolSampleBytes, isUtf16)) {
+        const std::uint64_t evenOffset = (end - kProtocolSampleBytes) / 2 * 2;
+        if (TextDecoder decoder = started; listsRequests(textAt(decoder, evenOffset, kProtocolSampleBytes))) {
             return true;
         }
     }
     return false;
 }
 
+// Returns the number of bytes read.
+Result<std::size_t> ProtocolLogFile::readText(std::uint64_t length, bool mayGrow) {
+    if (const auto& error = m_decoder.error()) {
+        return tl::unexpected(*error);
+    }
+    return m_source->bytes(m_position, length).map([&](const ByteBuffer& chunk) {
+        m_position += chunk.size();
+        m_text += m_decoder.decode(asText(chunk), chunk.size() < length && !mayGrow);
+        return chunk.size();
+    });
+}
+
 Result<bool> ProtocolLogFile::readChunk(bool mayGrow) {
-    auto chunk = m_source->bytes(m_position, kProtocolChunkBytes);
-    const bool isDocument = m_position == 0 && chunk && isJsonDocument(asText(*chunk));
+    const bool isFirst = m_position == 0;
+    auto count = readText(kProtocolChunkBytes, mayGrow);
+    const bool isDocument = isFirst && count && isJsonDocument(m_text);
     if (isDocument) {
         const std::uint64_t size = m_source->size().value_or(kMaxWholeLogBytes);
         if (size > kMaxWholeLogBytes) {
             return failure(MessageId::Other, {"a protocol log of this size must have one JSON record per line"});
         }
-        chunk = m_source->bytes(0, size);
+        count = readText(size, mayGrow);
     }
-    if (!chunk) {
-        return tl::unexpected(chunk.error());
+    if (!count) {
+        return tl::unexpected(count.error());
     }
-    m_position += chunk->size();
-    m_text.insert(m_text.end(), chunk->begin(), chunk->end());
-    const bool isAtEnd = isDocument || chunk->size() < kProtocolChunkBytes;
-    const bool isComplete = isAtEnd && (!mayGrow || asText(m_text).ends_with('\n'));
+    // An error of the decoder is returned by the next call, after the entries before it.
+    const bool isAtEnd = (isDocument || *count < kProtocolChunkBytes) && !m_decoder.error();
+    const bool isComplete = isAtEnd && (!mayGrow || m_text.ends_with('\n'));
     splitLines(!isComplete && m_text.size() <= 4 * kMaxLogLineBytes);
     if (!m_isOrderKnown && m_entries.size() > 1) {
         m_isOrderKnown = true;
@@ -127,8 +140,7 @@ void ProtocolLogFile::splitLines(bool keepsLast) {
         }
         return true;
     };
-    const LogLineCounts counts =
-        readLogLines(MemoryByteSource(m_text), {addLine, [](std::uint64_t) { return true; }}).value_or(LogLineCounts());
+    const LogLineCounts counts = splitLogLines(m_text, {addLine, {}});
     m_hasOverlongLines = m_hasOverlongLines || counts.overlong > 0;
     for (ProtocolLogEntry& entry : entries) {
         if (!keepsLast || entry.line < m_lines + last) {
@@ -140,10 +152,9 @@ void ProtocolLogFile::splitLines(bool keepsLast) {
 }
 
 void ProtocolLogFile::dropLines(std::uint64_t count) {
-    const std::string_view text = asText(m_text);
     std::size_t end = 0;
     for (; count > 0; --count) {
-        const std::size_t lineEnd = text.find('\n', end);
+        const std::size_t lineEnd = m_text.find('\n', end);
         if (lineEnd == std::string_view::npos) {
             m_text.clear();
             return;
@@ -151,8 +162,7 @@ void ProtocolLogFile::dropLines(std::uint64_t count) {
         end = lineEnd + 1;
         ++m_lines;
     }
-    const bool isWithinUtf16Unit = end % 2 == 1 && text.substr(end).starts_with('\0');
-    m_text.erase(m_text.begin(), m_text.begin() + static_cast<std::ptrdiff_t>(end + (isWithinUtf16Unit ? 1 : 0)));
+    m_text.erase(0, end);
 }
 
 std::int64_t ProtocolLogFile::completedTimeMs(const LogTime& time) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/files/byte_source.h"
+#include "core/base/files/text_decoder.h"
 #include "core/base/strings/written_time.h"
 #include "core/capture/log_lines/csv_layout.h"
 #include "core/capture/log_lines/protocol_line.h"
@@ -28,7 +29,8 @@ public:
         : m_source(std::move(source)), m_zone(std::move(zone)), m_nowMs(nowMs) {}
 
     // Reads one chunk, which may have no entry. False: the file has no more bytes now; if it `mayGrow`, an unfinished
-    // last line waits. Errors: FileUnreadable; Other for a log that is too long to be read whole, if it must be.
+    // last line waits. Errors: FileUnreadable; Other for its encoding, and for a log that is too long to be read whole,
+    // if it must be.
     Result<bool> readChunk(bool mayGrow);
     bool hasEntry() const { return !m_entries.empty() && !m_isReversing; }
     // Both need an entry.
@@ -40,6 +42,7 @@ public:
     std::optional<LogTime::Form> timeForm() const { return m_timeForm; }  // of the latest entry with a time
 
 private:
+    Result<std::size_t> readText(std::uint64_t length, bool mayGrow);
     void splitLines(bool keepsLast);
     std::optional<ProtocolStatement> statementIn(std::string_view line);
     void dropLines(std::uint64_t count);
@@ -49,7 +52,8 @@ private:
     ZoneOffset m_zone;
     std::int64_t m_nowMs;
     std::uint64_t m_position = 0;
-    ByteBuffer m_text;          // read, but not split into lines yet
+    TextDecoder m_decoder;
+    std::string m_text;         // read, but not split into lines yet
     std::uint64_t m_lines = 0;  // before m_text
     bool m_hasOverlongLines = false;
     std::deque<ProtocolLogEntry> m_entries;

@@ -116,14 +116,6 @@ std::size_t linkHeaderSize(ByteView bytes) {
     return 0;
 }
 
-// ASCII of a text that may be UTF-16, without a byte order mark.
-std::string asciiOf(std::string_view text) {
-    std::string ascii(text);
-    std::erase_if(ascii,
-                  [](char character) { return character == '\0' || static_cast<unsigned char>(character) > 0x7f; });
-    return ascii;
-}
-
 void appendPcapWords(ByteBuffer& out, std::initializer_list<std::uint64_t> words) {
     for (const std::uint64_t word : words) {
         for (const int shift : {24, 16, 8, 0}) {
@@ -135,9 +127,9 @@ void appendPcapWords(ByteBuffer& out, std::initializer_list<std::uint64_t> words
 }  // namespace
 
 std::size_t countTcpdumpPackets(std::string_view first) {
-    first = first.substr(0, kTcpdumpProbeBytes);
-    const bool isUtf16 = first.starts_with("\xff\xfe") || first.starts_with("\xfe\xff");
-    const std::string text = asciiOf(isUtf16 ? first : first.substr(0, first.find('\0')));
+    TextDecoder decoder;
+    std::string_view text = decoder.decode(first.substr(0, kTcpdumpProbeBytes), false);
+    text = text.substr(0, text.find('\0'));
     std::size_t count = 0;
     bool hasSummary = false;
     for (const std::string_view line : notation::split(text, "\n")) {
@@ -148,19 +140,19 @@ std::size_t countTcpdumpPackets(std::string_view first) {
     return count;
 }
 
-ByteView TcpdumpText::feed(std::string_view text) {
+ByteView TcpdumpText::feed(std::string_view bytes) {
     m_output.clear();
     if (!std::exchange(m_hasHeader, true)) {
         // Nanoseconds, version 2.4, Ethernet.
         appendPcapWords(m_output, {0xa1b23c4d, 0x00020004, 0, 0, kTcpdumpSnapLength, 1});
     }
-    while (!text.empty()) {
+    for (std::string_view text = m_decoder.decode(bytes, false); !text.empty();) {
         const std::size_t end = text.find('\n');
         m_line += text.substr(0, std::min(end, kMaxTcpdumpLine - m_line.size()));
         if (end == std::string_view::npos) {
             break;
         }
-        takeLine(notation::trimmed(asciiOf(m_line)));
+        takeLine(notation::trimmed(m_line));
         m_line.clear();
         text.remove_prefix(end + 1);
     }
@@ -168,8 +160,14 @@ ByteView TcpdumpText::feed(std::string_view text) {
 }
 
 ByteView TcpdumpText::finish() {
-    feed("\n");
+    feed({});
+    m_line += m_decoder.decode({}, true);
+    takeLine(notation::trimmed(m_line));
+    m_line.clear();
     endPacket();
+    if (const auto error = std::exchange(m_decoder, {}).error()) {
+        m_diagnostics.push_back({Severity::Error, error->id, error->arguments, {}, {}});
+    }
     return m_output;
 }
 

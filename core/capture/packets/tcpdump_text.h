@@ -2,6 +2,7 @@
 
 #include "core/base/bytes.h"
 #include "core/base/diagnostic.h"
+#include "core/base/files/text_decoder.h"
 
 #include <cstdint>
 #include <optional>
@@ -15,11 +16,11 @@ namespace brokerscope {
 std::size_t countTcpdumpPackets(std::string_view first);
 
 // Converts that text to a pcap file, in chunks of any size. Times may be those of -t, -tt, -tttt or the default;
-// without a date they fall on 1970-01-01. Link headers are replaced. UTF-16 is accepted. Not thread safe.
+// without a date they fall on 1970-01-01. Link headers are replaced. Not thread safe.
 class TcpdumpText {
 public:
     // Both return the next bytes of the file, valid until the next call. A packet ends at the line after it.
-    ByteView feed(std::string_view text);
+    ByteView feed(std::string_view bytes);
     ByteView finish();
 
     // For packets that could not be read, since the last call.
@@ -33,6 +34,7 @@ private:
     void endPacket();
     void writePacket(ByteView bytes);
 
+    TextDecoder m_decoder;
     std::string m_line;  // that is not complete yet
     std::uint64_t m_lineNumber = 0;
     std::string m_rows;  // of the present packet

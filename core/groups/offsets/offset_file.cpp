@@ -1,5 +1,6 @@
 #include "core/groups/offsets/offset_file.h"
 
+#include "core/base/files/text_decoder.h"
 #include "core/base/strings/ascii.h"
 #include "core/base/strings/csv_cells.h"
 #include "core/base/strings/text_conversion.h"
@@ -228,10 +229,10 @@ Result<OffsetFile> parseOffsetFile(std::string_view bytes, const std::string& gr
     if (bytes.size() > kMaxOffsetFileBytes) {
         return failure(MessageId::Other, {fmt::format("it is larger than {} bytes", kMaxOffsetFileBytes)});
     }
-    const std::string text = configTextAsUtf8(bytes);
-    const std::size_t first = text.find_first_not_of(" \t\r\n");
-    const bool isJson = first != std::string::npos && (text[first] == '{' || text[first] == '[');
-    auto offsets = isJson ? parseOffsetPlan(text) : parseOffsetTable(text, group);
+    auto offsets = decodeText(bytes, NonUtf8::Refuse).and_then([&group](const std::string& text) {
+        const bool isJson = trimBlanks(text).starts_with('{') || trimBlanks(text).starts_with('[');
+        return isJson ? parseOffsetPlan(text) : parseOffsetTable(text, group);
+    });
     if (offsets && offsets->offsets.empty()) {
         return failure(MessageId::Other, {"it has no offsets"});
     }

@@ -66,7 +66,8 @@ bool startsWithLine(const ByteSource& source, bool (*fits)(std::string_view)) {
         isFound = fits(line);
         return !isFound;
     };
-    return readLogLines(source, {check, [end](std::uint64_t read) { return read < end; }}) && isFound;
+    std::ignore = readLogLines(source, {check, [end](std::uint64_t read) { return read < end; }});
+    return isFound;
 }
 
 std::string clockNote(const LogEntry& first, const ClockShift& shift, const std::string& zone) {
@@ -173,6 +174,9 @@ Result<void> TextLogs::read(const std::string& file, const ByteSource& source,
     m_entries.insert(m_entries.end(), std::make_move_iterator(log.entries.begin()),
                      std::make_move_iterator(log.entries.end()));
     std::ranges::move(log.tables, std::back_inserter(m_tables));
+    if (!counts && counts.error().id != MessageId::FileUnreadable && counts.error().id != MessageId::FileShrank) {
+        return failure(MessageId::FileUnreadable, {file, counts.error().text()});
+    }
     if (counts && parser.hasTooManyRows()) {
         return failure(MessageId::FileUnreadable,
                        {file, fmt::format("only the first {} rows of its tables are used. Filter them by group",

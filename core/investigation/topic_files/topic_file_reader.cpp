@@ -1,6 +1,7 @@
 #include "core/investigation/topic_files/topic_file_reader.h"
 
 #include "core/base/files/input_path.h"
+#include "core/base/files/text_decoder.h"
 #include "core/base/hex.h"
 #include "core/base/saturated.h"
 #include "core/base/strings/text_scan.h"
@@ -42,7 +43,12 @@ Result<void> refuseUnknownFile(const std::string& path, const Limits& limits) {
             if (file.first.empty()) {
                 return failure(MessageId::FileUnreadable, {path, "the file is empty"});
             }
-            if (isPlainText(file.first)) {
+            TextDecoder decoder;
+            const std::string_view text = decoder.decode(asText(file.first), false);
+            if (const auto& error = decoder.error(); error && file.kind == LogFileKind::Unknown) {
+                return failure(MessageId::FileUnreadable, {path, error->text()});
+            }
+            if (!text.empty() && isPlainText(asBytes(text))) {
                 return failure(
                     MessageId::FileUnreadable,
                     {path, "this is text without usable lines, and not a log segment, capture or recording"});

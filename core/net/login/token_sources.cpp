@@ -185,8 +185,10 @@ Result<AwsCredentials> obtainAwsCredentials(const AwsSettings& settings, const T
 Result<BearerToken> obtainBearerToken(const SaslSettings& settings, const std::string& host, const TokenWait& wait) {
     const OAuthSettings& oauth = settings.oauth;
     const auto asToken = [](const std::string& source) {
-        return [source](const std::string& text) {
-            return BearerToken::of(configTextAsUtf8(text), source, QDateTime::currentMSecsSinceEpoch());
+        return [source](const std::string& bytes) {
+            return decodeConfigText(bytes, source).and_then([&source](const std::string& text) {
+                return BearerToken::of(text, source, QDateTime::currentMSecsSinceEpoch());
+            });
         };
     };
     if (oauth.isAwsIam) {

@@ -1,6 +1,7 @@
 #include "core/requests/collections/collection.h"
 
 #include "core/base/files/file_byte_source.h"
+#include "core/base/files/text_decoder.h"
 #include "core/base/strings/nearest_name.h"
 #include "core/requests/collections/environment_file.h"
 #include "core/requests/collections/natural_order.h"
@@ -16,19 +17,6 @@ namespace fs = std::filesystem;
 
 constexpr std::string_view kEnvironmentExtension = ".json";
 constexpr std::string_view kEnvironmentFolder = "environments";
-
-Result<std::string> readText(const std::string& path, std::uint64_t most) {
-    const auto source = FileByteSource::open(path);
-    const auto size = source ? (*source)->size() : tl::unexpected(source.error());
-    if (!size) {
-        return tl::unexpected(size.error());
-    }
-    if (*size > most) {
-        return failure(MessageId::Other,
-                       {fmt::format("{} bytes exceeds the maximum size of a collection file ({})", *size, most)});
-    }
-    return (*source)->bytes(0, *size).map([](const ByteBuffer& bytes) { return std::string(asText(bytes)); });
-}
 
 // Names in a folder that are taken, in their order.
 Result<std::vector<fs::path>> namesIn(const fs::path& folder) {
@@ -53,6 +41,20 @@ std::string joinedPath(const std::string& folder, const std::string& name) {
 }
 
 }  // namespace
+
+Result<std::string> readCollectionFile(const std::string& path, std::uint64_t maxBytes) {
+    const auto source = FileByteSource::open(path);
+    const auto size = source ? (*source)->size() : tl::unexpected(source.error());
+    if (!size) {
+        return tl::unexpected(size.error());
+    }
+    if (*size > maxBytes) {
+        return failure(MessageId::Other,
+                       {fmt::format("{} bytes exceeds the maximum size of a collection file ({})", *size, maxBytes)});
+    }
+    return (*source)->bytes(0, *size).and_then(
+        [](const ByteBuffer& bytes) { return decodeText(asText(bytes), NonUtf8::Keep); });
+}
 
 class CollectionReader {
 public:
@@ -100,7 +102,7 @@ public:
                      {MessageId::Other, {fmt::format("more than {} request files", m_limits.files)}, {}, {}});
             return false;
         }
-        auto text = readText(file, m_limits.fileBytes);
+        auto text = readCollectionFile(file, m_limits.fileBytes);
         if (!text) {
             complain(file, text.error());
             return true;
@@ -212,7 +214,7 @@ tl::expected<std::string, FileRemark> Collection::addEnvironment(const std::stri
         return tl::unexpected(remarkOn(m_environmentFolder.empty() ? m_root : m_environmentFolder, {}, unknown));
     }
     const std::string file = environmentFile(name);
-    const auto text = readText(file, m_mostBytes);
+    const auto text = readCollectionFile(file, m_mostBytes);
     if (!text) {
         return tl::unexpected(remarkOn(file, {}, Error{text.error().id, text.error().arguments, {}, {}}));
     }

@@ -76,4 +76,7 @@ private:
     std::uint64_t m_mostBytes = 0;
 };
 
+// The text of a request file or an environment. Errors: FileUnreadable; Other for its size or encoding.
+Result<std::string> readCollectionFile(const std::string& path, std::uint64_t maxBytes = CollectionLimits().fileBytes);
+
 }  // namespace brokerscope

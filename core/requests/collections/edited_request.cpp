@@ -1,8 +1,8 @@
 #include "core/requests/collections/edited_request.h"
 
-#include "core/base/files/file_byte_source.h"
 #include "core/base/files/output_file.h"
 #include "core/base/strings/ascii.h"
+#include "core/requests/collections/collection.h"
 #include "core/requests/collections/request_file_changes.h"
 #include "core/requests/collections/request_writing.h"
 #include "core/requests/files/request_secrets.h"
@@ -21,13 +21,7 @@ bool EditedRequest::isUnchanged() const {
     if (std::filesystem::symlink_status(m_path, code).type() == std::filesystem::file_type::not_found) {
         return true;
     }
-    const auto file = FileByteSource::open(m_path);
-    const auto size = file ? (*file)->size() : tl::unexpected<Error>(file.error());
-    if (!size || *size != m_text.size()) {
-        return false;
-    }
-    const auto bytes = (*file)->bytes(0, *size);
-    return bytes && asText(*bytes) == m_text;
+    return readCollectionFile(m_path) == m_text;
 }
 
 Result<std::vector<std::string>> EditedRequest::save(const std::string& path, const ComposedRequest& now,

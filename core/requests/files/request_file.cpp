@@ -10,7 +10,6 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 constexpr std::string_view kBlanks = " \t\r\n";
 
 bool isKeyCharacter(char c) {
@@ -42,7 +41,7 @@ Result<RequestFile> RequestFile::parse(std::string text) {
 
 Result<void> RequestFile::read() {
     m_lines.clear();
-    std::size_t at = m_text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0;
+    std::size_t at = 0;
     m_headersEnd = at;
     m_bodyBegin = m_text.size();
     while (at < m_text.size()) {

@@ -28,7 +28,7 @@ struct HeaderLine {
 //   key     = letters, digits, "-" and "."
 //   comment = blanks "#" text line-end
 //   blank   = blanks line-end
-// Lines end with "\n" or "\r\n"; the last one needs no end. A byte order mark may stand in front. Which keys there are
+// Lines end with "\n" or "\r\n"; the last one needs no end. Which keys there are
 // is not this class's affair. Movable and copyable; the lines borrow from the object.
 class RequestFile {
 public:

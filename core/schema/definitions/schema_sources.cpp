@@ -1,5 +1,6 @@
 #include "core/schema/definitions/schema_sources.h"
 
+#include "core/base/files/text_decoder.h"
 #include "core/schema/definitions/schema_fault.h"
 
 #include <algorithm>
@@ -28,11 +29,12 @@ Result<std::string> readFile(const fs::path& path, const Limits& limits) {
                                 fmt::format("{} bytes, limit \"schemaFile\" is {}", size, limits.schemaFile));
     }
     std::ifstream stream(path, std::ios::binary);
-    std::string text{std::istreambuf_iterator<char>(stream), {}};
+    const std::string bytes{std::istreambuf_iterator<char>(stream), {}};
     if (!stream) {
         return schemaUnreadable(path.string(), "cannot be read");
     }
-    return text;
+    auto text = decodeText(bytes, NonUtf8::Keep);
+    return text ? text : schemaUnreadable(path.string(), text.error().text());
 }
 
 Result<std::vector<fs::path>> jsonFiles(const std::string& folder) {

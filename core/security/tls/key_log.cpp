@@ -1,5 +1,6 @@
 #include "core/security/tls/key_log.h"
 
+#include "core/base/files/text_decoder.h"
 #include "core/base/hex.h"
 #include "core/security/config_text.h"
 #include "core/security/security_error.h"
@@ -26,6 +27,9 @@ Result<KeyLog> KeyLog::forCapture(const std::string& capturePath, const std::str
     return readSecurityFile(named, kMaxKeyLogBytes).and_then([&](const std::string& text) -> Result<KeyLog> {
         log.add(text);
         if (log.isEmpty()) {
+            if (const auto decoded = decodeConfigText(text, named); !decoded) {
+                return tl::unexpected(decoded.error());
+            }
             return securityError(MessageId::BadConfig, named + " has no TLS secrets",
                                  "docs/reference/inputs.md shows how to get a key log.");
         }
@@ -35,7 +39,8 @@ Result<KeyLog> KeyLog::forCapture(const std::string& capturePath, const std::str
 
 void KeyLog::add(std::string_view text) {
     constexpr std::string_view kMasterKey = "Master-Key:";
-    for (const std::string& line : splitList(configTextAsUtf8(text), "\r\n")) {
+    TextDecoder decoder;
+    for (const std::string& line : splitList(decoder.decode(text, true), "\r\n")) {
         const std::vector<std::string> words = splitList(line, " \t");
         if (words.size() != 3 || line.starts_with('#')) {
             continue;

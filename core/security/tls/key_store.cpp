@@ -1,5 +1,6 @@
 #include "core/security/tls/key_store.h"
 
+#include "core/base/files/text_decoder.h"
 #include "core/security/config_text.h"
 #include "core/security/openssl_handle.h"
 #include "core/security/security_error.h"
@@ -200,8 +201,9 @@ Result<void> addStoreFile(const std::string& content, const StoreRequest& reques
     if (isJavaKeyStore(bytes)) {
         return addJks(bytes, request, store);
     }
-    if (const std::string text = configTextAsUtf8(content); text.find("-----BEGIN ") != text.npos) {
-        return addPem(text, request, store);
+    const auto text = decodeText(content, NonUtf8::Latin1);
+    if (text && text->find("-----BEGIN ") != std::string::npos) {
+        return addPem(*text, request, store);
     }
     const unsigned char* at = bytes.data();
     if (const OpenSslHandle<PKCS12, PKCS12_free> file(d2i_PKCS12(nullptr, &at, static_cast<long>(bytes.size())));
@@ -210,7 +212,8 @@ Result<void> addStoreFile(const std::string& content, const StoreRequest& reques
     }
     const bool isCertificate = addDerCertificate(bytes, store);
     ERR_clear_error();
-    return isCertificate ? Result<void>() : unreadableStore(request, "not a certificate or keystore");
+    return isCertificate ? Result<void>()
+                         : unreadableStore(request, text ? "not a certificate or keystore" : text.error().text());
 }
 
 // Like OpenSSL, it passes over what is no certificate; unlike it, it needs no hashed names.

@@ -94,7 +94,9 @@ private:
 
 Result<FlatConfig> composeServices(const ConfigDocument& document, const std::string& name, const std::string& folder) {
     const auto read = [](const std::string& path) {
-        return readSecurityFile(path, kMaxFlatConfigBytes).map(plainConfigText);
+        return readSecurityFile(path, kMaxFlatConfigBytes).and_then([&path](const std::string& bytes) {
+            return plainConfigText(bytes, path);
+        });
     };
     ComposeProject project;
     project.add(document, {});

@@ -191,14 +191,14 @@ void addLoginOfKafkaOpts(ClientConfig& config) {
     if (path.empty()) {
         return;
     }
-    const auto added =
-        readSecurityFile(path).map(plainConfigText).and_then([&](const std::string& text) -> Result<void> {
-            const auto flat = flattenConfig(text, path);
-            if (!flat || flat->syntax != ConfigSyntax::Jaas) {
-                return failure(MessageId::Other, {flat ? path + " is not a JAAS file" : flat.error().text()});
-            }
-            return config.set(kJaasKey, flat->sections.front().entries.front().value, path);
-        });
+    const auto plain = [&path](const std::string& bytes) { return plainConfigText(bytes, path); };
+    const auto added = readSecurityFile(path).and_then(plain).and_then([&](const std::string& text) -> Result<void> {
+        const auto flat = flattenConfig(text, path);
+        if (!flat || flat->syntax != ConfigSyntax::Jaas) {
+            return failure(MessageId::Other, {flat ? path + " is not a JAAS file" : flat.error().text()});
+        }
+        return config.set(kJaasKey, flat->sections.front().entries.front().value, path);
+    });
     config.addWarning(added ? fmt::format("The login is from {}, which KAFKA_OPTS names", path)
                             : "The JAAS file that KAFKA_OPTS names is not used: " + added.error().text());
 }
@@ -332,9 +332,10 @@ Error ConfigQuestion::error() const {
 
 Result<ConfigReading> readConfigText(std::string_view bytes, const std::string& name, const std::string& folder,
                                      const ConfigAnswers& answers) {
-    const std::string text = plainConfigText(bytes);
-    auto reading = hasKafkasOwnKeys(text, name) ? readKafkaConfig(bytes, name, folder, answers)
-                                                : readApplicationConfig(text, name, folder, answers);
+    auto reading = plainConfigText(bytes, name).and_then([&](const std::string& text) {
+        return hasKafkasOwnKeys(text, name) ? readKafkaConfig(bytes, name, folder, answers)
+                                            : readApplicationConfig(text, name, folder, answers);
+    });
     if (reading && OpenSettings(reading->config, answers).lacksPasswordLogin()) {
         addLoginOfKafkaOpts(reading->config);
     }
@@ -368,7 +369,7 @@ bool isConfigText(std::string_view bytes) {
     if (bytes.size() > kMaxFlatConfigBytes) {
         return false;
     }
-    const std::string text = plainConfigText(bytes);
+    const std::string text = plainConfigText(bytes, {}).value_or("");
     if (!s_hint.isIn(text) || s_logOrBinary.isIn(text)) {
         return false;
     }

@@ -186,10 +186,12 @@ void addSections(const ConfigDocument& document, FlatConfig& flat) {
 
 }  // namespace
 
-std::string plainConfigText(std::string_view bytes) {
+Result<std::string> plainConfigText(std::string_view bytes, const std::string& name) {
     static const TextPattern s_lineEnd(R"(\r\n?)");
     static const TextPattern s_fence(R"(^```\w*[ \t]*$)");
-    return s_fence.replaced(s_lineEnd.replaced(configTextAsUtf8(bytes), "\n"), "");
+    return decodeConfigText(bytes, name).map([](const std::string& text) {
+        return s_fence.replaced(s_lineEnd.replaced(text, "\n"), "");
+    });
 }
 
 ConfigSyntax configSyntaxOf(std::string_view text, const std::string& name) {

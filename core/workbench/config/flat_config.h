@@ -43,7 +43,8 @@ struct FlatConfig {
 };
 
 // As UTF-8 with "\n" as the line end, and without the fence of a Markdown code block. The functions below take this.
-std::string plainConfigText(std::string_view bytes);
+// Errors: as decodeConfigText().
+Result<std::string> plainConfigText(std::string_view bytes, const std::string& name);
 
 // By content; the file's name only settles what is valid both as YAML and as properties.
 ConfigSyntax configSyntaxOf(std::string_view text, const std::string& name);

@@ -194,8 +194,9 @@ private:
         }
         auto flat = readSecurityFile(path, kMaxFlatConfigBytes).and_then([&](const std::string& bytes) {
             m_byteCount += bytes.size();
-            return flattenConfigAs(isYaml ? ConfigSyntax::Yaml : ConfigSyntax::Properties, plainConfigText(bytes),
-                                   path);
+            return plainConfigText(bytes, path).and_then([&](const std::string& text) {
+                return flattenConfigAs(isYaml ? ConfigSyntax::Yaml : ConfigSyntax::Properties, text, path);
+            });
         });
         if (!flat) {
             return {unreadSection(flat.error().text())};

@@ -1,6 +1,7 @@
 #include "core/workbench/connecting/profile.h"
 
 #include "core/base/files/output_file.h"
+#include "core/base/files/text_decoder.h"
 #include "core/base/strings/control_characters.h"
 #include "core/base/strings/nearest_name.h"
 #include "core/security/client_config.h"
@@ -148,7 +149,9 @@ Result<CommentedJson> readProfilesFile(const QString& path) {
         return failure(MessageId::Other,
                        {file.isOpen() ? "it is larger than 1 MiB" : file.errorString().toStdString()});
     }
-    return CommentedJson::parse(QString::fromUtf8(file.read(kLargestProfilesFile)).toStdString());
+    return decodeText(file.read(kLargestProfilesFile).toStdString(), NonUtf8::Keep).and_then([](std::string text) {
+        return CommentedJson::parse(std::move(text));
+    });
 }
 
 // Without one of these, the login would go to another address, or records would be read.

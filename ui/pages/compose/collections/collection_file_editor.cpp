@@ -1,6 +1,7 @@
 #include "ui/pages/compose/collections/collection_file_editor.h"
 
 #include "core/base/files/output_file.h"
+#include "core/base/files/text_decoder.h"
 #include "core/base/strings/ascii.h"
 #include "core/requests/collections/collection.h"
 #include "core/schema/schema_registry.h"
@@ -74,20 +75,21 @@ CollectionFileEditor::CollectionFileEditor(const SchemaRegistry& registry, const
     setWindowTitle(file.fileName());
     m_text->setAccessibleName(tr("Text of %1").arg(file.fileName()));
     m_text->setTabChangesFocus(true);
-    m_text->setPlainText(file.exists() ? QString::fromUtf8(m_read) : firstText);
+    const auto text = decodeText(m_read.toStdString(), NonUtf8::Refuse);
+    m_text->setPlainText(file.exists() ? QString::fromStdString(text.value_or(m_read.toStdString())) : firstText);
     followMonospaceFont(*m_text);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel, this);
     buttons->button(QDialogButtonBox::Save)->setShortcut(QKeySequence::Save);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    if (m_read.size() != file.size() || !m_read.isValidUtf8()) {
+    if (m_read.size() != file.size() || !text) {
         m_messages->showMessage(StatusKind::Error,
                                 tr("The file cannot be read completely as UTF-8 and will not be modified."));
         buttons->button(QDialogButtonBox::Save)->setEnabled(false);
     }
     auto* below = new QHBoxLayout;
     if (path.toStdString().ends_with(kRequestSuffix)) {
-        below->addWidget(makeSamples(sampleLines(registry, m_read)));
+        below->addWidget(makeSamples(sampleLines(registry, m_text->toPlainText().toUtf8())));
     }
     below->addWidget(buttons, 1);
     auto* layout = new QVBoxLayout(this);
@@ -126,7 +128,7 @@ QString CollectionFileEditor::write() const {
         return tr("the file was modified by another program");
     }
     // Plain text has blanks in the place of those that do not break.
-    const QLatin1String lineEnd(m_read.contains("\r\n") ? "\r\n" : "\n");
+    const QLatin1String lineEnd(m_read.contains('\r') ? "\r\n" : "\n");
     const QByteArray bytes = m_text->document()
                                  ->toRawText()
                                  .replace(QChar::ParagraphSeparator, lineEnd)

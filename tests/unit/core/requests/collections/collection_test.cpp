@@ -68,6 +68,17 @@ TEST_F(CollectionFolder, UnreadableFilesAreNamedAndTheRestIsThere) {
     EXPECT_THAT(collection.problems()[1].line(), ::testing::HasSubstr("3.request:1:6: "));
 }
 
+TEST_F(CollectionFolder, AByteOrderMarkSelectsTheEncoding) {
+    using namespace std::string_literals;
+    write("a.request", "\ufeffapi: 3\n");
+    write("b.request", "\xfe\xff\0a\0p\0i\0:\0 \0"s + "3\0\n"s);
+    const Collection collection = opened();
+    ASSERT_EQ(collection.chains().front().requests.size(), 2U);
+    for (const CollectedRequest& request : collection.chains().front().requests) {
+        EXPECT_EQ(request.content.text(), "api: 3\n");
+    }
+}
+
 TEST_F(CollectionFolder, OneFileIsACollectionToo) {
     write("groups/2.request", "api: Metadata\n");
     write("groups/1.request", "api: Metadata\n");

@@ -33,10 +33,8 @@ TEST(RequestFile, TellsHeadersAndBody) {
 }
 
 TEST(RequestFile, AnyLineEndsAndNoneAtTheEnd) {
-    for (const std::string text : {"api: Metadata", "api:Metadata\r\n\r\n{}",
-                                   "\xef\xbb\xbf"
-                                   "api: Metadata\n \t\n",
-                                   "api: Metadata\n", "api:\n\nx", "# c\r\n \r\napi: 3\r\n# d"}) {
+    for (const std::string text : {"api: Metadata", "api:Metadata\r\n\r\n{}", "api: Metadata\n \t\n", "api: Metadata\n",
+                                   "api:\n\nx", "# c\r\n \r\napi: 3\r\n# d"}) {
         const auto file = RequestFile::parse(text);
         ASSERT_TRUE(file) << text;
         EXPECT_EQ(file->text(), text);
