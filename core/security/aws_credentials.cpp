@@ -1,7 +1,7 @@
 #include "core/security/aws_credentials.h"
 
+#include "core/base/strings/properties.h"
 #include "core/security/config_text.h"
-#include "core/security/properties.h"
 #include "core/security/security_error.h"
 
 #include <algorithm>

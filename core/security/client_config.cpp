@@ -1,11 +1,11 @@
 #include "core/security/client_config.h"
 
+#include "core/base/strings/properties.h"
 #include "core/security/compound_settings.h"
 #include "core/security/config_keys.h"
 #include "core/security/config_providers.h"
 #include "core/security/config_text.h"
 #include "core/security/jaas.h"
-#include "core/security/properties.h"
 #include "core/security/registry_settings.h"
 #include "core/security/security_error.h"
 

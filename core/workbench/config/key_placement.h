@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/security/properties.h"
+#include "core/base/strings/properties.h"
 
 #include <cstdint>
 

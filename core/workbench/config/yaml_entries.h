@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/error.h"
-#include "core/security/properties.h"
+#include "core/base/strings/properties.h"
 
 namespace brokerscope {
 
