@@ -3,11 +3,9 @@
 
 #include "core/schema/definitions/embedded_text.h"
 
-#include <QJsonArray>
-#include <QJsonDocument>
-
 #include <algorithm>
 #include <iterator>
+#include <nlohmann/json.hpp>
 #include <optional>
 
 namespace brokerscope {
@@ -15,16 +13,16 @@ namespace {
 
 const QString kOurTopic = QStringLiteral("brokerscope-check");
 
-std::optional<OutcomeConditions> readConditions(const QJsonObject& object, const QJsonObject& states) {
+std::optional<OutcomeConditions> readConditions(const nlohmann::json& object, const nlohmann::json& states) {
     OutcomeConditions conditions;
-    for (auto member = object.begin(); member != object.end(); ++member) {
-        if (member.key() == QStringLiteral("kafka")) {
-            conditions.kafka = KafkaReleaseRange::parse(member.value().toString().toStdString());
+    for (const auto& member : object.items()) {
+        if (member.key() == "kafka") {
+            conditions.kafka = KafkaReleaseRange::parse(member.value().get<std::string>());
             if (!conditions.kafka) {
                 return std::nullopt;
             }
-        } else if (member.value().isBool() && states.contains(member.key())) {
-            conditions.states[member.key().toStdString()] = member.value().toBool();
+        } else if (member.value().is_boolean() && states.contains(member.key())) {
+            conditions.states[member.key()] = member.value().get<bool>();
         } else {
             return std::nullopt;
         }
@@ -33,10 +31,10 @@ std::optional<OutcomeConditions> readConditions(const QJsonObject& object, const
 }
 
 // A word of CheckResult, or the names of the error codes of a refusal.
-std::optional<ExpectedOutcome> readOutcome(const QJsonValue& value) {
+std::optional<ExpectedOutcome> readOutcome(const nlohmann::json& value) {
     ExpectedOutcome outcome;
-    for (const QJsonValue& name : value.isArray() ? value.toArray() : QJsonArray{value}) {
-        outcome.errors.push_back(name.toString().toStdString());
+    for (const nlohmann::json& name : value) {
+        outcome.errors.push_back(name.get<std::string>());
     }
     if (outcome.errors.empty() || outcome.errors.front().empty()) {
         return std::nullopt;
@@ -51,13 +49,12 @@ std::optional<ExpectedOutcome> readOutcome(const QJsonValue& value) {
     return outcome;
 }
 
-std::optional<ExpectedOutcome> readAlternative(const QJsonValue& value, const QJsonObject& states) {
-    if (!value.isObject()) {
+std::optional<ExpectedOutcome> readAlternative(const nlohmann::json& value, const nlohmann::json& states) {
+    if (!value.is_object()) {
         return readOutcome(value);
     }
-    const QJsonObject object = value.toObject();
-    auto outcome = readOutcome(object.value(u"outcome"));
-    const auto conditions = readConditions(object.value(u"when").toObject(), states);
+    auto outcome = readOutcome(value.at("outcome"));
+    const auto conditions = readConditions(value.value("when", nlohmann::json::object()), states);
     if (!outcome || !conditions) {
         return std::nullopt;
     }
@@ -65,68 +62,45 @@ std::optional<ExpectedOutcome> readAlternative(const QJsonValue& value, const QJ
     return outcome;
 }
 
-std::optional<MinimalRequest> readRow(const QJsonObject& object, const QJsonObject& states) {
+std::optional<MinimalRequest> readRow(const nlohmann::json& object, const nlohmann::json& states) {
     MinimalRequest row;
-    row.apiKey = static_cast<std::int16_t>(object.value(u"key").toInt());
-    const auto versions = VersionRange::parse(object.value(u"versions").toString().toStdString());
+    row.apiKey = object.at("key").get<std::int16_t>();
+    const auto versions = VersionRange::parse(object.value("versions", ""));
     if (!versions) {
         return std::nullopt;
     }
     row.versions = *versions;
-    row.listener = object.value(u"listener").toString();
-    row.body = object.value(u"body").toObject();
-    const QJsonValue expect = object.value(u"expect");
-    for (const QJsonValue& alternative : expect.isArray() ? expect.toArray() : QJsonArray{expect}) {
+    row.listener = QString::fromStdString(object.value("listener", ""));
+    row.body = object.value("body", nlohmann::json::object()).dump();
+    const nlohmann::json& expect = object.at("expect");
+    for (const nlohmann::json& alternative : expect.is_array() ? expect : nlohmann::json::array({expect})) {
         auto outcome = readAlternative(alternative, states);
         if (!outcome) {
             return std::nullopt;
         }
         row.expect.push_back(std::move(*outcome));
     }
-    row.throwaway = object.value(u"throwaway").toBool();
-    row.note = object.value(u"note").toString().toStdString();
+    row.throwaway = object.value("throwaway", false);
+    row.note = object.value("note", "");
     return row;
 }
 
-QJsonValue filled(const QJsonValue& value, const RequestVariables& variables);
-
-QJsonValue filledText(QString text, const RequestVariables& variables) {
-    for (auto variable = variables.cbegin(); variable != variables.cend(); ++variable) {
-        const QString place = QStringLiteral("${%1}").arg(variable.key());
-        if (text == place) {
-            return variable.value();
+void fillVariables(nlohmann::json& value, const RequestVariables& variables) {
+    if (value.is_structured()) {
+        for (nlohmann::json& child : value) {
+            fillVariables(child, variables);
         }
-        text.replace(place, variable.value().toVariant().toString());
-    }
-    return text;
-}
-
-QJsonArray filledArray(const QJsonArray& array, const RequestVariables& variables) {
-    QJsonArray result;
-    for (const QJsonValue& element : array) {
-        result.append(filled(element, variables));
-    }
-    return result;
-}
-
-QJsonObject filledObject(const QJsonObject& object, const RequestVariables& variables) {
-    QJsonObject result;
-    for (auto member = object.begin(); member != object.end(); ++member) {
-        result.insert(member.key(), filled(member.value(), variables));
-    }
-    return result;
-}
-
-QJsonValue filled(const QJsonValue& value, const RequestVariables& variables) {
-    switch (value.type()) {
-        case QJsonValue::String:
-            return filledText(value.toString(), variables);
-        case QJsonValue::Array:
-            return filledArray(value.toArray(), variables);
-        case QJsonValue::Object:
-            return filledObject(value.toObject(), variables);
-        default:
-            return value;
+    } else if (value.is_string()) {
+        QString text = QString::fromStdString(value.get<std::string>());
+        for (const auto& [name, variable] : variables.asKeyValueRange()) {
+            const QString place = QStringLiteral("${%1}").arg(name);
+            if (text == place && variable.typeId() != QMetaType::QString) {
+                value = variable.toLongLong();
+                return;
+            }
+            text.replace(place, variable.toString());
+        }
+        value = text.toStdString();
     }
 }
 
@@ -190,27 +164,21 @@ const MinimalRequests& MinimalRequests::embedded() {
 }
 
 MinimalRequests MinimalRequests::parse(std::string_view json) {
-    MinimalRequests table;
-    const QByteArray bytes = QByteArray::fromRawData(json.data(), static_cast<qsizetype>(json.size()));
-    const QJsonObject file = QJsonDocument::fromJson(bytes).object();
-    const QJsonObject states = file.value(u"states").toObject();
-    for (const QJsonValue& row : file.value(u"apis").toArray()) {
-        auto read = readRow(row.toObject(), states);
-        if (!read) {
-            return {};
+    try {
+        MinimalRequests table;
+        const auto file = nlohmann::json::parse(json);
+        const auto states = file.value("states", nlohmann::json::object());
+        for (const nlohmann::json& row : file.at("apis")) {
+            table.m_rows.push_back(readRow(row, states).value());
         }
-        table.m_rows.push_back(std::move(*read));
-    }
-    for (const QJsonValue& value : file.value(u"examples").toArray()) {
-        QJsonObject row = value.toObject();
-        row.insert(u"expect", QJsonArray());
-        auto read = readRow(row, states);
-        if (!read) {
-            return {};
+        for (nlohmann::json row : file.value("examples", nlohmann::json::array())) {
+            row["expect"] = nlohmann::json::array();
+            table.m_examples.push_back(readRow(row, states).value());
         }
-        table.m_examples.push_back(std::move(*read));
+        return table;
+    } catch (const std::exception&) {
+        return {};
     }
-    return table;
 }
 
 const MinimalRequest* MinimalRequests::find(int apiKey, int version, bool onController) const {
@@ -237,7 +205,7 @@ bool MinimalRequests::actsOnBroker(int apiKey) const {
 
 bool MinimalRequests::usesVariables(int apiKey) const {
     return std::any_of(m_rows.begin(), m_rows.end(), [apiKey](const MinimalRequest& row) {
-        return row.apiKey == apiKey && QJsonDocument(row.body).toJson(QJsonDocument::Compact).contains("${");
+        return row.apiKey == apiKey && row.body.find("${") != std::string::npos;
     });
 }
 
@@ -245,7 +213,9 @@ std::string minimalBodyText(const MinimalRequest* row, const RequestVariables& v
     if (row == nullptr) {
         return "{}";
     }
-    return QJsonDocument(filledObject(row->body, variables)).toJson(QJsonDocument::Compact).toStdString();
+    auto body = nlohmann::json::parse(row->body);
+    fillVariables(body, variables);
+    return body.dump();
 }
 
 }  // namespace brokerscope

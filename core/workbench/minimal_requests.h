@@ -4,9 +4,8 @@
 #include "core/schema/definitions/version_range.h"
 #include "core/workbench/expected_outcome.h"
 
-#include <QHash>
-#include <QJsonObject>
 #include <QString>
+#include <QVariantHash>
 
 #include <cstdint>
 #include <string>
@@ -19,7 +18,7 @@ struct MinimalRequest {
     std::int16_t apiKey = 0;
     VersionRange versions = VersionRange::all();
     QString listener;  // "broker", "controller"; empty: both
-    QJsonObject body;  // Kafka's JSON shape; "${topic}" and the like stand for values of the cluster
+    std::string body;  // Kafka's JSON shape; "${topic}" and the like stand for values of the cluster
     // What Apache Kafka does with it, by release and state; others may do any of it.
     std::vector<ExpectedOutcome> expect;
     bool throwaway = false;  // acts on the broker itself
@@ -29,8 +28,8 @@ struct MinimalRequest {
     std::vector<ExpectedOutcome> possibleOutcomes(const BrokerFacts& facts) const;
 };
 
-// Values for the variables of a body, typed: a string that is one variable takes the value's type.
-using RequestVariables = QHash<QString, QJsonValue>;
+// Values for the variables of a body, each a QString or an int: a string that is one variable takes the value's type.
+using RequestVariables = QVariantHash;
 // topic, topicId, partition, group, brokerId, brokerName (the id as text), controllerId, clusterId, transactionalId,
 // memberId; from the snapshot where it has them (null: none), else harmless names of our own.
 RequestVariables requestVariables(const ClusterSnapshot* snapshot);

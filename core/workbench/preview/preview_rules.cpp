@@ -9,9 +9,7 @@
 #include "core/workbench/preview/security_effects.h"
 #include "core/workbench/preview/topic_effects.h"
 
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
+#include <nlohmann/json.hpp>
 
 #include <algorithm>
 
@@ -124,13 +122,13 @@ std::string missingCoordinatorTopic(const PreviewBuilder& out, int apiKey, int v
 // The text is embedded, and a test checks all of it.
 const std::map<std::string, WriteRule, std::less<>>& writeRules() {
     static const auto kRules = [] {
-        const std::string text(embeddedText("resources/write_rules.json").value_or(""));
+        const auto file = nlohmann::json::parse(embeddedText("resources/write_rules.json").value_or(""));
         std::map<std::string, WriteRule, std::less<>> rules;
-        for (const QJsonValue entry : QJsonDocument::fromJson(QByteArray::fromStdString(text))[u"rules"].toArray()) {
-            const auto read = [&entry](QStringView key) { return entry[key].toString().toStdString(); };
-            for (const QJsonValue api : entry[u"apis"].toArray()) {
-                rules[api.toString().toStdString()] = {read(u"caveat"), read(u"caveatIfUnchanged"),
-                                                       read(u"irreversible"), read(u"verb"), read(u"noun")};
+        for (const nlohmann::json& entry : file.at("rules")) {
+            for (const nlohmann::json& api : entry.at("apis")) {
+                rules[api.get<std::string>()] = {entry.value("caveat", ""), entry.value("caveatIfUnchanged", ""),
+                                                 entry.value("irreversible", ""), entry.value("verb", ""),
+                                                 entry.value("noun", "")};
             }
         }
         return rules;

@@ -3,23 +3,16 @@
 #include "core/schema/definitions/embedded_text.h"
 #include "core/schema/overlays/field_meaning.h"
 
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
-
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
 namespace brokerscope {
 namespace {
 
-std::string textIn(const QJsonObject& row, QStringView key) {
-    return row.value(key).toString().toStdString();
-}
-
-std::vector<std::string> textsIn(const QJsonObject& row, QStringView key) {
+std::vector<std::string> textsIn(const nlohmann::json& array) {
     std::vector<std::string> texts;
-    for (const QJsonValue& value : row.value(key).toArray()) {
-        texts.push_back(value.isDouble() ? std::to_string(value.toInteger()) : value.toString().toStdString());
+    for (const nlohmann::json& value : array) {
+        texts.push_back(value.is_string() ? value.get<std::string>() : value.dump());
     }
     return texts;
 }
@@ -41,17 +34,14 @@ const ReplayFacts& ReplayFacts::embedded() {
 
 ReplayFacts ReplayFacts::parse(std::string_view json) {
     ReplayFacts facts;
-    const QByteArray bytes = QByteArray::fromRawData(json.data(), static_cast<qsizetype>(json.size()));
-    const QJsonObject file = QJsonDocument::fromJson(bytes).object();
-    for (const QJsonValue& value : file.value(u"assigned").toArray()) {
-        const QJsonObject row = value.toObject();
+    const auto file = nlohmann::json::parse(json);
+    for (const nlohmann::json& row : file.at("assigned")) {
         facts.m_assigned.push_back(
-            {textsIn(row, u"entities"), textIn(row, u"within"), textsIn(row, u"none"), textIn(row, u"why")});
+            {textsIn(row.at("entities")), row.value("within", ""), textsIn(row.at("none")), row.value("why", "")});
     }
-    for (const QJsonValue& value : file.value(u"volatile").toArray()) {
-        const QJsonObject row = value.toObject();
+    for (const nlohmann::json& row : file.at("volatile")) {
         facts.m_volatile.push_back(
-            {textIn(row, u"field"), textIn(row, u"entity"), row.contains(u"time"), textIn(row, u"why")});
+            {row.value("field", ""), row.value("entity", ""), row.contains("time"), row.value("why", "")});
     }
     return facts;
 }
