@@ -1,7 +1,7 @@
 #include "core/text/document_json.h"
 
-#include "core/text/formats/indented_json.h"
 #include "core/text/nested_view.h"
+#include "core/value/indented_json.h"
 #include "core/value/overlay_values.h"
 
 namespace brokerscope {

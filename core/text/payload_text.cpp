@@ -5,7 +5,7 @@
 #include "core/payloads/formats/protobuf_json.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/formats/hex_dump.h"
-#include "core/text/formats/indented_json.h"
+#include "core/value/indented_json.h"
 #include "core/value/json_text.h"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 #include "ui/inspector/record_full_text.h"
 
 #include "core/storage/history/record_phrase.h"
-#include "core/text/formats/indented_json.h"
 #include "core/text/payload_text.h"
 #include "core/text/topic_record_text.h"
+#include "core/value/indented_json.h"
 #include "ui/models/base/value_format.h"
 
 #include <QCoreApplication>

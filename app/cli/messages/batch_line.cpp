@@ -1,6 +1,7 @@
 #include "app/cli/messages/batch_line.h"
 
 #include "core/base/strings/json_fault.h"
+#include "core/value/json_edits/commented_json.h"
 
 #include <limits>
 #include <nlohmann/json.hpp>
@@ -9,67 +10,6 @@ namespace brokerscope {
 namespace {
 
 using Json = nlohmann::json;
-
-bool isSpace(char c) {
-    return c == ' ' || c == '\t' || c == '\r' || c == '\n';
-}
-
-// Moves over text that is known to be valid JSON.
-class Slicer {
-public:
-    explicit Slicer(std::string_view text) : m_text(text) {}
-
-    char skipSpaces() {
-        while (m_at < m_text.size() && isSpace(m_text[m_at])) {
-            ++m_at;
-        }
-        return m_at < m_text.size() ? m_text[m_at] : '\0';
-    }
-    void skipCharacter() { ++m_at; }
-
-    std::string_view value() {
-        skipSpaces();
-        const std::size_t start = m_at;
-        const char first = m_text[m_at];
-        if (first == '"') {
-            skipString();
-        } else if (first == '{' || first == '[') {
-            skipNested();
-        } else {
-            while (m_at < m_text.size() && !isSpace(m_text[m_at]) && m_text[m_at] != ',' && m_text[m_at] != '}') {
-                ++m_at;
-            }
-        }
-        return m_text.substr(start, m_at - start);
-    }
-
-private:
-    void skipString() {
-        for (++m_at; m_text[m_at] != '"'; ++m_at) {
-            if (m_text[m_at] == '\\') {
-                ++m_at;
-            }
-        }
-        ++m_at;
-    }
-
-    void skipNested() {
-        std::size_t depth = 0;
-        do {
-            const char c = m_text[m_at];
-            if (c == '"') {
-                skipString();
-                continue;
-            }
-            depth += c == '{' || c == '[' ? 1 : 0;
-            depth -= c == '}' || c == ']' ? 1 : 0;
-            ++m_at;
-        } while (depth > 0);
-    }
-
-    std::string_view m_text;
-    std::size_t m_at = 0;
-};
 
 std::string unquoted(std::string_view text) {
     // Hex digits, the longest texts by far, hold no escapes.
@@ -121,20 +61,13 @@ Result<BatchLine> BatchLine::parse(std::string_view line) {
     if (const std::size_t zero = line.find('\0'); zero != std::string_view::npos) {
         return failure(MessageId::JsonSyntax, {kJsonZeroByteReason, "1", std::to_string(zero + 1)});
     }
-    Slicer slicer(line);
-    if (slicer.skipSpaces() != '{') {
-        return failure(MessageId::JsonWrongType, {"line", "an object", kindOf(slicer.value())});
+    const JsonPart root = readJsonParts(line, 1);
+    if (root.kind != JsonPart::Kind::Object) {
+        return wrongType("line", "an object", line.substr(root.begin, root.end - root.begin));
     }
-    slicer.skipCharacter();
     BatchLine parsed;
-    while (slicer.skipSpaces() != '}') {
-        if (slicer.skipSpaces() == ',') {
-            slicer.skipCharacter();
-        }
-        const std::string key = unquoted(slicer.value());
-        slicer.skipSpaces();
-        slicer.skipCharacter();
-        parsed.m_values[key] = slicer.value();
+    for (const JsonPart& member : root.children) {
+        parsed.m_values[member.name] = line.substr(member.begin, member.end - member.begin);
     }
     return parsed;
 }

@@ -1,6 +1,7 @@
 #include "core/requests/files/json_completion.h"
 
 #include "core/base/strings/ascii.h"
+#include "core/value/indented_json.h"
 
 #include <algorithm>
 
@@ -33,19 +34,6 @@ const FieldLayout* lastNamed(const OpenJsonLevel& level) {
     const auto fields = fieldsWithin(level);
     const auto found = level.names.empty() ? fields.end() : std::ranges::find(fields, level.names.back(), quotedNameOf);
     return found == fields.end() ? nullptr : *found;
-}
-
-// Behind the token that begins at `at`; npos: it is still being typed.
-std::size_t endOfJsonToken(std::string_view text, std::size_t at) {
-    if (text[at] != '"') {
-        return std::max(text.find_first_of("{}[],:\" \t\r\n", at), at + 1);
-    }
-    for (++at; at < text.size(); at += text[at] == '\\' ? 2 : 1) {
-        if (text[at] == '"') {
-            return at + 1;
-        }
-    }
-    return std::string_view::npos;
 }
 
 void takeJsonToken(std::vector<OpenJsonLevel>& levels, std::string_view token) {
@@ -86,8 +74,9 @@ std::vector<std::string> offersWithin(const OpenJsonLevel& level) {
 JsonCompletion completeJson(const MessageLayout& layout, std::string_view before) {
     std::vector<OpenJsonLevel> levels{{layout.root, true}};  // as if the body stood in an array
     std::size_t at = 0;
-    for (std::size_t end = 0; at < before.size() && (end = endOfJsonToken(before, at)) != std::string_view::npos;
-         at = end) {
+    // A token that is still being typed runs on into this letter.
+    const std::string text = std::string(before) + 'x';
+    for (std::size_t end = 0; (end = endOfJsonToken(text, at)) < text.size(); at = end) {
         takeJsonToken(levels, before.substr(at, end - at));
     }
     std::string typed = asciiLowered(before.substr(at));

@@ -1,24 +1,16 @@
 #include "core/value/json_edits/commented_json.h"
 
 #include "core/base/strings/ascii.h"
+#include "core/value/indented_json.h"
 #include "core/value/json_edits/text_place.h"
 #include "core/value/json_reader_document.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 
 namespace brokerscope {
 namespace {
-
-constexpr std::string_view kJsonSpace = " \t\r\n";
-
-// The byte behind a string that begins at `at`; the end of the text where it is not closed.
-std::size_t endOfString(std::string_view text, std::size_t at) {
-    for (++at; at < text.size() && text[at] != '"'; ++at) {
-        at += text[at] == '\\' ? 1 : 0;
-    }
-    return std::min(at + 1, text.size());
-}
 
 std::string decodedString(std::string_view token) {
     if (token.size() >= 2 && token.find('\\') == std::string_view::npos) {
@@ -32,56 +24,65 @@ std::string decodedString(std::string_view token) {
 // Finds the parts of a text that is known to be JSON without comments.
 class PartReader {
 public:
-    explicit PartReader(std::string_view text) : m_text(text) {}
+    explicit PartReader(std::string_view text) : m_text(text), m_at(nextJsonToken(text, 0)) {}
 
-    // Nesting is bounded by what parseJson() took.
-    JsonPart read() {
-        skipSpace();
+    // Parts more than `levels` deep are passed over without recursion.
+    JsonPart read(std::size_t levels) {
         JsonPart part;
         part.begin = m_at;
-        const char first = here();
-        if (first == '{' || first == '[') {
-            part.kind = first == '{' ? JsonPart::Kind::Object : JsonPart::Kind::Array;
-            readChildren(part, first == '{' ? '}' : ']');
-        } else if (first == '"') {
-            part.kind = JsonPart::Kind::String;
-            m_at = endOfString(m_text, m_at);
-        } else {
-            part.kind = first == 'n'                   ? JsonPart::Kind::Null
-                        : first == 't' || first == 'f' ? JsonPart::Kind::Bool
-                                                       : JsonPart::Kind::Number;
-            m_at = std::min(m_text.find_first_of(",]} \t\r\n", m_at), m_text.size());
+        part.kind = kindOf(take());
+        const bool isNested = part.kind == JsonPart::Kind::Object || part.kind == JsonPart::Kind::Array;
+        if (isNested && levels > 0) {
+            readChildren(part, levels - 1);
+        } else if (isNested) {
+            skipChildren();
         }
-        part.end = m_at;
+        part.end = m_end;
         return part;
     }
 
 private:
-    char here() const { return m_at < m_text.size() ? m_text[m_at] : '\0'; }
-    void skipSpace() { m_at = std::min(m_text.find_first_not_of(kJsonSpace, m_at), m_text.size()); }
-    void skip() { m_at = std::min(m_at + 1, m_text.size()); }
-
-    void readChildren(JsonPart& part, char closing) {
-        skip();
-        skipSpace();
-        while (m_at < m_text.size() && here() != closing) {
-            part.children.push_back(part.kind == JsonPart::Kind::Object ? readMember() : read());
-            skipSpace();
-            if (here() == ',') {
-                skip();
-                skipSpace();
-            }
-        }
-        skip();
+    static JsonPart::Kind kindOf(char first) {
+        using enum JsonPart::Kind;
+        constexpr std::array kKinds{Object, Array, String, Null, Bool, Bool};
+        const std::size_t index = std::string_view("{[\"ntf").find(first);
+        return index < kKinds.size() ? kKinds.at(index) : Number;
     }
 
-    JsonPart readMember() {
+    char here() const { return m_at < m_text.size() ? m_text[m_at] : '}'; }
+
+    // Moves past one token, and gives its first character.
+    char take() {
+        const char first = here();
+        m_end = endOfJsonToken(m_text, m_at);
+        m_at = nextJsonToken(m_text, m_end);
+        return first;
+    }
+
+    void readChildren(JsonPart& part, std::size_t levels) {
+        while (here() != '}' && here() != ']') {
+            part.children.push_back(part.kind == JsonPart::Kind::Object ? readMember(levels) : read(levels));
+            if (here() == ',') {
+                take();
+            }
+        }
+        take();
+    }
+
+    void skipChildren() {
+        for (std::size_t depth = 1; depth > 0;) {
+            const char first = take();
+            depth += first == '{' || first == '[' ? 1 : 0;
+            depth -= first == '}' || first == ']' ? 1 : 0;
+        }
+    }
+
+    JsonPart readMember(std::size_t levels) {
         const std::size_t nameBegin = m_at;
-        m_at = endOfString(m_text, m_at);
-        const std::size_t nameEnd = m_at;
-        skipSpace();
-        skip();  // the colon
-        JsonPart part = read();
+        take();
+        const std::size_t nameEnd = m_end;
+        take();  // the colon
+        JsonPart part = read(levels);
         part.nameBegin = nameBegin;
         part.nameEnd = nameEnd;
         part.name = decodedString(m_text.substr(nameBegin, nameEnd - nameBegin));
@@ -89,7 +90,8 @@ private:
     }
 
     std::string_view m_text;
-    std::size_t m_at = 0;
+    std::size_t m_at;       // of the next token
+    std::size_t m_end = 0;  // of the last one
 };
 
 // The step that a path begins with, "topics" or "[0]", taken off it.
@@ -115,12 +117,16 @@ const JsonPart* childAt(const JsonPart& part, std::string_view step) {
 
 }  // namespace
 
+JsonPart readJsonParts(std::string_view json, std::size_t levels) {
+    return PartReader(json).read(levels);
+}
+
 Result<std::string> withoutComments(std::string_view text) {
     std::string plain(text);
     for (std::size_t at = 0; at < text.size();) {
         const std::string_view two = text.substr(at, 2);
         if (text[at] == '"') {
-            at = endOfString(text, at);
+            at = endOfJsonToken(text, at);
             continue;
         }
         if (two != "//" && two != "/*") {
@@ -147,10 +153,9 @@ Result<std::string> withoutComments(std::string_view text) {
 Result<std::string> strictJson(std::string_view text) {
     return withoutComments(text).map([](std::string json) {
         char previous = ',';
-        for (std::size_t at = json.find_first_not_of(kJsonSpace); at < json.size();) {
+        for (std::size_t at = nextJsonToken(json, 0); at < json.size();) {
             const char current = json[at];
-            const std::size_t next =
-                json.find_first_not_of(kJsonSpace, current == '"' ? endOfString(json, at) : at + 1);
+            const std::size_t next = nextJsonToken(json, endOfJsonToken(json, at));
             const bool followsValue = std::string_view("[{,").find(previous) == std::string_view::npos;
             if (current == ',' && followsValue && next < json.size() && (json[next] == ']' || json[next] == '}')) {
                 json[at] = ' ';
@@ -164,7 +169,7 @@ Result<std::string> strictJson(std::string_view text) {
 
 bool isBlankJson(std::string_view text) {
     const auto plain = withoutComments(text);
-    return plain && plain->find_first_not_of(kJsonSpace) == std::string::npos;
+    return plain && nextJsonToken(*plain, 0) == plain->size();
 }
 
 Result<CommentedJson> CommentedJson::parse(std::string text, const Limits& limits) {
@@ -178,7 +183,7 @@ Result<CommentedJson> CommentedJson::parse(std::string text, const Limits& limit
     CommentedJson json;
     json.m_text = std::move(text);
     json.m_plain = std::move(*plain);
-    json.m_root = PartReader(json.m_plain).read();
+    json.m_root = readJsonParts(json.m_plain, SIZE_MAX);  // parseJson() has bounded the depth
     return json;
 }
 

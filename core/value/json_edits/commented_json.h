@@ -49,6 +49,9 @@ private:
     JsonPart m_root;
 };
 
+// The parts of a text that is known to be JSON without comments, down to `levels` below the root.
+JsonPart readJsonParts(std::string_view json, std::size_t levels);
+
 // Blanks for comments; strings are left alone. Errors: JsonSyntax for a comment that is not closed.
 Result<std::string> withoutComments(std::string_view text);
 // The same, and blanks for trailing commas, so that errors keep their line and column.

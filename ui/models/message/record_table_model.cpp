@@ -3,7 +3,7 @@
 #include "core/base/hex.h"
 #include "core/base/strings/utf8.h"
 #include "core/text/formats/distinct_text.h"
-#include "core/text/formats/indented_json.h"
+#include "core/value/indented_json.h"
 #include "ui/models/base/copied_text.h"
 #include "ui/models/base/value_format.h"
 

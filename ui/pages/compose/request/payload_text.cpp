@@ -4,7 +4,7 @@
 #include "core/codec/byte_writer.h"
 #include "core/payloads/payload_decoder.h"
 #include "core/payloads/payload_encoder.h"
-#include "core/text/formats/indented_json.h"
+#include "core/value/indented_json.h"
 #include "ui/models/draft/draft_blob.h"
 
 #include <QCoreApplication>

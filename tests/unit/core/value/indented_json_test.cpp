@@ -1,4 +1,4 @@
-#include "core/text/formats/indented_json.h"
+#include "core/value/indented_json.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,6 @@
-#include "core/text/formats/indented_json.h"
+#include "core/value/indented_json.h"
 
+#include <algorithm>
 #include <cstddef>
 
 namespace brokerscope {
@@ -9,22 +10,31 @@ bool isJsonSpace(char c) {
     return c == ' ' || c == '\n' || c == '\r' || c == '\t';
 }
 
-// Behind the closing quote of the string that begins at `at`, or the end.
-std::size_t endOfString(std::string_view json, std::size_t at) {
-    for (++at; at < json.size() && json[at] != '"'; ++at) {
-        at += json[at] == '\\' ? 1 : 0;
-    }
-    return at < json.size() ? at + 1 : json.size();
+bool isOfJsonLiteral(char c) {
+    return !isJsonSpace(c) && c != ',' && c != ':' && c != '"' && c != '[' && c != ']' && c != '{' && c != '}';
 }
 
-std::size_t nextToken(std::string_view json, std::size_t at) {
+}  // namespace
+
+std::size_t nextJsonToken(std::string_view json, std::size_t at) {
     while (at < json.size() && isJsonSpace(json[at])) {
         ++at;
     }
     return at;
 }
 
-}  // namespace
+std::size_t endOfJsonToken(std::string_view json, std::size_t at) {
+    if (at < json.size() && json[at] == '"') {
+        for (++at; at < json.size() && json[at] != '"'; ++at) {
+            at += json[at] == '\\' ? 1 : 0;
+        }
+    } else {
+        while (at + 1 < json.size() && isOfJsonLiteral(json[at]) && isOfJsonLiteral(json[at + 1])) {
+            ++at;
+        }
+    }
+    return std::min(at + 1, json.size());
+}
 
 std::string indentedJson(std::string_view json, int indent) {
     std::string out;
@@ -33,22 +43,17 @@ std::string indentedJson(std::string_view json, int indent) {
         out += '\n';
         out.append(depth * static_cast<std::size_t>(indent), ' ');
     };
-    for (std::size_t at = nextToken(json, 0); at < json.size(); at = nextToken(json, at)) {
+    for (std::size_t at = nextJsonToken(json, 0); at < json.size(); at = nextJsonToken(json, at)) {
         const char c = json[at];
-        if (c == '"') {
-            const std::size_t end = endOfString(json, at);
-            out += json.substr(at, end - at);
-            at = end;
-            continue;
-        }
-        ++at;
-        const std::size_t next = nextToken(json, at);
+        const std::string_view token = json.substr(at, endOfJsonToken(json, at) - at);
+        at += token.size();
+        const std::size_t next = nextJsonToken(json, at);
         const bool isEmpty = next < json.size() && (json[next] == '}' || json[next] == ']');
         if (c == '}' || c == ']') {
             depth -= depth > 0 ? 1 : 0;
             breakLine();
         }
-        out += c;
+        out += token;
         if ((c == '{' || c == '[') && isEmpty) {
             out += json[next];
             at = next + 1;
@@ -66,8 +71,8 @@ std::string indentedJson(std::string_view json, int indent) {
 
 std::string compactJson(std::string_view json) {
     std::string out;
-    for (std::size_t at = nextToken(json, 0); at < json.size(); at = nextToken(json, at)) {
-        const std::size_t end = json[at] == '"' ? endOfString(json, at) : at + 1;
+    for (std::size_t at = nextJsonToken(json, 0); at < json.size(); at = nextJsonToken(json, at)) {
+        const std::size_t end = endOfJsonToken(json, at);
         out += json.substr(at, end - at);
         at = end;
     }
