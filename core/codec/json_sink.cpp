@@ -1,6 +1,10 @@
 #include "core/codec/json_sink.h"
 
 #include "core/schema/overlays/field_meaning.h"
+#include "core/value/indented_json.h"
+#include "core/value/json_object.h"
+#include "core/value/json_text.h"
+#include "core/value/json_values.h"
 #include "core/value/overlay_values.h"
 
 #include <algorithm>
@@ -11,9 +15,25 @@ JsonSink::JsonSink(ByteView bytes, const JsonOptions& options, DecodeBody decode
     : m_bytes(bytes)
     , m_options(options)
     , m_decodeBody(std::move(decodeBody))
-    , m_out(options.indent)
     , m_path({})
     , m_quota(limits.diagnostics) {}
+
+std::string JsonSink::take() {
+    return m_options.indent < 0 ? std::move(m_out) : indentedJson(m_out, m_options.indent);
+}
+
+// By the text itself, because members are removed from it.
+void JsonSink::separate() {
+    if (m_out.back() != '{' && m_out.back() != '[') {
+        m_out += ',';
+    }
+}
+
+void JsonSink::key(std::string_view name) {
+    separate();
+    appendJsonString(m_out, name);
+    m_out += ':';
+}
 
 bool JsonSink::isMasked(const FieldLayout& field) {
     const FieldMeaning* meaning = field.spec->meaning;
@@ -45,19 +65,22 @@ void JsonSink::beginMember(const FieldLayout* field) {
     const auto first = m_taggedFields.begin() + static_cast<std::ptrdiff_t>(m_open.back().firstTagged);
     const auto same = [field](const TaggedField& written) { return written.field == field; };
     if (const auto before = std::find_if(first, m_taggedFields.end(), same); before != m_taggedFields.end()) {
-        const JsonBuilder::Mark place = before->begin;
-        const std::size_t moved = m_out.remove(before->begin, before->end);
+        const std::size_t place = before->begin;
+        // The member that becomes the first one loses its comma.
+        const bool hasSuccessorComma = m_out[place] != ',' && before->end < m_out.size();
+        const std::size_t moved = before->end - place + (hasSuccessorComma ? 1 : 0);
+        m_out.erase(place, moved);
         const auto next = m_taggedFields.erase(before);
         for (auto after = next; after != m_taggedFields.end(); ++after) {
-            after->begin.size -= moved;
-            after->end.size -= moved;
+            after->begin -= moved;
+            after->end -= moved;
         }
         if (next != m_taggedFields.end()) {
             next->begin = place;
         }
     }
     m_isLeafRemovable = false;
-    m_taggedFields.push_back({field, m_out.mark(), {}});
+    m_taggedFields.push_back({field, m_out.size(), {}});
 }
 
 void JsonSink::endTag(std::uint32_t) {
@@ -65,9 +88,9 @@ void JsonSink::endTag(std::uint32_t) {
         return;
     }
     TaggedField& last = m_taggedFields.back();
-    last.end = m_out.mark();
+    last.end = m_out.size();
     // Nothing of it could be read.
-    if (last.end.size == last.begin.size) {
+    if (last.end == last.begin) {
         m_taggedFields.pop_back();
     }
 }
@@ -79,10 +102,10 @@ bool JsonSink::beginValue(const FieldLayout* field) {
     }
     m_open.back().hasValues = true;
     if (m_open.back().kind == Opened::Array) {
-        m_out.separate();
+        separate();
         return false;
     }
-    m_out.key(field->spec->jsonName);
+    key(field->spec->jsonName);
     m_path.push(field);
     return true;
 }
@@ -93,12 +116,12 @@ void JsonSink::leaf(const FieldLayout* field, bool isNull, bool isEmpty, const W
         return;
     }
     beginMember(field);
-    m_leafMark = m_out.mark();
+    m_leafMark = m_out.size();
     const bool isField = beginValue(field);
     if (isNull) {
-        m_out.null();
+        m_out += "null";
     } else if (isMasked(*field)) {
-        m_out.masked();
+        m_out += kMaskedJson;
     } else {
         write();
     }
@@ -116,18 +139,18 @@ void JsonSink::beginNested(Opened kind, const FieldLayout* field) {
     if (kind != Opened::Tags) {
         beginMember(field);
     }
-    Open open{kind, false, false, false, 0, m_unknownTags.size(), m_taggedFields.size(), m_out.mark()};
+    Open open{kind, false, false, false, 0, m_unknownTags.size(), m_taggedFields.size(), m_out.size()};
     if (kind != Opened::Tags) {
         open.isField = beginValue(field);
         if (field != nullptr && isMasked(*field)) {
-            m_out.masked();
+            m_out += kMaskedJson;
             m_hidden = 1;
             if (open.isField) {
                 m_path.pop();
             }
             return;
         }
-        m_out.begin(kind == Opened::Array ? '[' : '{');
+        m_out += kind == Opened::Array ? '[' : '{';
     }
     if (kind == Opened::Array) {
         m_path.pushElement(0);
@@ -146,7 +169,7 @@ void JsonSink::endNested() {
     if (open.kind == Opened::Tags) {
         return;
     }
-    m_out.end(open.kind == Opened::Array ? ']' : '}');
+    m_out += open.kind == Opened::Array ? ']' : '}';
     if (open.kind == Opened::Array) {
         m_path.pop();
     }
@@ -154,7 +177,7 @@ void JsonSink::endNested() {
         m_path.pop();
     }
     if (open.kind == Opened::Array && open.isField && open.isFailed && !open.hasValues) {
-        m_out.rewind(open.mark);
+        m_out.resize(open.mark);
     }
 }
 
@@ -192,32 +215,37 @@ void JsonSink::numberArray(const FieldLayout* field, std::uint32_t offset, std::
                            std::uint32_t end) {
     const std::uint32_t first = offset + prefixSize;
     leaf(field, false, first == end, [&] {
-        m_out.begin('[');
+        JsonArray array(m_out);
         const std::uint32_t size = fixedSize(field->type);
         for (std::uint32_t at = first; at + size <= end; at += size) {
-            m_out.separate();
-            m_out.fixed(field->type, m_bytes.data() + at);
+            array.next();
+            if (field->type == FieldType::Uuid) {
+                appendJsonUuid(m_out, m_bytes.subspan(at));
+            } else if (field->type == FieldType::Float64) {
+                appendJsonNumber(m_out, readFloat64(m_bytes.data() + at));
+            } else {
+                appendJsonInteger(m_out, field->type, readInteger(field->type, m_bytes.data() + at));
+            }
         }
-        m_out.end(']');
     });
 }
 
 void JsonSink::scalar(const FieldLayout* field, std::uint32_t, std::uint32_t, std::int64_t value) {
-    leaf(field, false, false, [&] { m_out.integer(field->type, value); });
+    leaf(field, false, false, [&] { appendJsonInteger(m_out, field->type, value); });
 }
 
 void JsonSink::real(const FieldLayout* field, std::uint32_t, double value) {
-    leaf(field, false, false, [&] { m_out.real(value); });
+    leaf(field, false, false, [&] { appendJsonNumber(m_out, value); });
 }
 
 void JsonSink::uuid(const FieldLayout* field, std::uint32_t offset) {
-    leaf(field, false, false, [&] { m_out.uuid(m_bytes.subspan(offset)); });
+    leaf(field, false, false, [&] { appendJsonUuid(m_out, m_bytes.subspan(offset)); });
 }
 
 void JsonSink::blob(const FieldLayout* field, NodeKind kind, std::uint32_t offset, std::uint8_t prefixSize,
                     std::uint32_t size, bool isNull) {
     const ByteView content = m_bytes.subspan(offset + prefixSize, size - prefixSize);
-    leaf(field, isNull, content.empty(), [&] { m_out.blob(kind, content); });
+    leaf(field, isNull, content.empty(), [&] { appendJsonBlob(m_out, kind, content); });
 }
 
 void JsonSink::beginTags(std::uint32_t, std::uint8_t) {
@@ -235,17 +263,12 @@ void JsonSink::endTags(std::uint32_t) {
         const std::size_t first = m_open.back().firstTag;
         if (m_unknownTags.size() > first && !m_options.kafkaOnly) {
             const bool isMasked = masksUnknownTags();
-            m_out.key("_unknownTags");
-            m_out.begin('[');
-            for (std::size_t i = first; i < m_unknownTags.size(); ++i) {
-                m_out.separate();
-                if (isMasked) {
-                    m_out.maskedTag(m_unknownTags[i].tag);
-                } else {
-                    m_out.unknownTag(m_unknownTags[i].tag, m_unknownTags[i].content);
-                }
+            key("_unknownTags");
+            JsonArray array(m_out);
+            for (const UnknownTag& unknown : std::span(m_unknownTags).subspan(first)) {
+                array.next();
+                appendJsonUnknownTag(m_out, unknown.tag, isMasked ? std::nullopt : std::optional(unknown.content));
             }
-            m_out.end(']');
         }
         m_unknownTags.erase(m_unknownTags.begin() + static_cast<std::ptrdiff_t>(first), m_unknownTags.end());
         m_taggedFields.resize(m_open.back().firstTagged);
@@ -267,7 +290,7 @@ void JsonSink::diagnose(Diagnostic diagnostic, bool onLast) {
     if (!onLast && !m_open.empty()) {
         m_open.back().isFailed = true;
     } else if (m_isLeafRemovable) {
-        m_out.rewind(m_leafMark);
+        m_out.resize(m_leafMark);
         m_isLeafRemovable = false;
     }
 }

@@ -5,7 +5,6 @@
 #include "core/base/limits.h"
 #include "core/codec/remark_quota.h"
 #include "core/codec/walk_path.h"
-#include "core/value/json_builder.h"
 #include "core/value/json_writer.h"
 
 #include <functional>
@@ -52,7 +51,7 @@ public:
     bool isFull() const { return false; }
 
     const std::vector<Diagnostic>& diagnostics() const { return m_diagnostics; }
-    std::string take() { return m_out.take(); }
+    std::string take();
 
 private:
     enum class Opened : std::uint8_t { Struct, Array, Tags };
@@ -64,7 +63,7 @@ private:
         std::int64_t elements = 0;    // that were begun
         std::size_t firstTag = 0;     // of a tag section, in m_unknownTags
         std::size_t firstTagged = 0;  // of a tag section, in m_taggedFields
-        JsonBuilder::Mark mark;       // before the value and its key
+        std::size_t mark = 0;         // before the value and its key
     };
     struct UnknownTag {
         std::uint32_t tag;
@@ -74,10 +73,12 @@ private:
     // A member of a tag section that was written: [begin, end) of the text.
     struct TaggedField {
         const FieldLayout* field = nullptr;
-        JsonBuilder::Mark begin;
-        JsonBuilder::Mark end;
+        std::size_t begin = 0;
+        std::size_t end = 0;
     };
 
+    void separate();
+    void key(std::string_view name);
     void beginMember(const FieldLayout* field);
     bool beginValue(const FieldLayout* field);
     template <class Write>
@@ -92,14 +93,14 @@ private:
     JsonOptions m_options;
     DecodeBody m_decodeBody;
     NodeRef m_body;
-    JsonBuilder m_out;
+    std::string m_out;
     WalkPath m_path;
     std::vector<Open> m_open;
     std::vector<UnknownTag> m_unknownTags;
     std::vector<TaggedField> m_taggedFields;
     RemarkQuota m_quota;
     std::vector<Diagnostic> m_diagnostics;
-    JsonBuilder::Mark m_leafMark;    // before the last leaf
+    std::size_t m_leafMark = 0;      // before the last leaf
     bool m_isLeafRemovable = false;  // it says nothing: a failure of it takes it away
     std::uint32_t m_hidden = 0;      // depth within a masked structure or array
 };

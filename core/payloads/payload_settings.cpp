@@ -3,7 +3,7 @@
 #include "core/base/strings/ascii.h"
 #include "core/payloads/formats/json_access.h"
 #include "core/payloads/schema_file.h"
-#include "core/value/json_builder.h"
+#include "core/value/json_object.h"
 
 #include <charconv>
 #include <fmt/format.h>
@@ -62,19 +62,15 @@ const PayloadChoices& PayloadSettings::choices(std::string_view topic) const {
 }
 
 std::string PayloadSettings::topicsJson() const {
-    JsonBuilder out(-1);
-    out.begin('{');
-    for (const auto& [topic, both] : topics) {
-        out.key(topic);
-        out.begin('{');
+    std::string out;
+    for (JsonObject object(out); const auto& [topic, both] : topics) {
+        object.addKey(topic);
+        JsonObject sides(out);
         for (const RecordSide side : kRecordSides) {
-            out.key(sideName(side));
-            out.text(both[static_cast<std::size_t>(side)].toString());
+            sides.add(sideName(side), both[static_cast<std::size_t>(side)].toString());
         }
-        out.end('}');
     }
-    out.end('}');
-    return out.take();
+    return out;
 }
 
 void PayloadSettings::addTopics(const JsonValue& object) {

@@ -3,7 +3,7 @@
 #include "core/base/strings/utc_time.h"
 #include "core/records/compression/snappy_framing.h"
 #include "core/records/message_header.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 #include "core/value/value_tree.h"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 
 #include "core/text/annotation.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 #include "core/value/json_writer.h"
 
 namespace brokerscope {

@@ -1,7 +1,6 @@
 #include "core/text/document_json.h"
 
 #include "core/text/nested_view.h"
-#include "core/value/indented_json.h"
 #include "core/value/overlay_values.h"
 
 namespace brokerscope {
@@ -14,13 +13,13 @@ bool isList(const DocumentPart& part) {
 std::string partJson(const DocumentPart& part, const FindOpened& opened, const JsonOptions& options) {
     const NodeRef root = NodeRef::root(part.tree);
     if (part.tree->descriptions != nullptr) {
-        return options.indent < 0 ? toJson(root) : indentedJson(toJson(root), options.indent);
+        return toJson(root);
     }
     if (isList(part) && root.childCount() == 1) {
         return toOpenedJson(root.child(0), opened, options);
     }
     const std::string fields = toOpenedJson(root, opened, options);
-    return isList(part) ? fields : structureJson(*part.tree, part.prefixes, fields, options.indent);
+    return isList(part) ? fields : structureJson(*part.tree, part.prefixes, fields);
 }
 
 }  // namespace

@@ -1,10 +1,9 @@
 #include "core/text/hint_text.h"
-#include "core/text/formats/json_object.h"
 
 #include "core/capture/identify/hints.h"
 #include "core/exchange/exchange.h"
 #include "core/text/diagnostic_json.h"
-#include "core/value/json_builder.h"
+#include "core/value/json_object.h"
 #include <algorithm>
 
 namespace brokerscope {

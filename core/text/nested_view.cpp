@@ -3,8 +3,7 @@
 #include "core/schema/overlays/field_meaning.h"
 #include "core/text/decode_answer.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/formats/json_object.h"
-#include "core/value/json_builder.h"
+#include "core/value/json_object.h"
 #include "core/value/overlay_values.h"
 
 #include <fmt/format.h>
@@ -62,7 +61,7 @@ private:
             return std::nullopt;
         }
         const std::string fields = message(NodeRef::root(opened->tree), view.within(*opened), path);
-        return structureJson(*opened->tree, opened->prefixes, fields, m_options.indent);
+        return structureJson(*opened->tree, opened->prefixes, fields);
     }
 
     const JsonOptions& m_options;
@@ -166,30 +165,24 @@ std::string structureName(const NestedStructure& structure) {
 }
 
 std::string structureJson(const ValueTree& tree, const std::vector<StructurePrefix>& prefixes,
-                          const std::string& fields, int indent) {
+                          const std::string& fields) {
     const MessageLayout& layout = *tree.layouts.back();
     std::int64_t version = layout.version;
-    JsonBuilder builder(indent);
-    const auto add = [&builder](const std::string& name, std::int64_t value) {
-        builder.key(name);
-        builder.integer(FieldType::Int64, value);
-    };
-    builder.begin('{');
-    builder.key("_type");
-    builder.text(layout.spec->name);
-    for (const StructurePrefix& prefix : prefixes) {
-        if (prefix.name == "version") {
-            version = prefix.value;
-        } else {
-            add(fmt::format("_{}", prefix.name), prefix.value);
+    std::string out;
+    {
+        JsonObject object(out);
+        object.add("_type", layout.spec->name);
+        for (const StructurePrefix& prefix : prefixes) {
+            if (prefix.name == "version") {
+                version = prefix.value;
+            } else {
+                object.add(fmt::format("_{}", prefix.name), prefix.value);
+            }
         }
+        object.add("_version", version);
     }
-    add("_version", version);
-    builder.end('}');
-    std::string out = builder.take();
     if (fields != "{}") {
-        out.resize(out.find_last_not_of("\n}") + 1);
-        out += ',';
+        out.back() = ',';
         out.append(fields, 1);
     }
     return out;

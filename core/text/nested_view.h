@@ -28,7 +28,7 @@ std::string structureName(const NestedStructure& structure);
 // A structure in the place of its bytes: {"_type":"ConsumerProtocolSubscription","_version":3,"topics":[…]}. `fields`
 // is the JSON of its tree. Numbers before it are told by their names; one that is no version comes before that.
 std::string structureJson(const ValueTree& tree, const std::vector<StructurePrefix>& prefixes,
-                          const std::string& fields, int indent);
+                          const std::string& fields);
 
 // Kafka's JSON form of a message with its structures in the place of their bytes, each with what it is before its
 // fields: "metadata":{"_type":"ConsumerProtocolSubscription","_version":3,"topics":[…]}. Bytes that hold no known

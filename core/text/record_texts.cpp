@@ -5,7 +5,7 @@
 #include "core/base/strings/text_scan.h"
 #include "core/base/strings/utf8.h"
 #include "core/records/compression/byte_pieces.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 #include "core/value/json_text.h"
 #include "core/value/json_writer.h"
 #include "core/value/verbatim_text.h"

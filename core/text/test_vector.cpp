@@ -3,7 +3,7 @@
 #include "core/base/hex.h"
 #include "core/exchange/document/record_sets.h"
 #include "core/text/decode_answer.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 namespace brokerscope {
 

@@ -8,9 +8,9 @@
 #include "core/records/record_trees.h"
 #include "core/storage/history/record_phrase.h"
 #include "core/text/formats/hex_dump.h"
-#include "core/text/formats/json_object.h"
 #include "core/text/record_texts.h"
 #include "core/text/text_tree.h"
+#include "core/value/json_object.h"
 #include "core/value/overlay_values.h"
 
 #include <algorithm>

@@ -7,7 +7,7 @@
 
 namespace brokerscope {
 
-// The JSON of a records field, indented as if it stood alone. Nothing: it stays base64.
+// The JSON of a records field. Nothing: it stays base64.
 using RecordsJsonWriter = std::function<std::optional<std::string>(ByteView records)>;
 DraftJson draftToJsonWithRecords(const ValueDraft& draft, int indent, const RecordsJsonWriter& writeRecords);
 

@@ -5,7 +5,8 @@
 
 namespace brokerscope {
 
-// Appends a JSON string with quotes. `text` is valid UTF-8; control characters, quote and backslash are escaped.
+// Appends a JSON string with quotes. Control characters, quote and backslash are escaped, and each byte that is not
+// valid UTF-8 becomes U+FFFD.
 void appendJsonString(std::string& out, std::string_view text);
 
 // Appends the shortest digits that give the same double again. JSON has no NaN and infinities: "NaN", "Infinity" and

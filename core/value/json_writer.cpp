@@ -1,8 +1,12 @@
 #include "core/value/json_writer.h"
 
+#include "core/base/hex.h"
 #include "core/value/exact_bytes.h"
-#include "core/value/json_builder.h"
+#include "core/value/indented_json.h"
+#include "core/value/json_object.h"
 #include "core/value/json_reader_overrides.h"
+#include "core/value/json_text.h"
+#include "core/value/json_values.h"
 #include "core/value/node_descriptions.h"
 #include "core/value/overlay_values.h"
 
@@ -11,13 +15,12 @@ namespace {
 
 class Writer {
 public:
-    Writer(const JsonOptions& options, bool hasRemarks)
-        : m_options(options), m_hasRemarks(hasRemarks), m_out(options.indent) {}
+    Writer(const JsonOptions& options, bool hasRemarks) : m_options(options), m_hasRemarks(hasRemarks) {}
 
     void value(const NodeRef& ref) {
         const Node node = ref.node();
         if ((node.flags & NodeNull) != 0) {
-            m_out.null();
+            m_out += "null";
             return;
         }
         if (m_options.mask && isHidden(ref)) {
@@ -38,13 +41,13 @@ public:
                 scalar(node);
                 break;
             case NodeKind::Size:
-                m_out.integer(FieldType::Int32, node.integer);
+                appendJsonInteger(m_out, FieldType::Int32, node.integer);
                 break;
             case NodeKind::Uuid:
-                m_out.uuid(ref.content());
+                appendJsonUuid(m_out, ref.content());
                 break;
             case NodeKind::String:
-                m_out.blob(node.kind, ref.content());
+                appendJsonBlob(m_out, node.kind, ref.content());
                 break;
             case NodeKind::Bytes:
             case NodeKind::Records:
@@ -53,19 +56,19 @@ public:
             case NodeKind::Tags:
             case NodeKind::UnknownTag:
             case NodeKind::Gap:
-                m_out.hex(ref.tree().view(node));
+                appendJsonString(m_out, toHex(ref.tree().view(node)));
                 break;
         }
     }
 
-    std::string take() { return m_out.take(); }
+    std::string take() { return std::move(m_out); }
 
 private:
     void scalar(const Node& node) {
         if (node.field->type == FieldType::Float64) {
-            m_out.real(node.real);
+            appendJsonNumber(m_out, node.real);
         } else {
-            m_out.integer(node.field->type, node.integer);
+            appendJsonInteger(m_out, node.field->type, node.integer);
         }
     }
 
@@ -73,32 +76,31 @@ private:
     void secret(const NodeRef& ref, const Node& node) {
         const auto inPlace = node.kind == NodeKind::Bytes && m_options.inPlace ? m_options.inPlace(ref) : std::nullopt;
         if (inPlace) {
-            m_out.json(*inPlace);
+            m_out += *inPlace;
         } else {
-            m_out.masked();
+            m_out += kMaskedJson;
         }
     }
 
     void bytes(const NodeRef& ref) {
         const auto inPlace = m_options.inPlace ? m_options.inPlace(ref) : std::nullopt;
         if (inPlace) {
-            m_out.json(*inPlace);
+            m_out += *inPlace;
         } else {
-            m_out.blob(NodeKind::Bytes, ref.content());
+            appendJsonBlob(m_out, NodeKind::Bytes, ref.content());
         }
     }
 
     void frame(const NodeRef& ref) {
-        m_out.begin('{');
+        JsonObject object(m_out);
         for (std::size_t i = 0; i < ref.childCount(); ++i) {
             const NodeRef child = ref.child(i);
             const bool isImplied = child.kind() == NodeKind::Size && (child.node().flags & NodeDerived) != 0;
             if (child.kind() != NodeKind::Gap && !isImplied) {
-                m_out.key(child.name());
+                object.addKey(child.name());
                 value(child);
             }
         }
-        m_out.end('}');
     }
 
     // What a value does not give again.
@@ -109,25 +111,21 @@ private:
 
     void structure(const NodeRef& ref) {
         std::vector<Override> overrides;
-        m_out.begin('{');
-        fields(ref, overrides);
-        if (!overrides.empty()) {
-            m_out.key("_overrides");
-            m_out.begin('{');
-            for (const Override& field : overrides) {
-                m_out.key(field.name);
-                m_out.begin('{');
-                m_out.key(field.bytes ? "hex" : "write");
-                if (field.bytes) {
-                    m_out.hex(*field.bytes);
-                } else {
-                    m_out.integer(FieldType::Bool, 1);
-                }
-                m_out.end('}');
-            }
-            m_out.end('}');
+        JsonObject object(m_out);
+        fields(object, ref, overrides);
+        if (overrides.empty()) {
+            return;
         }
-        m_out.end('}');
+        object.addKey("_overrides");
+        JsonObject byName(m_out);
+        for (const Override& field : overrides) {
+            byName.addKey(field.name);
+            if (JsonObject entry(m_out); field.bytes) {
+                entry.add("hex", toHex(*field.bytes));
+            } else {
+                entry.add("write", true);
+            }
+        }
     }
 
     // Whatever a value does not give again was remarked on, so that most trees need no second look; a tag that need not
@@ -166,17 +164,17 @@ private:
     // The bytes of an array or a tag section are those of what it holds, too.
     bool mayShow(const NodeRef& node) const { return !m_options.mask || hiddenSpans(node).empty(); }
 
-    void fields(const NodeRef& ref, std::vector<Override>& overrides, bool isTold = false) {
+    void fields(JsonObject& object, const NodeRef& ref, std::vector<Override>& overrides, bool isTold = false) {
         const std::size_t count = ref.childCount();
         for (std::size_t i = 0; i < count; ++i) {
             const NodeRef child = ref.child(i);
             const Node node = child.node();
             if (node.kind == NodeKind::Tags) {
-                fields(child, overrides, addSectionOverride(child, overrides));
-                unknownTags(child);
+                fields(object, child, overrides, addSectionOverride(child, overrides));
+                unknownTags(object, child);
             } else if (node.field != nullptr && node.kind != NodeKind::Gap && !child.isUnread() &&
                        !isRepeated(ref, i, node)) {
-                m_out.key(node.field->spec->jsonName);
+                object.addKey(node.field->spec->jsonName);
                 value(child);
                 if (!isTold) {
                     addOverride(child, overrides);
@@ -198,43 +196,35 @@ private:
         return false;
     }
 
-    void unknownTags(const NodeRef& tags) {
-        bool any = false;
+    void unknownTags(JsonObject& object, const NodeRef& tags) {
+        std::optional<JsonArray> list;
         for (std::size_t i = 0; i < tags.childCount() && !m_options.kafkaOnly; ++i) {
             const NodeRef child = tags.child(i);
             if (child.kind() != NodeKind::UnknownTag) {
                 continue;
             }
-            if (!any) {
-                m_out.key("_unknownTags");
-                m_out.begin('[');
-                any = true;
+            if (!list) {
+                object.addKey("_unknownTags");
+                list.emplace(m_out);
             }
-            m_out.separate();
-            if (m_options.mask && isHidden(child)) {
-                m_out.maskedTag(child.node().integer);
-            } else {
-                m_out.unknownTag(child.node().integer, child.content());
-            }
-        }
-        if (any) {
-            m_out.end(']');
+            list->next();
+            const bool isMasked = m_options.mask && isHidden(child);
+            appendJsonUnknownTag(m_out, child.node().integer, isMasked ? std::nullopt : std::optional(child.content()));
         }
     }
 
     void array(const NodeRef& ref) {
-        m_out.begin('[');
+        JsonArray list(m_out);
         const std::size_t count = ref.childCount();
         for (std::size_t i = 0; i < count; ++i) {
-            m_out.separate();
+            list.next();
             value(ref.child(i));
         }
-        m_out.end(']');
     }
 
     const JsonOptions& m_options;
     bool m_hasRemarks;  // on the tree
-    JsonBuilder m_out;
+    std::string m_out;
 };
 
 }  // namespace
@@ -248,7 +238,7 @@ std::string toJson(const NodeRef& node, const JsonOptions& options) {
     }
     Writer writer(options, !node.tree().diagnostics.empty());
     writer.value(node);
-    return writer.take();
+    return options.indent < 0 ? writer.take() : indentedJson(writer.take(), options.indent);
 }
 
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #include "core/value/leaf_value.h"
 
-#include "core/value/json_builder.h"
+#include "core/value/json_text.h"
+#include "core/value/json_values.h"
 
 namespace brokerscope {
 
@@ -35,19 +36,19 @@ std::optional<LeafValue> leafOf(const NodeRef& node) {
 }
 
 std::string leafJson(const LeafValue& leaf) {
-    JsonBuilder out(-1);
+    std::string out;
     if (leaf.isNull) {
-        out.null();
+        out += "null";
     } else if (leaf.kind == NodeKind::Uuid) {
-        out.uuid(leaf.content);
+        appendJsonUuid(out, leaf.content);
     } else if (leaf.kind != NodeKind::Scalar) {
-        out.blob(leaf.kind, leaf.content);
+        appendJsonBlob(out, leaf.kind, leaf.content);
     } else if (leaf.field->type == FieldType::Float64) {
-        out.real(leaf.real);
+        appendJsonNumber(out, leaf.real);
     } else {
-        out.integer(leaf.field->type, leaf.integer);
+        appendJsonInteger(out, leaf.field->type, leaf.integer);
     }
-    return out.take();
+    return out;
 }
 
 }  // namespace brokerscope

@@ -31,7 +31,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     if (const auto body = editableBodyFromJson(*SchemaRegistry::embedded().spec("ProduceRequest"), text)) {
         (void)editableBodyToJson(body->draft);
     }
-    (void)recordListJson({data, size}, -1);
+    (void)recordListJson({data, size});
     (void)recordLineFromJson(text, size % 2 == 0 ? RecordJsonForm::Written : RecordJsonForm::Fetched);
     for (const char* mark : {"", "\xff\xfe", "\xfe\xff"}) {
         const std::string marked = mark + std::string(text);

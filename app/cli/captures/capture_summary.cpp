@@ -5,7 +5,7 @@
 #include "core/base/strings/control_characters.h"
 #include "core/capture/wire_size.h"
 #include "core/exchange/summary/rebuilt_exchange.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 #include <algorithm>
 #include <array>

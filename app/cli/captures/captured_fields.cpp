@@ -5,8 +5,8 @@
 #include "core/capture/exchange_fields.h"
 #include "core/capture/wire_size.h"
 #include "core/exchange/summary/rebuilt_exchange.h"
-#include "core/text/formats/json_object.h"
 #include "core/value/filter/field_names.h"
+#include "core/value/json_object.h"
 #include "core/value/json_text.h"
 
 #include <algorithm>

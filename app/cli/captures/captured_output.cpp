@@ -10,8 +10,8 @@
 #include "core/schema/overlays/field_meaning.h"
 #include "core/text/decode_answer.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/formats/json_object.h"
 #include "core/text/text_tree.h"
+#include "core/value/json_object.h"
 
 #include <algorithm>
 #include <array>

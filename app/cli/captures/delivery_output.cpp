@@ -4,7 +4,7 @@
 #include "app/cli/support/input_files.h"
 #include "core/investigation/investigation.h"
 #include "core/text/formats/assignment_text.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 

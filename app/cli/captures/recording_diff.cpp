@@ -5,7 +5,7 @@
 #include "app/cli/output/exchange_output.h"
 #include "app/cli/support/counted.h"
 #include "core/codec/frame_layouts.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 #include <deque>
 #include <fmt/format.h>

@@ -10,7 +10,7 @@
 #include "app/cli/support/counted.h"
 #include "core/codec/frame_layouts.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 #include "core/workbench/recordings/recording_replay.h"
 
 #include <algorithm>

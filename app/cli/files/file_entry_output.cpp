@@ -4,7 +4,7 @@
 #include "core/base/strings/utf8.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/formats/assignment_text.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 #include <algorithm>
 #include <ostream>

@@ -8,7 +8,7 @@
 #include "core/storage/files/log_check.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/formats/hex_dump.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -15,7 +15,7 @@
 #include "core/schema/definitions/error_codes.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/formats/assignment_text.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 #include "core/workbench/groups/group_survey.h"
 #include "core/workbench/groups/offset_reset.h"
 

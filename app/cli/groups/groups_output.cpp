@@ -4,11 +4,11 @@
 #include "app/cli/streams/text_columns.h"
 #include "core/groups/assignors/migration_check.h"
 #include "core/text/formats/assignment_text.h"
-#include "core/text/formats/json_object.h"
 #include "core/text/groups/group_event_json.h"
 #include "core/text/groups/group_labels.h"
 #include "core/text/groups/group_situation.h"
 #include "core/text/groups/member_json.h"
+#include "core/value/json_object.h"
 #include "core/value/json_text.h"
 #include "core/workbench/workbench.h"
 

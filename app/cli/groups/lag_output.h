@@ -2,7 +2,7 @@
 
 #include "core/base/diagnostic.h"
 #include "core/groups/lag/lag_status.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 namespace brokerscope {
 

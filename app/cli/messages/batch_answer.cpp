@@ -8,7 +8,7 @@
 #include "core/exchange/document/record_sets.h"
 #include "core/text/decode_answer.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 #include <array>
 #include <limits>

@@ -10,8 +10,8 @@
 #include "core/capture/identify/hints.h"
 #include "core/capture/identify/message_candidates.h"
 #include "core/capture/identify/payload_candidates.h"
-#include "core/text/formats/json_object.h"
 #include "core/text/hint_text.h"
+#include "core/value/json_object.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>

@@ -9,7 +9,7 @@
 #include "core/text/annotated_hex.h"
 #include "core/text/decode_answer.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 #include <CLI/CLI.hpp>
 #include <ostream>

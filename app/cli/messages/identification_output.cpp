@@ -6,8 +6,8 @@
 #include "core/capture/identify/hints.h"
 #include "core/text/decode_answer.h"
 #include "core/text/formats/hex_dump.h"
-#include "core/text/formats/json_object.h"
 #include "core/text/payload_text.h"
+#include "core/value/json_object.h"
 #include "core/value/json_text.h"
 #include "core/value/json_writer.h"
 

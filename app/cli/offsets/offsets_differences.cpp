@@ -2,7 +2,7 @@
 
 #include "app/cli/support/counted.h"
 #include "core/text/formats/assignment_text.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 #include "core/workbench/comparison/broker_comparison.h"
 
 #include <algorithm>

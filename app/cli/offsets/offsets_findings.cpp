@@ -5,7 +5,7 @@
 #include "core/base/strings/utc_time.h"
 #include "core/storage/consumer_offsets/fact_list.h"
 #include "core/text/formats/assignment_text.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 #include "core/workbench/comparison/hanging_producers.h"
 #include "core/workbench/comparison/state_reads.h"
 #include "core/workbench/state/answer_collector.h"

@@ -9,8 +9,8 @@
 #include "core/storage/consumer_offsets/group_type.h"
 #include "core/storage/coordinators/share_drafts.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/formats/json_object.h"
 #include "core/text/record_texts.h"
+#include "core/value/json_object.h"
 #include "core/value/json_text.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "app/cli/output/difference_output.h"
 
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 #include <algorithm>
 #include <fmt/format.h>

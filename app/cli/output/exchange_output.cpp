@@ -13,8 +13,8 @@
 #include "core/text/decode_answer.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/exchanges/cell_text.h"
-#include "core/text/formats/json_object.h"
 #include "core/text/text_tree.h"
+#include "core/value/json_object.h"
 #include "core/value/json_text.h"
 #include "core/value/json_writer.h"
 

@@ -3,7 +3,7 @@
 #include "app/cli/output/send_options.h"
 #include "app/cli/support/command_context.h"
 #include "core/text/exchanges/exchange_json.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 #include "core/workbench/client/write_outcome.h"
 #include "core/workbench/send_request.h"
 

@@ -2,7 +2,7 @@
 
 #include "app/cli/streams/text_columns.h"
 #include "core/text/formats/assignment_text.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 #include "core/value/json_text.h"
 #include <fmt/ranges.h>
 

@@ -4,7 +4,7 @@
 #include "core/records/offset_gaps.h"
 #include "core/storage/files/log_file_name.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -4,8 +4,8 @@
 #include "app/cli/output/exchange_output.h"
 #include "app/cli/support/counted.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/formats/json_object.h"
 #include "core/text/formats/junit_report.h"
+#include "core/value/json_object.h"
 
 #include <algorithm>
 #include <fmt/format.h>

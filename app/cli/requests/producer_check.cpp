@@ -10,8 +10,8 @@
 #include "core/proxy/proxy.h"
 #include "core/schema/definitions/embedded_text.h"
 #include "core/text/formats/assignment_text.h"
-#include "core/text/formats/json_object.h"
 #include "core/text/formats/junit_report.h"
+#include "core/value/json_object.h"
 #include "core/workbench/collections/scenario_run.h"
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>

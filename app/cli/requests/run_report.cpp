@@ -5,7 +5,7 @@
 #include "app/cli/support/counted.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/formats/assignment_text.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 #include "core/value/json_text.h"
 #include "core/workbench/client/write_outcome.h"
 

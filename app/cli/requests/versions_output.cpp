@@ -2,7 +2,7 @@
 
 #include "core/exchange/brokers/release_guess.h"
 #include "core/text/formats/assignment_text.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 #include <algorithm>
 #include <fmt/format.h>

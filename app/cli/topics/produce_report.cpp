@@ -3,7 +3,7 @@
 #include "app/cli/support/counted.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/formats/assignment_text.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 #include <fmt/format.h>
 #include <ostream>

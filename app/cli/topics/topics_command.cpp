@@ -4,7 +4,7 @@
 #include "app/cli/support/waiting_line.h"
 #include "app/cli/topics/topic_lookup.h"
 #include "core/text/formats/assignment_text.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 #include "core/workbench/topics/log_bounds.h"
 
 #include <CLI/CLI.hpp>

@@ -5,7 +5,7 @@
 #include "core/records/batch_crc.h"
 #include "core/records/record_reader.h"
 #include "core/records/writing/record_json.h"
-#include "core/value/json_builder.h"
+#include "core/value/json_object.h"
 #include "core/value/json_reader_document.h"
 
 #include <algorithm>
@@ -22,7 +22,7 @@ constexpr int kRecordBatchMagic = 2;
 
 class RecordListWriter {
 public:
-    RecordListWriter(int indent, const LiteralTextCheck& isLiteral) : m_out(indent), m_isLiteral(isLiteral) {}
+    explicit RecordListWriter(const LiteralTextCheck& isLiteral) : m_isLiteral(isLiteral) {}
 
     std::optional<std::string> write(ByteView records) {
         BatchEntry first;
@@ -30,31 +30,24 @@ public:
             (first.kind != EntryKind::Batch && first.kind != EntryKind::Message)) {
             return std::nullopt;
         }
-        const JsonBuilder::Mark start = m_out.mark();
-        m_out.begin('{');
-        const bool hasFields = writeBatchFields(first);
-        if (hasFields) {
-            m_out.key("batch");
-        } else {
-            m_out.rewind(start);
-        }
         if (!writeRecords(records)) {
             return std::nullopt;
         }
-        if (hasFields) {
-            m_out.end('}');
+        std::string withFields;
+        if (JsonObject object(withFields); addBatchFields(object, first)) {
+            object.addJson("batch", m_out);
+        } else {
+            return std::move(m_out);
         }
-        return m_out.take();
+        return withFields;
     }
 
 private:
     // False: all have their defaults.
-    bool writeBatchFields(const BatchEntry& entry) {
-        const std::size_t before = m_out.mark().size;
-        const auto writeUnless = [this](std::string_view name, std::int64_t value, std::int64_t usual) {
+    static bool addBatchFields(JsonObject& object, const BatchEntry& entry) {
+        const auto writeUnless = [&object](std::string_view name, std::int64_t value, std::int64_t usual) {
             if (value != usual) {
-                m_out.key(name);
-                m_out.integer(FieldType::Int64, value);
+                object.add(name, value);
             }
         };
         writeUnless("magic", entry.magic, kRecordBatchMagic);
@@ -66,18 +59,16 @@ private:
             writeUnless("producerEpoch", header.producerEpoch, -1);
             writeUnless("baseSequence", header.baseSequence, -1);
             if (header.isTransactional()) {
-                m_out.key("transactional");
-                m_out.integer(FieldType::Bool, 1);
+                object.add("transactional", true);
             }
         }
         if (const auto codec = compressionOf(attributes); codec && *codec != CompressionType::None) {
-            m_out.key("compression");
-            m_out.text(compressionName(*codec));
+            object.add("compression", compressionName(*codec));
         }
         if (const auto crc = checkCrc(entry)) {
             writeUnless("crc", crc->stored, crc->computed);
         }
-        return m_out.mark().size != before;
+        return !object.isEmpty();
     }
 
     // False: they are too many.
@@ -86,63 +77,54 @@ private:
         std::uint64_t size = 0;
         RecordReader reader;
         BatchIterator entries(records);
-        m_out.begin('[');
+        JsonArray list(m_out);
         for (BatchEntry entry; entries.next(entry);) {
             for (reader.open(entry); reader.next();) {
                 size += reader.record().size;
                 if (++count > kMaxListedRecords || size > kMaxListedBytes) {
                     return false;
                 }
-                m_out.separate();
+                list.next();
                 writeRecord(reader.record());
             }
         }
-        m_out.end(']');
         return true;
     }
 
     void writeRecord(const RecordView& record) {
-        m_out.begin('{');
+        JsonObject object(m_out);
         if (record.magic > 0 && record.timestamp != kUnsetRecordTime) {
-            m_out.key("timestamp");
-            m_out.integer(FieldType::Int64, record.timestamp);
+            object.add("timestamp", record.timestamp);
         }
         if (!record.key.isNull) {
-            writeBytes("key", record.key);
+            addBytes(object, "key", record.key);
         }
-        writeBytes("value", record.value);
+        addBytes(object, "value", record.value);
         if (record.headersCount > 0) {
-            m_out.key("headers");
-            m_out.begin('[');
+            object.addKey("headers");
+            JsonArray list(m_out);
             RecordHeaders headers(record);
             for (RecordHeaderView header; headers.next(header);) {
-                m_out.separate();
-                m_out.begin('{');
-                m_out.key("key");
-                m_out.text(header.key);
-                writeBytes("value", header.value);
-                m_out.end('}');
+                list.next();
+                JsonObject entry(m_out);
+                entry.add("key", header.key);
+                addBytes(entry, "value", header.value);
             }
-            m_out.end(']');
         }
-        m_out.end('}');
     }
 
-    void writeBytes(std::string_view name, const NullableBytes& content) {
-        m_out.key(name);
+    void addBytes(JsonObject& object, std::string_view name, const NullableBytes& content) {
         if (content.isNull) {
-            m_out.null();
+            object.addNull(name);
         } else if (isPlainText(content.bytes) && (!m_isLiteral || m_isLiteral(asText(content.bytes)))) {
-            m_out.text(asText(content.bytes));
+            object.add(name, asText(content.bytes));
         } else {
-            m_out.begin('{');
-            m_out.key("base64");
-            m_out.text(toBase64(content.bytes));
-            m_out.end('}');
+            object.addKey(name);
+            JsonObject(m_out).add("base64", toBase64(content.bytes));
         }
     }
 
-    JsonBuilder m_out;
+    std::string m_out;
     const LiteralTextCheck& m_isLiteral;
 };
 
@@ -156,8 +138,8 @@ Result<DraftWithRemarks> editableBodyFromJson(std::shared_ptr<const MessageSpec>
     return draftFromJson(std::move(spec), json, limits, editableRecordsFromJson);
 }
 
-std::optional<std::string> recordListJson(ByteView records, int indent, const LiteralTextCheck& isLiteral) {
-    auto text = RecordListWriter(indent, isLiteral).write(records);
+std::optional<std::string> recordListJson(ByteView records, const LiteralTextCheck& isLiteral) {
+    auto text = RecordListWriter(isLiteral).write(records);
     if (!text) {
         return std::nullopt;
     }
@@ -167,8 +149,7 @@ std::optional<std::string> recordListJson(ByteView records, int indent, const Li
 }
 
 DraftJson editableBodyToJson(const ValueDraft& body, int indent, const LiteralTextCheck& isLiteral) {
-    return draftToJsonWithRecords(body, indent,
-                                  [&](ByteView records) { return recordListJson(records, indent, isLiteral); });
+    return draftToJsonWithRecords(body, indent, [&](ByteView records) { return recordListJson(records, isLiteral); });
 }
 
 }  // namespace brokerscope

@@ -19,7 +19,7 @@ Result<ByteBuffer> editableRecordsFromJson(const JsonValue& json, const std::str
 using LiteralTextCheck = std::function<bool(std::string_view text)>;
 
 // Records in the list form of bodyFromJson(). Nothing: that form would not give exactly these bytes, or they are many.
-std::optional<std::string> recordListJson(ByteView records, int indent, const LiteralTextCheck& isLiteral = {});
+std::optional<std::string> recordListJson(ByteView records, const LiteralTextCheck& isLiteral = {});
 // draftToJson() with recordListJson().
 DraftJson editableBodyToJson(const ValueDraft& body, int indent = 2, const LiteralTextCheck& isLiteral = {});
 

@@ -67,8 +67,7 @@ std::vector<std::string> setBodyDraft(RequestFile& file, const ValueDraft& draft
     constexpr int kBodyIndent = 2;
     DraftJson written = draftToJsonWithRecords(draft, kBodyIndent, [&file](ByteView records) {
         const bool isUnedited = file.body().find('"' + toBase64(records) + '"') != std::string_view::npos;
-        return isUnedited ? std::nullopt
-                          : recordListJson(records, kBodyIndent, std::bind_front(isLiteralInFile, std::cref(file)));
+        return isUnedited ? std::nullopt : recordListJson(records, std::bind_front(isLiteralInFile, std::cref(file)));
     });
     const bool isCrLf = file.text().find("\r\n") != std::string::npos;
     const auto old = CommentedJson::parse(std::string(file.body()));

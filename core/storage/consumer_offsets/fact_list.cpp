@@ -1,15 +1,10 @@
 #include "core/storage/consumer_offsets/fact_list.h"
 
-#include "core/base/strings/utf8.h"
 #include "core/schema/field_meanings.h"
 
 #include <fmt/format.h>
 
 namespace brokerscope {
-
-void FactJson::text(std::string_view value) {
-    m_json.text(displayUtf8(asBytes(value)));
-}
 
 std::string labelOf(std::string_view enumeration, std::int64_t number) {
     const EnumTable* table = FieldMeanings::embedded().enumeration(enumeration);

@@ -1,7 +1,9 @@
 #pragma once
 
 #include "core/storage/state/state_object.h"
-#include "core/value/json_builder.h"
+#include "core/value/json_object.h"
+#include "core/value/json_text.h"
+#include "core/value/json_values.h"
 
 #include <optional>
 #include <string>
@@ -13,43 +15,45 @@ namespace brokerscope {
 // Writes a fact's value.
 class FactJson {
 public:
-    void number(std::int64_t value) { m_json.integer(FieldType::Int64, value); }
-    void real(double value) { m_json.real(value); }
-    void flag(bool value) { m_json.integer(FieldType::Bool, value ? 1 : 0); }
-    void text(std::string_view value);  // bytes that are no UTF-8 are replaced
+    void number(std::int64_t value) { appendJsonInteger(m_out, FieldType::Int64, value); }
+    void real(double value) { appendJsonNumber(m_out, value); }
+    void flag(bool value) { m_out += value ? "true" : "false"; }
+    void text(std::string_view value) { appendJsonString(m_out, value); }
     void textOrNull(const std::optional<std::string>& value) { value ? text(*value) : null(); }
-    void null() { m_json.null(); }
-    void base64(ByteView bytes) { m_json.blob(NodeKind::Bytes, bytes); }
+    void null() { m_out += "null"; }
+    void base64(ByteView bytes) { appendJsonBlob(m_out, NodeKind::Bytes, bytes); }
 
+    // Only within object().
     FactJson& key(std::string_view name) {
-        m_json.key(name);
+        m_object->addKey(name);
         return *this;
     }
     template <class Write>
     void object(Write write) {
-        m_json.begin('{');
+        JsonObject inner(m_out);
+        JsonObject* const outer = std::exchange(m_object, &inner);
         write();
-        m_json.end('}');
+        m_object = outer;
     }
     // `write(element)` for each.
     template <class Elements, class Write>
     void array(const Elements& elements, Write write) {
-        m_json.begin('[');
+        JsonArray list(m_out);
         for (const auto& element : elements) {
-            m_json.separate();
+            list.next();
             write(element);
         }
-        m_json.end(']');
     }
     template <class Numbers>
     void numbers(const Numbers& values) {
         array(values, [this](std::int64_t value) { number(value); });
     }
 
-    std::string take() { return m_json.take(); }
+    std::string take() { return std::move(m_out); }
 
 private:
-    JsonBuilder m_json{-1};
+    std::string m_out;
+    JsonObject* m_object = nullptr;
 };
 
 // Collects the facts of one object.

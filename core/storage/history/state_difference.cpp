@@ -1,7 +1,7 @@
 #include "core/storage/history/state_difference.h"
 
-#include "core/base/strings/utf8.h"
-#include "core/value/json_builder.h"
+#include "core/value/json_object.h"
+#include "core/value/json_values.h"
 
 #include <algorithm>
 #include <array>
@@ -38,20 +38,15 @@ std::vector<StateObjectId> objectsOfBoth(const TopicState& before, const TopicSt
 
 constexpr std::array<std::string_view, 3> kChangeNames{"added", "removed", "changed"};
 
-void writeSide(JsonBuilder& json, std::string_view key, const std::optional<StateFact>& fact, bool showsSecrets) {
-    json.key(key);
+std::string_view sideJson(const std::optional<StateFact>& fact, bool showsSecrets) {
     if (!fact) {
-        json.null();
-    } else if (fact->isSecret && !showsSecrets) {
-        json.masked();
-    } else {
-        json.json(fact->json);
+        return "null";
     }
+    return fact->isSecret && !showsSecrets ? kMaskedJson : fact->json;
 }
 
-void writeOrigin(JsonBuilder& json, std::string_view key, const std::optional<StateFact>& fact) {
-    json.key(key);
-    fact && fact->from.offset >= 0 ? json.text(placeText(fact->from)) : json.null();
+std::string originOfFact(const std::optional<StateFact>& fact) {
+    return fact && fact->from.offset >= 0 ? placeText(fact->from) : std::string();
 }
 
 }  // namespace
@@ -96,28 +91,20 @@ std::vector<ObjectDifference> stateDifference(const TopicState& before, const To
 }
 
 void appendDifferenceJson(std::string& out, const ObjectDifference& difference, bool showsSecrets) {
-    JsonBuilder json(-1);
-    json.begin('{');
-    json.key(objectKindName(difference.id.kind));
-    json.text(displayUtf8(asBytes(difference.id.id)));
-    json.key("change");
-    json.text(kChangeNames[static_cast<std::size_t>(difference.change)]);
-    json.key("facts");
-    json.begin('[');
+    JsonObject object(out);
+    object.add(objectKindName(difference.id.kind), difference.id.id);
+    object.add("change", kChangeNames[static_cast<std::size_t>(difference.change)]);
+    object.addKey("facts");
+    JsonArray list(out);
     for (const FactDifference& fact : difference.facts) {
-        json.separate();
-        json.begin('{');
-        json.key("fact");
-        json.text(displayUtf8(asBytes(factName(fact.path()))));
-        writeSide(json, "before", fact.before, showsSecrets);
-        writeSide(json, "after", fact.after, showsSecrets);
-        writeOrigin(json, "from", fact.before);
-        writeOrigin(json, "to", fact.after);
-        json.end('}');
+        list.next();
+        JsonObject entry(out);
+        entry.add("fact", factName(fact.path()));
+        entry.addJson("before", sideJson(fact.before, showsSecrets));
+        entry.addJson("after", sideJson(fact.after, showsSecrets));
+        entry.addTextOrNull("from", originOfFact(fact.before));
+        entry.addTextOrNull("to", originOfFact(fact.after));
     }
-    json.end(']');
-    json.end('}');
-    out += json.take();
 }
 
 }  // namespace brokerscope

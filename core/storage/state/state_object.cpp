@@ -1,11 +1,11 @@
 #include "core/storage/state/state_object.h"
 
-#include "core/base/bytes.h"
-#include "core/base/strings/utf8.h"
-#include "core/value/json_builder.h"
+#include "core/value/json_object.h"
+#include "core/value/json_values.h"
 
 #include <algorithm>
 #include <array>
+#include <deque>
 
 namespace brokerscope {
 namespace {
@@ -15,49 +15,32 @@ constexpr std::array<std::string_view, 13> kObjectKinds{
     "controller",      "configResource",  "scramUser",      "clientQuota", "acl",
     "delegationToken", "cluster",         "producer"};
 
-std::string shownText(std::string_view text) {
-    return displayUtf8(asBytes(text));
+// Opens and closes the objects that lie between the path of one fact and that of the next.
+void addNestedFacts(JsonObject& root, std::string& out, const std::vector<StateFact>& facts, bool showsSecrets) {
+    std::deque<JsonObject> objects;
+    FactPath open;
+    const auto innermost = [&]() -> JsonObject& { return objects.empty() ? root : objects.back(); };
+    for (const StateFact& fact : facts) {
+        const auto shared = static_cast<std::size_t>(std::ranges::mismatch(open, fact.path).in1 - open.begin());
+        for (; open.size() > std::min(shared, fact.path.size() - 1); open.pop_back()) {
+            objects.pop_back();
+        }
+        while (open.size() + 1 < fact.path.size()) {
+            open.push_back(fact.path[open.size()]);
+            innermost().addKey(open.back());
+            objects.emplace_back(out);
+        }
+        innermost().addJson(fact.path.back(), fact.isSecret && !showsSecrets ? kMaskedJson : fact.json);
+    }
 }
 
-// Opens and closes the objects that lie between the path of one fact and that of the next.
-class NestedFacts {
-public:
-    explicit NestedFacts(JsonBuilder& json) : m_json(json) {}
-
-    void add(const StateFact& fact, bool showsSecrets) {
-        const auto both = std::ranges::mismatch(m_open, fact.path);
-        auto shared = static_cast<std::size_t>(both.in1 - m_open.begin());
-        shared = std::min(shared, fact.path.size() - 1);
-        closeTo(shared);
-        for (std::size_t level = shared; level + 1 < fact.path.size(); ++level) {
-            m_json.key(shownText(fact.path[level]));
-            m_json.begin('{');
-            m_open.push_back(fact.path[level]);
-        }
-        m_json.key(shownText(fact.path.back()));
-        fact.isSecret && !showsSecrets ? m_json.masked() : m_json.json(fact.json);
-    }
-    void closeTo(std::size_t levels) {
-        for (; m_open.size() > levels; m_open.pop_back()) {
-            m_json.end('}');
-        }
-    }
-
-private:
-    JsonBuilder& m_json;
-    FactPath m_open;
-};
-
-void writeOrigins(JsonBuilder& json, const StateObject& object) {
-    json.key("from");
-    json.begin('{');
+void appendOrigins(std::string& out, const StateObject& object) {
+    JsonObject origins(out);
     for (const StateFact& fact : object.facts) {
         if (fact.from.offset >= 0) {
-            json.key(shownText(factName(fact.path)));
-            json.text(placeText(fact.from));
+            origins.add(factName(fact.path), placeText(fact.from));
         }
     }
-    json.end('}');
 }
 
 }  // namespace
@@ -107,30 +90,20 @@ std::string DoubtfulFact::sentence() const {
 }
 
 void appendObjectJson(std::string& out, const StateObject& object, bool showsSecrets) {
-    JsonBuilder json(-1);
-    json.begin('{');
-    json.key(objectKindName(object.id.kind));
-    json.text(shownText(object.id.id));
-    NestedFacts nested(json);
-    for (const StateFact& fact : object.facts) {
-        nested.add(fact, showsSecrets);
-    }
-    nested.closeTo(0);
-    writeOrigins(json, object);
-    json.key("doubtful");
-    json.integer(FieldType::Int64,
-                 static_cast<std::int64_t>(object.doubtful.empty() ? object.doubtfulFacts : object.doubtful.size()));
+    JsonObject json(out);
+    json.add(objectKindName(object.id.kind), object.id.id);
+    addNestedFacts(json, out, object.facts, showsSecrets);
+    json.addKey("from");
+    appendOrigins(out, object);
+    json.add("doubtful",
+             static_cast<std::int64_t>(object.doubtful.empty() ? object.doubtfulFacts : object.doubtful.size()));
     if (!object.doubtful.empty()) {
-        json.key("doubtfulFacts");
-        json.begin('{');
+        json.addKey("doubtfulFacts");
+        JsonObject places(out);
         for (const DoubtfulFact& fact : object.doubtful) {
-            json.key(shownText(fact.name));
-            json.text(fact.place());
+            places.add(fact.name, fact.place());
         }
-        json.end('}');
     }
-    json.end('}');
-    out += json.take();
 }
 
 }  // namespace brokerscope

@@ -2,7 +2,7 @@
 
 #include "core/base/strings/utc_time.h"
 #include "core/exchange/summary/rebuilt_exchange.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 #include <fmt/format.h>
 

@@ -10,7 +10,7 @@
 #include "core/exchange/summary/exchange_info.h"
 #include "core/text/decode_answer.h"
 #include "core/text/diagnostic_json.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -6,8 +6,8 @@
 #include "core/exchange/summary/rebuilt_exchange.h"
 #include "core/text/exchanges/captured_json.h"
 #include "core/text/exchanges/exchange_hex.h"
-#include "core/text/formats/json_object.h"
 #include "core/text/test_vector.h"
+#include "core/value/json_object.h"
 
 namespace brokerscope {
 namespace {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/storage/consumer_offsets/group_assignment.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 #include <cstddef>
 #include <string>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/groups/timeline/timeline_event.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 #include <string>
 

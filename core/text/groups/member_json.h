@@ -2,7 +2,7 @@
 
 #include "core/groups/assignors/migration_check.h"
 #include "core/groups/timeline/group_tasks.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 namespace brokerscope {
 

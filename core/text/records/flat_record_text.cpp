@@ -1,9 +1,9 @@
 #include "core/text/records/flat_record_text.h"
 #include "core/storage/layouts/flat_fields.h"
+#include "core/value/json_object.h"
 #include "core/value/verbatim_text.h"
 
 #include "core/schema/overlays/field_meaning.h"
-#include "core/text/formats/json_object.h"
 #include "core/text/text_tree.h"
 #include "core/value/json_text.h"
 

@@ -1,6 +1,6 @@
 #include "core/text/reference/schema_json.h"
 
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 #include "core/value/json_text.h"
 
 namespace brokerscope {

@@ -6,10 +6,10 @@
 #include "core/base/strings/text_scan.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/formats/csv_text.h"
-#include "core/text/formats/json_object.h"
 #include "core/text/payload_text.h"
 #include "core/text/record_texts.h"
 #include "core/text/topic_record_text.h"
+#include "core/value/json_object.h"
 #include "core/value/json_text.h"
 #include "core/workbench/topics/record_preview.h"
 

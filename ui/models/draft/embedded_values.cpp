@@ -201,7 +201,7 @@ ValueDraft storableBody(const ValueDraft& body) {
             const DraftStruct* only = batches->elements.size() == 1 ? structIn(batches->elements.front()) : nullptr;
             const bool isUnstamped = only != nullptr && hasUnstampedRecords(*only);
             ByteBuffer unstamped = isUnstamped ? writeFormBatch(*only, kUnsetRecordTime) : ByteBuffer();
-            value = isUnstamped && recordListJson(unstamped, -1) ? std::move(unstamped) : collapsedBytes(value);
+            value = isUnstamped && recordListJson(unstamped) ? std::move(unstamped) : collapsedBytes(value);
         }
         return true;
     });

@@ -6,7 +6,7 @@
 #include "core/records/batch_records.h"
 #include "core/records/record_reader.h"
 #include "core/text/batch_facts.h"
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 #include "core/value/json_text.h"
 #include "core/value/verbatim_text.h"
 #include "tests/unit/core/records/case_bytes.h"

@@ -26,7 +26,7 @@ TEST(EditableBody, AListIsWrittenAsItWasRead) {
              R"({"magic":0,"batch":[{"value":"a"},{"value":"b"}]})",
              R"({"magic":1,"compression":"gzip","batch":[{"value":"v"}]})",
          }) {
-        EXPECT_EQ(recordListJson(bytesOfList(list), -1), list);
+        EXPECT_EQ(recordListJson(bytesOfList(list)), list);
     }
 }
 
@@ -37,13 +37,13 @@ TEST(EditableBody, OtherBytesAreNoList) {
     ByteBuffer twice = batch;
     twice.insert(twice.end(), batch.begin(), batch.end());
     for (const ByteBuffer& bytes : {withOffset, twice, ByteBuffer(batch.begin(), batch.end() - 1), ByteBuffer()}) {
-        EXPECT_EQ(recordListJson(bytes, -1), std::nullopt);
+        EXPECT_EQ(recordListJson(bytes), std::nullopt);
     }
 }
 
 TEST(EditableBody, TextThatWouldBeExpandedIsBase64) {
     const auto isLiteral = [](std::string_view text) { return text.find("{{") == std::string_view::npos; };
-    EXPECT_EQ(recordListJson(bytesOfList(R"([{"key":"k","value":"{{a}}"}])"), -1, isLiteral),
+    EXPECT_EQ(recordListJson(bytesOfList(R"([{"key":"k","value":"{{a}}"}])"), isLiteral),
               R"([{"key":"k","value":{"base64":"e3thfX0="}}])");
 }
 

@@ -29,6 +29,7 @@ public:
     void addJson(std::string_view key, std::string_view json);
     // The key and its colon; the caller appends the value to the text.
     void addKey(std::string_view key);
+    bool isEmpty() const { return m_first; }
 
 private:
     std::string& m_out;

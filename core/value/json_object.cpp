@@ -1,4 +1,4 @@
-#include "core/text/formats/json_object.h"
+#include "core/value/json_object.h"
 
 #include "core/value/json_text.h"
 
