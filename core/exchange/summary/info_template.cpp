@@ -1,6 +1,7 @@
 #include "core/exchange/summary/info_template.h"
 
 #include "core/base/saturated.h"
+#include "core/base/strings/text_template.h"
 #include "core/base/strings/utc_time.h"
 #include "core/base/strings/utf8.h"
 #include "core/exchange/brokers/node_values.h"
@@ -241,17 +242,8 @@ std::optional<std::string> infoPlaceholder(std::string_view name, const InfoScop
 
 void appendInfoTemplate(std::string& text, std::string_view part, const InfoScope& scope) {
     const std::string_view separator = part.starts_with(' ') || part.starts_with(':') ? "" : ", ";
-    std::string filled;
-    for (std::size_t open = 0; (open = part.find('{')) != std::string_view::npos;) {
-        const std::string_view name = part.substr(open + 1, part.find('}') - open - 1);
-        const auto value = infoPlaceholder(name, scope);
-        if (!value) {
-            return;
-        }
-        filled.append(part.substr(0, open)).append(*value);
-        part.remove_prefix(open + name.size() + 2);
-    }
-    addInfoPart(text, separator, filled.append(part));
+    const auto lookUp = [&scope](std::string_view name) { return infoPlaceholder(name, scope); };
+    addInfoPart(text, separator, fillTemplate(part, lookUp).value_or(""));
 }
 
 void addInfoPart(std::string& text, std::string_view separator, const std::string& part) {

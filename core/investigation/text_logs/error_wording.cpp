@@ -2,6 +2,7 @@
 
 #include "core/base/strings/ascii.h"
 #include "core/base/strings/shell_word.h"
+#include "core/base/strings/text_template.h"
 #include "core/schema/schema_registry.h"
 #include <algorithm>
 #include <functional>
@@ -21,23 +22,16 @@ std::string missingValueName(std::string_view name) {
 // A [part] is left out if one of its placeholders has no value.
 std::string filledTemplate(std::string_view text, const PlaceholderValue& valueOf) {
     std::string filled;
-    std::size_t partStart = 0;
-    bool isPartComplete = true;
-    for (std::size_t at = 0; at < text.size(); ++at) {
-        if (text[at] == '[') {
-            partStart = filled.size();
-            isPartComplete = true;
-        } else if (text[at] == ']') {
-            filled.resize(isPartComplete ? filled.size() : partStart);
-        } else if (text[at] == '{') {
-            const std::string_view name = text.substr(at + 1, text.find('}', at) - at - 1);
-            const std::string value = valueOf(name);
-            isPartComplete = isPartComplete && !value.empty();
-            filled += value.empty() ? missingValueName(name) : value;
-            at += name.size() + 1;
-        } else {
-            filled += text[at];
-        }
+    for (bool isOptional = false; !text.empty(); isOptional = !isOptional) {
+        const std::string_view part = text.substr(0, text.find(isOptional ? ']' : '['));
+        const auto lookUp = [&](std::string_view name) -> std::optional<std::string> {
+            if (std::string value = valueOf(name); !value.empty()) {
+                return value;
+            }
+            return isOptional ? std::nullopt : std::optional(missingValueName(name));
+        };
+        filled += fillTemplate(part, lookUp).value_or("");
+        text.remove_prefix(std::min(part.size() + 1, text.size()));
     }
     return filled;
 }

@@ -2,6 +2,7 @@
 
 #include "core/base/hex.h"
 #include "core/base/strings/shell_word.h"
+#include "core/base/strings/text_template.h"
 #include "core/codec/encoder.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/frame_facts.h"
@@ -59,18 +60,13 @@ nlohmann::json pointedAt(const nlohmann::json& body, const std::string& pointer)
 
 // Nothing: the body lacks a value that the command needs.
 std::optional<std::string> filledCommand(std::string_view pattern, const nlohmann::json& body) {
-    std::string command;
-    for (std::size_t begin = pattern.find('{'); begin != std::string_view::npos; begin = pattern.find('{')) {
-        const std::size_t end = pattern.find('}', begin);
-        const nlohmann::json value = pointedAt(body, std::string(pattern.substr(begin + 1, end - begin - 1)));
+    return fillTemplate(pattern, [&body](std::string_view pointer) -> std::optional<std::string> {
+        const nlohmann::json value = pointedAt(body, std::string(pointer));
         if (value.is_null()) {
             return std::nullopt;
         }
-        command += pattern.substr(0, begin);
-        command += shellWord(value.is_string() ? value.get<std::string>() : value.dump());
-        pattern.remove_prefix(end + 1);
-    }
-    return command.append(pattern);
+        return shellWord(value.is_string() ? value.get<std::string>() : value.dump());
+    });
 }
 
 bool isRowFor(const nlohmann::json& row, const nlohmann::json& body) {
