@@ -1,4 +1,5 @@
 #include "core/base/limits.h"
+#include "core/base/strings/text_scan.h"
 #include "core/base/strings/utf8.h"
 #include "core/codec/encoder.h"
 #include "core/schema/definitions/default_value.h"
@@ -19,15 +20,6 @@ constexpr std::size_t kLongestString = 32767;
 constexpr std::int64_t kGreatestCompact = 0xfffffffe;
 // Of a text that has the wrong form, as many bytes are repeated in the remark.
 constexpr std::size_t kShownText = 64;
-
-// The beginning of a text, cut between two characters.
-std::string shownText(std::string_view text) {
-    std::size_t end = std::min(text.size(), kShownText);
-    while (end > 0 && end < text.size() && (static_cast<unsigned char>(text[end]) & 0xc0) == 0x80) {
-        --end;
-    }
-    return std::string(text.substr(0, end));
-}
 
 // What a value is, for a person.
 std::string kindOf(const DraftValue& value) {
@@ -285,7 +277,7 @@ private:
         const FieldMeaning* meaning = field.spec->meaning;
         if (meaning != nullptr && meaning->form && !meaning->form->accepts(text)) {
             report(Severity::Warning, MessageId::InvalidValue,
-                   {field.spec->jsonName, shownText(text), meaning->form->says});
+                   {field.spec->jsonName, std::string(leadingCharacters(text, kShownText)), meaning->form->says});
         }
     }
 

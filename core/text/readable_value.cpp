@@ -1,5 +1,6 @@
 #include "core/text/readable_value.h"
 
+#include "core/base/strings/text_scan.h"
 #include "core/base/strings/utc_time.h"
 #include "core/base/strings/uuid.h"
 #include "core/schema/overlays/field_meaning.h"
@@ -23,11 +24,7 @@ std::string shortened(std::string text, std::size_t longest) {
     if (longest == 0 || text.size() <= longest) {
         return text;
     }
-    std::size_t end = longest;
-    while (end > 0 && (static_cast<std::uint8_t>(text[end]) & 0xc0) == 0x80) {
-        --end;
-    }
-    text.resize(end);
+    text.resize(leadingCharacters(text, longest).size());
     return text + "…";
 }
 

@@ -1,5 +1,6 @@
 #include "app/cli/output/difference_output.h"
 
+#include "core/base/strings/text_scan.h"
 #include "core/value/json_object.h"
 
 #include <algorithm>
@@ -23,12 +24,7 @@ std::string shortened(const std::string& value) {
     if (value.empty()) {
         return "nothing";
     }
-    std::size_t end = std::min(value.size(), kLongestValue);
-    // Not within a character.
-    while (end < value.size() && (static_cast<unsigned char>(value[end]) & 0xc0) == 0x80) {
-        --end;
-    }
-    return end < value.size() ? value.substr(0, end) + " …" : value;
+    return value.size() > kLongestValue ? std::string(leadingCharacters(value, kLongestValue)) + " …" : value;
 }
 
 }  // namespace

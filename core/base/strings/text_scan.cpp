@@ -55,6 +55,13 @@ std::size_t cutCharacterSize(ByteView piece) {
     return 0;
 }
 
+std::string_view leadingCharacters(std::string_view text, std::size_t maxBytes) {
+    if (text.size() <= maxBytes) {
+        return text;
+    }
+    return text.substr(0, maxBytes - cutCharacterSize(asBytes(text).first(maxBytes)));
+}
+
 bool isPlainText(ByteView bytes) {
     const ByteView rest = behindPrintableAscii(bytes);
     return !hasControls(rest) && !firstInvalidUtf8(rest);

@@ -27,5 +27,7 @@ bool isPlainText(ByteView bytes);
 
 // Bytes at the end of a text's piece that begin a character and do not end it; 0: it ends between two, or is no text.
 std::size_t cutCharacterSize(ByteView piece);
+// The start of a UTF-8 text: at most `maxBytes`, and not ending within a character.
+std::string_view leadingCharacters(std::string_view text, std::size_t maxBytes);
 
 }  // namespace brokerscope

@@ -1,5 +1,6 @@
 #include "ui/models/base/field_texts.h"
 
+#include "core/base/strings/text_scan.h"
 #include "core/base/strings/utf8.h"
 #include "core/exchange/summary/exchange_info.h"
 #include "core/schema/overlays/field_meaning.h"
@@ -27,11 +28,7 @@ QString beginningOf(const NodeRef& node) {
     if (content.size() <= kReadText) {
         return QString::fromStdString(node.text());
     }
-    std::size_t end = kReadText;
-    while (end > 0 && (content[end] & 0xc0) == 0x80) {
-        --end;  // not within a character
-    }
-    return QString::fromStdString(displayUtf8(content.first(end))) + QChar(0x2026);
+    return QString::fromStdString(displayUtf8(asBytes(leadingCharacters(asText(content), kReadText)))) + QChar(0x2026);
 }
 
 QString translated(const char* text) {

@@ -1,5 +1,6 @@
 #include "ui/models/draft/draft_blob.h"
 
+#include "core/base/strings/text_scan.h"
 #include "core/base/strings/utf8.h"
 #include "core/text/formats/distinct_text.h"
 #include "ui/models/base/byte_arrays.h"
@@ -16,18 +17,6 @@ namespace {
 constexpr qsizetype kShownText = 200;         // characters
 constexpr std::size_t kJudgedBytes = 65'536;  // of what is only shown
 constexpr std::size_t kShownBlobBytes = 64;
-
-// So many of the bytes at most that no character is cut in two, where they are UTF-8.
-std::size_t wholeCharacters(ByteView bytes, std::size_t most) {
-    if (bytes.size() <= most) {
-        return bytes.size();
-    }
-    std::size_t end = most;
-    while (end > 0 && most - end < 3 && (bytes[end] & 0xc0) == 0x80) {
-        --end;
-    }
-    return end;
-}
 
 QString emptyWord() {
     return QCoreApplication::translate("DraftBlob", "empty");
@@ -52,11 +41,11 @@ QString blobText(const DraftValue& value) {
     }
     const ByteView bytes(*held);
     // A character that is cut in two does not make the rest unreadable.
-    const ByteView judged = bytes.first(wholeCharacters(bytes, kJudgedBytes));
+    const ByteView judged = asBytes(leadingCharacters(asText(bytes), kJudgedBytes));
     if (!isReadableText(judged)) {
         return hexText(bytes, kShownBlobBytes);
     }
-    const ByteView shown = judged.first(wholeCharacters(judged, std::size_t{4} * kShownText));
+    const ByteView shown = asBytes(leadingCharacters(asText(judged), std::size_t{4} * kShownText));
     QString text = textOf(shown).left(kShownText);
     const bool isCut = static_cast<std::size_t>(text.toUtf8().size()) < bytes.size();
     text = text == emptyWord() ? QLatin1Char('"') + text + QLatin1Char('"')
@@ -68,7 +57,7 @@ QString blobText(const DraftValue& value) {
 BlobFormat blobFormat(const DraftValue& value) {
     const auto* held = std::get_if<ByteBuffer>(&value);
     const ByteView bytes = held != nullptr ? ByteView(*held) : ByteView();
-    if (!isReadableText(bytes.first(wholeCharacters(bytes, kJudgedBytes)))) {
+    if (!isReadableText(asBytes(leadingCharacters(asText(bytes), kJudgedBytes)))) {
         return BlobFormat::Hex;
     }
     return bytes.size() <= kJudgedBytes && isJson(bytes) ? BlobFormat::Json : BlobFormat::Text;
