@@ -1,7 +1,6 @@
 #include "core/capture/history_search.h"
 
 #include "core/capture/exchange_fields.h"
-#include "core/capture/named_history_search.h"
 #include "core/capture/recorded_exchanges.h"
 
 #include <algorithm>
@@ -15,14 +14,8 @@ constexpr std::uint64_t kToldEvery = 100;
 
 HistorySearch searchHistory(const ExchangeHistory& history, const SchemaRegistry& registry, const Filter& filter,
                             const SchemaChoice& schemas, const Limits& limits, const CancelToken& cancel,
-                            const std::function<void(std::uint64_t looked)>& progress) {
-    return searchHistoryWithNames(history, registry, filter, schemas, limits, cancel, progress, nullptr);
-}
-
-HistorySearch searchHistoryWithNames(const ExchangeHistory& history, const SchemaRegistry& registry,
-                                     const Filter& filter, const SchemaChoice& schemas, const Limits& limits,
-                                     const CancelToken& cancel, const std::function<void(std::uint64_t)>& progress,
-                                     const std::shared_ptr<const TopicNames>& names) {
+                            const std::function<void(std::uint64_t)>& progress,
+                            const std::shared_ptr<const TopicNames>& names) {
     HistorySearch search;
     const ExchangeHistory::List list = history.list();
     for (auto summary = list->rbegin(); summary != list->rend(); ++summary) {

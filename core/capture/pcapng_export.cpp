@@ -175,7 +175,7 @@ private:
         const std::string comment = rebuilt != nullptr ? rebuilt->text() : std::string();
         const auto take = [this, &comment](std::int64_t timeNs, ByteView packet) {
             ++m_outcome.packets;
-            put(pcapngCommentedPacket(timeNs, packet, comment));
+            put(pcapngPacket(timeNs, packet, comment));
         };
         if (frame != nullptr && !frame->empty()) {
             // A stream that goes on after the beginning of an answer has the whole of it.

@@ -209,7 +209,7 @@ void Investigation::noteCompaction() {
 }
 
 void Investigation::readFiles(std::optional<std::vector<GroupEvent>> history, const CancelToken& cancel) {
-    m_reader->readClassified(
+    m_reader->read(
         m_sources.files, std::move(history), [this](KeptGroupsPiece chunk) { takeFileChunk(std::move(chunk)); },
         cancel);
     m_next.files.isReading = false;

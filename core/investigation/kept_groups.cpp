@@ -435,8 +435,6 @@ private:
     std::uint64_t m_givenBytes = 0;
 };
 
-KeptGroups::KeptGroups(const SchemaRegistry& registry, const Limits& limits)
-    : KeptGroups(registry, limits, KeptGroupsOptions()) {}
 
 KeptGroups::KeptGroups(const SchemaRegistry& registry, const Limits& limits, KeptGroupsOptions options)
     : m_registry(registry)
@@ -453,16 +451,9 @@ bool KeptGroups::isOfSegments(const std::string& path) {
     return hasSegments(path, {}, {});
 }
 
-void KeptGroups::read(const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel) {
-    readClassified(classifyFiles(paths, m_limits, cancel), std::nullopt, take, cancel);
-}
 
-void KeptGroups::read(const std::vector<std::string>& paths, std::vector<GroupEvent> live, const Take& take,
-                      const CancelToken& cancel) {
-    readClassified(classifyFiles(paths, m_limits, cancel), std::move(live), take, cancel);
-}
 
-void KeptGroups::readClassified(const SourceFiles& files, std::optional<std::vector<GroupEvent>> live, const Take& take,
+void KeptGroups::read(const SourceFiles& files, std::optional<std::vector<GroupEvent>> live, const Take& take,
                                 const CancelToken& cancel) {
     m_feeds = std::max(m_feeds, live ? 1U : 0U);  // 0 is the watch's
     Reading(*this, files, take, cancel).run(live ? std::move(*live) : std::vector<GroupEvent>());

@@ -57,21 +57,15 @@ struct KeptGroupsOptions {
 class KeptGroups {
 public:
     // The registry must outlive it.
-    explicit KeptGroups(const SchemaRegistry& registry, const Limits& limits = {});
-    KeptGroups(const SchemaRegistry& registry, const Limits& limits, KeptGroupsOptions options);
+    explicit KeptGroups(const SchemaRegistry& registry, const Limits& limits = {}, KeptGroupsOptions options = {});
 
     using Take = std::function<void(KeptGroupsPiece piece)>;
     // Gives piece after piece, the last one too where there is nothing in it. Cancelled: what was read stays good. The
     // files behind a segment that cannot be read to its end are read all the same; its failure is that of the progress.
     // The segments of all paths are replayed as one log; each capture or recording begins anew, and counts its frames
     // on from the previous one. The events of several sources come sorted together, a million at a time.
-    void read(const std::vector<std::string>& paths, const Take& take, const CancelToken& cancel = {});
-    // The same, combined with the events that a live watch has had so far; they are passed on too.
-    void read(const std::vector<std::string>& paths, std::vector<GroupEvent> live, const Take& take,
-              const CancelToken& cancel);
-    // The same for paths that are classified already. `live` is absent without a watch.
-    void readClassified(const SourceFiles& files, std::optional<std::vector<GroupEvent>> live, const Take& take,
-                        const CancelToken& cancel);
+    // `live`: the events that a watch has had so far, which are passed on too; absent without a watch.
+    void read(const SourceFiles& files, std::optional<std::vector<GroupEvent>> live, const Take& take, const CancelToken& cancel = {});
 
     // Whether it is a folder or segment rather than a capture or recording. Blocks: it may unpack an archive.
     static bool hasSegments(const std::string& path, const Limits& limits, const CancelToken& cancel);

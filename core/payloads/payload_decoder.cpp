@@ -11,7 +11,7 @@
 #include "core/payloads/message_selection.h"
 #include "core/payloads/schema_store.h"
 #include "core/schema/own_formats.h"
-#include "core/value/exact_json.h"
+#include "core/value/json_reader_document.h"
 #include "core/value/json_text.h"
 #include "core/value/json_writer.h"
 
@@ -89,7 +89,7 @@ bool decodeMirrorMaker(const std::string& definition, ByteView bytes, Payload& p
 // The tree stays that of the JSON. What is listed and filtered is as for the binary encoding.
 void convertAvroJson(Payload& payload, const Limits& limits) {
     const AvroType& type = payload.schema->avro.root();
-    const auto binary = parseExactJson(asText(payload.walk.bytes.subspan(payload.bodyAt)), limits)
+    const auto binary = parseJson(asText(payload.walk.bytes.subspan(payload.bodyAt)), limits, {.isExact = true})
                             .and_then([&type](const JsonValue& value) { return encodeAvroJson(type, value); });
     if (!binary) {
         payload.walk.fail(binary.error().text(), payload.bodyAt);

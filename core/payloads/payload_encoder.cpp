@@ -123,7 +123,8 @@ Result<ByteBuffer> PayloadEncoder::body(std::string_view text) const {
     if (isBareString && firstInvalidUtf8(asBytes(text))) {
         return failure(MessageId::Other, {"invalid UTF-8"});
     }
-    const Result<JsonValue> value = isBareString ? JsonValue{std::string(text)} : parseExactJson(text, m_limits);
+    const Result<JsonValue> value =
+        isBareString ? JsonValue{std::string(text)} : parseJson(text, m_limits, {.isExact = true});
     if (!value) {
         return failure(MessageId::Other, {value.error().text()});
     }

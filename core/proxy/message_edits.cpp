@@ -1,5 +1,4 @@
 #include "core/proxy/message_edits.h"
-#include "core/proxy/path_edit.h"
 
 #include "core/codec/encoder.h"
 #include "core/exchange/request_frame.h"
@@ -62,16 +61,6 @@ void visitDraftValues(DraftStruct& structure, std::span<const PathStep> path, co
     if (const FieldSpec* field = path.empty() ? nullptr : structure.spec->find(path.front().name)) {
         visitBelow(structure.fields[field->index], *field, path.subspan(1), visit);
     }
-}
-
-FrameBytes withFieldSet(const SchemaRegistry& /*registry*/, const ValueTree& frame, const FilterPath& path,
-                        const FilterLiteral& value) {
-    return applyPathEdit(frame, {path, jsonOfLiteral(value)}).value_or(nullptr);
-}
-
-std::optional<std::string> whyNotSettable(const SchemaRegistry& registry, const FilterPath& path,
-                                          const FilterLiteral& value) {
-    return whyInvalidEdit(registry, {path, jsonOfLiteral(value)});
 }
 
 FrameBytes withVersionCaps(const ValueTree& response, const VersionCaps& caps,

@@ -30,14 +30,6 @@ FrameBytes editFrame(const ValueTree& frame, const std::function<bool(DraftStruc
 void visitDraftValues(DraftStruct& structure, std::span<const PathStep> path,
                       const std::function<void(DraftValue&, const FieldSpec&)>& visit);
 
-// Sets the values at the path. Null where there is none, or the literal is not of their type.
-FrameBytes withFieldSet(const SchemaRegistry& registry, const ValueTree& frame, const FilterPath& path,
-                        const FilterLiteral& value);
-
-// Why no API's field at this path of a request or response takes the value; nothing: one does.
-std::optional<std::string> whyNotSettable(const SchemaRegistry& registry, const FilterPath& path,
-                                          const FilterLiteral& value);
-
 // An ApiVersions response with lower max versions. Null where none is above its cap. `onCap` gets each API that was,
 // and the version that the broker listed.
 FrameBytes withVersionCaps(const ValueTree& response, const VersionCaps& caps,

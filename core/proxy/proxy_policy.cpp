@@ -9,6 +9,7 @@
 #include "core/exchange/topic_names.h"
 #include "core/net/cluster/fetch_requests.h"
 #include "core/proxy/metadata_edits.h"
+#include "core/proxy/path_edit.h"
 #include "core/schema/definitions/api_keys.h"
 #include "core/schema/definitions/error_codes.h"
 #include "core/workbench/mutation.h"
@@ -161,7 +162,8 @@ bool ProxyPolicy::preventTopicCreation(ProxiedExchange& proxied, const Tree& req
     if (request->layouts.back()->version >= kMetadataNoCreationSince) {
         static const FilterPath kAutoCreation = *FilterPath::parse("request.allowAutoTopicCreation");
         return replaceFrame(proxied.forwarded,
-                            withFieldSet(m_registry, *request, kAutoCreation, FilterLiteral::make("false", false)));
+                            applyPathEdit(*request, {kAutoCreation, jsonOfLiteral(FilterLiteral::make("false", false))})
+                                .value_or(nullptr));
     }
     for (const NodeRef& topic : elementsField(bodyOf(request), "topics")) {
         proxied.requestedTopics.push_back(textField(topic, "name").value_or(""));

@@ -119,11 +119,7 @@ std::string toBase64Url(std::string_view bytes) {
     return text;
 }
 
-std::string unsecuredJwt(const std::string& subject, std::int64_t nowMs) {
-    return scopedUnsecuredJwt(subject, {}, nowMs);
-}
-
-std::string scopedUnsecuredJwt(const std::string& subject, const std::vector<std::string>& scopes, std::int64_t nowMs) {
+std::string unsecuredJwt(const std::string& subject, const std::vector<std::string>& scopes, std::int64_t nowMs) {
     nlohmann::json claims{{"sub", subject}, {"iat", nowMs / 1000}, {"exp", nowMs / 1000 + 3600}};
     if (!scopes.empty()) {
         claims["scope"] = scopes;

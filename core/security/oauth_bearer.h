@@ -17,8 +17,7 @@ struct BearerToken {
 };
 
 // A JWT without a signature, valid for an hour, as Kafka's default handlers for development make and accept it.
-std::string unsecuredJwt(const std::string& subject, std::int64_t nowMs);
-std::string scopedUnsecuredJwt(const std::string& subject, const std::vector<std::string>& scopes, std::int64_t nowMs);
+std::string unsecuredJwt(const std::string& subject, const std::vector<std::string>& scopes, std::int64_t nowMs);
 
 std::string toBase64Url(std::string_view bytes);  // without padding
 

@@ -3,7 +3,6 @@
 #include "core/base/hex.h"
 #include "core/base/strings/base64.h"
 #include "core/base/strings/utf8.h"
-#include "core/value/draft_json_records.h"
 #include "core/value/indented_json.h"
 #include "core/value/json_object.h"
 #include "core/value/json_reader_overrides.h"
@@ -143,11 +142,7 @@ private:
 
 }  // namespace
 
-DraftJson draftToJson(const ValueDraft& draft, int indent) {
-    return draftToJsonWithRecords(draft, indent, {});
-}
-
-DraftJson draftToJsonWithRecords(const ValueDraft& draft, int indent, const RecordsJsonWriter& writeRecords) {
+DraftJson draftToJson(const ValueDraft& draft, int indent, const RecordsJsonWriter& writeRecords) {
     DraftWriter writer(writeRecords);
     writer.root(draft);
     return writer.take(indent);

@@ -209,11 +209,6 @@ private:
 }  // namespace
 
 Result<DraftWithRemarks> draftFromJson(std::shared_ptr<const MessageSpec> spec, std::string_view json,
-                                       const Limits& limits) {
-    return draftFromJson(std::move(spec), json, limits, nullptr);
-}
-
-Result<DraftWithRemarks> draftFromJson(std::shared_ptr<const MessageSpec> spec, std::string_view json,
                                        const Limits& limits, RecordListReader readRecordList) {
     const Result<JsonValue> document = parseJson(json, limits);
     if (!document) {

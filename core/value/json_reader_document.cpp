@@ -2,7 +2,6 @@
 
 #include "core/base/strings/json_fault.h"
 #include "core/base/strings/utf8.h"
-#include "core/value/exact_json.h"
 
 #include <algorithm>
 #include <array>
@@ -23,7 +22,7 @@ public:
     bool boolean(bool value) override { return add({value}); }
     bool number_integer(number_integer_t value) override {
         // The parser calls this only after a minus.
-        return m_isExact && value == 0 ? add({JsonNumberText{"-0"}}) : add({std::int64_t{value}});
+        return m_isExact && value == 0 ? add({JsonBigInteger{"-0"}}) : add({std::int64_t{value}});
     }
     bool number_unsigned(number_unsigned_t value) override {
         if (value <= static_cast<std::uint64_t>(std::numeric_limits<std::int64_t>::max())) {
@@ -125,21 +124,6 @@ private:
     std::optional<Error> m_error;
 };
 
-Result<JsonValue> parseDocument(std::string_view text, const Limits& limits, bool isExact, JsonComments comments) {
-    if (text.size() > limits.jsonInput) {
-        return failure(MessageId::LimitExceeded, {"jsonInput", "JSON of " + std::to_string(text.size()) + " bytes",
-                                                  std::to_string(limits.jsonInput)});
-    }
-    DocumentBuilder builder(text, limits, isExact);
-    const bool isParsed =
-        nlohmann::json::sax_parse(text.begin(), text.end(), &builder, nlohmann::json::input_format_t::json, true,
-                                  comments == JsonComments::Ignored);
-    if (const std::size_t zero = text.find('\0'); isParsed && zero != std::string_view::npos) {
-        builder.syntaxError(zero, kJsonZeroByteReason);
-    }
-    return builder.take();
-}
-
 }  // namespace
 
 std::string_view JsonValue::kindName() const {
@@ -149,12 +133,18 @@ std::string_view JsonValue::kindName() const {
     return kNames[data.index()];
 }
 
-Result<JsonValue> parseJson(std::string_view text, const Limits& limits) {
-    return parseDocument(text, limits, false, JsonComments::Invalid);
-}
-
-Result<JsonValue> parseExactJson(std::string_view text, const Limits& limits, JsonComments comments) {
-    return parseDocument(text, limits, true, comments);
+Result<JsonValue> parseJson(std::string_view text, const Limits& limits, JsonOptions options) {
+    if (text.size() > limits.jsonInput) {
+        return failure(MessageId::LimitExceeded, {"jsonInput", "JSON of " + std::to_string(text.size()) + " bytes",
+                                                  std::to_string(limits.jsonInput)});
+    }
+    DocumentBuilder builder(text, limits, options.isExact);
+    const bool isParsed = nlohmann::json::sax_parse(
+        text.begin(), text.end(), &builder, nlohmann::json::input_format_t::json, true, options.ignoresComments);
+    if (const std::size_t zero = text.find('\0'); isParsed && zero != std::string_view::npos) {
+        builder.syntaxError(zero, kJsonZeroByteReason);
+    }
+    return builder.take();
 }
 
 }  // namespace brokerscope

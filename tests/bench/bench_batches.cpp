@@ -46,8 +46,7 @@ ByteBuffer composeBenchBatch(std::mt19937& random, CompressionType compression, 
     setField(draft.root, "partitionLeaderEpoch", std::int64_t{0});
     setField(draft.root, "baseTimestamp", kTime);
     setField(draft.root, "records", std::move(array));
-    const auto tree = composeBatch(draft);
-    return *tree->bytes;
+    return composeBatch(std::move(draft));
 }
 
 std::vector<ByteBuffer> composeBenchBatches(CompressionType compression, int records, std::size_t count) {

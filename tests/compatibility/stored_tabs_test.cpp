@@ -15,13 +15,17 @@ TEST(StoredTabFormats, EveryReleasedDraftBecomesATab) {
         const QTemporaryDir folder;
         TabFile file(folder.path().toStdString() + "/tabs.jsonl", registry);
         ASSERT_TRUE(file.save(file.load(drafts)));
-        std::vector<ComposedRequest> migrated;
+        std::vector<std::string> migrated;
         for (const StoredTab& tab : file.load({}).tabs) {
             EXPECT_FALSE(tab.isPreview || tab.isExample);
-            migrated.push_back(tab.request->clone());
+            migrated.push_back(lineOfDraft(*tab.request));
         }
         EXPECT_FALSE(migrated.empty()) << release;
-        EXPECT_EQ(draftLines(migrated, registry), draftLines(loadDrafts(drafts, registry).drafts, registry));
+        std::vector<std::string> released;
+        for (const ComposedRequest& draft : loadDrafts(drafts, registry).drafts) {
+            released.push_back(lineOfDraft(draft));
+        }
+        EXPECT_THAT(migrated, ::testing::UnorderedElementsAreArray(released));
     }
 }
 

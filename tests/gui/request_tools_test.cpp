@@ -1,7 +1,7 @@
 #include "tests/gui/connected_window.h"
 
 #include "core/base/hex.h"
-#include "core/requests/tabs/draft_file.h"
+#include "core/requests/tabs/tab_file.h"
 #include "core/schema/definitions/api_keys.h"
 #include "core/value/draft_json.h"
 #include "ui/charts/histogram_chart.h"
@@ -269,10 +269,10 @@ TEST_F(ToolsOfARequest, AClientInstanceIdIsSentKeptAndRun) {
 
     const QTemporaryDir folder;
     const std::string kept = folder.filePath(QStringLiteral("drafts")).toStdString();
-    std::vector<ComposedRequest> drafts;
-    drafts.push_back(*m_page.composed());
-    ASSERT_TRUE(saveDrafts(kept, drafts, m_window.registry(), {}));
-    EXPECT_EQ(loadDrafts(kept, m_window.registry()).drafts.at(0).header->headerVersion, 3);
+    StoredTabs stored;
+    stored.tabs.emplace_back().request = std::make_shared<ComposedRequest>(*m_page.composed());
+    ASSERT_TRUE(TabFile(kept, m_window.registry()).save(stored));
+    EXPECT_EQ(TabFile(kept, m_window.registry()).load({}).tabs.at(0).request->header->headerVersion, 3);
 
     CollectionPanel& collection = m_page.collection();
     const QString file = folder.filePath(QStringLiteral("a.request"));

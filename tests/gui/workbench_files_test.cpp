@@ -1,6 +1,6 @@
 #include "tests/gui/connected_window.h"
 
-#include "core/requests/tabs/draft_file.h"
+#include "core/requests/tabs/tab_file.h"
 #include "core/schema/definitions/api_keys.h"
 #include "core/workbench/recordings/exchange_export.h"
 #include "tests/support/full_disk.h"
@@ -458,9 +458,9 @@ TEST_F(KeptRequests, AFullDiskIsSaidAndLeavesEachFileAsItWas) {
         EXPECT_EQ(page.collection().messages().kind(), StatusKind::Error);
         m_window.traffic().exportShown(ExchangeForm::Recording, path("kept.bsrec"));
         EXPECT_TRUE(waitUntil([&] { return m_window.traffic().messages().kind() == StatusKind::Error; }));
-        std::vector<ComposedRequest> drafts;
-        drafts.push_back(*page.composed());
-        EXPECT_FALSE(saveDrafts(fileOf("kept.jsonl"), drafts, m_window.registry()));
+        StoredTabs stored;
+        stored.tabs.emplace_back().request = std::make_shared<ComposedRequest>(*page.composed());
+        EXPECT_FALSE(TabFile(fileOf("kept.jsonl"), m_window.registry()).save(stored));
         Profile profile;
         profile.name = QStringLiteral("staging");
         EXPECT_FALSE(saveProfiles(path("kept.json"), {profile}));

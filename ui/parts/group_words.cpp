@@ -1,5 +1,6 @@
 #include "ui/parts/group_words.h"
 
+#include "core/base/strings/rounded_duration.h"
 #include "core/groups/timeline/connect_delay.h"
 #include "core/text/formats/assignment_text.h"
 #include "core/text/groups/group_labels.h"
@@ -39,7 +40,7 @@ QString unownedShown(const MovedPartition& moved, const QString& unknown) {
 }
 
 QString spanText(std::int64_t ms) {
-    return QString::fromStdString(millisecondsText(ms));
+    return QString::fromStdString(roundedDuration(ms));
 }
 
 QString briefSpanText(std::int64_t ms) {

@@ -16,7 +16,7 @@ EventTextOptions textOptionsIn(const QTimeZone& zone);
 QStringList stringListOf(const std::vector<std::string>& texts);
 QString triggerText(const GroupLanes& lanes, const RebalanceTrigger& trigger);
 QString evidenceShown(const EventEvidence& evidence);
-QString spanText(std::int64_t ms);       // see millisecondsText()
+QString spanText(std::int64_t ms);       // see roundedDuration()
 QString briefSpanText(std::int64_t ms);  // only its largest unit: "6 min"
 QString unownedShown(const MovedPartition& moved, const QString& unknown);
 

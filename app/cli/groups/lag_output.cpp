@@ -1,6 +1,7 @@
 #include "app/cli/groups/lag_output.h"
 
 #include "app/cli/streams/text_columns.h"
+#include "core/base/strings/rounded_duration.h"
 #include "core/text/formats/assignment_text.h"
 #include "core/text/groups/group_event_json.h"
 #include "core/text/groups/group_event_text.h"
@@ -60,7 +61,7 @@ Severity severityOfLag(LagState state) {
 }
 
 std::string durationCell(std::int64_t ms) {
-    return ms >= 0 ? millisecondsText(ms) : "-";
+    return ms >= 0 ? roundedDuration(ms) : "-";
 }
 
 std::string lagTable(const std::vector<PartitionLag>& partitions, const LagStatus* status, bool isShare,

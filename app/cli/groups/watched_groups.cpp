@@ -5,9 +5,10 @@
 #include "app/cli/support/counted.h"
 #include "core/groups/timeline/member_names.h"
 #include "core/text/formats/assignment_text.h"
-#include "core/text/groups/event_reports.h"
 #include "core/text/groups/group_event_json.h"
 #include "core/text/groups/group_event_text.h"
+#include "core/text/groups/group_report.h"
+#include "core/text/groups/group_report_json.h"
 #include "core/text/groups/member_json.h"
 
 #include <algorithm>
@@ -159,7 +160,7 @@ void WatchedGroups::printReports() const {
         const GroupLag latest = lag != m_lags.end() ? lag->second : GroupLag();
         const std::optional<MigrationCheck> migration = checkMigration(*timeline, m_settings.get());
         if (m_printing.isJson) {
-            out += timelineJsonWithLag(*timeline, latest);
+            out += timelineJson(*timeline, latest);
             if (migration) {
                 out.insert(out.size() - 1, ",\"migration\":" + migrationJson(*migration));
             }
@@ -168,7 +169,7 @@ void WatchedGroups::printReports() const {
             }
             out += '\n';
         } else {
-            out += '\n' + timelineReportWithLag(*timeline, latest) +
+            out += '\n' + timelineReport(*timeline, latest) +
                    (lag != m_lags.end() ? lagReport(lag->second, timeline->type, m_context.colours()) : "");
             out += migration && migration->isPossible().has_value() && !timeline->lanes.members.empty()
                        ? '\n' + escapedName(migration->text()) + '\n'

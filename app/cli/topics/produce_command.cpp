@@ -206,8 +206,8 @@ int produceLines(const CommandContext& context, const ProduceArguments& argument
             warnsOfMovedKey = false;
             input.warn("this key moves to another partition. Pass --keep-partitions to prevent that");
         }
-        if (!producer.addLine(std::move(line.record), arguments.keepsPartitions ? line.partition : std::nullopt,
-                              input.lineNumber())) {
+        if (!producer.add(std::move(line.record), arguments.keepsPartitions ? line.partition : std::nullopt,
+                          input.lineNumber())) {
             report.stopBefore(input.lineNumber());
             break;
         }

@@ -262,10 +262,6 @@ std::optional<std::string> otherProtocol(ByteView bytes) {
     return tlsRecordName(bytes);
 }
 
-Identification identify(const IdentifyContext& context, NotationReadings readings) {
-    return identify(context, std::move(readings), nullptr);
-}
-
 Identification identify(const IdentifyContext& context, NotationReadings readings,
                         const std::shared_ptr<const PayloadSettings>& payloads) {
     // The usual reading gives way only to one that is clearly better.

@@ -25,9 +25,8 @@ struct Identification {
 
 // Identifies a message, several frames, a record set or a packet in any of the readings, of which there is at least
 // one, or a record's payload. Any thread; with `payloads` it may block for a schema.
-Identification identify(const IdentifyContext& context, NotationReadings readings);
 Identification identify(const IdentifyContext& context, NotationReadings readings,
-                        const std::shared_ptr<const PayloadSettings>& payloads);
+                        const std::shared_ptr<const PayloadSettings>& payloads = nullptr);
 
 // By their size prefixes; the last one may be cut. Empty: one of the sizes is impossible.
 std::vector<ByteView> splitFrames(ByteView bytes, std::uint64_t maxFrame);

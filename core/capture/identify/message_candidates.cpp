@@ -498,11 +498,6 @@ private:
 }  // namespace
 
 std::vector<Candidate> messageCandidates(const IdentifyContext& context, const SharedBytes& bytes,
-                                         std::string_view name) {
-    return messageCandidates(context, bytes, name, false);
-}
-
-std::vector<Candidate> messageCandidates(const IdentifyContext& context, const SharedBytes& bytes,
                                          std::string_view name, bool isTruncated) {
     return bytes->empty() ? std::vector<Candidate>() : CandidateSearch(context, bytes, name, isTruncated).run();
 }

@@ -10,9 +10,7 @@ namespace brokerscope {
 // version in every framing is tried. A reading with errors is listed only if it beats all without. With `name`, only
 // readings as that definition are tried. `isTruncated`: the end of the bytes is known to be missing. Any thread.
 std::vector<Candidate> messageCandidates(const IdentifyContext& context, const std::shared_ptr<const ByteBuffer>& bytes,
-                                         std::string_view name = {});
-std::vector<Candidate> messageCandidates(const IdentifyContext& context, const std::shared_ptr<const ByteBuffer>& bytes,
-                                         std::string_view name, bool isTruncated);
+                                         std::string_view name = {}, bool isTruncated = false);
 
 // Whether the bytes of that definition start with their version or record type: the payloads of group members, and the
 // keys and values of the coordinators' topics.

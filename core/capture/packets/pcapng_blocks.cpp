@@ -80,11 +80,7 @@ ByteBuffer pcapngNames(const std::map<IpAddress, std::string>& names) {
     return makePcapngBlock(kNamesBlock, body.written());
 }
 
-ByteBuffer pcapngPacket(std::int64_t timeNs, ByteView packet) {
-    return pcapngCommentedPacket(timeNs, packet, {});
-}
-
-ByteBuffer pcapngCommentedPacket(std::int64_t timeNs, ByteView packet, std::string_view comment) {
+ByteBuffer pcapngPacket(std::int64_t timeNs, ByteView packet, std::string_view comment) {
     const auto ticks = static_cast<std::uint64_t>(std::max<std::int64_t>(0, timeNs));
     ByteWriter body(packet.size() + 24);
     body.putFixed(0, 4);  // interface

@@ -17,9 +17,7 @@ namespace brokerscope {
 ByteBuffer pcapngHead();
 // Name resolution: what addresses are called.
 ByteBuffer pcapngNames(const std::map<IpAddress, std::string>& names);
-// An enhanced packet block. `timeNs` below zero counts as zero.
-ByteBuffer pcapngPacket(std::int64_t timeNs, ByteView packet);
-// The same with a comment, unless that is empty.
-ByteBuffer pcapngCommentedPacket(std::int64_t timeNs, ByteView packet, std::string_view comment);
+// An enhanced packet block, with a comment unless that is empty. `timeNs` below zero counts as zero.
+ByteBuffer pcapngPacket(std::int64_t timeNs, ByteView packet, std::string_view comment);
 
 }  // namespace brokerscope

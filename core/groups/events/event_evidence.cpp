@@ -1,7 +1,5 @@
 #include "core/groups/events/event_evidence.h"
 
-#include "core/groups/events/stored_exchange.h"
-
 #include <array>
 
 namespace brokerscope {

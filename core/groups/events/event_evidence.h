@@ -45,6 +45,8 @@ struct LogPlace {
 ExchangeId exchangeInPacket(std::uint64_t packet, std::uint32_t place);
 // The same for ids that ascend as a store's do: `serial` counts the exchanges as they finish.
 ExchangeId exchangeInOrder(std::uint64_t serial, std::uint64_t packet);
+// The id under which a store has the exchange that evidence cites: the serial of an exchangeInOrder(), else `cited`.
+ExchangeId storedExchangeId(ExchangeId cited);
 // What an exchange is called: the number of that packet, or the id itself.
 std::uint64_t exchangeNumber(ExchangeId id);
 

@@ -219,7 +219,7 @@ Result<BearerToken> obtainBearerToken(const SaslSettings& settings, const std::s
     }
     if (oauth.endpoint.empty()) {
         return asToken("the unsecured login")(
-            scopedUnsecuredJwt(oauth.unsecuredSubject, oauth.unsecuredScopes, QDateTime::currentMSecsSinceEpoch()));
+            unsecuredJwt(oauth.unsecuredSubject, oauth.unsecuredScopes, QDateTime::currentMSecsSinceEpoch()));
     }
     return endpointToken(oauth, shown, wait);
 }

@@ -113,7 +113,7 @@ std::optional<ByteBuffer> avroBytes(const AvroType& type, const JsonValue& value
 
 // Branches are tried in this order: "abcd" is text rather than base64, 0.1 keeps its digits, and 1.0 is no integer.
 int branchRank(const AvroType* type, const JsonValue& value) {
-    if ((type->kind == AvroKind::Int || type->kind == AvroKind::Long) && value.as<JsonNumberText>() != nullptr) {
+    if ((type->kind == AvroKind::Int || type->kind == AvroKind::Long) && value.as<JsonBigInteger>() != nullptr) {
         return 3;
     }
     const bool isBase64 =

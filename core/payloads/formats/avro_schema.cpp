@@ -1,7 +1,7 @@
 #include "core/payloads/formats/avro_schema.h"
 
 #include "core/payloads/formats/json_access.h"
-#include "core/value/exact_json.h"
+#include "core/value/json_reader_document.h"
 
 #include <algorithm>
 #include <array>
@@ -118,7 +118,7 @@ Result<void> AvroSchema::add(std::string_view text, const Limits& limits) {
     // A record in a union in a field is four levels of JSON.
     Limits deeper = limits;
     deeper.depth = 4 * std::min(limits.depth, Limits().depth);
-    return parseExactJson(text, deeper, JsonComments::Ignored)
+    return parseJson(text, deeper, {.isExact = true, .ignoresComments = true})
         .and_then([this](JsonValue json) { return parse(m_texts.emplace_back(std::move(json)), {}); })
         .map([this](const AvroType* type) { m_root = type; });
 }

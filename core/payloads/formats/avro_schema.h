@@ -40,7 +40,7 @@ struct AvroType {
     struct Field {
         std::string name;
         const AvroType* type = nullptr;
-        const JsonValue* fallback = nullptr;  // its default, of parseExactJson(); null: it has none
+        const JsonValue* fallback = nullptr;  // its default, of an exact parseJson(); null: it has none
     };
 
     AvroKind kind = AvroKind::Null;

@@ -151,7 +151,7 @@ std::string numberText(const JsonValue& value) {
     if (const auto* integer = value.as<std::int64_t>()) {
         return std::to_string(*integer);
     }
-    return value.as<JsonNumberText>() != nullptr ? value.as<JsonNumberText>()->digits : std::string();
+    return value.as<JsonBigInteger>() != nullptr ? value.as<JsonBigInteger>()->digits : std::string();
 }
 
 std::string mismatchText(std::string_view expected, const JsonValue& found, bool takesNumbers) {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/value/exact_json.h"
+#include "core/value/json_reader_document.h"
 
 #include <optional>
 
@@ -34,7 +34,7 @@ private:
 // read back as another.
 std::optional<std::uint64_t> realBits(std::string_view text, std::size_t size);
 
-// Of a number from parseExactJson(); empty for any other value.
+// Of a number from an exact parseJson(); empty for any other value.
 std::string numberText(const JsonValue& value);
 // "expected TYPE, found VALUE". `takesNumbers`: so a number was refused for its digits, and the text says that.
 std::string mismatchText(std::string_view expected, const JsonValue& found, bool takesNumbers);

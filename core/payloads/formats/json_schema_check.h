@@ -4,7 +4,7 @@
 
 namespace brokerscope {
 
-// Checks the structure of a value of parseExactJson() against a JSON Schema: type, enum of strings, required,
+// Checks the structure of a value of an exact parseJson() against a JSON Schema: type, enum of strings, required,
 // properties, additionalProperties, items, allOf, anyOf, oneOf (as anyOf) and $ref within the schema. Other keywords
 // are ignored. Errors: Other, which names the field.
 Result<void> checkJsonSchema(const JsonValue& schema, const JsonValue& value);

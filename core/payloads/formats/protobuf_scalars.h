@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/payloads/formats/protobuf_schema.h"
-#include "core/value/exact_json.h"
+#include "core/value/json_reader_document.h"
 
 #include <optional>
 
@@ -20,7 +20,7 @@ enum : std::uint8_t { kWireVarint, kWireEight, kWireLength, kWireGroup, kWireEnd
 unsigned wireTypeOf(const ProtoField& field);  // of one element, if it is repeated
 bool isZigzagField(const ProtoField& field);
 
-// What a varint or fixed-size field has on the wire for a value of parseExactJson().
+// What a varint or fixed-size field has on the wire for a value of an exact parseJson().
 std::optional<std::uint64_t> protobufNumber(const ProtoField& field, const JsonValue& value);
 // What a field that is no message takes, for errors.
 std::string protobufExpectation(const ProtoField& field);

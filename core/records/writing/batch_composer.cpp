@@ -148,14 +148,7 @@ const std::shared_ptr<const MessageLayout>& completeBatch(ValueDraft& draft, con
 
 }  // namespace
 
-std::shared_ptr<const ValueTree> composeBatch(const ValueDraft& draft, const CompressionForm& form) {
-    ValueDraft whole = draft.clone();
-    const auto& layout = completeBatch(whole, form);
-    encodeWithCrc(*layout, whole, crc32c);
-    return encodeMessage(layout, whole);
-}
-
-ByteBuffer composeBatchBytes(ValueDraft draft, const CompressionForm& form) {
+ByteBuffer composeBatch(ValueDraft draft, const CompressionForm& form) {
     const auto& layout = completeBatch(draft, form);
     return encodeWithCrc(*layout, draft, crc32c);
 }

@@ -20,11 +20,8 @@ namespace brokerscope {
 //   of a wrapper   value; attributes (the codec); offset (that of the last message within); timestamp (the greatest
 //   within)
 
-// A draft of RecordFormats::batch(). The tree is that of RecordFormats::batch(), or of batchHeader() where the records
-// are compressed.
-std::shared_ptr<const ValueTree> composeBatch(const ValueDraft& draft, const CompressionForm& form = {});
-// The bytes of that tree alone, which is several times faster.
-ByteBuffer composeBatchBytes(ValueDraft draft, const CompressionForm& form = {});
+// A draft of RecordFormats::batch().
+ByteBuffer composeBatch(ValueDraft draft, const CompressionForm& form = {});
 
 // Drafts of RecordFormats::message(): a set of magic 0 or 1.
 ByteBuffer composeMessages(const std::vector<ValueDraft>& messages, int magic);

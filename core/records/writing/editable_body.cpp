@@ -149,7 +149,7 @@ std::optional<std::string> recordListJson(ByteView records, const LiteralTextChe
 }
 
 DraftJson editableBodyToJson(const ValueDraft& body, int indent, const LiteralTextCheck& isLiteral) {
-    return draftToJsonWithRecords(body, indent, [&](ByteView records) { return recordListJson(records, isLiteral); });
+    return draftToJson(body, indent, [&](ByteView records) { return recordListJson(records, isLiteral); });
 }
 
 }  // namespace brokerscope

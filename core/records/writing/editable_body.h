@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/value/draft_json_records.h"
+#include "core/value/draft_json.h"
 #include "core/value/json_reader.h"
 
 namespace brokerscope {

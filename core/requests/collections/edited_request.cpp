@@ -24,11 +24,6 @@ bool EditedRequest::isUnchanged() const {
     return readCollectionFile(m_path) == m_text;
 }
 
-Result<std::vector<std::string>> EditedRequest::save(const std::string& path, const ComposedRequest& now,
-                                                     const SchemaRegistry& registry) {
-    return saveWithAssertions(path, now, assertions(), registry);
-}
-
 std::vector<std::string> EditedRequest::assertions() const {
     std::vector<std::string> values;
     const auto file = RequestFile::parse(m_text);
@@ -59,9 +54,9 @@ Result<NewRequestFile> EditedRequest::asSaved(const ComposedRequest& now, const 
     return written;
 }
 
-Result<std::vector<std::string>> EditedRequest::saveWithAssertions(const std::string& path, const ComposedRequest& now,
-                                                                   const std::vector<std::string>& assertions,
-                                                                   const SchemaRegistry& registry) {
+Result<std::vector<std::string>> EditedRequest::save(const std::string& path, const ComposedRequest& now,
+                                                     const std::vector<std::string>& assertions,
+                                                     const SchemaRegistry& registry) {
     auto written = asSaved(now, assertions, registry);
     if (!written) {
         return tl::unexpected<Error>(written.error());

@@ -27,16 +27,12 @@ public:
 
     // False: the file has other bytes by now, whatever they say, or cannot be read. True also where it is gone.
     bool isUnchanged() const;
-    // Writes the file as `now` says, with its comments and expectations, to `path`, and is that file from then on.
+    // Writes the file as `now` says, with its comments, to `path`, and is that file from then on. The `expect` lines
+    // become `assertions`. A file that holds a secret is readable only by its owner.
     // Gives what a file cannot say, as writeRequest(). Errors: FileUnwritable, and those of RequestFile::parse;
     // everything is as before then.
     Result<std::vector<std::string>> save(const std::string& path, const ComposedRequest& now,
-                                          const SchemaRegistry& registry);
-    // The same, but the `expect` lines become `assertions`.
-    // A file that holds a secret is readable only by its owner.
-    Result<std::vector<std::string>> saveWithAssertions(const std::string& path, const ComposedRequest& now,
-                                                        const std::vector<std::string>& assertions,
-                                                        const SchemaRegistry& registry);
+                                          const std::vector<std::string>& assertions, const SchemaRegistry& registry);
     // What that would write. Errors: those of RequestFile::parse().
     Result<NewRequestFile> asSaved(const ComposedRequest& now, const std::vector<std::string>& assertions,
                                    const SchemaRegistry& registry) const;

@@ -1,9 +1,9 @@
 #include "core/requests/collections/request_opening.h"
 
 #include "core/requests/collections/chain_run.h"
-#include "core/requests/files/editable_plan.h"
 #include "core/requests/files/header_draft.h"
 #include "core/requests/files/request_draft.h"
+#include "core/requests/files/request_plan.h"
 #include "core/requests/files/variable_text.h"
 #include "core/value/json_reader.h"
 
@@ -75,7 +75,7 @@ RequestPlan planWith(const RequestFile& file, VariableScope& scope, const PlanCo
                      std::vector<StandIn>& standIns) {
     while (true) {
         put(scope, standIns);
-        RequestPlan plan = planForEditing(file, scope, context);
+        RequestPlan plan = planRequest(file, scope, context, RequestUse::Editing);
         bool isOther = false;
         for (const Diagnostic& remark : plan.remarks) {
             isOther = (remark.severity == Severity::Error && becomesNumber(file, remark, standIns)) || isOther;

@@ -3,7 +3,6 @@
 #include "core/base/strings/base64.h"
 #include "core/records/writing/editable_body.h"
 #include "core/records/writing/record_json.h"
-#include "core/requests/files/editable_file_body.h"
 #include "core/requests/files/variable_text.h"
 #include "core/value/json_edits/json_merge.h"
 #include "core/value/json_edits/text_place.h"
@@ -54,18 +53,14 @@ bool isLiteralInFile(const RequestFile& file, std::string_view text) {
 }  // namespace
 
 Result<DraftWithRemarks> bodyDraft(const RequestFile& file, std::shared_ptr<const MessageSpec> spec,
-                                   const VariableScope& scope, const Limits& limits) {
-    return readFileBody(file, std::move(spec), scope, limits, bodyFromJson);
-}
-
-Result<DraftWithRemarks> editableBodyDraft(const RequestFile& file, std::shared_ptr<const MessageSpec> spec,
-                                           const VariableScope& scope, const Limits& limits) {
-    return readFileBody(file, std::move(spec), scope, limits, editableBodyFromJson);
+                                   const VariableScope& scope, const Limits& limits, RequestUse use) {
+    return readFileBody(file, std::move(spec), scope, limits,
+                        use == RequestUse::Editing ? editableBodyFromJson : bodyFromJson);
 }
 
 std::vector<std::string> setBodyDraft(RequestFile& file, const ValueDraft& draft, const VariableScope& scope) {
     constexpr int kBodyIndent = 2;
-    DraftJson written = draftToJsonWithRecords(draft, kBodyIndent, [&file](ByteView records) {
+    DraftJson written = draftToJson(draft, kBodyIndent, [&file](ByteView records) {
         const bool isUnedited = file.body().find('"' + toBase64(records) + '"') != std::string_view::npos;
         return isUnedited ? std::nullopt : recordListJson(records, std::bind_front(isLiteralInFile, std::cref(file)));
     });

@@ -1,7 +1,6 @@
 #include "core/requests/files/request_plan.h"
 
 #include "core/records/writing/record_json.h"
-#include "core/requests/files/editable_plan.h"
 #include "core/requests/files/request_headers.h"
 #include "core/requests/files/variable_text.h"
 #include "core/value/draft/draft_nulls.h"
@@ -86,7 +85,8 @@ bool RequestPlan::hasErrors() const {
                        [](const Diagnostic& remark) { return remark.severity == Severity::Error; });
 }
 
-RequestPlan planForEditing(const RequestFile& file, const VariableScope& scope, const PlanContext& context) {
+RequestPlan planRequest(const RequestFile& file, const VariableScope& scope, const PlanContext& context,
+                        RequestUse use) {
     RequestPlan plan;
     RequestHeaders headers(file, scope, context, plan);
     headers.read();
@@ -94,13 +94,8 @@ RequestPlan planForEditing(const RequestFile& file, const VariableScope& scope, 
     std::stable_sort(plan.remarks.begin(), plan.remarks.end(), [](const Diagnostic& left, const Diagnostic& right) {
         return left.span.offset < right.span.offset;
     });
-    return plan;
-}
-
-RequestPlan planRequest(const RequestFile& file, const VariableScope& scope, const PlanContext& context) {
-    RequestPlan plan = planForEditing(file, scope, context);
     for (Diagnostic& remark : plan.remarks) {
-        if (remark.severity == Severity::Warning) {
+        if (use == RequestUse::Sending && remark.severity == Severity::Warning) {
             remark.severity = Severity::Error;
         }
     }

@@ -76,9 +76,14 @@ struct RequestPlan {
     bool hasErrors() const;
 };
 
+// For editing, what only prevents sending is a warning, so that the file opens and can be corrected: null for a number
+// or flag, and a condition under an unknown key.
+enum class RequestUse : std::uint8_t { Sending, Editing };
+
 // Reads a file with the variables of a scope. What depends on a variable without a value is not judged. Never fails:
 // everything that is wrong is in the remarks, each with its place.
-RequestPlan planRequest(const RequestFile& file, const VariableScope& scope, const PlanContext& context);
+RequestPlan planRequest(const RequestFile& file, const VariableScope& scope, const PlanContext& context,
+                        RequestUse use = RequestUse::Sending);
 
 // The place in the file of a field of its body, which is `json`; of the part above it where it has no such field.
 ByteSpan placeInBody(const RequestFile& file, const CommentedJson& json, std::string_view path);

@@ -1,15 +1,10 @@
 #include "core/requests/tabs/draft_file.h"
 
-#include "core/base/files/output_file.h"
 #include "core/base/hex.h"
 #include "core/records/writing/editable_body.h"
-#include "core/requests/files/request_secrets.h"
-#include "core/requests/tabs/draft_line.h"
 #include "core/value/draft_json.h"
-#include "core/value/json_edits/commented_json.h"
 #include "core/value/json_reader.h"
 
-#include <algorithm>
 #include <charconv>
 #include <fmt/format.h>
 #include <fstream>
@@ -58,54 +53,6 @@ Result<ComposedRequest> draftOfLine(const CommentedJson& line, const SchemaRegis
     return draft;
 }
 
-Result<void> saveDrafts(const std::string& path, const std::vector<ComposedRequest>& drafts,
-                        const SchemaRegistry& registry, const std::string& unread) {
-    std::string text = unread;
-    for (const ComposedRequest& draft : drafts) {
-        text += secretsOf(draft, registry).empty() ? lineOfDraft(draft) : std::string();
-    }
-    auto file = OutputFile::toFile(path);
-    if (!file) {
-        return tl::unexpected(file.error());
-    }
-    file->makePrivate();
-    return file->write(text).and_then([&file] { return file->finish(); });
-}
-
-DraftLines draftLines(const std::vector<ComposedRequest>& drafts, const SchemaRegistry& registry) {
-    DraftLines lines;
-    for (const ComposedRequest& draft : drafts) {
-        if (secretsOf(draft, registry).empty()) {
-            lines.try_emplace(draft.apiKey, lineOfDraft(draft));
-        }
-    }
-    return lines;
-}
-
-Result<void> mergeDrafts(const std::string& path, const std::vector<ComposedRequest>& drafts,
-                         const SchemaRegistry& registry, DraftLines& base) {
-    DraftLines own = draftLines(drafts, registry);
-    const auto lineIn = [](const DraftLines& lines, int apiKey) {
-        const auto found = lines.find(apiKey);
-        return found != lines.end() ? std::string_view(found->second) : std::string_view();
-    };
-    const auto isChanged = [&](const ComposedRequest& draft) {
-        return lineIn(own, draft.apiKey) != lineIn(base, draft.apiKey);
-    };
-    LoadedDrafts stored = loadDrafts(path, registry);
-    std::erase_if(stored.drafts, isChanged);
-    for (const ComposedRequest& draft : drafts) {
-        if (isChanged(draft)) {
-            stored.drafts.push_back(draft.clone());
-        }
-    }
-    // The last one is opened at the next start.
-    std::ranges::stable_partition(stored.drafts, [&drafts](const ComposedRequest& draft) {
-        return drafts.empty() || draft.apiKey != drafts.back().apiKey;
-    });
-    return saveDrafts(path, stored.drafts, registry, stored.unread).map([&] { base = std::move(own); });
-}
-
 LoadedDrafts loadDrafts(const std::string& path, const SchemaRegistry& registry) {
     LoadedDrafts loaded;
     std::ifstream file(path, std::ios::binary);
@@ -117,7 +64,6 @@ LoadedDrafts loadDrafts(const std::string& path, const SchemaRegistry& registry)
             loaded.drafts.push_back(std::move(*draft));
         } else {
             loaded.problems.push_back(fmt::format("{}:{}: {}", path, number, draft.error().text()));
-            loaded.unread += line + '\n';
         }
     }
     return loaded;

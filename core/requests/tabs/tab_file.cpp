@@ -1,7 +1,7 @@
 #include "core/requests/tabs/tab_file.h"
 
 #include "core/base/files/output_file.h"
-#include "core/requests/tabs/draft_line.h"
+#include "core/requests/tabs/draft_file.h"
 #include "core/requests/tabs/tab_secrets.h"
 #include "core/value/json_text.h"
 

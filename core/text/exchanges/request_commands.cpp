@@ -9,7 +9,6 @@
 #include "core/schema/definitions/embedded_text.h"
 #include "core/schema/definitions/header_versions.h"
 #include "core/schema/schema_registry.h"
-#include "core/text/exchanges/typed_command.h"
 #include "core/value/json_reader.h"
 #include "core/value/json_writer.h"
 #include "core/value/overlay_values.h"
@@ -81,12 +80,8 @@ bool isRowFor(const nlohmann::json& row, const nlohmann::json& body) {
 
 }  // namespace
 
-std::string bscopeCommand(const std::shared_ptr<const ValueTree>& frame, const CommandPlace& place) {
-    return bscopeCommandWithBody(frame, place, {});
-}
-
-std::string bscopeCommandWithBody(const std::shared_ptr<const ValueTree>& frame, const CommandPlace& place,
-                                  const std::string& typedBody) {
+std::string bscopeCommand(const std::shared_ptr<const ValueTree>& frame, const CommandPlace& place,
+                          const std::string& typedBody) {
     const NodeRef root = NodeRef::root(frame);
     std::string program = "bscope --bootstrap " + shellWord(place.bootstrap);
     for (const std::string& option : place.options) {

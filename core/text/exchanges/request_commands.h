@@ -20,8 +20,9 @@ struct CommandPlace {
 };
 
 // `bscope send` with the body as JSON; with --raw where JSON and the built-in definitions would not give these bytes.
-// `frame`: of a request.
-std::string bscopeCommand(const std::shared_ptr<const ValueTree>& frame, const CommandPlace& place);
+// `frame`: of a request. `typedBody`: the body as it was typed, which must have no secrets; empty: that of the frame.
+std::string bscopeCommand(const std::shared_ptr<const ValueTree>& frame, const CommandPlace& place,
+                          const std::string& typedBody = {});
 
 // Of Kafka's own scripts and kcat, by resources/tool_commands.json: they ask for the same, with versions and bytes of
 // their own. Empty where none does, and for a malformed request.

@@ -42,7 +42,7 @@ std::string slowestText(const RebalanceFinished& fact, const std::string& name) 
     return fmt::format("; slowest member {}{}", name,
                        longest == nullptr ? std::string()
                                           : fmt::format(", {} for {}", phaseLabel(phaseKindOf(*longest)),
-                                                        millisecondsText(longest->ms)));
+                                                        roundedDuration(longest->ms)));
 }
 
 std::string movedName(const GroupTasks& tasks, GroupType type, const NamedPartition& moved) {
@@ -67,7 +67,7 @@ std::string movedText(const RebalanceFinished& fact, const GroupTasks& tasks, Gr
         text += fmt::format(", longest unassigned {} for {}", movedName(tasks, type, longest->partition), unassigned);
     }
     const std::int64_t unreadMs = std::ranges::max_element(fact.moved, {}, &PartitionMove::unreadMs)->unreadMs;
-    return unreadMs < 0 ? text : text + ", unread for up to " + millisecondsText(unreadMs);
+    return unreadMs < 0 ? text : text + ", unread for up to " + roundedDuration(unreadMs);
 }
 
 // A gap is that of one source, while others may go on reporting.
@@ -162,10 +162,10 @@ public:
         const bool isNotLogged = std::ranges::count(fact.phases, RebalancePhaseKind::NotLogged, phaseKindOf) > 0;
         std::string duration;
         if (fact.durationMs > 0 || (fact.durationMs == 0 && !isNotLogged)) {
-            duration = " after " + millisecondsText(fact.durationMs);
+            duration = " after " + roundedDuration(fact.durationMs);
         }
         if (!duration.empty() && fact.doubtMs >= kLeastToldDoubtMs) {
-            duration += fmt::format(" (or up to {} more)", millisecondsText(fact.doubtMs));
+            duration += fmt::format(" (or up to {} more)", roundedDuration(fact.doubtMs));
         }
         return fmt::format("rebalance {} ended{}: {}{}{}{}", fact.number, duration, reason(fact),
                            movedText(fact, m_tasks, m_type), slowestText(fact, name(fact.slowestMember)),
@@ -293,12 +293,8 @@ std::string withMemberName(std::string text, const std::string& memberId, const 
     return at == std::string::npos ? text : text.replace(at, memberId.size(), name);
 }
 
-std::string millisecondsText(std::int64_t ms) {
-    return roundedDuration(ms);
-}
-
 std::string unownedText(std::int64_t unownedMs, std::int64_t atLeastMs) {
-    return unownedMs < 0 && atLeastMs > 0 ? "at least " + millisecondsText(atLeastMs) : millisecondsText(unownedMs);
+    return unownedMs < 0 && atLeastMs > 0 ? "at least " + roundedDuration(atLeastMs) : roundedDuration(unownedMs);
 }
 
 std::string eventTime(std::int64_t timeMs) {

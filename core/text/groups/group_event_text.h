@@ -30,8 +30,6 @@ std::string withMemberName(std::string text, const std::string& memberId, const 
 // control characters of names are escaped.
 void appendEventLine(std::string& out, const TimelineEvent& event, const EventTextOptions& options = {});
 
-// The format of every duration of a group: "184 ms", "1.9 s", "2 min 5 s", "3 h 2 min", "2 d 4 h"; "unknown" below 0.
-std::string millisecondsText(std::int64_t ms);
 // How long a partition was nobody's: "at least 16 ms" where only that is known (MovedPartition::atLeastMs).
 std::string unownedText(std::int64_t unownedMs, std::int64_t atLeastMs);
 // "10:41:07.204", in the options' zone.

@@ -1,5 +1,6 @@
 #include "core/text/groups/group_labels.h"
 
+#include "core/base/strings/rounded_duration.h"
 #include "core/groups/timeline/departures.h"
 #include "core/groups/timeline/member_names.h"
 #include "core/text/formats/assignment_text.h"
@@ -82,19 +83,19 @@ std::string durationLabel(const Rebalance& rebalance) {
     }
     const std::int64_t ms = rebalance.durationMs();
     if (std::ranges::count(rebalance.phases, RebalancePhaseKind::NotLogged, &RebalancePhase::kind) == 0) {
-        return millisecondsText(ms);
+        return roundedDuration(ms);
     }
     if (ms <= 0) {
         return "unknown";
     }
-    return (rebalance.span.certainty == Certainty::Inferred ? "at most " : "at least ") + millisecondsText(ms);
+    return (rebalance.span.certainty == Certainty::Inferred ? "at most " : "at least ") + roundedDuration(ms);
 }
 
 std::string unassignedLabel(std::int64_t unownedMs, std::int64_t atLeastMs, Certainty certainty) {
     if (unownedMs < 0) {
         return atLeastMs > 0 ? unownedText(unownedMs, atLeastMs) : std::string();
     }
-    return (certainty == Certainty::Observed ? "" : "~") + millisecondsText(unownedMs);
+    return (certainty == Certainty::Observed ? "" : "~") + roundedDuration(unownedMs);
 }
 
 std::string epochLabel(GroupType type, std::int32_t epoch) {

@@ -11,7 +11,7 @@ namespace brokerscope {
 
 // The one wording of groups and rebalances: bscope, the window and the HTML report all use it. Names of members and
 // topics are returned as the peers sent them; the caller escapes the result for its medium. Durations have the format
-// of millisecondsText().
+// of roundedDuration().
 
 // "timed out", "joined". Unknown is "left or timed out" for a member, else "unknown".
 std::string_view reasonLabel(GroupReason reason, bool isOfMember);

@@ -1,7 +1,8 @@
 #include "core/text/groups/group_report.h"
 
+#include "core/base/strings/rounded_duration.h"
 #include "core/text/formats/assignment_text.h"
-#include "core/text/groups/event_reports.h"
+#include "core/text/groups/event_sentences.h"
 #include "core/text/groups/group_labels.h"
 #include "core/text/groups/group_situation.h"
 #include "core/text/groups/rebalance_rows.h"
@@ -92,7 +93,7 @@ void appendUnowned(std::string& out, const TimelineSnapshot& facts) {
         out += fmt::format("  moves with unknown unassigned time: {}\n", unmeasured);
     }
     for (std::size_t i = 0; i < std::min(times.size(), kMostUnowned); ++i) {
-        out += fmt::format("  {:>14}  {}\n", millisecondsText(times[i].first),
+        out += fmt::format("  {:>14}  {}\n", roundedDuration(times[i].first),
                            escapedName(laneLabel(GroupTasks(facts),
                                                  facts.lanes.partitions[static_cast<std::size_t>(times[i].second)])));
     }
@@ -197,11 +198,7 @@ std::string rebalanceText(const TimelineSnapshot& facts, const Rebalance& rebala
     return out;
 }
 
-std::string timelineReport(const TimelineSnapshot& facts, const EventTextOptions& options) {
-    return timelineReportWithLag(facts, {}, options);
-}
-
-std::string timelineReportWithLag(const TimelineSnapshot& facts, const GroupLag& lag, const EventTextOptions& options) {
+std::string timelineReport(const TimelineSnapshot& facts, const GroupLag& lag, const EventTextOptions& options) {
     std::string out = fmt::format("Group {} ({}), {} to {}\n", escapedName(facts.group), groupTypeName(facts.type),
                                   clockText(facts.firstMs, options), clockText(facts.lastMs, options));
     for (const std::string& line : groupSituation(facts, options)) {

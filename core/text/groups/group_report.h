@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/groups/lag/group_lag.h"
 #include "core/groups/timeline/timeline_event.h"
 #include "core/groups/timeline/timeline_snapshot.h"
 #include "core/text/groups/group_event_text.h"
@@ -16,8 +17,9 @@ std::string rebalanceText(const TimelineSnapshot& facts, const Rebalance& rebala
 
 // The whole timeline: its events, blind periods, members with when they came and went, every rebalance, the partitions
 // that were unowned longest, violations with their rules, and what was left out by limits. Plain text; tables keep
-// their columns.
-std::string timelineReport(const TimelineSnapshot& facts, const EventTextOptions& options = {});
+// their columns. `lag` is the group's latest, which adds events.
+std::string timelineReport(const TimelineSnapshot& facts, const GroupLag& lag = {},
+                           const EventTextOptions& options = {});
 
 // A rebalance with names in the place of positions, as events have it.
 RebalanceFinished finishedOf(const TimelineSnapshot& facts, const Rebalance& rebalance);

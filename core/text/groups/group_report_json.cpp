@@ -1,7 +1,7 @@
 #include "core/text/groups/group_report_json.h"
 
 #include "core/text/formats/assignment_text.h"
-#include "core/text/groups/event_reports.h"
+#include "core/text/groups/event_sentences.h"
 #include "core/text/groups/group_event_json.h"
 #include "core/text/groups/group_event_text.h"
 #include "core/text/groups/member_json.h"
@@ -168,11 +168,7 @@ void appendTimeline(std::string& out, const TimelineSnapshot& facts, const Group
 
 }  // namespace
 
-std::string timelineJson(const TimelineSnapshot& facts) {
-    return timelineJsonWithLag(facts, {});
-}
-
-std::string timelineJsonWithLag(const TimelineSnapshot& facts, const GroupLag& lag) {
+std::string timelineJson(const TimelineSnapshot& facts, const GroupLag& lag) {
     std::string out;
     appendTimeline(out, facts, lag);
     return out;

@@ -1,5 +1,6 @@
 #include "core/text/groups/rebalance_rows.h"
 
+#include "core/base/strings/rounded_duration.h"
 #include "core/groups/events/undated_time.h"
 #include "core/groups/timeline/rebalance_stall.h"
 #include "core/text/groups/group_labels.h"
@@ -31,7 +32,7 @@ void addTriggerRows(RebalanceRows& rows, const GroupLanes& lanes, const Rebalanc
                          .note = triggerDetail(trigger.words, memberName(lanes, trigger.member)),
                          .member = trigger.member};
         if (trigger.lastAliveMs >= 0) {
-            row.text += fmt::format(" after {} of silence", millisecondsText(trigger.timeMs - trigger.lastAliveMs));
+            row.text += fmt::format(" after {} of silence", roundedDuration(trigger.timeMs - trigger.lastAliveMs));
         } else if (!row.note.empty() && (trigger.certainty == Certainty::Observed || trigger.evidence.line)) {
             row.text += ": " + std::exchange(row.note, {});
         }
@@ -62,7 +63,7 @@ void addWaitingRows(RebalanceRows& rows, const GroupLanes& lanes, const Rebalanc
     }
     if (rebalance.waitsAtMostUntilMs >= 0) {
         const std::int64_t leftMs = rebalance.waitsAtMostUntilMs - nowMs;
-        add("Rebalance timeout", leftMs > 0 ? "in " + millisecondsText(leftMs) : "expired");
+        add("Rebalance timeout", leftMs > 0 ? "in " + roundedDuration(leftMs) : "expired");
     }
 }
 
@@ -71,18 +72,18 @@ void addTimeRows(RebalanceRows& rows, const TimelineSnapshot& timeline, const Re
     const LaneSpan& span = rebalance.span;
     rows.push_back({"Started", clockText(span.fromMs, options)});
     if (span.doubtMs >= kLeastToldDoubtMs) {
-        rows.back().note = fmt::format("or up to {} earlier, between two polls", millisecondsText(span.doubtMs));
+        rows.back().note = fmt::format("or up to {} earlier, between two polls", roundedDuration(span.doubtMs));
     }
     const std::string length =
-        span.toMs == kStillGoing ? millisecondsText(lengthUntil(span, nowMs)) + " so far" : durationLabel(rebalance);
+        span.toMs == kStillGoing ? roundedDuration(lengthUntil(span, nowMs)) + " so far" : durationLabel(rebalance);
     rows.push_back({"Duration", rebalance.isInterrupted ? length + ", interrupted by the next one" : length});
     if (const auto stall = rebalanceStall(timeline, rebalance); stall && stall->isInferred) {
-        rows.back().text = fmt::format("up to {} (inferred)", millisecondsText(stall->lengthMs()));
+        rows.back().text = fmt::format("up to {} (inferred)", roundedDuration(stall->lengthMs()));
         rows.back().note = "all commits paused for that long; the records show only the end";
     }
     const auto unread = std::ranges::max_element(rebalance.moved, {}, &MovedPartition::unreadMs);
     if (unread != rebalance.moved.end() && unread->unreadMs >= 0) {
-        rows.push_back({"Unread for", "up to " + millisecondsText(unread->unreadMs),
+        rows.push_back({"Unread for", "up to " + roundedDuration(unread->unreadMs),
                         "from the previous owner's last activity to the new assignment"});
     }
 }
@@ -118,7 +119,7 @@ void addPhaseRows(RebalanceRows& rows, const Rebalance& rebalance, std::int64_t 
     longest.erase(RebalancePhaseKind::NotLogged);
     for (const auto& [kind, ms] : longest) {
         rows.push_back({kind == longest.begin()->first ? "Phases" : "",
-                        fmt::format("{} {}", phaseLabel(kind), millisecondsText(ms))});
+                        fmt::format("{} {}", phaseLabel(kind), roundedDuration(ms))});
     }
 }
 
@@ -146,7 +147,7 @@ RebalanceRows rebalanceRows(const TimelineSnapshot& timeline, const Rebalance& r
         const RebalancePhase& phase = rebalance.slowestPhase;
         rows.push_back({.label = "Slowest member",
                         .text = fmt::format("{}, {} for {}", ownerLabel(timeline.lanes, rebalance.slowest),
-                                            phaseLabel(phase.kind), millisecondsText(lengthUntil(phase.span, nowMs))),
+                                            phaseLabel(phase.kind), roundedDuration(lengthUntil(phase.span, nowMs))),
                         .member = rebalance.slowest});
     }
     addEvidenceRows(rows, rebalance);
@@ -181,7 +182,7 @@ RebalanceRows moveRows(const TimelineSnapshot& timeline, const Rebalance& rebala
     if (!rebalance.returned.empty()) {
         const std::int64_t ms = std::ranges::max(rebalance.returned, {}, &MovedPartition::unownedMs).unownedMs;
         rows.push_back({"", fmt::format("{} returned to the same member{}", rebalance.returned.size(),
-                                        ms > 0 ? ", unassigned for up to " + millisecondsText(ms) : "")});
+                                        ms > 0 ? ", unassigned for up to " + roundedDuration(ms) : "")});
     }
     return rows;
 }

@@ -1,7 +1,9 @@
 #include "core/workbench/connecting/config_import.h"
 
+#include "core/security/config_text.h"
 #include "core/security/security_error.h"
 #include "core/workbench/client_settings.h"
+#include "core/workbench/config/flat_config.h"
 
 #include <QFileInfo>
 
@@ -106,6 +108,14 @@ Result<ImportedProfile> importConfig(Profile profile, const ConfigSource& source
     result.secrets += result.secretValues.keys();
     result.secrets.removeDuplicates();
     return imported;
+}
+
+bool isClientConfigFile(const QString& path) {
+    if (!QFileInfo(path).isFile()) {
+        return false;
+    }
+    const auto bytes = readSecurityFile(path.toStdString(), kMaxFlatConfigBytes);
+    return bytes && isConfigText(*bytes);
 }
 
 }  // namespace brokerscope

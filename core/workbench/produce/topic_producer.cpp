@@ -43,11 +43,7 @@ bool TopicProducer::hasPartition(std::int32_t partition) {
     return partition >= 0 && partition < partitionCount();
 }
 
-bool TopicProducer::add(NewRecord record) {
-    return addLine(std::move(record), std::nullopt, 0);
-}
-
-bool TopicProducer::addLine(NewRecord record, std::optional<std::int32_t> partition, std::uint64_t line) {
+bool TopicProducer::add(NewRecord record, std::optional<std::int32_t> partition, std::uint64_t line) {
     m_sender->start();
     // The clock is read once per poll, not once per record.
     if (m_bytesSincePoll == 0 && m_sender->isMetadataStale()) {

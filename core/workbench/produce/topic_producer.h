@@ -34,7 +34,7 @@ struct ProducedBatch {
     // Not empty: an unacknowledged attempt may be in the log, as a duplicate if the batch is written. Gives the reason.
     std::string uncertainty = {};
     std::size_t abandoned = 0;    // later records of the partition, which are not sent because this batch failed
-    std::uint64_t firstLine = 0;  // of its first and last record, as given to addLine()
+    std::uint64_t firstLine = 0;  // of its first and last record, as given to add()
     std::uint64_t lastLine = 0;
     // The broker returned OUT_OF_ORDER_SEQUENCE_NUMBER: it may have lost records that it acknowledged earlier.
     bool followsLoss = false;
@@ -57,9 +57,8 @@ public:
 
     // All return false once a batch has failed; no record is accepted after that. Batches stay in flight between
     // calls, so only flush() reports the last ones.
-    bool add(NewRecord record);
     // `partition` exists and overrides the options. `line` identifies the record in ProducedBatch.
-    bool addLine(NewRecord record, std::optional<std::int32_t> partition, std::uint64_t line);
+    bool add(NewRecord record, std::optional<std::int32_t> partition, std::uint64_t line);
     bool flush();
     // As flush(), but returns as soon as `hasInput` is true: for a caller that waits for its next record.
     bool flushUntil(const std::function<bool()>& hasInput);

@@ -11,12 +11,11 @@ namespace {
 
 constexpr int kMaxHistoryFiles = 9;
 
-OpenedHistory openHistoryFile(const std::string& path, const SchemaRegistry& registry, const Limits& limits,
-                              const HistoryLimits& kept) {
+OpenedHistory openHistoryFile(const std::string& path, const SchemaRegistry& registry, const Limits& limits) {
     // Where the folder cannot be made, opening the file says why.
     std::error_code code;
     std::filesystem::create_directories(std::filesystem::path(path).parent_path(), code);
-    return ExchangeHistory::open(path, registry, {kept, limits, beginningRun({}, false)})
+    return ExchangeHistory::open(path, registry, {{}, limits, beginningRun({}, false)})
         .map([](std::unique_ptr<ExchangeHistory> opened) { return std::shared_ptr(std::move(opened)); });
 }
 
@@ -31,7 +30,7 @@ void absorbHistory(ExchangeHistory& history, const std::string& path, const Sche
                    const Limits& limits) {
     std::error_code code;
     auto side =
-        std::filesystem::exists(path, code) ? openHistoryFile(path, registry, limits, {}) : failure(MessageId::Other);
+        std::filesystem::exists(path, code) ? openHistoryFile(path, registry, limits) : failure(MessageId::Other);
     if (!side) {
         return;
     }
@@ -50,23 +49,15 @@ void absorbHistory(ExchangeHistory& history, const std::string& path, const Sche
 
 }  // namespace
 
-QFuture<OpenedHistory> openHistory(const std::string& path, const SchemaRegistry& registry, const Limits& limits,
-                                   const HistoryLimits& kept) {
-    return startFileTask<OpenedHistory>([path, &registry, limits, kept](QPromise<OpenedHistory>& promise) {
-        promise.addResult(openHistoryFile(path, registry, limits, kept));
-    });
-}
-
-QFuture<OpenedHistory> openSharedHistory(const std::string& path, const SchemaRegistry& registry,
-                                         const Limits& limits) {
+QFuture<OpenedHistory> openHistory(const std::string& path, const SchemaRegistry& registry, const Limits& limits) {
     return startFileTask<OpenedHistory>([path, &registry, limits](QPromise<OpenedHistory>& promise) {
-        OpenedHistory opened = openHistoryFile(path, registry, limits, {});
+        OpenedHistory opened = openHistoryFile(path, registry, limits);
         const bool isFirst = opened.has_value();
         for (int number = 2; number <= kMaxHistoryFiles; ++number) {
             if (isFirst) {
                 absorbHistory(**opened, sideHistoryPath(path, number), registry, limits);
             } else if (!opened && isRecordingLocked(opened.error())) {
-                opened = openHistoryFile(sideHistoryPath(path, number), registry, limits, {});
+                opened = openHistoryFile(sideHistoryPath(path, number), registry, limits);
             }
         }
         promise.addResult(std::move(opened));

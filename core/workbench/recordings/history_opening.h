@@ -14,11 +14,9 @@ using OpenedHistory = Result<std::shared_ptr<ExchangeHistory>>;
 // Opens the history of what this program sends, on a thread of the global pool; secrets are masked in it. The folder of
 // the file is made where it is not there. `registry` must outlive the work and the history. Errors: as
 // ExchangeHistory::open.
-QFuture<OpenedHistory> openHistory(const std::string& path, const SchemaRegistry& registry, const Limits& limits = {},
-                                   const HistoryLimits& kept = {});
 
-// The same for a history that several programs may use at once. While another one has `path` open, this one gets a file
-// of its own beside it, such as "history-2.bsrec". Whoever opens `path` next moves those requests into it.
-QFuture<OpenedHistory> openSharedHistory(const std::string& path, const SchemaRegistry& registry, const Limits& limits);
+// While another program has `path` open, this one gets a file of its own beside it, such as "history-2.bsrec". Whoever
+// opens `path` next moves those requests into it.
+QFuture<OpenedHistory> openHistory(const std::string& path, const SchemaRegistry& registry, const Limits& limits);
 
 }  // namespace brokerscope

@@ -3,7 +3,7 @@
 #include "core/base/files/input_path.h"
 #include "core/capture/log_lines/log_lines.h"
 #include "core/capture/log_lines/log_secrets.h"
-#include "core/groups/events/stored_exchange.h"
+#include "core/groups/events/event_evidence.h"
 #include "core/records/batch_header.h"
 #include "core/storage/files/segment_scan.h"
 

@@ -4,12 +4,8 @@
 
 namespace brokerscope {
 
-TopicBounds readTopicBounds(Workbench& workbench, const std::vector<const TopicInfo*>& topics) {
-    return readTopicBoundsWith(workbench, workbench.settings(), topics, {});
-}
-
-TopicBounds readTopicBoundsWith(Workbench& workbench, const ClusterSettings& /*settings*/,
-                                const std::vector<const TopicInfo*>& topics, const CancelToken& cancel) {
+TopicBounds readTopicBounds(Workbench& workbench, const std::vector<const TopicInfo*>& topics,
+                            const CancelToken& cancel) {
     std::vector<PartitionKey> partitions;
     std::vector<std::int32_t> leaders;
     for (const TopicInfo* topic : topics) {

@@ -21,11 +21,8 @@ struct TopicBounds {
     std::map<std::int32_t, Error> failedLeaders;                           // by broker id
 };
 
-// Asks the leaders of the topics' partitions, all at once. Blocks the thread that owns the workbench, the only one that
-// may call it.
-TopicBounds readTopicBounds(Workbench& workbench, const std::vector<const TopicInfo*>& topics);
-// The same in any thread but the network's. `settings` is not used.
-TopicBounds readTopicBoundsWith(Workbench& workbench, const ClusterSettings& settings,
-                                const std::vector<const TopicInfo*>& topics, const CancelToken& cancel);
+// Asks the leaders of the topics' partitions, all at once. Blocks; any thread but the network's.
+TopicBounds readTopicBounds(Workbench& workbench, const std::vector<const TopicInfo*>& topics,
+                            const CancelToken& cancel = {});
 
 }  // namespace brokerscope

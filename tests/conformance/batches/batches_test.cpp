@@ -118,7 +118,7 @@ ByteBuffer writeBatch(const Json& line, const BatchHeader& original, const std::
         records->elements.push_back(recordDraft(line["records"][i], original.baseOffset, delta));
     }
     setField(draft.root, "records", std::move(records));
-    return *composeBatch(draft)->bytes;
+    return composeBatch(draft.clone());
 }
 
 ByteBuffer writeMessages(const Json& line, int magic, CompressionType codec) {

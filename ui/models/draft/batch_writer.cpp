@@ -66,7 +66,7 @@ ByteBuffer writeRecordBatch(const DraftStruct& batch, std::int64_t nowMs) {
         records->elements.emplace_back(std::move(record));
     }
     setDraftField(head.root, "records", std::move(records));
-    return composeBatchBytes(std::move(head), compressionFormOf(batch));
+    return composeBatch(std::move(head), compressionFormOf(batch));
 }
 
 ByteBuffer writeMessageSet(const DraftStruct& batch, std::int64_t nowMs) {

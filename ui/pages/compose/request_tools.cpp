@@ -12,7 +12,7 @@
 #include "core/requests/files/variable_text.h"
 #include "core/schema/definitions/error_codes.h"
 #include "core/schema/overlays.h"
-#include "core/text/exchanges/typed_command.h"
+#include "core/text/exchanges/request_commands.h"
 #include "core/value/draft_json.h"
 #include "core/value/overlay_values.h"
 #include "core/workbench/config/config_reader.h"
@@ -224,7 +224,7 @@ void RequestTools::fillCopies(QMenu& menu) {
         auto commands =
             isReachedDirectly(m_workbench.settings()) ? toolCommands(frame, place) : std::vector<std::string>();
         const std::string body = isTyped ? editableBodyToJson(m_current.draft().storedBody(), -1).text : std::string();
-        commands.insert(commands.begin(), bscopeCommandWithBody(frame, place, body));
+        commands.insert(commands.begin(), bscopeCommand(frame, place, body));
         for (const std::string& command : commands) {
             const QString line = QString::fromStdString(command);
             menu.addAction(tr("%1 command").arg(line.section(u' ', 0, 0)), this,

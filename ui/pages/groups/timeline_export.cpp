@@ -4,7 +4,8 @@
 #include "core/base/strings/control_characters.h"
 #include "core/text/formats/assignment_text.h"
 #include "core/text/formats/xml_text.h"
-#include "core/text/groups/event_reports.h"
+#include "core/text/groups/group_report.h"
+#include "core/text/groups/group_report_json.h"
 #include "core/text/groups/html_report.h"
 #include "core/workbench/groups/snapshot_report.h"
 #include "ui/charts/line_chart.h"
@@ -169,10 +170,9 @@ QByteArray contentOf(TimelineBar::Export kind, const GroupsPage& page) {
             return svgOf(page.timeline(), timeline);
 #endif
         case TimelineBar::Export::Json:
-            return QByteArray::fromStdString(timelineJsonWithLag(timeline, lag) + '\n');
+            return QByteArray::fromStdString(timelineJson(timeline, lag) + '\n');
         case TimelineBar::Export::Report:
-            return QByteArray::fromStdString(
-                timelineReportWithLag(timeline, lag, textOptionsIn(QTimeZone::systemTimeZone())));
+            return QByteArray::fromStdString(timelineReport(timeline, lag, textOptionsIn(QTimeZone::systemTimeZone())));
     }
     return {};
 }

@@ -189,8 +189,8 @@ void TopicOverview::load(const ListedTopic* topic, const std::shared_ptr<const C
     }
     m_work.start(
         this,
-        [&workbench = m_workbench, settings = m_workbench.settings(), context = m_context.frozen(), kind = m_kind,
-         listed = *topic, own = *info](const CancelToken& cancel) {
+        [&workbench = m_workbench, context = m_context.frozen(), kind = m_kind, listed = *topic,
+         own = *info](const CancelToken& cancel) {
             if (cancel.isCancelled()) {
                 return OverviewRows();
             }
@@ -199,7 +199,7 @@ void TopicOverview::load(const ListedTopic* topic, const std::shared_ptr<const C
             }
             // First, so that it is never above the high watermark.
             const StableOffsets stable = readStableOffsets(workbench, own, cancel);
-            return partitionRows(listed, &own, readTopicBoundsWith(workbench, settings, {&own}, cancel), stable);
+            return partitionRows(listed, &own, readTopicBounds(workbench, {&own}, cancel), stable);
         },
         [this](const OverviewRows& found) {
             m_rows = found.rows;

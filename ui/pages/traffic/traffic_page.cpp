@@ -1,7 +1,7 @@
 #include "ui/pages/traffic/traffic_page.h"
 
 #include "core/exchange/recording/recording_masking.h"
-#include "core/groups/events/stored_exchange.h"
+#include "core/groups/events/event_evidence.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/value_format.h"

@@ -1,6 +1,6 @@
 // The pane of Traffic that shows the selected exchange.
 #include "core/exchange/recording/recording_masking.h"
-#include "core/groups/events/stored_exchange.h"
+#include "core/groups/events/event_evidence.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/value_format.h"

@@ -2,6 +2,7 @@
 
 #include "core/base/strings/base64.h"
 #include "core/groups/group_timeline.h"
+#include "core/investigation/source_files.h"
 #include "tests/support/capture_writer.h"
 #include "tests/support/group_exchanges.h"
 #include "tests/unit/core/storage/consumer_offsets/group_values.h"
@@ -25,7 +26,7 @@ struct ReadGroups {
 ReadGroups readGroups(KeptGroups& kept, const std::string& path, const CancelToken& cancel = {}) {
     ReadGroups read;
     kept.read(
-        {path},
+        classifyFiles({path}, {}), std::nullopt,
         [&](KeptGroupsPiece piece) {
             read.events.insert(read.events.end(), piece.events.begin(), piece.events.end());
             read.last = std::move(piece);

@@ -45,7 +45,7 @@ TEST(OAuthBearer, C067Separators) {
 }
 
 TEST(OAuthBearer, TheExpiryIsCheckedBeforeSending) {
-    const std::string jwt = unsecuredJwt("alice", kSigningTimeMs);
+    const std::string jwt = unsecuredJwt("alice", {}, kSigningTimeMs);
     EXPECT_EQ(BearerToken::of(jwt, "f", kSigningTimeMs).value().claims, "sub=\"alice\", exp=2026-01-02T04:04:05.000Z");
     EXPECT_EQ(BearerToken::of(jwt, "f", kSigningTimeMs + 3'600'000).error().code(), "TOKEN_EXPIRED");
 }

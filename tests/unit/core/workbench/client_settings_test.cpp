@@ -1,6 +1,6 @@
 #include "core/workbench/client_settings.h"
 
-#include "core/workbench/connecting/profile_import.h"
+#include "core/workbench/connecting/config_import.h"
 
 #include <QFile>
 #include <QTemporaryDir>
@@ -21,11 +21,12 @@ TEST(BootstrapServers, TakePrefixesBlanksAndNoPort) {
 TEST(ProfileImport, PastedSecretsStayOutOfTheFile) {
     Profile profile;
     profile.name = profile.id = QStringLiteral("p");
-    profile = importConfigText(
-                  profile, QStringLiteral("bootstrap.servers=k:1\nsecurity.protocol=SASL_SSL\nsasl.mechanism=PLAIN\n"
-                                          "sasl.jaas.config=M required username=\"u\" password=\"hunter2\";"))
-                  .value()
-                  .profile;
+    profile =
+        importConfig(profile,
+                     {.text = QStringLiteral("bootstrap.servers=k:1\nsecurity.protocol=SASL_SSL\nsasl.mechanism=PLAIN\n"
+                                             "sasl.jaas.config=M required username=\"u\" password=\"hunter2\";")})
+            .value()
+            .profile;
     EXPECT_EQ(securityOf(profile.clusterSettings().value()).sasl->password, "hunter2");
     const QTemporaryDir folder;
     QFile file(folder.filePath(QStringLiteral("profiles.json")));
@@ -46,15 +47,15 @@ TEST(ProfileImport, NamesWhatProvidersWillReadAndStoresOnlyReferences) {
             "sasl.username=${f:%1:user}\nsasl.password=${f:%1:password}\n")
             .arg(values.fileName());
     // The file does not exist yet, so reading it would fail.
-    const ImportedProfile imported = importConfigText({}, text).value();
+    const ImportedProfile imported = importConfig({}, {.text = text}).value();
     EXPECT_THAT(imported.warnings,
                 ::testing::Contains(
                     QStringLiteral("This profile will read the file %1 for sasl.password").arg(values.fileName())));
-    EXPECT_FALSE(importConfigText({}, text + QStringLiteral("ssl.crl.location=x")));
+    EXPECT_FALSE(importConfig({}, {.text = text + QStringLiteral("ssl.crl.location=x")}));
     ASSERT_TRUE(values.open(QIODevice::WriteOnly));
     values.write("host=k:1\nuser=carol\npassword=hunter2");
     values.close();
-    EXPECT_EQ(importConfigText({}, text).value().profile, imported.profile);
+    EXPECT_EQ(importConfig({}, {.text = text}).value().profile, imported.profile);
     const ClusterSettings settings = imported.profile.clusterSettings().value();
     EXPECT_THAT(settings.bootstrap, ::testing::ElementsAre(Endpoint{"k", 1}));
     EXPECT_EQ(securityOf(settings).sasl->password, "hunter2");

@@ -46,7 +46,7 @@ inline std::string credentialsBatch(int compression = 0) {
     const auto draft = draftFromJson(RecordFormats::embedded().batch()->spec,
                                      "{\"attributes\":" + std::to_string(compression) + ",\"records\":[{\"value\":\"" +
                                          toBase64(fromHex(kRecord).value()) + "\"}]}");
-    return toHex(*composeBatch(draft.value().draft)->bytes);
+    return toHex(composeBatch(draft.value().draft.clone()));
 }
 
 // A batch with a record for each value. Each has a key and a header.
@@ -60,7 +60,7 @@ inline std::string batchHex(int compression, int baseOffset, const std::vector<s
         draftFromJson(RecordFormats::embedded().batch()->spec, "{\"baseOffset\":" + std::to_string(baseOffset) +
                                                                    ",\"attributes\":" + std::to_string(compression) +
                                                                    ",\"records\":[" + records + "]}");
-    return toHex(*composeBatch(draft.value().draft)->bytes);
+    return toHex(composeBatch(draft.value().draft.clone()));
 }
 
 constexpr const char* kMetadataTopic = "__cluster_metadata";

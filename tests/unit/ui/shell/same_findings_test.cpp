@@ -1,7 +1,7 @@
 // Every stored scenario has the same findings in bscope, Groups, Traffic and the HTML reports, with and without an
 // unrelated log, and their links select what they cite.
 #include "core/capture/capture_files.h"
-#include "core/groups/events/stored_exchange.h"
+#include "core/groups/events/event_evidence.h"
 #include "core/text/formats/xml_text.h"
 #include "tests/support/open_source.h"
 #include "ui/inspector/field_tree.h"

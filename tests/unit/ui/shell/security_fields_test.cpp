@@ -1,7 +1,7 @@
 #include "ui/shell/security_fields.h"
 
 #include "core/security/client_config.h"
-#include "core/workbench/connecting/profile_import.h"
+#include "core/workbench/connecting/config_import.h"
 
 #include <QFormLayout>
 #include <QLabel>
@@ -23,7 +23,7 @@ TEST(SecurityFields, ListWhatProvidersWillReadAndKeepTheReferences) {
         QTemporaryFile file;
         ASSERT_TRUE(file.open() && file.write(text) == text.size() && file.flush());
         for (const auto& imported :
-             {importConfigText({}, QString::fromUtf8(text)), importConfigFile({}, file.fileName())}) {
+             {importConfig({}, {.text = QString::fromUtf8(text)}), importConfig({}, {.path = file.fileName()})}) {
             QWidget page;
             auto* fields = new SecurityFields(*new QFormLayout(&page));
             fields->load(imported.value().profile);

@@ -1,7 +1,7 @@
 #include "ui/pages/compose/collections/collection_panel.h"
 
 #include "core/requests/collections/collection_template.h"
-#include "core/requests/files/editable_file_body.h"
+#include "core/requests/files/request_draft.h"
 #include "core/workbench/client/write_outcome.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/compose/collections/collection_model.h"
@@ -59,7 +59,7 @@ OpenedShared openCollectedFile(const ReadCollection& read, const std::string& fi
     }
     const RequestFile& content = chain->requests[index].content;
     if (std::optional<ValueDraft>& body = opened->request.body) {
-        if (auto editable = editableBodyDraft(content, body->spec, opened->scope, terms.context.limits)) {
+        if (auto editable = bodyDraft(content, body->spec, opened->scope, terms.context.limits, RequestUse::Editing)) {
             body = std::move(editable->draft);
         }
     }

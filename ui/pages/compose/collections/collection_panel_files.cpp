@@ -152,7 +152,7 @@ void CollectionPanel::saveInto(std::string file, EditedRequest edited, const Com
 void CollectionPanel::writeInto(std::string file, EditedRequest edited, const ComposedRequest& request) {
     FileChange change(file);
     const bool isOtherFile = !m_link->file || m_link->file->path() != file;
-    if (const auto saved = edited.saveWithAssertions(file, request, m_link->assertions, m_context.registry()); !saved) {
+    if (const auto saved = edited.save(file, request, m_link->assertions, m_context.registry()); !saved) {
         tell(saved.error());
         return;
     }

@@ -1,7 +1,7 @@
 #include "ui/pages/compose/history/history_panel.h"
 
 #include "core/capture/exchange_fields.h"
-#include "core/capture/named_history_search.h"
+#include "core/capture/history_search.h"
 #include "core/exchange/summary/exchange_info.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/compose/history/history_model.h"
@@ -215,8 +215,7 @@ void HistoryPanel::search() {
         [context = m_context.frozen(), file, filter = std::move(*filter), looked = m_looked,
          names = m_history.topicNames()](const CancelToken& cancel) {
             const auto progress = [&looked](std::uint64_t count) { looked->count = count; };
-            return searchHistoryWithNames(*file, context.registry(), filter, {}, context.limits(), cancel, progress,
-                                          names);
+            return searchHistory(*file, context.registry(), filter, {}, context.limits(), cancel, progress, names);
         },
         [this](const HistorySearch& found) { takeFound(found); });
     updateStatus();

@@ -21,7 +21,7 @@ void RequestHistory::open(const QString& path) {
     m_path = path;
     m_isOpening = true;
     m_failure.clear();
-    whenDone(openSharedHistory(path.toStdString(), m_context.registry(), m_context.limits()), this,
+    whenDone(openHistory(path.toStdString(), m_context.registry(), m_context.limits()), this,
              [this](const OpenedHistory& opened) {
                  m_isOpening = false;
                  if (opened) {

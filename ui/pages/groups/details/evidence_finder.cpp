@@ -1,6 +1,6 @@
 #include "ui/pages/groups/details/evidence_finder.h"
 
-#include "core/groups/events/stored_exchange.h"
+#include "core/groups/events/event_evidence.h"
 #include "core/investigation/frame_numbers.h"
 #include "core/investigation/kept_groups.h"
 #include "core/payloads/payload_decoder.h"

@@ -129,9 +129,8 @@ void OverviewTab::loadSizes() {
     }
     m_askingBounds.start(
         this,
-        [&workbench = m_workbench, settings = m_workbench.settings(), topic = *info,
-         bars](const CancelToken& cancel) mutable {
-            TopicBounds bounds = readTopicBoundsWith(workbench, settings, {&topic}, cancel);
+        [&workbench = m_workbench, topic = *info, bars](const CancelToken& cancel) mutable {
+            TopicBounds bounds = readTopicBounds(workbench, {&topic}, cancel);
             for (PartitionBars::Bar& bar : bars) {
                 if (const LogBounds& log = bounds.partitions[{topic.name, bar.partition}]; log.start && log.end) {
                     bar.size = *log.end - *log.start;

@@ -1,5 +1,5 @@
 // The pins and notes of the rows of Traffic.
-#include "core/groups/events/stored_exchange.h"
+#include "core/groups/events/event_evidence.h"
 #include "core/investigation/delivery/delivery_report.h"
 #include "ui/pages/traffic/models/traffic_model.h"
 

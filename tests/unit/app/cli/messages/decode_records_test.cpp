@@ -250,7 +250,7 @@ constexpr std::string_view kCredentials = "010b00027501"
 std::string credentialsBatch() {
     const auto draft = draftFromJson(RecordFormats::embedded().batch()->spec,
                                      "{\"records\":[{\"value\":\"" + toBase64(fromHex(kCredentials).value()) + "\"}]}");
-    return toHex(*composeBatch(draft.value().draft)->bytes);
+    return toHex(composeBatch(draft.value().draft.clone()));
 }
 
 void expectMasked(const CliRun& run) {
@@ -284,7 +284,7 @@ TEST(DecodedRecords, TheirBytesSayNoMoreThanTheirFields) {
 std::string batchWithRecord(int codec, std::string_view key, std::string_view value) {
     const std::string body = fmt::format(R"({{"attributes":{},"records":[{{"key":"{}","value":"{}"}}]}})", codec,
                                          toBase64(asBytes(key)), toBase64(asBytes(value)));
-    return toHex(*composeBatch(draftFromJson(RecordFormats::embedded().batch()->spec, body).value().draft)->bytes);
+    return toHex(composeBatch(draftFromJson(RecordFormats::embedded().batch()->spec, body).value().draft.clone()));
 }
 
 TEST(AnnotatedRecords, BatchesAreOpenedWithEveryCodec) {

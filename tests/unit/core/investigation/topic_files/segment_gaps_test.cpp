@@ -1,6 +1,7 @@
 #include "core/investigation/topic_files/segment_gaps.h"
 
 #include "core/investigation/kept_groups.h"
+#include "core/investigation/source_files.h"
 #include "core/investigation/topic_files/topic_segment_reader.h"
 #include "tests/unit/core/storage/consumer_offsets/group_values.h"
 #include "tests/unit/core/workbench/state/folded_topic.h"
@@ -149,7 +150,7 @@ TEST(SegmentGaps, SegmentsThatAreOpenedTogetherAreOneLog) {
     const auto segments = listFileTopics(log.path()).value().front().segments;
     KeptGroups kept(SchemaRegistry::embedded());
     std::vector<GroupEvent> events;
-    kept.read({segments.at(1).path, segments.at(0).path},
+    kept.read(classifyFiles({segments.at(1).path, segments.at(0).path}, {}), std::nullopt,
               [&](KeptGroupsPiece piece) { std::ranges::move(piece.events, std::back_inserter(events)); });
     EXPECT_GE(events.size(), 3u);
     EXPECT_TRUE(std::ranges::is_sorted(events, {}, &GroupEvent::timeMs));
@@ -164,7 +165,7 @@ TEST(SegmentGaps, GroupsAreNotSeenWhereASegmentIsNotThere) {
     KeptGroups kept(SchemaRegistry::embedded());
     std::vector<GroupEvent> events;
     RecordFaults faults;
-    kept.read({log.path()}, [&](KeptGroupsPiece piece) {
+    kept.read(classifyFiles({log.path()}, {}), std::nullopt, [&](KeptGroupsPiece piece) {
         events.insert(events.end(), piece.events.begin(), piece.events.end());
         faults = piece.faults;
     });

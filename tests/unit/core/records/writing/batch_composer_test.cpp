@@ -1,5 +1,6 @@
 #include "core/records/writing/batch_composer.h"
 
+#include "core/codec/decoder.h"
 #include "core/codec/encoder.h"
 #include "core/records/record_formats.h"
 #include "core/records/record_trees.h"
@@ -66,6 +67,14 @@ ValueDraft smallBatch(int attributes) {
     return draft;
 }
 
+// The composed bytes, decoded. Compressed records are not opened.
+std::shared_ptr<const ValueTree> composedTree(const ValueDraft& draft, const CompressionForm& form = {}) {
+    const auto bytes = std::make_shared<const ByteBuffer>(composeBatch(draft.clone(), form));
+    const auto codec = compressionOf(BatchHeader::read(*bytes).attributes);
+    const RecordFormats& formats = RecordFormats::embedded();
+    return decodeMessage(codec && *codec != CompressionType::None ? formats.batchHeader() : formats.batch(), bytes);
+}
+
 TEST(BatchComposer, AsTheBrokerWroteIt) {
     ValueDraft draft = batchDraft();
     setField(draft.root, "partitionLeaderEpoch", std::int64_t{0});
@@ -76,7 +85,7 @@ TEST(BatchComposer, AsTheBrokerWroteIt) {
         records.emplace_back(fromHex(key).value(), fromHex(value).value());
     }
     setField(draft.root, "records", recordsOf(records));
-    const auto tree = composeBatch(draft);
+    const auto tree = composedTree(draft);
     EXPECT_EQ(tree->bytes->size(), 451U);
     EXPECT_TRUE(everyByteOnce(tree));
     const BatchHeader header = BatchHeader::read(*tree->bytes);
@@ -95,7 +104,7 @@ TEST(BatchComposer, EveryCodecIsReadBack) {
     const std::string plain = "0:\"a\"=\"1\" 1:null=\"2\" 2:\"\"=null";
     for (int codec = 0; codec < 5; ++codec) {
         for (const bool raw : {false, true}) {
-            const auto tree = composeBatch(smallBatch(codec), {raw, raw});
+            const auto tree = composedTree(smallBatch(codec), {raw, raw});
             EXPECT_TRUE(everyByteOnce(tree));
             const std::vector<ReadEntry> read = readSet(*tree->bytes);
             ASSERT_THAT(read, SizeIs(1));
@@ -114,7 +123,7 @@ TEST(BatchComposer, WrongValuesAreWritten) {
     setField(draft.root, "lastOffsetDelta", std::int64_t{77});
     setField(draft.root, "batchLength", std::int64_t{9999});
     draft.root.overrides.emplace_back(draft.root.spec->find("records")->index, FieldOverride{{}, {}, 8, false});
-    const BatchHeader header = BatchHeader::read(*composeBatch(draft)->bytes);
+    const BatchHeader header = BatchHeader::read(composeBatch(draft.clone()));
     EXPECT_EQ(header.crc, 0x01020304U);
     EXPECT_EQ(header.lastOffsetDelta, 77);
     EXPECT_EQ(header.batchLength, 9999);
@@ -124,19 +133,19 @@ TEST(BatchComposer, WrongValuesAreWritten) {
 TEST(BatchComposer, WrongCountOfACompressedBatch) {
     ValueDraft draft = smallBatch(4);
     draft.root.overrides.emplace_back(draft.root.spec->find("records")->index, FieldOverride{{}, {}, 8, false});
-    const std::vector<ReadEntry> read = readSet(*composeBatch(draft)->bytes);
+    const std::vector<ReadEntry> read = readSet(composeBatch(draft.clone()));
     EXPECT_THAT(read.at(0).records, SizeIs(3));
     EXPECT_EQ(remarkOf(read[0].remarks, MessageId::RecordCountMismatch)->text(), "8 records declared, 3 found");
 }
 
 TEST(BatchComposer, UnknownCodecLeavesTheRecords) {
-    const auto tree = composeBatch(smallBatch(6));
-    EXPECT_EQ(tree->bytes->size(), composeBatch(smallBatch(0))->bytes->size());
+    const auto tree = composedTree(smallBatch(6));
+    EXPECT_EQ(tree->bytes->size(), composeBatch(smallBatch(0)).size());
     EXPECT_EQ(readSet(*tree->bytes).at(0).remarks.at(0).id, MessageId::CompressionUnknown);
 }
 
 TEST(BatchComposer, NothingToldIsAnEmptyBatch) {
-    const auto tree = composeBatch(batchDraft());
+    const auto tree = composedTree(batchDraft());
     EXPECT_EQ(tree->bytes->size(), BatchHeader::kSize);
     const std::vector<ReadEntry> read = readSet(*tree->bytes);
     EXPECT_TRUE(read.at(0).crc->isGood());
@@ -151,7 +160,7 @@ TEST(BatchComposer, RecordHeadersFromJson) {
     ASSERT_TRUE(draft) << draft.error().text();
     ValueDraft told = draft->draft.clone();
     setField(told.root, "partitionLeaderEpoch", std::int64_t{0});
-    EXPECT_EQ(toHex(*composeBatch(told)->bytes), kC043_0);
+    EXPECT_EQ(toHex(composeBatch(told.clone())), kC043_0);
 }
 
 TEST(BatchComposer, ADraftFromATreeSaysTheSameAgain) {

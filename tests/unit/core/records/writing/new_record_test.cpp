@@ -20,7 +20,7 @@ TEST(NewRecords, HaveTheBytesOfAComposedBatch) {
                 {{"timestampDelta":-501,"key":null,"value":"{}"}}]}})",
             codec, std::string(400, 'A'));
         EXPECT_EQ(sequencedBatch(records, static_cast<CompressionType>(codec), {7, 8, 9}),
-                  *composeBatch(draftFromJson(RecordFormats::embedded().batch()->spec, json).value().draft)->bytes);
+                  composeBatch(draftFromJson(RecordFormats::embedded().batch()->spec, json).value().draft.clone()));
     }
 }
 

@@ -213,7 +213,7 @@ TEST_F(RequestFileChanges, AnEditedRequestSeesEveryForeignChange) {
     EditedRequest edited(at("1.request"), textOf(at("1.request")), said.clone(), {});
     EXPECT_TRUE(edited.isUnchanged());
     said.target = "controller";
-    const auto lost = edited.save(edited.path(), said, definitions());
+    const auto lost = edited.save(edited.path(), said, edited.assertions(), definitions());
     ASSERT_TRUE(lost) << lost.error().text();
     EXPECT_TRUE(edited.isUnchanged()) << "what was saved is what is edited from then on";
     EXPECT_EQ(edited.text(), textOf(at("1.request")));

@@ -1,6 +1,5 @@
 #include "core/requests/files/request_plan.h"
 
-#include "core/requests/files/editable_plan.h"
 #include "core/value/json_edits/text_place.h"
 
 #include <gmock/gmock.h>
@@ -102,7 +101,7 @@ TEST(RequestPlan, AConditionUnderAnUnknownKeyIsAnErrorButTheFileOpens) {
         const std::string text = "api: 3\nassert: " + condition;
         EXPECT_THAT(remarksOf(text), ::testing::ElementsAre(::testing::StartsWith("f:2:1: the condition")))
             << condition;
-        EXPECT_FALSE(planForEditing(*RequestFile::parse(text), {}, planContext()).hasErrors());
+        EXPECT_FALSE(planRequest(*RequestFile::parse(text), {}, planContext(), RequestUse::Editing).hasErrors());
     }
     for (const std::string prose :
          {"requests in flight", "failure in the broker", "latency in ms", "see response.errorCode", "a=1"}) {
@@ -124,7 +123,8 @@ TEST(RequestPlan, NullIsAnErrorWhereTheWireHasNone) {
                                     std::string("api: ElectLeaders\n\n{\"topicPartitions\":[{\"partitions\":[null]}]}"),
                                     std::string("api: 3\nHeader.correlationId: null")}) {
         EXPECT_THAT(remarksOf(text, scope), ::testing::ElementsAre(::testing::EndsWith("found null"))) << text;
-        EXPECT_FALSE(planForEditing(*RequestFile::parse(text), scope, planContext()).hasErrors()) << text;
+        EXPECT_FALSE(planRequest(*RequestFile::parse(text), scope, planContext(), RequestUse::Editing).hasErrors())
+            << text;
     }
     for (const std::string& text :
          {file(R"({"Offset":"{{later}}"})"), file(R"({"offset":null,"_overrides":{"offset":{"hex":"ff"}}})"),

@@ -1,6 +1,7 @@
 #include "core/requests/tabs/draft_file.h"
 
 #include "core/base/hex.h"
+#include "core/requests/tabs/tab_file.h"
 #include "core/value/draft_json.h"
 #include "core/value/json_reader.h"
 #include "tests/support/temporary_path.h"
@@ -21,45 +22,32 @@ ComposedRequest unfinished(std::int16_t apiKey, std::string_view body) {
             std::nullopt};
 }
 
-TEST(DraftFile, KeepsWhatWasTouchedButNoSecretAndReadsOnBehindABadLine) {
+TEST(DraftFile, NoSecretIsStoredWithATab) {
+    const std::string path = temporaryPath("secret-tabs.jsonl").string();
+    ComposedRequest raw = unfinished(18, "{}");
+    raw.raw = *fromHex("0000000a 0012 0000 00000001 ffff  00000010 0024 0000 00000002 ffff 00000002 7077");
+    StoredTabs stored;
+    stored.tabs.emplace_back().request = std::make_shared<ComposedRequest>(unfinished(36, R"({"authBytes":"cHc="})"));
+    stored.tabs.emplace_back().request = std::make_shared<ComposedRequest>(std::move(raw));
+    ASSERT_TRUE(TabFile(path, SchemaRegistry::embedded()).save(stored));
+    std::string text;
+    std::getline(std::ifstream(path, std::ios::binary), text, '\0');
+    std::filesystem::remove(path);
+    EXPECT_THAT(text, ::testing::Not(::testing::AnyOf(::testing::HasSubstr("cHc="), ::testing::HasSubstr("7077"))));
+}
+
+TEST(DraftFile, KeepsWhatWasTouchedAndReadsOnBehindABadLine) {
     const std::string path = temporaryPath("drafts.jsonl").string();
-    std::vector<ComposedRequest> drafts;
-    drafts.push_back(unfinished(36, R"({"authBytes":"cHc="})"));
-    drafts.push_back(unfinished(18, "{}"));
-    drafts.back().raw = *fromHex("0000000a 0012 0000 00000001 ffff  00000010 0024 0000 00000002 ffff 00000002 7077");
-    drafts.push_back(unfinished(12, R"({"groupInstanceId":"of a later version"})"));
-    drafts.back().raw = ByteBuffer{1, 2};
-    ASSERT_TRUE(saveDrafts(path, drafts, SchemaRegistry::embedded()));
-    std::ofstream(path, std::ios::app | std::ios::binary) << "{\"apiKey\":\n"
-                                                          << R"({"apiKey":3,"version":0,"header":{},"body":{}})";
+    ComposedRequest draft = unfinished(12, R"({"groupInstanceId":"of a later version"})");
+    draft.raw = ByteBuffer{1, 2};
+    std::ofstream(path, std::ios::binary) << lineOfDraft(draft) << "{\"apiKey\":\n"
+                                          << R"({"apiKey":3,"version":0,"header":{},"body":{}})";
     const LoadedDrafts loaded = loadDrafts(path, SchemaRegistry::embedded());
     std::filesystem::remove(path);
     ASSERT_EQ(loaded.drafts.size(), 2U);
-    EXPECT_EQ(loaded.unread, "{\"apiKey\":\n");
     EXPECT_EQ(draftToJson(*loaded.drafts[0].body, -1).text, R"({"groupInstanceId":"of a later version"})");
     EXPECT_EQ(loaded.drafts[0].raw, (ByteBuffer{1, 2}));
     EXPECT_THAT(loaded.problems, ::testing::ElementsAre(::testing::StartsWith(path + ":2: ")));
-}
-
-TEST(DraftFile, TwoProgramsKeepEachOthersDrafts) {
-    const SchemaRegistry& registry = SchemaRegistry::embedded();
-    const std::string path = temporaryPath("shared-drafts.jsonl").string();
-    const auto draftsOf = [](std::initializer_list<std::pair<std::int16_t, const char*>> groups) {
-        std::vector<ComposedRequest> drafts;
-        for (const auto& [apiKey, group] : groups) {
-            drafts.push_back(unfinished(apiKey, std::string(R"({"groupId":")") + group + "\"}"));
-        }
-        return drafts;
-    };
-    const auto old = draftsOf({{11, "old"}, {12, "old"}, {13, "old"}});
-    ASSERT_TRUE(saveDrafts(path, old, registry));
-    DraftLines first = draftLines(old, registry);
-    DraftLines second = first;
-    ASSERT_TRUE(mergeDrafts(path, draftsOf({{12, "old"}, {11, "first"}}), registry, first));
-    ASSERT_TRUE(mergeDrafts(path, draftsOf({{11, "old"}, {12, "old"}, {13, "old"}, {14, "second"}}), registry, second));
-    EXPECT_EQ(draftLines(loadDrafts(path, registry).drafts, registry),
-              draftLines(draftsOf({{11, "first"}, {12, "old"}, {14, "second"}}), registry));
-    std::filesystem::remove(path);
 }
 
 }  // namespace

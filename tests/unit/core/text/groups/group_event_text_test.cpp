@@ -1,5 +1,6 @@
 #include "core/text/groups/group_event_text.h"
 
+#include "core/base/strings/rounded_duration.h"
 #include "core/text/formats/assignment_text.h"
 #include "tests/unit/core/text/topic_assignment.h"
 
@@ -159,15 +160,15 @@ TEST(AssignmentText, RangesRolesAndLimits) {
 }
 
 TEST(GroupEventText, Milliseconds) {
-    EXPECT_EQ(millisecondsText(0), "0 ms");
-    EXPECT_EQ(millisecondsText(999), "999 ms");
-    EXPECT_EQ(millisecondsText(1916), "1.9 s");
-    EXPECT_EQ(millisecondsText(59'999), "59 s");
-    EXPECT_EQ(millisecondsText(120'000), "2 min");
-    EXPECT_EQ(millisecondsText(1234567), "20 min 34 s");
-    EXPECT_EQ(millisecondsText(10'920'000), "3 h 2 min");
-    EXPECT_EQ(millisecondsText(180'000'000), "2 d 2 h");
-    EXPECT_EQ(millisecondsText(-1), "unknown");
+    EXPECT_EQ(roundedDuration(0), "0 ms");
+    EXPECT_EQ(roundedDuration(999), "999 ms");
+    EXPECT_EQ(roundedDuration(1916), "1.9 s");
+    EXPECT_EQ(roundedDuration(59'999), "59 s");
+    EXPECT_EQ(roundedDuration(120'000), "2 min");
+    EXPECT_EQ(roundedDuration(1234567), "20 min 34 s");
+    EXPECT_EQ(roundedDuration(10'920'000), "3 h 2 min");
+    EXPECT_EQ(roundedDuration(180'000'000), "2 d 2 h");
+    EXPECT_EQ(roundedDuration(-1), "unknown");
 }
 
 TEST(GroupEventText, StatesAreTheBrokersWordsAndAreEscaped) {

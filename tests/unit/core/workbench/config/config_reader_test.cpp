@@ -387,7 +387,7 @@ protected:
 
 TEST_F(SavedProfile, KeepsTheProfileThatWasActiveAtTheImport) {
     activate("dev,without-settings");
-    const Profile profile = importConfigFile({}, path("application.yml")).value().profile;
+    const Profile profile = importConfig({}, {.path = path("application.yml")}).value().profile;
     EXPECT_EQ(profile.properties.value(QLatin1String(kConfigProfileKey)), u"dev");
     activate("prod");
     EXPECT_EQ(loginOf(profile), "dev:1 dev");
@@ -396,7 +396,7 @@ TEST_F(SavedProfile, KeepsTheProfileThatWasActiveAtTheImport) {
 }
 
 TEST_F(SavedProfile, OfAProfilesOwnFileKeepsThatFile) {
-    const Profile profile = importConfigFile({}, path("application-prod.properties")).value().profile;
+    const Profile profile = importConfig({}, {.path = path("application-prod.properties")}).value().profile;
     activate("prod");
     EXPECT_EQ(loginOf(profile), "prod:1 prod");
 }
@@ -417,7 +417,7 @@ TEST_F(SavedProfile, WithoutASelectionTakesTheOneThatHasItsAddress) {
 TEST_F(SavedProfile, IsRefusedOnceItsFileHasAnotherAddress) {
     const std::string login = "security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.username=u\nsasl.password=";
     write("client.properties", login + "dev\nbootstrap.servers=dev:1");
-    Profile profile = importConfigFile({}, path("client.properties")).value().profile;
+    Profile profile = importConfig({}, {.path = path("client.properties")}).value().profile;
     profile.bootstrap = QStringLiteral("tunnel:1");
     write("client.properties", login + "new\nbootstrap.servers=dev:2,DEV:1");
     EXPECT_EQ(loginOf(profile), "tunnel:1 new");
@@ -530,7 +530,7 @@ TEST(ConfigReader, VerificationIsOffOnlyIfTheFrameworkTurnsItOffAndThenVisibly) 
     const auto imported = [](const char* prefix) {
         const QString text =
             QStringLiteral("spring.kafka.security.protocol=SSL\n%1ssl.endpoint.identification.algorithm=");
-        return importConfigText({}, text.arg(QLatin1String(prefix))).value();
+        return importConfig({}, {.text = text.arg(QLatin1String(prefix))}).value();
     };
     const QString key = QStringLiteral("ssl.endpoint.identification.algorithm");
     EXPECT_FALSE(imported("spring.kafka.").profile.properties.contains(key));
@@ -664,7 +664,7 @@ TEST(ConfigReader, AProfileStoresTheAnswersAboutItsFile) {
                                      "%prod.kafka.security.protocol=SASL_PLAINTEXT\nkafka.sasl.mechanism=PLAIN\n"
                                      "kafka.sasl.username=u\nkafka.sasl.password=${UNSET_BY_TEST}\n");
     writeConfig(folder, "application-prod.yml", "server:\n  port: 80\n");
-    EXPECT_THAT(importConfigFile({}, path).error().text(), HasSubstr("--config-profile: default, prod"));
+    EXPECT_THAT(importConfig({}, {.path = path}).error().text(), HasSubstr("--config-profile: default, prod"));
     const auto imported =
         importConfig({}, {.path = path}, {{kConfigProfileKey, "prod"}, {"sasl.password", "p"}}).value();
     EXPECT_THAT(imported.warnings.join(u' ').toStdString(), HasSubstr("application-prod.yml"));

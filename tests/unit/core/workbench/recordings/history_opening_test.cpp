@@ -19,7 +19,7 @@ Exchange requestWithId(std::uint8_t correlationId) {
 TEST(SharedHistory, ASecondProgramHasOneThatTheNextStartTakesOver) {
     const QTemporaryDir folder;
     const auto open = [path = folder.filePath(QStringLiteral("history.bsrec")).toStdString()] {
-        return openSharedHistory(path, SchemaRegistry::embedded(), {}).takeResult().value();
+        return openHistory(path, SchemaRegistry::embedded(), {}).takeResult().value();
     };
     auto first = open();
     auto second = open();

@@ -167,7 +167,7 @@ TEST(ReplayIdentities, ProducersWithinTheirBatches) {
     batch.root.fields[batch.root.spec->find("producerId")->index] = std::int64_t{4000};
     batch.root.fields[batch.root.spec->find("producerEpoch")->index] = std::int64_t{5};
     batch.root.fields[batch.root.spec->find("magic")->index] = std::int64_t{2};
-    const ByteBuffer bytes = *composeBatch(batch)->bytes;
+    const ByteBuffer bytes = composeBatch(batch.clone());
     const Message produce{"ProduceRequest", 9};
     ValueDraft request = produce.draft(R"({"topicData":[{"name":"t","partitionData":[{"index":0,"records":null}]}]})");
     auto& topics =
