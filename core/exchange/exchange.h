@@ -91,7 +91,7 @@ struct Exchange {
     bool isResponseMasked = false;
     bool noResponseByDesign = false;  // Produce with acks=0, a last SASL token that the server does not answer
     std::optional<TransportError> failure;
-    std::shared_ptr<const Endpoint> client = {};  // set by readCapture() and the proxy; null: not known
+    std::shared_ptr<const Endpoint> client = {};  // set by captures and the proxy; null: not known
     // "librdkafka 2.3.0", from the ApiVersions request of its connection; null: not known
     std::shared_ptr<const std::string> clientSoftware = {};
 

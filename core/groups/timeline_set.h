@@ -21,7 +21,6 @@ struct TimelineNews {
 
     bool empty() const { return changed.empty() && concluded.empty(); }
 };
-using SharedTimelineNews = std::shared_ptr<const TimelineNews>;
 
 // The timelines of all groups that events speak of. Not thread safe: it belongs to the thread that has the events;
 // what it gives is for any.

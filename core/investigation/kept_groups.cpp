@@ -435,26 +435,14 @@ private:
     std::uint64_t m_givenBytes = 0;
 };
 
-
 KeptGroups::KeptGroups(const SchemaRegistry& registry, const Limits& limits, KeptGroupsOptions options)
     : m_registry(registry)
     , m_limits(limits)
     , m_options(std::move(options))
     , m_exchanges(std::make_shared<ExchangeStore>(kKeptExchanges)) {}
 
-bool KeptGroups::hasSegments(const std::string& path, const Limits& limits, const CancelToken& cancel) {
-    return isInputFolder(path, limits, cancel) ? capturesInArchive(path, limits, cancel).empty()
-                                               : isSegmentFile(path, limits).value_or(false);
-}
-
-bool KeptGroups::isOfSegments(const std::string& path) {
-    return hasSegments(path, {}, {});
-}
-
-
-
 void KeptGroups::read(const SourceFiles& files, std::optional<std::vector<GroupEvent>> live, const Take& take,
-                                const CancelToken& cancel) {
+                      const CancelToken& cancel) {
     m_feeds = std::max(m_feeds, live ? 1U : 0U);  // 0 is the watch's
     Reading(*this, files, take, cancel).run(live ? std::move(*live) : std::vector<GroupEvent>());
 }

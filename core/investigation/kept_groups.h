@@ -65,11 +65,8 @@ public:
     // The segments of all paths are replayed as one log; each capture or recording begins anew, and counts its frames
     // on from the previous one. The events of several sources come sorted together, a million at a time.
     // `live`: the events that a watch has had so far, which are passed on too; absent without a watch.
-    void read(const SourceFiles& files, std::optional<std::vector<GroupEvent>> live, const Take& take, const CancelToken& cancel = {});
-
-    // Whether it is a folder or segment rather than a capture or recording. Blocks: it may unpack an archive.
-    static bool hasSegments(const std::string& path, const Limits& limits, const CancelToken& cancel);
-    static bool isOfSegments(const std::string& path);  // the same with the default limits
+    void read(const SourceFiles& files, std::optional<std::vector<GroupEvent>> live, const Take& take,
+              const CancelToken& cancel = {});
 
     // The exchanges that events name; the oldest of a long file are not kept. None of segments.
     const std::shared_ptr<ExchangeStore>& exchanges() const { return m_exchanges; }

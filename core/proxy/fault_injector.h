@@ -12,7 +12,6 @@ class FaultInjector {
 public:
     // A rule whose text was there before keeps its hits. Times are steady ns; after= counts from `nowNs`.
     void setRules(std::vector<FaultRule> rules, std::int64_t nowNs);
-    void setRules(std::vector<FaultRule> rules) { setRules(std::move(rules), 0); }
     // For rules that are set later. Each draws its own numbers, so that one rule does not change another's.
     void setSeed(std::uint64_t seed) { m_seed = seed; }
     // False once the rule with this text is removed, or its duration is over.

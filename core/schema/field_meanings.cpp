@@ -4,13 +4,9 @@
 #include "core/schema/definitions/schema_blob.h"
 #include "core/schema/overlays/field_rules.h"
 #include "core/schema/overlays/overlay_reader.h"
-#include "core/schema/schema_registry.h"
 
-#include <algorithm>
 #include <deque>
-#include <fmt/format.h>
 #include <nlohmann/json.hpp>
-#include <set>
 #include <unordered_map>
 
 namespace brokerscope {
@@ -90,32 +86,6 @@ private:
     std::shared_ptr<std::deque<FieldMeaning>> m_meanings = std::make_shared<std::deque<FieldMeaning>>();
 };
 
-tl::unexpected<Error> refuse(const FieldRule& rule, std::string reason) {
-    return failure(MessageId::OverlayInvalid, {rule.file, rule.place, std::move(reason)});
-}
-
-bool conditionsExist(const FieldRule& rule, const MessageSpec& spec) {
-    const auto exists = [&](const OverlayCondition& condition) { return fieldAt(spec, condition.path) != nullptr; };
-    return std::all_of(rule.says.secrets.begin(), rule.says.secrets.end(), [&](const OverlayScope& scope) {
-        return std::all_of(scope.when.begin(), scope.when.end(), exists) &&
-               std::all_of(scope.unless.begin(), scope.unless.end(), exists);
-    });
-}
-
-// A name that stands in no version of the field would never be seen.
-Result<void> checkLabelVersions(const FieldRule& rule, const VersionRange& versions) {
-    if (rule.says.enumeration == nullptr) {
-        return {};
-    }
-    for (const EnumTable::Value& value : rule.says.enumeration->values) {
-        if (value.versions.intersect(versions).isEmpty()) {
-            return refuse(rule, fmt::format("{} is for versions {}, {} has {}", value.name, value.versions.toString(),
-                                            rule.path, versions.toString()));
-        }
-    }
-    return {};
-}
-
 }  // namespace
 
 struct FieldMeanings::Impl {
@@ -128,40 +98,6 @@ struct FieldMeanings::Impl {
         for (const FieldRule& rule : rules) {
             rule.message.empty() ? byField[rule.field].push_back(&rule) : byMessage[rule.message].push_back(&rule);
         }
-    }
-
-    // Adds the rules by field that speak of some field of the struct.
-    void meet(const MessageSpec& spec, const StructSpec& structure, std::set<const FieldRule*>& met) const {
-        for (const FieldSpec& field : structure.fields) {
-            for (const FieldRule* rule : rulesOf(byField, field.jsonName)) {
-                if (rule->speaksOf(spec, field) && rule->fits(field)) {
-                    met.insert(rule);
-                }
-            }
-        }
-    }
-
-    // Whether a rule that names a message meets a field there, in some release.
-    static Result<void> checkMessageRule(const FieldRule& rule, const SchemaRegistry& registry) {
-        bool met = false;
-        VersionRange versions;
-        for (std::size_t i = 0; i < registry.definitions().size(); ++i) {
-            if (registry.definitions()[i].name != rule.message) {
-                continue;
-            }
-            const auto spec = registry.definition(i);
-            const FieldSpec* field = spec ? fieldAt(**spec, rule.path) : nullptr;
-            if (field != nullptr && !rule.fits(*field)) {
-                return refuse(rule, fmt::format("{} has type {}", rule.path, writtenType(*field)));
-            }
-            if (field != nullptr && !conditionsExist(rule, **spec)) {
-                return refuse(rule, "a condition's path does not exist");
-            }
-            met |= field != nullptr;
-            versions = field != nullptr ? versions.hull((*spec)->validVersions.intersect(field->versions)) : versions;
-        }
-        return met ? checkLabelVersions(rule, versions)
-                   : refuse(rule, fmt::format("{} has no field {}", rule.message, rule.path));
     }
 };
 
@@ -200,29 +136,6 @@ Result<FieldMeanings> FieldMeanings::read(const std::vector<OverlayText>& texts)
 
 void FieldMeanings::bind(MessageSpec& spec) const {
     Binder(spec, m_impl->byMessage, m_impl->byField).bind();
-}
-
-Result<void> FieldMeanings::validate(const SchemaRegistry& registry) const {
-    std::set<const FieldRule*> met;
-    for (std::size_t i = 0; i < registry.definitions().size(); ++i) {
-        const auto spec = registry.definition(i);
-        if (!spec) {
-            return tl::unexpected(spec.error());
-        }
-        m_impl->meet(**spec, (*spec)->root, met);
-        for (const auto& structure : (*spec)->structs) {
-            m_impl->meet(**spec, *structure, met);
-        }
-    }
-    for (const FieldRule& rule : m_impl->rules) {
-        if (rule.message.empty() && !met.contains(&rule)) {
-            return refuse(rule, fmt::format("no field {} of type {}", rule.field, rule.type));
-        }
-        if (auto status = rule.message.empty() ? Result<void>{} : Impl::checkMessageRule(rule, registry); !status) {
-            return status;
-        }
-    }
-    return {};
 }
 
 const EnumTable* FieldMeanings::enumeration(std::string_view name) const {

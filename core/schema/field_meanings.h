@@ -11,8 +11,6 @@
 
 namespace brokerscope {
 
-class SchemaRegistry;
-
 // One overlay file.
 struct OverlayText {
     std::string file;
@@ -34,9 +32,6 @@ public:
     // Sets FieldSpec::meaning and MessageSpec::meanings. Rules whose path the definition lacks are left out: releases
     // differ.
     void bind(MessageSpec& spec) const;
-    // Whether every rule meets a field of a type that it can speak of, somewhere in the registry. Errors:
-    // OverlayInvalid.
-    Result<void> validate(const SchemaRegistry& registry) const;
     const EnumTable* enumeration(std::string_view name) const;  // null: no such list
 
 private:

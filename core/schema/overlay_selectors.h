@@ -15,7 +15,4 @@ void readRecordTypes(const SchemaObject& file, OverlayTables& tables);
 std::span<const std::string_view> nestedFileKeys();
 std::span<const std::string_view> recordTypesFileKeys();
 
-// Whether each message, path and structure that they name exists. Errors: OverlayInvalid.
-Result<void> validateSelectors(const OverlayTables& tables, const SchemaRegistry& registry);
-
 }  // namespace brokerscope

@@ -31,8 +31,4 @@ std::optional<RouteTarget> routeTargetByName(std::string_view name);
 // read-only. Without texts everything is empty. Errors: OverlayInvalid.
 Result<OverlayTables> readOverlayTables(const std::vector<OverlayText>& texts, const SchemaRegistry& registry);
 
-// Whether each path that the tables name exists in some release's definition. Parses those definitions. Errors:
-// OverlayInvalid.
-Result<void> validateOverlayTables(const OverlayTables& tables, const SchemaRegistry& registry);
-
 }  // namespace brokerscope

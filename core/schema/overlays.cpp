@@ -54,10 +54,6 @@ Result<Overlays> Overlays::read(const std::vector<OverlayText>& texts, const Sch
     return Overlays(std::make_unique<Impl>(Impl{std::move(*tables)}));
 }
 
-Result<void> Overlays::validate(const SchemaRegistry& registry) const {
-    return validateOverlayTables(m_impl->tables, registry);
-}
-
 const ApiFacts* Overlays::api(int apiKey) const {
     const auto found = m_impl->tables.apis.find(apiKey);
     return found == m_impl->tables.apis.end() ? nullptr : &found->second;

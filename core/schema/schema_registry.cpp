@@ -341,17 +341,4 @@ Result<std::shared_ptr<const MessageSpec>> SchemaRegistry::definition(std::size_
     return m_impl->store.spec(position);
 }
 
-Result<void> SchemaRegistry::validate() const {
-    for (Index index = 0; index < definitions().size(); ++index) {
-        if (auto status = m_impl->checkHeaders(index); !status) {
-            return status;
-        }
-    }
-    const auto overlays = Overlays::read(embeddedOverlays(), *this);
-    if (!overlays) {
-        return tl::unexpected(overlays.error());
-    }
-    return overlays->validate(*this).and_then([this] { return FieldMeanings::embedded().validate(*this); });
-}
-
 }  // namespace brokerscope

@@ -99,9 +99,6 @@ public:
     // Every definition in order of precedence, previews last; `definition` gives the spec of one by its position there.
     const std::vector<DefinitionHead>& definitions() const;
     Result<std::shared_ptr<const MessageSpec>> definition(std::size_t position) const;
-    // Parses everything and checks what goes across files: targets of headerVersions, overlays. Errors: SchemaInvalid,
-    // OverlayInvalid.
-    Result<void> validate() const;
 
 private:
     struct Impl;

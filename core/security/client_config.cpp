@@ -182,12 +182,6 @@ Result<ClientConfig> ClientConfig::fromProperties(const std::vector<Property>& p
     return config;
 }
 
-Result<ClientConfig> ClientConfig::load(const std::string& path) {
-    return readSecurityFile(path).and_then([&path](const std::string& bytes) {
-        return parse(bytes, path, std::filesystem::path(path).parent_path().string());
-    });
-}
-
 Result<void> ClientConfig::set(std::string_view key, std::string value, const std::string& place) {
     return add(key, {.value = std::move(value), .origin = fmt::format("{}: {}", place, key), .layer = m_layer});
 }

@@ -30,7 +30,6 @@ public:
     // and none is that only Java has. A relative path that does not exist is looked for in `folder`. Commands are
     // dropped with a warning. References to config providers stay as they are. Errors: BadConfig.
     static Result<ClientConfig> parse(std::string_view bytes, const std::string& name, const std::string& folder = {});
-    static Result<ClientConfig> load(const std::string& path);
     // As parse(), for entries that another syntax gave.
     static Result<ClientConfig> fromProperties(const std::vector<Property>& properties, const std::string& name,
                                                const std::string& folder = {});

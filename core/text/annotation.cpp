@@ -137,12 +137,6 @@ void annotate(const NodeRef& root, const std::function<void(const Annotation&)>&
     }
 }
 
-void annotateParts(const NodeRef& node, const std::function<void(const Annotation&)>& take) {
-    if (node.isValid()) {
-        Annotator(take).parts(node);
-    }
-}
-
 std::optional<Annotation> annotationAt(const NodeRef& root, std::uint64_t offset) {
     std::optional<Annotation> found;
     const std::function take = [&](const Annotation& annotation) {

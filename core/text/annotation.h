@@ -36,10 +36,6 @@ bool isHidden(const Annotation& annotation);
 // A run of zero bytes (an empty string's content) is left out. Any thread.
 void annotate(const NodeRef& root, const std::function<void(const Annotation&)>& take);
 
-// The same for the node's own parts alone (prefixes, and the value where it has no children), not those of its
-// children.
-void annotateParts(const NodeRef& node, const std::function<void(const Annotation&)>& take);
-
 // The annotation that covers the byte at `offset` of the tree under `root`; nothing beyond its end.
 std::optional<Annotation> annotationAt(const NodeRef& root, std::uint64_t offset);
 

@@ -16,8 +16,7 @@ namespace brokerscope {
 void appendDiagnosticJson(std::string& out, const Diagnostic& diagnostic);
 // The same shape with the severity "error"; offset and size are null where the error is not about bytes.
 void appendErrorJson(std::string& out, const Error& error);
-// Arrays of them, in the order they were met; `more` stand behind those of a tree.
-void appendDiagnosticsJson(std::string& out, const ValueTree& tree, std::span<const Diagnostic> more = {});
+// An array of them, in their order.
 void appendDiagnosticsJson(std::string& out, const std::vector<Diagnostic>& diagnostics);
 
 }  // namespace brokerscope

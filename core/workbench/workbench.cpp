@@ -177,16 +177,6 @@ std::shared_ptr<FetchStream> Workbench::fetch(FetchOptions options) {
     return stream;
 }
 
-Result<std::string> Workbench::minimalBody(int apiKey, int version) const {
-    const SchemaRegistry& registry = m_settings.registry != nullptr ? *m_settings.registry : SchemaRegistry::embedded();
-    if (const auto layout = registry.request(apiKey, version, m_settings.schemas); !layout) {
-        return tl::unexpected(layout.error());
-    }
-    const ClusterSnapshot* snapshot = m_view.snapshot.get();
-    const bool onController = snapshot != nullptr && snapshot->fromController;
-    return minimalBodyText(MinimalRequests::embedded().find(apiKey, version, onController), requestVariables(snapshot));
-}
-
 bool Workbench::isMutating(int apiKey) {
     return isMutatingApi(SchemaRegistry::embedded(), apiKey);
 }

@@ -101,10 +101,6 @@ public:
     // error means that nothing could be asked. May be called from any thread.
     QFuture<Result<std::vector<GroupOffsets>>> groupOffsets(GroupOffsetsOptions options);
 
-    // Facts that need no cluster.
-    // The minimal body as JSON text with its variables filled as far as the snapshot goes. Errors: UnknownApiKey,
-    // UnknownVersion.
-    Result<std::string> minimalBody(int apiKey, int version) const;
     // Whether the API is made to change the cluster: front ends ask before. changesOf() in mutation.h looks at one
     // request's body, as read-only mode does.
     static bool isMutating(int apiKey);

@@ -90,7 +90,7 @@ MAY_SEND = [
 ]
 # Only core/investigation drives the analysis: the front ends print or paint its snapshots.
 ANALYSIS = ["TimelineSet", "GroupTimeline", "GroupSources", "GroupRows", "GroupWatch", "FindingAnalysis", "FindingTallies",
-            "MembershipDetectors", "TextLogs", "KeptGroups", "LagPoller", "LagAnalysis",
+            "TextLogs", "KeptGroups", "LagPoller", "LagAnalysis",
             "groupFindings", "applyTimelineRules", "relateEpisodes"]
 # Every folder may use these.
 EVERYWHERE = ["fmt", "tl"]

@@ -93,9 +93,6 @@ void takePiece(Makers& makers, ByteView head, ByteView asked, ByteView answered,
     makers.describe.take(exchange, makers.events);
     makers.exchanges.take(exchange, makers.events);
     makers.configs.take(exchange, makers.events);
-    if (head[0] > 250) {
-        makers.exchanges.blind(exchange.connection, exchange.times.wallMs, "lost", makers.events);
-    }
 }
 
 void fold(const std::string& group, const std::vector<GroupEvent>& events) {

@@ -3,6 +3,8 @@
 #include "core/capture/identify/decode_hints.h"
 #include "core/capture/identify/hints.h"
 #include "core/capture/identify/identification.h"
+#include "core/codec/decoder.h"
+#include "core/schema/definitions/api_keys.h"
 
 #include <cstdlib>
 
@@ -28,7 +30,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             std::abort();
         }
     }
-    decodeHints(context, {"MetadataResponse", 12, Framing::Frame},
-                std::make_shared<const ByteBuffer>(found.reading().bytes));
+    const auto bytes = std::make_shared<const ByteBuffer>(found.reading().bytes);
+    findNamedHints(
+        context, {"MetadataResponse", 12, Framing::Frame}, bytes,
+        decodeResponseFrame(context.registry, api_key::kMetadata, 12, bytes, context.choice, context.limits));
     return 0;
 }

@@ -1,4 +1,5 @@
 // Two JSON texts with comments, a zero byte between them: the first is changed to say what the second says.
+#include "core/value/json_edits/json_equality.h"
 #include "core/value/json_edits/json_merge.h"
 
 #include <cstdlib>
@@ -45,8 +46,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         // Indentation may make it longer than it may be.
         return merged.error().id == MessageId::LimitExceeded ? 0 : (std::abort(), 0);
     }
-    if (!isSameJson(*merged, *fresh) || mergeJson(*merged, *fresh) != merged->text() ||
-        (isSameJson(*old, *fresh) && merged->text() != old->text())) {
+    if (!saysTheSame(*merged, merged->root(), *fresh, fresh->root(), {}) ||
+        mergeJson(*merged, *fresh) != merged->text() ||
+        (saysTheSame(*old, old->root(), *fresh, fresh->root(), {}) && merged->text() != old->text())) {
         std::abort();
     }
     return 0;

@@ -1,6 +1,6 @@
 // A protocol debug log through to its findings. A rebuilt message must decode.
 #include "core/capture/protocol_logs.h"
-#include "core/investigation/detectors/finding_analysis.h"
+#include "tests/support/investigated_exchanges.h"
 
 using namespace brokerscope;
 
@@ -15,13 +15,13 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     while (logs.readMore()) {
     }
     logs.finish();
-    FindingAnalysis analysis(registry, {}, {});
+    testing::InvestigatedExchanges analysis;
     for (const CapturedExchange& captured : logs.take().exchanges) {
         if (!isRebuilt(captured.exchange) || captured.exchange.malformed) {
             __builtin_trap();
         }
-        analysis.add(captured.exchange, captured.packet());
+        analysis.add(captured.exchange);
     }
-    analysis.findings();
+    analysis.finish();
     return 0;
 }

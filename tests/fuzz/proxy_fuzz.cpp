@@ -1,6 +1,6 @@
 #include "core/exchange/connection/exchange_summarizer.h"
-#include "core/investigation/detectors/finding_analysis.h"
 #include "core/proxy/proxy_machine.h"
+#include "tests/support/investigated_exchanges.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -42,13 +42,14 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
                                       return Endpoint{"proxy", 1};
                                   },
                                   [](const std::string&) {}});
-    policy.faults().setRules((flags & 1U) != 0 ? kRules : std::vector<FaultRule>());
-    FindingAnalysis analysis(registry, {}, {});
+    policy.faults().setRules((flags & 1U) != 0 ? kRules : std::vector<FaultRule>(), 0);
+    testing::InvestigatedExchanges analysis;
     ExchangeSummarizer summarizer(registry, {}, {}, nullptr);
     std::uint64_t number = 0;
     ProxyMachine machine(policy, {}, [&](Exchange exchange) {
         summarizeProxied(summarizer, exchange);
-        analysis.add(exchange, ++number);
+        analysis.add(std::move(exchange));
+        ++number;
     });
     ByteBuffer sent;
     ByteBuffer forwarded;
@@ -70,7 +71,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     machine.brokerClosed(now);
     drainMachine(machine, now, forwarded);
     machine.end("the input ended");
-    if ((flags == 0 && forwarded != sent) || analysis.findings().size() > number * findingCatalog().size()) {
+    if ((flags == 0 && forwarded != sent) || analysis.finish().size() > number * findingCatalog().size()) {
         std::abort();
     }
     return 0;

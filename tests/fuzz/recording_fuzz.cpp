@@ -1,6 +1,7 @@
 #include "core/capture/pcapng_export.h"
 #include "core/exchange/recording/history_content.h"
 #include "core/exchange/recording/recording_reader.h"
+#include "tests/support/recording_entries.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -55,7 +55,7 @@ std::uint64_t scan(const ByteSource& source, const Limits& limits) {
             frame.add(part.entry);
         }
     }
-    check(scan.isAtEnd() && scan.resumePosition() <= position && !scan.failure());
+    check(scan.isAtEnd() && !scan.failure());
     check(frame.finish(position).size() <= 2);
     return position;
 }

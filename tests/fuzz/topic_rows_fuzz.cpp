@@ -2,9 +2,9 @@
 // a record set or items. Rows lie within their piece, the records behind them are found again, and filters, histories
 // and answers can be asked of them.
 #include "core/workbench/state/key_records.h"
-#include "core/workbench/state/piece_answers.h"
 #include "core/workbench/topics/topic_row_builder.h"
 #include "tests/fuzz/record_items.h"
+#include "tests/support/folded_answers.h"
 #include "tests/unit/core/storage/consumer_offsets/group_log.h"
 
 #include <algorithm>

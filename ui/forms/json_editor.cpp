@@ -92,10 +92,6 @@ void JsonEditor::underline(const std::string& text, std::size_t begin, std::size
     setExtraSelections({mark});
 }
 
-QStringList JsonEditor::offers() const {
-    return m_offers->stringList();
-}
-
 void JsonEditor::offer(bool isAskedFor) {
     const std::string before = toPlainText().left(textCursor().position()).toStdString();
     const JsonCompletion completion = completeJson(*m_layout, before);

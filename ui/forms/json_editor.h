@@ -24,7 +24,6 @@ public:
     void showDraft(const ValueDraft& draft, int version);
     void setVersion(int version);
     bool isReadable() const { return m_isReadable; }
-    QStringList offers() const;
 
 Q_SIGNALS:
     void draftRead(const brokerscope::ValueDraft* draft);  // of a text that was edited; valid within the call

@@ -84,12 +84,6 @@ void ComparisonView::setUpTable() {
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &ComparisonView::showRow);
 }
 
-void ComparisonView::setHexOptions(const HexOptions& options) {
-    for (const Side& side : m_sides) {
-        side.bytes->hexView().setOptions(options);
-    }
-}
-
 QString ComparisonView::facts() const {
     return m_bar->facts();
 }

@@ -48,7 +48,6 @@ public:
     BytesPane& left() const { return *m_sides[0].bytes; }
     BytesPane& right() const { return *m_sides[1].bytes; }
     QString facts() const;  // "12 differences"
-    void setHexOptions(const HexOptions& options);
     // Selects the next difference, around the end; or the one before.
     void step(bool backwards);
     // The differences alone, where room is short: `inPlace` stands in their title for the bytes, and is taken over.

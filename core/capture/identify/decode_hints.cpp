@@ -1,28 +1,7 @@
 #include "core/capture/identify/decode_hints.h"
 
-#include "core/capture/identify/hints.h"
-#include "core/capture/identify/message_candidates.h"
-#include "core/codec/decoder.h"
-
-#include <algorithm>
-
 namespace brokerscope {
 namespace {
-
-std::shared_ptr<const ValueTree> decodeAsAsked(const IdentifyContext& context, const NamedDecode& asked,
-                                               ByteBuffer bytes) {
-    const auto& [registry, choice, limits] = context;
-    if (asked.framing != Framing::Frame) {
-        const auto layout = registry.layout(asked.name, asked.version, choice);
-        return layout ? decodeMessage(*layout, std::make_shared<const ByteBuffer>(std::move(bytes)), limits) : nullptr;
-    }
-    const auto frame = std::make_shared<const ByteBuffer>(std::move(bytes));
-    const ApiInfo* api = asked.name.ends_with("Response")
-                             ? registry.apiByName(asked.name.substr(0, asked.name.rfind("Response")))
-                             : nullptr;
-    return api != nullptr ? decodeResponseFrame(registry, api->key, asked.version, frame, choice, limits)
-                          : decodeRequestFrame(registry, frame, choice, limits);
-}
 
 // Counts the member payloads that open only with `assumed`; false if one of them does not decode exactly.
 bool opensExactly(const NestedOpener& opener, const NodeRef& node, const NestedContext& assumed, std::size_t& opened) {
@@ -44,17 +23,6 @@ bool opensExactly(const NestedOpener& opener, const NodeRef& node, const NestedC
 }
 
 }  // namespace
-
-std::vector<std::string> decodeHints(const IdentifyContext& context, const NamedDecode& asked,
-                                     const std::shared_ptr<const ByteBuffer>& bytes) {
-    const auto tree = asked.framing == Framing::Versioned
-                          ? decodeVersioned(context, asked.name, bytes).value_or(Candidate()).tree
-                          : decodeAsAsked(context, asked, *bytes);
-    std::vector<std::string> hints;
-    std::ranges::transform(findNamedHints(context, asked, bytes, tree), std::back_inserter(hints),
-                           &EncodingRepair::message);
-    return hints;
-}
 
 std::optional<NestedContext> assumedConsumerContext(const IdentifyContext& context, const NodeRef& root) {
     const auto& layouts = root.tree().layouts;

@@ -14,11 +14,6 @@ struct NamedDecode {
     Framing framing = Framing::Body;  // Frame, Body or Versioned
 };
 
-// What would fit bytes that failed to decode as asked: another version or framing, the repair of one mistake,
-// another message or another protocol. Sentences, the most likely first; empty: nothing fits. Any thread.
-std::vector<std::string> decodeHints(const IdentifyContext& context, const NamedDecode& asked,
-                                     const std::shared_ptr<const ByteBuffer>& bytes);
-
 // A lone JoinGroup response or SyncGroup message need not name its protocol type. Returns the context "consumer" if the
 // message leaves member payloads closed without it, and all of them decode exactly with it. Say so when you use it.
 std::optional<NestedContext> assumedConsumerContext(const IdentifyContext& context, const NodeRef& root);

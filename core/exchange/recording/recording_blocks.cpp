@@ -98,7 +98,7 @@ std::optional<RecordingBlocks::Head> RecordingBlocks::headAt(std::uint64_t offse
     return head;
 }
 
-RecordingBlocks::Found RecordingBlocks::blockAt(std::uint64_t offset, Reading reading, RecordingBlock& block) const {
+RecordingBlocks::Found RecordingBlocks::blockAt(std::uint64_t offset, RecordingBlock& block) const {
     const auto head = headAt(offset, m_marker);
     const std::uint64_t size = m_source->size().value_or(0);
     if (!head) {
@@ -111,13 +111,6 @@ RecordingBlocks::Found RecordingBlocks::blockAt(std::uint64_t offset, Reading re
     if (head->length > m_largestBlock) {
         return Found::TooLarge;
     }
-    // A torn block says more than there is, and reaches into what was added behind it.
-    const bool isFollowed =
-        reading == Reading::Beginning && (size == offset + block.size || headAt(offset + block.size, m_marker));
-    if (isFollowed) {
-        block.payload = bytesAt(offset + kBlockHeadBytes, std::min<std::uint64_t>(head->length, kBeginning));
-        return Found::Block;
-    }
     block.payload = bytesAt(offset + kBlockHeadBytes, std::uint64_t{head->length} + kBlockCrcBytes);
     if (block.payload.size() < head->length + kBlockCrcBytes) {
         return Found::Incomplete;
@@ -127,10 +120,10 @@ RecordingBlocks::Found RecordingBlocks::blockAt(std::uint64_t offset, Reading re
     return stored == crc32c(block.payload) ? Found::Block : Found::Damaged;
 }
 
-std::optional<RecordingBlock> RecordingBlocks::next(Reading reading) {
+std::optional<RecordingBlock> RecordingBlocks::next() {
     for (;;) {
         RecordingBlock block;
-        const Found found = blockAt(m_position, reading, block);
+        const Found found = blockAt(m_position, block);
         if (found == Found::Block) {
             m_position += block.size;
             return block;
@@ -170,7 +163,7 @@ std::optional<std::uint64_t> RecordingBlocks::findIn(ByteView bytes, std::uint64
     while ((at = std::search(at, bytes.end(), m_marker.begin(), m_marker.end())) != bytes.end()) {
         const std::uint64_t offset = base + static_cast<std::uint64_t>(at - bytes.begin());
         RecordingBlock block;
-        const Found found = m_falseHeads < kMostFalseHeads ? blockAt(offset, Reading::Whole, block) : Found::Incomplete;
+        const Found found = m_falseHeads < kMostFalseHeads ? blockAt(offset, block) : Found::Incomplete;
         if (found == Found::Block) {
             return offset;
         }
@@ -218,7 +211,7 @@ Result<RecordingBlock> RecordingBlocks::at(std::uint64_t offset) const {
         return tl::unexpected<Error>(size.error());
     }
     RecordingBlock block;
-    if (blockAt(offset, Reading::Whole, block) != Found::Block) {
+    if (blockAt(offset, block) != Found::Block) {
         const auto head = headAt(offset, m_marker);
         return failure(MessageId::RecordingDamaged,
                        {std::to_string(head ? head->blockBytes() : kBlockHeadBytes), "the block is no longer intact",

@@ -17,18 +17,13 @@ namespace brokerscope {
 // tells of it. Holds one block at a time. Not thread safe.
 class RecordingBlocks {
 public:
-    // How much of a payload is read. Beginning: its first bytes, for lists; its checksum is looked
-    // at only where no other block, nor the end, follows.
-    enum class Reading : std::uint8_t { Whole, Beginning };
-    static constexpr std::size_t kBeginning = 64;
-
     // Errors: FileUnreadable, RecordingNotKnown, Other for a later format. `largestBlock` bounds the payloads that are
     // read; larger ones are stepped over and told with LimitExceeded.
     static Result<RecordingBlocks> open(std::shared_ptr<const ByteSource> source,
                                         std::uint64_t largestBlock = kLargestBlock);
 
     // The next block; nothing at the present end.
-    std::optional<RecordingBlock> next(Reading reading = Reading::Whole);
+    std::optional<RecordingBlock> next();
     // Nothing more will come: what is left over is told.
     void finish();
     // The block at an offset that next() told. Errors: FileUnreadable, RecordingDamaged.
@@ -56,7 +51,7 @@ private:
     Result<void> readFileHead();
     std::optional<Head> headAt(std::uint64_t offset, const RecordingMarker& marker) const;
     ByteBuffer bytesAt(std::uint64_t offset, std::uint64_t length) const;
-    Found blockAt(std::uint64_t offset, Reading reading, RecordingBlock& block) const;
+    Found blockAt(std::uint64_t offset, RecordingBlock& block) const;
     // The next offset from `from` on where a whole block begins; nothing: none yet.
     std::optional<std::uint64_t> findBlock(std::uint64_t from);
     // Positions in `bytes` where the marker stands are tried; `base` is the offset of the first byte.

@@ -219,6 +219,14 @@ std::shared_ptr<const ByteBuffer> readFrame(RecordingFields& fields, bool isTher
     return std::make_shared<const ByteBuffer>(frame.begin(), frame.end());
 }
 
+// The beginning of an exchange.
+struct RecordedFacts {
+    std::int64_t wallMs = 0;
+    ConnectionId connection = ConnectionId::None;
+    std::optional<std::int16_t> apiKey;
+    std::optional<std::int16_t> apiVersion;
+};
+
 // Gives the flags.
 std::uint16_t takeFacts(RecordingFields& fields, RecordedFacts& facts) {
     facts.wallMs = fields.integer<std::int64_t>();
@@ -348,13 +356,6 @@ std::optional<RecordedExchange> readExchange(ByteView payload) {
     return fields.isWhole() ? std::optional(std::move(recorded)) : std::nullopt;
 }
 
-std::optional<RecordedFacts> readFacts(ByteView payload) {
-    RecordingFields fields(payload);
-    RecordedFacts facts;
-    takeFacts(fields, facts);
-    return fields.isGood() ? std::optional(facts) : std::nullopt;
-}
-
 ByteBuffer lossPayload(const RecordingLoss& loss) {
     ByteWriter out;
     out.putFixed(loss.count, 8);
@@ -375,12 +376,6 @@ ByteBuffer runEndPayload(const RecordingEnd& end) {
     out.putFixed(end.written, 8);
     out.putFixed(end.lost, 8);
     return out.finish();
-}
-
-std::optional<RecordingEnd> readRunEnd(ByteView payload) {
-    RecordingFields fields(payload);
-    RecordingEnd end{fields.number(8), fields.number(8)};
-    return fields.isWhole() ? std::optional(end) : std::nullopt;
 }
 
 }  // namespace brokerscope

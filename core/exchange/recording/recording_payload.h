@@ -25,20 +25,6 @@ ByteBuffer lossPayload(const RecordingLoss& loss);
 std::optional<RecordingLoss> readLoss(ByteView payload);
 
 ByteBuffer runEndPayload(const RecordingEnd& end);
-std::optional<RecordingEnd> readRunEnd(ByteView payload);
-
-// The beginning of an exchange, enough for a list.
-struct RecordedFacts {
-    std::int64_t wallMs = 0;
-    ConnectionId connection = ConnectionId::None;
-    std::optional<std::int16_t> apiKey;
-    std::optional<std::int16_t> apiVersion;
-
-    bool operator==(const RecordedFacts&) const = default;
-};
-inline constexpr std::size_t kRecordedFactsBytes = 18;
-// Of the first kRecordedFactsBytes or more of an exchange, which are the same in all versions so far.
-std::optional<RecordedFacts> readFacts(ByteView payload);
 
 // Whether ExchangeSummarizer makes the columns of the exchange again: those of a whole answer to a known request.
 bool isSummarized(const Exchange& exchange);

@@ -113,10 +113,7 @@ std::optional<RecordedExchange> RecordingReader::exchangeOf(const RecordingBlock
     }
     ++m_statistics.exchanges;
     const Exchange& exchange = recorded->exchange;
-    m_entry = {block.offset,
-               block.size,
-               run(),
-               {exchange.times.wallMs, exchange.connection, exchange.apiKey, exchange.apiVersion}};
+    m_entry = {block.offset, block.size, run()};
     conclude(recorded->exchange, summarizerOf(recorded->exchange.connection));
     return recorded;
 }
@@ -182,27 +179,6 @@ RecordingStatistics RecordingReader::statistics() const {
     statistics.bytes = m_blocks.position();
     statistics.damagedBytes += m_blocks.damagedBytes();
     return statistics;
-}
-
-Result<std::vector<RecordingEntry>> listRecording(std::shared_ptr<const ByteSource> source,
-                                                  const RecordingOptions& options) {
-    auto blocks = RecordingBlocks::open(std::move(source), largestBlock(options.limits));
-    if (!blocks) {
-        return tl::unexpected<Error>(blocks.error());
-    }
-    std::vector<RecordingEntry> entries;
-    std::uint32_t runs = 0;
-    while (const auto block = blocks->next(RecordingBlocks::Reading::Beginning)) {
-        runs += block->kind == RecordingKind::RunHead ? 1 : 0;
-        const bool isExchange =
-            block->kind == RecordingKind::Exchange && migrationsOf(options).knows(block->kind, block->version);
-        if (!isExchange) {
-            continue;
-        }
-        const auto facts = readFacts(block->payload);
-        entries.push_back({block->offset, block->size, runs == 0 ? 0 : runs - 1, facts.value_or(RecordedFacts())});
-    }
-    return entries;
 }
 
 }  // namespace brokerscope

@@ -33,7 +33,6 @@ struct RecordingEntry {
     std::uint64_t offset = 0;  // of its block
     std::uint64_t size = 0;    // of its block
     std::uint32_t run = 0;     // counted from 0
-    RecordedFacts facts;
 };
 
 // A recording as exchanges, in one pass and with the memory of one. What the live connection concluded from the bytes
@@ -91,11 +90,5 @@ private:
     std::vector<Diagnostic> m_diagnostics;
     RecordingEntry m_entry;  // of the exchange that next() gave last
 };
-
-// Every exchange of a recording, found by the heads of its blocks and the first bytes behind them, so that a recording
-// of any size has its list soon. Checksums of payloads are looked at when at() reads one.
-// Errors: as RecordingBlocks::open.
-Result<std::vector<RecordingEntry>> listRecording(std::shared_ptr<const ByteSource> source,
-                                                  const RecordingOptions& options = {});
 
 }  // namespace brokerscope

@@ -41,7 +41,6 @@ public:
         event.said = std::move(said);
         ++m_next.evidence.index;
     }
-    std::uint32_t nextIndex() const { return m_next.evidence.index; }
 
 private:
     std::vector<GroupEvent>& m_events;

@@ -111,15 +111,6 @@ void findBackward(FollowedGroup& group, OffsetsCommitted& commit) {
     }
 }
 
-// The group is spoken of again after the connection was lost.
-void sayWatchedAgain(const GroupExchange& exchange, FollowedGroup& group, EventList& events) {
-    if (group.blindSinceMs) {
-        events.at(exchange.sentMs, *group.blindSinceMs);
-        events.say(SourceBlind{std::exchange(group.blindWhy, {}), true});
-        group.blindSinceMs.reset();
-    }
-}
-
 void sayCoordinator(const GroupExchange& exchange, FollowedGroup& group, EventList& events) {
     if (!exchange.answer.isValid()) {
         return;
@@ -151,29 +142,21 @@ struct ExchangeEvents::Followed {
         , classic(data, topicNames)
         , heartbeats(std::move(topicNames)) {}
 
-    struct Connection {
-        std::set<std::string> groups;
-        std::int64_t lastMs = 0;
-    };
-
     const SchemaRegistry& registry;
     SchemaChoice choice;
     Limits limits;
     MemberData data;
     GroupTopicNames names;
     std::uint32_t feed;
-    std::uint32_t gaps = 0;  // told to blind(): they have no exchange to be told apart by
     ExchangeClock clock;
     ClassicSteps classic;
     HeartbeatSteps heartbeats;
     std::map<std::string, FollowedGroup, std::less<>> groups;
-    std::map<ConnectionId, Connection> connections;
     std::set<ConnectionId> dropping;  // after a request that a fault rule drops, the proxy forwards no other
 
     GroupExchange opened(const Exchange& exchange);
     FollowedGroup* group(const std::string& id);
     GroupType typeOf(std::int16_t apiKey, const std::string& id, const FollowedGroup& group) const;
-    void seenOn(const Exchange& exchange, const std::string& group, std::int64_t nowMs);
     void commit(const GroupExchange& exchange, FollowedGroup& group, EventList& events) const;
 };
 
@@ -219,14 +202,6 @@ GroupType ExchangeEvents::Followed::typeOf(std::int16_t apiKey, const std::strin
         return group.type;
     }
     return heartbeats.state().hasMembers(id) ? GroupType::Consumer : GroupType::Classic;
-}
-
-void ExchangeEvents::Followed::seenOn(const Exchange& exchange, const std::string& group, std::int64_t nowMs) {
-    if (connections.size() < HeartbeatState::kMost || connections.contains(exchange.connection)) {
-        Connection& connection = connections[exchange.connection];
-        connection.groups.insert(group);
-        connection.lastMs = std::max(connection.lastMs, nowMs);
-    }
 }
 
 void ExchangeEvents::Followed::commit(const GroupExchange& exchange, FollowedGroup& group, EventList& events) const {
@@ -280,7 +255,6 @@ bool ExchangeEvents::take(const Exchange& exchange, std::vector<GroupEvent>& eve
     const ClassicStep step = classicStepOf(opened.apiKey);
     list.of(*id, group->type);
     list.setOfClassicApi(step != nullptr);
-    sayWatchedAgain(opened, *group, list);
     if (step != nullptr) {
         (m_followed->classic.*step)(opened, *group, list);
     } else if (HeartbeatSteps::heartbeatType(opened.apiKey) != GroupType::Unknown) {
@@ -289,31 +263,7 @@ bool ExchangeEvents::take(const Exchange& exchange, std::vector<GroupEvent>& eve
         m_followed->commit(opened, *group, list);
     }
     sayCoordinator(opened, *group, list);
-    m_followed->seenOn(exchange, *id, opened.endMs());
     return true;
-}
-
-void ExchangeEvents::blind(ConnectionId connection, std::int64_t nowMs, std::string_view why,
-                           std::vector<GroupEvent>& events) {
-    const auto found = m_followed->connections.find(connection);
-    if (found == m_followed->connections.end()) {
-        return;
-    }
-    EventEvidence evidence;
-    evidence.source = EventSource::Exchange;
-    evidence.feed = m_followed->feed;
-    evidence.index =
-        std::exchange(m_followed->gaps, m_followed->gaps + static_cast<std::uint32_t>(found->second.groups.size()));
-    EventList list(events, evidence);
-    list.at(nowMs, found->second.lastMs);
-    for (const std::string& id : found->second.groups) {
-        FollowedGroup& group = m_followed->groups[id];
-        group.blindSinceMs = group.blindSinceMs.value_or(found->second.lastMs);
-        group.blindWhy = why;
-        list.of(id, group.type);
-        list.say(SourceBlind{group.blindWhy, false});
-    }
-    m_followed->connections.erase(found);
 }
 
 const HeartbeatState& ExchangeEvents::heartbeats() const {

@@ -31,8 +31,6 @@ public:
 
     // False: an API that says nothing about groups.
     bool take(const Exchange& exchange, std::vector<GroupEvent>& events);
-    // The capture lost packets, or the connection ended: members seen there are not seen from then on.
-    void blind(ConnectionId connection, std::int64_t nowMs, std::string_view why, std::vector<GroupEvent>& events);
 
     const HeartbeatState& heartbeats() const;
 

@@ -30,8 +30,6 @@ struct FollowedGroup {
     std::int32_t rebalanceTimeoutMs = -1;  // the largest that was seen
     std::optional<std::int32_t> coordinator;
     std::int16_t coordinatorError = 0;
-    std::optional<std::int64_t> blindSinceMs;  // its connection was lost
-    std::string blindWhy;
     std::map<std::string, Member, std::less<>> members;  // classic ones
     std::set<std::string, std::less<>> givenIds;         // by error 79, to those that have not joined with them yet
     std::map<std::pair<std::string, std::int32_t>, std::int64_t> committed;  // by topic and partition

@@ -404,49 +404,4 @@ void ReplayEvents::sayCommits(const GroupOperation& operation, EventList& events
     events.say(std::move(committed));
 }
 
-void ReplayEvents::begin(const GroupState& group, std::int32_t partition, std::int64_t timeMs,
-                         std::vector<GroupEvent>& events) const {
-    if (group.isGone) {
-        return;
-    }
-    EventEvidence evidence;
-    evidence.source = EventSource::Offsets;
-    evidence.feed = m_feed;
-    EventList list(events, evidence);
-    list.of(group.id, group.type);
-    list.at(timeMs);
-    const auto with = [&](const auto& fact, const auto& say) {
-        if (fact != nullptr && fact->cut == nullptr) {
-            list.from(fact->record);
-            say(*fact);
-        }
-    };
-    with(group.classic, [&](const ClassicGroupFact& fact) { sayClassic(fact, nullptr, list); });
-    with(group.epoch, [&](const GroupEpochFact& fact) { sayEpoch(group.type, fact, list); });
-    with(group.targetEpoch, [&](const TargetEpochFact& fact) { sayTargetEpoch(fact, list); });
-    with(group.topology, [&](const TopologyFact& fact) { sayTopology(fact, list); });
-    std::vector<std::string> ids;
-    for (const auto& [id, facts] : group.members) {
-        with(facts.metadata, [&](const MemberMetadataFact& fact) { sayMetadata(id, fact, list); });
-        with(facts.target, [&](const MemberTargetFact& fact) { sayTarget(id, fact, list); });
-        with(facts.current, [&](const MemberCurrentFact& fact) { sayCurrent(id, fact, list); });
-        ids.push_back(id);
-    }
-    for (const auto& [expression, resolved] : group.regularExpressions) {
-        with(resolved, [&](const ResolvedTopicsFact& fact) {
-            list.say(ExpressionResolved{expression, sharedNames(fact.topics)});
-        });
-    }
-    list.from(RecordPlace{partition, -1});
-    // Who is in a group of offsets alone, no record says.
-    if (group.classic == nullptr && group.type != GroupType::Unknown) {
-        if (isStateKnown(group)) {
-            GroupStatus status;
-            status.state = stateWord(group);
-            list.say(std::move(status));
-        }
-        list.say(MemberRoster{sharedNames(std::move(ids))});
-    }
-}
-
 }  // namespace brokerscope

@@ -33,10 +33,6 @@ public:
         : m_data(data), m_names(std::move(names)), m_feed(feed) {}
 
     void take(const GroupOperation& operation, std::vector<GroupEvent>& events) const;
-    // What a replay has at the moment from which it is watched: the state as events of `timeMs`. It must have read the
-    // partition from its beginning, for its members are told as all that there are.
-    void begin(const GroupState& group, std::int32_t partition, std::int64_t timeMs,
-               std::vector<GroupEvent>& events) const;
 
 private:
     void sayChange(const GroupOperation& operation, const GroupStateChange& change, EventList& events) const;

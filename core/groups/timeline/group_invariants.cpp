@@ -70,15 +70,4 @@ bool mayFollow(Reconciliation from, Reconciliation to, bool isNewTarget) {
     return from != Reconciliation::Unreleased || to != Reconciliation::Unrevoked || isNewTarget;
 }
 
-ReconciliationSets reconciliationSets(const Assignment& previous, const Assignment& target,
-                                      const Assignment& ownedByOthers) {
-    ReconciliationSets sets;
-    sets.assigned = assignmentOverlap(previous, target);
-    sets.pendingRevocation = assignmentMinus(previous, sets.assigned);
-    const Assignment coming = assignmentMinus(target, sets.assigned);
-    sets.unreleased = assignmentOverlap(coming, ownedByOthers);
-    sets.pendingAssignment = assignmentMinus(coming, sets.unreleased);
-    return sets;
-}
-
 }  // namespace brokerscope

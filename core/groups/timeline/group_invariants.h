@@ -42,15 +42,4 @@ bool mayFollow(GroupType type, std::string_view from, std::string_view to);
 // The same of a member's record. `isNewTarget`: another target was computed in between.
 bool mayFollow(Reconciliation from, Reconciliation to, bool isNewTarget);
 
-// The sets of KIP-848's reconciliation. What stays is previous and target; what must go, previous without target; what
-// comes, target without what stays and without what others still own.
-struct ReconciliationSets {
-    Assignment assigned;
-    Assignment pendingRevocation;
-    Assignment pendingAssignment;
-    Assignment unreleased;
-};
-ReconciliationSets reconciliationSets(const Assignment& previous, const Assignment& target,
-                                      const Assignment& ownedByOthers);
-
 }  // namespace brokerscope

@@ -128,15 +128,4 @@ TargetDifference targetDifference(MemberIndex member, const MemberInterval& as) 
             std::make_shared<const Assignment>(std::move(toTake))};
 }
 
-std::vector<TargetDifference> targetDifferences(const GroupMoment& moment) {
-    std::vector<TargetDifference> found;
-    for (const MemberMoment& member : moment.members) {
-        TargetDifference one = targetDifference(member.member, member.as);
-        if (!one.toRevoke->empty() || !one.toTake->empty()) {
-            found.push_back(std::move(one));
-        }
-    }
-    return found;
-}
-
 }  // namespace brokerscope

@@ -55,7 +55,6 @@ struct TargetDifference {
     SharedAssignment toRevoke;  // never null
     SharedAssignment toTake;
 };
-std::vector<TargetDifference> targetDifferences(const GroupMoment& moment);
 // Of one member. Both are empty where it has what it is to have, or no target is known.
 TargetDifference targetDifference(MemberIndex member, const MemberInterval& as);
 

@@ -12,7 +12,6 @@
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/summary/experiment.h"
 #include "core/exchange/summary/fetched_records.h"
-#include "core/investigation/detectors/analysed_groups.h"
 #include "core/investigation/detectors/broker_absences.h"
 #include "core/investigation/detectors/coordinator_activity.h"
 #include "core/investigation/detectors/error_detector.h"
@@ -98,7 +97,6 @@ ObservedExchange observedRequest(const Exchange& exchange, std::uint64_t number,
 }  // namespace
 
 struct FindingAnalysis::Consumers {
-    AnalysedGroups groups;  // of add()
     OffsetFollower offsets;
     std::map<std::string, SharedTimeline> timelines = {};
     ClientLibraries libraries = {};
@@ -160,20 +158,12 @@ struct FindingAnalysis::Consumers {
 };
 
 FindingAnalysis::FindingAnalysis(const SchemaRegistry& registry, const SchemaChoice& choice, const Limits& limits)
-    : m_registry(registry)
-    , m_choice(choice)
-    , m_limits(limits)
-    , m_consumers(new Consumers{{registry, choice, limits}, OffsetFollower(m_tallies)}) {
+    : m_registry(registry), m_choice(choice), m_limits(limits), m_consumers(new Consumers{OffsetFollower(m_tallies)}) {
     m_producers.delivery().setLimits(limits);
     m_consumers->drops.emplace(registry, choice, limits, m_consumers->settings);
 }
 
 FindingAnalysis::~FindingAnalysis() = default;
-
-void FindingAnalysis::add(std::span<const GroupEvent> events) {
-    m_consumers->groups.add(events);
-    observeEvents(events);
-}
 
 void FindingAnalysis::observeEvents(std::span<const GroupEvent> events) {
     m_consumers->coordinators.observe(events);
@@ -184,16 +174,12 @@ void FindingAnalysis::setLag(const GroupLag& lag) {
 }
 
 void FindingAnalysis::observeOwnRead(const Exchange& exchange, std::uint32_t feed) {
-    followSettingsAndDrops(exchange, evidenceKey(feed, exchange.id));
-}
-
-void FindingAnalysis::followSettingsAndDrops(const Exchange& exchange, std::uint64_t number) {
     const std::int16_t api = exchange.apiKey.value_or(-1);
     if (exchange.response == nullptr || exchange.failure) {
         return;
     }
     if (api == api_key::kFetch) {
-        m_consumers->drops->observeFetch(exchange, number);
+        m_consumers->drops->observeFetch(exchange, evidenceKey(feed, exchange.id));
     } else if (api == api_key::kDescribeConfigs || api == api_key::kApiVersions) {
         m_consumers->settings.take(api, bodyOf(responseTree(m_registry, exchange, m_choice, m_limits)));
     }
@@ -212,21 +198,6 @@ const GroupSettings& FindingAnalysis::settings() const {
 
 void FindingAnalysis::observeBrokers(const TimedOffsets& reading) {
     m_consumers->absences.observe(reading);
-}
-
-// NOLINTNEXTLINE(performance-unnecessary-value-param): the signature is released
-void FindingAnalysis::setUsualCoordinators(std::vector<std::int32_t> /*brokers*/) {}
-
-void FindingAnalysis::add(const Exchange& exchange, std::uint64_t number) {
-    m_consumers->groups.add(exchange, number);
-    if (exchange.internal) {
-        followSettingsAndDrops(exchange, number);
-    }
-    detect(exchange, number);
-}
-
-void FindingAnalysis::observe(const Exchange& exchange, std::uint32_t feed) {
-    detect(exchange, evidenceKey(feed, exchange.id));
 }
 
 void FindingAnalysis::setTimeline(SharedTimeline timeline) {
@@ -263,7 +234,8 @@ DeliveryReport FindingAnalysis::delivery() const {
     return m_producers.delivery().report();
 }
 
-void FindingAnalysis::detect(const Exchange& exchange, std::uint64_t number) {
+void FindingAnalysis::observe(const Exchange& exchange, std::uint32_t feed) {
+    const std::uint64_t number = evidenceKey(feed, exchange.id);
     // These show nothing about a client, but they do show what the log holds.
     if (isExperiment(exchange) || isBrokerSideProduce(exchange)) {
         followBatches(exchange, number);
@@ -356,14 +328,7 @@ std::string FindingAnalysis::describeMalformed(const Exchange& exchange, const s
     return text + (hints.contains(text) ? hints.at(text) : "");
 }
 
-bool FindingAnalysis::hasGroup(const std::string& group) const {
-    return m_consumers->timelines.contains(group);
-}
-
 std::vector<Finding> FindingAnalysis::findings() const {
-    for (const auto& [group, timeline] : m_consumers->groups.fold().timelines()) {
-        m_consumers->timelines[group] = timeline.snapshot();
-    }
     FindingTallies tallies = m_tallies;
     BrokerOutages outages;
     m_consumers->unanswered.addOutages(outages);

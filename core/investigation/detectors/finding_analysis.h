@@ -1,7 +1,6 @@
 #pragma once
 
 #include "core/groups/timeline/timeline_snapshot.h"
-#include "core/investigation/detectors/membership_detectors.h"
 #include "core/investigation/detectors/producer_detectors.h"
 #include "core/investigation/detectors/request_detectors.h"
 
@@ -21,13 +20,7 @@ public:
     FindingAnalysis(const FindingAnalysis&) = delete;
     FindingAnalysis& operator=(const FindingAnalysis&) = delete;
 
-    // In the order in which exchanges finished. `number` (above 0) names it in the evidence. Brokerscope's own
-    // background requests count only for what they show of groups.
-    void add(const Exchange& exchange, std::uint64_t number);
-    // Of a live watch or of segments.
-    void add(std::span<const GroupEvent> events);
-
-    // Instead of add(), for a caller that folds the timelines itself. The evidence has the exchange's id and `feed`.
+    // In the order in which exchanges finished. The evidence has the exchange's id and `feed`.
     void observe(const Exchange& exchange, std::uint32_t feed);
     // The same only for delivery(), where the findings are known already.
     void observeDelivery(const Exchange& exchange, std::uint32_t feed);
@@ -35,7 +28,7 @@ public:
     void setTimeline(SharedTimeline timeline);
     // The group's latest reading, with its verdicts or its problem. One with neither withdraws the previous.
     void setLag(const GroupLag& lag);
-    // Brokerscope's own read of settings or of __share_group_state. add() does that too.
+    // Brokerscope's own read of settings or of __share_group_state.
     void observeOwnRead(const Exchange& exchange, std::uint32_t feed);
     // Before setLag(), for a share group: see ShareDrops.
     void addShareDrops(GroupLag& lag, const std::string& problem);
@@ -44,20 +37,14 @@ public:
     void observeBrokers(const TimedOffsets& reading);
     // Before any input.
     void setPeriod(FindingPeriod period) { m_tallies.setPeriod(period); }
-    // Has no effect: today's leaders do not show which broker failed earlier.
-    void setUsualCoordinators(std::vector<std::int32_t> brokers);
     // What any other source shows, such as a line of a log. `code` must be in findingKinds().
     void count(std::string_view code, const FindingSubject& subject, const Occurrence& occurrence);
 
     // So far; errors first. Later evidence may withdraw a finding.
     std::vector<Finding> findings() const;
-    // Whether the latest findings() covered that group.
-    bool hasGroup(const std::string& group) const;
     DeliveryReport delivery() const;
 
 private:
-    void detect(const Exchange& exchange, std::uint64_t number);
-    void followSettingsAndDrops(const Exchange& exchange, std::uint64_t number);
     void followBatches(const Exchange& exchange, std::uint64_t number);
     void checkFrames(const ObservedExchange& seen, const ValueTree& request);
     std::string describeMalformed(const Exchange& exchange, const std::string& cause);

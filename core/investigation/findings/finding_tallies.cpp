@@ -75,15 +75,6 @@ void FindingTallies::withdraw(std::string_view code, const FindingSubject& subje
     }
 }
 
-void FindingTallies::replaceRecounted(const FindingTallies& other) {
-    std::erase_if(m_tallies, [](const auto& entry) { return entry.second.isRecounted; });
-    for (const auto& [key, tally] : other.m_tallies) {
-        if (tally.isReached) {
-            (m_tallies[key] = tally).isRecounted = true;
-        }
-    }
-}
-
 void FindingTallies::markAltered(std::uint64_t number) {
     m_altered.insert(number);
     if (m_altered.size() > kMaxTallies) {

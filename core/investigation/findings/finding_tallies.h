@@ -27,8 +27,6 @@ public:
     void retract(std::string_view code, const FindingSubject& subject);
     // All earlier hits did, if they span at most `maxMs`.
     void withdraw(std::string_view code, const FindingSubject& subject, std::int64_t maxMs);
-    // For detectors that count from the start each time: `other` replaces all tallies that came by this function.
-    void replaceRecounted(const FindingTallies& other);
     // The proxy altered this exchange: findings that cite it say so.
     void markAltered(std::uint64_t number);
     // The user composed this request: a hit that cites only such exchanges does not count.
@@ -63,7 +61,6 @@ private:
         std::vector<EpisodePart> parts;
         std::int64_t partMs = kEpisodePartMs;  // it grows, so that their number is bounded
         bool isReached = false;
-        bool isRecounted = false;
     };
 
     Tally* tallyOf(Key key);

@@ -351,12 +351,6 @@ Result<ByteBuffer> editableRecordsFromJson(const JsonValue& json, const std::str
     return recordsOfJson(json, path, kUnsetRecordTime);
 }
 
-Result<NewRecord> fetchedRecordFromJson(std::string_view json, const Limits& limits) {
-    return parseJson(json, limits).and_then([](const JsonValue& value) {
-        return readJsonRecord(value, RecordJsonForm::Fetched, "record");
-    });
-}
-
 Result<RecordLine> recordLineFromJson(std::string_view json, RecordJsonForm form, const Limits& limits) {
     return parseJson(json, limits).and_then([form](const JsonValue& value) { return readRecordLine(value, form); });
 }

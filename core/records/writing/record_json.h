@@ -15,11 +15,7 @@ namespace brokerscope {
 Result<DraftWithRemarks> bodyFromJson(std::shared_ptr<const MessageSpec> spec, std::string_view json,
                                       const Limits& limits = {});
 
-// One record as `bscope fetch --format json` prints it: keys and values are base64, and its place is ignored. Errors:
-// as draftFromJson(); InvalidValue for a record that was masked or not read whole.
-Result<NewRecord> fetchedRecordFromJson(std::string_view json, const Limits& limits = {});
-
-// Whether strings are text, as in bodyFromJson(), or base64, as in fetchedRecordFromJson().
+// Whether strings are text, as in bodyFromJson(), or base64, as `bscope fetch --format json` prints them.
 enum class RecordJsonForm : std::uint8_t { Written, Fetched };
 
 // What a fetched line stands for. All but Record are invisible to a read_committed consumer.
@@ -39,7 +35,8 @@ struct RecordLine {
     bool isTimeUnitAssumed = false;  // a number was read as epoch milliseconds
 };
 
-// One record of either form, which may name its "partition". Errors: as fetchedRecordFromJson().
+// One record of either form, which may name its "partition". Errors: as draftFromJson(); InvalidValue for a record that
+// was masked or not read whole.
 Result<RecordLine> recordLineFromJson(std::string_view json, RecordJsonForm form, const Limits& limits = {});
 
 }  // namespace brokerscope

@@ -21,7 +21,6 @@ inline constexpr std::int16_t kTopicAuthorizationFailed = 29;
 inline constexpr std::int16_t kGroupAuthorizationFailed = 30;
 inline constexpr std::int16_t kClusterAuthorizationFailed = 31;
 inline constexpr std::int16_t kUnsupportedVersion = 35;
-inline constexpr std::int16_t kNotController = 41;
 inline constexpr std::int16_t kInvalidRequest = 42;
 inline constexpr std::int16_t kSecurityDisabled = 54;
 // A group that does not exist, or that has another type than it was asked for as.

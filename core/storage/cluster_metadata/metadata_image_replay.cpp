@@ -174,8 +174,4 @@ void MetadataImageReplay::clear() {
     m_checkpoint = -1;
 }
 
-std::size_t MetadataImageReplay::pendingRecords() const {
-    return m_reading->pending.size();
-}
-
 }  // namespace brokerscope

@@ -36,8 +36,6 @@ public:
     void clear() override;
 
     const MetadataImage& image() const { return m_image; }
-    // Records of a metadata transaction that is not ended.
-    std::size_t pendingRecords() const;
 
 private:
     struct Reading;

@@ -10,13 +10,7 @@ constexpr std::size_t kScanPiece = 262144;
 
 }  // namespace
 
-SegmentScan::SegmentScan(const ByteSource& source, const Limits& limits, std::uint64_t position,
-                         std::int64_t lastOffset)
-    : m_source(source)
-    , m_reader(limits, position, lastOffset)
-    , m_read(position)
-    , m_resume(position)
-    , m_lastOffset(lastOffset) {}
+SegmentScan::SegmentScan(const ByteSource& source, const Limits& limits) : m_source(source), m_reader(limits) {}
 
 bool SegmentScan::next(SegmentPart& part) {
     while (!m_reader.next(part)) {
@@ -52,7 +46,6 @@ void SegmentScan::amend(SegmentPart& part) {
     if (entry.kind == EntryKind::Partial) {
         return;
     }
-    m_resume = entry.position + entry.bytes.size();
     const bool isGood = !part.remark && part.crc && part.crc->isGood();
     if (!isGood) {
         return;

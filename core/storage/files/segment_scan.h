@@ -12,9 +12,7 @@ namespace brokerscope {
 // from batch to batch (EntryOrder). Not thread safe; borrows the source.
 class SegmentScan {
 public:
-    // Begins at `position`, where an entry begins; damage is passed over to offsets above `lastOffset`.
-    explicit SegmentScan(const ByteSource& source, const Limits& limits = {}, std::uint64_t position = 0,
-                         std::int64_t lastOffset = -1);
+    explicit SegmentScan(const ByteSource& source, const Limits& limits = {});
 
     // False at the end. The part's bytes are borrowed until the next call.
     bool next(SegmentPart& part);
@@ -22,9 +20,7 @@ public:
     bool isAtEnd() const { return m_reader.isAtEnd(); }
     // Why reading stopped before the end, such as FileShrank; nothing where it did not.
     const std::optional<Error>& failure() const { return m_failure; }
-    // Behind the last whole entry: where a new scan goes on when the file has grown.
-    std::uint64_t resumePosition() const { return m_resume; }
-    // Greatest offset so far; that of the constructor where there was none.
+    // Greatest offset so far; -1 where there was none.
     std::int64_t lastOffset() const { return m_lastOffset; }
 
 private:
@@ -33,9 +29,8 @@ private:
 
     const ByteSource& m_source;
     SegmentReader m_reader;
-    std::uint64_t m_read;  // position behind the last byte read
-    std::uint64_t m_resume;
-    std::int64_t m_lastOffset;
+    std::uint64_t m_read = 0;  // position behind the last byte read
+    std::int64_t m_lastOffset = -1;
     std::optional<Error> m_failure;
 };
 

@@ -14,7 +14,6 @@ ByteBuffer firstBytes(const NullableBytes& bytes) {
 
 void OtherRecords::add(std::int32_t type, const std::string& name, const RecordPlace& place, const RecordView& view) {
     if (m_types.size() >= kTypesKept && m_types.count(type) == 0) {
-        ++m_beyond;
         return;
     }
     OtherRecordType& known = m_types[type];

@@ -32,11 +32,9 @@ public:
     void clear() { *this = {}; }
 
     const std::map<std::int32_t, OtherRecordType>& byType() const { return m_types; }
-    std::uint64_t uncounted() const { return m_beyond; }  // of types beyond kTypesKept
 
 private:
     std::map<std::int32_t, OtherRecordType> m_types;
-    std::uint64_t m_beyond = 0;
 };
 
 }  // namespace brokerscope

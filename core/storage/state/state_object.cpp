@@ -49,12 +49,6 @@ std::string_view objectKindName(StateObjectKind kind) {
     return kObjectKinds[static_cast<std::size_t>(kind)];
 }
 
-std::optional<StateObjectKind> objectKindByName(std::string_view name) {
-    const auto found = std::ranges::find(kObjectKinds, name);
-    return found == kObjectKinds.end() ? std::nullopt
-                                       : std::optional(static_cast<StateObjectKind>(found - kObjectKinds.begin()));
-}
-
 std::string factName(const FactPath& path) {
     std::string name;
     bool isKey = false;

@@ -28,7 +28,6 @@ enum class StateObjectKind : std::uint8_t {
     Producer          // its id; in no state: of transactions that no coordinator knows
 };
 std::string_view objectKindName(StateObjectKind kind);  // "group", "transactionalId", "sharePartition" …
-std::optional<StateObjectKind> objectKindByName(std::string_view name);
 
 struct StateObjectId {
     StateObjectKind kind = StateObjectKind::Group;

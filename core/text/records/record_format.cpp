@@ -95,11 +95,6 @@ Result<RecordFormat> RecordFormat::parse(std::string_view format) {
 }
 
 void RecordFormat::append(std::string& out, std::string_view topic, std::int32_t partition, const RecordView& record,
-                          bool isForTerminal) const {
-    append(out, topic, partition, record, isForTerminal, nullptr);
-}
-
-void RecordFormat::append(std::string& out, std::string_view topic, std::int32_t partition, const RecordView& record,
                           bool isForTerminal, PayloadDecoder* payloads) const {
     for (const Part& part : m_parts) {
         out += part.text;

@@ -22,8 +22,6 @@ public:
     // The record is not a large one. Its bytes are copied as they are; with `isForTerminal` control characters and
     // invalid UTF-8 are escaped.
     void append(std::string& out, std::string_view topic, std::int32_t partition, const RecordView& record,
-                bool isForTerminal) const;
-    void append(std::string& out, std::string_view topic, std::int32_t partition, const RecordView& record,
                 bool isForTerminal, PayloadDecoder* payloads) const;
 
 private:

@@ -79,8 +79,4 @@ bool saysTheSame(const CommentedJson& old, const JsonPart& oldPart, const Commen
     return true;
 }
 
-bool isSameJson(const CommentedJson& left, const CommentedJson& right) {
-    return saysTheSame(left, left.root(), right, right.root(), {});
-}
-
 }  // namespace brokerscope

@@ -20,7 +20,4 @@ using JsonMeaning = std::function<std::optional<std::string>(const JsonPart& str
 // `fresh` has a name twice, as what is written from a draft has none: which of the two counts could not be said.
 std::string mergeJson(const CommentedJson& old, const CommentedJson& fresh, const JsonMeaning& meaning = {});
 
-// Whether both say the same: numbers by value, members in any order.
-bool isSameJson(const CommentedJson& left, const CommentedJson& right);
-
 }  // namespace brokerscope

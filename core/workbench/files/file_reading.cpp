@@ -216,11 +216,6 @@ QFuture<EntryPiece> readEntries(const FileEntry& file, const Limits& limits) {
         [file, limits](QPromise<EntryPiece>& promise) { readAllEntries(promise, file, limits); });
 }
 
-QFuture<CapturePiece> readCapture(const std::string& path, const SchemaRegistry& registry,
-                                  std::shared_ptr<ExchangeStore> store, const Limits& limits) {
-    return readCaptures({path}, registry, std::move(store), limits);
-}
-
 QFuture<CapturePiece> readCaptures(std::vector<std::string> paths, const SchemaRegistry& registry,
                                    std::shared_ptr<ExchangeStore> store, const Limits& limits) {
     return startFileTask<CapturePiece>(

@@ -61,10 +61,8 @@ struct EntryPiece {
 // The entries of an index, snapshot, checkpoint or state file; those of an index are checked against the log beside it.
 QFuture<EntryPiece> readEntries(const FileEntry& file, const Limits& limits = {});
 
-// The exchanges of a packet capture or recording, appended to the store. The registry must outlive the work.
-QFuture<CapturePiece> readCapture(const std::string& path, const SchemaRegistry& registry,
-                                  std::shared_ptr<ExchangeStore> store, const Limits& limits = {});
-// Those of several captures as one stream (CaptureFiles).
+// The exchanges of captures or recordings as one stream (CaptureFiles), appended to the store. The registry must
+// outlive the work.
 QFuture<CapturePiece> readCaptures(std::vector<std::string> paths, const SchemaRegistry& registry,
                                    std::shared_ptr<ExchangeStore> store, const Limits& limits = {});
 

@@ -233,11 +233,6 @@ std::optional<SubjectHistory> PartitionHistory::historyOf(std::int64_t offset) c
     return m_history.historyOf(offset);
 }
 
-std::vector<SubjectHistory> PartitionHistory::history(const StateObjectId& object, const FactPath& within) const {
-    const std::lock_guard lock(m_mutex);
-    return m_history.history(object, within);
-}
-
 // Offsets of records, in any order.
 std::vector<std::int64_t> PartitionHistory::neededBy(const SubjectHistory& subject, std::size_t first) const {
     std::vector<std::int64_t> offsets;

@@ -63,7 +63,6 @@ public:
     ReadRecord recordAt(std::int64_t offset) const;
     // As KeyHistory.
     std::optional<SubjectHistory> historyOf(std::int64_t offset) const;
-    std::vector<SubjectHistory> history(const StateObjectId& object, const FactPath& within = {}) const;
 
     // Has an ObjectHistory follow one object through the records that a subject of it needs, from the step `first` on:
     // those of its steps and of the markers that decided them; of a committed offset also those about the group's

@@ -12,8 +12,6 @@ namespace brokerscope {
 namespace {
 
 constexpr std::size_t kMostDigits = 24;  // bytes that are shown as hex
-constexpr std::size_t kMarkerSize = 5;
-constexpr std::size_t kNumberSize = 8;
 
 std::string onOneLine(ByteView bytes) {
     std::string text = displayUtf8(bytes);
@@ -40,17 +38,6 @@ std::string previewOf(ByteView bytes, std::size_t most) {
 
 bool isPlainText(ByteView bytes, bool isCut) {
     return isPlainText(isCut ? bytes.first(bytes.size() - cutCharacterSize(bytes)) : bytes);
-}
-
-std::optional<std::uint32_t> schemaIdOf(ByteView content) {
-    if (content.size() < kMarkerSize || content.size() == kNumberSize || content[0] != 0) {
-        return std::nullopt;
-    }
-    std::uint32_t id = 0;
-    for (std::size_t i = 1; i < kMarkerSize; ++i) {
-        id = id << 8 | content[i];
-    }
-    return id != 0 ? std::optional(id) : std::nullopt;
 }
 
 std::string recordPreview(const NullableBytes& content, std::size_t most) {

@@ -11,9 +11,6 @@ namespace brokerscope {
 // The beginning of a key or value as text: UTF-8 on one line, anything else as hex; "null" where it is null, and a text
 // that says so in quotes (distinctText).
 std::string recordPreview(const NullableBytes& content, std::size_t most);
-// The id that a zero byte and four more would be in Confluent's framing; nothing: the bytes do not begin with one. Text
-// never does. Ids count from 1, and 8 bytes are taken for a number.
-std::optional<std::uint32_t> schemaIdOf(ByteView content);
 
 // isPlainText() of core/base/strings/text_scan.h; of bytes that were cut the last character may be broken.
 bool isPlainText(ByteView bytes, bool isCut);

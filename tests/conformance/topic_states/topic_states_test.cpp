@@ -4,7 +4,7 @@
 #include "core/storage/cluster_metadata/metadata_image_replay.h"
 #include "core/storage/history/key_history.h"
 #include "core/storage/history/make_topic_state.h"
-#include "core/storage/history/segments_source.h"
+#include "tests/support/segment_source.h"
 
 #include <algorithm>
 #include <cctype>
@@ -139,8 +139,7 @@ TEST_P(TopicStates, AreMadeAgainAtEveryMoment) {
     }
     KeyHistory history(reader(), topicOf(log), 0);
     const auto whole = replayed(log, &history);
-    SegmentsSource source;
-    source.add(std::make_shared<MemoryByteSource>(log.bytes), log.bytes.size());
+    const testing::SegmentSource source(log.bytes);
     const auto growing = makeTopicState(reader(), topicOf(log), 0);
     BatchIterator iterator(log.bytes);
     RecordReader opened;

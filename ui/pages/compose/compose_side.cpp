@@ -33,10 +33,6 @@ void ComposeSide::showList(QWidget& list) {
     m_choice->setCurrentIndex(m_lists->indexOf(&list));
 }
 
-QWidget* ComposeSide::shown() const {
-    return m_lists->currentWidget();
-}
-
 QSize ComposeSide::sizeHint() const {
     constexpr int kListWidth = 250;  // the same for every list, so that the panes beside it stay
     return {std::max(kListWidth, m_lists->widget(0)->sizeHint().width()), QWidget::sizeHint().height()};

@@ -22,7 +22,6 @@ public:
     explicit ComposeSide(const QList<List>& lists, QWidget* parent = nullptr);
 
     void showList(QWidget& list);
-    QWidget* shown() const;
     QSize sizeHint() const override;  // as the first list wishes it
 
 private:

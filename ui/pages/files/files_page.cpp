@@ -147,11 +147,6 @@ QWidget* FilesPage::makeList() {
     return list;
 }
 
-void FilesPage::focusFilter() {
-    m_filter->setFocus(Qt::ShortcutFocusReason);
-    m_filter->selectAll();
-}
-
 // How many files there will be is known when all are found.
 QWidget* FilesPage::makeListing() {
     m_busy = new QWidget(this);

@@ -58,7 +58,6 @@ public:
     MessageBar& messages() const { return *m_messages; }
     QComboBox& candidates() const { return *m_candidates; }  // of the pasted bytes
     SearchField& filter() const { return *m_filter; }
-    void focusFilter();
     // "bad.log: 4 problems · in all files: 6"; of what was read so far.
     QString status() const;
     QString shownName() const;  // of the selected file; empty: none

@@ -161,20 +161,12 @@ int ReferenceDefinition::version() const {
     return m_header->version();
 }
 
-void ReferenceDefinition::setVersion(int version) {
-    m_header->setVersion(version);
-}
-
 void ReferenceDefinition::stepVersion(int by) {
     m_header->setVersion(version() + by);
 }
 
 void ReferenceDefinition::showNewestVersion() {
     m_header->showNewestVersion();
-}
-
-void ReferenceDefinition::setRelease(const QString& release) {
-    m_header->setRelease(release);
 }
 
 void ReferenceDefinition::setTab(Tab tab) {

@@ -34,11 +34,8 @@ public:
     // Of an API or a definition; without a number at the newest stable version.
     void showTarget(const ReferenceTarget& target);
     int version() const;
-    void setVersion(int version);
     void stepVersion(int by);
     void showNewestVersion();
-    // "" for all releases, "4.4.0" …, "preview"; one that has no version of it shows that.
-    void setRelease(const QString& release);
     void setTab(Tab tab);
     void showField(const QString& name, bool isOfResponse);  // selects it in the layout
     Tab tab() const;

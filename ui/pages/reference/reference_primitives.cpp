@@ -197,11 +197,6 @@ void ReferencePrimitives::setValue(const QString& text) {
     takeValue(text);
 }
 
-void ReferencePrimitives::setBytes(const QString& hex) {
-    m_bytes->setText(hex);
-    takeBytes(hex);
-}
-
 void ReferencePrimitives::takeValue(const QString& text) {
     auto reading = encodePrimitive(*m_type, element(), text.toStdString());
     m_failure = reading ? QString() : QString::fromStdString(reading.error().text());

@@ -28,7 +28,6 @@ public:
     QString chosenType() const;
     void chooseElement(const QString& type);  // of an array, by the definitions' word
     void setValue(const QString& text);
-    void setBytes(const QString& hex);
     QLineEdit& value() const { return *m_value; }
     QLineEdit& bytes() const { return *m_bytes; }
     QString explanation() const;  // a line a run of bytes

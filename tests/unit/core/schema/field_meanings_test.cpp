@@ -3,6 +3,7 @@
 #include "core/schema/definitions/field_path.h"
 #include "core/schema/overlays.h"
 #include "core/schema/schema_registry.h"
+#include "tests/unit/core/schema/overlay_validation.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -95,8 +96,7 @@ TEST(FieldMeanings, NameEntities) {
 }
 
 std::string meaningRefusal(std::string_view overlay) {
-    const auto meanings = FieldMeanings::read({{"some.json", overlay}});
-    const auto status = meanings ? meanings->validate(SchemaRegistry::embedded()) : tl::unexpected(meanings.error());
+    const auto status = validateFieldRules({{"some.json", overlay}}, SchemaRegistry::embedded());
     if (status) {
         return "accepted";
     }

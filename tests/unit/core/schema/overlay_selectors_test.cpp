@@ -1,6 +1,7 @@
 #include "core/schema/overlay_selectors.h"
 
 #include "core/schema/overlays.h"
+#include "tests/unit/core/schema/overlay_validation.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -9,11 +10,11 @@ namespace brokerscope {
 namespace {
 
 std::string errorOf(const std::string& text) {
-    const auto read = Overlays::read({{"test.json", text}}, SchemaRegistry::embedded());
+    const auto read = readOverlayTables({{"test.json", text}}, SchemaRegistry::embedded());
     if (!read) {
         return read.error().text();
     }
-    const auto status = read->validate(SchemaRegistry::embedded());
+    const auto status = validateOverlayTables(*read, SchemaRegistry::embedded());
     return status ? "" : status.error().text();
 }
 
@@ -24,7 +25,7 @@ std::string selectorError(const std::string& selector, const std::string& path =
 }
 
 TEST(OverlaySelectors, TheProgramsOwnAreValid) {
-    EXPECT_TRUE(SchemaRegistry::embedded().validate());
+    EXPECT_TRUE(validateRegistry(SchemaRegistry::embedded()));
     EXPECT_FALSE(SchemaRegistry::embedded().overlays().nested().all().empty());
     EXPECT_EQ(SchemaRegistry::embedded().overlays().internalTopics().size(), 5u);
 }

@@ -2,6 +2,7 @@
 
 #include "core/schema/definitions/schema_blob.h"
 #include "core/schema/schema_registry.h"
+#include "tests/unit/core/schema/overlay_validation.h"
 
 #include <gtest/gtest.h>
 #include <map>
@@ -102,8 +103,8 @@ TEST(Overlays, KnowEndpoints) {
 
 std::string overlayRefusal(std::string_view overlay) {
     const SchemaRegistry& registry = SchemaRegistry::embedded();
-    const auto read = Overlays::read({{"some.json", overlay}}, registry);
-    const auto status = read ? read->validate(registry) : tl::unexpected(read.error());
+    const auto read = readOverlayTables({{"some.json", overlay}}, registry);
+    const auto status = read ? validateOverlayTables(*read, registry) : tl::unexpected(read.error());
     if (status) {
         return "accepted";
     }

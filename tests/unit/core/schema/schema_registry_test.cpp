@@ -2,6 +2,7 @@
 
 #include "core/schema/overlays.h"
 #include "tests/support/kafka_releases.h"
+#include "tests/unit/core/schema/overlay_validation.h"
 
 #include <algorithm>
 #include <gmock/gmock.h>
@@ -71,7 +72,7 @@ TEST(SchemaRegistry, LoadsEveryEmbeddedDefinition) {
 }
 
 TEST(SchemaRegistry, EmbeddedDefinitionsAndOverlaysFitTogether) {
-    const auto status = registry().validate();
+    const auto status = validateRegistry(registry());
     EXPECT_TRUE(status.has_value()) << status.error().text();
 }
 

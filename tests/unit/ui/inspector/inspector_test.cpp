@@ -14,7 +14,6 @@
 #include "ui/inspector/hex_looks.h"
 #include "ui/inspector/json_pane.h"
 #include "ui/inspector/message_navigator.h"
-#include "ui/inspector/node_link.h"
 #include "ui/inspector/search/find_bar.h"
 #include "ui/inspector/search/message_search.h"
 #include "ui/models/base/roles.h"
@@ -232,16 +231,6 @@ TEST_F(InspectorTest, forgetsAMessage) {
     EXPECT_EQ(inspector.tree(), nullptr);
     EXPECT_TRUE(inspector.link()->selection().isEmpty());
     EXPECT_FALSE(inspector.fieldTree().isVisible());
-}
-
-TEST(NodeLink, namesAndFindsTheSameNode) {
-    const auto tree = assignment();
-    const NodeRef node = *NodeRef::root(tree).child(2).find("assignment.topicPartitions[0].partitions[2]");
-    EXPECT_EQ(nodeOf(tree, linkedTo(node)), node);
-    EXPECT_EQ(nodeOf(tree, {node.span(), std::nullopt}), node);
-    EXPECT_TRUE(linkedTo(NodeRef()).isEmpty());
-    EXPECT_FALSE(nodeOf(tree, {}).isValid());
-    EXPECT_FALSE(nodeOf(testing::decodeResponse(12, 4, "0000000c000000120000000000001b00"), linkedTo(node)).isValid());
 }
 
 // AlterUserScramCredentials v0: user u, mechanism 1, 4096 iterations, salt aaab, salted password bbcc.

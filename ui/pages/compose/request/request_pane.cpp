@@ -14,7 +14,6 @@
 #include "ui/inspector/change_marks.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/message_navigator.h"
-#include "ui/inspector/node_link.h"
 #include "ui/inspector/search/find_bar.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/draft/embedded_values.h"

@@ -16,7 +16,6 @@ class TrafficGroups {
 public:
     struct Share {
         std::size_t group = 0;
-        double ofBytes = 1;
     };
 
     TrafficGroups(const SchemaRegistry& registry, TrafficGrouping grouping)

@@ -3,6 +3,7 @@
 #include "core/exchange/recording/recording_reader.h"
 #include "core/records/compression/crc.h"
 #include "tests/support/recording_bytes.h"
+#include "tests/support/recording_entries.h"
 #include "tests/support/stub_peer.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/app/cli/cli_run.h"

@@ -3,6 +3,7 @@
 #include "core/base/files/file_byte_source.h"
 #include "core/exchange/recording/history_feed.h"
 #include "tests/support/full_disk.h"
+#include "tests/support/recording_entries.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/core/exchange/recording/recorded_run.h"
 

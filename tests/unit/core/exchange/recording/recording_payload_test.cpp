@@ -54,8 +54,6 @@ TEST(RecordingPayload, AnExchangeComesBackWithEveryField) {
     EXPECT_EQ(*read->exchange.annotation, *recorded.exchange.annotation);
     EXPECT_TRUE(read->isRequestMasked);
     EXPECT_FALSE(read->isResponseMasked);
-    const auto facts = readFacts(ByteView(exchangePayload(recorded)).first(kRecordedFactsBytes));
-    EXPECT_EQ(facts, (RecordedFacts{1, ConnectionId{4000000000}, std::int16_t{-3}, std::int16_t{-1}}));
 }
 
 TEST(RecordingPayload, WhatAnExchangeLacksIsLackedAgain) {
@@ -113,10 +111,7 @@ TEST(RecordingPayload, ARunAndItsEndComeBack) {
     ASSERT_TRUE(loss);
     EXPECT_EQ(loss->count, 3u);
     EXPECT_EQ(loss->why, "why");
-    const auto end = readRunEnd(runEndPayload({5, 6}));
-    ASSERT_TRUE(end);
-    EXPECT_EQ(end->written, 5u);
-    EXPECT_EQ(end->lost, 6u);
+    EXPECT_EQ(toHex(runEndPayload({5, 6})), "00000000000000050000000000000006");
 }
 
 // The layout is a promise to recordings that are there already.

@@ -1,5 +1,6 @@
 #include "core/exchange/recording/recording_reader.h"
 
+#include "tests/support/recording_entries.h"
 #include "tests/unit/core/exchange/recording/recorded_run.h"
 
 #include <gtest/gtest.h>
@@ -138,10 +139,7 @@ TEST(RecordingReader, AListFindsEachExchange) {
         const auto recorded = reader->at(entry);
         ASSERT_TRUE(recorded);
         texts.push_back(exchangeText(recorded->exchange));
-        EXPECT_EQ(entry.facts.apiKey, recorded->exchange.apiKey);
-        EXPECT_EQ(entry.facts.apiVersion, recorded->exchange.apiVersion);
-        EXPECT_EQ(entry.facts.connection, ConnectionId{3});
-        EXPECT_EQ(entry.facts.wallMs, recorded->exchange.times.wallMs);
+        EXPECT_EQ(recorded->exchange.connection, ConnectionId{3});
     }
     const std::vector<std::string> once = textsOf(run.exchanges);
     std::vector<std::string> twice = once;
@@ -149,7 +147,7 @@ TEST(RecordingReader, AListFindsEachExchange) {
     EXPECT_EQ(texts, twice);
     EXPECT_EQ(entries->at(1).run, 0u);
     EXPECT_EQ(entries->at(2).run, 1u);
-    EXPECT_EQ(reader->at({entries->at(0).offset + 1, 10, 0, {}}).error().id, MessageId::RecordingDamaged);
+    EXPECT_EQ(reader->at({entries->at(0).offset + 1, 10, 0}).error().id, MessageId::RecordingDamaged);
 }
 
 // The torn block is longer than what was added behind it up to the third exchange.
@@ -259,7 +257,7 @@ TEST(RecordingMigrations, AFileWithExchangesOfVersion1IsRead) {
     EXPECT_EQ(exchange.annotation, nullptr);
     const auto entries = listRecording(std::make_shared<MemoryByteSource>(file));
     ASSERT_TRUE(entries && entries->size() == 1);
-    EXPECT_EQ(entries->front().facts.apiKey, 17);
+    EXPECT_EQ(exchange.apiKey, 17);
 }
 
 // As bscope proxy wrote it of an ApiVersions request that a fault rule refused.

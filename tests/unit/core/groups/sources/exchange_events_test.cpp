@@ -404,22 +404,6 @@ TEST(ExchangeEvents, ClassicMembersOfAConsumerGroup) {
     EXPECT_TRUE(wire.all.back().isOfClassicApi);
 }
 
-TEST(ExchangeEvents, BlindUntilTheGroupIsSpokenOfAgain) {
-    Wire wire;
-    const auto beat = [&](std::int64_t ms) {
-        return wire.take(exchangeOf("Heartbeat", 4, R"({"groupId":"g","generationId":3,"memberId":"c-1"})",
-                                    R"({"errorCode":0})", ms, ms + 1));
-    };
-    beat(1000);
-    std::vector<GroupEvent> blind;
-    wire.events.blind(static_cast<ConnectionId>(9), 1500, "another connection", blind);
-    EXPECT_TRUE(blind.empty());
-    wire.events.blind(static_cast<ConnectionId>(1), 1500, "packets were lost", blind);
-    EXPECT_THAT(timed(blind), ElementsAre("1500(-499) blind why=packets were lost"));
-    EXPECT_THAT(beat(3000),
-                ElementsAre("3000(-1999) blind over why=packets were lost", "3000 step c-1 Heartbeat epoch=3"));
-}
-
 TEST(ExchangeEvents, AClockThatIsSetDoesNotTurnTimeBack) {
     Wire wire;
     wire.real(kABeats, kATold, 1000, 1001);

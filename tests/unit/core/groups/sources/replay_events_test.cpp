@@ -56,11 +56,6 @@ protected:
         m_replay.entry(opened, bytes.size());
         return timed(m_events);
     }
-    std::vector<std::string> begun(std::string_view group = "g") {
-        std::vector<GroupEvent> given;
-        m_builder.begin(*m_replay.find(group), 7, 90'000, given);
-        return testing::said(given);
-    }
 
     std::int64_t m_now = 0;
     std::int64_t m_next = 0;
@@ -126,13 +121,6 @@ TEST_F(ReplayEventsTest, TopologiesSayWhichTopicsTasksRead) {
     EXPECT_EQ(readers.find("lines")->second, "0");
     EXPECT_EQ(readers.find("by-word")->second, "0");
     EXPECT_EQ(told->evidence.record, (RecordPlace{7, 1}));
-    // So does whoever is told of the group later.
-    std::vector<GroupEvent> later;
-    m_builder.begin(*m_replay.find("g"), 7, 90'000, later);
-    EXPECT_TRUE(std::ranges::any_of(later, [](const GroupEvent& event) {
-        const auto* status = std::get_if<GroupStatus>(&event.said);
-        return status != nullptr && status->topology != nullptr && event.evidence.record.offset == 1;
-    }));
 }
 
 // Two facts of one record are two events, and the same record gives the same evidence.
@@ -235,7 +223,6 @@ TEST_F(ReplayEventsTest, CommitsAreOneEventAndTransactionsWaitForTheirMarker) {
 TEST_F(ReplayEventsTest, CommitsTellNoType) {
     write({commit(0, 1)});
     EXPECT_EQ(m_events.at(0).type, GroupType::Unknown);
-    EXPECT_THAT(begun(), IsEmpty());
     write({current(8, "a", {3, 2, 0, {0}, {}, {3}}), commit(0, 2)});
     EXPECT_EQ(m_events.at(0).type, GroupType::Consumer);
     write({gone(8, "a"), commit(0, 3)});
@@ -268,22 +255,6 @@ TEST_F(ReplayEventsTest, FactsThatStandAlone) {
                 ElementsAre("1000(-1000) member a epoch=3 previous=2 code=0 assigned=t-0 pending=none away=no",
                             ::testing::StartsWith("1000 group")));
     EXPECT_THAT(write({gone(5, "never"), gone(4)}), Contains("2000 gone never unknown"));
-}
-
-TEST_F(ReplayEventsTest, WhatWasLoadedIsToldAtOnce) {
-    write({member(5, "a"), epoch(3, 2), target(7, "a", {0}), targetEpoch(6, 2),
-           current(8, "a", {2, 0, 0, {0}, {}, {2}})});
-    const auto said = begun();
-    EXPECT_THAT(said, Contains("member a target=t-0"));
-    EXPECT_THAT(said, Contains("member a epoch=2 previous=0 code=0 assigned=t-0 pending=none away=no"));
-    EXPECT_THAT(said, Contains("group state=Stable"));
-    EXPECT_EQ(said.back(), "roster [a]");
-    std::vector<GroupEvent> given;
-    m_builder.begin(*m_replay.find("g"), 7, 90'000, given);
-    EXPECT_EQ(given.front().timeMs, 90'000);
-    EXPECT_EQ(given.front().earliestMs, 90'000);  // no earlier moment
-    write({testing::classic(5, {{"c-1", {}, {}}}, "classic")});
-    EXPECT_EQ(begun("classic").back(), "roster [c-1]");
 }
 
 TEST_F(ReplayEventsTest, TopicIdsWithoutANameStay) {

@@ -110,15 +110,6 @@ TEST(GroupInvariants, OnlyANewTargetTurnsWaitingIntoRevoking) {
     }
 }
 
-TEST(GroupInvariants, ReconciliationSetsAreThoseOfTheProtocol) {
-    const ReconciliationSets sets = reconciliationSets(*orders({0, 1, 2}), *orders({1, 2, 3, 4}), *orders({4, 5}));
-    EXPECT_EQ(sets.assigned, *orders({1, 2}));
-    EXPECT_EQ(sets.pendingRevocation, *orders({0}));
-    EXPECT_EQ(sets.pendingAssignment, *orders({3}));
-    EXPECT_EQ(sets.unreleased, *orders({4}));
-    EXPECT_TRUE(reconciliationSets({}, {}, *orders({1})).unreleased.empty());
-}
-
 TEST(GroupInvariants, OneOwner) {
     GroupStory story(GroupType::Consumer);
     story.at(1'000).member(record("A", 3, 0, {0, 1})).group("Stable", 3, 3);

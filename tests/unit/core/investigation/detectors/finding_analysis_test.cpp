@@ -1,9 +1,9 @@
 #include "core/investigation/detectors/finding_analysis.h"
 
 #include "core/capture/capture_files.h"
-#include "core/exchange/brokers/node_values.h"
 #include "core/investigation/detectors/group_findings.h"
 #include "core/schema/definitions/api_keys.h"
+#include "tests/support/investigated_exchanges.h"
 
 #include <gmock/gmock.h>
 
@@ -23,51 +23,59 @@ void replayScenario(const std::string& name, const std::function<void(const Exch
 }
 
 TEST(FindingAnalysis, MissingFetchesAreNoSkippedRecords) {
-    FindingAnalysis analysis(SchemaRegistry::embedded(), {}, {});
+    testing::InvestigatedExchanges analysis;
     replayScenario("problem-commit-backwards", [&](const Exchange& exchange, std::uint64_t number) {
         if (exchange.apiKey != api_key::kFetch || number / 30 % 2 == 0) {
-            analysis.add(exchange, number);
+            analysis.add(exchange);
         }
     });
-    EXPECT_THAT(analysis.findings(), ::testing::ElementsAre(::testing::Field(&Finding::code, "COMMIT_BACKWARDS")));
+    EXPECT_THAT(analysis.finish(), ::testing::ElementsAre(::testing::Field(&Finding::code, "COMMIT_BACKWARDS")));
 }
 
 TEST(FindingAnalysis, RequestsComposedByHandGiveNoFinding) {
     for (const char* scenario : {"problem-commit-backwards", "problem-poll-timeout-848", "problem-slow-handler"}) {
-        FindingAnalysis proxied(SchemaRegistry::embedded(), {}, {});
-        FindingAnalysis composed(SchemaRegistry::embedded(), {}, {});
+        testing::InvestigatedExchanges proxied;
+        testing::InvestigatedExchanges composed;
         replayScenario(scenario, [&](Exchange exchange, std::uint64_t number) {
-            proxied.add(exchange, number);
+            proxied.add(exchange);
             exchange.client = nullptr;
             exchange.token = number;
-            composed.add(exchange, number);
+            composed.add(exchange);
         });
-        EXPECT_FALSE(proxied.findings().empty()) << scenario;
-        EXPECT_TRUE(composed.findings().empty()) << scenario;
+        EXPECT_FALSE(proxied.finish().empty()) << scenario;
+        EXPECT_TRUE(composed.finish().empty()) << scenario;
     }
 }
 
 TEST(FindingAnalysis, TheResultDoesNotDependOnHowOftenItIsRead) {
-    FindingAnalysis once(SchemaRegistry::embedded(), {}, {});
-    FindingAnalysis live(SchemaRegistry::embedded(), {}, {});
-    replayScenario("problem-poll-timeout-848", [&](const Exchange& exchange, std::uint64_t number) {
-        once.add(exchange, number);
-        live.add(exchange, number);
+    const SchemaRegistry& registry = SchemaRegistry::embedded();
+    const auto store = std::make_shared<ExchangeStore>();
+    FindingAnalysis live(registry, {}, {});
+    GroupSources sources(registry, {{}, 0, true, {}, {}});
+    TimelineSet timelines;
+    // An investigation pauses between two analyses, so its parts are driven here.
+    replayScenario("problem-poll-timeout-848", [&](const Exchange& exchange, std::uint64_t) {
+        const auto stored = store->add(exchange);
+        std::vector<GroupEvent> events;
+        sources.exchange(*stored, events);
+        timelines.append(events);
+        live.observe(*stored, 0);
+        live.observeEvents(events);
+        for (const SharedTimeline& timeline : timelines.takeNews().changed) {
+            live.setTimeline(timeline);
+        }
         EXPECT_LE(live.findings().size(), 1U);
     });
-    EXPECT_EQ(once.findings().size(), 1U);
-    EXPECT_EQ(live.findings(), once.findings());
+    Investigation once(registry, {.store = store}, {});
+    const std::vector<Finding> findings = *once.finish()->findings;
+    EXPECT_EQ(findings.size(), 1U);
+    EXPECT_EQ(live.findings(), findings);
 }
 
-TEST(MembershipDetectors, CountsATimeoutOnce) {
-    const SchemaRegistry& registry = SchemaRegistry::embedded();
-    const NestedOpener opener(registry);
-    FindingTallies tallies;
-    MembershipDetectors detectors(opener, tallies);
-    replayScenario("problem-slow-handler", [&](const Exchange& exchange, std::uint64_t number) {
-        detectors.observe({exchange, number, 0, 0, {}, bodyOf(requestTree(registry, exchange, {}, {})), {}});
-    });
-    const std::vector<Finding> findings = tallies.findings();
+TEST(FindingAnalysis, CountsATimeoutOnce) {
+    testing::InvestigatedExchanges analysis;
+    replayScenario("problem-slow-handler", [&](const Exchange& exchange, std::uint64_t) { analysis.add(exchange); });
+    const std::vector<Finding> findings = analysis.finish();
     ASSERT_EQ(findings.size(), 1U);
     EXPECT_EQ(findings[0].code, "SESSION_TIMEOUT");
     EXPECT_EQ(findings[0].count, 1U);

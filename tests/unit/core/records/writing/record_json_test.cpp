@@ -10,9 +10,15 @@
 namespace brokerscope {
 namespace {
 
+Result<NewRecord> fetchedRecord(std::string_view json) {
+    return recordLineFromJson(json, RecordJsonForm::Fetched).map([](RecordLine line) {
+        return std::move(line.record);
+    });
+}
+
 TEST(RecordJson, AFetchedRecordHasBase64) {
-    const auto record = fetchedRecordFromJson(
-        R"({"offset":3,"timestamp":5,"key":null,"value":"AP8=","headers":[{"key":"h","value":""}]})");
+    const auto record =
+        fetchedRecord(R"({"offset":3,"timestamp":5,"key":null,"value":"AP8=","headers":[{"key":"h","value":""}]})");
     ASSERT_TRUE(record) << record.error().text();
     EXPECT_EQ(record->key, std::nullopt);
     EXPECT_EQ(record->value, fromHex("00ff").value());
@@ -21,8 +27,8 @@ TEST(RecordJson, AFetchedRecordHasBase64) {
 }
 
 TEST(RecordJson, ARecordWithoutItsOwnBytesIsRefused) {
-    EXPECT_FALSE(fetchedRecordFromJson(R"({"value":"Kioq","masked":true})"));
-    EXPECT_FALSE(fetchedRecordFromJson(R"({"value":null,"notRead":["value"]})"));
+    EXPECT_FALSE(fetchedRecord(R"({"value":"Kioq","masked":true})"));
+    EXPECT_FALSE(fetchedRecord(R"({"value":null,"notRead":["value"]})"));
 }
 
 TEST(RecordJson, AnErrorInAListHasItsPath) {

@@ -4,6 +4,7 @@
 #include "core/schema/schema_registry.h"
 #include "tests/support/kafka_releases.h"
 #include "tests/support/temporary_path.h"
+#include "tests/unit/core/schema/overlay_validation.h"
 
 #include <archive.h>
 #include <archive_entry.h>
@@ -170,7 +171,7 @@ TEST_F(SchemaSources, TheStoredDefinitionsOfAReleaseLoadAsAFolder) {
     EXPECT_EQ(registry->layout("FetchRequest", 18).value()->spec->release, testing::newestRelease());
     EXPECT_EQ(registry->layout("OffsetCommitKey", 1).value()->spec->component, "group-coordinator");
     EXPECT_EQ(registry->errorCodes().size(), 138U);
-    EXPECT_TRUE(registry->validate().has_value());
+    EXPECT_TRUE(validateRegistry(*registry).has_value());
 }
 
 TEST_F(SchemaSources, SayWhatIsWrong) {

@@ -88,7 +88,6 @@ TEST(MetadataImageReplay, TransactionsAreInForceAtTheirEnd) {
     StateLog log("metadata", 0);
     log.write({metadataTransaction(23), topicRecord("orders", kOrders)});
     EXPECT_TRUE(imageOf(log).topics.empty());
-    EXPECT_EQ(dynamic_cast<MetadataImageReplay&>(log.state()).pendingRecords(), 1u);
     log.write({metadataTransaction(24)});
     EXPECT_EQ(imageOf(log).topics.at(kOrders).from.offset, 1);
     log.write({metadataTransaction(23), removedTopic(kOrders), metadataTransaction(25)});

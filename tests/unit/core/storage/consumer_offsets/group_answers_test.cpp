@@ -1,7 +1,6 @@
 #include "core/storage/consumer_offsets/group_answers.h"
 
 #include "core/storage/consumer_offsets/commit_activity.h"
-#include "core/storage/history/operation_text.h"
 #include "core/storage/history/record_sizes.h"
 #include "tests/unit/core/storage/consumer_offsets/group_values.h"
 #include "tests/unit/core/storage/consumer_offsets/replayed_log.h"
@@ -50,13 +49,13 @@ TEST(GroupAnswers, TheLargestGroupsFirst) {
     EXPECT_GT(sizes[0].bytes, sizes[1].bytes);
 }
 
-// A replay whose operations go to an activity and, in words, to a list.
+// A replay whose operations go to an activity and, by name, to a list.
 struct WatchedLog {
     CommitActivity activity;
-    std::vector<std::string> words;
+    std::vector<std::string> names;
     GroupStateReplay replay{topicReader(), 7, [this](const GroupOperation& operation) {
                                 activity.take(operation);
-                                words.push_back(operationText(operation));
+                                names.emplace_back(operationName(operation.kind));
                             }};
     std::int64_t next = 0;
 
@@ -136,14 +135,13 @@ TEST(CommitActivity, ABurstIsNotTheBusiest) {
 TEST(OperationText, TombstonesAreNamedByWhatTheyDelete) {
     WatchedLog log;
     log.write({member(5, "c-3"), epoch(3, 2), current(8, "c-3", {2, 0, 0, {0}, {}, {}}), member(5, "c-4")});
-    log.words.clear();
+    log.names.clear();
     log.write({gone(8, "c-3"), gone(5, "c-3"), epoch(3, 3)});
     log.write({commit(0, 1), commit(1, 1), commit(2, 1), commit(3, 1)});
     log.write({commitGone(0), commitGone(1)});
     log.write({commitGone(2), commitGone(3), gone(8, "c-4"), gone(5, "c-4"), gone(6), gone(3)});
-    EXPECT_EQ(log.words, (std::vector<std::string>{"group g: member c-3 gone",
-                                                   "group g: offsets committed: t-0, t-1, t-2 and 1 more",
-                                                   "group g: offsets deleted: t-0, t-1", "group g deleted"}));
+    EXPECT_EQ(log.names,
+              (std::vector<std::string>{"member gone", "offsets committed", "offsets deleted", "group deleted"}));
 }
 
 TEST(RecordSizes, WhatACompactionKeeps) {

@@ -92,12 +92,6 @@ TEST(SegmentCases, C112_FileEndsInsideABatch) {
     const MemoryByteSource source(cut);
     SegmentScan scan(source);
     EXPECT_THAT(scanned(scan), ElementsAre("0 at 0", "1 at 70: incomplete batch: 61 of 70 bytes"));
-    EXPECT_EQ(scan.resumePosition(), 70u);
-    // Read again when it is whole.
-    const MemoryByteSource grown(whole);
-    SegmentScan again(grown, {}, scan.resumePosition(), scan.lastOffset());
-    EXPECT_THAT(scanned(again), ElementsAre("1 at 70"));
-    EXPECT_EQ(again.resumePosition(), 140u);
 }
 
 TEST(SegmentScan, ReadsOnWhenTheFileGrows) {

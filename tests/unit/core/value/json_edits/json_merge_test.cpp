@@ -1,3 +1,4 @@
+#include "core/value/json_edits/json_equality.h"
 #include "core/value/json_edits/json_merge.h"
 
 #include <gmock/gmock.h>
@@ -16,7 +17,7 @@ std::string merged(const std::string& old, const std::string& fresh, const JsonM
     // Whatever it looks like, it says what it was to say, and says it the same way a second time.
     EXPECT_TRUE(again) << text;
     if (again && !meaning) {
-        EXPECT_TRUE(isSameJson(*again, *after)) << text;
+        EXPECT_TRUE(saysTheSame(*again, again->root(), *after, after->root(), {})) << text;
         EXPECT_EQ(mergeJson(*again, *after), text);
     }
     return text;

@@ -85,7 +85,7 @@ TEST(FileReading, RecordingsGiveTheirExchanges) {
     EXPECT_EQ(files.front().content, FileContent::Capture);
     EXPECT_EQ(files.front().phrase(), "a recording");
     const auto store = std::make_shared<ExchangeStore>();
-    const auto pieces = piecesOf(readCapture(path, SchemaRegistry::embedded(), store));
+    const auto pieces = piecesOf(readCaptures({path}, SchemaRegistry::embedded(), store));
     ASSERT_FALSE(pieces.empty());
     EXPECT_EQ(pieces.back().exchanges, 2u);
     EXPECT_EQ(pieces.back().connections, 1u);
@@ -95,7 +95,7 @@ TEST(FileReading, RecordingsGiveTheirExchanges) {
     ASSERT_EQ(store->since({}).size(), 2u);
     EXPECT_EQ(store->since({}).back()->apiKey, 36);
     std::filesystem::resize_file(path, std::filesystem::file_size(path) - 3);
-    const CapturePiece cut = piecesOf(readCapture(path, SchemaRegistry::embedded(), store)).back();
+    const CapturePiece cut = piecesOf(readCaptures({path}, SchemaRegistry::embedded(), store)).back();
     EXPECT_NE(cut.firstRemarks.at(0).find("byte"), std::string::npos) << cut.firstRemarks[0];
     std::filesystem::remove(path);
 }
@@ -140,7 +140,7 @@ TEST(FileReading, AListIsIncompleteOnlyAboveItsLimit) {
 TEST(FileReading, ACaptureFillsAStore) {
     const auto store = std::make_shared<ExchangeStore>();
     const auto pieces = piecesOf(
-        readCapture(BROKERSCOPE_SOURCE_DIR "/tests/unit/core/capture/kcat.pcap", SchemaRegistry::embedded(), store));
+        readCaptures({BROKERSCOPE_SOURCE_DIR "/tests/unit/core/capture/kcat.pcap"}, SchemaRegistry::embedded(), store));
     ASSERT_FALSE(pieces.empty());
     EXPECT_FALSE(pieces.back().progress.failure);
     EXPECT_GT(pieces.back().exchanges, 0u);
@@ -151,7 +151,7 @@ TEST(FileReading, ACaptureFillsAStore) {
 TEST(FileReading, ACaptureWithoutKafkaSaysWhy) {
     const std::string path = temporaryPath("empty.pcap").string();
     write(path, ByteBuffer{0xd4, 0xc3, 0xb2, 0xa1, 2, 0, 4, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 4, 0, 1, 0, 0, 0});
-    const auto pieces = piecesOf(readCapture(path, SchemaRegistry::embedded(), std::make_shared<ExchangeStore>()));
+    const auto pieces = piecesOf(readCaptures({path}, SchemaRegistry::embedded(), std::make_shared<ExchangeStore>()));
     ASSERT_EQ(pieces.back().skipped.size(), 1U);
     EXPECT_TRUE(pieces.back().skipped.front().starts_with("no Kafka traffic: "));
 }
@@ -159,7 +159,7 @@ TEST(FileReading, ACaptureWithoutKafkaSaysWhy) {
 TEST(FileReading, WhatIsNoCaptureIsSaid) {
     const std::string path = temporaryPath("no.pcap").string();
     write(path, asBytes("this is no capture at all"));
-    const auto pieces = piecesOf(readCapture(path, SchemaRegistry::embedded(), std::make_shared<ExchangeStore>()));
+    const auto pieces = piecesOf(readCaptures({path}, SchemaRegistry::embedded(), std::make_shared<ExchangeStore>()));
     ASSERT_FALSE(pieces.empty());
     EXPECT_TRUE(pieces.back().progress.failure);
 }

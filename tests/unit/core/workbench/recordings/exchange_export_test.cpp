@@ -67,7 +67,7 @@ protected:
     // How many exchanges the file has, read as whatever it is.
     std::vector<std::shared_ptr<const Exchange>> readAgain() const {
         auto store = std::make_shared<ExchangeStore>();
-        auto reading = readCapture(path.string(), SchemaRegistry::embedded(), store);
+        auto reading = readCaptures({path.string()}, SchemaRegistry::embedded(), store);
         reading.waitForFinished();
         return store->since(ExchangeId::None);
     }

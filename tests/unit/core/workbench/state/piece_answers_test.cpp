@@ -1,4 +1,4 @@
-#include "core/workbench/state/piece_answers.h"
+#include "tests/support/folded_answers.h"
 
 #include "tests/unit/core/storage/consumer_offsets/group_values.h"
 #include "tests/unit/core/workbench/state/answer_lines.h"

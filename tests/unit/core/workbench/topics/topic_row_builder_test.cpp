@@ -314,9 +314,6 @@ TEST(RecordPreview, SaysWhatBytesAre) {
     EXPECT_EQ(preview({0, 0, 0, 0, 7, 'h', 'i'}), "0x00000000076869");
     EXPECT_EQ(preview({0, 0, 0, 0, 7, 0, 0, 1}), "0x0000000007000001") << "a number of 8 bytes";
     EXPECT_EQ(preview({0, 0, 0, 0, 0, 1}), "0x000000000001") << "no schema has the id 0";
-    EXPECT_EQ(schemaIdOf(ByteBuffer{0, 0, 0, 1, 2}), 258U);
-    EXPECT_FALSE(schemaIdOf(ByteBuffer{0, 0, 0, 1}));
-    EXPECT_FALSE(schemaIdOf(textBytes("{\"a\":1}")));
 }
 
 // UserScramCredentialRecord of a version that nobody knows.

@@ -255,7 +255,7 @@ TEST_F(FilesPageTest, APastedConversationIsACapture) {
     ASSERT_TRUE(QTest::qWaitFor([&] { return wanted.count() > 0; }));
     const auto store = std::make_shared<ExchangeStore>();
     const auto reading =
-        readCapture(wanted.first().first().toStringList().first().toStdString(), SchemaRegistry::embedded(), store);
+        readCaptures({wanted.first().first().toStringList().first().toStdString()}, SchemaRegistry::embedded(), store);
     EXPECT_EQ(reading.results().last().exchanges, 4U);
 }
 

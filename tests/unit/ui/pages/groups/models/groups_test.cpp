@@ -352,7 +352,7 @@ TEST(GroupWords, theWindowAndTheReportSayTheSameOfARebalance) {
         ASSERT_GT(table.rowCount(), 1);
         for (const Rebalance& rebalance : timeline->rebalances) {
             const std::string text = rebalanceText(*timeline, rebalance, textOptionsIn(zone));
-            EXPECT_THAT(timelineReport(*timeline, textOptionsIn(zone)), HasSubstr(text));
+            EXPECT_THAT(timelineReport(*timeline, {}, textOptionsIn(zone)), HasSubstr(text));
             const std::string report = QString::fromStdString(text).simplified().toStdString();
             for (const RebalanceRow& row : storyOf(*timeline, rebalance, timeline->lastMs, zone).lines) {
                 EXPECT_THAT(report, HasSubstr(row.label + ' ' + row.text));

@@ -1,12 +1,14 @@
-#include "core/workbench/state/piece_answers.h"
+#pragma once
 
 #include "core/workbench/state/answer_fold.h"
 #include "core/workbench/topics/batch_bytes.h"
+#include "core/workbench/topics/topic_row_fields.h"
 
 namespace brokerscope {
 
-TopicAnswers answersOf(const std::vector<SharedTopicPiece>& pieces, const TopicRowContext& context,
-                       const AnswerOptions& options, const CancelToken& cancel) {
+// Passes the batches of a topic's rows to an AnswerFold.
+inline TopicAnswers answersOf(const std::vector<SharedTopicPiece>& pieces, const TopicRowContext& context,
+                              const AnswerOptions& options = {}) {
     const TopicRecordReader reader(*context.registry);
     const InternalTopicFacts* topic = reader.topic(context.decodedAs);
     if (topic == nullptr) {
@@ -17,9 +19,6 @@ TopicAnswers answersOf(const std::vector<SharedTopicPiece>& pieces, const TopicR
     std::uint64_t unread = 0;
     for (const SharedTopicPiece& piece : pieces) {
         for (const TopicBatch& batch : piece->batches) {
-            if (cancel.isCancelled()) {
-                return {};
-            }
             const auto stored = bytes.open(batch);
             if (BatchEntry entry; stored && BatchIterator(*stored).next(entry)) {
                 fold.take({.partition = batch.partition,

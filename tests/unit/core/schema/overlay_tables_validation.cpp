@@ -1,6 +1,7 @@
 #include "core/schema/definitions/field_path.h"
 #include "core/schema/overlay_selectors.h"
 #include "core/schema/overlay_tables.h"
+#include "tests/unit/core/schema/overlay_validation.h"
 
 #include <algorithm>
 #include <fmt/format.h>
