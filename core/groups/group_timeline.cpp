@@ -61,7 +61,7 @@ struct GroupTimeline::Fold {
         , tracker(state, triggers)
         , writer(state)
         , views(state, triggers, tracker)
-        , end(state, tracker, writer) {}
+        , end(state, triggers, tracker, writer) {}
 
     void append(std::span<const GroupEvent> events);
     void finish();

@@ -177,8 +177,8 @@ void Investigation::takeClusterNews(ClusterNews news, const CancelToken& cancel)
         observeOwnRead(*exchange, 0);
     }
     addHistory(std::move(news.history));
-    addOffsets(news.offsets);
-    addGaps(news.gaps);
+    m_readings.addOffsets(news.offsets);
+    m_readings.addGaps(news.gaps);
     if (m_next.cluster.isWatching) {
         m_timelines.advance(localTimeMs());
     }
@@ -236,7 +236,8 @@ void Investigation::takeFileChunk(KeptGroupsPiece chunk) {
         for (const LoggedProblem& problem : chunk.loggedProblems) {
             countLogged(problem);
         }
-        replayReadings(std::move(chunk.events), chunk.offsets);
+        m_readings.replay(std::move(chunk.events), chunk.offsets, m_timelines,
+                          std::bind_front(&Investigation::fold, this));
     }
     publish();
 }
@@ -367,7 +368,7 @@ void Investigation::countUnobserved() {
 
 void Investigation::restore(const SavedConclusions& saved) {
     takeTimelines({saved.timelinesWith(m_next.timelinesByName()), {}});
-    addLags(saved.view().lags);
+    m_readings.addLags(saved.view().lags);
     m_next.brokersKnown = saved.view().brokersKnown;
     std::vector<Finding> findings = saved.findingsWith(*m_next.findings);
     std::erase_if(findings, [&period = m_setup.options.period](const Finding& one) {
@@ -406,6 +407,19 @@ void Investigation::setTimeline(const SharedTimeline& timeline) {
         m_next.timelines.push_back(timeline);
     } else {
         m_next.timelines.change(position->second) = timeline;
+    }
+}
+
+void Investigation::judgeReadings() {
+    for (const SharedTimeline& timeline : m_readings.judge(m_positions)) {
+        if (const SharedTimeline corrected = m_lag.corrected(timeline); corrected != timeline) {
+            setTimeline(corrected);
+            std::vector<SharedTimeline>& changed = m_next.news.changed;
+            std::erase(changed, timeline);
+            changed.insert(std::ranges::lower_bound(changed, corrected->group, {}, &TimelineSnapshot::group),
+                           corrected);
+        }
+        m_areFindingsStale = true;
     }
 }
 

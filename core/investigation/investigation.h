@@ -5,8 +5,8 @@
 #include "core/investigation/investigate_files.h"
 #include "core/investigation/investigation_snapshot.h"
 #include "core/investigation/kept_groups.h"
+#include "core/investigation/lag_readings.h"
 #include "core/investigation/live_events.h"
-#include "core/investigation/reading_periods.h"
 #include "core/investigation/saved_conclusions.h"
 #include "core/investigation/source_files.h"
 
@@ -75,18 +75,12 @@ private:
     void observeOwnRead(const Exchange& exchange, std::uint32_t feed);
     void fold(std::vector<GroupEvent> events);
     void addHistory(std::vector<GroupEvent> history);
-    std::int64_t commitsSinceMs(const std::string& group) const;
     void noteCompaction();
     void noteRefusals(const std::vector<GroupEvent>& events);
-    void addLags(std::vector<GroupLag> lags);
-    void replayReadings(std::vector<GroupEvent> events, const std::vector<TimedOffsets>& readings);
     void judgeReadings();
     bool isWanted(const std::string& group) const;
     void countUnobserved();
     void noteTime(std::int64_t timeMs);
-    void addReading(const TimedOffsets& reading, std::vector<GroupLag>& superseded);
-    void addOffsets(const std::vector<TimedOffsets>& readings);
-    void addGaps(const std::vector<TimedOffsets>& gaps);
     bool readsOnlyEvidence() const { return m_saved && m_sources.files.saved != nullptr; }
     void restore(const SavedConclusions& saved);
     void takeTimelines(TimelineNews news);
@@ -107,9 +101,6 @@ private:
     TimelineSet m_timelines;
     FindingAnalysis m_analysis;
     LagAnalysis m_lag;
-    std::map<std::string, TimedOffsets> m_readings;           // the latest of each group, until it is judged
-    std::map<std::string, std::vector<GroupLag>> m_pastLags;  // until their group has a history
-    ReadingPeriods m_readingPeriods;
     LiveEvents m_liveEvents;
     GroupRows m_rows;
     std::map<std::string, std::size_t> m_positions;  // in the snapshot's timelines
@@ -117,6 +108,7 @@ private:
     std::optional<std::vector<GroupEvent>> m_history;  // of the cluster, while it waits to be merged with other sources
 
     InvestigationSnapshot m_next;
+    LagReadings m_readings{m_registry, m_lag, m_analysis, m_next, m_setup.goal == InvestigationGoal::Views};
     SharedSnapshot m_published = std::make_shared<const InvestigationSnapshot>();
     std::int64_t m_completeSinceMs = -1;  // as it was last reported
     bool m_hasLoggedProblems = false;

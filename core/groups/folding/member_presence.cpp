@@ -1,14 +1,19 @@
-#include "core/groups/folding/source_views.h"
+#include "core/groups/folding/member_presence.h"
 
 #include "core/groups/folding/departure_cause.h"
 #include "core/groups/folding/incident_recording.h"
 #include "core/groups/folding/log_folding.h"
+#include "core/groups/folding/rebalance_ends.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace brokerscope {
 namespace {
+
+// The sources that see members.
+constexpr std::array kEyes{EventSource::Offsets, EventSource::Exchange, EventSource::Describe, EventSource::BrokerLog};
 
 // Of a member that was touched.
 void setSuccessor(TimelineState& state, MemberIndex member, const std::string& successorId) {
@@ -30,13 +35,13 @@ MemberIndex touchedPredecessor(TimelineState& state, const std::string& memberId
 
 }  // namespace
 
-MemberIndex SourceViews::find(const std::string& memberId) const {
+MemberIndex MemberPresence::find(const std::string& memberId) const {
     const auto known = m_state.memberIds.find(memberId);
     return known != m_state.memberIds.end() && m_state.present.contains(known->second) ? known->second
                                                                                        : MemberIndex::None;
 }
 
-MemberIndex SourceViews::lane(const std::string& memberId) {
+MemberIndex MemberPresence::lane(const std::string& memberId) {
     const auto known = m_state.memberIds.find(memberId);
     if (known != m_state.memberIds.end()) {
         return known->second;
@@ -61,7 +66,7 @@ MemberIndex SourceViews::lane(const std::string& memberId) {
     return index;
 }
 
-MemberIndex SourceViews::arrive(const GroupEvent& event, const MemberStatus& status) {
+MemberIndex MemberPresence::arrive(const GroupEvent& event, const MemberStatus& status) {
     const MemberIndex index = lane(status.memberId);
     if (index == MemberIndex::None) {
         return index;
@@ -96,7 +101,7 @@ MemberIndex SourceViews::arrive(const GroupEvent& event, const MemberStatus& sta
 }
 
 // The same consumer joins again, so it was not closed. One whose session expired learns that only at a later heartbeat.
-void SourceViews::explainByReturn(MemberIndex index) {
+void MemberPresence::explainByReturn(MemberIndex index) {
     constexpr std::int64_t kAtOnceMs = 1'000;
     const MemberCell& cell = m_state.member(index);
     const bool hasLeft = cell.heardMs >= 0 ? cell.goneWhy == GroupReason::Left && cell.goneWords.empty()
@@ -110,12 +115,12 @@ void SourceViews::explainByReturn(MemberIndex index) {
 }
 
 // It came just now. A member that it replaces gives the better reason.
-void SourceViews::welcome(const GroupEvent& event, MemberIndex index, const std::string& instance) {
+void MemberPresence::welcome(const GroupEvent& event, MemberIndex index, const std::string& instance) {
     m_state.member(index).isLoaded = false;
     takeInstance(event, index, instance, true);
 }
 
-void SourceViews::takeInstance(const GroupEvent& event, MemberIndex index, const std::string& instance, bool isNew) {
+void MemberPresence::takeInstance(const GroupEvent& event, MemberIndex index, const std::string& instance, bool isNew) {
     TimelineState& state = m_state;
     MemberIndex before = MemberIndex::None;
     const auto known = m_state.instances.find(instance);
@@ -154,14 +159,14 @@ void SourceViews::takeInstance(const GroupEvent& event, MemberIndex index, const
         correctDeparture(m_state, before);
         std::erase_if(m_state.group.hints,
                       [&](const TriggerHint& told) { return told.member == before || told.member == index; });
-        hint(event, GroupReason::StaticReplaced, index, {}, true);  // most come back to what they had
+        m_triggers.hint(event, GroupReason::StaticReplaced, index, {}, true);  // most come back to what they had
     } else if (isNew) {
-        hint(event, GroupReason::Joined, index);
+        m_triggers.hint(event, GroupReason::Joined, index);
     }
 }
 
 // Nobody is given what another has: who fell silent, and did not let go of what is given away, is in the group no more.
-void SourceViews::departSilent(const GroupEvent& event, MemberIndex index, const Assignment& gained) {
+void MemberPresence::departSilent(const GroupEvent& event, MemberIndex index, const Assignment& gained) {
     if (m_state.group.type == GroupType::Share || m_state.isClassic()) {
         return;
     }
@@ -192,8 +197,8 @@ void SourceViews::departSilent(const GroupEvent& event, MemberIndex index, const
 
 // The witness is told of a change that nothing explains. No request says that a session ended: it is that of whoever
 // fell silent while the witness was still heard, which rules out a coordinator or a capture that was away.
-void SourceViews::departMissed(const GroupEvent& event, MemberIndex witness) {
-    if (m_tracker.expectsChange()) {
+void MemberPresence::departMissed(const GroupEvent& event, MemberIndex witness) {
+    if (expectsChange(m_state, m_triggers)) {
         return;
     }
     const auto isWitnessed = [&event, &told = m_state.member(witness)](std::int64_t sinceMs) {
@@ -211,7 +216,7 @@ void SourceViews::departMissed(const GroupEvent& event, MemberIndex witness) {
 }
 
 // A generation formed without a member that had fallen silent. Only the leader gets the list that proves it.
-void SourceViews::departExpired(const GroupEvent& event, std::int32_t generation) {
+void MemberPresence::departExpired(const GroupEvent& event, std::int32_t generation) {
     if (generation <= m_state.group.now.epoch) {
         return;
     }
@@ -228,7 +233,7 @@ void SourceViews::departExpired(const GroupEvent& event, std::int32_t generation
 
 // When a member that the event misses was still there for certain. The record of a generation comes when those who stay
 // have joined, which may be long after a member went.
-std::int64_t SourceViews::lastThereMs(const GroupEvent& event) const {
+std::int64_t MemberPresence::lastThereMs(const GroupEvent& event) const {
     if (event.evidence.source == EventSource::Describe) {
         return event.earliestMs;
     }
@@ -236,7 +241,7 @@ std::int64_t SourceViews::lastThereMs(const GroupEvent& event) const {
     return isGeneration ? m_state.group.lookedMs : event.timeMs;
 }
 
-void SourceViews::depart(const GroupEvent& event, MemberIndex index, const MemberGone& gone, Certainty ofMoment) {
+void MemberPresence::depart(const GroupEvent& event, MemberIndex index, const MemberGone& gone, Certainty ofMoment) {
     MemberCell& cell = m_state.touch(index);
     TriggerFinder::Guess why{gone.reason, gone.words};
     Certainty certainty = Certainty::Observed;
@@ -279,7 +284,7 @@ void SourceViews::depart(const GroupEvent& event, MemberIndex index, const Membe
 
 // Records that are read from the middle may tell of a member for the first time when it goes. It has a lane without
 // intervals, so that it can be named.
-void SourceViews::departUnseen(const GroupEvent& event, const MemberGone& gone) {
+void MemberPresence::departUnseen(const GroupEvent& event, const MemberGone& gone) {
     const bool isRecord = event.evidence.source == EventSource::Offsets && !m_state.isClassic();
     const MemberIndex index = isRecord ? lane(gone.memberId) : MemberIndex::None;
     if (index == MemberIndex::None) {
@@ -292,11 +297,11 @@ void SourceViews::departUnseen(const GroupEvent& event, const MemberGone& gone) 
     setSuccessor(m_state, index, gone.replacedBy);
     m_state.conclude(MemberDeparted{gone, {}, {}}, event.evidence);
     if (gone.reason != GroupReason::StaticReplaced) {
-        hint(event, gone.reason, index);
+        m_triggers.hint(event, gone.reason, index);
     }
 }
 
-void SourceViews::takeSaid(const GroupEvent& event, const MemberGone& gone) {
+void MemberPresence::take(const GroupEvent& event, const MemberGone& gone) {
     const MemberIndex index = find(gone.memberId);
     if (index != MemberIndex::None) {
         if (!isOlderView(event, m_state.member(index).presence)) {
@@ -325,7 +330,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberGone& gone) {
     }
 }
 
-void SourceViews::takeSaid(const GroupEvent& event, const MemberRoster& roster) {
+void MemberPresence::take(const GroupEvent& event, const MemberRoster& roster) {
     if (!roster.memberIds) {
         return;
     }
@@ -354,6 +359,42 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberRoster& roster) 
         }
     }
     m_state.group.listedMs = event.evidence.source == EventSource::Exchange ? event.timeMs : m_state.group.listedMs;
+}
+
+// Nobody has looked at the group before this moment.
+bool MemberPresence::isFirstLook(const GroupEvent& event) const {
+    const auto& first = m_state.group.firstSaid;
+    return std::ranges::all_of(kEyes, [&](EventSource source) {
+        const std::int64_t firstMs = first[static_cast<std::size_t>(source)];
+        return firstMs < 0 || firstMs == event.timeMs;
+    });
+}
+
+// It was in the group before anybody looked: whatever the source, who is seen at the first look does not join now.
+bool MemberPresence::isLoaded(const GroupEvent& event) const {
+    const EventSource source = event.evidence.source;
+    if (event.earliestMs <= 0) {
+        return true;
+    }
+    if (isTextLog(source)) {
+        return false;
+    }
+    if (source == EventSource::Exchange) {
+        const auto* step = std::get_if<MemberStep>(&event.said);
+        return step == nullptr || !step->isNew;
+    }
+    if (source == EventSource::Describe) {
+        return event.earliestMs >= event.timeMs;
+    }
+    // The first members of a classic group are those of its first generation; others tell it by their own records.
+    return isFirstLook(event) && (!m_state.isClassic() || m_state.group.now.epoch > kFirstGeneration);
+}
+
+// Other members or assignments than at the look before.
+void MemberPresence::noteLook(const GroupEvent& event) {
+    if (event.evidence.source == EventSource::Describe) {
+        m_state.group.lookChanged = saidBy(event);
+    }
 }
 
 }  // namespace brokerscope

@@ -1,4 +1,4 @@
-#include "core/groups/folding/source_views.h"
+#include "core/groups/folding/member_views.h"
 
 #include "core/groups/folding/assignment_triggers.h"
 #include "core/groups/folding/incident_recording.h"
@@ -50,7 +50,7 @@ void updateLaneDetails(TimelineState& state, MemberIndex index) {
 
 }  // namespace
 
-bool SourceViews::isMemberUsed(const GroupEvent& event, const MemberStatus& status, MemberIndex index) {
+bool MemberViews::isMemberUsed(const GroupEvent& event, const MemberStatus& status, MemberIndex index) {
     MemberCell& cell = m_state.member(index);
     const Said& known = cell.assignment;
     const bool isSure =
@@ -89,7 +89,7 @@ bool SourceViews::isMemberUsed(const GroupEvent& event, const MemberStatus& stat
 
 // To a description, what a member has beyond its target is pending, whether the member knows it or not. Where records
 // are read they say when it is told: until then it keeps it. Nothing: the status holds as it is.
-std::optional<MemberStatus> SourceViews::notToldYet(const GroupEvent& event, const MemberStatus& status,
+std::optional<MemberStatus> MemberViews::notToldYet(const GroupEvent& event, const MemberStatus& status,
                                                     MemberIndex index) const {
     const GroupCell& group = m_state.group;
     const MemberStatus& known = m_state.member(index).now;
@@ -106,13 +106,13 @@ std::optional<MemberStatus> SourceViews::notToldYet(const GroupEvent& event, con
     return untold;
 }
 
-void SourceViews::takeSaid(const GroupEvent& event, const MemberStatus& status) {
+void MemberViews::take(const GroupEvent& event, const MemberStatus& status) {
     if (status.memberId.empty()) {
         return;
     }
-    MemberIndex index = find(status.memberId);
+    MemberIndex index = m_presence.find(status.memberId);
     if (index == MemberIndex::None) {
-        index = arrive(event, status);
+        index = m_presence.arrive(event, status);
         if (index == MemberIndex::None) {
             return;
         }
@@ -159,7 +159,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberStatus& status) 
 // with different epochs have such a heartbeat between them. Who is in a new generation had joined it when it was
 // complete, but for static members, whose place is kept. Who is in the first generation joined for it, also where a
 // look showed it before.
-void SourceViews::takeSign(const GroupEvent& event, const MemberStatus& status, MemberIndex index) {
+void MemberViews::takeSign(const GroupEvent& event, const MemberStatus& status, MemberIndex index) {
     const MemberCell& cell = m_state.member(index);
     const bool isRecord = event.evidence.source == EventSource::Offsets && event.earliestMs > 0;
     const bool isFounder = isRecord && m_state.isClassic() && status.epoch == kFirstGeneration && cell.isLoaded &&
@@ -181,11 +181,11 @@ void SourceViews::takeSign(const GroupEvent& event, const MemberStatus& status, 
     }
 }
 
-void SourceViews::takeIdentity(const GroupEvent& event, const MemberStatus& status, MemberIndex index) {
+void MemberViews::takeIdentity(const GroupEvent& event, const MemberStatus& status, MemberIndex index) {
     MemberCell& cell = m_state.member(index);
     TimelineState& state = m_state;
     if (status.instanceId.has_value()) {
-        takeInstance(event, index, *status.instanceId, false);
+        m_presence.takeInstance(event, index, *status.instanceId, false);
         cell.now.instanceId = status.instanceId;
     }
     const auto take = [&](std::string& into, const std::string& told, const char* name) {
@@ -228,7 +228,7 @@ void SourceViews::takeIdentity(const GroupEvent& event, const MemberStatus& stat
                                    status.regularExpression != cell.now.regularExpression;
     if (isOtherList || isOtherExpression) {
         cell.changed.emplace_back(isOtherList ? "topics" : "regularExpression");
-        hint(event, GroupReason::SubscriptionChanged, index);
+        m_triggers.hint(event, GroupReason::SubscriptionChanged, index);
         cell.isNewTarget = true;  // it may have to give up something before a target is computed
     }
     if (status.topics) {
@@ -239,7 +239,7 @@ void SourceViews::takeIdentity(const GroupEvent& event, const MemberStatus& stat
     }
 }
 
-void SourceViews::checkMember(const GroupEvent& event, const MemberStatus& status, MemberIndex index) {
+void MemberViews::checkMember(const GroupEvent& event, const MemberStatus& status, MemberIndex index) {
     MemberCell& cell = m_state.member(index);
     const Said& known = cell.assignment;
     if (known.timeMs < 0 || !isSameSource(known.evidence, event.evidence) || isTextLog(event.evidence.source)) {
@@ -287,20 +287,20 @@ void SourceViews::checkMember(const GroupEvent& event, const MemberStatus& statu
     }
 }
 
-void SourceViews::takeAssignment(const GroupEvent& event, const MemberStatus& status, MemberIndex index) {
+void MemberViews::takeAssignment(const GroupEvent& event, const MemberStatus& status, MemberIndex index) {
     MemberCell& cell = m_state.member(index);
     const bool isOtherAssignment =
         isOther(status.assigned, cell.now.assigned) || isOther(status.pendingRevocation, cell.now.pendingRevocation);
     const bool isOtherEpoch = status.epoch >= 0 && status.epoch != cell.now.epoch;
     if (isOtherAssignment && cell.now.assigned) {
-        noteLook(event);
+        m_presence.noteLook(event);
     }
     if (event.evidence.source == EventSource::Exchange && cell.now.epoch >= 0 &&
         status.epoch > m_state.group.now.epoch) {
-        departMissed(event, index);
+        m_presence.departMissed(event, index);
     }
     if (isOther(status.assigned, cell.now.assigned) && event.evidence.source == EventSource::Exchange) {
-        departSilent(event, index, assignmentMinus(*status.assigned, *orNothing(cell.now.assigned)));
+        m_presence.departSilent(event, index, assignmentMinus(*status.assigned, *orNothing(cell.now.assigned)));
     }
     if (status.target) {
         cell.isNewTarget = cell.isNewTarget || isOther(status.target, cell.now.target);
@@ -323,7 +323,7 @@ void SourceViews::takeAssignment(const GroupEvent& event, const MemberStatus& st
     // A record that has no epoch before its own is that of the join.
     const bool isJoin = cell.isLoaded && cell.arrivedMs == event.timeMs && status.previousEpoch == 0;
     if (isJoin && event.evidence.source == EventSource::Offsets && event.earliestMs > 0) {
-        welcome(event, index, m_state.lane(index).instanceId);
+        m_presence.welcome(event, index, m_state.lane(index).instanceId);
     }
     if (status.assigned) {
         cell.now.assigned = status.assigned;
@@ -345,23 +345,23 @@ void SourceViews::takeAssignment(const GroupEvent& event, const MemberStatus& st
     }
 }
 
-void SourceViews::takeSaid(const GroupEvent& event, const MemberStep& step) {
+void MemberViews::take(const GroupEvent& event, const MemberStep& step) {
     if (step.memberId.empty() || step.kind == MemberStepKind::IdRequired || step.isUnknownMember) {
         return;
     }
-    MemberIndex index = find(step.memberId);
+    MemberIndex index = m_presence.find(step.memberId);
     const bool isJoin = step.kind == MemberStepKind::JoinSent;
     if (index == MemberIndex::None && (isJoin || step.kind == MemberStepKind::SyncAnswered)) {
         if (const MemberIndex before = departedOn(m_state, step.connection); isJoin && before != MemberIndex::None) {
-            explainByReturn(before);
+            m_presence.explainByReturn(before);
         }
         MemberStatus status;
         status.memberId = step.memberId;
-        index = arrive(event, status);
+        index = m_presence.arrive(event, status);
     }
     if (index == MemberIndex::None) {
         if (step.kind == MemberStepKind::LeaveSent) {
-            takeSaid(event, MemberGone{step.memberId, GroupReason::Left, step.words, {}});
+            m_presence.take(event, MemberGone{step.memberId, GroupReason::Left, step.words, {}});
         }
         return;
     }
@@ -377,7 +377,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberStep& step) {
     cell.activity.last = event.evidence;
     cell.activity.connection = step.connection;
     if (step.kind == MemberStepKind::LeaveSent) {
-        depart(event, index, {step.memberId, leaveReason(step.words), step.words, {}});
+        m_presence.depart(event, index, {step.memberId, leaveReason(step.words), step.words, {}});
     } else if (step.kind == MemberStepKind::StaticLeaveSent) {
         if (!cell.now.isAway.value_or(false)) {
             cell.changed.emplace_back("away");
@@ -387,7 +387,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberStep& step) {
     } else if (m_state.isClassic()) {
         takeClassicStep(event, step, index);
     } else if (step.kind == MemberStepKind::ToldToRejoin) {
-        departMissed(event, index);
+        m_presence.departMissed(event, index);
     } else if (isJoin && cell.arrivedMs < event.timeMs) {
         cell.now.epoch = -1;  // its epochs begin anew
     } else if (isJoin || step.kind == MemberStepKind::JoinAnswered) {
@@ -395,7 +395,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const MemberStep& step) {
     }
 }
 
-void SourceViews::takeClassicStep(const GroupEvent& event, const MemberStep& step, MemberIndex index) {
+void MemberViews::takeClassicStep(const GroupEvent& event, const MemberStep& step, MemberIndex index) {
     MemberCell& cell = m_state.member(index);
     switch (step.kind) {
         case MemberStepKind::JoinSent:
@@ -412,14 +412,14 @@ void SourceViews::takeClassicStep(const GroupEvent& event, const MemberStep& ste
             }
             break;
         case MemberStepKind::JoinAnswered:
-            departExpired(event, step.epoch);
+            m_presence.departExpired(event, step.epoch);
             m_tracker.joinAnswered(index);
             break;
         case MemberStepKind::SyncAnswered:
             m_tracker.synced(index);
             break;
         case MemberStepKind::ToldToRejoin:
-            departMissed(event, index);
+            m_presence.departMissed(event, index);
             m_tracker.toldToRejoin(index);
             break;
         default:

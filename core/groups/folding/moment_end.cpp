@@ -57,7 +57,7 @@ void MomentEnd::conclude() {
     if (group.now.assignmentEpoch != group.knownAssignmentEpoch) {
         group.targetSinceMs = m_state.momentMs;
     }
-    m_tracker.beginByState();
+    m_ends.beginByState();
     if (group.now.assignmentEpoch != group.knownAssignmentEpoch) {
         group.knownAssignmentEpoch = group.now.assignmentEpoch;
         m_tracker.targetComputed();
@@ -79,17 +79,17 @@ void MomentEnd::conclude() {
         m_writer.writeMember(delta.member);
         checkTarget(delta.member);
     }
-    doubtOwners();
+    m_partitions.doubtOwners();
     const std::set<PartitionIndex> partitions = m_state.touchedPartitions;
     for (const PartitionIndex index : partitions) {
-        endPartition(index);
+        m_partitions.endPartition(index);
     }
     countSettled();
     m_state.untaken.clear();
-    m_tracker.end();
+    m_ends.end();
     for (const PartitionIndex index : m_state.untaken) {
         m_state.touch(index);
-        tellOwners(index);
+        m_partitions.tellOwners(index);
     }
     indexTouchedMembers(m_state);
     inferState();
@@ -377,6 +377,30 @@ void MomentEnd::writeState() {
     m_writer.writeState(group.now.state, said);
     if (!before.empty() && before != group.now.state) {
         m_state.conclude(StateChanged{before, group.now.state}, group.stateTold.evidence, group.stateTold.certainty);
+    }
+}
+
+// Only where the target was told for this assignment epoch: an older one may have been followed by one that nobody saw.
+void MomentEnd::checkTarget(MemberIndex index) {
+    const MemberCell& cell = m_state.member(index);
+    const GroupCell& group = m_state.group;
+    if (!cell.isPresent || !cell.now.target || !cell.now.assigned || !cell.now.stateCode.has_value() ||
+        cell.now.epoch != group.now.assignmentEpoch || cell.targetTold.timeMs < group.targetSinceMs ||
+        cell.assignment.timeMs != m_state.momentMs || cell.now.isAway.value_or(false) ||
+        !isSameSource(cell.assignment.evidence, cell.targetTold.evidence) ||
+        reconciliationOf(group.type, *cell.now.stateCode) != Reconciliation::Stable) {
+        return;
+    }
+    const std::size_t extra = partitionCount(assignmentMinus(*cell.now.assigned, *cell.now.target));
+    if (extra > 0) {
+        m_state.violate(
+            {GroupRule::AssignedNotInTarget,
+             0,
+             PartitionIndex::None,
+             index,
+             MemberIndex::None,
+             fmt::format("{}: {} partitions outside its target assignment", m_state.memberName(index), extra),
+             {cell.targetTold.evidence, cell.assignment.evidence}});
     }
 }
 

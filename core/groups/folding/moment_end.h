@@ -1,8 +1,7 @@
 #pragma once
 
-#include "core/groups/folding/lane_writer.h"
-#include "core/groups/folding/rebalance_tracker.h"
-#include "core/groups/folding/timeline_state.h"
+#include "core/groups/folding/partition_end.h"
+#include "core/groups/folding/rebalance_ends.h"
 
 #include <functional>
 #include <vector>
@@ -13,8 +12,8 @@ namespace brokerscope {
 // rebalance begins and ends. It writes the lanes. Not thread safe.
 class MomentEnd {
 public:
-    MomentEnd(TimelineState& state, RebalanceTracker& tracker, LaneWriter& writer)
-        : m_state(state), m_tracker(tracker), m_writer(writer) {}
+    MomentEnd(TimelineState& state, TriggerFinder& triggers, RebalanceTracker& tracker, LaneWriter& writer)
+        : m_state(state), m_tracker(tracker), m_writer(writer), m_ends(state, triggers, tracker) {}
 
     void conclude();
 
@@ -32,7 +31,6 @@ private:
     };
 
     void raiseEpochs();
-    void doubtOwners();
     void tellTargets(const std::vector<MemberDelta>& deltas);
     MemberDelta deltaOf(MemberIndex index);
     void takeAway(const MemberDelta& delta);
@@ -40,11 +38,6 @@ private:
     void tellMember(const MemberDelta& delta);
     void forEach(const Assignment& assignment, const std::function<void(PartitionIndex)>& visit);
 
-    void endPartition(PartitionIndex index);
-    void settleOwners(PartitionIndex index);
-    void tellOwners(PartitionIndex index);
-    bool isGiven(PartitionIndex index, const PartitionCell& cell) const;
-    void checkOwners(PartitionIndex index, const PartitionOwner& left, const PartitionOwner& right);
     void checkTarget(MemberIndex index);
     bool isMemberSettled(const MemberCell& cell) const;
     void countSettled();
@@ -54,6 +47,8 @@ private:
     TimelineState& m_state;
     RebalanceTracker& m_tracker;
     LaneWriter& m_writer;
+    RebalanceEnds m_ends;
+    PartitionEnd m_partitions{m_state, m_tracker, m_writer};
 };
 
 }  // namespace brokerscope

@@ -1,4 +1,4 @@
-#include "core/groups/folding/moment_end.h"
+#include "core/groups/folding/partition_end.h"
 
 #include <fmt/format.h>
 
@@ -33,12 +33,12 @@ bool isHandedOver(const Said& released, const Said& taken) {
 
 }  // namespace
 
-void MomentEnd::endPartition(PartitionIndex index) {
+void PartitionEnd::endPartition(PartitionIndex index) {
     settleOwners(index);
     tellOwners(index);
 }
 
-void MomentEnd::doubtOwners() {
+void PartitionEnd::doubtOwners() {
     GroupCell& group = m_state.group;
     const bool isUnseen = group.now.mode == "eager" && group.open.lastJoinMs < 0 &&
                           group.stateTold.evidence.source == EventSource::Describe &&
@@ -54,7 +54,7 @@ void MomentEnd::doubtOwners() {
 }
 
 // Who gets a partition that another was last seen with: either the other's release was not seen, or a rule is broken.
-void MomentEnd::settleOwners(PartitionIndex index) {
+void PartitionEnd::settleOwners(PartitionIndex index) {
     PartitionCell& cell = m_state.partition(index);
     if (cell.owners.size() < 2 || m_state.group.type == GroupType::Share ||
         m_state.lane(index).role != TaskRole::Active) {
@@ -86,7 +86,7 @@ void MomentEnd::settleOwners(PartitionIndex index) {
     });
 }
 
-void MomentEnd::checkOwners(PartitionIndex index, const PartitionOwner& left, const PartitionOwner& right) {
+void PartitionEnd::checkOwners(PartitionIndex index, const PartitionOwner& left, const PartitionOwner& right) {
     const auto ownerText = [this](const PartitionOwner& owner) {
         return fmt::format("{} at epoch {}{}", m_state.memberName(owner.member), m_state.member(owner.member).now.epoch,
                            owner.isPending ? " (not revoked yet)" : "");
@@ -101,32 +101,8 @@ void MomentEnd::checkOwners(PartitionIndex index, const PartitionOwner& left, co
          {m_state.member(left.member).assignment.evidence, m_state.member(right.member).assignment.evidence}});
 }
 
-// Only where the target was told for this assignment epoch: an older one may have been followed by one that nobody saw.
-void MomentEnd::checkTarget(MemberIndex index) {
-    const MemberCell& cell = m_state.member(index);
-    const GroupCell& group = m_state.group;
-    if (!cell.isPresent || !cell.now.target || !cell.now.assigned || !cell.now.stateCode.has_value() ||
-        cell.now.epoch != group.now.assignmentEpoch || cell.targetTold.timeMs < group.targetSinceMs ||
-        cell.assignment.timeMs != m_state.momentMs || cell.now.isAway.value_or(false) ||
-        !isSameSource(cell.assignment.evidence, cell.targetTold.evidence) ||
-        reconciliationOf(group.type, *cell.now.stateCode) != Reconciliation::Stable) {
-        return;
-    }
-    const std::size_t extra = partitionCount(assignmentMinus(*cell.now.assigned, *cell.now.target));
-    if (extra > 0) {
-        m_state.violate(
-            {GroupRule::AssignedNotInTarget,
-             0,
-             PartitionIndex::None,
-             index,
-             MemberIndex::None,
-             fmt::format("{}: {} partitions outside its target assignment", m_state.memberName(index), extra),
-             {cell.targetTold.evidence, cell.assignment.evidence}});
-    }
-}
-
 // Whether anybody is to have the partition, as far as that is known.
-bool MomentEnd::isGiven(PartitionIndex index, const PartitionCell& cell) const {
+bool PartitionEnd::isGiven(PartitionIndex index, const PartitionCell& cell) const {
     if (m_state.group.log.hasUnknownOwners) {
         return false;
     }
@@ -147,7 +123,7 @@ bool MomentEnd::isGiven(PartitionIndex index, const PartitionCell& cell) const {
     });
 }
 
-void MomentEnd::tellOwners(PartitionIndex index) {
+void PartitionEnd::tellOwners(PartitionIndex index) {
     PartitionCell& cell = m_state.partition(index);
     const bool isActive = m_state.lane(index).role == TaskRole::Active;
     const std::int64_t nowMs = m_state.momentMs;

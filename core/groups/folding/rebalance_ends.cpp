@@ -1,4 +1,4 @@
-#include "core/groups/folding/rebalance_tracker.h"
+#include "core/groups/folding/rebalance_ends.h"
 
 #include <algorithm>
 #include <utility>
@@ -21,20 +21,20 @@ bool awaitsEpochsOfItsTriggers(const Rebalance& rebalance) {
 }  // namespace
 
 // The first epoch that is told was so before anybody looked, but where something just seen has raised it.
-void RebalanceTracker::learnEpoch() {
+void RebalanceEnds::learnEpoch() {
     GroupCell& group = m_state.group;
     if (group.isEpochKnown || group.now.epoch < 0) {
         return;
     }
     group.isEpochKnown = true;
-    if (!m_triggers.hasStrongHints() && !isOpen()) {
+    if (!m_triggers.hasStrongHints() && !m_tracker.isOpen()) {
         group.roundEpoch = isWrittenAnew() ? group.now.epoch - 1 : group.now.epoch;
     }
 }
 
 // A generation is written when it is new; answers before it have none. A static member that comes back writes the old
 // one again.
-bool RebalanceTracker::isWrittenAnew() const {
+bool RebalanceEnds::isWrittenAnew() const {
     const GroupCell& group = m_state.group;
     const Said& told = group.epochTold;
     const bool isRecord = told.evidence.source == EventSource::Offsets && told.timeMs == m_state.momentMs;
@@ -44,24 +44,24 @@ bool RebalanceTracker::isWrittenAnew() const {
 }
 
 // Two looks at a calm classic group that differ: a rebalance came and went between them. The others tell their epochs.
-bool RebalanceTracker::isBetweenLooks() const {
+bool RebalanceEnds::isBetweenLooks() const {
     const GroupCell& group = m_state.group;
-    const bool isNew = !isOpen() || m_state.rebalances.back().span.fromMs == m_state.momentMs;
+    const bool isNew = !m_tracker.isOpen() || m_state.rebalances.back().span.fromMs == m_state.momentMs;
     return m_state.isClassic() && group.lookChanged.timeMs == m_state.momentMs && isCalm(group.now.state) &&
            isCalm(group.lookState) && isNew;
 }
 
-void RebalanceTracker::beginMissed() {
+void RebalanceEnds::beginMissed() {
     const Said look = m_state.group.lookChanged;
-    begin(look);
+    m_tracker.begin(look);
     addNotLogged(look);
-    edit().span.certainty = Certainty::Inferred;
+    m_tracker.edit().span.certainty = Certainty::Inferred;
     m_state.group.open.isMissed = true;
 }
 
 // Its steps nobody saw. A record says when its members had joined; between two looks it may have been at any time.
-void RebalanceTracker::addNotLogged(const Said& said) {
-    Rebalance& rebalance = edit();
+void RebalanceEnds::addNotLogged(const Said& said) {
+    Rebalance& rebalance = m_tracker.edit();
     const bool isLook = said.evidence.source == EventSource::Describe;
     if (said.earliestMs > 0 && (isLook || said.evidence.source == EventSource::Offsets)) {
         const std::size_t count = m_state.rebalances.size();
@@ -69,33 +69,28 @@ void RebalanceTracker::addNotLogged(const Said& said) {
         rebalance.span.fromMs = std::min(m_state.momentMs, std::max(said.earliestMs, lastMs));
         rebalance.span.doubtMs = 0;
     }
-    addPhase(RebalancePhaseKind::NotLogged, MemberIndex::None, rebalance.span.fromMs);
+    m_tracker.addPhase(RebalancePhaseKind::NotLogged, MemberIndex::None, rebalance.span.fromMs);
 }
 
 // A rebalance that ended is told its epoch: the last member left, or a look was faster than the record.
-bool RebalanceTracker::takeAwaitedEpoch() {
+bool RebalanceEnds::takeAwaitedEpoch() {
     GroupCell& group = m_state.group;
-    if (!group.awaitsEpoch || isOpen() || m_triggers.hasHints() || m_state.rebalances.empty()) {
+    if (!group.awaitsEpoch || m_tracker.isOpen() || m_triggers.hasHints() || m_state.rebalances.empty()) {
         return false;
     }
     group.awaitsEpoch = false;
     const bool isNear = group.epochTold.timeMs == m_state.momentMs &&
-                        m_state.momentMs <= m_state.rebalances.back().span.toMs + kClocksDifferMs;
+                        m_state.momentMs <= m_state.rebalances.back().span.toMs + RebalanceTracker::kClocksDifferMs;
     if (!m_state.present.empty() && !isNear) {
         return false;
     }
-    edit().epochAfter = group.now.epoch;
+    m_tracker.edit().epochAfter = group.now.epoch;
     group.roundEpoch = group.now.epoch;
     return true;
 }
 
-bool RebalanceTracker::expectsChange() const {
-    return m_triggers.hasStrongHints() || (isOpen() && (m_state.isClassic() || m_state.group.open.isAhead ||
-                                                        awaitsEpochsOfItsTriggers(m_state.rebalances.back())));
-}
-
 // Whether an epoch that rose meanwhile is that of another rebalance than the open one.
-bool RebalanceTracker::isOvertaken() const {
+bool RebalanceEnds::isOvertaken() const {
     const GroupCell& group = m_state.group;
     const Rebalance& open = m_state.rebalances.back();
     if (m_state.isClassic() || group.open.targetMs < 0 || group.open.above >= group.roundEpoch) {
@@ -107,12 +102,12 @@ bool RebalanceTracker::isOvertaken() const {
     return std::ranges::any_of(group.hints, [&](const TriggerHint& hint) {
         return m_triggers.explainsNow(hint) &&
                std::ranges::none_of(open.triggers, [&hint](const RebalanceTrigger& trigger) {
-                   return hint.reason == trigger.reason && hint.timeMs - trigger.timeMs <= kFoldMs;
+                   return hint.reason == trigger.reason && hint.timeMs - trigger.timeMs <= RebalanceTracker::kFoldMs;
                });
     });
 }
 
-void RebalanceTracker::beginByState() {
+void RebalanceEnds::beginByState() {
     GroupCell& group = m_state.group;
     learnEpoch();
     const std::int32_t epoch = group.now.epoch;
@@ -131,15 +126,15 @@ void RebalanceTracker::beginByState() {
     if (isOfSteps && m_triggers.hasHints()) {
         said = {group.hints.front().evidence, m_state.momentMs, m_state.momentMs, Certainty::Observed};
     }
-    const bool isUnseen = isRisen && !isOpen() && !isOfState;
+    const bool isUnseen = isRisen && !m_tracker.isOpen() && !isOfState;
     if (isUnseen && takeAwaitedEpoch()) {
         return;
     }
-    if (isOpen() && isRisen && isOvertaken()) {
-        finish(true);
+    if (m_tracker.isOpen() && isRisen && isOvertaken()) {
+        m_tracker.finish(true);
     }
-    if (isRisen || isOfState || (isOfSteps && !isOpen())) {
-        begin(said);
+    if (isRisen || isOfState || (isOfSteps && !m_tracker.isOpen())) {
+        m_tracker.begin(said);
         group.open.isAhead = group.open.isAhead || (isOfSteps && !isRisen);
     }
     if (isUnseen && m_state.isClassic()) {
@@ -147,58 +142,18 @@ void RebalanceTracker::beginByState() {
     } else if (!isRisen && !isOfState && isBetweenLooks()) {
         beginMissed();
     }
-    if (isRisen && isOpen()) {
-        edit().epochAfter = epoch;
+    if (isRisen && m_tracker.isOpen()) {
+        m_tracker.edit().epochAfter = epoch;
         group.open.needsTriggers = group.open.needsTriggers || m_triggers.hasHints();
         group.open.isAhead = false;
         group.roundEpoch = epoch;
     }
-    stateWordPhases();
-    attachTriggers();
-}
-
-void RebalanceTracker::targetComputed() {
-    if (!isOpen()) {
-        return;
-    }
-    OpenRebalance& open = m_state.group.open;
-    if (open.targetMs < 0) {
-        open.targetMs = m_state.momentMs;
-        addPhase(RebalancePhaseKind::TargetWait, MemberIndex::None, m_state.rebalances.back().span.fromMs);
-    }
-    edit().assignedEpochs.push_back(m_state.group.now.assignmentEpoch);
-}
-
-void RebalanceTracker::memberChanged(MemberIndex member, bool hasNewPending, bool hasRevoked, std::int64_t freedMs) {
-    if (!isOpen() || m_state.isClassic()) {
-        return;
-    }
-    OpenRebalance& open = m_state.group.open;
-    if (hasNewPending) {
-        if (open.targetMs < 0) {
-            open.targetMs = m_state.momentMs;
-            addPhase(RebalancePhaseKind::TargetWait, MemberIndex::None, m_state.rebalances.back().span.fromMs);
-        }
-        addPhase(RebalancePhaseKind::ToldToRevoke, member, open.targetMs);
-        openPhase(member, RebalancePhaseKind::Revoke);
-    }
-    if (hasRevoked && m_state.member(member).phase == RebalancePhaseKind::Revoke) {
-        closePhase(member);
-    }
-    if (freedMs >= 0) {
-        addPhase(RebalancePhaseKind::Take, member, std::max(freedMs, open.targetMs));
-    }
-}
-
-void RebalanceTracker::caughtUp(MemberIndex member) {
-    if (const std::int64_t targetMs = m_state.group.open.targetMs;
-        !m_state.isClassic() && targetMs >= 0 && targetMs < m_state.momentMs) {
-        addPhase(RebalancePhaseKind::Notice, member, targetMs);
-    }
+    m_tracker.stateWordPhases();
+    m_tracker.attachTriggers();
 }
 
 // Eager ones need no second one, and what somebody left behind is given away in the first.
-bool RebalanceTracker::awaitsSecondGeneration() const {
+bool RebalanceEnds::awaitsSecondGeneration() const {
     // What Connect revokes may have been deleted.
     if (!m_state.isCooperative() || m_state.isConnect()) {
         return false;
@@ -208,13 +163,13 @@ bool RebalanceTracker::awaitsSecondGeneration() const {
 }
 
 // Lists tell states alone: that nobody is known to be in a group that rebalances does not mean that nobody is.
-bool RebalanceTracker::isForming() const {
+bool RebalanceEnds::isForming() const {
     const GroupCell& group = m_state.group;
     return !group.now.state.empty() && !isCalm(group.now.state) && group.stateTold.certainty == Certainty::Observed &&
            group.stateTold.timeMs >= group.lastGoneMs;
 }
 
-bool RebalanceTracker::isClassicDone() const {
+bool RebalanceEnds::isClassicDone() const {
     const GroupCell& group = m_state.group;
     const OpenRebalance& open = group.open;
     if (m_state.present.empty() && m_state.joiners.empty()) {
@@ -240,7 +195,7 @@ bool RebalanceTracker::isClassicDone() const {
     return open.hasSynced && m_state.joiners.empty();
 }
 
-bool RebalanceTracker::isDone() const {
+bool RebalanceEnds::isDone() const {
     const GroupCell& group = m_state.group;
     const OpenRebalance& open = group.open;
     if (m_state.isClassic()) {
@@ -270,64 +225,32 @@ bool RebalanceTracker::isDone() const {
     return group.unsettled == 0 && group.now.epoch > open.above && m_state.loose.empty();
 }
 
-void RebalanceTracker::end() {
+void RebalanceEnds::end() {
     if (std::exchange(m_state.group.log.startsUnseen, false)) {
-        addPhase(RebalancePhaseKind::NotLogged, MemberIndex::None, m_state.momentMs);
+        m_tracker.addPhase(RebalancePhaseKind::NotLogged, MemberIndex::None, m_state.momentMs);
     }
     if (GroupCell& group = m_state.group; group.log.endsUnseen) {
-        if (isOpen()) {
-            finish(false);
+        if (m_tracker.isOpen()) {
+            m_tracker.finish(false);
         }
         group.log.endsUnseen = false;
         group.now.state = group.now.state == "Empty" ? group.now.state : std::string();
     }
-    if (!isOpen() || !isDone()) {
+    if (!m_tracker.isOpen() || !isDone()) {
         return;
     }
     // The last member's leave ends this rebalance: it must not begin another when its epoch is seen.
     if (m_state.present.empty() && m_triggers.raisesEpoch()) {
         m_state.group.open.needsTriggers = true;
-        attachTriggers();
+        m_tracker.attachTriggers();
     }
-    finish(false);
+    m_tracker.finish(false);
 }
 
-void RebalanceTracker::interrupt() {
-    if (isOpen()) {
-        if (m_state.group.open.needsTriggers) {
-            attachTriggers();
-        }
-        finish(true);
-    }
-}
-
-void RebalanceTracker::tellWaiting() {
-    if (!isOpen()) {
-        return;
-    }
-    std::vector<MemberIndex> waiting;
-    // Of classic members only the wire tells who has joined again.
-    const bool isSyncing = m_state.group.now.state == "CompletingRebalance";
-    for (const MemberIndex index : m_state.present) {
-        const MemberCell& cell = m_state.member(index);
-        const bool isLate = m_state.isClassic() ? cell.heardMs >= 0 && m_state.joiners.contains(index) == isSyncing
-                                                : !cell.isSettled && !cell.now.isAway.value_or(false);
-        if (isLate) {
-            waiting.push_back(index);
-        }
-    }
-    // Who has the new epoch and nothing to give up only waits for the others.
-    const auto isHeldUp = [this](MemberIndex index) {
-        const MemberStatus& member = m_state.member(index).now;
-        return member.epoch == m_state.group.now.assignmentEpoch &&
-               (!member.pendingRevocation || member.pendingRevocation->empty());
-    };
-    if (!m_state.isClassic() && !std::ranges::all_of(waiting, isHeldUp)) {
-        std::erase_if(waiting, isHeldUp);
-    }
-    if (waiting != m_state.rebalances.back().waitingFor) {
-        m_state.rebalances.changeBack().waitingFor = std::move(waiting);
-    }
+bool expectsChange(const TimelineState& state, const TriggerFinder& triggers) {
+    return triggers.hasStrongHints() ||
+           (state.group.open.isOpen &&
+            (state.isClassic() || state.group.open.isAhead || awaitsEpochsOfItsTriggers(state.rebalances.back())));
 }
 
 }  // namespace brokerscope

@@ -478,4 +478,82 @@ RebalanceFinished RebalanceTracker::finished(const Rebalance& rebalance) const {
     return fact;
 }
 
+void RebalanceTracker::targetComputed() {
+    if (!isOpen()) {
+        return;
+    }
+    OpenRebalance& open = m_state.group.open;
+    if (open.targetMs < 0) {
+        open.targetMs = m_state.momentMs;
+        addPhase(RebalancePhaseKind::TargetWait, MemberIndex::None, m_state.rebalances.back().span.fromMs);
+    }
+    edit().assignedEpochs.push_back(m_state.group.now.assignmentEpoch);
+}
+
+void RebalanceTracker::memberChanged(MemberIndex member, bool hasNewPending, bool hasRevoked, std::int64_t freedMs) {
+    if (!isOpen() || m_state.isClassic()) {
+        return;
+    }
+    OpenRebalance& open = m_state.group.open;
+    if (hasNewPending) {
+        if (open.targetMs < 0) {
+            open.targetMs = m_state.momentMs;
+            addPhase(RebalancePhaseKind::TargetWait, MemberIndex::None, m_state.rebalances.back().span.fromMs);
+        }
+        addPhase(RebalancePhaseKind::ToldToRevoke, member, open.targetMs);
+        openPhase(member, RebalancePhaseKind::Revoke);
+    }
+    if (hasRevoked && m_state.member(member).phase == RebalancePhaseKind::Revoke) {
+        closePhase(member);
+    }
+    if (freedMs >= 0) {
+        addPhase(RebalancePhaseKind::Take, member, std::max(freedMs, open.targetMs));
+    }
+}
+
+void RebalanceTracker::caughtUp(MemberIndex member) {
+    if (const std::int64_t targetMs = m_state.group.open.targetMs;
+        !m_state.isClassic() && targetMs >= 0 && targetMs < m_state.momentMs) {
+        addPhase(RebalancePhaseKind::Notice, member, targetMs);
+    }
+}
+
+void RebalanceTracker::interrupt() {
+    if (isOpen()) {
+        if (m_state.group.open.needsTriggers) {
+            attachTriggers();
+        }
+        finish(true);
+    }
+}
+
+void RebalanceTracker::tellWaiting() {
+    if (!isOpen()) {
+        return;
+    }
+    std::vector<MemberIndex> waiting;
+    // Of classic members only the wire tells who has joined again.
+    const bool isSyncing = m_state.group.now.state == "CompletingRebalance";
+    for (const MemberIndex index : m_state.present) {
+        const MemberCell& cell = m_state.member(index);
+        const bool isLate = m_state.isClassic() ? cell.heardMs >= 0 && m_state.joiners.contains(index) == isSyncing
+                                                : !cell.isSettled && !cell.now.isAway.value_or(false);
+        if (isLate) {
+            waiting.push_back(index);
+        }
+    }
+    // Who has the new epoch and nothing to give up only waits for the others.
+    const auto isHeldUp = [this](MemberIndex index) {
+        const MemberStatus& member = m_state.member(index).now;
+        return member.epoch == m_state.group.now.assignmentEpoch &&
+               (!member.pendingRevocation || member.pendingRevocation->empty());
+    };
+    if (!m_state.isClassic() && !std::ranges::all_of(waiting, isHeldUp)) {
+        std::erase_if(waiting, isHeldUp);
+    }
+    if (waiting != m_state.rebalances.back().waitingFor) {
+        m_state.rebalances.changeBack().waitingFor = std::move(waiting);
+    }
+}
+
 }  // namespace brokerscope

@@ -7,7 +7,7 @@
 
 namespace brokerscope {
 
-// Follows rebalances from their first sign to their end. Not thread safe.
+// Records rebalances: their triggers, phases and moved partitions. Not thread safe.
 class RebalanceTracker {
 public:
     // Epochs that rise again so soon, while nothing moves or for the same reason, are one rebalance.
@@ -26,16 +26,12 @@ public:
     void synced(MemberIndex member);
     void toldToRejoin(MemberIndex member);
     void memberGone(MemberIndex member);
-    // Something that was seen explains a higher epoch, or a call to rejoin.
-    bool expectsChange() const;
     // As the moment ends, in this order.
-    void beginByState();
     void targetComputed();
     void memberChanged(MemberIndex member, bool hasNewPending, bool hasRevoked, std::int64_t freedMs);
     void caughtUp(MemberIndex member);  // with the epoch, and keeps what it has
     void released(PartitionIndex partition, MemberIndex from, Certainty certainty);
     void taken(MovedPartition moved);
-    void end();
     // It ends where it is: the group is gone, or has another type.
     void interrupt();
     // Why a member went became clear later.
@@ -43,30 +39,21 @@ public:
     // Who is waited for: not part of what is folded.
     void tellWaiting();
 
-private:
+    // For RebalanceEnds.
     bool isOpen() const { return m_state.group.open.isOpen; }
     Rebalance& edit();  // the last one
-    Rebalance& edit(std::size_t index);
     void addPhase(RebalancePhaseKind kind, MemberIndex member, std::int64_t fromMs);
+    void stateWordPhases();
+    void attachTriggers();
+    void finish(bool isInterrupted);
+
+private:
+    Rebalance& edit(std::size_t index);
     void openPhase(MemberIndex member, RebalancePhaseKind kind);
     void closePhase(MemberIndex member);
     void addMoved(const MovedPartition& moved);
     std::int64_t leastUnownedMs() const;
-    void learnEpoch();
-    bool isWrittenAnew() const;
-    bool isBetweenLooks() const;
-    bool takeAwaitedEpoch();
-    void beginMissed();
-    void addNotLogged(const Said& said);
-    void attachTriggers();
-    void stateWordPhases();
     bool foldIntoLast();
-    bool isOvertaken() const;
-    bool isClassicDone() const;
-    bool isForming() const;
-    bool isDone() const;
-    bool awaitsSecondGeneration() const;
-    void finish(bool isInterrupted);
     RebalanceFinished finished(const Rebalance& rebalance) const;
 
     TimelineState& m_state;

@@ -7,7 +7,6 @@
 #include "core/schema/definitions/error_codes.h"
 
 #include <algorithm>
-#include <array>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <utility>
@@ -17,8 +16,6 @@ namespace {
 
 // How long a record may take to be replicated.
 constexpr std::int64_t kReplicationMs = 3'000;
-// The sources that see members.
-constexpr std::array kEyes{EventSource::Offsets, EventSource::Exchange, EventSource::Describe, EventSource::BrokerLog};
 
 std::size_t numberOf(EventSource source) {
     return static_cast<std::size_t>(source);
@@ -39,13 +36,13 @@ void SourceViews::take(const GroupEvent& event) {
     GroupCell& group = m_state.group;
     const std::size_t source = numberOf(event.evidence.source);
     if (isLook(event) && group.blindSince[source] >= 0) {
-        endBlind(event, group.blindSince[source], {});
+        endBlind(m_state, event, group.blindSince[source], {});
     }
     if (isOvertakenLine(m_state, event) || !takeType(event)) {
         ++group.stale;
         return;
     }
-    noteGapBeforeSource(event);
+    noteGapBeforeSource(m_state, event);
     // The record of a commit does not say who is in the group.
     const bool isOfOffsets =
         event.evidence.source == EventSource::Offsets && std::holds_alternative<OffsetsCommitted>(event.said);
@@ -55,11 +52,11 @@ void SourceViews::take(const GroupEvent& event) {
     noteCoordinatorChange(m_state, event);
     std::visit([&](const auto& said) { takeSaid(event, said); }, event.said);
     for (const std::string& change : recordRecreatedTopics(m_state, event.evidence)) {
-        hint(event, GroupReason::MetadataChanged, MemberIndex::None, change, true);
+        m_triggers.hint(event, GroupReason::MetadataChanged, MemberIndex::None, change, true);
     }
     applyLogDetails(m_state, m_triggers, event);
     group.lastSaid[source] = event.timeMs;
-    updateOpenGaps();
+    updateOpenGaps(m_state);
     // Of lists alone it is not said of members that they are unchanged.
     const bool isOfMembers = std::holds_alternative<MemberStatus>(event.said) ||
                              std::holds_alternative<MemberRoster>(event.said) ||
@@ -67,35 +64,6 @@ void SourceViews::take(const GroupEvent& event) {
     if (event.evidence.source == EventSource::Describe && isOfMembers) {
         group.lookedMs = event.timeMs;
     }
-}
-
-// Nobody has looked at the group before this moment.
-bool SourceViews::isFirstLook(const GroupEvent& event) const {
-    const auto& first = m_state.group.firstSaid;
-    return std::ranges::all_of(kEyes, [&](EventSource source) {
-        const std::int64_t firstMs = first[numberOf(source)];
-        return firstMs < 0 || firstMs == event.timeMs;
-    });
-}
-
-// It was in the group before anybody looked: whatever the source, who is seen at the first look does not join now.
-bool SourceViews::isLoaded(const GroupEvent& event) const {
-    const EventSource source = event.evidence.source;
-    if (event.earliestMs <= 0) {
-        return true;
-    }
-    if (isTextLog(source)) {
-        return false;
-    }
-    if (source == EventSource::Exchange) {
-        const auto* step = std::get_if<MemberStep>(&event.said);
-        return step == nullptr || !step->isNew;
-    }
-    if (source == EventSource::Describe) {
-        return event.earliestMs >= event.timeMs;
-    }
-    // The first members of a classic group are those of its first generation; others tell it by their own records.
-    return isFirstLook(event) && (!m_state.isClassic() || m_state.group.now.epoch > kFirstGeneration);
 }
 
 // Exchanges overlap, and a request that is refused changes nothing: of a group whose type is known, a request tells
@@ -113,7 +81,7 @@ GroupType SourceViews::typeOnWire(const GroupEvent& event) const {
     }
     const bool isRejoin = isJoin || (step != nullptr && step->kind == MemberStepKind::ToldToRejoin);
     const auto isOfOtherProtocol = [this](MemberIndex index) { return m_state.member(index).now.isClassic == false; };
-    const bool isDowngrade = isRejoin && isOnlyEye(numberOf(EventSource::Exchange)) &&
+    const bool isDowngrade = isRejoin && isOnlyEye(m_state, numberOf(EventSource::Exchange)) &&
                              std::ranges::none_of(m_state.present, isOfOtherProtocol);
     return isDowngrade ? GroupType::Classic : known;
 }
@@ -122,9 +90,9 @@ GroupType SourceViews::typeOnWire(const GroupEvent& event) const {
 bool SourceViews::wasMixedAllAlong(const GroupEvent& event) const {
     const GroupCell& group = m_state.group;
     const bool isOfWireAlone =
-        event.evidence.source == EventSource::Exchange && isOnlyEye(numberOf(EventSource::Exchange));
+        event.evidence.source == EventSource::Exchange && isOnlyEye(m_state, numberOf(EventSource::Exchange));
     return isOfWireAlone && m_state.isClassic() && group.listedMs < 0 && event.type == GroupType::Consumer &&
-           isLoaded(event);
+           m_presence.isLoaded(event);
 }
 
 bool SourceViews::takeType(const GroupEvent& event) {
@@ -154,8 +122,8 @@ bool SourceViews::takeType(const GroupEvent& event) {
         group.isEpochKnown = false;
         return true;
     }
-    hint(event, GroupReason::Migration, MemberIndex::None,
-         fmt::format("{} to {}", groupTypeName(group.type), groupTypeName(type)));
+    m_triggers.hint(event, GroupReason::Migration, MemberIndex::None,
+                    fmt::format("{} to {}", groupTypeName(group.type), groupTypeName(type)));
     if (group.typeTold.timeMs < event.timeMs) {
         m_tracker.interrupt();
     }
@@ -226,16 +194,16 @@ bool SourceViews::isEpochUsed(const GroupEvent& event, const GroupStatus& status
 void SourceViews::noteCauses(const GroupEvent& event, const GroupStatus& status) {
     const GroupStatus& before = m_state.group.now;
     if (!status.assignor.empty() && !before.assignor.empty() && status.assignor != before.assignor) {
-        hint(event, GroupReason::AssignorChanged, MemberIndex::None,
-             fmt::format("{} to {}", before.assignor, status.assignor), true);
+        m_triggers.hint(event, GroupReason::AssignorChanged, MemberIndex::None,
+                        fmt::format("{} to {}", before.assignor, status.assignor), true);
     }
     if (status.metadataHash.has_value() && before.metadataHash.has_value() &&
         *status.metadataHash != *before.metadataHash && *before.metadataHash != 0) {
-        hint(event, GroupReason::MetadataChanged, MemberIndex::None, {}, true);
+        m_triggers.hint(event, GroupReason::MetadataChanged, MemberIndex::None, {}, true);
     }
     if (status.configuration.has_value() && before.configuration.has_value() &&
         *status.configuration != *before.configuration) {
-        hint(event, GroupReason::ConfigChanged, MemberIndex::None, *status.configuration);
+        m_triggers.hint(event, GroupReason::ConfigChanged, MemberIndex::None, *status.configuration);
     }
 }
 
@@ -343,7 +311,7 @@ void SourceViews::noteJump(const GroupEvent& event, const std::string& word) {
         return;
     }
     const std::int64_t fromMs = std::max(told.timeMs, std::min(event.earliestMs, event.timeMs));
-    addGap(event, fromMs, false,
+    addGap(m_state, event, fromMs, false,
            fmt::format("{} cannot follow {}: intermediate states were not observed", word, group.now.state));
 }
 
@@ -356,7 +324,7 @@ void SourceViews::emptied(const GroupEvent& event, const std::string& word) {
     for (const MemberIndex index : members) {
         const MemberCell& cell = m_state.member(index);
         if (cell.presence.timeMs < event.earliestMs && !isOlderView(event, cell.presence)) {
-            depart(event, index, {m_state.lane(index).memberId, GroupReason::Unknown, {}, {}});
+            m_presence.depart(event, index, {m_state.lane(index).memberId, GroupReason::Unknown, {}, {}});
         }
     }
 }
@@ -407,7 +375,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const GroupStatus& status) {
 }
 
 void SourceViews::takeSaid(const GroupEvent& event, const OffsetsCommitted& commit) {
-    MemberIndex member = commit.memberId.empty() ? MemberIndex::None : find(commit.memberId);
+    MemberIndex member = commit.memberId.empty() ? MemberIndex::None : m_presence.find(commit.memberId);
     if (member == MemberIndex::None && commit.partitions && commit.memberId.empty() && commit.errorCode == 0) {
         std::vector<MemberIndex> others = committersOf(m_state, *commit.partitions);
         if (!others.empty()) {
@@ -437,12 +405,12 @@ void SourceViews::takeSaid(const GroupEvent& event, const OffsetsCommitted& comm
         recordRefusal(m_state, event, {commit.memberId, "OffsetCommit", commit.errorCode, "its commit rejected"});
     }
     if (member != MemberIndex::None && commit.errorCode == error_code::kUnknownMemberId) {
-        depart(event, member, {commit.memberId, GroupReason::Unknown, {}, {}});
+        m_presence.depart(event, member, {commit.memberId, GroupReason::Unknown, {}, {}});
     }
 }
 
 void SourceViews::takeSaid(const GroupEvent& event, const MemberRefused& refused) {
-    const MemberIndex member = find(refused.memberId);
+    const MemberIndex member = m_presence.find(refused.memberId);
     LaneMark mark;
     mark.kind = LaneMark::Kind::Refused;
     mark.member = member;
@@ -466,10 +434,11 @@ void SourceViews::takeSaid(const GroupEvent& event, const CoordinatorSeen& seen)
     GroupCell& group = m_state.group;
     if (seen.brokerId < 0) {
         // Members are told so as well, and join again.
-        hint(event, GroupReason::CoordinatorMoved, MemberIndex::None,
-             seen.errorCode == 0 ? "its __consumer_offsets partition had no leader"
-                                 : fmt::format("the coordinator returned error {} for the group", seen.errorCode),
-             true);
+        m_triggers.hint(event, GroupReason::CoordinatorMoved, MemberIndex::None,
+                        seen.errorCode == 0
+                            ? "its __consumer_offsets partition had no leader"
+                            : fmt::format("the coordinator returned error {} for the group", seen.errorCode),
+                        true);
         return;
     }
     if (seen.brokerId == group.coordinator) {
@@ -482,8 +451,8 @@ void SourceViews::takeSaid(const GroupEvent& event, const CoordinatorSeen& seen)
         mark.evidence = event.evidence;
         m_state.mark(std::move(mark));
         m_state.conclude(CoordinatorMoved{group.coordinator, seen.brokerId}, event.evidence);
-        hint(event, GroupReason::CoordinatorMoved, MemberIndex::None,
-             fmt::format("broker {} to {}", group.coordinator, seen.brokerId));
+        m_triggers.hint(event, GroupReason::CoordinatorMoved, MemberIndex::None,
+                        fmt::format("broker {} to {}", group.coordinator, seen.brokerId));
     }
     group.coordinator = seen.brokerId;
 }
@@ -499,7 +468,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const TopicsChanged& topics)
     } else if (topics.partitionsBefore == 0) {
         words = fmt::format("{} was created", topics.topic);
     }
-    hint(event, GroupReason::MetadataChanged, MemberIndex::None, words);
+    m_triggers.hint(event, GroupReason::MetadataChanged, MemberIndex::None, words);
     m_state.group.pending.changedTopic = topics.topic;
     m_state.mark({.kind = LaneMark::Kind::TopicChanged, .words = words, .evidence = event.evidence});
     if (topics.partitions == 0 || topics.partitionsBefore == 0) {
@@ -529,11 +498,11 @@ void SourceViews::takeSaid(const GroupEvent& event, const ExpressionResolved& re
     const std::string topics = fmt::format("{}", fmt::join(*resolved.topics, ", "));
     if (!before) {
         // Some time after its first member joined.
-        hint(event, GroupReason::MetadataChanged, MemberIndex::None,
-             fmt::format("{} matches {}", resolved.expression, topics), true);
+        m_triggers.hint(event, GroupReason::MetadataChanged, MemberIndex::None,
+                        fmt::format("{} matches {}", resolved.expression, topics), true);
     } else if (*before != *resolved.topics) {
-        hint(event, GroupReason::MetadataChanged, MemberIndex::None,
-             fmt::format("{} now matches {}", resolved.expression, topics));
+        m_triggers.hint(event, GroupReason::MetadataChanged, MemberIndex::None,
+                        fmt::format("{} now matches {}", resolved.expression, topics));
     }
     expressions[resolved.expression] = resolved.topics;
 }
@@ -554,7 +523,7 @@ void SourceViews::takeSaid(const GroupEvent& event, const GroupGone& gone) {
     }
     const std::set<MemberIndex> members = m_state.present;
     for (const MemberIndex index : members) {
-        depart(event, index, {m_state.lane(index).memberId, GroupReason::Unknown, gone.words, {}});
+        m_presence.depart(event, index, {m_state.lane(index).memberId, GroupReason::Unknown, gone.words, {}});
     }
     group.hints.clear();
     m_tracker.interrupt();
@@ -575,18 +544,5 @@ void SourceViews::takeSaid(const GroupEvent& event, const GroupGone& gone) {
 }
 
 void SourceViews::takeSaid(const GroupEvent& /*event*/, const Unchanged& /*unchanged*/) {}
-
-// Other members or assignments than at the look before.
-void SourceViews::noteLook(const GroupEvent& event) {
-    if (event.evidence.source == EventSource::Describe) {
-        m_state.group.lookChanged = saidBy(event);
-    }
-}
-
-void SourceViews::hint(const GroupEvent& event, GroupReason reason, MemberIndex member, const std::string& words,
-                       bool isWeak) {
-    const Certainty certainty = isWeak ? Certainty::Inferred : Certainty::Observed;
-    m_triggers.hint({reason, member, event.timeMs, certainty, event.evidence, words, isWeak});
-}
 
 }  // namespace brokerscope

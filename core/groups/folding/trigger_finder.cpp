@@ -140,4 +140,10 @@ bool TriggerFinder::asksForSeveralAssignors() const {
     return false;
 }
 
+void TriggerFinder::hint(const GroupEvent& event, GroupReason reason, MemberIndex member, const std::string& words,
+                         bool isWeak) {
+    const Certainty certainty = isWeak ? Certainty::Inferred : Certainty::Observed;
+    hint({reason, member, event.timeMs, certainty, event.evidence, words, isWeak});
+}
+
 }  // namespace brokerscope

@@ -28,6 +28,9 @@ public:
     explicit TriggerFinder(TimelineState& state) : m_state(state) {}
 
     void hint(TriggerHint hint);
+    // At the time of the event, and with its evidence. A weak one is inferred.
+    void hint(const GroupEvent& event, GroupReason reason, MemberIndex member, const std::string& words = {},
+              bool isWeak = false);
     // What a member does again and again, and what shows once that it lived.
     void sign(MemberIndex member, std::int64_t timeMs);
     void lived(MemberIndex member, std::int64_t timeMs);

@@ -1,8 +1,8 @@
-// How an Investigation takes and judges the readings of lag.
+#include "core/investigation/lag_readings.h"
+
 #include "core/groups/lag/lag_episodes.h"
 #include "core/groups/lag/partial_lag.h"
 #include "core/groups/lag/partition_owners.h"
-#include "core/investigation/investigation.h"
 #include "core/investigation/lag_histories.h"
 #include "core/storage/consumer_offsets/group_type.h"
 
@@ -11,7 +11,7 @@
 
 namespace brokerscope {
 
-std::int64_t Investigation::commitsSinceMs(const std::string& group) const {
+std::int64_t LagReadings::commitsSinceMs(const std::string& group) const {
     const PastRecordsStatus& history = m_next.cluster.history;
     if (history.partitions == 0) {
         return m_next.cluster.commitsSinceMs;
@@ -20,7 +20,7 @@ std::int64_t Investigation::commitsSinceMs(const std::string& group) const {
     return since != history.commitsSinceMs.end() ? since->second : -1;
 }
 
-void Investigation::addReading(const TimedOffsets& reading, std::vector<GroupLag>& superseded) {
+void LagReadings::addReading(const TimedOffsets& reading, std::vector<GroupLag>& superseded) {
     const std::string& group = reading.offsets.group;
     m_analysis.observeBrokers(reading);
     m_readingPeriods.add(reading);
@@ -28,7 +28,7 @@ void Investigation::addReading(const TimedOffsets& reading, std::vector<GroupLag
     if (!m_next.cluster.isCatchingUp) {
         m_lag.addReading(reading, commitsSinceMs(group));
     }
-    if (m_setup.goal == InvestigationGoal::Views) {
+    if (m_infersPastLags) {
         if (std::vector<GroupLag> past = m_lag.pastLags(reading); !past.empty()) {
             m_pastLags[group] = std::move(past);
         }
@@ -38,7 +38,7 @@ void Investigation::addReading(const TimedOffsets& reading, std::vector<GroupLag
     }
 }
 
-void Investigation::addOffsets(const std::vector<TimedOffsets>& readings) {
+void LagReadings::addOffsets(const std::vector<TimedOffsets>& readings) {
     std::vector<GroupLag> superseded;
     for (const TimedOffsets& reading : readings) {
         addReading(reading, superseded);
@@ -46,7 +46,7 @@ void Investigation::addOffsets(const std::vector<TimedOffsets>& readings) {
     addLags(std::move(superseded));
 }
 
-void Investigation::addGaps(const std::vector<TimedOffsets>& gaps) {
+void LagReadings::addGaps(const std::vector<TimedOffsets>& gaps) {
     std::vector<GroupLag> lags;
     for (const TimedOffsets& gap : gaps) {
         m_readingPeriods.add(gap);
@@ -56,9 +56,8 @@ void Investigation::addGaps(const std::vector<TimedOffsets>& gaps) {
     addLags(std::move(lags));
 }
 
-// A recording's readings are judged as the watch judged them, each with what was known then. The last of a group waits
-// for all the evidence.
-void Investigation::replayReadings(std::vector<GroupEvent> events, const std::vector<TimedOffsets>& readings) {
+void LagReadings::replay(std::vector<GroupEvent> events, const std::vector<TimedOffsets>& readings,
+                         const TimelineSet& timelines, const Fold& fold) {
     std::map<std::string_view, const TimedOffsets*> latest;
     for (const TimedOffsets& reading : readings) {
         latest[reading.offsets.group] = &reading;
@@ -69,8 +68,8 @@ void Investigation::replayReadings(std::vector<GroupEvent> events, const std::ve
         const auto end =
             std::find_if(next, events.end(), [&](const GroupEvent& event) { return event.timeMs > reading.timeMs; });
         fold({std::make_move_iterator(std::exchange(next, end)), std::make_move_iterator(end)});
-        const auto found = m_timelines.timelines().find(reading.offsets.group);
-        if (found == m_timelines.timelines().end()) {
+        const auto found = timelines.timelines().find(reading.offsets.group);
+        if (found == timelines.timelines().end()) {
             addReading(reading, superseded);
             continue;
         }
@@ -88,17 +87,18 @@ void Investigation::replayReadings(std::vector<GroupEvent> events, const std::ve
     addLags(std::move(superseded));
 }
 
-void Investigation::judgeReadings() {
+std::vector<SharedTimeline> LagReadings::judge(const std::map<std::string, std::size_t>& positions) {
     static const auto kUnknownGroup = std::make_shared<const TimelineSnapshot>();
+    std::vector<SharedTimeline> judged;
     std::vector<GroupLag> lags;
     for (const auto& [group, reading] : std::exchange(m_readings, {})) {
         GroupLag& lag = lags.emplace_back(lagOf(reading, m_registry));
         if (m_next.cluster.isCatchingUp) {
             continue;
         }
-        const auto position = m_positions.find(group);
+        const auto position = positions.find(group);
         const SharedTimeline timeline =
-            position != m_positions.end() ? m_next.timelines[position->second] : kUnknownGroup;
+            position != positions.end() ? m_next.timelines[position->second] : kUnknownGroup;
         lag.status = m_lag.judge(reading, *timeline);
         if (timeline->type == GroupType::Share) {
             m_analysis.addShareDrops(lag, m_next.cluster.shareStateProblem);
@@ -106,18 +106,13 @@ void Investigation::judgeReadings() {
         sumUpLag(lag, timeline.get());
         m_lag.addEpisodes(lag);
         m_analysis.setLag(lag);
-        if (const SharedTimeline corrected = m_lag.corrected(timeline); corrected != timeline) {
-            setTimeline(corrected);
-            std::vector<SharedTimeline>& changed = m_next.news.changed;
-            std::erase(changed, timeline);
-            changed.insert(std::ranges::lower_bound(changed, group, {}, &TimelineSnapshot::group), corrected);
-        }
-        m_areFindingsStale = true;
+        judged.push_back(timeline);
     }
     addLags(std::move(lags));
+    return judged;
 }
 
-void Investigation::addLags(std::vector<GroupLag> lags) {
+void LagReadings::addLags(std::vector<GroupLag> lags) {
     if (lags.empty()) {
         return;
     }
