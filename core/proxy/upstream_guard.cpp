@@ -5,7 +5,7 @@
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/request_frame.h"
 #include "core/exchange/sasl_token.h"
-#include "core/net/cluster/flow_runner.h"
+#include "core/net/cluster/flow_driver.h"
 #include "core/schema/definitions/api_keys.h"
 #include "core/schema/definitions/error_codes.h"
 
@@ -125,26 +125,30 @@ std::optional<CoordinatorLookUp> UpstreamGuard::lookUpOf(const FrameBytes& reque
 
 void UpstreamGuard::beginLookUp(CoordinatorLookUp lookUp) {
     m_isLookUpDone = false;
+    m_lookUpSteps.clear();
     m_lookUp = std::make_shared<CoordinatorTopicFlow>(
-        CoordinatorTopicFlow::Context{m_policy.registry(), m_settings.schemas, m_settings.limits, m_settings.broker,
-                                      true},
-        std::move(lookUp));
+        FlowContext{m_policy.registry(), m_settings.schemas, m_settings.limits, m_settings.broker}, std::move(lookUp),
+        true);
     if (m_hasClientLogin) {
-        continueLookUp(m_lookUp->start());
+        continueLookUp(m_lookUp->start(currentTime().steadyNs));
         return;
     }
     // With the proxy's own credentials the other brokers can be asked too.
     auto* const pool = new ConnectionPool(m_policy.registry(), m_cluster, std::make_shared<ExchangeStore>(), this);
-    runFlow(*pool, m_policy.registry(), m_cluster, m_lookUp, [this, pool] {
+    runFlow(*pool, m_lookUp, [this, pool] {
         pool->deleteLater();
-        continueLookUp(flow_step::Done{});
+        m_isLookUpDone = true;
+        Q_EMIT progressed();
     });
 }
 
-// Every step goes to this connection's broker: what it confirms holds, and the rest is refused.
-void UpstreamGuard::continueLookUp(const FlowStep& step) {
-    if (std::holds_alternative<flow_step::Prepare>(step)) {
-        continueLookUp(m_lookUp->prepared(m_versions));
+// Every step goes to this connection's broker, one at a time: what it confirms holds, and the rest is refused.
+void UpstreamGuard::continueLookUp(FlowSteps steps) {
+    std::ranges::move(steps, std::back_inserter(m_lookUpSteps));
+    const FlowStep step = std::move(m_lookUpSteps.back());
+    m_lookUpSteps.pop_back();
+    if (const auto* prepare = std::get_if<flow_step::Prepare>(&step)) {
+        continueLookUp(m_lookUp->prepared(prepare->broker, m_versions, currentTime().steadyNs));
     } else if (const auto* ask = std::get_if<flow_step::Ask>(&step)) {
         const auto frame =
             makeRequestFrame(m_policy.registry(), {ask->apiKey, ask->version, m_settings.clientId, nullptr, &ask->body},
@@ -153,8 +157,8 @@ void UpstreamGuard::continueLookUp(const FlowStep& step) {
             m_failure = frame.error();
             return;
         }
-        m_channel.request(frame->bytes, currentTime(), [this](const Exchange& exchange) {
-            continueLookUp(m_lookUp->answered(std::make_shared<const Exchange>(exchange)));
+        m_channel.request(frame->bytes, currentTime(), [this, id = ask->id](const Exchange& exchange) {
+            continueLookUp(m_lookUp->answered(id, std::make_shared<const Exchange>(exchange), currentTime().steadyNs));
         });
     } else {
         m_isLookUpDone = true;

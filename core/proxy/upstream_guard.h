@@ -35,7 +35,7 @@ private:
     void continueIdentity(const IdentityCheck::Step& step);
     std::optional<CoordinatorLookUp> lookUpOf(const FrameBytes& request) const;
     void beginLookUp(CoordinatorLookUp lookUp);
-    void continueLookUp(const FlowStep& step);
+    void continueLookUp(FlowSteps steps);
     bool settleLookUp(const FrameBytes& request);
 
     ProxyPolicy& m_policy;
@@ -47,6 +47,7 @@ private:
     std::shared_ptr<const BrokerVersions> m_versions;
     std::optional<IdentityCheck> m_check;
     std::shared_ptr<CoordinatorTopicFlow> m_lookUp;  // for the next frame
+    FlowSteps m_lookUpSteps;                         // that wait for their turn; the last is next
     bool m_isLookUpDone = false;
     bool m_isVerified = false;
     bool m_hasClientLogin = false;

@@ -32,51 +32,32 @@ Error nothingToCheck(std::string sentence) {
 }  // namespace
 
 CheckJob::CheckJob(WorkbenchSession& session, CheckOptions options, Tell tell, Done done)
-    : m_session(session)
+    : SessionJob(session, std::move(done))
     , m_options(std::move(options))
     , m_tell(std::move(tell))
-    , m_done(std::move(done))
     , m_patience(kPatienceInAll * m_options.patience) {}
 
 void CheckJob::run() {
-    const auto self = shared_from_this();
-    m_session.start(self);
-    if (m_session.pool() == nullptr) {
-        fail(notConnected());
+    if (!begin()) {
         return;
     }
-    const auto prepare = [self](const tl::expected<Endpoint, TransportError>& endpoint) {
-        if (!self->m_done) {
-            return;
+    const auto prepare = whenFound([this](const Endpoint& endpoint) {
+        if (m_session.view().snapshot == nullptr) {
+            m_options.address = endpoint;
         }
-        if (!endpoint) {
-            self->fail(endpoint.error().error);
-            return;
-        }
-        if (self->m_session.view().snapshot == nullptr) {
-            self->m_options.address = *endpoint;
-        }
-        self->m_session.poolForAddress(*endpoint)->prepare(
-            *endpoint, [self](const PreparedResult& result) { self->prepared(result); });
-    };
+        m_session.poolForAddress(endpoint)->prepare(endpoint, whileRunning(std::bind_front(&CheckJob::prepared, this)));
+    });
     if (m_options.address) {
         prepare(*m_options.address);
     } else {
         // What needs no metadata is to be checked where none can be had, too: everything goes to the one address then.
-        m_session.findCluster([self, prepare](const tl::expected<Endpoint, TransportError>& endpoint) {
-            if (!endpoint && self->m_done) {
-                self->m_session.findHome(prepare);
-                return;
-            }
-            prepare(endpoint);
-        });
+        m_session.findCluster(whileRunning([this, prepare](const Result<Endpoint>& endpoint) {
+            endpoint ? prepare(endpoint) : m_session.findHome(prepare);
+        }));
     }
 }
 
 void CheckJob::prepared(const PreparedResult& result) {
-    if (!m_done) {
-        return;
-    }
     if (!result) {
         fail(result.error().error);
         return;
@@ -107,18 +88,11 @@ Error CheckJob::whyNothing(const BrokerVersions& versions) const {
                                  : nothingToCheck("the broker advertises none of these APIs");
 }
 
-void CheckJob::fail(Error error) {
-    if (m_done) {
-        m_tell(tl::unexpected(std::move(error)));
-    }
-    finish();
-}
-
 void CheckJob::cancel() {
     if (m_sending != nullptr) {
         m_sending->cancel();
     }
-    finish();
+    finish(std::monostate());
 }
 
 bool CheckJob::isWanted(std::int16_t apiKey) const {
@@ -193,7 +167,7 @@ std::string CheckJob::reasonToSkip(const Item& item, const MinimalRequest* row) 
 }
 
 void CheckJob::next() {
-    while (m_done && m_at < m_items.size()) {
+    while (!isOver() && m_at < m_items.size()) {
         const Item& item = m_items[m_at];
         std::string reason = reasonToSkip(item, rowOf(item));
         if (reason.empty()) {
@@ -206,7 +180,7 @@ void CheckJob::next() {
         outcome.note = std::move(reason);
         tell(std::move(outcome), item);
     }
-    finish();
+    finish(std::monostate());
 }
 
 void CheckJob::sendItem() {
@@ -227,11 +201,7 @@ void CheckJob::sendItem() {
         request.target.address = *m_options.address;
     }
     m_sending = std::make_shared<SendJob>(m_session, std::move(request),
-                                          [self = shared_from_this(), item](Result<SendResult> result) {
-                                              if (self->m_done) {
-                                                  self->sent(item, std::move(result));
-                                              }
-                                          });
+                                          whileRunning(std::bind_front(&CheckJob::sent, this, item)));
     m_sending->run();
 }
 
@@ -266,7 +236,7 @@ void CheckJob::sent(const Item& item, Result<SendResult> result) {
                      {self->m_lastSent, std::to_string(self->m_items.size() - self->m_at), broker.error().error.text()},
                      std::nullopt,
                      {}});
-            } else if (self->m_done) {
+            } else if (!self->isOver()) {
                 self->judge(item, result);
             }
         });
@@ -287,11 +257,7 @@ void CheckJob::judge(const Item& item, const Result<SendResult>& result) {
     }
     CheckOutcome outcome = result ? outcomeOf(*result) : outcomeOfUnsent(result.error());
     if (shouldTryAgain(outcome, possible)) {
-        QTimer::singleShot(kRetryPause, m_session.pool(), [self = shared_from_this()] {
-            if (self->m_done) {
-                self->sendItem();
-            }
-        });
+        QTimer::singleShot(kRetryPause, m_session.pool(), whileRunning([this] { sendItem(); }));
         return;
     }
     const bool isRefusal = item.kind == Item::Kind::Unlisted && isRefusalOfUnknown(outcome);
@@ -317,16 +283,6 @@ void CheckJob::tell(CheckOutcome outcome, const Item& item) {
         m_lastBroker = outcome.exchange->broker;
     }
     m_tell(std::move(outcome));
-}
-
-void CheckJob::finish() {
-    if (!m_done) {
-        return;
-    }
-    const auto self = shared_from_this();
-    const Done done = std::exchange(m_done, nullptr);
-    m_session.finished(self);
-    done();
 }
 
 }  // namespace brokerscope

@@ -1,10 +1,8 @@
 #pragma once
 
 #include "core/workbench/check.h"
-#include "core/workbench/job.h"
 #include "core/workbench/minimal_requests.h"
 #include "core/workbench/send_job.h"
-#include "core/workbench/workbench_session.h"
 
 #include <QElapsedTimer>
 
@@ -19,11 +17,11 @@ namespace brokerscope {
 // Unexpected errors that pass by themselves, as the error table says (the coordinators of a new broker are still being
 // made), are asked again for as long as the options say, so that a broker that never recovers is told of in bounded
 // time.
-class CheckJob : public Job, public std::enable_shared_from_this<CheckJob> {
+class CheckJob : public SessionJob<CheckJob, std::monostate> {
 public:
-    using Tell = std::function<void(Result<CheckOutcome>)>;
-    using Done = std::function<void()>;
+    using Tell = std::function<void(CheckOutcome)>;
 
+    // An error for `done` says why no more can be checked.
     CheckJob(WorkbenchSession& session, CheckOptions options, Tell tell, Done done);
 
     void run();
@@ -53,16 +51,13 @@ private:
     std::chrono::milliseconds patienceLeft() const;
     void tell(CheckOutcome outcome, const Item& item);
     Error whyNothing(const BrokerVersions& versions) const;
-    void fail(Error error);
+    void fail(const Error& error) { finish(tl::unexpected(error)); }
     const MinimalRequest* rowOf(const Item& item) const;
     // Of a row; null: an API that the table does not have, which is to be answered.
     std::vector<ExpectedOutcome> possibleFor(const MinimalRequest* row) const;
-    void finish();
 
-    WorkbenchSession& m_session;
     CheckOptions m_options;
     Tell m_tell;
-    Done m_done;  // empty once called
     std::vector<Item> m_items;
     std::size_t m_at = 0;
     QElapsedTimer m_itemTime;              // since the item was first sent

@@ -5,12 +5,12 @@
 #include "core/workbench/planned_job.h"
 
 #include <memory>
-#include <optional>
 
 namespace brokerscope {
 
 // Drives a FetchPlanner, over one connection a leader. Its exchanges are stored as all are; those of Fetch are
-// internal where the options say so.
+// internal where the options say so. cancel() ends it at once; the reader's own ends the sessions with the brokers
+// first.
 class FetchJob : public PlannedJob {
 public:
     // Made in any thread, run in the session's.
@@ -18,27 +18,17 @@ public:
     // One that was never run ends its stream all the same.
     ~FetchJob() override;
 
-    // Ends at once. The reader's own cancel() ends the sessions with the brokers first.
-    void cancel() override;
-
 private:
-    void begun(std::function<void()> wake) override;
-    void found(std::vector<Endpoint> brokers) override;
-    void failed(Error error) override;
+    void begun(std::function<void()> wake) override { m_stream->begin(std::move(wake)); }
+    std::shared_ptr<Flow> makeFlow(std::vector<Endpoint> brokers) override;
     void woken() override;
-    void perform(FetchSteps steps);
-    void perform(fetch_step::Prepare& step);
-    void perform(fetch_step::Ask& step);
-    void perform(fetch_step::Wake& step);
-    void perform(fetch_step::Give& step);
-    void perform(fetch_step::Done& step);
-    void expireIfLarge(const Exchange& exchange);
-    void publishProgress();
-    void finish(FetchStream::End end);
+    void received(const Exchange& exchange) override;
+    void progressed() override;
+    void ended(const Result<std::monostate>& result);
 
     FetchOptions m_options;
     std::shared_ptr<FetchStream> m_stream;
-    std::optional<FetchPlanner> m_planner;
+    std::shared_ptr<FetchPlanner> m_planner;
     bool m_isStopped = false;
 };
 

@@ -5,7 +5,6 @@
 #include "core/workbench/planned_job.h"
 
 #include <memory>
-#include <optional>
 
 namespace brokerscope {
 
@@ -17,24 +16,16 @@ public:
     // One that was never run ends its stream all the same.
     ~GroupPollJob() override;
 
-    void cancel() override;
-
 private:
-    void begun(std::function<void()> wake) override;
-    void found(std::vector<Endpoint> brokers) override;
-    void failed(Error error) override;
+    void begun(std::function<void()> wake) override { m_stream->begin(std::move(wake)); }
+    std::shared_ptr<Flow> makeFlow(std::vector<Endpoint> brokers) override;
     void woken() override;
-    void perform(PollSteps steps);
-    void perform(poll_step::Prepare& step);
-    void perform(poll_step::Ask& step);
-    void perform(poll_step::Wake& step);
-    void perform(poll_step::Give& step);
-    void perform(poll_step::Blind& step);
-    void finish(std::optional<Error> problem);
+    void progressed() override;
+    void ended(const Result<std::monostate>& result);
 
     GroupPollOptions m_options;
     std::shared_ptr<GroupPollStream> m_stream;
-    std::optional<GroupPoller> m_poller;
+    std::shared_ptr<GroupPoller> m_poller;
 };
 
 }  // namespace brokerscope

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/exchange/exchange.h"
+#include "core/net/polling/group_poll_news.h"
 #include "core/workbench/job_stream.h"
 
 #include <chrono>
@@ -10,23 +10,9 @@
 #include <optional>
 #include <set>
 #include <string>
-#include <variant>
 #include <vector>
 
 namespace brokerscope {
-
-// These groups cannot be asked about at the moment; empty: none can.
-struct GroupsNotAsked {
-    std::vector<std::string> groups;
-    std::string why;
-    std::int64_t wallMs = 0;
-    std::int16_t errorCode = 0;           // that a broker gave; 0: none did
-    std::optional<Endpoint> broker = {};  // as in poll_step::Blind
-    bool isLasting = false;
-};
-
-// An answer to a list, describe or metadata request, or why there is none.
-using GroupPollNews = std::variant<std::shared_ptr<const Exchange>, GroupsNotAsked>;
 
 // What a running poll of groups tells. Shared between the poll and its reader, one a stream, who may be in any thread.
 // News that are not read wait, at most kMostUnread; then the oldest answers go, since the next ones say the same, and

@@ -1,9 +1,6 @@
 #include "core/workbench/planned_job.h"
 
 #include "core/exchange/brokers/cluster_identity.h"
-#include "core/exchange/request_frame.h"
-
-#include <QTimer>
 
 #include <algorithm>
 #include <iterator>
@@ -15,55 +12,45 @@ std::int64_t steadyNow() {
 }
 
 void PlannedJob::run() {
-    m_session.start(shared_from_this());
-    if (m_session.pool() == nullptr) {
-        failed(notConnected());
+    if (!begin()) {
         return;
     }
     begun([&session = m_session, weak = weak_from_this()] {
         QMetaObject::invokeMethod(
             &session,
             [weak] {
-                if (const auto job = weak.lock(); job != nullptr && !job->m_isOver) {
+                if (const auto job = weak.lock(); job != nullptr && job->m_driver != nullptr && !job->isOver()) {
                     job->woken();
                 }
             },
             Qt::QueuedConnection);
     });
-    m_session.findHome([weak = weak_from_this()](const tl::expected<Endpoint, TransportError>& home) {
-        const auto job = weak.lock();
-        if (job == nullptr || job->m_isOver) {
-            return;
-        }
-        if (!home) {
-            job->failed(home.error().error);
-            return;
-        }
-        job->m_pool = job->m_session.newPool();
-        std::vector<Endpoint> brokers{*home};
-        std::vector<Endpoint> others = job->m_session.settings().bootstrap;
-        if (const auto& snapshot = job->m_session.view().snapshot) {
-            std::ranges::transform(snapshot->brokers, std::back_inserter(others), &BrokerInfo::endpoint);
-        }
-        for (const Endpoint& address : others) {
-            if (std::ranges::find(brokers, address) == brokers.end()) {
-                brokers.push_back(address);
-            }
-        }
-        job->found(std::move(brokers));
-    });
+    m_session.findHome(whenFound([this](const Endpoint& home) { drive(home); }));
 }
 
-void PlannedJob::prepare(const Endpoint& broker, std::function<void(const PreparedResult&)> take) {
-    m_pool->prepare(broker, [weak = weak_from_this(), broker, take = std::move(take)](const PreparedResult& result) {
-        const auto job = weak.lock();
-        if (job != nullptr && !job->m_isOver && !result) {
-            job->connectionFailed(broker, result.error().error);
+void PlannedJob::drive(const Endpoint& home) {
+    std::vector<Endpoint> brokers{home};
+    std::vector<Endpoint> others = m_session.settings().bootstrap;
+    if (const auto& snapshot = m_session.view().snapshot) {
+        std::ranges::transform(snapshot->brokers, std::back_inserter(others), &BrokerInfo::endpoint);
+    }
+    for (const Endpoint& address : others) {
+        if (std::ranges::find(brokers, address) == brokers.end()) {
+            brokers.push_back(address);
         }
-        if (job != nullptr && !job->m_isOver) {
-            take(result);
-        }
-    });
+    }
+    // The hooks keep the job alive until release() stops the driver.
+    const auto self = shared_from_this();
+    const FlowDriver::Hooks hooks{.connectionFailed = std::bind_front(&PlannedJob::connectionFailed, self),
+                                  .received = std::bind_front(&PlannedJob::received, self),
+                                  .progressed = std::bind_front(&PlannedJob::progressed, self),
+                                  .done = [self] { self->finish(std::monostate()); }};
+    m_pool = m_session.newPool();
+    m_driver = std::make_shared<FlowDriver>(*m_pool, makeFlow(std::move(brokers)), hooks);
+    m_driver->start();
+    if (!isOver()) {
+        woken();
+    }
 }
 
 void PlannedJob::connectionFailed(const Endpoint& broker, const Error& error) {
@@ -75,62 +62,24 @@ void PlannedJob::connectionFailed(const Endpoint& broker, const Error& error) {
     const bool hasWorked = identity->wasReached(broker);
     const bool mayRecover = error.id == MessageId::BrokerMismatch && hasWorked && !identity->isBootstrap(broker);
     if (isMismatch(error) ? !mayRecover : !hasWorked && identity->isEveryBrokerUnusable()) {
-        failed(error);
+        finish(tl::unexpected(error));
     } else if (!hasWorked && !std::exchange(m_hasTriedAllBrokers, true)) {
         // The others show whether this broker is down, or the advertised addresses are of no use from here.
         for (const BrokerInfo& other : identity->brokers()) {
-            prepare(other.endpoint, [](const PreparedResult&) {});
+            m_pool->prepare(other.endpoint, whileRunning([this, other](const PreparedResult& result) {
+                                if (!result) {
+                                    connectionFailed(other.endpoint, result.error().error);
+                                }
+                            }));
         }
     }
 }
 
-void PlannedJob::ask(const Question& question, std::function<void(const AnsweredResult&)> take) {
-    const auto tell = [weak = weak_from_this(), take = std::move(take)](const AnsweredResult& result) {
-        if (const auto job = weak.lock(); job != nullptr && !job->m_isOver) {
-            take(result);
-        }
-    };
-    const ClusterSettings& settings = m_session.settings();
-    const auto frame = makeRequestFrame(m_session.registry(),
-                                        {question.apiKey, question.version, settings.clientId, nullptr, &question.body},
-                                        settings.schemas);
-    if (!frame) {
-        QMetaObject::invokeMethod(
-            &m_session,
-            [tell, error = frame.error()] {
-                tell(tl::unexpected(TransportError{error, std::nullopt}));
-            },
-            Qt::QueuedConnection);
-        return;
-    }
-    OutgoingRequest request;
-    request.frame = frame->bytes;
-    request.ownCorrelationId = true;
-    request.internal = question.internal;
-    request.deadlineNs = steadyNow() + std::chrono::nanoseconds(std::chrono::milliseconds(question.patienceMs)).count();
-    m_pool->send(question.broker, std::move(request), tell);
-}
-
-void PlannedJob::wakeAt(std::int64_t atNs, std::function<void()> take) {
-    const std::int64_t leftMs = std::max<std::int64_t>(0, (atNs - steadyNow()) / 1'000'000 + 1);
-    QTimer::singleShot(std::chrono::milliseconds(leftMs), Qt::PreciseTimer, m_pool,
-                       [weak = weak_from_this(), take = std::move(take)] {
-                           if (const auto job = weak.lock(); job != nullptr && !job->m_isOver) {
-                               take();
-                           }
-                       });
-}
-
-bool PlannedJob::end() {
-    if (std::exchange(m_isOver, true)) {
-        return false;
-    }
-    const auto self = shared_from_this();
-    if (m_pool != nullptr) {
+void PlannedJob::release(const Result<std::monostate>& /*result*/) {
+    if (m_driver != nullptr) {
+        m_driver->stop();
         m_pool->deleteLater();
     }
-    m_session.finished(self);
-    return true;
 }
 
 }  // namespace brokerscope

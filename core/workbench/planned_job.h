@@ -1,8 +1,7 @@
 #pragma once
 
-#include "core/net/cluster/connection_pool.h"
-#include "core/workbench/job.h"
-#include "core/workbench/workbench_session.h"
+#include "core/net/cluster/flow_driver.h"
+#include "core/workbench/session_job.h"
 
 #include <functional>
 #include <memory>
@@ -10,48 +9,36 @@
 
 namespace brokerscope {
 
-// A job that a machine without sockets plans and that goes on until it is over: it performs the machine's steps over
-// connections of its own, so that what waits for long keeps no other request waiting. Callbacks that are given here
-// come later, in the network thread, and never once the job is over.
-class PlannedJob : public Job, public std::enable_shared_from_this<PlannedJob> {
+// A job that a flow plans and that feeds a stream. It has connections of its own, so that what waits for long keeps no
+// other request waiting. The virtual functions are called in the network thread, and never once the job is over.
+class PlannedJob : public SessionJob<PlannedJob, std::monostate> {
 public:
     // In the session's thread.
     void run();
 
 protected:
-    explicit PlannedJob(WorkbenchSession& session) : m_session(session) {}
+    using SessionJob::SessionJob;
 
     // `wake` may be called in any thread and leads to woken().
     virtual void begun(std::function<void()> wake) = 0;
-    // Whom to ask first, in turn; the pool is there.
-    virtual void found(std::vector<Endpoint> brokers) = 0;
-    virtual void failed(Error error) = 0;
+    // `brokers`: whom to ask first, in turn.
+    virtual std::shared_ptr<Flow> makeFlow(std::vector<Endpoint> brokers) = 0;
+    // Only once there is a flow.
     virtual void woken() = 0;
+    // As in FlowDriver::Hooks.
+    virtual void received(const Exchange& /*exchange*/) {}
+    virtual void progressed() = 0;
 
-    void prepare(const Endpoint& broker, std::function<void(const PreparedResult&)> take);
-    struct Question {
-        const Endpoint& broker;
-        std::int16_t apiKey = 0;
-        std::int16_t version = 0;
-        const ValueDraft& body;
-        std::int64_t patienceMs = 0;
-        bool internal = true;
-    };
-    void ask(const Question& question, std::function<void(const AnsweredResult&)> take);
-    void wakeAt(std::int64_t atNs, std::function<void()> take);
-
-    WorkbenchSession& session() const { return m_session; }
-    bool isOver() const { return m_isOver; }
-    // True the first time: the session lets go of the job, and the connections are closed.
-    bool end();
+    void perform(const FlowSteps& steps) { m_driver->perform(steps); }
 
 private:
+    void drive(const Endpoint& home);
     // Fails the job where retrying cannot help.
     void connectionFailed(const Endpoint& broker, const Error& error);
+    void release(const Result<std::monostate>& result) override;
 
-    WorkbenchSession& m_session;
     ConnectionPool* m_pool = nullptr;  // the session's child, deleted later when this ends
-    bool m_isOver = false;
+    std::shared_ptr<FlowDriver> m_driver;
     bool m_hasTriedAllBrokers = false;
 };
 

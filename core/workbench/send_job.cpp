@@ -8,8 +8,8 @@
 #include "core/exchange/brokers/own_versions.h"
 #include "core/exchange/exchange_annotation.h"
 #include "core/net/cluster/auto_target.h"
-#include "core/net/cluster/coordinator_topic_check.h"
-#include "core/net/cluster/flow_runner.h"
+#include "core/net/cluster/coordinator_topic_flow.h"
+#include "core/net/cluster/flow_driver.h"
 #include "core/net/cluster/request_coverage.h"
 #include "core/net/cluster/topic_id_flow.h"
 #include "core/schema/definitions/api_keys.h"
@@ -44,10 +44,18 @@ std::shared_ptr<const ExchangeAnnotation> annotationOf(const SendRequest& reques
                : std::make_shared<const ExchangeAnnotation>(std::move(said));
 }
 
+// Later, so that nobody is told from within his own call.
+SendJob::Done queuedDone(WorkbenchSession& session, SendJob::Done done) {
+    return [&session, done = std::move(done)](Result<SendResult> result) {
+        QMetaObject::invokeMethod(
+            &session, [done, result = std::move(result)]() mutable { done(std::move(result)); }, Qt::QueuedConnection);
+    };
+}
+
 }  // namespace
 
 SendJob::SendJob(WorkbenchSession& session, SendRequest request, Done done)
-    : m_session(session), m_request(std::move(request)), m_done(std::move(done)) {}
+    : SessionJob(session, queuedDone(session, std::move(done))), m_request(std::move(request)) {}
 
 bool SendJob::needsCluster() const {
     const bool explicitly = m_request.target.kind != TargetKind::Any && m_request.target.kind != TargetKind::Address &&
@@ -78,10 +86,7 @@ void SendJob::run() {
     // A request whose coordinator does not appear is still to be sent and answered in time.
     const std::chrono::milliseconds patience = std::min(m_request.coordinatorPatience.value_or(timeout), timeout / 2);
     m_lookUpUntilNs = now + std::chrono::nanoseconds(patience).count();
-    const auto self = shared_from_this();
-    m_session.start(self);
-    if (m_session.pool() == nullptr) {
-        fail(notConnected());
+    if (!begin()) {
         return;
     }
     QTimer::singleShot(timeout, Qt::PreciseTimer, m_session.pool(), [job = weak_from_this()] {
@@ -94,17 +99,10 @@ void SendJob::run() {
         findGuide();
         return;
     }
-    const auto found = [self](const tl::expected<Endpoint, TransportError>& home) {
-        if (!self->m_done) {
-            return;
-        }
-        if (!home) {
-            self->fail(home.error().error);
-            return;
-        }
-        self->m_home = *home;
-        self->findGuide();
-    };
+    const auto found = whenFound([this](const Endpoint& home) {
+        m_home = home;
+        findGuide();
+    });
     if (needsCluster()) {
         m_session.findCluster(found);
     } else {
@@ -134,7 +132,7 @@ void SendJob::prepare(const Endpoint& endpoint, void (SendJob::*done)(const Prep
     m_isConnecting = true;
     pool()->prepare(endpoint, [self = shared_from_this(), done](const PreparedResult& result) {
         self->m_isConnecting = false;
-        if (!self->m_done) {
+        if (self->isOver()) {
             return;
         }
         if (!result) {
@@ -184,20 +182,16 @@ void SendJob::guidePrepared(const PreparedResult& result) {
 
 // A topic may have been created, or deleted and created again, since the cluster's metadata was read.
 void SendJob::readTopicIds(const std::shared_ptr<const BrokerVersions>& versions) {
-    const ClusterSettings& settings = m_session.settings();
-    const auto flow = std::make_shared<TopicIdFlow>(
-        TopicIdFlow::Context{m_session.registry(), settings.schemas, settings.limits, m_home}, m_topicNames);
-    runFlow(*pool(), m_session.registry(), settings, flow, [this, self = shared_from_this(), flow, versions] {
-        if (!m_done) {
-            return;
-        }
+    const auto flow = std::make_shared<TopicIdFlow>(m_session.flowContext(m_home), m_topicNames);
+    const auto done = [this, flow, versions] {
         m_topics = flow->outcome().value_or(std::vector<TopicInfo>());
         if (pool() == m_session.pool()) {
             m_session.updateTopicIds(m_topics);
         }
         const auto encoded = flow->outcome().and_then([&](const auto&) { return encode(versions.get()); });
         encoded ? lookUp() : fail(encoded.error());
-    });
+    };
+    runFlow(*pool(), flow, whileRunning(done));
 }
 
 Result<std::int16_t> SendJob::chooseVersion(const BrokerVersions* versions) const {
@@ -328,7 +322,7 @@ Result<void> SendJob::encodeRaw() {
 }
 
 bool SendJob::mayMakeTopics() const {
-    return m_request.mayMakeTopics && !m_session.settings().readOnly;
+    return m_assumesTopics || (m_request.mayMakeTopics && !m_session.settings().readOnly);
 }
 
 // Judged by what goes out: raw bytes and forced fields may hold several requests.
@@ -357,18 +351,13 @@ void SendJob::lookUp() {
     if (isAuto && m_session.view().snapshot != nullptr) {
         target = autoTarget(m_session.registry(), m_request.apiKey, m_version, bodyOf(m_tree));
     }
-    LookupFlow::Context context{m_session.registry(),
-                                m_session.settings().schemas,
-                                m_session.settings().limits,
-                                m_session.view().snapshot,
-                                m_home,
-                                isAuto,
-                                [job = weak_from_this(), until = m_lookUpUntilNs] {
-                                    // Whoever was cancelled or is late asks no more either.
-                                    const auto asking = job.lock();
-                                    return !asking || !asking->m_done || currentTime().steadyNs >= until;
-                                }};
-    const auto routing = std::make_shared<LookupFlow>(std::move(context), std::move(target));
+    // Whoever was cancelled or is late asks no more either.
+    const auto isLate = [this, self = shared_from_this()] {
+        return isOver() || currentTime().steadyNs >= m_lookUpUntilNs;
+    };
+    const auto routing =
+        std::make_shared<LookupFlow>(m_session.flowContext(m_home),
+                                     LookupFlow::Options{m_session.view().snapshot, isAuto, isLate}, std::move(target));
     checkLookUps(mayMakeTopics() ? std::vector<CoordinatorLookUp>() : doubtfulLookUps(*routing), routing);
 }
 
@@ -399,33 +388,26 @@ void SendJob::checkLookUps(std::vector<CoordinatorLookUp> lookUps, const std::sh
     const ClusterSettings& settings = m_session.settings();
     const auto self = shared_from_this();
     if (lookUps.empty()) {
-        runFlow(*pool(), m_session.registry(), settings, routing, [self, routing] {
-            if (!routing->outcome()) {
-                self->fail(routing->outcome().error().error);
-            } else if (self->m_done) {
-                self->targetFound(*routing->outcome());
-            }
-        });
+        runFlow(*pool(), routing, whileRunning([this, routing] {
+            routing->outcome() ? targetFound(*routing->outcome()) : fail(routing->outcome().error().error);
+        }));
         return;
     }
-    const auto check = std::make_shared<CoordinatorTopicFlow>(
-        CoordinatorTopicFlow::Context{m_session.registry(), settings.schemas, settings.limits, m_home,
-                                      settings.readOnly},
-        std::move(lookUps.back()));
+    const auto check = std::make_shared<CoordinatorTopicFlow>(m_session.flowContext(m_home), std::move(lookUps.back()),
+                                                              settings.readOnly);
     lookUps.pop_back();
     // Without negotiation the request stays the first on its connection.
     ConnectionPool* const ownPool = settings.negotiate ? nullptr : m_session.newPool();
-    checkCoordinatorTopic(ownPool != nullptr ? *ownPool : *pool(), m_session.registry(), settings, check,
-                          [self, ownPool, lookUps, routing](const Result<void>& outcome) {
-                              if (ownPool != nullptr) {
-                                  ownPool->deleteLater();
-                              }
-                              if (!outcome) {
-                                  self->fail(outcome.error());
-                              } else if (self->m_done) {
-                                  self->checkLookUps(lookUps, routing);
-                              }
-                          });
+    runFlow(ownPool != nullptr ? *ownPool : *pool(), check, [self, ownPool, check, lookUps, routing] {
+        if (ownPool != nullptr) {
+            ownPool->deleteLater();
+        }
+        if (!check->outcome()) {
+            self->fail(check->outcome().error());
+        } else if (!self->isOver()) {
+            self->checkLookUps(lookUps, routing);
+        }
+    });
 }
 
 void SendJob::targetFound(const ResolvedTarget& target) {
@@ -501,7 +483,7 @@ void SendJob::sendFrame() {
             if (isFirst) {
                 self->m_first = result;
             }
-            if (--self->m_unanswered == 0 && self->m_done) {
+            if (--self->m_unanswered == 0 && !self->isOver()) {
                 self->answered(*self->m_first);
             }
         };
@@ -575,19 +557,10 @@ void SendJob::fail(const Error& error) {
     finish(tl::unexpected(error));
 }
 
-void SendJob::finish(Result<SendResult> result) {
-    if (!m_done) {
-        return;
-    }
-    const auto self = shared_from_this();
-    const Done done = std::exchange(m_done, nullptr);
-    m_session.finished(self);
+void SendJob::release(const Result<SendResult>& /*result*/) {
     if (m_ownPool != nullptr) {
         std::exchange(m_ownPool, nullptr)->deleteLater();
     }
-    // Later, so that nobody is told from within his own call.
-    QMetaObject::invokeMethod(
-        &m_session, [done, result = std::move(result)]() mutable { done(std::move(result)); }, Qt::QueuedConnection);
 }
 
 }  // namespace brokerscope

@@ -3,9 +3,8 @@
 #include "core/exchange/request_frame.h"
 #include "core/net/cluster/lookup_flow.h"
 #include "core/value/json_reader.h"
-#include "core/workbench/job.h"
 #include "core/workbench/send_request.h"
-#include "core/workbench/workbench_session.h"
+#include "core/workbench/session_job.h"
 
 #include <functional>
 #include <memory>
@@ -16,10 +15,8 @@ namespace brokerscope {
 
 // Sends one request: finds the broker, chooses the version, encodes, sends, waits. Steps that the request does not need
 // are left out, so that a raw frame to an address is the first thing on its connection.
-class SendJob : public Job, public std::enable_shared_from_this<SendJob> {
+class SendJob : public SessionJob<SendJob, SendResult> {
 public:
-    using Done = std::function<void(Result<SendResult>)>;
-
     SendJob(WorkbenchSession& session, SendRequest request, Done done);
 
     // `done` is called once, later.
@@ -32,6 +29,8 @@ public:
     // `compose` sets the request's version and body once the broker's versions are known (null: not negotiated).
     using Composer = std::function<Result<void>(const BrokerVersions* versions, SendRequest& request)>;
     void setComposer(Composer compose) { m_compose = std::move(compose); }
+    // The request is about groups that exist, so nothing is sent to check that it creates no internal topic.
+    void assumeCoordinatorTopics() { m_assumesTopics = true; }
 
 private:
     void findGuide();
@@ -61,13 +60,11 @@ private:
     void decodeAndFinish(SendResult sent);
     SendResult routed() const;
     void fail(const Error& error);
-    void finish(Result<SendResult> result);
+    void release(const Result<SendResult>& result) override;
     bool needsCluster() const;
     bool isRouted() const;
 
-    WorkbenchSession& m_session;
     SendRequest m_request;
-    Done m_done;  // empty once called
     std::int64_t m_deadlineNs = 0;
     std::int64_t m_lookUpUntilNs = 0;
     std::int64_t m_timeoutMs = 0;
@@ -81,6 +78,7 @@ private:
     ResolvedTarget m_target;
     std::shared_ptr<const BrokerVersions> m_targetVersions;
     bool m_endsAtTarget = false;
+    bool m_assumesTopics = false;
     bool m_isConnecting = false;            // a connection is opened, which has a deadline of its own
     bool m_isLate = false;                  // the time was over meanwhile
     std::vector<quint64> m_tokens;          // of the frames that were handed to the pool

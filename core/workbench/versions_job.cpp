@@ -3,26 +3,9 @@
 namespace brokerscope {
 
 void VersionsJob::run() {
-    const auto self = shared_from_this();
-    m_session.start(self);
-    if (m_session.pool() == nullptr) {
-        finish(tl::unexpected(notConnected()));
-        return;
+    if (begin()) {
+        m_session.findCluster(whenFound([this](const Endpoint&) { askAll(); }));
     }
-    m_session.findCluster([self](const tl::expected<Endpoint, TransportError>& home) {
-        if (!self->m_done) {
-            return;
-        }
-        if (!home) {
-            self->finish(tl::unexpected(home.error().error));
-            return;
-        }
-        self->askAll();
-    });
-}
-
-void VersionsJob::cancel() {
-    finish(failure(MessageId::Cancelled));
 }
 
 void VersionsJob::askAll() {
@@ -36,11 +19,7 @@ void VersionsJob::askAll() {
     for (std::size_t i = 0; i < brokers.size(); ++i) {
         m_session.pool()->nameBroker(brokers[i].endpoint, brokers[i].id);
         m_session.pool()->prepare(brokers[i].endpoint,
-                                  [self = shared_from_this(), i, broker = brokers[i]](const PreparedResult& result) {
-                                      if (self->m_done) {
-                                          self->answered(i, broker, result);
-                                      }
-                                  });
+                                  whileRunning(std::bind_front(&VersionsJob::answered, this, i, brokers[i])));
     }
 }
 
@@ -61,16 +40,6 @@ void VersionsJob::answered(std::size_t index, const BrokerInfo& broker, const Pr
     if (--m_left == 0) {
         finish(std::move(m_versions));
     }
-}
-
-void VersionsJob::finish(Result<AllVersions> result) {
-    if (!m_done) {
-        return;
-    }
-    const auto self = shared_from_this();
-    const Done done = std::exchange(m_done, nullptr);
-    m_session.finished(self);
-    done(std::move(result));
 }
 
 }  // namespace brokerscope

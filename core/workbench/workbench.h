@@ -2,7 +2,6 @@
 
 #include "core/exchange/brokers/broker_versions.h"
 #include "core/exchange/exchange_store.h"
-#include "core/groups/offsets/group_offsets.h"
 #include "core/net/cluster/bootstrap_failure.h"
 #include "core/net/cluster/cluster_settings.h"
 #include "core/net/cluster/fetch_options.h"
@@ -96,10 +95,6 @@ public:
 
     // Asks about groups until the stream is cancelled. Never null. May be called from any thread.
     std::shared_ptr<GroupPollStream> pollGroups(GroupPollOptions options);
-
-    // How far groups have come with what they read, once: each group with what is known of it, or why nothing is. An
-    // error means that nothing could be asked. May be called from any thread.
-    QFuture<Result<std::vector<GroupOffsets>>> groupOffsets(GroupOffsetsOptions options);
 
     // Whether the API is made to change the cluster: front ends ask before. changesOf() in mutation.h looks at one
     // request's body, as read-only mode does.

@@ -5,11 +5,11 @@
 #include "core/exchange/brokers/named_topic_ids.h"
 #include "core/exchange/brokers/version_fallbacks.h"
 #include "core/net/cluster/bootstrap_flow.h"
-#include "core/net/cluster/flow_runner.h"
+#include "core/net/cluster/flow_driver.h"
 #include "core/net/login/connection_security.h"
 #include "core/workbench/check_job.h"
-#include "core/workbench/group_offsets_job.h"
 #include "core/workbench/send_job.h"
+#include "core/workbench/session_job.h"
 #include "core/workbench/versions_job.h"
 
 #include <QFutureWatcher>
@@ -30,47 +30,28 @@ void fulfil(const WorkbenchSession::Promise<T>& promise, T value) {
     promise->finish();
 }
 
-}  // namespace
-
-// A lookup of the cluster that somebody waits for.
-class LookUpJob : public Job, public std::enable_shared_from_this<LookUpJob> {
+// A lookup of the cluster that somebody waits for. It ends at the latest when every address has had its time.
+class LookUpJob : public SessionJob<LookUpJob, Endpoint> {
 public:
-    using Result = tl::expected<Endpoint, TransportError>;
-
-    LookUpJob(WorkbenchSession& session, std::function<void(const Result&)> done)
-        : m_session(session), m_done(std::move(done)) {}
+    using SessionJob::finish;
+    using SessionJob::SessionJob;
+    using SessionJob::whenFound;
+    using SessionJob::whileRunning;
 
     void run() {
-        m_session.start(shared_from_this());
+        begin();
         // Each address has the whole timeout, so that a silent one does not keep those behind it from being tried; what
         // it has then not told is left to this deadline.
         const auto addresses = static_cast<std::int64_t>(m_session.settings().bootstrap.size());
         const std::chrono::milliseconds patience = m_session.settings().timeout * (addresses + 1);
-        QTimer::singleShot(patience, m_session.pool(), [self = shared_from_this(), patience] {
-            self->finish(tl::unexpected(TransportError{{MessageId::TimedOut,
-                                                        {"connecting to the cluster", std::to_string(patience.count())},
-                                                        std::nullopt,
-                                                        {}},
-                                                       std::nullopt}));
-        });
+        QTimer::singleShot(
+            patience, m_session.pool(), whileRunning([this, patience] {
+                finish(failure(MessageId::TimedOut, {"connecting to the cluster", std::to_string(patience.count())}));
+            }));
     }
-    void cancel() override {
-        finish(tl::unexpected(TransportError{{MessageId::Cancelled, {}, std::nullopt, {}}, std::nullopt}));
-    }
-    void finish(const Result& result) {
-        if (m_done) {
-            const auto self = shared_from_this();
-            const auto done = std::exchange(m_done, nullptr);
-            m_session.finished(self);
-            done(result);
-        }
-    }
-    bool isOver() const { return !m_done; }
-
-private:
-    WorkbenchSession& m_session;
-    std::function<void(const Result&)> m_done;  // empty once called
 };
+
+}  // namespace
 
 WorkbenchSession::WorkbenchSession(std::shared_ptr<ExchangeStore> store) : m_store(std::move(store)) {
     m_exchangeSignal.setSingleShot(true);
@@ -192,14 +173,9 @@ void WorkbenchSession::updateTopicIds(const std::vector<TopicInfo>& topics) {
     }
 }
 
-std::shared_ptr<LookUpJob> WorkbenchSession::startLooking(const Found& found) {
-    auto job = std::make_shared<LookUpJob>(*this, found);
-    job->run();
-    return job;
-}
-
 std::shared_ptr<Job> WorkbenchSession::lookUp(const Found& found) {
-    const auto job = startLooking(found);
+    const auto job = std::make_shared<LookUpJob>(*this, found);
+    job->run();
     // A cluster outlives its bootstrap servers. The other brokers stand in where they can be verified.
     std::vector<Endpoint> addresses = m_settings.bootstrap;
     if (const auto& known = m_view.snapshot;
@@ -213,23 +189,20 @@ std::shared_ptr<Job> WorkbenchSession::lookUp(const Found& found) {
     const auto flow =
         std::make_shared<BootstrapFlow>(registry(), m_settings.schemas, m_settings.limits, std::move(addresses),
                                         m_settings.security ? &m_settings.security->settings() : nullptr);
-    runFlow(*m_pool, registry(), m_settings, flow, [this, job, flow] {
-        if (job->isOver()) {
-            return;
-        }
+    const auto done = [this, job, flow] {
         if (!flow->outcome()) {
-            job->finish(tl::unexpected(flow->outcome().error()));
+            job->finish(tl::unexpected(flow->outcome().error().error));
             return;
         }
         const ClusterSnapshot& cluster = flow->outcome()->snapshot;
         if (const auto& identity = m_settings.identity; identity && !identity->learn(cluster, cluster.answeredBy)) {
-            job->finish(tl::unexpected(
-                TransportError{identity->clusterMismatch(cluster.answeredBy, cluster.clusterId), std::nullopt}));
+            job->finish(tl::unexpected(identity->clusterMismatch(cluster.answeredBy, cluster.clusterId)));
             return;
         }
         adopt({std::make_shared<const ClusterSnapshot>(cluster), flow->outcome()->versions, flow->outcome()->unusable});
         job->finish(*m_home);
-    });
+    };
+    runFlow(*m_pool, flow, job->whileRunning(done));
     return job;
 }
 
@@ -251,7 +224,7 @@ void WorkbenchSession::findHome(const Found& found) {
 
 void WorkbenchSession::tryAddress(std::size_t index, std::vector<AddressFailure> failures, const Found& found) {
     if (index == m_settings.bootstrap.size()) {
-        found(tl::unexpected(bootstrapFailure(failures)));
+        found(tl::unexpected(bootstrapFailure(failures).error));
         return;
     }
     m_pool->prepare(m_settings.bootstrap[index],
@@ -276,25 +249,17 @@ void WorkbenchSession::connectToCluster(const ClusterSettings& settings, const P
 void WorkbenchSession::reachCluster(const ClusterSettings& settings, const Promise<Result<ClusterView>>& promise) {
     use(settings);
     const auto versions = std::make_shared<std::shared_ptr<const BrokerVersions>>();
-    const auto job = startLooking([this, promise, versions](const tl::expected<Endpoint, TransportError>& home) {
+    const auto job = std::make_shared<LookUpJob>(*this, [this, promise, versions](const Result<Endpoint>& home) {
         fulfil<Result<ClusterView>>(promise, home ? Result<ClusterView>(ClusterView{nullptr, *versions, m_unusable})
-                                                  : tl::unexpected(home.error().error));
+                                                  : tl::unexpected(home.error()));
     });
-    findHome([this, job, versions](const tl::expected<Endpoint, TransportError>& home) {
-        if (job->isOver()) {
-            return;
-        }
-        if (!home) {
-            job->finish(home);
-            return;
-        }
-        m_pool->prepare(*home, [job, versions, home](const PreparedResult& result) {
-            if (result) {
-                *versions = *result;
-            }
-            job->finish(result ? home : tl::unexpected(result.error()));
+    job->run();
+    findHome(job->whenFound([this, job, versions](const Endpoint& home) {
+        m_pool->prepare(home, [job, versions, home](const PreparedResult& result) {
+            *versions = result.value_or(nullptr);
+            job->finish(result ? Result<Endpoint>(home) : tl::unexpected(result.error().error));
         });
-    });
+    }));
     cancelWithFuture(QFuture<void>(promise->future()), job);
 }
 
@@ -303,12 +268,12 @@ void WorkbenchSession::refresh(const Promise<Result<ClusterView>>& promise) {
         fulfil<Result<ClusterView>>(promise, tl::unexpected(notConnected()));
         return;
     }
-    const auto job = lookUp([this, promise](const tl::expected<Endpoint, TransportError>& home) {
+    const auto job = lookUp([this, promise](const Result<Endpoint>& home) {
         if (!home) {
             if (!m_isDropping) {
                 Q_EMIT stateChanged(ClusterState::Failed, QString::fromStdString(home.error().text()));
             }
-            fulfil<Result<ClusterView>>(promise, tl::unexpected(home.error().error));
+            fulfil<Result<ClusterView>>(promise, tl::unexpected(home.error()));
             return;
         }
         Q_EMIT stateChanged(ClusterState::Connected,
@@ -321,15 +286,6 @@ void WorkbenchSession::refresh(const Promise<Result<ClusterView>>& promise) {
 void WorkbenchSession::askBrokerVersions(const Promise<Result<VersionsJob::AllVersions>>& promise) {
     const auto job = std::make_shared<VersionsJob>(
         *this, [promise](Result<VersionsJob::AllVersions> result) { fulfil(promise, std::move(result)); });
-    cancelWithFuture(QFuture<void>(promise->future()), job);
-    job->run();
-}
-
-void WorkbenchSession::askGroupOffsets(GroupOffsetsOptions options,
-                                       const Promise<Result<GroupOffsetsJob::AllOffsets>>& promise) {
-    const auto job = std::make_shared<GroupOffsetsJob>(
-        *this, std::move(options),
-        [promise](Result<GroupOffsetsJob::AllOffsets> result) { fulfil(promise, std::move(result)); });
     cancelWithFuture(QFuture<void>(promise->future()), job);
     job->run();
 }
@@ -373,9 +329,16 @@ void WorkbenchSession::findTarget(SendRequest request, const Promise<Result<Foun
 }
 
 void WorkbenchSession::check(const CheckOptions& options, const Promise<Result<CheckOutcome>>& promise) {
-    const auto job = std::make_shared<CheckJob>(
-        *this, options, [promise](Result<CheckOutcome> outcome) { promise->addResult(std::move(outcome)); },
-        [promise] { promise->finish(); });
+    const auto report = [promise](CheckOutcome outcome) {
+        promise->addResult(Result<CheckOutcome>(std::move(outcome)));
+    };
+    const auto done = [promise](const Result<std::monostate>& result) {
+        if (!result) {
+            promise->addResult(Result<CheckOutcome>(tl::unexpected(result.error())));
+        }
+        promise->finish();
+    };
+    const auto job = std::make_shared<CheckJob>(*this, options, report, done);
     cancelWithFuture(QFuture<void>(promise->future()), job);
     job->run();
 }

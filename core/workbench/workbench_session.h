@@ -3,6 +3,7 @@
 #include "core/net/cluster/bootstrap_failure.h"
 #include "core/net/cluster/cluster_settings.h"
 #include "core/net/cluster/connection_pool.h"
+#include "core/net/cluster/request_flow.h"
 #include "core/workbench/job.h"
 #include "core/workbench/workbench.h"
 #include <QTimer>
@@ -18,8 +19,6 @@
 #include <vector>
 
 namespace brokerscope {
-
-class LookUpJob;
 
 // The workbench's other half in the network thread: the pool, what is known of the cluster, and the jobs that run.
 class WorkbenchSession : public QObject {
@@ -43,11 +42,13 @@ public:
     void send(const std::shared_ptr<std::vector<SendRequest>>& requests, const Promise<Result<SendResult>>& promise);
     void findTarget(SendRequest request, const Promise<Result<FoundTarget>>& promise);
     void check(const CheckOptions& options, const Promise<Result<CheckOutcome>>& promise);
-    void askGroupOffsets(GroupOffsetsOptions options, const Promise<Result<std::vector<GroupOffsets>>>& promise);
 
     // For the jobs.
     const SchemaRegistry& registry() const;
     const ClusterSettings& settings() const { return m_settings; }
+    FlowContext flowContext(const Endpoint& home) const {
+        return {registry(), m_settings.schemas, m_settings.limits, home};
+    }
     void setReadOnly(bool readOnly) { m_settings.readOnly = readOnly; }
     ExchangeStore& store() const { return *m_store; }
     ConnectionPool* pool() { return m_pool.get(); }  // null: no cluster in use
@@ -62,7 +63,7 @@ public:
     void updateTopicIds(const std::vector<TopicInfo>& topics);
     // The address that "any" means: the one that answered when connecting; without that the first that can be connected
     // to.
-    using Found = std::function<void(const tl::expected<Endpoint, TransportError>&)>;
+    using Found = std::function<void(const Result<Endpoint>&)>;
     void findHome(const Found& found);
     // Looks the cluster up unless that was done.
     void findCluster(const Found& found);
@@ -82,8 +83,6 @@ Q_SIGNALS:
     void exchangesAppended(quint64 lastId);
 
 private:
-    // A job that ends with `found`, at the latest when every address has had its time.
-    std::shared_ptr<LookUpJob> startLooking(const Found& found);
     // Calls `found` when it is done; the job is the looking.
     std::shared_ptr<Job> lookUp(const Found& found);
     void tryAddress(std::size_t index, std::vector<AddressFailure> failures, const Found& found);

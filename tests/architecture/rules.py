@@ -85,8 +85,6 @@ MAY_SEND = [
     "ui/pages/compose/compose_page.h", "app/cli/requests/send_command.",
     # Writes.
     "core/workbench/produce/producer_requests.", "core/workbench/groups/reset_writes.",
-    # Released types that hold a request: the client sends a StateQuestion, and the metadata log is fetched by a planner of its own.
-    "core/workbench/comparison/state_questions.h", "core/workbench/topics/metadata_log_reading.", "core/workbench/topics/metadata_topic_source.",
 ]
 # Only core/investigation drives the analysis: the front ends print or paint its snapshots.
 ANALYSIS = ["TimelineSet", "GroupTimeline", "GroupSources", "GroupRows", "GroupWatch", "FindingAnalysis", "FindingTallies",

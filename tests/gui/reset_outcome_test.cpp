@@ -2,6 +2,7 @@
 
 #include "core/proxy/proxy.h"
 #include "core/schema/definitions/api_keys.h"
+#include "core/workbench/client/cluster_client.h"
 #include "core/workbench/client/write_outcome.h"
 #include "ui/pages/groups/reset_dialog.h"
 #include "ui/widgets/message_bar.h"
@@ -59,7 +60,7 @@ protected:
     }
 
     std::int64_t committed() {
-        const auto offsets = m_window.workbench().groupOffsets({{m_name.toStdString()}, {}, {}}).result();
+        const auto offsets = ClusterClient(m_window.workbench()).lag({{m_name.toStdString()}, {}, {}}).result();
         return offsets && !offsets->front().partitions.empty() ? offsets->front().partitions.front().committed : -1;
     }
 

@@ -4,6 +4,7 @@
 #include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"
 #include "core/workbench/await_result.h"
+#include "core/workbench/client/cluster_client.h"
 #include "core/workbench/topics/metadata_log_reading.h"
 
 #include <fmt/format.h>
@@ -31,9 +32,9 @@ public:
         if (m_fetch.follow) {
             interruption.emplace();
         }
-        while (auto request = m_reading.next()) {
+        while (const auto request = m_reading.next()) {
             std::this_thread::sleep_for(m_reading.pause());
-            const auto answer = awaitResult(m_cluster.workbench().send(std::move(*request)));
+            const auto answer = awaitResult(ClusterClient(m_cluster.workbench()).attempt(*request));
             const bool hadOutage = m_reading.outage().has_value();
             const auto piece = answer ? m_reading.take(*answer) : m_reading.takeFailure(answer.error());
             if (!piece) {

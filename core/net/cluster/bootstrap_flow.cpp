@@ -26,44 +26,38 @@ constexpr int kFencedBrokersSince = 2;
 
 BootstrapFlow::BootstrapFlow(const SchemaRegistry& registry, SchemaChoice choice, const Limits& limits,
                              std::vector<Endpoint> addresses, const SecuritySettings* security)
-    : m_registry(registry)
-    , m_choice(std::move(choice))
-    , m_limits(limits)
+    : RequestFlow({registry, std::move(choice), limits, {}})
     , m_addresses(std::move(addresses))
     , m_mayProbeSasl(security == nullptr || (!security->sasl && !security->skipsLogin))
     , m_usesTls(security != nullptr && security->tls)
     , m_outcome(tl::unexpected(bootstrapFailure({}))) {}
 
-FlowStep BootstrapFlow::start() {
-    if (m_addresses.empty()) {
-        return flow_step::Done{};
+void BootstrapFlow::begin() {
+    if (m_at < m_addresses.size()) {
+        m_isConnecting = true;
+        prepare(m_addresses[m_at], std::bind_front(&BootstrapFlow::connected, this));
+        watchForStall([this] { stalled(); });
     }
-    return flow_step::Prepare{m_addresses[m_at]};
 }
 
-FlowStep BootstrapFlow::next(const TransportError& error) {
-    m_isConnecting = true;
-    m_failures.push_back({m_addresses[m_at], error});
+void BootstrapFlow::next(const TransportError& error) {
+    m_failures.push_back({m_addresses[m_at++], error});
     m_outcome = tl::unexpected(bootstrapFailure(m_failures));
-    if (++m_at >= m_addresses.size()) {
-        return flow_step::Done{};
-    }
-    return flow_step::Prepare{m_addresses[m_at]};
+    begin();
 }
 
 // Only while connecting: Metadata of a large cluster takes long at every address.
-bool BootstrapFlow::hasAlternative() const {
-    return m_isConnecting && m_at + 1 < m_addresses.size() && m_at + m_postponed < m_addresses.size();
+void BootstrapFlow::stalled() {
+    if (m_isConnecting && m_at + 1 < m_addresses.size() && m_at + m_postponed < m_addresses.size()) {
+        const auto at = m_addresses.begin() + static_cast<std::ptrdiff_t>(m_at);
+        std::rotate(at, at + 1, m_addresses.end());
+        ++m_postponed;
+        abandon();
+        begin();
+    }
 }
 
-FlowStep BootstrapFlow::stalled() {
-    const auto at = m_addresses.begin() + static_cast<std::ptrdiff_t>(m_at);
-    std::rotate(at, at + 1, m_addresses.end());
-    ++m_postponed;
-    return flow_step::Prepare{m_addresses[m_at]};
-}
-
-FlowStep BootstrapFlow::prepared(const PreparedResult& result) {
+void BootstrapFlow::connected(const PreparedResult& result) {
     if (!result) {
         return next(result.error());
     }
@@ -71,96 +65,105 @@ FlowStep BootstrapFlow::prepared(const PreparedResult& result) {
     m_versions = *result;
     const bool isController = m_versions != nullptr && m_versions->api(api_key::kMetadata) == nullptr &&
                               m_versions->api(api_key::kDescribeCluster) != nullptr;
-    return isController ? askDescribeCluster(Stage::Controllers) : askMetadata();
+    return isController ? askDescribeCluster(true) : askMetadata();
 }
 
-FlowStep BootstrapFlow::askMetadata() {
-    m_stage = Stage::Metadata;
+std::int16_t BootstrapFlow::highestVersion(std::int16_t apiKey) const {
+    return m_versions != nullptr ? apiUsability(m_context.registry, *m_versions, apiKey, m_context.choice).highest
+                                 : std::int16_t{-1};
+}
+
+void BootstrapFlow::send(std::int16_t apiKey, std::int16_t version, ValueDraft body,
+                         std::function<void(const AnsweredResult&)> take) {
+    ask({.broker = m_addresses[m_at], .apiKey = apiKey, .version = version, .body = std::move(body)}, std::move(take));
+}
+
+void BootstrapFlow::askMetadata() {
     std::int16_t version = kBlindMetadataVersion;
     if (m_versions != nullptr && m_versions->api(api_key::kMetadata) != nullptr) {
-        version = ownRequestVersion(m_registry, m_versions.get(), api_key::kMetadata, m_choice);
+        version = ownRequestVersion(m_context.registry, m_versions.get(), api_key::kMetadata, m_context.choice);
     }
     if (version < 0) {
         return next({{MessageId::NoCommonVersion, {"Metadata", ""}, std::nullopt, {}}, std::nullopt});
     }
-    auto body = newRequestBody(m_registry, api_key::kMetadata, version, m_choice);
+    auto body = newRequestBody(m_context.registry, api_key::kMetadata, version, m_context.choice);
     if (!body) {
         return next({body.error(), std::nullopt});
     }
     if (version >= kMetadataNullIsAllSince) {
         setField(body->root, "Topics", DraftNull{});
     }
-    return flow_step::Ask{m_addresses[m_at], api_key::kMetadata, version, std::move(*body)};
+    send(api_key::kMetadata, version, std::move(*body), [this](const AnsweredResult& result) {
+        const bool isRepeated = fallBack(m_context.registry, m_versions.get(), m_context.choice, result);
+        return isRepeated ? askMetadata() : clusterAnswered(false, result);
+    });
 }
 
-FlowStep BootstrapFlow::askDescribeCluster(Stage stage) {
-    m_stage = stage;
-    const std::int16_t version = apiUsability(m_registry, *m_versions, api_key::kDescribeCluster, m_choice).highest;
-    auto body = newRequestBody(m_registry, api_key::kDescribeCluster, version, m_choice);
+// Of the controllers, or else of the fenced brokers.
+void BootstrapFlow::askDescribeCluster(bool isOfControllers) {
+    const std::int16_t version = highestVersion(api_key::kDescribeCluster);
+    auto body = newRequestBody(m_context.registry, api_key::kDescribeCluster, version, m_context.choice);
     if (!body) {
         return next({body.error(), std::nullopt});
     }
-    if (stage == Stage::Controllers && version >= kEndpointTypeSince) {
+    if (!isOfControllers) {
+        setField(body->root, "IncludeFencedBrokers", std::int64_t{1});
+    } else if (version >= kEndpointTypeSince) {
         setField(body->root, "EndpointType", kControllerEndpoints);
     }
-    if (stage == Stage::FencedBrokers) {
-        setField(body->root, "IncludeFencedBrokers", std::int64_t{1});
-    }
-    return flow_step::Ask{m_addresses[m_at], api_key::kDescribeCluster, version, std::move(*body)};
+    send(api_key::kDescribeCluster, version, std::move(*body), [this, isOfControllers](const AnsweredResult& result) {
+        return isOfControllers ? clusterAnswered(true, result) : fencedAnswered(result);
+    });
 }
 
-FlowStep BootstrapFlow::answered(const AnsweredResult& result) {
-    if (m_stage == Stage::Metadata && fallBack(m_registry, m_versions.get(), m_choice, result)) {
-        return askMetadata();
+// A list that a limit has cut would be taken for the whole one.
+tl::expected<NodeRef, TransportError> BootstrapFlow::wholeBody(const AnsweredResult& result) const {
+    if (!result) {
+        return tl::unexpected(result.error());
     }
-    // A list that a limit has cut would be taken for the whole one.
-    const auto answer = result ? responseTree(m_registry, **result, m_choice, m_limits) : nullptr;
-    const auto failed = result ? failureOf(**result, answer.get()) : std::optional(result.error());
-    if (m_stage == Stage::FencedBrokers) {
-        if (!failed) {
-            addFenced(bodyOf(answer));
-        }
-        return flow_step::Done{};
+    const auto answer = responseTree(m_context.registry, **result, m_context.choice, m_context.limits);
+    if (const auto failed = failureOf(**result, answer.get())) {
+        return tl::unexpected(*failed);
     }
-    if (m_stage == Stage::SaslProbe) {
-        return next(failed ? m_closed : afterSaslProbe(bodyOf(answer)));
-    }
-    if (failed) {
-        return failed->error.id == MessageId::ConnectionClosed ? probeSasl(*failed) : next(*failed);
+    return bodyOf(answer);
+}
+
+void BootstrapFlow::clusterAnswered(bool isOfControllers, const AnsweredResult& result) {
+    const auto body = wholeBody(result);
+    if (!body) {
+        return body.error().error.id == MessageId::ConnectionClosed ? probeSasl(body.error()) : next(body.error());
     }
     if (const auto refused = refusalOf(**result)) {
         return next(*refused);
     }
-    const bool isOfControllers = m_stage == Stage::Controllers;
-    m_outcome =
-        Found{isOfControllers ? snapshotFromDescribeCluster(bodyOf(answer)) : snapshotFromMetadata(bodyOf(answer)),
-              m_versions, m_failures};
+    m_outcome = Found{isOfControllers ? snapshotFromDescribeCluster(*body) : snapshotFromMetadata(*body), m_versions,
+                      m_failures};
     m_outcome->snapshot.fromController = isOfControllers;
     m_outcome->snapshot.answeredBy = m_addresses[m_at];
     m_outcome->snapshot.wallMs = (*result)->times.wallMs;
-    return isOfControllers ? FlowStep(flow_step::Done{}) : afterMetadata();
+    if (!isOfControllers && highestVersion(api_key::kDescribeCluster) >= kFencedBrokersSince) {
+        askDescribeCluster(false);
+    }
 }
 
 // ApiVersions is the same on listeners with and without SASL. A handshake tells them apart: only the first lists
 // mechanisms. It goes over a new connection, since the broker has closed the other.
-FlowStep BootstrapFlow::probeSasl(const TransportError& closed) {
-    const std::int16_t version = m_mayProbeSasl && m_versions != nullptr
-                                     ? apiUsability(m_registry, *m_versions, api_key::kSaslHandshake, m_choice).highest
-                                     : std::int16_t{-1};
-    auto body = newRequestBody(m_registry, api_key::kSaslHandshake, version, m_choice);
-    if (version < 0 || !body) {
+void BootstrapFlow::probeSasl(const TransportError& closed) {
+    const std::int16_t version = highestVersion(api_key::kSaslHandshake);
+    auto body = newRequestBody(m_context.registry, api_key::kSaslHandshake, version, m_context.choice);
+    if (!m_mayProbeSasl || version < 0 || !body) {
         return next(closed);
     }
-    m_stage = Stage::SaslProbe;
-    m_closed = closed;
     setField(body->root, "Mechanism", DraftText{"PLAIN"});
-    return flow_step::Ask{m_addresses[m_at], api_key::kSaslHandshake, version, std::move(*body)};
+    send(api_key::kSaslHandshake, version, std::move(*body),
+         [this, closed](const AnsweredResult& result) { next(afterSaslProbe(closed, result)); });
 }
 
-TransportError BootstrapFlow::afterSaslProbe(const NodeRef& body) const {
-    const std::vector<std::string> offered = offeredMechanisms(body);
+TransportError BootstrapFlow::afterSaslProbe(const TransportError& closed, const AnsweredResult& result) const {
+    const auto body = wholeBody(result);
+    const std::vector<std::string> offered = body ? offeredMechanisms(*body) : std::vector<std::string>();
     if (offered.empty()) {
-        return m_closed;
+        return closed;
     }
     return {securityError(MessageId::SaslRequired,
                           m_addresses[m_at].toString() + " closed the connection: this listener requires SASL",
@@ -170,15 +173,9 @@ TransportError BootstrapFlow::afterSaslProbe(const NodeRef& body) const {
             std::nullopt};
 }
 
-FlowStep BootstrapFlow::afterMetadata() {
-    const bool tellsFenced =
-        m_versions != nullptr &&
-        apiUsability(m_registry, *m_versions, api_key::kDescribeCluster, m_choice).highest >= kFencedBrokersSince;
-    return tellsFenced ? askDescribeCluster(Stage::FencedBrokers) : FlowStep(flow_step::Done{});
-}
-
-void BootstrapFlow::addFenced(const NodeRef& body) {
-    const ClusterSnapshot described = snapshotFromDescribeCluster(body);
+void BootstrapFlow::fencedAnswered(const AnsweredResult& result) {
+    const auto body = wholeBody(result);
+    const ClusterSnapshot described = body ? snapshotFromDescribeCluster(*body) : ClusterSnapshot();
     std::vector<BrokerInfo>& brokers = m_outcome->snapshot.brokers;
     for (const BrokerInfo& broker : described.brokers) {
         if (broker.fenced && m_outcome->snapshot.broker(broker.id) == nullptr) {

@@ -2,7 +2,7 @@
 
 #include "core/exchange/brokers/cluster_snapshot.h"
 #include "core/net/cluster/bootstrap_failure.h"
-#include "core/net/cluster/flow.h"
+#include "core/net/cluster/request_flow.h"
 
 #include <vector>
 
@@ -12,20 +12,13 @@ struct SecuritySettings;
 
 // Finds a cluster: the addresses in turn until one answers, then Metadata of all topics and the fenced brokers
 // (DescribeCluster v2); on a controller listener, which does not serve Metadata, DescribeCluster of the controllers.
-class BootstrapFlow : public Flow {
+// An address that hangs is put off until the others have been tried, once.
+class BootstrapFlow : public RequestFlow {
 public:
     // `security` null: PLAINTEXT. Without SASL in it, a broker that closes at Metadata is asked whether it wants a
     // login.
     BootstrapFlow(const SchemaRegistry& registry, SchemaChoice choice, const Limits& limits,
                   std::vector<Endpoint> addresses, const SecuritySettings* security = nullptr);
-
-    FlowStep start() override;
-    FlowStep prepared(const PreparedResult& result) override;
-    FlowStep answered(const AnsweredResult& result) override;
-    FlowStep waited() override { return flow_step::Done{}; }
-    // An address that hangs is put off until the others have been tried, once.
-    bool hasAlternative() const override;
-    FlowStep stalled() override;
 
     // After Done. The error is that of bootstrapFailure().
     struct Found {
@@ -36,19 +29,21 @@ public:
     const tl::expected<Found, TransportError>& outcome() const { return m_outcome; }
 
 private:
-    enum class Stage : std::uint8_t { Metadata, Controllers, FencedBrokers, SaslProbe };
+    void begin() override;
+    void next(const TransportError& error);
+    void stalled();
+    void connected(const PreparedResult& result);
+    void askMetadata();
+    void askDescribeCluster(bool isOfControllers);
+    void clusterAnswered(bool isOfControllers, const AnsweredResult& result);
+    void fencedAnswered(const AnsweredResult& result);
+    void probeSasl(const TransportError& closed);
+    TransportError afterSaslProbe(const TransportError& closed, const AnsweredResult& result) const;
+    void send(std::int16_t apiKey, std::int16_t version, ValueDraft body,
+              std::function<void(const AnsweredResult&)> take);
+    std::int16_t highestVersion(std::int16_t apiKey) const;  // -1: none, or ApiVersions was not asked
+    tl::expected<NodeRef, TransportError> wholeBody(const AnsweredResult& result) const;
 
-    FlowStep next(const TransportError& error);
-    FlowStep askMetadata();
-    FlowStep askDescribeCluster(Stage stage);
-    FlowStep afterMetadata();
-    FlowStep probeSasl(const TransportError& closed);
-    TransportError afterSaslProbe(const NodeRef& body) const;
-    void addFenced(const NodeRef& body);
-
-    const SchemaRegistry& m_registry;
-    SchemaChoice m_choice;
-    Limits m_limits;
     std::vector<Endpoint> m_addresses;
     std::size_t m_at = 0;
     bool m_isConnecting = true;
@@ -56,8 +51,6 @@ private:
     std::vector<AddressFailure> m_failures;  // of the addresses before m_at
     bool m_mayProbeSasl = true;
     bool m_usesTls = false;
-    TransportError m_closed;  // what the probe may explain
-    Stage m_stage = Stage::Metadata;
     std::shared_ptr<const BrokerVersions> m_versions;
     tl::expected<Found, TransportError> m_outcome;
 };

@@ -290,10 +290,10 @@ void ConnectionPool::answer(quint64 token, const AnsweredResult& result) {
     callback(result);
 }
 
-std::int64_t ConnectionPool::lastReceivedNs(const Endpoint& endpoint) const {
+bool ConnectionPool::isReceiving(const Endpoint& endpoint) const {
     const auto entry = m_entries.find(endpoint);
-    return entry != m_entries.end() && entry->second.connection != nullptr ? entry->second.connection->lastReceivedNs()
-                                                                           : -1;
+    return entry != m_entries.end() && entry->second.connection != nullptr &&
+           entry->second.connection->lastReceivedNs() > currentTime().steadyNs - kStalledAfterNs / 2;
 }
 
 }  // namespace brokerscope

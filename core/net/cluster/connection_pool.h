@@ -46,8 +46,10 @@ public:
     void giveUp(quint64 token, const TransportError& error);
     // The node behind an address became known, for exchanges that finish from now on.
     void nameBroker(const Endpoint& endpoint, std::int32_t brokerId);
-    // When bytes last came from that address, by the steady clock; -1: not on its present connection.
-    std::int64_t lastReceivedNs(const Endpoint& endpoint) const;
+    // Whether bytes have come from that address within half of kStalledAfterNs: it is slow then, and does not hang.
+    bool isReceiving(const Endpoint& endpoint) const;
+    const SchemaRegistry& registry() const { return m_registry; }
+    const ClusterSettings& settings() const { return m_settings; }
 
 Q_SIGNALS:
     void stored(quint64 exchangeId);

@@ -8,46 +8,47 @@
 #include <cstdint>
 #include <memory>
 #include <variant>
+#include <vector>
 
 namespace brokerscope {
 
-// What a flow wants next. It wants one thing at a time.
+// What a flow wants done. Several steps may be under way at once.
 namespace flow_step {
 struct Prepare {  // a usable connection and what its broker lists
-    Endpoint endpoint;
+    Endpoint broker;
 };
 struct Ask {
-    Endpoint endpoint;
+    std::uint64_t id = 0;  // comes back with the result
+    Endpoint broker;
     std::int16_t apiKey = 0;
     std::int16_t version = 0;
     ValueDraft body;
+    std::int64_t timeoutMs = 0;  // 0: that of the settings
+    bool internal = true;        // as Exchange::internal
 };
-struct Wait {
-    std::int64_t milliseconds = 0;
+struct Wake {  // wake() is wanted then
+    std::int64_t atNs = 0;
 };
-struct Done {};  // the flow has its outcome
+struct Done {};  // no call follows, whatever is still under way
 }  // namespace flow_step
 
-using FlowStep = std::variant<flow_step::Prepare, flow_step::Ask, flow_step::Wait, flow_step::Done>;
+using FlowStep = std::variant<flow_step::Prepare, flow_step::Ask, flow_step::Wake, flow_step::Done>;
+using FlowSteps = std::vector<FlowStep>;
 
 using PreparedResult = tl::expected<std::shared_ptr<const BrokerVersions>, TransportError>;  // null: not asked
 using AnsweredResult = tl::expected<std::shared_ptr<const Exchange>, TransportError>;
 
-// Several requests in a row that lead to one outcome, as a state machine without sockets and clocks: each call gives
-// the next step. The exchange of an answer may itself hold a failure instead of a response, or one that does not
-// decode: a flow asks failureOf before it reads the body.
+// A conversation with a cluster, as a state machine without sockets and clocks: each call gives the steps that follow
+// from it, which a FlowDriver performs. The exchange of an answer may itself hold a failure instead of a response, or
+// one that does not decode: a flow asks failureOf before it reads the body. Times are steady-clock ns. Not thread safe.
 class Flow {
 public:
     virtual ~Flow() = default;
 
-    virtual FlowStep start() = 0;
-    virtual FlowStep prepared(const PreparedResult& result) = 0;
-    virtual FlowStep answered(const AnsweredResult& result) = 0;
-    virtual FlowStep waited() = 0;
-    // A flow that has another broker to turn to need not wait for the timeout. If it says so of the Prepare or Ask that
-    // it has just given, and no result comes within kStalledAfterNs, stalled() is called in place of the result.
-    virtual bool hasAlternative() const { return false; }
-    virtual FlowStep stalled() { return flow_step::Done{}; }
+    virtual FlowSteps start(std::int64_t nowNs) = 0;
+    virtual FlowSteps prepared(const Endpoint& broker, const PreparedResult& result, std::int64_t nowNs) = 0;
+    virtual FlowSteps answered(std::uint64_t id, const AnsweredResult& result, std::int64_t nowNs) = 0;
+    virtual FlowSteps wake(std::int64_t nowNs) = 0;
 };
 
 // The failure of an answer: not sent, sent and not answered, or answered with what does not decode. Nothing where there

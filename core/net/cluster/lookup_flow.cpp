@@ -19,7 +19,7 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::int64_t kRetryMs = 100;
+constexpr std::int64_t kRetryNs = 100'000'000;
 constexpr int kTopicIdSince = 12;  // a null name with an id is accepted
 
 // The overlays' word for a target; Any for those that are no coordinators.
@@ -47,8 +47,9 @@ RequestTarget withTopicName(RequestTarget target, const ClusterSnapshot& snapsho
 
 }  // namespace
 
-LookupFlow::LookupFlow(Context context, RequestTarget target)
-    : m_context(std::move(context))
+LookupFlow::LookupFlow(FlowContext context, Options options, RequestTarget target)
+    : RequestFlow(std::move(context))
+    , m_options(std::move(options))
     , m_target(std::move(target))
     , m_outcome(tl::unexpected(
           TransportError{{MessageId::NoBroker, {m_target.describe()}, std::nullopt, {}}, std::nullopt})) {}
@@ -61,22 +62,18 @@ std::optional<CoordinatorLookUp> LookupFlow::coordinatorLookUp() const {
     return coordinator() != nullptr ? std::optional(CoordinatorLookUp{coordinator(), {m_target.key}}) : std::nullopt;
 }
 
-FlowStep LookupFlow::start() {
-    const ClusterSnapshot* snapshot = m_context.snapshot.get();
+void LookupFlow::begin() {
+    const ClusterSnapshot* snapshot = m_options.snapshot.get();
     switch (m_target.kind) {
         case TargetKind::Auto:
-        case TargetKind::Any: {
-            const BrokerInfo* broker = snapshot != nullptr ? snapshot->brokerAt(m_context.home) : nullptr;
-            return found(m_context.home, broker != nullptr ? broker->id : kBootstrapNode, {});
-        }
-        case TargetKind::Address: {
-            const BrokerInfo* broker = snapshot != nullptr ? snapshot->brokerAt(m_target.address) : nullptr;
-            return found(m_target.address, broker != nullptr ? broker->id : kBootstrapNode, {});
-        }
+        case TargetKind::Any:
+            return foundAt(m_context.home, {});
+        case TargetKind::Address:
+            return foundAt(m_target.address, {});
         case TargetKind::Broker: {
             // It may have joined the cluster since the snapshot was taken.
             const bool isMissing = snapshot != nullptr && snapshot->broker(m_target.brokerId) == nullptr;
-            return isMissing ? FlowStep(flow_step::Prepare{m_context.home}) : brokerWithId(m_target.brokerId, {});
+            return isMissing ? askMetadata() : brokerWithId(m_target.brokerId, {});
         }
         case TargetKind::Controller: {
             const std::int32_t id = snapshot != nullptr ? snapshot->controllerId : -1;
@@ -85,44 +82,44 @@ FlowStep LookupFlow::start() {
         case TargetKind::PartitionLeader:
             return leader();
         default:
-            break;
+            return coordinator() != nullptr ? askCoordinator() : askMetadata();
     }
-    const std::string made = m_context.mayMakeTopics ? std::string() : topicMadeByLookUp(snapshot, coordinator());
-    return made.empty() ? FlowStep(flow_step::Prepare{m_context.home}) : refused(made);
 }
 
-FlowStep LookupFlow::refused(const std::string& topic) {
-    m_outcome = tl::unexpected(TransportError{lookUpRefused(topic, m_context.isReadOnly), std::nullopt});
-    return flow_step::Done{};
-}
-
-FlowStep LookupFlow::found(Endpoint endpoint, std::int32_t brokerId, std::string sentence) {
+void LookupFlow::found(Endpoint endpoint, std::int32_t brokerId, std::string sentence) {
     m_outcome = ResolvedTarget{std::move(endpoint), brokerId, std::move(sentence)};
-    return flow_step::Done{};
 }
 
-FlowStep LookupFlow::unknown(const std::string& why) {
+void LookupFlow::foundAt(const Endpoint& endpoint, std::string sentence) {
+    const BrokerInfo* broker = m_options.snapshot != nullptr ? m_options.snapshot->brokerAt(endpoint) : nullptr;
+    found(endpoint, broker != nullptr ? broker->id : kBootstrapNode, std::move(sentence));
+}
+
+void LookupFlow::unknown(const std::string& why) {
     const std::string target =
-        (m_context.snapshot != nullptr ? withTopicName(m_target, *m_context.snapshot) : m_target).describe();
-    if (m_context.mayFallBack) {
-        const BrokerInfo* broker =
-            m_context.snapshot != nullptr ? m_context.snapshot->brokerAt(m_context.home) : nullptr;
-        return found(m_context.home, broker != nullptr ? broker->id : kBootstrapNode,
-                     target + " is unknown (" + why + "): any broker");
+        (m_options.snapshot != nullptr ? withTopicName(m_target, *m_options.snapshot) : m_target).describe();
+    if (m_options.mayFallBack) {
+        return foundAt(m_context.home, target + " is unknown (" + why + "): any broker");
     }
     m_outcome = tl::unexpected(
         TransportError{{MessageId::NoBroker, {target + " (" + why + ')'}, std::nullopt, {}}, std::nullopt});
-    return flow_step::Done{};
 }
 
-FlowStep LookupFlow::brokerWithId(std::int32_t id, std::string sentence) {
-    const BrokerInfo* broker = m_context.snapshot != nullptr ? m_context.snapshot->broker(id) : nullptr;
+void LookupFlow::failed(const TransportError& error, bool isOfBody) {
+    if (isOfBody) {
+        return unknown(error.error.text());
+    }
+    m_outcome = tl::unexpected(error);
+}
+
+void LookupFlow::brokerWithId(std::int32_t id, std::string sentence) {
+    const BrokerInfo* broker = m_options.snapshot != nullptr ? m_options.snapshot->broker(id) : nullptr;
     return broker != nullptr ? found(broker->endpoint, broker->id, std::move(sentence)) : unknown(whyNoBroker());
 }
 
 // With the ids that there are: one of them may have been meant.
 std::string LookupFlow::whyNoBroker() const {
-    const ClusterSnapshot* snapshot = m_context.snapshot.get();
+    const ClusterSnapshot* snapshot = m_options.snapshot.get();
     if (snapshot == nullptr || snapshot->brokers.empty()) {
         return "no such broker in the metadata";
     }
@@ -141,104 +138,84 @@ const PartitionInfo* LookupFlow::partition(const ClusterSnapshot& snapshot) cons
     return known != topic->partitions.end() && known->leader >= 0 ? &*known : nullptr;
 }
 
-FlowStep LookupFlow::leader() {
-    const PartitionInfo* known = m_context.snapshot != nullptr ? partition(*m_context.snapshot) : nullptr;
+void LookupFlow::leader() {
+    const PartitionInfo* known = m_options.snapshot != nullptr ? partition(*m_options.snapshot) : nullptr;
     // Brokers fail with an exception when they are asked for it.
     if (Uuid::fromString(m_target.topic) == Uuid()) {
         return unknown("the topic id is zero");
     }
     if (known == nullptr) {
-        return flow_step::Prepare{m_context.home};
+        return askMetadata();
     }
-    return brokerWithId(known->leader, withTopicName(m_target, *m_context.snapshot).describe() + " is broker " +
+    return brokerWithId(known->leader, withTopicName(m_target, *m_options.snapshot).describe() + " is broker " +
                                            std::to_string(known->leader));
 }
 
-FlowStep LookupFlow::prepared(const PreparedResult& result) {
-    if (!result) {
-        m_outcome = tl::unexpected(result.error());
-        return flow_step::Done{};
-    }
-    m_versions = *result;
-    return coordinator() != nullptr ? askCoordinator() : askMetadata();
+void LookupFlow::askCoordinator() {
+    const auto body = [this](std::int16_t version) -> Result<ValueDraft> {
+        if (version < 0) {
+            return failure(MessageId::Other, {"FindCoordinator is not supported by the broker"});
+        }
+        return findCoordinatorBody(m_context.registry, version, m_context.choice, coordinator()->keyType,
+                                   {m_target.key});
+    };
+    request({.broker = m_context.home,
+             .apiKey = api_key::kFindCoordinator,
+             .body = body,
+             .take = std::bind_front(&LookupFlow::coordinatorAnswered, this),
+             .fail = std::bind_front(&LookupFlow::failed, this)});
 }
 
-std::int16_t LookupFlow::versionOf(int apiKey) const {
-    return ownRequestVersion(m_context.registry, m_versions.get(), apiKey, m_context.choice);
+void LookupFlow::askMetadata() {
+    request({.broker = m_context.home,
+             .apiKey = api_key::kMetadata,
+             .body = std::bind_front(&LookupFlow::metadataBody, this),
+             .take = std::bind_front(&LookupFlow::metadataAnswered, this),
+             .fail = std::bind_front(&LookupFlow::failed, this)});
 }
 
-FlowStep LookupFlow::askCoordinator() {
-    const std::int16_t version = versionOf(api_key::kFindCoordinator);
-    if (version < 0) {
-        return unknown("FindCoordinator is not supported by the broker");
-    }
-    auto body =
-        findCoordinatorBody(m_context.registry, version, m_context.choice, coordinator()->keyType, {m_target.key});
-    if (!body) {
-        return unknown(body.error().text());
-    }
-    return flow_step::Ask{m_context.home, api_key::kFindCoordinator, version, std::move(*body)};
-}
-
-FlowStep LookupFlow::askMetadata() {
-    const std::int16_t version = versionOf(api_key::kMetadata);
+Result<ValueDraft> LookupFlow::metadataBody(std::int16_t version) const {
     const auto id = Uuid::fromString(m_target.topic);
     if (version < 0) {
-        return unknown("Metadata is not supported by the broker");
+        return failure(MessageId::Other, {"Metadata is not supported by the broker"});
     }
     if (id && version < kTopicIdSince) {
-        return unknown(fmt::format("lookup by topic id requires Metadata v{}+; the highest available is v{}",
-                                   kTopicIdSince, version));
+        return failure(MessageId::Other,
+                       {fmt::format("lookup by topic id requires Metadata v{}+; the highest available is v{}",
+                                    kTopicIdSince, version)});
     }
     const auto topics = m_target.kind == TargetKind::Broker ? std::vector<std::string>() : std::vector{m_target.topic};
     auto body = topicMetadataBody(m_context.registry, version, m_context.choice, topics);
-    if (!body) {
-        return unknown(body.error().text());
-    }
-    if (id) {
+    if (body && id) {
         DraftStruct topic = newElement(body->root, "Topics");
         setField(topic, "TopicId", *id);
         setField(topic, "Name", DraftNull{});
         setField(body->root, "Topics", arrayOfOne(std::move(topic)));
     }
-    return flow_step::Ask{m_context.home, api_key::kMetadata, version, std::move(*body)};
+    return body;
 }
 
-FlowStep LookupFlow::answered(const AnsweredResult& result) {
-    if (fallBack(m_context.registry, m_versions.get(), m_context.choice, result)) {
-        return prepared(m_versions);
-    }
-    if (const auto failed = failureOf(result)) {
-        m_outcome = tl::unexpected(*failed);
-        return flow_step::Done{};
-    }
-    if (coordinator() != nullptr) {
-        return coordinatorAnswered(**result);
-    }
-    return metadataAnswered(bodyOf(responseTree(m_context.registry, **result, m_context.choice, m_context.limits)));
-}
-
-FlowStep LookupFlow::coordinatorAnswered(const Exchange& exchange) {
+void LookupFlow::coordinatorAnswered(const Exchange& exchange) {
     const auto told = foundCoordinators(m_context.registry, exchange, m_context.choice, m_context.limits);
     if (told.empty()) {
         return unknown("FindCoordinator on " + exchange.broker.toString() + " returned no coordinator");
     }
     const FoundCoordinator& answer = told.front();
-    if (isCoordinatorTrouble(answer.errorCode) && !m_context.isLate()) {
-        return flow_step::Wait{kRetryMs};
+    if (isCoordinatorTrouble(answer.errorCode) && !m_options.isLate()) {
+        return pause(kRetryNs, [this] { askCoordinator(); });
     }
     if (answer.errorCode != 0) {
         return unknown("FindCoordinator returned " + m_context.registry.errorName(answer.errorCode));
     }
-    const BrokerInfo* known = m_context.snapshot != nullptr ? m_context.snapshot->broker(answer.brokerId) : nullptr;
+    const BrokerInfo* known = m_options.snapshot != nullptr ? m_options.snapshot->broker(answer.brokerId) : nullptr;
     return found(known != nullptr ? known->endpoint : answer.endpoint, answer.brokerId,
                  m_target.describe() + " is broker " + std::to_string(answer.brokerId));
 }
 
-FlowStep LookupFlow::metadataAnswered(const NodeRef& body) {
-    const ClusterSnapshot snapshot = snapshotFromMetadata(body);
+void LookupFlow::metadataAnswered(const Exchange& exchange) {
+    const ClusterSnapshot snapshot = snapshotFromMetadata(responseBody(exchange));
     if (m_target.kind == TargetKind::Broker) {
-        m_context.snapshot = std::make_shared<const ClusterSnapshot>(snapshot);
+        m_options.snapshot = std::make_shared<const ClusterSnapshot>(snapshot);
         return brokerWithId(m_target.brokerId, {});
     }
     const PartitionInfo* known = partition(snapshot);
@@ -248,10 +225,6 @@ FlowStep LookupFlow::metadataAnswered(const NodeRef& body) {
     }
     return found(broker->endpoint, broker->id,
                  withTopicName(m_target, snapshot).describe() + " is broker " + std::to_string(broker->id));
-}
-
-FlowStep LookupFlow::waited() {
-    return askCoordinator();
 }
 
 }  // namespace brokerscope

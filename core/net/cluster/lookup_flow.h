@@ -2,7 +2,7 @@
 
 #include "core/exchange/brokers/cluster_snapshot.h"
 #include "core/net/cluster/coordinator_topic.h"
-#include "core/net/cluster/flow.h"
+#include "core/net/cluster/request_flow.h"
 #include "core/net/cluster/request_target.h"
 #include "core/schema/overlays.h"
 
@@ -23,51 +23,41 @@ struct ResolvedTarget {
 // is not available yet (isCoordinatorTrouble) is asked for again every 100 ms until `isLate` says so. When
 // `mayFallBack` (targets that were worked out from a request), a target that nobody knows becomes `home`, and the
 // sentence says why.
-class LookupFlow : public Flow {
+class LookupFlow : public RequestFlow {
 public:
-    struct Context {
-        const SchemaRegistry& registry;
-        SchemaChoice choice;
-        Limits limits;
+    struct Options {
         std::shared_ptr<const ClusterSnapshot> snapshot;  // null: none
-        Endpoint home;
         bool mayFallBack = false;
         std::function<bool()> isLate;
-        bool mayMakeTopics = true;  // false: a look-up that would make an internal topic is refused (lookUpRefused)
-        bool isReadOnly = false;    // why that is
     };
 
-    LookupFlow(Context context, RequestTarget target);
-
-    FlowStep start() override;
-    FlowStep prepared(const PreparedResult& result) override;
-    FlowStep answered(const AnsweredResult& result) override;
-    FlowStep waited() override;
+    LookupFlow(FlowContext context, Options options, RequestTarget target);
 
     // The one that start() would make; nothing: the target is no coordinator.
     std::optional<CoordinatorLookUp> coordinatorLookUp() const;
 
-    // After Done. Errors: NoBroker, those of lookUpRefused(), or why the question was not answered.
+    // After Done. Errors: NoBroker, or why the question was not answered.
     const tl::expected<ResolvedTarget, TransportError>& outcome() const { return m_outcome; }
 
 private:
-    FlowStep found(Endpoint endpoint, std::int32_t brokerId, std::string sentence);
-    FlowStep unknown(const std::string& why);
-    FlowStep refused(const std::string& topic);
-    FlowStep brokerWithId(std::int32_t id, std::string sentence);
+    void begin() override;
+    void found(Endpoint endpoint, std::int32_t brokerId, std::string sentence);
+    void foundAt(const Endpoint& endpoint, std::string sentence);
+    void unknown(const std::string& why);
+    void failed(const TransportError& error, bool isOfBody);
+    void brokerWithId(std::int32_t id, std::string sentence);
     std::string whyNoBroker() const;
-    FlowStep leader();
+    void leader();
     const PartitionInfo* partition(const ClusterSnapshot& snapshot) const;
-    std::int16_t versionOf(int apiKey) const;  // -1: none that both sides know
-    FlowStep askCoordinator();
-    FlowStep askMetadata();
-    FlowStep coordinatorAnswered(const Exchange& exchange);
-    FlowStep metadataAnswered(const NodeRef& body);
+    void askCoordinator();
+    void askMetadata();
+    Result<ValueDraft> metadataBody(std::int16_t version) const;
+    void coordinatorAnswered(const Exchange& exchange);
+    void metadataAnswered(const Exchange& exchange);
     const CoordinatorFacts* coordinator() const;  // null: the target is none
 
-    Context m_context;
+    Options m_options;
     RequestTarget m_target;
-    std::shared_ptr<const BrokerVersions> m_versions;
     tl::expected<ResolvedTarget, TransportError> m_outcome;
 };
 

@@ -1,40 +1,24 @@
 #pragma once
 
-#include "core/base/limits.h"
 #include "core/exchange/brokers/cluster_snapshot.h"
-#include "core/net/cluster/flow.h"
-#include "core/schema/schema_registry.h"
+#include "core/net/cluster/request_flow.h"
 
 namespace brokerscope {
 
-// Asks one broker which ids some topics have now. It creates no topic.
-class TopicIdFlow : public Flow {
+// Asks the context's `home` which ids some topics have now. It creates no topic.
+class TopicIdFlow : public RequestFlow {
 public:
-    struct Context {
-        const SchemaRegistry& registry;
-        SchemaChoice choice;
-        Limits limits;
-        Endpoint broker;
-    };
-
-    TopicIdFlow(Context context, std::vector<std::string> topics)
-        : m_context(std::move(context)), m_topics(std::move(topics)) {}
-
-    FlowStep start() override { return flow_step::Prepare{m_context.broker}; }
-    FlowStep prepared(const PreparedResult& result) override;
-    FlowStep answered(const AnsweredResult& result) override;
-    FlowStep waited() override { return flow_step::Done{}; }
+    TopicIdFlow(FlowContext context, std::vector<std::string> topics)
+        : RequestFlow(std::move(context)), m_topics(std::move(topics)) {}
 
     // After Done. A topic that does not exist, or may not be described, has the zero id. The list is empty if the
     // listener serves no Metadata. Errors: why there is no response.
     const Result<std::vector<TopicInfo>>& outcome() const { return m_outcome; }
 
 private:
-    FlowStep failed(const Error& error);
+    void begin() override;
 
-    Context m_context;
     std::vector<std::string> m_topics;
-    std::shared_ptr<const BrokerVersions> m_versions;
     Result<std::vector<TopicInfo>> m_outcome;
 };
 

@@ -36,12 +36,12 @@ void FetchPlanner::setNow(std::int64_t nowNs) {
     m_partitions.setNow(nowNs);
 }
 
-FetchSteps FetchPlanner::start(std::int64_t nowNs) {
+FlowSteps FetchPlanner::start(std::int64_t nowNs) {
     m_startNs = nowNs;
     return wake(nowNs);
 }
 
-FetchSteps FetchPlanner::wake(std::int64_t nowNs) {
+FlowSteps FetchPlanner::wake(std::int64_t nowNs) {
     setNow(nowNs);
     return advance();
 }
@@ -50,11 +50,11 @@ FetchSteps FetchPlanner::wake(std::int64_t nowNs) {
 void FetchPlanner::wakeAt(std::int64_t atNs) {
     if (atNs < m_wakeNs || m_wakeNs <= m_nowNs) {
         m_wakeNs = atNs;
-        m_steps.emplace_back(fetch_step::Wake{atNs});
+        m_steps.emplace_back(flow_step::Wake{atNs});
     }
 }
 
-FetchSteps FetchPlanner::setRoom(bool hasRoom, std::int64_t nowNs) {
+FlowSteps FetchPlanner::setRoom(bool hasRoom, std::int64_t nowNs) {
     setNow(nowNs);
     if (hasRoom && !std::exchange(m_hasRoom, hasRoom)) {
         m_partitions.forgetTrouble();
@@ -63,20 +63,14 @@ FetchSteps FetchPlanner::setRoom(bool hasRoom, std::int64_t nowNs) {
     return advance();
 }
 
-FetchSteps FetchPlanner::stop(std::int64_t nowNs) {
+FlowSteps FetchPlanner::stop(std::int64_t nowNs) {
     setNow(nowNs);
     m_isStopped = true;
     m_partitions.finishAll();
     return advance();
 }
 
-FetchSteps FetchPlanner::advance() {
-    const auto tellPieces = [this] {
-        for (FetchPiece& piece : m_partitions.takePieces()) {
-            m_steps.emplace_back(fetch_step::Give{std::move(piece)});
-        }
-    };
-    tellPieces();
+FlowSteps FetchPlanner::advance() {
     if (m_partitions.takeTroubled()) {
         m_metadataNotBeforeNs = m_nowNs + kPauseNs;
     }
@@ -88,7 +82,6 @@ FetchSteps FetchPlanner::advance() {
             drive(broker, link);
         }
     }
-    tellPieces();
     finishIfOver();
     return std::exchange(m_steps, {});
 }
@@ -97,7 +90,7 @@ void FetchPlanner::finishIfOver() {
     const auto isBusy = [this](const auto& entry) { return entry.second.isBusy && !isStalled(entry.first); };
     if (!m_isOver && (m_isStopped || m_partitions.areOver()) && std::ranges::none_of(m_links, isBusy)) {
         m_isOver = true;
-        m_steps.emplace_back(fetch_step::Done{});
+        m_steps.emplace_back(flow_step::Done{});
     }
 }
 
@@ -119,7 +112,8 @@ bool FetchPlanner::isStalled(const Endpoint& broker) {
 void FetchPlanner::giveUp(const FetchProblem& problem) {
     if (m_partitions.isEmpty() && !m_isOver) {
         m_isOver = true;
-        m_steps.emplace_back(fetch_step::Done{problem});
+        m_problem = problem;
+        m_steps.emplace_back(flow_step::Done{});
     }
     m_partitions.failAll(problem);
 }
@@ -175,7 +169,7 @@ bool FetchPlanner::ready(const Endpoint& broker, Link& link) {
         link.state = LinkState::Preparing;
         link.preparingSinceNs = m_nowNs;
         wakeAt(m_nowNs + kStalledAfterNs);
-        m_steps.emplace_back(fetch_step::Prepare{broker});
+        m_steps.emplace_back(flow_step::Prepare{broker});
     }
     return link.state == LinkState::Ready;
 }
@@ -222,9 +216,8 @@ void FetchPlanner::ask(Asked asked, std::int16_t apiKey, Result<ValueDraft> body
     link.isAskingMetadata = link.isAskingMetadata || isMetadata;
     wakeAt(m_nowNs + kStalledAfterNs);
     link.isBusy = link.isBusy || !isMetadata;
-    m_steps.emplace_back(fetch_step::Ask{++m_lastId, asked.broker, apiKey, asked.version, std::move(*body),
-                                         patienceMs > 0 ? patienceMs : m_context.timeoutNs / kNsInMs,
-                                         asked.question != Question::Fetch});
+    m_steps.emplace_back(flow_step::Ask{++m_lastId, asked.broker, apiKey, asked.version, std::move(*body), patienceMs,
+                                        asked.question != Question::Fetch || m_options.isInternal});
     m_asked.emplace(m_lastId, std::move(asked));
 }
 
@@ -316,7 +309,7 @@ void FetchPlanner::closeSession(const Endpoint& broker, Link& link) {
     }
 }
 
-FetchSteps FetchPlanner::prepared(const Endpoint& broker, const PreparedResult& result, std::int64_t nowNs) {
+FlowSteps FetchPlanner::prepared(const Endpoint& broker, const PreparedResult& result, std::int64_t nowNs) {
     setNow(nowNs);
     Link& link = m_links[broker];
     if (result) {
@@ -329,7 +322,7 @@ FetchSteps FetchPlanner::prepared(const Endpoint& broker, const PreparedResult& 
     return advance();
 }
 
-FetchSteps FetchPlanner::answered(std::uint64_t id, const AnsweredResult& result, std::int64_t nowNs) {
+FlowSteps FetchPlanner::answered(std::uint64_t id, const AnsweredResult& result, std::int64_t nowNs) {
     setNow(nowNs);
     const auto found = m_asked.find(id);
     if (found == m_asked.end() || m_isOver) {

@@ -4,7 +4,6 @@
 #include "core/net/cluster/own_fetch_session.h"
 #include "core/net/cluster/reconnect_backoff.h"
 #include "core/net/fetch/fetch_partitions.h"
-#include "core/net/fetch/fetch_step.h"
 
 #include <map>
 #include <memory>
@@ -29,7 +28,7 @@ namespace brokerscope {
 //
 // A preferred replica (KIP-392) and a throttle time (KIP-219) are honoured. One that follows looks for partitions that
 // the topic has got, and reads them from their beginning. Times are steady-clock ns. Not thread safe.
-class FetchPlanner {
+class FetchPlanner : public Flow {
 public:
     struct Context {
         const SchemaRegistry& registry;
@@ -41,15 +40,18 @@ public:
 
     FetchPlanner(Context context, FetchOptions options);
 
-    FetchSteps start(std::int64_t nowNs);
-    FetchSteps prepared(const Endpoint& broker, const PreparedResult& result, std::int64_t nowNs);
-    FetchSteps answered(std::uint64_t id, const AnsweredResult& result, std::int64_t nowNs);
-    FetchSteps wake(std::int64_t nowNs);
+    FlowSteps start(std::int64_t nowNs) override;
+    FlowSteps prepared(const Endpoint& broker, const PreparedResult& result, std::int64_t nowNs) override;
+    FlowSteps answered(std::uint64_t id, const AnsweredResult& result, std::int64_t nowNs) override;
+    FlowSteps wake(std::int64_t nowNs) override;
     // Whether answers may come: false holds Fetch requests back.
-    FetchSteps setRoom(bool hasRoom, std::int64_t nowNs);
+    FlowSteps setRoom(bool hasRoom, std::int64_t nowNs);
     // No more records are wanted; Done follows once the sessions are closed.
-    FetchSteps stop(std::int64_t nowNs);
+    FlowSteps stop(std::int64_t nowNs);
 
+    std::vector<FetchPiece> takePieces() { return m_partitions.takePieces(); }
+    // After Done: of the topic as a whole, before any of its partitions was known.
+    const std::optional<FetchProblem>& problem() const { return m_problem; }
     const FetchProgress& progress() const { return m_partitions.progress(); }
 
 private:
@@ -76,7 +78,7 @@ private:
         std::vector<std::int32_t> partitions;
     };
 
-    FetchSteps advance();
+    FlowSteps advance();
     bool isStalled(const Endpoint& broker);
     bool isMetadataWanted();
     void wantMetadata();
@@ -110,8 +112,9 @@ private:
     Context m_context;
     FetchOptions m_options;
     std::int64_t m_nowNs = 0;
-    FetchSteps m_steps;
+    FlowSteps m_steps;
     FetchPartitions m_partitions;
+    std::optional<FetchProblem> m_problem;
     std::map<Endpoint, Link> m_links;
     std::map<std::uint64_t, Asked> m_asked;
     std::uint64_t m_lastId = 0;

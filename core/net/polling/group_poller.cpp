@@ -31,12 +31,12 @@ GroupPoller::GroupPoller(Context context, GroupPollOptions options)
     }
 }
 
-PollSteps GroupPoller::wake(std::int64_t nowNs) {
+FlowSteps GroupPoller::wake(std::int64_t nowNs) {
     m_nowNs = nowNs;
     return advance();
 }
 
-PollSteps GroupPoller::setBusy(const std::string& group, bool isBusy, std::int64_t nowNs) {
+FlowSteps GroupPoller::setBusy(const std::string& group, bool isBusy, std::int64_t nowNs) {
     m_nowNs = nowNs;
     const auto found = m_groups.find(group);
     if (found != m_groups.end() && found->second.isToldBusy != isBusy) {
@@ -46,21 +46,21 @@ PollSteps GroupPoller::setBusy(const std::string& group, bool isBusy, std::int64
     return advance();
 }
 
-PollSteps GroupPoller::setVisible(std::set<std::string> groups, std::int64_t nowNs) {
+FlowSteps GroupPoller::setVisible(std::set<std::string> groups, std::int64_t nowNs) {
     m_nowNs = nowNs;
     m_visible = std::move(groups);
     describeBy(m_groups, m_visible, nowNs + m_options.calmMs * kMsInNs);
     return advance();
 }
 
-PollSteps GroupPoller::setTopics(std::vector<std::string> topics, std::int64_t nowNs) {
+FlowSteps GroupPoller::setTopics(std::vector<std::string> topics, std::int64_t nowNs) {
     m_nowNs = nowNs;
     m_topics = std::move(topics);
     m_metadataDueNs = nowNs;
     return advance();
 }
 
-PollSteps GroupPoller::askAnew(std::int64_t calmMs, std::int64_t nowNs) {
+FlowSteps GroupPoller::askAnew(std::int64_t calmMs, std::int64_t nowNs) {
     m_nowNs = nowNs;
     m_options.calmMs = calmMs;
     for (auto& [name, group] : m_groups) {
@@ -74,7 +74,7 @@ PollSteps GroupPoller::askAnew(std::int64_t calmMs, std::int64_t nowNs) {
     return advance();
 }
 
-PollSteps GroupPoller::prepared(const Endpoint& broker, const PreparedResult& result, std::int64_t nowNs) {
+FlowSteps GroupPoller::prepared(const Endpoint& broker, const PreparedResult& result, std::int64_t nowNs) {
     m_nowNs = nowNs;
     Link& link = m_links[broker];
     if (result) {
@@ -89,7 +89,7 @@ PollSteps GroupPoller::prepared(const Endpoint& broker, const PreparedResult& re
     return advance();
 }
 
-PollSteps GroupPoller::answered(std::uint64_t id, const AnsweredResult& result, std::int64_t nowNs) {
+FlowSteps GroupPoller::answered(std::uint64_t id, const AnsweredResult& result, std::int64_t nowNs) {
     m_nowNs = nowNs;
     const auto found = m_asked.find(id);
     if (found == m_asked.end()) {
@@ -117,7 +117,7 @@ PollSteps GroupPoller::answered(std::uint64_t id, const AnsweredResult& result, 
     } else if (asked.apiKey == api_key::kFindCoordinator) {
         coordinatorsAnswered(asked, **result);
     } else {
-        m_steps.emplace_back(poll_step::Give{*result});
+        m_news.emplace_back(*result);
         takeAnswer(asked, **result);
     }
     return advance();
@@ -130,7 +130,8 @@ void GroupPoller::takeAnswer(const Asked& asked, const Exchange& exchange) {
     } else if (asked.apiKey == api_key::kListGroups) {
         listAnswered(asked, exchange);
     } else if (asked.apiKey == api_key::kDescribeConfigs) {
-        configsAnswered(asked, exchange);
+        const auto response = responseTree(m_context.registry, exchange, m_context.choice, m_context.limits);
+        m_links[asked.broker].lacksConfigs = !takeSessionErrors(m_groups, bodyOf(response), m_nowNs);
     } else {
         describeAnswered(asked, exchange);
     }
@@ -155,12 +156,12 @@ void GroupPoller::lookAfterStalled() {
     }
 }
 
-PollSteps GroupPoller::advance() {
+FlowSteps GroupPoller::advance() {
     lookAfterStalled();
     // A round is sent whole or not at all, so that no broker is starved.
     if (const std::int64_t allowedNs = m_budget.allowedNs(); m_nowNs < allowedNs) {
         if (std::exchange(m_wakeNs, allowedNs) != allowedNs) {
-            m_steps.emplace_back(poll_step::Wake{allowedNs});
+            m_steps.emplace_back(flow_step::Wake{allowedNs});
         }
         return std::exchange(m_steps, {});
     }
@@ -187,11 +188,11 @@ void GroupPoller::wakeWhenDue() {
     }
     for (const auto& [name, group] : m_groups) {
         consider(group.isAsking ? 0 : group.dueNs);
-        consider(hasSessions(group) ? group.configDueNs : 0);
+        consider(m_options.configsMs >= 0 && group.hasSessions() ? group.configDueNs : 0);
     }
     if (next < m_wakeNs || m_wakeNs <= m_nowNs) {
         m_wakeNs = next;
-        m_steps.emplace_back(poll_step::Wake{next});
+        m_steps.emplace_back(flow_step::Wake{next});
     }
 }
 
@@ -199,7 +200,7 @@ bool GroupPoller::ready(const Endpoint& broker, Link& link) {
     if (link.state == LinkState::New && m_nowNs >= link.notBeforeNs) {
         link.state = LinkState::Preparing;
         link.preparingSinceNs = m_nowNs;
-        m_steps.emplace_back(poll_step::Prepare{broker});
+        m_steps.emplace_back(flow_step::Prepare{broker});
     }
     return link.state == LinkState::Ready;
 }
@@ -227,8 +228,7 @@ std::string GroupPoller::ask(const Endpoint& broker, Link& link, std::int16_t ap
     }
     link.asking[apiKey] = m_nowNs;
     m_budget.spend(m_nowNs);
-    m_steps.emplace_back(
-        poll_step::Ask{++m_lastId, broker, apiKey, version, std::move(*body), m_context.timeoutNs / kMsInNs});
+    m_steps.emplace_back(flow_step::Ask{++m_lastId, broker, apiKey, version, std::move(*body)});
     m_asked.emplace(m_lastId, Asked{apiKey, broker, std::move(groups), m_nowNs});
     return {};
 }
@@ -260,7 +260,7 @@ void GroupPoller::cannotAskMetadata(const std::string& why) {
     const bool isEachAsked = ++m_metadataRefusals >= m_links.addressCount();
     m_metadataDueNs = m_nowNs + (isEachAsked ? m_options.calmMs : kTroublePauseMs) * kMsInNs;
     if (isEachAsked && !std::exchange(m_isUnserved, true)) {
-        m_steps.emplace_back(poll_step::Blind{.groups = {}, .why = why, .isLasting = true});
+        m_news.emplace_back(GroupsNotAsked{.why = why, .isLasting = true});
     }
 }
 
@@ -322,20 +322,33 @@ void GroupPoller::askList(const Endpoint& broker, Link& link) {
     }
 }
 
+// At the coordinator, whose own settings are those of groups that have none.
+void GroupPoller::askConfigs(const Endpoint& broker, Link& link) {
+    const std::int16_t version = versionOf(link, api_key::kDescribeConfigs);
+    if (m_options.configsMs < 0 || version < 0 || link.asking.contains(api_key::kDescribeConfigs)) {
+        return;
+    }
+    const auto due = takeDueSessions(m_groups, broker, m_nowNs, m_options.configsMs * kMsInNs, kMostGroupsAsked);
+    if (!due.empty() && !link.lacksConfigs) {
+        ask(broker, link, api_key::kDescribeConfigs, version,
+            describeSessionsBody(m_context.registry, version, m_context.choice, due), {});
+    }
+}
+
 // Groups that were named are looked for all the same.
 void GroupPoller::cannotList(const Endpoint& broker, const std::string& why) {
     Link& link = m_links[broker];
     link.listAtNs = m_nowNs + m_options.listMs * kMsInNs;
     m_listProblem = why;
     if (m_options.reportsBrokers) {
-        m_steps.emplace_back(poll_step::Blind{{}, why, 0, broker, true});
+        m_news.emplace_back(GroupsNotAsked{.why = why, .broker = broker, .isLasting = true});
     }
     tellListBlind(link, why);
 }
 
 void GroupPoller::tellListBlind(Link& link, const std::string& why) {
     if (m_options.groups.empty() && !std::exchange(link.isListBlind, true)) {
-        m_steps.emplace_back(poll_step::Blind{{}, why});
+        m_news.emplace_back(GroupsNotAsked{.why = why});
     }
 }
 
@@ -474,23 +487,7 @@ void GroupPoller::listAnswered(const Asked& asked, const Exchange& exchange) {
         group.setCoordinator(asked.broker, m_nowNs);
         group.dueNs = isNews ? std::min(group.dueNs, m_nowNs) : group.dueNs;
     }
-    const auto isMissing = [&](const std::string& name, const Group& group) {
-        return group.coordinator == asked.broker && group.listed && !here.contains(name);
-    };
-    if (!m_options.isDescribing) {
-        // Nobody asks about it any more.
-        std::erase_if(m_groups, [&](const auto& entry) {
-            return isMissing(entry.first, entry.second) && !m_options.groups.contains(entry.first);
-        });
-        return;
-    }
-    for (auto& [name, group] : m_groups) {
-        if (isMissing(name, group)) {
-            // Deleted, or moved: the answer to one more question tells.
-            group.listed.reset();
-            group.dueNs = std::min(group.dueNs, m_nowNs);
-        }
-    }
+    takeUnlisted(m_groups, asked.broker, here, m_options, m_nowNs);
 }
 
 // The mean size of a description moves by the share of the groups that a response has.
@@ -557,7 +554,7 @@ void GroupPoller::lookAround() {
 
 void GroupPoller::cannotAsk(const std::vector<std::string>& groups, const std::string& why, std::int64_t pauseMs,
                             std::int16_t errorCode) {
-    poll_step::Blind blind{{}, why, errorCode};
+    GroupsNotAsked blind{.why = why, .errorCode = errorCode};
     for (const std::string& name : groups) {
         Group& group = m_groups[name];
         group.dueNs = m_nowNs + pauseMs * kMsInNs;
@@ -566,7 +563,7 @@ void GroupPoller::cannotAsk(const std::vector<std::string>& groups, const std::s
         }
     }
     if (!blind.groups.empty()) {
-        m_steps.emplace_back(std::move(blind));
+        m_news.emplace_back(std::move(blind));
     }
 }
 
@@ -584,12 +581,12 @@ void GroupPoller::answerIsMalformed(const Asked& asked, const std::string& why) 
 void GroupPoller::linkFailed(const Endpoint& broker, const TransportError& error) {
     m_links.failed(broker, m_nowNs);
     if (m_options.reportsBrokers) {
-        m_steps.emplace_back(poll_step::Blind{{}, error.error.text(), 0, broker});
+        m_news.emplace_back(GroupsNotAsked{.why = error.error.text(), .broker = broker});
     }
     cannotAsk(orphanGroups(m_groups, broker), error.error.text(), kTroublePauseMs);
     lookAround();
     if (!m_links.isAnyReady() && !std::exchange(m_isLost, true)) {
-        m_steps.emplace_back(poll_step::Blind{{}, error.error.text()});
+        m_news.emplace_back(GroupsNotAsked{.why = error.error.text()});
     }
 }
 

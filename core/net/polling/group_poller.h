@@ -3,9 +3,9 @@
 #include "core/exchange/brokers/cluster_snapshot.h"
 #include "core/net/cluster/flow.h"
 #include "core/net/cluster/group_requests.h"
+#include "core/net/polling/group_poll_news.h"
 #include "core/net/polling/group_poll_options.h"
 #include "core/net/polling/poll_links.h"
-#include "core/net/polling/poll_step.h"
 #include "core/net/polling/polled_group.h"
 #include "core/net/polling/request_budget.h"
 
@@ -15,6 +15,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace brokerscope {
@@ -30,10 +31,10 @@ namespace brokerscope {
 // Trouble (a broker away, NOT_COORDINATOR, a coordinator that loads) is tried again every 100 ms with new metadata and
 // lists, a broker that stays away less often (ReconnectBackoff); what does not decode, is refused or not served at the
 // next regular time. While a broker hangs, the others are asked every second who took its groups over. Nothing ends the
-// poll, and whatever cannot be asked is told as Blind: at once, but a coordinator that is not ready, or does not list
+// poll, and whatever cannot be asked is told as news: at once, but a coordinator that is not ready, or does not list
 // for that reason, after a second, and one that hangs after five. Lists are not missed where groups were named, nor are
 // the configurations of groups, which only say how long sessions are. Times are steady-clock ns. Not thread safe.
-class GroupPoller {
+class GroupPoller : public Flow {
 public:
     struct Context {
         const SchemaRegistry& registry;
@@ -45,19 +46,21 @@ public:
 
     GroupPoller(Context context, GroupPollOptions options);
 
-    PollSteps start(std::int64_t nowNs) { return wake(nowNs); }
-    PollSteps prepared(const Endpoint& broker, const PreparedResult& result, std::int64_t nowNs);
-    PollSteps answered(std::uint64_t id, const AnsweredResult& result, std::int64_t nowNs);
-    PollSteps wake(std::int64_t nowNs);
+    FlowSteps start(std::int64_t nowNs) override { return wake(nowNs); }
+    FlowSteps prepared(const Endpoint& broker, const PreparedResult& result, std::int64_t nowNs) override;
+    FlowSteps answered(std::uint64_t id, const AnsweredResult& result, std::int64_t nowNs) override;
+    FlowSteps wake(std::int64_t nowNs) override;
     // A source that sees more than describe answers says that something goes on in the group, or no more.
-    PollSteps setBusy(const std::string& group, bool isBusy, std::int64_t nowNs);
+    FlowSteps setBusy(const std::string& group, bool isBusy, std::int64_t nowNs);
     // The groups on the screen: they are described every `calmMs`, however many others there are.
-    PollSteps setVisible(std::set<std::string> groups, std::int64_t nowNs);
+    FlowSteps setVisible(std::set<std::string> groups, std::int64_t nowNs);
     // Topics that metadata is asked of, now and then, beside __consumer_offsets.
-    PollSteps setTopics(std::vector<std::string> topics, std::int64_t nowNs);
+    FlowSteps setTopics(std::vector<std::string> topics, std::int64_t nowNs);
     // All is asked and told once more, as at the start, and from then on at that pace.
-    PollSteps askAnew(std::int64_t calmMs, std::int64_t nowNs);
+    FlowSteps askAnew(std::int64_t calmMs, std::int64_t nowNs);
 
+    // In the order in which they came. Their `wallMs` is not set.
+    std::vector<GroupPollNews> takeNews() { return std::exchange(m_news, {}); }
     std::uint64_t requests() const { return m_lastId; }  // since the start
 
 private:
@@ -74,13 +77,12 @@ private:
         std::int64_t sentNs = 0;
     };
 
-    PollSteps advance();
+    FlowSteps advance();
     void lookAfterStalled();
     void wantMetadata();
     void drive(const Endpoint& broker, Link& link, const DueGroups& due);
     void findCoordinators();
     void askList(const Endpoint& broker, Link& link);
-    bool hasSessions(const Group& group) const;
     void askConfigs(const Endpoint& broker, Link& link);
     void askDescribe(const Endpoint& broker, Link& link, std::int16_t apiKey, const std::vector<std::string>& groups);
     // Why it cannot be asked, in words; empty: it is.
@@ -93,7 +95,6 @@ private:
     void metadataAnswered(const Exchange& exchange);
     void offsetsTopicListed(const TopicInfo* topic);
     void limitDescribeRate(std::size_t groups, std::uint64_t bytes);
-    void configsAnswered(const Asked& asked, const Exchange& exchange);
     void listAnswered(const Asked& asked, const Exchange& exchange);
     void coordinatorsAnswered(const Asked& asked, const Exchange& exchange);
     void describeAnswered(const Asked& asked, const Exchange& exchange);
@@ -113,7 +114,8 @@ private:
     Context m_context;
     GroupPollOptions m_options;
     std::int64_t m_nowNs = 0;
-    PollSteps m_steps;
+    FlowSteps m_steps;
+    std::vector<GroupPollNews> m_news;
     PollLinks m_links;
     PolledGroups m_groups;
     std::map<std::uint64_t, Asked> m_asked;

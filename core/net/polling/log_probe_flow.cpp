@@ -2,6 +2,7 @@
 
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/request_body.h"
+#include "core/net/cluster/fetch_requests.h"
 #include "core/schema/definitions/api_keys.h"
 
 namespace brokerscope {
@@ -11,8 +12,8 @@ constexpr std::uint64_t kMaxCheapBatchBytes = 65'536;
 constexpr std::size_t kMaxDescribedTransactions = 500;  // of each coordinator
 constexpr std::int64_t kHiddenTransactionsPauseMs = 300'000;
 
-Result<ValueDraft> bodyWithTexts(const GroupLagFlow::Context& context, std::int16_t apiKey, int version,
-                                 std::string_view field, const std::vector<std::string>& texts) {
+Result<ValueDraft> bodyWithTexts(const FlowContext& context, std::int16_t apiKey, int version, std::string_view field,
+                                 const std::vector<std::string>& texts) {
     auto body = newRequestBody(context.registry, apiKey, version, context.choice);
     if (body) {
         setField(body->root, field, arrayOfTexts(texts));
@@ -22,39 +23,44 @@ Result<ValueDraft> bodyWithTexts(const GroupLagFlow::Context& context, std::int1
 
 }  // namespace
 
-LogProbeFlow::LogProbeFlow(GroupLagFlow::Context context, LogProbeOptions options, std::vector<GroupOffsets> groups,
+LogProbeFlow::LogProbeFlow(ProbeContext context, LogProbeOptions options, std::vector<GroupOffsets> groups,
                            std::map<std::int32_t, Endpoint> leaders, std::int64_t nowMs)
-    : m_context(std::move(context))
+    : ProbeFlow(std::move(context))
     , m_options(std::move(options))
     , m_groups(std::move(groups))
     , m_leaders(std::move(leaders))
     , m_nowMs(nowMs)
     , m_probes(m_context.registry, m_context.choice, m_context.limits, m_options.memory, nowMs) {}
 
-std::int64_t LogProbeFlow::planRound() {
+void LogProbeFlow::planRound() {
     if (!std::exchange(m_hasPlannedLookups, true)) {
         selectPartitions();
         planLookups();
     }
-    if (!hasRequests() && !m_hasPlannedTransactions && m_options.mayFetch && !m_context.isLate()) {
+    if (!isWaiting() && !m_hasPlannedTransactions && m_options.mayFetch && !m_probing.isLate()) {
         planFetches();
     }
-    if (!hasRequests() && !std::exchange(m_hasPlannedTransactions, true)) {
+    if (!isWaiting() && !std::exchange(m_hasPlannedTransactions, true)) {
         planTransactions();
     }
     for (GroupOffsets& group : m_groups) {
-        if (!hasRequests() && m_options.pastTimes.contains(group.group)) {
+        if (!isWaiting() && m_options.pastTimes.contains(group.group)) {
             m_probes.addLogs(group, omission());
         }
     }
-    return 0;
+}
+
+void LogProbeFlow::stalled() {
+    if (m_hasPlannedTransactions) {
+        abandon();
+    }
 }
 
 std::string LogProbeFlow::omission() const {
     if (!m_options.mayFetch) {
         return "reading records is turned off";
     }
-    return m_context.isLate() ? "the record was not fetched within half of the timeout"
+    return m_probing.isLate() ? "the record was not fetched within half of the timeout"
                               : "the record was not fetched, to save traffic";
 }
 
@@ -109,7 +115,7 @@ void LogProbeFlow::planLookups() {
     for (auto& [key, lookups] : requests) {
         addProbe(m_leaders.at(key.first), api_key::kListOffsets, [this, wanted = std::move(lookups)](int version) {
             return listOffsetsBody(m_context.registry, version, m_context.choice, IsolationLevel::ReadUncommitted,
-                                   wanted, kEarliestOffset, m_context.timeoutMs);
+                                   wanted, kEarliestOffset, m_probing.timeoutMs);
         });
     }
 }
@@ -129,9 +135,8 @@ void LogProbeFlow::planFetches() {
         }
     }
     for (auto& [key, fetches] : requests) {
-        addProbe(m_leaders.at(key.first), api_key::kFetch, [this, wanted = std::move(fetches)](int version) {
-            return probeFetchBody(m_context, version, wanted);
-        });
+        addProbe(m_leaders.at(key.first), api_key::kFetch,
+                 [this, wanted = std::move(fetches)](int version) { return probeFetchBody(version, wanted); });
     }
 }
 
@@ -142,7 +147,7 @@ void LogProbeFlow::planTransactions() {
         return;
     }
     m_options.memory->transactionsHiddenUntilMs = m_nowMs + kHiddenTransactionsPauseMs;
-    for (const Endpoint& broker : m_context.brokers) {
+    for (const Endpoint& broker : m_probing.brokers) {
         addProbe(broker, api_key::kListTransactions, [this](int version) {
             return bodyWithTexts(m_context, api_key::kListTransactions, version, "StateFilters", {"Ongoing"});
         });
@@ -150,7 +155,7 @@ void LogProbeFlow::planTransactions() {
 }
 
 void LogProbeFlow::describeTransactions(const Endpoint& coordinator, const Exchange& list) {
-    const NodeRef body = bodyOf(responseTree(m_context.registry, list, m_context.choice, m_context.limits));
+    const NodeRef body = responseBody(list);
     std::vector<std::string> ids;
     for (const NodeRef& state : elementsField(body, "transactionStates")) {
         if (ids.size() < kMaxDescribedTransactions) {
@@ -165,27 +170,20 @@ void LogProbeFlow::describeTransactions(const Endpoint& coordinator, const Excha
     }
 }
 
-void LogProbeFlow::addProbe(const Endpoint& broker, std::int16_t apiKey, MakeProbeBody makeBody) {
-    auto make = [this, broker, apiKey,
-                 makeBody = std::move(makeBody)](const PreparedResult& result) -> std::optional<flow_step::Ask> {
-        auto probe = probeRequest(m_context, broker, apiKey, result, makeBody);
-        if (!probe) {
-            giveUp(broker, probe.error());
-            return std::nullopt;
-        }
-        return std::move(*probe);
-    };
-    addRequest({broker, std::move(make), std::bind_front(&LogProbeFlow::take, this, broker, apiKey)});
+void LogProbeFlow::addProbe(const Endpoint& broker, std::int16_t apiKey, MakeBody makeBody) {
+    probe({.broker = broker,
+           .apiKey = apiKey,
+           .body = std::move(makeBody),
+           .take = std::bind_front(&LogProbeFlow::take, this, broker),
+           .fail = [this, broker](const TransportError& error, bool) { giveUp(broker, error.text()); }});
 }
 
-void LogProbeFlow::take(const Endpoint& broker, std::int16_t apiKey, const AnsweredResult& result) {
-    if (const auto failed = failureOf(result)) {
-        giveUp(broker, failed->text());
-    } else if (apiKey == api_key::kListTransactions) {
-        describeTransactions(broker, **result);
+void LogProbeFlow::take(const Endpoint& broker, const Exchange& exchange) {
+    if (exchange.apiKey == api_key::kListTransactions) {
+        describeTransactions(broker, exchange);
     } else {
-        m_fetchedBytes += apiKey == api_key::kFetch ? (*result)->responseBytes() : 0;
-        m_probes.take(**result);
+        m_fetchedBytes += exchange.apiKey == api_key::kFetch ? exchange.responseBytes() : 0;
+        m_probes.take(exchange);
     }
 }
 

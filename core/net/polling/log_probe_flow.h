@@ -1,25 +1,21 @@
 #pragma once
 
-#include "core/net/polling/probe_requests.h"
+#include "core/net/polling/probe_flow.h"
 
 namespace brokerscope {
 
-// Looks into the logs of the partitions that a GroupLagFlow has returned:
+// Looks into the logs of the partitions that a reading of the lag has found:
 //
 //   ListOffsets for the log starts and past log ends -> Fetch of the oldest unread records, in several rounds
 //   -> ListTransactions and DescribeTransactions, if an open transaction holds a partition
 //
 // Groups are served in their order, and within the limits of the options. The flow has no failure: what it could not
 // read stays unknown. Borrows the context's registry. Not thread safe.
-class LogProbeFlow : public RoundFlow {
+class LogProbeFlow : public ProbeFlow {
 public:
     // `nowMs` is since 1970.
-    LogProbeFlow(GroupLagFlow::Context context, LogProbeOptions options, std::vector<GroupOffsets> groups,
+    LogProbeFlow(ProbeContext context, LogProbeOptions options, std::vector<GroupOffsets> groups,
                  std::map<std::int32_t, Endpoint> leaders, std::int64_t nowMs);
-
-    std::int64_t planRound() override;
-    bool hasAlternative() const override { return m_hasPlannedTransactions; }
-    void avoid(const Endpoint& /*broker*/) override { abandonRound(); }
 
     const std::vector<GroupOffsets>& outcome() const { return m_groups; }  // once it is done
 
@@ -31,17 +27,18 @@ private:
         std::uint64_t maxBatchBytes = 0;
     };
 
+    void planRound() override;
+    void stalled() override;
     void selectPartitions();
     void planLookups();
     void planFetches();
     void planTransactions();
     void describeTransactions(const Endpoint& coordinator, const Exchange& list);
-    void addProbe(const Endpoint& broker, std::int16_t apiKey, MakeProbeBody makeBody);
-    void take(const Endpoint& broker, std::int16_t apiKey, const AnsweredResult& result);
+    void addProbe(const Endpoint& broker, std::int16_t apiKey, MakeBody makeBody);
+    void take(const Endpoint& broker, const Exchange& exchange);
     void giveUp(const Endpoint& broker, const std::string& reason);
     std::string omission() const;
 
-    GroupLagFlow::Context m_context;
     LogProbeOptions m_options;
     std::vector<GroupOffsets> m_groups;
     std::map<std::int32_t, Endpoint> m_leaders;

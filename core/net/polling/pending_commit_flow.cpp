@@ -3,6 +3,7 @@
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/request_body.h"
 #include "core/groups/offsets/offset_fetch.h"
+#include "core/net/cluster/fetch_requests.h"
 #include "core/schema/definitions/api_keys.h"
 #include "core/schema/definitions/error_codes.h"
 #include "core/storage/consumer_offsets/group_type.h"
@@ -17,9 +18,9 @@ constexpr int kMinStableOffsetVersion = 2;  // of ListOffsets (KIP-98)
 
 }  // namespace
 
-PendingCommitFlow::PendingCommitFlow(GroupLagFlow::Context context, const LogProbeOptions& options,
+PendingCommitFlow::PendingCommitFlow(ProbeContext context, const LogProbeOptions& options,
                                      const std::vector<GroupOffsets>& groups, std::int64_t nowMs)
-    : m_context(std::move(context))
+    : ProbeFlow(std::move(context))
     , m_memory(options.memory)
     , m_maxBytes(std::max(options.maxBytes, kMinPendingCommitBytes))
     , m_nowMs(nowMs) {
@@ -30,15 +31,14 @@ PendingCommitFlow::PendingCommitFlow(GroupLagFlow::Context context, const LogPro
     }
 }
 
-std::int64_t PendingCommitFlow::planRound() {
-    while (!hasRequests() && m_stage != Stage::Done && !m_groups.empty() &&
+void PendingCommitFlow::planRound() {
+    while (!isWaiting() && m_stage != Stage::Done && !m_groups.empty() &&
            m_nowMs >= m_memory->offsetsTopicHiddenUntilMs) {
         planFetches();
-        if (!hasRequests()) {
+        if (!isWaiting()) {
             planStage();
         }
     }
-    return 0;
 }
 
 void PendingCommitFlow::planStage() {
@@ -56,10 +56,10 @@ void PendingCommitFlow::planStage() {
     }
 }
 
-void PendingCommitFlow::avoid(const Endpoint& /*broker*/) {
+void PendingCommitFlow::stalled() {
     m_memory->offsetsLeaders.clear();
     m_stage = Stage::Done;
-    abandonRound();
+    abandon();
 }
 
 void PendingCommitFlow::planMetadata() {
@@ -92,7 +92,7 @@ void PendingCommitFlow::planOffsets() {
             addProbe(leader, api_key::kListOffsets, [this, wanted, isolation](int version) {
                 return version >= kMinStableOffsetVersion
                            ? listOffsetsBody(m_context.registry, version, m_context.choice, isolation, wanted,
-                                             kLatestOffset, m_context.timeoutMs)
+                                             kLatestOffset, m_probing.timeoutMs)
                            : failure(MessageId::Other, {"the broker has no transactions"});
             });
         }
@@ -104,7 +104,7 @@ void PendingCommitFlow::planFetches() {
     int count = 0;
     const auto planPartition = [&](const Endpoint& leader, std::int32_t partition) {
         for (const std::int64_t offset : m_memory->commits.wantedBatches(partition)) {
-            if (count == kMaxBatchesPerRound || bytes() >= m_maxBytes || m_context.isLate()) {
+            if (count == kMaxBatchesPerRound || bytes() >= m_maxBytes || m_probing.isLate()) {
                 return;
             }
             if (!m_fetched.insert({partition, offset}).second) {
@@ -113,7 +113,7 @@ void PendingCommitFlow::planFetches() {
             ++count;
             addProbe(leader, api_key::kFetch, [this, partition, offset](int version) {
                 const ProbeFetch fetch{.offset = offset, .readsCommitted = false, .bytes = 1};
-                return probeFetchBody(m_context, version, {{{std::string(kOffsetsTopic), partition}, fetch}});
+                return probeFetchBody(version, {{{std::string(kOffsetsTopic), partition}, fetch}});
             });
         }
     };
@@ -166,7 +166,7 @@ void PendingCommitFlow::planTransactionalIds() {
     if (producers.empty()) {
         return;
     }
-    for (const Endpoint& broker : m_context.brokers) {
+    for (const Endpoint& broker : m_probing.brokers) {
         addProbe(broker, api_key::kListTransactions, [this, producers](int version) {
             auto body = newRequestBody(m_context.registry, api_key::kListTransactions, version, m_context.choice);
             if (body) {
@@ -179,24 +179,20 @@ void PendingCommitFlow::planTransactionalIds() {
     }
 }
 
-void PendingCommitFlow::addProbe(const Endpoint& broker, std::int16_t apiKey, MakeProbeBody makeBody) {
-    auto make = [this, broker, apiKey,
-                 makeBody = std::move(makeBody)](const PreparedResult& result) -> std::optional<flow_step::Ask> {
-        if (!result) {
+void PendingCommitFlow::addProbe(const Endpoint& broker, std::int16_t apiKey, MakeBody makeBody) {
+    const auto fail = [this](const TransportError&, bool isOfBody) {
+        if (!isOfBody) {
             m_memory->offsetsLeaders.clear();
         }
-        auto probe = probeRequest(m_context, broker, apiKey, result, makeBody);
-        return probe ? std::optional(std::move(*probe)) : std::nullopt;
     };
-    addRequest({broker, std::move(make), std::bind_front(&PendingCommitFlow::take, this)});
+    probe({.broker = broker,
+           .apiKey = apiKey,
+           .body = std::move(makeBody),
+           .take = std::bind_front(&PendingCommitFlow::take, this),
+           .fail = fail});
 }
 
-void PendingCommitFlow::take(const AnsweredResult& result) {
-    if (failureOf(result)) {
-        m_memory->offsetsLeaders.clear();
-        return;
-    }
-    const Exchange& exchange = **result;
+void PendingCommitFlow::take(const Exchange& exchange) {
     if (exchange.apiKey == api_key::kMetadata) {
         takeMetadata(exchange);
         return;
@@ -214,8 +210,7 @@ void PendingCommitFlow::take(const AnsweredResult& result) {
 }
 
 void PendingCommitFlow::takeMetadata(const Exchange& exchange) {
-    const ClusterSnapshot cluster =
-        snapshotFromMetadata(bodyOf(responseTree(m_context.registry, exchange, m_context.choice, m_context.limits)));
+    const ClusterSnapshot cluster = snapshotFromMetadata(responseBody(exchange));
     const TopicInfo* topic = cluster.topic(kOffsetsTopic);
     m_memory->offsetsLeaders.clear();
     if (topic == nullptr || topic->partitions.empty()) {

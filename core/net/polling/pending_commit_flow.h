@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/net/polling/probe_requests.h"
+#include "core/net/polling/probe_flow.h"
 
 namespace brokerscope {
 
@@ -13,19 +13,17 @@ namespace brokerscope {
 //
 // The results are in the options' memory. The flow has no failure: what it could not read stays as it was. If the topic
 // is denied or missing, it sends nothing for some minutes. Borrows the context's registry. Not thread safe.
-class PendingCommitFlow : public RoundFlow {
+class PendingCommitFlow : public ProbeFlow {
 public:
     // `nowMs` is since 1970.
-    PendingCommitFlow(GroupLagFlow::Context context, const LogProbeOptions& options,
-                      const std::vector<GroupOffsets>& groups, std::int64_t nowMs);
-
-    std::int64_t planRound() override;
-    bool hasAlternative() const override { return true; }  // to do without
-    void avoid(const Endpoint& broker) override;
+    PendingCommitFlow(ProbeContext context, const LogProbeOptions& options, const std::vector<GroupOffsets>& groups,
+                      std::int64_t nowMs);
 
 private:
     enum class Stage : std::uint8_t { Metadata, Offsets, Producers, StableOffsets, TransactionalIds, Done };
 
+    void planRound() override;
+    void stalled() override;
     void planStage();
     void planMetadata();
     void planOffsets();
@@ -33,11 +31,10 @@ private:
     void planProducers();
     void planStableOffsets();
     void planTransactionalIds();
-    void addProbe(const Endpoint& broker, std::int16_t apiKey, MakeProbeBody makeBody);
-    void take(const AnsweredResult& result);
+    void addProbe(const Endpoint& broker, std::int16_t apiKey, MakeBody makeBody);
+    void take(const Exchange& exchange);
     void takeMetadata(const Exchange& exchange);
 
-    GroupLagFlow::Context m_context;
     std::shared_ptr<ProbeMemory> m_memory;
     std::uint64_t m_maxBytes;
     std::int64_t m_nowMs;

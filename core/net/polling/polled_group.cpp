@@ -1,6 +1,10 @@
 #include "core/net/polling/polled_group.h"
 
+#include "core/exchange/brokers/node_values.h"
+#include "core/schema/definitions/error_codes.h"
+
 #include <algorithm>
+#include <chrono>
 #include <utility>
 
 namespace brokerscope {
@@ -19,6 +23,10 @@ std::int64_t PolledGroup::intervalMs(const GroupPollOptions& options, std::size_
         return options.busyMs;
     }
     return isInBackground && !isDescribedBusy ? backgroundMs : options.calmMs;
+}
+
+bool PolledGroup::hasSessions() const {
+    return coordinator && listed && listed->type != GroupType::Unknown && listed->type != GroupType::Classic;
 }
 
 void describeBy(PolledGroups& groups, const std::set<std::string>& names, std::int64_t dueNs) {
@@ -55,6 +63,53 @@ std::vector<std::string> orphanGroups(PolledGroups& groups, const Endpoint& coor
         }
     }
     return names;
+}
+
+void takeUnlisted(PolledGroups& groups, const Endpoint& coordinator, const std::set<std::string>& listed,
+                  const GroupPollOptions& options, std::int64_t nowNs) {
+    const auto isMissing = [&](const std::string& name, const PolledGroup& group) {
+        return group.coordinator == coordinator && group.listed && !listed.contains(name);
+    };
+    if (!options.isDescribing) {
+        // Nobody asks about it any more.
+        std::erase_if(groups, [&](const auto& entry) {
+            return isMissing(entry.first, entry.second) && !options.groups.contains(entry.first);
+        });
+        return;
+    }
+    for (auto& [name, group] : groups) {
+        if (isMissing(name, group)) {
+            // Deleted, or moved: the response to one more request shows which.
+            group.listed.reset();
+            group.dueNs = std::min(group.dueNs, nowNs);
+        }
+    }
+}
+
+std::vector<std::string> takeDueSessions(PolledGroups& groups, const Endpoint& coordinator, std::int64_t nowNs,
+                                         std::int64_t intervalNs, std::size_t max) {
+    std::vector<std::string> due;
+    for (auto& [name, group] : groups) {
+        if (group.hasSessions() && group.coordinator == coordinator && group.configDueNs <= nowNs && due.size() < max) {
+            group.configDueNs = nowNs + intervalNs;
+            due.push_back(name);
+        }
+    }
+    return due;
+}
+
+bool takeSessionErrors(PolledGroups& groups, const NodeRef& response, std::int64_t nowNs) {
+    constexpr std::chrono::nanoseconds kDenialPause = std::chrono::milliseconds(DenialBackoff::kMaxMs);
+    bool hasSettings = true;
+    for (const NodeRef& result : elementsField(response, "results")) {
+        const std::int64_t code = integerField(result, "errorCode", 0);
+        const auto group = groups.find(textField(result, "resourceName").value_or(""));
+        if (group != groups.end() && code == error_code::kGroupAuthorizationFailed) {
+            group->second.configDueNs = nowNs + kDenialPause.count();
+        }
+        hasSettings = hasSettings && code != error_code::kInvalidRequest;
+    }
+    return hasSettings;
 }
 
 }  // namespace brokerscope

@@ -3,6 +3,7 @@
 #include "core/net/cluster/denial_backoff.h"
 #include "core/net/cluster/group_requests.h"
 #include "core/net/polling/group_poll_options.h"
+#include "core/value/node_ref.h"
 
 #include <cstdint>
 #include <map>
@@ -31,6 +32,8 @@ struct PolledGroup {
     void setCoordinator(const Endpoint& broker, std::int64_t nowNs);
     // From its last description to the next, in a cluster with so many groups.
     std::int64_t intervalMs(const GroupPollOptions& options, std::size_t groupCount, bool isVisible) const;
+    // Whether a known coordinator sets the session timeouts of its members. Classic members bring their own.
+    bool hasSessions() const;
     // Whether a response is of a request from before the group moved to another broker.
     bool isStale(const Endpoint& broker, std::int64_t sentNs) const {
         return sentNs < movedNs && coordinator != broker;
@@ -47,5 +50,16 @@ void describeBy(PolledGroups& groups, const std::set<std::string>& names, std::i
 
 // The groups of this coordinator lose it; gives their names.
 std::vector<std::string> orphanGroups(PolledGroups& groups, const Endpoint& coordinator);
+
+// For the groups that this coordinator has listed before, and that are not among `listed` now.
+void takeUnlisted(PolledGroups& groups, const Endpoint& coordinator, const std::set<std::string>& listed,
+                  const GroupPollOptions& options, std::int64_t nowNs);
+
+// At most `max` groups of this coordinator whose session timeouts are to be read now, and again after the interval.
+std::vector<std::string> takeDueSessions(PolledGroups& groups, const Endpoint& coordinator, std::int64_t nowNs,
+                                         std::int64_t intervalNs, std::size_t max);
+// Puts off the groups that a DescribeConfigs response denies. False: the broker is older than 4.0 and has no settings
+// of groups, so that each request for them is an error in its log.
+bool takeSessionErrors(PolledGroups& groups, const NodeRef& response, std::int64_t nowNs);
 
 }  // namespace brokerscope

@@ -1,11 +1,10 @@
 #include "core/workbench/client/cluster_client.h"
 
 #include "core/exchange/brokers/node_values.h"
-#include "core/groups/offsets/whole_groups.h"
 #include "core/net/cluster/group_requests.h"
 #include "core/schema/definitions/api_keys.h"
 #include "core/schema/definitions/error_codes.h"
-#include "core/workbench/client/read_job.h"
+#include "core/workbench/client/lag_job.h"
 
 #include <algorithm>
 #include <fmt/ranges.h>
@@ -91,13 +90,15 @@ std::uint64_t ClusterClient::backgroundBytes(const Workbench& workbench) {
 template <typename Value, typename Convert>
 PendingRead<Value> ClusterClient::start(ReadPlan plan, Convert convert) const {
     const std::size_t count = plan.items.size();
-    return {startJob(std::move(plan)), count, m_options.cancel, std::move(convert)};
+    return {startJob<ReadParts, ReadJob>(std::move(plan), m_options, m_routes), count, m_options.cancel,
+            std::move(convert)};
 }
 
-QFuture<Result<ReadParts>> ClusterClient::startJob(ReadPlan plan) const {
-    const auto promise = std::make_shared<QPromise<Result<ReadParts>>>();
+template <typename Value, typename JobType, typename... Arguments>
+QFuture<Result<Value>> ClusterClient::startJob(Arguments... arguments) const {
+    const auto promise = std::make_shared<QPromise<Result<Value>>>();
     promise->start();
-    const auto done = [promise](Result<ReadParts> result) {
+    const auto done = [promise](Result<Value> result) {
         promise->addResult(std::move(result));
         promise->finish();
     };
@@ -106,7 +107,7 @@ QFuture<Result<ReadParts>> ClusterClient::startJob(ReadPlan plan) const {
         return promise->future();
     }
     WorkbenchSession* session = m_workbench.m_session;
-    const auto job = std::make_shared<ReadJob>(*session, std::move(plan), m_options, m_routes, done);
+    const auto job = std::make_shared<JobType>(*session, std::move(arguments)..., done);
     QMetaObject::invokeMethod(session, [session, job, promise] {
         session->cancelWithFuture(QFuture<void>(promise->future()), job);
         job->run();
@@ -127,12 +128,8 @@ PendingRead<TopicInfo> ClusterClient::topics(const std::vector<std::string>& nam
 
 PendingRead<TimedOffset> ClusterClient::offsets(const std::vector<PartitionKey>& partitions, std::int64_t timestamp,
                                                 IsolationLevel isolation) const {
-    return start<TimedOffset>(offsetsPlan(partitions, timestamp, isolation), [](const ReadPart& part, std::size_t) {
-        if (const auto oldStyle = part.node.find("oldStyleOffsets[0]")) {
-            return TimedOffset{oldStyle->node().integer};
-        }
-        return TimedOffset{integerField(part.node, "offset", -1), integerField(part.node, "timestamp", -1)};
-    });
+    return start<TimedOffset>(offsetsPlan(partitions, timestamp, isolation),
+                              [](const ReadPart& part, std::size_t) { return timedOffsetOf(part.node); });
 }
 
 PendingRead<NodeRef> ClusterClient::settings(const std::vector<ResourceKey>& resources,
@@ -199,16 +196,15 @@ std::vector<ReadResult<GroupDescription>> ClusterClient::groups(const std::vecto
 }
 
 PendingRead<GroupOffsets> ClusterClient::committedOffsets(const std::vector<std::string>& groups, bool isShare) const {
-    const ReadPartition read = [](const NodeRef& node, PartitionOffsets& partition) {
-        partition.committed = integerField(node, "committedOffset", -1);
-        partition.shareStart = integerField(node, "startOffset", -1);
-        partition.metadata = textField(node, "metadata").value_or("");
-    };
     return start<GroupOffsets>(committedOffsetsPlan(groups, isShare), [=](const ReadPart& part, std::size_t index) {
-        GroupOffsets offsets = wholeGroup(part.node, isShare ? "topicName" : "name", read);
+        GroupOffsets offsets = committedOffsetsOf(part.node, isShare);
         offsets.group = groups[index];
         return offsets;
     });
+}
+
+QFuture<Result<std::vector<GroupOffsets>>> ClusterClient::lag(GroupOffsetsOptions options) const {
+    return startJob<std::vector<GroupOffsets>, LagJob>(std::move(options));
 }
 
 PendingRead<NodeRef> ClusterClient::producers(const std::vector<PartitionKey>& partitions) const {
@@ -315,10 +311,18 @@ PendingRead<NodeRef> ClusterClient::logDirs(std::int32_t brokerId) const {
                           nodeOfPart);
 }
 
-PendingRead<SendResult> ClusterClient::composed(const SendRequest& request) const {
-    const auto* json = std::get_if<JsonBody>(&request.body);
-    return start<SendResult>(wholeResponsesPlan(request.apiKey, {json != nullptr ? json->text : ""}, request.target),
-                             sentOfPart);
+PendingRead<SendResult> ClusterClient::composed(const ComposedRead& read) const {
+    return start<SendResult>(wholeResponsesPlan(read.apiKey, {read.body}, read.target), sentOfPart);
+}
+
+QFuture<Result<SendResult>> ClusterClient::attempt(const ComposedRead& read) const {
+    SendRequest request;
+    request.apiKey = read.apiKey;
+    request.body = JsonBody{read.body};
+    request.target = read.target;
+    request.timeout = read.timeout;
+    request.isInternal = true;
+    return startJob<SendResult, SendJob>(std::move(request));
 }
 
 }  // namespace brokerscope

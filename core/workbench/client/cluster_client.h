@@ -12,11 +12,6 @@ namespace brokerscope {
 class KnownRoutes;
 class Workbench;
 
-struct TimedOffset {
-    std::int64_t offset = -1;  // -1: no record is that late
-    std::int64_t timestamp = -1;
-};
-
 struct GroupDescription {
     GroupType type = GroupType::Unknown;
     std::string state;
@@ -75,6 +70,10 @@ public:
     std::vector<ReadResult<GroupDescription>> groups(const std::vector<std::string>& ids) const;
     // Of share groups, the start offsets. A partition may have an error code of its own.
     PendingRead<GroupOffsets> committedOffsets(const std::vector<std::string>& groups, bool isShare = false) const;
+    // How far groups have come with what they read, with the retries of LagJob instead of those above. Each
+    // group comes once, in their order, with what is known of it or why nothing is. An error means that nothing could
+    // be asked.
+    QFuture<Result<std::vector<GroupOffsets>>> lag(GroupOffsetsOptions options) const;
     // For each partition, the body of the DescribeProducers response that describes it.
     PendingRead<NodeRef> producers(const std::vector<PartitionKey>& partitions) const;
     // Each id's entry in the DescribeTransactions response. An unused one gets TRANSACTIONAL_ID_NOT_FOUND.
@@ -93,13 +92,16 @@ public:
     listTransactions(std::int32_t brokerId, const std::vector<std::int64_t>& producerIds = {}) const;
     PendingRead<NodeRef> logDirs(std::int32_t brokerId) const;  // the response's body
 
-    // A read that a StateQuestion has composed. Only its API, its target and its minimal or JSON body are used.
-    PendingRead<SendResult> composed(const SendRequest& request) const;
+    PendingRead<SendResult> composed(const ComposedRead& read) const;
+    // One attempt at any target, for a reader that has its own rules of failover. The result is that of
+    // Workbench::send.
+    QFuture<Result<SendResult>> attempt(const ComposedRead& read) const;
 
 private:
     template <typename Value, typename Convert>
     PendingRead<Value> start(ReadPlan plan, Convert convert) const;
-    QFuture<Result<ReadParts>> startJob(ReadPlan plan) const;
+    template <typename Value, typename JobType, typename... Arguments>
+    QFuture<Result<Value>> startJob(Arguments... arguments) const;
 
     Workbench& m_workbench;
     ReadOptions m_options;

@@ -5,7 +5,6 @@
 #include "core/exchange/brokers/node_values.h"
 #include "core/schema/definitions/api_keys.h"
 #include "core/schema/definitions/error_codes.h"
-#include "core/workbench/send_job.h"
 #include "core/workbench/transient_failure.h"
 
 #include <algorithm>
@@ -29,23 +28,6 @@ std::map<ReadKey, NodeRef> responseParts(const NodeRef& body, const ReadPlan::Pa
     return parts;
 }
 
-// A broker closes the connection on an API that it does not list, which would look like a fault worth retrying.
-Result<void> composeRead(const ReadPlan& plan, const ReadItems& items, const WorkbenchSession& session,
-                         const BrokerVersions* versions, SendRequest& request) {
-    const SchemaRegistry& registry = session.registry();
-    const std::int16_t version =
-        std::min(ownRequestVersion(registry, versions, plan.apiKey, session.settings().schemas), plan.maxVersion);
-    if (version < plan.minVersion) {
-        return failure(MessageId::NoCommonVersion,
-                       {SchemaRegistry::embedded().api(plan.apiKey)->name,
-                        version < 0 ? "" : " (this read needs v" + std::to_string(plan.minVersion) + " or later)"});
-    }
-    request.version = version;
-    return plan.body({registry, session.settings(), version}, items).map([&request](ReadPlan::Body body) {
-        request.body = std::move(body);
-    });
-}
-
 bool isCoordinatorTarget(TargetKind target) {
     return target == TargetKind::GroupCoordinator || target == TargetKind::TransactionCoordinator ||
            target == TargetKind::ShareCoordinator;
@@ -55,17 +37,14 @@ bool isCoordinatorTarget(TargetKind target) {
 
 ReadJob::ReadJob(WorkbenchSession& session, ReadPlan plan, ReadOptions options, std::shared_ptr<KnownRoutes> routes,
                  Done done)
-    : m_session(session)
+    : SessionJob(session, std::move(done))
     , m_plan(std::move(plan))
     , m_options(std::move(options))
     , m_routes(std::move(routes))
-    , m_done(std::move(done))
     , m_api(SchemaRegistry::embedded().api(m_plan.apiKey)->name) {}
 
 void ReadJob::run() {
-    m_session.start(shared_from_this());
-    if (m_session.pool() == nullptr) {
-        finish(tl::unexpected(notConnected()));
+    if (!begin()) {
         return;
     }
     if (!m_routes->attach(m_session.settings(), m_session.view())) {
@@ -119,21 +98,17 @@ void ReadJob::lookUp(const ReadItems& items) {
         dispatch(items, true);
         return;
     }
-    ReadPlan plan = brokersPlan();
+    ReadPlan plan = metadataPlan({});
     if (target == TargetKind::PartitionLeader) {
         plan = topicsPlan(readNamesOf(items));
     } else if (isCoordinatorTarget(target)) {
         plan = coordinatorsPlan(target, readNamesOf(items));
     }
-    const auto done = [self = shared_from_this(), items](const Result<ReadParts>& found) {
-        if (!found) {
-            self->finish(found);
-        } else if (self->m_done) {
-            self->lookedUp(items, *found);
-        }
-    };
+    const auto done = whileRunning(
+        [this, items](const Result<ReadParts>& found) { found ? lookedUp(items, *found) : finish(found); });
     const auto job = std::make_shared<ReadJob>(m_session, std::move(plan), m_options, m_routes, done);
     job->m_retryUntilNs = m_retryUntilNs;
+    job->m_sender = m_sender;
     m_children.push_back(job);
     job->run();
 }
@@ -172,20 +147,48 @@ void ReadJob::send(std::int32_t brokerId, const ReadItems& items) {
     if (brokerId >= 0 && request.target.kind == TargetKind::Address) {
         m_session.pool()->nameBroker(request.target.address, brokerId);
     }
-    const auto self = shared_from_this();
-    const auto job = std::make_shared<SendJob>(m_session, std::move(request),
-                                               std::bind_front(&ReadJob::received, self, brokerId, items));
-    job->setComposer([self, items](const BrokerVersions* versions, SendRequest& composed) {
-        return composeRead(self->m_plan, items, self->m_session, versions, composed);
-    });
+    const auto sent = std::make_shared<ReadItems>(items);
+    const auto composer = [self = shared_from_this(), sent](const BrokerVersions* versions, SendRequest& composed) {
+        return self->compose(*sent, versions, composed);
+    };
+    const auto done =
+        whileRunning([this, brokerId, sent](const Result<SendResult>& result) { received(brokerId, *sent, result); });
+    if (m_sender) {
+        m_sender(std::move(request), composer, done);
+        return;
+    }
+    const auto job = std::make_shared<SendJob>(m_session, std::move(request), done);
+    job->setComposer(composer);
     m_children.push_back(job);
     job->run();
 }
 
-void ReadJob::received(std::int32_t brokerId, const ReadItems& items, Result<SendResult> result) {
-    if (!m_done) {
-        return;
+// Leaves only the first of the items where the version takes no list, and sends the others.
+Result<void> ReadJob::compose(ReadItems& items, const BrokerVersions* versions, SendRequest& request) {
+    if (isOver()) {
+        return failure(MessageId::Cancelled);
     }
+    const SchemaRegistry& registry = m_session.registry();
+    const std::int16_t version =
+        std::min(ownRequestVersion(registry, versions, m_plan.apiKey, m_session.settings().schemas), m_plan.maxVersion);
+    // A broker closes the connection on an API that it does not list, which would look like a fault worth retrying.
+    if (version < m_plan.minVersion) {
+        return failure(
+            MessageId::NoCommonVersion,
+            {m_api, version < 0 ? "" : " (this read needs v" + std::to_string(m_plan.minVersion) + " or later)"});
+    }
+    if (m_plan.takesLists != nullptr && !m_plan.takesLists(version) && items.size() > 1) {
+        m_plan.maxItems = 1;
+        dispatch({items.begin() + 1, items.end()}, true);
+        items.resize(1);
+    }
+    request.version = version;
+    return m_plan.body({registry, m_session.settings(), version}, items).map([&request](ReadPlan::Body body) {
+        request.body = std::move(body);
+    });
+}
+
+void ReadJob::received(std::int32_t brokerId, const ReadItems& items, Result<SendResult> result) {
     if (result && m_options.isBackground) {
         m_session.addBackgroundBytes(result->exchange->requestBytes() + result->exchange->responseBytes());
     }
@@ -208,7 +211,8 @@ void ReadJob::received(std::int32_t brokerId, const ReadItems& items, Result<Sen
     proceed(std::move(toRetry));
 }
 
-void ReadJob::takeResponse(std::int32_t brokerId, ReadItems items, const std::shared_ptr<const SendResult>& sent) {
+void ReadJob::takeResponse(std::int32_t brokerId, const ReadItems& items,
+                           const std::shared_ptr<const SendResult>& sent) {
     const NodeRef body = bodyOf(sent->response);
     std::shared_ptr<const ClusterSnapshot> cluster;
     if (m_plan.apiKey == api_key::kMetadata) {
@@ -223,11 +227,7 @@ void ReadJob::takeResponse(std::int32_t brokerId, ReadItems items, const std::sh
         if (trouble != errors.end()) {
             codeOfAll = trouble->code;
         }
-    } else if (m_plan.takesLists != nullptr && !m_plan.takesLists(sent->exchange->apiVersion.value_or(0))) {
-        m_plan.maxItems = 1;
-        dispatch({items.begin() + 1, items.end()}, true);
-        items.resize(1);
-    } else {
+    } else if (m_plan.takesLists == nullptr || m_plan.takesLists(sent->exchange->apiVersion.value_or(0))) {
         parts = responseParts(body, m_plan.path);
     }
     ReadItems toRetry;
@@ -296,11 +296,7 @@ void ReadJob::proceed(ReadItems toRetry) {
         const std::int64_t nowNs = currentTime().steadyNs;
         const std::chrono::nanoseconds pause(m_backoff.failed(nowNs) - nowNs);
         QTimer::singleShot(std::chrono::ceil<std::chrono::milliseconds>(pause), m_session.pool(),
-                           [self = shared_from_this(), items = std::move(toRetry)] {
-                               if (self->m_done) {
-                                   self->lookUp(items);
-                               }
-                           });
+                           whileRunning([this, items = std::move(toRetry)] { lookUp(items); }));
     } else if (m_openItems == 0) {
         ReadParts parts;
         std::ranges::transform(m_plan.items, std::back_inserter(parts),
@@ -309,13 +305,7 @@ void ReadJob::proceed(ReadItems toRetry) {
     }
 }
 
-void ReadJob::finish(Result<ReadParts> result) {
-    if (!m_done) {
-        return;
-    }
-    const auto self = shared_from_this();
-    const Done done = std::exchange(m_done, nullptr);
-    m_session.finished(self);
+void ReadJob::release(const Result<ReadParts>& result) {
     // Giving up a request costs its connection, so that happens only if the read is cancelled.
     if (!result) {
         for (const std::weak_ptr<Job>& child : m_children) {
@@ -324,7 +314,6 @@ void ReadJob::finish(Result<ReadParts> result) {
             }
         }
     }
-    done(std::move(result));
 }
 
 }  // namespace brokerscope

@@ -3,44 +3,43 @@
 #include "core/net/cluster/reconnect_backoff.h"
 #include "core/workbench/client/known_routes.h"
 #include "core/workbench/client/pending_read.h"
-#include "core/workbench/workbench_session.h"
+#include "core/workbench/send_job.h"
 
 namespace brokerscope {
 
 // Carries out one ReadPlan under the policy that ClusterClient describes. The look-up of a leader or coordinator is a
-// ReadJob too. Borrows the session, which owns it while it runs. Any thread may create it; all else is for the network
-// thread.
-class ReadJob : public Job, public std::enable_shared_from_this<ReadJob> {
+// ReadJob too. Errors: Cancelled, and NoBroker without a cluster. All others belong to items.
+class ReadJob : public SessionJob<ReadJob, ReadParts> {
 public:
-    // Errors: Cancelled, and NoBroker without a cluster. All others belong to items.
-    using Done = std::function<void(Result<ReadParts>)>;
-
     ReadJob(WorkbenchSession& session, ReadPlan plan, ReadOptions options, std::shared_ptr<KnownRoutes> routes,
             Done done);
 
-    void run();  // `done` is called once
-    void cancel() override { finish(failure(MessageId::Cancelled)); }
+    void run();
+    // Before run(): `sender` gets every request, those of look-ups too, and calls their `done` later. Cancelling the
+    // read then leaves them in flight.
+    using Sender = std::function<void(SendRequest, SendJob::Composer, const SendJob::Done&)>;
+    void setSender(Sender sender) { m_sender = std::move(sender); }
 
 private:
     void dispatch(const ReadItems& items, bool isLookedUp);
     void lookUp(const ReadItems& items);
     void lookedUp(const ReadItems& items, const ReadParts& found);
     void send(std::int32_t brokerId, const ReadItems& items);
+    Result<void> compose(ReadItems& items, const BrokerVersions* versions, SendRequest& request);
     void received(std::int32_t brokerId, const ReadItems& items, Result<SendResult> result);
-    void takeResponse(std::int32_t brokerId, ReadItems items, const std::shared_ptr<const SendResult>& sent);
+    void takeResponse(std::int32_t brokerId, const ReadItems& items, const std::shared_ptr<const SendResult>& sent);
     // Records an item's result. True: it is to be retried, and the result stands only if nothing better comes.
     bool record(const ReadItem& item, ReadResult<ReadPart> result, bool isRetriable);
     bool isRetriable(const ReadItem& item, std::int16_t code) const;
     bool mayFailOver();  // may open connections to find that out
     ReadError errorOf(std::int16_t code, std::int32_t brokerId, std::shared_ptr<const SendResult> sent = {}) const;
     void proceed(ReadItems toRetry);
-    void finish(Result<ReadParts> result);
+    void release(const Result<ReadParts>& result) override;
 
-    WorkbenchSession& m_session;
     ReadPlan m_plan;
     ReadOptions m_options;
     std::shared_ptr<KnownRoutes> m_routes;
-    Done m_done;  // empty once called
+    Sender m_sender;
     std::string m_api;
     std::int64_t m_retryUntilNs = INT64_MAX;
     ReconnectBackoff m_backoff;

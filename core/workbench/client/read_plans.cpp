@@ -1,7 +1,9 @@
 #include "core/workbench/client/read_plans.h"
 
+#include "core/exchange/brokers/node_values.h"
 #include "core/groups/offsets/offset_fetch.h"
 #include "core/groups/offsets/share_offsets.h"
+#include "core/groups/offsets/whole_groups.h"
 #include "core/net/cluster/fetch_requests.h"
 #include "core/net/cluster/group_requests.h"
 #include "core/schema/definitions/api_keys.h"
@@ -45,6 +47,21 @@ std::vector<ReadKey> readKeysOf(const ReadItems& items) {
     return keys;
 }
 
+ReadPlan listOffsetsPlan(const std::vector<PartitionKey>& partitions, std::int64_t timestamp, IsolationLevel isolation,
+                         const std::map<PartitionKey, std::int32_t>& leaderEpochs) {
+    const auto body = [timestamp, isolation, leaderEpochs](const ReadPlan::Context& at, const ReadItems& items) {
+        OffsetsWanted wanted;
+        for (const ReadItem& item : items) {
+            const auto epoch = leaderEpochs.find(item.key);
+            wanted[item.key.name].push_back({item.key.number, epoch != leaderEpochs.end() ? epoch->second : -1});
+        }
+        return listOffsetsBody(at.registry, at.version, at.settings.schemas, isolation, wanted, timestamp,
+                               std::min<std::int64_t>(at.settings.timeout.count(), INT32_MAX));
+    };
+    return {api_key::kListOffsets, readItemsOf(partitions, TargetKind::PartitionLeader), body, kPartitionsPath,
+            kMaxPartitionsPerRead};
+}
+
 }  // namespace
 
 std::vector<std::string> readNamesOf(const ReadItems& items) {
@@ -60,9 +77,9 @@ ReadPlan topicsPlan(const std::vector<std::string>& topics) {
     return {api_key::kMetadata, readItemsOf(topics, TargetKind::Any), body, {"topics", "name"}, kMaxTopicsPerRead};
 }
 
-ReadPlan brokersPlan() {
-    const auto body = [](const ReadPlan::Context& at, const ReadItems&) {
-        return topicMetadataBody(at.registry, at.version, at.settings.schemas, {});
+ReadPlan metadataPlan(const std::vector<std::string>& topics) {
+    const auto body = [topics](const ReadPlan::Context& at, const ReadItems&) {
+        return topicMetadataBody(at.registry, at.version, at.settings.schemas, topics);
     };
     return {api_key::kMetadata, {ReadItem()}, body};
 }
@@ -88,16 +105,7 @@ ReadPlan coordinatorsPlan(TargetKind coordinator, const std::vector<std::string>
 }
 
 ReadPlan offsetsPlan(const std::vector<PartitionKey>& partitions, std::int64_t timestamp, IsolationLevel isolation) {
-    const auto body = [timestamp, isolation](const ReadPlan::Context& at, const ReadItems& items) {
-        OffsetsWanted wanted;
-        for (const ReadItem& item : items) {
-            wanted[item.key.name].push_back({item.key.number});
-        }
-        return listOffsetsBody(at.registry, at.version, at.settings.schemas, isolation, wanted, timestamp,
-                               std::min<std::int64_t>(at.settings.timeout.count(), INT32_MAX));
-    };
-    ReadPlan plan{api_key::kListOffsets, readItemsOf(partitions, TargetKind::PartitionLeader), body, kPartitionsPath,
-                  kMaxPartitionsPerRead};
+    ReadPlan plan = listOffsetsPlan(partitions, timestamp, isolation, {});
     if (timestamp == kMaxTimestampOffset) {
         plan.minVersion = kMaxTimestampSince;
     } else if (isolation == IsolationLevel::ReadCommitted) {
@@ -107,6 +115,19 @@ ReadPlan offsetsPlan(const std::vector<PartitionKey>& partitions, std::int64_t t
         plan.minVersion = kOffsetsByTimeSince;
     }
     return plan;
+}
+
+ReadPlan logEndsPlan(const std::map<PartitionKey, std::int32_t>& leaderEpochs, IsolationLevel isolation) {
+    std::vector<PartitionKey> partitions;
+    std::ranges::transform(leaderEpochs, std::back_inserter(partitions), [](const auto& entry) { return entry.first; });
+    return listOffsetsPlan(partitions, kLatestOffset, isolation, leaderEpochs);
+}
+
+TimedOffset timedOffsetOf(const NodeRef& partition) {
+    if (const auto oldStyle = partition.find("oldStyleOffsets[0]")) {
+        return {oldStyle->node().integer};
+    }
+    return {integerField(partition, "offset", -1), integerField(partition, "timestamp", -1)};
 }
 
 ReadPlan producersPlan(const std::vector<PartitionKey>& partitions) {
@@ -158,6 +179,16 @@ ReadPlan committedOffsetsPlan(const std::vector<std::string>& groups, bool isSha
         plan.maxVersion = kOffsetFetchNamesUntil;
     }
     return plan;
+}
+
+GroupOffsets committedOffsetsOf(const NodeRef& group, bool isShare) {
+    return wholeGroup(group, isShare ? "topicName" : "name", [](const NodeRef& node, PartitionOffsets& partition) {
+        partition.committed = integerField(node, "committedOffset", -1);
+        partition.committedLeaderEpoch = static_cast<std::int32_t>(integerField(node, "committedLeaderEpoch", -1));
+        partition.metadata = textField(node, "metadata").value_or("");
+        partition.shareStart = integerField(node, "startOffset", -1);
+        partition.shareLag = integerField(node, "lag", -1);
+    });
 }
 
 ReadPlan credentialsPlan(const std::vector<std::string>& users) {

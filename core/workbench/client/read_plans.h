@@ -1,7 +1,9 @@
 #pragma once
 
+#include "core/groups/offsets/group_offsets.h"
 #include "core/net/cluster/cluster_settings.h"
 #include "core/net/cluster/fetch_options.h"
+#include "core/value/node_ref.h"
 #include "core/workbench/send_request.h"
 
 namespace brokerscope {
@@ -58,9 +60,11 @@ struct ReadPlan {
 };
 
 ReadPlan topicsPlan(const std::vector<std::string>& topics);
-ReadPlan brokersPlan();  // Metadata without topics
+ReadPlan metadataPlan(const std::vector<std::string>& topics);  // one item: the whole response
 ReadPlan coordinatorsPlan(TargetKind coordinator, const std::vector<std::string>& keys);
 ReadPlan offsetsPlan(const std::vector<PartitionKey>& partitions, std::int64_t timestamp, IsolationLevel isolation);
+// The latest offsets, which only leaders of these epochs give. Versions without isolation levels are accepted.
+ReadPlan logEndsPlan(const std::map<PartitionKey, std::int32_t>& leaderEpochs, IsolationLevel isolation);
 ReadPlan producersPlan(const std::vector<PartitionKey>& partitions);
 // All settings with their synonyms, or only those that are named.
 ReadPlan settingsPlan(const std::vector<ResourceKey>& resources, const std::vector<std::string>& names);
@@ -72,6 +76,22 @@ ReadPlan quorumPlan();
 // One request for each distinct body. An empty text stands for the minimal body, and Auto for any broker.
 ReadPlan wholeResponsesPlan(std::int16_t apiKey, const std::vector<std::string>& bodies,
                             const RequestTarget& target = {});
+
+struct TimedOffset {
+    std::int64_t offset = -1;  // -1: no record is that late
+    std::int64_t timestamp = -1;
+};
+// Of the items of offsetsPlan() and logEndsPlan(), and of committedOffsetsPlan().
+TimedOffset timedOffsetOf(const NodeRef& partition);
+GroupOffsets committedOffsetsOf(const NodeRef& group, bool isShare);
+
+// A read whose caller writes the body.
+struct ComposedRead {
+    std::int16_t apiKey = 0;
+    std::string body;  // JSON; empty: the minimal one
+    RequestTarget target = {};
+    std::chrono::milliseconds timeout{0};  // of ClusterClient::attempt(); 0: that of the settings
+};
 
 // Bodies as JSON, which the state questions and the reading of the metadata log use too.
 inline constexpr const char* kAllTopicsJson = R"({"topics":null})";

@@ -60,7 +60,7 @@ Result<std::map<std::string, GroupOffsets>> committedByGroup(const BrokerAsking&
     if (asked.groups.empty()) {
         return offsets;
     }
-    return awaitResult(asking.workbench.groupOffsets(std::move(asked)), asking.survey.isCancelled)
+    return awaitResult(ClusterClient(asking.workbench).lag(std::move(asked)), asking.survey.isCancelled)
         .map([&offsets](const auto& answered) {
             for (const GroupOffsets& each : answered) {
                 offsets[each.group] = each;

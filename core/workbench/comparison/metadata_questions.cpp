@@ -300,8 +300,7 @@ std::vector<StateQuestion> metadataQuestions(const ToldState::States& states, co
     const MetadataImage& image = replay == nullptr ? nothing : replay->image();
     questions.push_back(
         askedOf(anyTarget(), "DescribeQuorum", api_key::kDescribeQuorum, kDescribeQuorumJson, takeQuorumLeader));
-    questions.push_back(askedOf(anyTarget(), "ApiVersions", api_key::kApiVersions, R"({})", takeFeatures));
-    questions.back().request.body = MinimalBody{};
+    questions.push_back(askedOf(anyTarget(), "ApiVersions", api_key::kApiVersions, {}, takeFeatures));
     questions.push_back(aclQuestion(image));
     if (cluster.fromController) {
         return questions;

@@ -25,14 +25,9 @@ constexpr std::array kQuestions{QuestionsOfTopic{"transactions", transactionQues
 
 StateQuestion askedOf(RequestTarget target, std::string about, std::int16_t apiKey, std::string body,
                       std::function<std::int64_t(const NodeRef&, ToldState&)> take) {
-    StateQuestion question;
-    question.about = std::move(about);
-    question.request.apiKey = apiKey;
-    question.request.isInternal = true;
-    question.request.body = JsonBody{std::move(body)};
-    question.request.target = std::move(target);
-    question.take = std::move(take);
-    return question;
+    return {.about = std::move(about),
+            .request = {.apiKey = apiKey, .body = std::move(body), .target = std::move(target)},
+            .take = std::move(take)};
 }
 
 RequestTarget brokerTarget(std::int32_t id) {

@@ -2,8 +2,8 @@
 
 #include "core/exchange/brokers/cluster_snapshot.h"
 #include "core/schema/schema_registry.h"
+#include "core/workbench/client/read_plans.h"
 #include "core/workbench/comparison/told_state.h"
-#include "core/workbench/send_request.h"
 
 #include <functional>
 #include <string>
@@ -14,7 +14,7 @@ namespace brokerscope {
 // One request whose answer tells of the state of an internal topic.
 struct StateQuestion {
     std::string about;  // "ListTransactions of broker 1": for the sentence where it is not answered
-    SendRequest request;
+    ComposedRead request;
     // Reads the body of the answer; gives the error code that it holds as a whole, 0: none.
     std::function<std::int64_t(const NodeRef& body, ToldState& told)> take;
     // Told by brokers that lack it, and no fault: SECURITY_DISABLED.

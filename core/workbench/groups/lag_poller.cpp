@@ -285,7 +285,7 @@ void LagPoller::ask(const LagQuery& query, std::int64_t nowMs) {
         m_groups[group].isStale = false;
     }
     if (!m_asked.empty()) {
-        m_response = m_workbench.groupOffsets(std::move(options));
+        m_response = ClusterClient(m_workbench).lag(std::move(options));
     }
 }
 

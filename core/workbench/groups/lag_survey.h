@@ -22,7 +22,7 @@ struct LagSurvey {
 
 // The offsets of the groups that a survey with events has found, and an investigation's verdicts on them. The past
 // hour's commits are read only where a verdict or a rate needs them, and within a ByteBudget. Blocks the workbench's
-// thread. Errors: those of Workbench::groupOffsets().
+// thread. Errors: those of ClusterClient::lag().
 Result<LagSurvey> surveyLag(Workbench& workbench, const SchemaRegistry& registry, const GroupSurveyResult& survey,
                             const LagSurveyOptions& options);
 

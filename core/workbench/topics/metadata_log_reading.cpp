@@ -6,7 +6,6 @@
 #include "core/schema/definitions/api_keys.h"
 #include "core/schema/definitions/error_codes.h"
 #include "core/schema/overlays.h"
-#include "core/workbench/client/read_plans.h"
 
 #include <algorithm>
 #include <climits>
@@ -73,11 +72,8 @@ std::string_view MetadataLogReading::apiOf(Step step) {
     }
 }
 
-SendRequest MetadataLogReading::request(std::int16_t apiKey, std::string body) const {
-    SendRequest request;
-    request.isInternal = true;
-    request.apiKey = apiKey;
-    request.body = JsonBody{std::move(body)};
+ComposedRead MetadataLogReading::request(std::int16_t apiKey, std::string body) const {
+    ComposedRead request{.apiKey = apiKey, .body = std::move(body)};
     if (m_options.follow && m_hasFetched && m_retries < kQuickRetries) {
         request.timeout = kQuickTimeout;
     }
@@ -113,7 +109,7 @@ std::string MetadataLogReading::snapshotBody() const {
                        kFetchBytes, kMetadataTopic, m_leaderEpoch, m_snapshotEnd, m_snapshotEpoch, m_snapshot.size());
 }
 
-std::optional<SendRequest> MetadataLogReading::next() const {
+std::optional<ComposedRead> MetadataLogReading::next() const {
     switch (m_step) {
         case Step::Quorum:
             return request(api_key::kDescribeQuorum, kDescribeQuorumJson);

@@ -5,7 +5,7 @@
 #include "core/schema/schema_registry.h"
 #include "core/storage/files/topic_of_file.h"
 #include "core/value/node_ref.h"
-#include "core/workbench/send_request.h"
+#include "core/workbench/client/read_plans.h"
 
 #include <chrono>
 #include <cstdint>
@@ -53,7 +53,7 @@ public:
     MetadataLogReading(const SchemaRegistry& registry, Options options);
 
     // Nothing: it was read to its end.
-    std::optional<SendRequest> next() const;
+    std::optional<ComposedRead> next() const;
     // How long to wait before that is sent: the answer before it said that something is not known yet.
     std::chrono::milliseconds pause() const { return m_pause; }
     // The answer to what next() gave last; nothing: it holds no records. Errors: how the node was not reached, or
@@ -74,7 +74,7 @@ private:
     static std::string_view apiOf(Step step);
     using Taken = Result<std::optional<MetadataPiece>>;
 
-    SendRequest request(std::int16_t apiKey, std::string body) const;
+    ComposedRead request(std::int16_t apiKey, std::string body) const;
     std::string fetchBody() const;
     std::string snapshotBody() const;
     Taken takeQuorum(const NodeRef& body);

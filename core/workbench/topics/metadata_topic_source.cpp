@@ -2,7 +2,7 @@
 
 #include "core/records/batch_iterator.h"
 #include "core/workbench/await_result.h"
-#include "core/workbench/workbench.h"
+#include "core/workbench/client/cluster_client.h"
 
 #include <algorithm>
 #include <chrono>
@@ -32,11 +32,12 @@ MetadataTopicSource::MetadataTopicSource(const SchemaRegistry& registry, Send se
 
 MetadataTopicSource::MetadataTopicSource(const SchemaRegistry& registry, Workbench& workbench,
                                          const ReadingStart& start, const Limits& limits)
-    : MetadataTopicSource(registry, std::bind_front(&Workbench::send, &workbench), start, limits) {}
+    : MetadataTopicSource(registry, std::bind_front(&ClusterClient::attempt, ClusterClient(workbench)), start, limits) {
+}
 
 // Nothing: it was cancelled, or nobody answers any more.
-std::optional<Result<SendResult>> MetadataTopicSource::ask(SendRequest request) const {
-    const QFuture<Result<SendResult>> asking = m_send(std::move(request));
+std::optional<Result<SendResult>> MetadataTopicSource::ask(const ComposedRead& request) const {
+    const QFuture<Result<SendResult>> asking = m_send(request);
     auto result = awaitResult(asking, m_cancel);
     return asking.isCanceled() ? std::nullopt : std::optional(std::move(result));
 }
@@ -77,11 +78,11 @@ void MetadataTopicSource::add(TopicRowBuilder& builder, const MetadataPiece& pie
 
 TopicSource::Step MetadataTopicSource::read(TopicRowBuilder& builder) {
     rest();
-    auto request = m_reading.next();
+    const auto request = m_reading.next();
     if (!request || m_cancel.isCancelled()) {
         return Step::End;
     }
-    const auto answer = ask(std::move(*request));
+    const auto answer = ask(*request);
     if (!answer) {
         return Step::End;
     }

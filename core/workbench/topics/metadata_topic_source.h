@@ -19,7 +19,7 @@ class Workbench;
 class MetadataTopicSource : public TopicSource {
 public:
     // Sends one request; called in the reading's thread.
-    using Send = std::function<QFuture<Result<SendResult>>(SendRequest)>;
+    using Send = std::function<QFuture<Result<SendResult>>(const ComposedRead&)>;
 
     // Borrows the registry.
     MetadataTopicSource(const SchemaRegistry& registry, Send send, const ReadingStart& start,
@@ -33,7 +33,7 @@ public:
     void cancel() override { m_cancel.cancel(); }
 
 private:
-    std::optional<Result<SendResult>> ask(SendRequest request) const;
+    std::optional<Result<SendResult>> ask(const ComposedRead& request) const;
     // Before the next request, where one is to wait.
     void rest() const;
     void add(TopicRowBuilder& builder, const MetadataPiece& piece) const;

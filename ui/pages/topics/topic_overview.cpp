@@ -103,7 +103,7 @@ OverviewRows consumerRows(Workbench& workbench, const ReadingContext& context, c
         }
     }
     auto all =
-        wanted.groups.empty() ? std::vector<GroupOffsets>() : awaitResult(workbench.groupOffsets(wanted), cancel);
+        wanted.groups.empty() ? std::vector<GroupOffsets>() : awaitResult(ClusterClient(workbench).lag(wanted), cancel);
     if (!all) {
         return {{}, all.error().text()};
     }

@@ -4,10 +4,12 @@
 #include "core/exchange/request_frame.h"
 #include "core/net/cluster/auto_target.h"
 #include "core/net/cluster/bootstrap_flow.h"
+#include "core/net/cluster/coordinator_topic_flow.h"
 #include "core/net/cluster/fetch_requests.h"
 #include "core/net/cluster/lookup_flow.h"
 #include "core/value/json_reader.h"
 #include "tests/unit/core/net/cluster/malformed_answer.h"
+#include "tests/unit/core/net/fetch/scripted_fetch.h"
 
 #include <QCoreApplication>
 
@@ -60,9 +62,53 @@ tl::unexpected<TransportError> refused() {
         TransportError{{MessageId::ConnectRefused, {"home:9092", "no"}, std::nullopt, {}}, std::nullopt});
 }
 
-LookupFlow lookup(RequestTarget target, std::shared_ptr<const ClusterSnapshot> snapshot, bool mayFallBack, bool late) {
-    return {{registry(), {}, {}, std::move(snapshot), kHome, mayFallBack, [late] { return late; }, true},
-            std::move(target)};
+// For a flow that wants one thing at a time: each call gives the first of the steps that follow.
+template <typename Driven>
+class Stepped {
+public:
+    explicit Stepped(Driven flow) : m_flow(std::move(flow)) {}
+
+    FlowStep start() { return first(m_flow.start(m_nowNs)); }
+    FlowStep prepared(const PreparedResult& result) {
+        m_versions = result;
+        return first(m_flow.prepared(m_broker, result, m_nowNs));
+    }
+    FlowStep answered(const AnsweredResult& result) { return first(m_flow.answered(m_id, result, m_nowNs)); }
+    FlowStep pass(std::int64_t milliseconds) {
+        m_nowNs += milliseconds * testing::kMs;
+        return first(m_flow.wake(m_nowNs));
+    }
+    // The pause before a retry, whose connection is still there.
+    FlowStep waited() {
+        pass(100);
+        return prepared(m_versions);
+    }
+    const auto& outcome() const { return m_flow.outcome(); }
+
+private:
+    FlowStep first(FlowSteps steps) {
+        if (steps.empty()) {
+            return flow_step::Wake{};
+        }
+        if (const auto* prepare = std::get_if<flow_step::Prepare>(&steps.front())) {
+            m_broker = prepare->broker;
+        } else if (const auto* ask = std::get_if<flow_step::Ask>(&steps.front())) {
+            m_id = ask->id;
+        }
+        return std::move(steps.front());
+    }
+
+    Driven m_flow;
+    std::int64_t m_nowNs = 0;
+    Endpoint m_broker;
+    std::uint64_t m_id = 0;
+    PreparedResult m_versions;
+};
+
+Stepped<LookupFlow> lookup(RequestTarget target, std::shared_ptr<const ClusterSnapshot> snapshot, bool mayFallBack,
+                           bool late) {
+    return Stepped(LookupFlow({registry(), {}, {}, kHome}, {std::move(snapshot), mayFallBack, [late] { return late; }},
+                              std::move(target)));
 }
 
 RequestTarget groupTarget() {
@@ -76,15 +122,15 @@ constexpr std::string_view kNotAvailable = "000f ffffffff 0000 ffffffff";
 constexpr std::string_view kBroker2 = "0000 00000002 000162 00002384";
 
 TEST(LookupFlow, RetriesUntilTheCoordinatorIsThere) {
-    LookupFlow flow = lookup(groupTarget(), nullptr, false, false);
+    auto flow = lookup(groupTarget(), nullptr, false, false);
     EXPECT_TRUE(std::holds_alternative<flow_step::Prepare>(flow.start()));
     FlowStep step = flow.prepared(listing({{10, {0, 0}}}));
     ASSERT_TRUE(std::holds_alternative<flow_step::Ask>(step));
     EXPECT_EQ(std::get<flow_step::Ask>(step).version, 0);
-    EXPECT_TRUE(std::holds_alternative<flow_step::Wait>(flow.answered(answeredWithHex(10, 0, kNotAvailable))));
+    EXPECT_TRUE(std::holds_alternative<flow_step::Wake>(flow.answered(answeredWithHex(10, 0, kNotAvailable))));
     EXPECT_TRUE(std::holds_alternative<flow_step::Ask>(flow.waited()));
     EXPECT_TRUE(
-        std::holds_alternative<flow_step::Wait>(flow.answered(answeredWithHex(10, 0, "000e ffffffff 0000 ffffffff"))));
+        std::holds_alternative<flow_step::Wake>(flow.answered(answeredWithHex(10, 0, "000e ffffffff 0000 ffffffff"))));
     EXPECT_TRUE(std::holds_alternative<flow_step::Ask>(flow.waited()));
     EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.answered(answeredWithHex(10, 0, kBroker2))));
     ASSERT_TRUE(flow.outcome());
@@ -93,7 +139,7 @@ TEST(LookupFlow, RetriesUntilTheCoordinatorIsThere) {
 }
 
 TEST(LookupFlow, StopsAtTheDeadlineAndNamesTheError) {
-    LookupFlow flow = lookup(groupTarget(), nullptr, false, true);
+    auto flow = lookup(groupTarget(), nullptr, false, true);
     flow.start();
     flow.prepared(listing({{10, {0, 0}}}));
     EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.answered(answeredWithHex(10, 0, kNotAvailable))));
@@ -103,7 +149,7 @@ TEST(LookupFlow, StopsAtTheDeadlineAndNamesTheError) {
 }
 
 TEST(LookupFlow, AutomaticTargetsFallBackToAnyBroker) {
-    LookupFlow flow = lookup(groupTarget(), nullptr, true, false);
+    auto flow = lookup(groupTarget(), nullptr, true, false);
     flow.start();
     EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.prepared(listing({{60, {0, 1}}}))));
     ASSERT_TRUE(flow.outcome());
@@ -112,7 +158,7 @@ TEST(LookupFlow, AutomaticTargetsFallBackToAnyBroker) {
 }
 
 TEST(LookupFlow, AnAnswerWithoutCoordinatorsNamesNone) {
-    LookupFlow flow = lookup(groupTarget(), nullptr, false, false);
+    auto flow = lookup(groupTarget(), nullptr, false, false);
     flow.start();
     flow.prepared(listing({{10, {0, 4}}}));
     EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.answered(answeredWithHex(10, 4, "00 00000000 01 00"))));
@@ -122,23 +168,28 @@ TEST(LookupFlow, AnAnswerWithoutCoordinatorsNamesNone) {
 }
 
 // A broker that is asked for a coordinator makes the topic behind it.
-TEST(LookupFlow, MayBeForbiddenToMakeAnInternalTopic) {
-    const auto start = [](const std::vector<std::string>& topics, bool isReadOnly = false) {
-        auto snapshot = std::make_shared<ClusterSnapshot>();
-        for (const std::string& topic : topics) {
-            snapshot->topics.push_back({topic, {}, true, 0, {}});
+TEST(CoordinatorTopicFlow, RefusesALookUpThatWouldMakeAnInternalTopic) {
+    const auto outcome = [](const std::string& topic, int describeError, bool isReadOnly = false) {
+        const CoordinatorFacts* groups = registry().overlays().coordinator(RouteTarget::GroupCoordinator);
+        Stepped flow(CoordinatorTopicFlow({registry(), {}, {}, kHome}, {groups, {"g1"}}, isReadOnly));
+        const auto versions = listing({{3, {0, 12}}, {15, {0, 5}}});
+        flow.start();
+        flow.prepared(versions);
+        const std::string metadata = R"({"brokers":[{"nodeId":1,"host":"a","port":1}],"topics":[{"name":")" + topic +
+                                     R"(","partitions":[{"leaderId":1}]}]})";
+        if (!std::holds_alternative<flow_step::Done>(flow.answered(testing::answerOf(3, 12, metadata)))) {
+            flow.prepared(versions);
+            const std::string described = fmt::format(R"({{"groups":[{{"errorCode":{}}}]}})", describeError);
+            EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.answered(testing::answerOf(15, 5, described))));
         }
-        LookupFlow flow({registry(), {}, {}, std::move(snapshot), kHome, true, [] { return false; }, false, isReadOnly},
-                        groupTarget());
-        const bool isDone = std::holds_alternative<flow_step::Done>(flow.start());
-        return std::pair{isDone, flow.outcome()};
+        return flow.outcome();
     };
-    EXPECT_FALSE(start({"__consumer_offsets"}).first);
-    const auto [isDone, outcome] = start({"__transaction_state"});
-    EXPECT_TRUE(isDone);
-    ASSERT_FALSE(outcome);
-    EXPECT_EQ(outcome.error().text(), "FindCoordinator would create __consumer_offsets: confirmation required");
-    EXPECT_EQ(start({}, true).second.error().error.id, MessageId::ReadOnlyRefused);
+    EXPECT_TRUE(outcome("__consumer_offsets", 16));
+    EXPECT_TRUE(outcome("__transaction_state", 0)) << "a broker coordinates the group, so the topic is hidden";
+    const Result<void> refusal = outcome("__transaction_state", 16);
+    ASSERT_FALSE(refusal);
+    EXPECT_EQ(refusal.error().text(), "FindCoordinator would create __consumer_offsets: confirmation required");
+    EXPECT_EQ(outcome("orders", 16, true).error().id, MessageId::ReadOnlyRefused);
 }
 
 TEST(LookupFlow, ShareAndTransactionCoordinatorsHaveKeyTypesOfTheirOwn) {
@@ -147,7 +198,7 @@ TEST(LookupFlow, ShareAndTransactionCoordinatorsHaveKeyTypesOfTheirOwn) {
           std::pair{TargetKind::ShareCoordinator, 2}}) {
         RequestTarget target = groupTarget();
         target.kind = kind;
-        LookupFlow flow = lookup(target, nullptr, false, false);
+        auto flow = lookup(target, nullptr, false, false);
         flow.start();
         FlowStep step = flow.prepared(listing({{10, {0, 6}}}));
         ASSERT_TRUE(std::holds_alternative<flow_step::Ask>(step));
@@ -163,7 +214,7 @@ TEST(LookupFlow, ABrokerThatHasJustJoinedIsAskedFor) {
         RequestTarget target;
         target.kind = TargetKind::Broker;
         target.brokerId = id;
-        LookupFlow flow = lookup(target, std::move(snapshot), false, false);
+        auto flow = lookup(target, std::move(snapshot), false, false);
         EXPECT_TRUE(std::holds_alternative<flow_step::Prepare>(flow.start()));
         EXPECT_TRUE(std::holds_alternative<flow_step::Ask>(flow.prepared(listing({{3, {0, 0}}}))));
         flow.answered(answeredWithHex(3, 0, "00000002 00000001 000161 00000001 00000007 000168 00002384 00000000"));
@@ -182,17 +233,17 @@ TEST(LookupFlow, KnownLeadersAndBrokersNeedNoQuestion) {
     target.kind = TargetKind::PartitionLeader;
     target.topic = "orders";
     target.partition = 1;
-    LookupFlow leader = lookup(target, snapshot, false, false);
+    auto leader = lookup(target, snapshot, false, false);
     EXPECT_TRUE(std::holds_alternative<flow_step::Done>(leader.start()));
     EXPECT_EQ(leader.outcome()->endpoint.toString(), "b:2");
     // A topic that the request names by its id has a name for people.
     const Uuid id = *Uuid::fromString("6kySFknNRdG0J1E9XdO4sA");
     snapshot->topics.front().id = id;
     target.topic = id.toString();
-    LookupFlow byId = lookup(target, snapshot, false, false);
+    auto byId = lookup(target, snapshot, false, false);
     byId.start();
     EXPECT_EQ(byId.outcome()->sentence, "leader of orders-1 is broker 2");
-    LookupFlow controller = lookup(*RequestTarget::parse("controller"), snapshot, false, false);
+    auto controller = lookup(*RequestTarget::parse("controller"), snapshot, false, false);
     controller.start();
     EXPECT_EQ(controller.outcome()->brokerId, 2);
 }
@@ -201,7 +252,7 @@ TEST(LookupFlow, AsksNobodyForTheTopicWhoseIdIsZero) {
     RequestTarget target;
     target.kind = TargetKind::PartitionLeader;
     target.topic = Uuid().toString();
-    LookupFlow flow = lookup(target, nullptr, false, false);
+    auto flow = lookup(target, nullptr, false, false);
     EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.start()));
     EXPECT_FALSE(flow.outcome());
 }
@@ -210,13 +261,13 @@ TEST(LookupFlow, SaysWhyALeaderCannotBeAskedFor) {
     RequestTarget target;
     target.kind = TargetKind::PartitionLeader;
     target.topic = "orders";
-    LookupFlow unserved = lookup(target, nullptr, false, false);
+    auto unserved = lookup(target, nullptr, false, false);
     unserved.start();
     unserved.prepared(listing({{10, {0, 6}}}));
     ASSERT_FALSE(unserved.outcome());
     EXPECT_NE(unserved.outcome().error().text().find("Metadata is not supported by the broker"), std::string::npos);
     target.topic = "6kySFknNRdG0J1E9XdO4sA";
-    LookupFlow byId = lookup(target, nullptr, false, false);
+    auto byId = lookup(target, nullptr, false, false);
     byId.start();
     byId.prepared(listing({{3, {0, 11}}}));
     ASSERT_FALSE(byId.outcome());
@@ -226,11 +277,11 @@ TEST(LookupFlow, SaysWhyALeaderCannotBeAskedFor) {
 }
 
 TEST(BootstrapFlow, TriesTheAddressesInTurn) {
-    BootstrapFlow flow(registry(), {}, {}, {{"down", 1}, {"silent", 2}, kHome});
-    EXPECT_EQ(std::get<flow_step::Prepare>(flow.start()).endpoint.host, "down");
-    EXPECT_EQ(std::get<flow_step::Prepare>(flow.prepared(refused())).endpoint.host, "silent");
+    Stepped flow(BootstrapFlow(registry(), {}, {}, {{"down", 1}, {"silent", 2}, kHome}));
+    EXPECT_EQ(std::get<flow_step::Prepare>(flow.start()).broker.host, "down");
+    EXPECT_EQ(std::get<flow_step::Prepare>(flow.prepared(refused())).broker.host, "silent");
     EXPECT_TRUE(std::holds_alternative<flow_step::Ask>(flow.prepared(listing({{3, {0, 0}}}))));
-    EXPECT_EQ(std::get<flow_step::Prepare>(flow.answered(refused())).endpoint, kHome);
+    EXPECT_EQ(std::get<flow_step::Prepare>(flow.answered(refused())).broker, kHome);
     EXPECT_TRUE(std::holds_alternative<flow_step::Ask>(flow.prepared(listing({{3, {0, 0}}}))));
     EXPECT_TRUE(std::holds_alternative<flow_step::Done>(
         flow.answered(answeredWithHex(3, 0, "00000001 00000007 000168 00002384 00000000"))));
@@ -241,11 +292,21 @@ TEST(BootstrapFlow, TriesTheAddressesInTurn) {
     EXPECT_EQ(flow.outcome()->unusable[1].address.toString(), "silent:2");
 }
 
+TEST(BootstrapFlow, AnAddressThatHangsIsPutOffOnce) {
+    Stepped flow(BootstrapFlow(registry(), {}, {}, {{"silent", 1}, {"down", 2}}));
+    flow.start();
+    EXPECT_TRUE(std::holds_alternative<flow_step::Wake>(flow.pass(1999)));
+    EXPECT_EQ(std::get<flow_step::Prepare>(flow.pass(1)).broker.host, "down");
+    EXPECT_EQ(std::get<flow_step::Prepare>(flow.prepared(refused())).broker.host, "silent");
+    EXPECT_TRUE(std::holds_alternative<flow_step::Wake>(flow.pass(2000)));
+    EXPECT_TRUE(std::holds_alternative<flow_step::Ask>(flow.prepared(listing({{3, {0, 0}}}))));
+}
+
 // Half of a list would be taken for the whole one.
 TEST(BootstrapFlow, MetadataThatALimitCutsIsNone) {
     Limits limits;
     limits.nodes = 4;
-    BootstrapFlow flow(registry(), {}, limits, {kHome});
+    Stepped flow(BootstrapFlow(registry(), {}, limits, {kHome}));
     flow.start();
     flow.prepared(listing({{3, {0, 0}}}));
     flow.answered(answeredWithHex(3, 0, "00000001 00000007 000168 00002384 00000000"));
@@ -255,7 +316,7 @@ TEST(BootstrapFlow, MetadataThatALimitCutsIsNone) {
 }
 
 TEST(BootstrapFlow, EveryAddressThatIsDownIsToldWithItsReason) {
-    BootstrapFlow flow(registry(), {}, {}, {{"a", 1}, {"b", 2}});
+    Stepped flow(BootstrapFlow(registry(), {}, {}, {{"a", 1}, {"b", 2}}));
     flow.start();
     flow.prepared(refused());
     EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.prepared(tl::unexpected(
@@ -267,7 +328,7 @@ TEST(BootstrapFlow, EveryAddressThatIsDownIsToldWithItsReason) {
 }
 
 TEST(BootstrapFlow, APeerWithoutAVersionOfMetadataThatIsKnownIsSaidToHaveNone) {
-    BootstrapFlow flow(registry(), {}, {}, {{"a", 1}});
+    Stepped flow(BootstrapFlow(registry(), {}, {}, {{"a", 1}}));
     flow.start();
     EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.prepared(listing({{3, {90, 99}}}))));
     ASSERT_FALSE(flow.outcome());
@@ -275,7 +336,7 @@ TEST(BootstrapFlow, APeerWithoutAVersionOfMetadataThatIsKnownIsSaidToHaveNone) {
 }
 
 TEST(BootstrapFlow, OfAChosenReleaseTheVersionsAreThose) {
-    BootstrapFlow flow(registry(), {"3.9.2", false}, {}, {kHome});
+    Stepped flow(BootstrapFlow(registry(), {"3.9.2", false}, {}, {kHome}));
     flow.start();
     FlowStep step = flow.prepared(listing({{3, {0, 13}}}));
     ASSERT_TRUE(std::holds_alternative<flow_step::Ask>(step));
@@ -283,7 +344,7 @@ TEST(BootstrapFlow, OfAChosenReleaseTheVersionsAreThose) {
 }
 
 TEST(LookupFlow, APortThatIsNoneIsNotAnother) {
-    LookupFlow flow = lookup(groupTarget(), nullptr, false, false);
+    auto flow = lookup(groupTarget(), nullptr, false, false);
     flow.start();
     flow.prepared(listing({{10, {0, 0}}}));
     flow.answered(answeredWithHex(10, 0, "0000 00000002 000162 00012384"));
@@ -292,14 +353,14 @@ TEST(LookupFlow, APortThatIsNoneIsNotAnother) {
 }
 
 TEST(BootstrapFlow, OneAddressThatIsDownGivesItsReason) {
-    BootstrapFlow flow(registry(), {}, {}, {kHome});
+    Stepped flow(BootstrapFlow(registry(), {}, {}, {kHome}));
     flow.start();
     EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.prepared(refused())));
     EXPECT_EQ(flow.outcome().error().error.id, MessageId::ConnectRefused);
 }
 
 TEST(BootstrapFlow, ControllerListenersAreAskedForTheirControllers) {
-    BootstrapFlow flow(registry(), {}, {}, {kHome});
+    Stepped flow(BootstrapFlow(registry(), {}, {}, {kHome}));
     flow.start();
     FlowStep step = flow.prepared(listing({{60, {0, 1}}}));
     ASSERT_TRUE(std::holds_alternative<flow_step::Ask>(step));
@@ -311,13 +372,13 @@ TEST(BootstrapFlow, ControllerListenersAreAskedForTheirControllers) {
 
 // What does not decode says nothing: neither that there is a cluster of no brokers, nor one without coordinators.
 TEST(BootstrapFlow, AnAnswerThatDoesNotDecodeIsNoCluster) {
-    BootstrapFlow flow(registry(), {}, {}, {{"odd", 1}, kHome});
+    Stepped flow(BootstrapFlow(registry(), {}, {}, {{"odd", 1}, kHome}));
     flow.start();
     flow.prepared(listing({{3, {0, 0}}}));
     const auto good = answeredWithHex(3, 0, "00000001 00000007 000168 00002384 00000000");
     FlowStep step = flow.answered(testing::cutOff(**good));
     ASSERT_TRUE(std::holds_alternative<flow_step::Prepare>(step));
-    EXPECT_EQ(std::get<flow_step::Prepare>(step).endpoint, kHome);
+    EXPECT_EQ(std::get<flow_step::Prepare>(step).broker, kHome);
     EXPECT_EQ(flow.outcome().error().error.id, MessageId::AnswerMalformed);
     flow.prepared(listing({{3, {0, 0}}}));
     flow.answered(good);
@@ -326,7 +387,7 @@ TEST(BootstrapFlow, AnAnswerThatDoesNotDecodeIsNoCluster) {
 }
 
 TEST(LookupFlow, AnAnswerThatDoesNotDecodeIsAFailure) {
-    LookupFlow flow = lookup(groupTarget(), nullptr, true, false);
+    auto flow = lookup(groupTarget(), nullptr, true, false);
     flow.start();
     flow.prepared(listing({{10, {0, 0}}}));
     EXPECT_TRUE(
@@ -343,7 +404,7 @@ TEST(LookupFlow, LookingForALeaderCreatesNoTopic) {
     target.kind = TargetKind::PartitionLeader;
     target.topic = "orders";
     for (const std::int16_t version : {std::int16_t{0}, std::int16_t{3}, std::int16_t{4}}) {
-        LookupFlow flow = lookup(target, nullptr, false, false);
+        auto flow = lookup(target, nullptr, false, false);
         flow.start();
         FlowStep step = flow.prepared(listing({{3, {0, version}}}));
         ASSERT_TRUE(std::holds_alternative<flow_step::Ask>(step));

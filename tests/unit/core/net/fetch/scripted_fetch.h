@@ -129,22 +129,26 @@ public:
 
     std::deque<Question> questions;
     std::vector<FetchPiece> pieces;
-    std::optional<fetch_step::Done> done;
+    struct End {
+        std::optional<FetchProblem> problem;
+    };
+    std::optional<End> done;
     std::int64_t nowNs = 1000 * kMs;
 
 private:
-    void perform(FetchSteps steps) {
-        for (FetchStep& step : steps) {
-            if (auto* const ask = std::get_if<fetch_step::Ask>(&step)) {
+    void perform(FlowSteps steps) {
+        for (FetchPiece& piece : m_planner.takePieces()) {
+            EXPECT_FALSE(done) << "a piece after the end";
+            pieces.push_back(std::move(piece));
+        }
+        for (FlowStep& step : steps) {
+            if (auto* const ask = std::get_if<flow_step::Ask>(&step)) {
                 keep(*ask);
-            } else if (auto* const give = std::get_if<fetch_step::Give>(&step)) {
-                EXPECT_FALSE(done) << "a piece after the end";
-                pieces.push_back(std::move(give->piece));
-            } else if (const auto* prepare = std::get_if<fetch_step::Prepare>(&step)) {
+            } else if (const auto* prepare = std::get_if<flow_step::Prepare>(&step)) {
                 prepared(prepare->broker);
-            } else if (const auto* end = std::get_if<fetch_step::Done>(&step)) {
+            } else if (std::holds_alternative<flow_step::Done>(step)) {
                 EXPECT_FALSE(done) << "a second end";
-                done = *end;
+                done = End{m_planner.problem()};
             }
         }
     }
@@ -160,7 +164,7 @@ private:
         }
     }
     // As a broker reads it, so that what the version lacks is seen to be missing.
-    void keep(const fetch_step::Ask& ask) {
+    void keep(const flow_step::Ask& ask) {
         const auto frame =
             makeRequestFrame(SchemaRegistry::embedded(), {ask.apiKey, ask.version, "test", nullptr, &ask.body});
         ASSERT_TRUE(frame) << frame.error().text();

@@ -31,18 +31,13 @@ protected:
         m_requests.clear();
         TimedOffsets reading{m_nowMs, {group, 0, {}, {}}, m_isClockMeasured ? std::optional(m_aheadMs) : std::nullopt};
         const Endpoint broker{"a", 1};
-        PendingCommitFlow flow({SchemaRegistry::embedded(), {}, {}, broker, 30'000, [] { return false; }, {broker}},
-                               m_options, {reading.offsets}, m_nowMs);
-        for (bool isDone = false; !isDone;) {
-            flow.planRound();
-            const std::deque<RoundFlow::Request> requests = flow.takeRequests();
-            isDone = requests.empty();
-            for (const RoundFlow::Request& request : requests) {
-                if (const std::optional<flow_step::Ask> ask = request.make(m_versions)) {
-                    request.take(exchangeFor(*ask));
-                }
-            }
-        }
+        const ProbeContext context{.flow = {SchemaRegistry::embedded(), {}, {}, broker},
+                                   .timeoutMs = 30'000,
+                                   .isLate = [] { return false; },
+                                   .brokers = {broker},
+                                   .isReceiving = [](const Endpoint&) { return true; }};
+        PendingCommitFlow flow(context, m_options, {reading.offsets}, m_nowMs);
+        perform(flow, flow.start(0));
         m_options.memory->commits.addTo(reading.offsets, m_nowMs);
         m_lag.addReading(reading, -1);
         return *m_lag.judge(reading, {});
@@ -58,6 +53,16 @@ protected:
     LagAnalysis m_lag;
 
 private:
+    void perform(Flow& flow, const FlowSteps& steps) {
+        for (const FlowStep& step : steps) {
+            if (const auto* prepare = std::get_if<flow_step::Prepare>(&step)) {
+                perform(flow, flow.prepared(prepare->broker, m_versions, 0));
+            } else if (const auto* ask = std::get_if<flow_step::Ask>(&step)) {
+                perform(flow, flow.answered(ask->id, exchangeFor(*ask), 0));
+            }
+        }
+    }
+
     std::vector<std::int64_t> openOffsets() const {
         std::vector<std::int64_t> offsets;
         for (std::size_t at = 0; at < m_log.size(); ++at) {

@@ -108,20 +108,24 @@ private:
         questions.erase(found);
         return question;
     }
-    void perform(PollSteps steps) {
-        for (PollStep& step : steps) {
-            if (auto* const ask = std::get_if<poll_step::Ask>(&step)) {
-                keep(*ask);
-            } else if (const auto* prepare = std::get_if<poll_step::Prepare>(&step)) {
-                prepared(prepare->broker);
-            } else if (const auto* lost = std::get_if<poll_step::Blind>(&step)) {
+    void perform(FlowSteps steps) {
+        for (const GroupPollNews& news : m_poller.takeNews()) {
+            if (const auto* lost = std::get_if<GroupsNotAsked>(&news)) {
                 blind.push_back(fmt::format("{}", fmt::join(lost->groups, ",")));
                 whys.push_back(lost->why);
-            } else if (const auto* wake = std::get_if<poll_step::Wake>(&step)) {
+            } else {
+                ++given;
+            }
+        }
+        for (FlowStep& step : steps) {
+            if (auto* const ask = std::get_if<flow_step::Ask>(&step)) {
+                keep(*ask);
+            } else if (const auto* prepare = std::get_if<flow_step::Prepare>(&step)) {
+                prepared(prepare->broker);
+            } else if (const auto* wake = std::get_if<flow_step::Wake>(&step)) {
                 ++wakes;
                 nextWakeNs = nextWakeNs > nowNs ? std::min(nextWakeNs, wake->atNs) : wake->atNs;
             }
-            given += std::holds_alternative<poll_step::Give>(step) ? 1U : 0U;
         }
     }
     void prepared(const Endpoint& broker) {
@@ -134,7 +138,7 @@ private:
             perform(m_poller.prepared(broker, m_versions, nowNs));
         }
     }
-    void keep(const poll_step::Ask& ask) {
+    void keep(const flow_step::Ask& ask) {
         const auto frame =
             makeRequestFrame(SchemaRegistry::embedded(), {ask.apiKey, ask.version, "test", nullptr, &ask.body});
         ASSERT_TRUE(frame) << frame.error().text();

@@ -158,10 +158,7 @@ const std::vector<TypedRead> kTypedReads{
     {"DescribeLogDirs", "/data", [](Client client) { return textsAt(client.logDirs(1), "results[0].logDir"); }},
     {"DescribeQuorum", "2",
      [](Client client) {
-         SendRequest request;
-         request.apiKey = api_key::kDescribeQuorum;
-         request.body = JsonBody{kDescribeQuorumJson};
-         return leadersOf(client.composed(request));
+         return leadersOf(client.composed({.apiKey = api_key::kDescribeQuorum, .body = kDescribeQuorumJson}));
      }},
 };
 

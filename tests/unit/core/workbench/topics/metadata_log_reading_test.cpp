@@ -23,7 +23,7 @@ protected:
         if (!request) {
             return "nothing";
         }
-        m_body = std::get<JsonBody>(request->body).text;
+        m_body = request->body;
         const std::string target = request->target.kind == TargetKind::Address ? request->target.address.toString()
                                    : request->target.kind == TargetKind::Any   ? "any"
                                                                                : "another";

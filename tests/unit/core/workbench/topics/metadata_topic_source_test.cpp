@@ -34,7 +34,7 @@ class ReadQuorum {
 public:
     explicit ReadQuorum(const ReadingStart& start = {})
         : m_source(
-              SchemaRegistry::embedded(), [this](SendRequest) { return answer(); }, start) {
+              SchemaRegistry::embedded(), [this](const ComposedRead&) { return answer(); }, start) {
         const ByteBuffer snapshot =
             batchAt(0, {topicRecord("orders", kReadOrders), partitionRecord(kReadOrders, 0, {1}, 1)});
         const ByteBuffer log = batchAt(8, {partitionRecord(kReadOrders, 1, {1}, 1), noOp()});

@@ -1,19 +1,43 @@
-#include "core/net/polling/probe_requests.h"
+#include "core/net/polling/probe_flow.h"
 
 #include "core/exchange/request_body.h"
-#include "core/exchange/request_frame.h"
 #include "core/groups/offsets/offset_fetch.h"
 #include "core/schema/definitions/api_keys.h"
 
 namespace brokerscope {
 
-Result<ValueDraft> probeFetchBody(const GroupLagFlow::Context& context, int version,
-                                  const std::map<TopicAndPartition, ProbeFetch>& fetches) {
+void ProbeFlow::idle() {
+    planRound();
+    if (isWaiting()) {
+        watchForStall([this] { checkForStall(); });
+    }
+}
+
+void ProbeFlow::checkForStall() {
+    if (std::ranges::any_of(awaitedBrokers(), m_probing.isReceiving)) {
+        watchForStall([this] { checkForStall(); });
+    } else {
+        stalled();
+    }
+}
+
+void ProbeFlow::probe(Request probed) {
+    if (probed.apiKey == api_key::kFetch) {
+        probed.maxVersion = kMaxProbeFetchVersion;
+    } else if (probed.apiKey == api_key::kOffsetFetch) {
+        probed.maxVersion = kOffsetFetchNamesUntil;
+    }
+    probed.mayFallBack = false;
+    request(std::move(probed));
+}
+
+Result<ValueDraft> ProbeFlow::probeFetchBody(int version,
+                                             const std::map<TopicAndPartition, ProbeFetch>& fetches) const {
     constexpr int kMinProbeFetchVersion = 4;
     if (version < kMinProbeFetchVersion) {
         return failure(MessageId::Other, {"its leader does not support Fetch v4"});
     }
-    auto body = newRequestBody(context.registry, api_key::kFetch, version, context.choice);
+    auto body = newRequestBody(m_context.registry, api_key::kFetch, version, m_context.choice);
     if (!body) {
         return body;
     }
@@ -37,25 +61,6 @@ Result<ValueDraft> probeFetchBody(const GroupLagFlow::Context& context, int vers
     setField(root, "IsolationLevel", std::int64_t{fetches.begin()->second.readsCommitted ? 1 : 0});
     setField(root, "Topics", arrayOf(std::move(topics)));
     return body;
-}
-
-tl::expected<flow_step::Ask, std::string> probeRequest(const GroupLagFlow::Context& context, const Endpoint& broker,
-                                                       std::int16_t apiKey, const PreparedResult& versions,
-                                                       const MakeProbeBody& makeBody) {
-    if (!versions) {
-        return tl::unexpected(versions.error().text());
-    }
-    std::int16_t version = ownRequestVersion(context.registry, versions->get(), apiKey, context.choice);
-    if (apiKey == api_key::kFetch) {
-        version = std::min(version, kMaxProbeFetchVersion);
-    } else if (apiKey == api_key::kOffsetFetch) {
-        version = std::min(version, kOffsetFetchNamesUntil);
-    }
-    auto body = makeBody(version);
-    if (!body) {
-        return tl::unexpected(body.error().text());
-    }
-    return flow_step::Ask{broker, apiKey, version, std::move(*body)};
 }
 
 }  // namespace brokerscope
