@@ -10,6 +10,8 @@ add_executable(
   main.cpp
   platform_remarks.cpp
   platform_remarks.h
+  settings_migration.cpp
+  settings_migration.h
   stored_settings.cpp
   stored_settings.h
   termination.cpp

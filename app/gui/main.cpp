@@ -85,9 +85,9 @@ int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer 
     WindowSet windows(std::move(settings), line.schemas, profilesPath());
     if (!line.isUnattended()) {
         QObject::connect(&windows, &WindowSet::settingsTold, &windows, [&windows, &stored](const WindowSettings& now) {
-            const QString unwritable = storeChangedSettings(stored, now);
-            stored = unwritable.isEmpty() ? now : stored;
-            windows.setUnsavedSettings(unwritable);
+            const QString problem = storeChangedSettings(stored, now);
+            stored = problem.isEmpty() ? now : stored;
+            windows.setUnsavedSettings(problem);
         });
     }
     const auto profile = profileOf(line);

@@ -1,5 +1,7 @@
 #include "app/gui/stored_settings.h"
 
+#include "app/gui/settings_migration.h"
+
 #include <QSettings>
 
 #include <algorithm>
@@ -21,7 +23,7 @@ const QString kHexDecimal = QStringLiteral("bytes/decimalOffsets");
 constexpr int kMostColumns = 32;
 const QString kLimits = QStringLiteral("limits");
 const QString kLayouts = QStringLiteral("layouts");
-const QString kShortcuts = QStringLiteral("shortcuts");
+const QString kShortcuts = QStringLiteral("actions");
 
 template <typename Value>
 QHash<QString, Value> storedGroup(QSettings& stored, const QString& group) {
@@ -62,6 +64,7 @@ QVariantHash keysOf(const WindowSettings& settings) {
 
 WindowSettings readStoredSettings() {
     QSettings stored;
+    migrateSettings(stored);
     WindowSettings settings;
     settings.geometry = stored.value(kGeometry).toByteArray();
     settings.page = stored.value(kPage).toString();
@@ -80,13 +83,12 @@ WindowSettings readStoredSettings() {
     return settings;
 }
 
-QString storeSettings(const WindowSettings& settings) {
-    return storeChangedSettings(readStoredSettings(), settings);
-}
-
 // QSettings locks its file, merges the keys that were set into it and replaces it whole.
 QString storeChangedSettings(const WindowSettings& before, const WindowSettings& settings) {
     QSettings stored;
+    if (settingsVersion(stored) > kSettingsVersion) {
+        return QObject::tr("%1 was written by a newer release").arg(stored.fileName());
+    }
     QVariantHash old = keysOf(before);
     const QVariantHash now = keysOf(settings);
     for (const auto& [key, value] : now.asKeyValueRange()) {
@@ -98,7 +100,8 @@ QString storeChangedSettings(const WindowSettings& before, const WindowSettings&
         stored.remove(key);
     }
     stored.sync();
-    return stored.status() == QSettings::AccessError ? stored.fileName() : QString();
+    return stored.status() == QSettings::AccessError ? QObject::tr("%1 cannot be written").arg(stored.fileName())
+                                                     : QString();
 }
 
 }  // namespace brokerscope

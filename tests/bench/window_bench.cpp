@@ -349,7 +349,7 @@ void filterExchanges(std::size_t count) {
         store->append(sample(i));
     }
     TrafficModel model(brokerscope::testing::reading(), store);
-    const std::unique_ptr<QTableView> view(makePlainTable(model, {}, nullptr));
+    const std::unique_ptr<QTableView> view(makePlainTable(model, nullptr, {}, nullptr));
     QTableView& table = *view;
     table.setItemDelegate(new TrafficDelegate(SchemaRegistry::embedded(), model, table));
     table.resize(1280, 800);

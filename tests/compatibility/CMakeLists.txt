@@ -10,5 +10,5 @@ endif()
 
 brokerscope_widget_test(FOLDER compatibility LINKS ui_shell)
 if(TARGET compatibility)
-  target_sources(compatibility PRIVATE ${CMAKE_SOURCE_DIR}/app/gui/stored_settings.cpp)
+  target_sources(compatibility PRIVATE ${CMAKE_SOURCE_DIR}/app/gui/settings_migration.cpp ${CMAKE_SOURCE_DIR}/app/gui/stored_settings.cpp)
 endif()

@@ -119,7 +119,7 @@ TEST_F(ReleasedFiles, TwoProgramsKeepEachOthersSettings) {
     WindowSettings first = atStart;
     first.fontSize = 20;
     first.limits = Limits();
-    first.shortcuts.insert(QStringLiteral("Send"), QStringLiteral("F9"));
+    first.shortcuts.insert(QStringLiteral("send"), QStringLiteral("F9"));
     WindowSettings second = atStart;
     second.theme = Theme::Light;
     EXPECT_TRUE(storeChangedSettings(atStart, first).isEmpty());
@@ -151,12 +151,17 @@ TEST_F(ReleasedFiles, EveryKeyOfAStoredShortcutStillNamesAnAction) {
         contentOf(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/4e3b6fce/shortcut_keys.txt")) +
         contentOf(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/964ccef0/shortcut_keys.txt")) +
         contentOf(QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compatibility/a97491c4/shortcut_keys.txt"));
-    QWidget window;
-    const std::vector<Shortcut> shortcuts = Actions(window).shortcuts();
     const QStringList keys = QString::fromUtf8(lines).split(u'\n', Qt::SkipEmptyParts);
     ASSERT_GT(keys.size(), 100);
     for (const QString& key : keys) {
-        EXPECT_EQ(std::ranges::count(shortcuts, key, &Shortcut::id), 1) << key.toStdString();
+        QSettings().setValue(QStringLiteral("shortcuts/") + key, QStringLiteral("F9"));
+    }
+    const QStringList ids = readStoredSettings().shortcuts.keys();
+    EXPECT_EQ(ids.size(), keys.size());
+    QWidget window;
+    const std::vector<Shortcut> shortcuts = Actions(window).shortcuts();
+    for (const QString& id : ids) {
+        EXPECT_EQ(std::ranges::count(shortcuts, id, &Shortcut::id), 1) << id.toStdString();
     }
 }
 

@@ -1,4 +1,4 @@
-// Recordings and saved workspaces depend on the numbers of these enumerators. A new one takes the next free number.
+// Recordings, saved workspaces, settings and tabs store these enumerators by number. A new one takes the next number.
 #include "core/base/diagnostic.h"
 #include "core/exchange/close_cause.h"
 #include "core/groups/events/event_evidence.h"
@@ -9,6 +9,11 @@
 #include "core/groups/timeline/group_invariants.h"
 #include "core/storage/consumer_offsets/group_assignment.h"
 #include "core/storage/consumer_offsets/group_type.h"
+#include "ui/forms/bytes_editor.h"
+#include "ui/models/base/roles.h"
+#include "ui/pages/reference/layout_tree_model.h"
+#include "ui/pages/traffic/models/traffic_columns.h"
+#include "ui/style/theme.h"
 
 #include <gtest/gtest.h>
 
@@ -88,6 +93,33 @@ TEST(StoredNumbers, OfGroupRule) {
     using enum GroupRule;
     expectNumberedInOrder({OneOwner, StateTransition, MemberTransition, EpochBackwards, AssignmentAhead, MemberAhead,
                            RevokedNotOwned, UnrevokedAdvanced, AssignedNotInTarget});
+}
+
+TEST(StoredNumbers, OfTheme) {
+    using enum Theme;
+    expectNumberedInOrder({System, Light, Dark, HighContrastLight, HighContrastDark});
+}
+
+TEST(StoredNumbers, OfBytesEditorForm) {
+    using enum BytesEditor::Form;
+    expectNumberedInOrder({Hex, Base64, Text});
+}
+
+TEST(StoredNumbers, OfTreeColumn) {
+    using enum TreeColumn::Name;
+    expectNumberedInOrder({Field, Value, Type, Offset, Length});
+}
+
+TEST(StoredNumbers, OfLayoutTreeColumn) {
+    using enum LayoutTreeModel::Column;
+    expectNumberedInOrder({FieldColumn, TypeColumn, VersionsColumn, TraitsColumn, HelpColumn});
+}
+
+TEST(StoredNumbers, OfTrafficColumn) {
+    using enum TrafficColumnIds::Column;
+    expectNumberedInOrder({TimeColumn, ConnectionColumn, BrokerColumn, ApiColumn, VersionColumn, CorrelationColumn,
+                           RequestColumn, ResponseColumn, LatencyColumn, ThrottleColumn, ErrorColumn, ClientIdColumn,
+                           ClientColumn, SoftwareColumn, FrameColumn});
 }
 
 }  // namespace

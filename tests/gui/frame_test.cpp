@@ -162,7 +162,7 @@ TEST_F(FrameOfTheWindow, SettingsThatCannotBeSavedAreToldUntilTheyAre) {
     WindowSet windows({}, {}, m_folder.filePath(QStringLiteral("profiles.json")));
     const QLabel& left = *(*windows.open({}))->statusLine().findChild<QLabel*>();
     const QString usual = left.text();
-    windows.setUnsavedSettings(QStringLiteral("brokerscope.conf"));
+    windows.setUnsavedSettings(QStringLiteral("brokerscope.conf cannot be written"));
     EXPECT_EQ(left.text(), QStringLiteral("Settings are not saved: brokerscope.conf cannot be written."));
     windows.setUnsavedSettings({});
     EXPECT_EQ(left.text(), usual);

@@ -335,7 +335,7 @@ TEST_F(ToolsOfARequest, AnExchangeOfTrafficIsSentAgain) {
 
 TEST(WindowWithoutCluster, AToolTipHasTheKeysThatWereChosen) {
     WindowSettings settings;
-    settings.shortcuts.insert(QStringLiteral("Send"), QStringLiteral("F9"));
+    settings.shortcuts.insert(QStringLiteral("send"), QStringLiteral("F9"));
     MainWindow window(nullptr, settings);
     window.show();
     QHelpEvent event(QEvent::ToolTip, {}, {});

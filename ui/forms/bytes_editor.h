@@ -19,8 +19,8 @@ class BytesEditor : public QWidget {
     Q_OBJECT
 
 public:
-    enum class Form { Hex, Base64, Text };
-    static constexpr qsizetype kLongest = 65'536;  // bytes that are edited as text
+    enum class Form { Hex = 0, Base64 = 1, Text = 2 };  // saved tabs store the numbers
+    static constexpr qsizetype kLongest = 65'536;       // bytes that are edited as text
 
     explicit BytesEditor(QWidget* parent = nullptr);
 

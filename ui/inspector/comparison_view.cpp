@@ -37,7 +37,7 @@ QFrame* framed(QWidget* contents) {
 ComparisonView::ComparisonView(const SchemaRegistry& registry, QWidget* parent)
     : QWidget(parent)
     , m_model(new ComparisonModel(FieldTexts(registry), this))
-    , m_table(makePlainTable(*m_model, tr("Differences"), this))
+    , m_table(makePlainTable(*m_model, "differences", tr("Differences"), this))
     , m_bar(new TitleBar(tr("Differences"), TitleBar::Height::Panel, this)) {
     setUpTable();
     growColumns(*m_table);

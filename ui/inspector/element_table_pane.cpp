@@ -37,7 +37,7 @@ ElementTablePane::ElementTablePane(const SchemaRegistry& registry, Inspector& in
     , m_arrays(new QComboBox(this))
     , m_status(new QLabel(this))
     , m_constants(new QLabel(this))
-    , m_table(makePlainTable(*m_model, tr("Array elements"), this))
+    , m_table(makePlainTable(*m_model, "array-elements", tr("Array elements"), this))
     , m_copies(new QMenu(this)) {
     m_filter->setToolTip(tr("Words, or tests of columns: retention -DEFAULT_CONFIG offset>100. Times are in UTC."));
     m_arrays->setAccessibleName(tr("Rows"));

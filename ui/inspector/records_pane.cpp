@@ -28,7 +28,7 @@ constexpr std::size_t kMostSets = 200;
 constexpr int kMostSpans = 1000;  // rows of remarks that are drawn over several columns
 
 QTableView* makeTable(RecordTableModel& model, QWidget* parent) {
-    QTableView* table = makePlainTable(model, RecordsPane::tr("Records"), parent);
+    QTableView* table = makePlainTable(model, "records", RecordsPane::tr("Records"), parent);
     table->setFrameShape(QFrame::NoFrame);
     useCompactRows(*table);
     table->setItemDelegate(new RecordRowDelegate(table));

@@ -45,8 +45,9 @@ QString findingAdviceText(const Finding& finding) {
 
 FindingsPanel::FindingsPanel(QWidget* parent)
     : QFrame(parent)
-    , m_model(new TextTable({tr("Finding"), tr("Subject"), tr("Details")}, 0, 0, this))
-    , m_table(m_model->makeView(tr("Findings"), this))
+    , m_model(new TextTable({{"finding", tr("Finding")}, {"subject", tr("Subject")}, {"details", tr("Details")}}, 0, 0,
+                            this))
+    , m_table(m_model->makeView("findings", tr("Findings"), this))
     , m_placeholder(new ListPlaceholder(*m_table, {}))
     , m_advice(new QLabel(this))
     , m_details(new QHBoxLayout)

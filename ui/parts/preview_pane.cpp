@@ -57,9 +57,14 @@ PreviewPane::PreviewPane(QWidget* parent)
     : QFrame(parent)
     , m_title(new TitleBar(tr("Before you send"), TitleBar::Height::Panel, this))
     , m_banner(new MessageBar(this))
-    , m_effects(
-          new TextTable({tr("Resource"), tr("Name"), tr("Now"), tr("After"), tr("Note"), tr("Request")}, 0, 0, this))
-    , m_table(m_effects->makeView(tr("Effects of the request"), this))
+    , m_effects(new TextTable({{"resource", tr("Resource")},
+                               {"name", tr("Name")},
+                               {"now", tr("Now")},
+                               {"after", tr("After")},
+                               {"note", tr("Note")},
+                               {"request", tr("Request")}},
+                              0, 0, this))
+    , m_table(m_effects->makeView("effects-of-the-request", tr("Effects of the request"), this))
     , m_destination(new QLabel(this))
     , m_send(new QPushButton(this))
     , m_cancel(new QPushButton(tr("Cancel"), this))

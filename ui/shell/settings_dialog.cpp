@@ -105,7 +105,7 @@ WindowSettings SettingsDialog::settings() const {
     edited.fontSize = m_fontSize->value() == kSystemFontSize ? 0 : m_fontSize->value();
     edited.hex = {m_rowLength->currentData().toInt(),
                   m_decimalOffsets->isChecked() ? HexOffsets::Decimal : HexOffsets::Hex};
-    edited.shortcuts = m_shortcuts->changed();
+    edited.shortcuts = m_shortcuts->changed(m_settings.shortcuts);
     edited.limits = m_limits->limits();
     return edited;
 }

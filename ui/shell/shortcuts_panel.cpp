@@ -50,7 +50,7 @@ private:
 ShortcutsPanel::ShortcutsPanel(std::vector<Shortcut> shortcuts, QWidget* parent)
     : QWidget(parent)
     , m_shortcuts(std::move(shortcuts))
-    , m_rows(new TextTable({tr("Menu"), tr("Action"), tr("Shortcut")}, 0, 0, this))
+    , m_rows(new TextTable({{"menu", tr("Menu")}, {"action", tr("Action")}, {"shortcut", tr("Shortcut")}}, 0, 0, this))
     , m_messages(new MessageBar(this)) {
     m_messages->takeUndoKey();
     for (const Shortcut& shortcut : m_shortcuts) {
@@ -58,7 +58,7 @@ ShortcutsPanel::ShortcutsPanel(std::vector<Shortcut> shortcuts, QWidget* parent)
     }
     auto* layout = new QVBoxLayout(this);
     layout->addWidget(makeFilter());
-    m_table = m_rows->makeView(tr("Actions"), this);
+    m_table = m_rows->makeView("actions", tr("Actions"), this);
     m_table->selectRow(0);
     layout->addWidget(m_table, 1);
     layout->addLayout(makeEditor());
@@ -147,9 +147,9 @@ void ShortcutsPanel::offerUndo(const std::vector<Shortcut>& before) {
     });
 }
 
-ChangedShortcuts ShortcutsPanel::changed() const {
-    ChangedShortcuts all;
+ChangedShortcuts ShortcutsPanel::changed(ChangedShortcuts all) const {
     for (const Shortcut& shortcut : m_shortcuts) {
+        all.remove(shortcut.id);
         if (shortcut.keys != shortcut.usual) {
             all.insert(shortcut.id, shortcut.keys.toString());
         }

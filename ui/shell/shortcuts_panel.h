@@ -19,7 +19,8 @@ class ShortcutsPanel : public QWidget {
 public:
     explicit ShortcutsPanel(std::vector<Shortcut> shortcuts, QWidget* parent = nullptr);
 
-    ChangedShortcuts changed() const;
+    // The shortcuts that differ from their defaults, and those of `all` whose actions only a later release has.
+    ChangedShortcuts changed(ChangedShortcuts all = {}) const;
     void restoreDefaults();
     QTableView& table() const { return *m_table; }
     MessageBar& messages() const { return *m_messages; }

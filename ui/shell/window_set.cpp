@@ -266,10 +266,10 @@ void WindowSet::remember(const MainWindow& window) {
     Q_EMIT settingsTold(m_settings);
 }
 
-void WindowSet::setUnsavedSettings(const QString& file) {
-    const QString sentence = tr("Settings are not saved: %1 cannot be written.").arg(file);
+void WindowSet::setUnsavedSettings(const QString& reason) {
+    const QString sentence = tr("Settings are not saved: %1.").arg(reason);
     for (const MainWindow* window : m_open) {
-        window->statusLine().setProblem(file.isEmpty() ? profileWarnings({window->settings().profile}) : sentence);
+        window->statusLine().setProblem(reason.isEmpty() ? profileWarnings({window->settings().profile}) : sentence);
     }
 }
 

@@ -33,8 +33,8 @@ public:
     // The window of the profile that was used last, not connected; nobody's if there is none, or it cannot be opened.
     Result<MainWindow*> openLast();
     const std::vector<MainWindow*>& windows() const { return m_open; }
-    // Every window says that settings could not be written to `file`; empty: they were.
-    void setUnsavedSettings(const QString& file);
+    // Every window reports why the settings were not saved; empty: they were.
+    void setUnsavedSettings(const QString& reason);
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 Q_SIGNALS:

@@ -17,13 +17,12 @@ struct ActionSpec {
     static constexpr int kUnlisted = 4;    // its menu does not show it, but its shortcut and the search do
 
     ActionId id = ActionId::Connect;
+    const char* settingsId = "";  // a custom shortcut is stored under it, so it never changes
     const MenuSpec* menu = nullptr;
     const char* label = "";     // not translated
     const char* icon = "";      // empty: none
     const char* shortcut = "";  // portable text; empty: none
     int flags = 0;
-    // The key under which a custom shortcut is stored. It is the label that the action had when it was first released.
-    const char* settingsKey = label;
 };
 
 // Every action of the window, in the order of the menu bar. No default shortcut uses Ctrl+Alt: desktops reserve many of

@@ -88,19 +88,19 @@ void Actions::on(ActionId id, const QObject* context, std::function<void()> hand
 std::vector<Shortcut> Actions::shortcuts() const {
     std::vector<Shortcut> all;
     for (const ActionSpec& spec : actionSpecs()) {
-        all.push_back({QString::fromUtf8(spec.settingsKey), tr(spec.menu->title).remove(u'&'), tr(spec.label),
+        all.push_back({QString::fromUtf8(spec.settingsId), tr(spec.menu->title).remove(u'&'), tr(spec.label),
                        defaultKeys(spec.shortcut), action(spec.id)->shortcut()});
     }
     for (const RowKeys::Spec& spec : RowKeys::specs()) {
-        all.push_back({QString::fromUtf8(spec.settingsKey), tr("Rows"), RowKeys::tr(spec.name), defaultKeys(spec.usual),
+        all.push_back({QString::fromUtf8(spec.settingsId), tr("Rows"), RowKeys::tr(spec.name), defaultKeys(spec.usual),
                        RowKeys::of(spec.command, *this)});
     }
     return all;
 }
 
 void Actions::setShortcuts(const ChangedShortcuts& changed) {
-    const auto keysOf = [&changed](const char* settingsKey, const char* usual) {
-        const auto stored = changed.constFind(QString::fromUtf8(settingsKey));
+    const auto keysOf = [&changed](const char* settingsId, const char* usual) {
+        const auto stored = changed.constFind(QString::fromUtf8(settingsId));
         return stored != changed.cend() ? QKeySequence::fromString(*stored) : defaultKeys(usual);
     };
     // A stored shortcut may have become another action's default since; Qt would then trigger neither.
@@ -108,13 +108,13 @@ void Actions::setShortcuts(const ChangedShortcuts& changed) {
         return std::ranges::any_of(changed, [&keys](const QString& text) { return QKeySequence(text) == keys; });
     };
     for (const ActionSpec& spec : actionSpecs()) {
-        const QKeySequence keys = keysOf(spec.settingsKey, spec.shortcut);
-        const bool yields = !changed.contains(QString::fromUtf8(spec.settingsKey)) && isTaken(keys);
+        const QKeySequence keys = keysOf(spec.settingsId, spec.shortcut);
+        const bool yields = !changed.contains(QString::fromUtf8(spec.settingsId)) && isTaken(keys);
         action(spec.id)->setShortcut(yields ? QKeySequence() : keys);
     }
     addSystemRedoKeys(*action(ActionId::RedoChange), changed);
     for (const RowKeys::Spec& spec : RowKeys::specs()) {
-        m_rowKeys->set(spec.command, keysOf(spec.settingsKey, spec.usual));
+        m_rowKeys->set(spec.command, keysOf(spec.settingsId, spec.usual));
     }
 }
 

@@ -30,7 +30,7 @@ inline constexpr std::array kThemeActions{
 
 // The keys of one action.
 struct Shortcut {
-    QString id;  // the same in every language
+    QString id;  // in the settings
     QString menu;
     QString name;
     QKeySequence usual;

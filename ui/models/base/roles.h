@@ -70,7 +70,7 @@ enum class Support { NotConnected, Supported, NotSupported, UnknownHere };
 
 // Columns of the models of trees and drafts.
 struct TreeColumn {
-    enum Name : int { Field, Value, Type, Offset, Length, Count };
+    enum Name : int { Field = 0, Value = 1, Type = 2, Offset = 3, Length = 4, Count };  // settings store the numbers
 };
 
 // One more column of drafts. It has no text: the form paints the bytes of the row there.

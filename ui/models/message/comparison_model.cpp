@@ -29,8 +29,23 @@ QString keyedPath(const FieldTexts& texts, const NodeRef& node) {
 }  // namespace
 
 ComparisonModel::ComparisonModel(FieldTexts texts, QObject* parent)
-    : QAbstractTableModel(parent), m_texts(std::move(texts)) {
+    : ColumnModel(parent, ToolTips::CellText), m_texts(std::move(texts)) {
     m_texts.showSecrets(true);  // whether one is hidden is asked of its document
+    addTextColumn("change", tr("Change"), [this](const auto& row) { return changeText(row); });
+    addTextColumn(
+        "field", tr("Field"),
+        [this](const auto& row) { return row.path.empty() ? tr("(whole message)") : keyedPath(m_texts, row.node()); },
+        [](const auto& row, int role) {
+            return role == Qt::ToolTipRole && !row.path.empty() ? QString::fromStdString(row.path) : QVariant();
+        });
+    for (const Column side : {BeforeColumn, AfterColumn}) {
+        addTextColumn(
+            nullptr, {}, [this, side](const auto& row) { return valueText(row, side); },
+            [this, side](const auto& row, int role) {
+                return role == kCopyRole ? copiedValue(row, side) : QVariant();
+            });
+    }
+    setTitles({}, {});
 }
 
 void ComparisonModel::setDifferences(std::shared_ptr<OpenDocument> before, std::shared_ptr<OpenDocument> after,
@@ -43,8 +58,7 @@ void ComparisonModel::setDifferences(std::shared_ptr<OpenDocument> before, std::
 }
 
 const TreeDifference* ComparisonModel::difference(const QModelIndex& index) const {
-    const auto row = static_cast<std::size_t>(index.row());
-    return index.isValid() && row < m_found.differences.size() ? &m_found.differences[row] : nullptr;
+    return hasRow(index) ? &rowAt(index.row()) : nullptr;
 }
 
 QModelIndex ComparisonModel::indexOf(const NodeRef& node, bool isLeft) const {
@@ -61,14 +75,6 @@ QModelIndex ComparisonModel::indexOf(const NodeRef& node, bool isLeft) const {
     return {};
 }
 
-int ComparisonModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_found.differences.size());
-}
-
-int ComparisonModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
 QString ComparisonModel::changeText(const TreeDifference& difference) const {
     switch (difference.change) {
         case TreeDifference::Change::Added:
@@ -83,59 +89,34 @@ QString ComparisonModel::changeText(const TreeDifference& difference) const {
     return tr("changed");
 }
 
-QString ComparisonModel::valueText(const OpenDocument* document, const NodeRef& node) const {
+QString ComparisonModel::valueText(const TreeDifference& row, Column side) const {
+    const NodeRef& node = side == BeforeColumn ? row.before : row.after;
+    const auto& document = side == BeforeColumn ? m_before : m_after;
     if (!node.isValid() || document == nullptr) {
         return {};
+    }
+    if (row.change == TreeDifference::Change::Encoding) {
+        return m_texts.type(node);
     }
     return document->hides(node) ? FieldTexts::hiddenText() : m_texts.value(node);
 }
 
-QVariant ComparisonModel::data(const QModelIndex& index, int role) const {
-    const TreeDifference* one = difference(index);
-    if (one == nullptr) {
+QVariant ComparisonModel::copiedValue(const TreeDifference& row, Column side) const {
+    const NodeRef& node = side == BeforeColumn ? row.before : row.after;
+    const auto& document = side == BeforeColumn ? m_before : m_after;
+    if (row.change == TreeDifference::Change::Encoding) {
         return {};
     }
-    if (role == ChangeRole) {
-        return static_cast<int>(one->change);
-    }
-    if (role == kCopyRole && index.column() >= BeforeColumn && one->change != TreeDifference::Change::Encoding) {
-        const NodeRef& node = index.column() == BeforeColumn ? one->before : one->after;
-        const auto& document = index.column() == BeforeColumn ? m_before : m_after;
-        return node.isValid() && document != nullptr ? copiedField(*document, m_texts, node) : QString();
-    }
-    if (role != Qt::DisplayRole && role != Qt::ToolTipRole) {
-        return {};
-    }
-    if (one->change == TreeDifference::Change::Encoding && index.column() >= BeforeColumn) {
-        const NodeRef& node = index.column() == BeforeColumn ? one->before : one->after;
-        return node.isValid() ? m_texts.type(node) : QString();
-    }
-    switch (index.column()) {
-        case ChangeColumn:
-            return changeText(*one);
-        case FieldColumn:
-            if (one->path.empty()) {
-                return tr("(whole message)");
-            }
-            return role == Qt::ToolTipRole ? QString::fromStdString(one->path) : keyedPath(m_texts, one->node());
-        case BeforeColumn:
-            return valueText(m_before.get(), one->before);
-        default:
-            return valueText(m_after.get(), one->after);
-    }
+    return node.isValid() && document != nullptr ? copiedField(*document, m_texts, node) : QString();
 }
 
-QVariant ComparisonModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
-        return {};
-    }
-    return QStringList{tr("Change"), tr("Field"), m_titles.value(0, tr("Left")), m_titles.value(1, tr("Right"))}.value(
-        section);
+QVariant ComparisonModel::rowData(const TreeDifference& row, int role) const {
+    return role == ChangeRole ? QVariant(static_cast<int>(row.change)) : QVariant();
 }
 
 void ComparisonModel::setTitles(const QString& before, const QString& after) {
-    m_titles = before != after ? QStringList{before, after} : QStringList();
-    Q_EMIT headerDataChanged(Qt::Horizontal, BeforeColumn, AfterColumn);
+    renameColumn(BeforeColumn, "left", before != after ? before : tr("Left"));
+    renameColumn(AfterColumn, "right", before != after ? after : tr("Right"));
 }
 
 }  // namespace brokerscope

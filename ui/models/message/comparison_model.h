@@ -1,17 +1,16 @@
 #pragma once
 
 #include "core/value/diff/tree_difference.h"
+#include "ui/models/base/column_model.h"
 #include "ui/models/base/field_texts.h"
 #include "ui/models/message/open_document.h"
-
-#include <QAbstractTableModel>
 
 #include <memory>
 
 namespace brokerscope {
 
 // What two messages say differently, a row a difference. Secrets that a document hides read "***". GUI thread.
-class ComparisonModel : public QAbstractTableModel {
+class ComparisonModel : public ColumnModel<const TreeDifference&> {
     Q_OBJECT
 
 public:
@@ -30,20 +29,19 @@ public:
     // invalid: none.
     QModelIndex indexOf(const NodeRef& node, bool isLeft) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
 private:
+    std::size_t rowTotal() const override { return m_found.differences.size(); }
+    const TreeDifference& rowAt(int row) const override { return m_found.differences[static_cast<std::size_t>(row)]; }
+    QVariant rowData(const TreeDifference& row, int role) const override;
+
     QString changeText(const TreeDifference& difference) const;
-    QString valueText(const OpenDocument* document, const NodeRef& node) const;
+    QString valueText(const TreeDifference& row, Column side) const;
+    QVariant copiedValue(const TreeDifference& row, Column side) const;
 
     FieldTexts m_texts;
     std::shared_ptr<OpenDocument> m_before;
     std::shared_ptr<OpenDocument> m_after;
     TreeDifferences m_found;
-    QStringList m_titles;  // two, or none
 };
 
 }  // namespace brokerscope

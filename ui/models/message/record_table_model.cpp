@@ -15,11 +15,6 @@ namespace {
 constexpr std::size_t kHexBytes = 48;
 constexpr std::uint8_t kFirstPrintable = 0x20;
 
-bool isNumberOfRecord(int column) {
-    return column == RecordTableModel::OffsetColumn || column == RecordTableModel::HeadersColumn ||
-           column == RecordTableModel::SizeColumn;
-}
-
 QString plainText(const RecordList::Cell& cell) {
     QString text =
         QString::fromUtf8(reinterpret_cast<const char*>(cell.bytes.data()), static_cast<qsizetype>(cell.bytes.size()));
@@ -37,6 +32,41 @@ QString rawText(const RecordList::Cell& cell) {
 
 bool hasNothing(const RecordList::Cell& cell) {
     return cell.isNull || cell.isMissing || cell.size == 0;
+}
+
+bool isRemarkRow(const RecordList::Row& row) {
+    return row.kind == RecordList::Kind::Remark;
+}
+
+QString recordRowTime(const RecordList::Row& row) {
+    if (isRemarkRow(row)) {
+        return QString::fromStdString(row.says);  // a sentence over several columns
+    }
+    const QString moment = momentText(row.timestamp);
+    return moment.isEmpty() ? RecordTableModel::tr("none") : moment;
+}
+
+QString recordStateText(const RecordList::Row& row) {
+    if (isRemarkRow(row)) {
+        return row.record == 0 ? RecordTableModel::tr("not read") : RecordTableModel::tr("diagnostic");
+    }
+    if (row.kind == RecordList::Kind::Control) {
+        return RecordTableModel::tr("control record");
+    }
+    return row.state == CommittedState::Aborted ? RecordTableModel::tr("aborted") : QString();
+}
+
+QVariant recordToolTip(const RecordList::Row& row) {
+    if (isRemarkRow(row)) {
+        return QString::fromStdString(row.says);
+    }
+    if (row.kind == RecordList::Kind::Control) {
+        return RecordTableModel::tr("Control record, never delivered to consumers");
+    }
+    if (row.state == CommittedState::Aborted) {
+        return RecordTableModel::tr("Aborted transaction: not delivered to read_committed consumers");
+    }
+    return {};
 }
 
 }  // namespace
@@ -70,6 +100,21 @@ QString recordText(const RecordList::Cell& cell, RecordText form) {
         return shownText(QString::fromStdString(compactJson(asText(cell.bytes))));
     }
     return shownText(plainText(cell));
+}
+
+RecordTableModel::RecordTableModel(QObject* parent) : ColumnModel(parent, ToolTips::CellText) {
+    addNumberColumn("offset", tr("Offset"), [](const auto& row) {
+        return isRemarkRow(row) && row.offset < 0 ? QString() : QString::number(row.offset);
+    });
+    addTextColumn("timestamp", tr("Timestamp"), recordRowTime, [](const auto& row, int role) {
+        return role == Qt::ToolTipRole && !isRemarkRow(row) ? QString::number(row.timestamp) : QVariant();
+    });
+    addTextColumn("key", tr("Key"), [this](const auto& row) { return contentText(row, KeyColumn); });
+    addTextColumn("value", tr("Value"), [this](const auto& row) { return contentText(row, ValueColumn); });
+    addNumberColumn("headers", tr("Headers"),
+                    [](const auto& row) { return row.headers == 0 ? QString() : QString::number(row.headers); });
+    addNumberColumn("bytes", tr("Bytes"), [](const auto& row) { return grouped(static_cast<std::int64_t>(row.size)); });
+    addTextColumn("state", tr("State"), recordStateText);
 }
 
 void RecordTableModel::setList(std::shared_ptr<const RecordList> list) {
@@ -112,8 +157,7 @@ void RecordTableModel::findShown() {
 }
 
 const RecordList::Row* RecordTableModel::row(const QModelIndex& index) const {
-    return index.isValid() && index.row() < rowCount() ? &m_list->rows[m_shown[static_cast<std::size_t>(index.row())]]
-                                                       : nullptr;
+    return hasRow(index) ? &rowAt(index.row()) : nullptr;
 }
 
 QModelIndex RecordTableModel::indexOf(std::uint32_t entry, std::uint32_t record) const {
@@ -124,14 +168,6 @@ QModelIndex RecordTableModel::indexOf(std::uint32_t entry, std::uint32_t record)
     return found != m_shown.end() && place(*found) == std::pair(entry, record)
                ? index(static_cast<int>(found - m_shown.begin()), 0)
                : QModelIndex();
-}
-
-int RecordTableModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_shown.size());
-}
-
-int RecordTableModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
 }
 
 // What is no record of a consumer says it in words, unless its bytes are asked for.
@@ -160,89 +196,32 @@ QString RecordTableModel::recordContent(const RecordList::Row& row, int column) 
     return isTombstone ? tr("null (tombstone)") : recordText(column == KeyColumn ? row.key : row.value, m_form);
 }
 
-QString RecordTableModel::text(const RecordList::Row& row, int column) const {
-    const bool isRemark = row.kind == RecordList::Kind::Remark;
-    switch (column) {
-        case OffsetColumn:
-            return isRemark && row.offset < 0 ? QString() : QString::number(row.offset);
-        case TimestampColumn: {
-            if (isRemark) {
-                return QString::fromStdString(row.says);  // a sentence over several columns
-            }
-            const QString moment = momentText(row.timestamp);
-            return moment.isEmpty() ? tr("none") : moment;
-        }
-        case KeyColumn:
-        case ValueColumn:
-            return contentText(row, column);
-        case HeadersColumn:
-            return row.headers == 0 ? QString() : QString::number(row.headers);
-        case SizeColumn:
-            return grouped(static_cast<std::int64_t>(row.size));
-        case StateColumn:
-            return isRemark && row.record == 0             ? tr("not read")
-                   : isRemark                              ? tr("diagnostic")
-                   : row.kind == RecordList::Kind::Control ? tr("control record")
-                   : row.state == CommittedState::Aborted  ? tr("aborted")
-                                                           : QString();
-        default:
-            return {};
-    }
-}
-
-QString RecordTableModel::tip(const RecordList::Row& row, int column) const {
-    if (row.kind == RecordList::Kind::Remark) {
-        return QString::fromStdString(row.says);
-    }
-    if (column == TimestampColumn) {
-        return QString::number(row.timestamp);
-    }
-    return row.kind == RecordList::Kind::Control  ? tr("Control record, never delivered to consumers")
-           : row.state == CommittedState::Aborted ? tr("Aborted transaction: not delivered to read_committed consumers")
-                                                  : text(row, column);
-}
-
 QVariant RecordTableModel::data(const QModelIndex& index, int role) const {
-    const RecordList::Row* found = row(index);
-    if (found == nullptr) {
-        return {};
+    const bool isContent = index.column() == KeyColumn || index.column() == ValueColumn;
+    if (role == kCopyRole && isContent && hasRow(index) && m_copySource) {
+        return m_copySource(index);
     }
+    if (role == NothingRole && hasRow(index)) {
+        const RecordList::Row& row = rowAt(index.row());
+        return isContent && row.kind == RecordList::Kind::Record &&
+               hasNothing(index.column() == KeyColumn ? row.key : row.value);
+    }
+    return ColumnModel::data(index, role);
+}
+
+QVariant RecordTableModel::rowData(const RecordList::Row& row, int role) const {
     switch (role) {
-        case Qt::DisplayRole:
-            return text(*found, index.column());
         case Qt::ToolTipRole:
-            return tip(*found, index.column());
-        case Qt::TextAlignmentRole:
-            return isNumberOfRecord(index.column()) ? QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter)
-                                                    : QVariant();
-        case kCopyRole:
-            return m_copySource && (index.column() == KeyColumn || index.column() == ValueColumn) ? m_copySource(index)
-                                                                                                  : QVariant();
+            return recordToolTip(row);
         case KindRole:
-            return static_cast<int>(found->kind);
+            return static_cast<int>(row.kind);
         case AbortedRole:
-            return found->state == CommittedState::Aborted;
-        case NothingRole:
-            return found->kind == RecordList::Kind::Record &&
-                   ((index.column() == KeyColumn && hasNothing(found->key)) ||
-                    (index.column() == ValueColumn && hasNothing(found->value)));
+            return row.state == CommittedState::Aborted;
         case SeverityRole:
-            return static_cast<int>(found->severity);
+            return static_cast<int>(row.severity);
         default:
             return {};
     }
-}
-
-QVariant RecordTableModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal) {
-        return {};
-    }
-    if (role == Qt::TextAlignmentRole && isNumberOfRecord(section)) {
-        return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
-    }
-    const QStringList titles{tr("Offset"),  tr("Timestamp"), tr("Key"),  tr("Value"),
-                             tr("Headers"), tr("Bytes"),     tr("State")};
-    return role == Qt::DisplayRole ? QVariant(titles.value(section)) : QVariant();
 }
 
 }  // namespace brokerscope

@@ -1,9 +1,8 @@
 #pragma once
 
 #include "core/base/limits.h"
+#include "ui/models/base/column_model.h"
 #include "ui/models/message/record_list.h"
-
-#include <QAbstractTableModel>
 
 #include <functional>
 #include <memory>
@@ -31,7 +30,7 @@ struct ShownRecords {
 
 // The records of one record set: offset, timestamp, key, value, headers, size, and what committed readers make of it.
 // Control records say what they are; a batch that could not be read says why in a row of its own. GUI thread.
-class RecordTableModel : public QAbstractTableModel {
+class RecordTableModel : public ColumnModel<const RecordList::Row&> {
     Q_OBJECT
 
 public:
@@ -59,7 +58,7 @@ public:
         std::uint64_t remarks = 0;
     };
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit RecordTableModel(QObject* parent = nullptr);
 
     void setList(std::shared_ptr<const RecordList> list);  // null: none
     void setForm(RecordText form);
@@ -72,17 +71,18 @@ public:
     const RecordList::Row* row(const QModelIndex& index) const;            // null: no such row
     QModelIndex indexOf(std::uint32_t entry, std::uint32_t record) const;  // invalid: no such row, or a hidden one
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
 
 private:
+    std::size_t rowTotal() const override { return m_shown.size(); }
+    const RecordList::Row& rowAt(int row) const override {
+        return m_list->rows[m_shown[static_cast<std::size_t>(row)]];
+    }
+    QVariant rowData(const RecordList::Row& row, int role) const override;
+
     void findShown();
     QString contentText(const RecordList::Row& row, int column) const;
     QString recordContent(const RecordList::Row& row, int column) const;
-    QString text(const RecordList::Row& row, int column) const;
-    QString tip(const RecordList::Row& row, int column) const;
 
     std::shared_ptr<const RecordList> m_list;
     std::vector<std::uint32_t> m_shown;  // of the list's rows

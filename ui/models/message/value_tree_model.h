@@ -5,6 +5,7 @@
 #include "ui/models/base/field_texts.h"
 #include "ui/models/base/roles.h"
 #include "ui/models/message/open_document.h"
+#include "ui/models/message/value_tree_row.h"
 
 #include <QAbstractItemModel>
 #include <map>
@@ -22,10 +23,9 @@ class ValueTreeModel : public QAbstractItemModel {
     Q_OBJECT
 
 public:
-    static constexpr std::size_t kRangeSize = 1000;  // also the greatest number of ranges on one level
+    static constexpr std::size_t kRangeSize = ValueTreeRow::kRangeSize;
 
     explicit ValueTreeModel(FieldTexts texts, QObject* parent = nullptr);
-    ~ValueTreeModel() override;
 
     void setDocument(std::shared_ptr<OpenDocument> document);  // null: empty
     const std::shared_ptr<OpenDocument>& document() const { return m_document; }
@@ -57,7 +57,7 @@ public:
     QHash<int, QByteArray> roleNames() const override;
 
 private:
-    struct Row;
+    using Row = ValueTreeRow;
 
     Row* rowOf(const QModelIndex& index) const;
     Row* childRow(Row& parent, std::size_t position) const;
@@ -73,8 +73,6 @@ private:
     QString valueText(const Row& row) const;
     QString hiddenText(const Row& row) const;
     QString rawText(const NodeRef& node, bool isCut) const;
-    QString rangeName(const Row& row) const;
-    RowKind kindOf(const Row& row) const;
     QVariant nodeData(const NodeRef& node, int role) const;
     QVariant remarks(const Row& row, int role) const;
     QString toolTip(const Row& row, int column) const;

@@ -68,9 +68,7 @@ public:
         endResetModel();
     }
 
-    int rowCount(const QModelIndex& parent = {}) const override {
-        return parent.isValid() ? 0 : static_cast<int>(m_items.size());
-    }
+    std::size_t rowTotal() const override { return m_items.size(); }
     const AttentionItem* rowAt(int row) const override { return &m_items.at(static_cast<std::size_t>(row)); }
 
 private:
@@ -80,7 +78,7 @@ private:
 AttentionPanel::AttentionPanel(QWidget* parent)
     : QWidget(parent)
     , m_model(new Model(this))
-    , m_table(makePlainTable(*m_model, tr("Needs attention"), this, DraggedWidths::OfOwner))
+    , m_table(makePlainTable(*m_model, nullptr, tr("Needs attention"), this))
     , m_panel(new TitledPanel(tr("Needs attention"), m_table, this)) {
     m_table->horizontalHeader()->hide();
     growColumns(*m_table).setStretchedColumn(kAttentionTextColumn);

@@ -2,15 +2,15 @@
 
 namespace brokerscope {
 
-namespace {
-
-bool isNumberOfBroker(int column) {
-    return column == BrokerTableModel::IdColumn || column == BrokerTableModel::LeaderColumn;
+BrokerTableModel::BrokerTableModel(QObject* parent) : ColumnModel(parent, ToolTips::CellText) {
+    addNumberColumn("id", tr("ID"), [](const auto& row) { return QString::number(row.id); });
+    addTextColumn("address", tr("Address"),
+                  [](const auto& row) { return QString::fromStdString(row.endpoint.toString()); });
+    addTextColumn("rack", tr("Rack"),
+                  [](const auto& row) { return row.rack ? QString::fromStdString(*row.rack) : tr("none"); });
+    addTextColumn("role", tr("Role"), [this](const auto& row) { return roleText(row); });
+    addNumberColumn("leader-partitions", tr("Leader partitions"), [this](const auto& row) { return leaderText(row); });
 }
-
-}  // namespace
-
-BrokerTableModel::BrokerTableModel(QObject* parent) : QAbstractTableModel(parent) {}
 
 void BrokerTableModel::setSnapshot(std::shared_ptr<const ClusterSnapshot> snapshot) {
     beginResetModel();
@@ -22,14 +22,6 @@ void BrokerTableModel::setSnapshot(std::shared_ptr<const ClusterSnapshot> snapsh
         }
     }
     endResetModel();
-}
-
-int BrokerTableModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() || !m_snapshot ? 0 : static_cast<int>(m_snapshot->brokers.size());
-}
-
-int BrokerTableModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
 }
 
 QString BrokerTableModel::roleText(const BrokerInfo& broker) const {
@@ -49,46 +41,6 @@ QString BrokerTableModel::leaderText(const BrokerInfo& broker) const {
     }
     const auto led = m_led.find(broker.id);
     return QString::number(led != m_led.end() ? led->second : 0);
-}
-
-QVariant BrokerTableModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || index.row() >= rowCount()) {
-        return {};
-    }
-    if (role == Qt::TextAlignmentRole && isNumberOfBroker(index.column())) {
-        return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
-    }
-    if (role != Qt::DisplayRole && role != Qt::ToolTipRole) {
-        return {};
-    }
-    const BrokerInfo& broker = m_snapshot->brokers[static_cast<std::size_t>(index.row())];
-    switch (index.column()) {
-        case IdColumn:
-            return broker.id;
-        case AddressColumn:
-            return QString::fromStdString(broker.endpoint.toString());
-        case RackColumn:
-            return broker.rack ? QString::fromStdString(*broker.rack) : tr("none");
-        case RoleColumn:
-            return roleText(broker);
-        case LeaderColumn:
-            return leaderText(broker);
-        default:
-            return {};
-    }
-}
-
-QVariant BrokerTableModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal) {
-        return {};
-    }
-    if (role == Qt::TextAlignmentRole && isNumberOfBroker(section)) {
-        return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
-    }
-    if (role != Qt::DisplayRole) {
-        return {};
-    }
-    return QStringList{tr("ID"), tr("Address"), tr("Rack"), tr("Role"), tr("Leader partitions")}.value(section);
 }
 
 }  // namespace brokerscope

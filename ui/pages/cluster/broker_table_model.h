@@ -1,8 +1,7 @@
 #pragma once
 
 #include "core/exchange/brokers/cluster_snapshot.h"
-
-#include <QAbstractTableModel>
+#include "ui/models/base/column_model.h"
 
 #include <map>
 #include <memory>
@@ -10,7 +9,7 @@
 namespace brokerscope {
 
 // The brokers (or controllers) of a snapshot. GUI thread.
-class BrokerTableModel : public QAbstractTableModel {
+class BrokerTableModel : public ColumnModel<const BrokerInfo&> {
     Q_OBJECT
 
 public:
@@ -20,12 +19,10 @@ public:
 
     void setSnapshot(std::shared_ptr<const ClusterSnapshot> snapshot);  // null: no rows
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
 private:
+    std::size_t rowTotal() const override { return m_snapshot ? m_snapshot->brokers.size() : 0; }
+    const BrokerInfo& rowAt(int row) const override { return m_snapshot->brokers[static_cast<std::size_t>(row)]; }
+
     QString roleText(const BrokerInfo& broker) const;
     QString leaderText(const BrokerInfo& broker) const;
 

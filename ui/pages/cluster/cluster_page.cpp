@@ -18,6 +18,7 @@
 #include "ui/widgets/search_field.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/tables/plain_table.h"
+#include "ui/widgets/tables/text_table.h"
 
 #include <QEvent>
 #include <QLineEdit>
@@ -25,7 +26,6 @@
 #include <QSortFilterProxyModel>
 #include <QSplitter>
 #include <QStackedWidget>
-#include <QStandardItemModel>
 #include <QTimer>
 #include <QVBoxLayout>
 
@@ -47,21 +47,8 @@ constexpr int kMinRows = 2;   // of a table that gives way to another
 
 enum StoryRole : int { StoryStepRole = Qt::UserRole + 1 };
 
-QStandardItem* textItem(const QString& text) {
-    auto* item = new QStandardItem(text);
-    item->setToolTip(text);
-    item->setEditable(false);
-    return item;
-}
-
 bool hasVersions(const std::shared_ptr<const BrokerVersions>& broker) {
     return !broker->failure;
-}
-
-QStandardItem* numberItem(const QString& text) {
-    QStandardItem* item = textItem(text);
-    item->setTextAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    return item;
 }
 
 }  // namespace
@@ -74,8 +61,12 @@ ClusterPage::ClusterPage(Workbench& workbench, const ReadingContext& reading, QW
     , m_brokers(new BrokerTableModel(this))
     , m_matrix(new VersionMatrixModel(m_registry, this))
     , m_matrixFilter(new QSortFilterProxyModel(this))
-    , m_story(new QStandardItemModel(this))
-    , m_features(new QStandardItemModel(this))
+    , m_story(new TextTable({{"step", tr("Step")}, {"result", tr("Result")}, {"time", tr("Time")}}, 2, 3, this))
+    , m_features(new TextTable({{"feature", tr("Feature")},
+                                {"finalized", tr("Finalized")},
+                                {"supported", tr("Supported")},
+                                {"level", tr("Level")}},
+                               1, 3, this))
     , m_messages(new MessageBar(this))
     , m_columns(new QSplitter(Qt::Horizontal, this))
     , m_stack(new QStackedWidget(this)) {
@@ -196,18 +187,16 @@ QWidget* ClusterPage::makeAddressBar() {
 }
 
 QWidget* ClusterPage::makeFacts() {
-    QTableView* brokers = makePlainTable(*m_brokers, tr("Brokers"), this);
+    QTableView* brokers = makePlainTable(*m_brokers, "brokers", tr("Brokers"), this);
     growColumns(*brokers).setStretchedColumn(BrokerTableModel::RoleColumn);
-    m_storyTable = makePlainTable(*m_story, tr("Connection steps"), this);
-    growColumns(*m_storyTable);
+    m_storyTable = m_story->makeView("connection-steps", tr("Connection steps"), this);
     connect(m_storyTable, &QTableView::activated, this, [this](const QModelIndex& index) {
         const auto exchange = index.siblingAtColumn(0).data(StoryStepRole).value<std::shared_ptr<const Exchange>>();
         if (exchange) {
             Q_EMIT exchangeWanted(exchange);
         }
     });
-    m_featureTable = makePlainTable(*m_features, tr("Features"), this);
-    growColumns(*m_featureTable);
+    m_featureTable = m_features->makeView("features", tr("Features"), this);
     m_brokerPanel = new TitledPanel(tr("Brokers"), brokers, this);
     auto* story = new TitledPanel(tr("Connection"), m_storyTable, this);
     story->setRemark(tr("Double-click a step to open it in Traffic"));
@@ -232,7 +221,7 @@ QWidget* ClusterPage::makeMatrix() {
     m_matrixFilter->setSourceModel(m_matrix);
     m_matrixFilter->setFilterKeyColumn(-1);
     m_matrixFilter->setFilterCaseSensitivity(Qt::CaseInsensitive);
-    QTableView* table = makePlainTable(*m_matrixFilter, tr("API versions by broker"), this);
+    QTableView* table = makePlainTable(*m_matrixFilter, "api-versions-by-broker", tr("API versions by broker"), this);
     table->setItemDelegate(new MatrixDelegate(table));
     growColumns(*table);
     connect(table, &QTableView::activated, this, [this](const QModelIndex& index) {
@@ -363,9 +352,7 @@ void ClusterPage::showMatrix(VersionMatrixModel::Brokers brokers) {
 }
 
 void ClusterPage::showStory() {
-    m_story->clear();
-    m_story->setHorizontalHeaderLabels({tr("Step"), tr("Result"), tr("Time")});
-    m_story->horizontalHeaderItem(2)->setTextAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    m_story->setRowCount(0);
     if (!m_view.snapshot) {
         return;
     }
@@ -373,21 +360,17 @@ void ClusterPage::showStory() {
     const std::optional<TlsSettings>& tls = securityOf(settings).tls;
     for (const StoryStep& step :
          connectionStory(m_registry, *m_workbench.exchanges(), m_view, m_storyBegin, tls ? &*tls : nullptr)) {
-        QStandardItem* what = textItem(step.what);
+        m_story->addTexts({step.what, step.result, step.time});
+        QStandardItem* what = m_story->item(m_story->rowCount() - 1);
         what->setData(QVariant::fromValue(step.exchange), StoryStepRole);
         if (step.isProblem) {
             what->setIcon(icon(QStringLiteral("warning"), IconRole::Warning));
         }
-        m_story->appendRow({what, textItem(step.result), numberItem(step.time)});
     }
 }
 
 void ClusterPage::showFeatures() {
-    m_features->clear();
-    m_features->setHorizontalHeaderLabels({tr("Feature"), tr("Finalized"), tr("Supported"), tr("Level")});
-    for (const int column : {1, 2}) {
-        m_features->horizontalHeaderItem(column)->setTextAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    }
+    m_features->setRowCount(0);
     if (!m_view.versions) {
         return;
     }
@@ -395,12 +378,10 @@ void ClusterPage::showFeatures() {
     for (const BrokerFeature& feature : versions.features) {
         const auto level =
             feature.finalized ? m_registry.featureLevelName(feature.name, *feature.finalized) : std::nullopt;
-        m_features->appendRow(
-            {textItem(QString::fromStdString(feature.name)),
-             numberItem(feature.finalized ? QString::number(*feature.finalized) : tr("no")),
-             numberItem(feature.supported.isEmpty() ? tr("not reported")
-                                                    : QString::fromStdString(feature.supported.toString())),
-             textItem(level ? QString::fromStdString(*level) : QString())});
+        m_features->addTexts(
+            {QString::fromStdString(feature.name), feature.finalized ? QString::number(*feature.finalized) : tr("no"),
+             feature.supported.isEmpty() ? tr("not reported") : QString::fromStdString(feature.supported.toString()),
+             level ? QString::fromStdString(*level) : QString()});
     }
     QString remark =
         versions.finalizedFeaturesEpoch >= 0 ? tr("epoch %1").arg(versions.finalizedFeaturesEpoch) : QString();

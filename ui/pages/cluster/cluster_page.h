@@ -12,7 +12,6 @@ class QPushButton;
 class QSortFilterProxyModel;
 class QSplitter;
 class QStackedWidget;
-class QStandardItemModel;
 class QTableView;
 class QTimer;
 
@@ -24,6 +23,7 @@ class MessageBar;
 class ScenarioPanel;
 class SegmentedControl;
 class StartPage;
+class TextTable;
 class TitledPanel;
 
 // What needs attention in the cluster, then its brokers, the steps of the connection, features, and API versions.
@@ -83,8 +83,8 @@ private:
     BrokerTableModel* m_brokers = nullptr;
     VersionMatrixModel* m_matrix = nullptr;
     QSortFilterProxyModel* m_matrixFilter = nullptr;
-    QStandardItemModel* m_story = nullptr;
-    QStandardItemModel* m_features = nullptr;
+    TextTable* m_story = nullptr;
+    TextTable* m_features = nullptr;
     QTableView* m_storyTable = nullptr;
     QTableView* m_featureTable = nullptr;
     QLineEdit* m_address = nullptr;

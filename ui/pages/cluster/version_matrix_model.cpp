@@ -12,7 +12,9 @@ constexpr std::size_t kMaxBrokersInTitle = 4;
 }  // namespace
 
 VersionMatrixModel::VersionMatrixModel(const SchemaRegistry& registry, QObject* parent)
-    : QAbstractTableModel(parent), m_registry(registry) {}
+    : ColumnModel(parent), m_registry(registry) {
+    setUpColumns();
+}
 
 void VersionMatrixModel::setBrokers(Brokers brokers) {
     beginResetModel();
@@ -26,22 +28,22 @@ void VersionMatrixModel::setBrokers(Brokers brokers) {
     }
     for (const int key : keys) {
         const ApiInfo* info = m_registry.api(key);
-        Row row{key,
-                info ? QString::fromStdString(info->name) : tr("unknown API"),
-                info && !info->request.isEmpty() ? QString::fromStdString(info->request.toString())
-                                                 : QStringLiteral("–"),
-                {}};
+        VersionMatrixRow row{key,
+                             info ? QString::fromStdString(info->name) : tr("unknown API"),
+                             info && !info->request.isEmpty() ? QString::fromStdString(info->request.toString())
+                                                              : QStringLiteral("–"),
+                             {}};
         for (const auto& broker : m_brokers) {
             row.brokers.push_back(apiUsability(m_registry, *broker, key));
         }
         m_rows.push_back(std::move(row));
     }
-    groupBrokers();
+    setUpColumns();
     endResetModel();
 }
 
 bool VersionMatrixModel::haveSameVersions(std::size_t broker, std::size_t other) const {
-    return std::ranges::all_of(m_rows, [&](const Row& row) {
+    return std::ranges::all_of(m_rows, [&](const VersionMatrixRow& row) {
         const ApiUsability& first = row.brokers[broker];
         const ApiUsability& second = row.brokers[other];
         return first.advertised == second.advertised && first.state == second.state;
@@ -49,34 +51,46 @@ bool VersionMatrixModel::haveSameVersions(std::size_t broker, std::size_t other)
 }
 
 // A server without a broker id keeps a column of its own, whose title is its address.
-void VersionMatrixModel::groupBrokers() {
-    m_brokerColumns.clear();
+std::vector<std::vector<std::size_t>> VersionMatrixModel::brokerGroups() const {
+    std::vector<std::vector<std::size_t>> groups;
     for (std::size_t broker = 0; broker < m_brokers.size(); ++broker) {
-        const auto column = std::ranges::find_if(m_brokerColumns, [&](const std::vector<std::size_t>& others) {
+        const auto column = std::ranges::find_if(groups, [&](const std::vector<std::size_t>& others) {
             return m_brokers[broker]->brokerId >= 0 && m_brokers[others.front()]->brokerId >= 0 &&
                    haveSameVersions(broker, others.front());
         });
-        if (column == m_brokerColumns.end()) {
-            m_brokerColumns.push_back({broker});
+        if (column == groups.end()) {
+            groups.push_back({broker});
         } else {
             column->push_back(broker);
         }
     }
+    return groups;
+}
+
+void VersionMatrixModel::setUpColumns() {
+    clearColumns();
+    addNumberColumn("key", tr("Key"), [](const auto& row) { return QString::number(row.key); });
+    addTextColumn("api", tr("API"), &VersionMatrixRow::name);
+    addNumberColumn("client-versions", tr("Client versions"), &VersionMatrixRow::ours);
+    for (const std::vector<std::size_t>& brokers : brokerGroups()) {
+        const auto text = [at = brokers.front()](const auto& row) { return cellText(row.brokers[at]); };
+        const auto roles = [at = brokers.front()](const auto& row, int role) -> QVariant {
+            if (role == StateRole) {
+                return static_cast<int>(row.brokers[at].state);
+            }
+            return role == Qt::ToolTipRole ? explanation(row.brokers[at]) : QVariant();
+        };
+        const QString names = brokerNames(brokers);
+        const QString title = brokers.size() > kMaxBrokersInTitle ? tr("%1 brokers").arg(brokers.size()) : names;
+        addColumn({.title = title, .text = text, .isNumber = true, .help = names, .other = roles});
+    }
 }
 
 int VersionMatrixModel::usableCount(int broker) const {
-    return static_cast<int>(std::count_if(m_rows.begin(), m_rows.end(), [broker](const Row& row) {
+    return static_cast<int>(std::count_if(m_rows.begin(), m_rows.end(), [broker](const VersionMatrixRow& row) {
         return static_cast<std::size_t>(broker) < row.brokers.size() &&
                row.brokers[static_cast<std::size_t>(broker)].highest >= 0;
     }));
-}
-
-int VersionMatrixModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-int VersionMatrixModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : FirstBrokerColumn + static_cast<int>(m_brokerColumns.size());
 }
 
 QString VersionMatrixModel::cellText(const ApiUsability& api) {
@@ -114,39 +128,8 @@ QString VersionMatrixModel::explanation(const ApiUsability& api) {
     return {};
 }
 
-QVariant VersionMatrixModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || index.row() >= rowCount()) {
-        return {};
-    }
-    const Row& row = m_rows[static_cast<std::size_t>(index.row())];
-    if (role == ApiKeyRole) {
-        return row.key;
-    }
-    if (role == Qt::TextAlignmentRole && index.column() != NameColumn) {
-        return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
-    }
-    if (index.column() >= FirstBrokerColumn) {
-        const auto& brokers = m_brokerColumns[static_cast<std::size_t>(index.column() - FirstBrokerColumn)];
-        const ApiUsability& api = row.brokers[brokers.front()];
-        if (role == StateRole) {
-            return static_cast<int>(api.state);
-        }
-        if (role == Qt::ToolTipRole) {
-            return explanation(api);
-        }
-        return role == Qt::DisplayRole ? QVariant(cellText(api)) : QVariant();
-    }
-    if (role != Qt::DisplayRole) {
-        return {};
-    }
-    switch (index.column()) {
-        case KeyColumn:
-            return row.key;
-        case NameColumn:
-            return row.name;
-        default:
-            return row.ours;
-    }
+QVariant VersionMatrixModel::rowData(const VersionMatrixRow& row, int role) const {
+    return role == ApiKeyRole ? QVariant(row.key) : QVariant();
 }
 
 QString VersionMatrixModel::brokerNames(const std::vector<std::size_t>& brokers) const {
@@ -160,28 +143,6 @@ QString VersionMatrixModel::brokerNames(const std::vector<std::size_t>& brokers)
     const BrokerVersions& versions = *m_brokers[brokers.front()];
     return versions.brokerId >= 0 ? tr("Broker %1").arg(versions.brokerId)
                                   : QString::fromStdString(versions.endpoint.toString());
-}
-
-QVariant VersionMatrixModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal) {
-        return {};
-    }
-    if (role == Qt::TextAlignmentRole && section != NameColumn) {
-        return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
-    }
-    if (section >= FirstBrokerColumn && section < columnCount()) {
-        const auto& brokers = m_brokerColumns[static_cast<std::size_t>(section - FirstBrokerColumn)];
-        if (role == Qt::DisplayRole && brokers.size() > kMaxBrokersInTitle) {
-            return tr("%1 brokers").arg(brokers.size());
-        }
-        if (role == Qt::DisplayRole || role == Qt::ToolTipRole) {
-            return brokerNames(brokers);
-        }
-    }
-    if (role != Qt::DisplayRole) {
-        return {};
-    }
-    return QStringList{tr("Key"), tr("API"), tr("Client versions")}.value(section);
 }
 
 }  // namespace brokerscope

@@ -28,11 +28,16 @@ constexpr int kVersionOutcomeColumn = 4;
 
 AllVersionsWindow::AllVersionsWindow(Workbench& workbench, const ReadingContext& context, QWidget* parent)
     : SeriesWindow(workbench, context, parent)
-    , m_rows(new TextTable({tr("Version"), tr("Request"), tr("Response"), tr("Latency"), tr("Outcome"), tr("Note")}, 0,
-                           kVersionOutcomeColumn, this))
+    , m_rows(new TextTable({{"version", tr("Version")},
+                            {"request", tr("Request")},
+                            {"response", tr("Response")},
+                            {"latency", tr("Latency")},
+                            {"outcome", tr("Outcome")},
+                            {"note", tr("Note")}},
+                           0, kVersionOutcomeColumn, this))
     , m_side(new SegmentedControl({tr("Responses"), tr("Requests")}, this))
     , m_against(new QComboBox(this))
-    , m_table(m_rows->makeView(tr("Versions"), this))
+    , m_table(m_rows->makeView("versions", tr("Versions"), this))
     , m_comparison(new ComparisonView(context.registry(), this)) {
     setWindowTitle(tr("All versions"));
     m_table->setItemDelegateForColumn(kVersionOutcomeColumn,

@@ -7,11 +7,6 @@
 namespace brokerscope {
 namespace {
 
-bool isNumberOfBatch(int column) {
-    return column == BatchListModel::PositionColumn || column == BatchListModel::RecordsColumn ||
-           column == BatchListModel::SizeColumn || column == BatchListModel::LeaderEpochColumn;
-}
-
 QString offsetsText(const OutlinedBatch& batch) {
     switch (batch.kind) {
         case EntryKind::Batch:
@@ -57,6 +52,36 @@ QString batchProducerOf(const OutlinedBatch& batch) {
 }
 
 }  // namespace
+
+BatchListModel::BatchListModel(QObject* parent) : ColumnModel(parent, ToolTips::CellText) {
+    addNumberColumn("position", tr("Position"),
+                    [](const auto& row) { return grouped(static_cast<std::int64_t>(row.batch.position)); });
+    addTextColumn("offsets", tr("Offsets"), [](const auto& row) { return offsetsText(row.batch); });
+    addNumberColumn("records", tr("Records"),
+                    [](const auto& row) { return row.batch.records ? grouped(*row.batch.records) : QString(); });
+    addNumberColumn("bytes", tr("Bytes"),
+                    [](const auto& row) { return grouped(static_cast<std::int64_t>(row.batch.size)); });
+    addTextColumn("max-timestamp", tr("Max timestamp"),
+                  [](const auto& row) { return momentText(row.batch.maxTimestamp); });
+    addTextColumn("codec", tr("Codec"), [](const auto& row) { return batchCodecOf(row.batch); });
+    addTextColumn(
+        "type", tr("Type"), [](const auto& row) { return batchKindOf(row.batch); },
+        [](const auto& row, int role) {
+            return role == Qt::ToolTipRole && row.batch.isControl ? tr("Control batch (never delivered to consumers)")
+                                                                  : QVariant();
+        });
+    addTextColumn("producer", tr("Producer"), [](const auto& row) { return batchProducerOf(row.batch); });
+    addNumberColumn("epoch", tr("Epoch"), [](const auto& row) {
+        return row.batch.kind == EntryKind::Batch ? QString::number(row.batch.leaderEpoch) : QString();
+    });
+    addTextColumn(
+        "diagnostic", tr("Diagnostic"), [this](const auto& row) { return remarkText(row.batch, row.number); },
+        [this](const auto& row, int role) {
+            return role == Qt::AccessibleTextRole && isProblem(row.batch, row.number)
+                       ? tr("Problem: %1").arg(remarkText(row.batch, row.number))
+                       : QVariant();
+        });
+}
 
 void BatchListModel::clear() {
     beginResetModel();
@@ -178,92 +203,21 @@ QString BatchListModel::remarkText(const OutlinedBatch& batch, int row) const {
     return texts.join(QStringLiteral("; "));
 }
 
-QString BatchListModel::text(const OutlinedBatch& batch, const QModelIndex& index) const {
-    switch (index.column()) {
-        case PositionColumn:
-            return grouped(static_cast<std::int64_t>(batch.position));
-        case OffsetsColumn:
-            return offsetsText(batch);
-        case RecordsColumn:
-            return batch.records ? grouped(*batch.records) : QString();
-        case SizeColumn:
-            return grouped(static_cast<std::int64_t>(batch.size));
-        case TimeColumn:
-            return momentText(batch.maxTimestamp);
-        case ProducerColumn:
-            return batchProducerOf(batch);
-        case CodecColumn:
-            return batchCodecOf(batch);
-        case KindColumn:
-            return batchKindOf(batch);
-        case LeaderEpochColumn:
-            return batch.kind == EntryKind::Batch ? QString::number(batch.leaderEpoch) : QString();
-        default:
-            return remarkText(batch, index.row());
-    }
-}
-
-// What the colour of a row says, for those who do not see it.
-QVariant BatchListModel::accessibleText(const OutlinedBatch& batch, const QModelIndex& index) const {
-    const bool isTold = index.column() == RemarkColumn && isProblem(batch, index.row());
-    return isTold ? tr("Problem: %1").arg(text(batch, index)) : QVariant();
-}
-
 const OutlinedBatch* BatchListModel::batch(const QModelIndex& index) const {
-    if (!index.isValid() || index.row() >= rowCount()) {
-        return nullptr;
-    }
-    const auto row = static_cast<std::size_t>(index.row());
-    const auto end = std::ranges::upper_bound(m_ends, row);
-    const auto piece = static_cast<std::size_t>(end - m_ends.begin());
-    return &(*m_pieces[piece])[row - (piece == 0 ? 0 : m_ends[piece - 1])];
+    return hasRow(index) ? &rowAt(index.row()).batch : nullptr;
 }
 
-int BatchListModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() || m_ends.empty() ? 0 : static_cast<int>(m_ends.back());
+ListedBatch BatchListModel::rowAt(int row) const {
+    const auto at = static_cast<std::size_t>(row);
+    const auto piece = static_cast<std::size_t>(std::ranges::upper_bound(m_ends, at) - m_ends.begin());
+    return {(*m_pieces[piece])[at - (piece == 0 ? 0 : m_ends[piece - 1])], row};
 }
 
-int BatchListModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QVariant BatchListModel::data(const QModelIndex& index, int role) const {
-    const OutlinedBatch* found = batch(index);
-    if (found == nullptr) {
-        return {};
+QVariant BatchListModel::rowData(const ListedBatch& row, int role) const {
+    if (role == Qt::AccessibleDescriptionRole && isProblem(row.batch, row.number)) {
+        return remarkText(row.batch, row.number);
     }
-    switch (role) {
-        case Qt::ToolTipRole:
-            if (index.column() == KindColumn && found->isControl) {
-                return tr("Control batch (never delivered to consumers)");
-            }
-            return text(*found, index);
-        case Qt::DisplayRole:
-            return text(*found, index);
-        case Qt::AccessibleTextRole:
-            return accessibleText(*found, index);
-        case Qt::AccessibleDescriptionRole:
-            return isProblem(*found, index.row()) ? remarkText(*found, index.row()) : QVariant();
-        case Qt::TextAlignmentRole:
-            return isNumberOfBatch(index.column()) ? QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter)
-                                                   : QVariant();
-        case ProblemRole:
-            return isProblem(*found, index.row());
-        default:
-            return {};
-    }
-}
-
-QVariant BatchListModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal) {
-        return {};
-    }
-    if (role == Qt::TextAlignmentRole && isNumberOfBatch(section)) {
-        return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
-    }
-    const QStringList titles{tr("Position"), tr("Offsets"), tr("Records"),  tr("Bytes"), tr("Max timestamp"),
-                             tr("Codec"),    tr("Type"),    tr("Producer"), tr("Epoch"), tr("Diagnostic")};
-    return role == Qt::DisplayRole ? QVariant(titles.value(section)) : QVariant();
+    return role == ProblemRole ? QVariant(isProblem(row.batch, row.number)) : QVariant();
 }
 
 }  // namespace brokerscope

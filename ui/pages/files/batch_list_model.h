@@ -2,8 +2,7 @@
 
 #include "core/storage/files/batch_outline.h"
 #include "core/workbench/files/batch_checking.h"
-
-#include <QAbstractTableModel>
+#include "ui/models/base/column_model.h"
 
 #include <map>
 #include <memory>
@@ -11,9 +10,14 @@
 
 namespace brokerscope {
 
+struct ListedBatch {
+    const OutlinedBatch& batch;
+    int number = 0;  // of its row
+};
+
 // The batches of a segment as their headers tell, and where none could be read; grows by pieces. What their bytes tell
 // beyond that comes later. GUI thread.
-class BatchListModel : public QAbstractTableModel {
+class BatchListModel : public ColumnModel<ListedBatch> {
     Q_OBJECT
 
 public:
@@ -33,7 +37,7 @@ public:
     enum Role : int { ProblemRole = Qt::UserRole + 1 };  // bool: its remark is a warning or an error
 
     using Piece = std::shared_ptr<const std::vector<OutlinedBatch>>;
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit BatchListModel(QObject* parent = nullptr);
 
     void clear();
     void append(const Piece& piece);
@@ -59,19 +63,16 @@ public:
     };
     const Counts& counts() const { return m_counts; }
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
 private:
+    std::size_t rowTotal() const override { return m_ends.empty() ? 0 : m_ends.back(); }
+    ListedBatch rowAt(int row) const override;
+    QVariant rowData(const ListedBatch& row, int role) const override;
+
     const Diagnostic* fault(int row) const;  // null: none
     bool isProblem(const OutlinedBatch& batch, int row) const;
     QString remarkText(const OutlinedBatch& batch, int row) const;
-    QString text(const OutlinedBatch& batch, const QModelIndex& index) const;
     void count(const OutlinedBatch& batch);
     void countAgain();
-    QVariant accessibleText(const OutlinedBatch& batch, const QModelIndex& index) const;
 
     BatchLists m_pieces;
     std::map<int, Diagnostic> m_faults;  // by row

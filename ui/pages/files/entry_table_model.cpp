@@ -16,20 +16,44 @@ QString titleOf(const std::string& name) {
     return title;
 }
 
+QString entryValueText(const EntryRow& row, std::size_t at, bool isTime) {
+    if (at >= row.values.size()) {
+        return {};
+    }
+    const QString value = QString::fromStdString(row.values[at]);
+    return isTime ? timeText(value.toLongLong()).replace(QChar(kMeaningSeparator), QLatin1Char(' ')) : value;
+}
+
+QString entryDiagnosticsText(const EntryRow& row) {
+    QStringList texts;
+    for (const Diagnostic& remark : row.remarks) {
+        texts.append(QString::fromStdString(remark.text()));
+    }
+    return texts.join(QLatin1Char(' '));
+}
+
 }  // namespace
+
+EntryTableModel::EntryTableModel(QObject* parent) : ColumnModel(parent, ToolTips::CellText) {}
 
 void EntryTableModel::clear() {
     beginResetModel();
-    m_columns.clear();
+    clearColumns();
     m_pieces.clear();
     m_ends.clear();
     endResetModel();
 }
 
 void EntryTableModel::append(const EntryPiece& piece) {
-    if (m_columns.empty() && !piece.columns.empty()) {
+    if (columns().empty() && !piece.columns.empty()) {
         beginResetModel();
-        m_columns = piece.columns;
+        for (const std::string& name : piece.columns) {
+            addTextColumn(nullptr, titleOf(name),
+                          [at = columns().size(), isTime = name == "timestamp"](const auto& row) {
+                              return entryValueText(row, at, isTime);
+                          });
+        }
+        addTextColumn("diagnostic", tr("Diagnostic"), entryDiagnosticsText);
         endResetModel();
     }
     if (piece.rows == nullptr || piece.rows->empty()) {
@@ -42,64 +66,15 @@ void EntryTableModel::append(const EntryPiece& piece) {
     endInsertRows();
 }
 
-const EntryRow* EntryTableModel::row(const QModelIndex& index) const {
-    if (!index.isValid() || index.row() >= rowCount()) {
-        return nullptr;
-    }
-    const auto at = static_cast<std::size_t>(index.row());
+const EntryRow& EntryTableModel::rowAt(int row) const {
+    const auto at = static_cast<std::size_t>(row);
     const auto piece = static_cast<std::size_t>(std::ranges::upper_bound(m_ends, at) - m_ends.begin());
-    return &(*m_pieces[piece])[at - (piece == 0 ? 0 : m_ends[piece - 1])];
+    return (*m_pieces[piece])[at - (piece == 0 ? 0 : m_ends[piece - 1])];
 }
 
-int EntryTableModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() || m_ends.empty() ? 0 : static_cast<int>(m_ends.back());
-}
-
-int EntryTableModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() || m_columns.empty() ? 0 : static_cast<int>(m_columns.size()) + 1;
-}
-
-QString EntryTableModel::text(const EntryRow& row, int column) const {
-    const auto at = static_cast<std::size_t>(column);
-    if (at >= m_columns.size()) {
-        QStringList texts;
-        for (const Diagnostic& remark : row.remarks) {
-            texts.append(QString::fromStdString(remark.text()));
-        }
-        return texts.join(QLatin1Char(' '));
-    }
-    if (at >= row.values.size()) {
-        return {};
-    }
-    const QString value = QString::fromStdString(row.values[at]);
-    return m_columns[at] == "timestamp"
-               ? timeText(value.toLongLong()).replace(QChar(kMeaningSeparator), QLatin1Char(' '))
-               : value;
-}
-
-QVariant EntryTableModel::data(const QModelIndex& index, int role) const {
-    const EntryRow* found = row(index);
-    if (found == nullptr) {
-        return {};
-    }
-    switch (role) {
-        case Qt::DisplayRole:
-        case Qt::ToolTipRole:
-            return text(*found, index.column());
-        case ProblemRole:
-            return std::ranges::any_of(found->remarks,
-                                       [](const Diagnostic& remark) { return remark.severity != Severity::Note; });
-        default:
-            return {};
-    }
-}
-
-QVariant EntryTableModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
-        return {};
-    }
-    return static_cast<std::size_t>(section) < m_columns.size() ? titleOf(m_columns[static_cast<std::size_t>(section)])
-                                                                : tr("Diagnostic");
+QVariant EntryTableModel::rowData(const EntryRow& row, int role) const {
+    const auto isProblem = [](const Diagnostic& remark) { return remark.severity != Severity::Note; };
+    return role == ProblemRole ? QVariant(std::ranges::any_of(row.remarks, isProblem)) : QVariant();
 }
 
 }  // namespace brokerscope

@@ -1,8 +1,7 @@
 #pragma once
 
 #include "core/workbench/files/file_reading.h"
-
-#include <QAbstractTableModel>
+#include "ui/models/base/column_model.h"
 
 #include <memory>
 #include <vector>
@@ -11,27 +10,22 @@ namespace brokerscope {
 
 // The entries of an index, snapshot, checkpoint or state file, a column a value and one for what is odd; grows by
 // pieces. GUI thread.
-class EntryTableModel : public QAbstractTableModel {
+class EntryTableModel : public ColumnModel<const EntryRow&> {
     Q_OBJECT
 
 public:
     enum Role : int { ProblemRole = Qt::UserRole + 1 };  // bool: a remark of the entry is a warning or an error
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit EntryTableModel(QObject* parent = nullptr);
 
     void clear();
     void append(const EntryPiece& piece);
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
 private:
-    const EntryRow* row(const QModelIndex& index) const;
-    QString text(const EntryRow& row, int column) const;
+    std::size_t rowTotal() const override { return m_ends.empty() ? 0 : m_ends.back(); }
+    const EntryRow& rowAt(int row) const override;
+    QVariant rowData(const EntryRow& row, int role) const override;
 
-    std::vector<std::string> m_columns;
     std::vector<std::shared_ptr<const std::vector<EntryRow>>> m_pieces;
     std::vector<std::size_t> m_ends;  // rows up to the end of each piece
 };

@@ -101,10 +101,10 @@ FileView::FileView(const ReadingContext& context, QWidget* parent)
 FileView::~FileView() = default;
 
 void FileView::setUpTables() {
-    m_batchTable = makePlainTable(*m_batches, tr("Batches of the file"), this);
+    m_batchTable = makePlainTable(*m_batches, "batches-of-the-file", tr("Batches of the file"), this);
     m_batchTable->setFrameShape(QFrame::NoFrame);
     m_batchTable->setItemDelegate(new RemarkDelegate(BatchListModel::ProblemRole, m_batchTable));
-    m_entryTable = makePlainTable(*m_entries, tr("Entries of the file"), this);
+    m_entryTable = makePlainTable(*m_entries, "entries-of-the-file", tr("Entries of the file"), this);
     m_entryTable->setFrameShape(QFrame::NoFrame);
     m_entryTable->setItemDelegate(new RemarkDelegate(EntryTableModel::ProblemRole, m_entryTable));
     m_empty->setAutoFillBackground(true);

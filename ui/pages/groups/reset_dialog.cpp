@@ -123,7 +123,12 @@ ResetDialog::ResetDialog(Workbench& workbench, const SchemaRegistry& registry, c
     , m_file(new QLineEdit(this))
     , m_browse(new QPushButton(tr("Browse…"), this))
     , m_topic(new QLineEdit(this))
-    , m_changes(new TextTable({tr("Partition"), tr("Current"), tr("New"), tr("Change"), tr("Note")}, 1, 4, this))
+    , m_changes(new TextTable({{"partition", tr("Partition")},
+                               {"current", tr("Current")},
+                               {"new", tr("New")},
+                               {"change", tr("Change")},
+                               {"note", tr("Note")}},
+                              1, 4, this))
     , m_messages(new MessageBar(this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Reset offsets"));
@@ -143,7 +148,7 @@ ResetDialog::ResetDialog(Workbench& workbench, const SchemaRegistry& registry, c
     layout->addWidget(new ElidedLabel(tr("%1 on %2").arg(QString::fromStdString(m_reset.group), cluster),
                                       ElidedLabel::Rank::Heading, this));
     layout->addLayout(makeTarget());
-    m_view = m_changes->makeView(tr("Old and new offsets"), this);
+    m_view = m_changes->makeView("old-and-new-offsets", tr("Old and new offsets"), this);
     layout->addWidget(m_view, 1);
     layout->addWidget(m_messages);
     layout->addWidget(buttons);

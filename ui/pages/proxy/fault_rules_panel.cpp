@@ -32,7 +32,7 @@ FaultRulesPanel::FaultRulesPanel(const SchemaRegistry& registry, QWidget* parent
     : QWidget(parent)
     , m_registry(registry)
     , m_model(0, 2)
-    , m_table(makePlainTable(m_model, tr("Fault rules"), this, DraggedWidths::OfOwner))
+    , m_table(makePlainTable(m_model, nullptr, tr("Fault rules"), this))
     , m_messages(new MessageBar(this)) {
     m_model.setHorizontalHeaderLabels({tr("Rule"), tr("Hits")});
     growColumns(*m_table).setStretchedColumn(RuleTextColumn);

@@ -44,12 +44,19 @@ ProxyPage::ProxyPage(Workbench& workbench, const ReadingContext& context, QWidge
     , m_copy(new QPushButton(icon(QStringLiteral("copy")), tr("Copy"), this))
     , m_messages(new MessageBar(this))
     , m_pausedBar(new MessageBar(this))
-    , m_portModel(new TextTable({tr("Proxy address"), tr("Broker"), tr("Broker address")}, 0, 0, this))
-    , m_clientModel(new TextTable({tr("Client ID"), tr("Host"), tr("Software"), tr("Group"), tr("Member"), tr("State")},
+    , m_portModel(new TextTable(
+          {{"proxy-address", tr("Proxy address")}, {"broker", tr("Broker")}, {"broker-address", tr("Broker address")}},
+          0, 0, this))
+    , m_clientModel(new TextTable({{"client-id", tr("Client ID")},
+                                   {"host", tr("Host")},
+                                   {"software", tr("Software")},
+                                   {"group", tr("Group")},
+                                   {"member", tr("Member")},
+                                   {"state", tr("State")}},
                                   0, 0, this))
-    , m_clientTable(m_clientModel->makeView(tr("Clients"), this))
+    , m_clientTable(m_clientModel->makeView("clients", tr("Clients"), this))
     , m_rules(new FaultRulesPanel(context.registry(), this)) {
-    QTableView* ports = m_portModel->makeView(tr("Ports"), this);
+    QTableView* ports = m_portModel->makeView("ports", tr("Ports"), this);
     new ListPlaceholder(*ports, tr("A port opens for each broker that clients learn of."));
     new ListPlaceholder(*m_clientTable, tr("Clients appear here once they connect."));
     auto* top = new QHBoxLayout;

@@ -4,9 +4,23 @@
 
 namespace brokerscope {
 
+FactTableModel::FactTableModel(QObject* parent) : ColumnModel(parent, ToolTips::CellText) {}
+
 void FactTableModel::setTable(FactTable table) {
     beginResetModel();
     m_table = std::move(table);
+    clearColumns();
+    for (const ColumnName& name : m_table.columns) {
+        const auto cell = [column = columnCount()](const FactTable::Row& row) { return row.cells.value(column); };
+        const bool isNumber = m_table.numberColumns.contains(columnCount());
+        const auto sortKey = [cell, isNumber](const FactTable::Row& row, int role) -> QVariant {
+            if (role != SortRole) {
+                return {};
+            }
+            return isNumber ? QVariant(cell(row).toLongLong()) : cell(row);
+        };
+        addColumn({.id = name.id, .title = name.title, .text = cell, .isNumber = isNumber, .other = sortKey});
+    }
     endResetModel();
 }
 
@@ -15,46 +29,15 @@ int FactTableModel::rowOf(int number) const {
     return found == m_table.rows.end() ? -1 : static_cast<int>(found - m_table.rows.begin());
 }
 
-int FactTableModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_table.rows.size());
-}
-
-int FactTableModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_table.columns.size());
-}
-
-QVariant FactTableModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid()) {
-        return {};
-    }
-    const FactTable::Row& row = m_table.rows[static_cast<std::size_t>(index.row())];
-    const QString cell = row.cells.value(index.column());
-    const bool isNumber = m_table.numberColumns.contains(index.column());
+QVariant FactTableModel::rowData(const FactTable::Row& row, int role) const {
     switch (role) {
-        case Qt::DisplayRole:
-        case Qt::ToolTipRole:
-            return cell;
-        case Qt::TextAlignmentRole:
-            return isNumber ? QVariant(Qt::AlignRight | Qt::AlignVCenter) : QVariant();
         case TargetRole:
             return row.target;
         case FaintRole:
             return row.isFaint;
-        case SortRole:
-            return isNumber ? QVariant(cell.toLongLong()) : QVariant(cell);
         default:
             return {};
     }
-}
-
-QVariant FactTableModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || section >= m_table.columns.size()) {
-        return {};
-    }
-    if (role == Qt::TextAlignmentRole && m_table.numberColumns.contains(section)) {
-        return QVariant(Qt::AlignRight | Qt::AlignVCenter);
-    }
-    return role == Qt::DisplayRole ? QVariant(m_table.columns[section]) : QVariant();
 }
 
 FactFilterModel::FactFilterModel(QObject* parent) : WordFilterModel(parent) {

@@ -1,8 +1,9 @@
 #pragma once
 
+#include "ui/models/base/column_model.h"
 #include "ui/models/base/word_filter_model.h"
+#include "ui/widgets/tables/text_table.h"
 
-#include <QAbstractTableModel>
 #include <QSet>
 #include <QStringList>
 
@@ -19,14 +20,14 @@ struct FactTable {
         bool isFaint = false;  // what is no longer, or not yet
     };
 
-    QStringList columns;
+    std::vector<ColumnName> columns;
     QSet<int> numberColumns;  // right-aligned, sorted as numbers
     QSet<int> detailColumns;  // searched, and shown of the chosen row alone
     std::vector<Row> rows;
 };
 
 // A FactTable as a model. GUI thread.
-class FactTableModel : public QAbstractTableModel {
+class FactTableModel : public ColumnModel<const FactTable::Row&> {
     Q_OBJECT
 
 public:
@@ -36,19 +37,18 @@ public:
         SortRole                        // a number or the text of the cell
     };
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit FactTableModel(QObject* parent = nullptr);
 
     void setTable(FactTable table);
     const FactTable& table() const { return m_table; }
     // The first row with that number; -1: none.
     int rowOf(int number) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
 private:
+    std::size_t rowTotal() const override { return m_table.rows.size(); }
+    const FactTable::Row& rowAt(int row) const override { return m_table.rows[static_cast<std::size_t>(row)]; }
+    QVariant rowData(const FactTable::Row& row, int role) const override;
+
     FactTable m_table;
 };
 

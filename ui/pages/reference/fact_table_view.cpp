@@ -27,7 +27,7 @@ constexpr int kDetailHeight = 150;
 
 }  // namespace
 
-FactTableView::FactTableView(const QString& name, Parts parts, QWidget* parent)
+FactTableView::FactTableView(const char* id, const QString& name, Parts parts, QWidget* parent)
     : QWidget(parent)
     , m_model(new FactTableModel(this))
     , m_filtered(new FactFilterModel(this))
@@ -44,12 +44,12 @@ FactTableView::FactTableView(const QString& name, Parts parts, QWidget* parent)
         m_table->setFocus(Qt::OtherFocusReason);
         m_table->setCurrentIndex(m_filtered->index(0, 0));
     });
-    setUpTable(name);
+    setUpTable(id, name);
     setUpDetail(parts);
 }
 
-void FactTableView::setUpTable(const QString& name) {
-    m_table = makePlainTable(*m_filtered, name, this);
+void FactTableView::setUpTable(const char* id, const QString& name) {
+    m_table = makePlainTable(*m_filtered, id, name, this);
     m_table->setItemDelegate(new FactDelegate(*m_table, *m_table->horizontalHeader()));
     m_table->setFrameShape(QFrame::NoFrame);
     growColumns(*m_table);
@@ -86,10 +86,10 @@ void FactTableView::setUpDetail(Parts parts) {
 }
 
 void FactTableView::setTable(FactTable table) {
-    const QStringList columns = table.columns;
+    const bool hasOtherColumns =
+        !std::ranges::equal(table.columns, m_model->table().columns, {}, &ColumnName::title, &ColumnName::title);
     m_model->setTable(std::move(table));
-    if (columns != m_titles) {
-        m_titles = columns;
+    if (hasOtherColumns) {
         m_table->sortByColumn(-1, Qt::AscendingOrder);
         for (int column = 0; column < m_model->columnCount(); ++column) {
             m_table->setColumnHidden(column, m_model->table().detailColumns.contains(column));
@@ -139,7 +139,8 @@ QString FactTableView::detail() const {
     for (int column = 0; index.isValid() && column < m_model->columnCount(); ++column) {
         const QString cell = m_model->index(index.row(), column).data().toString();
         if (!cell.isEmpty()) {
-            lines.append(QStringLiteral("%1: %2").arg(m_model->table().columns[column], cell));
+            lines.append(
+                QStringLiteral("%1: %2").arg(m_model->table().columns[static_cast<std::size_t>(column)].title, cell));
         }
     }
     return lines.join(QLatin1Char('\n'));
@@ -160,9 +161,10 @@ void FactTableView::showDetail() {
     QString html = QStringLiteral("<table cellspacing=\"0\" cellpadding=\"2\">");
     for (int column = 0; column < m_model->columnCount(); ++column) {
         if (const QString& cell = row.cells.value(column); !cell.isEmpty()) {
-            html +=
-                QStringLiteral("<tr><td style=\"color:%1\">%2&nbsp;&nbsp;&nbsp;</td><td>%3</td></tr>")
-                    .arg(palette.muted.name(), m_model->table().columns[column].toHtmlEscaped(), cell.toHtmlEscaped());
+            html += QStringLiteral("<tr><td style=\"color:%1\">%2&nbsp;&nbsp;&nbsp;</td><td>%3</td></tr>")
+                        .arg(palette.muted.name(),
+                             m_model->table().columns[static_cast<std::size_t>(column)].title.toHtmlEscaped(),
+                             cell.toHtmlEscaped());
         }
     }
     html += QStringLiteral("</table>");

@@ -20,8 +20,8 @@ class FactTableView : public QWidget {
 public:
     enum class Parts { Table, TableAndDetail };
 
-    // `name` for assistive tools.
-    FactTableView(const QString& name, Parts parts, QWidget* parent = nullptr);
+    // `id` for the settings, `name` for assistive tools.
+    FactTableView(const char* id, const QString& name, Parts parts, QWidget* parent = nullptr);
 
     void setTable(FactTable table);
     void setHeading(const QString& heading);
@@ -41,7 +41,7 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    void setUpTable(const QString& name);
+    void setUpTable(const char* id, const QString& name);
     void setUpDetail(Parts parts);
     void showRemark();
     void showDetail();
@@ -53,7 +53,6 @@ private:
     SearchField* m_filter = nullptr;
     QTableView* m_table = nullptr;
     QTextBrowser* m_detail = nullptr;  // null: none
-    QStringList m_titles;              // of the columns that are shown
 };
 
 }  // namespace brokerscope

@@ -24,12 +24,13 @@ class LayoutTreeModel : public QAbstractItemModel {
     Q_OBJECT
 
 public:
+    // Settings store the numbers.
     enum Column : int {
-        FieldColumn,
-        TypeColumn,      // as on the wire
-        VersionsColumn,  // in which the definition has the field
-        TraitsColumn,    // tag, versions in which it may be null, default, ignorable, map key, what the value names
-        HelpColumn,
+        FieldColumn = 0,
+        TypeColumn = 1,      // as on the wire
+        VersionsColumn = 2,  // in which the definition has the field
+        TraitsColumn = 3,    // tag, versions in which it may be null, default, ignorable, map key, what the value names
+        HelpColumn = 4,
         ColumnCount
     };
 

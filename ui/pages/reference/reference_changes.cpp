@@ -21,7 +21,7 @@ ReferenceChanges::ReferenceChanges(const SchemaRegistry& registry, QWidget* pare
     , m_pair(new QWidget(this))
     , m_from(new QComboBox(m_pair))
     , m_to(new QComboBox(m_pair))
-    , m_table(new FactTableView(tr("Changes"), FactTableView::Parts::TableAndDetail, this)) {
+    , m_table(new FactTableView("changes", tr("Changes"), FactTableView::Parts::TableAndDetail, this)) {
     m_view->setAccessibleName(tr("Changes view"));
     setUpChoice();
     auto* bar = new QHBoxLayout;

@@ -116,9 +116,10 @@ QWidget* ReferenceDefinition::makeGrammar() {
 
 QWidget* ReferenceDefinition::makeReleases() {
     auto* page = new QWidget(this);
-    m_versionReleases = new FactTableView(tr("Releases of each version"), FactTableView::Parts::Table, page);
+    m_versionReleases = new FactTableView("releases-of-each-version", tr("Releases of each version"),
+                                          FactTableView::Parts::Table, page);
     m_versionReleases->setHeading(tr("Releases since %1").arg(QString::fromStdString(kafkaReleases().front())));
-    m_releases = new FactTableView(tr("Releases"), FactTableView::Parts::Table, page);
+    m_releases = new FactTableView("releases", tr("Releases"), FactTableView::Parts::Table, page);
     m_releases->setHeading(tr("Loaded definitions"));
     auto* layout = new QVBoxLayout(page);
     layout->setContentsMargins(0, 0, 0, 0);

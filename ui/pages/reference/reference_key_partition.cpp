@@ -52,7 +52,8 @@ ReferenceKeyPartition::ReferenceKeyPartition(QWidget* parent)
     , m_key(new QLineEdit(QStringLiteral("customer-42"), this))
     , m_partitions(new QSpinBox(this))
     , m_bytes(new QLabel(this))
-    , m_results(new TextTable({tr("Client"), tr("Partition"), tr("Calculation")}, 1, 2, this)) {
+    , m_results(new TextTable(
+          {{"client", tr("Client")}, {"partition", tr("Partition")}, {"calculation", tr("Calculation")}}, 1, 2, this)) {
     m_format->setAccessibleName(tr("Key format"));
     m_key->setAccessibleName(tr("Key"));
     m_key->setMaximumWidth(kKeyFieldWidth);
@@ -74,7 +75,7 @@ ReferenceKeyPartition::ReferenceKeyPartition(QWidget* parent)
     layout->setSpacing(0);
     layout->addWidget(new TitleBar(tr("Partition of a key"), TitleBar::Height::Panel, this));
     layout->addLayout(form);
-    layout->addWidget(m_results->makeView(tr("Partition by client"), this), 1);
+    layout->addWidget(m_results->makeView("partition-by-client", tr("Partition by client"), this), 1);
     connect(m_format, &SegmentedControl::currentIndexChanged, this, &ReferenceKeyPartition::calculate);
     connect(m_key, &QLineEdit::textChanged, this, &ReferenceKeyPartition::calculate);
     connect(m_partitions, &QSpinBox::valueChanged, this, &ReferenceKeyPartition::calculate);

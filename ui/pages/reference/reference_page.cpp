@@ -71,7 +71,7 @@ ReferenceDefinition& ReferencePage::definition() {
 
 FactTableView& ReferencePage::errorCodes() {
     if (m_errorCodes == nullptr) {
-        m_errorCodes = new FactTableView(tr("Error codes"), FactTableView::Parts::TableAndDetail, this);
+        m_errorCodes = new FactTableView("error-codes", tr("Error codes"), FactTableView::Parts::TableAndDetail, this);
         m_errorCodes->setTable(errorCodeTable(m_registry));
         m_errorCodes->setHeading(tr("Error codes"));
         addPart(*m_errorCodes);
@@ -81,7 +81,8 @@ FactTableView& ReferencePage::errorCodes() {
 
 FactTableView& ReferencePage::recordTypes() {
     if (m_recordTypes == nullptr) {
-        m_recordTypes = new FactTableView(tr("Record types"), FactTableView::Parts::TableAndDetail, this);
+        m_recordTypes =
+            new FactTableView("record-types", tr("Record types"), FactTableView::Parts::TableAndDetail, this);
         addPart(*m_recordTypes);
         connect(m_recordTypes, &FactTableView::targetWanted, this, &ReferencePage::followText);
     }

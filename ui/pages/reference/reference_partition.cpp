@@ -38,8 +38,10 @@ QString muted(const QString& text, const Palette& palette) {
 
 FactTable hashTable(const PartitionSteps& steps) {
     FactTable table;
-    table.columns = {ReferencePartition::tr("Character"), ReferencePartition::tr("Code"),
-                     ReferencePartition::tr("Running hash (int32)"), ReferencePartition::tr("Calculation")};
+    table.columns = {{"character", ReferencePartition::tr("Character")},
+                     {"code", ReferencePartition::tr("Code")},
+                     {"running-hash-int32", ReferencePartition::tr("Running hash (int32)")},
+                     {"calculation", ReferencePartition::tr("Calculation")}};
     table.numberColumns = {1, 2};
     std::int32_t before = 0;
     for (const HashStep& step : steps.characters) {
@@ -71,7 +73,7 @@ ReferencePartition::ReferencePartition(const SchemaRegistry& registry, QWidget* 
     , m_sharePartition(new QSpinBox(this))
     , m_partitions(new QSpinBox(this))
     , m_answer(new QTextBrowser(this))
-    , m_hashes(new FactTableView(tr("Steps of the hash"), FactTableView::Parts::Table, this)) {
+    , m_hashes(new FactTableView("steps-of-the-hash", tr("Steps of the hash"), FactTableView::Parts::Table, this)) {
     setUpFields();
     auto* bar = new TitleBar(tr("Coordinator partition"), TitleBar::Height::Panel, this);
     m_hashes->setHeading(tr("Hash by character"));

@@ -87,9 +87,10 @@ QString placeText(const LayoutChange& change) {
     return change.path.empty() ? ReferenceTexts::tr("(whole message)") : plain(change.path);
 }
 
-QStringList changeColumns() {
-    return {ReferenceTexts::tr("Version"), ReferenceTexts::tr("Side"), ReferenceTexts::tr("Change"),
-            ReferenceTexts::tr("Field"),   ReferenceTexts::tr("From"), ReferenceTexts::tr("To")};
+std::vector<ColumnName> changeColumns() {
+    return {{"version", ReferenceTexts::tr("Version")}, {"side", ReferenceTexts::tr("Side")},
+            {"change", ReferenceTexts::tr("Change")},   {"field", ReferenceTexts::tr("Field")},
+            {"from", ReferenceTexts::tr("From")},       {"to", ReferenceTexts::tr("To")}};
 }
 
 // `version` is what stands in the first column.
@@ -131,8 +132,11 @@ void addFirstVersion(FactTable& table, const std::vector<std::string>& definitio
 
 FactTable errorCodeTable(const SchemaRegistry& registry) {
     FactTable table;
-    table.columns = {ReferenceTexts::tr("Code"), ReferenceTexts::tr("Name"), ReferenceTexts::tr("Retriable"),
-                     ReferenceTexts::tr("Description"), ReferenceTexts::tr("Suggested action")};
+    table.columns = {{"code", ReferenceTexts::tr("Code")},
+                     {"name", ReferenceTexts::tr("Name")},
+                     {"retriable", ReferenceTexts::tr("Retriable")},
+                     {"description", ReferenceTexts::tr("Description")},
+                     {"suggested-action", ReferenceTexts::tr("Suggested action")}};
     table.numberColumns = {0};
     for (const ErrorCodeInfo& info : registry.errorCodes()) {
         const ErrorText& text = errorText(info.code);
@@ -148,10 +152,15 @@ FactTable errorCodeTable(const SchemaRegistry& registry) {
 
 FactTable recordTypeFacts(const SchemaRegistry& registry, const InternalTopicFacts& topic) {
     FactTable table;
-    table.columns = {
-        ReferenceTexts::tr("Type"),     ReferenceTexts::tr("Name"),        ReferenceTexts::tr("Status"),
-        ReferenceTexts::tr("Key"),      ReferenceTexts::tr("Value"),       ReferenceTexts::tr("Value versions"),
-        ReferenceTexts::tr("Releases"), ReferenceTexts::tr("Description"), ReferenceTexts::tr("Other layouts")};
+    table.columns = {{"type", ReferenceTexts::tr("Type")},
+                     {"name", ReferenceTexts::tr("Name")},
+                     {"status", ReferenceTexts::tr("Status")},
+                     {"key", ReferenceTexts::tr("Key")},
+                     {"value", ReferenceTexts::tr("Value")},
+                     {"value-versions", ReferenceTexts::tr("Value versions")},
+                     {"releases", ReferenceTexts::tr("Releases")},
+                     {"description", ReferenceTexts::tr("Description")},
+                     {"other-layouts", ReferenceTexts::tr("Other layouts")}};
     table.detailColumns = {3, 4, 8};  // key, value, other layouts
     table.numberColumns = {0};
     for (const RecordTypeRow& row : recordTypeTable(registry, topic)) {
@@ -169,9 +178,11 @@ FactTable recordTypeFacts(const SchemaRegistry& registry, const InternalTopicFac
 
 FactTable releaseFactTable(const SchemaRegistry& registry, const std::vector<std::string>& definitions) {
     FactTable table;
-    table.columns = {ReferenceTexts::tr("Release"),  ReferenceTexts::tr("Definition"), ReferenceTexts::tr("Versions"),
-                     ReferenceTexts::tr("Flexible"), ReferenceTexts::tr("Header"),     ReferenceTexts::tr("Deprecated"),
-                     ReferenceTexts::tr("Unstable"), ReferenceTexts::tr("Listeners"),  ReferenceTexts::tr("Component")};
+    table.columns = {{"release", ReferenceTexts::tr("Release")},    {"definition", ReferenceTexts::tr("Definition")},
+                     {"versions", ReferenceTexts::tr("Versions")},  {"flexible", ReferenceTexts::tr("Flexible")},
+                     {"header", ReferenceTexts::tr("Header")},      {"deprecated", ReferenceTexts::tr("Deprecated")},
+                     {"unstable", ReferenceTexts::tr("Unstable")},  {"listeners", ReferenceTexts::tr("Listeners")},
+                     {"component", ReferenceTexts::tr("Component")}};
     for (const std::string& definition : definitions) {
         for (const DefinitionInRelease& facts : releasesOf(registry, definition)) {
             const QString versions =
@@ -189,7 +200,9 @@ FactTable releaseFactTable(const SchemaRegistry& registry, const std::vector<std
 
 FactTable versionReleaseTable(const ApiInfo& api) {
     FactTable table;
-    table.columns = {ReferenceTexts::tr("Version"), ReferenceTexts::tr("Releases"), ReferenceTexts::tr("Unstable in")};
+    table.columns = {{"version", ReferenceTexts::tr("Version")},
+                     {"releases", ReferenceTexts::tr("Releases")},
+                     {"unstable-in", ReferenceTexts::tr("Unstable in")}};
     table.numberColumns = {0};
     VersionRange all;
     for (const std::string& release : kafkaReleases()) {

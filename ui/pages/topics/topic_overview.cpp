@@ -131,16 +131,26 @@ TopicOverview::TopicOverview(Kind kind, Workbench& workbench, ReadingContext con
     , m_kind(kind)
     , m_workbench(workbench)
     , m_context(std::move(context))
-    , m_table(kind == Kind::Groups
-                  ? new TextTable(
-                        {tr("Group"), tr("Assigned members"), tr("Partitions with offsets"), tr("Lag"), tr("State")}, 1,
-                        4, this)
-                  : new TextTable({tr("Partition"), tr("Log start"), tr("Last stable offset"), tr("High watermark"),
-                                   tr("Bytes"), tr("Leader"), tr("Replicas"), tr("ISR"), tr("Busiest group")},
-                                  0, kEndOfPartitionNumbers, this))
+    , m_table(kind == Kind::Groups ? new TextTable({{"group", tr("Group")},
+                                                    {"assigned-members", tr("Assigned members")},
+                                                    {"partitions-with-offsets", tr("Partitions with offsets")},
+                                                    {"lag", tr("Lag")},
+                                                    {"state", tr("State")}},
+                                                   1, 4, this)
+                                   : new TextTable({{"partition", tr("Partition")},
+                                                    {"log-start", tr("Log start")},
+                                                    {"last-stable-offset", tr("Last stable offset")},
+                                                    {"high-watermark", tr("High watermark")},
+                                                    {"bytes", tr("Bytes")},
+                                                    {"leader", tr("Leader")},
+                                                    {"replicas", tr("Replicas")},
+                                                    {"isr", tr("ISR")},
+                                                    {"busiest-group", tr("Busiest group")}},
+                                                   0, kEndOfPartitionNumbers, this))
     , m_status(new ElidedLabel({}, ElidedLabel::Rank::Muted, this)) {
-    m_view = m_table->makeSortedView(
-        kind == Kind::Groups ? tr("Groups that consume the topic") : tr("Partitions of the topic"), this);
+    m_view = kind == Kind::Groups
+                 ? m_table->makeSortedView("groups-that-consume-the-topic", tr("Groups that consume the topic"), this)
+                 : m_table->makeSortedView("partitions-of-the-topic", tr("Partitions of the topic"), this);
     connect(m_view, &QTableView::activated, this,
             [this](const QModelIndex& cell) { Q_EMIT activated(cell.siblingAtColumn(0).data().toString()); });
     auto* layout = new QVBoxLayout(this);

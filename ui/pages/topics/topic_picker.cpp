@@ -26,7 +26,7 @@ TopicPicker::TopicPicker(QWidget* parent)
     , m_filtered(new TopicFilterModel(this))
     , m_filter(new SearchField(tr("Filter topics…"), this)) {
     m_filtered->setSourceModel(m_model);
-    m_table = makePlainTable(*m_filtered, tr("Topics"), this);
+    m_table = makePlainTable(*m_filtered, "topics", tr("Topics"), this);
     setUpList();
     setUpSorting();
     growColumns(*m_table).setStretchedColumn(TopicListModel::NameColumn);

@@ -23,7 +23,7 @@ TopicRowsView::TopicRowsView(QWidget* parent)
     , m_model(new TopicRowsModel(this))
     , m_filter(new RecordFilterBar(*m_model, this))
     , m_stability(new QLabel(this))
-    , m_table(makePlainTable(*m_model, tr("Records of the topic"), this)) {
+    , m_table(makePlainTable(*m_model, "records-of-the-topic", tr("Records of the topic"), this)) {
     setUpTable();
     m_stability->setTextFormat(Qt::PlainText);
     m_stability->setWordWrap(true);

@@ -95,10 +95,18 @@ private:
 
 DeliveryPanel::DeliveryPanel(QWidget* parent)
     : QFrame(parent)
-    , m_model(new TextTable({tr("Topic"), tr("Producer → consumer"), tr("Acknowledged"), tr("Lost"), tr("Twice"),
-                             tr("Reordered"), tr("Refused"), tr("Unconfirmed"), tr("Mean"), tr("Time until delivered")},
+    , m_model(new TextTable({{"topic", tr("Topic")},
+                             {"producer-consumer", tr("Producer → consumer")},
+                             {"acknowledged", tr("Acknowledged")},
+                             {"lost", tr("Lost")},
+                             {"twice", tr("Twice")},
+                             {"reordered", tr("Reordered")},
+                             {"refused", tr("Refused")},
+                             {"unconfirmed", tr("Unconfirmed")},
+                             {"mean", tr("Mean")},
+                             {"time-until-delivered", tr("Time until delivered")}},
                             Acknowledged, Stages, this))
-    , m_table(m_model->makeView(tr("Delivery"), this))
+    , m_table(m_model->makeView("delivery", tr("Delivery"), this))
     , m_placeholder(new ListPlaceholder(*m_table, {}))
     , m_details(new QLabel(this)) {
     setFrameShape(QFrame::StyledPanel);

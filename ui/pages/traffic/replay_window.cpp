@@ -74,9 +74,9 @@ QWidget* ReplayWindow::makeBar() {
 
 QWidget* ReplayWindow::makeTables() {
     auto* rows = new QSplitter(Qt::Vertical, this);
-    m_table = makePlainTable(*m_model, tr("Replayed requests"), rows);
+    m_table = makePlainTable(*m_model, "replayed-requests", tr("Replayed requests"), rows);
     m_table->setItemDelegate(new RemarkDelegate(ReplayModel::ProblemRole, m_table, ReplayModel::OutcomeColumn));
-    m_differenceTable = makePlainTable(*m_differences, tr("Response differences"), rows);
+    m_differenceTable = makePlainTable(*m_differences, "response-differences", tr("Response differences"), rows);
     m_differenceTable->setItemDelegate(
         new RemarkDelegate(ReplayDifferenceModel::RealRole, m_differenceTable, ReplayDifferenceModel::NowColumn));
     growColumns(*m_table);

@@ -52,10 +52,17 @@ StatisticsPanel::StatisticsPanel(const SchemaRegistry& registry, const TrafficMo
     : QWidget(parent)
     , m_registry(registry)
     , m_model(model)
-    , m_rows(new TextTable({tr("Name"), tr("Exchanges"), tr("Errors"), tr("Requests"), tr("Responses"), tr("p50"),
-                            tr("p95"), tr("p99"), tr("Max")},
+    , m_rows(new TextTable({{"name", tr("Name")},
+                            {"exchanges", tr("Exchanges")},
+                            {"errors", tr("Errors")},
+                            {"requests", tr("Requests")},
+                            {"responses", tr("Responses")},
+                            {"p50", tr("p50")},
+                            {"p95", tr("p95")},
+                            {"p99", tr("p99")},
+                            {"max", tr("Max")}},
                            1, INT_MAX, this))
-    , m_table(m_rows->makeView(tr("Statistics"), this))
+    , m_table(m_rows->makeView("statistics", tr("Statistics"), this))
     , m_controls(new QWidget(this))
     , m_grouping(makeGroupingBox(this))
     , m_scope(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))

@@ -62,7 +62,7 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     , m_context(context)
     , m_model(new TrafficModel(context, store, this))
     , m_sources(new TrafficSources(store, this))
-    , m_table(makePlainTable(*m_model, tr("Exchanges"), this, DraggedWidths::OfOwner)) {
+    , m_table(makePlainTable(*m_model, nullptr, tr("Exchanges"), this)) {
     m_model->setShowInternal(false);
     m_messages = new MessageBar(this);
     m_exporter = new TrafficExporter(this);

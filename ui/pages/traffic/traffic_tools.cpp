@@ -128,7 +128,7 @@ void TrafficTools::setUpHeader() {
     m_columns = menu()->addMenu(brokerscope::icon(QStringLiteral("table")), tr("Columns"));
     connect(m_columns, &QMenu::aboutToShow, this, [this] { fillColumns(*m_columns); });
     QHeaderView* header = m_table.horizontalHeader();
-    for (int column = 0; const TrafficColumn& spec : m_model.columns()) {
+    for (int column = 0; const TrafficColumn& spec : trafficColumns()) {
         if (spec.position >= 0) {
             header->moveSection(column, spec.position);
         }
@@ -225,8 +225,8 @@ void TrafficTools::chooseColumns() {
         const int width =
             dragged.contains(column)
                 ? dragged.at(column)
-                : metrics.horizontalAdvance(QLatin1String(m_model.columns()[at].usualText)) + Metrics::CellRoom;
-        const bool isOfClient = m_model.columns()[at].isOfClient;
+                : metrics.horizontalAdvance(QLatin1String(trafficColumns()[at].usualText)) + Metrics::CellRoom;
+        const bool isOfClient = trafficColumns()[at].isOfClient;
         wished[at] = (m_chosen.contains(column) ? m_chosen[column] : !isOfClient || m_showsClients) ? width : 0;
     }
     const std::vector<int> fitted = fitTrafficColumns(wished, m_room);

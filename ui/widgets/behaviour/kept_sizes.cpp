@@ -1,6 +1,5 @@
 #include "ui/widgets/behaviour/kept_sizes.h"
 
-#include "ui/widgets/behaviour/released_titles.h"
 #include "ui/widgets/behaviour/topmost.h"
 
 #include <QEvent>
@@ -49,7 +48,11 @@ private:
 
 class DraggedColumns : public QObject {
 public:
-    explicit DraggedColumns(QTableView& table) : QObject(&table), m_table(table), m_header(*table.horizontalHeader()) {
+    DraggedColumns(QTableView& table, const char* id)
+        : QObject(&table)
+        , m_table(table)
+        , m_header(*table.horizontalHeader())
+        , m_name(QStringLiteral("widths/") + QLatin1String(id)) {
         m_header.viewport()->installEventFilter(this);
         connect(&m_header, &QHeaderView::sectionResized, this,
                 [this](int column) { m_isDragging ? keep(column) : restore(column); });
@@ -64,20 +67,17 @@ protected:
         } else if (event->type() == QEvent::MouseButtonRelease) {
             m_isDragging = false;
         } else if (const KeptSizes* kept = event->type() == QEvent::Show ? KeptSizes::above(m_table) : nullptr) {
-            for (const QString& table : storedTitlesOf(m_table.accessibleName())) {
-                m_widths = QJsonDocument::fromJson(kept->all().value(QStringLiteral("columns/") + table)).object();
-                if (!m_widths.isEmpty()) {
-                    break;
-                }
-            }
+            m_widths = QJsonDocument::fromJson(kept->all().value(m_name)).object();
             restoreAll();
         }
         return false;
     }
 
 private:
-    QString name() const { return QStringLiteral("columns/") + m_table.accessibleName(); }
-    QString titleOf(int column) const { return m_table.model()->headerData(column, Qt::Horizontal).toString(); }
+    QString idOf(int column) const {
+        const QVariant id = m_table.model()->headerData(column, Qt::Horizontal, Qt::UserRole);
+        return (id.isValid() ? id : m_table.model()->headerData(column, Qt::Horizontal)).toString();
+    }
     bool hasOwnWidth(int column) const {
         return m_header.sectionSize(column) > 0 && m_header.sectionResizeMode(column) == QHeaderView::Interactive &&
                !(m_header.stretchLastSection() &&
@@ -88,16 +88,13 @@ private:
         if (!hasOwnWidth(column)) {
             return;
         }
-        m_widths[titleOf(column)] = m_header.sectionSize(column);
+        m_widths[idOf(column)] = m_header.sectionSize(column);
         if (KeptSizes* kept = KeptSizes::above(m_table)) {
-            kept->keep(name(), QJsonDocument(m_widths).toJson(QJsonDocument::Compact));
+            kept->keep(m_name, QJsonDocument(m_widths).toJson(QJsonDocument::Compact));
         }
     }
     void restore(int column) {
-        int width = 0;
-        for (const QString& title : m_widths.isEmpty() ? QStringList() : storedTitlesOf(titleOf(column))) {
-            width = width > 0 ? width : m_widths.value(title).toInt();
-        }
+        const int width = m_widths.isEmpty() ? 0 : m_widths.value(idOf(column)).toInt();
         if (width > 0 && hasOwnWidth(column)) {
             m_header.resizeSection(column,
                                    std::clamp(width, m_header.minimumSectionSize(), m_header.maximumSectionSize()));
@@ -111,7 +108,8 @@ private:
 
     QTableView& m_table;
     QHeaderView& m_header;
-    QJsonObject m_widths;  // pixels by title
+    QString m_name;
+    QJsonObject m_widths;  // pixels by idOf()
     bool m_isDragging = false;
 };
 
@@ -125,8 +123,8 @@ void keepSizes(QSplitter& splitter, const char* name) {
     new DraggedHandles(splitter, name);
 }
 
-void keepColumnWidths(QTableView& table) {
-    new DraggedColumns(table);
+void keepColumnWidths(QTableView& table, const char* id) {
+    new DraggedColumns(table, id);
 }
 
 }  // namespace brokerscope

@@ -31,8 +31,9 @@ private:
 // Its handles come back to where they were dragged, and splitterMoved() says so as if they were dragged now. `name` is
 // the same in every run and language: "groups/rows".
 void keepSizes(QSplitter& splitter, const char* name);
-// A column that was dragged keeps that width, whatever the program sets afterwards. The table is known by its
-// accessible name and the column by its title, so that a model may change its columns.
-void keepColumnWidths(QTableView& table);
+// A column that was dragged keeps that width, whatever the program sets afterwards. It is stored under the table's `id`
+// and the column's, which is the header's Qt::UserRole; neither may ever change. A column that is named after the data
+// has no id, and is stored under its title.
+void keepColumnWidths(QTableView& table, const char* id);
 
 }  // namespace brokerscope

@@ -49,8 +49,7 @@ void fitTableRows(QTableView& table) {
 
 }  // namespace
 
-QTableView* makePlainTable(QAbstractItemModel& model, const QString& accessibleName, QWidget* parent,
-                           DraggedWidths widths) {
+QTableView* makePlainTable(QAbstractItemModel& model, const char* id, const QString& accessibleName, QWidget* parent) {
     auto* table = new WholeRowTable(parent);
     table->setModel(&model);
     table->setItemDelegate(new LineDelegate(table));
@@ -67,8 +66,8 @@ QTableView* makePlainTable(QAbstractItemModel& model, const QString& accessibleN
     table->horizontalHeader()->setHighlightSections(false);
     table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     followFont(*table, [table] { fitTableRows(*table); });
-    if (widths == DraggedWidths::Kept) {
-        keepColumnWidths(*table);
+    if (id != nullptr) {
+        keepColumnWidths(*table, id);
     }
     return table;
 }

@@ -6,13 +6,10 @@
 
 namespace brokerscope {
 
-// Who remembers the widths of columns that were dragged: KeptSizes, or the table's owner.
-enum class DraggedWidths { Kept, OfOwner };
-
 // A table in the manner of the window: rows of the common height, no grid, whole rows selected, the last column takes
-// what is left. The model is not owned. GUI thread.
-QTableView* makePlainTable(QAbstractItemModel& model, const QString& accessibleName, QWidget* parent,
-                           DraggedWidths widths = DraggedWidths::Kept);
+// what is left. Dragged widths are stored under `id` (see keepColumnWidths()), unless it is null. The model is not
+// owned. GUI thread.
+QTableView* makePlainTable(QAbstractItemModel& model, const char* id, const QString& accessibleName, QWidget* parent);
 // Lower rows, for a table whose use is to show many of them.
 void useCompactRows(QTableView& table);
 // Fits its columns to their cells and to the table's width from now on; see ColumnFitter. Every table calls this and

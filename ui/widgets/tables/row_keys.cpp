@@ -12,30 +12,24 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::array kRowCommands{
-    RowKeys::Spec{RowCommand::Add, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Add row"), "Ins", "Add a row"},
-    RowKeys::Spec{RowCommand::AddMany, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Add rows…"), "Shift+Ins",
-                  "Add many rows…"},
-    RowKeys::Spec{RowCommand::PasteLines, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Paste lines as elements"),
-                  "Ctrl+V", "Paste lines as elements"},
-    RowKeys::Spec{RowCommand::Duplicate, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Duplicate row"), "Ctrl+D",
-                  "Duplicate the row"},
-    RowKeys::Spec{RowCommand::MoveUp, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Move row up"), "Alt+Up",
-                  "Move the row up"},
-    RowKeys::Spec{RowCommand::MoveDown, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Move row down"), "Alt+Down",
-                  "Move the row down"},
-    RowKeys::Spec{RowCommand::Remove, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Remove row"), "Del", "Remove the row"},
-    RowKeys::Spec{RowCommand::SwitchNull, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Toggle null"), "Alt+N",
-                  "Null or a value"},
-    RowKeys::Spec{RowCommand::ResetToDefault, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Reset to default"),
-                  "Ctrl+Backspace", "Back to the default"},
-    RowKeys::Spec{RowCommand::WriteLength, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Override length or count…"),
-                  "Alt+L", "Write another length or count…"},
-    RowKeys::Spec{RowCommand::AllPartitions, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "All partitions"), "Alt+A",
-                  "All partitions"},
-    RowKeys::Spec{RowCommand::ApplyToAll, QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Apply to all elements"), "Alt+S",
-                  "Apply to all elements"},
-};
+constexpr auto kRowCommands = std::to_array<RowKeys::Spec>({
+    {RowCommand::Add, "add-row", QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Add row"), "Ins"},
+    {RowCommand::AddMany, "add-rows", QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Add rows…"), "Shift+Ins"},
+    {RowCommand::PasteLines, "paste-lines-as-elements",
+     QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Paste lines as elements"), "Ctrl+V"},
+    {RowCommand::Duplicate, "duplicate-row", QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Duplicate row"), "Ctrl+D"},
+    {RowCommand::MoveUp, "move-row-up", QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Move row up"), "Alt+Up"},
+    {RowCommand::MoveDown, "move-row-down", QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Move row down"), "Alt+Down"},
+    {RowCommand::Remove, "remove-row", QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Remove row"), "Del"},
+    {RowCommand::SwitchNull, "toggle-null", QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Toggle null"), "Alt+N"},
+    {RowCommand::ResetToDefault, "reset-to-default", QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Reset to default"),
+     "Ctrl+Backspace"},
+    {RowCommand::WriteLength, "override-length-or-count",
+     QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Override length or count…"), "Alt+L"},
+    {RowCommand::AllPartitions, "all-partitions", QT_TRANSLATE_NOOP("brokerscope::RowKeys", "All partitions"), "Alt+A"},
+    {RowCommand::ApplyToAll, "apply-to-all-elements",
+     QT_TRANSLATE_NOOP("brokerscope::RowKeys", "Apply to all elements"), "Alt+S"},
+});
 
 const RowKeys* rowKeysAbove(const QObject& part) {
     return topmostOf(part).findChild<RowKeys*>({}, Qt::FindDirectChildrenOnly);

@@ -36,9 +36,9 @@ class RowKeys : public QObject {
 public:
     struct Spec {
         RowCommand command;
-        const char* name;         // not translated: tr() of this class does that
-        const char* usual;        // portable text
-        const char* settingsKey;  // under which other keys are stored
+        const char* settingsId;  // as ActionSpec::settingsId
+        const char* name;        // not translated: tr() of this class does that
+        const char* usual;       // portable text
     };
 
     explicit RowKeys(QObject& top) : QObject(&top) {}

@@ -26,10 +26,11 @@ protected:
 
 }  // namespace
 
-TextTable::TextTable(const QStringList& titles, int firstNumber, int endOfNumbers, QObject* parent)
+TextTable::TextTable(const std::vector<ColumnName>& columns, int firstNumber, int endOfNumbers, QObject* parent)
     : QStandardItemModel(parent), m_firstNumber(firstNumber), m_endOfNumbers(endOfNumbers) {
-    for (int column = 0; column < titles.size(); ++column) {
-        setHorizontalHeaderItem(column, makeItem(column, titles[column]));
+    for (int column = 0; const ColumnName& name : columns) {
+        setHorizontalHeaderItem(column, makeItem(column, name.title));
+        setHeaderData(column++, Qt::Horizontal, QString::fromLatin1(name.id), Qt::UserRole);
     }
 }
 
@@ -65,16 +66,16 @@ void TextTable::setTexts(const std::vector<QStringList>& rows) {
     setRowCount(row);
 }
 
-QTableView* TextTable::makeView(const QString& accessibleName, QWidget* parent) {
-    QTableView* view = makePlainTable(*this, accessibleName, parent);
+QTableView* TextTable::makeView(const char* id, const QString& accessibleName, QWidget* parent) {
+    QTableView* view = makePlainTable(*this, id, accessibleName, parent);
     growColumns(*view);
     return view;
 }
 
-QTableView* TextTable::makeSortedView(const QString& accessibleName, QWidget* parent) {
+QTableView* TextTable::makeSortedView(const char* id, const QString& accessibleName, QWidget* parent) {
     auto* sorted = new SortedTexts(this);
     sorted->setSourceModel(this);
-    QTableView* view = makePlainTable(*sorted, accessibleName, parent);
+    QTableView* view = makePlainTable(*sorted, id, accessibleName, parent);
     view->horizontalHeader()->setSortIndicator(-1, Qt::AscendingOrder);
     view->setSortingEnabled(true);
     growColumns(*view);

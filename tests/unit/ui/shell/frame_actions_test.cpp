@@ -92,7 +92,7 @@ TEST_F(WindowFrame, EveryActionIsInTheMenuBarAndNoShortcutIsSharedOrReserved) {
 
 TEST_F(WindowFrame, AStoredShortcutWinsOverANewDefault) {
     WindowSettings settings;
-    settings.shortcuts.insert(QStringLiteral("Set or take away bookmark"), QStringLiteral("Ctrl+N"));
+    settings.shortcuts.insert(QStringLiteral("toggle-bookmark"), QStringLiteral("Ctrl+N"));
     m_window.takeLook(settings);
     EXPECT_EQ(action(ActionId::ToggleBookmark).shortcut().toString(), QStringLiteral("Ctrl+N"));
     EXPECT_TRUE(action(ActionId::Connect).shortcut().isEmpty());

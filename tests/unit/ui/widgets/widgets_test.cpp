@@ -258,7 +258,7 @@ TEST(FieldCell, AShortValueIsNotCutForWhatIsKnownAboutIt) {
 
 TEST_F(WidgetsTest, ATableAtItsEndBeginsWithAWholeRow) {
     QStandardItemModel model(40, 2);
-    const std::unique_ptr<QTableView> table(makePlainTable(model, QStringLiteral("Rows"), nullptr));
+    const std::unique_ptr<QTableView> table(makePlainTable(model, "rows", QStringLiteral("Rows"), nullptr));
     for (const int height : {200, 207, 215}) {
         table->resize(300, height);
         table->show();

@@ -31,12 +31,22 @@ AnswerViews::AnswerViews(const SchemaRegistry& registry, Inspector& inspector)
     , m_inspector(inspector)
     , m_table(new ElementTablePane(registry, inspector))
     , m_diff(new QStackedWidget)
-    , m_times(new TextTable({tr("Time"), tr("Request"), tr("Broker"), tr("Connect"), tr("Queue"), tr("Send"),
-                             tr("Wait"), tr("Receive"), tr("Latency"), tr("Throttle"), tr("Outcome")},
+    , m_times(new TextTable({{"time", tr("Time")},
+                             {"request", tr("Request")},
+                             {"broker", tr("Broker")},
+                             {"connect", tr("Connect")},
+                             {"queue", tr("Queue")},
+                             {"send", tr("Send")},
+                             {"wait", tr("Wait")},
+                             {"receive", tr("Receive")},
+                             {"latency", tr("Latency")},
+                             {"throttle", tr("Throttle")},
+                             {"outcome", tr("Outcome")}},
                             kFirstTimeColumn, kEndOfTimeColumns, this))
     , m_tableView(inspector.addView(tr("Table"), m_table, Inspector::View::Json))
     , m_diffView(inspector.addView(tr("Diff"), m_diff))
-    , m_timingView(inspector.addView(tr("Timing"), m_times->makeView(tr("Timing of recent requests"), nullptr)))
+    , m_timingView(inspector.addView(
+          tr("Timing"), m_times->makeView("timing-of-recent-requests", tr("Timing of recent requests"), nullptr)))
     , m_baseline(new QComboBox(m_diff)) {
     m_baseline->hide();
     m_baseline->setAccessibleName(tr("Compare with"));

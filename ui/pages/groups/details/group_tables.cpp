@@ -68,24 +68,24 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     , m_stack(new QStackedWidget(this)) {
     setFrameShape(QFrame::StyledPanel);
     setUpTitle();
-    m_moveTable = makeTable(*m_moves, tr("Partitions that the rebalance moved"));
+    m_moveTable = makeTable(*m_moves, "partitions-that-the-rebalance-moved", tr("Partitions that the rebalance moved"));
     m_noMoves = new ListPlaceholder(*m_moveTable, tr("No partitions moved."));
     m_details = new GroupDetails(this);
     m_stack->addWidget(m_details);
     m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    m_memberTable = makeTable(*m_members, tr("Members"));
+    m_memberTable = makeTable(*m_members, "members", tr("Members"));
     // States are long words, and mostly the same.
     m_memberTable->horizontalHeader()->moveSection(MembersModel::StateColumn, MembersModel::CurrentColumn);
     m_stack->addWidget(m_memberTable);
     m_stack->addWidget(makeAssignment());
-    m_rebalanceTable = makeTable(*m_rebalances, tr("Rebalances"));
+    m_rebalanceTable = makeTable(*m_rebalances, "rebalances", tr("Rebalances"));
     auto* rebalances = new QSplitter(this);
     rebalances->addWidget(m_rebalanceTable);
     rebalances->addWidget(m_moveTable);
     rebalances->setSizes({kRebalanceTableShare, kMoveTableShare});
     m_stack->addWidget(rebalances);
     m_rebalanceTable->horizontalHeader()->moveSection(RebalanceModel::WhyColumn, RebalanceModel::TookColumn);
-    QTableView* lagTable = makeTable(*m_lag, tr("Lag of each partition"));
+    QTableView* lagTable = makeTable(*m_lag, "lag-of-each-partition", tr("Lag of each partition"));
     new ListPlaceholder(*lagTable, tr("No offsets available. Offsets are fetched while a cluster is being watched, and "
                                       "are included in recordings saved from this page."));
     m_stack->addWidget(lagTable);
@@ -155,8 +155,8 @@ void GroupTables::setUpTitle() {
     connect(m_maximize, &QToolButton::toggled, this, &GroupTables::maximizeToggled);
 }
 
-QTableView* GroupTables::makeTable(QAbstractItemModel& model, const QString& name) {
-    QTableView* table = makePlainTable(model, name, this);
+QTableView* GroupTables::makeTable(QAbstractItemModel& model, const char* id, const QString& name) {
+    QTableView* table = makePlainTable(model, id, name, this);
     table->setFrameShape(QFrame::NoFrame);
     table->setItemDelegate(new MemberChipDelegate(m_timeline, table));
     growColumns(*table);
@@ -180,7 +180,7 @@ QWidget* GroupTables::makeAssignment() {
     row->addWidget(m_pin);
     row->addWidget(m_onlyDifferences);
     row->addStretch(1);
-    m_assignmentTable = makeTable(*m_assignment, tr("Assignment"));
+    m_assignmentTable = makeTable(*m_assignment, "assignment", tr("Assignment"));
     auto* layout = new QVBoxLayout(page);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);

@@ -92,7 +92,7 @@ Q_SIGNALS:
     void pathHovered(const QString& text);
 
 private:
-    QTableView* makeTable(QAbstractItemModel& model, const QString& name);
+    QTableView* makeTable(QAbstractItemModel& model, const char* id, const QString& name);
     QWidget* makeAssignment();
     void setUpChoices();
     void setUpTitle();

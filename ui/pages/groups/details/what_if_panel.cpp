@@ -33,7 +33,11 @@ WhatIfPanel::WhatIfPanel(QWidget* parent)
     , m_partitions(new QSpinBox(this))
     , m_reset(new QToolButton(this))
     , m_result(new QLabel(this))
-    , m_table(new TextTable({tr("Member"), tr("Count"), tr("Change"), tr("Would have")}, 1, 2, this)) {
+    , m_table(new TextTable({{"member", tr("Member")},
+                             {"count", tr("Count")},
+                             {"change", tr("Change")},
+                             {"would-have", tr("Would have")}},
+                            1, 2, this)) {
     m_explanation->setTextFormat(Qt::PlainText);
     m_result->setTextFormat(Qt::RichText);
     for (QLabel* label : {m_explanation, m_result}) {
@@ -54,7 +58,7 @@ WhatIfPanel::WhatIfPanel(QWidget* parent)
     scrolled->setWidgetResizable(true);
     scrolled->setFrameShape(QFrame::NoFrame);
     scrolled->setFocusPolicy(Qt::NoFocus);
-    QTableView* table = m_table->makeView(tr("Predicted assignment"), this);
+    QTableView* table = m_table->makeView("predicted-assignment", tr("Predicted assignment"), this);
     table->setFrameShape(QFrame::NoFrame);
     table->setItemDelegateForColumn(0, new MemberChipDelegate(m_shown.timeline, table));
     auto* sides = new QHBoxLayout;

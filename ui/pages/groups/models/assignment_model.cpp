@@ -67,6 +67,16 @@ QString changeText(AssignmentModel::Change change) {
 
 }  // namespace
 
+AssignmentModel::AssignmentModel(QObject* parent) : ColumnModel(parent) {
+    addTextColumn("partition", tr("Partition"),
+                  [this](std::size_t at) { return partitionText(*m_timeline, laneOf(m_all[at])); });
+    addTextColumn("current", tr("Current"), [this](std::size_t at) { return ownersAt(m_all[at], m_beforeMs, false); });
+    addTextColumn("target", tr("Target"), [this](std::size_t at) {
+        return m_isComparison ? ownersAt(m_all[at], m_afterMs, false) : ownersAt(m_all[at], m_beforeMs, true);
+    });
+    addTextColumn("change", tr("Change"), [this](std::size_t at) { return changeText(m_all[at].change); });
+}
+
 void AssignmentModel::showTarget(const SharedTimeline& timeline, std::int64_t timeMs) {
     std::vector<Row> rows;
     if (timeline != nullptr) {
@@ -140,6 +150,8 @@ void AssignmentModel::take(const SharedTimeline& timeline, std::vector<Row> rows
     } else {
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
     }
+    renameColumn(BeforeColumn, isComparison ? "before" : "current", isComparison ? tr("Before") : tr("Current"));
+    renameColumn(AfterColumn, isComparison ? "after" : "target", isComparison ? tr("After") : tr("Target"));
 }
 
 const PartitionLane& AssignmentModel::laneOf(const Row& row) const {
@@ -152,57 +164,19 @@ QString AssignmentModel::ownersAt(const Row& row, std::int64_t timeMs, bool isTa
     return isTold ? membersText(m_timeline->lanes, isTarget ? now.target : now.owners) : QStringLiteral("–");
 }
 
-QString AssignmentModel::cell(const Row& row, int column) const {
-    switch (column) {
-        case PartitionColumn:
-            return partitionText(*m_timeline, laneOf(row));
-        case BeforeColumn:
-            return ownersAt(row, m_beforeMs, false);
-        case AfterColumn:
-            return m_isComparison ? ownersAt(row, m_afterMs, false) : ownersAt(row, m_beforeMs, true);
-        case ChangeColumn:
-            return changeText(row.change);
-        default:
-            return {};
-    }
-}
-
 int AssignmentModel::differenceCount() const {
     return static_cast<int>(std::ranges::count_if(m_all, [](const Row& row) { return row.change != Change::None; }));
 }
 
-int AssignmentModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_shown.size());
-}
-
-int AssignmentModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QVariant AssignmentModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || index.row() >= rowCount()) {
-        return {};
+QVariant AssignmentModel::rowData(const std::size_t& row, int role) const {
+    switch (role) {
+        case PartitionRole:
+            return static_cast<uint>(m_all[row].index);
+        case ChangeRole:
+            return static_cast<int>(m_all[row].change);
+        default:
+            return {};
     }
-    const Row& row = m_all[m_shown[static_cast<std::size_t>(index.row())]];
-    if (role == PartitionRole) {
-        return static_cast<uint>(row.index);
-    }
-    if (role == ChangeRole) {
-        return static_cast<int>(row.change);
-    }
-    if (role != Qt::DisplayRole) {
-        return {};
-    }
-    return cell(row, index.column());
-}
-
-QVariant AssignmentModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
-        return {};
-    }
-    return QStringList{tr("Partition"), m_isComparison ? tr("Before") : tr("Current"),
-                       m_isComparison ? tr("After") : tr("Target"), tr("Change")}
-        .value(section);
 }
 
 }  // namespace brokerscope

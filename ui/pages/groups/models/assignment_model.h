@@ -1,14 +1,13 @@
 #pragma once
 
 #include "core/groups/timeline/group_moment.h"
-
-#include <QAbstractTableModel>
+#include "ui/models/base/column_model.h"
 
 namespace brokerscope {
 
 // Who has each partition: now against its target, or at one moment against another. Texts are made of the rows that are
 // looked at. GUI thread.
-class AssignmentModel : public QAbstractTableModel {
+class AssignmentModel : public ColumnModel<std::size_t> {
     Q_OBJECT
 
 public:
@@ -26,7 +25,7 @@ public:
         Unknown
     };
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit AssignmentModel(QObject* parent = nullptr);
 
     // Null: no rows.
     void showTarget(const SharedTimeline& timeline, std::int64_t timeMs);
@@ -36,19 +35,17 @@ public:
     int differenceCount() const;  // of all, whatever is shown
     int partitionCount() const { return static_cast<int>(m_all.size()); }
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
 private:
+    std::size_t rowTotal() const override { return m_shown.size(); }
+    std::size_t rowAt(int row) const override { return m_shown[static_cast<std::size_t>(row)]; }  // in m_all
+    QVariant rowData(const std::size_t& row, int role) const override;
+
     struct Row {
         PartitionIndex index = PartitionIndex::None;
         Change change = Change::None;
     };
     const PartitionLane& laneOf(const Row& row) const;
     QString ownersAt(const Row& row, std::int64_t timeMs, bool isTarget) const;
-    QString cell(const Row& row, int column) const;
     void take(const SharedTimeline& timeline, std::vector<Row> rows, bool isComparison);
 
     SharedTimeline m_timeline;

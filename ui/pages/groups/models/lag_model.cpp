@@ -28,23 +28,25 @@ QString paceText(std::int64_t perHour) {
 
 std::vector<TableColumn<LagRow>> lagColumns() {
     using Column = TableColumn<LagRow>;
-    return {Column{LagModel::tr("Partition"),
-                   [](LagRow row) { return QString::fromStdString(partitionOfLag(*row.offsets)); }},
-            Column{LagModel::tr("Verdict"), [](LagRow row) { return lagStateText(row.verdict->state); }},
-            Column{LagModel::tr("Lag"),
-                   [](LagRow row) { return row.offsets->lag ? grouped(*row.offsets->lag) : offsetText(-1); }, true},
-            Column{LagModel::tr("Age"),
-                   [](LagRow row) { return row.verdict->ageMs < 0 ? offsetText(-1) : spanText(row.verdict->ageMs); },
-                   true, LagModel::tr("Age of the oldest unread record")},
-            Column{LagModel::tr("Committed"), [](LagRow row) { return offsetText(row.offsets->done); }, true},
-            Column{LagModel::tr("Log end"), [](LagRow row) { return offsetText(row.offsets->logEnd); }, true},
-            Column{LagModel::tr("Written"), [](LagRow row) { return paceText(row.verdict->writtenPerHour); }, true},
-            Column{LagModel::tr("Read"), [](LagRow row) { return paceText(row.verdict->readPerHour); }, true},
-            Column{LagModel::tr("LSO"), [](LagRow row) { return offsetText(row.offsets->lastStable); }, true,
-                   LagModel::tr("Last stable offset")},
-            Column{LagModel::tr("Lag (read_committed)"),
-                   [](LagRow row) { return distanceText(row.offsets->done, row.offsets->lastStable); }, true,
-                   LagModel::tr("Lag of a read_committed consumer, measured to the last stable offset")}};
+    return {
+        Column{"partition", LagModel::tr("Partition"),
+               [](LagRow row) { return QString::fromStdString(partitionOfLag(*row.offsets)); }},
+        Column{"verdict", LagModel::tr("Verdict"), [](LagRow row) { return lagStateText(row.verdict->state); }},
+        Column{"lag", LagModel::tr("Lag"),
+               [](LagRow row) { return row.offsets->lag ? grouped(*row.offsets->lag) : offsetText(-1); }, true},
+        Column{"age", LagModel::tr("Age"),
+               [](LagRow row) { return row.verdict->ageMs < 0 ? offsetText(-1) : spanText(row.verdict->ageMs); }, true,
+               LagModel::tr("Age of the oldest unread record")},
+        Column{"committed", LagModel::tr("Committed"), [](LagRow row) { return offsetText(row.offsets->done); }, true},
+        Column{"log-end", LagModel::tr("Log end"), [](LagRow row) { return offsetText(row.offsets->logEnd); }, true},
+        Column{"written", LagModel::tr("Written"), [](LagRow row) { return paceText(row.verdict->writtenPerHour); },
+               true},
+        Column{"read", LagModel::tr("Read"), [](LagRow row) { return paceText(row.verdict->readPerHour); }, true},
+        Column{"lso", LagModel::tr("LSO"), [](LagRow row) { return offsetText(row.offsets->lastStable); }, true,
+               LagModel::tr("Last stable offset")},
+        Column{"lag-read-committed", LagModel::tr("Lag (read_committed)"),
+               [](LagRow row) { return distanceText(row.offsets->done, row.offsets->lastStable); }, true,
+               LagModel::tr("Lag of a read_committed consumer, measured to the last stable offset")}};
 }
 
 }  // namespace
@@ -85,10 +87,6 @@ void LagModel::take(const GroupLag& lag) {
     } else {
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
     }
-}
-
-int LagModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
 }
 
 QVariant LagModel::rowData(const LagRow& row, int role) const {

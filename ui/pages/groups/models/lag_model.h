@@ -26,10 +26,10 @@ public:
     std::int64_t timeMs() const { return m_now.timeMs; }  // of the reading that is shown; 0: none
     const std::string& problem() const { return m_now.problem; }
 
-    int rowCount(const QModelIndex& parent = {}) const override;
     LagRow rowAt(int row) const override { return m_rows[static_cast<std::size_t>(row)]; }
 
 protected:
+    std::size_t rowTotal() const override { return m_rows.size(); }
     QVariant rowData(const LagRow& row, int role) const override;
 
 private:

@@ -10,10 +10,6 @@
 namespace brokerscope {
 namespace {
 
-bool isMemberNumber(int column) {
-    return column == MembersModel::EpochColumn || column == MembersModel::CountColumn;
-}
-
 std::size_t sizeOf(const SharedAssignment& assignment) {
     return assignment ? partitionCount(*assignment) : 0;
 }
@@ -61,6 +57,49 @@ QString markedName(const TimelineSnapshot& timeline, MemberIndex member) {
 
 }  // namespace
 
+MembersModel::MembersModel(QObject* parent) : ColumnModel(parent) {
+    const QString unknown = QStringLiteral("–");
+    addTextColumn(
+        "member", tr("Member"), [this](const auto& row) { return markedName(*m_timeline, row.member); },
+        [this](const auto& row, int role) -> QVariant {
+            if (role == kCopyRole && !laneOf(row).memberId.empty()) {
+                return QString::fromStdString(laneOf(row).memberId);
+            }
+            return role == kNamedMemberRole ? QVariant(static_cast<uint>(row.member)) : QVariant();
+        });
+    addTextColumn("host", tr("Host"), [this](const auto& row) {
+        const QString host = QString::fromStdString(laneOf(row).host);
+        return host.startsWith(QLatin1Char('/')) ? host.mid(1) : host;
+    });
+    addNumberColumn("epoch", tr("Epoch"), [this, unknown](const auto& row) {
+        return intervalOf(row).epoch < 0 ? unknown : grouped(intervalOf(row).epoch);
+    });
+    addTextColumn("state", tr("State"), [this](const auto& row) {
+        return memberState(m_timeline->type, intervalOf(row), targetDifference(row.member, intervalOf(row)));
+    });
+    addNumberColumn("partitions", tr("Partitions"), [this, unknown](const auto& row) {
+        const SharedAssignment& assigned = intervalOf(row).assigned;
+        return assigned ? grouped(static_cast<std::int64_t>(GroupTasks(*m_timeline).activeCount(*assigned))) : unknown;
+    });
+    addTextColumn(
+        "assignment", tr("Assignment"),
+        [this](const auto& row) {
+            const SharedAssignment& assigned = intervalOf(row).assigned;
+            const std::string& undecoded = laneOf(row).undecoded;
+            return sizeOf(assigned) > 0 || undecoded.empty() ? assignmentShown(assigned, *m_timeline)
+                                                             : QString::fromStdString(undecoded);
+        },
+        [this](const auto& row, int role) { return copiedAssignment(intervalOf(row).assigned, role); });
+    addTextColumn(
+        "target", tr("Target"),
+        [this, unknown](const auto& row) {
+            return intervalOf(row).target ? assignmentShown(intervalOf(row).target, *m_timeline) : unknown;
+        },
+        [this](const auto& row, int role) { return copiedAssignment(intervalOf(row).target, role); });
+    addTextColumn("subscription", tr("Subscription"),
+                  [this](const auto& row) { return namesShown(intervalOf(row).topics); });
+}
+
 void MembersModel::show(const SharedTimeline& timeline, std::int64_t timeMs) {
     if (timeline == m_timeline && timeMs == m_timeMs) {
         return;
@@ -78,6 +117,10 @@ void MembersModel::show(const SharedTimeline& timeline, std::int64_t timeMs) {
     } else {
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
     }
+    const bool isClassic = timeline != nullptr && timeline->type == GroupType::Classic;
+    const bool hasTasks = timeline != nullptr && GroupTasks(*timeline).hasTasks();
+    renameColumn(EpochColumn, isClassic ? "generation" : "epoch", isClassic ? tr("Generation") : tr("Epoch"));
+    renameColumn(CountColumn, hasTasks ? "tasks" : "partitions", hasTasks ? tr("Tasks") : tr("Partitions"));
 }
 
 std::string MembersModel::assignor() const {
@@ -102,52 +145,10 @@ const MemberInterval& MembersModel::intervalOf(const MemberAt& row) const {
     return laneOf(row).intervals[row.interval];
 }
 
-int MembersModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-int MembersModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QString MembersModel::cell(const MemberAt& row, int column) const {
-    const MemberLane& lane = laneOf(row);
-    const MemberInterval& as = intervalOf(row);
-    switch (column) {
-        case MemberColumn:
-            return markedName(*m_timeline, row.member);
-        case HostColumn: {
-            const QString host = QString::fromStdString(lane.host);
-            return host.startsWith(QLatin1Char('/')) ? host.mid(1) : host;
-        }
-        case EpochColumn:
-            return as.epoch < 0 ? QStringLiteral("–") : grouped(as.epoch);
-        case StateColumn:
-            return memberState(m_timeline->type, as, targetDifference(row.member, as));
-        case CountColumn:
-            return as.assigned ? grouped(static_cast<std::int64_t>(GroupTasks(*m_timeline).activeCount(*as.assigned)))
-                               : QStringLiteral("–");
-        case CurrentColumn:
-            return sizeOf(as.assigned) > 0 || lane.undecoded.empty() ? assignmentShown(as.assigned, *m_timeline)
-                                                                     : QString::fromStdString(lane.undecoded);
-        case TargetColumn:
-            return as.target ? assignmentShown(as.target, *m_timeline) : QStringLiteral("–");
-        case TopicsColumn:
-            return namesShown(as.topics);
-        default:
-            return {};
-    }
-}
-
-QVariant MembersModel::wholeValue(const MemberAt& row, int column) const {
-    if (column == MemberColumn && !laneOf(row).memberId.empty()) {
-        return QString::fromStdString(laneOf(row).memberId);
-    }
-    const SharedAssignment& assignment = column == TargetColumn ? intervalOf(row).target : intervalOf(row).assigned;
-    if ((column == CurrentColumn || column == TargetColumn) && sizeOf(assignment) > 0) {
-        return assignmentShown(assignment, *m_timeline, partitionCount(*assignment));
-    }
-    return {};
+// The cell is abbreviated, but it is copied whole.
+QVariant MembersModel::copiedAssignment(const SharedAssignment& assignment, int role) const {
+    const bool isCopied = role == kCopyRole && sizeOf(assignment) > 0;
+    return isCopied ? assignmentShown(assignment, *m_timeline, partitionCount(*assignment)) : QVariant();
 }
 
 QString MembersModel::toolTip(const MemberAt& row) const {
@@ -164,23 +165,10 @@ QString MembersModel::toolTip(const MemberAt& row) const {
     return lines.join(QLatin1Char('\n'));
 }
 
-QVariant MembersModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || index.row() >= rowCount()) {
-        return {};
-    }
-    const MemberAt& row = m_rows[static_cast<std::size_t>(index.row())];
+QVariant MembersModel::rowData(const MemberAt& row, int role) const {
     switch (role) {
-        case Qt::DisplayRole:
-            return cell(row, index.column());
         case Qt::ToolTipRole:
             return toolTip(row);
-        case Qt::TextAlignmentRole:
-            return QVariant::fromValue((isMemberNumber(index.column()) ? Qt::AlignRight : Qt::AlignLeft) |
-                                       Qt::AlignVCenter);
-        case kCopyRole:
-            return wholeValue(row, index.column());
-        case kNamedMemberRole:
-            return index.column() == MemberColumn ? QVariant(static_cast<uint>(row.member)) : QVariant();
         case MemberRole:
             return static_cast<uint>(row.member);
         case BusyRole: {
@@ -190,25 +178,6 @@ QVariant MembersModel::data(const QModelIndex& index, int role) const {
         default:
             return {};
     }
-}
-
-QVariant MembersModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal) {
-        return {};
-    }
-    if (role == Qt::TextAlignmentRole && isMemberNumber(section)) {
-        return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
-    }
-    if (role != Qt::DisplayRole) {
-        return {};
-    }
-    if (section == CountColumn && m_timeline != nullptr && GroupTasks(*m_timeline).hasTasks()) {
-        return tr("Tasks");
-    }
-    return QStringList{tr("Member"), tr("Host"),        isClassic() ? tr("Generation") : tr("Epoch"),
-                       tr("State"),  tr("Partitions"),  tr("Assignment"),
-                       tr("Target"), tr("Subscription")}
-        .value(section);
 }
 
 }  // namespace brokerscope

@@ -1,14 +1,13 @@
 #pragma once
 
 #include "core/groups/timeline/group_moment.h"
-
-#include <QAbstractTableModel>
+#include "ui/models/base/column_model.h"
 
 namespace brokerscope {
 
 // The members of a group at one moment: who each is, what it subscribed to, has and is to have. Texts are made of the
 // rows that are looked at. GUI thread.
-class MembersModel : public QAbstractTableModel {
+class MembersModel : public ColumnModel<const MemberAt&> {
     Q_OBJECT
 
 public:
@@ -28,24 +27,21 @@ public:
         BusyRole                        // bool: it has not got what its target says
     };
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit MembersModel(QObject* parent = nullptr);
 
     // Null: no rows. Rows stay where the members are the same.
     void show(const SharedTimeline& timeline, std::int64_t timeMs);
     std::string assignor() const;  // at that moment; empty: not known
     QModelIndex indexOf(MemberIndex member) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
 private:
+    std::size_t rowTotal() const override { return m_rows.size(); }
+    const MemberAt& rowAt(int row) const override { return m_rows[static_cast<std::size_t>(row)]; }
+    QVariant rowData(const MemberAt& row, int role) const override;
+
     const MemberLane& laneOf(const MemberAt& row) const;
     const MemberInterval& intervalOf(const MemberAt& row) const;
-    bool isClassic() const { return m_timeline != nullptr && m_timeline->type == GroupType::Classic; }
-    QString cell(const MemberAt& row, int column) const;
-    QVariant wholeValue(const MemberAt& row, int column) const;  // of the cells that are abbreviated
+    QVariant copiedAssignment(const SharedAssignment& assignment, int role) const;
     QString toolTip(const MemberAt& row) const;
 
     SharedTimeline m_timeline;

@@ -8,6 +8,27 @@
 
 namespace brokerscope {
 
+MovesModel::MovesModel(QObject* parent) : ColumnModel(parent) {
+    const auto owner = [this](MemberIndex member) {
+        return QString::fromStdString(ownerLabel(m_timeline->lanes, member, m_rebalance->hasUnknownOwners));
+    };
+    const auto namesMember = [](MemberIndex MovedPartition::*member) {
+        return [member](const MovedPartition& row, int role) {
+            return role == kNamedMemberRole ? QVariant(static_cast<uint>(row.*member)) : QVariant();
+        };
+    };
+    addTextColumn("partition", tr("Partition"), [this](const auto& row) {
+        return partitionText(*m_timeline, m_timeline->lanes.partitions[static_cast<std::size_t>(row.partition)]);
+    });
+    addTextColumn(
+        "from", tr("From"), [owner](const auto& row) { return owner(row.from); }, namesMember(&MovedPartition::from));
+    addTextColumn(
+        "to", tr("To"), [owner](const auto& row) { return row.from == row.to ? tr("(same member)") : owner(row.to); },
+        namesMember(&MovedPartition::to));
+    addTextColumn("unassigned-for", tr("Unassigned for"),
+                  [](const auto& row) { return unownedShown(row, tr("unknown")); });
+}
+
 void MovesModel::show(const SharedTimeline& timeline, const Rebalance* rebalance) {
     // Snapshots share a rebalance that has not changed.
     if (rebalance == m_rebalance) {
@@ -42,50 +63,8 @@ QString MovesModel::summary() const {
     return QString::fromStdString(movesSummary(*m_rebalance, static_cast<std::size_t>(active)));
 }
 
-int MovesModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-int MovesModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QString MovesModel::cell(const MovedPartition& move, int column) const {
-    const GroupLanes& lanes = m_timeline->lanes;
-    const auto owner = [&](MemberIndex member) {
-        return QString::fromStdString(ownerLabel(lanes, member, m_rebalance->hasUnknownOwners));
-    };
-    switch (column) {
-        case PartitionColumn:
-            return partitionText(*m_timeline, lanes.partitions[static_cast<std::size_t>(move.partition)]);
-        case FromColumn:
-            return owner(move.from);
-        case ToColumn:
-            return move.from == move.to ? tr("(same member)") : owner(move.to);
-        default:
-            return unownedShown(move, tr("unknown"));
-    }
-}
-
-QVariant MovesModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || index.row() >= rowCount()) {
-        return {};
-    }
-    const MovedPartition& move = m_rows[static_cast<std::size_t>(index.row())];
-    if (role == kNamedMemberRole && (index.column() == FromColumn || index.column() == ToColumn)) {
-        return static_cast<uint>(index.column() == FromColumn ? move.from : move.to);
-    }
-    if (role == PartitionRole) {
-        return static_cast<uint>(move.partition);
-    }
-    return role == Qt::DisplayRole ? QVariant(cell(move, index.column())) : QVariant();
-}
-
-QVariant MovesModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
-        return {};
-    }
-    return QStringList{tr("Partition"), tr("From"), tr("To"), tr("Unassigned for")}.value(section);
+QVariant MovesModel::rowData(const MovedPartition& row, int role) const {
+    return role == PartitionRole ? QVariant(static_cast<uint>(row.partition)) : QVariant();
 }
 
 }  // namespace brokerscope

@@ -1,8 +1,7 @@
 #pragma once
 
 #include "core/groups/timeline/timeline_snapshot.h"
-
-#include <QAbstractTableModel>
+#include "ui/models/base/column_model.h"
 
 #include <vector>
 
@@ -10,14 +9,14 @@ namespace brokerscope {
 
 // The partitions that one rebalance moved, then those that returned to their owner after a time without one. GUI
 // thread.
-class MovesModel : public QAbstractTableModel {
+class MovesModel : public ColumnModel<const MovedPartition&> {
     Q_OBJECT
 
 public:
     enum Column : std::uint8_t { PartitionColumn, FromColumn, ToColumn, UnassignedColumn, ColumnCount };
     static constexpr int PartitionRole = Qt::UserRole + 1;  // uint: PartitionIndex
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit MovesModel(QObject* parent = nullptr);
 
     // `rebalance` is one of the timeline's; null: no rows.
     void show(const SharedTimeline& timeline, const Rebalance* rebalance);
@@ -26,13 +25,10 @@ public:
         return m_rebalance != nullptr && (m_rebalance->hasUnknownOwners || m_rebalance->hasRawAssignments);
     }
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
 private:
-    QString cell(const MovedPartition& move, int column) const;
+    std::size_t rowTotal() const override { return m_rows.size(); }
+    const MovedPartition& rowAt(int row) const override { return m_rows[static_cast<std::size_t>(row)]; }
+    QVariant rowData(const MovedPartition& row, int role) const override;
 
     SharedTimeline m_timeline;
     const Rebalance* m_rebalance = nullptr;

@@ -13,11 +13,6 @@
 namespace brokerscope {
 namespace {
 
-bool isRebalanceNumber(int column) {
-    return column == RebalanceModel::NumberColumn || column == RebalanceModel::TookColumn ||
-           column == RebalanceModel::MovedColumn || column == RebalanceModel::UnownedColumn;
-}
-
 // Null: nothing moved. What is known to have lasted so long at least counts as that.
 const MovedPartition* longestUnowned(const Rebalance& rebalance) {
     const auto length = [](const MovedPartition& moved) { return std::max(moved.unownedMs, moved.atLeastMs); };
@@ -30,15 +25,54 @@ const MovedPartition* longestUnowned(const Rebalance& rebalance) {
     return longest;
 }
 
+QVariant triggerRoles(const Rebalance& rebalance, int role) {
+    if (role == Qt::ToolTipRole && !rebalance.triggers.empty()) {
+        return QString::fromStdString(rebalance.triggers.front().words);
+    }
+    if (role == kNamedMemberRole && rebalance.triggers.size() == 1) {
+        return static_cast<uint>(rebalance.triggers.front().member);
+    }
+    return {};
+}
+
 }  // namespace
 
-RebalanceModel::RebalanceModel(QObject* parent) : QAbstractTableModel(parent), m_zone(QTimeZone::systemTimeZone()) {}
+RebalanceModel::RebalanceModel(QObject* parent) : ColumnModel(parent), m_zone(QTimeZone::systemTimeZone()) {
+    addNumberColumn("no", tr("No."), [](const auto& row) { return grouped(row.number); });
+    addTextColumn("started", tr("Started"), [this](const auto& row) {
+        return isUndated(row.span.fromMs)
+                   ? QStringLiteral("?")
+                   : QDateTime::fromMSecsSinceEpoch(row.span.fromMs, m_zone).toString(u"HH:mm:ss.zzz");
+    });
+    addNumberColumn("duration", tr("Duration"),
+                    [](const auto& row) { return QString::fromStdString(durationLabel(row)); });
+    addTextColumn(
+        "trigger", tr("Trigger"),
+        [this](const auto& row) {
+            return QString::fromStdString(triggersLabel(m_timeline->lanes, row, row.triggers.size()));
+        },
+        triggerRoles);
+    addNumberColumn("moved", tr("Moved"), [](const auto& row) { return QString::fromStdString(movedCountLabel(row)); });
+    addNumberColumn("max-unassigned", tr("Max unassigned"), [](const auto& row) {
+        const MovedPartition* longest = longestUnowned(row);
+        const QString unknown = QStringLiteral("–");
+        return longest != nullptr ? unownedShown(*longest, unknown) : unknown;
+    });
+    addTextColumn("epoch", tr("Epoch"),
+                  [](const auto& row) { return row.epochAfter < 0 ? QString() : grouped(row.epochAfter); });
+}
 
 void RebalanceModel::setTimeline(SharedTimeline timeline) {
     beginResetModel();
     m_timeline = std::move(timeline);
     m_rows = m_timeline != nullptr ? static_cast<int>(m_timeline->rebalances.size()) : 0;
     endResetModel();
+    nameEpochColumn();
+}
+
+void RebalanceModel::nameEpochColumn() {
+    const bool isClassic = m_timeline != nullptr && m_timeline->type == GroupType::Classic;
+    renameColumn(EpochColumn, isClassic ? "generation" : "epoch", isClassic ? tr("Generation") : tr("Epoch"));
 }
 
 void RebalanceModel::setZone(const QTimeZone& zone) {
@@ -70,6 +104,7 @@ void RebalanceModel::update(const SharedTimeline& timeline) {
     if (rows > same) {
         endInsertRows();
     }
+    nameEpochColumn();
     // A late event may have changed any of them; what is shared did not change.
     int first = 0;
     while (first < same &&
@@ -82,12 +117,7 @@ void RebalanceModel::update(const SharedTimeline& timeline) {
 }
 
 const Rebalance* RebalanceModel::rebalance(const QModelIndex& index) const {
-    if (m_timeline == nullptr || !index.isValid() || index.row() >= m_rows) {
-        return nullptr;
-    }
-    const auto& all = m_timeline->rebalances;
-    const auto at = static_cast<std::size_t>(m_rows - 1 - index.row());
-    return at < all.size() ? &all[at] : nullptr;
+    return hasRow(index) ? &rowAt(index.row()) : nullptr;
 }
 
 QModelIndex RebalanceModel::indexOf(std::uint32_t number) const {
@@ -100,87 +130,15 @@ QModelIndex RebalanceModel::indexOf(std::uint32_t number) const {
                                                          : QModelIndex();
 }
 
-int RebalanceModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : m_rows;
-}
-
-int RebalanceModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QString RebalanceModel::cell(const Rebalance& rebalance, int column) const {
-    switch (column) {
-        case NumberColumn:
-            return grouped(rebalance.number);
-        case BeganColumn:
-            return isUndated(rebalance.span.fromMs) ? QStringLiteral("?")
-                                                    : QDateTime::fromMSecsSinceEpoch(rebalance.span.fromMs, m_zone)
-                                                          .toString(QStringLiteral("HH:mm:ss.zzz"));
-        case TookColumn:
-            return QString::fromStdString(durationLabel(rebalance));
-        case WhyColumn:
-            return QString::fromStdString(triggersLabel(m_timeline->lanes, rebalance, rebalance.triggers.size()));
-        case MovedColumn:
-            return QString::fromStdString(movedCountLabel(rebalance));
-        case UnownedColumn: {
-            const MovedPartition* longest = longestUnowned(rebalance);
-            const QString unknown = QStringLiteral("–");
-            return longest != nullptr ? unownedShown(*longest, unknown) : unknown;
-        }
-        case EpochColumn:
-            return rebalance.epochAfter < 0 ? QString() : grouped(rebalance.epochAfter);
-        default:
-            return {};
-    }
-}
-
-QVariant RebalanceModel::data(const QModelIndex& index, int role) const {
-    const Rebalance* one = rebalance(index);
-    if (one == nullptr) {
-        return {};
-    }
+QVariant RebalanceModel::rowData(const Rebalance& row, int role) const {
     switch (role) {
-        case Qt::DisplayRole:
-            return cell(*one, index.column());
-        case Qt::ToolTipRole:
-            return index.column() == WhyColumn && !one->triggers.empty()
-                       ? QVariant(QString::fromStdString(one->triggers.front().words))
-                       : QVariant();
-        case Qt::TextAlignmentRole:
-            return QVariant::fromValue((isRebalanceNumber(index.column()) ? Qt::AlignRight : Qt::AlignLeft) |
-                                       Qt::AlignVCenter);
-        case kNamedMemberRole:
-            return index.column() == WhyColumn && one->triggers.size() == 1
-                       ? QVariant(static_cast<uint>(one->triggers.front().member))
-                       : QVariant();
         case NumberRole:
-            return one->number;
+            return row.number;
         case RunningRole:
-            return one->span.toMs == kStillGoing;
+            return row.span.toMs == kStillGoing;
         default:
             return {};
     }
-}
-
-QVariant RebalanceModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal) {
-        return {};
-    }
-    if (role == Qt::TextAlignmentRole && isRebalanceNumber(section)) {
-        return QVariant::fromValue(Qt::AlignRight | Qt::AlignVCenter);
-    }
-    if (role != Qt::DisplayRole) {
-        return {};
-    }
-    const bool isClassic = m_timeline != nullptr && m_timeline->type == GroupType::Classic;
-    return QStringList{tr("No."),
-                       tr("Started"),
-                       tr("Duration"),
-                       tr("Trigger"),
-                       tr("Moved"),
-                       tr("Max unassigned"),
-                       isClassic ? tr("Generation") : tr("Epoch")}
-        .value(section);
 }
 
 }  // namespace brokerscope

@@ -1,14 +1,14 @@
 #pragma once
 
 #include "core/groups/timeline/timeline_snapshot.h"
+#include "ui/models/base/column_model.h"
 
-#include <QAbstractTableModel>
 #include <QTimeZone>
 
 namespace brokerscope {
 
 // The rebalances of a timeline, the latest first. GUI thread.
-class RebalanceModel : public QAbstractTableModel {
+class RebalanceModel : public ColumnModel<const Rebalance&> {
     Q_OBJECT
 
 public:
@@ -36,13 +36,14 @@ public:
     const Rebalance* rebalance(const QModelIndex& index) const;  // null: no such row
     QModelIndex indexOf(std::uint32_t number) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
 private:
-    QString cell(const Rebalance& rebalance, int column) const;
+    std::size_t rowTotal() const override { return static_cast<std::size_t>(m_rows); }
+    const Rebalance& rowAt(int row) const override {
+        return m_timeline->rebalances[static_cast<std::size_t>(m_rows - 1 - row)];
+    }
+    QVariant rowData(const Rebalance& row, int role) const override;
+
+    void nameEpochColumn();
 
     SharedTimeline m_timeline;
     QTimeZone m_zone;

@@ -75,9 +75,7 @@ public:
         endResetModel();
     }
 
-    int rowCount(const QModelIndex& parent = {}) const override {
-        return parent.isValid() ? 0 : static_cast<int>(m_events.size());
-    }
+    std::size_t rowTotal() const override { return m_events.size(); }
     QVariant data(const QModelIndex& index, int role) const override {
         return role == kCopyRole && index.isValid() ? eventLine(*rowAt(index.row())) : ColumnModel::data(index, role);
     }
@@ -90,7 +88,7 @@ private:
 EventTable::EventTable(Scope scope, QWidget* parent)
     : QWidget(parent)
     , m_model(new Model(scope, this))
-    , m_table(makePlainTable(*m_model, tr("Events"), this, DraggedWidths::OfOwner))
+    , m_table(makePlainTable(*m_model, nullptr, tr("Events"), this))
     , m_omission(new QLabel(this)) {
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setWordWrap(true);

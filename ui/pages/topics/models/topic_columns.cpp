@@ -112,16 +112,16 @@ public:
         const auto fullTime = [](const TopicLine& line) { return momentText(line.row.timestamp); };
         const QString zone = zoneText(QDateTime::currentDateTime());
         return {
-            {{tr("Time (%1)").arg(zone), time, false, tr("Local time"), roles(fullTime)}, nullptr},
-            {{tr("Part."), partition, true, tr("Partition"), nullptr}, ifMerged},
-            {{tr("Offset"), offset, true, {}, nullptr}, nullptr},
-            {{tr("Group"), group, false, {}, roles(group)}, ifGroups},
-            {{tr("What happened"), info, false, {}, roles(info)}, ifInternal},
-            {{tr("Key"), key, false, {}, roles(key, CopiedPart::Key)}, ifOrdinary},
-            {{tr("Value"), value, false, {}, roles(value, CopiedPart::Value)}, ifOrdinary},
-            {{tr("Bytes"), size, true, tr("Size of the key and value"), nullptr}, ifOrdinary},
-            {{tr("Transaction"), transaction, false, {}, nullptr}, ifTransactions},
-            {{tr("Record type"), type, true, {}, roles(fullType)}, ifInternal},
+            {{"time", tr("Time (%1)").arg(zone), time, false, tr("Local time"), roles(fullTime)}, nullptr},
+            {{"part", tr("Part."), partition, true, tr("Partition"), nullptr}, ifMerged},
+            {{"offset", tr("Offset"), offset, true, {}, nullptr}, nullptr},
+            {{"group", tr("Group"), group, false, {}, roles(group)}, ifGroups},
+            {{"what-happened", tr("What happened"), info, false, {}, roles(info)}, ifInternal},
+            {{"key", tr("Key"), key, false, {}, roles(key, CopiedPart::Key)}, ifOrdinary},
+            {{"value", tr("Value"), value, false, {}, roles(value, CopiedPart::Value)}, ifOrdinary},
+            {{"bytes", tr("Bytes"), size, true, tr("Size of the key and value"), nullptr}, ifOrdinary},
+            {{"transaction", tr("Transaction"), transaction, false, {}, nullptr}, ifTransactions},
+            {{"record-type", tr("Record type"), type, true, {}, roles(fullType)}, ifInternal},
         };
     }
 };

@@ -23,13 +23,14 @@ std::vector<TableColumn<const ListedTopic*>> topicListColumns() {
         return topic->bytes < 0 ? QString() : bytesCountText(static_cast<std::uint64_t>(topic->bytes));
     };
     // The largest come first.
-    return {{TopicListModel::tr("Name"), name, false, {}, sortedBy(name)},
-            {TopicListModel::tr("Partitions"), partitions, true, {}, sortedBy([](const ListedTopic* topic) {
-                 return -topic->partitions;
-             })},
-            {TopicListModel::tr("Size"), size, true, {}, sortedBy([](const ListedTopic* topic) {
-                 return -qlonglong{topic->bytes};
-             })}};
+    return {
+        {"name", TopicListModel::tr("Name"), name, false, {}, sortedBy(name)},
+        {"partitions", TopicListModel::tr("Partitions"), partitions, true, {}, sortedBy([](const ListedTopic* topic) {
+             return -topic->partitions;
+         })},
+        {"size", TopicListModel::tr("Size"), size, true, {}, sortedBy([](const ListedTopic* topic) {
+             return -qlonglong{topic->bytes};
+         })}};
 }
 
 QString topicTip(const ListedTopic& topic) {
@@ -168,10 +169,6 @@ QModelIndex TopicListModel::indexOf(const QString& name, TopicOrigin origin, con
         return topic.name == name && topic.origin() == origin && (path.isEmpty() || topic.path() == path);
     });
     return found == m_topics.end() ? QModelIndex() : index(static_cast<int>(found - m_topics.begin()), 0);
-}
-
-int TopicListModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_topics.size());
 }
 
 QVariant TopicListModel::rowData(const ListedTopic* const& topic, int role) const {

@@ -62,9 +62,8 @@ public:
     // The first of that name and origin; of that path where one is given.
     QModelIndex indexOf(const QString& name, TopicOrigin origin, const QString& path = {}) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-
 protected:
+    std::size_t rowTotal() const override { return m_topics.size(); }
     const ListedTopic* rowAt(int row) const override { return &m_topics[static_cast<std::size_t>(row)]; }
     QVariant rowData(const ListedTopic* const& topic, int role) const override;
 

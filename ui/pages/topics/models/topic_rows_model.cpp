@@ -311,10 +311,6 @@ std::uint64_t TopicRowsModel::waitingCount() const {
     return rows;
 }
 
-int TopicRowsModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : m_rowCount;
-}
-
 // Rows that are about to be removed have no line any more.
 QVariant TopicRowsModel::data(const QModelIndex& index, int role) const {
     return index.row() < m_lines.count() ? ColumnModel::data(index, role) : QVariant();

@@ -101,7 +101,6 @@ public:
     const TopicContents& contents() const { return m_contents; }
     bool isLooking() const { return m_looking.isRunning(); }
 
-    int rowCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
 
 Q_SIGNALS:
@@ -109,6 +108,7 @@ Q_SIGNALS:
     void coverageChanged();
 
 protected:
+    std::size_t rowTotal() const override { return static_cast<std::size_t>(m_rowCount); }
     TopicLine rowAt(int row) const override;
     QVariant rowData(const TopicLine& line, int role) const override;
 

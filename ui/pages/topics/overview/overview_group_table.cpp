@@ -76,9 +76,10 @@ public:
     }
 
     template <class Number>
-    static TableColumn<Row> number(const QString& title, Number GroupOverview::*member, const QString& help) {
-        return {title, [member](const Row& row) { return grouped(static_cast<std::int64_t>(row.group.*member)); }, true,
-                help, roles(member)};
+    static TableColumn<Row> number(const char* id, const QString& title, Number GroupOverview::*member,
+                                   const QString& help) {
+        return {id,   title, [member](const Row& row) { return grouped(static_cast<std::int64_t>(row.group.*member)); },
+                true, help,  roles(member)};
     }
 
     template <class Number>
@@ -112,15 +113,17 @@ public:
     static std::vector<TableColumn<Row>> columns() {
         const auto lastReset = [](const Row& row) { return clockOrDateText(row.group.lastResetMs); };
         return {
-            {tr("Group"), name, false, {}, nameRoles},
-            {tr("State"), state, false, tr("By the group's latest records"), stateRoles},
-            number(tr("Partition"), &GroupOverview::partition, tr("Its partition of __consumer_offsets")),
-            number(tr("Records"), &GroupOverview::records, tr("Its records that compaction has left")),
-            {tr("Records/s"), rate, true, tr("A commit writes one record for each partition that it names"),
+            {"group", tr("Group"), name, false, {}, nameRoles},
+            {"state", tr("State"), state, false, tr("By the group's latest records"), stateRoles},
+            number("partition", tr("Partition"), &GroupOverview::partition, tr("Its partition of __consumer_offsets")),
+            number("records", tr("Records"), &GroupOverview::records, tr("Its records that compaction has left")),
+            {"records-s", tr("Records/s"), rate, true,
+             tr("A commit writes one record for each partition that it names"),
              roles(&GroupOverview::recordsPerSecond)},
-            number(tr("Offsets"), &GroupOverview::offsets, tr("Partitions with a committed offset")),
-            {tr("Last commit"), lastCommit, false, tr("As of the reading"), roles(&GroupOverview::lastCommitMs, true)},
-            {tr("Last reset"), lastReset, false, tr("Compaction removes the evidence of older resets"),
+            number("offsets", tr("Offsets"), &GroupOverview::offsets, tr("Partitions with a committed offset")),
+            {"last-commit", tr("Last commit"), lastCommit, false, tr("As of the reading"),
+             roles(&GroupOverview::lastCommitMs, true)},
+            {"last-reset", tr("Last reset"), lastReset, false, tr("Compaction removes the evidence of older resets"),
              roles(&GroupOverview::lastResetMs, true)},
         };
     }
@@ -183,10 +186,6 @@ void OverviewGroupModel::setGroups(std::vector<GroupOverview> groups, std::int64
     endResetModel();
 }
 
-int OverviewGroupModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_groups.size());
-}
-
 OverviewGroupRow OverviewGroupModel::rowAt(int row) const {
     return {m_groups[static_cast<std::size_t>(row)], m_nowMs, m_maxRate};
 }
@@ -229,7 +228,8 @@ bool OverviewGroupFilter::acceptsAtAll(const QModelIndex& row) const {
 }
 
 QTableView* makeOverviewGroupTable(OverviewGroupFilter& groups, QWidget* parent) {
-    QTableView* table = makePlainTable(groups, OverviewGroupCells::tr("Groups in the topic"), parent);
+    QTableView* table =
+        makePlainTable(groups, "groups-in-the-topic", OverviewGroupCells::tr("Groups in the topic"), parent);
     table->setFrameShape(QFrame::NoFrame);
     table->setItemDelegate(new OverviewGroupDelegate(table));
     table->setSortingEnabled(true);

@@ -40,9 +40,9 @@ public:
 
     void setGroups(std::vector<GroupOverview> groups, std::int64_t nowMs);
     const std::vector<GroupOverview>& groups() const { return m_groups; }
-    int rowCount(const QModelIndex& parent = {}) const override;
 
 protected:
+    std::size_t rowTotal() const override { return m_groups.size(); }
     OverviewGroupRow rowAt(int row) const override;
     QVariant rowData(const OverviewGroupRow& row, int role) const override;
 

@@ -26,12 +26,16 @@ BrokerComparisonWindow::BrokerComparisonWindow(QWidget* parent)
     : QDialog(parent, Qt::Window)
     , m_messages(new MessageBar(this))
     , m_progress(new QProgressBar(this))
-    , m_differences(new TextTable(
-          {tr("Object"), tr("Field"), tr("Log value"), tr("Log record"), tr("Broker value"), tr("Broker API")}, 0, 0,
-          this)) {
+    , m_differences(new TextTable({{"object", tr("Object")},
+                                   {"field", tr("Field")},
+                                   {"log-value", tr("Log value")},
+                                   {"log-record", tr("Log record")},
+                                   {"broker-value", tr("Broker value")},
+                                   {"broker-api", tr("Broker API")}},
+                                  0, 0, this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     m_progress->setAccessibleName(tr("Topic reading progress"));
-    QTableView* table = m_differences->makeView(tr("Differences"), this);
+    QTableView* table = m_differences->makeView("differences", tr("Differences"), this);
     connect(table, &QTableView::activated, this, [this](const QModelIndex& row) {
         if (const RecordPlace& record = m_records.at(static_cast<std::size_t>(row.row())); record.offset >= 0) {
             Q_EMIT recordWanted(record.partition, record.offset);

@@ -57,7 +57,7 @@ KeyHistoryPanel::KeyHistoryPanel(QWidget* parent)
 }
 
 void KeyHistoryPanel::setUpTable() {
-    m_table = makePlainTable(*m_model, tr("Records with this key"), this);
+    m_table = makePlainTable(*m_model, "records-with-this-key", tr("Records with this key"), this);
     m_table->setItemDelegate(new ChangeDelegate(KeyRecordModel::ChosenRole, m_table));
     growColumns(*m_table);
     m_table->setColumnHidden(KeyRecordModel::HolderColumn, true);

@@ -26,7 +26,7 @@ QString effectWord(RecordEffect effect) {
     return {};
 }
 
-QString effectText(const KeyRecord& record) {
+QString keyRecordOperation(const KeyRecord& record) {
     if (record.change.isMarker) {
         return KeyRecordModel::tr("transaction marker");
     }
@@ -54,7 +54,54 @@ QString holderText(const PartitionHolder& holder) {
                : KeyRecordModel::tr("%1 on %2").arg(text, QString::fromStdString(holder.clientHost));
 }
 
+QString holdersText(const KeyRecord& record) {
+    QStringList holders;
+    for (const PartitionHolder& holder : record.change.holders) {
+        holders.append(holderText(holder));
+    }
+    return holders.join(QStringLiteral(", "));
+}
+
+QVariant holdersToolTip(const KeyRecord& record, int role) {
+    if (role != Qt::ToolTipRole) {
+        return {};
+    }
+    QStringList members;
+    for (const PartitionHolder& holder : record.change.holders) {
+        members.append(
+            KeyRecordModel::tr("%1, member %2").arg(holderText(holder), QString::fromStdString(holder.memberId)));
+    }
+    return members.join(QLatin1Char('\n'));
+}
+
+QString keyRecordInfo(const KeyRecord& record) {
+    const TopicRow* row = record.record.row;
+    return row != nullptr ? QString::fromUtf8(record.record.piece->text(row->info.size > 0 ? row->info : row->says))
+                          : QString();
+}
+
 }  // namespace
+
+KeyRecordModel::KeyRecordModel(QObject* parent) : ColumnModel(parent, ToolTips::CellText) {
+    addTextColumn(
+        "timestamp", tr("Timestamp"),
+        [this](const auto& row) {
+            const QString moment = momentText(row.change.timestampMs);
+            return isOfOneDay() ? moment.section(u' ', 1, 1) : moment;
+        },
+        [](const auto& row, int role) {
+            return role == Qt::ToolTipRole ? momentText(row.change.timestampMs) : QVariant();
+        });
+    addTextColumn("record", tr("Record"),
+                  [](const auto& row) { return QString::fromStdString(placeText(row.change.record)); });
+    addTextColumn("operation", tr("Operation"), keyRecordOperation);
+    addTextColumn("what-happened", tr("What happened"), keyRecordInfo, [this](const auto& row, int role) {
+        return role == kCopyRole && row.record.row != nullptr
+                   ? copiedRecordPart(*row.record.piece, *row.record.row, CopiedPart::Value, m_context)
+                   : QVariant();
+    });
+    addTextColumn("assigned-to", tr("Assigned to"), holdersText, holdersToolTip);
+}
 
 void KeyRecordModel::setRecords(KeyRecords records, std::int64_t chosen, TopicRowContext context) {
     beginResetModel();
@@ -62,7 +109,6 @@ void KeyRecordModel::setRecords(KeyRecords records, std::int64_t chosen, TopicRo
     m_chosen = chosen;
     m_context = std::move(context);
     endResetModel();
-    Q_EMIT headerDataChanged(Qt::Horizontal, 0, ColumnCount - 1);
 }
 
 QModelIndex KeyRecordModel::indexOf(std::int64_t offset) const {
@@ -70,14 +116,6 @@ QModelIndex KeyRecordModel::indexOf(std::int64_t offset) const {
         m_records.records, [offset](const KeyRecord& record) { return record.change.record.offset == offset; });
     return found == m_records.records.end() ? QModelIndex()
                                             : index(static_cast<int>(found - m_records.records.begin()), 0);
-}
-
-int KeyRecordModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_records.records.size());
-}
-
-int KeyRecordModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
 }
 
 bool KeyRecordModel::isOfOneDay() const {
@@ -89,71 +127,15 @@ bool KeyRecordModel::isOfOneDay() const {
            dayOf(records.front()) == dayOf(records.back());
 }
 
-QString KeyRecordModel::text(const KeyRecord& record, int column) const {
-    const TopicRow* row = record.record.row;
-    switch (column) {
-        case TimeColumn:
-            return isOfOneDay() ? momentText(record.change.timestampMs).section(u' ', 1, 1)
-                                : momentText(record.change.timestampMs);
-        case RecordColumn:
-            return QString::fromStdString(placeText(record.change.record));
-        case EffectColumn:
-            return effectText(record);
-        case SaysColumn: {
-            const std::string_view says = row != nullptr
-                                              ? record.record.piece->text(row->info.size > 0 ? row->info : row->says)
-                                              : std::string_view();
-            return QString::fromUtf8(says.data(), static_cast<qsizetype>(says.size()));
-        }
-        case HolderColumn: {
-            QStringList holders;
-            for (const PartitionHolder& holder : record.change.holders) {
-                holders.append(holderText(holder));
-            }
-            return holders.join(QStringLiteral(", "));
-        }
-        default:
-            return {};
-    }
-}
-
-QVariant KeyRecordModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || index.row() >= rowCount()) {
-        return {};
-    }
-    const KeyRecord& record = m_records.records[static_cast<std::size_t>(index.row())];
+QVariant KeyRecordModel::rowData(const KeyRecord& row, int role) const {
     switch (role) {
         case OffsetRole:
-            return static_cast<qlonglong>(record.change.record.offset);
-        case kCopyRole:
-            return index.column() == SaysColumn && record.record.row != nullptr
-                       ? copiedRecordPart(*record.record.piece, *record.record.row, CopiedPart::Value, m_context)
-                       : QVariant();
+            return static_cast<qlonglong>(row.change.record.offset);
         case ChosenRole:
-            return record.change.record.offset == m_chosen;
-        case Qt::DisplayRole:
-            return text(record, index.column());
-        case Qt::ToolTipRole: {
-            if (index.column() == TimeColumn) {
-                return momentText(record.change.timestampMs);
-            }
-            if (index.column() != HolderColumn || record.change.holders.empty()) {
-                return text(record, index.column());
-            }
-            QStringList members;
-            for (const PartitionHolder& holder : record.change.holders) {
-                members.append(tr("%1, member %2").arg(holderText(holder), QString::fromStdString(holder.memberId)));
-            }
-            return members.join(QLatin1Char('\n'));
-        }
+            return row.change.record.offset == m_chosen;
         default:
             return {};
     }
-}
-
-QVariant KeyRecordModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    const QStringList titles{tr("Timestamp"), tr("Record"), tr("Operation"), tr("What happened"), tr("Assigned to")};
-    return orientation == Qt::Horizontal && role == Qt::DisplayRole ? QVariant(titles.value(section)) : QVariant();
 }
 
 }  // namespace brokerscope

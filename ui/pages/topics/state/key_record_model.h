@@ -2,14 +2,13 @@
 
 #include "core/workbench/state/key_records.h"
 #include "core/workbench/topics/topic_row_fields.h"
-
-#include <QAbstractTableModel>
+#include "ui/models/base/column_model.h"
 
 namespace brokerscope {
 
 // All records about one subject: when, what each did and says, and to whom the partition of a commit was assigned. GUI
 // thread.
-class KeyRecordModel : public QAbstractTableModel {
+class KeyRecordModel : public ColumnModel<const KeyRecord&> {
     Q_OBJECT
 
 public:
@@ -19,7 +18,7 @@ public:
         ChosenRole                      // bool: the record that it was asked of
     };
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit KeyRecordModel(QObject* parent = nullptr);
 
     void setRecords(KeyRecords records, std::int64_t chosen, TopicRowContext context);
     void clear() { setRecords({}, -1, {}); }
@@ -27,13 +26,10 @@ public:
     bool isOfOneDay() const;  // then the times have no date
     QModelIndex indexOf(std::int64_t offset) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
 private:
-    QString text(const KeyRecord& record, int column) const;
+    std::size_t rowTotal() const override { return m_records.records.size(); }
+    const KeyRecord& rowAt(int row) const override { return m_records.records[static_cast<std::size_t>(row)]; }
+    QVariant rowData(const KeyRecord& row, int role) const override;
 
     KeyRecords m_records;
     TopicRowContext m_context;

@@ -24,6 +24,17 @@ QString factValue(const StateFact& fact) {
 
 }  // namespace
 
+StateObjectModel::StateObjectModel(QObject* parent) : ColumnModel(parent, ToolTips::CellText) {
+    addTextColumn("object", tr("Object"), [](const auto& row) {
+        return row.id.id.empty() ? QStringLiteral("\"\"") : QString::fromStdString(row.id.id);
+    });
+    addTextColumn("type", tr("Type"), [](const auto& row) { return QString::fromUtf8(objectKindName(row.id.kind)); });
+    addTextColumn("change", tr("Change"), [this](const auto& row) {
+        return row.difference >= 0 ? changeWord(m_differences[static_cast<std::size_t>(row.difference)].change)
+                                   : QString();
+    });
+}
+
 void StateObjectModel::setMoment(const RecordedState& moment) {
     beginResetModel();
     m_differences = moment.differences;
@@ -42,53 +53,32 @@ void StateObjectModel::setMoment(const RecordedState& moment) {
 }
 
 const StateObjectId* StateObjectModel::object(const QModelIndex& index) const {
-    return index.isValid() && index.row() < rowCount() ? &m_rows[static_cast<std::size_t>(index.row())].id : nullptr;
+    return hasRow(index) ? &rowAt(index.row()).id : nullptr;
 }
 
 const ObjectDifference* StateObjectModel::difference(const QModelIndex& index) const {
-    const int at = object(index) != nullptr ? m_rows[static_cast<std::size_t>(index.row())].difference : -1;
+    const int at = hasRow(index) ? rowAt(index.row()).difference : -1;
     return at >= 0 ? &m_differences[static_cast<std::size_t>(at)] : nullptr;
 }
 
 QModelIndex StateObjectModel::indexOf(const StateObjectId& id) const {
-    const auto found = std::ranges::find(m_rows, id, &Row::id);
+    const auto found = std::ranges::find(m_rows, id, &StateObjectRow::id);
     return found == m_rows.end() ? QModelIndex() : index(static_cast<int>(found - m_rows.begin()), 0);
 }
 
-int StateObjectModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
+QVariant StateObjectModel::rowData(const StateObjectRow& row, int role) const {
+    return role == ChangedRole ? QVariant(row.difference >= 0) : QVariant();
 }
 
-int StateObjectModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QVariant StateObjectModel::data(const QModelIndex& index, int role) const {
-    const StateObjectId* id = object(index);
-    if (id == nullptr) {
-        return {};
-    }
-    const ObjectDifference* other = difference(index);
-    if (role == ChangedRole) {
-        return other != nullptr;
-    }
-    if (role != Qt::DisplayRole && role != Qt::ToolTipRole) {
-        return {};
-    }
-    const std::string_view kind = objectKindName(id->kind);
-    switch (index.column()) {
-        case ObjectColumn:
-            return id->id.empty() ? QStringLiteral("\"\"") : QString::fromStdString(id->id);
-        case KindColumn:
-            return QString::fromUtf8(kind.data(), static_cast<qsizetype>(kind.size()));
-        default:
-            return other != nullptr ? changeWord(other->change) : QString();
-    }
-}
-
-QVariant StateObjectModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    const QStringList titles{tr("Object"), tr("Type"), tr("Change")};
-    return orientation == Qt::Horizontal && role == Qt::DisplayRole ? QVariant(titles.value(section)) : QVariant();
+StateFactModel::StateFactModel(QObject* parent) : ColumnModel(parent, ToolTips::CellText) {
+    addTextColumn("field", tr("Field"), &StateFactRow::fact);
+    addTextColumn(
+        "value", tr("Value"), [](const auto& row) { return row.value.summary; },
+        [](const auto& row, int role) { return role == Qt::ToolTipRole ? row.value.details : QVariant(); });
+    addTextColumn(
+        "before", tr("Before"), [](const auto& row) { return row.before.summary; },
+        [](const auto& row, int role) { return role == Qt::ToolTipRole ? row.before.details : QVariant(); });
+    addTextColumn("written-at", tr("Written at"), &StateFactRow::from);
 }
 
 void StateFactModel::setFacts(const std::optional<StateObject>& object, const ObjectDifference* difference,
@@ -135,14 +125,6 @@ void StateFactModel::setFacts(const std::optional<StateObject>& object, const Ob
     endResetModel();
 }
 
-int StateFactModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-int StateFactModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
 // A fact that a broken record would have set has a row too.
 void StateFactModel::markDoubts(const std::vector<DoubtfulFact>& doubts) {
     std::map<QString, QString> reasons;
@@ -150,7 +132,7 @@ void StateFactModel::markDoubts(const std::vector<DoubtfulFact>& doubts) {
         reasons.emplace(QString::fromStdString(doubt.name),
                         tr("uncertain: %1").arg(QString::fromStdString(doubt.sentence())));
     }
-    for (Row& row : m_rows) {
+    for (StateFactRow& row : m_rows) {
         if (const auto reason = reasons.extract(row.fact)) {
             row.from += QStringLiteral(" · ") + reason.mapped();
         }
@@ -160,35 +142,15 @@ void StateFactModel::markDoubts(const std::vector<DoubtfulFact>& doubts) {
     }
 }
 
-QVariant StateFactModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || index.row() >= rowCount()) {
-        return {};
-    }
-    const Row& row = m_rows[static_cast<std::size_t>(index.row())];
-    if (role == OffsetRole) {
-        return static_cast<qlonglong>(row.offset);
-    }
-    if (role == ChangedRole) {
-        return row.isChanged;
-    }
-    if (role != Qt::DisplayRole && role != Qt::ToolTipRole) {
-        return {};
-    }
-    switch (index.column()) {
-        case FactColumn:
-            return row.fact;
-        case ValueColumn:
-            return role == Qt::ToolTipRole ? row.value.details : row.value.summary;
-        case BeforeColumn:
-            return role == Qt::ToolTipRole ? row.before.details : row.before.summary;
+QVariant StateFactModel::rowData(const StateFactRow& row, int role) const {
+    switch (role) {
+        case OffsetRole:
+            return static_cast<qlonglong>(row.offset);
+        case ChangedRole:
+            return row.isChanged;
         default:
-            return row.from;
+            return {};
     }
-}
-
-QVariant StateFactModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    const QStringList titles{tr("Field"), tr("Value"), tr("Before"), tr("Written at")};
-    return orientation == Qt::Horizontal && role == Qt::DisplayRole ? QVariant(titles.value(section)) : QVariant();
 }
 
 }  // namespace brokerscope

@@ -2,23 +2,27 @@
 
 #include "core/storage/history/record_phrase.h"
 #include "core/workbench/state/partition_history.h"
+#include "ui/models/base/column_model.h"
 #include "ui/pages/topics/state/group_field_text.h"
-
-#include <QAbstractTableModel>
 
 #include <vector>
 
 namespace brokerscope {
 
+struct StateObjectRow {
+    StateObjectId id;
+    int difference = -1;
+};
+
 // The objects of a state: groups, transactions, topics …; those that are another than before come first. GUI thread.
-class StateObjectModel : public QAbstractTableModel {
+class StateObjectModel : public ColumnModel<const StateObjectRow&> {
     Q_OBJECT
 
 public:
     enum Column : int { ObjectColumn, KindColumn, ChangeColumn, ColumnCount };
     enum Role : int { ChangedRole = Qt::UserRole + 1 };  // bool
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit StateObjectModel(QObject* parent = nullptr);
 
     void setMoment(const RecordedState& moment);
     void clear() { setMoment({}); }
@@ -26,23 +30,26 @@ public:
     const ObjectDifference* difference(const QModelIndex& index) const;  // null: it is as it was
     QModelIndex indexOf(const StateObjectId& id) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
 private:
-    struct Row {
-        StateObjectId id;
-        int difference = -1;
-    };
+    std::size_t rowTotal() const override { return m_rows.size(); }
+    const StateObjectRow& rowAt(int row) const override { return m_rows[static_cast<std::size_t>(row)]; }
+    QVariant rowData(const StateObjectRow& row, int role) const override;
 
-    std::vector<Row> m_rows;
+    std::vector<StateObjectRow> m_rows;
     std::vector<ObjectDifference> m_differences;
 };
 
+struct StateFactRow {
+    QString fact;
+    StateFieldText value;
+    StateFieldText before;
+    QString from;
+    std::int64_t offset = -1;
+    bool isChanged = false;
+};
+
 // The facts of one object, each with the record that set it and what it was before. GUI thread.
-class StateFactModel : public QAbstractTableModel {
+class StateFactModel : public ColumnModel<const StateFactRow&> {
     Q_OBJECT
 
 public:
@@ -52,30 +59,20 @@ public:
         ChangedRole                     // bool
     };
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit StateFactModel(QObject* parent = nullptr);
 
     // Nothing, or an object that is no more, has the facts of the difference alone.
     void setFacts(const std::optional<StateObject>& object, const ObjectDifference* difference,
                   const TopicNameOf& nameOf = {});
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
 private:
-    struct Row {
-        QString fact;
-        StateFieldText value;
-        StateFieldText before;
-        QString from;
-        std::int64_t offset = -1;
-        bool isChanged = false;
-    };
+    std::size_t rowTotal() const override { return m_rows.size(); }
+    const StateFactRow& rowAt(int row) const override { return m_rows[static_cast<std::size_t>(row)]; }
+    QVariant rowData(const StateFactRow& row, int role) const override;
 
     void markDoubts(const std::vector<DoubtfulFact>& doubts);
 
-    std::vector<Row> m_rows;
+    std::vector<StateFactRow> m_rows;
 };
 
 }  // namespace brokerscope

@@ -74,8 +74,8 @@ StatePanel::StatePanel(QWidget* parent)
 }
 
 void StatePanel::setUpTables() {
-    m_objectTable = makePlainTable(*m_objects, tr("Objects of the state"), this);
-    m_factTable = makePlainTable(*m_facts, tr("Fields of the selected object"), this);
+    m_objectTable = makePlainTable(*m_objects, "objects-of-the-state", tr("Objects of the state"), this);
+    m_factTable = makePlainTable(*m_facts, "fields-of-the-selected-object", tr("Fields of the selected object"), this);
     m_objectTable->setItemDelegate(new ChangeDelegate(StateObjectModel::ChangedRole, m_objectTable));
     m_factTable->setItemDelegate(new ChangeDelegate(StateFactModel::ChangedRole, m_factTable));
     growColumns(*m_objectTable).setStretchedColumn(StateObjectModel::ObjectColumn);

@@ -4,6 +4,7 @@
 #include <QAbstractTableModel>
 
 #include "core/workbench/state/topic_answers.h"
+#include "ui/models/base/column_model.h"
 
 namespace brokerscope {
 
@@ -12,48 +13,45 @@ QString questionText(TopicQuestion question);
 QString questionMeaning(TopicQuestion question);
 
 // The questions that a topic has, each with the number of its rows. GUI thread.
-class TopicQuestionModel : public QAbstractTableModel {
+class TopicQuestionModel : public ColumnModel<const TopicAnswer&> {
     Q_OBJECT
 
 public:
     enum Column : int { QuestionColumn, CountColumn, ColumnCount };
     enum Role : int { ProblemRole = Qt::UserRole + 1 };  // bool: some row of it is amiss
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit TopicQuestionModel(QObject* parent = nullptr);
 
     void setAnswers(TopicAnswers answers);
     const TopicAnswers& answers() const { return m_answers; }
     const TopicAnswer* answer(const QModelIndex& index) const;  // null: no such row
     QModelIndex indexOf(TopicQuestion question) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
 private:
+    std::size_t rowTotal() const override { return m_answers.answers.size(); }
+    const TopicAnswer& rowAt(int row) const override { return m_answers.answers[static_cast<std::size_t>(row)]; }
+    QVariant rowData(const TopicAnswer& row, int role) const override;
+
     TopicAnswers m_answers;
 };
 
 // The rows of one answer; its columns are those of the question. GUI thread.
-class TopicAnswerModel : public QAbstractTableModel {
+class TopicAnswerModel : public ColumnModel<const AnswerRow&> {
     Q_OBJECT
 
 public:
     enum Role : int { ProblemRole = Qt::UserRole + 1 };  // bool
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit TopicAnswerModel(QObject* parent = nullptr);
 
     void setAnswer(const TopicAnswer* answer);  // null: none
     const AnswerRow* row(const QModelIndex& index) const;
-    bool isNumber(int column) const;
-
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
 
 private:
+    std::size_t rowTotal() const override { return m_answer.rows.size(); }
+    const AnswerRow& rowAt(int row) const override { return m_answer.rows[static_cast<std::size_t>(row)]; }
+    QVariant rowData(const AnswerRow& row, int role) const override;
+
     TopicAnswer m_answer;
 };
 

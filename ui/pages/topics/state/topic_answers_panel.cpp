@@ -42,8 +42,8 @@ TopicAnswersPanel::TopicAnswersPanel(QWidget* parent)
 }
 
 void TopicAnswersPanel::setUpTables() {
-    m_questionTable = makePlainTable(*m_questions, tr("Checks"), this);
-    m_answerTable = makePlainTable(*m_answers, tr("Check results"), this);
+    m_questionTable = makePlainTable(*m_questions, "checks", tr("Checks"), this);
+    m_answerTable = makePlainTable(*m_answers, "check-results", tr("Check results"), this);
     m_questionTable->setItemDelegate(new ChangeDelegate(TopicQuestionModel::ProblemRole, m_questionTable));
     m_answerTable->setItemDelegate(new ChangeDelegate(TopicAnswerModel::ProblemRole, m_answerTable));
     growColumns(*m_questionTable);

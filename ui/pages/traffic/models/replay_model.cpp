@@ -20,19 +20,12 @@ constexpr std::array kVerdictRows{VerdictRow{QT_TRANSLATE_NOOP("ReplayModel", "s
                                   VerdictRow{QT_TRANSLATE_NOOP("ReplayModel", "different"), StatusKind::Warning},
                                   VerdictRow{QT_TRANSLATE_NOOP("ReplayModel", "no response"), StatusKind::Error},
                                   VerdictRow{QT_TRANSLATE_NOOP("ReplayModel", "not sent"), StatusKind::Neutral}};
-constexpr std::array kReplayHeadings{
-    QT_TRANSLATE_NOOP("ReplayModel", "No."), QT_TRANSLATE_NOOP("ReplayModel", "Request"),
-    QT_TRANSLATE_NOOP("ReplayModel", "Response"), QT_TRANSLATE_NOOP("ReplayModel", "Differences")};
-constexpr std::array kDifferenceHeadings{QT_TRANSLATE_NOOP("ReplayDifferenceModel", "Path"),
-                                         QT_TRANSLATE_NOOP("ReplayDifferenceModel", "Recorded"),
-                                         QT_TRANSLATE_NOOP("ReplayDifferenceModel", "Replayed"),
-                                         QT_TRANSLATE_NOOP("ReplayDifferenceModel", "Possible cause")};
 
 const VerdictRow& verdictRow(const ReplayOutcome& outcome) {
     return kVerdictRows[static_cast<std::size_t>(verdictOf(outcome))];
 }
 
-QString detailOf(const ReplayOutcome& outcome) {
+QString replayDetailText(const ReplayOutcome& outcome) {
     const std::string reason = reasonOf(outcome);
     const QString write = QString::fromUtf8(writeOutcomeText(outcome.writeOutcome));
     if (!reason.empty()) {
@@ -67,8 +60,13 @@ QString requestOf(const SchemaRegistry& registry, const Exchange& exchange) {
 
 }  // namespace
 
-ReplayModel::ReplayModel(const SchemaRegistry& registry, QObject* parent)
-    : QAbstractTableModel(parent), m_registry(registry) {}
+ReplayModel::ReplayModel(const SchemaRegistry& registry, QObject* parent) : ColumnModel(parent, ToolTips::CellText) {
+    addNumberColumn("no", tr("No."), [](const auto& row) { return QString::number(row.recorded.packet()); });
+    addTextColumn("request", tr("Request"),
+                  [&registry](const auto& row) { return requestOf(registry, row.recorded.exchange); });
+    addTextColumn("response", tr("Response"), [](const auto& row) { return tr(verdictRow(row).name); });
+    addTextColumn("differences", tr("Differences"), replayDetailText);
+}
 
 void ReplayModel::clear() {
     beginResetModel();
@@ -84,8 +82,7 @@ void ReplayModel::add(const ReplayOutcome& outcome) {
 }
 
 const ReplayOutcome* ReplayModel::outcome(const QModelIndex& index) const {
-    const auto row = static_cast<std::size_t>(index.row());
-    return index.isValid() && row < m_outcomes.size() ? &m_outcomes[row] : nullptr;
+    return hasRow(index) ? &rowAt(index.row()) : nullptr;
 }
 
 std::size_t ReplayModel::count(ReplayVerdict verdict) const {
@@ -93,46 +90,25 @@ std::size_t ReplayModel::count(ReplayVerdict verdict) const {
         std::ranges::count_if(m_outcomes, [verdict](const ReplayOutcome& each) { return verdictOf(each) == verdict; }));
 }
 
-int ReplayModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_outcomes.size());
-}
-
-int ReplayModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QVariant ReplayModel::data(const QModelIndex& index, int role) const {
-    const ReplayOutcome* shown = outcome(index);
-    if (shown == nullptr) {
-        return {};
-    }
-    if (role == OutcomeKindRole) {
-        return static_cast<int>(verdictRow(*shown).kind);
-    }
-    if (role == ProblemRole) {
-        return verdictOf(*shown) != ReplayVerdict::Same;
-    }
-    if (role == Qt::TextAlignmentRole && index.column() == NumberColumn) {
-        return QVariant::fromValue(int{Qt::AlignRight | Qt::AlignVCenter});
-    }
-    if (role != Qt::DisplayRole && role != Qt::ToolTipRole) {
-        return {};
-    }
-    switch (index.column()) {
-        case NumberColumn:
-            return QString::number(shown->recorded.packet());
-        case RequestColumn:
-            return requestOf(m_registry, shown->recorded.exchange);
-        case OutcomeColumn:
-            return tr(verdictRow(*shown).name);
+QVariant ReplayModel::rowData(const ReplayOutcome& row, int role) const {
+    switch (role) {
+        case OutcomeKindRole:
+            return static_cast<int>(verdictRow(row).kind);
+        case ProblemRole:
+            return verdictOf(row) != ReplayVerdict::Same;
         default:
-            return detailOf(*shown);
+            return {};
     }
 }
 
-QVariant ReplayModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    const bool isHeading = orientation == Qt::Horizontal && role == Qt::DisplayRole && section < ColumnCount;
-    return isHeading ? tr(kReplayHeadings.at(static_cast<std::size_t>(section))) : QVariant();
+ReplayDifferenceModel::ReplayDifferenceModel(QObject* parent) : ColumnModel(parent, ToolTips::CellText) {
+    addTextColumn("path", tr("Path"), [](const auto& row) { return visibleText(QString::fromStdString(row.path)); });
+    addTextColumn("recorded", tr("Recorded"),
+                  [](const auto& row) { return visibleText(QString::fromStdString(row.fromText())); });
+    addTextColumn("replayed", tr("Replayed"),
+                  [](const auto& row) { return visibleText(QString::fromStdString(row.toText())); });
+    addTextColumn("possible-cause", tr("Possible cause"),
+                  [](const auto& row) { return visibleText(QString::fromStdString(row.volatileWhy)); });
 }
 
 void ReplayDifferenceModel::setOutcome(const ReplayOutcome* outcome) {
@@ -142,32 +118,8 @@ void ReplayDifferenceModel::setOutcome(const ReplayOutcome* outcome) {
     endResetModel();
 }
 
-int ReplayDifferenceModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-int ReplayDifferenceModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount;
-}
-
-QVariant ReplayDifferenceModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || index.row() >= rowCount()) {
-        return {};
-    }
-    const ExchangeDifference& row = m_rows[static_cast<std::size_t>(index.row())];
-    if (role == RealRole) {
-        return !row.isVolatile();
-    }
-    if (role != Qt::DisplayRole && role != Qt::ToolTipRole) {
-        return {};
-    }
-    const std::array texts{row.path, row.fromText(), row.toText(), row.volatileWhy};
-    return visibleText(QString::fromStdString(texts.at(static_cast<std::size_t>(index.column()))));
-}
-
-QVariant ReplayDifferenceModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    const bool isHeading = orientation == Qt::Horizontal && role == Qt::DisplayRole && section < ColumnCount;
-    return isHeading ? tr(kDifferenceHeadings.at(static_cast<std::size_t>(section))) : QVariant();
+QVariant ReplayDifferenceModel::rowData(const ExchangeDifference& row, int role) const {
+    return role == RealRole ? QVariant(!row.isVolatile()) : QVariant();
 }
 
 }  // namespace brokerscope

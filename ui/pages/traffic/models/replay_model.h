@@ -1,8 +1,7 @@
 #pragma once
 
 #include "core/workbench/recordings/recording_replay.h"
-
-#include <QAbstractTableModel>
+#include "ui/models/base/column_model.h"
 
 #include <deque>
 #include <vector>
@@ -10,7 +9,7 @@
 namespace brokerscope {
 
 // What came of the requests of a replay, in their order. GUI thread. The registry must outlive it.
-class ReplayModel : public QAbstractTableModel {
+class ReplayModel : public ColumnModel<const ReplayOutcome&> {
     Q_OBJECT
 
 public:
@@ -27,34 +26,31 @@ public:
     const ReplayOutcome* outcome(const QModelIndex& index) const;  // null: no such row
     std::size_t count(ReplayVerdict verdict) const;
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
 private:
-    const SchemaRegistry& m_registry;
+    std::size_t rowTotal() const override { return m_outcomes.size(); }
+    const ReplayOutcome& rowAt(int row) const override { return m_outcomes[static_cast<std::size_t>(row)]; }
+    QVariant rowData(const ReplayOutcome& row, int role) const override;
+
     std::deque<ReplayOutcome> m_outcomes;
 };
 
 // The differences of one request, those that differ each time last. GUI thread.
-class ReplayDifferenceModel : public QAbstractTableModel {
+class ReplayDifferenceModel : public ColumnModel<const ExchangeDifference&> {
     Q_OBJECT
 
 public:
     enum Column : int { PathColumn, RecordedColumn, NowColumn, WhyColumn, ColumnCount };
     enum Role : int { RealRole = Qt::UserRole + 1 };  // bool: it need not differ
 
-    using QAbstractTableModel::QAbstractTableModel;
+    explicit ReplayDifferenceModel(QObject* parent = nullptr);
 
     void setOutcome(const ReplayOutcome* outcome);  // null: none
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
 private:
+    std::size_t rowTotal() const override { return m_rows.size(); }
+    const ExchangeDifference& rowAt(int row) const override { return m_rows[static_cast<std::size_t>(row)]; }
+    QVariant rowData(const ExchangeDifference& row, int role) const override;
+
     std::vector<ExchangeDifference> m_rows;
 };
 

@@ -10,21 +10,21 @@ class TrafficModel;
 // Positions in trafficColumns(). Settings store them, so a new column goes directly before SummaryColumn.
 struct TrafficColumnIds {
     enum Column : int {
-        TimeColumn,
-        ConnectionColumn,
-        BrokerColumn,
-        ApiColumn,
-        VersionColumn,
-        CorrelationColumn,
-        RequestColumn,
-        ResponseColumn,
-        LatencyColumn,
-        ThrottleColumn,
-        ErrorColumn,
-        ClientIdColumn,
-        ClientColumn,  // its address
-        SoftwareColumn,
-        FrameColumn,
+        TimeColumn = 0,
+        ConnectionColumn = 1,
+        BrokerColumn = 2,
+        ApiColumn = 3,
+        VersionColumn = 4,
+        CorrelationColumn = 5,
+        RequestColumn = 6,
+        ResponseColumn = 7,
+        LatencyColumn = 8,
+        ThrottleColumn = 9,
+        ErrorColumn = 10,
+        ClientIdColumn = 11,
+        ClientColumn = 12,  // its address
+        SoftwareColumn = 13,
+        FrameColumn = 14,
         SummaryColumn,
         ColumnCount
     };

@@ -2,12 +2,12 @@
 
 #include "core/capture/wire_size.h"
 #include "core/exchange/summary/rebuilt_exchange.h"
+#include "core/groups/events/stored_exchange.h"
+#include "core/investigation/delivery/delivery_report.h"
 #include "core/investigation/frame_numbers.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/traffic/models/exchange_brief.h"
-#include "ui/pages/traffic/models/exchange_digest.h"
 #include "ui/pages/traffic/models/exchange_digests.h"
-#include "ui/pages/traffic/models/traffic_cells.h"
 #include "ui/parts/exchanges/exchange_texts.h"
 
 #include <QStringList>
@@ -40,7 +40,7 @@ std::uint64_t frameIn(const FrameNumbers* frames, const Exchange& exchange) {
 }  // namespace
 
 TrafficModel::TrafficModel(const ReadingContext& context, std::shared_ptr<const ExchangeStore> store, QObject* parent)
-    : ColumnModel(trafficColumns(), parent)
+    : ColumnModel(parent, ToolTips::CellText, trafficColumns())
     , m_context(context)
     , m_store(std::move(store))
     , m_digests(new ExchangeDigests(context, this)) {
@@ -122,7 +122,7 @@ void TrafficModel::insertFound() {
     }
     applyTimeRange();
     std::erase_if(m_found, std::bind_front(&TrafficModel::isGone, this));
-    const auto order = std::bind_front(&TrafficModel::isBefore, this);
+    const auto order = m_order.less();
     std::ranges::sort(m_found, order);
     const bool isBetween = !m_rows.empty() && !m_found.empty() && order(m_found.front(), m_rows.back());
     if (isBetween && m_found.size() <= kMaxSingleInserts) {
@@ -140,24 +140,6 @@ void TrafficModel::insertFound() {
     }
     m_found.clear();
     m_inserted.start();
-}
-
-bool TrafficModel::isBefore(const Row& first, const Row& second) const {
-    const Exchange& left = m_isDescending ? *second : *first;
-    const Exchange& right = m_isDescending ? *first : *second;
-    if (m_isGrouped && left.connection != right.connection) {
-        return left.connection < right.connection;
-    }
-    if (m_sortColumn != TimeColumn) {
-        const SortKey leftKey = sortKey(left);
-        const SortKey rightKey = sortKey(right);
-        if (leftKey != rightKey) {
-            return leftKey < rightKey;
-        }
-    }
-    // The store has exchanges in the order in which they ended.
-    return std::tie(left.times.wallMs, left.times.sentNs, left.id) <
-           std::tie(right.times.wallMs, right.times.sentNs, right.id);
 }
 
 bool TrafficModel::isGone(const Row& row) const {
@@ -214,7 +196,7 @@ void TrafficModel::lookAtSome() {
             m_digests->read(rows);
         }
         std::copy_if(rows.begin(), rows.end(), std::back_inserter(m_found), [this](const Row& row) {
-            sortKey(*row);  // within this slice of time
+            m_order.keyOf(*row);  // within this slice of time
             return matches(*row);
         });
     } while (!isEnd && clock.elapsed() < kSliceMs);
@@ -230,7 +212,8 @@ void TrafficModel::askFilter() {
     if (m_asking.isRunning()) {
         return;
     }
-    const bool isSlow = m_sortColumn >= SummaryColumn || m_filter.looksAtRow || m_filter.filter->usesPaths();
+    const bool isSlow =
+        m_order.criteria().column >= SummaryColumn || m_filter.looksAtRow || m_filter.filter->usesPaths();
     std::vector<Row> rows = m_store->since(m_last, isSlow ? kRowsAsked : kSummariesAsked);
     if (rows.empty()) {
         return;
@@ -269,7 +252,7 @@ void TrafficModel::dropEvicted() {
     const std::uint64_t before = std::exchange(m_evicted, m_store->evicted()).count;
     m_digests->dropUpTo(m_evicted.others);
     m_texts.dropUpTo(m_evicted.others);
-    m_sortKeys.erase(m_sortKeys.begin(), m_sortKeys.upper_bound(m_evicted.others));
+    m_order.dropUpTo(m_evicted.others);
     if (m_evicted.count == before) {
         return;
     }
@@ -281,9 +264,8 @@ void TrafficModel::dropEvicted() {
     const auto isStored = [this](const Row& row) {
         return row->id > std::max(m_evicted.background, m_evicted.expired);
     };
-    const auto end = m_isGrouped || m_isDescending || m_sortColumn != TimeColumn
-                         ? m_rows.end()
-                         : std::ranges::find_if(m_rows, isStored);
+    const bool isByTime = m_order.criteria() == TrafficOrder::Criteria();
+    const auto end = isByTime ? std::ranges::find_if(m_rows, isStored) : m_rows.end();
     if (!std::is_partitioned(m_rows.begin(), end, gone)) {
         reorder([&] { std::stable_partition(m_rows.begin(), end, gone); });
     }
@@ -291,7 +273,7 @@ void TrafficModel::dropEvicted() {
         for (const Row& row : std::vector(m_rows.begin(), kept)) {
             m_digests->forget(row->id);
             m_texts.forget(row->id);
-            m_sortKeys.erase(row->id);
+            m_order.forget(row->id);
         }
         beginRemoveRows({}, 0, static_cast<int>(kept - m_rows.begin()) - 1);
         m_rows.erase(m_rows.begin(), kept);
@@ -335,7 +317,9 @@ void TrafficModel::setShowInternal(bool show) {
 }
 
 void TrafficModel::setGrouped(bool byConnection) {
-    m_isGrouped = byConnection;
+    TrafficOrder::Criteria criteria = m_order.criteria();
+    criteria.isGrouped = byConnection;
+    m_order.reset(criteria);
     reload();
 }
 
@@ -370,7 +354,7 @@ void TrafficModel::reload() {
     m_more.stop();
     beginResetModel();
     m_rows.clear();
-    m_sortKeys.clear();
+    m_order.reset(m_order.criteria());
     m_last = ExchangeId::None;
     m_evicted = m_store->evicted();
     m_found.clear();
@@ -382,7 +366,7 @@ void TrafficModel::reload() {
     m_outOfRange.clear();
     lookAtSome();
     applyTimeRange();
-    std::ranges::sort(m_found, std::bind_front(&TrafficModel::isBefore, this));
+    std::ranges::sort(m_found, m_order.less());
     m_rows.assign(m_found.begin(), m_found.end());
     m_found.clear();
     m_inserted.start();
@@ -403,35 +387,6 @@ bool TrafficModel::matches(const Exchange& exchange) {
                m_filter.matches(m_context.registry(), exchange, allTexts(exchange), frameOf(exchange));
     }
     return m_filter.words.empty() || m_texts.haveAll(exchange.id, m_filter.words, [&] { return allTexts(exchange); });
-}
-
-// No word goes over the end of a column.
-std::string TrafficModel::allTexts(const Exchange& exchange) {
-    constexpr std::size_t kUsualBytes = 160;
-    std::string texts;
-    texts.reserve(kUsualBytes);
-    for (int column = 0; column < ColumnCount; ++column) {
-        const auto cell = [&] { return text(exchange, column); };
-        const auto cacheKey = columns()[static_cast<std::size_t>(column)].cacheKey;
-        if (column == TimeColumn && exchange.times.wallMs > 0) {
-            // The text of the same second, with other milliseconds.
-            texts += m_cells.text(column, exchange.times.wallMs / 1000, cell);
-            texts.replace(texts.size() - 3, 3, std::to_string(1000 + exchange.times.wallMs % 1000), 1);
-        } else if (column == CorrelationColumn && exchange.correlationId) {
-            texts += std::to_string(*exchange.correlationId);
-        } else if (column == FrameColumn) {
-            texts += std::to_string(frameOf(exchange));
-        } else if (const std::int64_t key = cacheKey != nullptr ? cacheKey(exchange) : -1; key >= 0) {
-            texts += m_cells.text(column, key, cell);
-        } else if (const QString shown = cell(); !shown.isEmpty()) {
-            texts += shown.toStdString();
-        }
-        texts += '\n';
-    }
-    if (!briefText(exchange).isEmpty()) {
-        texts += summaryBesideError(m_context.registry(), exchange).toStdString();
-    }
-    return texts;
 }
 
 void TrafficModel::showDigests(const std::vector<Row>& rows) {
@@ -467,12 +422,12 @@ QString TrafficModel::summary(const Exchange& exchange) const {
 }
 
 std::shared_ptr<const Exchange> TrafficModel::exchange(const QModelIndex& index) const {
-    return index.isValid() && index.row() < rowCount() ? m_rows[static_cast<std::size_t>(index.row())] : nullptr;
+    return hasRow(index) ? m_rows[static_cast<std::size_t>(index.row())] : nullptr;
 }
 
 // Where it stands, or would.
 std::size_t TrafficModel::positionOf(const Row& wanted) const {
-    const auto row = std::ranges::lower_bound(m_rows, wanted, std::bind_front(&TrafficModel::isBefore, this));
+    const auto row = std::ranges::lower_bound(m_rows, wanted, m_order.less());
     return static_cast<std::size_t>(std::distance(m_rows.begin(), row));
 }
 
@@ -489,20 +444,6 @@ QModelIndex TrafficModel::indexOf(ExchangeId id) const {
     return found ? index(static_cast<int>(at), 0) : QModelIndex();
 }
 
-int TrafficModel::rowCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-int TrafficModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount + static_cast<int>(m_fields.size());
-}
-
-QString TrafficModel::text(const Exchange& exchange, int column) const {
-    return column < ColumnCount
-               ? columns()[static_cast<std::size_t>(column)].text({exchange, m_context.registry(), *this})
-               : fieldCellText(m_context, exchange, m_fields.value(column - ColumnCount));
-}
-
 std::uint64_t TrafficModel::frameOf(const Exchange& exchange) const {
     return frameIn(m_frames.get(), exchange);
 }
@@ -516,61 +457,33 @@ QString TrafficModel::info(const Exchange& exchange) const {
     return note(exchange.id).isEmpty() ? text : tr("“%1”  %2").arg(note(exchange.id), text);
 }
 
-TrafficModel::SortKey TrafficModel::sortKey(const Exchange& exchange) const {
-    if (const auto value =
-            m_sortColumn < ColumnCount ? columns()[static_cast<std::size_t>(m_sortColumn)].sortValue : nullptr) {
-        return {value({exchange, m_context.registry(), *this}), {}};
-    }
-    const auto [entry, isNew] = m_sortKeys.try_emplace(exchange.id);
-    if (isNew) {
-        const QString cell = m_sortColumn == SummaryColumn
-                                 ? exchangeDigest(m_context.registry(), exchange, m_context.limits())
-                                 : text(exchange, m_sortColumn);
-        bool isNumber = false;
-        const qint64 number = cell.section(u',', 0, 0).toLongLong(&isNumber);
-        entry->second = {isNumber ? static_cast<double>(number) : std::numeric_limits<double>::lowest(),
-                         cell.toCaseFolded()};
-    }
-    return entry->second;
-}
-
 void TrafficModel::sort(int column, Qt::SortOrder order) {
-    const std::pair wanted(std::max(0, column), order == Qt::DescendingOrder);
-    if (wanted != std::pair(m_sortColumn, m_isDescending)) {
-        std::tie(m_sortColumn, m_isDescending) = wanted;
+    const TrafficOrder::Criteria wanted{
+        .column = std::max(0, column), .isDescending = order == Qt::DescendingOrder, .isGrouped = isGrouped()};
+    if (wanted != m_order.criteria()) {
+        m_order.reset(wanted);
         reload();
     }
 }
 
 void TrafficModel::setFieldColumns(const QStringList& paths) {
-    if (!m_fields.isEmpty()) {
-        beginRemoveColumns({}, ColumnCount, columnCount() - 1);
-        m_fields.clear();
-        endRemoveColumns();
+    while (columnCount() > ColumnCount) {
+        eraseColumn(columnCount() - 1);
     }
-    if (!paths.isEmpty()) {
-        beginInsertColumns({}, ColumnCount, ColumnCount + static_cast<int>(paths.size()) - 1);
-        m_fields = paths;
-        endInsertColumns();
+    m_fields = paths;
+    for (const QString& path : m_fields) {
+        TrafficColumn column;
+        column.title = path.section(u'.', -1);
+        column.text = [this, path](const TrafficRow& row) { return fieldCellText(m_context, row.exchange, path); };
+        appendColumn(std::move(column));
     }
 }
 
 QVariant TrafficModel::data(const QModelIndex& index, int role) const {
-    const Row row = exchange(index);
-    if (!row) {
-        return {};
+    if (role == Qt::DisplayRole && index.column() == SummaryColumn && hasRow(index)) {
+        m_digests->show(exchange(index));
     }
-    if (role == Qt::DisplayRole && index.column() == SummaryColumn) {
-        m_digests->show(row);
-    }
-    const QVariant value =
-        index.column() < ColumnCount ? ColumnModel::data(index, role) : rowData(rowAt(index.row()), role);
-    const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole;
-    return isText && !value.isValid() ? text(*row, index.column()) : value;
-}
-
-TrafficRow TrafficModel::rowAt(int row) const {
-    return {*m_rows[static_cast<std::size_t>(row)], m_context.registry(), *this};
+    return ColumnModel::data(index, role);
 }
 
 QVariant TrafficModel::rowData(const TrafficRow& row, int role) const {
@@ -590,11 +503,78 @@ QVariant TrafficModel::rowData(const TrafficRow& row, int role) const {
     }
 }
 
-QVariant TrafficModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (section < ColumnCount || orientation != Qt::Horizontal) {
-        return ColumnModel::headerData(section, orientation, role);
+void TrafficModel::setPinned(const QModelIndex& index, bool pinned) {
+    if (const Row row = exchange(index)) {
+        m_marks.isUnsaved = true;
+        m_marks.pinned.erase(row->id);
+        if (pinned) {
+            m_marks.pinned.emplace(row->id, row);
+            m_store->exemptFromExpiry(row->id);
+        }
+        Q_EMIT dataChanged(index.siblingAtColumn(0), index.siblingAtColumn(SummaryColumn));
     }
-    return role == Qt::DisplayRole ? m_fields.value(section - ColumnCount).section(u'.', -1) : QVariant();
+}
+
+bool TrafficModel::showsAllMarks() const {
+    return std::ranges::all_of(
+        m_marks.notes, [this](const auto& note) { return note.second.isEmpty() || indexOf(note.first).isValid(); });
+}
+
+void TrafficModel::setNote(const QModelIndex& index, const QString& note) {
+    if (const Row row = exchange(index)) {
+        m_marks.isUnsaved = true;
+        m_marks.notes[row->id] = note;
+        m_store->exemptFromExpiry(row->id);
+        m_texts.forget(row->id);
+        Q_EMIT dataChanged(index.siblingAtColumn(0), index.siblingAtColumn(SummaryColumn));
+    }
+}
+
+QString TrafficModel::note(ExchangeId id) const {
+    const auto found = m_marks.notes.find(id);
+    return found == m_marks.notes.end() ? QString() : found->second;
+}
+
+std::vector<std::shared_ptr<const Exchange>> TrafficModel::shownWithMarks() const {
+    std::vector<Row> rows = shown();
+    std::ranges::transform(rows, rows.begin(), std::bind_front(&TrafficMarks::putOn, &m_marks));
+    return rows;
+}
+
+void TrafficModel::copyMarks(const std::shared_ptr<const ExchangeStore>& from,
+                             const std::shared_ptr<const ExchangeStore>& to) {
+    m_otherMarks[to] = from == m_store ? m_marks : m_otherMarks[from];
+}
+
+bool TrafficModel::hasUnsavedMarks(const std::shared_ptr<const ExchangeStore>& store) const {
+    return store == m_store ? m_marks.isUnsaved : m_otherMarks.contains(store) && m_otherMarks.at(store).isUnsaved;
+}
+
+std::shared_ptr<const Exchange> TrafficModel::withMarks(const Row& exchange) const {
+    const Row own = m_store->find(exchange->id);
+    return own != nullptr && own->times.wallMs == exchange->times.wallMs &&
+                   own->correlationId == exchange->correlationId
+               ? m_marks.putOn(exchange)
+               : exchange;
+}
+
+void TrafficModel::setDelivery(const DeliveryReport* report) {
+    std::map<ExchangeId, QString> notes;
+    if (report != nullptr) {
+        for (const auto& [cited, note] : report->notes) {
+            notes[storedExchangeId(cited)] = QString::fromStdString(note);
+        }
+    }
+    if (notes == m_deliveryNotes) {
+        return;
+    }
+    for (const auto& [id, note] : notes) {
+        m_texts.forget(id);
+    }
+    m_deliveryNotes = std::move(notes);
+    if (rowCount() > 0) {
+        Q_EMIT dataChanged(index(0, SummaryColumn), index(rowCount() - 1, SummaryColumn));
+    }
 }
 
 }  // namespace brokerscope

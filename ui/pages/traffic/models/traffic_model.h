@@ -3,11 +3,12 @@
 #include "core/exchange/exchange_store.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
-#include "ui/pages/traffic/models/cell_text_cache.h"
 #include "ui/pages/traffic/models/filter_texts.h"
+#include "ui/pages/traffic/models/traffic_cells.h"
 #include "ui/pages/traffic/models/traffic_columns.h"
 #include "ui/pages/traffic/models/traffic_filter.h"
 #include "ui/pages/traffic/models/traffic_marks.h"
+#include "ui/pages/traffic/models/traffic_order.h"
 
 #include <QElapsedTimer>
 #include <QTimer>
@@ -43,7 +44,9 @@ public:
 
     // Shows the exchanges of another store. Without `frames`, they are numbered by their ids.
     void setStore(std::shared_ptr<const ExchangeStore> store, std::shared_ptr<const FrameNumbers> frames = {});
-    std::pair<std::shared_ptr<const ExchangeStore>, std::shared_ptr<const FrameNumbers>> source() const;
+    std::pair<std::shared_ptr<const ExchangeStore>, std::shared_ptr<const FrameNumbers>> source() const {
+        return {m_store, m_frames};
+    }
     std::uint64_t frameOf(const Exchange& exchange) const;
     QString info(const Exchange& exchange) const;  // its note and summary
     void append();                                 // takes over what is new in the store
@@ -62,7 +65,7 @@ public:
     const QStringList& fieldColumns() const { return m_fields; }
     void sort(int column, Qt::SortOrder order) override;
     void setGrouped(bool byConnection);  // the rows of a connection stand together, oldest first
-    bool isGrouped() const { return m_isGrouped; }
+    bool isGrouped() const { return m_order.criteria().isGrouped; }
     // Marks stay with their store while it is open; a recording brings its own. A note precedes the summary.
     void setPinned(const QModelIndex& index, bool pinned);
     void setNote(const QModelIndex& index, const QString& note);
@@ -82,24 +85,20 @@ public:
     std::uint64_t hiddenCount() const;         // kept and looked at, but not shown
     std::uint64_t waitingCount() const;        // kept, but not looked at yet
 
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
 
 Q_SIGNALS:
     void lookedOn();  // further through the store
     void matchesAdded();
 
 protected:
-    TrafficRow rowAt(int row) const override;
+    std::size_t rowTotal() const override { return m_rows.size(); }
+    TrafficRow rowAt(int row) const override { return rowOf(*m_rows[static_cast<std::size_t>(row)]); }
     QVariant rowData(const TrafficRow& row, int role) const override;
 
 private:
     using Row = std::shared_ptr<const Exchange>;
-    using SortKey = std::pair<double, QString>;
 
-    SortKey sortKey(const Exchange& exchange) const;
     void reload();
     void lookOn();
     void lookAtSome();
@@ -110,15 +109,14 @@ private:
     bool isInRange(const Exchange& exchange) const;
     void showRows(std::size_t at, const std::vector<Row>& rows);
     void showDigests(const std::vector<Row>& rows);
-    bool isBefore(const Row& first, const Row& second) const;
     void reorder(const std::function<void()>& change);
     bool isGone(const Row& row) const;
     std::size_t positionOf(const Row& wanted) const;
     QString summary(const Exchange& exchange) const;
     void dropEvicted();
     bool matches(const Exchange& exchange);
-    std::string allTexts(const Exchange& exchange);
-    QString text(const Exchange& exchange, int column) const;
+    std::string allTexts(const Exchange& exchange) { return searchedText(rowOf(exchange), m_cells); }
+    TrafficRow rowOf(const Exchange& exchange) const { return {exchange, m_context.registry(), *this}; }
 
     ReadingContext m_context;
     std::shared_ptr<const ExchangeStore> m_store;
@@ -138,10 +136,7 @@ private:
     LatestWork m_asking;  // the filter, of the next rows
     QTimer m_more;
     bool m_showInternal = true;
-    bool m_isGrouped = false;
-    bool m_isDescending = false;
-    int m_sortColumn = TimeColumn;
-    mutable std::map<ExchangeId, SortKey> m_sortKeys;
+    TrafficOrder m_order{*this, m_context};
     QStringList m_fields;
     TrafficMarks m_marks;
     std::map<std::weak_ptr<const ExchangeStore>, TrafficMarks, std::owner_less<>> m_otherMarks;

@@ -1,6 +1,7 @@
 #include "ui/widgets/behaviour/kept_sizes.h"
 
 #include "ui/widgets/tables/plain_table.h"
+#include "ui/widgets/tables/text_table.h"
 
 #include <QHBoxLayout>
 #include <QHeaderView>
@@ -32,7 +33,7 @@ struct WindowOfARun {
     QWidget window;
     KeptSizes* sizes;
     QSplitter* splitter = new QSplitter(&window);
-    QTableView* table = makePlainTable(model, QStringLiteral("Things"), nullptr);
+    QTableView* table = makePlainTable(model, "things", QStringLiteral("Things"), nullptr);
 };
 
 void dragSideways(QWidget& widget, QPoint from, int by) {
@@ -64,16 +65,20 @@ TEST(KeptSizes, WhatWasDraggedIsThereAgainInAnotherRun) {
     EXPECT_EQ(tomorrow.table->columnWidth(1), 140) << "the program does not take it back";
 }
 
-TEST(KeptSizes, AWidthStoredUnderAReleasedTitleIsRestored) {
-    const WindowOfARun run({{QStringLiteral("columns/Things"), R"({"Took":133})"}},
-                           {QStringLiteral("Duration"), QStringLiteral("b"), QStringLiteral("c")});
-    EXPECT_EQ(run.table->columnWidth(0), 133);
+TEST(KeptSizes, AColumnKeepsItsWidthWhenItIsReworded) {
+    QWidget window;
+    new KeptSizes({{QStringLiteral("widths/things"), R"({"duration":133})"}}, window);
+    auto* model =
+        new TextTable({{"duration", QStringLiteral("Elapsed")}, {"note", QStringLiteral("Note")}}, 0, 0, &window);
+    const QTableView* table = makePlainTable(*model, "things", QStringLiteral("Items"), &window);
+    window.show();
+    EXPECT_EQ(table->columnWidth(0), 133);
 }
 
 TEST(KeptSizes, WhatCannotBeReadIsPassedOver) {
     const WindowOfARun usual({});
     const WindowOfARun odd(
-        {{QStringLiteral("test/columns"), "no state"}, {QStringLiteral("columns/Things"), R"({"a":-5,"b":"wide"})"}});
+        {{QStringLiteral("test/columns"), "no state"}, {QStringLiteral("widths/things"), R"({"a":-5,"b":"wide"})"}});
     EXPECT_EQ(odd.splitter->sizes(), usual.splitter->sizes());
     EXPECT_EQ(odd.table->columnWidth(0), usual.table->columnWidth(0));
     EXPECT_EQ(odd.table->columnWidth(1), usual.table->columnWidth(1));

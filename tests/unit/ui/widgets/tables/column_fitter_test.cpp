@@ -48,7 +48,7 @@ protected:
 
     QStandardItemModel model;
     QWidget window;
-    QTableView* table = makePlainTable(model, QStringLiteral("Groups"), &window);
+    QTableView* table = makePlainTable(model, "groups", QStringLiteral("Groups"), &window);
     ColumnFitter& fitter = growColumns(*table);
 };
 
@@ -64,7 +64,7 @@ TEST_F(ColumnFitterTest, OnlyTheSentenceIsCutAndTheTableIsFilled) {
 
 TEST_F(ColumnFitterTest, AColumnThatWasHiddenBeforeTakesNoRoom) {
     addRow(kLongGroup, kLongSentence);
-    QTableView* other = makePlainTable(model, QStringLiteral("Others"), &window);
+    QTableView* other = makePlainTable(model, "others", QStringLiteral("Others"), &window);
     other->resize(900, 300);
     other->hideColumn(Time);
     ColumnFitter& otherFitter = growColumns(*other);
@@ -130,7 +130,7 @@ TEST_F(ColumnFitterTest, ADraggedWidthStays) {
 }
 
 TEST_F(ColumnFitterTest, AStoredWidthAppliesAndTheOthersFillTheRest) {
-    new KeptSizes({{QStringLiteral("columns/Groups"), R"({"Group":133})"}}, window);
+    new KeptSizes({{QStringLiteral("widths/groups"), R"({"Group":133})"}}, window);
     addRow(kLongGroup, kLongSentence);
     EXPECT_EQ(fittedWidths().at(Group), 133);
     EXPECT_EQ(table->horizontalHeader()->length(), table->viewport()->width());
@@ -151,7 +151,7 @@ public:
 TEST(ColumnFitterCost, OnlyRowsNearTheViewOfAVisibleTableAreMeasured) {
     MillionOffsets model;
     QWidget window;
-    QTableView* table = makePlainTable(model, {}, &window);
+    QTableView* table = makePlainTable(model, nullptr, {}, &window);
     table->resize(600, 300);
     ColumnFitter& fitter = growColumns(*table);
     QCoreApplication::sendPostedEvents();
