@@ -6,7 +6,7 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 
 # Rules that hold for the sources wherever they are built: include directions, links, sizes, form, the file map, forbidden habits.
-foreach(check includes folders links sizes format file_map habits analysis own_reads hidden_names schemas_text)
+foreach(check includes folders links sizes split_classes format file_map habits analysis own_reads hidden_names schemas_text)
   add_test(NAME ${preset}/architecture:${check}
            COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/check_sources.py ${check} ${CMAKE_SOURCE_DIR})
 endforeach()

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Rules for the sources: `check_sources.py includes|folders|links|sizes|format|file_map|habits|analysis|own_reads|hidden_names|schemas_text ROOT`. Prints each break, exits 1 on any."""
+"""Rules for the sources: `check_sources.py includes|folders|links|sizes|split_classes|format|file_map|habits|analysis|own_reads|hidden_names|schemas_text ROOT`. Prints each break, exits 1 on any."""
 import json
 import pathlib
 import re
@@ -144,6 +144,21 @@ def long_functions(text):
                 yield begun, number - begun - 1
         if words.endswith(("{", "}", ";", ":")):
             head = []
+
+
+MEMBER_DEFINITION = re.compile(r"^(?!using |template|static_assert)(?:\w[^=;{\n]*?[ *&])?([A-Z]\w*)(?:<[^>\n]*>)?(?:::[A-Z]\w*)*::(?:~?\w+|operator\S+?)\(", re.M)
+PLATFORM_SUFFIX = re.compile(r"_(windows|posix|unix|linux|macos)$")
+
+
+def split_classes(root):
+    """A class, with those nested in it, has one source file and its variants for platforms."""
+    seen = {}
+    for path in (path for path in sources(root) if path.suffix == ".cpp"):
+        file = path.with_name(PLATFORM_SUFFIX.sub("", path.stem))
+        for name in sorted(set(MEMBER_DEFINITION.findall(HIDDEN.sub("", RAW_TEXT.sub("", path.read_text()))))):
+            first_file, first = seen.setdefault(name, (file, path))
+            if first_file != file:
+                yield f"{path}: {name} also has member functions in {first.name}; make each responsibility a class of its own"
 
 
 def format(root):

@@ -75,8 +75,9 @@ int main(int argc, char** argv) {
     window.connectAs(profile);
     window.showPage(Page::Topics);
     TopicsPage& page = window.topics();
-    runUntil(
-        [&] { return page.chooseTopic(QStringLiteral("__consumer_offsets")) && page.picker().chosen()->bytes >= 0; });
+    runUntil([&] {
+        return page.links().chooseTopic(QStringLiteral("__consumer_offsets")) && page.picker().chosen()->bytes >= 0;
+    });
     if (arguments.size() > 2) {
         searchGroup(page, arguments.value(2));
     } else {

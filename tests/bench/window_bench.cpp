@@ -172,12 +172,12 @@ void typeInLargeRequests() {
     for (int line = 0; line < 10'000; ++line) {
         lines += QStringLiteral("payments.settled.%1\n").arg(line);
     }
-    draft.addLines(draft.indexOfPath(QStringLiteral("topics")), lines);
+    draft.editor().addLines(draft.indexOfPath(QStringLiteral("topics")), lines);
     printTyping("keystroke in a request of 10 000 elements", page, QStringLiteral("topics[5000].name"));
 
     page.chooseApi(api_key::kProduce);
     const QString batch = QStringLiteral("topicData[0].partitionData[0].records[0].");
-    draft.addLines(draft.indexOfPath(batch + QStringLiteral("records")), lines);
+    draft.editor().addLines(draft.indexOfPath(batch + QStringLiteral("records")), lines);
     printTyping("keystroke in a batch of 10 000 records", page, batch + QStringLiteral("records[5000].value"));
     draft.setData(draft.indexOfPath(batch + QStringLiteral("compression")), static_cast<int>(CompressionType::Zstd));
     printTyping("the same with zstd", page, batch + QStringLiteral("records[5001].value"));

@@ -48,7 +48,7 @@ protected:
         ASSERT_NE(sendAndWait("Send CreateTopics"), nullptr);
         EXPECT_EQ(summary(), m_topic.toStdString() + ": 1 topic created, 1 partition, replication factor 1");
         m_window.showPage(Page::Topics);
-        ASSERT_TRUE(QTest::qWaitFor([this] { return m_window.topics().chooseTopic(m_topic); }, 60'000));
+        ASSERT_TRUE(QTest::qWaitFor([this] { return m_window.topics().links().chooseTopic(m_topic); }, 60'000));
     }
     std::int64_t recordTime() {
         const DraftModel& draft = m_page.draft();
@@ -158,7 +158,7 @@ TEST_F(ComposeExamples, InvalidInputIsNotReplacedByThePreviousValueUnnoticed) {
     ASSERT_NE(editor, nullptr);
     editor->selectAll();
     QTest::keyClicks(editor, QStringLiteral("no such topic"));
-    const QSignalSpy refused(&m_page, &ComposePage::notSent);
+    const QSignalSpy refused(&m_page.notices(), &RequestNotices::notSent);
     m_page.send();
     m_page.sendNow(true);
     EXPECT_EQ(refused.count(), 2);

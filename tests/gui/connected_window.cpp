@@ -80,7 +80,7 @@ std::shared_ptr<const Exchange> ConnectedWindow::sendAndWait(const char* confirm
         exchange = result.exchange;
         ended = true;
     });
-    QObject::connect(&m_window.compose(), &ComposePage::notSent, &context, [&] { ended = true; });
+    QObject::connect(&m_window.compose().notices(), &RequestNotices::notSent, &context, [&] { ended = true; });
     m_window.compose().send();
     waitUntil([this] { return preview().isHidden() || preview().sendButton().isEnabled(); });
     if (confirmation != nullptr && (preview().isHidden() || !clickLast(preview(), QLatin1String(confirmation)))) {

@@ -213,7 +213,7 @@ protected:
         EXPECT_TRUE(waitUntil([&] { return !panel.isReading(); }));
         chooseEntry(m_page, "Save conversation as collection…");
         EXPECT_TRUE(waitUntil([&] { return !panel.isReading(); }));
-        panel.run();
+        panel.runner().run();
         EXPECT_TRUE(
             waitUntil([&] { return panel.question().isAsking() && panel.question().sendButton().isEnabled(); }));
         panel.question().sendButton().click();
@@ -363,7 +363,7 @@ TEST_F(ComposeConversation, ARefusedCommitNamesItsErrorOnce) {
     set("groupId", name());
     set("topics[0].name", name());
     set("topics[0].partitions[0].partitionIndex", 1);
-    m_page.draft().duplicate(at("topics[0].partitions[0]"));
+    m_page.draft().editor().duplicate(at("topics[0].partitions[0]"));
     set("topics[0].partitions[1].partitionIndex", 2);
     EXPECT_EQ(send("Send OffsetCommit"),
               "UNKNOWN_TOPIC_OR_PARTITION for " + m_name + "-1, " + m_name + "-2 · " + m_name);
@@ -509,7 +509,7 @@ TEST_F(ComposeConversation, ADuplicateAfterTheCommitDoesNotReopenTheTransaction)
     const auto transactional = m_page.composed();
     next("Next: EndTxn (commit)", "Send EndTxn");
     m_page.openComposed(*transactional, {});
-    ASSERT_TRUE(m_page.draft().setNull(at("transactionalId"), true));
+    ASSERT_TRUE(m_page.draft().editor().setNull(at("transactionalId"), true));
     EXPECT_THAT(send("Send Produce"), HasSubstr("TRANSACTIONAL_ID_AUTHORIZATION_FAILED"));
     EXPECT_THAT(advice(), StartsWith("The batch is transactional, but TransactionalId is null."));
 

@@ -103,7 +103,7 @@ TEST_F(FilesOfTheWindow, ADroppedCaptureOpensInTraffic) {
     ASSERT_TRUE(waitUntil([&] { return page.model().rowCount() > 0; }));
     EXPECT_TRUE(waitUntil([&] { return page.sources().facts().contains(QStringLiteral("40 packets")); }));
     page.table().setCurrentIndex(page.model().index(0, 0));
-    EXPECT_TRUE(waitUntil([&] { return page.inspector().tree() != nullptr; }));
+    EXPECT_TRUE(waitUntil([&] { return page.exchange().inspector().tree() != nullptr; }));
     m_window.workspace().select(SourceId::Live);
     EXPECT_FALSE(page.sources().isCapture());
     EXPECT_GT(page.model().hiddenCount(), 0U) << "the background requests of the run";

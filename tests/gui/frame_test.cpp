@@ -135,7 +135,7 @@ TEST_F(FrameOfTheWindow, AMalformedRequestComesBackSoAndIsToldWhatToExpect) {
     EXPECT_TRUE(page.request().areBytesMalformed());
 
     CollectionPanel& panel = page.collection();
-    panel.saveAs(m_folder.filePath(QStringLiteral("cut.request")));
+    panel.files().saveAs(m_folder.filePath(QStringLiteral("cut.request")));
     ASSERT_TRUE(waitUntil([&] { return !panel.isReading(); }));
     EXPECT_EQ(runChosen(panel), "0 of 1 request passed.");
     const QString told = page.assertions().model()->index(1, 0).data().toString();
@@ -148,7 +148,7 @@ TEST_F(FrameOfTheWindow, AGroupThatATemplateJoinedIsOffered) {
     panel.open(m_folder.path());
     chooseEntry(panel, "Join a classic group");
     ASSERT_TRUE(waitUntil([&] { return !panel.isReading(); }));
-    panel.run();
+    panel.runner().run();
     ASSERT_TRUE(waitUntil([&] { return panel.question().isAsking() && panel.question().sendButton().isEnabled(); }));
     panel.question().sendButton().click();
     ASSERT_TRUE(QTest::qWaitFor([&] { return panel.messages().cause().endsWith(QLatin1String("passed.")); }, 60'000));
@@ -211,7 +211,7 @@ TEST_F(FrameOfTheWindow, ACommandOfRowsGetsOtherKeysInFormsAndListsAlike) {
 
     DraftModel& draft = page.draft();
     const QPersistentModelIndex groups = draft.indexOfPath(QStringLiteral("groups")).siblingAtColumn(0);
-    ASSERT_TRUE(draft.addLines(groups, QStringLiteral("a\nb")));
+    ASSERT_TRUE(draft.editor().addLines(groups, QStringLiteral("a\nb")));
     const int before = draft.rowCount(groups);
     auto* form = page.request().findChild<DraftTree*>();
     form->goTo(draft.index(0, 0, groups));

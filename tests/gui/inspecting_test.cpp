@@ -90,7 +90,7 @@ TEST_F(Inspecting, ABookmarkIsUndoneUntilSomethingElseIsChanged) {
     press(Qt::Key_Z, Qt::ShiftModifier);
     EXPECT_EQ(count(), 1U);
     const ByteBuffer before = m_request.frame();
-    draft.addElement(draft.indexOfPath(QStringLiteral("topics")));
+    draft.editor().addElement(draft.indexOfPath(QStringLiteral("topics")));
     ASSERT_NE(m_request.frame(), before);
     press(Qt::Key_Z);
     EXPECT_EQ(m_request.frame(), before);

@@ -62,7 +62,7 @@ TEST_F(ProxiedWindow, ARuleAppliesOnceCheckedAndEndsInAFinding) {
     const QString evidence = QString::number(panel.findings().front().evidence.front());
     EXPECT_TRUE(panel.evidenceLinks().text().contains(evidence));
     Q_EMIT panel.evidenceLinks().linkActivated(QStringLiteral("0"));
-    EXPECT_EQ(m_window.traffic().chosenAsShown()->apiKey, api_key::kListGroups);
+    EXPECT_EQ(m_window.traffic().exchange().chosenAsShown()->apiKey, api_key::kListGroups);
     // The analysis reads the store itself, so it can be ahead of the list.
     const QTableView& table = m_window.traffic().table();
     ASSERT_TRUE(waitUntil([&] { return table.currentIndex().isValid(); }));

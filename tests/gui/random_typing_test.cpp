@@ -79,7 +79,7 @@ protected:
 
     // The field in the frame that the broker received. Invalid: Send was blocked, with a message that has `name`.
     NodeRef send(const char* path, const char* name) {
-        const QSignalSpy blocked(&page(), &ComposePage::notSent);
+        const QSignalSpy blocked(&page().notices(), &RequestNotices::notSent);
         std::shared_ptr<const ValueTree> frame;
         const QObject context;
         QObject::connect(&page(), &ComposePage::answered, &context, [&](const SendResult& result) {
@@ -169,7 +169,7 @@ TEST_F(RandomTyping, TextBytesAndUuidsInTheForm) {
     page().draft().setOffers(offers);
     checkField("topics[0].name", {QStringLiteral("orders"), kTextSamples.insertions}, verbatim);
     open("SyncGroup", 5);
-    page().draft().addElement(field("assignments"));
+    page().draft().editor().addElement(field("assignments"));
     checkField("protocolName", kTextSamples, verbatim);
     checkField("assignments[0].assignment", kHexSamples, hexPairs);
     open("Produce", 13);
@@ -230,7 +230,7 @@ TEST_F(RandomTyping, Records) {
                 intoValueAs(BytesEditor::Form::Base64), value);
 
     page().draft().setData(field(kValuePath), QByteArray("x"));
-    page().draft().addElement(field("topicData[0].partitionData[0].records[0].records[0].headers"));
+    page().draft().editor().addElement(field("topicData[0].partitionData[0].records[0].records[0].headers"));
     checkRecord(kTextSamples, verbatim, into("[0].records[0].headers[0].key"), [](const RecordView& record) {
         RecordHeaderView header;
         RecordHeaders(record).next(header);

@@ -52,8 +52,8 @@ protected:
     bool makeTopic() {
         compose(api_key::kMetadata, kByName);
         if (!at("topics[0].name").isValid()) {
-            draft().setNull(at("topics"), false);
-            draft().addElement(at("topics"));
+            draft().editor().setNull(at("topics"), false);
+            draft().editor().addElement(at("topics"));
         }
         set("topics[0].name", m_topic);
         set("allowAutoTopicCreation", true);
@@ -97,8 +97,8 @@ protected:
         set("maxWaitMs", 0);
         set("minBytes", 0);
         if (!at("topics[0].partitions[0]").isValid()) {
-            draft().addElement(at("topics"));
-            draft().addElement(at("topics[0].partitions"));
+            draft().editor().addElement(at("topics"));
+            draft().editor().addElement(at("topics[0].partitions"));
         }
         set("topics[0].topic", m_topic);
         set("topics[0].partitions[0].partition", 0);
@@ -247,7 +247,7 @@ TEST_F(ProducingWindow, ARequestFromTrafficBecomesATestThatPassesAndThenFails) {
     ASSERT_TRUE(waitUntil([&] { return !panel.isReading() && !panel.path().isEmpty(); }));
     EXPECT_THAT(page.tab().link->file->text(),
                 ::testing::HasSubstr(std::string("expect: response.") + kError + " == NONE\n"));
-    panel.run();
+    panel.runner().run();
     ASSERT_TRUE(waitUntil([&] { return panel.question().isAsking() && panel.question().sendButton().isEnabled(); }));
     panel.question().sendButton().click();
     ASSERT_TRUE(waitUntil([&] { return panel.messages().cause() == u"0 of 1 request passed."; }));

@@ -276,9 +276,9 @@ TEST_F(ToolsOfARequest, AClientInstanceIdIsSentKeptAndRun) {
 
     CollectionPanel& collection = m_page.collection();
     const QString file = folder.filePath(QStringLiteral("a.request"));
-    collection.saveAs(file);
+    collection.files().saveAs(file);
     ASSERT_TRUE(waitUntil([&] { return !collection.isReading(); }));
-    collection.run();
+    collection.runner().run();
     ASSERT_TRUE(waitUntil([&] { return collection.model().outcome(file.toStdString()) != nullptr; }));
     EXPECT_THAT(toHex(*collection.model().outcome(file.toStdString())->sent.value().exchange->request), hasTheTag);
 }
@@ -329,7 +329,7 @@ TEST_F(ToolsOfARequest, AnExchangeOfTrafficIsSentAgain) {
     auto masked = std::make_shared<Exchange>(*first);
     masked->isRequestMasked = true;
     m_page.opener().sendAgain(masked, false);
-    EXPECT_TRUE(QSignalSpy(&m_page, &ComposePage::notSent).wait());
+    EXPECT_TRUE(QSignalSpy(&m_page.notices(), &RequestNotices::notSent).wait());
     EXPECT_EQ(again->apiVersion, 12);
 }
 
@@ -345,7 +345,7 @@ TEST(WindowWithoutCluster, AToolTipHasTheKeysThatWereChosen) {
 
 TEST_F(ToolsOfARequest, UndoInJsonGoesOnWithTheStepsOfTheForm) {
     const ByteBuffer before = m_page.request().frame();
-    m_page.draft().addElement(m_page.draft().indexOfPath(QStringLiteral("topics")));
+    m_page.draft().editor().addElement(m_page.draft().indexOfPath(QStringLiteral("topics")));
     QTest::keyClick(&m_window, Qt::Key_B, Qt::ControlModifier | Qt::ShiftModifier);
     ASSERT_NE(m_page.request().frame(), before);
     QTest::keyClick(&m_page.request().json().editor(), Qt::Key_Z, Qt::ControlModifier);
@@ -437,7 +437,7 @@ TEST_F(ToolsOfARequest, ACommandHasTheBytesWhereJsonWouldGiveOthers) {
     DraftModel& draft = m_page.draft();
     const auto raw = [this] { return ::testing::EndsWith("--raw " + toHex(m_page.request().frame())); };
     EXPECT_THAT(copied(), ::testing::HasSubstr("--body"));
-    ASSERT_TRUE(draft.setWrittenLength(draft.indexOfPath(QStringLiteral("topics")).siblingAtColumn(0), 9));
+    ASSERT_TRUE(draft.editor().setWrittenLength(draft.indexOfPath(QStringLiteral("topics")).siblingAtColumn(0), 9));
     EXPECT_THAT(copied(), raw());
     draft.undo();
     ASSERT_TRUE(draft.setData(draft.indexOfPath(QStringLiteral("header.correlationId")), 77));
@@ -484,7 +484,7 @@ TEST_F(ToolsOfARequest, TheChosenBytesGoWithAnElementThatIsMovedOrTakesAnothersP
     compose(m_window.registry().apiByName("DeleteGroups")->key, 2);
     DraftModel& draft = m_page.draft();
     const QPersistentModelIndex groups = draft.indexOfPath(QStringLiteral("groupsNames")).siblingAtColumn(0);
-    ASSERT_TRUE(draft.addLines(groups, QStringLiteral("a\nb\nc")));
+    ASSERT_TRUE(draft.editor().addLines(groups, QStringLiteral("a\nb\nc")));
     auto* form = m_page.request().findChild<DraftTree*>();
     m_window.activateWindow();
     form->setFocus();
@@ -552,8 +552,8 @@ TEST_F(ToolsOfARequest, ASecretThatTrafficHidesDoesNotComeOutInCompose) {
 TEST_F(ToolsOfARequest, TheQuestionNamesATopicThatIsGivenByItsId) {
     compose(m_window.registry().apiByName("DeleteTopics")->key, 6);
     DraftModel& draft = m_page.draft();
-    ASSERT_TRUE(
-        draft.addLines(draft.indexOfPath(QStringLiteral("topics")), QStringLiteral("x\tAAAAAAAAAAAAAAAAAAAAAg")));
+    ASSERT_TRUE(draft.editor().addLines(draft.indexOfPath(QStringLiteral("topics")),
+                                        QStringLiteral("x\tAAAAAAAAAAAAAAAAAAAAAg")));
     m_page.send();
     EXPECT_THAT(preview().banner().cause().toStdString(), ::testing::HasSubstr("AAAAAAAAAAAAAAAAAAAAAg"));
 }
@@ -562,7 +562,7 @@ TEST_F(ToolsOfARequest, TheQuestionFollowsWhatIsTypedWhileItIsOpen) {
     compose(m_window.registry().apiByName("DeleteGroups")->key, 2);
     m_page.send();
     DraftModel& draft = m_page.draft();
-    ASSERT_TRUE(draft.addLines(draft.indexOfPath(QStringLiteral("groupsNames")), QStringLiteral("payments")));
+    ASSERT_TRUE(draft.editor().addLines(draft.indexOfPath(QStringLiteral("groupsNames")), QStringLiteral("payments")));
     EXPECT_THAT(preview().banner().cause().toStdString(), ::testing::HasSubstr("payments"));
 }
 

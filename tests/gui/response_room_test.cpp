@@ -70,8 +70,8 @@ TEST_F(ResponseRoom, ASmallWindowShowsTenExchangesAndEightLinesOfHex) {
     TrafficPage& traffic = m_window.traffic();
     m_window.showPage(Page::Traffic);
     traffic.choose(sent->id);
-    ASSERT_TRUE(waitUntil([&] { return traffic.inspector().tree() != nullptr; }));
-    const HexView& hex = traffic.inspector().bytesPane().hexView();
+    ASSERT_TRUE(waitUntil([&] { return traffic.exchange().inspector().tree() != nullptr; }));
+    const HexView& hex = traffic.exchange().inspector().bytesPane().hexView();
     EXPECT_TRUE(waitUntil([&] { return hex.viewport()->height() >= 8 * hex.byteRect(0).height(); }));
     EXPECT_GE(roomForRows(traffic.table()), 10);
 }

@@ -52,7 +52,7 @@ protected:
     }
     void save() {
         const std::string before = fileText();
-        page().collection().save();
+        page().collection().files().save();
         EXPECT_TRUE(waitUntil([&] { return fileText() != before && !page().collection().isReading(); }));
     }
 

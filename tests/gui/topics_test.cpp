@@ -120,7 +120,7 @@ TEST_F(TopicsOfTheWindow, ARecordOfAGroupAndBack) {
     showTopics();
     ASSERT_TRUE(
         waitUntil([&] { return page().picker().model().indexOf(kOffsetsName, TopicOrigin::Cluster).isValid(); }));
-    page().showRecordsOf(QString::fromStdString(group));
+    page().links().showRecordsOf(QString::fromStdString(group));
     ASSERT_TRUE(waitUntil([&] { return rowCount() == 1; }));
     EXPECT_EQ(cell(0, TopicRowsModel::TypeColumn), QStringLiteral("OffsetCommit"));
     EXPECT_THAT(cell(0, TopicRowsModel::AboutColumn).toStdString(), HasSubstr(m_topic));
@@ -155,7 +155,7 @@ TEST_F(TopicsOfTheWindow, AGroupThatIsNotInThePartitionOfItsHashIsLookedForInAll
     showTopics();
     ASSERT_TRUE(
         waitUntil([&] { return page().picker().model().indexOf(kOffsetsName, TopicOrigin::Cluster).isValid(); }));
-    page().showRecordsOf(QStringLiteral("nowhere"));
+    page().links().showRecordsOf(QStringLiteral("nowhere"));
     EXPECT_TRUE(page().bar().start()->partition.has_value());
     ASSERT_TRUE(waitUntil([&] { return !page().bar().start()->partition.has_value(); }));
     EXPECT_THAT(page().messages().cause().toStdString(), HasSubstr("reading all partitions"));
@@ -167,7 +167,7 @@ TEST_F(TopicsOfTheWindow, TheNewestRecordsAreCountedFollowedAndLeftForALocation)
     batch.records.assign(600, plainRecord("k", "v"));
     ASSERT_TRUE(produce(sealed(batch, 0)));
     showTopics();
-    ASSERT_TRUE(page().chooseTopic(topic()));
+    ASSERT_TRUE(page().links().chooseTopic(topic()));
     ASSERT_TRUE(waitUntil([&] { return page().bar().facts() == u"newest 500 of 600 offsets"; }));
     page().bar().follow().click();
     ASSERT_TRUE(waitUntil([&] { return rowCount() == 500; }));
@@ -191,7 +191,7 @@ TEST_F(TopicsOfTheWindow, TheListIsReloadedAfterAProduceAndOnRefresh) {
     batch.records = {plainRecord("k", "v")};
     ASSERT_TRUE(produce(sealed(batch, 0)));
     showTopics();
-    ASSERT_TRUE(page().chooseTopic(topic()));
+    ASSERT_TRUE(page().links().chooseTopic(topic()));
     ASSERT_TRUE(waitUntil([&] { return rowCount() == 1 && !page().isReading(); }));
     m_window.showPage(Page::Compose);
     ASSERT_TRUE(produce(sealed(batch, 0)));
@@ -235,7 +235,7 @@ TEST_F(TopicsOfTheWindow, AnOpenTransactionIsNamed) {
 
     showTopics();
     m_window.activateWindow();
-    ASSERT_TRUE(page().chooseTopic(topic()));
+    ASSERT_TRUE(page().links().chooseTopic(topic()));
     QTest::keyClick(&m_window, Qt::Key_R, Qt::ControlModifier);
     ASSERT_TRUE(waitUntil([&] { return rowCount() == 2 && !page().isReading(); }));
     EXPECT_EQ(cell(0, TopicRowsModel::AboutColumn), QStringLiteral("o-1"));
@@ -265,7 +265,7 @@ TEST_F(TopicsOfTheWindow, TheOverviewListsAGroupAndLeadsToItsPartition) {
     ASSERT_TRUE(commit(group, 42));
     ASSERT_TRUE(commit(group, 2));
     showTopics();
-    ASSERT_TRUE(waitUntil([&] { return page().chooseTopic(kOffsetsName); }));
+    ASSERT_TRUE(waitUntil([&] { return page().links().chooseTopic(kOffsetsName); }));
     page().tabs().setCurrent(TopicTabs::Tab::Overview);
     OverviewTab& overview = page().tabs().overview();
     ASSERT_TRUE(waitUntil([&] { return overview.survey() != nullptr; }));
@@ -290,7 +290,7 @@ TEST_F(TopicsOfTheWindow, ASearchLeavesNoLargeResponseInTraffic) {
     batch.records = {plainRecord("large", std::string(kLargeValueBytes, 'x')), plainRecord("wanted", "v")};
     ASSERT_TRUE(produce(sealed(batch, 0)));
     showTopics();
-    ASSERT_TRUE(page().chooseTopic(topic()));
+    ASSERT_TRUE(page().links().chooseTopic(topic()));
     page().rows().setFilterText(QStringLiteral("key:wanted"));
     Q_EMIT page().rows().filterBar().searchRequested(std::nullopt);
     ASSERT_TRUE(waitUntil([&] { return page().rows().countText() == u"1 match in 2 records searched"; }));
@@ -362,7 +362,7 @@ TEST_F(TopicsOfTheWindow, TheBrokersSayWhatTheirLogDoesAndNotWhatAnotherOneDoes)
     const std::string group = m_topic + "-group";
     ASSERT_TRUE(commit(group, 42));
     showTopics();
-    ASSERT_TRUE(waitUntil([&] { return page().chooseTopic(kOffsetsName); }));
+    ASSERT_TRUE(waitUntil([&] { return page().links().chooseTopic(kOffsetsName); }));
     const auto differencesOfGroup = [&] {
         page().compareWithBrokers();
         const auto& window = *page().findChild<BrokerComparisonWindow*>();
@@ -412,9 +412,9 @@ TEST_F(TopicsOfTheWindow, RecordsOutlastAReconnectButNotAChangeOfCluster) {
     TopicsPage& page = m_window.topics();
     ASSERT_TRUE(waitUntil([&] {
         m_window.workbench().refresh().waitForFinished();
-        return page.chooseTopic(QString::fromStdString(m_topic));
+        return page.links().chooseTopic(QString::fromStdString(m_topic));
     }));
-    page.read();
+    page.loader().read();
     ClusterView view = m_window.workbench().refresh().result().value();
     page.setCluster({});
     page.setCluster(view);

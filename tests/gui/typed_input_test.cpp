@@ -246,12 +246,12 @@ TEST_F(TypedInput, InvalidTextFollowsItsField) {
     EXPECT_TRUE(form().isVisible());
     EXPECT_EQ(shown(kOffsetPath), "1,067");
 
-    page().draft().duplicate(field("topics[0]"));
+    page().draft().editor().duplicate(field("topics[0]"));
     typeIntoField(kOffsetPath, QStringLiteral("1067"));
     expectBlockedBy("FetchOffset in topics[1]");
-    page().draft().move(field("topics[1]"), -1);
+    page().draft().editor().move(field("topics[1]"), -1);
     expectBlockedBy("FetchOffset in topics[0]");
-    page().draft().removeElement(field("topics[0]"));
+    page().draft().editor().removeElement(field("topics[0]"));
     EXPECT_EQ(blocker(), "");
     page().draft().undo();
     expectBlockedBy("FetchOffset");
@@ -287,10 +287,10 @@ TEST_F(TypedInput, InvalidTextFollowsItsRecord) {
     DraftModel& draft = page().draft();
     const auto inBatch = [this](const char* path) { return field((kRecordsPath + std::string(path)).c_str()); };
     typeIntoField("topicData[0].partitionData[0].records[0].records[0].timestamp", QStringLiteral("1,067"));
-    draft.addElements(inBatch("[0].records"), 2);
-    draft.move(inBatch("[0].records[0]"), 1);
-    draft.duplicate(inBatch("[0]"));
-    draft.removeElement(inBatch("[0].records[1]"));
+    draft.editor().addElements(inBatch("[0].records"), 2);
+    draft.editor().move(inBatch("[0].records[0]"), 1);
+    draft.editor().duplicate(inBatch("[0]"));
+    draft.editor().removeElement(inBatch("[0].records[1]"));
     expectBlockedBy("Timestamp in topicData[0].partitionData[0].records[1].records[1]");
 
     const QModelIndex cell = inBatch("[1].records[1].timestamp");
@@ -303,7 +303,7 @@ TEST_F(TypedInput, InvalidTextFollowsItsRecord) {
 TEST_F(TypedInput, EveryWayToSendOrSaveIsBlocked) {
     open("Fetch", 12);
     typeIntoField(kOffsetPath, QStringLiteral("1,067"));
-    const QSignalSpy blocked(&page(), &ComposePage::notSent);
+    const QSignalSpy blocked(&page().notices(), &RequestNotices::notSent);
     page().findChild<QAbstractButton*>(QStringLiteral("send"))->click();
     for (const ActionId id : {ActionId::Send, ActionId::SendAtAllVersions, ActionId::RepeatRequest}) {
         trigger(m_window, id);
@@ -312,7 +312,7 @@ TEST_F(TypedInput, EveryWayToSendOrSaveIsBlocked) {
     page().tools().malform(FrameFault::TrailingBytes);
     EXPECT_FALSE(page().isEditingBytes());
     const QTemporaryDir folder;
-    page().collection().saveAs(folder.filePath(QStringLiteral("fetch")));
+    page().collection().files().saveAs(folder.filePath(QStringLiteral("fetch")));
     EXPECT_TRUE(page().messages().cause().contains(u"not saved. Invalid value for FetchOffset"));
     EXPECT_TRUE(QDir(folder.path()).isEmpty());
 }
@@ -407,7 +407,7 @@ TEST_F(TypedInput, ALongValueIsSentAndCopiedWhole) {
         waitUntil([&] { return copy(decoded, decoded.model()->index(0, RecordTableModel::ValueColumn)) == value; }));
 
     m_window.showPage(Page::Topics);
-    ASSERT_TRUE(waitUntil([&] { return m_window.topics().chooseTopic(topic); }));
+    ASSERT_TRUE(waitUntil([&] { return m_window.topics().links().chooseTopic(topic); }));
     trigger(m_window, ActionId::ReadTopic);
     auto& rows = named<QTableView>(m_window.topics(), "Records of the topic");
     ASSERT_TRUE(waitUntil([&] { return rows.model()->rowCount() == 1; }));

@@ -163,7 +163,7 @@ TEST_F(ConnectedWindow, AllTopicsAreAskedForAsEachVersionSaysIt) {
     DraftModel& draft = m_window.compose().draft();
     const auto topics = [&draft] { return draft.indexOfPath(QStringLiteral("topics")); };
     compose(kMetadata, 1);
-    draft.addElement(topics());
+    draft.editor().addElement(topics());
     draft.setData(draft.indexOfPath(QStringLiteral("topics[0].name")).siblingAtColumn(TreeColumn::Value),
                   QStringLiteral("listed"));
     ASSERT_TRUE(sendAndWait("Send Metadata")) << "the broker makes the topic";
@@ -181,7 +181,7 @@ TEST_F(ConnectedWindow, AllTopicsAreAskedForAsEachVersionSaysIt) {
 }
 
 TEST_F(ConnectedWindow, SecretsAreShownInThePageByItsAction) {
-    Inspector& inspector = m_window.traffic().inspector();
+    Inspector& inspector = m_window.traffic().exchange().inspector();
     m_window.showPage(Page::Traffic);
     EXPECT_FALSE(inspector.showsSecrets());
     QTest::keyClick(&m_window, Qt::Key_H, Qt::ControlModifier | Qt::ShiftModifier);
@@ -242,7 +242,7 @@ TEST_F(ConnectedWindow, AnExchangeOfTheTrafficPageOpensInCompose) {
     m_window.showPage(Page::Traffic);
     ASSERT_TRUE(waitUntil([&] { return traffic.model().indexOf(sent->id).isValid(); }));
     traffic.table().setCurrentIndex(traffic.model().indexOf(sent->id));
-    ASSERT_TRUE(waitUntil([&] { return traffic.inspector().tree() != nullptr; }));
+    ASSERT_TRUE(waitUntil([&] { return traffic.exchange().inspector().tree() != nullptr; }));
     bool opened = false;
     QObject::connect(&m_window.compose(), &ComposePage::exchangeOpened, &m_window, [&opened] { opened = true; });
     QTest::keyClick(&m_window, Qt::Key_E, Qt::ControlModifier);
@@ -265,8 +265,8 @@ TEST_F(ConnectedWindow, AnExchangeOfTheTrafficPageOpensInCompose) {
 TEST_F(ConnectedWindow, AnOpenedRequestKeepsItsValuesWhenTheVersionMoves) {
     compose(kMetadata, 4);
     DraftModel& draft = m_window.compose().draft();
-    draft.setNull(draft.indexOfPath(QStringLiteral("topics")), false);
-    ASSERT_TRUE(draft.addElement(draft.indexOfPath(QStringLiteral("topics"))).isValid());
+    draft.editor().setNull(draft.indexOfPath(QStringLiteral("topics")), false);
+    ASSERT_TRUE(draft.editor().addElement(draft.indexOfPath(QStringLiteral("topics"))).isValid());
     ASSERT_TRUE(draft.setData(draft.indexOfPath(QStringLiteral("topics[0].name")).siblingAtColumn(TreeColumn::Value),
                               QStringLiteral("kept")));
     const auto sent = sendAndWait();
@@ -291,8 +291,8 @@ TEST_F(ConnectedWindow, AnOpenedRequestTakesNothingAway) {
     const auto name = [&draft] {
         return draft.indexOfPath(QStringLiteral("topics[0].name")).siblingAtColumn(TreeColumn::Value);
     };
-    draft.setNull(draft.indexOfPath(QStringLiteral("topics")), false);
-    ASSERT_TRUE(draft.addElement(draft.indexOfPath(QStringLiteral("topics"))).isValid());
+    draft.editor().setNull(draft.indexOfPath(QStringLiteral("topics")), false);
+    ASSERT_TRUE(draft.editor().addElement(draft.indexOfPath(QStringLiteral("topics"))).isValid());
     ASSERT_TRUE(draft.setData(name(), QStringLiteral("mine")));
     int opened = 0;
     QObject::connect(&m_window.compose(), &ComposePage::exchangeOpened, &m_window, [&opened] { ++opened; });

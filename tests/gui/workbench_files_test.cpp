@@ -162,7 +162,7 @@ TEST_F(KeptRequests, SavingOverAFileIsTakenBackUnlessThatHasChangedSince) {
     panel.openChosen();
     ASSERT_TRUE(waitUntil([&] { return page.version() == 12 && !panel.isReading(); }));
     const auto save = [&] {
-        panel.save();
+        panel.files().save();
         return waitUntil([&] { return !panel.isReading(); }) && text() != before;
     };
     page.setVersion(9);
@@ -265,9 +265,9 @@ TEST_F(KeptRequests, ACollectionIsRunAndARequestChangedAndSaved) {
     m_window.compose().showCollection();
     panel.open(path(""));
     ASSERT_TRUE(waitUntil([&] { return !panel.isReading() && panel.model().rowCount() == 1; }));
-    panel.run();
-    ASSERT_TRUE(
-        waitUntil([&] { return !panel.isReading() && !panel.isRunning() && !panel.messages().cause().isEmpty(); }));
+    panel.runner().run();
+    ASSERT_TRUE(waitUntil(
+        [&] { return !panel.isReading() && !panel.runner().isRunning() && !panel.messages().cause().isEmpty(); }));
     EXPECT_EQ(panel.messages().cause(), QStringLiteral("2 of 3 requests passed."));
     const auto outcome = [&](const std::string& name) {
         return panel.model().indexOf(fileOf(name)).data(CollectionModel::OutcomeRole).toString();
@@ -292,7 +292,7 @@ TEST_F(KeptRequests, ACollectionIsRunAndARequestChangedAndSaved) {
     const QModelIndex field = draft.indexOfPath(QStringLiteral("allowAutoTopicCreation"));
     ASSERT_TRUE(field.isValid());
     ASSERT_TRUE(draft.setData(field, false));
-    panel.save();
+    panel.files().save();
     ASSERT_TRUE(waitUntil([&] { return !panel.isReading(); }));
     std::ifstream file(m_folder / "1-brokers.request");
     const std::string text{std::istreambuf_iterator<char>(file), {}};
@@ -358,7 +358,7 @@ TEST_F(KeptRequests, AReplayKnowsTheTopicOfAnIdThoughTheFilterHidesWhoNamedIt) {
     ASSERT_TRUE(setTopic("topics[0].name"));
     ASSERT_NE(sendAndWait("Send CreateTopics"), nullptr);
     m_window.showPage(Page::Topics);
-    ASSERT_TRUE(QTest::qWaitFor([&] { return m_window.topics().chooseTopic(topic); }, 60'000));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return m_window.topics().links().chooseTopic(topic); }, 60'000));
     compose(api_key::kFetch, 13);
     ASSERT_TRUE(setTopic("topics[0].topicId"));
     const auto sent = sendAndWait();
@@ -454,7 +454,7 @@ TEST_F(KeptRequests, AFullDiskIsSaidAndLeavesEachFileAsItWas) {
     this->compose(api_key::kMetadata, 9);
     {
         const testing::FullDisk full(8);
-        page.collection().saveAs(path("kept.request"));
+        page.collection().files().saveAs(path("kept.request"));
         EXPECT_EQ(page.collection().messages().kind(), StatusKind::Error);
         m_window.traffic().exportShown(ExchangeForm::Recording, path("kept.bsrec"));
         EXPECT_TRUE(waitUntil([&] { return m_window.traffic().messages().kind() == StatusKind::Error; }));

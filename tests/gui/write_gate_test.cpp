@@ -115,7 +115,7 @@ TEST_F(OneGate, ACollectionListsEveryWrite) {
     m_window.showPage(Page::Compose);
     panel.open(folder.path());
     ASSERT_TRUE(waitUntil([&] { return !panel.isReading(); }));
-    panel.run();
+    panel.runner().run();
     expectOtherClusterFirst(panel.question());
     const QAbstractItemModel& rows = *panel.question().table().model();
     ASSERT_EQ(rows.rowCount(), 2);

@@ -14,7 +14,7 @@ TEST_F(WritePreviews, DroppedOverridesAreListedAndCanBeKept) {
     const QString topic = QUuid::createUuid().toString(QUuid::Id128);
     open("CreateTopics", 5);
     typeIntoField("topics[0].name", topic);
-    page().draft().addElement(field("topics[0].configs").siblingAtColumn(0));
+    page().draft().editor().addElement(field("topics[0].configs").siblingAtColumn(0));
     typeIntoField("topics[0].configs[0].name", QStringLiteral("cleanup.policy"));
     typeIntoField("topics[0].configs[0].value", QStringLiteral("compact"));
     ASSERT_NE(sendAndWait("Send CreateTopics"), nullptr);

@@ -61,8 +61,8 @@ void DraftForm::setUpProblems() {
 // The path of a field of a record would fill a line.
 QString DraftForm::placeOfPath(const QString& path) const {
     const QModelIndex row = m_model.indexOfPath(path);
-    const bool isEmbedded = row.isValid() && (m_model.row(row).embedding != nullptr || isBatch(m_model.row(row)) ||
-                                              m_model.holdsRecords(row));
+    const bool isEmbedded = row.isValid() && (m_model.rowOf(row)->embedding != nullptr ||
+                                              isBatch(*m_model.rowOf(row)) || m_model.holdsRecords(row));
     return isEmbedded ? row.data().toString() : path;
 }
 

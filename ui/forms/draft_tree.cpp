@@ -2,18 +2,15 @@
 
 #include "ui/forms/bytes_editor.h"
 #include "ui/forms/cell_keys.h"
-#include "ui/forms/draft_delegate.h"
 #include "ui/forms/field_editors.h"
 #include "ui/forms/row_bytes.h"
-#include "ui/models/base/roles.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/tables/field_columns.h"
 #include "ui/widgets/tables/minor_rows.h"
-#include "ui/widgets/tables/row_keys.h"
-
-#include <QContextMenuEvent>
 
 #include <QComboBox>
+#include <QContextMenuEvent>
+
 #include <algorithm>
 #include <utility>
 
@@ -27,7 +24,7 @@ constexpr int kMinRowBytes = 2;
 }  // namespace
 
 DraftTree::DraftTree(DraftModel& model, QWidget* parent)
-    : QTreeView(parent), m_model(model), m_delegate(new DraftDelegate(this)) {
+    : QTreeView(parent), m_model(model), m_commands(*this, model), m_delegate(new DraftDelegate(this)) {
     setModel(&model);
     m_columns = new FieldColumns(*this);
     m_columns->setBytesColumn([] { return std::pair(rowBytesWidth(kMinRowBytes), rowBytesWidth(kMaxRowBytes)); });
@@ -263,32 +260,9 @@ void DraftTree::mousePressEvent(QMouseEvent* event) {
     if (button != DraftDelegate::Button::None || index.data(Qt::CheckStateRole).isValid()) {
         setCurrentIndex(row.siblingAtColumn(TreeColumn::Value));
     }
-    switch (button) {
-        case DraftDelegate::Button::Add:
-            add(row);
-            return;
-        case DraftDelegate::Button::AllPartitions:
-            addAllPartitions(row);
-            return;
-        case DraftDelegate::Button::Format:
-            askForFormat(row);
-            return;
-        case DraftDelegate::Button::Structure:
-            askForStructure(row);
-            return;
-        case DraftDelegate::Button::Null:
-            setNullOf(row);
-            return;
-        case DraftDelegate::Button::Default:
-            m_model.resetToDefault(row);
-            return;
-        case DraftDelegate::Button::Remove:
-            m_model.removeElement(row);
-            return;
-        case DraftDelegate::Button::None:
-            break;
+    if (!m_commands.runButton(button, row)) {
+        QTreeView::mousePressEvent(event);
     }
-    QTreeView::mousePressEvent(event);
 }
 
 // A list that opens while the button is down would close with its release.
@@ -326,11 +300,46 @@ void DraftTree::resizeEvent(QResizeEvent* event) {
     if (currentIndex().data(InvalidInputRole).isValid()) {
         scrollTo(currentIndex());  // the message about it takes space from the tree
     }
-    sizeColumns();
+    m_columns->fit(fontMetrics().horizontalAdvance(QStringLiteral("99999")));
 }
 
-void DraftTree::sizeColumns() {
-    m_columns->fit(fontMetrics().horizontalAdvance(QStringLiteral("99999")));
+// What the form can do with a key comes before what the window would.
+bool DraftTree::event(QEvent* event) {
+    if (event->type() == QEvent::ShortcutOverride && m_commands.isOwnKey(*static_cast<QKeyEvent*>(event))) {
+        event->accept();
+        return true;
+    }
+    return QTreeView::event(event);
+}
+
+void DraftTree::keyPressEvent(QKeyEvent* event) {
+    const bool isReturn = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    if (isReturn && state() == EditingState) {
+        return;  // it ends the editor, which passes it on
+    }
+    const QModelIndex row = currentIndex().siblingAtColumn(TreeColumn::Field);
+    if (m_commands.runKey(*event, row)) {
+        return;
+    }
+    if ((isReturn || event->key() == Qt::Key_F2) && event->modifiers() == Qt::NoModifier && row.isValid() &&
+        edit(row.siblingAtColumn(TreeColumn::Value), EditKeyPressed, event)) {
+        return;
+    }
+    if (handleCellKey(*this, row.siblingAtColumn(TreeColumn::Value), *event)) {
+        return;
+    }
+    // Typing edits the value whatever column is current.
+    if (row.isValid() && currentIndex().column() != TreeColumn::Value && !event->text().isEmpty() &&
+        event->text()[0].isPrint()) {
+        setCurrentIndex(row.siblingAtColumn(TreeColumn::Value));
+    }
+    QTreeView::keyPressEvent(event);
+}
+
+void DraftTree::contextMenuEvent(QContextMenuEvent* event) {
+    if (const QModelIndex row = indexAt(event->pos()).siblingAtColumn(TreeColumn::Field); row.isValid()) {
+        m_commands.showMenu(row, event->globalPos());
+    }
 }
 
 }  // namespace brokerscope

@@ -1,13 +1,12 @@
 #pragma once
 
-#include "ui/models/draft/draft_model.h"
+#include "ui/forms/draft_commands.h"
 #include "ui/widgets/tables/tree_view_state.h"
 
 #include <QTreeView>
 
 namespace brokerscope {
 
-class DraftDelegate;
 class FieldColumns;
 class MinorRows;
 
@@ -22,6 +21,8 @@ public:
     void goTo(const QModelIndex& index);
     void selectFirstField();
     void showOnly(const QString& path);  // that row and those below it
+    void editCell(const QModelIndex& row);
+    void openNew(const QModelIndex& index);  // expands a row that was just added, and goes to its first field
     using QTreeView::edit;
     bool isEditing() const { return state() == EditingState; }
     DraftDelegate& delegate() const { return *m_delegate; }
@@ -48,31 +49,14 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    struct Command;
-    static const QList<Command>& commands();
-    const Command* commandFor(const QKeyEvent& event) const;
-    bool isOwnKey(const QKeyEvent& event) const;
-
     void setUpReset();
     void scrollToProducedValue();
     QModelIndex nextField(bool isForward);
     void openFirstRows(const QModelIndex& top = {});
-    void sizeColumns();
     void setHoveredRow(const QModelIndex& index);
-    void setNullOf(const QModelIndex& index);
-    void add(const QModelIndex& index);
-    void addMany(const QModelIndex& index);
-    void addAllPartitions(const QModelIndex& array);
-    void applyToAll(const QModelIndex& field);
-    void addTag(const QModelIndex& tags);
-    void askForLength(const QModelIndex& field);
-    void askForStructure(const QModelIndex& field);
-    void askForFormat(const QModelIndex& row);
-    void loadFile(const QModelIndex& row);
-    void editCell(const QModelIndex& row);
-    void openNew(const QModelIndex& index);
 
     DraftModel& m_model;
+    DraftCommands m_commands;
     DraftDelegate* m_delegate;
     FieldColumns* m_columns;
     MinorRows* m_minor = nullptr;

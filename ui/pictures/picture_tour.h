@@ -1,37 +1,35 @@
 #pragma once
 
-#include "ui/inspector/comparison_view.h"
-#include "ui/pictures/picture_samples.h"
-#include "ui/style/theme.h"
-
 #include <QElapsedTimer>
 #include <QObject>
 #include <QSize>
 #include <QString>
 #include <QStringList>
-#include <QTemporaryDir>
 
 #include <functional>
 #include <vector>
 
+class QWidget;
+
 namespace brokerscope {
 
-class Inspector;
 class MainWindow;
 
 // Saves the pictures of one chapter in light and dark, made on the broker that the window connects to:
-// DIR/<scene>-<theme>.png. The scenes show what users meet: each page, an answer, an error, a request that is refused,
-// a request that changes the cluster, edited bytes, records, files (those that are given, else what the run itself has
-// fetched), and the first start. TourRunner gives each chapter a new window. GUI thread; the window must outlive it.
+// DIR/<scene>-<theme>.png. addChapter() supplies the scenes, and TourRunner gives each chapter a new window.
+// GUI thread; the window must outlive it.
 class PictureTour : public QObject {
     Q_OBJECT
 
 public:
-    // `files`: folders of partitions and packet captures to show; empty: none.
+    // `files`: folders of partitions and packet captures to show; empty: what the run itself has fetched.
     PictureTour(MainWindow& window, QString directory, QSize size, QStringList files);
 
-    // Calls `connectWindow` unless the chapter needs no cluster. False: there is no such chapter; they count from 0.
-    bool begin(std::size_t chapter, const std::function<void()>& connectWindow);
+    void begin(const std::function<void()>& connectWindow);
+    void skipConnecting() { m_needsCluster = false; }  // begin() does not call `connectWindow`
+    void fail(const QString& sentence);
+    QSize size() const { return m_size; }
+    const QStringList& files() const { return m_files; }
     const QStringList& truncatedTexts() const { return m_cut; }
 
     void addStep(std::function<void()> prepare);
@@ -50,57 +48,17 @@ private:
         std::function<bool()> isDone = {};  // the step is repeated until then
     };
 
-    std::vector<std::function<void()>> chapters();
-    void addSampleRequests();
-    void makeStartSteps();
-    void makeComposeSteps();
-    void makeExchangeSteps();
-    void makeToolSteps();
-    void makeAnswerSteps();
-    void makeKeepingSteps();
-    void makeTrafficSteps();
-    void makeFrameSteps();
-    void addWindowScene(const QString& name, QWidget& window, std::function<void()> prepare);  // hidden afterwards
-    void makeRecordSteps();
-    void makeInspectorSteps();
-    void makeGroupSteps();
-    void makeTopicSteps();
-    void makeFileSteps();
-    void makeSampleSteps();
-    void addFolderScenes();
-    void addCaptureScenes();
-    void openSample(const Result<QString>& path);
-    void makeReferenceSteps();
-    void makeComposerSteps();
-    void composeRecords();
-    void send(int apiKey);
-    void refuse();
-    void sendUnknownVersion();
-    void makeProblems();
-    void choosePlace(const QString& path);
-    void chooseLastExchange();
-    void chooseExchange(int fromEnd);  // 1: the last one
-    static void chooseRecord(Inspector& inspector, int row);
-    void chooseBatch(int row);
-    void chooseFirstGroup();
-    void chooseTopicRow(int row);
     void next();
-    void fail(const QString& sentence);
 
     MainWindow& m_window;
     QString m_directory;
     QSize m_size;
     QStringList m_files;
-    // Set by scripts/run.sh for a broker that it has started. Without it the tour changes nothing in the cluster.
-    QString m_demoLogDirectory = qEnvironmentVariable("BROKERSCOPE_DEMO_LOG_DIR");
     std::vector<Step> m_steps;
     bool m_needsCluster = true;
     std::size_t m_step = 0;
     QElapsedTimer m_waiting;
     QStringList m_cut;  // texts, each with its picture
-    ComparedMessage m_compared;
-    PictureSamples m_samples;
-    QTemporaryDir m_folder;  // of history, collection and profiles
 };
 
 }  // namespace brokerscope

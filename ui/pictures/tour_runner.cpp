@@ -1,5 +1,6 @@
 #include "ui/pictures/tour_runner.h"
 
+#include "ui/pictures/tour_chapters.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/secret_prompt.h"
 
@@ -26,7 +27,8 @@ void TourRunner::begin() {
             window.connectAs(complete);
         });
     };
-    if (m_tour->begin(m_chapter++, connectWindow)) {
+    if (addChapter(*m_tour, window, m_chapter++)) {
+        m_tour->begin(connectWindow);
         return;
     }
     if (m_truncated.isEmpty()) {

@@ -35,7 +35,7 @@ void FirstSteps::begin() {
     connect(&m_window, &MainWindow::connected, this, &FirstSteps::compose);
     connect(&m_window, &MainWindow::connectFailed, this, &FirstSteps::fail);
     connect(&m_window.compose(), &ComposePage::answered, this, &FirstSteps::report);
-    connect(&m_window.compose(), &ComposePage::notSent, this, &FirstSteps::fail);
+    connect(&m_window.compose().notices(), &RequestNotices::notSent, this, &FirstSteps::fail);
 }
 
 void FirstSteps::compose() {

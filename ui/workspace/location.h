@@ -24,7 +24,7 @@ struct KafkaObject {
     int version = -1;
     GroupType groupType = GroupType::Unknown;
     std::optional<EventEvidence> evidence = {};
-    QString field = {};  // of that evidence, as GroupsPage::askForEvidence() takes it
+    QString field = {};  // of that evidence, as GroupEvidence::request() takes it
     std::shared_ptr<const Exchange> exchange = {};
 
     bool operator==(const KafkaObject&) const = default;

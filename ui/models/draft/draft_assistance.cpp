@@ -18,7 +18,7 @@ namespace {
 
 // The name of an entity or of a list of knownNames(); empty: none.
 std::string completionList(const DraftModel& model, const QModelIndex& index) {
-    const DraftRow& row = model.row(index);
+    const DraftRow& row = *model.rowOf(index);
     const DraftRow& owner = row.kind == RowKind::Element ? *row.parent->parent : *row.parent;
     const auto& rules = ruleOfStruct(*owner.structure).completions;
     const auto rule = rules.find(row.field->jsonName);
@@ -40,7 +40,7 @@ std::string completionList(const DraftModel& model, const QModelIndex& index) {
 }  // namespace
 
 QStringList fieldCompletions(const DraftModel& model, const QModelIndex& field) {
-    const FieldSpec* spec = model.row(field).field;
+    const FieldSpec* spec = model.rowOf(field)->field;
     if (spec == nullptr) {
         return {};
     }
@@ -61,7 +61,7 @@ QStringList fieldCompletions(const DraftModel& model, const QModelIndex& field) 
 
 QString unknownValueRemark(const DraftModel& model, const QModelIndex& cell) {
     const QModelIndex field = model.valueIndex(cell);
-    const DraftRow& row = model.row(field);
+    const DraftRow& row = *model.rowOf(field);
     const DraftValue* value =
         cell.column() == TreeColumn::Value && row.field != nullptr ? model.storedValue(row) : nullptr;
     if (value == nullptr || row.invalid != nullptr || row.embedding != nullptr) {
@@ -92,7 +92,7 @@ QString withUnknownValueRemark(const DraftModel& model, const QModelIndex& cell,
 }
 
 NodeRef topicOfPartitions(const DraftModel& model, const QModelIndex& array) {
-    if (!model.takesElements(array) || !listsPartitions(*model.row(array).field)) {
+    if (!model.takesElements(array) || !listsPartitions(*model.rowOf(array)->field)) {
         return {};
     }
     for (const NodeRef& key : elementKey(model.node(array).parent())) {
@@ -104,7 +104,7 @@ NodeRef topicOfPartitions(const DraftModel& model, const QModelIndex& array) {
 }
 
 bool setPartitions(DraftModel& model, const QModelIndex& array, const std::vector<std::int32_t>& partitions) {
-    const DraftRow& row = model.row(array);
+    const DraftRow& row = *model.rowOf(array);
     const DraftValue* stored = model.storedValue(row);
     const DraftArray* existing = stored != nullptr ? arrayIn(*stored) : nullptr;
     std::map<std::int64_t, const DraftValue*> byPartition;
@@ -118,11 +118,11 @@ bool setPartitions(DraftModel& model, const QModelIndex& array, const std::vecto
         }
         setPartitionOfElement(elements[i], partitions[i]);
     }
-    return model.setElements(array, std::move(elements));
+    return model.editor().setElements(array, std::move(elements));
 }
 
 bool canApplyToNeighbours(const DraftModel& model, const QModelIndex& field) {
-    const DraftRow& row = model.row(field);
+    const DraftRow& row = *model.rowOf(field);
     if (row.kind != RowKind::Field || row.parent->kind != RowKind::Element) {
         return false;
     }
@@ -134,7 +134,7 @@ bool applyToNeighbours(DraftModel& model, const QModelIndex& field) {
     if (!canApplyToNeighbours(model, field)) {
         return false;
     }
-    const DraftRow& row = model.row(field);
+    const DraftRow& row = *model.rowOf(field);
     std::vector<DraftValue> elements;
     for (const auto& element : row.parent->parent->children) {
         elements.push_back(cloneValue(*model.storedValue(*element)));
@@ -143,7 +143,7 @@ bool applyToNeighbours(DraftModel& model, const QModelIndex& field) {
             forgetEncoding(*structure);
         }
     }
-    return model.setElements(field.parent().parent(), std::move(elements));
+    return model.editor().setElements(field.parent().parent(), std::move(elements));
 }
 
 }  // namespace brokerscope

@@ -1,18 +1,21 @@
 #include "ui/models/draft/draft_model.h"
 
-#include "core/value/element_key.h"
-#include "ui/models/base/value_format.h"
-#include "ui/models/draft/draft_model_state.h"
+#include "core/value/draft/draft_defaults.h"
+#include "ui/models/base/spoken_field.h"
+#include "ui/models/draft/draft_assistance.h"
+#include "ui/models/draft/draft_cells.h"
+#include "ui/models/draft/draft_roles.h"
+
 #include <QDateTime>
 
 namespace brokerscope {
+
 DraftModel::DraftModel(FieldTexts texts, QObject* parent)
-    : QAbstractItemModel(parent), m_state(std::make_shared<State>(std::move(texts), std::make_shared<DraftContext>())) {
+    : QAbstractItemModel(parent)
+    , m_state(std::make_shared<DraftContent>(std::move(texts), std::make_shared<DraftContext>())) {
     context().document = [known = &registry()] { return DocumentContext{.registry = known}; };
     context().setNow(QDateTime::currentMSecsSinceEpoch());
 }
-
-DraftModel::~DraftModel() = default;
 
 void DraftModel::setDraft(ValueDraft body, int version) {
     const auto spec = m_state->texts.registry().spec("RequestHeader");
@@ -24,26 +27,15 @@ void DraftModel::setDraft(ValueDraft body, int version) {
 void DraftModel::setDraft(ValueDraft header, ValueDraft body, int version) {
     beginResetModel();
     m_state->start(std::move(header), std::move(body), version);
+    m_state->document->setAutomatic(m_clientId.toStdString(), m_correlationId);
     endResetModel();
     Q_EMIT versionChanged(version);
     Q_EMIT draftChanged();
     showSecrets(false);
 }
 
-void DraftModel::State::start(ValueDraft header, ValueDraft body, int version) {
-    rows = nullptr;
-    document = std::make_unique<DraftDocument>(texts.registry(), std::move(header), std::move(body), version, context);
-    document->setAutomatic(clientId.toStdString(), correlationId);
-    resetRows();
-    editedBytes = nullptr;
-    origins.clear();
-    folding.foldsBody = document->expandedBody().trailing.empty();
-    undo.clear();
-    redo.clear();
-}
-
 DraftModel::Content DraftModel::makeContent(ValueDraft header, ValueDraft body, int version) const {
-    auto content = std::make_shared<State>(m_state->texts, m_state->context);
+    auto content = std::make_shared<DraftContent>(m_state->texts, m_state->context);
     content->start(std::move(header), std::move(body), version);
     return content;
 }
@@ -52,11 +44,8 @@ void DraftModel::setContent(Content content) {
     showSecrets(false);
     beginResetModel();
     const Content before = std::exchange(m_state, std::move(content));
-    m_state->offers = before->offers;
-    m_state->clientId = before->clientId;
-    m_state->correlationId = before->correlationId;
     m_state->folding.isCompact = before->folding.isCompact;
-    m_state->document->setAutomatic(m_state->clientId.toStdString(), m_state->correlationId);
+    m_state->document->setAutomatic(m_clientId.toStdString(), m_correlationId);
     endResetModel();
     setNames(before->names);
     Q_EMIT stepped();
@@ -64,26 +53,12 @@ void DraftModel::setContent(Content content) {
     Q_EMIT draftChanged();
 }
 
-const DraftValue* DraftModel::storedValue(const DraftRow& row) const {
-    return m_state->rows->value(row);
-}
-
-const SchemaRegistry& DraftModel::registry() const {
-    return m_state->texts.registry();
-}
-
-bool DraftModel::isEmpty() const {
-    return m_state->document == nullptr;
-}
-
 void DraftModel::setVersion(int version) {
     if (isEmpty() || version == m_state->document->version()) {
         return;
     }
     if (auto carried = m_state->document->carriedBody(version, topicIdMapping(m_state->names))) {
-        const InvalidFields invalid = invalidFields();
-        adopt(writtenHeader().clone(), std::move(*carried), version);
-        setInvalidFields(invalid);
+        adoptKeepingInput(writtenHeader().clone(), std::move(*carried), version);
         return;
     }
     if (m_state->document->fits(version)) {
@@ -102,22 +77,12 @@ void DraftModel::setVersion(int version) {
     Q_EMIT draftChanged();
 }
 
-// Undo steps are kept as they are: they are bound to the definition that they were made with.
-void DraftModel::State::resetRows() {
-    typedIn = nullptr;
-    rows = std::make_unique<DraftRows>(document->header(), document->expandedBody());
-}
-
-int DraftModel::version() const {
-    return isEmpty() ? -1 : m_state->document->version();
-}
-
 void DraftModel::setAutomatic(const QString& clientId, std::int32_t correlationId) {
-    if (clientId == m_state->clientId && correlationId == m_state->correlationId) {
+    if (clientId == m_clientId && correlationId == m_correlationId) {
         return;
     }
-    m_state->clientId = clientId;
-    m_state->correlationId = correlationId;
+    m_clientId = clientId;
+    m_correlationId = correlationId;
     if (!isEmpty()) {
         m_state->document->setAutomatic(clientId.toStdString(), correlationId);
         announce();
@@ -132,10 +97,6 @@ void DraftModel::holdTopicIds(bool isHeld) {
     if (before != nullptr && before != context().cluster) {
         announce();
     }
-}
-
-void DraftModel::setOffers(EntityOffers offers) {
-    m_state->offers = std::move(offers);
 }
 
 void DraftModel::setNames(const EntityNames& names) {
@@ -154,30 +115,6 @@ void DraftModel::setNames(const EntityNames& names) {
     }
 }
 
-const EntityOffers& DraftModel::offers() const {
-    return m_state->offers;
-}
-
-const ValueDraft& DraftModel::body() const {
-    return m_state->document->body();
-}
-
-const ValueDraft& DraftModel::storedBody() const {
-    return m_state->document->storedBody();
-}
-
-const ValueDraft& DraftModel::writtenBody() const {
-    return m_state->document->writtenBody();
-}
-
-ValueDraft DraftModel::header() const {
-    return m_state->document->filledHeader().clone();
-}
-
-const ValueDraft& DraftModel::writtenHeader() const {
-    return m_state->document->header();
-}
-
 std::shared_ptr<const ValueTree> DraftModel::preview() const {
     return isEmpty() ? nullptr : m_state->document->preview();
 }
@@ -191,8 +128,6 @@ const std::vector<std::string>& DraftModel::overrides() const {
     static const std::vector<std::string> kNone;
     return isEmpty() ? kNone : m_state->document->problems().overrides;
 }
-
-// Rows and nodes.
 
 DraftRow* DraftModel::rowOf(const QModelIndex& index) const {
     if (index.isValid()) {
@@ -244,49 +179,10 @@ void DraftModel::setOrigins(const QHash<QString, QString>& origins) {
     m_state->origins.clear();
     for (auto origin = origins.begin(); origin != origins.end(); ++origin) {
         if (const DraftRow* row = m_state->rows->find(origin.key().toStdString())) {
-            m_state->origins.insert(origin.key(), {*origin, valueText(*row)});
+            m_state->origins.insert(origin.key(), {*origin, DraftCells(*m_state).valueText(*row)});
         }
     }
     announce();
-}
-
-QString DraftModel::compactText(DraftRow& row, int column) const {
-    if (const auto name = column == TreeColumn::Field ? m_state->embeddedName(row) : std::nullopt) {
-        return *name;
-    }
-    if (DraftRow& value = m_state->valueRow(row); &value != &row && column == TreeColumn::Value) {
-        return withMeaning(compactText(value, column), overrideText(row));
-    }
-    QString plain = text(row, column);
-    const bool isSummary = hasEmbedded(row) || isBatch(row) ||
-                           (row.embedding != nullptr && isBatch(*row.embedding) && row.structure != nullptr);
-    if (!m_state->folding.isCompact || column > TreeColumn::Value || isSummary) {
-        return plain;
-    }
-    const DraftRow* only = m_state->folding.foldedChild(*m_state->rows, row);
-    QString label;
-    if (only != nullptr || row.kind == RowKind::Element) {
-        label = m_state->texts.label(m_state->nodeOf(only != nullptr ? *only : row));
-    }
-    if (column == TreeColumn::Field) {
-        return only != nullptr                                ? plain + text(*only, column)
-               : row.kind == RowKind::Section && row.isHeader ? tr("Header")
-               : label.isEmpty()                              ? plain
-                                                              : label;
-    }
-    if (only != nullptr) {
-        return withMeaning(label.isEmpty() ? valueText(*only) : label, overrideText(row));
-    }
-    if (const NodeRef value = label.isEmpty() ? NodeRef() : elementValue(m_state->nodeOf(row)); value.isValid()) {
-        return valueText(*m_state->rowOf(value));
-    }
-    const auto origin = m_state->origins.isEmpty()
-                            ? m_state->origins.end()
-                            : m_state->origins.find(QString::fromStdString(m_state->rows->path(row)));
-    return !label.isEmpty() ? text(row, TreeColumn::Field)
-           : origin != m_state->origins.end() && origin->second == plain
-               ? withMeaning(plain.section(u'\u2003', 0, 0), origin->first)
-               : plain;
 }
 
 QModelIndex DraftModel::indexOfPath(const QString& path) const {
@@ -326,8 +222,324 @@ bool DraftModel::hasChildren(const QModelIndex& parent) const {
     return row != nullptr && parent.column() <= 0 && m_state->rows->hasChildren(*row);
 }
 
-int DraftModel::columnCount(const QModelIndex& /*parent*/) const {
-    return kDraftBytesColumn + 1;
+QVariant DraftModel::data(const QModelIndex& index, int role) const {
+    if (!index.isValid()) {
+        return {};
+    }
+    if (role == Qt::DisplayRole) {
+        return withUnknownValueRemark(*this, index, DraftCells(*m_state).compactText(*rowOf(index), index.column()));
+    }
+    return role == Qt::AccessibleTextRole ? spokenField(index)
+                                          : draftRoleData(*m_state, *rowOf(index), index.column(), role);
+}
+
+bool DraftModel::setData(const QModelIndex& index, const QVariant& value, int role) {
+    return editor().setData(index, value, role);
+}
+
+Qt::ItemFlags DraftModel::flags(const QModelIndex& index) const {
+    Qt::ItemFlags flags = QAbstractItemModel::flags(index);
+    if (!index.isValid() || index.column() != TreeColumn::Value) {
+        return flags;
+    }
+    const EditorKind editor = DraftRowValues(*m_state).editorOf(m_state->valueRow(*rowOf(index)));
+    if (editor == EditorKind::Bool) {
+        return flags | Qt::ItemIsUserCheckable;
+    }
+    return editor != EditorKind::None ? flags | Qt::ItemIsEditable : flags;
+}
+
+QVariant DraftModel::headerData(int section, Qt::Orientation orientation, int role) const {
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
+        return {};
+    }
+    const QString titles[] = {tr("Field"), tr("Value"), tr("Type"), tr("Offset"), tr("Length"), tr("Bytes")};
+    return section >= 0 && section <= kDraftBytesColumn ? QVariant(titles[section]) : QVariant();
+}
+
+std::shared_ptr<OpenDocument> DraftModel::document() const {
+    if (isEmpty() || m_state->document->opened() == nullptr) {
+        return nullptr;
+    }
+    const std::shared_ptr<OpenDocument>& opened = m_state->document->opened();
+    if (opened->parts().size() == 1) {
+        DraftNodes(*m_state).openBelow(m_state->rows->root());
+    }
+    return opened;
+}
+
+NodeRef DraftModel::node(const QModelIndex& index) const {
+    return index.isValid() ? DraftNodes(*m_state).nodeOf(*rowOf(index)) : NodeRef();
+}
+
+QModelIndex DraftModel::indexOf(const NodeRef& previewNode) const {
+    const bool hasRow = !isEmpty() && previewNode.isValid() && previewNode.kind() != NodeKind::Size &&
+                        previewNode.kind() != NodeKind::Frame;
+    return hasRow ? indexOfRow(DraftNodes(*m_state).rowOf(previewNode)) : QModelIndex();
+}
+
+void DraftModel::showSecrets(bool shown) {
+    if (shown != m_state->showsSecrets) {
+        Q_EMIT layoutAboutToBeChanged();
+        m_state->showsSecrets = shown;
+        if (const auto opened = document()) {
+            opened->showSecrets(shown);
+        }
+        Q_EMIT layoutChanged();
+        Q_EMIT secretsShown();
+    }
+}
+
+void DraftModel::stampRecords(std::int64_t nowMs) {
+    context().setNow(nowMs);
+    bool isChanged = false;
+    std::string path;
+    visitDraftStructs(m_state->document->expandedBody().root, nullptr, path,
+                      [&](DraftStruct& structure, const FieldSpec* /*owner*/, const std::string& /*at*/) {
+                          if (structure.spec != &batchFormSpec()) {
+                              return true;
+                          }
+                          if (hasUnstampedRecords(structure)) {
+                              forgetEncoding(structure);
+                              isChanged = true;
+                          }
+                          return false;
+                      });
+    if (isChanged) {
+        announce();
+    }
+}
+
+InvalidFields DraftModel::invalidFields() const {
+    return m_state->rows != nullptr ? m_state->rows->invalidFields(m_state->rows->root()) : InvalidFields();
+}
+
+void DraftModel::setInvalidFields(const InvalidFields& fields) {
+    if (isEmpty() || (fields.isEmpty() && invalidFields().isEmpty())) {
+        return;
+    }
+    for (std::vector<DraftRow*> pending{&m_state->rows->root()}; !pending.empty();) {
+        DraftRow& row = *pending.back();
+        pending.pop_back();
+        row.invalid.reset();
+        for (const auto& child : row.children) {
+            pending.push_back(child.get());
+        }
+    }
+    m_state->rows->markInvalid(fields);
+    announce();
+}
+
+bool DraftModel::takesElements(const QModelIndex& index) const {
+    return index.isValid() && brokerscope::isArray(*rowOf(index));
+}
+
+bool DraftModel::isArray(const QModelIndex& index) const {
+    return index.isValid() && brokerscope::isArray(*rowOf(index)) && !m_state->rows->isNull(*rowOf(index));
+}
+
+bool DraftModel::canHoldTags(const QModelIndex& index) const {
+    return index.isValid() && rowOf(index)->kind == RowKind::Tags;
+}
+
+bool DraftModel::isElement(const QModelIndex& index) const {
+    return index.isValid() && elementOf(index)->kind == RowKind::Element;
+}
+
+bool DraftModel::holdsRecords(const QModelIndex& index) const {
+    const DraftRow* row = index.isValid() ? rowOf(index) : nullptr;
+    return row != nullptr && row->kind == RowKind::Field && row->field->type == FieldType::Records &&
+           !row->field->isArray;
+}
+
+bool DraftModel::hasLength(const QModelIndex& index) const {
+    const DraftRow* row = index.isValid() ? rowOf(index) : nullptr;
+    // A message set has no count, and raw bytes have no length.
+    const bool isOfBatch = row != nullptr && row->parent != nullptr && isBatch(*row->parent);
+    if (isOfBatch && m_state->shapeOf(*row) != BatchShape::Batch) {
+        return false;
+    }
+    return row != nullptr && row->kind == RowKind::Field &&
+           (row->field->isArray || (row->field->type != FieldType::Struct && fixedSize(row->field->type) == 0));
+}
+
+// The bytes of every row may have moved, so every row that a view has seen is announced. Elements get their new names
+// only here: a row that keeps its place must not change while rows are inserted or removed beside it.
+void DraftModel::announce() {
+    m_state->document->changed();
+    std::vector<DraftRow*> pending{&m_state->rows->root()};
+    while (!pending.empty()) {
+        DraftRow* row = pending.back();
+        pending.pop_back();
+        if (!row->populated || row->children.empty()) {
+            continue;
+        }
+        for (const auto& child : row->children) {
+            child->number = child->position;
+        }
+        const DraftRow& last =
+            m_state->folding.isFolded(*row->children.back()) ? *row->children.front() : *row->children.back();
+        Q_EMIT dataChanged(indexOfRow(row->children.front().get()), indexOfRow(&last, kDraftBytesColumn));
+        for (const auto& child : row->children) {
+            if (child->populated) {
+                pending.push_back(child.get());
+            }
+        }
+    }
+    Q_EMIT draftChanged();
+}
+
+bool DraftModel::assign(DraftRow& row, DraftValue value) {
+    DraftValue* stored = m_state->rows->materialized(row);
+    if (stored == nullptr) {
+        return false;
+    }
+    row.invalid.reset();
+    if (auto* bytes = std::get_if<ByteBuffer>(&value); bytes != nullptr && row.kind == RowKind::Field) {
+        value = expandedValue(m_state->rows->message(row), *row.field, m_state->rows->path(row), std::move(*bytes),
+                              version(), context());
+    }
+    if (!brokerscope::isArray(row) && !isStructure(row) && structIn(value) == nullptr) {
+        *stored = std::move(value);
+        return true;
+    }
+    setUnfolded(row, true);
+    const QModelIndex parent = indexOfRow(&row);
+    if (const std::size_t before = m_state->rows->childCount(row); before > 0) {
+        beginRemoveRows(parent, 0, static_cast<int>(before) - 1);
+        row.children.clear();
+        endRemoveRows();
+    }
+    *stored = std::move(value);
+    m_state->rows->forgetChildren(row);
+    auto made = std::move(m_state->rows->childrenOf(row));
+    row.children.clear();
+    if (!made.empty()) {
+        beginInsertRows(parent, 0, static_cast<int>(made.size()) - 1);
+        row.children = std::move(made);
+        endInsertRows();
+    }
+    setUnfolded(row, false);
+    return true;
+}
+
+bool DraftModel::insert(DraftRow& array, std::size_t at, std::vector<DraftValue> values) {
+    if (m_state->rows->isNull(array)) {
+        assign(array, std::make_unique<DraftArray>());
+    }
+    const std::size_t before = m_state->rows->childCount(array);
+    if (values.empty() || m_state->rows->materialized(array) == nullptr) {
+        return false;
+    }
+    m_state->takeBackBytes(array);
+    setUnfolded(array, true);
+    beginInsertRows(indexOfRow(&array), static_cast<int>(at), static_cast<int>(at + values.size()) - 1);
+    m_state->rows->insertElements(array, at, std::move(values));
+    endInsertRows();
+    setUnfolded(array, false);
+    announce();
+    return m_state->rows->childCount(array) > before;
+}
+
+void DraftModel::moveElementRow(DraftRow& array, int from, int to) {
+    const QModelIndex parent = indexOfRow(&array);
+    beginMoveRows(parent, from, from, parent, to > from ? to + 1 : to);
+    m_state->rows->moveElement(array, static_cast<std::size_t>(from), static_cast<std::size_t>(to));
+    endMoveRows();
+}
+
+void DraftModel::removeElementRow(DraftRow& row) {
+    DraftRow& above = *row.parent;
+    const std::size_t at = row.position;
+    const bool isTag = row.kind == RowKind::UnknownTag;
+    setUnfolded(above, true);
+    beginRemoveRows(indexOfRow(&above), static_cast<int>(at), static_cast<int>(at));
+    isTag ? m_state->rows->removeUnknownTag(above, at) : m_state->rows->removeElements(above, at, 1);
+    endRemoveRows();
+    setUnfolded(above, false);
+}
+
+QModelIndex DraftModel::insertTagRow(DraftRow& tags, DraftTag tag) {
+    m_state->rows->childCount(tags);
+    const auto at = static_cast<int>(m_state->rows->positionForTag(tags, tag.tag));
+    beginInsertRows(indexOfRow(&tags), at, at);
+    m_state->rows->insertUnknownTag(tags, std::move(tag));
+    endInsertRows();
+    return index(at, 0, indexOfRow(&tags));
+}
+
+void DraftModel::undo() {
+    if (canUndo()) {
+        DraftContent::Snapshot step = std::move(m_state->undo.back());
+        m_state->undo.pop_back();
+        m_state->redo.push_back(m_state->now(step.version.has_value()));
+        stepTo(std::move(step));
+    }
+}
+
+void DraftModel::redo() {
+    if (canRedo()) {
+        DraftContent::Snapshot step = std::move(m_state->redo.back());
+        m_state->redo.pop_back();
+        m_state->keep(m_state->now(step.version.has_value()));
+        stepTo(std::move(step));
+    }
+}
+
+void DraftModel::stepTo(DraftContent::Snapshot step) {
+    restore(std::move(step.header), std::move(step.body), step.version.value_or(version()), step.invalid);
+    m_state->editedBytes = step.editedBytes;
+    Q_EMIT stepped();
+}
+
+void DraftModel::setEditedBytes(std::shared_ptr<const ByteBuffer> frame, bool isSameStep) {
+    if (isEmpty() || frame == m_state->editedBytes) {
+        return;
+    }
+    if (!isSameStep) {
+        m_state->remember();
+    }
+    m_state->editedBytes = std::move(frame);
+    if (m_state->editedBytes != nullptr) {
+        setInvalidFields({});
+    }
+}
+
+void DraftModel::adopt(ValueDraft header, ValueDraft body, int version, bool isSameStep) {
+    if (!isSameStep) {
+        m_state->remember();
+        m_state->undo.back().version = this->version();
+    }
+    m_state->editedBytes = nullptr;
+    restore(std::move(header), std::move(body), version);
+}
+
+void DraftModel::adoptKeepingInput(ValueDraft header, ValueDraft body, int version) {
+    const InvalidFields invalid = invalidFields();
+    adopt(std::move(header), std::move(body), version);
+    setInvalidFields(invalid);
+}
+
+void DraftModel::undoTyping() {
+    if (m_state->typedIn != nullptr) {
+        undo();
+    }
+}
+
+void DraftModel::restore(ValueDraft header, ValueDraft body, int version, const InvalidFields& invalid) {
+    const int before = this->version();
+    beginResetModel();
+    m_state->rows = nullptr;
+    m_state->document->replace(std::move(header), std::move(body));
+    m_state->document->setVersion(version);
+    m_state->resetRows();
+    m_state->folding.foldsBody = m_state->document->expandedBody().trailing.empty();
+    m_state->rows->markInvalid(invalid);
+    endResetModel();
+    if (version != before) {
+        Q_EMIT versionChanged(version);
+    }
+    Q_EMIT draftChanged();
 }
 
 }  // namespace brokerscope

@@ -47,6 +47,10 @@ bool isBatch(const DraftRow& row) {
     return row.kind == RowKind::Element && row.structure == &batchFormSpec();
 }
 
+bool isInBatchRow(const DraftRow& row) {
+    return row.embedding != nullptr && isBatch(*row.embedding);
+}
+
 bool isRecordHeader(const DraftRow& row) {
     return row.kind == RowKind::Element && row.structure == &recordHeaderSpec();
 }

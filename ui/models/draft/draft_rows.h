@@ -94,6 +94,7 @@ private:
 bool isStructure(const DraftRow& row);
 bool isArray(const DraftRow& row);  // a `records` field is one, of batches
 bool isBatch(const DraftRow& row);
+bool isInBatchRow(const DraftRow& row);  // anywhere below a batch
 bool isRecordHeader(const DraftRow& row);
 // A `records` field, or a bytes field that is expanded to a structure.
 bool hasEmbedded(const DraftRow& row);

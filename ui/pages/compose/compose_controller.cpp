@@ -7,7 +7,6 @@
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/message_navigator.h"
-#include "ui/models/draft/draft_model_state.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/compose/collections/collection_panel.h"
 #include "ui/pages/compose/compose_panes.h"
@@ -85,7 +84,7 @@ void ComposeController::followSession() {
     connect(session, &ClusterSession::profileChanged, this,
             [this](const Profile& profile) { m_page->collection().preferEnvironment(profile.environment); });
     connect(session, &ClusterSession::leaving, this, [this] {
-        m_page->collection().leaveCluster();
+        m_page->collection().runner().leaveCluster();
         m_page->tools().leaveCluster();
     });
     connect(session, &ClusterSession::readOnlyChanged, this, [this](bool readOnly) {
@@ -191,9 +190,10 @@ void ComposeController::addCollectionActions() {
     });
     // The Save key saves what is on screen.
     context().actions.on(ActionId::SaveRequest, this, [this] {
-        isShown() ? m_page->collectionInSight().save() : context().actions.action(ActionId::SaveWorkspace)->trigger();
+        isShown() ? m_page->collectionInSight().files().save()
+                  : context().actions.action(ActionId::SaveWorkspace)->trigger();
     });
-    on(ActionId::SaveRequestAs, [this] { m_page->collectionInSight().saveAs(); });
+    on(ActionId::SaveRequestAs, [this] { m_page->collectionInSight().files().saveAs(); });
     on(ActionId::ShowCollection, [this] { m_page->showCollection(); });
     const auto onCollection = [this](ActionId id, void (CollectionPanel::*handler)()) {
         on(id, [this, handler] {
@@ -203,16 +203,16 @@ void ComposeController::addCollectionActions() {
     };
     onCollection(ActionId::OpenCollection, &CollectionPanel::askForFolder);
     // A hidden collection is shown first, not run.
-    for (const auto& [id, run] : {std::pair{ActionId::RunCollection, &CollectionPanel::runOrStop},
-                                  std::pair{ActionId::RunRequest, &CollectionPanel::runChosen}}) {
+    for (const auto& [id, run] : {std::pair{ActionId::RunCollection, &CollectionRunner::runOrStop},
+                                  std::pair{ActionId::RunRequest, &CollectionRunner::runChosen}}) {
         context().actions.action(id)->setAutoRepeat(false);
         context().actions.on(id, this, [this, run = run] {
             CollectionPanel& collection = m_page->collection();
-            const bool mayRun = collection.isVisibleTo(&context().window) || collection.isRunning();
+            const bool mayRun = collection.isVisibleTo(&context().window) || collection.runner().isRunning();
             go({Page::Compose});
             m_page->showCollection();
             if (mayRun) {
-                (collection.*run)();
+                (collection.runner().*run)();
             }
         });
     }

@@ -1,15 +1,17 @@
 #include "ui/pages/compose/compose_page.h"
 
-#include "core/exchange/brokers/named_topic_ids.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/frame_facts.h"
 #include "core/schema/definitions/api_keys.h"
+#include "core/workbench/client/write_outcome.h"
 #include "ui/forms/draft_delegate.h"
 #include "ui/forms/draft_form.h"
 #include "ui/forms/draft_tree.h"
 #include "ui/inspector/inspector.h"
+#include "ui/models/base/value_format.h"
 #include "ui/models/draft/draft_assistance.h"
 #include "ui/pages/compose/api_panel.h"
+#include "ui/pages/compose/collections/collection_model.h"
 #include "ui/pages/compose/collections/collection_panel.h"
 #include "ui/pages/compose/compose_panes.h"
 #include "ui/pages/compose/compose_side.h"
@@ -17,6 +19,7 @@
 #include "ui/pages/compose/conversation/join_bar.h"
 #include "ui/pages/compose/history/history_panel.h"
 #include "ui/pages/compose/history/request_history.h"
+#include "ui/pages/compose/password_bar.h"
 #include "ui/pages/compose/request/compose_header.h"
 #include "ui/pages/compose/request/delivery_bar.h"
 #include "ui/pages/compose/request/input_guard.h"
@@ -24,12 +27,16 @@
 #include "ui/pages/compose/request/send_confirmation.h"
 #include "ui/pages/compose/request/tab_controller.h"
 #include "ui/pages/compose/request/target_box.h"
+#include "ui/pages/compose/request_notices.h"
 #include "ui/pages/compose/request_tools.h"
+#include "ui/pages/compose/response/assertion_list.h"
 #include "ui/pages/compose/response/response_panel.h"
 #include "ui/pages/compose/served_partitions.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/parts/version_story.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/behaviour/kept_sizes.h"
+#include "ui/widgets/maximize_button.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QApplication>
@@ -39,17 +46,9 @@
 #include <QTreeView>
 #include <QVBoxLayout>
 
-#include "core/workbench/client/write_outcome.h"
-#include "ui/models/base/value_format.h"
-#include "ui/pages/compose/collections/collection_model.h"
-#include "ui/pages/compose/history/history_model.h"
-#include "ui/pages/compose/password_bar.h"
-#include "ui/pages/compose/response/assertion_list.h"
-#include "ui/widgets/maximize_button.h"
 #include <utility>
 
 namespace brokerscope {
-
 namespace {
 
 constexpr int kComposeShare = 4;  // of the width, the list of APIs one
@@ -61,7 +60,7 @@ ComposePage::ComposePage(Workbench& workbench, const ReadingContext& context, QW
     , m_context(context)
     , m_current(context, [this] { return editorValues(); })
     , m_draft(m_current.draft())
-    , m_sender(workbench, m_current, [this] { return reportInvalidInput(); })
+    , m_sender(workbench, m_current, [this] { return m_notices->reportInvalidInput(); })
     , m_apis(new ApiPanel(context.registry(), this))
     , m_history(new RequestHistory(context, workbench.exchanges(), this))
     , m_historyPanel(new HistoryPanel(context, *m_history, this))
@@ -76,7 +75,7 @@ ComposePage::ComposePage(Workbench& workbench, const ReadingContext& context, QW
     , m_response(new ResponsePanel(context, this)) {
     createParts();
     m_request->form().tree().delegate().setPartitionSource(std::bind_front(&ComposePage::servedPartitions, this));
-    m_collection->setSaveCheck([this] { return !m_guard->blocks(tr("The request was not saved.")); });
+    m_collection->files().setSaveCheck([this] { return !m_guard->blocks(tr("The request was not saved.")); });
     connect(&workbench, &Workbench::exchangesAppended, m_history, &RequestHistory::takeNew);
     setUpLayout();
     setUpTabs();
@@ -102,6 +101,8 @@ void ComposePage::createParts() {
         m_current, m_sender,
         {*m_tabs, *m_confirmation, *m_response, *m_messages, m_header->sendButton(), m_header->steps()}, this);
     m_guard = new InputGuard(m_draft, *m_request, target(), *m_delivery, *m_messages, *this);
+    m_notices =
+        new RequestNotices(m_current, {*m_tabs, *m_guard, *m_confirmation, target(), *m_response, *m_messages}, this);
     m_tools = new RequestTools(
         m_current, m_sender,
         {*m_tabs, *m_guard, *m_collection, *m_request, target(), *m_delivery, *m_response, *m_messages}, this);
@@ -193,7 +194,7 @@ void ComposePage::setUpConnections() {
     connect(m_collection, &CollectionPanel::requestOpened, this,
             [this](const auto& opened, const std::string& file) { openFile(opened->request, file); });
     connect(m_collection, &CollectionPanel::outcomeShown, this, &ComposePage::showOutcome);
-    connect(m_collection, &CollectionPanel::connectWanted, this, &ComposePage::connectWanted);
+    connect(&m_collection->runner(), &CollectionRunner::connectWanted, this, &ComposePage::connectWanted);
     connect(m_guard, &InputGuard::metadataWanted, &m_sender, &RequestSender::refreshIfConnected);
     connect(m_header, &ComposeHeader::versionChosen, this, &ComposePage::setVersion);
     connect(&m_draft, &DraftModel::draftChanged, this, &ComposePage::updateSendState);
@@ -241,10 +242,10 @@ void ComposePage::setCluster(const ClusterView& view) {
     if (view.versions && !wasKnown && m_current.isUntouched() && !isEditorOpen()) {
         adaptExampleToCluster();
     }
-    if (view.versions && m_connectButton) {
+    if (view.versions && m_notices->offersToConnect()) {
         m_messages->clear();  // there is a cluster now; what else is said stays
     }
-    warnOfTypedAddress();
+    m_notices->warnOfTypedAddress();
 }
 
 // An example that was sent or stored keeps its body, and its version as long as the cluster supports that.
@@ -270,7 +271,7 @@ void ComposePage::setState(ClusterState state) {
     if (state == ClusterState::Connecting && m_messages->kind() == StatusKind::Error) {
         m_messages->clear();  // a failure of the previous connection
     }
-    m_collection->setState(state);
+    m_collection->runner().setState(state);
 }
 
 EditorValues ComposePage::editorValues() const {
@@ -294,27 +295,9 @@ void ComposePage::showTab() {
     showResponse();
     m_panes->showSide(ComposePanes::Request);
     if (std::exchange(tab().isRestored, false)) {
-        offerToDropTopicIds();
+        m_notices->offerToDropTopicIds();
     }
-    warnOfTypedAddress();
-}
-
-// Earlier releases stored the id of a topic beside the name that was typed.
-void ComposePage::offerToDropTopicIds() {
-    if (ValueDraft body = m_draft.storedBody().clone(); isEditingBytes() || !dropNamedTopicIds(body.root)) {
-        return;
-    }
-    m_messages->showMessage(
-        StatusKind::Info, tr("This request has a topic's ID beside its name, and sends the ID."),
-        tr("Without the ID, it also works on other clusters and after the topic was created again."));
-    connect(m_messages->addAction(tr("Drop the ID")), &QPushButton::clicked, this, [this] {
-        m_messages->clear();
-        const InvalidFields invalid = m_draft.invalidFields();
-        ValueDraft body = m_draft.storedBody().clone();
-        dropNamedTopicIds(body.root);
-        m_draft.adopt(m_draft.writtenHeader().clone(), std::move(body), m_draft.version());
-        m_draft.setInvalidFields(invalid);
-    });
+    m_notices->warnOfTypedAddress();
 }
 
 void ComposePage::askBeforeClosing(const SharedTab& edited) {
@@ -322,7 +305,7 @@ void ComposePage::askBeforeClosing(const SharedTab& edited) {
     m_messages->showMessage(StatusKind::Warning, tr("%1 has unsaved changes.").arg(m_tabs->bar().title(*edited)));
     connect(m_messages->addAction(tr("Save and close")), &QPushButton::clicked, this, [this, edited] {
         m_messages->clear();
-        m_collection->save();
+        m_collection->files().save();
         if (!m_collection->hasUnsavedChanges()) {
             m_tabs->closeWithoutAsking(edited);
         }
@@ -440,8 +423,7 @@ void ComposePage::openComposed(const ComposedRequest& request, const QString& or
 
 // A tab with unsaved changes stays. If its file has changed too, that opens beside it.
 void ComposePage::openFile(const ComposedRequest& request, const std::string& file) {
-    SharedTab old =
-        m_tabs->latest([&file](const RequestTab& tab) { return tab.link->file && tab.link->file->path() == file; });
+    SharedTab old = m_tabs->latest([&file](const RequestTab& tab) { return tab.link->isOf(file); });
     const SharedTab opened = m_tabs->makeTab(request.clone());
     if (old != nullptr) {
         m_tabs->select(old);
@@ -459,7 +441,7 @@ void ComposePage::openFile(const ComposedRequest& request, const std::string& fi
     m_tabs->open(opened, old);
     opened->isFromExample = false;  // its version is the file's
     m_current.showPlaceholder(tr("Request loaded from the collection. Edit, save or send it."));
-    offerToDropTopicIds();
+    m_notices->offerToDropTopicIds();
     QMetaObject::invokeMethod(&m_tabs->bar(), &RequestTabBar::updateTitles, Qt::QueuedConnection);  // once it is linked
 }
 
@@ -489,6 +471,119 @@ CollectionPanel& ComposePage::collectionInSight() {
 
 void ComposePage::showCollection() {
     collectionInSight().tree().setFocus(Qt::ShortcutFocusReason);
+}
+
+void ComposePage::setUpSending() {
+    connect(m_header, &ComposeHeader::sendRequested, this, &ComposePage::send);
+    connect(m_header, &ComposeHeader::cancelRequested, this, [this] { tab().sending.cancel(); });
+    connect(m_header, &ComposeHeader::overridesClicked, m_request, &RequestPane::showNextOverride);
+    connect(m_tools, &RequestTools::sendRequested, this, &ComposePage::send);
+    connect(m_opener, &ExchangeOpener::sendRequested, this, &ComposePage::sendForOtherPage);
+    connect(m_request, &RequestPane::bytesEdited, m_confirmation, &SendConfirmation::follow);
+    connect(m_opener, &ExchangeOpener::failed, m_notices, &RequestNotices::report);
+    connect(m_confirmation, &SendConfirmation::failed, m_notices, &RequestNotices::report);
+    connect(&m_current, &CurrentTab::exampleFailed, m_notices, &RequestNotices::report);
+    connect(&m_sender, &RequestSender::notConnected, m_notices, &RequestNotices::reportNotConnected);
+    connect(&m_sender, &RequestSender::aboutToSend, this, [this] {
+        m_request->clearVersionMarks();
+        m_messages->clear();
+        if (!m_response->isVisibleTo(this)) {
+            MaximizeButton::restoreAll(*this);
+        }
+    });
+    connect(&m_sender, &RequestSender::started, m_tabs, &TabController::keepCurrent);
+    connect(&m_sender, &RequestSender::started, this, &ComposePage::updateSendState);
+    connect(&m_sender, &RequestSender::failed, this, &ComposePage::updateSendState);
+    connect(&m_sender, &RequestSender::failed, m_notices, &RequestNotices::showUnsent);
+    connect(m_notices, &RequestNotices::connectWanted, this, &ComposePage::connectWanted);
+    connect(&m_sender, &RequestSender::responseAdded, this, &ComposePage::showResult);
+    connect(&m_sender, &RequestSender::finished, this, [this](const SharedTab& /*tab*/, const SendResult& result) {
+        m_tabs->bar().updateTitles();
+        Q_EMIT answered(result);
+    });
+}
+
+void ComposePage::updateSendState() {
+    m_header->setOverrideCount(isEditingBytes() ? 0 : m_draft.overrides().size());
+    if (tab().sending.isRunning()) {
+        m_header->setSendState(ComposeHeader::SendState::InFlight);
+        return;
+    }
+    const bool problems = isEditingBytes() ? m_request->areBytesMalformed()
+                                           : std::ranges::any_of(m_draft.problems(), [](const Diagnostic& one) {
+                                                 return one.severity != Severity::Note;
+                                             });
+    m_header->setSendState(problems ? ComposeHeader::SendState::Problems : ComposeHeader::SendState::Ready);
+}
+
+// What the edited bytes ask for may be another API, or another version, than the form's.
+void ComposePage::followBytes() {
+    const FrameFacts facts = isEditingBytes() ? frameFacts(m_request->frame()) : FrameFacts();
+    m_header->setBytesFacts(facts.apiKey, facts.apiVersion);
+    showVersion();
+}
+
+void ComposePage::send() {
+    if (m_collection->question().isAsking()) {
+        return;  // the tab is out of sight
+    }
+    if (QWidget* completions = QApplication::activePopupWidget()) {
+        completions->close();  // it would cover the confirmation
+    }
+    if (tab().sending.isRunning()) {
+        tab().sending.cancel();
+        return;
+    }
+    m_draft.holdTopicIds(false);
+    if (m_notices->reportInvalidInput() || m_tools->askAboutVariables()) {
+        return;
+    }
+    // Read-only mode refuses by itself.
+    if (m_sender.state() != ClusterState::Disconnected && !m_sender.workbench().settings().readOnly) {
+        m_confirmation->sendOrAsk();
+    } else {
+        sendNow(false);
+    }
+}
+
+void ComposePage::sendForOtherPage() {
+    m_collection->question().withdraw();
+    m_tabs->keepCurrent();
+    tab().isOneShot = true;
+    send();
+}
+
+void ComposePage::showResult(const SharedTab& sender, const QString& outcome, bool isEdited) {
+    const SendResult result = sender->responses.back().result;
+    if (isEdited && m_messages->isHidden() && result.response != nullptr) {
+        m_messages->showMessage(
+            StatusKind::Info, tr("The request was edited after it was sent. The response is for the earlier request."));
+    }
+    updateSendState();
+    if (sender == m_tabs->current()) {
+        sender->stored.isPreview =
+            std::exchange(sender->isOneShot, false) && !m_draft.canUndo() && !hasProblem(*result.exchange);
+        showResponse(true);
+        if (!m_request->isKeyboardInBytes()) {
+            m_panes->showSide(ComposePanes::Response);
+        }
+    } else {
+        m_messages->showMessage(outcome.isEmpty() ? StatusKind::Info : StatusKind::Warning,
+                                tr("%1: %2.").arg(apiText(m_context.registry(), *result.exchange),
+                                                  outcomeText(m_context.registry(), *result.exchange)),
+                                outcome.isEmpty() ? tr("The response is in its tab and in the history.") : outcome);
+    }
+}
+
+// What the answer below is an answer to, where it is no longer what is being made.
+void ComposePage::showAge() {
+    const auto frame = m_request->tree();
+    if (frame == nullptr) {
+        m_response->setFormRequest(tab().apiKey, version());
+        return;
+    }
+    const FrameFacts facts = frameFacts(*frame->bytes);
+    m_response->setFormRequest(facts.apiKey.value_or(-1), facts.apiVersion.value_or(-1));
 }
 
 }  // namespace brokerscope

@@ -1,10 +1,8 @@
 #pragma once
 
 #include "ui/pages/compose/exchange_opener.h"
+#include "ui/pages/compose/request_notices.h"
 #include "ui/pages/compose/tabs/request_sender.h"
-
-#include <QPointer>
-#include <QPushButton>
 
 namespace brokerscope {
 
@@ -17,15 +15,9 @@ class ComposeSide;
 class ConversationPanel;
 class DeliveryBar;
 class HistoryPanel;
-class InputGuard;
-class MessageBar;
 class RequestHistory;
 class RequestPane;
 class RequestTools;
-class ResponsePanel;
-class SendConfirmation;
-class TabController;
-class TargetBox;
 struct CollectedOutcome;
 struct ServedPartitions;
 
@@ -72,6 +64,7 @@ public:
     ComposePanes& panes() const { return *m_panes; }
     ConversationPanel& conversation() const { return *m_conversation; }
     InputGuard& inputGuard() const { return *m_guard; }
+    RequestNotices& notices() const { return *m_notices; }
     RequestTools& tools() const { return *m_tools; }
     RequestPane& request() const { return *m_request; }
     ResponsePanel& response() const { return *m_response; }
@@ -80,7 +73,6 @@ public:
 
 Q_SIGNALS:
     void answered(const brokerscope::SendResult& result);
-    void notSent(const QString& sentence);
     void exchangeOpened();  // its frame has been read
     void editingBytesChanged(bool editing);
     void pathHovered(const QString& text);
@@ -101,15 +93,10 @@ private:
     void applyVersion(int version, ExampleNames names);
     void openFile(const ComposedRequest& request, const std::string& file);
     ServedPartitions servedPartitions(const QModelIndex& array) const;
-    void report(const QString& sentence);  // why nothing was sent
-    bool reportInvalidInput();
     void showVersion();
     void updateSendState();
     void followBytes();
-    void showUnsent(const SharedTab& sender, const Error& error, const QString& outcome);
     void showResult(const SharedTab& sender, const QString& outcome, bool isEdited);
-    void warnOfTypedAddress();
-    void offerToDropTopicIds();
     void askBeforeClosing(const SharedTab& edited);
     bool isEditorOpen() const;
     void showAge();
@@ -118,7 +105,6 @@ private:
     CurrentTab m_current;
     DraftModel& m_draft;
     RequestSender m_sender;
-    QPointer<QPushButton> m_connectButton;  // of the message that there is no cluster
     ApiPanel* m_apis = nullptr;
     RequestHistory* m_history = nullptr;
     HistoryPanel* m_historyPanel = nullptr;
@@ -135,6 +121,7 @@ private:
     ExchangeOpener* m_opener = nullptr;
     ComposePanes* m_panes = nullptr;
     ConversationPanel* m_conversation = nullptr;
+    RequestNotices* m_notices = nullptr;
     RequestTools* m_tools = nullptr;
     AssertionList* m_assertions = nullptr;
 };

@@ -339,7 +339,7 @@ void GroupsController::select(const Location& location) {
             Qt::QueuedConnection);
     }
     if (location.object.evidence) {
-        m_page->askForEvidence(*location.object.evidence, location.object.field);
+        m_page->evidence().request(*location.object.evidence, location.object.field);
     }
 }
 

@@ -34,8 +34,8 @@ GroupsLink::GroupsLink(Workbench& workbench, const ReadingContext& context, Work
     m_page.setIdleText(tr("Connect to a cluster to watch its groups' members, assignments and rebalances live. Or open "
                           "text logs, a recording, a capture or a __consumer_offsets segment."),
                        tr("Connect…"));
-    connect(&m_page, &GroupsPage::evidenceWanted, this, &GroupsLink::showEvidence);
-    connect(m_evidence, &EvidenceFinder::found, &m_page, &GroupsPage::showEvidence);
+    connect(&m_page.evidence(), &GroupEvidence::requested, this, &GroupsLink::showEvidence);
+    connect(m_evidence, &EvidenceFinder::found, &m_page.evidence(), &GroupEvidence::show);
     connect(&m_workspace, &Workspace::feedReplaced, this, [this](SourceId id) {
         if (id == m_sourceId) {
             showFeed();
@@ -232,7 +232,7 @@ void GroupsLink::showEvidence(const EventEvidence& evidence, std::optional<bool>
     } else if (!feed->isLive() || evidence.feed > 0) {
         m_evidence->findKept(feed->files(), evidence, saved);
     } else if (m_cluster.isEmpty() && evidence.source == EventSource::Offsets) {
-        m_page.showEvidence(tr("Connect to read this record"), nullptr);
+        m_page.evidence().show(tr("Connect to read this record"), nullptr);
     } else {
         m_evidence->find(evidence);
     }

@@ -1,5 +1,4 @@
 #include "ui/pages/groups/groups_page.h"
-#include <QShowEvent>
 
 #include "core/groups/timeline/member_names.h"
 #include "core/text/formats/assignment_text.h"
@@ -8,20 +7,16 @@
 #include "ui/pages/groups/all_groups_panel.h"
 #include "ui/pages/groups/details/group_details.h"
 #include "ui/pages/groups/details/group_findings_list.h"
-#include "ui/pages/groups/details/group_now.h"
-#include "ui/pages/groups/details/group_tables.h"
 #include "ui/pages/groups/details/sequence_view.h"
+#include "ui/pages/groups/events_period.h"
 #include "ui/pages/groups/group_facts.h"
 #include "ui/pages/groups/group_lags.h"
-#include "ui/pages/groups/group_picker.h"
 #include "ui/pages/groups/groups_source_bar.h"
 #include "ui/pages/groups/log_findings_view.h"
 #include "ui/pages/groups/models/group_list_model.h"
 #include "ui/pages/groups/models/group_timelines.h"
-#include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/groups/overview/overview_view.h"
 #include "ui/pages/groups/source_texts.h"
-#include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/groups/timeline_export.h"
 #include "ui/pages/groups/timeline_tips.h"
 #include "ui/pages/groups/unlisted_findings_bar.h"
@@ -32,11 +27,12 @@
 
 #include <QLabel>
 #include <QPushButton>
+#include <QShowEvent>
 #include <QSplitter>
+#include <QStackedWidget>
 #include <QTimer>
 #include <QVBoxLayout>
 
-#include <QStackedWidget>
 #include <algorithm>
 #include <utility>
 
@@ -84,6 +80,7 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     , m_idleAction(tr("Connect…")) {
     m_columns->addWidget(makeList());
     m_panel = new GroupPanel(registry, *m_sourceBar, this);
+    m_evidence = new GroupEvidence(m_selection, timeline(), tables(), this);
     m_allGroups = new AllGroupsPanel(*m_sourceBar, this);
     m_panels->addWidget(m_panel);
     m_panels->addWidget(m_allGroups);
@@ -105,25 +102,14 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     layout->addWidget(m_logFindings, 1);
     setUpTimeline();
     setUpTables();
-    setUpTimeRange();
+    const auto reloadEvents = [this] { showsAllGroups() ? refreshAllGroups() : refreshEvents(); };
+    followPeriod(timeline(), details().events(), reloadEvents);
+    followPeriod(m_allGroups->view(), m_allGroups->events(), reloadEvents);
+    connect(&timeline(), &TimeView::pointerMoved, &lag(), &LineChart::showValueAt);
     connect(m_ticker, &QTimer::timeout, this, &GroupsPage::tick);
     connect(m_unlisted, &UnlistedFindingsBar::findingsWanted, this, &GroupsPage::allFindingsWanted);
     connect(m_logFindings, &LogFindingsView::activeChanged, this, &GroupsPage::updateShown);
     updateShown();
-}
-
-GroupsPage::~GroupsPage() = default;
-
-GroupListModel& GroupsPage::model() const {
-    return m_picker->model();
-}
-
-GroupDetails& GroupsPage::details() const {
-    return tables().details();
-}
-
-QTreeView& GroupsPage::list() const {
-    return m_picker->list();
 }
 
 QWidget* GroupsPage::makeList() {
@@ -154,7 +140,7 @@ void GroupsPage::setUpTimeline() {
     connect(&timeline(), &TimelineView::selectionChanged, this, [this] {
         findings().follow(timeline().selection());
         refreshAll();
-        followEvidence();
+        m_evidence->follow();
     });
     connect(&timeline(), &TimelineView::evidenceWanted, this, [this] {
         const TopicRecordPlace* record = timeline().evidence() ? nullptr : details().record();
@@ -173,9 +159,9 @@ void GroupsPage::setUpTables() {
         findings().setCurrentRow(0, QItemSelectionModel::ClearAndSelect);
     });
     connect(&details(), &GroupDetails::evidenceWanted, this,
-            [this](const auto& evidence) { askForEvidence(evidence); });
+            [this](const auto& evidence) { m_evidence->request(evidence); });
     connect(&details().events(), &EventTable::eventChosen, this, &GroupsPage::selectEvent);
-    connect(&tables(), &GroupTables::tableChanged, this, &GroupsPage::followEvidence);
+    connect(&tables(), &GroupTables::tableChanged, m_evidence, &GroupEvidence::follow);
     connect(&tables(), &GroupTables::pathHovered, this, &GroupsPage::pathHovered);
     connect(m_timelines, &GroupTimelines::changed, this, &GroupsPage::takeChanges);
     connect(m_timelines, &GroupTimelines::concluded, this, [this](const std::vector<TimelineEvent>& events) {
@@ -204,7 +190,7 @@ void GroupsPage::showFinding(const Finding& finding) {
         Q_EMIT timeline().rangeChanged();
     }
     refreshAll();
-    tables().table() == GroupTables::Table::Evidence ? followEvidence()
+    tables().table() == GroupTables::Table::Evidence ? m_evidence->follow()
                                                      : tables().setTable(GroupTables::Table::Details);
 }
 
@@ -356,10 +342,6 @@ void GroupsPage::chooseGroup(const QString& group) {
     m_selection.request(group.toStdString(), !group.isEmpty() && m_picker->choose(group));
 }
 
-void GroupsPage::chooseAllGroups() {
-    m_picker->chooseAllGroups();
-}
-
 // Empty: all groups.
 void GroupsPage::showChosen(const QString& group) {
     if (!m_selection.select(group.toStdString())) {
@@ -377,7 +359,11 @@ void GroupsPage::showChosen(const QString& group) {
 
 void GroupsPage::showGroup() {
     const bool isLive = m_feed && (m_feed->isLive() || m_feed->snapshot().files.isFollowing);
-    noteRange();
+    if (m_panels->currentWidget() == m_allGroups) {
+        m_range = m_allGroups->view().chosenRange();
+    } else if (timeline().shown() != nullptr) {
+        m_range = timeline().chosenRange();
+    }
     m_panels->setCurrentWidget(showsAllGroups() ? static_cast<QWidget*>(m_allGroups) : m_panel);
     m_events.clear();
     joinLag();
@@ -397,7 +383,7 @@ void GroupsPage::showGroup() {
     bar().setLive(isLive);
     m_problem.clear();
     refreshAll();
-    followEvidence();
+    m_evidence->follow();
     updateShown();
     m_panel->fitTimeline();
 }
@@ -411,10 +397,6 @@ void GroupsPage::joinLag() {
     }
     lag().setTrend(m_now != nullptr ? m_now->trend() : QString());
     findings().setTimeline(current());
-}
-
-SharedTimeline GroupsPage::current() const {
-    return m_now != nullptr ? m_now->timeline() : nullptr;
 }
 
 std::int64_t GroupsPage::nowMs() const {
@@ -564,10 +546,6 @@ void GroupsPage::setIdleText(const QString& nextStep, const QString& action) {
     updateShown();
 }
 
-void GroupsPage::focusFilter() {
-    m_picker->focusFilter();
-}
-
 bool GroupsPage::saveAs(TimelineBar::Export kind, const QString& path) {
     if (!m_feed || (current() == nullptr && !showsAllGroups())) {
         return false;
@@ -595,6 +573,19 @@ void GroupsPage::hideEvent(QHideEvent* event) {
     if (m_feed && m_feed->cluster() != nullptr) {
         m_feed->cluster()->setVisible({});
     }
+}
+
+EventTable& GroupsPage::events() const {
+    return showsAllGroups() ? m_allGroups->events() : details().events();
+}
+
+void GroupsPage::refreshEvents() {
+    std::vector<EventSentence> all;
+    if (m_now != nullptr) {
+        all = m_events.eventsOf(m_timelines->timeline(m_selection.group()), m_now->lag(), m_feed->isLive(),
+                                timeline().period().toMs);
+    }
+    details().events().setEvents(std::move(all));
 }
 
 }  // namespace brokerscope

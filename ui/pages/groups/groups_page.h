@@ -1,10 +1,12 @@
 #pragma once
 
+#include "ui/pages/groups/details/group_now.h"
+#include "ui/pages/groups/details/group_tables.h"
+#include "ui/pages/groups/group_evidence.h"
 #include "ui/pages/groups/group_panel.h"
-#include "ui/pages/groups/group_selection.h"
+#include "ui/pages/groups/group_picker.h"
 #include "ui/pages/groups/models/event_cache.h"
 #include "ui/pages/groups/overview/event_table.h"
-#include "ui/pages/groups/timeline/time_view.h"
 #include "ui/pages/groups/timeline_bar.h"
 #include "ui/parts/investigation_feed.h"
 
@@ -20,13 +22,8 @@ namespace brokerscope {
 
 class AllGroupsPanel;
 class EmptyPage;
-class GroupDetails;
-class GroupListModel;
-class GroupNow;
-class GroupPicker;
 class GroupTimelines;
 class LogFindingsView;
-class OpenDocument;
 class UnlistedFindingsBar;
 
 // The groups of a feed at the left; at the right all of them on one time axis, or of the chosen one a timeline, its
@@ -36,27 +33,22 @@ class GroupsPage : public QWidget {
 
 public:
     explicit GroupsPage(const SchemaRegistry& registry, QWidget* parent = nullptr);
-    ~GroupsPage() override;
 
     void setFeed(InvestigationFeed* feed);   // in place of an earlier one, and starts it. Not owned; null: none
     void chooseGroup(const QString& group);  // as soon as the list has it; empty: none
-    void chooseAllGroups();
+    void chooseAllGroups() { m_picker->chooseAllGroups(); }
     bool showsAllGroups() const { return m_selection.isAllGroups(); }
     QString group() const { return QString::fromStdString(m_selection.group()); }
-    void focusFilter();
+    void focusFilter() { m_picker->focusFilter(); }
     bool awaitsGroup() const { return !m_selection.requested().empty(); }
-    // `field`: a path as in a Citation, or only "request" or "response"; empty: what says most about the group.
-    void askForEvidence(const EventEvidence& evidence, const QString& field = {});
-    // Answers evidenceWanted(): what it is, and the exchange or record decoded; null where it is not kept any more.
-    void showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document);
     void setIdleText(const QString& nextStep, const QString& action);  // without a feed; the button is actionWanted()
     void setRemovalCheck(std::function<bool(const QString& memberId)> check) { m_canRemove = std::move(check); }
     // Of what is shown; nothing is written without a timeline. False: it could not be, and the page says why.
     bool saveAs(TimelineBar::Export kind, const QString& path);
 
-    GroupListModel& model() const;
+    GroupListModel& model() const { return m_picker->model(); }
     GroupTimelines& timelines() const { return *m_timelines; }
-    QTreeView& list() const;
+    QTreeView& list() const { return m_picker->list(); }
     GroupsSourceBar& sourceBar() const { return *m_sourceBar; }
     MessageBar& messages() const { return *m_messages; }
     const GroupNow* now() const { return m_now.get(); }  // not null while a timeline is shown
@@ -65,15 +57,14 @@ public:
     TimelineView& timeline() const { return m_panel->view(); }
     GroupFindingsList& findings() const { return m_panel->findings(); }
     LogFindingsView& logFindings() const { return *m_logFindings; }
-    GroupDetails& details() const;
+    GroupDetails& details() const { return tables().details(); }
     GroupTables& tables() const { return m_panel->tables(); }
+    GroupEvidence& evidence() const { return *m_evidence; }
     TimelineBar& bar() const { return m_panel->bar(); }
     AllGroupsPanel& allGroups() const { return *m_allGroups; }
     EventTable& events() const;  // of the view that is shown
 
 Q_SIGNALS:
-    // The owner finds the exchange or record by its id, and calls showEvidence().
-    void evidenceWanted(const brokerscope::EventEvidence& evidence, std::optional<bool> isRequest);
     void loaded();  // more of the feed is shown
     void actionWanted();
     void allFindingsWanted();
@@ -90,8 +81,6 @@ private:
     QWidget* makeList();
     void setUpTimeline();
     void setUpTables();
-    void setUpTimeRange();
-    void noteRange();
     void refreshEvents();
     void showSnapshot(const InvestigationSnapshot& before);
     void showFinished();
@@ -113,16 +102,12 @@ private:
     void refreshAllGroups();  // from the list as it is
     void joinLag();
     void showFinding(const Finding& finding);
-    void followEvidence();
-    SharedTimeline current() const;
+    SharedTimeline current() const { return m_now != nullptr ? m_now->timeline() : nullptr; }
     std::int64_t nowMs() const;
 
     QPointer<InvestigationFeed> m_feed;
     GroupSelection m_selection;
-    QString m_evidenceField;
-    std::int64_t m_evidenceOffset = -1;
-    QString m_evidenceMember;  // id of the member that the evidence last asked for is about
-    bool m_hasList = false;    // the feed has said which groups there are
+    bool m_hasList = false;  // the feed has said which groups there are
     std::int64_t m_refreshedMs = 0;
     std::int64_t m_listedMs = 0;
     GroupTimelines* m_timelines = nullptr;
@@ -133,6 +118,7 @@ private:
     LogFindingsView* m_logFindings = nullptr;
     QStackedWidget* m_panels = nullptr;
     GroupPanel* m_panel = nullptr;
+    GroupEvidence* m_evidence = nullptr;
     AllGroupsPanel* m_allGroups = nullptr;
     std::string m_problem;  // of the group that is shown; said once, so that it can be dismissed
     std::pair<std::string, std::int64_t> m_silence;  // likewise: its member id and last commit

@@ -5,7 +5,7 @@
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/topics/models/topic_words.h"
-#include "ui/pages/topics/ruler_batches.h"
+#include "ui/pages/topics/ruler/ruler_batches.h"
 #include "ui/pages/topics/state/key_history_panel.h"
 #include "ui/pages/topics/tab_row.h"
 #include "ui/style/metrics.h"

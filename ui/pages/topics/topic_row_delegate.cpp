@@ -1,7 +1,7 @@
 #include "ui/pages/topics/topic_row_delegate.h"
 
-#include "ui/pages/topics/fate_colour.h"
 #include "ui/pages/topics/models/topic_rows_model.h"
+#include "ui/pages/topics/ruler/fate_colour.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/tables/exact_values.h"

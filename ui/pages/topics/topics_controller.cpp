@@ -33,7 +33,7 @@ bool isGrowingCapture(const Source& source) {
 TopicsController::TopicsController(PageContext& context)
     : PageController(Page::Topics, ActionId::ShowTopics, context)
     , m_page(new TopicsPage(context.workbench, context.reading, &context.window)) {
-    on(ActionId::ReadTopic, [this] { m_page->read(); });
+    on(ActionId::ReadTopic, [this] { m_page->loader().read(); });
     on(ActionId::PauseReading, [this] { m_page->togglePause(); });
     on(ActionId::CancelReading, [this] { m_page->cancel(); });
     on(ActionId::FilterRecords, [this] { m_page->focusFilter(); });
@@ -55,7 +55,7 @@ TopicsController::TopicsController(PageContext& context)
         const Location record = selectedRecord();
         go(record.object.group == group ? timelineOf(record) : Location{Page::Groups, {group}});
     });
-    connect(m_page, &TopicsPage::leavingOverview, this, [this] { go(location()); });  // for Back
+    connect(&m_page->links(), &TopicLinks::leavingOverview, this, [this] { go(location()); });  // for Back
     setUpProducing();
     const auto selectedTopic = [this] { return Location{.object = {.topic = selectedRecord().object.topic}}; };
     addObjectMenu(m_page->picker().table(), context, selectedTopic, &m_page->picker().menu());
@@ -147,7 +147,7 @@ void TopicsController::askForFormats() {
                                       context().payloads->schemaLocation(), m_page);
     connect(dialog, &QDialog::accepted, this, [this, dialog, topic] {
         const auto stored = context().payloads->choose(topic, dialog->choices(), dialog->location());
-        m_page->read();
+        m_page->loader().read();
         if (!stored) {
             m_page->messages().showMessage(StatusKind::Warning, QString::fromStdString(stored.error().text()),
                                            tr("The choice holds until the window is closed."));
@@ -225,12 +225,12 @@ void TopicsController::show(const Location& location) {
 void TopicsController::showObject(const Location& location) {
     const KafkaObject& object = location.object;
     if (location.view.contains(u"overview")) {
-        m_page->showOverview(object.topic);
+        m_page->links().showOverview(object.topic);
     } else if (!object.topic.isEmpty()) {
-        m_page->showRecord(object.topic, object.partition, object.offset, location.view[u"filter"].toString(),
-                           location.view.contains(u"read"));
+        m_page->links().showRecord(object.topic, object.partition, object.offset, location.view[u"filter"].toString(),
+                                   location.view.contains(u"read"));
     } else if (!object.group.isEmpty()) {
-        m_page->showRecordsOf(object.group, location.view[u"filter"].toString());
+        m_page->links().showRecordsOf(object.group, location.view[u"filter"].toString());
     }
 }
 

@@ -1,9 +1,7 @@
 #include "ui/pages/topics/topics_page.h"
 
-#include "core/storage/consumer_offsets/group_type.h"
 #include "core/workbench/groups/byte_budget.h"
 #include "ui/models/base/value_format.h"
-#include "ui/pages/topics/models/topic_directory.h"
 #include "ui/pages/topics/models/topic_sources.h"
 #include "ui/pages/topics/models/topic_words.h"
 #include "ui/pages/topics/overview/overview_tab.h"
@@ -12,17 +10,12 @@
 #include "ui/pages/topics/state/key_history_panel.h"
 #include "ui/pages/topics/state/state_panel.h"
 #include "ui/pages/topics/topic_exporter.h"
-#include "ui/pages/topics/topic_opener.h"
-#include "ui/pages/topics/topic_picker.h"
-#include "ui/pages/topics/topic_reading_bar.h"
-#include "ui/pages/topics/topic_record_panel.h"
-#include "ui/pages/topics/topic_rows_view.h"
-#include "ui/pages/topics/topic_tabs.h"
 #include "ui/parts/cluster_names.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/behaviour/kept_sizes.h"
 #include "ui/widgets/empty_page.h"
 
+#include <QPushButton>
 #include <QSplitter>
 #include <QTableView>
 #include <QTimer>
@@ -61,7 +54,7 @@ TopicsPage::TopicsPage(Workbench& workbench, const ReadingContext& context, QWid
     m_columns->setSizes({kPickerWidth, kRecordsWidth});
     m_empty = new EmptyPage(QStringLiteral("topics"), tr("No topics"), {}, tr("Connect…"), this);
     connect(m_empty, &EmptyPage::actionWanted, this, &TopicsPage::connectWanted);
-    connect(m_nothingRead, &EmptyPage::actionWanted, this, &TopicsPage::read);
+    connect(m_nothingRead, &EmptyPage::actionWanted, m_loader, &RecordLoader::read);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(Metrics::Margin, Metrics::Spacing, Metrics::Margin, Metrics::Margin);
     layout->addWidget(m_columns, 1);
@@ -69,7 +62,6 @@ TopicsPage::TopicsPage(Workbench& workbench, const ReadingContext& context, QWid
     connectTabs();
     connectParts();
     connectRecords();
-    connectOverview();
     auto* sizes = new QTimer(this);
     sizes->callOnTimeout(this, [this] {
         if (isVisible()) {
@@ -82,20 +74,21 @@ TopicsPage::TopicsPage(Workbench& workbench, const ReadingContext& context, QWid
     updateShown();
 }
 
-TopicsPage::~TopicsPage() = default;
-
 QWidget* TopicsPage::makeRecordSide() {
     auto* side = new QWidget(this);
     m_bar = new TopicReadingBar(side);
     m_tabs = new TopicTabs(m_workbench, m_context, *m_directory, side);
     m_messages = new TopicMessageBar(side);
     connect(m_messages, &TopicMessageBar::schemaRetryRequested, this, &TopicsPage::schemaReloadRequested);
-    connect(m_messages, &TopicMessageBar::schemaRetryRequested, this, &TopicsPage::read);
     m_opener = new TopicOpener(*m_directory, *m_picker, *m_messages);
     m_rows = new TopicRowsView(side);
     m_feed = std::make_unique<RecordFeed>(*m_rows);
     m_nothingRead = new EmptyPage(QStringLiteral("topics"), {}, {}, {}, side);
     m_detail = new TopicRecordPanel(m_context.registry(), m_rows->model(), side);
+    const TopicsParts parts{m_origin,    *m_directory, *m_picker, *m_bar, *m_tabs,
+                            *m_messages, *m_rows,      *m_detail, *m_feed};
+    m_loader = new RecordLoader(m_workbench, m_context, parts, this);
+    m_links = new TopicLinks(m_workbench, parts, *m_opener, *m_loader, this);
     m_parts = new QSplitter(Qt::Vertical, side);
     m_parts->addWidget(m_rows);
     m_parts->addWidget(m_detail);
@@ -122,15 +115,17 @@ void TopicsPage::connectTabs() {
     m_settled = new QTimer(this);
     m_settled->setSingleShot(true);
     m_settled->callOnTimeout(this, &TopicsPage::readNewest);
+    connect(&m_tabs->overview(), &OverviewTab::statusChanged, this, &TopicsPage::showStatus);
+    connect(&m_bar->overviewAction(), &QPushButton::clicked, &m_tabs->overview(), &OverviewTab::act);
     connect(m_tabs, &TopicTabs::currentChanged, this, &TopicsPage::showTab);
     connect(m_tabs, &TopicTabs::groupActivated, this, &TopicsPage::groupWanted);
     connect(m_tabs, &TopicTabs::partitionActivated, this, [this](const QString& partition) {
         m_bar->setStart({partition.toInt(), firstStartOf(*m_picker->chosen())});
-        read();
+        m_loader->read();
     });
     connect(m_tabs, &TopicTabs::comparisonRequested, this, &TopicsPage::compareWithBrokers);
-    connect(&m_tabs->state(), &StatePanel::recordWanted, this, &TopicsPage::showLoadedRecord);
-    connect(&m_tabs->state(), &StatePanel::historyRequested, this, [this] { readHistory(true); });
+    connect(&m_tabs->state(), &StatePanel::recordWanted, m_links, &TopicLinks::showLoadedRecord);
+    connect(&m_tabs->state(), &StatePanel::historyRequested, this, [this] { m_loader->readHistory(true); });
     m_tabs->state().setPartitions({[this](std::int32_t partition) {
                                        return topicSource(m_workbench, m_context, *m_picker->chosen(), {partition},
                                                           KeptResponses::Small);
@@ -139,10 +134,17 @@ void TopicsPage::connectTabs() {
 }
 
 void TopicsPage::connectParts() {
+    connect(m_loader, &RecordLoader::started, this, [this] {
+        showStatus();
+        showState();
+        updateShown();
+    });
+    connect(m_links, &TopicLinks::topicMissing, this, &TopicsPage::updateShown);
+    connect(m_messages, &TopicMessageBar::schemaRetryRequested, m_loader, &RecordLoader::read);
     connect(m_picker, &TopicPicker::chosenChanged, this, &TopicsPage::showTopic);
-    connect(m_picker, &TopicPicker::readWanted, this, &TopicsPage::read);
-    connect(m_bar, &TopicReadingBar::readWanted, this, &TopicsPage::read);
-    connect(m_bar, &TopicReadingBar::pauseWanted, this, &TopicsPage::togglePause);
+    connect(m_picker, &TopicPicker::readWanted, m_loader, &RecordLoader::read);
+    connect(m_bar, &TopicReadingBar::readWanted, m_loader, &RecordLoader::read);
+    connect(m_bar, &TopicReadingBar::pauseWanted, m_feed.get(), &RecordFeed::togglePause);
     connect(m_bar, &TopicReadingBar::cancelWanted, this, &TopicsPage::cancel);
     connect(m_bar, &TopicReadingBar::exportWanted, this, [this](TopicExportForm form) {
         const QString path = askForExportPath(this, form, QString::fromStdString(m_rows->model().context().topic));
@@ -166,7 +168,7 @@ void TopicsPage::connectParts() {
     connect(m_opener, &TopicOpener::finished, this, [this] {
         m_tabs->overview().forget();
         if (m_picker->model().rowCount() == 1 && isVisible() && m_messages->cause().isEmpty()) {
-            read();
+            m_loader->read();
             m_rows->awaitFirst();
         }
     });
@@ -187,16 +189,16 @@ void TopicsPage::connectRecords() {
     linkPayloadToFilter(m_detail->inspector(), m_rows->filterBar(), m_rows->model());
     const RecordFilterBar* filter = &m_rows->filterBar();
     connect(filter, &RecordFilterBar::searchRequested, this, [this](std::optional<std::int32_t> partition) {
-        readFrom({partition}, {.textSearch = TextSearch::Always});
+        m_loader->readFrom({partition}, {.textSearch = TextSearch::Always});
     });
     connect(filter, &RecordFilterBar::continueRequested, m_feed.get(), &RecordFeed::resume);
     connect(filter, &RecordFilterBar::stopRequested, m_feed.get(), &RecordFeed::togglePause);
-    connect(filter, &RecordFilterBar::applied, this, &TopicsPage::followFilter, Qt::QueuedConnection);
+    connect(filter, &RecordFilterBar::applied, m_loader, &RecordLoader::followFilter, Qt::QueuedConnection);
     connect(m_feed.get(), &RecordFeed::statusChanged, this, &TopicsPage::showStatus);
     connect(m_feed.get(), &RecordFeed::settled, this, &TopicsPage::showState);
     connect(m_feed.get(), &RecordFeed::settled, m_detail, &TopicRecordPanel::showHistory);
-    connect(m_feed.get(), &RecordFeed::settled, this, &TopicsPage::widenUnlessFound, Qt::QueuedConnection);
-    connect(&m_detail->history(), &KeyHistoryPanel::historyRequested, this, [this] { readHistory(true); });
+    connect(m_feed.get(), &RecordFeed::settled, m_loader, &RecordLoader::widenUnlessFound, Qt::QueuedConnection);
+    connect(&m_detail->history(), &KeyHistoryPanel::historyRequested, this, [this] { m_loader->readHistory(true); });
     connect(m_directory, &TopicDirectory::groupsListed, filter, &RecordFilterBar::addGroups);
     connect(m_detail, &TopicRecordPanel::placeRequested, m_rows, &TopicRowsView::choose);
     connect(&m_detail->history(), &KeyHistoryPanel::recordWanted, m_rows, &TopicRowsView::chooseRecord);
@@ -215,20 +217,20 @@ void TopicsPage::showEvent(QShowEvent* event) {
 }
 
 void TopicsPage::setCluster(const ClusterView& view) {
-    m_snapshot = view.snapshot;
-    m_detail->inspector().setNames(entityNames(m_snapshot.get()));
-    m_picker->setCluster(m_files.isEmpty() ? m_snapshot.get() : nullptr);
-    m_directory->setCluster(m_snapshot);
+    m_origin.snapshot = view.snapshot;
+    m_detail->inspector().setNames(entityNames(m_origin.snapshot.get()));
+    m_picker->setCluster(m_origin.files.isEmpty() ? m_origin.snapshot.get() : nullptr);
+    m_directory->setCluster(m_origin.snapshot);
     m_picker->model().setSizes(m_directory->sizes());
     m_detail->history().setTopicNames(m_directory->topicNames());
     if (isVisible()) {
         m_directory->askSizes();
     }
-    const auto connection = m_snapshot ? m_workbench.settings().identity : nullptr;
+    const auto connection = m_origin.snapshot ? m_workbench.settings().identity : nullptr;
     if (std::exchange(m_connection, connection) != connection) {
         followConnection();
     } else {
-        followRecreatedTopic();
+        m_links->followRecreatedTopic();
     }
     updateShown();
 }
@@ -237,22 +239,23 @@ void TopicsPage::setCluster(const ClusterView& view) {
 void TopicsPage::followConnection() {
     delete findChild<BrokerComparisonWindow*>();
     const QString previous = m_cluster;
-    if (m_snapshot != nullptr) {
-        m_cluster = QString::fromStdString(m_snapshot->clusterId.empty() ? m_snapshot->answeredBy.toString()
-                                                                         : m_snapshot->clusterId);
+    if (m_origin.snapshot != nullptr) {
+        m_cluster =
+            QString::fromStdString(m_origin.snapshot->clusterId.empty() ? m_origin.snapshot->answeredBy.toString()
+                                                                        : m_origin.snapshot->clusterId);
     }
     m_tabs->overview().forget();
-    if (!m_isOfCluster) {
+    if (!m_loader->isOfCluster()) {
         return;
     }
-    if (m_snapshot == nullptr) {
+    if (m_origin.snapshot == nullptr) {
         m_feed->cancel();
     } else if (m_cluster != previous) {
         m_messages->clear();
         showTopic();
         m_tabs->overview().forget();
     } else if (hasReading() && m_feed->status().problem && m_feed->status().records == 0) {
-        read();
+        m_loader->read();
     }
 }
 
@@ -263,33 +266,51 @@ void TopicsPage::open(const QString& path) {
 
 void TopicsPage::showCluster() {
     showFiles({}, {});
-    m_picker->setCluster(m_snapshot.get());
+    m_picker->setCluster(m_origin.snapshot.get());
     m_directory->refreshSizes();
     updateShown();
 }
 
 void TopicsPage::showFiles(const QString& name, const QStringList& paths, const QString& note) {
-    m_files = name;
-    m_filesNote = note;
+    m_origin.files = name;
+    m_origin.filesNote = note;
     m_messages->clear();
     m_opener->replaceAll(paths);
 }
 
-bool TopicsPage::chooseTopic(const QString& topic) {
-    return m_picker->choose(topic) || m_picker->choose(topic, TopicOrigin::Files) ||
-           m_picker->choose(topic, TopicOrigin::Capture);
-}
-
 // What was read of another topic goes with its choice.
 void TopicsPage::showTopic() {
-    m_feed->clear();
+    m_loader->clear();
     m_tabs->overview().clear();
-    m_isOfCluster = false;
     m_rows->setFilterText({});
     m_rows->begin({&m_context.registry(), {}, {}, m_context.limits()}, false);
     m_rows->setStability({});
     m_bar->setTopic(m_picker->chosen());
     m_bar->showStatus(nullptr);
+    showTab();
+}
+
+void TopicsPage::readNewest() {
+    if (isVisible()) {
+        m_loader->readNewest();
+    }
+}
+
+void TopicsPage::reload() {
+    const ListedTopic* topic = m_picker->chosen();
+    m_directory->refreshSizes();
+    if (topic == nullptr || !topic->isOfCluster() || m_origin.snapshot == nullptr) {
+        return;
+    }
+    if (m_tabs->current() == TopicTabs::Tab::Overview) {
+        m_tabs->overview().reload();
+    } else if (const ReadingStart start = m_feed->start(); hasReading() && !(start.follow && isReading())) {
+        RecordOptions options = m_feed->options();
+        // Nothing follows the new end.
+        m_loader->readFrom(
+            {start.partition, start.from == FetchFrom::End ? firstStartOf(*topic) : start.from, start.value}, options);
+        m_rows->awaitLast();
+    }
     showTab();
 }
 
@@ -303,7 +324,7 @@ void TopicsPage::showTab() {
         const auto partition = selected.isValid() ? selected.batch().partition : m_feed->start().partition;
         const bool lacksHistory = hasReading() && !model.coverage().hasHistory() && model.evictedCount() == 0;
         if (lacksHistory && !isKnownToBeLarge(*m_picker->chosen(), partition)) {
-            readHistory(false);
+            m_loader->readHistory(false);
         } else if (!selected.isValid()) {
             m_rows->awaitLast();
         }
@@ -340,14 +361,14 @@ void TopicsPage::showStatus() {
     showBounds();
     const auto heldBack = std::ranges::find_if(status.partitions, &TopicPartitionStatus::isHeldBack);
     // A cluster can only name the producers of its own topics: the ids of a file may be anybody's there.
-    const bool canAsk = m_isOfCluster && heldBack != status.partitions.end() && heldBack->open;
+    const bool canAsk = m_loader->isOfCluster() && heldBack != status.partitions.end() && heldBack->open;
     m_rows->setStability(
         stabilityText(status, canAsk ? m_directory->transactionalId(heldBack->open->producerId) : QString()));
     m_messages->showProblems(status);
 }
 
 void TopicsPage::compareWithBrokers() {
-    if (m_snapshot == nullptr || m_picker->chosen() == nullptr) {
+    if (m_origin.snapshot == nullptr || m_picker->chosen() == nullptr) {
         m_messages->showMessage(
             StatusKind::Info, tr("Nothing to compare yet."),
             tr("Connect to a cluster, then select an internal topic from it or from a log folder."));
@@ -355,14 +376,10 @@ void TopicsPage::compareWithBrokers() {
     }
     delete findChild<BrokerComparisonWindow*>();
     auto* window = new BrokerComparisonWindow(this);
-    connect(window, &BrokerComparisonWindow::recordWanted, this, &TopicsPage::showLoadedRecord);
+    connect(window, &BrokerComparisonWindow::recordWanted, m_links, &TopicLinks::showLoadedRecord);
     connect(m_picker, &TopicPicker::chosenChanged, window, &QWidget::close);
-    window->compare(m_workbench, m_context, *m_picker->chosen(), m_snapshot);
+    window->compare(m_workbench, m_context, *m_picker->chosen(), m_origin.snapshot);
     window->show();
-}
-
-void TopicsPage::togglePause() {
-    m_feed->togglePause();
 }
 
 void TopicsPage::cancel() {
@@ -395,12 +412,12 @@ void TopicsPage::updateShown() {
     const bool isAny =
         m_opener->isOpening() || m_picker->model().rowCount() > 0 || hasReading() || !m_messages->cause().isEmpty();
     m_empty->setVisible(!isAny);
-    m_empty->setAction(m_files.isEmpty() ? tr("Connect…") : QString());
+    m_empty->setAction(m_origin.files.isEmpty() ? tr("Connect…") : QString());
     m_empty->setNextStep(
-        m_files.isEmpty()
+        m_origin.files.isEmpty()
             ? tr("Browse the records of any topic. Internal topics are decoded to show committed offsets and open "
                  "transactions. Connect to a broker, or open a log folder, a capture or a recording.")
-            : tr("%1 has no segments, captures or recordings.").arg(m_files));
+            : tr("%1 has no segments, captures or recordings.").arg(m_origin.files));
     m_columns->setVisible(isAny);
     const bool isRead = hasReading();
     m_parts->setVisible(isRead);

@@ -1,11 +1,7 @@
 #pragma once
 
 #include "core/workbench/topics/topic_export.h"
-#include "core/workbench/workbench.h"
-#include "ui/models/base/reading_context.h"
-#include "ui/pages/topics/models/topic_list_model.h"
-#include "ui/pages/topics/record_feed.h"
-#include "ui/pages/topics/topic_message_bar.h"
+#include "ui/pages/topics/topic_links.h"
 
 #include <QWidget>
 
@@ -14,15 +10,8 @@ class QTimer;
 
 namespace brokerscope {
 
-class TopicTabs;
-class TopicOpener;
 class EmptyPage;
-class TopicRecordPanel;
-class TopicDirectory;
 class TopicExporter;
-class TopicPicker;
-class TopicReadingBar;
-class TopicRowsView;
 
 // The records of a topic, of the cluster, of files or of a capture: internal ones decoded, all others as their
 // producers wrote them. Reading goes on beside the window; what was read stays when it is cancelled. GUI thread;
@@ -32,7 +21,6 @@ class TopicsPage : public QWidget {
 
 public:
     TopicsPage(Workbench& workbench, const ReadingContext& context, QWidget* parent = nullptr);
-    ~TopicsPage() override;
 
     // Whoever the window is connected to; no snapshot: nobody. What is read of another cluster ends.
     void setCluster(const ClusterView& view);
@@ -42,17 +30,9 @@ public:
     void showCluster();
     void showFiles(const QString& name, const QStringList& paths,
                    const QString& note = {});  // in place of the cluster's topics
-    // False: there is no such topic.
-    bool chooseTopic(const QString& topic);
-    // The records of a group: its partition of __consumer_offsets is read, and filtered.
-    void showRecordsOf(const QString& group, const QString& filter = {});
-    // Selects the topic; reads it if `isRead`, or to select a record that is not loaded. -1: any partition, no record.
-    void showRecord(const QString& topic, int partition, qint64 offset, const QString& filter, bool isRead);
-    void showOverview(const QString& topic);
-    void read();
     // Reads the sizes again, and a cluster's topic from the same start unless it is being followed.
     void reload();
-    void togglePause();
+    void togglePause() { m_feed->togglePause(); }
     void compareWithBrokers();  // the chosen topic, in a window of its own
     void cancel();
     void wantGroup();  // that the chosen record is about
@@ -62,6 +42,8 @@ public:
 
     bool hasReading() const { return m_feed->hasReading(); }  // going on or over
     bool isReading() const { return m_feed->isReading(); }
+    RecordLoader& loader() const { return *m_loader; }
+    TopicLinks& links() const { return *m_links; }
     TopicPicker& picker() const { return *m_picker; }
     TopicReadingBar& bar() const { return *m_bar; }
     TopicTabs& tabs() const { return *m_tabs; }
@@ -71,7 +53,6 @@ public:
 
 Q_SIGNALS:
     void groupWanted(const QString& group);
-    void leavingOverview();  // by one of its links
     void connectWanted();
     void schemaReloadRequested();
     void boundsChanged(const QString& text);  // of the selected partition; empty while the page is hidden
@@ -85,10 +66,6 @@ private:
     QWidget* makeRecordSide();
     void connectParts();
     void followConnection();
-    void followRecreatedTopic();
-    Uuid selectedTopicId() const;  // zero: none, or it is not known
-    // True: `follow` runs later, when the files are open or the metadata is current.
-    bool defersLink(const QString& topic, int partition, const std::function<void()>& follow);
     void showTopic();
     void readNewest();
     void showTab();
@@ -96,27 +73,18 @@ private:
     void connectRecords();
     void showState();
     void showBounds();
-    void showLoadedRecord(int partition, qint64 offset);
-    void readFrom(const ReadingStart& start, const RecordOptions& options = {});
-    void beginReading(const ReadingStart& start, const RecordOptions& options);
-    void readRecord(int partition, qint64 offset);
-    void readHistory(bool isAsked);
-    void readGroup(const ReadingStart& start, bool isAsked);
-    ReadingStart defaultStart() const;
-    void connectOverview();
-    void showOverviewLink(const QString& group, int partition, qint64 offset);
-    void followFilter();
-    void widenUnlessFound();
     void showStatus();
     void updateShown();
 
     Workbench& m_workbench;
     ReadingContext m_context;
-    std::shared_ptr<const ClusterSnapshot> m_snapshot;
+    TopicsOrigin m_origin;
     std::unique_ptr<RecordFeed> m_feed;
     TopicDirectory* m_directory = nullptr;
     TopicExporter* m_exporter = nullptr;
     TopicOpener* m_opener = nullptr;
+    RecordLoader* m_loader = nullptr;
+    TopicLinks* m_links = nullptr;
     TopicPicker* m_picker = nullptr;
     TopicReadingBar* m_bar = nullptr;
     TopicTabs* m_tabs = nullptr;
@@ -128,16 +96,9 @@ private:
     EmptyPage* m_empty = nullptr;        // in place of the page
     QSplitter* m_columns = nullptr;
     QSplitter* m_parts = nullptr;
-    QString m_files;  // the name of the source; empty: the cluster is shown
-    QString m_filesNote;
-    QString m_filterGroup;  // the last one that the reading was fitted to
-    Uuid m_readTopicId;
     QString m_bounds;
     QString m_cluster;                                    // the id, or else the address, of the last one
     std::shared_ptr<const ClusterIdentity> m_connection;  // each connect has its own
-    std::uint64_t m_links = 0;                            // counts them; only the latest is followed
-    bool m_isListCurrent = false;
-    bool m_isOfCluster = false;  // what is read
 };
 
 }  // namespace brokerscope

@@ -44,8 +44,8 @@ TrafficController::TrafficController(PageContext& context)
     connect(m_page, &TrafficPage::pathHovered, &context.status, &StatusLine::setPath);
     connect(&m_page->sources(), &TrafficSources::grew, this, &PageController::statusChanged);
     connect(&m_page->sources(), &TrafficSources::grew, this, &TrafficController::selectPending);
-    connect(&m_page->tools().changes(), &QUndoStack::indexChanged, &m_page->inspector().navigator().changes(),
-            &QUndoStack::clear);
+    connect(&m_page->tools().changes(), &QUndoStack::indexChanged,
+            &m_page->exchange().inspector().navigator().changes(), &QUndoStack::clear);
     connect(&context.status, &StatusLine::warningsClicked, m_page, &TrafficPage::showWarnings);
     connect(&context.workspace, &Workspace::changed, this, [this, &context] {
         if (context.workspace.source().isLive() && !isShown()) {
@@ -68,7 +68,7 @@ TrafficController::TrafficController(PageContext& context)
 void TrafficController::addActions() {
     whenShown(ActionId::OpenInCompose, [this] { m_page->openInCompose(); });
     whenShown(ActionId::SendAgain, [this] {
-        if (const auto exchange = m_page->chosenAsShown();
+        if (const auto exchange = m_page->exchange().chosenAsShown();
             exchange != nullptr && m_page->table().currentIndex().isValid()) {
             go({Page::Compose, {.exchange = exchange}, -1, {{QStringLiteral("send"), true}}});
         }
@@ -156,7 +156,7 @@ void TrafficController::showLogLine(const LogPlace& line) {
 
 Location TrafficController::location() const {
     Location here{id()};
-    if (const auto& exchange = m_page->chosen()) {
+    if (const auto& exchange = m_page->exchange().chosen()) {
         here.object = {.apiKey = exchange->apiKey.value_or(-1),
                        .version = exchange->apiVersion.value_or(-1),
                        .exchange = exchange};
@@ -170,7 +170,7 @@ Location TrafficController::location() const {
 
 Location TrafficController::selectedExchange() const {
     Location here = location();
-    here.object.exchange = m_page->chosenAsShown();
+    here.object.exchange = m_page->exchange().chosenAsShown();
     if (const auto& exchange = here.object.exchange) {
         const NodeRef body =
             bodyOf(requestTree(context().reading.registry(), *exchange, {}, context().reading.limits()));
@@ -229,14 +229,14 @@ void TrafficController::selectPending() {
 void TrafficController::selectNearest(const Location& target) {
     constexpr qint64 kSameMomentMs = 1000;
     const QString name = objectTitle(target.object);
-    if (target.timeMs > 0 || !name.isEmpty() || (target.timeMs == 0 && m_page->chosen() == nullptr)) {
+    if (target.timeMs > 0 || !name.isEmpty() || (target.timeMs == 0 && m_page->exchange().chosen() == nullptr)) {
         m_page->chooseAt(target.timeMs);
     }
     if (name.isEmpty()) {
         return;
     }
-    const bool isFound = m_page->model().rowCount() > 0 && m_page->chosen() != nullptr;
-    const qint64 laterMs = isFound && target.timeMs > 0 ? m_page->chosen()->times.wallMs - target.timeMs : 0;
+    const bool isFound = m_page->model().rowCount() > 0 && m_page->exchange().chosen() != nullptr;
+    const qint64 laterMs = isFound && target.timeMs > 0 ? m_page->exchange().chosen()->times.wallMs - target.timeMs : 0;
     m_page->messages().clear();
     if (!isFound) {
         m_page->messages().showMessage(StatusKind::Info, tr("No requests of %1 are listed.").arg(name),

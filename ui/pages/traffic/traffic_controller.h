@@ -17,12 +17,12 @@ public:
     Location location() const override;
     void restore(const WindowSettings& settings) override;
     void store(WindowSettings& settings) const override;
-    void limitsChanged() override { m_page->readAgain(); }
+    void limitsChanged() override { m_page->exchange().decode(); }
     bool addTo(SaveContent& content) override;
     bool hasUnsavedChanges(const Source& source) override;
     QString status() const override;
     std::uint64_t warnings() const override;
-    Inspector* inspector() const override { return &m_page->inspector(); }
+    Inspector* inspector() const override { return &m_page->exchange().inspector(); }
     void undo(bool isRedo) override;
     ReplayWindow& replay();  // created at first use
 

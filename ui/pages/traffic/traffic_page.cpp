@@ -1,23 +1,16 @@
 #include "ui/pages/traffic/traffic_page.h"
 
-#include "core/exchange/recording/recording_masking.h"
 #include "core/groups/events/event_evidence.h"
 #include "ui/inspector/field_tree.h"
-#include "ui/inspector/inspector.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
-#include "ui/pages/traffic/assumed_request_box.h"
 #include "ui/pages/traffic/cell_filter.h"
 #include "ui/pages/traffic/delivery_in_range.h"
-#include "ui/pages/traffic/models/exchange_brief.h"
 #include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/pages/traffic/traffic_tools.h"
-#include "ui/parts/cited_field.h"
 #include "ui/parts/cluster_names.h"
-#include "ui/parts/exchanges/exchange_documents.h"
 #include "ui/parts/exchanges/exchange_texts.h"
-#include "ui/parts/exchanges/failure_notice.h"
 #include "ui/parts/exchanges/traffic_exporter.h"
 #include "ui/parts/filter_field.h"
 #include "ui/parts/findings_panel.h"
@@ -26,17 +19,14 @@
 #include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/behaviour/job_board.h"
 #include "ui/widgets/behaviour/kept_sizes.h"
-#include "ui/widgets/behaviour/shortcut_tip.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/tables/list_placeholder.h"
 #include "ui/widgets/tables/plain_table.h"
-#include "ui/widgets/title_bar.h"
 
 #include <QCheckBox>
-#include <QFileDialog>
 #include <QMenu>
 #include <QPushButton>
 #include <QScrollBar>
@@ -45,7 +35,6 @@
 #include <QVBoxLayout>
 
 namespace brokerscope {
-
 namespace {
 
 constexpr int kFilterWidth = 420;
@@ -118,14 +107,10 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     updateCount();
 }
 
-void TrafficPage::readAgain() {
-    decodeChosen();
-}
-
 void TrafficPage::showSource() {
     m_messages->clear();
     // The same id means another exchange there.
-    showExchange(nullptr);
+    m_exchange->showExchange(nullptr);
     // A capture is read from its beginning, what goes on now from its end.
     m_model->setStore(m_sources->store(), m_sources->isCapture() ? m_sources->feed()->files()->frames() : nullptr);
     // A recording of a group watch has nothing else.
@@ -209,6 +194,32 @@ QWidget* TrafficPage::makeList() {
     return list;
 }
 
+QWidget* TrafficPage::makeDetails() {
+    m_exchange = new ExchangePane(m_context, *m_sources, this);
+    connect(&m_exchange->compose(), &QPushButton::clicked, this, &TrafficPage::openInCompose);
+    connect(&m_exchange->inspector().fieldTree(), &FieldTree::menuOpening, this, &TrafficPage::addFieldActions);
+    connect(&m_exchange->inspector(), &Inspector::pathHovered, this, &TrafficPage::pathHovered);
+    return m_exchange;
+}
+
+void TrafficPage::addFieldActions(QMenu& menu, const NodeRef& node) {
+    const QString path = filterPathOf(node, m_exchange->showsRequest());
+    const Inspector& inspector = m_exchange->inspector();
+    const bool isOfMessage = inspector.document()->partOf(node) == inspector.document()->parts().front();
+    const bool isUsable =
+        isOfMessage && !path.isEmpty() && TrafficFilter::parse(m_context.registry(), path + QStringLiteral(":null"));
+    const QString rule = isOfMessage ? ruleForField(node, *inspector.tree()) : QString();
+    menu.addAction(icon(QStringLiteral("filter")), tr("Apply as filter"), this,
+                   [this, path, node] { setFilterText(narrowedToField(m_filter->text(), path, node)); })
+        ->setEnabled(isUsable);
+    menu.addAction(icon(QStringLiteral("table")), tr("Add as column"), this,
+                   [this, path] { m_tools->addFieldColumn(path); })
+        ->setEnabled(isUsable);
+    menu.addAction(tr("Change with a fault rule"), this, [this, rule] { Q_EMIT ruleWanted(rule); })
+        ->setEnabled(!rule.isEmpty());
+    menu.addSeparator();
+}
+
 void TrafficPage::setUpAnalysis() {
     // The findings take the chart's place, so that the list keeps its room.
     const auto showChart = [this] {
@@ -244,20 +255,17 @@ void TrafficPage::showCitation(const Citation& citation) {
         return;
     }
     showEvidence(storedExchangeId(citation.place.exchange));
-    if (m_chosen == nullptr || m_chosen->id != storedExchangeId(citation.place.exchange)) {
+    if (m_exchange->chosen() == nullptr || m_exchange->chosen()->id != storedExchangeId(citation.place.exchange)) {
         return;
     }
-    m_internal->setChecked(m_internal->isChecked() || m_chosen->internal);
-    m_model->whenFiltered([this, id = m_chosen->id](bool isFiltered) {
-        if (isFiltered && m_chosen != nullptr && m_chosen->id == id && !m_model->indexOf(id).isValid()) {
+    m_internal->setChecked(m_internal->isChecked() || m_exchange->chosen()->internal);
+    m_model->whenFiltered([this, id = m_exchange->chosen()->id](bool isFiltered) {
+        if (isFiltered && m_exchange->chosen() != nullptr && m_exchange->chosen()->id == id &&
+            !m_model->indexOf(id).isValid()) {
             setFilterText({});
         }
     });
-    m_citedField = QString::fromStdString(citation.field);
-    if (const std::optional<bool> isRequest = isFieldOfRequest(m_citedField)) {
-        m_side->setCurrentIndex(*isRequest ? 0 : 1);
-        showTree();
-    }
+    m_exchange->showField(QString::fromStdString(citation.field));
 }
 
 void TrafficPage::showEvidence(ExchangeId id) {
@@ -278,7 +286,7 @@ void TrafficPage::chooseAt(std::int64_t timeMs) {
         showEvidence(
             std::ranges::min(rows, {}, [timeMs](const auto& row) { return std::abs(row->times.wallMs - timeMs); })->id);
     } else {
-        showExchange(nullptr);
+        m_exchange->showExchange(nullptr);
     }
 }
 
@@ -309,7 +317,7 @@ void TrafficPage::addCellFilter() {
 }
 
 void TrafficPage::showWarnings() {
-    showExchange(nullptr);
+    m_exchange->showExchange(nullptr);
     setFilterText(QStringLiteral("warning:true"));
 }
 
@@ -411,13 +419,14 @@ void TrafficPage::resizeEvent(QResizeEvent* event) {
 // The chosen exchange stays chosen where the list still shows it, or shows it again.
 void TrafficPage::afterLooking() {
     updateCount();
-    if (m_chosen && !m_table->currentIndex().isValid() && m_model->indexOf(m_chosen->id).isValid()) {
-        choose(m_chosen->id);
+    if (m_exchange->chosen() && !m_table->currentIndex().isValid() &&
+        m_model->indexOf(m_exchange->chosen()->id).isValid()) {
+        choose(m_exchange->chosen()->id);
     }
 }
 
 void TrafficPage::setCluster(const ClusterView& view) {
-    m_inspector->setNames(entityNames(view.snapshot.get()));
+    m_exchange->inspector().setNames(entityNames(view.snapshot.get()));
 }
 
 void TrafficPage::takeNew() {
@@ -478,13 +487,13 @@ void TrafficPage::choose(ExchangeId id) {
     } else if (const auto exchange = m_sources->store()->find(id)) {
         // The list is behind the store, or filtered: afterLooking() selects the row when it appears.
         m_table->selectionModel()->clear();
-        showExchange(exchange);
+        m_exchange->showExchange(exchange);
     }
 }
 
 void TrafficPage::openInCompose() {
-    if (m_chosen) {
-        Q_EMIT composeWanted(chosenAsShown());
+    if (m_exchange->chosen()) {
+        Q_EMIT composeWanted(m_exchange->chosenAsShown());
     }
 }
 
@@ -494,7 +503,7 @@ void TrafficPage::showChosen() {
     if (current.isValid() && !m_table->selectionModel()->isRowSelected(current.row())) {
         m_table->selectionModel()->select(current, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     }
-    showExchange(m_model->exchange(m_table->currentIndex()));
+    m_exchange->showExchange(m_model->exchange(m_table->currentIndex()));
 }
 
 }  // namespace brokerscope

@@ -1,9 +1,7 @@
 #pragma once
 
 #include "core/workbench/workbench.h"
-#include "ui/models/base/pool_work.h"
-#include "ui/models/base/reading_context.h"
-#include "ui/pages/traffic/assumed_request.h"
+#include "ui/pages/traffic/exchange_pane.h"
 #include "ui/pages/traffic/traffic_chart.h"
 #include "ui/pages/traffic/traffic_tabs.h"
 #include "ui/parts/findings_panel.h"
@@ -11,20 +9,15 @@
 #include <QTimer>
 #include <QWidget>
 
-#include <map>
 #include <memory>
-#include <optional>
 
 class QCheckBox;
 class QSplitter;
 
 namespace brokerscope {
 
-class AssumedRequestBox;
 class FilterField;
-class Inspector;
 class MessageBar;
-class OpenDocument;
 class TrafficExporter;
 class TrafficSources;
 class TrafficTools;
@@ -44,7 +37,6 @@ public:
     // The run has clients' exchanges from now on: shows their columns, and looks for findings in the background.
     void expectClients();
     void showFindings();
-    void readAgain();  // what is shown, with the limits as they are now
     void focusFilter();
     void setFilterText(const QString& text);  // docs/reference/languages.md; takes effect at once
     void showWarnings();                      // filters for them, background requests included
@@ -54,10 +46,7 @@ public:
     void showEvidence(ExchangeId id);             // the same, or says that it is gone
     void showCitation(const Citation& citation);  // the same with its field; clears a filter that hides it
     void chooseAt(std::int64_t timeMs);           // the row that is nearest in time
-    const std::shared_ptr<const Exchange>& chosen() const { return m_chosen; }
-    // The chosen one for Compose, which hides nothing: without its secrets unless they are shown here. Null: none.
-    std::shared_ptr<const Exchange> chosenAsShown() const;
-    void openInCompose();  // the chosen exchange
+    void openInCompose();                         // the chosen exchange
     // The exchanges that the list shows, to a file; what comes of it is said on the page. Secrets are masked unless
     // withSecrets() is checked.
     void exportShown(ExchangeForm form, const QString& path);
@@ -65,13 +54,11 @@ public:
     void askForExportForm();
     void askForReplay();  // replayWanted() follows
     TrafficModel& model() const { return *m_model; }
-    AssumedRequestBox& assumedRequest() const { return *m_assumedBox; }
     TrafficSources& sources() const { return *m_sources; }
     QTableView& table() const { return *m_table; }
     FindingsPanel& findings() const { return *m_findings; }
     TrafficTools& tools() const { return *m_tools; }
-    Inspector& inspector() const { return *m_inspector; }
-    QPushButton& compose() const { return *m_compose; }
+    ExchangePane& exchange() const { return *m_exchange; }
     MessageBar& messages() const { return *m_messages; }
     QAction& withSecrets() const { return *m_withSecrets; }
 
@@ -102,12 +89,6 @@ private:
     void afterLooking();
     void updateCount();
     void showChosen();
-    void assume();
-    std::optional<AssumedRequest> assumedOfChosen() const;
-    void showExchange(const std::shared_ptr<const Exchange>& chosen);  // null: none
-    void decodeChosen();
-    void showNothing();
-    void showTree();
     void showSource();
 
     ReadingContext m_context;
@@ -122,9 +103,7 @@ private:
     QTimer m_typing;  // in the filter
     QCheckBox* m_internal = nullptr;
     ElidedLabel* m_count = nullptr;
-    SegmentedControl* m_side = nullptr;
-    Inspector* m_inspector = nullptr;
-    QPushButton* m_compose = nullptr;
+    ExchangePane* m_exchange = nullptr;
     QSplitter* m_rows = nullptr;
     QWidget* m_empty = nullptr;
     MessageBar* m_messages = nullptr;
@@ -136,15 +115,6 @@ private:
     bool m_runHasClients = false;
     QPushButton* m_replay = nullptr;
     QPushButton* m_export = nullptr;
-    AssumedRequestBox* m_assumedBox = nullptr;
-    std::shared_ptr<const Exchange> m_chosen;
-    QString m_citedField;                     // of m_chosen, until it is decoded
-    std::shared_ptr<const Exchange> m_shown;  // the same, or as somebody says that it is
-    LatestWork m_decoding;                    // of the chosen one
-    std::shared_ptr<OpenDocument> m_request;
-    std::shared_ptr<OpenDocument> m_response;
-    // What was said of answers, for each store as long as it is open.
-    std::map<std::weak_ptr<const ExchangeStore>, std::map<ExchangeId, AssumedRequest>, std::owner_less<>> m_assumed;
 };
 
 }  // namespace brokerscope

@@ -63,7 +63,7 @@ TEST_F(DraftFormTest, bytesFollowEveryKeystroke) {
 TEST_F(DraftFormTest, bytesAreTypedInALineWithRoomAndReturnOnlyEndsIt) {
     show("SyncGroupRequest", 5);
     form.resize(540, 600);
-    model.addElements(at("assignments"), 1);
+    model.editor().addElements(at("assignments"), 1);
     auto* editor = edit<BytesEditor>("assignments[0].assignment");
     ASSERT_NE(editor, nullptr);
     auto* line = editor->findChild<QLineEdit*>();
@@ -86,7 +86,7 @@ TEST_F(DraftFormTest, f2OnTheNameOfAFieldEditsItsValue) {
 TEST_F(DraftFormTest, aWrongLengthBeginsAsTheRightOne) {
     show("JoinGroupRequest", 9);
     model.setData(at("groupId").siblingAtColumn(TreeColumn::Value), QStringLiteral("billing"));
-    model.addElements(at("protocols"), 3);
+    model.editor().addElements(at("protocols"), 3);
     const auto offered = [this](const char* path) {
         int length = -2;
         form.goTo(QString::fromLatin1(path));
@@ -225,7 +225,7 @@ TEST_F(DraftFormTest, offersEnumerationsAndKnownNames) {
     offers.byEntity.insert(QStringLiteral("topicName"), {QStringLiteral("orders"), QStringLiteral("payments")});
     model.setOffers(offers);
     show("MetadataRequest", 12);
-    model.addElement(at("topics"));
+    model.editor().addElement(at("topics"));
     auto* names = edit<QComboBox>("topics[0].name");
     ASSERT_NE(names, nullptr);
     EXPECT_EQ(names->count(), 2);
@@ -235,8 +235,8 @@ TEST_F(DraftFormTest, offersEnumerationsAndKnownNames) {
 // C084: what needs a newer version is greyed, says so, and can be typed all the same.
 TEST_F(DraftFormTest, greysChoicesOfOtherVersionsWithTheReason) {
     show("ListOffsetsRequest", 7);
-    model.addElement(at("topics"));
-    model.addElement(at("topics[0].partitions"));
+    model.editor().addElement(at("topics"));
+    model.editor().addElement(at("topics[0].partitions"));
     auto* times = edit<QComboBox>("topics[0].partitions[0].timestamp");
     ASSERT_NE(times, nullptr);
     const auto stateOf = [times](qlonglong value) {
@@ -269,7 +269,7 @@ TEST_F(DraftFormTest, keysOfTheFormComeBeforeThoseOfTheWindow) {
     model.setData(at("groupInstanceId").siblingAtColumn(TreeColumn::Value), QStringLiteral("a"));
     QTest::keyClick(&view(), Qt::Key_N, Qt::AltModifier);
     EXPECT_TRUE(at("groupInstanceId").data(IsNullRole).toBool());
-    ASSERT_TRUE(model.addElement(at("protocols")).isValid());
+    ASSERT_TRUE(model.editor().addElement(at("protocols")).isValid());
     form.goTo(QStringLiteral("protocols[0]"));
     QTest::keyClick(&view(), Qt::Key_D, Qt::ControlModifier);
     EXPECT_EQ(elements("protocols"), 2);
@@ -281,7 +281,7 @@ TEST_F(DraftFormTest, keysOfTheFormComeBeforeThoseOfTheWindow) {
 
 TEST_F(DraftFormTest, undoNeedsNoCurrentRow) {
     show("JoinGroupRequest", 9);
-    ASSERT_TRUE(model.addElement(at("protocols")).isValid());
+    ASSERT_TRUE(model.editor().addElement(at("protocols")).isValid());
     view().setCurrentIndex({});
     QTest::keyClick(&view(), Qt::Key_Z, Qt::ControlModifier);
     EXPECT_EQ(elements("protocols"), 0);
@@ -301,7 +301,7 @@ TEST_F(DraftFormTest, aClickOnASwitchSelectsItsRow) {
 
 TEST_F(DraftFormTest, anotherMessageIsShownFromItsTop) {
     show("JoinGroupRequest", 9);
-    ASSERT_TRUE(model.addElements(at("protocols"), 100));
+    ASSERT_TRUE(model.editor().addElements(at("protocols"), 100));
     view().expandAll();
     view().verticalScrollBar()->setValue(view().verticalScrollBar()->maximum());
     show("MetadataRequest", 13);
@@ -321,7 +321,7 @@ TEST_F(DraftFormTest, listsProblemsAndLeadsToThem) {
 
 TEST_F(DraftFormTest, rowsStayOpenWhenAnotherStepIsShown) {
     show("MetadataRequest", 12);
-    model.addElement(at("topics"));
+    model.editor().addElement(at("topics"));
     view().expand(at("topics"));
     model.setData(at("topics[0].name").siblingAtColumn(TreeColumn::Value), QStringLiteral("a"));
     model.undo();
@@ -374,8 +374,8 @@ TEST_F(DraftFormTest, typingReplacesANumberAndHalfOfOneIsRemarkedOn) {
 TEST_F(DraftFormTest, linesArePastedIntoANullArray) {
     show("MetadataRequest", 9);
     const QModelIndex topics = model.indexOfPath(QStringLiteral("topics"));
-    model.setNull(topics, true);
-    ASSERT_TRUE(model.addLines(topics, QStringLiteral("a\nb")));
+    model.editor().setNull(topics, true);
+    ASSERT_TRUE(model.editor().addLines(topics, QStringLiteral("a\nb")));
     EXPECT_EQ(text("topics[1].name"), QStringLiteral("b"));
 }
 

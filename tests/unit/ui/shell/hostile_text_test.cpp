@@ -133,7 +133,7 @@ TEST_F(HostileText, GroupsAndSvg) {
 
 TEST_F(HostileText, TopicsAndCsv) {
     openSource(m_window, {m_partition}, Page::Topics);
-    m_window.topics().showRecordsOf(QString::fromStdString(kHostile));
+    m_window.topics().links().showRecordsOf(QString::fromStdString(kHostile));
     ASSERT_TRUE(QTest::qWaitFor([this] { return m_window.topics().rows().model().rowCount() == 2; }, kHostileWaitMs));
     m_window.topics().rows().table().selectRow(0);
     EXPECT_GT(hoverAll(), 0);

@@ -132,7 +132,7 @@ protected:
         })) << "the row of the evidence is listed and selected";
         EXPECT_EQ(m_traffic.table().currentIndex().siblingAtColumn(TrafficModel::FrameColumn).data().toULongLong(),
                   exchangeNumber(cited.place.exchange));
-        expectSelectedField(m_traffic.inspector(), cited);
+        expectSelectedField(m_traffic.exchange().inspector(), cited);
     }
 
     void checkTraffic(const FindingList& printed, bool followsLinks) {
@@ -165,7 +165,7 @@ protected:
             const Citation& cited = *mainCitation(finding);
             SCOPED_TRACE(finding.code);
             Inspector& inspector = m_groups.tables().inspector();
-            m_groups.showEvidence({}, nullptr);
+            m_groups.evidence().show({}, nullptr);
             Q_EMIT list.links().clicked(FindingLinks::Link::Evidence);
             expectSelectedField(inspector, cited);
             EXPECT_THAT(inspector.titleBar().heading().toStdString(),

@@ -239,7 +239,7 @@ TEST_F(SameOffsets, TheOverviewOutlastsAnotherTopic) {
     const TopicSurvey* survey = &openOverview();
     page.picker().deselect();
     ASSERT_EQ(page.tabs().overview().survey(), nullptr);
-    ASSERT_TRUE(page.chooseTopic(QStringLiteral("__consumer_offsets")));
+    ASSERT_TRUE(page.links().chooseTopic(QStringLiteral("__consumer_offsets")));
     EXPECT_EQ(&openOverview(), survey);
 }
 
@@ -256,7 +256,7 @@ TEST_F(SameOffsets, NoMatchesIsSaidOnlyOfTheWholeTopic) {
     for (const auto& [filter, result] :
          {std::pair("value.offset:299", "40 matches"), {"value.offset:999", "0 matches"}}) {
         page.rows().setFilterText({});
-        page.read();
+        page.loader().read();
         page.rows().setFilterText(QLatin1String(filter));
         ASSERT_TRUE(waitFor([&] { return isSettled(); }));
         EXPECT_THAT(countText(), HasSubstr("No matches yet"));
@@ -316,7 +316,7 @@ TEST_F(SameOffsets, AStateThatCompactionHasThinnedIsMarkedInBoth) {
 }
 
 TEST_F(SameOffsets, NoStateIsMadeOfRowsThatLackTheirStart) {
-    page.showRecord(QStringLiteral("__consumer_offsets"), 4, resetOffset, {}, false);
+    page.links().showRecord(QStringLiteral("__consumer_offsets"), 4, resetOffset, {}, false);
     ASSERT_TRUE(waitFor([&] { return page.rows().selected().isValid() && isSettled(); }));
     ASSERT_GT(page.rows().model().evictedCount(), 0U);
     page.tabs().setCurrent(TopicTabs::Tab::State);

@@ -84,7 +84,7 @@ protected:
     }
     void openTraffic(const QString& path) {
         openSource(m_window, {path}, Page::Traffic);
-        EXPECT_TRUE(eventually([this] { return m_traffic.chosen() != nullptr; }));
+        EXPECT_TRUE(eventually([this] { return m_traffic.exchange().chosen() != nullptr; }));
     }
     QString save(const char* name, bool withRecords = false) {
         m_window.findChild<Actions*>()->action(ActionId::SaveWorkspace)->trigger();
@@ -185,7 +185,7 @@ TEST_F(OneWorkspace, NextErrorStaysInASourceWithoutTraffic) {
 
 TEST_F(OneWorkspace, NotesOutlastAnotherLogZone) {
     openSource(m_window, {m_capture, inProject("resources/samples/broker.log")}, Page::Traffic);
-    ASSERT_TRUE(eventually([this] { return m_traffic.chosen() != nullptr; }));
+    ASSERT_TRUE(eventually([this] { return m_traffic.exchange().chosen() != nullptr; }));
     m_traffic.model().setNote(m_traffic.model().index(0, 0), QStringLiteral("look here"));
     const auto before = m_traffic.sources().store();
     m_window.groupsLink().setLogZone(QStringLiteral("+01:00"));
@@ -201,8 +201,8 @@ TEST_F(OneWorkspace, AFindingLeadsToTimelineTrafficAndBytesAndBack) {
     Q_EMIT links.clicked(FindingLinks::Link::Timeline);
     EXPECT_EQ(m_workspace.location().object.member.toStdString(), finding.memberId);
     Q_EMIT links.clicked(FindingLinks::Link::Traffic);
-    ASSERT_TRUE(eventually([this] { return m_traffic.chosen() != nullptr; }));
-    EXPECT_EQ(clientIdText(*m_traffic.chosen()).toStdString(), finding.subject.clientId);
+    ASSERT_TRUE(eventually([this] { return m_traffic.exchange().chosen() != nullptr; }));
+    EXPECT_EQ(clientIdText(*m_traffic.exchange().chosen()).toStdString(), finding.subject.clientId);
     EXPECT_TRUE(eventually([this] { return m_traffic.model().hiddenCount() > 0; }));
     m_workspace.step(-1);
     EXPECT_EQ(m_window.page(), Page::Groups);
@@ -452,10 +452,11 @@ TEST_F(OneWorkspace, AFieldBecomesAColumnThatSortsAndAFilter) {
     openTraffic(m_capture);
     TrafficModel& model = m_traffic.model();
     const auto applyToField = [this](int action) {
-        ASSERT_TRUE(eventually([this] { return m_traffic.inspector().tree() != nullptr; }));
+        ASSERT_TRUE(eventually([this] { return m_traffic.exchange().inspector().tree() != nullptr; }));
         QMenu menu;
-        Q_EMIT m_traffic.inspector().fieldTree().menuOpening(
-            menu, NodeRef::root(m_traffic.inspector().tree()).find("header.correlationId").value_or(NodeRef()));
+        Q_EMIT m_traffic.exchange().inspector().fieldTree().menuOpening(
+            menu,
+            NodeRef::root(m_traffic.exchange().inspector().tree()).find("header.correlationId").value_or(NodeRef()));
         menu.actions().at(action)->trigger();
     };
     const auto values = [&model] {

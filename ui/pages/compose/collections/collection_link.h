@@ -17,6 +17,7 @@ struct CollectionLink {
     bool keepsEdits = false;              // set during CollectionPanel::requestOpened() to decline the file's content
 
     std::string path() const;  // empty: there is no file
+    bool isOf(const std::string& filePath) const { return file && file->path() == filePath; }
     // With the assertions, as `savedForm` has it.
     std::string formText(const ComposedRequest& request, const SchemaRegistry& registry) const;
     std::optional<StoredLink> stored(const ComposedRequest& request, const SchemaRegistry& registry) const;

@@ -2,10 +2,7 @@
 
 #include "core/requests/collections/collection_template.h"
 #include "core/requests/files/request_draft.h"
-#include "core/workbench/client/write_outcome.h"
-#include "ui/models/base/value_format.h"
 #include "ui/pages/compose/collections/collection_model.h"
-#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/parts/request_draft.h"
 #include "ui/parts/two_line_delegate.h"
 #include "ui/style/icons.h"
@@ -17,6 +14,7 @@
 #include <QComboBox>
 #include <QDir>
 #include <QFileDialog>
+#include <QHideEvent>
 #include <QMenu>
 #include <QPushButton>
 #include <QStackedWidget>
@@ -35,10 +33,6 @@ struct OpenedText {
     std::shared_ptr<const OpenedRequestFile> file;
 };
 using OpenedShared = tl::expected<OpenedText, std::vector<FileRemark>>;
-
-QString sentenceOf(const FileRemark& remark) {
-    return QString::fromStdString(remark.line());
-}
 
 OpenedShared openCollectedFile(const ReadCollection& read, const std::string& file, const CollectionTerms& terms,
                                const BrokerVersions* versions) {
@@ -77,9 +71,11 @@ CollectionPanel::CollectionPanel(Workbench& workbench, const ReadingContext& con
     , m_model(new CollectionModel(this))
     , m_pages(new QStackedWidget(this))
     , m_messages(new MessageBar(this))
-    , m_question(new PreviewPane(this)) {
+    , m_question(new PreviewPane(this))
+    , m_files(new CollectionFiles(*this, m_context.registry()))
+    , m_runner(new CollectionRunner(*this, workbench)) {
     m_messages->takeUndoOf(*this);
-    connect(m_messages, &MessageBar::cleared, this, [this] { m_showsPlainSummary = false; });
+    connect(m_runner, &CollectionRunner::stateChanged, this, &CollectionPanel::updateRunState);
     m_pages->addWidget(makeEmpty(false));
     m_pages->addWidget(makeEmpty(true));
     m_pages->addWidget(makeTree());
@@ -97,18 +93,16 @@ CollectionPanel::CollectionPanel(Workbench& workbench, const ReadingContext& con
     connect(m_environment, &QComboBox::activated, m_question, &PreviewPane::withdraw);
     connect(m_question, &PreviewPane::focusReleased, m_tree, qOverload<>(&QWidget::setFocus));
     connect(m_model, &CollectionModel::renameWanted, this,
-            [this](const QString& file, const QString& name) { rename(file.toStdString(), name); });
+            [this](const QString& file, const QString& name) { m_files->rename(file.toStdString(), name); });
     updateRunState();
 }
-
-CollectionPanel::~CollectionPanel() = default;
 
 QWidget* CollectionPanel::makeEmpty(bool isOpen) {
     auto* empty = new EmptyPage(QStringLiteral("files"), isOpen ? tr("No requests yet") : tr("No collection is open"),
                                 tr("A collection is a folder of text files, one per request. Save requests in it and "
                                    "run them with assertions on their responses."),
                                 isOpen ? tr("Save request…") : tr("Open folder…"), this);
-    connect(empty, &EmptyPage::actionWanted, this, [this, isOpen] { isOpen ? saveAs() : askForFolder(); });
+    connect(empty, &EmptyPage::actionWanted, this, [this, isOpen] { isOpen ? m_files->saveAs() : askForFolder(); });
     empty->setOtherAction(tr("Template…"));
     connect(empty, &EmptyPage::otherActionWanted, this,
             [empty, menu = makeTemplates()] { menu->popup(empty->mapToGlobal(empty->rect().center())); });
@@ -131,7 +125,7 @@ QWidget* CollectionPanel::makeBar() {
     m_environment->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     connect(m_environment, &QComboBox::activated, this, [this] { read(chosenFile()); });
     m_run = new QPushButton(bar);
-    connect(m_run, &QPushButton::clicked, this, &CollectionPanel::runOrStop);
+    connect(m_run, &QPushButton::clicked, m_runner, &CollectionRunner::runOrStop);
     auto* more = new QToolButton(bar);
     more->setIcon(icon(QStringLiteral("more")));
     more->setAutoRaise(true);
@@ -149,12 +143,12 @@ QWidget* CollectionPanel::makeBar() {
     add("compose", tr("Open in form"), [this] { openChosen(); });
     add("note", tr("Edit assertions and text…"), [this] { editChosen(); });
     add("", tr("Edit environment variables…"), [this] { editEnvironment(); });
-    add("play", tr("Run this request"), [this] { runChosen(); });
-    add("save", tr("Save request"), [this] { save(); });
-    add("", tr("Save request as…"), [this] { saveAs(); });
+    add("play", tr("Run this request"), [this] { m_runner->runChosen(); });
+    add("save", tr("Save request"), [this] { m_files->save(); });
+    add("", tr("Save request as…"), [this] { m_files->saveAs(); });
     menu->addSeparator();
     add("", tr("Rename"), [this] { m_tree->edit(m_tree->currentIndex()); });
-    add("delete", tr("Delete…"), [this] { askToDelete(); });
+    add("delete", tr("Delete…"), [this] { m_files->askToDelete(); });
     more->setMenu(menu);
     m_tree->addActions(menu->actions());
     QAction& remove = *menu->actions().constLast();
@@ -189,15 +183,7 @@ QWidget* CollectionPanel::makeTree() {
     return m_tree;
 }
 
-void CollectionPanel::setCluster(const ClusterView& view) {
-    m_view = view;
-}
-
-void CollectionPanel::setState(ClusterState state) {
-    m_state = state;
-}
-
-void CollectionPanel::tell(const Error& error) {
+void CollectionPanel::showError(const Error& error) {
     m_messages->showMessage(StatusKind::Error, QString::fromStdString(error.text()));
 }
 
@@ -256,7 +242,7 @@ void CollectionPanel::read(const std::string& choose, bool opensIt) {
             if (read) {
                 takeRead(*read, choose);
                 if (opensIt) {
-                    open(choose);
+                    openRequest(choose);
                 }
             } else {
                 showNone(read.error());
@@ -270,7 +256,7 @@ void CollectionPanel::showNone(const Error& error) {
     m_model->setCollection(nullptr);
     m_pages->setCurrentIndex(NoFolderPage);
     updateRunState();
-    tell(error);
+    showError(error);
 }
 
 void CollectionPanel::takeRead(const std::shared_ptr<const ReadCollection>& read, const std::string& choose) {
@@ -339,11 +325,11 @@ std::string CollectionPanel::chosenFile() const {
 void CollectionPanel::openChosen() {
     const std::string file = chosenFile();
     if (m_read && !file.empty()) {
-        open(file);
+        openRequest(file);
     }
 }
 
-void CollectionPanel::open(const std::string& file, bool isQuiet) {
+void CollectionPanel::openRequest(const std::string& file, bool isQuiet) {
     m_opening.start(
         this,
         [read = m_read, file, terms = terms(file), versions = m_view.versions](const CancelToken& /*cancel*/) {
@@ -359,13 +345,13 @@ void CollectionPanel::open(const std::string& file, bool isQuiet) {
             }
             m_messages->showMessage(StatusKind::Error,
                                     opened.error().empty() ? tr("%1 cannot be opened.").arg(requestTitle(file))
-                                                           : sentenceOf(opened.error().front()),
+                                                           : QString::fromStdString(opened.error().front().line()),
                                     tr("The form is unchanged. Fix the file and reload the collection."));
             const std::string faulty = opened.error().empty() ? file : opened.error().front().file;
             const std::size_t line =
                 opened.error().empty() ? 1 : opened.error().front().place.value_or(TextPlace()).line;
             connect(m_messages->addAction(tr("Edit…")), &QPushButton::clicked, this,
-                    [this, faulty, line] { editText(faulty, {}, line); });
+                    [this, faulty, line] { m_files->editText(faulty, {}, line); });
             connect(m_messages->addAction(tr("Reload")), &QPushButton::clicked, this, [this, file] {
                 m_messages->clear();
                 read(file);
@@ -417,12 +403,112 @@ VariableScope CollectionPanel::variables() const {
 }
 
 void CollectionPanel::setLink(const std::shared_ptr<CollectionLink>& link) {
-    if (link != m_link && m_saveAnyway != nullptr) {
+    if (link != m_link && m_files->isAskingToSave()) {
         m_messages->clear();  // the question was about another tab
     }
     m_link = link;
     std::erase_if(m_links, [this](const auto& known) { return known == m_link || known.use_count() == 1; });
     m_links.push_back(link);
+}
+
+QString CollectionPanel::folderToSaveIn() {
+    if (m_path.isEmpty()) {
+        return QFileDialog::getExistingDirectory(this, tr("Select collection folder"));
+    }
+    const QFileInfo open(m_path);
+    return open.isDir() ? m_path : open.path();
+}
+
+void CollectionPanel::addTemplate(const CollectionTemplate& chain) {
+    const QString folder = folderToSaveIn();
+    if (folder.isEmpty()) {
+        return;
+    }
+    if (const auto first = writeTemplate(chain, folder.toStdString())) {
+        m_messages->clear();
+        m_path = folder;
+        read(*first);
+    } else {
+        showError(first.error());
+    }
+}
+
+// Only the tree: the form may have been changed meanwhile, and its answer is still looked at.
+void CollectionPanel::readSaved(const std::string& file) {
+    if (m_path.isEmpty()) {
+        m_path = QFileInfo(QString::fromStdString(file)).path();
+    }
+    m_reading.start(
+        this,
+        [root = m_path.toStdString(), terms = terms()](const CancelToken& /*cancel*/) {
+            return readCollection(root, terms);
+        },
+        [this, file](const CollectionResult& read) {
+            if (!read) {
+                showError(read.error());
+                return;
+            }
+            takeRead(*read, file);
+            const QString folder = QFileInfo(QString::fromStdString(file)).path();
+            if (!m_model->indexOf(file).isValid() && folder != m_path) {
+                m_path = folder;
+                readSaved(file);
+            }
+        });
+}
+
+// A form with changes of its own keeps them.
+void CollectionPanel::readEdited(const std::string& file) {
+    if (!file.ends_with(kRequestSuffix)) {
+        const QFileInfo environment(QString::fromStdString(file));
+        m_preferred = environment.exists() ? environment.completeBaseName() : QString();
+        m_environment->clear();
+    }
+    const bool isInForm = m_link->isOf(file) && !hasUnsavedChanges();
+    read(isInForm ? file : chosenFile(), isInForm);
+}
+
+std::string CollectionPanel::formText() const {
+    const auto request = m_composed();
+    return request ? m_link->formText(*request, m_context.registry()) : std::string();
+}
+
+// Where none is chosen: the one that the profile prefers, which may be new.
+void CollectionPanel::editEnvironment() {
+    if (m_read == nullptr) {
+        return;
+    }
+    const QString chosen = m_environment->currentData().toString();
+    const std::string name = !chosen.isEmpty()       ? chosen.toStdString()
+                             : m_preferred.isEmpty() ? "local"
+                                                     : m_preferred.toStdString();
+    const Collection& collection = *m_read->collection;
+    m_files->editText(collection.environments().empty()
+                          ? folderToSaveIn().toStdString() + "/environments/" + name + ".json"
+                          : collection.environmentFile(name),
+                      QStringLiteral("{\n  \"group\": \"my-group\"\n}\n"));
+}
+
+// The result of a run does not stay above other work.
+void CollectionPanel::hideEvent(QHideEvent* event) {
+    QWidget::hideEvent(event);
+    if (!event->spontaneous() && m_runner->showsPlainSummary()) {
+        m_messages->clear();
+    }
+}
+
+bool CollectionPanel::hasRequests() const {
+    return m_read != nullptr && !m_read->collection->isEmpty();
+}
+
+void CollectionPanel::updateRunState() {
+    const bool isRunning = m_runner->isRunning();
+    m_run->setText(isRunning ? tr("Stop") : tr("Run all"));
+    m_run->setIcon(icon(isRunning ? QStringLiteral("stop") : QStringLiteral("play")));
+    m_run->setEnabled(isRunning || hasRequests());
+    m_run->setToolTip(isRunning ? tr("Stop the run and skip the remaining requests")
+                                : tr("Send the requests in order"));
+    m_environment->setVisible(m_read != nullptr);
 }
 
 }  // namespace brokerscope

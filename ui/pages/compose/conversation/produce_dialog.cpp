@@ -167,7 +167,7 @@ void ProduceDialog::finish(const PayloadEditor::Bytes& key, const PayloadEditor:
     for (const auto& [name, bytes] : {std::pair{"key", &key}, std::pair{"value", &value}}) {
         const QModelIndex row =
             m_draft.indexOfPath(kBatchPath + QStringLiteral("[0].records[0].") + QLatin1String(name));
-        *bytes ? m_draft.setData(row, arrayOf(**bytes)) : m_draft.setNull(row, true);
+        *bytes ? m_draft.setData(row, arrayOf(**bytes)) : m_draft.editor().setNull(row, true);
     }
     m_draft.stampRecords(QDateTime::currentMSecsSinceEpoch());
     if (partition == kPartitionByKey) {

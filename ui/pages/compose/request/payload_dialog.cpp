@@ -25,7 +25,7 @@ std::string topicOfCell(const DraftModel& draft, const QModelIndex& cell) {
 
 void openPayloadDialog(const ReadingContext& context, DraftModel& draft, const QModelIndex& cell, QWidget* parent) {
     constexpr QSize kSize(720, 480);
-    const bool isKey = draft.row(cell).field->jsonName == "key";
+    const bool isKey = draft.rowOf(cell)->field->jsonName == "key";
     NewRecord record;
     if (!cell.data(IsNullRole).toBool()) {
         const QByteArray bytes = cell.data(Qt::EditRole).toByteArray();
@@ -43,7 +43,7 @@ void openPayloadDialog(const ReadingContext& context, DraftModel& draft, const Q
     const auto apply = [&draft, dialog, editor, target = QPersistentModelIndex(cell)] {
         editor->encode([&draft, dialog, target](const PayloadEditor::Bytes& bytes) {
             draft.endTyping();
-            bytes ? draft.setData(target, arrayOf(*bytes)) : draft.setNull(target, true);
+            bytes ? draft.setData(target, arrayOf(*bytes)) : draft.editor().setNull(target, true);
             dialog->accept();
         });
     };

@@ -74,7 +74,7 @@ private:
     void showObjects(RecordedState moment);
     QStringList caveats() const;
     StateMoment shownMoment() const;
-    // In state_panel_fold.cpp.
+    // For moments that the rows do not cover.
     void offerHistory();
     void showOffer();
     void takeOffer();

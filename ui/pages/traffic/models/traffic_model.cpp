@@ -2,7 +2,7 @@
 
 #include "core/capture/wire_size.h"
 #include "core/exchange/summary/rebuilt_exchange.h"
-#include "core/groups/events/stored_exchange.h"
+#include "core/groups/events/event_evidence.h"
 #include "core/investigation/delivery/delivery_report.h"
 #include "core/investigation/frame_numbers.h"
 #include "ui/models/base/value_format.h"

@@ -49,7 +49,7 @@ TEST_F(DraftModelTest, showsEveryFieldOfEveryVersion) {
 TEST_F(DraftModelTest, theEditedDraftIsWhatIsSent) {
     show("MetadataRequest", 12);
     QSignalSpy changes(&model, &DraftModel::draftChanged);
-    const QModelIndex topic = model.addElement(at("topics", TreeColumn::Field));
+    const QModelIndex topic = model.editor().addElement(at("topics", TreeColumn::Field));
     ASSERT_TRUE(topic.isValid());
     EXPECT_TRUE(model.setData(at("topics[0].name"), QStringLiteral("orders")));
     EXPECT_EQ(changes.count(), 2);
@@ -120,10 +120,10 @@ TEST_F(DraftModelTest, defaultsAreUntouchedUntilEditedAndComeBack) {
     model.setData(at("clientSoftwareName"), QStringLiteral("x"));
     EXPECT_TRUE(at("clientSoftwareName").data(TouchedRole).toBool());
     EXPECT_NE(hex(), before);
-    EXPECT_TRUE(model.resetToDefault(at("clientSoftwareName")));
+    EXPECT_TRUE(model.editor().resetToDefault(at("clientSoftwareName")));
     EXPECT_FALSE(at("clientSoftwareName").data(TouchedRole).toBool());
     EXPECT_EQ(hex(), before);
-    EXPECT_FALSE(model.resetToDefault(at("clientSoftwareName")));
+    EXPECT_FALSE(model.editor().resetToDefault(at("clientSoftwareName")));
 }
 
 TEST_F(DraftModelTest, headerFieldsFollowTheMessageUntilTheyAreSet) {
@@ -134,13 +134,13 @@ TEST_F(DraftModelTest, headerFieldsFollowTheMessageUntilTheyAreSet) {
     model.setVersion(6);
     EXPECT_EQ(text("header.requestApiVersion"), QStringLiteral("99"));
     EXPECT_EQ(hex().substr(8, 8), "00030063");
-    model.resetToDefault(at("header.requestApiVersion"));
+    model.editor().resetToDefault(at("header.requestApiVersion"));
     EXPECT_EQ(hex().substr(8, 8), "00030006");
 }
 
 TEST_F(DraftModelTest, nullSwitchOpensAndClosesArrays) {
     show("MetadataRequest", 12);
-    model.addElement(at("topics", TreeColumn::Field));
+    model.editor().addElement(at("topics", TreeColumn::Field));
     EXPECT_TRUE(at("topics").data(NullableRole).toBool());
     EXPECT_TRUE(model.setData(at("topics"), true, IsNullRole));
     EXPECT_EQ(text("topics"), QStringLiteral("null\u2003all topics"));
@@ -231,7 +231,7 @@ TEST_F(DraftModelTest, listsWhoseNullOrEmptinessMeansSomethingSayIt) {
     EXPECT_EQ(choicesOf(model, "statesFilter"),
               (QStringList{QStringLiteral("any state (empty)"), QStringLiteral("a list")}));
     show("DescribeConfigsRequest", 4);
-    model.addElement(at("resources", TreeColumn::Field));
+    model.editor().addElement(at("resources", TreeColumn::Field));
     EXPECT_EQ(choicesOf(model, "resources[0].configurationKeys"),
               (QStringList{QStringLiteral("all settings (null)"), QStringLiteral("all settings (empty)"),
                            QStringLiteral("a list")}));
@@ -240,10 +240,10 @@ TEST_F(DraftModelTest, listsWhoseNullOrEmptinessMeansSomethingSayIt) {
 
 TEST_F(DraftModelTest, elementsAreDuplicatedMovedAndRemoved) {
     show("MetadataRequest", 12);
-    ASSERT_TRUE(model.addElements(at("topics", TreeColumn::Field), 2));
+    ASSERT_TRUE(model.editor().addElements(at("topics", TreeColumn::Field), 2));
     model.setData(at("topics[0].name"), QStringLiteral("a"));
     model.setData(at("topics[1].name"), QStringLiteral("b"));
-    EXPECT_TRUE(model.duplicate(at("topics[0]", TreeColumn::Field)).isValid());
+    EXPECT_TRUE(model.editor().duplicate(at("topics[0]", TreeColumn::Field)).isValid());
     model.setData(at("topics[1].name"), QStringLiteral("c"));
     const auto names = [this] {
         QString all;
@@ -253,12 +253,12 @@ TEST_F(DraftModelTest, elementsAreDuplicatedMovedAndRemoved) {
         return all;
     };
     EXPECT_EQ(names(), QStringLiteral("acb"));
-    EXPECT_TRUE(model.move(at("topics[0]", TreeColumn::Field), 1));
+    EXPECT_TRUE(model.editor().move(at("topics[0]", TreeColumn::Field), 1));
     EXPECT_EQ(names(), QStringLiteral("cab"));
-    EXPECT_TRUE(model.move(at("topics[2]", TreeColumn::Field), -1));
+    EXPECT_TRUE(model.editor().move(at("topics[2]", TreeColumn::Field), -1));
     EXPECT_EQ(names(), QStringLiteral("cba"));
-    EXPECT_FALSE(model.move(at("topics[0]", TreeColumn::Field), -1));
-    EXPECT_TRUE(model.removeElement(at("topics[1]", TreeColumn::Field)));
+    EXPECT_FALSE(model.editor().move(at("topics[0]", TreeColumn::Field), -1));
+    EXPECT_TRUE(model.editor().removeElement(at("topics[1]", TreeColumn::Field)));
     EXPECT_EQ(names(), QStringLiteral("ca"));
 }
 
@@ -266,19 +266,19 @@ TEST_F(DraftModelTest, unknownTagsAreWrittenInOrder) {
     show("ApiVersionsRequest", 4);
     const QModelIndex tags = model.index(model.rowCount(model.index(1, 0)) - 1, 0, model.index(1, 0));
     ASSERT_TRUE(model.canHoldTags(tags));
-    EXPECT_TRUE(model.addTag(tags, 100, {0xff}).isValid());
-    const QModelIndex hello = model.addTag(tags, 99, {});
+    EXPECT_TRUE(model.editor().addTag(tags, 100, {0xff}).isValid());
+    const QModelIndex hello = model.editor().addTag(tags, 99, {});
     EXPECT_TRUE(model.setData(hello.siblingAtColumn(TreeColumn::Value), QByteArray("hello")));
     EXPECT_EQ(hello.data().toString(), QStringLiteral("tag 99"));
     EXPECT_EQ(hex().substr(hex().size() - 22), "02630568656c6c6f6401ff");
-    EXPECT_TRUE(model.removeElement(hello));
+    EXPECT_TRUE(model.editor().removeElement(hello));
     EXPECT_EQ(hex().substr(hex().size() - 8), "016401ff");
 }
 
 TEST_F(DraftModelTest, undoesAndRedoesWholeSteps) {
     show("MetadataRequest", 12);
     const std::string empty = hex();
-    model.addElement(at("topics", TreeColumn::Field));
+    model.editor().addElement(at("topics", TreeColumn::Field));
     const std::string added = hex();
     for (const char* typed : {"o", "or", "ord"}) {
         model.setData(at("topics[0].name"), QString::fromLatin1(typed));
@@ -297,7 +297,7 @@ TEST_F(DraftModelTest, undoesAndRedoesWholeSteps) {
 
 TEST_F(DraftModelTest, rowsAndPreviewFindEachOther) {
     show("MetadataRequest", 12);
-    model.addElement(at("topics", TreeColumn::Field));
+    model.editor().addElement(at("topics", TreeColumn::Field));
     const QModelIndex name = at("topics[0].name", TreeColumn::Field);
     const NodeRef node = model.node(name);
     ASSERT_TRUE(node.isValid());
@@ -312,7 +312,7 @@ TEST_F(DraftModelTest, choosesEditorsByTypeAndMeaning) {
     EXPECT_EQ(at("keyType").data(EditorRole).toInt(), static_cast<int>(EditorKind::Enumeration));
     EXPECT_EQ(text("keyType"), QStringLiteral("0") + QChar(kMeaningSeparator) + QStringLiteral("GROUP"));
     show("MetadataRequest", 12);
-    model.addElement(at("topics", TreeColumn::Field));
+    model.editor().addElement(at("topics", TreeColumn::Field));
     EXPECT_EQ(at("topics[0].name").data(EditorRole).toInt(), static_cast<int>(EditorKind::Entity));
     EXPECT_EQ(at("topics[0].name").data(EntityRole).toString(), QStringLiteral("topicName"));
     EXPECT_EQ(at("topics[0].topicId").data(EditorRole).toInt(), static_cast<int>(EditorKind::Uuid));
@@ -372,7 +372,7 @@ TEST_F(DraftModelTest, theDefaultTakesAnOverrideBack) {
     model.adopt(model.writtenHeader().clone(), withWrongLength(model.body()), 4);
     EXPECT_TRUE(model.setData(at("groupId"), QStringLiteral("h")));
     EXPECT_TRUE(text("groupId").endsWith(QStringLiteral("length overridden: 300"))) << "it was meant so";
-    EXPECT_TRUE(model.resetToDefault(at("groupId")));
+    EXPECT_TRUE(model.editor().resetToDefault(at("groupId")));
     EXPECT_EQ(text("groupId"), QStringLiteral("\"\""));
 }
 
@@ -411,7 +411,7 @@ TEST(DraftModelRows, AKeyIsToldForTheRowsThatWereLookedAt) {
     model.setDraft(ValueDraft::fromDefaults(SchemaRegistry::embedded().spec("MetadataRequest").value()), 12);
     const QModelIndex topics = model.indexOfPath(QStringLiteral("topics"));
     EXPECT_FALSE(model.hasChildren(topics));
-    model.addElements(topics, 1'000);
+    model.editor().addElements(topics, 1'000);
     for (int row = 0; row < model.rowCount(topics); ++row) {
         ASSERT_TRUE(model.hasChildren(model.index(row, 0, topics)));
     }

@@ -135,7 +135,7 @@ TEST_F(DraftRecords, AnOverrideIsCountedSurvivesItsBytesAndIsReset) {
     EXPECT_THAT(text("[0].crc"), EndsWith("overridden"));
     EXPECT_THAT(model.problems().front().text(), HasSubstr("checksum mismatch"));
     for (const char* path : {"[0].crc", "[0].more.lastOffsetDelta", "[0].records[1].more.offsetDelta"}) {
-        model.resetToDefault(at(path));
+        model.editor().resetToDefault(at(path));
     }
     EXPECT_EQ(bytes(), right);
     model.undo();
@@ -143,7 +143,7 @@ TEST_F(DraftRecords, AnOverrideIsCountedSurvivesItsBytesAndIsReset) {
 }
 
 TEST_F(DraftRecords, LengthsAndCountsMayBeWrong) {
-    ASSERT_TRUE(model.setWrittenLength(at("[0].records"), 7));
+    ASSERT_TRUE(model.editor().setWrittenLength(at("[0].records"), 7));
     EXPECT_EQ(BatchHeader::read(bytes()).recordsCount, 7);
     set("[0].more.batchLength", 1000);
     EXPECT_EQ(BatchHeader::read(bytes()).batchLength, 1000);
@@ -166,17 +166,17 @@ TEST_F(DraftRecords, AnotherWritersCompressionStaysUntilTheBatchIsEdited) {
     ByteBuffer other = own;
     other[BatchHeader::kSize + 9] ^= 1;  // the operating system in the gzip header
     set("", arrayOf(other));
-    model.resetToDefault(model.indexOfPath(QStringLiteral("topicData[0].name")));
+    model.editor().resetToDefault(model.indexOfPath(QStringLiteral("topicData[0].name")));
     EXPECT_EQ(text("[0].records[0].value"), "v0");
     EXPECT_EQ(bytes(), other);
-    model.resetToDefault(at("[0].crc"));
+    model.editor().resetToDefault(at("[0].crc"));
     EXPECT_EQ(bytes(), own);
     model.undo();
     EXPECT_EQ(bytes(), other);
 }
 
 TEST_F(DraftRecords, AFormatReportsWhatItDoesNotSend) {
-    ASSERT_TRUE(model.addLines(at("[0].records[0].headers"), QStringLiteral("trace\tab")));
+    ASSERT_TRUE(model.editor().addLines(at("[0].records[0].headers"), QStringLiteral("trace\tab")));
     EXPECT_EQ(at("[0].records[0].headers[0]").siblingAtColumn(0).data().toString(), QStringLiteral("trace"));
     EXPECT_EQ(text("[0].records[0].headers[0]"), "ab");
     set("[0].more.format", 1);
@@ -187,7 +187,7 @@ TEST_F(DraftRecords, AFormatReportsWhatItDoesNotSend) {
 }
 
 TEST_F(DraftRecords, OnlyRecordsWithoutATimestampAreStamped) {
-    model.resetToDefault(at("[0].records[1].timestamp"));
+    model.editor().resetToDefault(at("[0].records[1].timestamp"));
     EXPECT_EQ(text("[0].records[1].timestamp"), "now");
     model.stampRecords(1700000000500);
     EXPECT_THAT(read(), ElementsAre(EndsWith("@1700000000000"), EndsWith("@1700000000500")));
@@ -197,16 +197,16 @@ TEST_F(DraftRecords, OnlyRecordsWithoutATimestampAreStamped) {
 
 TEST_F(DraftRecords, BatchesAndRecordsAreElements) {
     const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
-    model.duplicate(at("[0]"));
+    model.editor().duplicate(at("[0]"));
     set("[1].records[0].value", QByteArray("copy"));
-    model.move(at("[1]"), -1);
-    model.removeElement(at("[1].records[0]"));
-    model.move(at("[0].records[0]"), 1);
+    model.editor().move(at("[1]"), -1);
+    model.editor().removeElement(at("[1].records[0]"));
+    model.editor().move(at("[0].records[0]"), 1);
     EXPECT_THAT(read(), ElementsAre(StartsWith("=null"), StartsWith("k0=copy"), StartsWith("=null")));
-    model.addElement(at(""));
+    model.editor().addElement(at(""));
     EXPECT_EQ(read().size(), 4U);
     EXPECT_THAT(model.problems(), IsEmpty());
-    model.setNull(at(""), true);
+    model.editor().setNull(at(""), true);
     EXPECT_EQ(text(""), "null");
     model.undo();
     EXPECT_EQ(read().size(), 4U);

@@ -281,14 +281,14 @@ TEST_F(GroupsPageTest, evidenceIsAskedForByItsId) {
     StoryFeed feed;
     showPayments(feed, paymentsStory());
     std::vector<EventEvidence> wanted;
-    QObject::connect(&page, &GroupsPage::evidenceWanted, &page,
+    QObject::connect(&page.evidence(), &GroupEvidence::requested, &page,
                      [&](const EventEvidence& one) { wanted.push_back(one); });
     page.timeline().setFocus();
     QTest::keyClick(&page.timeline(), Qt::Key_Return);
     ASSERT_EQ(wanted.size(), 1U);
     EXPECT_EQ(wanted[0].source, EventSource::Offsets);
     EXPECT_EQ(wanted[0].record.partition, 18);
-    page.showEvidence(QStringLiteral("This record is not kept any more."), nullptr);
+    page.evidence().show(QStringLiteral("This record is not kept any more."), nullptr);
     EXPECT_EQ(page.tables().table(), GroupTables::Table::Evidence);
 }
 
@@ -449,10 +449,10 @@ TEST_F(GroupsOfFiles, evidenceOpensAtTheMembersId) {
     testing::FileFeed feed({logs.path()});
     page.setFeed(&feed);
     ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading(); }));
-    QObject::connect(&page, &GroupsPage::evidenceWanted, &page, [&](const EventEvidence& evidence) {
+    QObject::connect(&page.evidence(), &GroupEvidence::requested, &page, [&](const EventEvidence& evidence) {
         DocumentContext context = testing::reading().document();
         context.topic = "__consumer_offsets";
-        page.showEvidence({}, std::make_shared<OpenDocument>(feed.files()->batchOf(evidence.record), context));
+        page.evidence().show({}, std::make_shared<OpenDocument>(feed.files()->batchOf(evidence.record), context));
     });
     QTest::keyClick(&page.timeline(), Qt::Key_Return);
     const FieldTree& tree = page.tables().inspector().fieldTree();

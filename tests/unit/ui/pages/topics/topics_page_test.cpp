@@ -11,9 +11,9 @@
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/roles.h"
-#include "ui/pages/topics/batch_ruler.h"
 #include "ui/pages/topics/overview/offsets_overview_panel.h"
 #include "ui/pages/topics/overview/overview_tab.h"
+#include "ui/pages/topics/ruler/batch_ruler.h"
 #include "ui/pages/topics/state/key_history_panel.h"
 #include "ui/pages/topics/state/key_record_model.h"
 #include "ui/pages/topics/state/moment_bar.h"
@@ -76,7 +76,7 @@ protected:
     }
     void readTopic(const QString& topic) {
         ASSERT_TRUE(page.picker().choose(topic, TopicOrigin::Files));
-        page.read();
+        page.loader().read();
         ASSERT_TRUE(QTest::qWaitFor([&] { return !page.isReading() && rows().rowCount() > 0; }));
     }
     void chooseRow(int row) {
@@ -217,12 +217,12 @@ TEST_F(TopicsPageTest, WhereToBeginIsReadFromWhatIsWritten) {
     openLogs();
     ASSERT_TRUE(page.picker().choose(QStringLiteral("orders"), TopicOrigin::Files));
     page.bar().setStart({std::nullopt, FetchFrom::Offset, 6, false});
-    page.read();
+    page.loader().read();
     ASSERT_TRUE(QTest::qWaitFor([&] { return !page.isReading() && rows().rowCount() == 1; }));
     EXPECT_EQ(cell(0, TopicRowsModel::OffsetColumn), QStringLiteral("6"));
     auto* value = page.bar().findChild<QLineEdit*>();
     value->setText(QStringLiteral("six"));
-    page.read();
+    page.loader().read();
     EXPECT_THAT(page.messages().cause().toStdString(), HasSubstr("Enter an offset"));
     page.bar().setStart({std::nullopt, FetchFrom::Timestamp, 0, false});
     value->setText(QStringLiteral("2026-11-30 10:41:07"));
@@ -446,7 +446,7 @@ TEST_F(TopicsPageTest, RecordsThatACaptureCarries) {
     ASSERT_TRUE(QTest::qWaitFor([&] { return page.picker().chosen() != nullptr; }));
     EXPECT_EQ(page.picker().chosen()->origin(), TopicOrigin::Capture);
     EXPECT_EQ(page.picker().chosen()->name, QStringLiteral("orders"));
-    page.read();
+    page.loader().read();
     ASSERT_TRUE(QTest::qWaitFor([&] { return !page.isReading() && rows().rowCount() == 3; }));
     EXPECT_EQ(cell(0, TopicRowsModel::AboutColumn), QStringLiteral("o-7"));
     EXPECT_EQ(cell(2, TopicRowsModel::OffsetColumn), QStringLiteral("12"));
@@ -499,7 +499,7 @@ TEST_F(TopicsPageTest, ALocationOpensAFoldedRecordWithItsBytesAndTheFocus) {
     page.activateWindow();
     openLogs();
     page.detail().setView(TopicRecordPanel::View::Json);
-    page.showRecord(QStringLiteral("__consumer_offsets"), 18, 60, {}, false);
+    page.links().showRecord(QStringLiteral("__consumer_offsets"), 18, 60, {}, false);
     const FieldTree& tree = page.detail().inspector().fieldTree();
     ASSERT_TRUE(QTest::qWaitFor([&] { return tree.rootIndex().isValid(); }));
     QTableView& table = page.rows().table();
@@ -520,7 +520,7 @@ TEST_F(TopicsPageTest, ALocationOpensAFoldedRecordWithItsBytesAndTheFocus) {
 
 TEST_F(TopicsPageTest, AMissingRecordIsReportedAndTheNextSelected) {
     openLogs();
-    page.showRecord(QStringLiteral("orders"), 1, 3, {}, false);
+    page.links().showRecord(QStringLiteral("orders"), 1, 3, {}, false);
     const FieldTree& tree = page.detail().inspector().fieldTree();
     ASSERT_TRUE(QTest::qWaitFor([&] { return tree.rootIndex().isValid(); }));
     EXPECT_EQ(tree.indexAt({1, 1}).siblingAtColumn(TreeColumn::Value).data().toString().toStdString(), "o-1");
@@ -538,7 +538,7 @@ TEST_F(TopicsPageTest, AGroupIsSelectedFromAList) {
 
 TEST_F(TopicsPageTest, APartialSearchOffersTheWholeTopic) {
     openLogs();
-    ASSERT_TRUE(page.chooseTopic(QStringLiteral("orders")));
+    ASSERT_TRUE(page.links().chooseTopic(QStringLiteral("orders")));
     page.bar().setStart({std::nullopt, FetchFrom::Offset, 6});
     readTopic(QStringLiteral("orders"));
     EXPECT_THAT(rows().index(0, TopicRowsModel::OffsetColumn).data(Qt::ToolTipRole).toString().toStdString(),

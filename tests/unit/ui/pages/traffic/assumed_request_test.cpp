@@ -52,20 +52,20 @@ protected:
 
     void choose(int row) {
         page.table().setCurrentIndex(page.model().index(row, 0));
-        EXPECT_TRUE(QTest::qWaitFor([&] { return page.inspector().document() != nullptr; }));
+        EXPECT_TRUE(QTest::qWaitFor([&] { return page.exchange().inspector().document() != nullptr; }));
     }
     // Of the answer that is shown.
-    std::shared_ptr<const ValueTree> tree() { return page.inspector().tree(); }
+    std::shared_ptr<const ValueTree> tree() { return page.exchange().inspector().tree(); }
     bool waitForBody(bool isRead) {
         return QTest::qWaitFor([&] { return tree() != nullptr && (tree()->layouts.size() == 2) == isRead; });
     }
     void assume(const char* api, const char* version) {
-        QComboBox& apis = page.assumedRequest().api();
+        QComboBox& apis = page.exchange().assumedRequest().api();
         apis.setCurrentIndex(apis.findText(QLatin1String(api)));
-        QComboBox& versions = page.assumedRequest().version();
+        QComboBox& versions = page.exchange().assumedRequest().version();
         versions.setCurrentIndex(versions.findText(QLatin1String(version)));
     }
-    QString facts() { return page.inspector().titleBar().facts(); }
+    QString facts() { return page.exchange().inspector().titleBar().facts(); }
 
     TrafficPage page{testing::reading(), std::make_shared<ExchangeStore>()};
 
@@ -75,25 +75,25 @@ private:
 
 TEST_F(AssumedRequestTest, ALoneAnswerIsReadAsSomebodySaysThatItIs) {
     choose(0);
-    ASSERT_TRUE(page.assumedRequest().isVisible());
-    EXPECT_FALSE(page.assumedRequest().request());
-    EXPECT_EQ(page.inspector().titleBar().heading(), QStringLiteral("?"));
+    ASSERT_TRUE(page.exchange().assumedRequest().isVisible());
+    EXPECT_FALSE(page.exchange().assumedRequest().request());
+    EXPECT_EQ(page.exchange().inspector().titleBar().heading(), QStringLiteral("?"));
     EXPECT_GT(tree()->unread, 0u);
     // The bytes are those of an ApiVersions answer v0 with one API.
     assume("ApiVersions", "v0");
     ASSERT_TRUE(waitForBody(true));
     EXPECT_EQ(tree()->unread, 0u);
     EXPECT_FALSE(tree()->hasErrors());
-    EXPECT_EQ(page.inspector().titleBar().heading(), QStringLiteral("ApiVersions v0 (assumed)"));
+    EXPECT_EQ(page.exchange().inspector().titleBar().heading(), QStringLiteral("ApiVersions v0 (assumed)"));
     EXPECT_TRUE(facts().startsWith(QStringLiteral("request not captured"))) << facts().toStdString();
     // Another guess is seen to be wrong.
     assume("Metadata", "v1");
     ASSERT_TRUE(QTest::qWaitFor([&] { return tree() != nullptr && tree()->hasErrors(); }));
-    EXPECT_EQ(page.inspector().titleBar().heading(), QStringLiteral("Metadata v1 (assumed)"));
+    EXPECT_EQ(page.exchange().inspector().titleBar().heading(), QStringLiteral("Metadata v1 (assumed)"));
     // And it is not known again.
-    page.assumedRequest().api().setCurrentIndex(0);
+    page.exchange().assumedRequest().api().setCurrentIndex(0);
     ASSERT_TRUE(waitForBody(false));
-    EXPECT_EQ(page.inspector().titleBar().heading(), QStringLiteral("?"));
+    EXPECT_EQ(page.exchange().inspector().titleBar().heading(), QStringLiteral("?"));
     EXPECT_FALSE(facts().contains(QStringLiteral("not captured")));
 }
 
@@ -102,13 +102,14 @@ TEST_F(AssumedRequestTest, WhatWasSaidIsRememberedForThatAnswerAlone) {
     assume("ApiVersions", "v0");
     ASSERT_TRUE(waitForBody(true));
     choose(1);
-    ASSERT_TRUE(
-        QTest::qWaitFor([&] { return page.inspector().titleBar().heading() == QStringLiteral("Metadata v1"); }));
-    EXPECT_FALSE(page.assumedRequest().isVisible()) << "its request was captured";
-    choose(0);
     ASSERT_TRUE(QTest::qWaitFor(
-        [&] { return page.inspector().titleBar().heading() == QStringLiteral("ApiVersions v0 (assumed)"); }));
-    EXPECT_EQ(page.assumedRequest().request(), (AssumedRequest{18, 0}));
+        [&] { return page.exchange().inspector().titleBar().heading() == QStringLiteral("Metadata v1"); }));
+    EXPECT_FALSE(page.exchange().assumedRequest().isVisible()) << "its request was captured";
+    choose(0);
+    ASSERT_TRUE(QTest::qWaitFor([&] {
+        return page.exchange().inspector().titleBar().heading() == QStringLiteral("ApiVersions v0 (assumed)");
+    }));
+    EXPECT_EQ(page.exchange().assumedRequest().request(), (AssumedRequest{18, 0}));
 }
 
 }  // namespace

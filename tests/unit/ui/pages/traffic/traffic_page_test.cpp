@@ -74,7 +74,7 @@ TEST_F(TrafficPageTest, anExchangeThatIsNotListedYetIsSelectedWhenItsRowAppears)
     page.table().selectRow(0);
     store->append(testing::answeredMetadata());
     page.choose(ExchangeId{2});
-    EXPECT_EQ(page.chosenAsShown()->id, ExchangeId{2});
+    EXPECT_EQ(page.exchange().chosenAsShown()->id, ExchangeId{2});
     EXPECT_FALSE(page.table().currentIndex().isValid());
     page.takeNew();
     ASSERT_TRUE(page.table().currentIndex().isValid());

@@ -85,21 +85,21 @@ TEST_F(TrafficSourcesTest, AnotherSourceLeavesNothingOfTheExchangeThatWasChosen)
     live->append(testing::heartbeat());
     TrafficPage page(testing::reading(), live);
     page.show();
-    EXPECT_FALSE(page.compose().isEnabled());
-    const QString emptyText = page.inspector().findChild<EmptyPage*>()->nextStep();
-    const TitleBar& title = page.inspector().titleBar();
+    EXPECT_FALSE(page.exchange().compose().isEnabled());
+    const QString emptyText = page.exchange().inspector().findChild<EmptyPage*>()->nextStep();
+    const TitleBar& title = page.exchange().inspector().titleBar();
     page.table().setCurrentIndex(page.model().index(1, 0));
-    ASSERT_TRUE(QTest::qWaitFor([&] { return page.inspector().document() != nullptr; }));
-    EXPECT_TRUE(page.compose().isEnabled());
+    ASSERT_TRUE(QTest::qWaitFor([&] { return page.exchange().inspector().document() != nullptr; }));
+    EXPECT_TRUE(page.exchange().compose().isEnabled());
     EXPECT_FALSE(title.heading().isEmpty());
     EXPECT_FALSE(title.status().isEmpty());
     page.sources().setFeed(capture.get());
-    EXPECT_FALSE(page.compose().isEnabled());
-    EXPECT_EQ(page.inspector().document(), nullptr);
+    EXPECT_FALSE(page.exchange().compose().isEnabled());
+    EXPECT_EQ(page.exchange().inspector().document(), nullptr);
     EXPECT_EQ(title.heading(), QString());
     EXPECT_EQ(title.status(), QString());
     EXPECT_EQ(title.facts(), QString());
-    EXPECT_EQ(page.inspector().findChild<EmptyPage*>()->nextStep(), emptyText);
+    EXPECT_EQ(page.exchange().inspector().findChild<EmptyPage*>()->nextStep(), emptyText);
 }
 
 }  // namespace

@@ -129,7 +129,7 @@ TEST_F(CollectionPanelTest, SavingKeepsWhatTheFormDoesNotKnow) {
     ASSERT_NE(opened, nullptr);
     composed = opened->request.clone();
     composed->target = "controller";
-    panel.save();
+    panel.files().save();
     ASSERT_TRUE(settled());
     EXPECT_EQ(textOf("1-brokers.request"),
               "# Everybody\nname: Who is there?\napi: Metadata\nexpect: response.brokers count >= 1\n"
@@ -137,10 +137,10 @@ TEST_F(CollectionPanelTest, SavingKeepsWhatTheFormDoesNotKnow) {
     // Another program was there first.
     write("1-brokers.request", "api: Metadata\n");
     composed->target = "any";
-    panel.save();
+    panel.files().save();
     EXPECT_EQ(panel.messages().kind(), StatusKind::Warning);
     EXPECT_EQ(textOf("1-brokers.request"), "api: Metadata\n");
-    panel.saveAs(QString::fromStdString(fileOf("4-copy")));
+    panel.files().saveAs(QString::fromStdString(fileOf("4-copy")));
     ASSERT_TRUE(settled());
     EXPECT_NE(textOf("4-copy.request").find("expect: response.brokers count >= 1\n"), std::string::npos);
     EXPECT_TRUE(panel.model().indexOf(fileOf("4-copy.request")).isValid());
@@ -154,7 +154,7 @@ TEST_F(CollectionPanelTest, AnotherApiIsNotSavedOverARequestUnasked) {
     composed->apiKey = 12;
     composed->version = 4;
     composed->body = ValueDraft::fromDefaults((*SchemaRegistry::embedded().request(12, 4))->spec);
-    panel.save();
+    panel.files().save();
     EXPECT_EQ(textOf("1-brokers.request"), before);
     press(QStringLiteral("Replace"));
     ASSERT_TRUE(settled());
@@ -167,7 +167,7 @@ TEST_F(CollectionPanelTest, AForeignChangeThatNobodyCanReadIsNotWrittenOver) {
     composed = opened->request.clone();
     for (const char* foreign : {"api Metadata\n", "\xff\xfe", ""}) {
         write("1-brokers.request", foreign);
-        panel.save();
+        panel.files().save();
         EXPECT_EQ(textOf("1-brokers.request"), foreign);
         EXPECT_EQ(panel.messages().kind(), StatusKind::Warning);
     }
@@ -179,9 +179,9 @@ TEST_F(CollectionPanelTest, SavingLeavesTheFormAlone) {
     composed = opened->request.clone();
     opened = nullptr;
     composed->target = "controller";
-    panel.save();
+    panel.files().save();
     composed->target = "any";
-    panel.save();  // before the tree was read again
+    panel.files().save();  // before the tree was read again
     ASSERT_TRUE(settled());
     EXPECT_NE(textOf("1-brokers.request").find("target: any\n"), std::string::npos);
     EXPECT_EQ(opened, nullptr) << "what is typed and the answer stay";
@@ -194,7 +194,7 @@ TEST_F(CollectionPanelTest, EverythingThatAFileCannotSayIsNamed) {
     composed->header = ValueDraft::fromDefaults(*SchemaRegistry::embedded().spec("RequestHeader"));
     const auto& fields = composed->header->spec->root;
     composed->header->root.fields[fields.find("clientId")->index] = DraftText{" me"};
-    panel.save();
+    panel.files().save();
     ASSERT_TRUE(settled());
     EXPECT_EQ(panel.messages().kind(), StatusKind::Warning);
     EXPECT_TRUE(panel.messages().cause().contains(QStringLiteral("client-id"))) << "also after the tree was read";
@@ -206,7 +206,7 @@ TEST_F(CollectionPanelTest, BytesReplaceABodyOnlyWhenTheyAreLetTo) {
     const std::string before = textOf("1-brokers.request");
     composed = opened->request.clone();
     composed->raw = ByteBuffer{0, 0, 0, 2, 0, 255};
-    panel.save();
+    panel.files().save();
     EXPECT_EQ(textOf("1-brokers.request"), before);
     press(QStringLiteral("Replace"));
     ASSERT_TRUE(settled());
@@ -220,7 +220,7 @@ TEST_F(CollectionPanelTest, ARequestIsSavedAnywhere) {
     const auto other = temporaryPath("collection-elsewhere");
     std::filesystem::create_directories(other);
     const std::string file = (other / "copy.request").string();
-    panel.saveAs(QString::fromStdString(file));
+    panel.files().saveAs(QString::fromStdString(file));
     ASSERT_TRUE(settled());
     EXPECT_EQ(panel.path(), QString::fromStdString(other.string()));
     EXPECT_TRUE(panel.model().indexOf(file).isValid());
@@ -242,7 +242,7 @@ TEST_F(CollectionPanelTest, WhatComesFromElsewhereIsNotSavedIntoTheFile) {
             dialog->reject();
         }
     });
-    panel.save();
+    panel.files().save();
     EXPECT_EQ(suffix, QStringLiteral("request")) << "it asks where to, by the whole name";
     EXPECT_EQ(textOf("1-brokers.request"), before);
 }
@@ -266,13 +266,13 @@ TEST_F(CollectionPanelTest, AQuestionAboutAClusterEndsWithIt) {
     std::filesystem::remove(fileOf("2-wrong.request"));
     std::filesystem::remove(fileOf("groups/1-leave.request"));
     openFolder();
-    panel.setState(ClusterState::Connected);
-    panel.run();
+    panel.runner().setState(ClusterState::Connected);
+    panel.runner().run();
     ASSERT_TRUE(settled());
     EXPECT_TRUE(panel.question().isAsking()) << panel.messages().cause().toStdString();
-    panel.leaveCluster();
+    panel.runner().leaveCluster();
     EXPECT_FALSE(panel.question().isAsking());
-    EXPECT_FALSE(panel.isRunning());
+    EXPECT_FALSE(panel.runner().isRunning());
 }
 
 TEST_F(CollectionPanelTest, AFileThatCannotBeSentStillOpens) {
@@ -297,7 +297,7 @@ TEST_F(CollectionPanelTest, FilesAreRenamedAndDeleted) {
     ASSERT_TRUE(settled());
     ASSERT_TRUE(MessageBar::undoAround(&panel.tree()));
     ASSERT_TRUE(settled());
-    panel.askToDelete();
+    panel.files().askToDelete();
     EXPECT_FALSE(textOf("0-first.request").empty()) << "it asks first";
     press(QStringLiteral("Delete 0-first"));
     ASSERT_TRUE(settled());
@@ -311,8 +311,8 @@ TEST_F(CollectionPanelTest, FilesAreRenamedAndDeleted) {
 
 TEST_F(CollectionPanelTest, WithoutAClusterNothingIsSent) {
     openFolder();
-    panel.run();
-    EXPECT_FALSE(panel.isRunning());
+    panel.runner().run();
+    EXPECT_FALSE(panel.runner().isRunning());
     EXPECT_TRUE(panel.messages().cause().contains(QStringLiteral("not connected to a cluster")))
         << panel.messages().cause().toStdString();
 }
@@ -365,7 +365,7 @@ TEST_F(CollectionPanelTest, ARunAsksAboutUnsavedChanges) {
     openRequest("1-brokers.request");
     composed = opened->request.clone();
     composed->target = "controller";
-    panel.run();
+    panel.runner().run();
     EXPECT_TRUE(panel.messages().cause().contains(u"unsaved changes"));
     press(QStringLiteral("Save and run"));
     EXPECT_NE(textOf("1-brokers.request").find("target: controller"), std::string::npos);
@@ -396,19 +396,19 @@ TEST_F(CollectionPanelTest, SavingUnderAnotherNameIsUndone) {
     openRequest("1-brokers.request");
     composed = opened->request.clone();
     const std::string replaced = textOf("2-wrong.request");
-    panel.saveAs(QString::fromStdString(fileOf("2-wrong.request")));
+    panel.files().saveAs(QString::fromStdString(fileOf("2-wrong.request")));
     EXPECT_EQ(panel.messages().cause(), QStringLiteral("Replaced 2-wrong."));
     ASSERT_NE(textOf("2-wrong.request"), replaced);
     ASSERT_TRUE(MessageBar::undoAround(&panel.tree()));
     EXPECT_EQ(textOf("2-wrong.request"), replaced);
-    panel.saveAs(QString::fromStdString(fileOf("groups/new.request")));
+    panel.files().saveAs(QString::fromStdString(fileOf("groups/new.request")));
     ASSERT_TRUE(settled());
     ASSERT_TRUE(MessageBar::undoAround(&panel.tree()));
     ASSERT_TRUE(settled());
     EXPECT_FALSE(std::filesystem::exists(fileOf("groups/new.request")));
     EXPECT_EQ(panel.path(), QString::fromStdString(folder.string()));
     composed->target = "controller";
-    panel.save();
+    panel.files().save();
     EXPECT_NE(textOf("1-brokers.request").find("controller"), std::string::npos)
         << "the form is of its first file again";
 }
@@ -437,7 +437,7 @@ TEST_F(CollectionPanelTest, ASecretIsSavedOnlyOnRequestAndOnlyForItsOwner) {
     openFolder();
     openRequest("4-login.request");
     composed = opened->request.clone();
-    panel.saveAs(QString::fromStdString(fileOf("5-copy.request")));
+    panel.files().saveAs(QString::fromStdString(fileOf("5-copy.request")));
     EXPECT_EQ(panel.messages().kind(), StatusKind::Warning);
     EXPECT_TRUE(panel.messages().nextStep().contains(QStringLiteral("secret")));
     EXPECT_FALSE(std::filesystem::exists(fileOf("5-copy.request")));
@@ -451,7 +451,7 @@ TEST_F(CollectionPanelTest, ANewFileWithRecordsIsOnlyForItsOwner) {
     openFolder();
     openRequest("4-produce.request");
     composed = opened->request.clone();
-    panel.saveAs(QString::fromStdString(fileOf("5-copy.request")));
+    panel.files().saveAs(QString::fromStdString(fileOf("5-copy.request")));
     using std::filesystem::perms;
     EXPECT_EQ(std::filesystem::status(fileOf("5-copy.request")).permissions(), perms::owner_read | perms::owner_write);
 }
@@ -464,7 +464,7 @@ TEST_F(CollectionPanelTest, ASecretThatAVariableStandsForIsNoneOfTheFile) {
     openRequest("4-login.request");
     ASSERT_NE(opened, nullptr);
     composed = opened->request.clone();
-    panel.saveAs(QString::fromStdString(fileOf("5-copy.request")));
+    panel.files().saveAs(QString::fromStdString(fileOf("5-copy.request")));
     EXPECT_EQ(panel.messages().cause(), QStringLiteral("Saved 5-copy."));
     EXPECT_TRUE(panel.messages().isHidden());
 }
@@ -475,7 +475,7 @@ TEST_F(CollectionPanelTest, UndoingASaveElsewhereComesBackToTheCollection) {
     composed = opened->request.clone();
     const auto other = temporaryPath("collection-elsewhere");
     std::filesystem::create_directories(other);
-    panel.saveAs(QString::fromStdString((other / "copy.request").string()));
+    panel.files().saveAs(QString::fromStdString((other / "copy.request").string()));
     ASSERT_TRUE(settled());
     ASSERT_TRUE(MessageBar::undoAround(&panel.tree()));
     ASSERT_TRUE(settled());

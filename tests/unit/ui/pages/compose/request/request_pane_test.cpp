@@ -40,7 +40,7 @@ protected:
     RequestPaneTest() {
         model.setAutomatic(QStringLiteral("me"), 7);
         model.setDraft(ValueDraft::fromDefaults(SchemaRegistry::embedded().spec("MetadataRequest").value()), 12);
-        model.addElement(at("topics"));
+        model.editor().addElement(at("topics"));
         model.setData(value("topics[0].name"), QStringLiteral("orders"));
         pane.resize(1000, 500);
         pane.show();
@@ -221,12 +221,12 @@ TEST_F(RequestPaneTest, wrongJsonSaysWhereAndLeavesTheRequestAlone) {
 }
 
 TEST_F(RequestPaneTest, linesBecomeElementsAllOrNone) {
-    ASSERT_TRUE(model.addLines(at("topics"), QStringLiteral("a\r\n\nAAAAAAAAAAAAAAAAAAAAAQ\tb\n")));
+    ASSERT_TRUE(model.editor().addLines(at("topics"), QStringLiteral("a\r\n\nAAAAAAAAAAAAAAAAAAAAAQ\tb\n")));
     EXPECT_EQ(text("topics[1].name"), QStringLiteral("a"));
     EXPECT_EQ(text("topics[2].name"), QStringLiteral("b"));
     model.undo();
     QSignalSpy refused(&model, &DraftModel::editRefused);
-    EXPECT_FALSE(model.addLines(at("topics"), QStringLiteral("a\nno id\tb")));
+    EXPECT_FALSE(model.editor().addLines(at("topics"), QStringLiteral("a\nno id\tb")));
     EXPECT_THAT(refused.at(0).at(1).toString().toStdString(), HasSubstr("line 2: "));
     EXPECT_TRUE(at("topics[0]").isValid());
     EXPECT_FALSE(at("topics[1]").isValid());
@@ -235,14 +235,14 @@ TEST_F(RequestPaneTest, linesBecomeElementsAllOrNone) {
 TEST_F(RequestPaneTest, anotherLengthChangesThePrefixAlone) {
     ByteBuffer expected = pane.frame();
     expected[offsetOf("topics[0].name")] = 100;
-    ASSERT_TRUE(model.setWrittenLength(at("topics[0].name"), 99));
+    ASSERT_TRUE(model.editor().setWrittenLength(at("topics[0].name"), 99));
     EXPECT_EQ(pane.frame(), expected);
-    EXPECT_FALSE(model.setWrittenLength(at("topics[0].topicId"), 99));
+    EXPECT_FALSE(model.editor().setWrittenLength(at("topics[0].topicId"), 99));
 }
 
 TEST_F(RequestPaneTest, aSubscriptionIsWrittenAsWhatItIs) {
     model.setDraft(ValueDraft::fromDefaults(SchemaRegistry::embedded().spec("JoinGroupRequest").value()), 5);
-    model.addElement(at("protocols"));
+    model.editor().addElement(at("protocols"));
     const auto bytes = [this] { return toHex(model.node(at("protocols[0].metadata")).content()); };
     EXPECT_TRUE(at("groupId").data(EmbeddableRole).toStringList().isEmpty());
     const QStringList structures = at("protocols[0].metadata").data(EmbeddableRole).toStringList();
@@ -295,8 +295,8 @@ class SecretInRequestPane : public RequestPaneTest {
 protected:
     SecretInRequestPane() {
         model.setDraft(ValueDraft::fromDefaults(SchemaRegistry::embedded().spec("AlterConfigsRequest").value()), 2);
-        model.addElement(at("resources"));
-        model.addElement(at("resources[0].configs"));
+        model.editor().addElement(at("resources"));
+        model.editor().addElement(at("resources[0].configs"));
         model.setData(value("resources[0].configs[0].name"), QStringLiteral("ssl.key.password"));
         model.setData(value(kPath), QStringLiteral("hunter22"));
     }
@@ -435,7 +435,7 @@ TEST_F(SecretInRequestPane, isNotFoundWhileItIsMasked) {
         return bar.answer().toStdString();
     };
     EXPECT_EQ(find("hunt"), "no matches");
-    model.addElement(at("resources"));
+    model.editor().addElement(at("resources"));
     model.setData(value("resources[1].resourceName"), QStringLiteral("hunt"));
     EXPECT_EQ(find("hunt"), "at byte " + std::to_string(offsetOf("resources[1].resourceName") + 1)) << "behind it";
     model.showSecrets(true);

@@ -2,7 +2,7 @@
 
 #include "tests/unit/core/storage/consumer_offsets/group_values.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
-#include "ui/pages/topics/ruler_batches.h"
+#include "ui/pages/topics/ruler/ruler_batches.h"
 
 #include <QAbstractItemModelTester>
 #include <QSignalSpy>
