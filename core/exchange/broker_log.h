@@ -37,6 +37,7 @@ struct LoggedRequest {
 
 // The line, from the exception on. It follows "Closing socket for … because of error". Seen in the logs of Kafka 3.9.2
 // and 4.4.0.
+// A release that rewords a line needs a new row. A Kafka test provokes each close and finds its line.
 std::string logLine(BrokerGeneration generation, LogLine line, const LoggedRequest& request);
 
 }  // namespace brokerscope

@@ -29,6 +29,7 @@ public:
     // More groups than this have no timeline: what a peer sends must not fill the memory.
     static constexpr std::size_t kMost = 100'000;
     // With more groups than this, each frees what it can after a change (GroupTimeline::hibernate).
+    // One with few events then stores only those, and a finished one only its snapshot.
     static constexpr std::size_t kMaxAwake = 1'000;
 
     explicit TimelineSet(const TimelineLimits& limits = {}, std::size_t mostGroups = kMost)

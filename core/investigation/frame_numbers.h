@@ -8,6 +8,8 @@
 namespace brokerscope {
 
 // The frame in which each stored exchange of a source's files begins, as `bscope` prints it. Any thread.
+// Evidence cites an exchange of a file by its serial and its frame (exchangeInOrder). exchangeNumber() gives the frame,
+// which users see, and storedExchangeId() the id in the window's store. This class leads from that id to the frame.
 class FrameNumbers {
 public:
     // For the store's next exchange. Returns the id by which evidence cites it.

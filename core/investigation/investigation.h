@@ -41,6 +41,13 @@ struct InvestigationSetup {
 
 // The one analysis behind every view: it reads its sources once, folds their events into timelines, finds the problems,
 // and publishes snapshots. Borrows the registry. It belongs to one thread.
+//
+// - Older history cannot be added to a running timeline. When HistoryReader has read a partition, the timelines of its
+//   groups are built again from those records and the stored LiveEvents. History comes first only for `findings`,
+//   `groups watch --since` and a watch with added files. A watch from another time is a new investigation.
+// - There are no findings while files or a history are being read. On a live source the rules run repeatedly, but take
+//   at most a tenth of the time. Commits alone renew the findings only about every 5 s.
+// - Old polls expire (PollExpiry) unless the latest snapshot cites them, so the ids in a live store have gaps.
 class Investigation {
 public:
     Investigation(const SchemaRegistry& registry, InvestigationSources sources, InvestigationSetup setup);

@@ -12,6 +12,7 @@ struct ConnectionSettings;
 
 // One authentication on one connection: the credentials, SaslHandshake, then tokens in SaslAuthenticate (KIP-152) or,
 // after handshake v0, as raw frames. No socket and no clock. Borrows its arguments. Not thread safe.
+// Its secrets never enter an exchange: the decoder gets a masked copy of the frame that the socket gets.
 class SaslLogin {
 public:
     // What the connection does next. With neither a frame nor `isDone`, it calls start() again a little later.

@@ -12,6 +12,7 @@
 namespace brokerscope {
 
 // What is known of a broker, where the table of minimal requests makes differences. Whatever is absent is not known.
+// Where the state is unknown, every possible outcome is accepted, so that other implementations are not blamed.
 struct BrokerFacts {
     std::optional<KafkaRelease> kafka;                // it is Apache Kafka of this release line
     std::map<std::string, bool, std::less<>> states;  // by the names that the table explains ("topic", "sasl")

@@ -22,6 +22,7 @@ namespace brokerscope {
 //   /dev/fd/N
 //
 // Not thread safe.
+// QSaveFile is no substitute: Qt 6.4 commits even if the last buffer could not be written.
 class OutputFile {
 public:
     // Empty or "-": `out`, which is borrowed. Errors: as toFile().

@@ -8,6 +8,7 @@ namespace brokerscope {
 // wording is in resources/exchange_info.json; other APIs list the entities that they name. It holds peers' text
 // unescaped, and no secrets. A response that does not decode adds nothing. Empty: there is nothing to report. Any
 // thread.
+// It is computed when it is shown. Every API that clients or operators send needs a template.
 std::string exchangeInfo(const SchemaRegistry& registry, const Exchange& exchange, const SchemaChoice& choice = {},
                          const Limits& limits = {});
 

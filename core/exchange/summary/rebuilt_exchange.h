@@ -4,6 +4,7 @@
 
 // An exchange from a protocol debug log (docs/reference/inputs.md) has a note that says so, which recordings store like
 // any other. A body that the log lacks is null, and so is a records field whose bytes it omits.
+// Code that draws conclusions therefore asks hasResponse() and isOutcomeUnknown().
 namespace brokerscope {
 
 // A request or a response as the log has it.

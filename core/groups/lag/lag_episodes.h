@@ -42,6 +42,7 @@ struct LagEpisode {
 };
 
 // The episodes of one group. A value whose copies share their memory.
+// They are all that lanes, events and reports know of past verdicts.
 struct LagEpisodes {
     static constexpr std::size_t kMaxEpisodes = 200;
     static constexpr std::size_t kMaxEndedParts = 1'000;  // of one episode

@@ -24,6 +24,8 @@ struct BrokerOutage {
 };
 
 // The outages that all sources show. A value.
+// UnansweredRequests adds those of traffic, CoordinatorActivity those of records and logs, BrokerAbsences those of
+// Metadata, and LagFindings a shrunk ISR. Each outage becomes one episode.
 class BrokerOutages {
 public:
     static constexpr std::size_t kMaxOutages = 1'000;

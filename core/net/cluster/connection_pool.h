@@ -25,6 +25,8 @@ namespace brokerscope {
 // once an outage.
 // With an identity in the settings, every connection is verified before it is used, except the one whose Metadata
 // response sets the cluster id.
+// That happens before any flow can use an advertised address. All pools of a cluster share the identity, and so does
+// the window's proxy. An address that the user names has a pool of its own.
 class ConnectionPool : public QObject {
     Q_OBJECT
 

@@ -34,6 +34,7 @@ namespace brokerscope {
 // poll, and whatever cannot be asked is told as news: at once, but a coordinator that is not ready, or does not list
 // for that reason, after a second, and one that hangs after five. Lists are not missed where groups were named, nor are
 // the configurations of groups, which only say how long sessions are. Times are steady-clock ns. Not thread safe.
+// A late response describes the time at which its request was sent.
 class GroupPoller : public Flow {
 public:
     struct Context {

@@ -28,6 +28,7 @@ class GroupRecordTracker {
 public:
     // `isFromStart`: the partition is read from its start. Otherwise the members are unknown until a record shows them
     // all.
+    // Until then, none of the group's commits is a reset.
     explicit GroupRecordTracker(bool isFromStart);
 
     // Whether takeGroupRecord() uses the value of that record type, so that others need not be decoded.

@@ -10,6 +10,7 @@ class PreviewBuilder;
 
 // What an API does beyond the values that its preview lists: an entry of resources/write_rules.json, which describes
 // the members. Each may be empty.
+// A test fails for a writing API without an entry.
 struct WriteRule {
     std::string caveat;
     std::string caveatIfUnchanged;

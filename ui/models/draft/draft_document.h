@@ -28,7 +28,7 @@ public:
     ValueDraft& header() { return m_header; }
     ValueDraft& expandedBody() { return m_body; }
     const ValueDraft& body() const;        // collapsed
-    const ValueDraft& storedBody() const;  // as storableBody() says
+    const ValueDraft& storedBody() const;  // as storableBody() says; never encode it
     int version() const { return m_version; }
     // True when the drafts' own definitions have that version; otherwise setVersion() binds them to other releases'
     // definitions, which makes every pointer into the drafts stale.

@@ -15,6 +15,7 @@ void installAccessibleViews();
 // In the view's constructor. It becomes a list, whose one item is the place of the keyboard in it.
 void enableSpokenSteps(QWidget& view);
 // Names that item, and moves the accessible focus to it if the view has the keyboard focus. Empty: there is none.
+// Each call replaces the item, because a changed description is not spoken.
 void speakStep(QWidget& view, const QString& text);
 
 }  // namespace brokerscope

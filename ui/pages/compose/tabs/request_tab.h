@@ -47,6 +47,7 @@ struct RequestTab;
 using SharedTab = std::shared_ptr<RequestTab>;
 
 // One request of Compose, with all that belongs to it. GUI thread.
+// Work that ends later holds its tab, which may no longer be the current one.
 struct RequestTab {
     static constexpr std::size_t kMaxResponses = 20;
     static constexpr std::uint64_t kMaxResponseBytes = std::uint64_t{64} * 1024 * 1024;  // the latest two stay anyway

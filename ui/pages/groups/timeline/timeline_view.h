@@ -18,7 +18,7 @@ namespace brokerscope {
 //   keys    Up, Down, PgUp and PgDn choose a row, n and p (Shift+n) the next and previous rebalance, Enter opens the
 //           evidence, Space opens a heading, r gives each member a row of its own
 //
-// GUI thread.
+// It has frames of its own only during a rebalance or when it is zoomed in. GUI thread.
 class TimelineView : public TimeView {
     Q_OBJECT
 
