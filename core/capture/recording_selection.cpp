@@ -53,8 +53,8 @@ void RecordingSelection::readAll(const Take& take) {
                 take(captured, place);
             } else {
                 const ExchangeTimes& times = captured.exchange.times;
-                m_exchanges.push_back(
-                    {place, captured.exchange.broker, times.sentNs, times.firstByteNs, times.lastByteNs});
+                m_exchanges.push_back({place, captured.exchange.broker, times.sentNs, times.firstByteNs,
+                                       times.lastByteNs, captured.exchange.apiKey});
             }
         }
         for (CaptureDiagnostic& diagnostic : output.diagnostics) {

@@ -20,6 +20,7 @@ struct SelectedExchange {
     std::int64_t requestNs = -1;
     std::int64_t responseNs = -1;  // of the first byte of the answer
     std::int64_t lastNs = -1;      // of its last
+    std::optional<std::int16_t> apiKey;
 };
 
 // The exchanges of a recording that pass a filter, listed in one pass; each is read again when it is asked for, so that

@@ -133,7 +133,7 @@ std::string_view JsonValue::kindName() const {
     return kNames[data.index()];
 }
 
-Result<JsonValue> parseJson(std::string_view text, const Limits& limits, JsonOptions options) {
+Result<JsonValue> parseJson(std::string_view text, const Limits& limits, JsonParseOptions options) {
     if (text.size() > limits.jsonInput) {
         return failure(MessageId::LimitExceeded, {"jsonInput", "JSON of " + std::to_string(text.size()) + " bytes",
                                                   std::to_string(limits.jsonInput)});

@@ -14,7 +14,7 @@ namespace brokerscope {
 
 struct JsonMember;
 
-// An integer that no int64 holds, or with JsonOptions::isExact any number but a plain int64, as it was written.
+// An integer that no int64 holds, or with JsonParseOptions::isExact any number but a plain int64, as it was written.
 struct JsonBigInteger {
     std::string digits;
 };
@@ -40,13 +40,13 @@ struct JsonMember {
     JsonValue value;
 };
 
-struct JsonOptions {
+struct JsonParseOptions {
     bool isExact = false;  // no number is rounded to a double
     bool ignoresComments = false;
 };
 
 // Errors: JsonSyntax with line and column (both from 1, columns count bytes) and the byte position; LimitExceeded for
 // "jsonInput" (bytes of the text), "depth" (of structures: two JSON levels each) and "nodes" (values).
-Result<JsonValue> parseJson(std::string_view text, const Limits& limits, JsonOptions options = {});
+Result<JsonValue> parseJson(std::string_view text, const Limits& limits, JsonParseOptions options = {});
 
 }  // namespace brokerscope

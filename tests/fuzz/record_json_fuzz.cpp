@@ -53,7 +53,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     }
     if (const auto format = RecordFormat::parse(text)) {
         std::string out;
-        format->append(out, "t", 0, reader.record(), size % 2 == 0);
+        format->append(out, "t", 0, reader.record(), size % 2 == 0, nullptr);
     }
     return 0;
 }

@@ -8,7 +8,7 @@ namespace brokerscope::testing {
 class InvestigatedExchanges {
 public:
     void add(Exchange exchange) {
-        m_store->add(std::move(exchange));
+        m_store->append(std::move(exchange));
         m_investigation.step(std::chrono::milliseconds(0));
     }
     // Ends the investigation.

@@ -3,6 +3,8 @@
 #include "ui/pictures/picture_tour.h"
 #include "ui/shell/window_set.h"
 
+#include <QTemporaryDir>
+
 namespace brokerscope {
 
 struct TourOptions {

@@ -27,10 +27,10 @@ public:
     void run() {
         std::map<std::optional<std::int16_t>, std::deque<const SelectedExchange*>> waiting;
         for (const SelectedExchange& selected : m_second.exchanges()) {
-            waiting[selected.place.entry.facts.apiKey].push_back(&selected);
+            waiting[selected.apiKey].push_back(&selected);
         }
         for (const SelectedExchange& selected : m_first.exchanges()) {
-            auto& same = waiting[selected.place.entry.facts.apiKey];
+            auto& same = waiting[selected.apiKey];
             const SelectedExchange* partner = same.empty() ? nullptr : same.front();
             if (partner != nullptr) {
                 same.pop_front();
@@ -38,7 +38,7 @@ public:
             compare(&selected, partner);
         }
         for (const SelectedExchange& selected : m_second.exchanges()) {
-            auto& left = waiting[selected.place.entry.facts.apiKey];
+            auto& left = waiting[selected.apiKey];
             if (!left.empty() && left.front() == &selected) {
                 left.pop_front();
                 compare(nullptr, &selected);

@@ -91,7 +91,7 @@ Result<HistoryId> ExchangeHistory::add(const Exchange& exchange) {
     if (const auto appended = noted(append(RecordingKind::Exchange, payload)); !appended) {
         return tl::unexpected<Error>(appended.error());
     }
-    HistoryEntry entry{historySummary(recorded), {offset, m_file->size() - offset, 0, {}}};
+    HistoryEntry entry{historySummary(recorded), {offset, m_file->size() - offset, 0}};
     entry.summary.id = static_cast<HistoryId>(++m_lastId);
     m_bytes += entry.place.size;
     const HistoryId id = entry.summary.id;

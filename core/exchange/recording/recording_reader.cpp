@@ -112,7 +112,6 @@ std::optional<RecordedExchange> RecordingReader::exchangeOf(const RecordingBlock
         beginRun({});
     }
     ++m_statistics.exchanges;
-    const Exchange& exchange = recorded->exchange;
     m_entry = {block.offset, block.size, run()};
     conclude(recorded->exchange, summarizerOf(recorded->exchange.connection));
     return recorded;

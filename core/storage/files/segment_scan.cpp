@@ -10,7 +10,9 @@ constexpr std::size_t kScanPiece = 262144;
 
 }  // namespace
 
-SegmentScan::SegmentScan(const ByteSource& source, const Limits& limits) : m_source(source), m_reader(limits) {}
+SegmentScan::SegmentScan(const ByteSource& source, const Limits& limits, std::uint64_t position,
+                         std::int64_t lastOffset)
+    : m_source(source), m_reader(limits, position, lastOffset), m_read(position), m_lastOffset(lastOffset) {}
 
 bool SegmentScan::next(SegmentPart& part) {
     while (!m_reader.next(part)) {

@@ -12,7 +12,9 @@ namespace brokerscope {
 // from batch to batch (EntryOrder). Not thread safe; borrows the source.
 class SegmentScan {
 public:
-    explicit SegmentScan(const ByteSource& source, const Limits& limits = {});
+    // Begins at `position`, where an entry begins; damage is passed over to offsets above `lastOffset`.
+    explicit SegmentScan(const ByteSource& source, const Limits& limits = {}, std::uint64_t position = 0,
+                         std::int64_t lastOffset = -1);
 
     // False at the end. The part's bytes are borrowed until the next call.
     bool next(SegmentPart& part);
@@ -20,7 +22,7 @@ public:
     bool isAtEnd() const { return m_reader.isAtEnd(); }
     // Why reading stopped before the end, such as FileShrank; nothing where it did not.
     const std::optional<Error>& failure() const { return m_failure; }
-    // Greatest offset so far; -1 where there was none.
+    // Greatest offset so far; that of the constructor where there was none.
     std::int64_t lastOffset() const { return m_lastOffset; }
 
 private:
@@ -29,8 +31,8 @@ private:
 
     const ByteSource& m_source;
     SegmentReader m_reader;
-    std::uint64_t m_read = 0;  // position behind the last byte read
-    std::int64_t m_lastOffset = -1;
+    std::uint64_t m_read;  // position behind the last byte read
+    std::int64_t m_lastOffset;
     std::optional<Error> m_failure;
 };
 

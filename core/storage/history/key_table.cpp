@@ -33,6 +33,15 @@ const std::vector<KeyNumber>& KeyTable::keysOf(const StateObjectId& object) cons
     return found == m_numbers.end() ? kNone : m_objects[static_cast<std::size_t>(found->second)].keys;
 }
 
+std::vector<StateObjectId> KeyTable::objects() const {
+    std::vector<StateObjectId> all;
+    all.reserve(m_numbers.size());
+    for (const auto& [id, number] : m_numbers) {
+        all.push_back(id);
+    }
+    return all;
+}
+
 std::uint64_t KeyTable::bytes() const {
     // Of a key: its text, a node of the hash map with its place in the table, and two numbers.
     constexpr std::uint64_t kKey = sizeof(std::string) + sizeof(std::string_view) + 4 * sizeof(void*) + 12;

@@ -36,6 +36,8 @@ public:
     const StateObjectId& objectOf(KeyNumber key) const;
     // In the order of appearance; none: no such object.
     const std::vector<KeyNumber>& keysOf(const StateObjectId& object) const;
+    // By kind and id.
+    std::vector<StateObjectId> objects() const;
     std::uint64_t bytes() const;
 
 private:

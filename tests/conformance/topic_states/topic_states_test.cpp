@@ -139,7 +139,7 @@ TEST_P(TopicStates, AreMadeAgainAtEveryMoment) {
     }
     KeyHistory history(reader(), topicOf(log), 0);
     const auto whole = replayed(log, &history);
-    const testing::SegmentSource source(log.bytes);
+    const brokerscope::testing::SegmentSource source(log.bytes);
     const auto growing = makeTopicState(reader(), topicOf(log), 0);
     BatchIterator iterator(log.bytes);
     RecordReader opened;

@@ -16,6 +16,7 @@ class TrafficGroups {
 public:
     struct Share {
         std::size_t group = 0;
+        double ofBytes = 1;
     };
 
     TrafficGroups(const SchemaRegistry& registry, TrafficGrouping grouping)

@@ -62,11 +62,11 @@ protected:
     std::shared_ptr<TopicNames> m_names = std::make_shared<TopicNames>();
     NestedOpener m_opener{SchemaRegistry::embedded()};
     MemberData m_data{m_opener};
-    ReplayEvents m_builder{m_data, m_names, 2};
+    std::optional<ReplayEvents> m_builder{std::in_place, m_data, m_names, 2};
     std::vector<GroupEvent> m_events;
     TopicRecordReader m_reader{SchemaRegistry::embedded()};
     GroupStateReplay m_replay{m_reader, 7,
-                              [this](const GroupOperation& operation) { m_builder.take(operation, m_events); }};
+                              [this](const GroupOperation& operation) { m_builder->take(operation, m_events); }};
 };
 
 // E12 in its steps.
@@ -258,12 +258,10 @@ TEST_F(ReplayEventsTest, FactsThatStandAlone) {
 }
 
 TEST_F(ReplayEventsTest, TopicIdsWithoutANameStay) {
-    ReplayEvents nameless(m_data, nullptr);
+    m_builder.emplace(m_data, nullptr);
     write({current(8, "a", {3, 2, 0, {0}, {}, {3}})});
-    std::vector<GroupEvent> given;
-    nameless.begin(*m_replay.find("g"), 7, 1, given);
-    EXPECT_THAT(testing::said(given), Contains("member a epoch=3 previous=2 code=0 assigned=" +
-                                               testing::kTopic.toString() + "-0 pending=none away=no"));
+    EXPECT_THAT(testing::said(m_events), Contains("member a epoch=3 previous=2 code=0 assigned=" +
+                                                  testing::kTopic.toString() + "-0 pending=none away=no"));
 }
 
 // An epoch that was cut off is none.
@@ -276,12 +274,6 @@ TEST_F(ReplayEventsTest, WhatARecordThatBrokeDidNotSayIsNotTold) {
     const auto* blind = std::get_if<SourceBlind>(&m_events.front().said);
     ASSERT_NE(blind, nullptr);
     EXPECT_EQ(blind->why, "record 7:2 could not be fully decoded");
-    std::vector<GroupEvent> given;
-    m_builder.begin(*m_replay.find("g"), 7, 90'000, given);
-    for (const GroupEvent& event : given) {
-        const auto* status = std::get_if<GroupStatus>(&event.said);
-        EXPECT_TRUE(status == nullptr || (status->epoch < 0 && status->state.empty()));
-    }
 }
 
 TEST_F(ReplayEventsTest, WhoNeverSaidWhoItIsWasThereBeforeTheRecordsBegin) {

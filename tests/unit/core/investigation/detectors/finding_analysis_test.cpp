@@ -55,7 +55,7 @@ TEST(FindingAnalysis, TheResultDoesNotDependOnHowOftenItIsRead) {
     TimelineSet timelines;
     // An investigation pauses between two analyses, so its parts are driven here.
     replayScenario("problem-poll-timeout-848", [&](const Exchange& exchange, std::uint64_t) {
-        const auto stored = store->add(exchange);
+        const auto stored = store->append(exchange);
         std::vector<GroupEvent> events;
         sources.exchange(*stored, events);
         timelines.append(events);
