@@ -9,7 +9,6 @@
 namespace brokerscope {
 namespace {
 
-using ::testing::ElementsAre;
 using ::testing::IsEmpty;
 
 class FileOf {
@@ -25,9 +24,9 @@ public:
 // What holds of every source with the bytes "abcdef".
 void expectSixBytes(const ByteSource& source) {
     EXPECT_EQ(*source.size(), 6u);
-    EXPECT_THAT(*source.bytes(0, 3), ElementsAre('a', 'b', 'c'));
-    EXPECT_THAT(*source.bytes(4, 100), ElementsAre('e', 'f'));
-    EXPECT_THAT(*source.bytes(4, std::numeric_limits<std::uint64_t>::max()), ElementsAre('e', 'f'));
+    EXPECT_EQ(asText(*source.bytes(0, 3)), "abc");
+    EXPECT_EQ(asText(*source.bytes(4, 100)), "ef");
+    EXPECT_EQ(asText(*source.bytes(4, std::numeric_limits<std::uint64_t>::max())), "ef");
     EXPECT_THAT(*source.bytes(6, 1), IsEmpty());
     EXPECT_THAT(*source.bytes(1'000'000'000'000, 1), IsEmpty());
     ByteBuffer into(4);
@@ -49,14 +48,14 @@ TEST(FileByteSource, SeesAFileGrowAndShrink) {
     const FileOf file("ab");
     const auto source = FileByteSource::open(file.path.string());
     ASSERT_TRUE(source);
-    EXPECT_THAT(*(*source)->bytes(0, 10), ElementsAre('a', 'b'));
+    EXPECT_EQ(asText(*(*source)->bytes(0, 10)), "ab");
     EXPECT_THAT(*(*source)->bytes(2, 10), IsEmpty());
     file.append("cd");
     EXPECT_EQ(*(*source)->size(), 4u);
-    EXPECT_THAT(*(*source)->bytes(2, 10), ElementsAre('c', 'd'));
+    EXPECT_EQ(asText(*(*source)->bytes(2, 10)), "cd");
     std::filesystem::resize_file(file.path, 1);
     EXPECT_EQ(*(*source)->size(), 1u);
-    EXPECT_THAT(*(*source)->bytes(0, 10), ElementsAre('a'));
+    EXPECT_EQ(asText(*(*source)->bytes(0, 10)), "a");
     EXPECT_THAT(*(*source)->bytes(2, 10), IsEmpty());
 }
 
@@ -65,7 +64,7 @@ TEST(FileByteSource, AFileThatIsDeletedCanStillBeRead) {
     const auto source = FileByteSource::open(file.path.string());
     ASSERT_TRUE(source);
     std::filesystem::remove(file.path);
-    EXPECT_THAT(*(*source)->bytes(0, 10), ElementsAre('a', 'b'));
+    EXPECT_EQ(asText(*(*source)->bytes(0, 10)), "ab");
 }
 
 TEST(FileByteSource, WhatCannotBeOpenedSaysWhy) {

@@ -29,12 +29,10 @@ void addCodeLiterals(const std::filesystem::path& path, std::set<std::string>& l
 // The detectors look a code up without a check.
 TEST(FindingCodes, EachOneThatTheSourcesNameIsInTheCatalog) {
     std::set<std::string> literals;
-    for (const char* folder : {"findings", "investigation", "text_logs"}) {
-        const std::filesystem::path core(BROKERSCOPE_SOURCE_DIR "/core");
-        for (const auto& entry : std::filesystem::recursive_directory_iterator(core / folder)) {
-            if (entry.is_regular_file()) {
-                addCodeLiterals(entry.path(), literals);
-            }
+    const std::filesystem::path folder(BROKERSCOPE_SOURCE_DIR "/core/investigation");
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(folder)) {
+        if (entry.is_regular_file()) {
+            addCodeLiterals(entry.path(), literals);
         }
     }
     ASSERT_THAT(literals, ::testing::Contains("LAG_GROWING/over"));

@@ -197,7 +197,8 @@ TEST_F(CollectionPanelTest, EverythingThatAFileCannotSayIsNamed) {
     panel.files().save();
     ASSERT_TRUE(settled());
     EXPECT_EQ(panel.messages().kind(), StatusKind::Warning);
-    EXPECT_TRUE(panel.messages().cause().contains(QStringLiteral("client-id"))) << "also after the tree was read";
+    EXPECT_TRUE(panel.files().isAskingToSave());
+    EXPECT_TRUE(panel.messages().nextStep().contains(QStringLiteral("client-id"))) << "also after the tree was read";
 }
 
 TEST_F(CollectionPanelTest, BytesReplaceABodyOnlyWhenTheyAreLetTo) {
