@@ -58,7 +58,8 @@ def units() -> list[Path]:
     for top in ("core", "ui", "app"):
         for source in sorted((PROJECT / top).rglob("*.cpp")):
             relative = source.relative_to(PROJECT)
-            is_alone = source.name == "main.cpp" or any(header in source.read_text() for header in ("<windows.h>", "<ws2tcpip.h>"))
+            text = source.read_text()
+            is_alone = source.name == "main.cpp" or "<windows.h>" in text or "<ws2tcpip.h>" in text
             sources.setdefault(relative.with_suffix("") if is_alone else Path(*relative.parts[:2]), []).append(relative)
     files = {OUTPUT / ("_".join(unit.parts) + ".cpp"): members for unit, members in sources.items()}
     for file, members in files.items():

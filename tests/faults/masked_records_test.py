@@ -39,7 +39,8 @@ class MaskedRecords(unittest.TestCase):
 
     def test_the_session_key_of_connect(self):
         plain = logs.batch(1, b"session-key", SECRET)
-        for batch in (plain, compressed(1, plain), compressed(1, logs.batch(1), plain), logs.message_v0(1, b"session-key", SECRET)):
+        legacy = logs.message_v0(1, b"session-key", SECRET)
+        for batch in (plain, compressed(1, plain), compressed(1, logs.batch(1), plain), legacy):
             with self.subTest(batch):
                 hidden = batch[-20:]
                 recording = self.record(batch)

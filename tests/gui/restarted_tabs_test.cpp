@@ -139,9 +139,18 @@ TEST_F(RestartedTabs, AConnectionLeavesAnEditorAndItsDialogAlone) {
     EXPECT_NE(editor, nullptr);
 }
 
+void expectSameTabs(const std::vector<StoredTab>& saved, const std::vector<StoredTab>& released) {
+    const auto bodyOfTab = [](const StoredTab& tab) { return draftToJson(tab.request->body.value(), -1).text; };
+    ASSERT_EQ(saved.size(), released.size());
+    for (std::size_t i = 0; i < saved.size(); ++i) {
+        EXPECT_EQ(bodyOfTab(saved[i]), bodyOfTab(released[i]));
+        EXPECT_EQ(saved[i].request->version, released[i].request->version);
+        EXPECT_EQ(saved[i].assertions, released[i].assertions);
+    }
+}
+
 TEST_F(RestartedTabs, TheTabsOfEveryReleaseKeepTheirBodies) {
     const std::string fixtures = BROKERSCOPE_SOURCE_DIR "/tests/compatibility/";
-    const auto bodyOfTab = [](const StoredTab& tab) { return draftToJson(tab.request->body.value(), -1).text; };
     for (const char* file : {"b457a55a/data/drafts.jsonl", "10f86e45/data/drafts.jsonl", "4e3b6fce/data/drafts.jsonl",
                              "964ccef0/data/drafts.jsonl", "a97491c4/data/tabs.jsonl", "c442fc01/data/tabs.jsonl",
                              "a8fda1d4/data/tabs.jsonl", "tabs_format_1.jsonl"}) {
@@ -167,13 +176,7 @@ TEST_F(RestartedTabs, TheTabsOfEveryReleaseKeepTheirBodies) {
                 page().tabs().select(tab);
             }
             EXPECT_EQ(page().tabs().store().saveAndWait(), QString());
-            const std::vector<StoredTab> saved = load();
-            ASSERT_EQ(saved.size(), released.size());
-            for (std::size_t i = 0; i < saved.size(); ++i) {
-                EXPECT_EQ(bodyOfTab(saved[i]), bodyOfTab(released[i]));
-                EXPECT_EQ(saved[i].request->version, released[i].request->version);
-                EXPECT_EQ(saved[i].assertions, released[i].assertions);
-            }
+            expectSameTabs(load(), released);
         }
     }
 }

@@ -380,7 +380,8 @@ class Commands(unittest.TestCase):
         (self.folder / "2.request").write_text(f"api: UpdateFeatures\n\n{json.dumps(body)}")
         with Proxy("-b", ADDRESS["other"], rules=["api:ApiVersions => cap UpdateFeatures=0"]) as proxy:
             send_it = ["send", "UpdateFeatures", "--body", json.dumps(body)]
-            for arguments in (send_it, [*send_it, "--dry-run"], [*send_it, "--no-negotiation", "--version", 0], ["run", self.folder]):
+            unnegotiated = [*send_it, "--no-negotiation", "--version", 0]
+            for arguments in (send_it, [*send_it, "--dry-run"], unnegotiated, ["run", self.folder]):
                 with self.subTest(arguments):
                     result = bscope("-b", proxy.address, "--yes", *arguments)
                     self.assertEqual(result.returncode, 2, result)
@@ -401,7 +402,8 @@ class Commands(unittest.TestCase):
         send("CreateTopics", creation(self.topic, 1) | {"timeoutMs": 30_000}, at="other")
         deletion = {"topics": [{"name": self.topic}], "timeoutMs": 30_000}
         (self.folder / "1.request").write_text(f"api: DeleteTopics\n\n{json.dumps(deletion)}")
-        (self.folder / "2.request").write_text(f"api: CreateTopics\n\n{json.dumps(creation(self.topic, 1) | {'timeoutMs': 30_000})}")
+        patient = creation(self.topic, 1) | {"timeoutMs": 30_000}
+        (self.folder / "2.request").write_text(f"api: CreateTopics\n\n{json.dumps(patient)}")
         error = "response.responses[0].partitionResponses[0].errorCode"
         (self.folder / "3.request").write_text(
             f"api: Produce\nversion: 13\nretry: while {error} != NONE for 30s\nexpect: {error} == NONE\n\n{json.dumps(produce)}"
@@ -438,7 +440,8 @@ class Commands(unittest.TestCase):
             (["send", "CreateTopics", "--body", json.dumps(body), "--format", "table", "--rows", "x"], "--rows"),
             (["run", self.folder], "2.request:2:1: "),
             (
-                ["send", "AlterConfigs", "--body", json.dumps(alter("BROKER", "1", {"name": "ssl.key.password", "value": "***"}))],
+                ["send", "AlterConfigs", "--body",
+                 json.dumps(alter("BROKER", "1", {"name": "ssl.key.password", "value": "***"}))],
                 "a secret is still masked",
             ),
         ):

@@ -429,7 +429,8 @@ class OwnReads(unittest.TestCase):
             with tempfile.TemporaryDirectory() as folder:
                 recording = Path(folder) / "run.bsrec"
                 arguments = ["-b", BROKER["bootstrap"], "offsets", "--topic", "__cluster_metadata", "--record", recording]
-                wait_until(lambda arguments=arguments, options=options: setting["name"] in bscope(*arguments, *options).stdout, "the record")
+                wait_until(lambda arguments=arguments, options=options: setting["name"] in bscope(*arguments, *options).stdout,
+                           "the record")
                 self.assertEqual(setting["value"].encode() in recording.read_bytes(), bool(options))
                 self.assertIn(b"metadata.version", recording.read_bytes())
 

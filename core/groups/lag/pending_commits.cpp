@@ -153,19 +153,21 @@ void PendingCommits::takeProducers(std::int32_t partition, const NodeRef& result
 }
 
 void PendingCommits::takeStableOffsets(const GroupOffsets& group) {
+    const auto update = [&group](auto& deleted) {
+        for (const PartitionOffsets& partition : group.partitions) {
+            if (partition.errorCode == 0) {
+                deleted.emplace(partition.topic, partition.partition);
+            } else if (partition.errorCode == error_code::kUnstableOffsetCommit) {
+                deleted.erase({partition.topic, partition.partition});
+            }
+        }
+    };
     for (auto& [index, log] : m_logs) {
         for (auto& [first, transaction] : log.transactions) {
             if (group.errorCode != 0 || !transaction.offsets.contains(group.group)) {
                 continue;
             }
-            auto& deleted = transaction.deleted[group.group];
-            for (const PartitionOffsets& partition : group.partitions) {
-                if (partition.errorCode == 0) {
-                    deleted.emplace(partition.topic, partition.partition);
-                } else if (partition.errorCode == error_code::kUnstableOffsetCommit) {
-                    deleted.erase({partition.topic, partition.partition});
-                }
-            }
+            update(transaction.deleted[group.group]);
         }
     }
 }
@@ -281,9 +283,10 @@ void PendingCommits::addTo(GroupOffsets& group, std::int64_t nowMs) const {
             }
             const auto commit = std::make_shared<const PendingCommit>(transaction.commit);
             auto pending = held->second;
-            if (const auto deleted = transaction.deleted.find(group.group); deleted != transaction.deleted.end()) {
-                std::erase_if(pending, [&deleted](const auto& one) { return deleted->second.contains(one); });
-            }
+            const auto deleted = transaction.deleted.find(group.group);
+            std::erase_if(pending, [&deleted, none = transaction.deleted.end()](const auto& one) {
+                return deleted != none && deleted->second.contains(one);
+            });
             for (const auto& [topic, partition] : pending) {
                 addPendingCommit(group, topic, partition, commit);
             }

@@ -146,16 +146,17 @@ void PendingCommitFlow::planProducers() {
 
 // The leader of a group's partition is its coordinator.
 void PendingCommitFlow::planStableOffsets() {
+    const auto probe = [this](const Endpoint& leader, const auto& written) {
+        if (std::ranges::count(m_groups, written.first) > 0) {
+            addProbe(leader, api_key::kOffsetFetch, [this, written](int version) {
+                return stableOffsetsBody(m_context.registry, version, m_context.choice, written.first, written.second);
+            });
+        }
+    };
     for (const auto& [leader, partitions] : m_partitions) {
         for (const std::int32_t partition : partitions) {
             for (const auto& written : m_memory->commits.writtenOffsets(partition)) {
-                if (std::ranges::count(m_groups, written.first) == 0) {
-                    continue;
-                }
-                addProbe(leader, api_key::kOffsetFetch, [this, written](int version) {
-                    return stableOffsetsBody(m_context.registry, version, m_context.choice, written.first,
-                                             written.second);
-                });
+                probe(leader, written);
             }
         }
     }

@@ -118,16 +118,17 @@ void CollectionFiles::saveOver() {
         addSaveAs();
         return;
     }
-    saveInto(m_panel.link().file->path(), m_panel.link().file->clone(), *request);
+    // The path is copied, because saving replaces the link's file.
+    saveInto(std::string(m_panel.link().file->path()), m_panel.link().file->clone(), *request);
 }
 
 // `edited` gives its comments and expectations.
-void CollectionFiles::saveInto(std::string file, EditedRequest edited, const ComposedRequest& request) {
+void CollectionFiles::saveInto(const std::string& file, EditedRequest edited, const ComposedRequest& request) {
     const auto written = edited.asSaved(request, m_panel.link().assertions, m_registry);
     const QStringList objections =
         written ? objectionsToSaving(file, edited, *written, request, m_registry) : QStringList();
     if (objections.isEmpty()) {
-        writeInto(std::move(file), std::move(edited), request);
+        writeInto(file, std::move(edited), request);
         return;
     }
     m_messages.showMessage(StatusKind::Warning, tr("Not saved: %1.").arg(requestTitle(file)), objections.join(u'\n'));
@@ -148,7 +149,7 @@ void CollectionFiles::saveInto(std::string file, EditedRequest edited, const Com
 }
 
 // Undo leaves the form as it is: that has an undo of its own.
-void CollectionFiles::writeInto(std::string file, EditedRequest edited, const ComposedRequest& request) {
+void CollectionFiles::writeInto(const std::string& file, EditedRequest edited, const ComposedRequest& request) {
     FileChange change(file);
     const bool isOtherFile = !m_panel.link().isOf(file);
     if (const auto saved = edited.save(file, request, m_panel.link().assertions, m_registry); !saved) {

@@ -36,8 +36,8 @@ private:
     void askToReplace(const QString& what);
     void addSaveAs();
     void saveOver();
-    void saveInto(std::string file, EditedRequest edited, const ComposedRequest& request);  // may ask first
-    void writeInto(std::string file, EditedRequest edited, const ComposedRequest& request);
+    void saveInto(const std::string& file, EditedRequest edited, const ComposedRequest& request);  // may ask first
+    void writeInto(const std::string& file, EditedRequest edited, const ComposedRequest& request);
     void offerUndo(const FileChange& change, std::function<void()> afterwards);
     void takeEdited(FileChange change);
 
