@@ -87,6 +87,8 @@ elseif(CMAKE_BUILD_TYPE STREQUAL "Release")
   # The jobs of scripts/bench.sh spend their time here.
   set(BROKERSCOPE_OPTIMIZED_FOLDERS ${decoder_folders} core/payloads core/storage core/exchange core/capture
                                     core/investigation/text_logs core/text)
+  set(BROKERSCOPE_UNOPTIMIZED_SUBFOLDERS core/base/notation core/value/json_edits core/storage/files core/exchange/brokers
+                                         core/exchange/document core/capture/identify)
 endif()
 
 if(BROKERSCOPE_SANITIZE)
