@@ -64,14 +64,53 @@ bool hasCrcInstruction() {
 #endif
 }
 
-BROKERSCOPE_CRC_TARGET std::uint32_t updateByInstruction(std::uint32_t crc, ByteView bytes) {
-    for (std::uint64_t word = 0; bytes.size() >= sizeof(word); bytes = bytes.subspan(sizeof(word))) {
-        std::memcpy(&word, bytes.data(), sizeof(word));
+BROKERSCOPE_CRC_TARGET std::uint32_t updateByWord(std::uint32_t crc, const std::uint8_t* bytes) {
+    std::uint64_t word = 0;
+    std::memcpy(&word, bytes, sizeof(word));
 #if defined(__x86_64__) || defined(_M_X64)
-        crc = static_cast<std::uint32_t>(_mm_crc32_u64(crc, word));
+    return static_cast<std::uint32_t>(_mm_crc32_u64(crc, word));
 #else
-        crc = __crc32cd(crc, word);
+    return __crc32cd(crc, word);
 #endif
+}
+
+// Each instruction waits for the previous one, so several neighbouring blocks are summed side by side.
+constexpr std::size_t kCrcBlocks = 6;
+constexpr std::size_t kCrcBlockBytes = 128;
+
+// What a CRC becomes after a block of zeros, by each of its bytes.
+using CrcShiftTable = std::array<std::array<std::uint32_t, 256>, sizeof(std::uint32_t)>;
+
+BROKERSCOPE_CRC_TARGET CrcShiftTable makeCrcShiftTable() {
+    constexpr std::array<std::uint8_t, sizeof(std::uint64_t)> kZeros{};
+    CrcShiftTable table{};
+    for (std::size_t place = 0; place < table.size(); ++place) {
+        for (std::uint32_t byte = 0; byte < table[place].size(); ++byte) {
+            table[place][byte] = byte << (8 * place);
+            for (std::size_t at = 0; at < kCrcBlockBytes; at += kZeros.size()) {
+                table[place][byte] = updateByWord(table[place][byte], kZeros.data());
+            }
+        }
+    }
+    return table;
+}
+
+BROKERSCOPE_CRC_TARGET std::uint32_t updateByInstruction(std::uint32_t crc, ByteView bytes) {
+    for (; bytes.size() >= kCrcBlocks * kCrcBlockBytes; bytes = bytes.subspan(kCrcBlocks * kCrcBlockBytes)) {
+        static const CrcShiftTable kShift = makeCrcShiftTable();
+        std::array<std::uint32_t, kCrcBlocks> sums{};
+        for (std::size_t at = 0; at < kCrcBlockBytes; at += sizeof(std::uint64_t)) {
+            for (std::size_t block = 0; block < kCrcBlocks; ++block) {
+                sums[block] = updateByWord(sums[block], &bytes[block * kCrcBlockBytes + at]);
+            }
+        }
+        for (const std::uint32_t sum : sums) {
+            crc = kShift[0][crc & 0xff] ^ kShift[1][(crc >> 8) & 0xff] ^ kShift[2][(crc >> 16) & 0xff] ^
+                  kShift[3][crc >> 24] ^ sum;
+        }
+    }
+    for (; bytes.size() >= sizeof(std::uint64_t); bytes = bytes.subspan(sizeof(std::uint64_t))) {
+        crc = updateByWord(crc, bytes.data());
     }
     return updateByTable(crc, bytes);
 }

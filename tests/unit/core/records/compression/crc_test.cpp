@@ -11,7 +11,7 @@ TEST(Crc32c, TheCheckValue) {
 }
 
 TEST(Crc32c, BothWaysAgreeAtEveryLengthAndAlignment) {
-    ByteBuffer bytes(300);
+    ByteBuffer bytes(1'700);
     std::iota(bytes.begin(), bytes.end(), std::uint8_t{200});
     for (std::size_t start = 0; start < 8; ++start) {
         for (std::size_t size = 0; start + size <= bytes.size(); ++size) {
