@@ -76,24 +76,15 @@ void HexView::setBytes(Bytes bytes) {
     updateGeometryOfBytes();
 }
 
-void HexView::setHighlights(HexHighlights highlights) {
-    m_source = nullptr;
-    m_highlights = std::move(highlights);
-    viewport()->update();
-}
-
 void HexView::setHighlightSource(HighlightSource source) {
-    m_highlights = {};
+    m_sourced = {};
     m_source = std::move(source);
     m_sourcedFrom = m_sourcedTo = 0;
     viewport()->update();
 }
 
 const HexHighlights& HexView::highlightsFor(std::uint64_t from, std::uint64_t to) const {
-    if (!m_source) {
-        return m_highlights;
-    }
-    if (from < m_sourcedFrom || to > m_sourcedTo) {
+    if (m_source && (from < m_sourcedFrom || to > m_sourcedTo)) {
         // A page more on both sides, so that small steps ask for nothing.
         const std::uint64_t page = to - from;
         m_sourcedFrom = from - std::min(from, page);
@@ -194,13 +185,6 @@ void HexView::selectRange(std::uint64_t offset, std::uint64_t length) {
     m_selection.selectRange(offset, length);
     ensureVisible(m_selection.first());
     selectionMoved(before);
-}
-
-ByteView HexView::selectedBytes() const {
-    if (m_bytes == nullptr || m_selection.isEmpty()) {
-        return {};
-    }
-    return ByteView(*m_bytes).subspan(m_selection.first(), m_selection.length());
 }
 
 void HexView::ensureVisible(std::uint64_t offset) {

@@ -33,7 +33,6 @@ public:
     // half-typed byte survive where the new buffer has such bytes. Highlights and framed bytes stay as they are.
     void setBytes(Bytes bytes);
     const Bytes& bytes() const { return m_bytes; }
-    void setHighlights(HexHighlights highlights);
     void setHighlightSource(HighlightSource source);
     // For screen readers: the field that a byte belongs to; empty: none.
     void setFieldNames(std::function<QString(std::uint64_t offset)> names) { m_fieldNames = std::move(names); }
@@ -60,7 +59,6 @@ public:
     // Selects a range and scrolls to it, for instance a search hit; emits byteSelected and rangeSelected.
     void selectRange(std::uint64_t offset, std::uint64_t length);
     const HexSelection& selection() const { return m_selection; }
-    ByteView selectedBytes() const;
     void ensureVisible(std::uint64_t offset);
 
     // While editing, typed hex digits (text column: characters) emit byteEdited; the owner changes the bytes, or not.
@@ -108,7 +106,6 @@ private:
     bool typeKey(const QKeyEvent& event);
 
     Bytes m_bytes;
-    HexHighlights m_highlights;
     HighlightSource m_source;
     std::function<QString(std::uint64_t)> m_fieldNames;
     mutable HexHighlights m_sourced;  // of [m_sourcedFrom, m_sourcedTo)

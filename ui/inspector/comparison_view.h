@@ -16,11 +16,9 @@ namespace brokerscope {
 
 class BytesPane;
 class ComparisonModel;
-class ElidedLabel;
 class OpenDocument;
 class SchemaRegistry;
 class TitleBar;
-struct HexOptions;
 
 // One side of a comparison.
 struct ComparedMessage {

@@ -3,7 +3,6 @@
 #include "ui/style/icon_image.h"
 #include "ui/style/line_icon_engine.h"
 
-#include <QDir>
 #include <QFile>
 
 // Resources of a static library are linked only where something asks for them by name, outside of any namespace.
@@ -13,15 +12,9 @@ static void initialiseIconResources() {
 
 namespace brokerscope {
 
-namespace {
-
-const QString IconFolder = QStringLiteral(":/icons");
-
-}  // namespace
-
 QIcon icon(const QString& name, IconRole role) {
     initialiseIconResources();
-    const QString path = IconFolder + u'/' + name + QStringLiteral(".svg");
+    const QString path = QStringLiteral(":/icons/") + name + QStringLiteral(".svg");
     if (!QFile::exists(path)) {
         return {};
     }
@@ -35,15 +28,6 @@ QIcon applicationIcon() {
         rendered.addPixmap(QPixmap::fromImage(iconImage(QStringLiteral(":/brokerscope.svg"), {size, size})));
     }
     return rendered;
-}
-
-QStringList iconNames() {
-    initialiseIconResources();
-    QStringList names = QDir(IconFolder).entryList({QStringLiteral("*.svg")}, QDir::Files, QDir::Name);
-    for (QString& name : names) {
-        name.chop(4);
-    }
-    return names;
 }
 
 }  // namespace brokerscope

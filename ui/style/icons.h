@@ -17,7 +17,4 @@ QIcon icon(const QString& name, IconRole role = IconRole::Text);
 // resources/brokerscope.svg, at the sizes that desktops ask for.
 QIcon applicationIcon();
 
-// All names, sorted.
-QStringList iconNames();
-
 }  // namespace brokerscope

@@ -17,7 +17,6 @@
 
 class QCheckBox;
 class QComboBox;
-class QProgressBar;
 class QSplitter;
 class QTreeView;
 

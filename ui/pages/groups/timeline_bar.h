@@ -4,7 +4,6 @@
 
 #include <cstdint>
 
-class QMenu;
 class QPushButton;
 
 namespace brokerscope {

@@ -12,7 +12,6 @@ class QTextBrowser;
 
 namespace brokerscope {
 
-class ElidedLabel;
 class TitleBar;
 
 // The primitive types with a calculator: a value becomes bytes and bytes become a value while one types, each run of

@@ -30,12 +30,16 @@ std::vector<HexHighlight> frameRuns() {
             {26, 1, 5, HexKind::LengthPrefix, 7}, {27, 3, 5, HexKind::Value, 7},        {30, 1, 7, HexKind::Tags, 8}};
 }
 
+void highlight(HexView& view, const HexHighlights& highlights) {
+    view.setHighlightSource([highlights](std::uint64_t, std::uint64_t) { return highlights; });
+}
+
 class HexViewTest : public testing::Test {
 protected:
     void SetUp() override {
         applyStyle(*qApp, Theme::Light);
         view.setBytes(std::make_shared<const ByteBuffer>(*fromHex(Frame)));
-        view.setHighlights(HexHighlights(frameRuns()));
+        highlight(view, HexHighlights(frameRuns()));
         view.resize(640, 200);
         view.show();
         ASSERT_TRUE(QTest::qWaitForWindowExposed(&view));
@@ -44,7 +48,7 @@ protected:
     void showBig(std::size_t size) {
         auto bytes = std::make_shared<ByteBuffer>(size);
         std::iota(bytes->begin(), bytes->end(), std::uint8_t{0});
-        view.setHighlights({});
+        highlight(view, {});
         view.setBytes(bytes);
     }
     void press(int key, Qt::KeyboardModifiers modifiers = Qt::NoModifier) {
@@ -85,12 +89,12 @@ TEST_F(HexViewTest, ShiftClickAndDragSelectRanges) {
     ASSERT_EQ(ranges.count(), 1);
     EXPECT_EQ(ranges[0][0].toULongLong(), 14U);
     EXPECT_EQ(ranges[0][1].toULongLong(), 3U);
-    EXPECT_EQ(asText(view.selectedBytes()), "u03");
+    EXPECT_EQ(asText(ByteView(*view.bytes()).subspan(view.selection().first(), view.selection().length())), "u03");
 
     QTest::mousePress(view.viewport(), Qt::LeftButton, Qt::NoModifier, view.byteRect(27).center());
     QTest::mouseMove(view.viewport(), view.byteRect(29).center());
     QTest::mouseRelease(view.viewport(), Qt::LeftButton, Qt::NoModifier, view.byteRect(29).center());
-    EXPECT_EQ(asText(view.selectedBytes()), "1.0");
+    EXPECT_EQ(asText(ByteView(*view.bytes()).subspan(view.selection().first(), view.selection().length())), "1.0");
 }
 
 TEST_F(HexViewTest, KeysMoveTheCursor) {
@@ -276,7 +280,7 @@ TEST_F(HexViewTest, KindsLookDifferentWithoutColour) {
     std::vector<QImage> pictures;
     for (const HexKind kind : {HexKind::Value, HexKind::LengthPrefix, HexKind::Count, HexKind::Null, HexKind::Tags,
                                HexKind::Gap, HexKind::SizePrefix}) {
-        view.setHighlights(HexHighlights({{0, 4, 2, kind, 1}}));
+        highlight(view, HexHighlights({{0, 4, 2, kind, 1}}));
         pictures.push_back(view.viewport()->grab().toImage().convertToFormat(QImage::Format_Grayscale8));
     }
     for (std::size_t a = 0; a < pictures.size(); ++a) {
@@ -291,11 +295,11 @@ TEST_F(HexViewTest, ChangedBytesAndBookmarksAreSeenWithoutColour) {
         return view.viewport()->grab().toImage().convertToFormat(QImage::Format_Grayscale8);
     };
     const QImage plain = picture();
-    view.setHighlights(HexHighlights(frameRuns(), {{14, 3, HexMark::Severity::Changed}}));
+    highlight(view, HexHighlights(frameRuns(), {{14, 3, HexMark::Severity::Changed}}));
     const QImage changed = picture();
-    view.setHighlights(HexHighlights(frameRuns(), {{14, 3, HexMark::Severity::Warning}}));
+    highlight(view, HexHighlights(frameRuns(), {{14, 3, HexMark::Severity::Warning}}));
     const QImage remarked = picture();
-    view.setHighlights(HexHighlights(frameRuns()));
+    highlight(view, HexHighlights(frameRuns()));
     view.setBookmarks({14});
     const QImage marked = picture();
     EXPECT_NE(plain, changed);
@@ -316,7 +320,7 @@ TEST_F(HexViewTest, OffsetsMayBeDecimal) {
 TEST_F(HexViewTest, HiddenBytesAllLookAlike) {
     const auto picture = [this](std::uint8_t byte, std::vector<ByteSpan> hidden) {
         view.setBytes(std::make_shared<const ByteBuffer>(ByteBuffer{0x41, byte, 0x41}));
-        view.setHighlights(HexHighlights({{0, 3, 2, HexKind::Value, 1}}, {}, std::move(hidden)));
+        highlight(view, HexHighlights({{0, 3, 2, HexKind::Value, 1}}, {}, std::move(hidden)));
         return view.viewport()->grab().toImage();
     };
     const ByteSpan second{BufferId::Main, 1, 1};
@@ -370,7 +374,7 @@ TEST_F(HexViewTest, NoBytesAtAll) {
     QTest::keyClicks(&view, QStringLiteral("a"));
     QTest::mouseClick(view.viewport(), Qt::LeftButton, Qt::NoModifier, QPoint(100, 20));
     EXPECT_EQ(selected.count(), 0);
-    EXPECT_TRUE(view.selectedBytes().empty());
+    EXPECT_TRUE(view.selection().isEmpty());
 }
 
 }  // namespace

@@ -123,7 +123,9 @@ TEST_F(InspectorTest, goesToOffsetsAndFindsBytesByKeyboard) {
     line->clear();
     QTest::keyClicks(line, QStringLiteral("4tx"));
     QTest::keyClick(line, Qt::Key_Return);
-    EXPECT_TRUE(QTest::qWaitFor([&] { return asText(hex().selectedBytes()) == "4TX"; }));
+    EXPECT_TRUE(QTest::qWaitFor([&] {
+        return asText(ByteView(*hex().bytes()).subspan(hex().selection().first(), hex().selection().length())) == "4TX";
+    }));
     QTest::keyClick(line, Qt::Key_Escape);
     EXPECT_FALSE(bar->isVisible());
 }

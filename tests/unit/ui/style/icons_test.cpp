@@ -4,6 +4,7 @@
 #include "ui/style/palette.h"
 
 #include <QApplication>
+#include <QDir>
 #include <QImage>
 #include <QPainter>
 #include <QPixmap>
@@ -42,9 +43,11 @@ QImage drawn(const QIcon& icon, int size = 24) {
 
 TEST(Icons, EveryOneDrawsLinesInTheTextColour) {
     applyStyle(*qApp, Theme::Light);
-    const QStringList names = iconNames();
-    ASSERT_GE(names.size(), 50);
-    for (const QString& name : names) {
+    ASSERT_FALSE(icon(QStringLiteral("groups")).isNull());  // registers the resources
+    const QFileInfoList files = QDir(QStringLiteral(":/icons")).entryInfoList({QStringLiteral("*.svg")});
+    ASSERT_GE(files.size(), 50);
+    for (const QFileInfo& file : files) {
+        const QString name = file.completeBaseName();
         expectNear(lineColour(drawn(icon(name))), Palette::light().text, name.toStdString());
     }
 }

@@ -10,7 +10,6 @@
 #include <memory>
 #include <optional>
 
-class QPushButton;
 class QStackedWidget;
 class QToolButton;
 

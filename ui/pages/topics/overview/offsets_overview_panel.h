@@ -15,7 +15,6 @@ class QTableView;
 
 namespace brokerscope {
 
-class ElidedLabel;
 class EmptyPage;
 class Legend;
 class OverviewGroupFilter;

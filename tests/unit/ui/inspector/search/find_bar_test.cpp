@@ -115,7 +115,8 @@ TEST_F(FindBarTest, AHitInACompressedBatchNamesAndSelectsItsRecord) {
     ASSERT_TRUE(ends());
     EXPECT_EQ(answer(), "orders-0, offset 8");
     EXPECT_EQ(selectedPath(), "records[1].value");
-    EXPECT_EQ(asText(inspector.bytesPane().hexView().selectedBytes()), "needle");
+    const HexView& hex = inspector.bytesPane().hexView();
+    EXPECT_EQ(asText(ByteView(*hex.bytes()).subspan(hex.selection().first(), hex.selection().length())), "needle");
     EXPECT_EQ(inspector.document()->buffers().size(), 2U) << "only the batch of the hit is opened";
 
     const std::uint64_t first = inspector.bytesPane().hexView().selection().first();
