@@ -8,6 +8,7 @@
 #include "core/groups/folding/source_views.h"
 #include "core/groups/folding/timeline_state.h"
 #include "core/groups/folding/trigger_finder.h"
+#include "core/groups/timeline/unread_period.h"
 
 #include <fmt/format.h>
 
@@ -38,6 +39,18 @@ std::string clockWords(const EventOrder::Put& put, EventSource source) {
             ? fmt::format("the coordinator's clock or replication is {} ms behind", *put.clockBehindMs)
             : fmt::format("the coordinator's clock is at least {} ms ahead", -*put.clockBehindMs);
     return why + ": using the arrival time of records";
+}
+
+// It rises with every change but a mark.
+std::uint64_t shapeRevision(const TimelineState& state) {
+    const GroupLanes& lanes = state.lanes;
+    return lanes.states.revision() + lanes.members.revision() + lanes.partitions.revision() + lanes.blind.revision() +
+           state.rebalances.revision() + state.incidents.revision();
+}
+
+// Until then, a pause may become harmful as time passes, or as commits resume.
+bool isLongAfterRebalance(const TimelineSnapshot& timeline) {
+    return timeline.rebalances.empty() || timeline.rebalances.back().span.toMs < timeline.lastMs - kMinHarmfulPauseMs;
 }
 
 }  // namespace
@@ -85,6 +98,7 @@ struct GroupTimeline::Fold {
     std::int64_t lastMs = 0;
     std::uint64_t revision = 0;
     SharedTimeline published;                                                  // what snapshot() gave last
+    std::uint64_t publishedShape = 0;                                          // its shapeRevision()
     std::map<std::int64_t, std::pair<EventEvidence, std::string>> clockJumps;  // by moment, in words
     bool hasMoment = false;
     bool hasUndated = false;
@@ -431,9 +445,17 @@ SharedTimeline GroupTimeline::snapshot() const {
     Fold& fold = awake();
     if (fold.published == nullptr || fold.published->revision != fold.revision) {
         const TimelineState& state = fold.state;
-        fold.published = std::make_shared<const TimelineSnapshot>(TimelineSnapshot{
+        auto timeline = std::make_shared<TimelineSnapshot>(TimelineSnapshot{
             state.id, state.group.type, state.lanes, state.rebalances, state.violations, fold.status, fold.firstMs,
             fold.lastMs, fold.revision, state.group.now.topology, state.incidents, state.group.now.protocolType});
+        const std::uint64_t shape = shapeRevision(state);
+        if (std::exchange(fold.publishedShape, shape) == shape && fold.published != nullptr) {
+            timeline->runs.shareWith(fold.published->runs);
+            if (isLongAfterRebalance(*fold.published)) {
+                timeline->unread.shareWith(fold.published->unread);
+            }
+        }
+        fold.published = std::move(timeline);
     }
     return fold.published;
 }

@@ -3,7 +3,7 @@
 #include "core/groups/events/undated_time.h"
 #include "core/groups/lag/group_activity.h"
 #include "core/groups/lag/lag_episodes.h"
-#include "core/groups/timeline/rebalance_stall.h"
+#include "core/groups/timeline/unread_period.h"
 #include "core/investigation/investigation_snapshot.h"
 #include <fmt/format.h>
 #include <tuple>
@@ -56,7 +56,7 @@ void assessPresent(GroupHealth& health, const TimelineSnapshot& timeline, const 
     }
     if (!timeline.rebalances.empty() && timeline.rebalances.back().span.toMs == kStillGoing) {
         const std::int64_t lengthMs = nowMs - timeline.rebalances.back().span.fromMs;
-        health.rebalancingMs = lengthMs >= kMinRebalanceStallMs && !isUndated(timeline.lastMs) ? lengthMs : -1;
+        health.rebalancingMs = lengthMs >= kMinHarmfulPauseMs && !isUndated(timeline.lastMs) ? lengthMs : -1;
     }
 }
 

@@ -11,8 +11,6 @@
 
 namespace brokerscope {
 
-using LagHistory = SharedList<GroupLag, 256>;  // ascending by time; only the last has its partitions
-
 // How far the files of an investigation are read.
 struct FilesStatus {
     FileProgress progress;

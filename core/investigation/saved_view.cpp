@@ -9,6 +9,7 @@
 #include "core/groups/lag/partial_lag.h"
 #include "core/investigation/detectors/group_findings.h"
 #include "core/investigation/findings/finding_catalog.h"
+#include "core/investigation/saved_last_signs.h"
 #include "core/records/batch_iterator.h"
 
 #include <set>
@@ -66,7 +67,12 @@ auto storedFields(Is<RebalancePhase> auto& v) {
     return std::tie(v.kind, v.member, v.span);
 }
 auto storedFields(Is<MovedPartition> auto& v) {
-    return std::tie(v.partition, v.from, v.to, v.unownedMs, v.certainty, v.atLeastMs, v.unreadMs);
+    constexpr std::int64_t kUnusedField = -1;
+    return std::tuple_cat(std::tie(v.partition, v.from, v.to, v.unownedMs, v.certainty, v.atLeastMs),
+                          std::tuple(kUnusedField));
+}
+auto storedFields(Is<LastSign> auto& v) {
+    return std::tie(v.timeMs, v.intervalMs, v.isLastRead);
 }
 auto storedFields(Is<RebalanceTrigger> auto& v) {
     return std::tie(v.reason, v.member, v.timeMs, v.certainty, v.evidence, v.words, v.lastAliveMs);
@@ -176,7 +182,7 @@ constexpr std::tuple kLastStoredValues{EventSource::ClientLog,
                                        Ownership::Unknown,
                                        LaneMark::Kind::TopicChanged,
                                        RebalancePhaseKind::NotLogged,
-                                       GroupReason::Probing,
+                                       GroupReason::EitherTimeout,
                                        GroupRule::AssignedNotInTarget,
                                        GroupIncident::Kind::PollTimeout,
                                        Severity::Error};
@@ -275,7 +281,7 @@ public:
                 addTo(value);
             }
         } else {
-            std::apply([this](auto&... field) { (this->get(field), ...); }, storedFields(value));
+            std::apply([this](auto&&... field) { (this->get(field), ...); }, storedFields(value));
             check(value);
         }
     }
@@ -453,6 +459,20 @@ bool addMarkPartitions(SavedView& view, const StoredMarkPartitions& stored) {
     return true;
 }
 
+// False: they are not those of its timelines. Earlier versions have none.
+bool addAllLastSigns(SavedView& view, const std::vector<StoredLastSigns>& stored) {
+    for (std::size_t at = 0; at < view.timelines.size(); ++at) {
+        auto timeline = std::make_shared<TimelineSnapshot>(*view.timelines[at]);
+        if (stored.empty()) {
+            migrateDepartures(*timeline);
+        } else if (at >= stored.size() || !addLastSigns(*timeline, stored[at])) {
+            return false;
+        }
+        view.timelines[at] = std::move(timeline);
+    }
+    return true;
+}
+
 }  // namespace
 
 // Earlier versions showed the findings of each timeline, and added the stored ones that had other codes.
@@ -522,6 +542,11 @@ ByteBuffer savedViewPayload(const SavedView& view, const std::function<void(Even
     writer.put(storedLagEpisodes(view));
     writer.put(view.brokersKnown);
     writer.put(storedMarkPartitions(view));
+    std::vector<StoredLastSigns> lastSigns;
+    for (const SharedTimeline& timeline : view.timelines) {
+        lastSigns.push_back(storedLastSigns(*timeline));
+    }
+    writer.put(lastSigns);
     return writer.out.finish();
 }
 
@@ -553,7 +578,10 @@ std::shared_ptr<const SavedView> readSavedView(ByteView payload) {
     reader.get(view->brokersKnown);
     StoredMarkPartitions markPartitions;
     reader.get(markPartitions);
-    if (!reader.isValid() || !addMemberDetails(*view, details) || !addMarkPartitions(*view, markPartitions)) {
+    std::vector<StoredLastSigns> lastSigns;
+    reader.get(lastSigns);
+    if (!reader.isValid() || !addMemberDetails(*view, details) || !addMarkPartitions(*view, markPartitions) ||
+        !addAllLastSigns(*view, lastSigns)) {
         return nullptr;
     }
     addLagEpisodes(*view, lagEpisodes);

@@ -132,12 +132,12 @@ std::string groupsMisuse(const GroupsOptions& options) {
                : std::string();
 }
 
-WatchPrinting watchPrinting(const GroupsOptions& options, bool isJson) {
+WatchPrinting watchPrinting(const GroupsOptions& options, const std::string& format) {
     std::size_t width = options.groups.empty() ? kWidestGroup / 2 : 0;
     for (const std::string& group : options.groups) {
         width = options.groups.size() > 1 ? std::max(width, std::min(group.size(), kWidestGroup)) : 0;
     }
-    return {isJson, width, !options.files.empty()};
+    return {format == "json", width, !options.files.empty(), format == "markdown"};
 }
 
 int watchFiles(const CommandContext& context, const GroupsOptions& options, WatchedGroups& watched, SourceFiles files,
@@ -234,7 +234,7 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
     return kDone;
 }
 
-int watchGroups(const CommandContext& context, const GroupsOptions& options, bool isJson) {
+int watchGroups(const CommandContext& context, const GroupsOptions& options, const std::string& format) {
     PipeCopies copies(context);
     const auto ignored = ignoredSources(options);
     const auto logs = ignored.and_then([&](const auto&) { return logOptionsForZone(options.logZone); });
@@ -243,19 +243,20 @@ int watchGroups(const CommandContext& context, const GroupsOptions& options, boo
         return context.fail(paths.error());
     }
     int filesStatus = kDone;
-    WatchedGroups watched(context, watchPrinting(options, isJson));
+    WatchedGroups watched(context, watchPrinting(options, format));
     const auto watch = options.isLive() ? watchCluster : watchFiles;
     const int status = watch(context, options, watched, classifyFiles(*paths, context.limits),
                              {investigationOptions(context, {options.groups.begin(), options.groups.end()}, *logs),
                               InvestigationGoal::Events, *ignored, printFileProblems(context, filesStatus)});
-    if (options.report && (status == kDone || !options.isLive())) {
+    if ((options.report || format == "markdown") && (status == kDone || !options.isLive())) {
         watched.printReports();
     }
     return std::max(status, filesStatus);
 }
 
 int runGroups(const CommandContext& context, const CLI::App& command, const GroupsOptions& options) {
-    const auto format = context.format({"text", "json"});
+    const auto format =
+        options.action == "watch" ? context.format({"text", "json", "markdown"}) : context.format({"text", "json"});
     if (!format) {
         return context.fail(format.error());
     }
@@ -284,7 +285,7 @@ int runGroups(const CommandContext& context, const CLI::App& command, const Grou
         return simulateGroup(context, options.groups.empty() ? "" : options.groups.front(), options.files,
                              options.simulation, isJson);
     }
-    return watchGroups(context, options, isJson);
+    return watchGroups(context, options, *format);
 }
 
 }  // namespace

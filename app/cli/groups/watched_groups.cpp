@@ -5,6 +5,8 @@
 #include "app/cli/support/counted.h"
 #include "core/groups/timeline/member_names.h"
 #include "core/text/formats/assignment_text.h"
+#include "core/text/groups/event_sentences.h"
+#include "core/text/groups/event_summary.h"
 #include "core/text/groups/group_event_json.h"
 #include "core/text/groups/group_event_text.h"
 #include "core/text/groups/group_report.h"
@@ -75,9 +77,7 @@ void WatchedGroups::print(const InvestigationSnapshot& snapshot) {
         m_timelines[timeline->group] = timeline;
     }
     m_settings = snapshot.settings;
-    for (const GroupLag& lag : snapshot.newLags) {
-        m_lags[lag.group] = lag;
-    }
+    m_lags = snapshot.lags;
     for (const GroupEvent& event : snapshot.refusals) {
         const auto& refused = std::get<MemberRefused>(event.said);
         m_context.remark(fmt::format("bscope: group {}: {} was refused: {}", escapedName(event.group), refused.api,
@@ -124,7 +124,7 @@ void WatchedGroups::printLiveStatus(const GroupPollOptions& poll, bool isLate) {
 }
 
 void WatchedGroups::printEvents(const std::vector<TimelineEvent>& concluded) {
-    if (concluded.empty()) {
+    if (concluded.empty() || m_printing.isMarkdown) {
         return;
     }
     EventTextOptions text;
@@ -136,7 +136,10 @@ void WatchedGroups::printEvents(const std::vector<TimelineEvent>& concluded) {
     };
     text.topology = [this](const std::string& group) { return m_timelines.at(group)->topology; };
     std::string out;
-    for (const TimelineEvent& event : concluded) {
+    for (TimelineEvent event : concluded) {
+        if (auto* finished = std::get_if<RebalanceFinished>(&event.fact)) {
+            addUnreadTimes(*m_timelines.at(event.group), *finished);
+        }
         if (m_printing.isJson) {
             appendEventJson(out, event);
         } else {
@@ -156,21 +159,24 @@ void WatchedGroups::printEvents(const std::vector<TimelineEvent>& concluded) {
 void WatchedGroups::printReports() const {
     std::string out;
     for (const auto& [group, timeline] : m_timelines) {
-        const auto lag = m_lags.find(group);
-        const GroupLag latest = lag != m_lags.end() ? lag->second : GroupLag();
+        const LagHistory lags = m_lags != nullptr && m_lags->contains(group) ? m_lags->at(group) : LagHistory();
+        const GroupLag latest = lags.empty() ? GroupLag() : lags.back();
         const std::optional<MigrationCheck> migration = checkMigration(*timeline, m_settings.get());
-        if (m_printing.isJson) {
-            out += timelineJson(*timeline, latest);
+        if (m_printing.isMarkdown) {
+            out += out.empty() ? "" : "\n";
+            out += summaryMarkdown(groupEventSummary(*timeline, latest, groupEvents(*timeline, lags), {}));
+        } else if (m_printing.isJson) {
+            out += timelineJson(*timeline, lags);
             if (migration) {
                 out.insert(out.size() - 1, ",\"migration\":" + migrationJson(*migration));
             }
-            if (lag != m_lags.end()) {
-                out.insert(out.size() - 1, ",\"lag\":" + lagJson(lag->second));
+            if (!lags.empty()) {
+                out.insert(out.size() - 1, ",\"lag\":" + lagJson(latest));
             }
             out += '\n';
         } else {
-            out += '\n' + timelineReport(*timeline, latest) +
-                   (lag != m_lags.end() ? lagReport(lag->second, timeline->type, m_context.colours()) : "");
+            out += '\n' + timelineReport(*timeline, lags) +
+                   (!lags.empty() ? lagReport(latest, timeline->type, m_context.colours()) : "");
             out += migration && migration->isPossible().has_value() && !timeline->lanes.members.empty()
                        ? '\n' + escapedName(migration->text()) + '\n'
                        : "";

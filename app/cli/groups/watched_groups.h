@@ -15,6 +15,7 @@ struct WatchPrinting {
     bool isJson = false;
     std::size_t groupWidth = 0;  // 0: one group is watched, so that its name is left out of lines
     bool hasFirstDate = false;   // later ones are always printed
+    bool isMarkdown = false;     // only the summary of each report is printed
 };
 
 // Prints the snapshots of an investigation: a line for each conclusion, and on stderr what was not seen. Not thread
@@ -40,7 +41,7 @@ private:
     WatchPrinting m_printing;
     std::map<std::string, SharedTimeline> m_timelines;
     std::shared_ptr<const GroupSettings> m_settings;
-    std::map<std::string, GroupLag> m_lags;
+    std::shared_ptr<const std::map<std::string, LagHistory>> m_lags;  // null: none
     std::set<std::string> m_printedNotices;
     std::set<std::string> m_introduced;  // groups whose state was printed
     std::int64_t m_printedIntervalMs = 0;

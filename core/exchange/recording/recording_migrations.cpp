@@ -47,7 +47,8 @@ const RecordingMigrations& RecordingMigrations::own() {
                                                  {RecordingKind::View, 5, withEmptyItem},
                                                  {RecordingKind::View, 6, keptAsItIs},
                                                  {RecordingKind::View, 7, withEmptyItem},
-                                                 {RecordingKind::View, 8, withThreeEmptyItems}});
+                                                 {RecordingKind::View, 8, withThreeEmptyItems},
+                                                 {RecordingKind::View, 9, withEmptyItem}});
     return migrations;
 }
 

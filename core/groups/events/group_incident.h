@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/groups/events/group_lanes.h"
+#include "core/groups/events/last_sign.h"
 #include "core/groups/events/member_saying.h"
 
 namespace brokerscope {
@@ -32,9 +33,10 @@ struct GroupIncident {
     GroupReason reason = GroupReason::Unknown;
     Certainty certainty = Certainty::Observed;
     std::int64_t joinedMs = -1;       // -1: before the observation began
-    std::int64_t silentSinceMs = -1;  // of a timeout; with the reason Unknown, either timeout fits
+    std::int64_t silentSinceMs = -1;  // of a timeout
     std::size_t partitions = 0;       // that it owned; of Kafka Streams, its active tasks
     bool isLogged = false;            // a text log has it
+    LastSign lastSign = {};
 };
 
 using IncidentList = SharedList<GroupIncident, 64>;  // ascending by time

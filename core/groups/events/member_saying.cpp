@@ -14,7 +14,7 @@ GroupReason leaveReason(std::string_view reason) {
 }
 
 std::string_view groupReasonName(GroupReason reason) {
-    static constexpr std::array<std::string_view, 16> kNames = {"unknown",
+    static constexpr std::array<std::string_view, 17> kNames = {"unknown",
                                                                 "joined",
                                                                 "left",
                                                                 "sessionTimeout",
@@ -29,7 +29,8 @@ std::string_view groupReasonName(GroupReason reason) {
                                                                 "migration",
                                                                 "leaderRejoined",
                                                                 "rejoined",
-                                                                "probing"};
+                                                                "probing",
+                                                                "unknown"};
     return kNames.at(static_cast<std::size_t>(reason));
 }
 

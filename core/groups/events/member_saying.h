@@ -63,7 +63,8 @@ enum class GroupReason : std::uint8_t {
     Migration = 12,
     LeaderRejoined = 13,  // classic: its JoinGroup always starts a rebalance, and nothing else explains this one
     Rejoined = 14,        // classic: another member sent JoinGroup without being asked to
-    Probing = 15          // classic Kafka Streams: the leader checks whether warm-up tasks have caught up
+    Probing = 15,         // classic Kafka Streams: the leader checks whether warm-up tasks have caught up
+    EitherTimeout = 16    // its silence fits both the session and the poll timeout; its name is "unknown"
 };
 std::string_view groupReasonName(GroupReason reason);  // "sessionTimeout"
 // PollTimeout if the reason in a LeaveGroup is the Java client's for that; else Left.

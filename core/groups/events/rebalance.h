@@ -2,6 +2,7 @@
 
 #include "core/groups/events/group_event.h"
 #include "core/groups/events/group_lanes.h"
+#include "core/groups/events/last_sign.h"
 
 #include <cstdint>
 #include <string>
@@ -52,7 +53,6 @@ struct MovedPartition {
     // or is gone, has given up what it does not keep: from then to the record nobody owned it. Looks tell only that it
     // was given up, or taken, since the look before.
     std::int64_t atLeastMs = -1;
-    std::int64_t unreadMs = -1;  // from the last activity of an owner that timed out; -1: it did not
 };
 
 // What changed together in why a group rebalances: several as they came, but what polling the metadata found after the
@@ -99,6 +99,8 @@ struct Rebalance {
     bool isUnseen = false;  // nobody saw the group for a part of it: it may have been over, or another, meanwhile
     std::int64_t unseenWaitMs = 0;  // classic: how long a round went on after the last JoinGroup that was seen
     bool hasUnknownOwners = false;  // text logs lack assignments: `moved` is empty or incomplete
+    // Of a rebalance that may be eager: the last commit of each member whose own JoinGroup was not seen.
+    std::vector<std::pair<MemberIndex, LastSign>> lastCommits = {};
 
     // -1: it goes on, or nobody knows.
     std::int64_t durationMs() const { return span.toMs == kStillGoing || isUnseen ? -1 : span.toMs - span.fromMs; }

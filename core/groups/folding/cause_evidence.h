@@ -16,7 +16,6 @@ struct MemberActivity {
     std::uint64_t offsetSum = 0;      // of the hashes of that commit's positions
     std::int64_t commitGapMs = 0;     // between its last two commits
     std::int64_t stallEndMs = -1;     // its latest commit after about max.poll.interval.ms without one
-    std::int64_t silentSinceMs = -1;  // once it has timed out
     std::int64_t laterSilenceMs = 0;  // its longest silence after the longest of all
     std::int64_t laterSilenceEndMs = -1;
     bool wasStalled = false;      // when it departed

@@ -108,7 +108,7 @@ public:
                 return {};
             }
             return isPoll
-                       ? timeout(GroupReason::Unknown,
+                       ? timeout(GroupReason::EitherTimeout,
                                  fmt::format("which fits both its session timeout and its rebalance timeout of {} ms",
                                              m_pollMs))
                        : timeout(GroupReason::SessionTimeout, sessionText());
@@ -209,7 +209,7 @@ private:
     TriggerFinder::Guess timeout(GroupReason reason, const std::string& limit) const {
         const std::string length =
             m_minMs == m_maxMs ? std::to_string(m_maxMs) : fmt::format("{} to {}", m_minMs, m_maxMs);
-        return {reason, fmt::format("no activity for {} ms, {}", length, limit), true};
+        return {reason, fmt::format("no activity for {} ms, {}", length, limit)};
     }
 
     const TimelineState& m_state;
@@ -229,7 +229,7 @@ TriggerFinder::Guess inferDeparture(const TimelineState& state, const MemberCell
     if (const std::int64_t pendingMs = toMs - member.pendingSinceMs;
         pollMs > 0 && member.pendingSinceMs >= 0 && pendingMs >= pollMs * 9 / 10) {
         return {GroupReason::PollTimeout,
-                fmt::format("revocation pending for {} ms, rebalance timeout {} ms", pendingMs, pollMs), true};
+                fmt::format("revocation pending for {} ms, rebalance timeout {} ms", pendingMs, pollMs)};
     }
     if (member.aliveMs < 0 || isUndated(member.aliveMs)) {
         return {};

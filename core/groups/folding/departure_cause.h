@@ -14,7 +14,8 @@ class TriggerFinder;
 //
 // Silence counts only for a member that was active at a steady rate, and not if the others paused too: then the topic
 // was idle, or a classic rebalance waited for one of them. A member whose requests are seen is also seen leaving.
-// The member departed between `fromMs` and `toMs`. The reason is Unknown if none or several fit.
+// The member departed between `fromMs` and `toMs`. The reason is Unknown if none fits, and EitherTimeout if both
+// timeouts do. No other code infers a timeout from a silence, except where lag shows that records waited.
 TriggerFinder::Guess inferDeparture(const TimelineState& state, const MemberCell& member, std::int64_t fromMs,
                                     std::int64_t toMs);
 

@@ -57,8 +57,7 @@ struct MemberCell {
     std::uint32_t signs = 0;
     std::optional<RebalancePhaseKind> phase;  // of a rebalance in progress
     std::int64_t phaseFromMs = -1;
-    // What its lane shows.
-    bool hasOpen = false;
+    bool hasOpen = false;  // its lane has an open interval
     MemberActivity activity;
 };
 
@@ -103,6 +102,7 @@ struct OpenRebalance {
     bool hasSynced = false;
     std::string phaseState;  // classic, by state alone
     std::int64_t phaseFromMs = -1;
+    bool wasPolled = false;  // classic: a poll has shown it in progress
     bool isMissed = false;  // classic: over before the look that shows its result
     bool isAhead = false;   // a member's own step began it, no epoch shows it yet
 };

@@ -2,6 +2,8 @@
 
 #include "core/exchange/brokers/coordinator_errors.h"
 #include "core/groups/events/log_details.h"
+#include "core/groups/folding/last_signs.h"
+#include "core/groups/timeline/departures.h"
 #include "core/groups/timeline/group_tasks.h"
 #include "core/schema/definitions/error_codes.h"
 
@@ -41,15 +43,18 @@ GroupIncident* editDeparture(TimelineState& state, MemberIndex member) {
     return &incident;
 }
 
-void copyCause(MemberCell& cell, bool isTimeout, GroupIncident& incident) {
+void copyCause(const TimelineState& state, const MemberCell& cell, GroupIncident& incident) {
     // Heartbeats continue while the application does not poll.
     const bool isPoll = cell.goneWhy == GroupReason::PollTimeout;
     const MemberActivity& activity = cell.activity;
     const bool endsStall =
         activity.stallEndMs == activity.commitMs && incident.timeMs - activity.commitMs < activity.commitGapMs;
     const std::int64_t polledMs = activity.commitMs - (endsStall ? activity.commitGapMs : 0);
-    cell.activity.silentSinceMs = isPoll ? polledMs : isTimeout ? cell.aliveMs : -1;
-    incident.silentSinceMs = activity.silentSinceMs;
+    incident.silentSinceMs = isSilence(cell.goneWhy) ? cell.aliveMs : -1;
+    if (isPoll) {
+        incident.silentSinceMs = polledMs;
+    }
+    incident.lastSign = lastSignOfDeparted(state, cell);
     incident.reason = cell.goneWhy;
     incident.certainty = cell.goneCertainty;
     incident.details = cell.goneWords;
@@ -57,14 +62,14 @@ void copyCause(MemberCell& cell, bool isTimeout, GroupIncident& incident) {
 
 }  // namespace
 
-void recordDeparture(TimelineState& state, MemberIndex member, bool isTimeout) {
+void recordDeparture(TimelineState& state, MemberIndex member) {
     MemberCell& cell = state.touch(member);
     GroupIncident incident{
         GroupIncident::Kind::Departure, state.momentMs, member, {cell.activity.last, cell.presence.evidence}};
     incident.joinedMs = cell.isLoaded ? -1 : cell.arrivedMs;
     const GroupTasks tasks(state.group.type, state.group.now.topology);
     incident.partitions = cell.now.assigned ? tasks.activeCount(*cell.now.assigned) : 0;
-    copyCause(cell, isTimeout, incident);
+    copyCause(state, cell, incident);
     state.journal.push(state.incidents, std::move(incident));
 }
 
@@ -76,7 +81,7 @@ void correctDeparture(TimelineState& state, MemberIndex member) {
     GroupIncident& incident = *latest;
     MemberCell& cell = state.touch(member);
     const bool isOtherReason = incident.reason != cell.goneWhy;
-    copyCause(cell, cell.goneWhy == GroupReason::SessionTimeout, incident);
+    copyCause(state, cell, incident);
     if (isOtherReason && incident.timeMs < state.momentMs) {
         const MemberLane& lane = state.lane(member);
         state.conclusions.tell(
@@ -95,7 +100,7 @@ void recordLoggedDeparture(TimelineState& state, const GroupEvent& event, Member
     incident->isLogged = true;
     incident->evidence.insert(incident->evidence.end(), {event.log->cause, event.evidence});
     if (event.log->silentSinceMs >= 0) {
-        incident->silentSinceMs = state.touch(member).activity.silentSinceMs = event.log->silentSinceMs;
+        incident->silentSinceMs = event.log->silentSinceMs;
     }
 }
 

@@ -7,7 +7,7 @@ namespace brokerscope {
 // These add a timeline's incidents, with their marks and events, at the present moment.
 
 // The member's cell already has the reason.
-void recordDeparture(TimelineState& state, MemberIndex member, bool isTimeout);
+void recordDeparture(TimelineState& state, MemberIndex member);
 // The cell has a better reason for the member's latest departure.
 void correctDeparture(TimelineState& state, MemberIndex member);
 // Adds the event's LogDetails to the latest departure of the member.

@@ -4,6 +4,7 @@
 #include "core/groups/folding/incident_recording.h"
 #include "core/groups/folding/log_folding.h"
 #include "core/groups/folding/rebalance_ends.h"
+#include "core/groups/timeline/departures.h"
 
 #include <algorithm>
 #include <array>
@@ -107,7 +108,8 @@ void MemberPresence::explainByReturn(MemberIndex index) {
     const bool hasLeft = cell.heardMs >= 0 ? cell.goneWhy == GroupReason::Left && cell.goneWords.empty()
                                            : cell.activity.commitMs >= 0 && cell.goneWhy != GroupReason::PollTimeout &&
                                                  m_state.momentMs - cell.presence.timeMs <= kAtOnceMs;
-    if ((hasLeft && cell.activity.wasStalled) || (cell.goneWhy == GroupReason::Unknown && cell.hadPending)) {
+    const bool isOpen = cell.goneWhy == GroupReason::Unknown || cell.goneWhy == GroupReason::EitherTimeout;
+    if ((hasLeft && cell.activity.wasStalled) || (isOpen && cell.hadPending)) {
         m_tracker.explain(index, GroupReason::PollTimeout, Certainty::Inferred);
         m_state.member(index).goneWords = "it left and joined again";
         correctDeparture(m_state, index);
@@ -247,7 +249,6 @@ void MemberPresence::depart(const GroupEvent& event, MemberIndex index, const Me
     Certainty certainty = Certainty::Observed;
     if (event.log) {
         certainty = event.log->certainty;
-        why.isTimeout = why.reason == GroupReason::SessionTimeout;
         if (auto guess = m_triggers.whyGone(cell, event.timeMs, event.timeMs);
             event.log->mayHidePollTimeout && guess.reason == GroupReason::PollTimeout) {
             why = std::move(guess);
@@ -260,7 +261,7 @@ void MemberPresence::depart(const GroupEvent& event, MemberIndex index, const Me
             why = m_triggers.whyGone(cell, lastThereMs(event), event.timeMs);
             why.words = why.words.empty() ? gone.words : why.words;
         }
-        certainty = why.reason == GroupReason::Unknown && !why.isTimeout ? Certainty::Observed : Certainty::Inferred;
+        certainty = why.reason == GroupReason::Unknown ? Certainty::Observed : Certainty::Inferred;
     }
     cell.isPresent = false;
     cell.presence = saidBy(event, ofMoment);
@@ -270,13 +271,15 @@ void MemberPresence::depart(const GroupEvent& event, MemberIndex index, const Me
     setSuccessor(m_state, index, gone.replacedBy);
     cell.hadPending = cell.pendingSinceMs >= 0;
     cell.activity.wasStalled = mayHaveStalled(m_state, cell, event.timeMs);
-    recordDeparture(m_state, index, why.isTimeout);
+    recordDeparture(m_state, index);
     m_state.erase(m_state.present, index);
     m_state.group.lastGoneMs = event.timeMs;
     m_state.group.isRecounted = true;
     if (why.reason != GroupReason::StaticReplaced) {
         noteLook(event);
-        const std::int64_t aliveMs = why.reason == GroupReason::SessionTimeout || why.isTimeout ? cell.aliveMs : -1;
+        const bool wasSilent =
+            isSilence(why.reason) || (why.reason == GroupReason::PollTimeout && certainty == Certainty::Inferred);
+        const std::int64_t aliveMs = wasSilent ? cell.aliveMs : -1;
         m_triggers.hint({why.reason, index, event.timeMs, certainty, causeOf(event), why.words, false, aliveMs});
     }
     m_tracker.memberGone(index);

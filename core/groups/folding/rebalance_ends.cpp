@@ -148,6 +148,9 @@ void RebalanceEnds::beginByState() {
         group.open.isAhead = false;
         group.roundEpoch = epoch;
     }
+    if (isOfState && group.stateTold.evidence.source == EventSource::Describe) {
+        group.open.wasPolled = true;
+    }
     m_tracker.stateWordPhases();
     m_tracker.attachTriggers();
 }
@@ -182,8 +185,10 @@ bool RebalanceEnds::isClassicDone() const {
         return true;
     }
     const bool isToldSince = isCalm(group.now.state) && group.stateTold.timeMs >= m_state.rebalances.back().span.fromMs;
-    // DescribeGroups tells no generation.
-    const bool isNext = group.now.epoch > open.above || group.epochTold.timeMs < 0;
+    // DescribeGroups tells no generation, so the polls that showed the rebalance end it without one.
+    const bool isPolledSince = group.stateTold.evidence.source == EventSource::Describe &&
+                               group.stateTold.timeMs > m_state.rebalances.back().span.fromMs && open.wasPolled;
+    const bool isNext = group.now.epoch > open.above || group.epochTold.timeMs < 0 || isPolledSince;
     if (isToldSince && isNext && m_state.joiners.empty()) {
         return true;
     }

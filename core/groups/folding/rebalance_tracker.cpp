@@ -2,6 +2,7 @@
 
 #include "core/groups/events/undated_time.h"
 #include "core/groups/folding/assignment_triggers.h"
+#include "core/groups/folding/last_signs.h"
 
 #include <algorithm>
 #include <utility>
@@ -84,6 +85,7 @@ Rebalance& RebalanceTracker::edit(std::size_t index) {
     auto moved = std::exchange(rebalance.moved, {});
     auto returned = std::exchange(rebalance.returned, {});
     auto phases = std::exchange(rebalance.phases, {});
+    auto lastCommits = std::exchange(rebalance.lastCommits, {});
     TimelineState& state = m_state;
     m_state.journal.add([&state, fromEnd, before = rebalance] {
         Rebalance& after = state.rebalances.change(state.rebalances.size() - fromEnd);
@@ -91,11 +93,13 @@ Rebalance& RebalanceTracker::edit(std::size_t index) {
         restored.moved = std::move(after.moved);
         restored.returned = std::move(after.returned);
         restored.phases = std::move(after.phases);
+        restored.lastCommits = std::move(after.lastCommits);
         after = std::move(restored);
     });
     rebalance.moved = std::move(moved);
     rebalance.returned = std::move(returned);
     rebalance.phases = std::move(phases);
+    rebalance.lastCommits = std::move(lastCommits);
     return rebalance;
 }
 
@@ -258,9 +262,6 @@ void RebalanceTracker::taken(MovedPartition moved) {
     }
     m_state.erase(m_state.loose, moved.partition);
     const bool hadOwner = moved.from != MemberIndex::None;
-    if (const std::int64_t sinceMs = hadOwner ? m_state.member(moved.from).activity.silentSinceMs : -1; sinceMs >= 0) {
-        moved.unreadMs = m_state.momentMs - sinceMs;
-    }
     // Who was missed had been gone for a while.
     if (hadOwner && !m_state.present.contains(moved.from) &&
         m_state.member(moved.from).presence.certainty == Certainty::Inferred) {
@@ -410,6 +411,7 @@ void RebalanceTracker::finish(bool isInterrupted) {
     rebalance.isUnseen =
         group.log.endsUnseen || m_state.isBlindWithin(rebalance.span.fromMs - rebalance.span.doubtMs, m_state.momentMs);
     rebalance.waitingFor.clear();
+    rebalance.lastCommits = lastCommitsOfMembers(m_state);
     rebalance.waitsAtMostUntilMs = -1;
     if (group.pending.delayMs > 0 && !isInterrupted && !m_state.present.empty()) {
         group.pending.delayEndMs = m_state.momentMs + group.pending.delayMs;
@@ -472,8 +474,7 @@ RebalanceFinished RebalanceTracker::finished(const Rebalance& rebalance) const {
     }
     for (const MovedPartition& moved : rebalance.moved) {
         fact.moved.push_back({m_state.named(moved.partition), m_state.memberName(moved.from),
-                              m_state.memberName(moved.to), moved.unownedMs, moved.certainty, moved.atLeastMs,
-                              moved.unreadMs});
+                              m_state.memberName(moved.to), moved.unownedMs, moved.certainty, moved.atLeastMs});
     }
     return fact;
 }
@@ -553,6 +554,9 @@ void RebalanceTracker::tellWaiting() {
     }
     if (waiting != m_state.rebalances.back().waitingFor) {
         m_state.rebalances.changeBack().waitingFor = std::move(waiting);
+    }
+    if (auto commits = lastCommitsOfMembers(m_state); commits != m_state.rebalances.back().lastCommits) {
+        m_state.rebalances.changeBack().lastCommits = std::move(commits);
     }
 }
 

@@ -36,7 +36,7 @@ public:
     void interrupt();
     // Why a member went became clear later.
     void explain(MemberIndex member, GroupReason reason, Certainty certainty);
-    // Who is waited for: not part of what is folded.
+    // Who is waited for, and the last commits so far: not part of what is folded.
     void tellWaiting();
 
     // For RebalanceEnds.

@@ -13,7 +13,7 @@ namespace brokerscope {
 namespace {
 
 // By GroupReason. {} is the member's name.
-constexpr std::array<std::string_view, 16> kTriggerWords = {
+constexpr std::array<std::string_view, 17> kTriggerWords = {
     "{} left or timed out",
     "{} joined",
     "{} left the group",
@@ -30,6 +30,7 @@ constexpr std::array<std::string_view, 16> kTriggerWords = {
     "the leader {} rejoined",
     "{} rejoined",
     "probing rebalance",
+    "{} timed out",
 };
 
 // A member comes or goes.
@@ -64,9 +65,7 @@ std::string TriggerFinder::words(const TriggerHint& hint) const {
                          hint.words
                    : "unknown trigger";
     }
-    const bool isEitherTimeout = hint.reason == GroupReason::Unknown && hint.lastAliveMs >= 0;
-    const GroupReason reason = isEitherTimeout ? GroupReason::SessionTimeout : hint.reason;
-    const std::string_view known = kTriggerWords.at(static_cast<std::size_t>(reason));
+    const std::string_view known = kTriggerWords.at(static_cast<std::size_t>(hint.reason));
     const std::string sentence = fmt::format(fmt::runtime(known), name);
     return hint.words.empty() ? sentence : fmt::format("{}: {}", sentence, hint.words);
 }

@@ -16,7 +16,6 @@ public:
     struct Guess {
         GroupReason reason = GroupReason::Unknown;
         std::string words;
-        bool isTimeout = false;  // also where it is unknown which one
     };
 
     // How long before a rebalance its reason may lie.

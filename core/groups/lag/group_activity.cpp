@@ -1,11 +1,9 @@
 #include "core/groups/lag/group_activity.h"
 
 #include "core/base/saturated.h"
-#include "core/groups/lag/lag_episodes.h"
-#include "core/groups/timeline/connect_delay.h"
 #include "core/groups/timeline/departures.h"
+#include "core/groups/timeline/group_tasks.h"
 #include "core/groups/timeline/member_names.h"
-#include "core/groups/timeline/rebalance_stall.h"
 
 #include <tuple>
 
@@ -54,28 +52,78 @@ void addPresence(const TimelineSnapshot& timeline, std::vector<ActivitySpan>& sp
     }
 }
 
-void addDisturbances(const TimelineSnapshot& timeline, std::vector<ActivitySpan>& spans) {
-    for (std::size_t at = 0; at < timeline.rebalances.size(); ++at) {
-        const Rebalance& rebalance = timeline.rebalances[at];
-        if (const auto delay = connectDelayAfter(timeline, at)) {
-            spans.push_back({ActivityKind::Stalled, delay->fromMs, delay->toMs});
-        }
-        spans.push_back({ActivityKind::Rebalance, rebalance.span.fromMs, rebalance.span.toMs});
-        if (const auto stall = rebalanceStall(timeline, rebalance)) {
-            spans.push_back({ActivityKind::Stalled, stall->fromMs, stall->toMs});
-        }
-    }
-    for (const GroupIncident& incident : timeline.incidents) {
-        if (isFailedDeparture(incident) && incident.silentSinceMs >= 0) {
-            spans.push_back({ActivityKind::Silent, incident.silentSinceMs, incident.timeMs});
+void addUnread(const UnreadPartitions& unread, std::vector<ActivitySpan>& spans) {
+    const std::vector<UnreadStep>& steps = unread.steps();
+    for (std::size_t at = 0; at < steps.size(); ++at) {
+        if (steps[at].partitions > 0) {
+            spans.push_back({steps[at].harmful > 0 ? ActivityKind::Stalled : ActivityKind::Paused, steps[at].timeMs,
+                             at + 1 < steps.size() ? steps[at + 1].timeMs : kStillGoing});
         }
     }
 }
 
-void addLagProblems(const GroupLag& lag, std::vector<ActivitySpan>& spans) {
+void addGrowth(const GroupLag& lag, std::vector<ActivitySpan>& spans) {
     for (const LagEpisode& episode : episodesOf(lag)) {
-        spans.push_back({episode.state == LagState::Growing ? ActivityKind::Growing : ActivityKind::Stalled,
-                         episode.fromMs(), episode.isOngoing() ? kStillGoing : episode.toMs()});
+        if (episode.state == LagState::Growing) {
+            spans.push_back(
+                {ActivityKind::Growing, episode.fromMs(), episode.isOngoing() ? kStillGoing : episode.toMs()});
+        }
+    }
+}
+
+// The lanes by topic and partition. Those of a task are its primary one.
+using PartitionLanes = std::map<std::pair<std::string_view, std::int32_t>, PartitionIndex>;
+
+PartitionLanes partitionLanes(const TimelineSnapshot& timeline) {
+    PartitionLanes lanes;
+    for (const std::uint32_t at : primaryLanes(timeline)) {
+        const PartitionLane& lane = timeline.lanes.partitions[at];
+        lanes.try_emplace({lane.topic, lane.partition}, PartitionIndex{at});
+    }
+    return lanes;
+}
+
+// While the group was stopped, the timeline knows better since when.
+void addEpisodePeriods(const UnreadPartitions& unread, const PartitionLanes& lanes, const LagEpisode& episode,
+                       std::vector<UnreadPeriod>& periods) {
+    if (episode.state == LagState::Growing) {
+        return;
+    }
+    for (const LagEpisode::Part& part : episode.parts) {
+        const auto lane = lanes.find({part.topic, part.partition});
+        UnreadPeriod period =
+            UnreadPeriod::exact(part.fromMs, part.isConfirmed ? kStillGoing : part.toMs, UnreadCause::Stuck);
+        period.partition = lane != lanes.end() ? lane->second : PartitionIndex::None;
+        period.earliestMs = part.isLowerBound ? UnreadPeriod::kUnknown : part.fromMs;
+        const UnreadPeriod* known = unreadPeriodAt(unread, period.partition, part.fromMs + part.lengthMs() / 2);
+        if (known != nullptr && (episode.state == LagState::Stopped || episode.state == LagState::Unassigned)) {
+            period = *known;
+        }
+        period.isHarmful = true;
+        periods.push_back(period);
+    }
+}
+
+void addSilentPeriods(const TimelineSnapshot& timeline, const GroupLag& lag, std::vector<UnreadPeriod>& periods) {
+    std::map<MemberIndex, std::int64_t> silencesMs;
+    for (const SilentMember& silent : stillSilentMembers(timeline, lag)) {
+        if (!silent.isStuck) {
+            silencesMs[findMember(timeline.lanes, silent.memberId)] = silent.commitMs;
+        }
+    }
+    for (const std::uint32_t at : silencesMs.empty() ? std::vector<std::uint32_t>() : primaryLanes(timeline)) {
+        const PartitionLane& lane = timeline.lanes.partitions[at];
+        if (lane.role != TaskRole::Active || lane.intervals.empty() ||
+            lane.intervals.back().span.toMs <= timeline.lastMs) {
+            continue;
+        }
+        if (const auto silence = silencesMs.find(lane.intervals.back().owner); silence != silencesMs.end()) {
+            UnreadPeriod& period =
+                periods.emplace_back(UnreadPeriod::exact(silence->second, kStillGoing, UnreadCause::Silence));
+            period.partition = PartitionIndex{at};
+            period.member = silence->first;
+            period.isHarmful = true;
+        }
     }
 }
 
@@ -84,13 +132,8 @@ void addLagProblems(const GroupLag& lag, std::vector<ActivitySpan>& spans) {
 std::vector<ActivitySpan> groupActivity(const TimelineSnapshot& timeline, const GroupLag& lag) {
     std::vector<ActivitySpan> spans;
     addPresence(timeline, spans);
-    addDisturbances(timeline, spans);
-    addLagProblems(lag, spans);
-    for (const SilentMember& silent : stillSilentMembers(timeline, lag)) {
-        if (!silent.isStuck) {
-            spans.push_back({ActivityKind::Silent, silent.sinceMs, kStillGoing});
-        }
-    }
+    addGrowth(lag, spans);
+    addUnread(*unreadWithLag(timeline, lag), spans);
     std::ranges::sort(spans, {}, [](const ActivitySpan& span) { return std::tie(span.kind, span.fromMs); });
     std::vector<ActivitySpan> merged;
     for (const ActivitySpan& span : spans) {
@@ -101,6 +144,23 @@ std::vector<ActivitySpan> groupActivity(const TimelineSnapshot& timeline, const 
         }
     }
     return merged;
+}
+
+std::vector<UnreadPeriod> unreadInEpisode(const TimelineSnapshot& timeline, const LagEpisode& episode) {
+    std::vector<UnreadPeriod> periods;
+    addEpisodePeriods(*unreadPartitions(timeline), partitionLanes(timeline), episode, periods);
+    return periods;
+}
+
+std::shared_ptr<const UnreadPartitions> unreadWithLag(const TimelineSnapshot& timeline, const GroupLag& lag) {
+    auto unread = unreadPartitions(timeline);
+    std::vector<UnreadPeriod> further;
+    const PartitionLanes lanes = episodesOf(lag).empty() ? PartitionLanes() : partitionLanes(timeline);
+    for (const LagEpisode& episode : episodesOf(lag)) {
+        addEpisodePeriods(*unread, lanes, episode, further);
+    }
+    addSilentPeriods(timeline, lag, further);
+    return further.empty() ? unread : std::make_shared<const UnreadPartitions>(*unread, further);
 }
 
 bool hidesMembers(const TimelineSnapshot& timeline, const BlindInterval& gap) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/groups/events/shared_list.h"
 #include "core/groups/group_rows.h"
 
 #include <memory>
@@ -49,5 +50,7 @@ struct GroupLag {
     // For a reading of which only the total is stored.
     void setPartial(bool isLowerBound) { problem = isLowerBound ? "partial" : ""; }
 };
+
+using LagHistory = SharedList<GroupLag, 256>;  // ascending by time; only the last has its partitions
 
 }  // namespace brokerscope

@@ -4,22 +4,16 @@
 
 namespace brokerscope {
 
-GroupReason shownReason(const GroupIncident& departure) {
-    const bool isTimeout = departure.reason == GroupReason::Unknown && departure.silentSinceMs >= 0;
-    return isTimeout ? GroupReason::SessionTimeout : departure.reason;
-}
-
-GroupReason shownReason(const RebalanceTrigger& trigger) {
-    const bool isTimeout = trigger.reason == GroupReason::Unknown && trigger.lastAliveMs >= 0;
-    return isTimeout ? GroupReason::SessionTimeout : trigger.reason;
+bool isSilence(GroupReason reason) {
+    return reason == GroupReason::SessionTimeout || reason == GroupReason::EitherTimeout;
 }
 
 bool isFailure(GroupReason reason) {
-    return reason == GroupReason::SessionTimeout || reason == GroupReason::PollTimeout || reason == GroupReason::Fenced;
+    return isSilence(reason) || reason == GroupReason::PollTimeout || reason == GroupReason::Fenced;
 }
 
 bool isFailedDeparture(const GroupIncident& incident) {
-    return incident.kind == GroupIncident::Kind::Departure && isFailure(shownReason(incident));
+    return incident.kind == GroupIncident::Kind::Departure && isFailure(incident.reason);
 }
 
 bool isPresentAtEnd(const TimelineSnapshot& timeline, MemberIndex member) {

@@ -6,13 +6,8 @@
 
 namespace brokerscope {
 
-// How a timeline's departures are presented, the same in findings, events, flags and lanes.
-
-// The reason to show. A silence that fits both the session and the poll timeout has the reason Unknown, and is shown as
-// a timeout.
-GroupReason shownReason(const GroupIncident& departure);
-GroupReason shownReason(const RebalanceTrigger& trigger);
-
+// The member stopped sending heartbeats, or may have.
+bool isSilence(GroupReason reason);
 // The member was removed, or left because it had stopped polling.
 bool isFailure(GroupReason reason);
 bool isFailedDeparture(const GroupIncident& incident);

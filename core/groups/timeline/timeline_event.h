@@ -51,7 +51,7 @@ struct PartitionMove {
     std::int64_t unownedMs = -1;  // -1: not known
     Certainty certainty = Certainty::Observed;
     std::int64_t atLeastMs = -1;  // see MovedPartition
-    std::int64_t unreadMs = -1;
+    std::int64_t unreadMs = -1;   // of a pause that deserves a warning; see addUnreadTimes()
 };
 struct RebalanceFinished {
     std::uint32_t number = 0;

@@ -5,6 +5,7 @@
 #include "core/groups/events/group_lanes.h"
 #include "core/groups/events/rebalance.h"
 #include "core/groups/events/shared_list.h"
+#include "core/groups/timeline/derived_value.h"
 #include "core/groups/timeline/group_invariants.h"
 
 #include <cstdint>
@@ -12,6 +13,9 @@
 #include <string>
 
 namespace brokerscope {
+
+class UnreadPartitions;
+struct RebalanceRuns;
 
 // What the timeline had to leave out, and how its sources did.
 struct TimelineStatus {
@@ -43,6 +47,8 @@ struct TimelineSnapshot {
     SharedTopology topology;     // as it was told last
     IncidentList incidents = {};
     std::string protocolType = {};
+    DerivedValue<UnreadPartitions> unread = {};  // see unreadPartitions()
+    DerivedValue<RebalanceRuns> runs = {};       // see rebalanceRuns()
 };
 using SharedTimeline = std::shared_ptr<const TimelineSnapshot>;
 

@@ -1,5 +1,5 @@
 #include "core/investigation/detectors/coordinator_activity.h"
-#include "core/investigation/detectors/member_lifetimes.h"
+#include "core/groups/timeline/member_lifetimes.h"
 #include <utility>
 
 #include "core/base/strings/rounded_duration.h"

@@ -2,8 +2,8 @@
 
 #include "core/groups/events/undated_time.h"
 #include "core/groups/timeline/group_moment.h"
+#include "core/groups/timeline/member_lifetimes.h"
 #include "core/investigation/detectors/broker_outages.h"
-#include "core/investigation/detectors/member_lifetimes.h"
 #include "core/investigation/findings/episode_relations.h"
 #include "core/investigation/findings/finding_catalog.h"
 #include <algorithm>

@@ -9,10 +9,11 @@
 #include "core/groups/timeline/departures.h"
 #include "core/groups/timeline/group_moment.h"
 #include "core/groups/timeline/group_tasks.h"
+#include "core/groups/timeline/member_lifetimes.h"
 #include "core/groups/timeline/member_names.h"
-#include "core/groups/timeline/rebalance_stall.h"
-#include "core/investigation/detectors/member_lifetimes.h"
+#include "core/groups/timeline/unread_partitions.h"
 #include "core/investigation/detectors/rebalance_loops.h"
+#include "core/investigation/detectors/run_findings.h"
 
 #include <algorithm>
 #include <fmt/ranges.h>
@@ -21,7 +22,6 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::size_t kMinLoopLifetimes = 5;
 // The last member to join an empty group waits up to twice group.initial.rebalance.delay.ms.
 constexpr std::int64_t kMinUnseenWaitMs = 6'500;
 // A new member of a consumer group waits for a target, a revocation and its own next heartbeat.
@@ -50,7 +50,7 @@ std::map<std::int64_t, std::int64_t> occupiedUntil(const GroupLanes& lanes) {
 void reportConnectDelays(const TimelineSnapshot& timeline, FindingTallies& tallies) {
     for (std::size_t at = 0; at < timeline.rebalances.size(); ++at) {
         const auto delay = connectDelayAfter(timeline, at);
-        if (!delay || std::min(delay->toMs, timeline.lastMs) - delay->fromMs < kMinRebalanceStallMs) {
+        if (!delay || std::min(delay->toMs, timeline.lastMs) - delay->fromMs < kMinHarmfulPauseMs) {
             continue;
         }
         const bool isOngoing = delay->toMs == kStillGoing;
@@ -72,7 +72,7 @@ std::string missingAssignmentText(const TimelineSnapshot& timeline, const GroupI
     for (std::size_t at = std::min(firstEndingAfter(states, departure.timeMs - 1) + 1, states.size()); at-- > 0;) {
         const StateInterval& state = states[at];
         const std::int64_t waitedMs = departure.timeMs - state.span.fromMs;
-        if (state.state == "CompletingRebalance" && state.leader == member && waitedMs >= kMinRebalanceStallMs &&
+        if (state.state == "CompletingRebalance" && state.leader == member && waitedMs >= kMinHarmfulPauseMs &&
             state.evidence.source == EventSource::BrokerLog) {
             return fmt::format(". It was the leader, and sent no assignment for generation {} in {}", state.epoch,
                                roundedDuration(waitedMs));
@@ -94,6 +94,7 @@ public:
         for (const GroupIncident& incident : m_timeline.incidents) {
             checkIncident(incident);
         }
+        reportFailures(m_timeline, m_failures, m_tallies);
         const bool isDated = !isUndated(m_timeline.firstMs);
         if (isDated) {
             checkRestarts();
@@ -113,9 +114,9 @@ public:
         }
         for (const Rebalance& rebalance : m_timeline.rebalances) {
             checkWaits(rebalance);
-            checkStall(rebalance);
             reportRepeatedGenerations(m_timeline, rebalance, m_tallies);
         }
+        reportStalls(m_timeline, m_tallies);
         reportConnectDelays(m_timeline, m_tallies);
         if (lag.status == nullptr || std::ranges::none_of(lag.status->partitions, &PartitionVerdict::lacksSubscriber)) {
             checkSubscriptions();
@@ -129,12 +130,6 @@ public:
 
 private:
     using Kind = GroupIncident::Kind;
-
-    // What became of a member's partitions in a rebalance.
-    struct Handover {
-        bool isTakenOver = true;
-        std::int64_t unreadMs = INT64_MIN;
-    };
 
     const MemberLane& lane(MemberIndex member) const {
         static const MemberLane kNobody;
@@ -234,24 +229,6 @@ private:
         return deletion != oldest && wasDeletedOnRequest(m_timeline, deletion->timeMs);
     }
 
-    // Departures come in order, so each rebalance is indexed once.
-    Handover handoverOf(const GroupIncident& departure) {
-        const RebalanceList& all = m_timeline.rebalances;
-        const std::size_t at = firstEndingAfter(all, departure.timeMs - 1);
-        if (at == all.size()) {
-            return {};
-        }
-        if (std::exchange(m_handoversOf, &all[at]) != &all[at]) {
-            m_handovers.clear();
-            for (const MovedPartition& moved : all[at].moved) {
-                Handover& handover = m_handovers[moved.from];
-                handover.isTakenOver = handover.isTakenOver && moved.to != MemberIndex::None;
-                handover.unreadMs = std::max(handover.unreadMs, moved.unreadMs);
-            }
-        }
-        return m_handovers[departure.member];
-    }
-
     // For how long it went on fetching without heartbeats; 0: it did not, as far as is known.
     std::int64_t fetchedInSilenceMs(const GroupIncident& departure) const {
         const auto& intervals = lane(departure.member).intervals;
@@ -282,15 +259,16 @@ private:
             }
             return fmt::format(" after {} of silence", roundedDuration(unreadMs));
         }
-        const Handover handover = handoverOf(departure);
+        const UnreadCost cost = departureCost(m_timeline, departure);
         const std::int64_t fetchedMs = fetchedInSilenceMs(departure);
         if (fetchedMs > 0 && fetchedMs == unreadMs) {
             return fmt::format(" after {} without a heartbeat, in which it kept fetching", roundedDuration(fetchedMs));
         }
-        unreadMs = std::max(unreadMs, handover.unreadMs) - fetchedMs;
+        unreadMs = std::max(unreadMs, cost.longestMs.value) - fetchedMs;
         const std::string_view plural = departure.partitions == 1 ? "" : "s";
         return fmt::format(", leaving {} {}{} unread for {} {}", departure.partitions, GroupTasks(m_timeline).noun(),
-                           plural, handover.isTakenOver ? "about" : "at least", roundedDuration(unreadMs));
+                           plural, cost.longestMs.bound == Figure::Bound::About ? "about" : "at least",
+                           roundedDuration(unreadMs));
     }
 
     void checkTimeout(const GroupIncident& departure) {
@@ -302,9 +280,8 @@ private:
         } else if (departure.isLogged && departure.reason == GroupReason::Fenced) {
             code = "POLL_TIMEOUT/rebalance";
             what = "was removed for not completing a rebalance in time";
-        } else if (departure.silentSinceMs < 0 && departure.reason != GroupReason::SessionTimeout &&
-                   !(departure.isLogged && departure.reason == GroupReason::Unknown &&
-                     m_survivors.contains(departure.member))) {
+        } else if (!isSilence(departure.reason) && !(departure.isLogged && departure.reason == GroupReason::Unknown &&
+                                                     m_survivors.contains(departure.member))) {
             checkUnexplained(departure);
             return;
         } else if (departure.reason == GroupReason::SessionTimeout &&
@@ -319,7 +296,7 @@ private:
             code = "SESSION_TIMEOUT/streams";
         } else if (!lane(departure.member).instanceId.empty()) {
             code = "SESSION_TIMEOUT/static";
-        } else if (departure.reason == GroupReason::Unknown) {
+        } else if (departure.reason == GroupReason::EitherTimeout || departure.reason == GroupReason::Unknown) {
             code = "SESSION_TIMEOUT/sessionOrPoll";
         } else if (m_timeline.type != GroupType::Classic) {
             code = "SESSION_TIMEOUT/brokerSession";
@@ -330,7 +307,7 @@ private:
             code = departure.reason == GroupReason::PollTimeout ? "POLL_TIMEOUT/last" : "SESSION_TIMEOUT/last";
         }
         timeout.detail += missingAssignmentText(m_timeline, departure);
-        m_tallies.hit(code, subject(departure.member), timeout);
+        m_failures.push_back({code, &departure, subject(departure.member), std::move(timeout)});
     }
 
     // An inferred one is known to have been harmless.
@@ -351,7 +328,15 @@ private:
     }
 
     void checkRestarts() {
-        for (const auto& [identity, run] : successiveLifetimes(m_timeline, clientIdentity)) {
+        const auto lifetimes = successiveLifetimes(m_timeline, clientIdentity);
+        const auto runs = rebalanceRuns(m_timeline);
+        std::map<std::size_t, std::set<std::string>> loopingClients;  // by event
+        for (const auto& [identity, run] : lifetimes) {
+            if (run.size() >= kMinLoopLifetimes) {
+                loopingClients[runs->positionAt(run.back()->timeMs)].insert(identity);
+            }
+        }
+        for (const auto& [identity, run] : lifetimes) {
             if (run.size() < kMinLoopLifetimes || m_duplicates.contains(identity)) {
                 continue;
             }
@@ -362,10 +347,13 @@ private:
             } else if (!isHarmfulLoop(m_timeline, run, m_isStreams)) {
                 code = "RESTART_LOOP/job";
             }
+            const std::size_t clients = loopingClients[runs->positionAt(run.back()->timeMs)].size();
+            const bool isShared = clients > 1 && code == "RESTART_LOOP";
+            const std::string who = isShared ? fmt::format("{} clients", clients) : name(last);
             for (const GroupIncident* departure : withOverlappingLifetimes(m_timeline, run)) {
-                Occurrence life = occurrence(*departure, name(last), (departure->timeMs - departure->joinedMs) / 1000);
+                Occurrence life = occurrence(*departure, who, (departure->timeMs - departure->joinedMs) / 1000);
                 life.values.onsetMs = departure->joinedMs;
-                m_tallies.hit(code, subject(last), life);
+                m_tallies.hit(isShared ? "RESTART_LOOP/several" : code, isShared ? subject() : subject(last), life);
             }
         }
         for (const auto& [everyone, run] :
@@ -450,21 +438,6 @@ private:
                                      {stateEvidenceAt(rebalance.span.toMs - 1), stateEvidenceAt(rebalance.span.toMs)},
                                      fmt::format("{} for generation {}", roundedDuration(rebalance.unseenWaitMs),
                                                  rebalance.epochAfter)));
-        }
-    }
-
-    // Where the members' own joins are known, checkWaits() names the late one.
-    void checkStall(const Rebalance& rebalance) {
-        const bool hasJoins = std::ranges::any_of(rebalance.phases, [](const RebalancePhase& phase) {
-            return phase.kind == RebalancePhaseKind::JoinWait && phase.member != MemberIndex::None;
-        });
-        if (const auto stall = hasJoins ? std::nullopt : rebalanceStall(m_timeline, rebalance)) {
-            Occurrence slow =
-                occurrence(stall->toMs, stall->member, {stateEvidenceAt(stall->fromMs), stateEvidenceAt(stall->toMs)},
-                           rebalanceStallText(m_timeline.lanes, *stall));
-            slow.isInferred = stall->isInferred;
-            slow.values = {.onsetMs = stall->fromMs, .isOngoing = false};
-            m_tallies.hit("SLOW_REJOIN/stall", subject(stall->member), slow);
         }
     }
 
@@ -572,8 +545,7 @@ private:
     std::set<MemberIndex> m_replaced;
     std::vector<StormStep> m_stormSteps;
     std::vector<Occurrence> m_idle;
-    const Rebalance* m_handoversOf = nullptr;
-    std::map<MemberIndex, Handover> m_handovers;
+    std::vector<MemberFailure> m_failures;
     std::optional<std::map<std::int64_t, std::int64_t>> m_occupiedUntil;
 };
 

@@ -151,12 +151,15 @@ private:
     // The record of a classic generation follows a leave by a heartbeat interval.
     const Membership* nearestLeave(const LogEntry& entry, const std::string& name) const {
         const auto distance = [&entry](const Membership* one) { return std::abs(one->toMs - entry.timeMs); };
+        const auto isOpen = [](GroupReason reason) {
+            return reason == GroupReason::Unknown || reason == GroupReason::EitherTimeout;
+        };
         auto found = candidates(entry, name, [&](const Membership& one) {
             return one.reason != GroupReason::SessionTimeout && one.toMs >= entry.timeMs - kSameStepMs &&
-                   distance(&one) <= (one.reason == GroupReason::Unknown ? kMaxLoggedRejoinMs : kSameStepMs);
+                   distance(&one) <= (isOpen(one.reason) ? kMaxLoggedRejoinMs : kSameStepMs);
         });
         std::ranges::sort(found, {}, distance);
-        return found.size() == 1 || (found.size() > 1 && found[0]->reason != GroupReason::Unknown &&
+        return found.size() == 1 || (found.size() > 1 && !isOpen(found[0]->reason) &&
                                      distance(found[1]) > 3 * distance(found[0]) + 20)
                    ? found.front()
                    : nullptr;

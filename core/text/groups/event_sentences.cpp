@@ -5,13 +5,10 @@
 #include "core/groups/events/undated_time.h"
 #include "core/groups/lag/group_activity.h"
 #include "core/groups/lag/lag_episodes.h"
-#include "core/groups/timeline/connect_delay.h"
 #include "core/groups/timeline/departures.h"
-#include "core/groups/timeline/member_names.h"
-#include "core/groups/timeline/rebalance_stall.h"
 #include "core/text/groups/group_labels.h"
 #include "core/text/groups/group_report.h"
-#include "core/text/groups/rebalance_sentences.h"
+#include "core/text/groups/run_events.h"
 
 #include <fmt/format.h>
 #include <map>
@@ -26,42 +23,15 @@ constexpr std::int64_t kOutageLeadMs = 15'000;
 constexpr std::int64_t kMaxMoveSpreadMs = 15'000;
 // A session runs from the last heartbeat, which may follow the last commit.
 constexpr std::int64_t kExpiryToleranceMs = 10'000;
+// The first commit after a pause comes within this time.
+constexpr std::int64_t kMaxLagDelayMs = 5'000;
+// Readings that are further apart may have missed the peak.
+constexpr std::int64_t kMaxLagGapMs = 20'000;
 
-// Without its message.
-EventSentence rebalanceEvent(const TimelineSnapshot& timeline, std::size_t position) {
-    const Rebalance& rebalance = timeline.rebalances[position];
-    EventSentence event{.fromMs = rebalance.span.fromMs, .toMs = rebalance.span.toMs, .message = {}, .isRoutine = true};
-    const auto failure = std::ranges::find_if(rebalance.triggers,
-                                              [](const RebalanceTrigger& one) { return isFailure(shownReason(one)); });
-    const auto stall = rebalanceStall(timeline, rebalance);
-    if (failure != rebalance.triggers.end()) {
-        event.fromMs = std::max(event.fromMs, failure->timeMs);
-        event.memberId = memberName(timeline.lanes, failure->member);
-    } else if (stall) {
-        event.fromMs = std::min(event.fromMs, stall->fromMs);
-    }
-    if (stall || failure != rebalance.triggers.end() || connectDelayAfter(timeline, position)) {
-        event.severity = Severity::Warning;
-        event.isRoutine = false;
-    }
-    return event;
-}
-
-void addRebalanceEvents(const TimelineSnapshot& timeline, const EventQuery& query, std::vector<EventSentence>& events) {
-    const RebalanceList& all = timeline.rebalances;
-    const auto later =
-        std::ranges::upper_bound(all, query.untilMs, {}, [](const Rebalance& one) { return one.span.fromMs; });
-    for (auto end = static_cast<std::size_t>(later - all.begin()); end > 0 && events.size() < query.max; --end) {
-        if (const auto replacement = replacementEndingAt(timeline, end - 1)) {
-            events.push_back({.fromMs = all[replacement->first].span.fromMs,
-                              .toMs = all[replacement->last].span.toMs,
-                              .message = replacementSentence(timeline, *replacement)});
-            end = replacement->first + 1;
-        } else if (!all[end - 1].triggers.empty()) {
-            if (EventSentence event = rebalanceEvent(timeline, end - 1); !(event.isRoutine && query.omitsRoutine)) {
-                event.message = rebalanceSentence(timeline, end - 1);
-                events.push_back(std::move(event));
-            }
+void addRunEvents(RunEvents& runs, const EventQuery& query, std::vector<EventSentence>& events) {
+    for (std::size_t at = runs.runs().size(); at-- > 0 && events.size() < query.max;) {
+        if (runs.runs()[at].fromMs <= query.untilMs && !(query.omitsRoutine && runs.outline(at).isRoutine)) {
+            events.push_back(runs.event(at));
         }
     }
 }
@@ -104,21 +74,20 @@ std::optional<EventSentence> markEvent(const TimelineSnapshot& timeline, const L
             event.isRoutine = true;  // mostly a retry that its successor overtook; a reset has a mark of its own
             return event;
         case LaneMark::Kind::OffsetReset:
-            event.message = fmt::format("Offsets were reset: {}.", mark.words);
-            return event;
         case LaneMark::Kind::OffsetsSet:
-            event.message = mark.words.empty() ? "Offsets were set from outside the group."
-                                               : fmt::format("Offsets were reset forward: {}.", mark.words);
+            event.message = resetSentence(mark);
+            event.kind = EventKind::Reset;
+            event.caption = "Reset";
             return event;
         default:
             return std::nullopt;
     }
 }
 
-void addMarkEvents(const TimelineSnapshot& timeline, std::vector<EventSentence>& events) {
+void addMarkEvents(const TimelineSnapshot& timeline, const RunEvents& runs, std::vector<EventSentence>& events) {
     const LaneMark* lastMove = nullptr;
     for (const LaneMark& mark : timeline.lanes.marks) {
-        if (mark.kind == LaneMark::Kind::Committed) {
+        if (mark.kind == LaneMark::Kind::Committed || runs.includes(mark)) {
             continue;
         }
         if (auto event = markEvent(timeline, mark, lastMove)) {
@@ -130,22 +99,13 @@ void addMarkEvents(const TimelineSnapshot& timeline, std::vector<EventSentence>&
     }
 }
 
-// A static member comes back without a rebalance.
 void addIncidentEvents(const TimelineSnapshot& timeline, std::vector<EventSentence>& events) {
     for (const GroupIncident& incident : timeline.incidents) {
-        EventSentence event{.fromMs = incident.timeMs, .toMs = incident.timeMs, .message = {}};
-        const std::size_t next = firstEndingAfter(timeline.rebalances, incident.timeMs - 1);
-        const bool isInRebalance =
-            next < timeline.rebalances.size() && timeline.rebalances[next].span.fromMs <= incident.timeMs;
         if (incident.kind == GroupIncident::Kind::OffsetsLost) {
-            event.message = "The group returned without its offsets.";
-            event.severity = Severity::Warning;
-        } else if (incident.reason == GroupReason::StaticReplaced && !isInRebalance) {
-            event.message = shortMemberName(timeline.lanes, incident.member) + " restarted and kept its partitions.";
-            event.isRoutine = true;
-        }
-        if (!event.message.empty()) {
-            events.push_back(std::move(event));
+            events.push_back({.fromMs = incident.timeMs,
+                              .toMs = incident.timeMs,
+                              .message = "The group returned without its offsets.",
+                              .severity = Severity::Warning});
         }
     }
 }
@@ -172,7 +132,63 @@ std::string ongoingSentence(const LagEpisode& episode) {
     }
 }
 
-void addEpisodeEvents(const GroupLag& lag, std::vector<EventSentence>& events) {
+// Sets its cost, and moves its start to where its partitions were last read.
+void addEpisodeCost(const TimelineSnapshot& timeline, const GroupLag& lag, const LagEpisode& episode,
+                    EventSentence& event) {
+    UnreadSum sum;
+    const std::vector<UnreadPeriod> periods = unreadInEpisode(timeline, episode);
+    for (const UnreadPeriod& period : periods) {
+        sum.add(period, 0, std::max(lag.timeMs, timeline.lastMs));
+        event.fromMs = std::min(event.fromMs, period.fromMs);
+    }
+    if (episode.isOpen()) {
+        sum.markIncomplete();
+    }
+    if (!periods.empty()) {
+        event.cost = sum.cost();
+    }
+    if (episode.state == LagState::Stopped) {
+        event.kind = EventKind::Outage;
+        event.caption = "Outage";
+    }
+    if (const LagEpisode::Part& part = episode.longestPart();
+        episode.state == LagState::Stuck && part.unreadOffset >= 0) {
+        event.blockingRecord = {part.topic, part.partition, part.unreadOffset};
+    }
+}
+
+// A run of rebalances in which the partitions had no owner says more than the lag does. False: there is none.
+bool joinRun(const LagEpisode& episode, const EventSentence& ofLag, std::span<EventSentence> ofTimeline) {
+    if (episode.state != LagState::Stopped && episode.state != LagState::Unassigned) {
+        return false;
+    }
+    const std::int64_t middleMs = episode.fromMs() + (episode.toMs() - episode.fromMs()) / 2;
+    const auto run = std::ranges::find_if(ofTimeline, [&](const EventSentence& event) {
+        const bool isOpenOutage = event.kind == EventKind::Outage && event.fromMs == ofLag.fromMs;
+        return event.rebalances > 0 && event.fromMs <= middleMs && (event.toMs >= middleMs || isOpenOutage);
+    });
+    if (run == ofTimeline.end()) {
+        return false;
+    }
+    run->severity = std::max(run->severity, ofLag.severity);
+    run->isRoutine = false;
+    run->cost.isHarmful = true;
+    if (ofLag.toMs == kStillGoing) {
+        run->toMs = kStillGoing;
+        run->cause += ' ' + ofLag.message;
+        run->message += ' ' + ofLag.message;
+    }
+    if (episode.state == LagState::Stopped && run->kind == EventKind::Restart) {
+        run->kind = EventKind::Outage;
+        run->caption = ofLag.caption;
+        run->previous.reset();
+        run->lastHarmless.reset();
+    }
+    return true;
+}
+
+void addEpisodeEvents(const TimelineSnapshot& timeline, const GroupLag& lag, std::span<EventSentence> ofTimeline,
+                      std::vector<EventSentence>& events) {
     for (const LagEpisode& episode : episodesOf(lag)) {
         EventSentence event{.fromMs = episode.fromMs(),
                             .toMs = episode.toMs(),
@@ -185,7 +201,10 @@ void addEpisodeEvents(const GroupLag& lag, std::vector<EventSentence>& events) {
         } else if (episode.isOpen()) {
             event.message += " Its end has not been seen.";
         }
-        events.push_back(std::move(event));
+        addEpisodeCost(timeline, lag, episode, event);
+        if (!joinRun(episode, event, ofTimeline)) {
+            events.push_back(std::move(event));
+        }
     }
     if (!events.empty() && lag.episodes->omitted > 0) {
         const std::int64_t firstMs = std::ranges::min(events, {}, &EventSentence::fromMs).fromMs;
@@ -279,8 +298,9 @@ void sortNewestFirst(std::vector<EventSentence>& events, std::size_t max) {
 
 std::vector<EventSentence> timelineEvents(const TimelineSnapshot& timeline, const EventQuery& query) {
     std::vector<EventSentence> events;
-    addRebalanceEvents(timeline, query, events);
-    addMarkEvents(timeline, events);
+    RunEvents runs(timeline);
+    addRunEvents(runs, query, events);
+    addMarkEvents(timeline, runs, events);
     addIncidentEvents(timeline, events);
     std::erase_if(events, [&query](const EventSentence& event) {
         return event.fromMs > query.untilMs || (query.omitsRoutine && event.isRoutine && !event.isCoordinatorMove);
@@ -290,9 +310,33 @@ std::vector<EventSentence> timelineEvents(const TimelineSnapshot& timeline, cons
     return events;
 }
 
-std::vector<EventSentence> lagEvents(const TimelineSnapshot& timeline, const GroupLag& lag) {
+Figure peakLag(const LagHistory& lags, std::int64_t fromMs, std::int64_t toMs) {
+    const auto first = std::ranges::lower_bound(lags, fromMs, {}, &GroupLag::timeMs);
+    auto end = std::ranges::upper_bound(first, lags.end(), toMs, {}, &GroupLag::timeMs);
+    end += end != lags.end() && end->timeMs - toMs <= kMaxLagDelayMs ? 1 : 0;
+    Figure peak;
+    bool isPartial = false;
+    std::int64_t previousMs = fromMs;
+    for (const GroupLag& lag : std::ranges::subrange(first, end)) {
+        isPartial = isPartial || lag.lag < 0 || lag.isPartial() ||
+                    lag.timeMs - std::exchange(previousMs, lag.timeMs) > kMaxLagGapMs;
+        if (lag.lag >= peak.value) {
+            peak = {lag.lag, Figure::Bound::About};
+        }
+    }
+    if (peak.isKnown() && (isPartial || (toMs != kStillGoing && toMs - previousMs > kMaxLagGapMs))) {
+        peak.bound = Figure::Bound::AtLeast;
+    }
+    return peak;
+}
+
+void addLagEvents(std::vector<EventSentence>& ofTimeline, const TimelineSnapshot& timeline, const LagHistory& lags) {
+    if (lags.empty()) {
+        return;
+    }
+    const GroupLag& lag = lags.back();
     std::vector<EventSentence> events;
-    addEpisodeEvents(lag, events);
+    addEpisodeEvents(timeline, lag, ofTimeline, events);
     if (lag.status != nullptr && lag.partitions != nullptr) {
         addPresentEvents(lag, events);
     }
@@ -306,14 +350,19 @@ std::vector<EventSentence> lagEvents(const TimelineSnapshot& timeline, const Gro
                               .memberId = silent.memberId});
         }
     }
-    sortNewestFirst(events);
     std::ranges::for_each(events, [&timeline](EventSentence& event) { event.group = timeline.group; });
-    return events;
+    ofTimeline.insert(ofTimeline.begin(), events.begin(), events.end());
+    for (EventSentence& event : ofTimeline) {
+        if (event.toMs > event.fromMs || event.rebalances > 0) {
+            event.peakLag = peakLag(lags, event.fromMs, event.toMs);
+        }
+    }
+    sortNewestFirst(ofTimeline);
 }
 
-std::vector<EventSentence> groupEvents(const TimelineSnapshot& timeline, const GroupLag& lag, std::size_t max) {
-    std::vector<EventSentence> events = lagEvents(timeline, lag);
-    std::ranges::move(timelineEvents(timeline, {.max = max}), std::back_inserter(events));
+std::vector<EventSentence> groupEvents(const TimelineSnapshot& timeline, const LagHistory& lags, std::size_t max) {
+    std::vector<EventSentence> events = timelineEvents(timeline, {.max = max});
+    addLagEvents(events, timeline, lags);
     sortNewestFirst(events, max);
     return events;
 }

@@ -1,28 +1,11 @@
 #pragma once
 
 #include "core/groups/lag/lag_status.h"
-#include "core/groups/timeline/timeline_snapshot.h"
-#include "core/investigation/findings/finding.h"
+#include "core/text/groups/event_sentence.h"
 
 #include <span>
 
 namespace brokerscope {
-
-// One thing that happened, with its harm, as the window, the reports and bscope show it. Times are ms since 1970. The
-// texts are not escaped (see group_labels.h).
-struct EventSentence {
-    std::int64_t fromMs = 0;
-    std::int64_t toMs = 0;  // kStillGoing: it lasts
-    std::string message;
-    Severity severity = Severity::Note;
-    bool isRoutine = false;  // the view of all groups leaves it out
-    bool isCoordinatorMove = false;
-    std::string group = {};     // empty: it is about the cluster
-    std::string memberId = {};  // empty: it is about no single member
-    std::string caption = {};   // of a broker's event, for its lane
-
-    bool operator==(const EventSentence&) const = default;
-};
 
 // Which events of a timeline are wanted.
 struct EventQuery {
@@ -33,12 +16,15 @@ struct EventQuery {
 
 // All of these are newest first.
 
-// The latest `max` of a group. `lag` is its latest reading, or a gap.
-std::vector<EventSentence> groupEvents(const TimelineSnapshot& timeline, const GroupLag& lag,
+// The latest `max` of a group. The last of `lags` is its latest reading, or a gap.
+std::vector<EventSentence> groupEvents(const TimelineSnapshot& timeline, const LagHistory& lags,
                                        std::size_t max = SIZE_MAX);
-// Its two parts: what the timeline shows, and what the lag shows.
+// Its two steps: what the timeline shows, and then what the lag adds. An episode in which the group was stopped becomes
+// a part of the event that stopped it.
 std::vector<EventSentence> timelineEvents(const TimelineSnapshot& timeline, const EventQuery& query);
-std::vector<EventSentence> lagEvents(const TimelineSnapshot& timeline, const GroupLag& lag);
+void addLagEvents(std::vector<EventSentence>& events, const TimelineSnapshot& timeline, const LagHistory& lags);
+// The highest total lag in that period, or in the reading after it, because lag shows a pause late.
+Figure peakLag(const LagHistory& lags, std::int64_t fromMs, std::int64_t toMs);
 // One for each episode of the findings about brokers, with what the groups did meanwhile.
 std::vector<EventSentence> brokerEvents(std::span<const Finding> findings, std::span<const SharedTimeline> timelines);
 // Adds an event for each time at which several coordinators moved outside those events. It is all that the records of

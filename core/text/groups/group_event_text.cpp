@@ -122,10 +122,8 @@ public:
         return text;
     }
     std::string operator()(const MemberDeparted& fact) const {
-        // Only a silence that fits both timeouts is inferred without a reason.
-        const bool isEitherTimeout = fact.member.reason == GroupReason::Unknown && m_isInferred && !isTextLog(m_source);
-        std::string text = triggerLabel(isEitherTimeout ? GroupReason::SessionTimeout : fact.member.reason,
-                                        memberLabel(fact.member.memberId, fact.clientId, fact.host));
+        std::string text =
+            triggerLabel(fact.member.reason, memberLabel(fact.member.memberId, fact.clientId, fact.host));
         if (!fact.member.replacedBy.empty()) {
             text += (fact.member.reason == GroupReason::StaticReplaced ? " by " : ", replaced by ") +
                     name(fact.member.replacedBy);
@@ -246,9 +244,7 @@ private:
         const std::string member = rawName(fact.memberId);
         // Only its words show that the trigger of a finished rebalance is inferred.
         constexpr std::string_view kInferred = " (inferred)";
-        const bool isEitherTimeout = fact.why == GroupReason::Unknown && !member.empty() && !isTextLog(m_source) &&
-                                     (m_isInferred || fact.words.ends_with(kInferred));
-        std::string text = triggerLabel(isEitherTimeout ? GroupReason::SessionTimeout : fact.why, member);
+        std::string text = triggerLabel(fact.why, member);
         text += fact.why == GroupReason::Unknown && member.empty() ? " trigger" : "";
         if (const std::string detail = triggerDetail(fact.words, fact.memberId); !detail.empty()) {
             text += ": " + withMemberName(detail, fact.memberId, member);
@@ -307,6 +303,26 @@ std::string clockText(std::int64_t timeMs, const EventTextOptions& options) {
     const std::string whole =
         eventTime(options.zone && !isUndated(timeMs) ? saturatedSum(timeMs, options.zone(timeMs)) : timeMs);
     return whole.size() < kTimeAt + kTimeSize ? "??:??:??.???" : whole.substr(kTimeAt, kTimeSize);
+}
+
+std::string secondsText(std::int64_t timeMs, const EventTextOptions& options) {
+    const std::string time = clockText(timeMs, options);
+    return time.substr(0, time.find('.'));
+}
+
+std::string dateTimeText(std::int64_t timeMs, const EventTextOptions& options) {
+    constexpr std::int64_t kMinuteMs = 60'000;
+    constexpr std::int64_t kHourMinutes = 60;
+    if (isUndated(timeMs)) {
+        return "an unknown time";
+    }
+    const std::int64_t offsetMs = options.zone ? options.zone(timeMs) : 0;
+    const std::string time = eventTime(saturatedSum(timeMs, offsetMs));
+    const std::int64_t minutes = std::abs(offsetMs) / kMinuteMs;
+    const std::string offset =
+        fmt::format("{}{:02}:{:02}", offsetMs < 0 ? '-' : '+', minutes / kHourMinutes, minutes % kHourMinutes);
+    return fmt::format("{} {} UTC{}", time.substr(0, time.find('T')), secondsText(timeMs, options),
+                       offsetMs == 0 ? "" : offset);
 }
 
 void appendEventLine(std::string& out, const TimelineEvent& event, const EventTextOptions& options) {

@@ -34,6 +34,9 @@ void appendEventLine(std::string& out, const TimelineEvent& event, const EventTe
 std::string unownedText(std::int64_t unownedMs, std::int64_t atLeastMs);
 // "10:41:07.204", in the options' zone.
 std::string clockText(std::int64_t timeMs, const EventTextOptions& options = {});
+std::string secondsText(std::int64_t timeMs, const EventTextOptions& options = {});  // "10:41:07"
+// "2026-11-30 10:41:07 UTC+01:00"
+std::string dateTimeText(std::int64_t timeMs, const EventTextOptions& options = {});
 
 // As utcTime(); empty for an event of a record without a timestamp.
 std::string eventTime(std::int64_t timeMs);

@@ -19,11 +19,11 @@ namespace {
 constexpr auto kReasonLabels = std::to_array<std::string_view>(
     {"unknown", "joined", "left", "timed out", "stopped polling", "fenced", "static member replaced",
      "subscription changed", "topics changed", "configuration changed", "assignor changed", "coordinator moved",
-     "protocol migration", "leader rejoined", "rejoined", "probing rebalance"});
+     "protocol migration", "leader rejoined", "rejoined", "probing rebalance", "timed out"});
 constexpr auto kPhaseLabels = std::to_array<std::string_view>(
     {"awaiting notice (next heartbeat)", "rejoin", "join phase", "SyncGroup", "target assignment",
      "awaiting revocation", "revocation", "awaiting assignment", "not logged"});
-static_assert(kReasonLabels.size() == static_cast<std::size_t>(GroupReason::Probing) + 1);
+static_assert(kReasonLabels.size() == static_cast<std::size_t>(GroupReason::EitherTimeout) + 1);
 static_assert(kPhaseLabels.size() == static_cast<std::size_t>(RebalancePhaseKind::NotLogged) + 1);
 
 std::size_t movedCount(const Rebalance& rebalance) {
@@ -44,7 +44,7 @@ std::string triggerLabel(GroupReason reason, const std::string& member) {
 }
 
 std::string triggerLabel(const GroupLanes& lanes, const RebalanceTrigger& trigger) {
-    return triggerLabel(shownReason(trigger), shortMemberName(lanes, trigger.member));
+    return triggerLabel(trigger.reason, shortMemberName(lanes, trigger.member));
 }
 
 std::string triggerDetail(const std::string& words, const std::string& memberId) {

@@ -1,7 +1,8 @@
 #include "core/text/groups/group_report.h"
 
-#include "core/base/strings/rounded_duration.h"
+#include "core/groups/timeline/unread_partitions.h"
 #include "core/text/formats/assignment_text.h"
+#include "core/text/groups/cost_text.h"
 #include "core/text/groups/event_sentences.h"
 #include "core/text/groups/group_labels.h"
 #include "core/text/groups/group_situation.h"
@@ -15,48 +16,42 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::size_t kMostUnowned = 20;  // rows of the table of partitions
+constexpr std::size_t kMaxUnreadRows = 20;
+constexpr int kEventIndent = 15;  // behind its time
 
 std::string spanText(const LaneSpan& span, const EventTextOptions& options) {
     return fmt::format("{} to {}", clockText(span.fromMs, options),
                        span.toMs == kStillGoing ? "now" : clockText(span.toMs, options));
 }
 
-// Of a time, what somebody saw.
-std::int64_t seenMs(const TimelineSnapshot& facts, const LaneSpan& span) {
-    const std::int64_t fromMs = std::min(span.fromMs, facts.lastMs);
-    const std::int64_t toMs = std::min(span.toMs, facts.lastMs);
-    std::int64_t seen = toMs - fromMs;
-    for (const BlindInterval& blind : facts.lanes.blind) {
-        if (blind.isTotal) {
-            seen -= std::max<std::int64_t>(0, std::min(toMs, blind.span.toMs) - std::max(fromMs, blind.span.fromMs));
+// What each partition that paused has cost, the highest first.
+std::vector<std::pair<UnreadCost, PartitionIndex>> partitionCosts(const TimelineSnapshot& timeline) {
+    const auto unread = unreadPartitions(timeline);
+    const bool isKnown = unread->isKnown(timeline.firstMs, timeline.lastMs);
+    std::vector<std::pair<UnreadCost, PartitionIndex>> costs;
+    for (const std::uint32_t lane : primaryLanes(timeline)) {
+        UnreadSum sum;
+        for (const UnreadPeriod& period : unread->ofPartition(PartitionIndex{lane})) {
+            sum.add(period, 0, timeline.lastMs);
+        }
+        if (!isKnown) {
+            sum.markIncomplete();
+        }
+        if (const UnreadCost cost = sum.cost(); cost.partitionMs.value > 0) {
+            costs.emplace_back(cost, PartitionIndex{lane});
         }
     }
-    return std::max<std::int64_t>(0, seen);
-}
-
-// How long each partition was known to be unowned, the longest first.
-std::vector<std::pair<std::int64_t, PartitionIndex>> unownedTimes(const TimelineSnapshot& facts) {
-    std::vector<std::pair<std::int64_t, PartitionIndex>> times;
-    for (const std::uint32_t i : primaryLanes(facts)) {
-        std::int64_t sum = 0;
-        for (const OwnershipInterval& interval : facts.lanes.partitions[i].intervals) {
-            if (interval.ownership == Ownership::Unowned) {
-                sum += seenMs(facts, interval.span);
-            }
-        }
-        if (sum > 0) {
-            times.emplace_back(sum, static_cast<PartitionIndex>(i));
-        }
-    }
-    std::ranges::stable_sort(times, std::ranges::greater(), &std::pair<std::int64_t, PartitionIndex>::first);
-    return times;
+    std::ranges::stable_sort(costs, std::greater(), [](const auto& one) { return one.first.partitionMs.value; });
+    return costs;
 }
 
 void appendEvents(std::string& out, const std::vector<EventSentence>& events, const EventTextOptions& options) {
     out += fmt::format("\nEvents, newest first: {}\n", events.size());
     for (const EventSentence& event : events) {
         out += fmt::format("  {} {}\n", clockText(event.fromMs, options), escapedName(event.message));
+        for (const std::string& line : {costLine(event), comparisonText(event, options)}) {
+            out += line.empty() ? "" : fmt::format("{:{}}{}\n", "", kEventIndent, line);
+        }
     }
 }
 
@@ -79,23 +74,17 @@ void appendMembers(std::string& out, const TimelineSnapshot& facts, const EventT
     }
 }
 
-void appendUnowned(std::string& out, const TimelineSnapshot& facts) {
-    const auto times = unownedTimes(facts);
-    out += fmt::format("\n{} temporarily unassigned: {} of {}\n", GroupTasks(facts).hasTasks() ? "Tasks" : "Partitions",
-                       times.size(), primaryLanes(facts).size());
-    std::ptrdiff_t unmeasured = 0;
-    for (const Rebalance& rebalance : facts.rebalances) {
-        unmeasured += std::ranges::count_if(rebalance.moved, [](const MovedPartition& moved) {
-            return moved.from != MemberIndex::None && moved.to != MemberIndex::None && moved.unownedMs < 0;
-        });
-    }
-    if (unmeasured > 0) {
-        out += fmt::format("  moves with unknown unassigned time: {}\n", unmeasured);
-    }
-    for (std::size_t i = 0; i < std::min(times.size(), kMostUnowned); ++i) {
-        out += fmt::format("  {:>14}  {}\n", roundedDuration(times[i].first),
-                           escapedName(laneLabel(GroupTasks(facts),
-                                                 facts.lanes.partitions[static_cast<std::size_t>(times[i].second)])));
+void appendUnread(std::string& out, const TimelineSnapshot& timeline) {
+    const GroupTasks tasks(timeline);
+    const auto unread = unreadPartitions(timeline);
+    const Figure paused = unread->costWithin(timeline.firstMs, timeline.lastMs).partitions;
+    out += fmt::format("\n{} not read at times: {}\n", tasks.hasTasks() ? "Tasks" : "Partitions",
+                       paused.isKnown() ? fmt::format("{} of {}", countFigureLabel(paused), unread->partitionCount())
+                                        : "unknown");
+    const auto costs = partitionCosts(timeline);
+    for (const auto& [cost, partition] : std::span(costs).first(std::min(costs.size(), kMaxUnreadRows))) {
+        const PartitionLane& lane = timeline.lanes.partitions[static_cast<std::size_t>(partition)];
+        out += fmt::format("  {:>14}  {}\n", pauseLabel(cost.partitionMs), escapedName(laneLabel(tasks, lane)));
     }
 }
 
@@ -176,14 +165,32 @@ RebalanceFinished finishedOf(const TimelineSnapshot& facts, const Rebalance& reb
     finished.slowestMember = memberName(facts.lanes, rebalance.slowest);
     for (const MovedPartition& move : rebalance.moved) {
         finished.moved.push_back({partitionName(facts.lanes, move.partition), memberName(facts.lanes, move.from),
-                                  memberName(facts.lanes, move.to), move.unownedMs, move.certainty, move.atLeastMs,
-                                  move.unreadMs});
+                                  memberName(facts.lanes, move.to), move.unownedMs, move.certainty, move.atLeastMs});
     }
     finished.mode = rebalance.mode;
     finished.doubtMs = rebalance.span.doubtMs;
     finished.hasRawAssignments = rebalance.hasRawAssignments;
     finished.hasUnknownOwners = rebalance.hasUnknownOwners;
+    addUnreadTimes(facts, finished);
     return finished;
+}
+
+void addUnreadTimes(const TimelineSnapshot& timeline, RebalanceFinished& finished) {
+    const auto rebalance = std::ranges::lower_bound(timeline.rebalances, finished.number, {}, &Rebalance::number);
+    if (rebalance == timeline.rebalances.end() || rebalance->moved.size() != finished.moved.size()) {
+        return;
+    }
+    const auto unread = unreadPartitions(timeline);
+    for (std::size_t at = 0; at < finished.moved.size(); ++at) {
+        const MovedPartition& move = rebalance->moved[at];
+        const auto periods = unread->ofPartition(move.partition);
+        const auto period = std::ranges::lower_bound(periods, rebalance->span.fromMs, {}, &UnreadPeriod::toMs);
+        if (period != periods.end() && period->isHarmful && period->fromMs < rebalance->span.toMs &&
+            move.to != MemberIndex::None) {
+            finished.moved[at].unreadMs =
+                std::min({period->toMs, rebalance->span.toMs, timeline.lastMs}) - period->fromMs;
+        }
+    }
 }
 
 std::string rebalanceText(const TimelineSnapshot& facts, const Rebalance& rebalance, const EventTextOptions& options) {
@@ -198,19 +205,19 @@ std::string rebalanceText(const TimelineSnapshot& facts, const Rebalance& rebala
     return out;
 }
 
-std::string timelineReport(const TimelineSnapshot& facts, const GroupLag& lag, const EventTextOptions& options) {
+std::string timelineReport(const TimelineSnapshot& facts, const LagHistory& lags, const EventTextOptions& options) {
     std::string out = fmt::format("Group {} ({}), {} to {}\n", escapedName(facts.group), groupTypeName(facts.type),
                                   clockText(facts.firstMs, options), clockText(facts.lastMs, options));
     for (const std::string& line : groupSituation(facts, options)) {
         out += escapedName(line) + '\n';
     }
-    appendEvents(out, groupEvents(facts, lag), options);
+    appendEvents(out, groupEvents(facts, lags), options);
     appendMembers(out, facts, options);
     out += fmt::format("\nRebalances: {}\n", facts.rebalances.size());
     for (const Rebalance& rebalance : facts.rebalances) {
         out += rebalanceText(facts, rebalance, options);
     }
-    appendUnowned(out, facts);
+    appendUnread(out, facts);
     appendViolations(out, facts, options);
     appendBlind(out, facts, options);
     appendLeftOut(out, facts.status);

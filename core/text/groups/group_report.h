@@ -16,13 +16,15 @@ std::string rebalanceText(const TimelineSnapshot& facts, const Rebalance& rebala
                           const EventTextOptions& options = {});
 
 // The whole timeline: its events, blind periods, members with when they came and went, every rebalance, the partitions
-// that were unowned longest, violations with their rules, and what was left out by limits. Plain text; tables keep
-// their columns. `lag` is the group's latest, which adds events.
-std::string timelineReport(const TimelineSnapshot& facts, const GroupLag& lag = {},
+// that were not read for longest, violations with their rules, and what was left out by limits. Plain text; tables keep
+// their columns. `lags` add events and figures.
+std::string timelineReport(const TimelineSnapshot& facts, const LagHistory& lags = {},
                            const EventTextOptions& options = {});
 
 // A rebalance with names in the place of positions, as events have it.
 RebalanceFinished finishedOf(const TimelineSnapshot& facts, const Rebalance& rebalance);
+// Sets PartitionMove::unreadMs, which the fold cannot know yet.
+void addUnreadTimes(const TimelineSnapshot& timeline, RebalanceFinished& finished);
 // "__consumer_offsets-18 @ 4211", "exchange 77"; "" where something was concluded.
 std::string evidenceText(const EventEvidence& evidence);
 // The member's id; "" for None.

@@ -7,6 +7,8 @@
 #include "core/text/groups/member_json.h"
 #include "core/value/json_text.h"
 
+#include <fmt/format.h>
+
 #include <array>
 #include <optional>
 
@@ -130,8 +132,36 @@ void addReportStatus(JsonObject& object, std::string& out, const TimelineStatus&
     one.add("limitMet", status.limitMet);
 }
 
+void addEvent(JsonObject& object, std::string& out, const EventSentence& event) {
+    constexpr double kMsPerSecond = 1'000;
+    addTextOrNull(object, "from", eventTime(event.fromMs));
+    addTextOrNull(object, "to", event.toMs == kStillGoing ? std::string() : eventTime(event.toMs));
+    object.add("message", shownName(event.message));
+    object.add("kind", eventKindName(event.kind));
+    object.add("severity", severityName(event.severity));
+    object.add("rebalances", std::uint64_t{event.rebalances});
+    const std::array figures{
+        std::pair("pausedPartitions", &event.cost.partitions), std::pair("longestPauseMs", &event.cost.longestMs),
+        std::pair("partitionSeconds", &event.cost.partitionMs), std::pair("peakLag", &event.peakLag)};
+    for (const auto& [key, figure] : figures) {
+        if (figure == &event.cost.partitionMs && figure->isKnown()) {
+            object.addKey(key);
+            out += fmt::format("{}", static_cast<double>(figure->value) / kMsPerSecond);
+        } else {
+            object.add(key, figure->isKnown() ? std::optional(figure->value) : std::nullopt);
+        }
+    }
+    object.addKey("bounds");
+    JsonObject bounds(out);
+    for (const auto& [key, figure] : figures) {
+        if (figure->isKnown() && figure->bound != Figure::Bound::About) {
+            bounds.add(key, std::string_view(figure->bound == Figure::Bound::AtLeast ? "atLeast" : "atMost"));
+        }
+    }
+}
+
 // The object is closed when this returns.
-void appendTimeline(std::string& out, const TimelineSnapshot& facts, const GroupLag& lag) {
+void appendTimeline(std::string& out, const TimelineSnapshot& facts, const LagHistory& lags) {
     JsonObject object(out);
     object.add("group", shownName(facts.group));
     object.add("type", groupTypeName(facts.type));
@@ -159,18 +189,15 @@ void appendTimeline(std::string& out, const TimelineSnapshot& facts, const Group
         addTextOrNull(one, "why", blind.why);
     });
     addReportStatus(object, out, facts.status);
-    addObjects(object, out, "events", groupEvents(facts, lag), [](JsonObject& one, const EventSentence& event) {
-        addTextOrNull(one, "from", eventTime(event.fromMs));
-        addTextOrNull(one, "to", event.toMs == kStillGoing ? std::string() : eventTime(event.toMs));
-        one.add("message", shownName(event.message));
-    });
+    addObjects(object, out, "events", groupEvents(facts, lags),
+               [&out](JsonObject& one, const EventSentence& event) { addEvent(one, out, event); });
 }
 
 }  // namespace
 
-std::string timelineJson(const TimelineSnapshot& facts, const GroupLag& lag) {
+std::string timelineJson(const TimelineSnapshot& facts, const LagHistory& lags) {
     std::string out;
-    appendTimeline(out, facts, lag);
+    appendTimeline(out, facts, lags);
     return out;
 }
 

@@ -14,6 +14,6 @@ namespace brokerscope {
 // "status":{…},"events":[{from,to,message}]}. Times as in events; null: still so. A rebalance has the fields of the
 // event "rebalanceEnded" (appendEventJson), and from, to (null while it lasts), epochBefore, epochAfter,
 // triggers:[{reason,member,time,certainty,words,…evidence}], waitingFor:[…], foldedEpochs, interrupted.
-std::string timelineJson(const TimelineSnapshot& facts, const GroupLag& lag = {});
+std::string timelineJson(const TimelineSnapshot& facts, const LagHistory& lags = {});
 
 }  // namespace brokerscope

@@ -4,12 +4,13 @@
 #include "core/groups/lag/group_activity.h"
 #include "core/text/formats/assignment_text.h"
 #include "core/text/formats/xml_text.h"
+#include "core/text/groups/event_summary.h"
 #include "core/text/groups/group_event_text.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <array>
-#include <functional>
 
 namespace brokerscope {
 
@@ -21,10 +22,9 @@ i.none, i.members, i.unknown, i.up { top: 38%; height: 24%; }
 i.unknown { background: repeating-linear-gradient(90deg, gray 0 1px, Canvas 1px 5px); }
 i.none, i.up { background: silver; } i.members { background: #8cc7a5; } i.stalled { background: crimson; }
 i.commit { background: seagreen; top: 30%; height: 40%; } i.growing { background: #e0a030; }
-i.silent { background: repeating-linear-gradient(135deg, #b26a00 0 2px, Canvas 2px 5px); }
-i.rebalance { background: CanvasText; top: 30%; height: 40%; } i.away { background: slategray; }
+i.paused { background: dimgray; } i.away { background: slategray; }
 .lane i.band { top: 0; height: 100%; background: rgba(128,128,128,.2); }
-td.warning { color: #b26a00; } td.error { color: crimson; }
+td.warning, b.warning { color: #b26a00; } td.error, b.error { color: crimson; }
 </style>
 )css";
 
@@ -33,11 +33,10 @@ namespace {
 constexpr std::int64_t kAxisSteps = 1'000;  // one element for each step and kind bounds the size of a lane
 constexpr std::size_t kMaxOverviewEvents = 200;
 // By ActivitySpan::Kind.
-constexpr auto kActivityClasses = std::to_array<std::string_view>(
-    {"none", "members", "commit", "unknown", "growing", "stalled", "silent", "rebalance"});
-constexpr auto kActivityNames =
-    std::to_array<std::string_view>({"no members", "has members", "commit", "unknown", "lag growing",
-                                     "stuck or unowned", "member silent", "rebalance"});
+constexpr auto kActivityClasses =
+    std::to_array<std::string_view>({"none", "members", "commit", "unknown", "growing", "paused", "stalled"});
+constexpr auto kActivityNames = std::to_array<std::string_view>(
+    {"no members", "has members", "commit", "unknown", "lag growing", "short pause", "not read"});
 
 struct HtmlAxis {
     std::int64_t fromMs = INT64_MAX;
@@ -65,7 +64,7 @@ std::string laneRowHtml(std::string_view name, const std::string& bars) {
 
 std::string activityHtml(const HtmlLane& lane, const HtmlAxis& axis) {
     std::vector<ActivitySpan> spans{{ActivitySpan::Kind::Unknown, axis.fromMs, axis.toMs}};
-    for (const ActivitySpan& span : groupActivity(*lane.timeline, lane.lag)) {
+    for (const ActivitySpan& span : groupActivity(*lane.timeline, lane.latestLag())) {
         if (spans.size() > 1 && spans.back().kind == span.kind &&
             axis.stepOf(span.fromMs) <= axis.stepOf(spans.back().toMs) + 1) {
             spans.back().toMs = span.toMs;
@@ -102,12 +101,11 @@ std::string htmlTime(std::int64_t timeMs) {
     return time;
 }
 
-std::string eventsHtml(std::span<const EventSentence> events, bool namesGroups) {
+std::string eventsHtml(std::span<const EventSentence> events) {
     std::string rows;
     for (const EventSentence& event : events) {
-        const std::string group = namesGroups && !event.group.empty() ? event.group + ": " : "";
         rows += fmt::format("<tr><td>{}</td><td class=\"{}\">{}</td></tr>\n", htmlTime(event.fromMs),
-                            severityName(event.severity), htmlText(group + event.message));
+                            severityName(event.severity), htmlText(event.message));
     }
     if (rows.empty()) {
         return rows;
@@ -115,26 +113,58 @@ std::string eventsHtml(std::span<const EventSentence> events, bool namesGroups) 
     return R"(<table><tr><th style="width:13.5em">Time (UTC)</th><th>Event</th></tr>)" + rows + "</table>\n";
 }
 
-std::string overviewHtml(std::span<const HtmlLane> lanes, std::vector<EventSentence> brokers,
+std::vector<EventSentence> overviewBrokerEvents(std::span<const HtmlLane> lanes, std::span<const Finding> findings) {
+    std::vector<SharedTimeline> timelines;
+    std::vector<EventSentence> ofGroups;
+    for (const HtmlLane& lane : lanes) {
+        timelines.push_back(lane.timeline);
+        std::ranges::move(timelineEvents(*lane.timeline, {.max = kMaxOverviewEvents, .omitsRoutine = true}),
+                          std::back_inserter(ofGroups));
+    }
+    std::vector<EventSentence> brokers = brokerEvents(findings, timelines);
+    addCoordinatorMoves(brokers, ofGroups);
+    sortNewestFirst(brokers, kMaxOverviewEvents);
+    return brokers;
+}
+
+std::string summaryHtml(std::span<const HtmlLane> lanes, std::span<const EventSentence> brokers) {
+    std::vector<EventSentence> events(brokers.begin(), brokers.end());
+    for (const auto& [timeline, lags] : lanes) {
+        std::ranges::copy_if(groupEvents(*timeline, lags), std::back_inserter(events),
+                             [&lanes](const EventSentence& event) { return lanes.size() == 1 || !event.isRoutine; });
+    }
+    const std::size_t total = events.size();
+    sortNewestFirst(events, kMaxOverviewEvents);
+    EventSummary summary = lanes.size() == 1
+                               ? groupEventSummary(*lanes.front().timeline, lanes.front().latestLag(), events, {})
+                               : eventSummary({}, events, true);
+    if (events.size() < total) {
+        summary.notes.push_back(fmt::format("Earlier events left out: {}.", total - events.size()));
+    }
+    if (lanes.size() > 1) {
+        summary.notes.emplace_back("Starts, scaling and other routine events are listed with their groups.");
+    }
+    std::string html = fmt::format("<h2>What happened</h2>\n<p>{}</p>\n<ul class=\"summary\">\n",
+                                   htmlText(fmt::format("{}", fmt::join(summary.notes, " "))));
+    for (const EventSummary::Entry& entry : summary.entries) {
+        html += fmt::format("<li><b class=\"{}\">{}</b><br>{}</li>\n", severityName(entry.severity),
+                            htmlText(entry.title), htmlText(fmt::format("{}", fmt::join(entry.lines, " "))));
+    }
+    return html + "</ul>\n";
+}
+
+std::string overviewHtml(std::span<const HtmlLane> lanes, std::span<const EventSentence> brokers,
                          std::span<const LaneSpan> brokersKnown) {
     HtmlAxis axis;
-    std::vector<EventSentence> events;
-    for (const auto& [timeline, lag] : lanes) {
-        if (timeline->firstMs > 0 && !isUndated(timeline->firstMs)) {
-            axis = {.fromMs = std::min(axis.fromMs, timeline->firstMs),
-                    .toMs = std::max({axis.toMs, timeline->lastMs, lag.timeMs})};
+    for (const HtmlLane& lane : lanes) {
+        if (lane.timeline->firstMs > 0 && !isUndated(lane.timeline->firstMs)) {
+            axis = {.fromMs = std::min(axis.fromMs, lane.timeline->firstMs),
+                    .toMs = std::max({axis.toMs, lane.timeline->lastMs, lane.latestLag().timeMs})};
         }
-        std::ranges::move(lagEvents(*timeline, lag), std::back_inserter(events));
-        std::ranges::move(timelineEvents(*timeline, {.max = kMaxOverviewEvents, .omitsRoutine = true}),
-                          std::back_inserter(events));
     }
     if (axis.toMs <= axis.fromMs) {
         return {};
     }
-    addCoordinatorMoves(brokers, events);
-    sortNewestFirst(brokers, kMaxOverviewEvents);
-    std::erase_if(events, std::mem_fn(&EventSentence::isRoutine));
-    std::ranges::copy(brokers, std::back_inserter(events));
     std::string brokerBars = axis.bar("unknown", axis.fromMs, axis.toMs);
     for (const LaneSpan& known : brokersKnown) {
         brokerBars += axis.bar("up", known.fromMs, known.toMs);
@@ -151,8 +181,7 @@ std::string overviewHtml(std::span<const HtmlLane> lanes, std::vector<EventSente
     for (const HtmlLane& lane : lanes) {
         html += laneRowHtml(lane.timeline->group, activityHtml(lane, axis) + bands);
     }
-    sortNewestFirst(events, kMaxOverviewEvents);
-    return html + "</table>\n" + legendHtml() + eventsHtml(events, true);
+    return html + "</table>\n" + legendHtml();
 }
 
 }  // namespace brokerscope

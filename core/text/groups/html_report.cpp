@@ -161,8 +161,49 @@ std::size_t rebalancesPerGroup(const std::vector<SharedTimeline>& groups) {
     return kMaxHtmlRebalances;
 }
 
-std::string groupsHtml(const HtmlReport& report) {
-    std::vector<SharedTimeline> groups = groupsByRelevance(report);
+std::vector<HtmlLane> lanesOf(const HtmlReport& report, const std::vector<SharedTimeline>& groups) {
+    std::vector<HtmlLane> lanes;
+    for (const SharedTimeline& timeline : groups) {
+        const auto lags = report.lags.find(timeline->group);
+        lanes.push_back({.timeline = timeline, .lags = lags != report.lags.end() ? lags->second : LagHistory()});
+    }
+    return lanes;
+}
+
+// It has no finding, and no event but its start and moves of its coordinator.
+bool isQuiet(const HtmlReport& report, const HtmlLane& lane) {
+    const auto isOwn = [&lane](const Finding& finding) { return finding.subject.group == lane.timeline->group; };
+    const auto isUneventful = [](const EventSentence& event) {
+        return event.isRoutine && (event.kind == EventKind::Start || event.isCoordinatorMove);
+    };
+    return lane.timeline->violations.empty() && std::ranges::none_of(report.findings, isOwn) &&
+           std::ranges::all_of(groupEvents(*lane.timeline, lane.lags), isUneventful);
+}
+
+// Removes them from `groups`, unless there is only one group.
+std::string quietGroupsHtml(const HtmlReport& report, std::vector<SharedTimeline>& groups) {
+    if (groups.size() < 2) {
+        return {};
+    }
+    std::set<std::string> quiet;
+    for (const HtmlLane& lane : lanesOf(report, groups)) {
+        if (isQuiet(report, lane)) {
+            quiet.insert(lane.timeline->group);
+        }
+    }
+    if (quiet.empty()) {
+        return {};
+    }
+    std::erase_if(groups, [&quiet](const SharedTimeline& timeline) { return quiet.contains(timeline->group); });
+    const std::size_t total = quiet.size();
+    quiet.erase(std::next(quiet.begin(), static_cast<std::ptrdiff_t>(std::min(total, kMaxHtmlGroups))), quiet.end());
+    return mutedParagraph(fmt::format("No event or finding in {}, as far as observed: {}{}.",
+                                      countLabel(total, "group"), fmt::join(quiet, ", "),
+                                      quiet.size() < total ? fmt::format(" and {} more", total - quiet.size()) : ""));
+}
+
+std::string groupsHtml(const HtmlReport& report, std::vector<SharedTimeline> groups,
+                       std::span<const EventSentence> brokers) {
     const std::size_t total = groups.size();
     groups.resize(std::min(total, kMaxHtmlGroups));
     const std::size_t maxRows = rebalancesPerGroup(groups);
@@ -177,16 +218,12 @@ std::string groupsHtml(const HtmlReport& report) {
                                            "rebalances, are shown.",
                                            total - groups.size(), total));
     }
-    std::vector<HtmlLane> lanes;
-    for (const SharedTimeline& timeline : groups) {
-        const auto lag = report.lags.find(timeline->group);
-        lanes.push_back({.timeline = timeline, .lag = lag != report.lags.end() ? lag->second : GroupLag()});
+    const std::vector<HtmlLane> lanes = lanesOf(report, groups);
+    if (report.timelines.size() > 1) {
+        html += overviewHtml(lanes, brokers, report.brokersKnown);
     }
-    if (lanes.size() > 1) {
-        html += overviewHtml(lanes, brokerEvents(report.findings, groups), report.brokersKnown);
-    }
-    for (const auto& [timeline, lag] : lanes) {
-        html += groupHeadHtml(*timeline, report) + eventsHtml(groupEvents(*timeline, lag, kMaxHtmlEvents), false) +
+    for (const auto& [timeline, lags] : lanes) {
+        html += groupHeadHtml(*timeline, report) + eventsHtml(groupEvents(*timeline, lags, kMaxHtmlEvents)) +
                 rebalanceTableHtml(*timeline, maxRows, maxDetails);
     }
     return html;
@@ -198,6 +235,13 @@ std::string htmlReport(const HtmlReport& report) {
     std::string html = fmt::format("{0}{1}<title>{2} – Brokerscope</title></head><body>\n<h1>{2}</h1>\n", kHtmlHead,
                                    kOverviewStyle, htmlText(report.source));
     html += mutedParagraph("Brokerscope report. Times are in UTC.");
+    std::vector<SharedTimeline> groups = groupsByRelevance(report);
+    const std::vector<HtmlLane> lanes = lanesOf(report, groups);
+    const std::vector<EventSentence> brokers = overviewBrokerEvents(lanes, report.findings);
+    if (!lanes.empty()) {
+        html += summaryHtml(lanes, brokers);
+        html += quietGroupsHtml(report, groups);
+    }
     if (!report.notices.empty()) {
         html += "<h2>Notices</h2>\n<ul>\n";
         for (const std::string& notice : report.notices) {
@@ -210,7 +254,7 @@ std::string htmlReport(const HtmlReport& report) {
     for (const Finding& finding : report.findings) {
         html += findingHtml(finding);
     }
-    return html + groupsHtml(report) + "</body></html>\n";
+    return html + groupsHtml(report, std::move(groups), brokers) + "</body></html>\n";
 }
 
 }  // namespace brokerscope

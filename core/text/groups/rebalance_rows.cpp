@@ -2,7 +2,8 @@
 
 #include "core/base/strings/rounded_duration.h"
 #include "core/groups/events/undated_time.h"
-#include "core/groups/timeline/rebalance_stall.h"
+#include "core/groups/timeline/unread_partitions.h"
+#include "core/text/groups/cost_text.h"
 #include "core/text/groups/group_labels.h"
 #include "core/text/groups/group_report.h"
 
@@ -77,14 +78,15 @@ void addTimeRows(RebalanceRows& rows, const TimelineSnapshot& timeline, const Re
     const std::string length =
         span.toMs == kStillGoing ? roundedDuration(lengthUntil(span, nowMs)) + " so far" : durationLabel(rebalance);
     rows.push_back({"Duration", rebalance.isInterrupted ? length + ", interrupted by the next one" : length});
-    if (const auto stall = rebalanceStall(timeline, rebalance); stall && stall->isInferred) {
-        rows.back().text = fmt::format("up to {} (inferred)", roundedDuration(stall->lengthMs()));
-        rows.back().note = "all commits paused for that long; the records show only the end";
+    const std::size_t position = static_cast<std::size_t>(
+        std::ranges::lower_bound(timeline.rebalances, rebalance.number, {}, &Rebalance::number) -
+        timeline.rebalances.begin());
+    if (position == timeline.rebalances.size()) {
+        return;
     }
-    const auto unread = std::ranges::max_element(rebalance.moved, {}, &MovedPartition::unreadMs);
-    if (unread != rebalance.moved.end() && unread->unreadMs >= 0) {
-        rows.push_back({"Unread for", "up to " + roundedDuration(unread->unreadMs),
-                        "from the previous owner's last activity to the new assignment"});
+    const UnreadCost cost = rebalanceCost(timeline, position);
+    if (const std::string headline = pauseHeadline(timeline, cost); !headline.empty()) {
+        rows.push_back({"Not read", headline, partitionSecondsLabel(cost.partitionMs) + " partition-seconds"});
     }
 }
 

@@ -1,11 +1,9 @@
 #include "core/text/groups/rebalance_sentences.h"
 
 #include "core/base/strings/rounded_duration.h"
-#include "core/groups/events/undated_time.h"
 #include "core/groups/timeline/connect_delay.h"
 #include "core/groups/timeline/departures.h"
 #include "core/groups/timeline/member_names.h"
-#include "core/groups/timeline/rebalance_stall.h"
 #include "core/text/formats/assignment_text.h"
 #include "core/text/groups/group_labels.h"
 
@@ -13,27 +11,25 @@
 #include <fmt/ranges.h>
 
 #include <array>
-#include <map>
 #include <set>
 
 namespace brokerscope {
 namespace {
 
-constexpr std::int64_t kMaxReplacementPauseMs = 180'000;
-constexpr std::ptrdiff_t kMaxSurge = 200;  // members that joined or left ahead of their counterparts
 constexpr std::size_t kMaxNamedPartitions = 8;
 
 // By GroupReason: what a member did. Departures have the words of reasonLabel().
 constexpr auto kMemberVerbs =
     std::to_array<std::string_view>({"", "", "", "", "", "was fenced", "restarted", "changed its subscription", "", "",
-                                     "", "", "", "rejoined", "", ""});
+                                     "", "", "", "rejoined", "", "", ""});
 // The same without a member.
 constexpr auto kGroupClauses = std::to_array<std::string_view>(
     {"the group rebalanced for an unknown reason", "a member joined", "a member left", "a member timed out",
      "a member stopped polling", "a member was fenced", "a static member restarted", "a subscription changed",
      "the topics changed", "the configuration changed", "the assignor changed", "the coordinator moved",
-     "the group protocol changed", "the leader rejoined", "a member rejoined", "a probing rebalance was due"});
-static_assert(kMemberVerbs.size() == static_cast<std::size_t>(GroupReason::Probing) + 1);
+     "the group protocol changed", "the leader rejoined", "a member rejoined", "a probing rebalance was due",
+     "a member timed out"});
+static_assert(kMemberVerbs.size() == static_cast<std::size_t>(GroupReason::EitherTimeout) + 1);
 static_assert(kGroupClauses.size() == kMemberVerbs.size());
 
 // The triggers of some rebalances that have one reason.
@@ -49,7 +45,8 @@ struct TriggerGroup {
 
 void addTriggerGroups(std::vector<TriggerGroup>& groups, const Rebalance& rebalance) {
     for (const RebalanceTrigger& trigger : rebalance.triggers) {
-        const TriggerGroup key{.reason = shownReason(trigger), .isOfMembers = trigger.member != MemberIndex::None};
+        const TriggerGroup key{.reason = isSilence(trigger.reason) ? GroupReason::SessionTimeout : trigger.reason,
+                               .isOfMembers = trigger.member != MemberIndex::None};
         const auto known = std::ranges::find_if(groups, [&key](const TriggerGroup& one) {
             return one.reason == key.reason && one.isOfMembers == key.isOfMembers;
         });
@@ -120,58 +117,6 @@ std::size_t distinctCount(const TimelineSnapshot& timeline, const std::set<Parti
     return names.size();
 }
 
-// Empty: no member fell silent, or it had no partitions.
-std::string unreadSentence(const TimelineSnapshot& timeline, const Rebalance& rebalance) {
-    std::map<MemberIndex, std::int64_t> silencesMs;
-    for (const RebalanceTrigger& trigger : rebalance.triggers) {
-        if (trigger.lastAliveMs >= 0) {
-            silencesMs[trigger.member] = trigger.timeMs - trigger.lastAliveMs;
-        }
-    }
-    std::set<PartitionIndex> partitions;
-    std::int64_t unreadMs = 0;
-    for (const auto* moves : {&rebalance.moved, &rebalance.returned}) {
-        for (const MovedPartition& move : *moves) {
-            const auto silence = silencesMs.find(move.from);
-            if (silence != silencesMs.end() || move.unreadMs >= 0) {
-                partitions.insert(move.partition);
-                unreadMs = std::max({unreadMs, move.unreadMs, silence != silencesMs.end() ? silence->second : 0});
-            }
-        }
-    }
-    std::size_t count = distinctCount(timeline, partitions);
-    // Logs may lack the moves, and still say what the member had.
-    for (const GroupIncident& incident : incidentsIn(timeline, rebalance.span)) {
-        if (partitions.empty() && isFailedDeparture(incident) && incident.silentSinceMs >= 0) {
-            count += incident.partitions;
-            unreadMs = std::max(unreadMs, incident.timeMs - incident.silentSinceMs);
-        }
-    }
-    if (count == 0 || timeline.type == GroupType::Share) {
-        return {};
-    }
-    const std::string subject = countLabel(count, GroupTasks(timeline).noun()) + (count == 1 ? " was" : " were");
-    return fmt::format("{} unread for {} {}.", subject, partitions.empty() ? "at least" : "up to",
-                       roundedDuration(unreadMs));
-}
-
-// The longest time for which a partition was between two owners. Nothing: that is unknown for some, or none moved.
-std::optional<std::int64_t> longestHandoverMs(std::ranges::subrange<RebalanceList::Iterator> rebalances) {
-    std::optional<std::int64_t> longestMs;
-    for (const Rebalance& rebalance : rebalances) {
-        for (const MovedPartition& move : rebalance.moved) {
-            if (move.from == MemberIndex::None || move.to == MemberIndex::None) {
-                continue;
-            }
-            if (move.unownedMs < 0) {
-                return std::nullopt;
-            }
-            longestMs = std::max(longestMs.value_or(0), move.unownedMs);
-        }
-    }
-    return longestMs;
-}
-
 // " and took orders 3-5", if one consumer joined.
 std::string takenClause(const TimelineSnapshot& timeline, const Rebalance& rebalance) {
     const RebalanceTrigger& trigger = rebalance.triggers.front();
@@ -212,28 +157,6 @@ bool isEmptyAfter(const TimelineSnapshot& timeline, const Rebalance& rebalance) 
     return at < timeline.lanes.states.size() && timeline.lanes.states[at].state == "Empty";
 }
 
-// How many more members joined than left. Nothing: it was no step of a deployment. `departed` has those that left in
-// later steps.
-std::optional<std::ptrdiff_t> replacementStep(const Rebalance& rebalance, std::set<MemberIndex>& departed,
-                                              std::size_t& joins) {
-    std::ptrdiff_t growth = 0;
-    for (const RebalanceTrigger& trigger : rebalance.triggers) {
-        const GroupReason reason = shownReason(trigger);
-        if (isFailure(reason) || (reason == GroupReason::Joined && departed.contains(trigger.member))) {
-            return std::nullopt;
-        }
-        if (reason == GroupReason::Joined) {
-            ++growth;
-            ++joins;
-        } else if (trigger.member != MemberIndex::None &&
-                   (reason == GroupReason::Left || reason == GroupReason::Unknown)) {
-            --growth;
-            departed.insert(trigger.member);
-        }
-    }
-    return growth;
-}
-
 // What Connect did with its connectors and tasks.
 std::string connectSentence(const TimelineSnapshot& timeline, std::size_t position, std::string cause) {
     const Rebalance& rebalance = timeline.rebalances[position];
@@ -265,49 +188,6 @@ std::string connectSentence(const TimelineSnapshot& timeline, std::size_t positi
 
 }  // namespace
 
-// From the end, because the members that a deployment removes may have joined just before it.
-std::optional<Replacement> replacementEndingAt(const TimelineSnapshot& timeline, std::size_t last) {
-    const RebalanceList& all = timeline.rebalances;
-    std::optional<Replacement> longest;
-    std::set<MemberIndex> departed;
-    std::size_t joins = 0;
-    std::ptrdiff_t surplus = 0;
-    std::ptrdiff_t maxSurplus = 0;
-    for (std::size_t at = last + 1; at-- > 0 && maxSurplus <= kMaxSurge;) {
-        const bool isClose = at == last || all[at + 1].span.fromMs - all[at].span.toMs <= kMaxReplacementPauseMs;
-        const std::size_t changesBefore = joins + departed.size();
-        const auto growth = replacementStep(all[at], departed, joins);
-        if (!isClose || !growth || all[at].span.toMs == kStillGoing || joins + departed.size() == 0 ||
-            isEmptyAfter(timeline, all[at]) || rebalanceStall(timeline, all[at]) || connectDelayAfter(timeline, at)) {
-            break;
-        }
-        surplus += *growth;
-        maxSurplus = std::max(maxSurplus, std::abs(surplus));
-        if (surplus == 0 && joins > 1 && joins + departed.size() > changesBefore) {
-            longest = {
-                .first = at, .last = last, .members = joins, .isOneByOne = maxSurplus <= 1 && last - at + 1 >= joins};
-        }
-    }
-    return longest;
-}
-
-std::string replacementSentence(const TimelineSnapshot& timeline, const Replacement& replacement) {
-    const auto rebalances = rebalancesAt(timeline, replacement.first, replacement.last);
-    std::string text =
-        fmt::format("{} members were replaced{}", replacement.members, replacement.isOneByOne ? " one by one" : "");
-    if (!isUndated(rebalances.front().span.fromMs)) {
-        text += " in " + roundedDuration(rebalances.back().span.toMs - rebalances.front().span.fromMs);
-    }
-    if (std::ranges::count(triggerGroups(rebalances), GroupReason::Migration, &TriggerGroup::reason) > 0) {
-        text += ", and the group protocol changed";
-    }
-    if (const auto longestMs = longestHandoverMs(rebalances)) {
-        return fmt::format("{}. No {} was unowned for more than {}.", text, GroupTasks(timeline).noun(),
-                           roundedDuration(*longestMs));
-    }
-    return fmt::format("{}. That took {}.", text, countLabel(rebalances.size(), "rebalance"));
-}
-
 std::string rebalanceSentence(const TimelineSnapshot& timeline, std::size_t position) {
     const auto only = rebalancesAt(timeline, position, position);
     const Rebalance& rebalance = only.front();
@@ -321,62 +201,55 @@ std::string rebalanceSentence(const TimelineSnapshot& timeline, std::size_t posi
     if (timeline.protocolType == "connect") {
         return connectSentence(timeline, position, cause);
     }
-    if (const std::string unread = unreadSentence(timeline, rebalance); !unread.empty()) {
-        return fmt::format("{}. {}", cause, unread);
-    }
-    if (const auto stall = rebalanceStall(timeline, rebalance)) {
-        return fmt::format("{}. The rebalance {}{}.", cause, rebalanceStallText(timeline.lanes, *stall),
-                           stall->isInferred ? " (inferred)" : "");
-    }
-    const auto handoverMs = longestHandoverMs(only);
-    const std::string unowned = handoverMs > 0 ? ", unowned for up to " + roundedDuration(*handoverMs) : "";
     if (const std::string taken = takenClause(timeline, rebalance); !taken.empty()) {
-        return fmt::format("{}{}{}.", cause, taken, unowned);
+        return fmt::format("{}{}.", cause, taken);
     }
     const std::size_t moved = movedPartitions(timeline, only);
     if (moved == 0 || hasUnknownMoves(rebalance)) {
         return cause + '.';
     }
-    return fmt::format("{}. {} moved{}.", cause, countLabel(moved, GroupTasks(timeline).noun()), unowned);
+    return fmt::format("{}. {} moved.", cause, countLabel(moved, GroupTasks(timeline).noun()));
 }
 
-std::vector<std::string> rebalanceCaptions(const TimelineSnapshot& timeline, std::size_t first, std::size_t last) {
-    const auto rebalances = rebalancesAt(timeline, first, last);
-    std::vector<TriggerGroup> groups = triggerGroups(rebalances);
-    if (groups.empty()) {
-        groups.emplace_back();
-    }
+std::string triggerSentence(const TimelineSnapshot& timeline, std::size_t first, std::size_t last) {
+    return causeSentence(timeline.lanes, triggerGroups(rebalancesAt(timeline, first, last)));
+}
+
+std::string triggerSummary(const TimelineSnapshot& timeline, std::size_t first, std::size_t last) {
     std::vector<std::string> named;
-    for (const TriggerGroup& group : groups) {
-        const std::string who =
-            group.count == 1 ? shortMemberName(timeline.lanes, *group.members.begin()) : std::to_string(group.count);
-        named.push_back(group.isOfMembers ? who + ' ' + group.label() : group.label());
+    for (const TriggerGroup& group : triggerGroups(rebalancesAt(timeline, first, last))) {
+        const std::string who = group.members.size() == 1 ? shortMemberName(timeline.lanes, *group.members.begin())
+                                                          : std::to_string(group.members.size());
+        if (group.isOfMembers) {
+            named.push_back(who + ' ' + group.label());
+        } else {
+            named.push_back(group.reason == GroupReason::Unknown ? "unknown trigger" : group.label());
+        }
     }
-    const std::string causes = fmt::format("{}", fmt::join(named, ", "));
-    const std::size_t movedCount = movedPartitions(timeline, rebalances);
-    const bool isAtLeast = std::ranges::any_of(rebalances, hasUnknownMoves);
-    std::string moved = isAtLeast && movedCount == 0 ? "" : " · " + movedLabel(movedCount, isAtLeast);
-    if (const auto delay = connectDelayAfter(timeline, last)) {
-        moved = fmt::format(" · {} without a worker", delay->work.total());
+    return fmt::format("{}", fmt::join(named, ", "));
+}
+
+std::string rebalanceSummary(const TimelineSnapshot& timeline, std::size_t position) {
+    const Rebalance& rebalance = timeline.rebalances[position];
+    std::string text = triggerSummary(timeline, position, position);
+    if (const auto delay = connectDelayAfter(timeline, position)) {
+        return fmt::format("{}; {} without a worker", text, delay->work.total());
     }
-    const bool hasFailure = isFailure(groups.front().reason);
-    if (first == last) {
-        const Rebalance& only = rebalances.front();
-        const bool isTimed =
-            std::ranges::count(only.phases, RebalancePhaseKind::NotLogged, &RebalancePhase::kind) == 0 &&
-            !only.isUnseen;
-        return {causes + moved + (isTimed ? " · " + durationLabel(only) : ""), causes + moved, causes, named.front(),
-                groups.front().label()};
+    const std::size_t moved = movedPartitions(timeline, rebalancesAt(timeline, position, position));
+    if (rebalance.span.toMs == kStillGoing) {
+        return text + "; in progress";
     }
-    if (const auto replacement = replacementEndingAt(timeline, last); replacement && replacement->first == first) {
-        return {fmt::format("{} members replaced", replacement->members),
-                fmt::format("{} replaced", replacement->members)};
+    return moved == 0 && hasUnknownMoves(rebalance) ? text
+                                                    : text + "; " + movedLabel(moved, hasUnknownMoves(rebalance));
+}
+
+bool hasTrigger(const TimelineSnapshot& timeline, const RebalanceRun& run, GroupReason reason) {
+    for (std::size_t at = run.firstRebalance; at < run.firstRebalance + run.rebalances; ++at) {
+        if (std::ranges::count(timeline.rebalances[at].triggers, reason, &RebalanceTrigger::reason) > 0) {
+            return true;
+        }
     }
-    const std::string count = countLabel(rebalances.size(), "rebalance");
-    if (hasFailure) {
-        return {causes + moved, causes, named.front(), groups.front().label()};
-    }
-    return {causes + moved, causes, count};
+    return false;
 }
 
 }  // namespace brokerscope

@@ -9,7 +9,7 @@ HtmlReport htmlReportOf(const InvestigationSnapshot& snapshot, const std::string
                       .notices = snapshot.problems(),
                       .brokersKnown = snapshot.brokersKnown};
     for (const SharedTimeline& timeline : snapshot.timelines) {
-        report.lags[timeline->group] = snapshot.latestLag(timeline->group);
+        report.lags[timeline->group] = snapshot.lagOf(timeline->group);
     }
     return report;
 }

@@ -89,8 +89,9 @@ void AllGroupsPanel::showGroups(const InvestigationFeed& feed, std::vector<Group
             lane.timeline = *timeline;
             lane.lag = snapshot.latestLag(lane.health.listing.group);
             content.beginMs = std::min(content.beginMs, lane.timeline->firstMs);
-            std::ranges::move(m_cache.eventsOf(lane.timeline, lane.lag, isLive, m_view->period().toMs),
-                              std::back_inserter(events));
+            std::ranges::move(
+                m_cache.eventsOf(lane.timeline, snapshot.lagOf(lane.timeline->group), isLive, m_view->period().toMs),
+                std::back_inserter(events));
         }
         content.lanes.push_back(std::move(lane));
     }

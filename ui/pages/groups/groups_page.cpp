@@ -582,8 +582,9 @@ EventTable& GroupsPage::events() const {
 void GroupsPage::refreshEvents() {
     std::vector<EventSentence> all;
     if (m_now != nullptr) {
-        all = m_events.eventsOf(m_timelines->timeline(m_selection.group()), m_now->lag(), m_feed->isLive(),
-                                timeline().period().toMs);
+        all =
+            m_events.eventsOf(m_timelines->timeline(m_selection.group()), m_feed->snapshot().lagOf(m_selection.group()),
+                              m_feed->isLive(), timeline().period().toMs);
     }
     details().events().setEvents(std::move(all));
 }

@@ -119,7 +119,7 @@ QByteArray htmlPageOf(const GroupsPage& page, const InvestigationFeed& feed, con
     HtmlReport report{.source = feed.name().toStdString(),
                       .findings = feed.snapshot().findingsOf(timeline.group),
                       .timelines = {std::make_shared<const TimelineSnapshot>(timeline)}};
-    report.lags[timeline.group] = feed.snapshot().latestLag(timeline.group);
+    report.lags[timeline.group] = feed.snapshot().lagOf(timeline.group);
     report.notices = feed.snapshot().problems();
     const QByteArray png = pngOf(page, timeline, QTimeZone::utc());
     report.pictures[timeline.group].assign(png.begin(), png.end());
@@ -157,7 +157,7 @@ QByteArray contentOf(TimelineBar::Export kind, const GroupsPage& page) {
     if (feed.isLive()) {
         timeline.lastMs = std::max(timeline.lastMs, feed.nowMs());
     }
-    const GroupLag lag = feed.snapshot().latestLag(timeline.group);
+    const LagHistory lag = feed.snapshot().lagOf(timeline.group);
     switch (kind) {
         case TimelineBar::Export::Png:
             return pngOf(page, timeline, QTimeZone::systemTimeZone());

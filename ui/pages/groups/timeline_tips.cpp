@@ -282,7 +282,7 @@ TimelineWords timelineWords(const TimelineView& view, const std::function<std::i
             .assignment = [&view](const SharedAssignment& held) { return assignmentShown(held, *view.shown()); },
             .duration = [](std::int64_t ms) { return spanText(ms); },
             .flag = [&view](std::size_t first,
-                            std::size_t last) { return stringListOf(rebalanceCaptions(*view.shown(), first, last)); },
+                            std::size_t last) { return stringListOf({triggerSummary(*view.shown(), first, last)}); },
             .toolTip =
                 [&view, nowMs](const TimelineHit& hit) {
                     return view.shown() != nullptr

@@ -4,7 +4,7 @@
 
 namespace brokerscope {
 
-std::vector<EventSentence> EventCache::eventsOf(const SharedTimeline& timeline, const GroupLag& lag, bool isLive,
+std::vector<EventSentence> EventCache::eventsOf(const SharedTimeline& timeline, const LagHistory& lags, bool isLive,
                                                 std::int64_t untilMs) {
     constexpr std::int64_t kMaxStaleMs = 3'000;
     const RebalanceList& rebalances = timeline->rebalances;
@@ -24,9 +24,9 @@ std::vector<EventSentence> EventCache::eventsOf(const SharedTimeline& timeline, 
         query.untilMs = std::min(untilMs, entry.events.back().fromMs - 1);
         entry.earlier = timelineEvents(*timeline, query);
     }
-    std::vector<EventSentence> events = lagEvents(*timeline, lag);
-    events.insert(events.end(), entry.events.begin(), entry.events.end());
+    std::vector<EventSentence> events = entry.events;
     events.insert(events.end(), entry.earlier.begin(), entry.earlier.end());
+    addLagEvents(events, *timeline, lags);
     sortNewestFirst(events);
     return events;
 }

@@ -13,7 +13,7 @@ public:
     explicit EventCache(const EventQuery& query) : m_query(query) {}
 
     // As groupEvents(). `timeline` is not null. Of a group with too many events, the latest up to `untilMs` are added.
-    std::vector<EventSentence> eventsOf(const SharedTimeline& timeline, const GroupLag& lag, bool isLive,
+    std::vector<EventSentence> eventsOf(const SharedTimeline& timeline, const LagHistory& lags, bool isLive,
                                         std::int64_t untilMs = kStillGoing);
     void clear() { m_entries.clear(); }
 

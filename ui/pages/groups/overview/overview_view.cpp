@@ -55,29 +55,23 @@ void paintActivity(QPainter& painter, const QRect& stretch, SpanKind kind, const
         case SpanKind::Stalled:
             painter.fillRect(thick, palette.error);
             return;
-        case SpanKind::Silent:
-            paintSilence(painter, thick, palette.warning, palette);
-            return;
-        case SpanKind::Rebalance:
-            // A post at its start and a line for its length, which leaves room for the harm that it did.
-            painter.fillRect(thick.left(), thick.top(), kMinSpanWidth - 1, thick.height(), palette.text);
-            painter.fillRect(thin.adjusted(0, 2, 0, -2), palette.text);
+        case SpanKind::Paused:
+            painter.fillRect(thick, palette.text);
             return;
     }
 }
 
 QString activityName(SpanKind kind) {
-    return QStringList{OverviewView::tr("no members"),    OverviewView::tr("has members"),
-                       OverviewView::tr("commit"),        OverviewView::tr("unknown"),
-                       OverviewView::tr("lag growing"),   OverviewView::tr("stuck or unowned"),
-                       OverviewView::tr("member silent"), OverviewView::tr("rebalance")}
+    return QStringList{OverviewView::tr("no members"), OverviewView::tr("has members"), OverviewView::tr("commit"),
+                       OverviewView::tr("unknown"),    OverviewView::tr("lag growing"), OverviewView::tr("short pause"),
+                       OverviewView::tr("not read")}
         .at(static_cast<int>(kind));
 }
 
 void paintActivityLegend(const TimeAxis& axis) {
     LegendLine legend(axis.painter(), axis.frame().legend(), axis.palette());
-    for (const SpanKind kind : {SpanKind::Rebalance, SpanKind::Silent, SpanKind::Stalled, SpanKind::Growing,
-                                SpanKind::Members, SpanKind::NoMembers, SpanKind::Unknown, SpanKind::Commit}) {
+    for (const SpanKind kind : {SpanKind::Stalled, SpanKind::Paused, SpanKind::Growing, SpanKind::Members,
+                                SpanKind::NoMembers, SpanKind::Unknown, SpanKind::Commit}) {
         legend.add(activityName(kind), [&axis, kind](QRect swatch) {
             if (kind == SpanKind::Commit) {
                 swatch.setLeft(swatch.right() - 1);
@@ -205,7 +199,7 @@ void OverviewView::clickAt(QPoint point) {
         timeMs = std::min(scale().msAt(point.x() - frame().gutter), nowMs());
         // What ended a silence or a stall explains it.
         if (const auto span = spanAt(m_current, point.x()); span && span->kind >= SpanKind::Growing) {
-            timeMs = span->kind == SpanKind::Rebalance ? span->fromMs : span->toMs;
+            timeMs = span->kind == SpanKind::Paused ? span->fromMs : span->toMs;
         }
     }
     Q_EMIT groupOpened(m_names.at(m_current), timeMs == kStillGoing ? -1 : timeMs);

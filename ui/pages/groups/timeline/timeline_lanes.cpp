@@ -291,7 +291,7 @@ int rebalanceWithNumber(const RebalanceList& rebalances, std::uint32_t number) {
 GroupReason departureReason(const IncidentList& incidents, MemberIndex member, std::int64_t endMs) {
     for (const GroupIncident& incident : std::ranges::equal_range(incidents, endMs, {}, &GroupIncident::timeMs)) {
         if (incident.kind == GroupIncident::Kind::Departure && incident.member == member) {
-            return shownReason(incident);
+            return incident.reason;
         }
     }
     return GroupReason::Unknown;

@@ -6,6 +6,9 @@
 
 namespace brokerscope {
 
+inline constexpr std::size_t kMinLoopLifetimes = 5;
+inline constexpr std::int64_t kMinJobPeriodMs = 55'000;  // cron starts a job at most once a minute
+
 using Departures = std::vector<const GroupIncident*>;  // ascending by time
 
 // The runs of short memberships of which each began after the previous one ended, for each identity. A rolling

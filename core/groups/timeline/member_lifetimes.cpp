@@ -1,4 +1,4 @@
-#include "core/investigation/detectors/member_lifetimes.h"
+#include "core/groups/timeline/member_lifetimes.h"
 #include "core/groups/timeline/group_moment.h"
 #include <utility>
 
@@ -9,7 +9,6 @@ constexpr std::int64_t kMaxShortLifeMs = 180'000;
 constexpr std::int64_t kMaxRestartDelayMs = 330'000;  // Kubernetes backs off for up to five minutes
 constexpr std::int64_t kDefaultSessionMs = 45'000;
 constexpr std::int64_t kMinProcessLifeMs = 5'000;  // instances that start together are no restarts of each other
-constexpr std::int64_t kMinJobPeriodMs = 55'000;   // cron starts a job at most once a minute
 
 // A process that crashed is restarted before its session expires. A broker's log does not say when it fell silent.
 std::int64_t processEnd(const GroupIncident& departure) {

@@ -1,0 +1,327 @@
+#include "core/groups/timeline/rebalance_runs.h"
+
+#include "core/groups/timeline/connect_delay.h"
+#include "core/groups/timeline/departures.h"
+#include "core/groups/timeline/member_lifetimes.h"
+#include "core/groups/timeline/membership_steps.h"
+#include "core/groups/timeline/unread_partitions.h"
+
+#include <algorithm>
+#include <array>
+#include <span>
+
+namespace brokerscope {
+namespace {
+
+using Steps = std::span<const MembershipStep>;
+
+// Steps of one direction that are this close are one event, whatever follows.
+constexpr std::int64_t kMaxCloseGapMs = 30'000;
+// A rollout may wait this long for a new instance to be ready.
+constexpr std::int64_t kMaxRolloutGapMs = 180'000;
+// Kafka Streams and cooperative members rejoin this soon to finish a move.
+constexpr std::int64_t kMaxFollowUpGapMs = 10'000;
+// A gap that is this many times as long as all others separates two events.
+constexpr std::int64_t kOutstandingGapFactor = 4;
+constexpr std::size_t kMaxRolloutSteps = 5'000;
+// Members with ever new names are a loop only if they stay for less than this, unlike those of quick deployments.
+constexpr std::int64_t kMaxNamelessLifeMs = 30'000;
+
+std::int64_t gapBefore(Steps steps, std::size_t at) {
+    return steps[at - 1].toMs == kStillGoing ? 0 : std::max<std::int64_t>(0, steps[at].fromMs - steps[at - 1].toMs);
+}
+
+// The periods in which members kept leaving and coming back, ascending by their start.
+std::vector<LaneSpan> loopPeriods(const TimelineSnapshot& timeline) {
+    std::vector<LaneSpan> periods;
+    const auto add = [&periods](const Departures& run) {
+        if (run.size() >= kMinLoopLifetimes) {
+            periods.push_back({.fromMs = run.front()->timeMs, .toMs = run.back()->timeMs});
+        }
+    };
+    for (const auto& [identity, run] : successiveLifetimes(timeline, clientIdentity)) {
+        add(run);
+    }
+    for (auto& [everyone, run] : successiveLifetimes(timeline, [](const MemberLane&) { return std::string(); })) {
+        std::erase_if(run, [](const GroupIncident* departure) {
+            const std::int64_t endMs = departure->silentSinceMs >= 0 ? departure->silentSinceMs : departure->timeMs;
+            return endMs - departure->joinedMs > kMaxNamelessLifeMs;
+        });
+        add(run);
+    }
+    std::ranges::sort(periods, {}, &LaneSpan::fromMs);
+    return periods;
+}
+
+// Each of these gives the number of steps at the front that belong together; 0: they are not of that kind.
+
+// Members only join, or only depart in the same way.
+std::size_t scalingLength(Steps steps) {
+    const auto direction = [](const MembershipStep& step) {
+        return std::tuple(step.joined.empty(), step.departures.empty(), step.hasFailure());
+    };
+    std::size_t length = 1;
+    for (std::size_t at = 1; at < steps.size() && gapBefore(steps, at) <= kMaxCloseGapMs; ++at) {
+        const bool isMixed = !steps[at].joined.empty() && !steps[at].departures.empty();
+        if (direction(steps[at]) == direction(steps.front()) && !isMixed) {
+            length = at + 1;
+        } else if (steps[at].changesMembers() || !steps.front().changesMembers()) {
+            break;
+        }
+    }
+    return length;
+}
+
+// All members depart, and others come.
+std::size_t outageLength(Steps steps) {
+    bool hasFailure = false;
+    for (std::size_t at = 0; at < steps.size() && steps[at].joined.empty() && !steps.front().departures.empty(); ++at) {
+        if (at > 0 && gapBefore(steps, at) > kMaxCloseGapMs) {
+            break;
+        }
+        hasFailure = hasFailure || steps[at].hasFailure();
+        if (!steps[at].endsEmpty) {
+            continue;
+        }
+        const std::size_t next = at + 1;
+        const bool returns = next < steps.size() && !steps[next].joined.empty() &&
+                             (hasFailure || gapBefore(steps, next) <= kMaxRolloutGapMs);
+        return returns ? next + scalingLength(steps.subspan(next)) : next;
+    }
+    return 0;
+}
+
+// Where a gap stands out, the steps before it are an event of their own.
+bool hasOutstandingGap(Steps steps) {
+    std::vector<std::int64_t> gapsMs;
+    for (std::size_t at = 1; at < steps.size(); ++at) {
+        gapsMs.push_back(gapBefore(steps, at));
+    }
+    std::ranges::sort(gapsMs, std::greater());
+    return gapsMs.size() > 2 && gapBefore(steps, 1) == gapsMs[0] && gapsMs[0] > kMaxCloseGapMs &&
+           gapsMs[0] > kOutstandingGapFactor * gapsMs[1];
+}
+
+// As many members join as depart. It ends when all old members are replaced, or when a new one departs. An unfinished
+// one includes the steps that keep its pace.
+std::size_t replacementLength(Steps steps) {
+    const std::size_t oldMembers = steps.front().membersBefore;
+    std::set<MemberIndex> newcomers;
+    std::size_t departed = 0;
+    std::size_t replaced = 0;
+    std::size_t balances = 0;
+    std::size_t length = 0;
+    std::int64_t longestGapMs = 0;
+    const auto isNewcomer = [&newcomers](const RebalanceRun::Departure& one) { return newcomers.contains(one.member); };
+    for (std::size_t at = 0; at < std::min(steps.size(), kMaxRolloutSteps) && oldMembers > 0; ++at) {
+        const MembershipStep& step = steps[at];
+        const std::int64_t gapMs = at > 0 ? gapBefore(steps, at) : 0;
+        const bool keepsPace = replaced > 1 && gapMs <= std::max(kMaxCloseGapMs, longestGapMs * 3 / 2);
+        if (gapMs > kMaxRolloutGapMs || step.endsEmpty ||
+            (std::ranges::any_of(step.departures, isNewcomer) && !(keepsPace && departed < oldMembers))) {
+            break;
+        }
+        longestGapMs = std::max(longestGapMs, gapMs);
+        for (const RebalanceRun::Departure& departure : step.departures) {
+            departed += newcomers.erase(departure.member) == 0 ? 1 : 0;
+        }
+        newcomers.insert(step.joined.begin(), step.joined.end());
+        if (!step.changesMembers()) {
+            length += keepsPace && length == at ? 1 : 0;
+        } else if (departed > 0 && newcomers.size() == departed) {
+            if (++balances > 1 || longestGapMs <= kMaxCloseGapMs || departed >= oldMembers) {
+                length = at + 1;
+                replaced = departed;
+            }
+        } else if (length == at && keepsPace) {
+            length = at + 1;
+        }
+        if (departed >= oldMembers && newcomers.size() >= departed) {
+            // The group may have grown meanwhile.
+            length = longestGapMs <= kMaxCloseGapMs && departed > 1 ? at + 1 : length;
+            break;
+        }
+    }
+    return hasOutstandingGap(steps.first(length)) ? 0 : length;
+}
+
+class RunFinder {
+public:
+    explicit RunFinder(const TimelineSnapshot& timeline)
+        : m_timeline(timeline), m_steps(membershipSteps(timeline)), m_loops(loopPeriods(timeline)) {}
+
+    RebalanceRuns find() {
+        RebalanceRuns runs;
+        for (std::size_t first = 0; first < m_steps.size();) {
+            const std::size_t loopLength = lengthOfLoop(first);
+            const std::size_t length = loopLength > 0 ? loopLength : lengthOfRun(first);
+            const Steps steps = Steps(m_steps).subspan(first, length);
+            RebalanceRun run = runOf(steps);
+            run.isLoop = loopLength > 0;
+            run.kind = run.isLoop ? loopKind(run) : kindOf(run, steps.front());
+            runs.list.push_back(std::move(run));
+            first += length;
+        }
+        return runs;
+    }
+
+private:
+    // The first crash of a member that had been running for long comes just before the loop of its successors.
+    bool isInLoop(const MembershipStep& step) const {
+        const std::int64_t leadMs = step.departures.empty() ? 0 : kMaxCloseGapMs;
+        return std::ranges::any_of(m_loops, [&](const LaneSpan& loop) {
+            return step.toMs >= loop.fromMs - leadMs && step.fromMs <= loop.toMs;
+        });
+    }
+
+    std::size_t lengthOfLoop(std::size_t first) const {
+        std::size_t end = first;
+        while (end < m_steps.size() && isInLoop(m_steps[end])) {
+            ++end;
+        }
+        while (end > first && end < m_steps.size() && m_steps[end].departures.empty() &&
+               gapBefore(m_steps, end) <= kMaxCloseGapMs) {
+            ++end;
+        }
+        return end - first;
+    }
+
+    // Kafka Connect's delays have sentences of their own.
+    bool standsAlone(const MembershipStep& step) const {
+        return step.isRebalance && (connectDelayAfter(m_timeline, step.rebalance) ||
+                                    (step.rebalance > 0 && connectDelayAfter(m_timeline, step.rebalance - 1)));
+    }
+
+    std::size_t lengthOfRun(std::size_t first) {
+        if (standsAlone(m_steps[first])) {
+            return 1;
+        }
+        m_boundary = std::max(m_boundary, first + 1);
+        while (m_boundary < m_steps.size() && !standsAlone(m_steps[m_boundary]) && !isInLoop(m_steps[m_boundary])) {
+            ++m_boundary;
+        }
+        const Steps steps = Steps(m_steps).subspan(first, m_boundary - first);
+        std::size_t length = outageLength(steps);
+        if (length == 0 && steps.front().changesMembers()) {
+            length = replacementLength(steps);
+        }
+        if (length == 0) {
+            length = scalingLength(steps);
+        }
+        while (length < steps.size() && !steps[length].changesMembers() && isFollowUp(steps[length]) &&
+               gapBefore(steps, length) <= kMaxFollowUpGapMs) {
+            ++length;
+        }
+        return length;
+    }
+
+    bool isFollowUp(const MembershipStep& step) const {
+        return std::ranges::all_of(m_timeline.rebalances[step.rebalance].triggers, [](const RebalanceTrigger& trigger) {
+            return trigger.reason == GroupReason::Unknown || trigger.reason == GroupReason::Rejoined ||
+                   trigger.reason == GroupReason::LeaderRejoined;
+        });
+    }
+
+    static RebalanceRun runOf(Steps steps) {
+        RebalanceRun run{.fromMs = steps.front().fromMs,
+                         .toMs = steps.back().toMs,
+                         .firstRebalance = steps.front().rebalance,
+                         .isOneByOne = true,
+                         .endsEmpty = steps.back().endsEmpty};
+        for (const MembershipStep& step : steps) {
+            run.fromMs = std::min(run.fromMs, step.fromMs);
+            run.rebalances += step.isRebalance ? 1 : 0;
+            run.joined += step.joined.size();
+            run.departures.insert(run.departures.end(), step.departures.begin(), step.departures.end());
+            run.wasEmpty = run.wasEmpty || step.endsEmpty;
+            run.isOneByOne = run.isOneByOne && step.joined.size() <= 1 && run.joined <= run.departures.size() + 1 &&
+                             run.departures.size() <= run.joined + 1;
+        }
+        return run;
+    }
+
+    // Cron starts a job at most once a minute, and it ends by leaving.
+    static EventKind loopKind(const RebalanceRun& run) {
+        const bool isFrequent =
+            run.toMs == kStillGoing || run.toMs - run.fromMs < kMinJobPeriodMs * (std::ssize(run.departures) - 1);
+        const bool isStatic = std::ranges::all_of(run.departures, [](const RebalanceRun::Departure& departure) {
+            return departure.reason == GroupReason::StaticReplaced;
+        });
+        const bool hasCrashes = 2 * run.failures() > run.departures.size();
+        return hasCrashes || (isFrequent && !isStatic) ? EventKind::CrashLoop : EventKind::Restart;
+    }
+
+    static EventKind kindOf(const RebalanceRun& run, const MembershipStep& first) {
+        const std::size_t replaced = std::min(run.joined, run.departures.size());
+        if (run.wasEmpty && run.failures() > 0) {
+            return EventKind::Outage;
+        }
+        if (replaced > 0) {
+            return replaced == 1 || run.wasEmpty ? EventKind::Restart : EventKind::Deployment;
+        }
+        if (run.joined > 0) {
+            return first.membersBefore == 0 ? EventKind::Start : EventKind::Scaling;
+        }
+        const bool areAllLeaving = std::ranges::all_of(
+            run.departures, [](const RebalanceRun::Departure& departure) { return !isFailure(departure.reason); });
+        return !run.departures.empty() && areAllLeaving ? EventKind::Scaling : EventKind::Rebalance;
+    }
+
+    const TimelineSnapshot& m_timeline;
+    std::vector<MembershipStep> m_steps;
+    std::vector<LaneSpan> m_loops;
+    std::size_t m_boundary = 0;  // the next step that no run may include
+};
+
+}  // namespace
+
+std::string_view eventKindName(EventKind kind) {
+    constexpr auto kNames = std::to_array<std::string_view>(
+        {"start", "deployment", "scaling", "restart", "crashLoop", "outage", "reset", "rebalance", "other"});
+    return kNames.at(static_cast<std::size_t>(kind));
+}
+
+std::size_t RebalanceRun::failures() const {
+    return static_cast<std::size_t>(std::ranges::count_if(departures, isFailure, &Departure::reason));
+}
+
+std::size_t RebalanceRuns::positionAt(std::int64_t timeMs) const {
+    return static_cast<std::size_t>(std::ranges::lower_bound(list, timeMs, {}, &RebalanceRun::toMs) - list.begin());
+}
+
+std::shared_ptr<const RebalanceRuns> rebalanceRuns(const TimelineSnapshot& timeline) {
+    return timeline.runs.get([&timeline] { return RunFinder(timeline).find(); });
+}
+
+// A period belongs to the run that ended it. One that lasts, and one that Kafka Connect chose, belong to the run that
+// began it.
+UnreadCost runCost(const TimelineSnapshot& timeline, std::size_t position) {
+    const auto unread = unreadPartitions(timeline);
+    const auto runs = rebalanceRuns(timeline);
+    const RebalanceRun& run = runs->list[position];
+    const std::int64_t previousEndMs = position > 0 ? runs->list[position - 1].toMs : 0;
+    const std::int64_t endMs = std::min(run.toMs, timeline.lastMs);
+    const bool isConnect = timeline.protocolType == "connect";
+    UnreadSum sum;
+    const auto add = [&](const UnreadPeriod& period) {
+        const bool beginsHere = period.fromMs > previousEndMs && period.fromMs <= run.toMs;
+        if (period.cause == UnreadCause::NoMembers) {
+            sum.add(period, beginsHere ? 0 : run.fromMs, endMs);
+        } else if (beginsHere || (period.toMs != kStillGoing && !isConnect)) {
+            sum.add(period, 0, timeline.lastMs);
+            if (period.toMs == kStillGoing) {
+                sum.markIncomplete();
+            }
+        }
+    };
+    std::ranges::for_each(unread->endingIn(previousEndMs, isConnect ? kStillGoing : run.toMs), add);
+    if (!isConnect && run.toMs != kStillGoing) {
+        std::ranges::for_each(unread->endingIn(kStillGoing - 1, kStillGoing), add);
+    }
+    if (run.toMs == kStillGoing || !unread->isKnown(run.fromMs, run.toMs)) {
+        sum.markIncomplete();
+    }
+    return sum.cost();
+}
+
+}  // namespace brokerscope

@@ -1,0 +1,23 @@
+#pragma once
+
+#include "core/text/groups/event_sentence.h"
+#include "core/text/groups/group_event_text.h"
+
+namespace brokerscope {
+
+// The figures of events and ranges in words. A bound is marked with ≥ or ≤, and an unknown figure is empty.
+
+std::string pauseLabel(const Figure& ms);                      // "62 s", "≥ 4.0 s"
+std::string partitionSecondsLabel(const Figure& partitionMs);  // "5,903"
+std::string countFigureLabel(const Figure& count);             // "4,875"
+// Whether no partition can have paused.
+bool isFree(const UnreadCost& cost);
+
+// "All 120 partitions paused, for up to 62 s", without a full stop. Empty: none did, or that is unknown.
+std::string pauseHeadline(const TimelineSnapshot& timeline, const UnreadCost& cost);
+// "Cost: 5,903 partition-seconds, longest pause 62 s, 17 rebalances, peak lag 4,875." Empty: it has no figure.
+std::string costLine(const EventSentence& event);
+// "It cost 5.8 times as much as the deployment of 10:20:34." Empty: there is nothing to compare it with.
+std::string comparisonText(const EventSentence& event, const EventTextOptions& options = {});
+
+}  // namespace brokerscope
