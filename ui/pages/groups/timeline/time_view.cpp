@@ -98,6 +98,9 @@ void TimeView::scaleChanged() {
     if (m_scale.isFollowing() != std::exchange(m_wasFollowing, m_scale.isFollowing())) {
         Q_EMIT followingChanged(m_wasFollowing);
     }
+    if (m_selected != std::exchange(m_reported, m_selected)) {
+        Q_EMIT selectedPeriodChanged();
+    }
 }
 
 void TimeView::setFollowing(bool following) {

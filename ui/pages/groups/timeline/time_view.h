@@ -15,6 +15,8 @@ class TimeAxis;
 struct TimePeriod {
     std::int64_t fromMs = 0;
     std::int64_t toMs = 0;
+
+    bool operator==(const TimePeriod&) const = default;
 };
 
 // What the user has chosen of the time axis, to be shown by another view or for other data.
@@ -65,6 +67,7 @@ Q_SIGNALS:
     void followingChanged(bool following);
     // Another stretch of time is shown, or at another place.
     void rangeChanged();
+    void selectedPeriodChanged();  // see selectedPeriod()
     void pointerMoved(qint64 timeMs);  // -1: it is not over the time axis
 
 protected:
@@ -115,6 +118,7 @@ private:
     double m_grownMsPerPixel = 0;  // as growSpan() left the scale; another one was chosen
     std::int64_t m_hoveredMs = -1;
     std::optional<TimePeriod> m_selected;  // of no length: a moment that was entered
+    std::optional<TimePeriod> m_reported;  // at the last selectedPeriodChanged()
     std::optional<TimeScale> m_fitted;     // as showAll() left it for data that has ended
     std::optional<ChosenRange> m_pending;  // until the view has a size
     bool m_isLive = false;

@@ -78,6 +78,21 @@ void TimelineView::setWords(TimelineWords words) {
     viewport()->update();
 }
 
+void TimelineView::setEvents(std::vector<EventSentence> events) {
+    m_events = std::move(events);
+    viewport()->update();
+}
+
+void TimelineView::setLag(const GroupLag& lag) {
+    m_lag = lag;
+    viewport()->update();
+}
+
+void TimelineView::selectEvent(std::int64_t fromMs, std::int64_t toMs) {
+    m_selectedEvent = {.fromMs = fromMs, .toMs = toMs};
+    viewport()->update();
+}
+
 void TimelineView::setBrokerEvents(std::vector<EventSentence> events) {
     m_brokerEvents = std::move(events);
     updateSizes();

@@ -32,6 +32,10 @@ public:
     // The same group as it is now; time passed. What is still going ends at `endMs`.
     void refresh(const SharedTimeline& timeline, std::int64_t endMs, Statuses statuses = {});
     void setWords(TimelineWords words);
+    // The group's events, newest first. Those with a caption get a flag. setTimeline() clears them.
+    void setEvents(std::vector<EventSentence> events);
+    // The latest reading, which adds stuck and silent partitions to those not read. setTimeline() clears it.
+    void setLag(const GroupLag& lag);
     // They get a row while there are any.
     void setBrokerEvents(std::vector<EventSentence> events);
     const std::vector<EventSentence>& brokerEvents() const { return m_brokerEvents; }
@@ -53,6 +57,8 @@ public:
     void setLegendVisible(bool isVisible);
     // 0: none. Comes into view.
     void selectRebalance(std::uint32_t number);
+    // Shades that period, which may end at kStillGoing; (0, 0): none. Does not move the view, and emits nothing.
+    void selectEvent(std::int64_t fromMs, std::int64_t toMs);
     void goToRebalance(int step);  // 1: the next one, -1: the one before
     void selectRow(LaneRow row);
     void selectMoment(std::int64_t timeMs, MemberIndex member);  // and the latest rebalance by then; member may be None
@@ -64,6 +70,7 @@ public:
 Q_SIGNALS:
     void selectionChanged(const brokerscope::TimelineSelection& selection);
     void evidenceWanted();
+    void eventClicked(const brokerscope::EventSentence& event);  // its flag
 
 protected:
     TimelineFrame frame() const override;
@@ -95,7 +102,10 @@ private:
     TimelineWords m_words;
     Statuses m_statuses;
     TimelineSelection m_selection;
+    std::vector<EventSentence> m_events;
     std::vector<EventSentence> m_brokerEvents;
+    GroupLag m_lag;
+    TimePeriod m_selectedEvent;
     MemberIndex m_pointedMember = MemberIndex::None;
     int m_fullHeight = 0;
     bool m_hasRowPerMember = false;
