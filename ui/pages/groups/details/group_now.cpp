@@ -6,7 +6,7 @@
 #include "core/groups/lag/lag_episodes.h"
 #include "core/groups/lag/partial_lag.h"
 #include "core/groups/timeline/member_names.h"
-#include "core/groups/timeline/rebalance_stall.h"
+#include "core/groups/timeline/unread_period.h"
 #include "core/text/groups/group_labels.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/groups/timeline/member_rows.h"
@@ -304,7 +304,7 @@ LaneStatus GroupNow::ofGroup(std::int64_t nowMs) const {
         return {{state}};
     }
     if (const LaneSpan& latest = m_timeline->rebalances.back().span; latest.toMs == kStillGoing) {
-        const bool isLong = nowMs - latest.fromMs >= kMinRebalanceStallMs;
+        const bool isLong = nowMs - latest.fromMs >= kMinHarmfulPauseMs;
         return {{tr("rebalancing for %1").arg(elapsedSince(latest.fromMs, nowMs)), state},
                 isLong ? StatusKind::Warning : StatusKind::Neutral};
     }
