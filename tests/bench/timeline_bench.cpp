@@ -5,6 +5,7 @@
 #include "bench_life.h"
 
 #include "core/groups/group_timeline.h"
+#include "core/text/groups/event_sentences.h"
 #include "ui/pages/groups/overview/overview_view.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
 
@@ -108,8 +109,13 @@ int main(int argc, char** argv) {
     view.setZone(QTimeZone::utc());
     view.resize(1400, 800);
     view.setTimeline(timeline.snapshot(), false);
-    view.setPartitionsOpen(true);
+    clock.restart();
+    const std::size_t steps = view.unread().unread().steps().size();
+    fmt::print("partitions not read: {} steps measured in {:.0f} ms\n", steps, millis(clock));
+    view.setEvents(timelineEvents(*view.shown(), {}));
     view.showAll();
+    measure(view, "folded", [&](int) {});
+    view.setPartitionsOpen(true);
     measure(view, "whole", [&](int) {});
     measure(view, "scrolled", [&](int frame) {
         QScrollBar* bar = view.verticalScrollBar();
@@ -117,6 +123,10 @@ int main(int argc, char** argv) {
     });
     measure(view, "zoomed", [&](int frame) { view.showSpan((timeline.lastMs() - kLifeBeginMs) / (1 + frame % 50)); });
     measure(view, "stepped", [&](int) { view.goToRebalance(-1); });
+    view.setColourByOwner(true);
+    view.setPartitionsOpen(true);
+    view.showAll();
+    measure(view, "by owner", [&](int) {});
     measureAllGroups();
     return 0;
 }

@@ -51,26 +51,9 @@ QByteArray encodedPng(const QImage& image) {
     return bytes;
 }
 
-// The time that is in view, with every row, below the group's name and above its lag.
-QByteArray pngOf(const GroupsPage& page, const TimelineSnapshot& timeline, const QTimeZone& zone) {
-    constexpr std::size_t kMaxRows = 100;
-    const TimelineView& shown = page.timeline();
-    const int line = shown.fontMetrics().height();
-    TimelineView view;
-    view.setAttribute(Qt::WA_DontShowOnScreen);
-    view.setZone(zone);
-    view.setWords(timelineWords(view, [&timeline] { return timeline.lastMs; }));
-    view.resize(shown.width(),
-                12 * line + (line + 6) * static_cast<int>(std::min(kMaxRows, shown.rows().members().size() +
-                                                                                 shown.rows().partitions().size())));
-    view.show();
-    view.setLegendVisible(true);
-    view.setBrokerEvents(shown.brokerEvents());
-    view.setRowPerMember(shown.hasRowPerMember());
-    view.setTimeline(shown.shown(), false, shown.statuses());
-    view.refresh(shown.shown(), timeline.lastMs, shown.statuses());
-    view.setChosenRange({.selected = shown.selectedPeriod()});
-    view.showRange(shown.scale().fromMs(), shown.scale().toMs());
+// What the view shows, below the group's name and above its lag.
+QImage titledPicture(const GroupsPage& page, TimelineView& view) {
+    const int line = view.fontMetrics().height();
     LineChart& lag = page.lag();
     const QRect title(line / 2, 0, view.viewport()->width() - line, 2 * line);
     QImage image((view.viewport()->size() + QSize(0, title.height() + (lag.isHidden() ? 0 : lag.height()))) *
@@ -81,7 +64,7 @@ QByteArray pngOf(const GroupsPage& page, const TimelineSnapshot& timeline, const
     QPainter painter(&image);
     painter.setPen(Palette::of(view.palette()).text);
     painter.setFont(headingFont());
-    painter.drawText(title, Qt::AlignVCenter, QString::fromStdString(escapedName(timeline.group)));
+    painter.drawText(title, Qt::AlignVCenter, QString::fromStdString(escapedName(page.group().toStdString())));
     if (!lag.isHidden()) {
         lag.showTime(view.scale().fromMs(), view.scale().toMs(), view.timeLeft(),
                      std::max(1, view.width() - view.timeRight()));
@@ -92,7 +75,48 @@ QByteArray pngOf(const GroupsPage& page, const TimelineSnapshot& timeline, const
     painter.translate(0, title.height());
     view.paintPicture(painter);
     painter.end();
-    return encodedPng(image);
+    return image;
+}
+
+// The time that is in view, with every row and the legend.
+QByteArray pngOf(const GroupsPage& page, const TimelineSnapshot& timeline, const QTimeZone& zone) {
+    constexpr int kMaxLines = 150;
+    const TimelineView& shown = page.timeline();
+    TimelineView view;
+    view.setAttribute(Qt::WA_DontShowOnScreen);
+    view.setZone(zone);
+    view.setWords(timelineWords(view, [&timeline] { return timeline.lastMs; }));
+    view.resize(shown.size());
+    view.show();
+    view.setLegendVisible(true);
+    view.setBrokerEvents(shown.brokerEvents());
+    view.setColourByOwner(shown.folded() == nullptr);
+    view.setRowPerMember(shown.hasRowPerMember());
+    view.setTimeline(shown.shown(), false, shown.statuses());
+    view.refresh(shown.shown(), timeline.lastMs, shown.statuses());
+    view.setEvents(shown.events());
+    view.setLag(shown.lag());
+    view.setChosenRange({.selected = shown.selectedPeriod()});
+    view.showRange(shown.scale().fromMs(), shown.scale().toMs());
+    view.resize(shown.width(), std::min(view.sizeHint().height(), kMaxLines * shown.fontMetrics().height()));
+    return encodedPng(titledPicture(page, view));
+}
+
+QImage overviewPicture(OverviewView& view) {
+    QImage image(view.viewport()->size() * kPictureRatio, QImage::Format_RGB32);
+    image.setDevicePixelRatio(kPictureRatio);
+    QPainter painter(&image);
+    view.paintPicture(painter);
+    painter.end();
+    return image;
+}
+
+void copyPicture(const GroupsPage& page) {
+    if (page.feed() != nullptr && page.showsAllGroups()) {
+        QGuiApplication::clipboard()->setImage(overviewPicture(page.allGroups().view()));
+    } else if (page.feed() != nullptr && page.now() != nullptr) {
+        QGuiApplication::clipboard()->setImage(titledPicture(page, page.timeline()));
+    }
 }
 
 #ifndef BROKERSCOPE_NO_SVG
@@ -129,12 +153,7 @@ QByteArray htmlPageOf(const GroupsPage& page, const InvestigationFeed& feed, con
 // Of the groups that the filter leaves.
 QByteArray allGroupsContent(TimelineBar::Export kind, OverviewView& view, const InvestigationFeed& feed) {
     if (kind == TimelineBar::Export::Png) {
-        QImage image(view.viewport()->size() * kPictureRatio, QImage::Format_RGB32);
-        image.setDevicePixelRatio(kPictureRatio);
-        QPainter painter(&image);
-        view.paintPicture(painter);
-        painter.end();
-        return encodedPng(image);
+        return encodedPng(overviewPicture(view));
     }
     std::set<std::string> groups;
     for (const OverviewView::Lane& lane : view.content().lanes) {
@@ -208,11 +227,7 @@ void connectSharing(GroupsPage& page) {
     for (const TimelineBar* bar : {&page.bar(), &page.allGroups().bar()}) {
         QObject::connect(bar, &TimelineBar::exportWanted, &page,
                          [&page](TimelineBar::Export kind) { askToExport(page, kind); });
-        QObject::connect(bar, &TimelineBar::pictureCopyWanted, &page, [&page] {
-            if (page.feed() != nullptr && (page.showsAllGroups() || page.now() != nullptr)) {
-                QGuiApplication::clipboard()->setImage(QImage::fromData(contentOf(TimelineBar::Export::Png, page)));
-            }
-        });
+        QObject::connect(bar, &TimelineBar::pictureCopyWanted, &page, [&page] { copyPicture(page); });
         QObject::connect(bar, &TimelineBar::eventsCopyWanted, &page,
                          [&page] { QGuiApplication::clipboard()->setText(page.events().text()); });
     }

@@ -63,7 +63,8 @@ private:
                               [this](const OwnershipInterval& interval) { writeOwnership(interval); });
                 return;
             default:
-                m_lines.append(QCoreApplication::translate("TimelineTips", "Click to expand or collapse"));
+                m_lines.append(
+                    QCoreApplication::translate("TimelineTips", "Click or press Space to expand or collapse"));
         }
     }
 
@@ -227,6 +228,82 @@ private:
     QStringList m_lines;
 };
 
+// Of the pixel column.
+QString unreadTip(const TimelineView& view, const TimelineHit& hit) {
+    const UnreadTrack& track = view.unread();
+    const std::int64_t toMs = hit.timeMs + static_cast<std::int64_t>(view.scale().msPerPixel());
+    const UnreadTrack::Level level = track.peak(hit.timeMs, toMs);
+    QStringList lines{QCoreApplication::translate("TimelineTips", "Not read at %1: %2 of %3")
+                          .arg(clockText(hit.timeMs, QTimeZone::systemTimeZone()), grouped(level.partitions),
+                               grouped(track.maximum()))};
+    if (level.harmful > 0) {
+        lines.append(QCoreApplication::translate("TimelineTips", "Stuck, or in a pause with a warning: %1")
+                         .arg(grouped(level.harmful)));
+    }
+    if (!track.unread().isKnown(hit.timeMs, toMs)) {
+        lines.append(QCoreApplication::translate("TimelineTips", "The sources may hide further pauses here."));
+    }
+    return lines.join(u'\n');
+}
+
+QString pauseTip(const UnreadPeriod* period, std::int64_t nowMs) {
+    if (period == nullptr || period->fromMs >= period->toMs) {
+        return {};
+    }
+    return QCoreApplication::translate("TimelineTips", "not read for %1, from %2")
+        .arg(spanText(std::min(period->toMs, nowMs) - period->fromMs),
+             clockText(period->fromMs, QTimeZone::systemTimeZone()));
+}
+
+// Its name, its state, and the first of its silent members.
+QStringList foldTip(const TimelineView& view, LaneRow row, std::int64_t nowMs) {
+    constexpr qsizetype kMaxLines = 5;
+    const MemberFold* fold = view.folded()->foldOf(row);
+    const TopicBand* band = view.folded()->bandOf(row);
+    QStringList lines{view.folded()->nameOf(row, QTimeZone::systemTimeZone())};
+    if (fold != nullptr && !fold->stem.empty()) {
+        lines.front() = QString::fromStdString(fold->stem);
+    }
+    const TimelineView::Statuses& statuses = view.statuses();
+    if (statuses != nullptr && band != nullptr) {
+        lines.append(statuses->ofPartitions(band->lanes).texts.value(0));
+    } else if (statuses != nullptr && fold != nullptr) {
+        lines.append(statuses->ofMembers(fold->byJoin, nowMs).texts.value(0));
+        for (const std::uint32_t member : fold->byJoin) {
+            if (lines.size() < kMaxLines && statuses->silentSinceMs(MemberIndex{member}) >= 0) {
+                lines.append(statuses->silenceText(MemberIndex{member}, nowMs));
+            }
+        }
+    }
+    return lines;
+}
+
+// What the snapshot alone does not show.
+QStringList troubleTip(const TimelineView& view, const TimelineHit& hit, std::int64_t nowMs) {
+    if (hit.part == TimelineHit::Part::Unread) {
+        return {unreadTip(view, hit)};
+    }
+    const LaneRow row = hit.row.value_or(LaneRow());
+    if (row.kind == LaneKind::Member && view.statuses() != nullptr) {
+        return {view.statuses()->silenceText(MemberIndex{row.index}, nowMs)};
+    }
+    if (row.kind == LaneKind::Partition && hit.part == TimelineHit::Part::Bars) {
+        return {pauseTip(unreadPeriodAt(view.unread().unread(), PartitionIndex{row.index}, hit.timeMs), nowMs)};
+    }
+    return view.folded() != nullptr && view.folded()->parentOf(row) == row ? foldTip(view, row, nowMs) : QStringList();
+}
+
+QString viewTip(const TimelineView& view, const TimelineHit& hit, std::int64_t nowMs) {
+    if (view.shown() == nullptr) {
+        return {};
+    }
+    QStringList lines = troubleTip(view, hit, nowMs);
+    lines.insert(hit.row && hit.row->isLane() ? 0 : lines.size(),
+                 timelineTip(view.shown(), hit, nowMs, QTimeZone::systemTimeZone()));
+    lines.removeAll(QString());
+    return lines.join(u'\n');
+}
+
 }  // namespace
 
 QString markText(const LaneMark& mark) {
@@ -281,14 +358,7 @@ TimelineWords timelineWords(const TimelineView& view, const std::function<std::i
             .partition = [&view](const PartitionLane& lane) { return partitionText(*view.shown(), lane); },
             .assignment = [&view](const SharedAssignment& held) { return assignmentShown(held, *view.shown()); },
             .duration = [](std::int64_t ms) { return spanText(ms); },
-            .flag = [&view](std::size_t first,
-                            std::size_t last) { return stringListOf({triggerSummary(*view.shown(), first, last)}); },
-            .toolTip =
-                [&view, nowMs](const TimelineHit& hit) {
-                    return view.shown() != nullptr
-                               ? timelineTip(view.shown(), hit, nowMs(), QTimeZone::systemTimeZone())
-                               : QString();
-                }};
+            .toolTip = [&view, nowMs](const TimelineHit& hit) { return viewTip(view, hit, nowMs()); }};
 }
 
 }  // namespace brokerscope

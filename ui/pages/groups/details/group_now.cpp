@@ -7,6 +7,7 @@
 #include "core/groups/lag/partial_lag.h"
 #include "core/groups/timeline/member_names.h"
 #include "core/groups/timeline/unread_period.h"
+#include "core/text/groups/event_sentences.h"
 #include "core/text/groups/group_labels.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/groups/timeline/member_rows.h"
@@ -44,6 +45,7 @@ GroupNow::GroupNow(const SharedTimeline& timeline, GroupLag lag, bool isLive, bo
     , m_tasks(lanesOfTasks(*timeline)) {
     if (m_lag.partitions != nullptr) {
         joinLag();
+        sumRates();
     }
     placeEpisodes();
     for (const auto& [lane, row] : m_lagByLane) {
@@ -91,7 +93,17 @@ void GroupNow::joinLag() {
             }
         }
     }
-    m_timeline = std::move(joined);
+    if (joined->lanes.partitions.size() > m_timeline->lanes.partitions.size()) {
+        m_timeline = std::move(joined);  // otherwise the original stays, with what was derived from it
+    }
+}
+
+void GroupNow::sumRates() {
+    for (std::size_t at = 0; at < m_lag.partitions->size(); ++at) {
+        const PartitionVerdict& verdict = *lagRow(m_lag, at).verdict;
+        std::int64_t& sum = m_readPerHour[verdict.ownerId];
+        sum = sum < 0 || verdict.readPerHour < 0 ? -1 : saturatedSum(sum, verdict.readPerHour);
+    }
 }
 
 void GroupNow::placeEpisodes() {
@@ -246,6 +258,11 @@ std::int64_t GroupNow::silentSinceMs(MemberIndex member) const {
     return silent != nullptr ? silent->sinceMs : -1;
 }
 
+QString GroupNow::silenceText(MemberIndex member, std::int64_t nowMs) const {
+    const SilentMember* silent = silence(member);
+    return silent != nullptr ? QString::fromStdString(silenceSentence(*silent, nowMs)) : QString();
+}
+
 QString GroupNow::trend() const {
     std::int64_t perHour = 0;
     for (const auto& [lane, row] : m_lagByLane) {
@@ -335,17 +352,51 @@ LaneStatus GroupNow::ofMember(MemberIndex member, std::int64_t nowMs) const {
     if (partitionCount(*last.assigned) > 0) {
         assignments.prepend(assignmentShown(last.assigned, *m_timeline));
     }
-    LaneStatus status;
     if (const SilentMember* silent = silence(member)) {
         const QString length = tr("silent for %1").arg(elapsedSince(silent->sinceMs, nowMs));
         return {{assignments.front() + QStringLiteral(" · ") + length, length}, StatusKind::Warning};
     }
-    if (const LaneMark* commit = lastCommit(member); commit != nullptr && m_isLive) {
-        for (const QString& assignment : assignments) {
-            status.texts.append(tr("%1 · committed %2 ago").arg(assignment, elapsedSince(commit->timeMs, nowMs)));
+    return {assignments};
+}
+
+LaneStatus GroupNow::ofMembers(std::span<const std::uint32_t> members, std::int64_t nowMs) const {
+    int running = 0;
+    int silent = 0;
+    std::int64_t silentSinceMs = nowMs;
+    std::int64_t perHour = 0;
+    std::map<std::string_view, int> departures;
+    for (const std::uint32_t member : members) {
+        const MemberLane& lane = m_timeline->lanes.members[member];
+        if (hasLeft(lane, *m_timeline)) {
+            ++departures[reasonLabel(departureReason(m_timeline->incidents, MemberIndex{member}, lifeOf(lane).toMs),
+                                     true)];
+        } else if (const SilentMember* one = silence(MemberIndex{member})) {
+            ++silent;
+            silentSinceMs = std::min(silentSinceMs, one->sinceMs);
+        } else {
+            ++running;
+            if (const auto rate = m_readPerHour.find(lane.memberId); rate != m_readPerHour.end()) {
+                perHour = perHour < 0 || rate->second < 0 ? -1 : saturatedSum(perHour, rate->second);
+            }
         }
     }
-    status.texts.append(assignments);
+    QStringList parts;
+    if (silent > 0) {
+        parts.append(tr("%1 silent for %2").arg(grouped(silent), elapsedSince(silentSinceMs, nowMs)));
+    }
+    if (running > 0) {
+        parts.append((isUnobserved() ? tr("%1 when last seen") : tr("%1 running")).arg(grouped(running)));
+    }
+    for (const auto& [reason, count] : departures) {
+        parts.append(grouped(count) + u' ' + QString::fromStdString(std::string(reason)));
+    }
+    if (perHour > 0) {
+        parts.append(tr("%1 records/s").arg(QString::fromStdString(hourlyRateText(perHour)).section(u'/', 0, 0)));
+    }
+    LaneStatus status{.kind = silent > 0 ? StatusKind::Warning : StatusKind::Neutral};
+    for (; !parts.isEmpty(); parts.removeLast()) {
+        status.texts.append(parts.join(QStringLiteral(" · ")));
+    }
     return status;
 }
 

@@ -44,12 +44,15 @@ public:
     QString title() const override { return presentTitle(m_isLive, m_isPaused); }
     std::span<const LaneProblem> problemsOf(LaneRow row) const override;
     LaneStatus ofRow(LaneRow row, std::int64_t nowMs) const override;
+    LaneStatus ofMembers(std::span<const std::uint32_t> members, std::int64_t nowMs) const override;
     LaneStatus ofPartitions(std::span<const std::uint32_t> lanes) const override;
     std::int64_t silentSinceMs(MemberIndex member) const override;
+    QString silenceText(MemberIndex member, std::int64_t nowMs) const override;
     const std::vector<std::uint32_t>& problems() const override { return m_problems; }
 
 private:
     void joinLag();
+    void sumRates();
     void placeEpisodes();
     void addLag(std::uint32_t lane, LagRow row);
     QString lagText(std::span<const std::uint32_t> lanes) const;
@@ -72,6 +75,7 @@ private:
     std::vector<LaneProblem> m_episodes;
     std::unordered_map<std::uint32_t, std::vector<LaneProblem>> m_episodesByLane;
     std::map<MemberIndex, SilentMember> m_silent;
+    std::unordered_map<std::string_view, std::int64_t> m_readPerHour;  // by member id; -1: unknown
 };
 
 }  // namespace brokerscope

@@ -1,6 +1,8 @@
 #include "ui/pages/groups/overview/overview_view.h"
 
-#include "ui/pages/groups/timeline/bar_painter.h"
+#include "ui/pages/groups/drawing/bar_painter.h"
+#include "ui/pages/groups/drawing/lane_tracks.h"
+#include "ui/pages/groups/drawing/timeline_colours.h"
 #include "ui/pages/groups/timeline/broker_lane.h"
 #include "ui/pages/groups/timeline/timeline_legend.h"
 #include "ui/parts/group_health.h"
@@ -25,16 +27,15 @@ using SpanKind = ActivitySpan::Kind;
 constexpr int kLaneNameInset = 12;
 constexpr int kMinSpanWidth = 3;
 constexpr int kSnapPixels = 4;
-constexpr int kPresenceHeight = 6;
+constexpr int kPresenceHeight = 4;
 constexpr int kSpanInset = 4;
 constexpr qreal kPresenceStrength = 0.35;
-constexpr qreal kGrowingStrength = 0.45;
+constexpr int kResetMarkSize = 5;
 constexpr int kLaneTextFlags = Qt::AlignLeft | Qt::AlignVCenter | int{Qt::TextSingleLine};
 
 void paintActivity(QPainter& painter, const QRect& stretch, SpanKind kind, const Palette& palette) {
-    const int thinInset = (stretch.height() - kPresenceHeight) / 2;
-    const QRect thin = stretch.adjusted(0, thinInset, 0, -thinInset);
     const QRect thick = stretch.adjusted(0, kSpanInset, 0, -kSpanInset);
+    const QRect thin = thick.adjusted(0, thick.height() - kPresenceHeight, 0, 0);
     switch (kind) {
         case SpanKind::NoMembers:
             painter.fillRect(thin, palette.border);
@@ -50,15 +51,34 @@ void paintActivity(QPainter& painter, const QRect& stretch, SpanKind kind, const
             painter.fillRect(thin, palette.ok);
             return;
         case SpanKind::Growing:
-            painter.fillRect(thick, palette.blend(palette.warning, kGrowingStrength));
+            painter.fillRect(thick, growthColour(palette));
             return;
         case SpanKind::Stalled:
             painter.fillRect(thick, palette.error);
             return;
         case SpanKind::Paused:
-            painter.fillRect(thick, palette.text);
+            painter.fillRect(thick, pauseColour(palette));
             return;
     }
+}
+
+// A triangle that points down at a line.
+void paintResetMark(QPainter& painter, int x, const QRect& row, const Palette& palette) {
+    const QRect line(x, row.top() + 2, 1, row.height() - 2 - kSpanInset);
+    painter.fillRect(line, palette.accent);
+    for (int half = 1; half < kResetMarkSize; ++half) {
+        painter.fillRect(x - half, line.top(), (2 * half) + 1, kResetMarkSize + 1 - half, palette.accent);
+    }
+}
+
+std::vector<std::int64_t> resetTimes(const TimelineSnapshot& timeline) {
+    std::vector<std::int64_t> timesMs;
+    for (const LaneMark& mark : timeline.lanes.marks) {
+        if (mark.kind == LaneMark::Kind::OffsetReset || mark.kind == LaneMark::Kind::OffsetsSet) {
+            timesMs.push_back(mark.timeMs);
+        }
+    }
+    return timesMs;
 }
 
 QString activityName(SpanKind kind) {
@@ -79,6 +99,10 @@ void paintActivityLegend(const TimeAxis& axis) {
             paintActivity(axis.painter(), swatch.adjusted(0, -kSpanInset, 0, kSpanInset), kind, axis.palette());
         });
     }
+    legend.add(OverviewView::tr("offsets reset"), [&axis](const QRect& swatch) {
+        paintResetMark(axis.painter(), swatch.right() - kResetMarkSize, swatch.adjusted(0, -2, 0, kSpanInset),
+                       axis.palette());
+    });
 }
 
 // New lanes come last.
@@ -100,7 +124,7 @@ void paintOverviewStatus(const TimeAxis& axis, const QRect& row, const QString& 
     const QRect cell = axis.frame().nowCell(row);
     axis.painter().setFont(font);
     axis.painter().setPen(isProblem ? statusColour(axis.palette(), kind) : axis.palette().muted);
-    axis.painter().drawText(cell, kLaneTextFlags, QFontMetrics(font).elidedText(text, Qt::ElideMiddle, cell.width()));
+    axis.painter().drawText(cell, kLaneTextFlags, QFontMetrics(font).elidedText(text, Qt::ElideRight, cell.width()));
 }
 
 }  // namespace
@@ -174,6 +198,10 @@ std::set<std::string> OverviewView::visibleGroups() const {
 const std::vector<ActivitySpan>& OverviewView::spansOf(int lane) {
     Lane& shown = m_content.lanes.at(static_cast<std::size_t>(lane));
     if (!shown.spans) {
+        if (shown.timeline != nullptr) {
+            shown.unread.emplace(unreadWithLag(*shown.timeline, shown.lag));
+            shown.resetsMs = resetTimes(*shown.timeline);
+        }
         return shown.spans.emplace(shown.timeline != nullptr ? groupActivity(*shown.timeline, shown.lag)
                                                              : std::vector<ActivitySpan>());
     }
@@ -221,6 +249,12 @@ QString OverviewView::toolTipAt(QPoint point) {
             text = tr("%1 at %2, for %3")
                        .arg(text, clockText(span.fromMs, zone()), spanText(std::min(span.toMs, nowMs()) - span.fromMs));
         }
+        const std::vector<std::int64_t>& resetsMs = m_content.lanes.at(static_cast<std::size_t>(lane)).resetsMs;
+        const auto reset = std::ranges::find_if(
+            resetsMs, [&](std::int64_t timeMs) { return std::abs(xOf(timeMs) - point.x()) <= kSnapPixels; });
+        if (reset != resetsMs.end()) {
+            text += u'\n' + tr("offsets reset at %1").arg(clockText(*reset, zone()));
+        }
     }
     return m_names.at(lane) + u'\n' + text;
 }
@@ -257,18 +291,28 @@ void OverviewView::paintLane(const TimeAxis& axis, int lane) {
     paintActivity(painter, axis.stretch(m_content.beginMs, nowMs(), row), SpanKind::Unknown, axis.palette());
     std::pair<SpanKind, QRect> previous;
     for (const ActivitySpan& span : spansOf(lane)) {
+        if (span.kind >= SpanKind::Paused) {
+            break;  // the track has them
+        }
         const int minWidth = span.kind >= SpanKind::Growing ? kMinSpanWidth : 1;
         const std::pair drawn(span.kind, axis.stretch(span.fromMs, std::min(span.toMs, nowMs()), row, minWidth));
         if (!drawn.second.isEmpty() && std::exchange(previous, drawn) != drawn) {
             paintActivity(painter, drawn.second, span.kind, axis.palette());
         }
     }
+    const Lane& shown = m_content.lanes.at(static_cast<std::size_t>(lane));
+    if (shown.unread) {
+        shown.unread->paint(axis, row.adjusted(0, kSpanInset, 0, -kSpanInset),
+                            {.fromMs = shown.timeline->firstMs, .toMs = nowMs()});
+    }
+    onePerPixel(shown.resetsMs, scale(), 0, scale().width(), std::identity(), [&](std::size_t /*reset*/, int pixel) {
+        paintResetMark(painter, axis.frame().gutter + pixel, row, axis.palette());
+    });
     const QRect name(kLaneNameInset, row.top(), axis.frame().gutter - kLaneNameInset - Metrics::Spacing, row.height());
     painter.setFont(smallFont());
     painter.setPen(axis.palette().text);
     painter.drawText(name, kLaneTextFlags, m_elider.elided(m_names.at(lane), painter.fontMetrics(), name.width()));
-    const GroupHealth& health = m_content.lanes.at(static_cast<std::size_t>(lane)).health;
-    paintOverviewStatus(axis, row, overviewSummary(health), healthKind(health));
+    paintOverviewStatus(axis, row, overviewSummary(shown.health), healthKind(shown.health));
 }
 
 void OverviewView::paintHead(const TimeAxis& axis) const {

@@ -4,6 +4,7 @@
 #include "core/investigation/group_assessment.h"
 #include "core/text/groups/event_sentences.h"
 #include "ui/pages/groups/timeline/time_view.h"
+#include "ui/pages/groups/timeline/unread_track.h"
 #include "ui/widgets/behaviour/name_elider.h"
 
 #include <set>
@@ -23,7 +24,10 @@ public:
         GroupHealth health;
         SharedTimeline timeline = {};  // null: nothing is known
         GroupLag lag = {};
-        std::optional<std::vector<ActivitySpan>> spans = {};  // from when it is first in view
+        // From when it is first in view.
+        std::optional<std::vector<ActivitySpan>> spans = {};
+        std::optional<UnreadTrack> unread = {};
+        std::vector<std::int64_t> resetsMs = {};
     };
     struct Content {
         std::vector<Lane> lanes = {};                  // in their order

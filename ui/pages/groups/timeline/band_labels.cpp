@@ -1,6 +1,6 @@
 #include "ui/pages/groups/timeline/band_labels.h"
 
-#include "ui/pages/groups/timeline/bar_painter.h"
+#include "ui/pages/groups/drawing/bar_painter.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
 #include "ui/pages/groups/timeline/timeline_scene.h"
 #include "ui/style/member_colours.h"
@@ -20,13 +20,7 @@ constexpr int kTopicInset = 22;
 }  // namespace
 
 void BandLabels::addRow(const PartitionLane& lane, const QRect& row) {
-    const int line = QFontMetrics(m_scene.smallFont).height();
-    const int bandTop = m_topics.empty() ? row.top() : m_topics.front().rect.top();
-    const int minY = m_numbers.empty() ? bandTop + line / 3 : m_numbers.back().second + line;
     const std::optional<TaskId> task = GroupTasks(*m_scene.lanes.timeline()).ofLane(lane);
-    if (row.center().y() >= minY && row.center().y() + line / 2 <= m_scene.frame.rows().bottom()) {
-        m_numbers.emplace_back(task ? task->toString() : std::to_string(lane.partition), row.center().y());
-    }
     std::string name = lane.topic.empty() ? lane.topicId.toString() : lane.topic;
     if (task) {
         name = QCoreApplication::translate("Timeline", "subtopology ").toStdString() + task->subtopology;
@@ -70,18 +64,13 @@ void BandLabels::paint(QPainter& painter) const {
                              ownerColour(m_scene, block.owner));
         }
     }
-    painter.setPen(m_scene.palette.muted);
-    for (const auto& [partition, y] : m_numbers) {
-        painter.drawText(QRect(0, y, m_scene.frame.gutter - 2 * kBandInset, 1),
-                         Qt::AlignRight | Qt::AlignVCenter | int{Qt::TextDontClip}, QString::fromStdString(partition));
-    }
     painter.setPen(m_scene.palette.text);
     for (const TopicRows& topic : m_topics) {
         if (&topic != &m_topics.front()) {
             painter.fillRect(0, topic.rect.top(), m_scene.frame.gutter + m_scene.frame.timeWidth(), 1,
                              m_scene.palette.border);
         }
-        const QRect room(kTopicInset, topic.rect.top(), m_scene.frame.gutter - 2 * kTopicInset - kBandInset,
+        const QRect room(kTopicInset, topic.rect.top(), m_scene.frame.gutter - kTopicInset - kBandInset,
                          topic.rect.height());
         if (room.height() >= metrics.ascent()) {
             painter.drawText(room, kFlags,

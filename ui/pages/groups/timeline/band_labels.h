@@ -35,7 +35,6 @@ private:
     const TimelineScene& m_scene;
     std::vector<Block> m_blocks;
     std::vector<TopicRows> m_topics;
-    std::vector<std::pair<std::string, int>> m_numbers;  // of the partitions or tasks that have room for it, with its y
 };
 
 }  // namespace brokerscope

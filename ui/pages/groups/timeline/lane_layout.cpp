@@ -98,12 +98,26 @@ void LaneLayout::setPartitions(std::vector<std::uint32_t> order) {
     m_partitions.set(std::move(order));
 }
 
+void LaneLayout::setList(std::vector<ListedRow> rows) {
+    m_list = std::move(rows);
+    m_listTops.assign(1, 0);
+    for (const ListedRow& row : m_list) {
+        m_listTops.push_back(m_listTops.back() + row.height);
+    }
+}
+
 int LaneLayout::rowCount() const {
+    if (!m_list.empty()) {
+        return static_cast<int>(m_list.size());
+    }
     return kFirstMember + m_members.shown() + 1 + m_partitions.shown();
 }
 
 LaneRow LaneLayout::row(int number) const {
     const int row = std::clamp(number, 0, rowCount() - 1);
+    if (!m_list.empty()) {
+        return m_list[static_cast<std::size_t>(row)].row;
+    }
     const int heading = kFirstMember + m_members.shown();
     if (row < kFirstMember) {
         return {row == 0 ? LaneKind::State : LaneKind::MembersHeading, 0};
@@ -119,6 +133,9 @@ LaneRow LaneLayout::row(int number) const {
 
 int LaneLayout::top(int number) const {
     const int row = std::clamp(number, 0, rowCount());
+    if (!m_list.empty()) {
+        return m_listTops[static_cast<std::size_t>(row)];
+    }
     const int members = std::clamp(row - kFirstMember, 0, m_members.shown());
     const int heading = kFirstMember + m_members.shown();
     const int partitions = std::max(0, row - heading - 1);
@@ -141,7 +158,14 @@ std::optional<int> LaneLayout::rowAt(int y) const {
 }
 
 std::optional<int> LaneLayout::numberOf(LaneRow row) const {
+    if (!m_list.empty()) {
+        const auto found = std::ranges::find(m_list, row, &ListedRow::row);
+        return found != m_list.end() ? std::optional(static_cast<int>(found - m_list.begin())) : std::nullopt;
+    }
     switch (row.kind) {
+        case LaneKind::Fold:
+        case LaneKind::Topic:
+            break;
         case LaneKind::State:
             return 0;
         case LaneKind::MembersHeading:

@@ -1,19 +1,27 @@
 #pragma once
 
+#include <compare>
 #include <cstdint>
 #include <optional>
 #include <vector>
 
 namespace brokerscope {
 
-enum class LaneKind : std::uint8_t { State, MembersHeading, Member, PartitionsHeading, Partition };
+enum class LaneKind : std::uint8_t { State, MembersHeading, Member, PartitionsHeading, Partition, Fold, Topic };
 
-// One row of a timeline. `index`: position in GroupLanes::members or ::partitions; 0 for the other kinds.
+// One row of a timeline. `index`: position in GroupLanes::members or ::partitions, for a fold or topic that of
+// its first lane; 0 for the other kinds.
 struct LaneRow {
     LaneKind kind = LaneKind::State;
     std::uint32_t index = 0;
 
-    bool operator==(const LaneRow&) const = default;
+    bool isLane() const { return kind == LaneKind::State || kind == LaneKind::Member || kind == LaneKind::Partition; }
+    auto operator<=>(const LaneRow&) const = default;
+};
+
+struct ListedRow {
+    LaneRow row;
+    int height = 0;
 };
 
 // For each row, the members that follow one another in it. No row is empty.
@@ -56,6 +64,8 @@ public:
     void setMembers(std::vector<std::uint32_t> order);
     void setMemberRows(MemberRows rows);  // the last member of a row stands for it in row() and members()
     void setPartitions(std::vector<std::uint32_t> order);
+    // These rows take the place of the sections, until it is given none. The first is the state.
+    void setList(std::vector<ListedRow> rows);
     const std::vector<std::uint32_t>& members() const { return m_members.order; }
     const std::vector<std::uint32_t>& partitions() const { return m_partitions.order; }
     void setMembersOpen(bool open) { m_members.isOpen = open; }
@@ -91,6 +101,8 @@ private:
     Section m_members;
     MemberRows m_memberRows;
     Section m_partitions;
+    std::vector<ListedRow> m_list;
+    std::vector<int> m_listTops;  // and the bottom of the last row
 };
 
 }  // namespace brokerscope

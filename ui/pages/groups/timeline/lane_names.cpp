@@ -1,6 +1,7 @@
 #include "ui/pages/groups/timeline/lane_names.h"
 
 #include "core/text/groups/group_situation.h"
+#include "ui/pages/groups/timeline/folded_rows.h"
 #include "ui/pages/groups/timeline/member_rows.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
 #include "ui/pages/groups/timeline/timeline_scene.h"
@@ -33,6 +34,13 @@ QString partitionsHeading(const TimelineScene& scene) {
         .arg(scene.layout.partitions().size());
 }
 
+// Below its fold, a member needs only the rest of its name.
+QString memberRowName(LaneRow row, const TimelineScene& scene) {
+    const QString& name = scene.lanes.memberName(MemberIndex{row.index});
+    const QString stem = scene.folded != nullptr ? scene.folded->nameOf(row, scene.zone) + u'-' : QString();
+    return name.size() > stem.size() && name.startsWith(stem) ? name.mid(stem.size()) : name;
+}
+
 }  // namespace
 
 LaneName laneNameParts(LaneRow row, const TimelineScene& scene) {
@@ -40,7 +48,14 @@ LaneName laneNameParts(LaneRow row, const TimelineScene& scene) {
     switch (row.kind) {
         case LaneKind::State:
             return {QCoreApplication::translate("Timeline", "State"), {}, true};
+        case LaneKind::Fold:
+        case LaneKind::Topic:
+            return {scene.folded->nameOf(row, scene.zone), {}, false};
         case LaneKind::MembersHeading:
+            if (!scene.namePrefix.empty()) {
+                const QString prefix = QString::fromStdString(std::string(scene.namePrefix));
+                return {QCoreApplication::translate("Timeline", "Members: %1…").arg(prefix), {}, false};
+            }
             if (scene.layout.sizes().member < QFontMetrics(scene.smallFont).ascent()) {
                 return {QCoreApplication::translate("Timeline", "%1 (“One row each” shows their names)")
                             .arg(membersHeading(*scene.lanes.timeline())),
@@ -56,7 +71,7 @@ LaneName laneNameParts(LaneRow row, const TimelineScene& scene) {
             if (isStillClassic(*scene.lanes.timeline(), lane)) {
                 beside = QCoreApplication::translate("Timeline", "classic");
             }
-            return {scene.lanes.memberName(MemberIndex{row.index}), beside, hasLeft(lane, *scene.lanes.timeline())};
+            return {memberRowName(row, scene), beside, hasLeft(lane, *scene.lanes.timeline())};
         }
         case LaneKind::Partition:
             break;

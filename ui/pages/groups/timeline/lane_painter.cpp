@@ -1,10 +1,11 @@
 #include "ui/pages/groups/timeline/lane_painter.h"
 
 #include "core/groups/timeline/departures.h"
-#include "ui/pages/groups/timeline/bar_painter.h"
+#include "ui/pages/groups/drawing/bar_painter.h"
+#include "ui/pages/groups/drawing/timeline_colours.h"
+#include "ui/pages/groups/timeline/fold_painter.h"
 #include "ui/pages/groups/timeline/lane_names.h"
 #include "ui/pages/groups/timeline/member_rows.h"
-#include "ui/pages/groups/timeline/timeline_colours.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
 #include "ui/parts/group_words.h"
 #include "ui/style/palette.h"
@@ -23,6 +24,7 @@ constexpr int kRowInset = 22;
 constexpr int kLabelRoom = 5;
 constexpr int kStripe = 3;  // at the bottom of a member's bar: it must give something up
 constexpr int kSignWidth = 2;
+constexpr qreal kFoldedStateStrength = 0.45;
 
 // What a member has, the longest text first.
 QStringList memberLabels(const MemberInterval& interval, const TimelineScene& scene) {
@@ -84,7 +86,7 @@ void LanePainter::paintRow(int number) {
     const LaneRow row = m_scene.layout.row(number);
     const QRect rect = m_scene.frame.rowRect(m_scene.layout, number);
     m_isInBand = number >= m_scene.layout.firstBandRow();
-    if (m_scene.selection.row && m_scene.layout.numberOf(*m_scene.selection.row) == number) {
+    if (number == m_scene.selectedRow) {
         m_painter.fillRect(rect, m_scene.palette.selection);
         if (m_scene.hasFocus) {
             m_painter.fillRect(rect.left(), rect.top(), kStripe, rect.height(), m_scene.palette.accent);
@@ -95,6 +97,12 @@ void LanePainter::paintRow(int number) {
         case LaneKind::PartitionsHeading:
             paintHeading(row, rect);
             return;
+        case LaneKind::Fold:
+            FoldPainter(m_painter, m_scene).paintFold(row, rect);
+            return;
+        case LaneKind::Topic:
+            FoldPainter(m_painter, m_scene).paintTopic(row, rect);
+            return;
         case LaneKind::State:
             paintStates(rect);
             paintSigns(row, rect);
@@ -103,7 +111,11 @@ void LanePainter::paintRow(int number) {
             paintMembers(row, rect);
             break;
         case LaneKind::Partition:
-            paintPartition(row, rect);
+            if (m_scene.folded != nullptr) {
+                FoldPainter(m_painter, m_scene).paintPartition(row, rect);
+            } else {
+                paintPartition(row, rect);
+            }
             paintSigns(row, rect);
             break;
     }
@@ -128,7 +140,9 @@ void LanePainter::paintHeading(LaneRow row, const QRect& rect) {
 void LanePainter::paintName(LaneRow row, const QRect& rect) {
     const LaneName name = laneNameParts(row, m_scene);
     QRect room(rect.left() + kRowInset, rect.top(), m_scene.frame.gutter - kRowInset - kLabelRoom, rect.height());
-    if (row.kind == LaneKind::Member) {
+    if (m_scene.folded != nullptr) {
+        room.setLeft(room.left() + kNameInset);
+    } else if (row.kind == LaneKind::Member) {
         room.setLeft(paintChip(m_painter, room, m_scene.lanes.colourOf(MemberIndex{row.index})).right() + kLabelRoom +
                      1);
     }
@@ -165,21 +179,12 @@ QRect LanePainter::stretchOf(const LaneSpan& span, const QRect& line) const {
     return {m_scene.frame.gutter + from, line.top(), to - from, line.height()};
 }
 
-QVarLengthArray<LaneSpan, 2> LanePainter::silencesOf(MemberIndex member) const {
-    const std::span<const LaneSpan> past = m_scene.lanes.silences(member);
-    QVarLengthArray<LaneSpan, 2> silences(past.begin(), past.end());
-    if (const std::int64_t sinceMs = m_scene.statuses != nullptr ? m_scene.statuses->silentSinceMs(member) : -1;
-        sinceMs >= 0) {
-        silences.append({.fromMs = sinceMs, .toMs = m_scene.nowMs});
-    }
-    return silences;
-}
-
 QRect LanePainter::paintSilent(const QRect& bar, MemberIndex member, const QColor& colour) {
     QRect before = bar;
-    for (const LaneSpan& silence : silencesOf(member)) {
-        if (const QRect part = stretchOf(silence, bar) & bar; !part.isEmpty()) {
-            paintSilence(m_painter, part, colour, m_scene.palette);
+    for (const MemberSilence& silence : silencesOf(m_scene, member)) {
+        if (const QRect part = stretchOf({silence.fromMs, silence.toMs}, bar) & bar; !part.isEmpty()) {
+            paintSilence(m_painter, part, m_scene.folded != nullptr ? foldHue(m_scene, member) : colour,
+                         m_scene.palette);
             before.setRight(std::min(before.right(), part.left() - 1));
         }
     }
@@ -188,11 +193,12 @@ QRect LanePainter::paintSilent(const QRect& bar, MemberIndex member, const QColo
 
 void LanePainter::paintSilenceLabels(LaneRow row, const QRect& rect) {
     const QFontMetrics metrics(m_scene.smallFont);
-    for (const LaneSpan& silence : silencesOf(MemberIndex{row.index})) {
+    for (const MemberSilence& silence : silencesOf(m_scene, MemberIndex{row.index})) {
         const QString length =
             m_scene.words.duration ? m_scene.words.duration(silence.toMs - silence.fromMs) : QString();
-        const QString text = QCoreApplication::translate("Timeline", "silent for %1").arg(length);
-        const QRect room = stretchOf(silence, rect);
+        const QString text = silence.isAbsence ? QCoreApplication::translate("Timeline", "away for %1").arg(length)
+                                               : QCoreApplication::translate("Timeline", "silent for %1").arg(length);
+        const QRect room = stretchOf({silence.fromMs, silence.toMs}, rect);
         QRect label(0, 0, metrics.horizontalAdvance(text) + 2 * kLabelRoom,
                     std::min(metrics.height(), barHeight(rect)));
         label.moveCenter(room.center());
@@ -213,7 +219,10 @@ void LanePainter::paintStates(const QRect& rect) {
     for (const PixelRun& run : m_runs) {
         const StateInterval& state = states[run.first];
         const QRect bar = barOf(run, rect, barHeight(rect) - 2);
-        const QColor colour = stateColour(m_scene.palette, states[run.last].state);
+        QColor colour = stateColour(m_scene.palette, states[run.last].state);
+        if (m_scene.folded != nullptr) {
+            colour = m_scene.palette.blend(colour, kFoldedStateStrength);
+        }
         paintBar(m_painter, bar, colour, state.state.empty() ? Certainty::Blind : state.span.certainty,
                  m_scene.palette);
     }
@@ -260,7 +269,7 @@ QRect LanePainter::paintMemberRun(LaneRow row, const PixelRun& run, const QRect&
     const auto& members = m_scene.lanes.timeline()->lanes.members;
     const auto& intervals = members[row.index].intervals;
     const MemberInterval& interval = intervals[run.first];
-    const QColor colour = m_scene.lanes.colourOf(MemberIndex{row.index});
+    const QColor colour = memberBarColour(m_scene, MemberIndex{row.index});
     const bool isIdle = interval.isAway || (interval.assigned && interval.assigned->empty());
     if (isIdle) {
         paintIdleBar(m_painter, bar, colour, m_scene.palette);

@@ -3,8 +3,6 @@
 #include "ui/pages/groups/timeline/band_labels.h"
 #include "ui/pages/groups/timeline/timeline_scene.h"
 
-#include <QVarLengthArray>
-
 #include <vector>
 
 namespace brokerscope {
@@ -42,7 +40,6 @@ private:
     void paintOwnerBorders(LaneRow row, const QRect& line);
     void paintOwnership(LaneRow row, const PixelRun& run, const QRect& bar);
     void paintSigns(LaneRow row, const QRect& rect);
-    QVarLengthArray<LaneSpan, 2> silencesOf(MemberIndex member) const;
     QRect paintSilent(const QRect& bar, MemberIndex member, const QColor& colour);  // returns the part before
     void paintSilenceLabels(LaneRow row, const QRect& rect);
     void paintLabel(const QRect& bar, const QStringList& texts, const QColor& ground);  // the first that fits

@@ -35,10 +35,12 @@ public:
 
     virtual QString title() const = 0;
     virtual LaneStatus ofRow(LaneRow row, std::int64_t nowMs) const = 0;
+    virtual LaneStatus ofMembers(std::span<const std::uint32_t> members, std::int64_t nowMs) const = 0;
     virtual LaneStatus ofPartitions(std::span<const std::uint32_t> lanes) const = 0;
     virtual std::span<const LaneProblem> problemsOf(LaneRow row) const = 0;  // past and present
     // Since when a member that is still in the group has missed its commits; -1: it has not.
     virtual std::int64_t silentSinceMs(MemberIndex member) const = 0;
+    virtual QString silenceText(MemberIndex member, std::int64_t nowMs) const = 0;  // empty: it is not silent
     // The partitions that need attention, the worst first.
     virtual const std::vector<std::uint32_t>& problems() const = 0;
 };

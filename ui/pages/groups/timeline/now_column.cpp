@@ -1,6 +1,8 @@
 #include "ui/pages/groups/timeline/now_column.h"
 
+#include "ui/models/base/value_format.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
+#include "ui/pages/groups/timeline/unread_lanes.h"
 #include "ui/style/palette.h"
 
 #include <QCoreApplication>
@@ -62,7 +64,90 @@ void paintProblems(QPainter& painter, const TimelineScene& scene, const QRect& r
     }
 }
 
+struct PlacedLink {
+    HeadingLink link = HeadingLink::None;
+    QString text;
+    QRect rect = {};
+};
+
+// From the right.
+std::vector<PlacedLink> headingLinks(const TimelineScene& scene, const QRect& heading) {
+    std::vector<PlacedLink> links;
+    if (scene.mayFold) {
+        links.push_back({.link = HeadingLink::Colours,
+                         .text = scene.folded != nullptr ? QCoreApplication::translate("Timeline", "Colour by owner")
+                                                         : QCoreApplication::translate("Timeline", "Fold members")});
+    }
+    if (scene.folded == nullptr) {
+        links.push_back({.link = HeadingLink::RowPerMember,
+                         .text = scene.hasRowPerMember ? QCoreApplication::translate("Timeline", "Shared rows")
+                                                       : QCoreApplication::translate("Timeline", "One row each")});
+    }
+    QRect room = scene.frame.nowCell(heading);
+    for (PlacedLink& link : links) {
+        link.rect = room;
+        link.rect.setLeft(room.right() - QFontMetrics(scene.smallFont).horizontalAdvance(link.text));
+        room.setRight(link.rect.left() - (2 * TimelineFrame::NowInset));
+    }
+    return links;
+}
+
+// A folded timeline has no headings for the lag and its age: "lag 297 · 120 ok".
+LaneStatus lagInWords(const LaneStatus& status, const TimelineScene& scene) {
+    const LaneStatus reading = scene.statuses->ofRow({.kind = LaneKind::PartitionsHeading}, scene.nowMs);
+    if (status.lag.isEmpty()) {
+        return status.texts.isEmpty() ? LaneStatus{.texts = reading.texts, .kind = reading.kind} : status;
+    }
+    const QString lag = QCoreApplication::translate("Timeline", "lag %1").arg(status.lag);
+    const QString verdict = reading.texts.value(0, status.texts.value(0));
+    const bool hasAge = status.kind >= StatusKind::Warning && reading.texts.isEmpty();
+    LaneStatus inWords{.kind = std::max(status.kind, reading.kind)};
+    for (QStringList parts : {QStringList{lag, verdict, hasAge ? status.age : QString()}, QStringList{lag, verdict}}) {
+        parts.removeAll(QString());
+        inWords.texts.append(parts.join(QStringLiteral(" · ")));
+    }
+    inWords.texts.append(status.texts);
+    return inWords;
+}
+
+LaneStatus foldedStatus(const TimelineScene& scene, LaneRow row) {
+    switch (row.kind) {
+        case LaneKind::Fold:
+            return scene.statuses->ofMembers(scene.folded->foldOf(row)->byJoin, scene.nowMs);
+        case LaneKind::Topic:
+            return lagInWords(scene.statuses->ofPartitions(scene.folded->bandOf(row)->lanes), scene);
+        case LaneKind::Partition:
+            return lagInWords(scene.statuses->ofRow(row, scene.nowMs), scene);
+        default:
+            return scene.statuses->ofRow(row, scene.nowMs);
+    }
+}
+
+// The painter has the bold font.
+void paintUnreadCount(QPainter& painter, const TimelineScene& scene) {
+    const UnreadTrack& track = scene.unread.track();
+    const UnreadTrack::Level level = track.latest();
+    const std::int64_t lastMs = scene.lanes.timeline()->lastMs;
+    QString text = grouped(level.partitions);
+    if (track.maximum() == 0 || !track.unread().isKnown(lastMs, lastMs)) {
+        text = level.partitions > 0 ? QStringLiteral("≥ ") + text : QCoreApplication::translate("Timeline", "unknown");
+    }
+    painter.setPen(level.harmful > 0 ? scene.palette.error : scene.palette.text);
+    painter.drawText(scene.frame.nowCell(scene.frame.unread()), kNowLeft, text);
+}
+
 }  // namespace
+
+HeadingLink headingLinkAt(const TimelineScene& scene, const QRect& heading, QPoint point) {
+    if (scene.statuses == nullptr) {
+        return HeadingLink::None;
+    }
+    const std::vector<PlacedLink> links = headingLinks(scene, heading);
+    const auto found = std::ranges::find_if(links, [point](const PlacedLink& one) {
+        return one.rect.adjusted(-TimelineFrame::NowInset, 0, TimelineFrame::NowInset, 0).contains(point);
+    });
+    return found != links.end() ? found->link : HeadingLink::None;
+}
 
 void paintNowHeader(QPainter& painter, const TimelineScene& scene) {
     if (scene.statuses == nullptr) {
@@ -75,6 +160,7 @@ void paintNowHeader(QPainter& painter, const TimelineScene& scene) {
     painter.setFont(font);
     painter.setPen(scene.palette.text);
     painter.drawText(scene.frame.nowCell(scene.frame.ruler()), kNowLeft, scene.statuses->title());
+    paintUnreadCount(painter, scene);
     paintLaneStatus(painter, scene, scene.frame.nowCell(scene.frame.flags()), scene.statuses->ofRow({}, scene.nowMs));
 }
 
@@ -87,9 +173,15 @@ void paintNowCell(QPainter& painter, const TimelineScene& scene, int number) {
     if (row.kind == LaneKind::MembersHeading) {
         painter.setFont(scene.smallFont);
         painter.setPen(scene.palette.accent);
-        painter.drawText(scene.frame.nowCell(rect), kNowRight,
-                         scene.hasRowPerMember ? QCoreApplication::translate("Timeline", "Shared rows")
-                                               : QCoreApplication::translate("Timeline", "One row each"));
+        for (const PlacedLink& link : headingLinks(scene, rect)) {
+            painter.drawText(link.rect, kNowRight, link.text);
+        }
+        return;
+    }
+    if (scene.folded != nullptr) {
+        QRect cell = scene.frame.nowCell(rect);
+        cell.setHeight(std::min(cell.height(), 2 * QFontMetrics(scene.smallFont).height()));
+        paintLaneStatus(painter, scene, cell, foldedStatus(scene, row));
         return;
     }
     const bool hasText =

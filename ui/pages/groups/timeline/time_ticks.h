@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/pages/groups/timeline/time_scale.h"
+#include "ui/pages/groups/drawing/time_scale.h"
 
 #include <QString>
 #include <QTimeZone>

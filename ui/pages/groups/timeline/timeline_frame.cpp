@@ -42,6 +42,16 @@ int signAt(std::span<const LaneSign> signs, int x, const TimeScale& scale) {
 
 }  // namespace
 
+void hitLane(TimelineHit& hit, LaneRow row, int x, const TimeScale& scale, TimelineLanes& lanes) {
+    hit.row = row;
+    hitInterval(hit, x, scale, lanes);
+    hit.sign = signAt(lanes.errors(row), x, scale);
+    hit.isError = hit.sign >= 0;
+    if (!hit.isError) {
+        hit.sign = signAt(lanes.signs(row), x, scale);
+    }
+}
+
 std::optional<TimelineHit> hitTest(QPoint point, const TimelineFrame& frame, const LaneLayout& layout,
                                    const TimeScale& scale, TimelineLanes& lanes) {
     if (!QRect(QPoint(), frame.size).contains(point) || frame.legend().contains(point)) {
@@ -55,7 +65,7 @@ std::optional<TimelineHit> hitTest(QPoint point, const TimelineFrame& frame, con
         hit.rebalance = rebalanceAt(lanes.timeline()->rebalances, hit.timeMs, tolerance);
     }
     if (point.y() < frame.rowsTop()) {
-        hit.part = TimelineHit::Part::Ruler;
+        hit.part = frame.unread().contains(point) ? TimelineHit::Part::Unread : TimelineHit::Part::Ruler;
         return hit;
     }
     hit.part = x < 0 ? TimelineHit::Part::Names : TimelineHit::Part::Bars;
@@ -73,12 +83,7 @@ std::optional<TimelineHit> hitTest(QPoint point, const TimelineFrame& frame, con
         hit.row->index = *(later - 1);
     }
     if (x >= 0) {
-        hitInterval(hit, x, scale, lanes);
-        hit.sign = signAt(lanes.errors(*hit.row), x, scale);
-        hit.isError = hit.sign >= 0;
-        if (!hit.isError) {
-            hit.sign = signAt(lanes.signs(*hit.row), x, scale);
-        }
+        hitLane(hit, *hit.row, x, scale, lanes);
     }
     return hit;
 }

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "ui/pages/groups/drawing/time_scale.h"
 #include "ui/pages/groups/timeline/lane_layout.h"
-#include "ui/pages/groups/timeline/time_scale.h"
 
 #include <QPoint>
 #include <QRect>
@@ -18,7 +18,8 @@ class TimelineLanes;
 //
 //   day      | ruler                                    | Now
 //            | events of brokers, if there are any      |
-//            | flags of rebalances                      |
+//            | flags of events                          |
+//            | how many partitions were not read        |
 //            | the state, a row that does not scroll    |
 //   names of | bars of the other rows, from `scroll` on | how each row is
 //   rows     |                                          | at present
@@ -35,11 +36,13 @@ struct TimelineFrame {
     bool hasLegend = false;
     bool hasBrokers = false;
     bool hasFlags = true;
+    int unreadHeight = 0;
 
-    int rowsTop() const { return line + brokers().height() + flags().height(); }
+    int rowsTop() const { return line + brokers().height() + flags().height() + unreadHeight; }
     QRect ruler() const { return {gutter, 0, timeWidth(), line}; }
     QRect brokers() const { return {gutter, line, timeWidth(), hasBrokers ? line : 0}; }
     QRect flags() const { return {gutter, line + brokers().height(), timeWidth(), hasFlags ? line : 0}; }
+    QRect unread() const { return {gutter, rowsTop() - unreadHeight, timeWidth(), unreadHeight}; }
     QRect rows() const {
         return {0, rowsTop(), size.width(), std::max(0, size.height() - rowsTop() - (hasLegend ? line : 0))};
     }
@@ -58,7 +61,7 @@ struct TimelineFrame {
 
 // What lies under a point.
 struct TimelineHit {
-    enum class Part : std::uint8_t { Ruler, Names, Bars };
+    enum class Part : std::uint8_t { Ruler, Unread, Names, Bars };
 
     Part part = Part::Bars;
     std::optional<LaneRow> row;
@@ -75,5 +78,7 @@ struct TimelineHit {
 // Nothing outside of the widget and on the legend. The flags count as the ruler, the Now column as the names.
 std::optional<TimelineHit> hitTest(QPoint point, const TimelineFrame& frame, const LaneLayout& layout,
                                    const TimeScale& scale, TimelineLanes& lanes);
+// Makes it a hit on that lane, at the pixel `x` of the scale.
+void hitLane(TimelineHit& hit, LaneRow row, int x, const TimeScale& scale, TimelineLanes& lanes);
 
 }  // namespace brokerscope

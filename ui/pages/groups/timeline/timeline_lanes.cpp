@@ -3,6 +3,7 @@
 #include "core/groups/timeline/departures.h"
 #include "core/groups/timeline/member_names.h"
 #include "core/groups/timeline/partition_order.h"
+#include "core/groups/timeline/unread_partitions.h"
 #include "ui/pages/groups/timeline/member_rows.h"
 
 #include <algorithm>
@@ -24,6 +25,55 @@ bool isSameTail(const List& now, const List& then) {
     return now.size() == then.size() && (now.empty() || &now.back() == &then.back());
 }
 
+void appendJoined(std::vector<LaneSpan>& spans, const LaneSpan& span) {
+    if (!spans.empty() && spans.back().toMs >= span.fromMs) {
+        spans.back().toMs = std::max(spans.back().toMs, span.toMs);
+    } else {
+        spans.push_back(span);
+    }
+}
+
+// The measure has each of them once for each of the member's partitions.
+void addAbsences(const TimelineSnapshot& timeline, std::vector<MemberHistory>& histories) {
+    const auto unread = unreadPartitions(timeline);
+    for (const UnreadPeriod& period : unread->endingIn(0, kStillGoing)) {
+        const auto member = static_cast<std::size_t>(period.member);
+        if (period.cause != UnreadCause::Absence || period.fromMs >= period.toMs || member >= histories.size()) {
+            continue;
+        }
+        std::vector<MemberSilence>& silences = histories[member].silences;
+        if (silences.empty() || silences.back().toMs < period.fromMs) {
+            silences.push_back({.fromMs = period.fromMs, .toMs = period.toMs, .isAbsence = true});
+        }
+    }
+}
+
+std::vector<MemberHistory> memberHistories(const TimelineSnapshot& timeline) {
+    std::vector<MemberHistory> histories;
+    bool hasStaticMembers = false;
+    for (const MemberLane& member : timeline.lanes.members) {
+        hasStaticMembers = hasStaticMembers || !member.instanceId.empty();
+        MemberHistory& history = histories.emplace_back();
+        for (const MemberInterval& interval : member.intervals) {
+            appendJoined(history.stays, interval.span);
+        }
+    }
+    if (hasStaticMembers) {
+        addAbsences(timeline, histories);
+    }
+    for (const GroupIncident& incident : timeline.incidents) {
+        const auto member = static_cast<std::size_t>(incident.member);
+        if (!isFailedDeparture(incident) || member >= histories.size()) {
+            continue;
+        }
+        histories[member].failuresMs.push_back(incident.timeMs);
+        if (incident.silentSinceMs >= 0) {
+            histories[member].silences.push_back({.fromMs = incident.silentSinceMs, .toMs = incident.timeMs});
+        }
+    }
+    return histories;
+}
+
 }  // namespace
 
 void TimelineLanes::setTimeline(SharedTimeline timeline) {
@@ -35,7 +85,8 @@ void TimelineLanes::setTimeline(SharedTimeline timeline) {
     m_tasks = m_timeline != nullptr ? lanesOfTasks(*m_timeline) : decltype(m_tasks)();
     m_memberRows.reset();
     m_names.clear();
-    m_silences.reset();
+    m_histories.clear();
+    m_owned.reset();
 }
 
 bool TimelineLanes::update(SharedTimeline timeline) {
@@ -58,7 +109,8 @@ bool TimelineLanes::update(SharedTimeline timeline) {
         m_hasSigns = false;
     }
     m_names.clear();
-    m_silences.reset();
+    m_histories.clear();
+    m_owned.reset();
     m_timeline = std::move(timeline);
     m_tasks = lanesOfTasks(*m_timeline);
     return true;
@@ -216,7 +268,9 @@ MemberRows TimelineLanes::memberRows(std::int64_t fromMs, std::int64_t toMs) {
 const QString& TimelineLanes::memberName(MemberIndex member) {
     const auto [entry, isNew] = m_names.try_emplace(member);
     if (isNew && m_timeline != nullptr) {
-        entry->second = QString::fromStdString(shortMemberName(m_timeline->lanes, member));
+        const std::string name = shortMemberName(m_timeline->lanes, member);
+        const bool hasPrefix = name.size() > m_namePrefix.size() && name.starts_with(m_namePrefix);
+        entry->second = QString::fromStdString(hasPrefix ? name.substr(m_namePrefix.size()) : name);
     }
     return entry->second;
 }
@@ -226,23 +280,37 @@ QString TimelineLanes::memberSuffix(MemberIndex member) {
     return name.mid(std::max<qsizetype>(0, name.lastIndexOf(u'·')));
 }
 
-std::span<const LaneSpan> TimelineLanes::silences(MemberIndex member) {
-    if (m_timeline == nullptr) {
-        return {};
+void TimelineLanes::setNamePrefix(const std::string& prefix) {
+    if (std::exchange(m_namePrefix, prefix) != prefix) {
+        m_names.clear();
     }
-    if (!m_silences) {
-        m_silences.emplace();
-        for (const Rebalance& rebalance : m_timeline->rebalances) {
-            for (const RebalanceTrigger& trigger : rebalance.triggers) {
-                if (trigger.lastAliveMs >= 0) {
-                    (*m_silences)[trigger.member].push_back(
-                        {trigger.lastAliveMs, trigger.timeMs, 0, trigger.certainty});
-                }
+}
+
+const MemberHistory& TimelineLanes::history(MemberIndex member) {
+    static const MemberHistory none;
+    if (m_histories.empty() && m_timeline != nullptr) {
+        m_histories = memberHistories(*m_timeline);
+    }
+    const auto at = static_cast<std::size_t>(member);
+    return at < m_histories.size() ? m_histories[at] : none;
+}
+
+const TimelineLanes::OwnedSpans& TimelineLanes::ownedBy(MemberIndex member) {
+    if (m_owned && m_owned->first == member) {
+        return m_owned->second;
+    }
+    OwnedSpans& owned = m_owned.emplace(member, OwnedSpans()).second;
+    const LaneSpan life = lifeOf(m_timeline->lanes.members[static_cast<std::size_t>(member)]);
+    for (std::uint32_t lane = 0; lane < m_timeline->lanes.partitions.size(); ++lane) {
+        const auto& intervals = m_timeline->lanes.partitions[lane].intervals;
+        auto held = std::ranges::partition_point(intervals, [&](auto& one) { return one.span.fromMs < life.fromMs; });
+        for (; held != intervals.end() && held->span.fromMs < life.toMs; ++held) {
+            if (held->owner == member) {
+                appendJoined(owned[lane], held->span);
             }
         }
     }
-    const auto found = m_silences->find(member);
-    return found == m_silences->end() ? std::span<const LaneSpan>() : found->second;
+    return owned;
 }
 
 const TimelineLanes::Rows& TimelineLanes::partitionOrder() {

@@ -2,9 +2,9 @@
 
 #include "core/groups/timeline/group_tasks.h"
 #include "core/groups/timeline/timeline_snapshot.h"
+#include "ui/pages/groups/drawing/lane_tracks.h"
 #include "ui/pages/groups/timeline/group_names.h"
 #include "ui/pages/groups/timeline/lane_layout.h"
-#include "ui/pages/groups/timeline/lane_tracks.h"
 #include "ui/pages/groups/timeline/member_tints.h"
 
 #include <QString>
@@ -26,11 +26,25 @@ struct LaneSign {
     bool isViolation = false;
 };
 
+// From a member's last sign of life to its timeout, or to the return of a static member.
+struct MemberSilence {
+    std::int64_t fromMs = 0;
+    std::int64_t toMs = 0;
+    bool isAbsence = false;  // of a static member
+};
+
+struct MemberHistory {
+    std::vector<LaneSpan> stays;  // in the group, ascending
+    std::vector<MemberSilence> silences;
+    std::vector<std::int64_t> failuresMs;  // when it was removed
+};
+
 // What of a timeline must be laid out before it can be looked up by pixel: made when a row is first asked for and kept
 // until its lane changes, so that moving the view costs no pass over the intervals.
 class TimelineLanes {
 public:
     using Rows = std::vector<std::uint32_t>;
+    using OwnedSpans = std::unordered_map<std::uint32_t, std::vector<LaneSpan>>;
 
     // Null: nothing.
     void setTimeline(SharedTimeline timeline);
@@ -52,8 +66,10 @@ public:
     const QString& memberName(MemberIndex member);  // shortMemberName()
     QString memberSuffix(MemberIndex member);       // "·49a5"; the whole name where it has none
     QColor colourOf(MemberIndex member) { return m_tints.colourOf(m_timeline, member); }
-    // From a member's last heartbeat or commit to the timeout of its session, ascending.
-    std::span<const LaneSpan> silences(MemberIndex member);
+    void setNamePrefix(const std::string& prefix);  // which memberName() then leaves out
+    const MemberHistory& history(MemberIndex member);
+    // When the member owned each partition, by position. Valid until the next call.
+    const OwnedSpans& ownedBy(MemberIndex member);
     // By topic and partition; kept while it stays right. A task has one row, and comes first.
     const Rows& partitionOrder();
     // The lanes that share the row of `lane`, that of the row first: a task's inputs, standbys and warm-ups. Empty: it
@@ -86,7 +102,9 @@ private:
     std::unordered_map<std::uint64_t, LaneTracks> m_tracks;
     std::unordered_map<std::uint64_t, Signs> m_signs;
     std::unordered_map<MemberIndex, QString> m_names;
-    std::optional<std::unordered_map<MemberIndex, std::vector<LaneSpan>>> m_silences;
+    std::string m_namePrefix;
+    std::vector<MemberHistory> m_histories;
+    std::optional<std::pair<MemberIndex, OwnedSpans>> m_owned;
 };
 
 // The rebalance that was going on at the moment; of several the last one that began. Nothing is found within

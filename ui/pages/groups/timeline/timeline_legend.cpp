@@ -1,7 +1,7 @@
 #include "ui/pages/groups/timeline/timeline_legend.h"
 
-#include "ui/pages/groups/timeline/bar_painter.h"
-#include "ui/pages/groups/timeline/timeline_colours.h"
+#include "ui/pages/groups/drawing/bar_painter.h"
+#include "ui/pages/groups/drawing/timeline_colours.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
 #include "ui/pages/groups/timeline/timeline_scene.h"
 #include "ui/style/fonts.h"
@@ -42,6 +42,19 @@ void paintLegend(QPainter& painter, const TimelineScene& scene) {
     const auto bar = [&](const QColor& colour, Certainty certainty) {
         return [&, colour, certainty](const QRect& rect) { paintBar(painter, rect, colour, certainty, palette); };
     };
+    add(QT_TRANSLATE_NOOP("Timeline", "not read"), bar(palette.error, Certainty::Observed));
+    add(QT_TRANSLATE_NOOP("Timeline", "short pause"), bar(pauseColour(palette), Certainty::Observed));
+    if (scene.folded != nullptr) {
+        add(QT_TRANSLATE_NOOP("Timeline", "read"), bar(readColour(palette), Certainty::Observed));
+        add(QT_TRANSLATE_NOOP("Timeline", "member"), bar(memberBarColour(scene, {}), Certainty::Observed));
+        add(QT_TRANSLATE_NOOP("Timeline", "member silent"),
+            [&](const QRect& rect) { paintSilence(painter, rect, foldHue(scene, {}), palette); });
+        add(QT_TRANSLATE_NOOP("Timeline", "timed out"),
+            [&](const QRect& rect) { painter.fillRect(rect.adjusted(rect.width() - 3, 0, 0, 0), palette.error); });
+        add(QT_TRANSLATE_NOOP("Timeline", "lag growing"), bar(growthColour(palette), Certainty::Observed));
+        add(QT_TRANSLATE_NOOP("Timeline", "no data"), bar(member, Certainty::Blind));
+        return;
+    }
     if (scene.lanes.timeline()->lanes.members.empty()) {
         add(QT_TRANSLATE_NOOP("Timeline", "commit"),
             [&](const QRect& rect) { painter.fillRect(rect.adjusted(rect.width() - 2, 0, 0, 0), palette.ok); });

@@ -4,6 +4,7 @@
 #include "core/text/groups/event_sentences.h"
 #include "ui/pages/groups/timeline/lane_status.h"
 #include "ui/pages/groups/timeline/timeline_frame.h"
+#include "ui/pages/groups/timeline/timeline_selection.h"
 
 #include <QFont>
 #include <QStringList>
@@ -17,17 +18,10 @@ class QPainter;
 
 namespace brokerscope {
 
+class FoldedRows;
+class UnreadLanes;
+struct MemberSilence;
 struct Palette;
-
-// What is chosen in a timeline.
-struct TimelineSelection {
-    std::optional<LaneRow> row;
-    std::int64_t timeMs = -1;     // the moment that was pointed at; -1: none
-    int interval = -1;            // position in the row's intervals
-    std::uint32_t rebalance = 0;  // its number; 0: none
-
-    bool operator==(const TimelineSelection&) const = default;
-};
 
 // Sentences that the timeline shows and does not make itself.
 struct TimelineWords {
@@ -36,8 +30,6 @@ struct TimelineWords {
     std::function<QString(const PartitionLane&)> partition;      // "orders-0"
     std::function<QString(const SharedAssignment&)> assignment;  // "orders 0-3"
     std::function<QString(std::int64_t ms)> duration;            // "4.2 s"
-    // For the flag of the rebalances at these positions, the longest text first.
-    std::function<QStringList(std::size_t first, std::size_t last)> flag;
     // Of an interval, a mark or a rebalance; plain text, several lines; empty: none.
     std::function<QString(const TimelineHit&)> toolTip;
 };
@@ -45,6 +37,7 @@ struct TimelineWords {
 // Everything that one picture of a timeline needs.
 struct TimelineScene {
     TimelineLanes& lanes;  // with a timeline
+    UnreadLanes& unread;
     const LaneLayout& layout;
     const TimeScale& scale;
     const TimelineFrame& frame;
@@ -53,14 +46,26 @@ struct TimelineScene {
     QFont smallFont;
     QTimeZone zone;
     TimelineSelection selection;
+    int selectedRow = -1;  // its number in the layout, or that of the fold or topic that it is in
+    LaneSpan selectedEvent = {};
     std::int64_t nowMs = 0;                         // what is still going ends here
     MemberIndex pointedMember = MemberIndex::None;  // the partitions of the others are pale
     bool hasFocus = false;
     bool hasRowPerMember = false;
     const LaneStatuses* statuses = nullptr;  // null: there is no Now column
+    const FoldedRows* folded = nullptr;      // null: colour shows the owner
+    bool mayFold = false;                    // the group is large
+    std::string_view namePrefix = {};        // that the names of members leave out
+    std::span<const EventSentence> events = {};
     std::span<const EventSentence> brokerEvents = {};
 };
 
+// The full colour of a member's fold. The scene is folded.
+QColor foldHue(const TimelineScene& scene, MemberIndex member);
+// Of a member's own bars: its colour, or the calm one of its fold.
+QColor memberBarColour(const TimelineScene& scene, MemberIndex member);
+// Past ones, and a present one. None goes beyond the scene's present.
+std::vector<MemberSilence> silencesOf(const TimelineScene& scene, MemberIndex member);
 // Of a member's bars in the rows of partitions.
 QColor ownerColour(const TimelineScene& scene, MemberIndex owner);
 

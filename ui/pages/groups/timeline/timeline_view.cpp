@@ -1,14 +1,16 @@
 #include "ui/pages/groups/timeline/timeline_view.h"
 
 #include "ui/pages/groups/timeline/broker_lane.h"
-#include "ui/pages/groups/timeline/lane_names.h"
-#include "ui/pages/groups/timeline/rebalance_flags.h"
+#include "ui/pages/groups/timeline/event_flags.h"
+#include "ui/pages/groups/timeline/fold_painter.h"
+#include "ui/pages/groups/timeline/now_column.h"
 #include "ui/pages/groups/timeline/time_axis.h"
 #include "ui/pages/groups/timeline/time_ticks.h"
 #include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/behaviour/accessible_steps.h"
+#include "ui/widgets/behaviour/pointer_watch.h"
 
 #include <QKeyEvent>
 #include <QMouseEvent>
@@ -25,20 +27,12 @@ namespace brokerscope {
 namespace {
 
 constexpr std::size_t kFewMembers = 12;  // of more, only those of the time in view have lanes
-
-int lastIntervalOf(const GroupLanes& lanes, LaneRow row) {
-    std::size_t count = lanes.states.size();
-    if (row.kind == LaneKind::Member) {
-        count = lanes.members[row.index].intervals.size();
-    } else if (row.kind == LaneKind::Partition) {
-        count = lanes.partitions[row.index].intervals.size();
-    }
-    return static_cast<int>(count) - 1;
-}
+constexpr int kLinesForFullTrack = 11;   // a lower view has a lower track
+constexpr int kLowTrackPadding = 8;
 
 }  // namespace
 
-TimelineView::TimelineView(QWidget* parent) : TimeView(parent) {
+TimelineView::TimelineView(QWidget* parent) : TimeView(parent), m_pointer(new PointerWatch(*viewport())) {
     enableSpokenSteps(*this);
     setAccessibleName(tr("Timeline"));
     updateSizes();
@@ -47,6 +41,11 @@ TimelineView::TimelineView(QWidget* parent) : TimeView(parent) {
 void TimelineView::setTimeline(const SharedTimeline& timeline, bool isLive, Statuses statuses) {
     m_statuses = std::move(statuses);
     m_lanes.setTimeline(timeline);
+    m_unread = {};
+    m_unread.setTimeline(timeline);
+    m_folds = {};
+    m_events.clear();
+    m_selectedEvent = {};
     m_partitionsTouched = false;
     m_pointedMember = MemberIndex::None;
     m_layout.setMembersOpen(true);
@@ -61,7 +60,10 @@ void TimelineView::refresh(const SharedTimeline& timeline, std::int64_t endMs, S
     const bool changed = m_lanes.update(timeline) || statuses != m_statuses;
     m_statuses = std::move(statuses);
     if (changed && before != nullptr && timeline != nullptr) {
-        followSelectedPartition(*before);
+        followPartition(m_selection, *before, m_lanes);
+    }
+    if (changed) {
+        m_unread.setTimeline(shown());
     }
     const std::int64_t last = m_lanes.timeline() != nullptr ? m_lanes.timeline()->lastMs : 0;
     const std::int64_t now = std::max(endMs, last);
@@ -70,7 +72,14 @@ void TimelineView::refresh(const SharedTimeline& timeline, std::int64_t endMs, S
         return;
     }
     advanceTo(now);
-    changed ? updateLayout() : layOutRows();
+    if (changed || m_areFoldsHeld) {
+        // Rows that are held must not refer to lanes that are gone.
+        updateLayout(m_pointer->isPointing() && before != nullptr && shown() != nullptr &&
+                     before->lanes.partitions.size() == shown()->lanes.partitions.size() &&
+                     before->lanes.members.size() <= shown()->lanes.members.size());
+    } else {
+        layOutRows();
+    }
 }
 
 void TimelineView::setWords(TimelineWords words) {
@@ -84,8 +93,9 @@ void TimelineView::setEvents(std::vector<EventSentence> events) {
 }
 
 void TimelineView::setLag(const GroupLag& lag) {
-    m_lag = lag;
-    viewport()->update();
+    if (m_unread.setLag(lag)) {
+        viewport()->update();
+    }
 }
 
 void TimelineView::selectEvent(std::int64_t fromMs, std::int64_t toMs) {
@@ -98,35 +108,29 @@ void TimelineView::setBrokerEvents(std::vector<EventSentence> events) {
     updateSizes();
 }
 
-// A partition that only has offsets comes after the timeline's own, so its position can change.
-void TimelineView::followSelectedPartition(const TimelineSnapshot& before) {
-    if (!m_selection.row || m_selection.row->kind != LaneKind::Partition) {
-        return;
+const FoldedRows* TimelineView::folded() const {
+    return m_isColouredByOwner || m_folds.isEmpty() ? nullptr : &m_folds;
+}
+
+void TimelineView::updateFolds(bool mayHold) {
+    FoldedRows folds = shown() != nullptr ? m_folds : FoldedRows();
+    if (shown() != nullptr) {
+        folds.update(*shown(), m_layout.partitions(),
+                     m_statuses != nullptr ? std::span(m_statuses->problems()) : std::span<const std::uint32_t>());
     }
-    const PartitionLane& selected = before.lanes.partitions[m_selection.row->index];
-    const auto& lanes = shown()->lanes.partitions;
-    if (!selected.intervals.empty() && m_selection.row->index < lanes.size()) {
-        if (const LaneRow row = m_lanes.shownRow(*m_selection.row); row != m_selection.row) {
-            m_selection.row = row;
-            m_selection.interval = -1;
-        }
-        return;
-    }
-    const auto found = std::ranges::find_if(lanes, [&selected](const PartitionLane& lane) {
-        return lane.partition == selected.partition && lane.topic == selected.topic;
-    });
-    if (found == lanes.end()) {
-        m_selection.row.reset();
-    } else {
-        m_selection.row->index = static_cast<std::uint32_t>(found - lanes.begin());
+    m_areFoldsHeld = mayHold && !folds.hasSameRows(m_folds);
+    if (!m_areFoldsHeld) {
+        m_folds = std::move(folds);
+        m_lanes.setNamePrefix(m_folds.prefix());
     }
 }
 
-void TimelineView::updateLayout() {
+void TimelineView::updateLayout(bool mayHoldFolds) {
     if (!m_partitionsTouched) {
         m_layout.setPartitionsOpen(true);
     }
     m_layout.setPartitions(m_lanes.partitionOrder());
+    updateFolds(mayHoldFolds);
     layOutRows();
     if (m_layout.sizes().ownRows > 0) {
         orderPartitionRows();
@@ -144,12 +148,21 @@ void TimelineView::orderPartitionRows() {
 
 void TimelineView::layOutRows() {
     const bool areMany = m_lanes.timeline() != nullptr && m_lanes.timeline()->lanes.members.size() > kFewMembers;
-    if (m_hasRowPerMember) {
+    if (folded() == nullptr && m_hasRowPerMember) {
         m_layout.setMembers(areMany ? m_lanes.memberOrder(scale().fromMs(), scale().toMs()) : m_lanes.memberOrder());
-    } else {
+    } else if (folded() == nullptr) {
         m_layout.setMemberRows(m_lanes.memberRows(scale().fromMs(), scale().toMs()));
     }
     updateSizes();
+}
+
+void TimelineView::setColourByOwner(bool isOn) {
+    m_isColouredByOwner = isOn;
+    if (m_selection.row && !m_selection.row->isLane()) {
+        select({std::nullopt, m_selection.timeMs, -1, m_selection.rebalance});
+    }
+    m_partitionsTouched = false;
+    updateLayout();
 }
 
 void TimelineView::setRowPerMember(bool isOn) {
@@ -162,8 +175,9 @@ void TimelineView::setLegendVisible(bool isVisible) {
     updateSizes();
 }
 
-void TimelineView::updateSizes() {
-    const int height = frame().rows().height() - Metrics::Spacing / 2;
+// Returns the height of the rows at their full size.
+int TimelineView::fitSections(int height) {
+    m_layout.setList({});
     LaneCounts counts{.maySqueezeMembers = !m_hasRowPerMember,
                       .mayBeBand = !m_partitionsTouched || !m_layout.arePartitionsOpen()};
     counts.members = m_layout.areMembersOpen() ? static_cast<int>(m_layout.members().size()) : 0;
@@ -175,16 +189,24 @@ void TimelineView::updateSizes() {
         fittingLaneSizes(std::numeric_limits<int>::max(), counts, QFontMetrics(smallFont()).height());
     const double rowsHeight =
         full.state + (2 * full.heading) + (counts.members * full.member) + (counts.partitions * full.partition);
-    const int fixedHeight =
-        frame().rowsTop() + (m_hasLegend ? frame().line : 0) + (2 * frameWidth()) + Metrics::Spacing;
-    const int fullHeight = fixedHeight + static_cast<int>(std::min<double>(rowsHeight, QWIDGETSIZE_MAX / 2.0));
-    if (std::exchange(m_fullHeight, fullHeight) != fullHeight) {
-        updateGeometry();
-    }
     const int ownRows = m_layout.sizes().ownRows;
     m_layout.setSizes(fittingLaneSizes(height, counts, QFontMetrics(smallFont()).height()));
     if (m_layout.sizes().ownRows != ownRows) {
         orderPartitionRows();
+    }
+    return static_cast<int>(std::min<double>(rowsHeight, QWIDGETSIZE_MAX / 2.0));
+}
+
+void TimelineView::updateSizes() {
+    const TimelineFrame now = frame();
+    const int height = now.rows().height() - Metrics::Spacing / 2;
+    const int rowsHeight = folded() != nullptr ? m_folds.layOut(m_layout, {scale().fromMs(), scale().toMs()}, height,
+                                                                QFontMetrics(smallFont()).height())
+                                               : fitSections(height);
+    const int fullHeight = now.unread().top() + (2 * now.line) + rowsHeight + (m_hasLegend ? now.line : 0) +
+                           (2 * frameWidth()) + Metrics::Spacing;
+    if (std::exchange(m_fullHeight, fullHeight) != fullHeight) {
+        updateGeometry();
     }
     verticalScrollBar()->setRange(0, std::max(0, m_layout.contentHeight() - height));
     verticalScrollBar()->setPageStep(std::max(0, height - m_layout.height(0)));
@@ -210,16 +232,34 @@ TimelineFrame TimelineView::frame() const {
     TimelineFrame frame = basicFrame(m_statuses != nullptr);
     frame.hasLegend = m_hasLegend;
     frame.hasBrokers = !m_brokerEvents.empty();
+    const bool isLow = frame.size.height() < kLinesForFullTrack * frame.line;
+    frame.unreadHeight = isLow ? frame.line + kLowTrackPadding : 2 * frame.line;
     return frame;
 }
 
 std::optional<TimelineHit> TimelineView::hitAt(QPoint point) {
-    return hitTest(point, frame(), m_layout, scale(), m_lanes);
+    const TimelineFrame now = frame();
+    std::optional<TimelineHit> hit = hitTest(point, now, m_layout, scale(), m_lanes);
+    if (hit && hit->row && hit->part == TimelineHit::Part::Bars && m_folds.parentOf(*hit->row) == hit->row) {
+        const LaneRow lane = laneInFold(*hit->row, rowRect(*hit->row), point.y(), hit->timeMs, scene(now));
+        hitLane(*hit, lane, point.x() - now.gutter, scale(), m_lanes);
+    }
+    return hit;
+}
+
+const EventSentence* TimelineView::eventAt(QPoint point) const {
+    return flagAt(layOutFlags(m_events, frame(), scale(), nowMs()), frame(), point);
+}
+
+std::optional<int> TimelineView::rowNumberOf(LaneRow row) const {
+    const std::optional<int> number = m_layout.numberOf(row);
+    return number || folded() == nullptr ? number : m_layout.numberOf(m_folds.parentOf(row).value_or(row));
 }
 
 void TimelineView::setPartitionsOpen(bool open) {
     m_partitionsTouched = true;
     m_layout.setPartitionsOpen(open);
+    m_folds.setTopicsOpen(open);
     updateSizes();
 }
 
@@ -237,7 +277,7 @@ void TimelineView::selectRow(LaneRow row) {
     TimelineSelection selection = m_selection;
     selection.row = m_lanes.shownRow(row);
     selection.interval = -1;
-    if (const auto number = m_layout.numberOf(*selection.row)) {
+    if (const auto number = rowNumberOf(*selection.row)) {
         ensureVisible(*number);
     }
     select(selection);
@@ -291,24 +331,7 @@ void TimelineView::goToRebalance(int step) {
 }
 
 std::optional<EventEvidence> TimelineView::evidence() const {
-    if (m_lanes.timeline() == nullptr || !m_selection.row || m_selection.interval < 0) {
-        return std::nullopt;
-    }
-    const GroupLanes& lanes = m_lanes.timeline()->lanes;
-    const auto at = static_cast<std::size_t>(m_selection.interval);
-    const auto of = [at](const auto& intervals) {
-        return at < intervals.size() ? std::optional(intervals[at].evidence) : std::nullopt;
-    };
-    switch (m_selection.row->kind) {
-        case LaneKind::State:
-            return of(lanes.states);
-        case LaneKind::Member:
-            return of(lanes.members[m_selection.row->index].intervals);
-        case LaneKind::Partition:
-            return of(lanes.partitions[m_selection.row->index].intervals);
-        default:
-            return std::nullopt;
-    }
+    return shown() != nullptr ? evidenceOf(m_selection, shown()->lanes) : std::nullopt;
 }
 
 const Rebalance* TimelineView::currentRebalance() const {
@@ -330,7 +353,7 @@ std::optional<std::int64_t> TimelineView::selectedMoment() const {
 }
 
 QRect TimelineView::rowRect(LaneRow row) const {
-    const auto number = m_layout.numberOf(row);
+    const auto number = rowNumberOf(row);
     return number ? frame().rowRect(m_layout, *number) : QRect();
 }
 
@@ -357,6 +380,8 @@ void TimelineView::updateAccessibleText() {
         const QString heading = hit.row->kind == LaneKind::MembersHeading ? tr("Members") : tr("Partitions");
         speakStep(*this, tr("%1: press Space to expand or collapse").arg(heading));
         return;
+    } else if (!hit.row->isLane()) {
+        hit.part = TimelineHit::Part::Names;
     } else if (m_selection.timeMs < 0) {
         hit.interval = lastIntervalOf(timeline->lanes, *hit.row);
     }
@@ -364,12 +389,14 @@ void TimelineView::updateAccessibleText() {
 }
 
 TimelineScene TimelineView::scene(const TimelineFrame& frame) {
-    // Without a selected rebalance, the page describes the latest.
-    TimelineSelection highlighted = m_selection;
-    if (highlighted.rebalance == 0 && shown() != nullptr && !shown()->rebalances.empty()) {
-        highlighted.rebalance = shown()->rebalances.back().number;
+    MemberIndex pointed = m_pointedMember;
+    // A member in a fold has no row that could show that it is selected.
+    if (const auto& row = m_selection.row;
+        pointed == MemberIndex::None && folded() != nullptr && row && row->kind == LaneKind::Member) {
+        pointed = MemberIndex{row->index};
     }
     return {.lanes = m_lanes,
+            .unread = m_unread,
             .layout = m_layout,
             .scale = scale(),
             .frame = frame,
@@ -377,12 +404,18 @@ TimelineScene TimelineView::scene(const TimelineFrame& frame) {
             .words = m_words,
             .smallFont = smallFont(),
             .zone = zone(),
-            .selection = highlighted,
+            .selection = m_selection,
+            .selectedRow = m_selection.row ? rowNumberOf(*m_selection.row).value_or(-1) : -1,
+            .selectedEvent = {m_selectedEvent.fromMs, m_selectedEvent.toMs},
             .nowMs = nowMs(),
-            .pointedMember = m_pointedMember,
+            .pointedMember = pointed,
             .hasFocus = hasFocus(),
-            .hasRowPerMember = m_hasRowPerMember,
+            .hasRowPerMember = m_hasRowPerMember || folded() != nullptr,
             .statuses = m_statuses.get(),
+            .folded = folded(),
+            .mayFold = !m_folds.isEmpty(),
+            .namePrefix = m_folds.prefix(),
+            .events = m_events,
             .brokerEvents = m_brokerEvents};
 }
 
@@ -402,6 +435,9 @@ QString TimelineView::toolTipAt(QPoint point) {
     if (frame().brokers().contains(point)) {
         return brokerEventsAt(m_brokerEvents, scale(), point.x() - frame().gutter);
     }
+    if (const EventSentence* event = eventAt(point)) {
+        return QString::fromStdString(event->message);
+    }
     const auto hit = hitAt(point);
     return hit && m_words.toolTip && m_lanes.timeline() != nullptr ? m_words.toolTip(*hit) : QString();
 }
@@ -411,9 +447,7 @@ void TimelineView::mousePressEvent(QMouseEvent* event) {
         TimeView::mousePressEvent(event);
     } else if (auto hit = hitAt(event->pos()); hit && m_lanes.timeline() != nullptr) {
         // The context menu is that of the selection.
-        const bool isLane =
-            hit->row && hit->row->kind != LaneKind::MembersHeading && hit->row->kind != LaneKind::PartitionsHeading;
-        hit->row = isLane ? hit->row : std::nullopt;
+        hit->row = hit->row && hit->row->isLane() ? hit->row : std::nullopt;
         m_selection = {std::nullopt, -1, -1, m_selection.rebalance};
         choose(*hit);
     }
@@ -434,32 +468,26 @@ bool TimelineView::viewportEvent(QEvent* event) {
 }
 
 void TimelineView::clickAt(QPoint point) {
-    if ((rowRect({LaneKind::MembersHeading, 0}) & frame().nowColumn()).contains(point)) {
+    if (shown() == nullptr) {
+        return;
+    }
+    const TimelineFrame now = frame();
+    const HeadingLink link = headingLinkAt(scene(now), rowRect({LaneKind::MembersHeading, 0}) & now.rows(), point);
+    if (link == HeadingLink::Colours) {
+        setColourByOwner(!m_isColouredByOwner);
+    } else if (link == HeadingLink::RowPerMember) {
         setRowPerMember(!m_hasRowPerMember);
-    } else if (const auto hit = hitAt(point); hit && m_lanes.timeline() != nullptr && !chooseFlag(point)) {
+    } else if (const EventSentence* flag = eventAt(point)) {
+        const EventSentence event = *flag;  // a receiver may replace the events
+        selectEvent(event.fromMs, event.toMs);
+        Q_EMIT eventClicked(event);
+    } else if (const auto hit = hitAt(point)) {
         choose(*hit);
     }
 }
 
-bool TimelineView::chooseFlag(QPoint point) {
-    const TimelineFrame now = frame();
-    const std::vector<RebalanceFlag> flags = layoutFlags(scene(now));
-    const auto flag = std::ranges::find_if(flags, [point](const auto& one) { return one.rect.contains(point); });
-    if (flag == flags.end()) {
-        return false;
-    }
-    const Rebalance& first = m_lanes.timeline()->rebalances[flag->first];
-    if (flag->last > flag->first) {
-        const std::int64_t lastMs = m_lanes.timeline()->rebalances[flag->last].span.fromMs;
-        const std::int64_t room = (lastMs - first.span.fromMs) / 2;
-        showRange(first.span.fromMs - room, lastMs + 2 * room);
-    }
-    selectRebalance(first.number);
-    return true;
-}
-
 void TimelineView::choose(const TimelineHit& hit) {
-    if (hit.row && (hit.row->kind == LaneKind::MembersHeading || hit.row->kind == LaneKind::PartitionsHeading)) {
+    if (hit.row && !hit.row->isLane()) {
         toggle(*hit.row);
         return;
     }
@@ -476,7 +504,13 @@ void TimelineView::choose(const TimelineHit& hit) {
 }
 
 void TimelineView::toggle(LaneRow heading) {
-    if (heading.kind != LaneKind::PartitionsHeading && heading.kind != LaneKind::Partition) {
+    if (folded() != nullptr && m_folds.parentOf(heading)) {
+        m_folds.toggle(heading);
+        updateSizes();
+    } else if (folded() != nullptr && heading.kind == LaneKind::PartitionsHeading) {
+        m_folds.setTopicsOpen(m_layout.row(m_layout.rowCount() - 1).kind == LaneKind::Topic);
+        updateSizes();
+    } else if (heading.kind != LaneKind::PartitionsHeading && heading.kind != LaneKind::Partition) {
         m_layout.setMembersOpen(!m_layout.areMembersOpen());
         updateSizes();
     } else if (!m_layout.arePartitionsOpen() || m_layout.sizes().isBand) {
@@ -492,7 +526,7 @@ void TimelineView::toggle(LaneRow heading) {
 }
 
 void TimelineView::moveRow(int rows) {
-    const int current = m_selection.row ? m_layout.numberOf(*m_selection.row).value_or(-1) : -1;
+    const int current = m_selection.row ? rowNumberOf(*m_selection.row).value_or(-1) : -1;
     const LaneRow row = m_layout.row(std::max(0, current + rows));
     selectRow(row);
     if (m_selection.timeMs >= 0) {
@@ -514,13 +548,14 @@ bool TimelineView::runKey(const QKeyEvent& event) {
     };
     const int page = std::max(1, verticalScrollBar()->pageStep() / verticalScrollBar()->singleStep() - 1);
     const bool shift = event.modifiers().testFlag(Qt::ShiftModifier);
-    const std::array<KeyHandler, 11> handlers = {
+    const std::array<KeyHandler, 12> handlers = {
         {{Qt::Key_Up, [&] { moveRow(-1); }},
          {Qt::Key_Down, [&] { moveRow(1); }},
          {Qt::Key_PageUp, [&] { moveRow(-page); }},
          {Qt::Key_PageDown, [&] { moveRow(page); }},
          {Qt::Key_N, [&] { goToRebalance(shift ? -1 : 1); }},
          {Qt::Key_P, [&] { goToRebalance(-1); }},
+         {Qt::Key_C, [&] { setColourByOwner(folded() != nullptr); }},
          {Qt::Key_R, [&] { setRowPerMember(!m_hasRowPerMember); }},
          {Qt::Key_Return, [&] { Q_EMIT evidenceWanted(); }},
          {Qt::Key_Enter, [&] { Q_EMIT evidenceWanted(); }},

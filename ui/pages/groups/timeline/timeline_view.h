@@ -4,19 +4,22 @@
 #include "ui/pages/groups/timeline/time_view.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
 #include "ui/pages/groups/timeline/timeline_scene.h"
+#include "ui/pages/groups/timeline/unread_lanes.h"
 
 #include <optional>
 
 namespace brokerscope {
 
-// One group's life on a time axis: rows for state, members and partitions. Only what is in view is looked at. Beyond
-// the gestures of a TimeView:
+class PointerWatch;
+
+// One group's life on a time axis: its events, the partitions that were not read, and rows for state, members and
+// partitions. Those of a large group are folded. Only what is in view is looked at. Beyond the gestures of a TimeView:
 //
 //   point   at a member: highlights its partitions
-//   click   selects a row, a moment and the rebalance that led to it; a flag of several rebalances zooms in on them; a
-//           heading opens and closes
+//   click   selects a row, a moment and the rebalance that led to it; a flag reports its event; a heading, or the name
+//           of a fold or topic, opens and closes
 //   keys    Up, Down, PgUp and PgDn choose a row, n and p (Shift+n) the next and previous rebalance, Enter opens the
-//           evidence, Space opens a heading, r gives each member a row of its own
+//           evidence, Space opens and closes, c colours by owner, r gives each member a row of its own
 //
 // It has frames of its own only during a rebalance or when it is zoomed in. GUI thread.
 class TimelineView : public TimeView {
@@ -41,6 +44,10 @@ public:
     const std::vector<EventSentence>& brokerEvents() const { return m_brokerEvents; }
 
     const SharedTimeline& shown() const { return m_lanes.timeline(); }
+    const std::vector<EventSentence>& events() const { return m_events; }
+    const GroupLag& lag() const { return m_unread.lag(); }
+    const UnreadTrack& unread() const { return m_unread.track(); }  // a timeline is shown
+    const FoldedRows* folded() const;                               // null: colour shows the owner
     const Statuses& statuses() const { return m_statuses; }
     const LaneLayout& rows() const { return m_layout; }
     const TimelineSelection& selection() const { return m_selection; }
@@ -52,6 +59,7 @@ public:
     std::optional<std::int64_t> selectedMoment() const;
 
     void setPartitionsOpen(bool open);
+    void setColourByOwner(bool isOn);  // a small group always is
     void setRowPerMember(bool isOn);
     bool hasRowPerMember() const { return m_hasRowPerMember; }
     void setLegendVisible(bool isVisible);
@@ -62,7 +70,7 @@ public:
     void goToRebalance(int step);  // 1: the next one, -1: the one before
     void selectRow(LaneRow row);
     void selectMoment(std::int64_t timeMs, MemberIndex member);  // and the latest rebalance by then; member may be None
-    QRect rowRect(LaneRow row) const;                            // in the viewport
+    QRect rowRect(LaneRow row) const;  // in the viewport; of a lane without a row, that of its fold or topic
     void paintPicture(QPainter& painter) override;
 
     QSize sizeHint() const override;  // as high as all rows are at their full size
@@ -84,10 +92,12 @@ protected:
 
 private:
     TimelineScene scene(const TimelineFrame& frame);
-    bool chooseFlag(QPoint point);
+    const EventSentence* eventAt(QPoint point) const;
+    std::optional<int> rowNumberOf(LaneRow row) const;
     std::optional<TimelineHit> hitAt(QPoint point);
-    void updateLayout();
-    void followSelectedPartition(const TimelineSnapshot& before);
+    void updateLayout(bool mayHoldFolds = false);
+    void updateFolds(bool mayHold);
+    int fitSections(int height);
     void orderPartitionRows();
     void updateSizes();
     void select(const TimelineSelection& selection);
@@ -97,18 +107,22 @@ private:
     void ensureVisible(int row);
     void updateAccessibleText();
 
+    PointerWatch* m_pointer;
     TimelineLanes m_lanes;
+    mutable UnreadLanes m_unread;
+    FoldedRows m_folds;
     LaneLayout m_layout;
     TimelineWords m_words;
     Statuses m_statuses;
     TimelineSelection m_selection;
     std::vector<EventSentence> m_events;
     std::vector<EventSentence> m_brokerEvents;
-    GroupLag m_lag;
     TimePeriod m_selectedEvent;
     MemberIndex m_pointedMember = MemberIndex::None;
     int m_fullHeight = 0;
     bool m_hasRowPerMember = false;
+    bool m_isColouredByOwner = false;
+    bool m_areFoldsHeld = false;  // while the pointer is on them, they get no new rows
     bool m_hasLegend = false;
     bool m_partitionsTouched = false;  // opened or closed by hand; then they are no band
 };

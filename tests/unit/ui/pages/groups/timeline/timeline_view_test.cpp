@@ -2,7 +2,7 @@
 
 #include "tests/support/spoken_step.h"
 #include "tests/unit/core/groups/sources/known_rebalances.h"
-#include "ui/pages/groups/timeline/timeline_colours.h"
+#include "ui/pages/groups/drawing/timeline_colours.h"
 #include "ui/pages/groups/timeline_tips.h"
 #include "ui/style/application_style.h"
 #include "ui/style/palette.h"

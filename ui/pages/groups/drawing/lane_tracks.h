@@ -1,9 +1,10 @@
 #pragma once
 
 #include "core/groups/events/group_lanes.h"
-#include "ui/pages/groups/timeline/time_scale.h"
+#include "ui/pages/groups/drawing/time_scale.h"
 
 #include <cstdint>
+#include <span>
 #include <vector>
 
 namespace brokerscope {
@@ -70,6 +71,24 @@ void onePerPixel(const Entries& entries, const TimeScale& scale, int left, int r
         take(static_cast<std::size_t>(at - entries.begin()), pixel);
         at = std::partition_point(at, entries.end(),
                                   [&](const auto& entry) { return scale.pixelOf(timeOf(entry)) <= pixel; });
+    }
+}
+
+// Calls `take(from, to)` with the pixels of the spans within [left, right): at least one for each, and none twice. The
+// spans are ascending, without overlaps. By halving, as above.
+template <class Take>
+void eachStretch(std::span<const LaneSpan> spans, const TimeScale& scale, int left, int right, Take take) {
+    const LaneSpan* const end = spans.data() + spans.size();
+    for (const LaneSpan* span = spans.data(); span != end && left < right; ++span) {
+        if (const std::int64_t leftMs = scale.msAt(left); span->toMs <= leftMs) {
+            span = std::partition_point(span, end, [leftMs](const LaneSpan& one) { return one.toMs <= leftMs; });
+        }
+        const int from = span != end ? std::max(left, scale.pixelOf(span->fromMs)) : right;
+        if (from >= right) {
+            return;
+        }
+        left = std::clamp(scale.pixelOf(span->toMs), from + 1, right);
+        take(from, left);
     }
 }
 

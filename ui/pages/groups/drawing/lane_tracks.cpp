@@ -1,4 +1,4 @@
-#include "ui/pages/groups/timeline/lane_tracks.h"
+#include "ui/pages/groups/drawing/lane_tracks.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "ui/pages/groups/timeline/time_scale.h"
+#include "ui/pages/groups/drawing/time_scale.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "ui/pages/groups/timeline/timeline_colours.h"
+#include "ui/pages/groups/drawing/timeline_colours.h"
 
 #include "ui/style/palette.h"
 
@@ -32,6 +32,21 @@ Mood moodOf(std::string_view state) {
 QColor stateColour(const Palette& palette, std::string_view state) {
     constexpr std::array<qreal, 5> kStrengths = {0.13, 0.85, 0.6, 0.05, 0.35};  // by Mood
     return palette.blend(palette.text, kStrengths.at(static_cast<std::size_t>(moodOf(state))));
+}
+
+QColor readColour(const Palette& palette) {
+    constexpr qreal kStrength = 0.13;
+    return palette.blend(palette.accent, kStrength);
+}
+
+QColor growthColour(const Palette& palette) {
+    constexpr qreal kStrength = 0.45;
+    return palette.blend(palette.warning, kStrength);
+}
+
+QColor pauseColour(const Palette& palette) {
+    constexpr qreal kStrength = 0.75;
+    return palette.blend(palette.muted, kStrength);
 }
 
 }  // namespace brokerscope

@@ -17,4 +17,11 @@ struct Palette;
 // empty, strong while it rebalances. An unknown word is drawn like Empty.
 QColor stateColour(const Palette& palette, std::string_view state);
 
+// Of partitions that are being read, in a folded timeline.
+QColor readColour(const Palette& palette);
+// Of a period in which the lag grew.
+QColor growthColour(const Palette& palette);
+// Of a pause that deserves no warning, and of an event without one.
+QColor pauseColour(const Palette& palette);
+
 }  // namespace brokerscope

@@ -1,4 +1,4 @@
-#include "ui/pages/groups/timeline/bar_painter.h"
+#include "ui/pages/groups/drawing/bar_painter.h"
 
 #include "ui/style/member_colours.h"
 #include "ui/style/palette.h"
@@ -25,7 +25,7 @@ void paintHatch(QPainter& painter, const QRect& rect, const QColor& colour, int 
     for (int x = first - ((first + rect.bottom()) % distance + distance) % distance; x <= rect.right(); x += distance) {
         const int from = std::max(x, rect.left());
         const int to = std::min(x + height, rect.right());
-        if (from < to) {
+        if (from < to || (from == to && height == 0)) {
             lines.append(QLine(from, rect.bottom() - (from - x), to, rect.bottom() - (to - x)));
         }
     }
