@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/groups/events/event_evidence.h"
+#include "core/groups/events/group_incident.h"
 #include "core/groups/events/member_saying.h"
 #include "core/storage/consumer_offsets/group_type.h"
 
@@ -91,9 +92,19 @@ struct SourceBlind {
     bool isRecoverable = false;
 };
 
-using GroupSaying =
-    std::variant<GroupStatus, MemberStatus, MemberGone, MemberRoster, MemberStep, OffsetsCommitted, MemberRefused,
-                 CoordinatorSeen, TopicsChanged, ExpressionResolved, GroupSessions, GroupGone, Unchanged, SourceBlind>;
+// A member's log states a problem.
+struct IncidentLogged {
+    GroupIncident::Kind kind = GroupIncident::Kind::CommitRejected;
+    std::string memberId;
+    std::string details;
+};
+
+// A coordinator's log says that it has loaded the group, after a restart or failover.
+struct GroupReloaded {};
+
+using GroupSaying = std::variant<GroupStatus, MemberStatus, MemberGone, MemberRoster, MemberStep, OffsetsCommitted,
+                                 MemberRefused, CoordinatorSeen, TopicsChanged, ExpressionResolved, GroupSessions,
+                                 GroupGone, Unchanged, SourceBlind, IncidentLogged, GroupReloaded>;
 
 struct LogDetails;
 

@@ -7,13 +7,11 @@
 
 namespace brokerscope {
 
-// What a text log adds to an event: the causes that it states, and what it cannot show. These are no alternatives of
-// GroupSaying, which would break released visitors.
+// What a text log adds to an event: the causes that it states, and what it cannot show.
 struct LogDetails {
-    std::string memberId = {};  // of the trigger, the incident, or the forgotten assignment
-    std::string reason = {};    // of the trigger or the incident
+    std::string memberId = {};  // of the trigger, the departure, or the forgotten assignment
+    std::string reason = {};    // of the trigger
     std::optional<GroupReason> trigger = {};
-    std::optional<GroupIncident::Kind> incident = {};
     Certainty certainty = Certainty::Observed;  // of the trigger, or of the reason of a departure
     EventEvidence cause = {};                   // the member's own line with that reason
     bool mayHidePollTimeout = false;            // a plain leave, or a static member's expired session
@@ -23,7 +21,6 @@ struct LogDetails {
 
     std::optional<bool> hasUnknownOwners = {};  // from now on, a partition without a known owner may have one
     bool forgetsAssignment = false;             // the member's partitions are unknown from now on
-    bool isReloaded = false;                    // by its coordinator, after a restart or failover
     bool hasSecondRound = false;                // this Stable does not end the cooperative rebalance
     bool startsUnseen = false;                  // the rebalance began before this line
     bool endsUnseen = false;                    // the open rebalance ends here, and its duration is not logged

@@ -21,6 +21,7 @@ struct MemberActivity {
     bool wasStalled = false;      // when it departed
     bool repeatsCommits = false;  // so it commits on a quiet topic too
     bool isSyncRefused = false;
+    bool isJoinUnanswered = false;  // the connection of its latest JoinGroup ended without a response
     bool hasRevoked = false;  // Connect: in the latest generation
 };
 

@@ -63,6 +63,8 @@ struct FactKey {
         appendMember(out, fact.member);
         out += fmt::format("{}", fmt::join(fact.what, ","));
     }
+    void operator()(const RequestRefused& fact) const { appendMember(out, fact.member); }
+    void operator()(const PositionReset& fact) const { appendMember(out, fact.member); }
     void operator()(const RebalanceBegan& fact) const {
         out += fmt::format("{}|{}|{}|{}", fact.number, groupReasonName(fact.why), fact.memberId, fact.words);
     }

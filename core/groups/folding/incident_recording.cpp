@@ -126,7 +126,7 @@ void recordRefusal(TimelineState& state, const GroupEvent& event, const MemberRe
         MemberStatus status;
         status.memberId = refused.memberId;
         status.clientId = refused.clientId;
-        state.conclude(MemberChanged{std::move(status), {}, refused}, event.evidence);
+        state.conclude(RequestRefused{std::move(status), refused}, event.evidence);
     }
 }
 

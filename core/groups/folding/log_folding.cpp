@@ -3,20 +3,26 @@
 #include "core/groups/folding/incident_recording.h"
 
 namespace brokerscope {
-namespace {
 
-void recordLoggedIncident(TimelineState& state, const GroupEvent& event, GroupIncident::Kind kind, MemberIndex member) {
-    const LogDetails& log = *event.log;
-    state.journal.push(state.incidents, {kind, state.momentMs, member, {event.evidence}, log.reason});
-    if (kind == GroupIncident::Kind::PositionReset || kind == GroupIncident::Kind::OutOfRange) {
-        state.mark({0, LaneMark::Kind::OffsetReset, member, 0, -1, log.reason, event.evidence});
+void recordLoggedIncident(TimelineState& state, const GroupEvent& event, const IncidentLogged& logged) {
+    const auto known = state.memberIds.find(logged.memberId);
+    const MemberIndex member = known != state.memberIds.end() ? known->second : MemberIndex::None;
+    state.journal.push(state.incidents, {logged.kind, state.momentMs, member, {event.evidence}, logged.details});
+    if (logged.kind == GroupIncident::Kind::PositionReset || logged.kind == GroupIncident::Kind::OutOfRange) {
+        state.mark({0, LaneMark::Kind::OffsetReset, member, 0, -1, logged.details, event.evidence});
         MemberStatus status;
-        status.memberId = log.memberId;
-        state.conclude(MemberChanged{std::move(status), {}, {}, log.reason}, event.evidence);
+        status.memberId = logged.memberId;
+        state.conclude(PositionReset{std::move(status), logged.details}, event.evidence);
     }
 }
 
-}  // namespace
+void recordReload(TimelineState& state, const GroupEvent& event) {
+    if (state.lanes.marks.empty() || state.lanes.marks.back().timeMs != state.momentMs) {
+        state.mark({0, LaneMark::Kind::CoordinatorMoved, MemberIndex::None, 0, state.group.coordinator,
+                    "after a restart or failover", event.evidence});
+        state.conclude(CoordinatorMoved{-1, state.group.coordinator}, event.evidence);
+    }
+}
 
 bool isOvertakenLine(const TimelineState& state, const GroupEvent& event) {
     const GroupCell& group = state.group;
@@ -56,14 +62,6 @@ void applyLogDetails(TimelineState& state, TriggerFinder& triggers, const GroupE
         std::erase_if(state.group.hints,
                       [&](const TriggerHint& hint) { return hint.reason == log.trigger && !hint.evidence.line; });
         triggers.hint({*log.trigger, member, event.timeMs, log.certainty, causeOf(event), log.reason});
-    }
-    if (log.isReloaded && (state.lanes.marks.empty() || state.lanes.marks.back().timeMs != state.momentMs)) {
-        state.mark({0, LaneMark::Kind::CoordinatorMoved, MemberIndex::None, 0, state.group.coordinator,
-                    "after a restart or failover", event.evidence});
-        state.conclude(CoordinatorMoved{-1, state.group.coordinator}, event.evidence);
-    }
-    if (log.incident) {
-        recordLoggedIncident(state, event, *log.incident, member);
     }
     if (member != MemberIndex::None && std::holds_alternative<MemberGone>(event.said)) {
         recordLoggedDeparture(state, event, member);

@@ -10,6 +10,9 @@ namespace brokerscope {
 bool isOvertakenLine(const TimelineState& state, const GroupEvent& event);
 
 // Call after every event, of any source.
+void recordLoggedIncident(TimelineState& state, const GroupEvent& event, const IncidentLogged& logged);
+void recordReload(TimelineState& state, const GroupEvent& event);
+
 void applyLogDetails(TimelineState& state, TriggerFinder& triggers, const GroupEvent& event);
 
 inline const EventEvidence& causeOf(const GroupEvent& event) {

@@ -180,9 +180,24 @@ void RebalanceTracker::joinAnswered(MemberIndex member) {
         closePhase(member);
     }
     if (isOpen() && m_state.joiners.contains(member)) {
-        m_state.group.open.isRoundOver = true;
+        if (!std::exchange(m_state.group.open.isRoundOver, true)) {
+            dropUnansweredJoins();
+        }
         m_state.group.open.roundFromMs = m_state.momentMs;
         openPhase(member, RebalancePhaseKind::Sync);
+    }
+}
+
+// A member that died while it waited is in the new generation, but will not take its part in it.
+void RebalanceTracker::dropUnansweredJoins() {
+    const std::set<MemberIndex> joiners = m_state.joiners;
+    for (const MemberIndex index : joiners) {
+        if (m_state.member(index).isJoining && m_state.member(index).activity.isJoinUnanswered) {
+            MemberCell& cell = m_state.touch(index);
+            cell.isJoining = false;
+            cell.phase.reset();
+            m_state.erase(m_state.joiners, index);
+        }
     }
 }
 

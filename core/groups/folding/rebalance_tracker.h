@@ -51,6 +51,7 @@ private:
     Rebalance& edit(std::size_t index);
     void openPhase(MemberIndex member, RebalancePhaseKind kind);
     void closePhase(MemberIndex member);
+    void dropUnansweredJoins();
     void addMoved(const MovedPartition& moved);
     std::int64_t leastUnownedMs() const;
     bool foldIntoLast();

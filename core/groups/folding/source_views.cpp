@@ -545,4 +545,12 @@ void SourceViews::takeSaid(const GroupEvent& event, const GroupGone& gone) {
 
 void SourceViews::takeSaid(const GroupEvent& /*event*/, const Unchanged& /*unchanged*/) {}
 
+void SourceViews::takeSaid(const GroupEvent& event, const IncidentLogged& logged) {
+    recordLoggedIncident(m_state, event, logged);
+}
+
+void SourceViews::takeSaid(const GroupEvent& event, const GroupReloaded& /*reloaded*/) {
+    recordReload(m_state, event);
+}
+
 }  // namespace brokerscope

@@ -28,6 +28,8 @@ private:
     void takeSaid(const GroupEvent& event, const GroupSessions& sessions);
     void takeSaid(const GroupEvent& event, const GroupGone& gone);
     void takeSaid(const GroupEvent& event, const Unchanged& unchanged);
+    void takeSaid(const GroupEvent& event, const IncidentLogged& logged);
+    void takeSaid(const GroupEvent& event, const GroupReloaded& reloaded);
     void takeSaid(const GroupEvent& event, const SourceBlind& blind) { takeBlind(m_state, event, blind); }
 
     bool takeType(const GroupEvent& event);

@@ -16,28 +16,28 @@ MembershipStep rebalanceStep(const TimelineSnapshot& timeline, std::size_t posit
     const std::size_t after = firstEndingAfter(states, span.toMs);
     return {.fromMs = span.fromMs,
             .toMs = span.toMs,
+            .firstChangeMs = span.fromMs,
             .rebalance = position,
             .endsEmpty = after < states.size() && states[after].state == "Empty"};
 }
 
 // Null: no rebalance followed from it.
 MembershipStep* stepAt(std::vector<MembershipStep>& steps, std::int64_t timeMs, const RebalanceList& rebalances) {
-    const std::size_t at = firstEndingAfter(rebalances, timeMs - 1);
+    std::size_t at = firstEndingAfter(rebalances, timeMs - 1);
+    // A change that interrupts a rebalance belongs to the next one.
+    if (at + 1 < rebalances.size() && rebalances[at].isInterrupted && rebalances[at].span.toMs == timeMs) {
+        ++at;
+    }
     return at < rebalances.size() && rebalances[at].span.fromMs - timeMs <= kMaxChangeLeadMs ? &steps[at] : nullptr;
 }
 
-// The triggers name members whose lanes lack the change, and the lanes have the members beyond the triggers' limit.
-void addTriggers(const Rebalance& rebalance, MembershipStep& step) {
-    for (const RebalanceTrigger& trigger : rebalance.triggers) {
+// Records that are read from the middle name a departing member that has no intervals.
+void addUnseenDepartures(const TimelineSnapshot& timeline, MembershipStep& step) {
+    for (const RebalanceTrigger& trigger : timeline.rebalances[step.rebalance].triggers) {
         const bool isDeparture =
             isFailure(trigger.reason) || trigger.reason == GroupReason::Left || trigger.reason == GroupReason::Unknown;
-        if (trigger.member == MemberIndex::None) {
-            continue;
-        }
-        if (trigger.reason == GroupReason::Joined && std::ranges::count(step.joined, trigger.member) == 0) {
-            step.joined.push_back(trigger.member);
-        } else if (isDeparture &&
-                   std::ranges::count(step.departures, trigger.member, &RebalanceRun::Departure::member) == 0) {
+        if (isDeparture && trigger.member != MemberIndex::None &&
+            timeline.lanes.members[static_cast<std::size_t>(trigger.member)].intervals.empty()) {
             step.departures.push_back({trigger.member, trigger.reason, trigger.certainty});
         }
     }
@@ -52,37 +52,59 @@ std::int64_t absenceStartMs(const TimelineSnapshot& timeline, const GroupInciden
     return replaced.lastSign.timeMs >= 0 ? replaced.lastSign.timeMs : replaced.timeMs;
 }
 
-}  // namespace
-
-bool MembershipStep::hasFailure() const {
-    return std::ranges::any_of(departures, isFailure, &RebalanceRun::Departure::reason);
-}
-
-std::vector<MembershipStep> membershipSteps(const TimelineSnapshot& timeline) {
-    const RebalanceList& rebalances = timeline.rebalances;
-    std::vector<MembershipStep> steps;
-    for (std::size_t position = 0; position < rebalances.size(); ++position) {
-        steps.push_back(rebalanceStep(timeline, position));
-    }
+// The times at which members came and went, ascending. Those that were there at the first look came at INT64_MIN.
+struct Presences {
     std::vector<std::int64_t> arrivalsMs;
     std::vector<std::int64_t> exitsMs;
-    std::map<MemberIndex, MemberIndex> successors;
+
+    std::size_t countBefore(std::int64_t timeMs) const {
+        const auto arrived = std::ranges::lower_bound(arrivalsMs, timeMs) - arrivalsMs.begin();
+        const auto exited = std::ranges::lower_bound(exitsMs, timeMs) - exitsMs.begin();
+        return static_cast<std::size_t>(std::max<std::ptrdiff_t>(0, arrived - exited));
+    }
+};
+
+// A member of the first look has joined if a trigger says so.
+bool isNamedAsJoined(const Rebalance& rebalance, MemberIndex member) {
+    return std::ranges::any_of(rebalance.triggers, [member](const RebalanceTrigger& trigger) {
+        return trigger.member == member && trigger.reason == GroupReason::Joined;
+    });
+}
+
+Presences addJoins(const TimelineSnapshot& timeline, std::vector<MembershipStep>& steps) {
+    Presences presences;
     for (std::size_t member = 0; member < timeline.lanes.members.size(); ++member) {
-        const MemberLane& lane = timeline.lanes.members[member];
-        successors[lane.replaces] = static_cast<MemberIndex>(member);
-        for (std::size_t at = 0; at < lane.intervals.size(); ++at) {
-            const MemberInterval& interval = lane.intervals[at];
-            if (at + 1 == lane.intervals.size() || lane.intervals[at + 1].span.fromMs > interval.span.toMs) {
-                exitsMs.push_back(interval.span.toMs);
+        const auto index = static_cast<MemberIndex>(member);
+        const std::vector<MemberInterval>& intervals = timeline.lanes.members[member].intervals;
+        for (std::size_t at = 0; at < intervals.size(); ++at) {
+            const LaneSpan& span = intervals[at].span;
+            if (at + 1 == intervals.size() || intervals[at + 1].span.fromMs > span.toMs) {
+                presences.exitsMs.push_back(span.toMs);
             }
-            if (at > 0 && lane.intervals[at - 1].span.toMs == interval.span.fromMs) {
+            if (at > 0 && intervals[at - 1].span.toMs == span.fromMs) {
                 continue;
             }
-            arrivalsMs.push_back(interval.wasThere ? INT64_MIN : interval.span.fromMs);
-            if (MembershipStep* step = interval.wasThere ? nullptr : stepAt(steps, interval.span.fromMs, rebalances)) {
-                step->joined.push_back(static_cast<MemberIndex>(member));
+            MembershipStep* step = stepAt(steps, span.fromMs, timeline.rebalances);
+            const bool hasJoined = !intervals[at].wasThere ||
+                                   (step != nullptr && isNamedAsJoined(timeline.rebalances[step->rebalance], index));
+            presences.arrivalsMs.push_back(hasJoined ? span.fromMs : INT64_MIN);
+            if (hasJoined && step != nullptr) {
+                step->joined.push_back(index);
+                step->firstChangeMs = std::min(step->firstChangeMs, span.fromMs);
             }
         }
+    }
+    std::ranges::sort(presences.arrivalsMs);
+    std::ranges::sort(presences.exitsMs);
+    return presences;
+}
+
+// Returns the restarts of static members outside a rebalance.
+std::vector<MembershipStep> addDepartures(const TimelineSnapshot& timeline, std::vector<MembershipStep>& steps) {
+    const RebalanceList& rebalances = timeline.rebalances;
+    std::map<MemberIndex, MemberIndex> successors;
+    for (std::size_t member = 0; member < timeline.lanes.members.size(); ++member) {
+        successors[timeline.lanes.members[member].replaces] = static_cast<MemberIndex>(member);
     }
     std::vector<MembershipStep> restarts;
     for (const GroupIncident& incident : timeline.incidents) {
@@ -98,28 +120,39 @@ std::vector<MembershipStep> membershipSteps(const TimelineSnapshot& timeline) {
             }
             step = &restarts.emplace_back(MembershipStep{.fromMs = incident.timeMs,
                                                          .toMs = incident.timeMs,
+                                                         .firstChangeMs = incident.timeMs,
                                                          .rebalance = firstEndingAfter(rebalances, incident.timeMs),
                                                          .isRebalance = false,
                                                          .joined = {successor}});
         }
         if (step != nullptr) {
             step->departures.push_back({incident.member, incident.reason, incident.certainty});
+            step->firstChangeMs = std::min(step->firstChangeMs, incident.timeMs);
             const std::int64_t sinceMs = isStatic ? absenceStartMs(timeline, incident) : incident.silentSinceMs;
             step->fromMs = std::min(step->fromMs, sinceMs >= 0 ? sinceMs : incident.timeMs);
+            step->lastSignMs = std::max(step->lastSignMs, sinceMs >= 0 ? sinceMs : incident.timeMs);
         }
     }
-    std::ranges::sort(arrivalsMs);
-    std::ranges::sort(exitsMs);
-    for (MembershipStep& step : steps) {
-        addTriggers(rebalances[step.rebalance], step);
+    return restarts;
+}
+
+}  // namespace
+
+bool MembershipStep::hasFailure() const {
+    return std::ranges::any_of(departures, isFailure, &RebalanceRun::Departure::reason);
+}
+
+std::vector<MembershipStep> membershipSteps(const TimelineSnapshot& timeline) {
+    std::vector<MembershipStep> steps;
+    for (std::size_t position = 0; position < timeline.rebalances.size(); ++position) {
+        addUnseenDepartures(timeline, steps.emplace_back(rebalanceStep(timeline, position)));
     }
-    std::ranges::move(restarts, std::back_inserter(steps));
+    const Presences presences = addJoins(timeline, steps);
+    const std::vector<MembershipStep> restarts = addDepartures(timeline, steps);
+    steps.insert(steps.end(), restarts.begin(), restarts.end());
     std::ranges::stable_sort(steps, {}, &MembershipStep::toMs);
     for (MembershipStep& step : steps) {
-        const auto countBefore = [&step](const std::vector<std::int64_t>& timesMs) {
-            return static_cast<std::size_t>(std::ranges::lower_bound(timesMs, step.fromMs) - timesMs.begin());
-        };
-        step.membersBefore = countBefore(arrivalsMs) - std::min(countBefore(arrivalsMs), countBefore(exitsMs));
+        step.membersBefore = presences.countBefore(step.firstChangeMs);
     }
     return steps;
 }

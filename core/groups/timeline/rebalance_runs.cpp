@@ -158,7 +158,7 @@ public:
             const Steps steps = Steps(m_steps).subspan(first, length);
             RebalanceRun run = runOf(steps);
             run.isLoop = loopLength > 0;
-            run.kind = run.isLoop ? loopKind(run) : kindOf(run, steps.front());
+            run.kind = run.isLoop ? loopKind(run) : kindOf(run, steps);
             runs.list.push_back(std::move(run));
             first += length;
         }
@@ -251,9 +251,19 @@ private:
         return hasCrashes || (isFrequent && !isStatic) ? EventKind::CrashLoop : EventKind::Restart;
     }
 
-    static EventKind kindOf(const RebalanceRun& run, const MembershipStep& first) {
+    // The members' own traffic never shows that their group is empty.
+    static bool diedBeforeAnyJoined(const RebalanceRun& run, Steps steps) {
+        const auto firstJoin =
+            std::ranges::find_if(steps, [](const MembershipStep& step) { return !step.joined.empty(); });
+        const std::int64_t lastSignMs = std::ranges::max_element(steps, {}, &MembershipStep::lastSignMs)->lastSignMs;
+        return firstJoin != steps.end() && run.failures() > 0 && run.failures() >= steps.front().membersBefore &&
+               firstJoin->firstChangeMs - lastSignMs >= kMinHarmfulPauseMs;
+    }
+
+    static EventKind kindOf(const RebalanceRun& run, Steps steps) {
+        const MembershipStep& first = steps.front();
         const std::size_t replaced = std::min(run.joined, run.departures.size());
-        if (run.wasEmpty && run.failures() > 0) {
+        if ((run.wasEmpty && run.failures() > 0) || diedBeforeAnyJoined(run, steps)) {
             return EventKind::Outage;
         }
         if (replaced > 0) {

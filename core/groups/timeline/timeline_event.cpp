@@ -18,12 +18,10 @@ std::string_view timelineEventName(const TimelineFact& fact) {
                                                                                                "committed",
                                                                                                "groupDeleted",
                                                                                                "blind",
-                                                                                               "violation"};
-    const auto* changed = std::get_if<MemberChanged>(&fact);
-    if (changed != nullptr && !changed->offsetReset.empty()) {
-        return "offsetReset";
-    }
-    return changed != nullptr && changed->refusal ? "memberRefused" : kNames.at(fact.index());
+                                                                                               "violation",
+                                                                                               "memberRefused",
+                                                                                               "offsetReset"};
+    return kNames.at(fact.index());
 }
 
 }  // namespace brokerscope

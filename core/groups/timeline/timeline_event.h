@@ -29,9 +29,14 @@ struct MemberDeparted {
 struct MemberChanged {
     MemberStatus member;
     std::vector<std::string> what;  // names of the fields that changed: "epoch", "topics"
-    // Set: the event is "memberRefused". Another alternative of TimelineFact would break released visitors.
-    std::optional<MemberRefused> refusal = {};
-    std::string offsetReset = {};  // not empty: the event is "offsetReset"
+};
+struct RequestRefused {
+    MemberStatus member;
+    MemberRefused refusal;
+};
+struct PositionReset {
+    MemberStatus member;
+    std::string words;
 };
 struct RebalanceBegan {
     std::uint32_t number = 0;
@@ -102,7 +107,7 @@ struct RuleViolated {
 
 using TimelineFact = std::variant<StateChanged, MemberArrived, MemberDeparted, MemberChanged, RebalanceBegan,
                                   RebalanceFinished, TargetComputed, AssignmentChanged, CoordinatorMoved, CommitsMade,
-                                  GroupDeleted, BlindPeriod, RuleViolated>;
+                                  GroupDeleted, BlindPeriod, RuleViolated, RequestRefused, PositionReset>;
 
 // What a timeline concludes, for lists and for `groups watch`: one line each. Names instead of positions, so that it
 // can be kept and printed without its timeline.

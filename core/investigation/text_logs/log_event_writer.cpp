@@ -229,7 +229,7 @@ void LogEventWriter::replace(const LogEntry& entry) {
 }
 
 void LogEventWriter::writeIncident(GroupIncident::Kind kind, std::string details) {
-    write(Unchanged(), {.memberId = m_entry->member, .reason = std::move(details), .incident = kind});
+    write(IncidentLogged{kind, m_entry->member, std::move(details)});
 }
 
 void LogEventWriter::refuse(const LogEntry& entry) {
@@ -284,7 +284,7 @@ void LogEventWriter::writeCommon(const LogEntry& entry) {
         (!std::exchange(m_hasCoordinator, true) || entry.fact == LogFact::Loaded)) {
         write(CoordinatorSeen{entry.number(LogField::Broker), 0});
         if (entry.fact == LogFact::Loaded) {
-            write(Unchanged(), {.isReloaded = true});
+            write(GroupReloaded());
         }
     }
     if (entry.fact == LogFact::Replaced) {

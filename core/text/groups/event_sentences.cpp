@@ -157,15 +157,35 @@ void addEpisodeCost(const TimelineSnapshot& timeline, const GroupLag& lag, const
     }
 }
 
-// A run of rebalances in which the partitions had no owner says more than the lag does. False: there is none.
-bool joinRun(const LagEpisode& episode, const EventSentence& ofLag, std::span<EventSentence> ofTimeline) {
-    if (episode.state != LagState::Stopped && episode.state != LagState::Unassigned) {
+// Whether the timeline has a harmful pause in the middle of each part of the episode, which explains its lag.
+bool isExplainedByPauses(const TimelineSnapshot& timeline, const LagEpisode& episode) {
+    const auto unread = unreadPartitions(timeline);
+    const std::vector<UnreadPeriod> parts = unreadInEpisode(timeline, episode);
+    return std::ranges::all_of(parts, [&](const UnreadPeriod& part) {
+        const std::int64_t lengthMs = std::min(part.toMs, timeline.lastMs) - part.fromMs;
+        const UnreadPeriod* pause = unreadPeriodAt(*unread, part.partition, part.fromMs + lengthMs / 2);
+        return pause != nullptr && pause->isHarmful &&
+               2 * (std::min(pause->toMs, timeline.lastMs) - pause->fromMs) >= lengthMs;
+    });
+}
+
+// A run of rebalances that paused the partitions says more than their lag does. False: there is none.
+bool joinRun(const TimelineSnapshot& timeline, const LagEpisode& episode, const EventSentence& ofLag,
+             std::span<EventSentence> ofTimeline) {
+    const bool isOwnerless = episode.state == LagState::Stopped || episode.state == LagState::Unassigned;
+    const bool isGrowth = episode.state == LagState::Growing && !episode.isOpen();
+    if (!isOwnerless && !isGrowth && !(episode.state == LagState::Stuck && isExplainedByPauses(timeline, episode))) {
         return false;
     }
     const std::int64_t middleMs = episode.fromMs() + (episode.toMs() - episode.fromMs()) / 2;
     const auto run = std::ranges::find_if(ofTimeline, [&](const EventSentence& event) {
-        const bool isOpenOutage = event.kind == EventKind::Outage && event.fromMs == ofLag.fromMs;
-        return event.rebalances > 0 && event.fromMs <= middleMs && (event.toMs >= middleMs || isOpenOutage);
+        if (event.rebalances == 0 || event.fromMs > middleMs) {
+            return false;
+        }
+        if (isGrowth) {
+            return event.cost.isHarmful && event.fromMs <= ofLag.fromMs && ofLag.toMs - kMaxLagGapMs <= event.toMs;
+        }
+        return event.toMs >= middleMs || (event.kind == EventKind::Outage && event.fromMs == ofLag.fromMs);
     });
     if (run == ofTimeline.end()) {
         return false;
@@ -202,7 +222,7 @@ void addEpisodeEvents(const TimelineSnapshot& timeline, const GroupLag& lag, std
             event.message += " Its end has not been seen.";
         }
         addEpisodeCost(timeline, lag, episode, event);
-        if (!joinRun(episode, event, ofTimeline)) {
+        if (!joinRun(timeline, episode, event, ofTimeline)) {
             events.push_back(std::move(event));
         }
     }

@@ -42,18 +42,18 @@ public:
     }
     void operator()(const MemberChanged& fact) const {
         addMember(fact.member);
-        if (fact.refusal) {
-            m_object.add("api", fact.refusal->api);
-            m_object.add("error", fact.refusal->errorCode == 0 ? std::nullopt
-                                                               : std::optional<std::int64_t>(fact.refusal->errorCode));
-            addTextOrNull(m_object, "words", fact.refusal->words);
-            return;
-        }
-        if (!fact.offsetReset.empty()) {
-            addTextOrNull(m_object, "words", fact.offsetReset);
-            return;
-        }
         addNameArray(m_object, m_out, "changed", fact.what);
+    }
+    void operator()(const RequestRefused& fact) const {
+        addMember(fact.member);
+        m_object.add("api", fact.refusal.api);
+        m_object.add("error",
+                     fact.refusal.errorCode == 0 ? std::nullopt : std::optional<std::int64_t>(fact.refusal.errorCode));
+        addTextOrNull(m_object, "words", fact.refusal.words);
+    }
+    void operator()(const PositionReset& fact) const {
+        addMember(fact.member);
+        addTextOrNull(m_object, "words", fact.words);
     }
     void operator()(const RebalanceBegan& fact) const {
         m_object.add("number", std::uint64_t{fact.number});

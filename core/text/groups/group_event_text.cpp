@@ -131,17 +131,17 @@ public:
         text += fact.member.words.empty() ? "" : ": " + escapedName(fact.member.words);
         return text;
     }
+    std::string operator()(const RequestRefused& fact) const {
+        return fmt::format("{} was refused in {}: {}",
+                           escapedName(fact.member.clientId.empty() ? "a client" : fact.member.clientId),
+                           fact.refusal.api, escapedName(fact.refusal.words));
+    }
+    std::string operator()(const PositionReset& fact) const {
+        return fmt::format("{} reset {}", fact.member.memberId.empty() ? "a consumer" : name(fact.member.memberId),
+                           escapedName(fact.words));
+    }
     std::string operator()(const MemberChanged& fact) const {
         const MemberStatus& member = fact.member;
-        if (fact.refusal) {
-            return fmt::format("{} was refused in {}: {}",
-                               escapedName(member.clientId.empty() ? "a client" : member.clientId), fact.refusal->api,
-                               escapedName(fact.refusal->words));
-        }
-        if (!fact.offsetReset.empty()) {
-            return fmt::format("{} reset {}", member.memberId.empty() ? "a consumer" : name(member.memberId),
-                               escapedName(fact.offsetReset));
-        }
         if (member.isAway == true) {
             return fmt::format("{} left temporarily (static member, instance {})", name(member.memberId),
                                escapedName(member.instanceId.value_or("?")));

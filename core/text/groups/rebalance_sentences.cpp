@@ -85,7 +85,7 @@ std::string triggerClause(const GroupLanes& lanes, const TriggerGroup& group) {
         clause =
             fmt::format("{} {}", shortMemberName(lanes, *group.members.begin()), verb.empty() ? group.label() : verb);
     }
-    return group.isInferred ? clause + " (inferred)" : clause;
+    return group.isInferred && group.reason != GroupReason::Left ? clause + " (inferred)" : clause;
 }
 
 std::string causeSentence(const GroupLanes& lanes, std::vector<TriggerGroup> groups) {

@@ -129,9 +129,9 @@ RunTexts stopTexts(const TimelineSnapshot& timeline, const RebalanceRun& run) {
     if (run.joined == 0) {
         return {went, fmt::format("{}{}. The group became empty.", went, inferredMark(run))};
     }
-    return {fmt::format("{}; {} joined later", went, run.joined),
-            fmt::format("{}{}. The group was empty until {} joined.", went, inferredMark(run),
-                        countLabel(run.joined, "member"))};
+    return {
+        fmt::format("{}; {} joined later", went, run.joined),
+        fmt::format("{}{}. Nobody read until {} joined.", went, inferredMark(run), countLabel(run.joined, "member"))};
 }
 
 RunTexts textsOf(const TimelineSnapshot& timeline, const RebalanceRun& run) {
@@ -141,7 +141,7 @@ RunTexts textsOf(const TimelineSnapshot& timeline, const RebalanceRun& run) {
     if (run.isLoop) {
         return loopTexts(run, duration);
     }
-    if (run.wasEmpty && !run.departures.empty()) {
+    if ((run.wasEmpty || run.kind == EventKind::Outage) && !run.departures.empty()) {
         return stopTexts(timeline, run);
     }
     const bool isReplacement = run.joined > 0 && !run.departures.empty();
