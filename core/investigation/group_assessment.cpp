@@ -1,8 +1,10 @@
 #include "core/investigation/group_assessment.h"
 
+#include "core/base/strings/rounded_duration.h"
 #include "core/groups/events/undated_time.h"
 #include "core/groups/lag/group_activity.h"
 #include "core/groups/lag/lag_episodes.h"
+#include "core/groups/timeline/rebalance_runs.h"
 #include "core/groups/timeline/unread_period.h"
 #include "core/investigation/investigation_snapshot.h"
 #include <fmt/format.h>
@@ -60,26 +62,113 @@ void assessPresent(GroupHealth& health, const TimelineSnapshot& timeline, const 
     }
 }
 
-// One that is over takes the place of a warning, unless that is ongoing or came much later.
-void addLatestEpisode(GroupHealth& health, const GroupLag& lag, std::int64_t nowMs, std::int64_t maxAgeMs) {
-    static const std::map<LagState, std::string_view> kTitles{{LagState::Stuck, "Stuck"},
-                                                              {LagState::Stopped, "Stopped"},
-                                                              {LagState::Blocked, "Blocked"},
-                                                              {LagState::Growing, "Lag grew"}};
+// Something that is over, and keeps a group under Earlier.
+struct PastEvent {
+    std::string title;
+    std::int64_t toMs = 0;
+};
+
+// "stopped for 97 s": in seconds up to two minutes, as in the table of events.
+std::string titleWithLength(std::string_view title, const Figure& ms) {
+    constexpr std::int64_t kSecondMs = 1'000;
+    constexpr std::int64_t kMinuteMs = 60'000;
+    if (!ms.isKnown() || ms.value == 0) {
+        return std::string(title);
+    }
+    std::string length = roundedDuration(ms.value);
+    if (ms.value >= kMinuteMs && ms.value < 2 * kMinuteMs) {
+        length = fmt::format("{} s", (ms.value + kSecondMs / 2) / kSecondMs);
+    }
+    if (ms.bound != Figure::Bound::About) {
+        length.insert(0, ms.bound == Figure::Bound::AtLeast ? "≥ " : "≤ ");
+    }
+    return fmt::format("{} for {}", title, length);
+}
+
+std::optional<PastEvent> latestEpisode(const TimelineSnapshot* timeline, const GroupLag& lag) {
+    static const std::map<LagState, std::string_view> kTitles{{LagState::Stuck, "stuck"},
+                                                              {LagState::Stopped, "stopped"},
+                                                              {LagState::Blocked, "blocked"},
+                                                              {LagState::Growing, "lag grew"}};
     const LagEpisode* latest = nullptr;
     for (const LagEpisode& episode : episodesOf(lag)) {
         if (kTitles.contains(episode.state) && !episode.isOngoing() && (!latest || episode.toMs() > latest->toMs())) {
             latest = &episode;
         }
     }
-    if (latest == nullptr || (!health.finding.empty() && !health.findingAgeMs)) {
+    if (latest == nullptr) {
+        return std::nullopt;
+    }
+    const std::string_view title = kTitles.at(latest->state);
+    const auto periods = timeline != nullptr ? unreadInEpisode(*timeline, *latest) : std::vector<UnreadPeriod>();
+    if (periods.empty()) {
+        return PastEvent{fmt::format("{} for {}", title, latest->lengthText()), latest->toMs()};
+    }
+    UnreadSum sum;
+    for (const UnreadPeriod& period : periods) {
+        sum.add(period, 0, std::max(lag.timeMs, timeline->lastMs));
+    }
+    if (latest->isOpen()) {
+        sum.markIncomplete();
+    }
+    return PastEvent{titleWithLength(title, sum.cost().longestMs), latest->toMs()};
+}
+
+// Of those with a warning. Nothing if its kind says less than the warning's title does.
+std::optional<PastEvent> latestHarmfulRun(const TimelineSnapshot& timeline, std::int64_t sinceMs) {
+    const auto runs = rebalanceRuns(timeline);
+    for (std::size_t at = runs->list.size(); at-- > 0 && runs->list[at].toMs >= sinceMs;) {
+        const RebalanceRun& run = runs->list[at];
+        const UnreadCost cost = runCost(timeline, at);
+        if (run.toMs == kStillGoing || (run.failures() == 0 && !cost.isHarmful && run.kind != EventKind::CrashLoop)) {
+            continue;
+        }
+        static const std::map<EventKind, std::string_view> kTitles{{EventKind::Deployment, "deployment"},
+                                                                   {EventKind::Restart, "restart"},
+                                                                   {EventKind::CrashLoop, "crash loop"}};
+        if (run.kind == EventKind::Outage) {
+            return PastEvent{titleWithLength("stopped", cost.longestMs), run.toMs};
+        }
+        const auto title = kTitles.find(run.kind);
+        return title != kTitles.end() ? std::optional(PastEvent{std::string(title->second), run.toMs}) : std::nullopt;
+    }
+    return std::nullopt;
+}
+
+// Offsets that are set for the first time are no reset, and their mark has no words.
+std::optional<PastEvent> latestReset(const TimelineSnapshot& timeline, std::int64_t sinceMs) {
+    const auto& marks = timeline.lanes.marks;
+    for (std::size_t at = marks.size(); at-- > 0 && marks[at].timeMs >= sinceMs;) {
+        const LaneMark& mark = marks[at];
+        if (mark.kind == LaneMark::Kind::OffsetReset ||
+            (mark.kind == LaneMark::Kind::OffsetsSet && !mark.words.empty())) {
+            return PastEvent{"offsets reset", mark.timeMs};
+        }
+    }
+    return std::nullopt;
+}
+
+// An event that is over takes the place of a warning or of another event, unless that is ongoing or came much later.
+// `timeline` may be null.
+void addLatestEvent(GroupHealth& health, const TimelineSnapshot* timeline, const GroupLag& lag, std::int64_t nowMs,
+                    std::int64_t maxAgeMs) {
+    if (!health.finding.empty() && !health.findingAgeMs) {
         return;
     }
-    const std::int64_t ageMs = std::max<std::int64_t>(0, nowMs - latest->toMs());
-    if (ageMs <= maxAgeMs && ageMs - kMaybeOngoingMs <= health.findingAgeMs.value_or(INT64_MAX)) {
-        health.finding = fmt::format("{} for {}{}", kTitles.at(latest->state), latest->lengthText(),
-                                     latest->maxLag > 0 ? fmt::format(", lag {}", latest->maxLag) : "");
-        health.findingAgeMs = ageMs;
+    const auto add = [&](const std::optional<PastEvent>& event) {
+        const std::int64_t ageMs = event ? std::max<std::int64_t>(0, nowMs - event->toMs) : 0;
+        if (event && ageMs <= maxAgeMs && ageMs - kMaybeOngoingMs <= health.findingAgeMs.value_or(INT64_MAX)) {
+            health.finding = event->title;
+            health.findingAgeMs = ageMs;
+        }
+    };
+    const std::int64_t sinceMs = nowMs - std::min(nowMs, maxAgeMs);
+    if (timeline != nullptr && !health.finding.empty()) {
+        add(latestHarmfulRun(*timeline, sinceMs));
+    }
+    add(latestEpisode(timeline, lag));
+    if (timeline != nullptr) {
+        add(latestReset(*timeline, sinceMs));
     }
 }
 
@@ -177,11 +266,11 @@ std::vector<GroupHealth> assessGroups(const InvestigationSnapshot& snapshot, std
             health.finding = warning->second.finding->title;
             health.findingAgeMs = warning->second.ageMs;
         }
-        if (!lags.empty()) {
-            addLatestEpisode(health, lags.back(), nowMs, maxAgeMs);
-        }
         const auto timeline = std::ranges::lower_bound(timelines, name, {}, &TimelineSnapshot::group);
-        if (timeline != timelines.end() && (*timeline)->group == name) {
+        const bool hasTimeline = timeline != timelines.end() && (*timeline)->group == name;
+        addLatestEvent(health, hasTimeline ? timeline->get() : nullptr, lags.empty() ? GroupLag() : lags.back(), nowMs,
+                       maxAgeMs);
+        if (hasTimeline) {
             health.rebalances = static_cast<int>((*timeline)->rebalances.size());
             health.rebalanceIntervalMs = flappingIntervalMs(**timeline, nowMs);
             // What a file shows of other groups says nothing about this one.

@@ -42,8 +42,8 @@ QString silenceSummary(const GroupHealth& health) {
 
 QString earlierSummary(const QString& title, std::int64_t ageMs) {
     constexpr std::int64_t kJustNowMs = 10'000;
-    return ageMs < kJustNowMs ? HealthTexts::tr("just now · %1").arg(title)
-                              : HealthTexts::tr("%1 ago · %2").arg(briefSpanText(ageMs), title);
+    return ageMs < kJustNowMs ? HealthTexts::tr("%1, just now").arg(title)
+                              : HealthTexts::tr("%1, %2 ago").arg(title, briefSpanText(ageMs));
 }
 
 QString presentTitle(bool isLive, bool isPaused) {
