@@ -20,7 +20,7 @@ QString spanText(std::int64_t ms);       // see roundedDuration()
 QString briefSpanText(std::int64_t ms);  // only its largest unit: "6 min"
 QString unownedShown(const MovedPartition& moved, const QString& unknown);
 
-// The details of a rebalance, without its moves (MovesModel).
+// The details of a rebalance, without its moves.
 struct RebalanceStory {
     QString title;  // "Rebalance 3"
     bool isRunning = false;

@@ -96,6 +96,7 @@ enum class ActionId : int {
     OpenGroupsFile,
     RecordGroups,
     NotifyOfRebalances,
+    CopySummary,
     ReadTopic,
     PauseReading,
     CancelReading,

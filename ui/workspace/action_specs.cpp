@@ -179,6 +179,7 @@ constexpr auto kActionSpecs = std::to_array<ActionSpec>({
     {ActionId::NextRebalance, "next-rebalance", &kToolsGroupsMenu, QT_TR_NOOP("Next rebalance"), "", "Ctrl+]"},
     {ActionId::PreviousRebalance, "previous-rebalance", &kToolsGroupsMenu, QT_TR_NOOP("Previous rebalance"), "",
      "Ctrl+["},
+    {ActionId::CopySummary, "copy-summary", &kToolsGroupsMenu, QT_TR_NOOP("Copy summary"), "copy", ""},
     {ActionId::RecordsOfGroup, "view-group-in-consumer-offsets", &kToolsGroupsMenu,
      QT_TR_NOOP("View group in __consumer_offsets"), "topics", "Ctrl+Shift+G"},
     {ActionId::ResetOffsets, "reset-offsets", &kToolsGroupsMenu, QT_TR_NOOP("Reset offsets…"), "undo", ""},

@@ -1,14 +1,17 @@
 #include "ui/pages/groups/all_groups_panel.h"
 
 #include "core/groups/events/undated_time.h"
+#include "core/text/groups/event_summary.h"
 #include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/groups/overview/overview_view.h"
 #include "ui/pages/groups/timeline_bar.h"
 #include "ui/parts/exchanges/titled_panel.h"
+#include "ui/parts/group_words.h"
 #include "ui/parts/investigation_feed.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/behaviour/kept_sizes.h"
 
+#include <QLabel>
 #include <QSplitter>
 #include <QVBoxLayout>
 #include <functional>
@@ -52,20 +55,36 @@ AllGroupsPanel::AllGroupsPanel(const GroupsSourceBar& source, QWidget* parent)
     layout->addWidget(rows, 1);
     m_bar->control(*m_view);
     connect(m_view, &OverviewView::groupOpened, this,
-            [this](const QString& group, qint64 timeMs) { Q_EMIT groupOpened(group, timeMs, {}); });
-    connect(m_events, &EventTable::eventChosen, this, [this](const EventSentence& event) {
-        if (!event.group.empty()) {
-            Q_EMIT groupOpened(QString::fromStdString(event.group), momentOfEvent(event),
-                               QString::fromStdString(event.memberId));
+            [this](const QString& group, qint64 timeMs) { Q_EMIT groupOpened(group, timeMs, {}, -1); });
+    connect(m_events, &EventTable::rowChosen, this, [this] {
+        const EventRow* row = m_events->selectedRow();
+        if (row == nullptr || row->event->group.empty()) {
+            return;
+        }
+        const QString group = QString::fromStdString(row->event->group);
+        if (row->rebalance != nullptr) {
+            Q_EMIT groupOpened(group, row->fromMs(), {}, -1);
+        } else {
+            Q_EMIT groupOpened(group, momentOfEvent(*row->event), QString::fromStdString(row->event->memberId),
+                               row->fromMs());
         }
     });
+}
+
+QString AllGroupsPanel::summary() const {
+    const EventTextOptions options = textOptionsIn(QTimeZone::systemTimeZone());
+    EventSummary summary = eventSummary(tr("All groups").toStdString(), m_events->events(), true, options);
+    if (const QString omission = m_events->omission().text(); !omission.isEmpty()) {
+        summary.notes.push_back(omission.toStdString());
+    }
+    return QString::fromStdString(summaryMarkdown(summary));
 }
 
 void AllGroupsPanel::clear() {
     m_cache.clear();
     m_hasScale = false;
     m_view->setContent({}, 0, true);
-    m_events->setEvents({});
+    m_events->clear();
 }
 
 void AllGroupsPanel::showGroups(const InvestigationFeed& feed, std::vector<GroupHealth> groups) {
@@ -110,7 +129,7 @@ void AllGroupsPanel::showGroups(const InvestigationFeed& feed, std::vector<Group
     m_bar->setPaused(feed.isPaused());
     m_view->setContent(std::move(content), feed.nowMs(), !m_hasScale);
     m_hasScale = !feed.isReading();
-    m_events->setEvents(std::move(events));
+    m_events->setContent({.events = std::move(events), .timelines = timelines});
 }
 
 }  // namespace brokerscope

@@ -25,13 +25,16 @@ public:
     // `groups` are those that the filter leaves, in the order of the list.
     void showGroups(const InvestigationFeed& feed, std::vector<GroupHealth> groups);
 
+    QString summary() const;  // Markdown, of the listed events
+
     OverviewView& view() const { return *m_view; }
     EventTable& events() const { return *m_events; }
     TimelineBar& bar() const { return *m_bar; }
 
 Q_SIGNALS:
-    // `timeMs` below 0: the present. `member` is a member id, or empty.
-    void groupOpened(const QString& group, qint64 timeMs, const QString& member);
+    // `timeMs` below 0: the present. `member` is a member id, or empty. `eventMs` is the start of the event to
+    // select, or -1.
+    void groupOpened(const QString& group, qint64 timeMs, const QString& member, qint64 eventMs);
 
 private:
     TimelineBar* m_bar;

@@ -17,6 +17,7 @@ QStringList groupFacts(const GroupListing* listing, const TimelineSnapshot* time
     const QString typeName = type == GroupType::Unknown ? QString() : QString::fromUtf8(groupTypeName(type).data());
     if (timeline != nullptr && !timeline->lanes.states.empty()) {
         facts = stringListOf(groupSummary(*timeline, type));
+        facts.removeAll(QString::fromStdString(epochLabel(type, timeline->lanes.states.back().epoch)));
     } else {
         facts << (listing != nullptr ? QString::fromStdString(listing->row.state) : QString()) << typeName;
     }
@@ -24,13 +25,24 @@ QStringList groupFacts(const GroupListing* listing, const TimelineSnapshot* time
         if (!listing->row.problem.empty() && !facts.value(0).isEmpty()) {
             facts[0] = QCoreApplication::translate("GroupFacts", "last seen: %1").arg(facts[0]);
         }
-        if (listing->row.coordinator >= 0) {
-            facts.append(
-                QCoreApplication::translate("GroupFacts", "coordinator: broker %1").arg(listing->row.coordinator));
+        if (listing->row.members > 0) {
+            facts.append(QString::fromStdString(countLabel(static_cast<std::size_t>(listing->row.members), "member")));
         }
     }
     facts.removeAll(QString());
     return facts;
+}
+
+QString groupToolTip(const GroupListing* listing, const TimelineSnapshot* timeline) {
+    QStringList lines;
+    if (timeline != nullptr && !timeline->lanes.states.empty()) {
+        lines.append(QString::fromStdString(epochLabel(timeline->type, timeline->lanes.states.back().epoch)));
+    }
+    if (listing != nullptr && listing->row.coordinator >= 0) {
+        lines.append(QCoreApplication::translate("GroupFacts", "coordinator: broker %1").arg(listing->row.coordinator));
+    }
+    lines.removeAll(QString());
+    return lines.join(u'\n');
 }
 
 }  // namespace brokerscope

@@ -7,7 +7,9 @@
 
 namespace brokerscope {
 
-// The chips beside a group's name: "Stable", "consumer", "epoch 17". Either argument may be null.
+// The facts beside a group's name: "Stable", "classic", "range", "16 members". Either argument may be null.
 QStringList groupFacts(const GroupListing* listing, const TimelineSnapshot* timeline);
+// Its epoch and its coordinator, a line each.
+QString groupToolTip(const GroupListing* listing, const TimelineSnapshot* timeline);
 
 }  // namespace brokerscope

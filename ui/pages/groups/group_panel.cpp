@@ -24,7 +24,7 @@
 namespace brokerscope {
 namespace {
 
-constexpr double kMaxTimelineShare = 0.68;
+constexpr double kMaxTimelineShare = 0.635;
 constexpr int kMinTablesHeight = 170;  // less than the evidence inspector asks for: the timeline comes first
 
 }  // namespace
@@ -35,9 +35,7 @@ GroupPanel::GroupPanel(const SchemaRegistry& registry, const GroupsSourceBar& so
     , m_above(new QWidget(this))
     , m_bar(new TimelineBar(source, TimelineBar::Scope::OneGroup, this))
     , m_problemBar(new MessageBar(this))
-    , m_silenceBar(new MessageBar(this))
     , m_situation(new QLabel(this))
-    , m_findings(new GroupFindingsList(this))
     , m_view(new TimelineView(this))
     , m_noData(new EmptyPage({}, {}, {}, {}, this))
     , m_lag(new LineChart(tr("Total lag"), this))
@@ -50,7 +48,6 @@ GroupPanel::GroupPanel(const SchemaRegistry& registry, const GroupsSourceBar& so
     m_sources->setForegroundRole(QPalette::PlaceholderText);
     m_sources->setWordWrap(true);
     m_tables->setMinimumHeight(kMinTablesHeight);
-    m_tables->details().setFindingLinks(&m_findings->links());
     auto* charts = new QVBoxLayout;
     charts->setSpacing(0);
     charts->addWidget(m_view, 1);
@@ -59,11 +56,10 @@ GroupPanel::GroupPanel(const SchemaRegistry& registry, const GroupsSourceBar& so
     auto* above = new QVBoxLayout(m_above);
     above->setContentsMargins(0, 0, 0, 0);
     above->setSpacing(Metrics::Spacing / 2);
-    above->addWidget(m_problemBar);
-    above->addWidget(m_silenceBar);
-    above->addWidget(m_situation);
-    above->addWidget(m_findings);
     above->addLayout(charts, 1);
+    // These appear by themselves, and would push the timeline down from above it.
+    above->addWidget(m_problemBar);
+    above->addWidget(m_situation);
     above->addWidget(m_sources);
     m_rows->addWidget(m_above);
     m_rows->addWidget(m_tables);
@@ -72,6 +68,7 @@ GroupPanel::GroupPanel(const SchemaRegistry& registry, const GroupsSourceBar& so
     keepSizes(*m_rows, "groups/rows");
     m_rows->installEventFilter(this);
     m_above->installEventFilter(this);
+    m_tables->installEventFilter(this);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
@@ -90,7 +87,6 @@ void GroupPanel::connectParts() {
     connect(m_tables, &GroupTables::maximizeToggled, m_above, &QWidget::setHidden);
     connect(m_tables, &GroupTables::stepWanted, m_view, &TimelineView::goToRebalance);
     connect(m_tables, &GroupTables::legendToggled, m_view, &TimelineView::setLegendVisible);
-    connect(m_tables, &GroupTables::rebalanceChosen, m_view, &TimelineView::selectRebalance);
     connect(m_tables, &GroupTables::memberChosen, m_view, [this](std::uint32_t member) {
         m_view->selectRow({LaneKind::Member, member});
     });
@@ -100,6 +96,10 @@ void GroupPanel::connectParts() {
         }
         m_view->selectRow({LaneKind::Partition, partition});
     });
+}
+
+GroupFindingsList& GroupPanel::findings() const {
+    return m_tables->details().findings();
 }
 
 void GroupPanel::showSituation(const TimelineSnapshot* timeline) {
@@ -130,7 +130,9 @@ void GroupPanel::growTimeline() {
 }
 
 bool GroupPanel::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == (watched == m_above ? QEvent::LayoutRequest : QEvent::Resize)) {
+    const QEvent::Type type = event->type();
+    const bool isWanted = watched == m_above && type == QEvent::LayoutRequest && !m_tables->underMouse();
+    if (isWanted || (watched == m_rows && type == QEvent::Resize) || (watched == m_tables && type == QEvent::Leave)) {
         growTimeline();
     }
     return QWidget::eventFilter(watched, event);

@@ -18,8 +18,9 @@ class TimelineBar;
 class TimelineView;
 struct TimelineSnapshot;
 
-// The widgets of one group: its bar, messages, findings, timeline and lag, and the tabs below. The tabs get the room
-// that the timeline does not need, until the user drags the handle between them. GUI thread.
+// The widgets of one group: its bar, timeline, lag and messages, and the tabs below. The tabs get the room that the
+// timeline does not need, until the user drags the handle between them. They never move while the pointer is on them.
+// GUI thread.
 class GroupPanel : public QWidget {
     Q_OBJECT
 
@@ -29,11 +30,10 @@ public:
 
     TimelineBar& bar() const { return *m_bar; }
     MessageBar& problemBar() const { return *m_problemBar; }
-    MessageBar& silenceBar() const { return *m_silenceBar; }
     // What groupSituation() says of it. Null: nothing.
     void showSituation(const TimelineSnapshot* timeline);
     QLabel& situation() const { return *m_situation; }
-    GroupFindingsList& findings() const { return *m_findings; }
+    GroupFindingsList& findings() const;
     TimelineView& view() const { return *m_view; }
     EmptyPage& noData() const { return *m_noData; }  // in place of the timeline
     LineChart& lag() const { return *m_lag; }        // hidden where no lag is known
@@ -54,9 +54,7 @@ private:
     QWidget* m_above;
     TimelineBar* m_bar;
     MessageBar* m_problemBar;
-    MessageBar* m_silenceBar;
     QLabel* m_situation;
-    GroupFindingsList* m_findings;
     TimelineView* m_view;
     EmptyPage* m_noData;
     LineChart* m_lag;

@@ -116,13 +116,26 @@ void GroupPicker::changeRows(const std::function<void()>& change) {
     const bool isOnHeading = m_list->currentIndex().isValid() && !m_list->currentIndex().parent().isValid();
     const QSignalBlocker blocker(this);
     m_list->setAutoScroll(false);
+    const QVariant sectionBefore = selectedIndex().data(GroupListModel::SectionRole);
     change();
-    const QModelIndex index = m_filtered->mapFromSource(m_model->indexOf(m_selected.toStdString()));
-    if (index != m_list->currentIndex() && !isOnHeading) {
+    const QModelIndex index = selectedIndex();
+    const QVariant section = index.data(GroupListModel::SectionRole);
+    const bool hasMoved = sectionBefore.isValid() && section.isValid() && section != sectionBefore;
+    if (hasMoved) {
+        m_opened.erase(section.toInt());
+    }
+    if (index != m_list->currentIndex() && (!isOnHeading || hasMoved)) {
         m_list->setCurrentIndex(index);
     }
     m_list->setAutoScroll(true);
     expand();
+    if (hasMoved) {
+        m_list->scrollTo(index);
+    }
+}
+
+QModelIndex GroupPicker::selectedIndex() const {
+    return m_filtered->mapFromSource(m_model->indexOf(m_selected.toStdString()));
 }
 
 bool GroupPicker::choose(const QString& group) {
@@ -175,7 +188,7 @@ void GroupPicker::expand() {
         hasProblems = hasProblems || isOfProblems;
         const bool isClutter = section == static_cast<int>(GroupHealth::Section::Empty) && row > 1 &&
                                m_filtered->rowCount(heading) > kFewEmptyGroups;
-        const bool isFolded = !isOfProblems && (hasProblems || isClutter) && m_list->currentIndex().parent() != heading;
+        const bool isFolded = !isOfProblems && (hasProblems || isClutter) && selectedIndex().parent() != heading;
         const bool isOpen = m_opened.contains(section) ? m_opened.at(section) : !isFolded;
         m_list->setExpanded(heading, isOpen || !m_filter->text().isEmpty());
     }

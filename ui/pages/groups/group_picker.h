@@ -51,6 +51,7 @@ private:
     bool wouldMoveRows(const std::vector<GroupHealth>& groups) const;
     void applyWaitingGroups();
     void changeRows(const std::function<void()>& change);
+    QModelIndex selectedIndex() const;  // invalid: no group is selected, or the filter hides it
     void expand();
     void toggle(const QModelIndex& heading);
 

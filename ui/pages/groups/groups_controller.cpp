@@ -85,6 +85,7 @@ void GroupsController::addActions() {
     on(ActionId::RecordGroups, [this] { m_link->toggleRecording(); });
     on(ActionId::NextRebalance, [this] { m_page->timeline().goToRebalance(1); });
     on(ActionId::PreviousRebalance, [this] { m_page->timeline().goToRebalance(-1); });
+    on(ActionId::CopySummary, [this] { m_page->copySummary(); });
     on(ActionId::ResetOffsets, [this] { resetOffsets({id(), {m_page->group()}, selection().timeMs}); });
     on(ActionId::RecordsOfGroup, [this] { go({Page::Topics, {m_page->group()}}); });
     connect(m_page, &GroupsPage::recordsWanted, context().actions.action(ActionId::RecordsOfGroup), &QAction::trigger);
@@ -107,6 +108,7 @@ void GroupsController::addLinks() {
             return selection();
         });
     }
+    addGroupMenu(m_page->details().events().table(), [this] { return selection(); });
     const auto finding = [this] { return findingLocation(m_page->findings().selected(), m_page->timeline().shown()); };
     addObjectMenu(m_page->findings(), context(), finding);
     connect(&m_page->findings().links(), &FindingLinks::clicked, this, [this](FindingLinks::Link link) {
@@ -118,12 +120,12 @@ void GroupsController::addLinks() {
         go(linkOf(selected, m_page->timeline().shown(), link, id()));
     });
     connect(&m_page->allGroups(), &AllGroupsPanel::groupOpened, this, &GroupsController::openFromAllGroups);
-    connect(m_page, &GroupsPage::removalWanted, this, [this](const QString& member) {
+    connect(&m_page->details(), &GroupDetails::removalWanted, this, [this](const QString& member) {
         if (const auto request = removalOf(member)) {
             go(*request);
         }
     });
-    m_page->setRemovalCheck([this](const QString& member) { return removalOf(member).has_value(); });
+    m_page->details().setRemovalCheck([this](const QString& member) { return removalOf(member).has_value(); });
     connect(&m_page->tables().sequence(), &SequenceView::arrowActivated, this,
             [this](quint64 exchange, bool isRequest) {
                 go({id(),
@@ -171,12 +173,15 @@ std::optional<Location> GroupsController::removalOf(const QString& member) const
 }
 
 // With the same stretch of time, unless an event lies outside it.
-void GroupsController::openFromAllGroups(const QString& group, qint64 timeMs, const QString& member) {
+void GroupsController::openFromAllGroups(const QString& group, qint64 timeMs, const QString& member, qint64 eventMs) {
     Location target{.page = id(), .object = {.group = group, .member = member}, .timeMs = timeMs};
     if (const OverviewView& view = m_page->allGroups().view(); timeMs < 0 || view.scale().shows(timeMs)) {
         target.view = rangeOf(view);
     }
     target.view[u"table"] = static_cast<int>(GroupTables::Table::Details);
+    if (eventMs >= 0) {
+        target.view[u"event"] = eventMs;
+    }
     go(target);
 }
 
@@ -256,6 +261,9 @@ Location GroupsController::location() const {
         here.view = rangeOf(view);
         here.view[u"rebalance"] = static_cast<qint64>(view.selection().rebalance);
         here.view[u"table"] = static_cast<int>(m_page->tables().table());
+        if (const std::optional<EventSentence> event = m_page->groupEvents().selectedEvent()) {
+            here.view[u"event"] = static_cast<qint64>(event->fromMs);
+        }
     }
     return m_pending.value_or(here);
 }
@@ -320,6 +328,9 @@ void GroupsController::select(const Location& location) {
         view.selectRow({LaneKind::Member, static_cast<std::uint32_t>(member)});
     } else if (partition) {
         view.selectRow({LaneKind::Partition, *partition});
+    }
+    if (location.view.contains(u"event")) {
+        m_page->groupEvents().selectStartingAt(location.view[u"event"].toInteger());
     }
     if (location.view.contains(u"table")) {
         m_page->tables().setTable(static_cast<GroupTables::Table>(location.view[u"table"].toInt()));

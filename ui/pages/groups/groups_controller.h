@@ -38,7 +38,7 @@ private:
     std::optional<Location> removalOf(const QString& member) const;
     void addRecordLinks();
     void addLogFindingLinks();
-    void openFromAllGroups(const QString& group, qint64 timeMs, const QString& member);
+    void openFromAllGroups(const QString& group, qint64 timeMs, const QString& member, qint64 eventMs);
     void showPending();
     void select(const Location& location);
     void resetOffsets(const Location& location);

@@ -1,7 +1,6 @@
 #include "ui/pages/groups/groups_page.h"
 
 #include "core/groups/timeline/member_names.h"
-#include "core/text/formats/assignment_text.h"
 #include "core/workbench/groups/watched_cluster.h"
 #include "ui/charts/line_chart.h"
 #include "ui/pages/groups/all_groups_panel.h"
@@ -25,6 +24,8 @@
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QLabel>
 #include <QPushButton>
 #include <QShowEvent>
@@ -71,7 +72,6 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     , m_unlisted(new UnlistedFindingsBar(this))
     , m_logFindings(new LogFindingsView(this))
     , m_panels(new QStackedWidget(this))
-    , m_events({.max = EventTable::kMaxEvents})
     , m_columns(new QSplitter(Qt::Horizontal, this))
     , m_empty(new EmptyPage(QStringLiteral("groups"), tr("No groups yet"), {}, {}, this))
     , m_ticker(new QTimer(this))
@@ -80,6 +80,7 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     , m_idleAction(tr("Connect…")) {
     m_columns->addWidget(makeList());
     m_panel = new GroupPanel(registry, *m_sourceBar, this);
+    m_events = new GroupEvents(*m_panel, this);
     m_evidence = new GroupEvidence(m_selection, timeline(), tables(), this);
     m_allGroups = new AllGroupsPanel(*m_sourceBar, this);
     m_panels->addWidget(m_panel);
@@ -97,12 +98,13 @@ GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
     layout->setSpacing(Metrics::Spacing);
     layout->addWidget(m_messages);
     layout->addWidget(m_unlisted);
+    m_unlisted->setNarrow();
     layout->addWidget(m_columns, 1);
     layout->addWidget(m_empty, 1);
     layout->addWidget(m_logFindings, 1);
     setUpTimeline();
     setUpTables();
-    const auto reloadEvents = [this] { showsAllGroups() ? refreshAllGroups() : refreshEvents(); };
+    const auto reloadEvents = [this] { showsAllGroups() ? refreshAllGroups() : refreshStory(); };
     followPeriod(timeline(), details().events(), reloadEvents);
     followPeriod(m_allGroups->view(), m_allGroups->events(), reloadEvents);
     connect(&timeline(), &TimeView::pointerMoved, &lag(), &LineChart::showValueAt);
@@ -137,6 +139,8 @@ void GroupsPage::setUpTimeline() {
     });
     connect(&bar(), &TimelineBar::recordsWanted, this, [this] { Q_EMIT recordsWanted(group()); });
     connectSharing(*this);
+    connect(&bar(), &TimelineBar::summaryCopyWanted, this, &GroupsPage::copySummary);
+    connect(&m_allGroups->bar(), &TimelineBar::summaryCopyWanted, this, &GroupsPage::copySummary);
     connect(&timeline(), &TimelineView::selectionChanged, this, [this] {
         findings().follow(timeline().selection());
         refreshAll();
@@ -155,12 +159,21 @@ void GroupsPage::setUpTables() {
             m_allGroups->view().setFocus();
             return;
         }
-        findings().count() > 0 ? findings().setFocus() : timeline().setFocus();
+        if (findings().count() == 0) {
+            timeline().setFocus();
+            return;
+        }
+        tables().setTable(GroupTables::Table::Findings);
+        findings().setFocus();
         findings().setCurrentRow(0, QItemSelectionModel::ClearAndSelect);
     });
     connect(&details(), &GroupDetails::evidenceWanted, this,
             [this](const auto& evidence) { m_evidence->request(evidence); });
-    connect(&details().events(), &EventTable::eventChosen, this, &GroupsPage::selectEvent);
+    connect(&details(), &GroupDetails::summaryWanted, this, &GroupsPage::copySummary);
+    connect(m_events, &GroupEvents::selectionChanged, this, [this] {
+        findings().follow({});
+        refreshAll();
+    });
     connect(&tables(), &GroupTables::tableChanged, m_evidence, &GroupEvidence::follow);
     connect(&tables(), &GroupTables::pathHovered, this, &GroupsPage::pathHovered);
     connect(m_timelines, &GroupTimelines::changed, this, &GroupsPage::takeChanges);
@@ -176,6 +189,7 @@ void GroupsPage::setUpTables() {
 }
 
 void GroupsPage::showFinding(const Finding& finding) {
+    details().events().clearSelection();
     if (m_now != nullptr) {
         QSignalBlocker blocker(&timeline());
         timeline().selectMoment(finding.timeMs, findMember(current()->lanes, finding.memberId));
@@ -190,20 +204,12 @@ void GroupsPage::showFinding(const Finding& finding) {
         Q_EMIT timeline().rangeChanged();
     }
     refreshAll();
-    tables().table() == GroupTables::Table::Evidence ? m_evidence->follow()
-                                                     : tables().setTable(GroupTables::Table::Details);
+    m_evidence->follow();
 }
 
-void GroupsPage::selectEvent(const EventSentence& event) {
-    const MemberIndex member = findMember(current()->lanes, event.memberId);
-    if (const std::int64_t timeMs = momentOfEvent(event); timeMs >= 0) {
-        timeline().selectMoment(timeMs, member);
-        return;
-    }
-    // Without a selection, the details are those of the worst present problem.
-    timeline().selectRebalance(0);
-    if (member != MemberIndex::None) {
-        timeline().selectRow({LaneKind::Member, static_cast<std::uint32_t>(member)});
+void GroupsPage::copySummary() const {
+    if (const QString summary = showsAllGroups() ? m_allGroups->summary() : m_events->summary(); !summary.isEmpty()) {
+        QGuiApplication::clipboard()->setText(summary);
     }
 }
 
@@ -365,13 +371,13 @@ void GroupsPage::showGroup() {
         m_range = timeline().chosenRange();
     }
     m_panels->setCurrentWidget(showsAllGroups() ? static_cast<QWidget*>(m_allGroups) : m_panel);
-    m_events.clear();
     joinLag();
-    findings().follow({});
+    findings().setFindings({});
     timeline().setBrokerEvents(m_feed ? brokerEvents(m_feed->findings(), {}) : std::vector<EventSentence>());
     timeline().setTimeline(current(), isLive, m_now);
     timeline().refresh(current(), nowMs(), m_now);
     timeline().setChosenRange(m_range);
+    m_events->clear();  // after the timeline, which forgets its events and may have refreshed them
     tables().setSettings(m_feed ? m_feed->snapshot().settings : nullptr);
     tables().setTimeline(current());
     const LagHistory history = m_feed ? m_feed->snapshot().lagOf(m_selection.group()) : LagHistory();
@@ -445,7 +451,8 @@ void GroupsPage::tick() {
             m_feed->cluster()->setVisible(showsAllGroups() ? m_allGroups->view().visibleGroups()
                                                            : m_picker->visibleGroups());
         }
-        if (now - m_listedMs >= (showsAllGroups() || !m_silence.first.empty() ? kFastListMs : kListMs)) {
+        const bool hasSilence = m_now != nullptr && m_now->firstSilent() != nullptr;
+        if (now - m_listedMs >= (showsAllGroups() || hasSilence ? kFastListMs : kListMs)) {
             refreshList();
         }
         refreshStory();
@@ -479,40 +486,27 @@ void GroupsPage::refreshAll() {
 }
 
 void GroupsPage::refreshStory() {
-    GroupDetails::Subject subject{m_now, timeline().selection(), findings().findings(), {}, nowMs()};
+    if (const SharedTimeline known =
+            m_now != nullptr && m_feed ? m_timelines->timeline(m_selection.group()) : nullptr) {
+        m_events->refresh(known, m_feed->snapshot().lagOf(m_selection.group()), m_feed->isLive());
+    }
+    GroupDetails::Subject subject{.group = m_now,
+                                  .selection = timeline().selection(),
+                                  .findings = findings().findings(),
+                                  .selectedEvent = m_events->selectedEvent(),
+                                  .selectedRange = m_events->selectedRange(),
+                                  .nowMs = nowMs()};
     if (!findings().selectedItems().isEmpty()) {
         subject.selectedFinding = findings().selected();
     }
     details().setSubject(std::move(subject));
-    refreshEvents();
-    refreshSilence();
-}
-
-void GroupsPage::refreshSilence() {
-    MessageBar& line = m_panel->silenceBar();
-    const SilentMember* silent = m_now != nullptr ? m_now->firstSilent() : nullptr;
-    if (silent == nullptr) {
-        m_silence = {};
-        line.clear();
-        return;
-    }
-    const QString sentence = QString::fromStdString(escapedName(silenceSentence(*silent, nowMs())));
-    if (const std::pair silence(silent->memberId, silent->commitMs); std::exchange(m_silence, silence) == silence) {
-        line.setCause(sentence);
-        return;
-    }
-    line.showMessage(StatusKind::Info, sentence);
-    const QString member = QString::fromStdString(silent->memberId);
-    if (m_feed->isLive() && m_canRemove && m_canRemove(member)) {
-        connect(line.addLink(tr("Remove member…")), &QPushButton::clicked, this,
-                [this, member] { Q_EMIT removalWanted(member); });
-    }
 }
 
 void GroupsPage::refreshFacts() {
     const GroupListing* listing = model().listing(model().indexOf(m_selection.group()));
     bar().setPaused(m_feed && m_feed->isPaused());
-    bar().setGroup(QString::fromStdString(m_selection.group()), groupFacts(listing, current().get()));
+    bar().setGroup(QString::fromStdString(m_selection.group()), groupFacts(listing, current().get()),
+                   groupToolTip(listing, current().get()));
     bar().setShareGroup(current() != nullptr && current()->type == GroupType::Share);
     m_panel->showSituation(current().get());
     const std::string before = std::exchange(m_problem, listing != nullptr ? listing->row.problem : std::string());
@@ -525,9 +519,20 @@ void GroupsPage::refreshFacts() {
     }
 }
 
+// Below the list of groups, it moves nothing when it appears.
+void GroupsPage::placeUnlistedBar(bool isBesideGroups) {
+    QWidget* parent = isBesideGroups ? m_picker->parentWidget() : this;
+    if (m_unlisted->parentWidget() != parent) {
+        const bool isShown = !m_unlisted->isHidden();
+        static_cast<QBoxLayout*>(parent->layout())->insertWidget(1, m_unlisted);
+        m_unlisted->setVisible(isShown);
+    }
+}
+
 void GroupsPage::updateShown() {
     const bool isEmpty = !m_feed || model().groupCount() == 0;
     const bool showsGroups = !m_logFindings->isActive();
+    placeUnlistedBar(!isEmpty);
     m_unlisted->setSnapshot(m_feed && showsGroups ? m_feed->snapshot() : InvestigationSnapshot());
     m_empty->setVisible(showsGroups && isEmpty);
     m_columns->setVisible(showsGroups && !isEmpty);
@@ -577,16 +582,6 @@ void GroupsPage::hideEvent(QHideEvent* event) {
 
 EventTable& GroupsPage::events() const {
     return showsAllGroups() ? m_allGroups->events() : details().events();
-}
-
-void GroupsPage::refreshEvents() {
-    std::vector<EventSentence> all;
-    if (m_now != nullptr) {
-        all =
-            m_events.eventsOf(m_timelines->timeline(m_selection.group()), m_feed->snapshot().lagOf(m_selection.group()),
-                              m_feed->isLive(), timeline().period().toMs);
-    }
-    details().events().setEvents(std::move(all));
 }
 
 }  // namespace brokerscope

@@ -2,10 +2,10 @@
 
 #include "ui/pages/groups/details/group_now.h"
 #include "ui/pages/groups/details/group_tables.h"
+#include "ui/pages/groups/group_events.h"
 #include "ui/pages/groups/group_evidence.h"
 #include "ui/pages/groups/group_panel.h"
 #include "ui/pages/groups/group_picker.h"
-#include "ui/pages/groups/models/event_cache.h"
 #include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/groups/timeline_bar.h"
 #include "ui/parts/investigation_feed.h"
@@ -42,7 +42,7 @@ public:
     void focusFilter() { m_picker->focusFilter(); }
     bool awaitsGroup() const { return !m_selection.requested().empty(); }
     void setIdleText(const QString& nextStep, const QString& action);  // without a feed; the button is actionWanted()
-    void setRemovalCheck(std::function<bool(const QString& memberId)> check) { m_canRemove = std::move(check); }
+    void copySummary() const;  // of the selected event or range, or else of what is in view
     // Of what is shown; nothing is written without a timeline. False: it could not be, and the page says why.
     bool saveAs(TimelineBar::Export kind, const QString& path);
 
@@ -60,6 +60,7 @@ public:
     GroupDetails& details() const { return tables().details(); }
     GroupTables& tables() const { return m_panel->tables(); }
     GroupEvidence& evidence() const { return *m_evidence; }
+    GroupEvents& groupEvents() const { return *m_events; }
     TimelineBar& bar() const { return m_panel->bar(); }
     AllGroupsPanel& allGroups() const { return *m_allGroups; }
     EventTable& events() const;  // of the view that is shown
@@ -68,8 +69,7 @@ Q_SIGNALS:
     void loaded();  // more of the feed is shown
     void actionWanted();
     void allFindingsWanted();
-    void recordsWanted(const QString& group);   // those in __consumer_offsets
-    void removalWanted(const QString& member);  // the id of one in the chosen group
+    void recordsWanted(const QString& group);  // those in __consumer_offsets
     void pathHovered(const QString& text);
     void rebalanceBegan(const QString& group, const QString& sentence);  // "payments-app rebalances: c-3 joined"
 
@@ -81,7 +81,6 @@ private:
     QWidget* makeList();
     void setUpTimeline();
     void setUpTables();
-    void refreshEvents();
     void showSnapshot(const InvestigationSnapshot& before);
     void showFinished();
     void showSources();
@@ -91,12 +90,11 @@ private:
     void takeChanges(const std::vector<std::string>& groups);
     void showChosen(const QString& group);
     void showGroup();
-    void selectEvent(const EventSentence& event);
     void tick();
     void refreshAll();
     void refreshStory();
     void refreshFacts();
-    void refreshSilence();
+    void placeUnlistedBar(bool isBesideGroups);
     void updateShown();
     void refreshList();
     void refreshAllGroups();  // from the list as it is
@@ -121,11 +119,9 @@ private:
     GroupEvidence* m_evidence = nullptr;
     AllGroupsPanel* m_allGroups = nullptr;
     std::string m_problem;  // of the group that is shown; said once, so that it can be dismissed
-    std::pair<std::string, std::int64_t> m_silence;  // likewise: its member id and last commit
     std::shared_ptr<const GroupNow> m_now;           // null: the group has no timeline
-    EventCache m_events;
+    GroupEvents* m_events = nullptr;
     ChosenRange m_range;
-    std::function<bool(const QString&)> m_canRemove;
     QSplitter* m_columns = nullptr;
     EmptyPage* m_empty = nullptr;
     QTimer* m_ticker = nullptr;

@@ -5,7 +5,6 @@
 #include "ui/parts/group_words.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/chip_row.h"
 #include "ui/widgets/elided_label.h"
 
 #include <QHBoxLayout>
@@ -17,14 +16,21 @@
 namespace brokerscope {
 
 TimelineBar::TimelineBar(const GroupsSourceBar& source, Scope scope, QWidget* parent)
-    : QWidget(parent), m_name(new ElidedLabel({}, ElidedLabel::Rank::Heading, this)), m_facts(new ChipRow(this)) {
+    : QWidget(parent)
+    , m_name(new ElidedLabel({}, ElidedLabel::Rank::Heading, this))
+    , m_facts(new ElidedLabel({}, ElidedLabel::Rank::Muted, this)) {
     m_name->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
-    layout->addWidget(m_name);
-    layout->addSpacing(Metrics::Spacing / 2);
-    layout->addWidget(m_facts, 1);
+    // The labels have tooltips of their own only while they are elided.
+    auto* title = new QWidget(this);
+    auto* titleLayout = new QHBoxLayout(title);
+    titleLayout->setContentsMargins(0, 0, 0, 0);
+    titleLayout->setSpacing(Metrics::Spacing + Metrics::Spacing);
+    titleLayout->addWidget(m_name);
+    titleLayout->addWidget(m_facts, 1);
+    layout->addWidget(title, 1);
     m_facts->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     addSpans(source);
     addExport(source, scope);
@@ -86,6 +92,7 @@ void TimelineBar::addExport(const GroupsSourceBar& source, Scope scope) {
     m_records->menu()->addAction(source.resetAction());
     m_export = addMenuButton(tr("Share"));
     QMenu* menu = m_export->menu();
+    menu->addAction(tr("Copy summary"), this, &TimelineBar::summaryCopyWanted);
     menu->addAction(tr("Copy picture"), this, &TimelineBar::pictureCopyWanted);
     menu->addAction(tr("Copy events"), this, &TimelineBar::eventsCopyWanted);
     menu->addSeparator();
@@ -107,9 +114,10 @@ void TimelineBar::addExport(const GroupsSourceBar& source, Scope scope) {
     }
 }
 
-void TimelineBar::setGroup(const QString& name, const QStringList& facts) {
+void TimelineBar::setGroup(const QString& name, const QStringList& facts, const QString& toolTip) {
     m_name->setText(name);
-    m_facts->setChips(facts);
+    m_facts->setText(facts.join(QStringLiteral(" · ")));
+    m_facts->parentWidget()->setToolTip(toolTip);
     m_export->setEnabled(!name.isEmpty());
     m_records->setEnabled(!name.isEmpty());
 }
@@ -145,8 +153,8 @@ void TimelineBar::setSources(const QString& text) {
     m_live->setToolTip((tr("Follow the current time (l)") + u'\n' + text).trimmed());
 }
 
-const QStringList& TimelineBar::facts() const {
-    return m_facts->chips();
+QString TimelineBar::facts() const {
+    return m_facts->text();
 }
 
 }  // namespace brokerscope

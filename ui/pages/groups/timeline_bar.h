@@ -8,7 +8,6 @@ class QPushButton;
 
 namespace brokerscope {
 
-class ChipRow;
 class ElidedLabel;
 class GroupsSourceBar;
 class TimeView;
@@ -26,14 +25,14 @@ public:
 
     void control(TimeView& view);  // its time range
 
-    void setGroup(const QString& name, const QStringList& facts);
+    void setGroup(const QString& name, const QStringList& facts, const QString& toolTip = {});
     void setSources(const QString& text);  // where the live data comes from: a tooltip
     void setShareGroup(bool isShare);
     void setLive(bool isLive);  // false: there is no present moment to follow
     void setPaused(bool isPaused);
     void setFollowing(bool following);
     void setSpan(std::int64_t ms);  // that is shown
-    const QStringList& facts() const;
+    QString facts() const;
 
 Q_SIGNALS:
     void followWanted(bool following);
@@ -42,6 +41,7 @@ Q_SIGNALS:
     void selectionZoomWanted();
     void pictureCopyWanted();
     void eventsCopyWanted();
+    void summaryCopyWanted();
     void recordsWanted();
     void deliveriesWanted();  // of a share group
     void exportWanted(brokerscope::TimelineBar::Export kind);
@@ -52,7 +52,7 @@ private:
     void addExport(const GroupsSourceBar& source, Scope scope);
 
     ElidedLabel* m_name = nullptr;
-    ChipRow* m_facts = nullptr;
+    ElidedLabel* m_facts = nullptr;
     QPushButton* m_live = nullptr;
     QPushButton* m_span = nullptr;
     QAction* m_zoom = nullptr;

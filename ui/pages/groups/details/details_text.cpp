@@ -1,10 +1,12 @@
 #include "ui/pages/groups/details/details_text.h"
 
 #include "core/text/formats/assignment_text.h"
+#include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 
 #include <QEvent>
+#include <QPainter>
 #include <QScrollBar>
 
 #include <utility>
@@ -33,6 +35,7 @@ DetailsText::DetailsText(const QString& accessibleName, QWidget* parent) : QText
     setOpenLinks(false);
     setAccessibleName(accessibleName);
     document()->setDocumentMargin(Metrics::Spacing);
+    scaleFont();
     connect(this, &QTextBrowser::anchorClicked, this, [this](const QUrl& link) {
         if (const std::size_t at = link.path().toUInt(); at < m_links.size()) {
             Q_EMIT evidenceWanted(EventEvidence(m_links[at]));
@@ -55,10 +58,15 @@ QString DetailsText::rowsHtml(const SelectionDetails& details) {
     const Palette& colours = Palette::of(palette());
     QString html;
     for (const RebalanceRow& row : details.rows) {
-        QString value = colouredDetail(row.isPressing ? colours.warning : colours.text, detailHtml(row.text));
+        QString text = QString::fromStdString(row.text);
+        if (m_timeline != nullptr) {
+            text = m_names.shortened(*m_timeline, text);
+        }
+        text = detailHtml(text.toStdString());
+        QString value = colouredDetail(row.isPressing ? colours.warning : colours.text, text);
         if (row.evidence) {
             value = QStringLiteral("<a style='color:%1;text-decoration:none' href='evidence:%2'>%3</a>")
-                        .arg(colours.accent.name(), QString::number(m_links.size()), detailHtml(row.text));
+                        .arg(colours.accent.name(), QString::number(m_links.size()), text);
             m_links.push_back(*row.evidence);
         } else if (row.member != MemberIndex::None) {
             value.prepend(colouredDetail(m_tints.colourOf(m_timeline, row.member), QStringLiteral("■ ")));
@@ -93,11 +101,39 @@ std::optional<EventEvidence> DetailsText::firstEvidence() const {
     return m_links.empty() ? std::nullopt : std::optional(m_links.front());
 }
 
+bool DetailsText::isPointingAtLink() const {
+    return viewport()->underMouse() && !anchorAt(viewport()->mapFromGlobal(QCursor::pos())).isEmpty();
+}
+
+// A line that does not fit at the bottom is left out, rather than cut through its letters.
+void DetailsText::paintEvent(QPaintEvent* event) {
+    QTextBrowser::paintEvent(event);
+    const QRect area = viewport()->rect();
+    const QRect line = cursorRect(cursorForPosition({area.center().x(), area.bottom()}));
+    if (line.top() < area.bottom() && line.bottom() > area.bottom()) {
+        QPainter(viewport()).fillRect(area.adjusted(0, line.top(), 0, 0), palette().base());
+    }
+}
+
+void DetailsText::scrollContentsBy(int dx, int dy) {
+    QTextBrowser::scrollContentsBy(dx, dy);
+    viewport()->update();  // the line that was left out has moved
+}
+
 void DetailsText::changeEvent(QEvent* event) {
     QTextBrowser::changeEvent(event);
     if (event->type() == QEvent::PaletteChange) {
         showHtml();
+    } else if (event->type() == QEvent::FontChange) {
+        scaleFont();
     }
+}
+
+// A pixel smaller than plain text, so that an event's cause and advice fit below the timeline.
+void DetailsText::scaleFont() {
+    QFont smaller = font();
+    smaller.setPixelSize(std::max(kSmallestFontSize, QFontInfo(smaller).pixelSize() - 1));
+    document()->setDefaultFont(smaller);
 }
 
 }  // namespace brokerscope

@@ -7,8 +7,10 @@
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
+#include "ui/widgets/behaviour/pointer_watch.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/status_kind.h"
+#include "ui/widgets/tables/list_placeholder.h"
 
 #include <algorithm>
 
@@ -20,8 +22,20 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kFoldedFindings = 2;
-constexpr int kUnfoldedFindings = 6;  // the rest scrolls, so that the window fits a small screen
+bool isSameFinding(const Finding& one, const Finding& other) {
+    return one.code == other.code && one.subject == other.subject && one.cause == other.cause &&
+           one.effectOf == other.effectOf && one.severity == other.severity;
+}
+
+void sortNewestFindingsFirst(std::vector<Finding>& findings) {
+    std::ranges::stable_sort(findings, std::greater(), [](const Finding& finding) {
+        return std::pair(finding.isOngoing == true, latestStartOf(finding));
+    });
+    sortFindings(findings);
+    // The group's own problems come before those of a broker.
+    std::ranges::stable_partition(
+        findings, [](const Finding& finding) { return finding.subject.group && finding.severity > Severity::Note; });
+}
 
 }  // namespace
 
@@ -34,11 +48,11 @@ public:
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        const std::vector<RowLink> links = m_list.linksOf(index.row());
+        const QRect link = m_list.linkRect(index.row());
         QStyleOptionViewItem cell = option;
         initStyleOption(&cell, index);
         const int left = m_list.style()->subElementRect(QStyle::SE_ItemViewItemText, &cell, &m_list).left();
-        const int right = links.empty() ? cell.rect.right() : links.back().rect.left();
+        const int right = link.isEmpty() ? cell.rect.right() : link.left();
         const int width = right - left - Metrics::CellRoom;
         if (cell.text.endsWith(u')') && cell.fontMetrics.horizontalAdvance(cell.text) > width) {
             cell.text = cell.text.left(cell.text.lastIndexOf(QLatin1String(" (")));  // Details has it
@@ -46,23 +60,20 @@ public:
         cell.text = m_list.m_names.of(m_list.m_timeline).elidedLine(cell.text, cell.fontMetrics, width);
         m_list.style()->drawControl(QStyle::CE_ItemViewItem, &cell, painter, &m_list);
         painter->setPen(Palette::of(cell.palette).accent);
-        for (const RowLink& link : links) {
-            painter->drawText(link.rect, Qt::AlignCenter, link.text);
-        }
+        painter->drawText(link, Qt::AlignCenter, m_list.linkText(index.row()));
     }
 
 private:
     GroupFindingsList& m_list;
 };
 
-GroupFindingsList::GroupFindingsList(QWidget* parent) : QListWidget(parent), m_links(new FindingLinks(parent)) {
+GroupFindingsList::GroupFindingsList(QWidget* parent)
+    : QListWidget(parent), m_links(new FindingLinks(parent)), m_pointer(new PointerWatch(*viewport())) {
     setAccessibleName(tr("Findings of the group"));
     setItemDelegate(new Delegate(*this));
-    setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    connect(verticalScrollBar(), &QScrollBar::valueChanged, viewport(), qOverload<>(&QWidget::update));
+    setFrameShape(QFrame::NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    hide();
+    new ListPlaceholder(*this, tr("No findings for this group."));
     const auto select = [this] {
         m_links->setFinding(selected());
         if (const auto items = selectedItems(); !items.isEmpty()) {
@@ -83,10 +94,16 @@ void GroupFindingsList::setFindings(std::vector<Finding> findings) {
     std::erase_if(findings, [this](const Finding& one) {
         return one.code == "NOT_OBSERVED" && MessageBar::isReportedOutage(*this, QString::fromStdString(one.message));
     });
+    sortNewestFindingsFirst(findings);
+    m_waiting.reset();
     if (findings == m_findings) {
         return;
     }
-    const QSignalBlocker blocker(this);
+    if (mustWait(findings)) {
+        m_waiting = std::move(findings);
+        return;
+    }
+    QSignalBlocker blocker(this);
     const Finding selected =
         selectedItems().isEmpty() ? Finding() : m_findings[static_cast<std::size_t>(row(selectedItems().front()))];
     const int scrolled = verticalScrollBar()->value();
@@ -97,16 +114,34 @@ void GroupFindingsList::setFindings(std::vector<Finding> findings) {
         auto* item = new QListWidgetItem(icon(statusIconName(kind), statusIconRole(kind)), findingLine(finding), this);
         item->setToolTip(QString::fromStdString(finding.code));
         item->setData(Qt::AccessibleDescriptionRole, statusName(kind));
-        if (finding.code == selected.code && finding.subject == selected.subject && finding.cause == selected.cause &&
-            finding.effectOf == selected.effectOf && finding.severity == selected.severity) {
+        if (isSameFinding(finding, selected) && (currentRow() < 0 || finding.firstMs == selected.firstMs)) {
             setCurrentItem(item);
         }
     }
-    setVisible(count() > 0);
     m_links->setFinding(this->selected());
     doItemsLayout();
     verticalScrollBar()->setValue(scrolled);
-    updateGeometry();
+    blocker.unblock();
+    Q_EMIT findingsChanged();
+}
+
+bool GroupFindingsList::mustWait(const std::vector<Finding>& findings) const {
+    if (findings.empty() || m_findings.empty()) {
+        return false;
+    }
+    const QPoint pointer = viewport()->mapFromGlobal(QCursor::pos());
+    const bool isOnLink = viewport()->underMouse() && linkRect(indexAt(pointer).row()).contains(pointer);
+    const auto hasSameRow = [](const Finding& one, const Finding& other) {
+        return isSameFinding(one, other) && one.blockingRecords == other.blockingRecords;
+    };
+    return (isOnLink || m_pointer->isPointing()) && !std::ranges::equal(findings, m_findings, hasSameRow);
+}
+
+void GroupFindingsList::leaveEvent(QEvent* event) {
+    QListWidget::leaveEvent(event);
+    if (m_waiting) {
+        setFindings(*m_waiting);
+    }
 }
 
 void GroupFindingsList::follow(const TimelineSelection& selection) {
@@ -124,51 +159,35 @@ void GroupFindingsList::follow(const TimelineSelection& selection) {
     }
 }
 
-int GroupFindingsList::shownRows() const {
-    return std::min(count(), m_isUnfolded ? kUnfoldedFindings : kFoldedFindings);
-}
-
-std::vector<GroupFindingsList::RowLink> GroupFindingsList::linksOf(int row) const {
-    std::vector<RowLink> links;
+QString GroupFindingsList::linkText(int row) const {
     if (row < 0 || row >= std::ssize(m_findings)) {
-        return links;
+        return {};
     }
-    if (const int more = count() - kFoldedFindings;
-        more > 0 && row == verticalScrollBar()->value() + kFoldedFindings - 1) {
-        const QString unfold = more == 1 ? tr("1 more finding ▾") : tr("%1 more findings ▾").arg(more);
-        links.push_back({m_isUnfolded ? tr("Fewer findings ▴") : unfold, {}, false});
+    const auto& records = m_findings[static_cast<std::size_t>(row)].blockingRecords;
+    if (records.empty()) {
+        return {};
     }
-    if (const auto& records = m_findings[static_cast<std::size_t>(row)].blockingRecords; !records.empty()) {
-        links.push_back({records.size() == 1 ? tr("Open that record") : tr("Open a record"), {}, true});
-    }
-    QRect room = visualItemRect(item(row));
-    for (RowLink& link : links) {
-        link.rect = room;
-        link.rect.setLeft(room.right() - fontMetrics().horizontalAdvance(link.text) - Metrics::CellRoom);
-        room.setRight(link.rect.left() - 1);
-    }
-    return links;
+    return records.size() == 1 ? tr("Open that record") : tr("Open a record");
 }
 
-QSize GroupFindingsList::sizeHint() const {
-    return {QListWidget::sizeHint().width(), shownRows() * rowHeight() + 2 * frameWidth()};
+QRect GroupFindingsList::linkRect(int row) const {
+    const QString text = linkText(row);
+    if (text.isEmpty()) {
+        return {};
+    }
+    QRect rect = visualItemRect(item(row));
+    rect.setLeft(rect.right() - fontMetrics().horizontalAdvance(text) - Metrics::CellRoom);
+    return rect;
 }
 
 void GroupFindingsList::mousePressEvent(QMouseEvent* event) {
     const int pressed = indexAt(event->pos()).row();
-    const std::vector<RowLink> links = linksOf(pressed);
-    const auto link =
-        std::ranges::find_if(links, [event](const RowLink& one) { return one.rect.contains(event->pos()); });
-    if (link == links.end() || event->button() != Qt::LeftButton) {
+    if (event->button() != Qt::LeftButton || !linkRect(pressed).contains(event->pos())) {
         QListWidget::mousePressEvent(event);
-    } else if (link->opensRecord) {
-        setCurrentRow(pressed);
-        Q_EMIT m_links->clicked(FindingLinks::Link::Record);
-    } else {
-        m_isUnfolded = !m_isUnfolded;
-        setVerticalScrollBarPolicy(m_isUnfolded ? Qt::ScrollBarAsNeeded : Qt::ScrollBarAlwaysOff);
-        updateGeometry();
+        return;
     }
+    setCurrentRow(pressed);
+    Q_EMIT m_links->clicked(FindingLinks::Link::Record);
 }
 
 void GroupFindingsList::keyPressEvent(QKeyEvent* event) {

@@ -3,6 +3,7 @@
 #include "core/groups/assignors/migration_check.h"
 #include "core/groups/timeline/group_moment.h"
 #include "core/text/formats/assignment_text.h"
+#include "ui/forms/severity_kind.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/explanation_strip.h"
 #include "ui/inspector/field_tree.h"
@@ -10,14 +11,14 @@
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/groups/details/group_details.h"
+#include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/details/member_chip_delegate.h"
 #include "ui/pages/groups/details/sequence_view.h"
 #include "ui/pages/groups/details/what_if_panel.h"
 #include "ui/pages/groups/models/assignment_model.h"
 #include "ui/pages/groups/models/lag_model.h"
 #include "ui/pages/groups/models/members_model.h"
-#include "ui/pages/groups/models/moves_model.h"
-#include "ui/pages/groups/models/rebalance_model.h"
+#include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/groups/timeline/time_ticks.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
 #include "ui/parts/log_excerpt_view.h"
@@ -32,7 +33,6 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QSignalBlocker>
-#include <QSplitter>
 #include <QStackedWidget>
 #include <QTabBar>
 #include <QToolButton>
@@ -40,9 +40,6 @@
 
 namespace brokerscope {
 namespace {
-
-constexpr int kRebalanceTableShare = 600;
-constexpr int kMoveTableShare = 400;
 
 // From the proxy or a capture.
 bool hasMembersRequests(const TimelineSnapshot& timeline) {
@@ -58,37 +55,23 @@ bool hasMembersRequests(const TimelineSnapshot& timeline) {
 GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     : QFrame(parent)
     , m_zone(QTimeZone::systemTimeZone())
-    , m_moves(new MovesModel(this))
     , m_members(new MembersModel(this))
     , m_assignment(new AssignmentModel(this))
-    , m_rebalances(new RebalanceModel(this))
     , m_lag(new LagModel(this))
     , m_title(new TitleBar({}, TitleBar::Height::Panel, this))
     , m_choice(new QTabBar(this))
     , m_stack(new QStackedWidget(this)) {
     setFrameShape(QFrame::StyledPanel);
     setUpTitle();
-    m_moveTable = makeTable(*m_moves, "partitions-that-the-rebalance-moved", tr("Partitions that the rebalance moved"));
-    m_noMoves = new ListPlaceholder(*m_moveTable, tr("No partitions moved."));
     m_details = new GroupDetails(this);
-    m_stack->addWidget(m_details);
     m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_memberTable = makeTable(*m_members, "members", tr("Members"));
     // States are long words, and mostly the same.
     m_memberTable->horizontalHeader()->moveSection(MembersModel::StateColumn, MembersModel::CurrentColumn);
-    m_stack->addWidget(m_memberTable);
-    m_stack->addWidget(makeAssignment());
-    m_rebalanceTable = makeTable(*m_rebalances, "rebalances", tr("Rebalances"));
-    auto* rebalances = new QSplitter(this);
-    rebalances->addWidget(m_rebalanceTable);
-    rebalances->addWidget(m_moveTable);
-    rebalances->setSizes({kRebalanceTableShare, kMoveTableShare});
-    m_stack->addWidget(rebalances);
-    m_rebalanceTable->horizontalHeader()->moveSection(RebalanceModel::WhyColumn, RebalanceModel::TookColumn);
+    QWidget* assignment = makeAssignment();
     QTableView* lagTable = makeTable(*m_lag, "lag-of-each-partition", tr("Lag of each partition"));
     new ListPlaceholder(*lagTable, tr("No offsets available. Offsets are fetched while a cluster is being watched, and "
                                       "are included in recordings saved from this page."));
-    m_stack->addWidget(lagTable);
     m_inspector = new Inspector(registry, this);
     m_inspector->fieldTree().setHeaderHidden(true);
     // Below the timeline there is room for the bytes only.
@@ -101,9 +84,15 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     m_evidence = new QStackedWidget(this);
     m_evidence->addWidget(m_inspector);
     m_evidence->addWidget(m_logLines);
-    m_stack->addWidget(m_evidence);
     m_sequence = new SequenceView(registry, this);
-    m_stack->addWidget(m_sequence);
+    m_pages = {{Table::Details, m_details}, {Table::Members, m_memberTable}, {Table::Owners, assignment},
+               {Table::Lag, lagTable},      {Table::Evidence, m_evidence},   {Table::Sequence, m_sequence},
+               {Table::Findings, m_details}};
+    for (const auto& [table, page] : m_pages) {
+        if (m_stack->indexOf(page) < 0) {
+            m_stack->addWidget(page);
+        }
+    }
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(1, 1, 1, 1);
     layout->setSpacing(0);
@@ -112,8 +101,8 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     m_note->setTextFormat(Qt::PlainText);
     m_note->setWordWrap(true);
     m_note->setMargin(Metrics::Spacing);
-    layout->addWidget(m_note);
     layout->addWidget(m_stack, 1);
+    layout->addWidget(m_note);
     setUpChoices();
     showTable();
 }
@@ -123,12 +112,12 @@ void GroupTables::setUpTitle() {
     m_choice->setDrawBase(false);
     m_choice->setExpanding(false);
     for (const auto& [table, title] : {std::pair{Table::Details, tr("Events")},
-                                       {Table::Rebalances, tr("Rebalances")},
                                        {Table::Members, tr("Members")},
                                        {Table::Owners, tr("Assignment")},
                                        {Table::Lag, tr("Lag")},
                                        {Table::Evidence, tr("Evidence")},
-                                       {Table::Sequence, tr("Sequence")}}) {
+                                       {Table::Sequence, tr("Sequence")},
+                                       {Table::Findings, tr("Findings")}}) {
         m_choice->setTabData(m_choice->addTab(title), static_cast<int>(table));
     }
     m_title->addBefore(m_choice);
@@ -210,7 +199,17 @@ void GroupTables::setUpChoices() {
         connect(table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
                 [this, table] { chooseCurrent(*table); });
     }
-    connect(m_rebalanceTable, &QTableView::doubleClicked, this, [this] { setTable(Table::Sequence); });
+    connect(&m_details->events(), &EventTable::rebalanceActivated, this, [this] { setTable(Table::Sequence); });
+    connect(&m_details->findings(), &GroupFindingsList::findingsChanged, this, &GroupTables::labelFindingsTab);
+}
+
+// It is the last tab, so that its width moves no other.
+void GroupTables::labelFindingsTab() {
+    const std::vector<Finding>& findings = m_details->findings().findings();
+    const int tab = tabOf(Table::Findings);
+    m_choice->setTabText(tab, findings.empty() ? tr("Findings") : tr("Findings (%L1)").arg(findings.size()));
+    const StatusKind kind = findings.empty() ? StatusKind::Neutral : kindOf(findings.front().severity);
+    m_choice->setTabIcon(tab, kind >= StatusKind::Warning ? icon(statusIconName(kind), statusIconRole(kind)) : QIcon());
 }
 
 void GroupTables::chooseCurrent(const QTableView& table) {
@@ -220,20 +219,13 @@ void GroupTables::chooseCurrent(const QTableView& table) {
     }
     if (&table == m_memberTable) {
         Q_EMIT memberChosen(row.data(MembersModel::MemberRole).toUInt());
-    } else if (&table == m_rebalanceTable) {
-        Q_EMIT rebalanceChosen(row.data(RebalanceModel::NumberRole).toUInt());
     } else {
-        Q_EMIT partitionChosen(
-            row.data(&table == m_moveTable ? int{MovesModel::PartitionRole} : int{AssignmentModel::PartitionRole})
-                .toUInt());
+        Q_EMIT partitionChosen(row.data(AssignmentModel::PartitionRole).toUInt());
     }
 }
 
 void GroupTables::setTimeline(const SharedTimeline& timeline) {
     m_pinnedMs = -1;
-    m_isShowing = true;
-    m_rebalances->setTimeline(timeline);
-    m_isShowing = false;
     m_comparison->setCurrentIndex(static_cast<int>(Comparison::Target));
     m_inspector->clear();
     m_evidence->setCurrentWidget(m_inspector);
@@ -245,7 +237,7 @@ void GroupTables::setTimeline(const SharedTimeline& timeline) {
 }
 
 void GroupTables::show(const SharedTimeline& timeline, std::int64_t timeMs, std::uint32_t rebalance) {
-    const int sequenceTab = m_choice->count() - 1;
+    const int sequenceTab = tabOf(Table::Sequence);
     const bool isSameGroup = timeline != nullptr && m_timeline != nullptr && timeline->group == m_timeline->group;
     const bool hasTraffic =
         (isSameGroup && m_choice->isTabVisible(sequenceTab)) || (timeline != nullptr && hasMembersRequests(*timeline));
@@ -275,13 +267,11 @@ void GroupTables::refreshTable() {
             showAssignment();
             m_whatIf->setGroup(m_timeline, m_timeMs, m_latestLag);
             break;
-        case Table::Rebalances:
-            showRebalances();
-            break;
         case Table::Sequence:
             m_sequence->showRebalance(m_timeline, shownRebalance());
             break;
         case Table::Details:
+        case Table::Findings:
         case Table::Lag:
         case Table::Evidence:
             break;
@@ -310,23 +300,19 @@ const Rebalance* GroupTables::shownRebalance() const {
     return at < 0 ? nullptr : &m_timeline->rebalances[static_cast<std::size_t>(at)];
 }
 
-void GroupTables::showRebalances() {
-    m_rebalances->update(m_timeline);
-    m_moves->show(m_timeline, shownRebalance());
-    m_noMoves->setText(m_moves->areMovesUnknown() ? tr("The sources do not show which partitions moved.")
-                                                  : tr("No partitions moved."));
-    if (const QModelIndex index = m_rebalances->indexOf(m_rebalance); index.isValid()) {
-        m_rebalanceTable->setCurrentIndex(index);
-    } else {
-        m_rebalanceTable->clearSelection();
+int GroupTables::tabOf(Table table) const {
+    for (int tab = 0; tab < m_choice->count(); ++tab) {
+        if (m_choice->tabData(tab) == static_cast<int>(table)) {
+            return tab;
+        }
     }
+    return -1;
 }
 
 void GroupTables::setTable(Table table) {
-    for (int tab = 0; tab < m_choice->count(); ++tab) {
-        if (m_choice->tabData(tab) == static_cast<int>(table) && m_choice->isTabVisible(tab)) {
-            m_choice->setCurrentIndex(tab);
-        }
+    const int tab = tabOf(m_pages.contains(table) ? table : Table::Details);
+    if (m_choice->isTabVisible(tab)) {
+        m_choice->setCurrentIndex(tab);
     }
 }
 
@@ -348,7 +334,8 @@ void GroupTables::pinMoment() {
 
 void GroupTables::showTable() {
     m_byPartition->setVisible(table() == Table::Owners);
-    m_stack->setCurrentIndex(static_cast<int>(table()));
+    m_stack->setCurrentWidget(m_pages.at(table()));
+    m_details->listFindings(table() == Table::Findings);
     refreshTable();
     Q_EMIT tableChanged();
 }
@@ -374,7 +361,7 @@ void GroupTables::updateRemark() {
     std::string note;
     const QString moment = m_timeline != nullptr ? clockText(m_timeMs, m_zone) : QString();
     switch (table()) {
-        case Table::Details:
+        case Table::Findings:
             break;
         case Table::Members:
             if (m_timeline != nullptr) {
@@ -397,8 +384,10 @@ void GroupTables::updateRemark() {
                                   moment);
             }
             break;
-        case Table::Rebalances:
-            remark = countText(static_cast<std::uint64_t>(m_rebalances->rowCount()), tr("rebalance"), tr("rebalances"));
+        case Table::Details:
+            if (m_timeline != nullptr && !m_timeline->rebalances.empty()) {
+                remark = countText(m_timeline->rebalances.size(), tr("rebalance"), tr("rebalances"));
+            }
             break;
         case Table::Lag:
             remark = m_lag->timeMs() > 0 ? tr("at %1").arg(clockText(m_lag->timeMs(), m_zone)) : tr("not fetched");

@@ -8,6 +8,7 @@
 #include <QTimeZone>
 
 #include <cstdint>
+#include <map>
 #include <memory>
 
 class QAbstractItemModel;
@@ -26,26 +27,23 @@ class GroupDetails;
 class GroupSettings;
 class Inspector;
 class SequenceView;
-class ListPlaceholder;
 class LogExcerptView;
 class LagModel;
 class MembersModel;
-class MovesModel;
 class OpenDocument;
-class RebalanceModel;
 class SchemaRegistry;
 class SegmentedControl;
 class TitleBar;
 class WhatIfPanel;
 
-// The tabs below a timeline: events and details, members, who has what, rebalances, lag, and the raw thing behind an
-// event. Only the table that is seen is made up to date; another one is when it is chosen. GUI thread.
+// The tabs below a timeline: events with their details, members, who has what, lag, the raw thing behind an event, and
+// findings. Only the table that is seen is made up to date; another one is when it is chosen. GUI thread.
 class GroupTables : public QFrame {
     Q_OBJECT
 
 public:
-    // Saved workspaces store these numbers.
-    enum class Table : int { Details, Members, Owners, Rebalances, Lag, Evidence, Sequence };
+    // Saved workspaces store these numbers. 3 was a tab of rebalances, which are now rows of Details, the Events tab.
+    enum class Table : int { Details = 0, Members = 1, Owners = 2, Lag = 4, Evidence = 5, Sequence = 6, Findings = 7 };
     // What the assignment is compared with.
     enum class Comparison : int { Target, Before, Moment };  // Before: the rebalance that is told of
 
@@ -59,7 +57,7 @@ public:
     // How far the group is behind now; setTimeline() forgets it.
     void takeLag(const GroupLag& lag);
     void setSettings(std::shared_ptr<const GroupSettings> settings);  // for the migration check; may be null
-    void setTable(Table table);
+    void setTable(Table table);                                       // a number that names no tab leads to Details
     Table table() const;
     void setComparison(Comparison comparison);
     // The moment of now is what the assignment is compared with from now on.
@@ -67,17 +65,13 @@ public:
     // The raw exchange or record, with what it is; null: it cannot be shown, and the title says why.
     void showEvidence(const QString& title, const std::shared_ptr<OpenDocument>& document);
     void showEvidence(const LogPlace& line, const std::optional<std::string>& savedText);
-    QList<QTableView*> objectTables() const {
-        return {m_moveTable, m_memberTable, m_assignmentTable, m_rebalanceTable};
-    }
+    QList<QTableView*> objectTables() const { return {m_memberTable, m_assignmentTable}; }
     void chooseCurrent(const QTableView& table);  // emits the signal of its current row again
     SequenceView& sequence() const { return *m_sequence; }
 
     GroupDetails& details() const { return *m_details; }
-    MovesModel& moves() const { return *m_moves; }
     MembersModel& members() const { return *m_members; }
     AssignmentModel& assignment() const { return *m_assignment; }
-    RebalanceModel& rebalances() const { return *m_rebalances; }
     LagModel& lag() const { return *m_lag; }
     Inspector& inspector() const { return *m_inspector; }
 
@@ -88,7 +82,6 @@ Q_SIGNALS:
     void stepWanted(int step);  // 1: the next rebalance, -1: the one before
     void memberChosen(std::uint32_t member);
     void partitionChosen(std::uint32_t partition);
-    void rebalanceChosen(std::uint32_t number);
     void pathHovered(const QString& text);
 
 private:
@@ -99,7 +92,8 @@ private:
     void showTable();
     void refreshTable();
     const Rebalance* shownRebalance() const;  // null: none
-    void showRebalances();
+    void labelFindingsTab();
+    int tabOf(Table table) const;  // -1: there is none
     void showAssignment();
     void updateRemark();
 
@@ -109,10 +103,8 @@ private:
     std::uint32_t m_rebalance = 0;
     bool m_isShowing = false;  // choices that come from within are no choices
     QTimeZone m_zone;
-    MovesModel* m_moves = nullptr;
     MembersModel* m_members = nullptr;
     AssignmentModel* m_assignment = nullptr;
-    RebalanceModel* m_rebalances = nullptr;
     LagModel* m_lag = nullptr;
     TitleBar* m_title = nullptr;
     QTabBar* m_choice = nullptr;
@@ -123,15 +115,13 @@ private:
     WhatIfPanel* m_whatIf = nullptr;
     GroupLag m_latestLag;
     QPushButton* m_pin = nullptr;
-    QLabel* m_note = nullptr;  // above the table
+    QLabel* m_note = nullptr;  // below the table
     std::shared_ptr<const GroupSettings> m_settings;
     QCheckBox* m_onlyDifferences = nullptr;
     QStackedWidget* m_stack = nullptr;
-    QTableView* m_moveTable = nullptr;
     QTableView* m_memberTable = nullptr;
     QTableView* m_assignmentTable = nullptr;
-    QTableView* m_rebalanceTable = nullptr;
-    ListPlaceholder* m_noMoves = nullptr;
+    std::map<Table, QWidget*> m_pages;
     QStackedWidget* m_evidence = nullptr;
     LogExcerptView* m_logLines = nullptr;
     QString m_logPlace;

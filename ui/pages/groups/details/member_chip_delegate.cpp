@@ -16,6 +16,9 @@ void MemberChipDelegate::initStyleOption(QStyleOptionViewItem* option, const QMo
     constexpr QSize kChip(10, 10);
     QStyledItemDelegate::initStyleOption(option, index);
     const QVariant named = index.data(kNamedMemberRole);
+    if (m_timeline != nullptr) {
+        option->text = m_shortNames.shortened(*m_timeline, option->text);
+    }
     if (option->rect.isValid()) {
         const int width =
             option->rect.width() - Metrics::CellRoom - (named.isValid() ? kChip.width() + Metrics::CellRoom : 0);

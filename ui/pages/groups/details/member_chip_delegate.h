@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/groups/timeline/timeline_snapshot.h"
+#include "ui/pages/groups/models/short_names.h"
 #include "ui/pages/groups/timeline/group_names.h"
 #include "ui/pages/groups/timeline/member_tints.h"
 #include "ui/widgets/tables/line_delegate.h"
@@ -22,6 +23,7 @@ private:
     const SharedTimeline& m_timeline;
     mutable MemberTintCache m_tints;
     mutable GroupNames m_names;
+    mutable ShortNames m_shortNames;
 };
 
 }  // namespace brokerscope

@@ -25,7 +25,8 @@ struct RecordPreview {
     QString problem = {};  // why it could not be read
 };
 
-// "Poll timeout: …"
+std::int64_t latestStartOf(const Finding& finding);  // of its latest episode
+// "10:27:04, over · Poll timeout: …", without a title that the message repeats.
 QString findingLine(const Finding& finding);
 
 SelectionDetails findingDetails(const Finding& finding);

@@ -25,8 +25,6 @@
 #include "ui/pages/groups/models/group_timelines.h"
 #include "ui/pages/groups/models/lag_model.h"
 #include "ui/pages/groups/models/members_model.h"
-#include "ui/pages/groups/models/moves_model.h"
-#include "ui/pages/groups/models/rebalance_model.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/groups/timeline_export.h"
 #include "ui/pages/groups/timeline_tips.h"
@@ -152,15 +150,11 @@ TEST_F(GroupsPageTest, aGroupThatIsWantedIsChosenWhenItIsListed) {
 TEST_F(GroupsPageTest, tellsTheLatestRebalanceAndTheGroupsFacts) {
     StoryFeed feed;
     showPayments(feed, paymentsStory());
-    EXPECT_THAT(page.bar().facts().join(u'|').toStdString(),
-                HasSubstr("Stable|consumer|epoch 17|uniform|coordinator: broker 2"));
+    EXPECT_EQ(page.bar().facts().toStdString(), "Stable · consumer · uniform · 3 members");
     EXPECT_THAT(page.details().plainText().toStdString(), HasSubstr("c-3 joined"));
     EXPECT_EQ(page.tables().table(), GroupTables::Table::Details);
     page.tables().setTable(GroupTables::Table::Members);
     EXPECT_EQ(page.tables().members().rowCount(), 3);
-    page.tables().setTable(GroupTables::Table::Rebalances);
-    EXPECT_EQ(page.tables().moves().summary(), QStringLiteral("4 of 12 moved"));
-    EXPECT_EQ(page.tables().rebalances().rowCount(), 2);
     EXPECT_TRUE(QTest::qWaitFor([this] {
         return page.model().indexOf("payments-app").data(Qt::ToolTipRole).toString().contains(u"2 rebalances");
     }));
@@ -207,7 +201,7 @@ TEST_F(GroupsPageTest, stepsGoThroughRebalancesAndTables) {
     Q_EMIT page.tables().stepWanted(1);
     EXPECT_EQ(page.timeline().selection().rebalance, 2U);
     EXPECT_EQ(page.tables().assignment().differenceCount(), 4);
-    Q_EMIT page.tables().rebalanceChosen(1);
+    Q_EMIT page.tables().stepWanted(-1);
     EXPECT_EQ(page.timeline().selection().rebalance, 1U);
     Q_EMIT page.tables().memberChosen(1);
     EXPECT_EQ(page.timeline().selection().row, (LaneRow{LaneKind::Member, 1}));
@@ -423,8 +417,7 @@ TEST_F(GroupsPageTest, selectingAFindingSelectsItsMomentAndMember) {
     page.setFeed(&feed);
     GroupFindingsList& list = page.findings();
     ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading() && list.count() == 1; }, 60'000));
-    EXPECT_THAT(list.item(0)->text().toStdString(),
-                ::testing::ContainsRegex("^Session timeout .inferred.: b timed out.* unread "));
+    EXPECT_THAT(list.item(0)->text().toStdString(), ::testing::ContainsRegex(" · Session timeout: b timed out"));
     EXPECT_THAT(page.details().plainText().toStdString(), HasSubstr("session.timeout.ms"));
     list.setCurrentRow(0);
     const TimelineSelection selection = page.timeline().selection();
@@ -434,7 +427,7 @@ TEST_F(GroupsPageTest, selectingAFindingSelectsItsMomentAndMember) {
     EXPECT_EQ(selection.timeMs, member.intervals.back().span.toMs);
     EXPECT_THAT(page.details().plainText().toStdString(), HasSubstr("Unread for"));
     page.setFeed(nullptr);
-    EXPECT_TRUE(list.isHidden());
+    EXPECT_EQ(list.count(), 0);
 }
 
 TEST_F(GroupsPageTest, theFindingsOfAGroupsFetchesAreListedToo) {

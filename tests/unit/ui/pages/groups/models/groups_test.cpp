@@ -1,15 +1,14 @@
 #include "tests/unit/ui/models/model_text.h"
 
+#include "core/text/groups/event_sentences.h"
 #include "core/text/groups/group_report.h"
-#include "core/text/groups/rebalance_sentences.h"
 #include "tests/unit/core/groups/sources/known_rebalances.h"
 #include "tests/unit/ui/models/fetched_records.h"
 #include "ui/pages/groups/models/assignment_model.h"
+#include "ui/pages/groups/models/event_model.h"
 #include "ui/pages/groups/models/group_list_model.h"
 #include "ui/pages/groups/models/group_timelines.h"
 #include "ui/pages/groups/models/members_model.h"
-#include "ui/pages/groups/models/moves_model.h"
-#include "ui/pages/groups/models/rebalance_model.h"
 #include "ui/parts/group_words.h"
 
 #include <QSignalSpy>
@@ -274,32 +273,22 @@ TEST_F(GroupTablesTest, classicGroupsHaveNoTarget) {
     EXPECT_EQ(model.index(0, AssignmentModel::AfterColumn).data().toString().toStdString(), "–");
 }
 
-TEST_F(GroupTablesTest, rebalancesComeWithTheLatestFirst) {
-    std::vector<GroupEvent> events = consumerInRecords();
-    const auto later = std::ranges::find_if(events, [](const GroupEvent& one) { return one.timeMs >= kZero + 40'000; });
-    GroupTimeline growing("g");
-    growing.append(std::span(events.begin(), later));
-    RebalanceModel model;
+// Its events, opened to their rebalances and moves.
+std::string openedEvents(const SharedTimeline& timeline) {
+    EventModel model(nullptr);
     const QAbstractItemModelTester tester(&model, brokerscope::testing::kFatal);
-    model.setZone(QTimeZone("UTC"));
-    model.setTimeline(growing.snapshot());
-    const int before = model.rowCount();
-    ASSERT_GE(before, 1);
-    const std::uint32_t latest = model.index(0, 0).data(RebalanceModel::NumberRole).toUInt();
-    growing.append(std::span(later, events.end()));
-    model.update(growing.snapshot());
-    EXPECT_GT(model.rowCount(), before);
-    EXPECT_GT(model.index(0, 0).data(RebalanceModel::NumberRole).toUInt(), latest);
-    EXPECT_EQ(model.indexOf(latest).data(RebalanceModel::NumberRole).toUInt(), latest);
-    const QModelIndex row = model.indexOf(latest);
-    EXPECT_EQ(row.siblingAtColumn(RebalanceModel::TookColumn).data().toString().toStdString(), "6.6 s");
-    EXPECT_EQ(row.siblingAtColumn(RebalanceModel::MovedColumn).data().toString().toStdString(), "3");
-    EXPECT_EQ(row.siblingAtColumn(RebalanceModel::UnownedColumn).data().toString().toStdString(), "184 ms");
-    EXPECT_THAT(row.siblingAtColumn(RebalanceModel::WhyColumn).data().toString().toStdString(),
-                HasSubstr("h-consumer-B joined"));
-    EXPECT_EQ(model.rebalance(model.index(99, 0)), nullptr);
-    model.setTimeline(nullptr);
-    EXPECT_EQ(model.rowCount(), 0);
+    model.setContent({.events = groupEvents(*timeline, {}), .timelines = {timeline}});
+    for (int row = 0; row < model.rowCount(); ++row) {
+        model.setOpen(EventRowKey(model.rowAt(row).key), true);
+    }
+    return testing::modelText(model);
+}
+
+TEST_F(GroupTablesTest, eventsOpenToTheirRebalancesAndMoves) {
+    const std::string text = openedEvents(timeline);
+    EXPECT_THAT(text, HasSubstr("Rebalance 2: h-consumer-B joined; 3 moved | 6.6 s | "));
+    EXPECT_THAT(text, HasSubstr("orders-3: h-consumer-A → h-consumer-B, unassigned for 184 ms"));
+    EXPECT_LT(text.find("Rebalance 3"), text.find("Rebalance 2"));
 }
 
 TEST_F(GroupTablesTest, aMemberThatIsGoneIsNamedWithWhatMayBe) {
@@ -307,9 +296,7 @@ TEST_F(GroupTablesTest, aMemberThatIsGoneIsNamedWithWhatMayBe) {
     story.at(kZero).group("Stable", 2, 2).member(has("A", 2, {0})).member(has("B", 2, {1}));
     story.at(kZero + 60'000).gone("B").group("Assigning", 3, 2);
     story.at(kZero + 60'500).group("Stable", 3, 3).member(has("A", 3, {0, 1}));
-    RebalanceModel model;
-    model.setTimeline(timelineOf(story.events()).snapshot());
-    EXPECT_EQ(model.index(0, RebalanceModel::WhyColumn).data().toString().toStdString(), "B left or timed out");
+    EXPECT_THAT(openedEvents(timelineOf(story.events()).snapshot()), HasSubstr(": B left or timed out"));
 }
 
 std::string told(const RebalanceStory& story) {
@@ -330,15 +317,6 @@ TEST_F(GroupTablesTest, storySaysWhyWhatMovedAndHowLong) {
     EXPECT_THAT(text, HasSubstr("\nTrigger: h-consumer-B joined\nStarted: "));
     EXPECT_THAT(text, HasSubstr("\nDuration: 6.6 s\nEpoch: 2 → 3\nSlowest member: "));
     EXPECT_THAT(text, HasSubstr("\nEvidence: __consumer_offsets-18 @ "));
-    MovesModel moves;
-    const QAbstractItemModelTester tester(&moves, brokerscope::testing::kFatal);
-    moves.show(timeline, &*joined);
-    EXPECT_EQ(moves.summary(), QStringLiteral("3 of 6 moved"));
-    EXPECT_THAT(testing::modelText(moves), ::testing::StartsWith("orders-3 | h-consumer-A | h-consumer-B | 184 ms\n"));
-    const auto at = static_cast<std::size_t>(joined - timeline->rebalances.begin());
-    EXPECT_EQ(rebalanceCaptions(*timeline, at, at).front(), "h-consumer-B joined · 3 moved · 6.6 s");
-    EXPECT_EQ(rebalanceCaptions(*timeline, at, at + 1).front(),
-              "h-consumer-B joined, h-consumer-B left or timed out · 3 moved");
 }
 
 TEST(GroupWords, theWindowAndTheReportSayTheSameOfARebalance) {
@@ -346,10 +324,7 @@ TEST(GroupWords, theWindowAndTheReportSayTheSameOfARebalance) {
     for (const auto& events : {classicOnTheWire(), classicInRecords(), classicDescribed(), consumerInRecords(),
                                consumerOnTheWire(), consumerDescribed()}) {
         const SharedTimeline timeline = timelineOf(events).snapshot();
-        RebalanceModel table;
-        table.setZone(zone);
-        table.setTimeline(timeline);
-        ASSERT_GT(table.rowCount(), 1);
+        ASSERT_GT(timeline->rebalances.size(), 1U);
         for (const Rebalance& rebalance : timeline->rebalances) {
             const std::string text = rebalanceText(*timeline, rebalance, textOptionsIn(zone));
             EXPECT_THAT(timelineReport(*timeline, {}, textOptionsIn(zone)), HasSubstr(text));
@@ -357,13 +332,6 @@ TEST(GroupWords, theWindowAndTheReportSayTheSameOfARebalance) {
             for (const RebalanceRow& row : storyOf(*timeline, rebalance, timeline->lastMs, zone).lines) {
                 EXPECT_THAT(report, HasSubstr(row.label + ' ' + row.text));
             }
-            const auto cell = [&](int column) {
-                return table.indexOf(rebalance.number).siblingAtColumn(column).data().toString().toStdString();
-            };
-            EXPECT_THAT(report, HasSubstr("Started " + cell(RebalanceModel::BeganColumn)));
-            EXPECT_THAT(report, HasSubstr("Duration " + cell(RebalanceModel::TookColumn)));
-            EXPECT_THAT(report, HasSubstr("Trigger " + cell(RebalanceModel::WhyColumn)));
-            EXPECT_THAT(report, HasSubstr("Moves " + cell(RebalanceModel::MovedColumn) + " moved"));
         }
     }
 }

@@ -1,0 +1,53 @@
+#pragma once
+
+#include "ui/pages/groups/models/event_cache.h"
+
+#include <QObject>
+
+namespace brokerscope {
+
+class EventTable;
+class GroupPanel;
+class TimelineView;
+class UnreadPartitions;
+
+// Gives the events of one group to its table and its timeline, and keeps their selections in step. GUI thread.
+class GroupEvents : public QObject {
+    Q_OBJECT
+
+public:
+    GroupEvents(GroupPanel& panel, QObject* parent);
+
+    void clear();  // for another group
+    // `timeline` is not null. The last of `lags` is its latest reading, or a gap.
+    void refresh(const SharedTimeline& timeline, LagHistory lags, bool isLive);
+    void select(const EventSentence& event);
+    void selectStartingAt(std::int64_t fromMs);  // nothing happens if no event starts then
+
+    std::optional<EventSentence> selectedEvent() const;  // nothing while one of its rebalances is selected
+    // The figures of the period that is selected on the ruler; see rangeDetails().
+    std::optional<EventSentence> selectedRange();
+    // Markdown, of the selected event or range, or else of the period in view. Empty: there is no timeline.
+    QString summary() const;
+
+Q_SIGNALS:
+    void selectionChanged();
+
+private:
+    void showSelectedRow();
+    void followTimeline();
+    void followRange();
+    void shadeSelectedEvent();
+    GroupLag latestLag() const { return m_lags.empty() ? GroupLag() : m_lags.back(); }
+
+    GroupPanel& m_panel;
+    TimelineView& m_view;
+    EventTable& m_table;
+    EventCache m_cache;
+    SharedTimeline m_timeline;
+    LagHistory m_lags;
+    std::shared_ptr<const UnreadPartitions> m_unread;  // of those two; null until a range needs it
+    bool m_isSelecting = false;                        // in the timeline, for the table
+};
+
+}  // namespace brokerscope

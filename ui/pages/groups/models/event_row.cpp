@@ -1,0 +1,128 @@
+#include "ui/pages/groups/models/event_row.h"
+
+#include "core/groups/events/undated_time.h"
+#include "core/groups/timeline/unread_partitions.h"
+#include "core/text/formats/assignment_text.h"
+#include "core/text/groups/cost_text.h"
+#include "core/text/groups/group_labels.h"
+#include "core/text/groups/rebalance_sentences.h"
+#include "ui/pages/groups/timeline/time_ticks.h"
+#include "ui/parts/group_words.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
+
+namespace brokerscope {
+namespace {
+
+struct EventRowTexts {
+    Q_DECLARE_TR_FUNCTIONS(EventRowTexts)
+};
+
+QString moveText(const TimelineSnapshot& timeline, const Rebalance& rebalance, const MovedPartition& move) {
+    const auto owner = [&](MemberIndex member) {
+        return QString::fromStdString(ownerLabel(timeline.lanes, member, rebalance.hasUnknownOwners));
+    };
+    const QString partition =
+        partitionText(timeline, timeline.lanes.partitions[static_cast<std::size_t>(move.partition)]);
+    const QString to = move.from == move.to ? EventRowTexts::tr("(same member)") : owner(move.to);
+    QString text = QStringLiteral("%1: %2 → %3").arg(partition, owner(move.from), to);
+    if (const QString unassigned = unownedShown(move, {}); !unassigned.isEmpty()) {
+        text += EventRowTexts::tr(", unassigned for %1").arg(unassigned);
+    }
+    return text;
+}
+
+}  // namespace
+
+EventRowKey EventRowKey::of(const EventSentence& event) {
+    return {.group = event.group,
+            .firstRebalance = event.firstRebalance,
+            .fromMs = event.firstRebalance == 0 ? event.fromMs : 0};
+}
+
+EventRowKey EventRowKey::parent() const {
+    EventRowKey key = *this;
+    if (move >= 0) {
+        key.move = -1;
+    } else {
+        key.rebalance = 0;
+    }
+    return key;
+}
+
+UnreadCost EventRow::cost() const {
+    if (move != nullptr) {
+        return {};
+    }
+    return rebalance != nullptr ? rebalanceCost(*timeline, position) : event->cost;
+}
+
+QString EventRow::startText() const {
+    if (move != nullptr || isUndated(fromMs())) {
+        return {};
+    }
+    return clockText(fromMs(), QTimeZone::systemTimeZone()).section(u'.', 0, 0);
+}
+
+QString EventRow::text() const {
+    if (rebalance == nullptr) {
+        return QString::fromStdString(event->shortText());
+    }
+    if (move != nullptr) {
+        return moveText(*timeline, *rebalance, *move);
+    }
+    return EventRowTexts::tr("Rebalance %1: %2")
+        .arg(QString::number(rebalance->number), QString::fromStdString(rebalanceSummary(*timeline, position)));
+}
+
+QString EventRow::durationText() const {
+    if (move != nullptr || isUndated(fromMs())) {
+        return {};
+    }
+    if ((rebalance != nullptr ? rebalance->span.toMs : event->toMs) == kStillGoing) {
+        return EventRowTexts::tr("ongoing");
+    }
+    if (rebalance != nullptr) {
+        return QString::fromStdString(durationLabel(*rebalance))
+            .replace(QStringLiteral("at least"), QStringLiteral("≥"))
+            .replace(QStringLiteral("at most"), QStringLiteral("≤"))
+            .remove(QStringLiteral("unknown"));
+    }
+    const Figure lengthMs{.value = event->toMs - event->fromMs, .bound = Figure::Bound::About};
+    return lengthMs.value > 0 ? QString::fromStdString(pauseLabel(lengthMs)) : QString();
+}
+
+QString EventRow::toolTip() const {
+    if (rebalance == nullptr) {
+        return QString::fromStdString(escapedName(event->message));
+    }
+    if (move != nullptr) {
+        return QString::fromStdString(escapedName(text().toStdString()));
+    }
+    constexpr std::size_t kMaxNamedTriggers = 12;
+    std::vector<std::string> lines{triggersLabel(timeline->lanes, *rebalance, kMaxNamedTriggers),
+                                   movesSummary(*rebalance), epochLabel(timeline->type, rebalance->epochAfter)};
+    std::erase(lines, std::string());
+    std::ranges::transform(lines, lines.begin(), [](const std::string& line) { return escapedName(line); });
+    return stringListOf(lines).join(u'\n');
+}
+
+QString eventLine(const EventSentence& event) {
+    const QTimeZone zone = QTimeZone::systemTimeZone();
+    const QString time = isUndated(event.fromMs)
+                             ? QString()
+                             : QDateTime::fromMSecsSinceEpoch(event.fromMs, zone).toString(Qt::ISODate) + u' ';
+    const std::string group = event.group.empty() ? "" : event.group + ": ";
+    return time + QString::fromStdString(escapedName(group + event.message));
+}
+
+std::int64_t momentOfEvent(const EventSentence& event) {
+    if (event.toMs == kStillGoing) {
+        return -1;
+    }
+    // The next rebalance may begin at the end of this one.
+    return event.memberId.empty() ? std::max(event.fromMs, event.toMs - 1) : event.fromMs;
+}
+
+}  // namespace brokerscope
