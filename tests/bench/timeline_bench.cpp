@@ -78,6 +78,7 @@ void measureAllGroups() {
     OverviewView view;
     view.setZone(QTimeZone::utc());
     view.resize(1400, 800);
+    view.show();  // a hidden view has no size
     view.setContent(content, timeline.lastMs(), true);
     view.showAll();
     QScrollBar& bar = *view.verticalScrollBar();
@@ -108,6 +109,7 @@ int main(int argc, char** argv) {
     TimelineView view;
     view.setZone(QTimeZone::utc());
     view.resize(1400, 800);
+    view.show();  // a hidden view has no size
     view.setTimeline(timeline.snapshot(), false);
     clock.restart();
     const std::size_t steps = view.unread().unread().steps().size();

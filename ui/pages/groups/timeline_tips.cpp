@@ -293,13 +293,27 @@ QStringList troubleTip(const TimelineView& view, const TimelineHit& hit, std::in
     return view.folded() != nullptr && view.folded()->parentOf(row) == row ? foldTip(view, row, nowMs) : QStringList();
 }
 
+// It is short, because it must not cover the member's partitions.
+QString foldedMemberTip(const TimelineSnapshot& timeline, MemberIndex member, int interval) {
+    const auto& intervals = timeline.lanes.members[static_cast<std::size_t>(member)].intervals;
+    QString text = memberText(timeline.lanes, member);
+    if (const auto at = static_cast<std::size_t>(interval); at < intervals.size() && intervals[at].assigned) {
+        text += QStringLiteral(" · ") + assignmentShown(intervals[at].assigned, timeline);
+    }
+    return text;
+}
+
 QString viewTip(const TimelineView& view, const TimelineHit& hit, std::int64_t nowMs) {
     if (view.shown() == nullptr) {
         return {};
     }
     QStringList lines = troubleTip(view, hit, nowMs);
-    lines.insert(hit.row && hit.row->isLane() ? 0 : lines.size(),
-                 timelineTip(view.shown(), hit, nowMs, QTimeZone::systemTimeZone()));
+    if (hit.row && hit.row->kind == LaneKind::Member && view.folded() != nullptr && !view.folded()->isOpen(*hit.row)) {
+        lines.prepend(foldedMemberTip(*view.shown(), MemberIndex{hit.row->index}, hit.interval));
+    } else {
+        lines.insert(hit.row && hit.row->isLane() ? 0 : lines.size(),
+                     timelineTip(view.shown(), hit, nowMs, QTimeZone::systemTimeZone()));
+    }
     lines.removeAll(QString());
     return lines.join(u'\n');
 }

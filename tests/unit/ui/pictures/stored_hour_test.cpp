@@ -31,7 +31,7 @@ TEST(StoredHour, FitsASmallScreenWithDistinctRows) {
     TimelineView& view = page.timeline();
     view.goToRebalance(1);
     EXPECT_GE(view.shown()->lanes.members.size(), 112U);
-    EXPECT_EQ(view.rows().members().size(), 12U);
+    EXPECT_NE(view.folded(), nullptr);
     EXPECT_EQ(view.rows().partitions().size(), 96U);
 
     using enum GroupTables::Table;
@@ -42,7 +42,7 @@ TEST(StoredHour, FitsASmallScreenWithDistinctRows) {
     }
     EXPECT_EQ(window.size(), QSize(1366, 768));
     EXPECT_EQ(view.verticalScrollBar()->maximum(), 0);
-    EXPECT_GE(view.rows().sizes().member, 12) << "the members keep their names";
+    EXPECT_GE(view.rows().height(2), 12) << "the folds keep their names";
 }
 
 }  // namespace

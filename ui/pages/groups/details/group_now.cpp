@@ -387,7 +387,9 @@ LaneStatus GroupNow::ofMembers(std::span<const std::uint32_t> members, std::int6
     if (running > 0) {
         parts.append((isUnobserved() ? tr("%1 when last seen") : tr("%1 running")).arg(grouped(running)));
     }
-    for (const auto& [reason, count] : departures) {
+    std::vector<std::pair<std::string_view, int>> reasons(departures.begin(), departures.end());
+    std::ranges::stable_sort(reasons, std::greater(), [](const auto& reason) { return reason.second; });
+    for (const auto& [reason, count] : reasons) {
         parts.append(grouped(count) + u' ' + QString::fromStdString(std::string(reason)));
     }
     if (perHour > 0) {

@@ -68,7 +68,8 @@ void TimelineView::refresh(const SharedTimeline& timeline, std::int64_t endMs, S
     const std::int64_t last = m_lanes.timeline() != nullptr ? m_lanes.timeline()->lastMs : 0;
     const std::int64_t now = std::max(endMs, last);
     // Less than a pixel is not seen, but the Now column counts seconds.
-    if (!changed && static_cast<double>(now - nowMs()) < std::clamp(scale().msPerPixel(), 1.0, 1000.0)) {
+    if (!changed && !m_areFoldsHeld &&
+        static_cast<double>(now - nowMs()) < std::clamp(scale().msPerPixel(), 1.0, 1000.0)) {
         return;
     }
     advanceTo(now);

@@ -5,6 +5,7 @@
 #include "ui/pages/groups/drawing/timeline_colours.h"
 #include "ui/pages/groups/timeline_tips.h"
 #include "ui/style/application_style.h"
+#include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 
 #include <QApplication>
@@ -156,27 +157,41 @@ TEST_F(TimelineViewTest, clickChoosesRowMomentIntervalAndRebalance) {
     EXPECT_EQ(view.selection().rebalance, join) << "the one that led to this moment";
 }
 
-TEST_F(TimelineViewTest, aFlagOfSeveralRebalancesZoomsInOnThem) {
-    std::set<std::pair<std::size_t, std::size_t>> asked;
-    TimelineWords words;
-    words.flag = [&](std::size_t first, std::size_t last) {
-        asked.emplace(first, last);
-        return QStringList{QStringLiteral("a flag")};
-    };
-    view.setWords(words);
-    view.showSpan(3'600'000);
-    click({view.xOf(timeline.rebalances().front().span.fromMs) + 8, view.rowRect(kState).top() - 12});
-    const std::size_t last = timeline.rebalances().size() - 1;
-    EXPECT_TRUE(asked.contains({0, last}));
-    EXPECT_EQ(view.selection().rebalance, timeline.rebalances().front().number);
-    view.viewport()->grab();
-    EXPECT_TRUE(asked.contains({0, 0}));
+TEST_F(TimelineViewTest, aClickOnAFlagReportsAndShadesItsEvent) {
+    view.setEvents({{.fromMs = kZero + 20'000, .toMs = kZero + 27'000, .message = "B joined.", .caption = "Scaling"}});
+    std::vector<std::string> clicked;
+    QObject::connect(&view, &TimelineView::eventClicked, &view,
+                     [&clicked](const EventSentence& event) { clicked.push_back(event.message); });
+    const QPoint below(view.xOf(kZero + 23'456), view.viewport()->height() - 5);
+    const QColor unshaded = pixel(below);
+    click({below.x(), rowHeight() * 3 / 2});
+    EXPECT_THAT(clicked, ::testing::ElementsAre("B joined."));
+    EXPECT_NE(pixel(below), unshaded);
+}
+
+TEST_F(TimelineViewTest, aStaticMemberIsHatchedWhileItIsAway) {
+    GroupStory story(GroupType::Consumer);
+    MemberStatus member = has("A", 1, {0});
+    member.instanceId = "a";
+    story.at(kZero).group("Stable", 1, 1).member(member);
+    member.isAway = true;
+    story.at(kZero + 10'000).member(member);
+    member.isAway = false;
+    story.at(kZero + 30'000).member(member);
+    TimelineLanes lanes;
+    lanes.setTimeline(timelineOf(story.events()).snapshot());
+    const std::vector<MemberSilence>& silences = lanes.history(MemberIndex{0}).silences;
+    ASSERT_EQ(silences.size(), 1U);
+    EXPECT_TRUE(silences[0].isAbsence);
+    EXPECT_EQ(silences[0].toMs - silences[0].fromMs, 20'000);
 }
 
 TEST_F(TimelineViewTest, aMemberIsHatchedFromItsLastSignToItsTimeout) {
     const auto shown = std::make_shared<TimelineSnapshot>(*timeline.snapshot());
-    shown->rebalances.changeBack().triggers = {
-        {GroupReason::SessionTimeout, MemberIndex{1}, kZero + 40'000, Certainty::Inferred, {}, {}, kZero + 34'000}};
+    shown->incidents.push_back({.timeMs = kZero + 40'000,
+                                .member = MemberIndex{1},
+                                .reason = GroupReason::SessionTimeout,
+                                .silentSinceMs = kZero + 34'000});
     view.setTimeline(shown, false);
     const auto isSolid = [&](std::int64_t ms) {
         const QPoint point = at(partition(4), ms);
@@ -187,7 +202,7 @@ TEST_F(TimelineViewTest, aMemberIsHatchedFromItsLastSignToItsTimeout) {
 }
 
 TEST_F(TimelineViewTest, theStateStaysWhileLanesScrollAndTheWheelZoomsAtThePointerInLive) {
-    view.resize(1000, 150);
+    view.resize(1000, 190);
     view.setTimeline(timeline.snapshot(), true);
     view.setPartitionsOpen(true);
     const QRect state = view.rowRect(kState);
@@ -217,7 +232,7 @@ TEST_F(TimelineViewTest, wheelZoomsAboutThePointerAndScrollsOverNames) {
     wheel(point, 2);
     EXPECT_LT(view.scale().msPerPixel(), before);
     EXPECT_NEAR(view.xOf(kZero + 30'000), point.x(), 1);
-    view.resize(1000, 150);
+    view.resize(1000, 190);
     view.setPartitionsOpen(true);
     const double zoomed = view.scale().msPerPixel();
     wheel({20, 100}, -1);
