@@ -68,7 +68,7 @@ struct PastEvent {
     std::int64_t toMs = 0;
 };
 
-// "stopped for 97 s": in seconds up to two minutes, as in the table of events.
+// "stopped for 97 s": in seconds up to two minutes, as in the table of events, and then in whole minutes.
 std::string titleWithLength(std::string_view title, const Figure& ms) {
     constexpr std::int64_t kSecondMs = 1'000;
     constexpr std::int64_t kMinuteMs = 60'000;
@@ -78,6 +78,8 @@ std::string titleWithLength(std::string_view title, const Figure& ms) {
     std::string length = roundedDuration(ms.value);
     if (ms.value >= kMinuteMs && ms.value < 2 * kMinuteMs) {
         length = fmt::format("{} s", (ms.value + kSecondMs / 2) / kSecondMs);
+    } else if (ms.value >= kMinuteMs && ms.bound != Figure::Bound::AtMost) {
+        length = roundedDuration(ms.value - ms.value % kMinuteMs);
     }
     if (ms.bound != Figure::Bound::About) {
         length.insert(0, ms.bound == Figure::Bound::AtLeast ? "≥ " : "≤ ");

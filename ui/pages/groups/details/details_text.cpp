@@ -1,7 +1,7 @@
 #include "ui/pages/groups/details/details_text.h"
 
 #include "core/text/formats/assignment_text.h"
-#include "ui/style/fonts.h"
+#include "ui/pages/groups/details/compact_font.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 
@@ -35,7 +35,7 @@ DetailsText::DetailsText(const QString& accessibleName, QWidget* parent) : QText
     setOpenLinks(false);
     setAccessibleName(accessibleName);
     document()->setDocumentMargin(Metrics::Spacing);
-    scaleFont();
+    document()->setDefaultFont(compactFont());
     connect(this, &QTextBrowser::anchorClicked, this, [this](const QUrl& link) {
         if (const std::size_t at = link.path().toUInt(); at < m_links.size()) {
             Q_EMIT evidenceWanted(EventEvidence(m_links[at]));
@@ -125,15 +125,8 @@ void DetailsText::changeEvent(QEvent* event) {
     if (event->type() == QEvent::PaletteChange) {
         showHtml();
     } else if (event->type() == QEvent::FontChange) {
-        scaleFont();
+        document()->setDefaultFont(compactFont());
     }
-}
-
-// A pixel smaller than plain text, so that an event's cause and advice fit below the timeline.
-void DetailsText::scaleFont() {
-    QFont smaller = font();
-    smaller.setPixelSize(std::max(kSmallestFontSize, QFontInfo(smaller).pixelSize() - 1));
-    document()->setDefaultFont(smaller);
 }
 
 }  // namespace brokerscope

@@ -31,7 +31,6 @@ protected:
 private:
     QString rowsHtml(const SelectionDetails& details);
     void showHtml();
-    void scaleFont();
 
     std::vector<SelectionDetails> m_sections;
     std::vector<EventEvidence> m_links;  // of their rows, in order

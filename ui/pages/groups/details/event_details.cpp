@@ -97,6 +97,7 @@ SelectionDetails failureDetails(const TimelineSnapshot& timeline, const EventSen
     SelectionDetails details{.title = finding != nullptr ? QString::fromStdString(finding->title)
                                                          : EventDetailTexts::tr("Departures")};
     const std::vector<const GroupIncident*> failures = failuresIn(timeline, event);
+    details.title += QStringLiteral(" (%L1)").arg(failures.size());
     const EventTextOptions options = localTextOptions();
     for (const GroupIncident* failure : std::span(failures).first(std::min(failures.size(), kMaxListedFailures))) {
         details.rows.push_back({.label = secondsText(failure->timeMs, options),

@@ -7,6 +7,7 @@
 #include "core/text/groups/group_labels.h"
 #include "core/text/groups/rebalance_sentences.h"
 #include "ui/pages/groups/timeline/time_ticks.h"
+#include "ui/pages/groups/timeline/timeline_lanes.h"
 #include "ui/parts/group_words.h"
 
 #include <QCoreApplication>
@@ -31,6 +32,19 @@ QString moveText(const TimelineSnapshot& timeline, const Rebalance& rebalance, c
         text += EventRowTexts::tr(", unassigned for %1").arg(unassigned);
     }
     return text;
+}
+
+// The rebalance that is the whole event, and knows whether its duration is only a bound. Null: there is none.
+const Rebalance* soleRebalance(const EventRow& row) {
+    if (row.timeline == nullptr || row.event->rebalances != 1) {
+        return nullptr;
+    }
+    const int position = rebalanceWithNumber(row.timeline->rebalances, row.event->firstRebalance);
+    if (position < 0) {
+        return nullptr;
+    }
+    const Rebalance& rebalance = row.timeline->rebalances[static_cast<std::size_t>(position)];
+    return rebalance.span.fromMs == row.event->fromMs && rebalance.span.toMs == row.event->toMs ? &rebalance : nullptr;
 }
 
 }  // namespace
@@ -83,8 +97,8 @@ QString EventRow::durationText() const {
     if ((rebalance != nullptr ? rebalance->span.toMs : event->toMs) == kStillGoing) {
         return EventRowTexts::tr("ongoing");
     }
-    if (rebalance != nullptr) {
-        return QString::fromStdString(durationLabel(*rebalance))
+    if (const Rebalance* timed = rebalance != nullptr ? rebalance : soleRebalance(*this)) {
+        return QString::fromStdString(durationLabel(*timed))
             .replace(QStringLiteral("at least"), QStringLiteral("≥"))
             .replace(QStringLiteral("at most"), QStringLiteral("≤"))
             .remove(QStringLiteral("unknown"));

@@ -1,5 +1,6 @@
 #include "ui/pages/groups/overview/event_delegate.h"
 
+#include "ui/pages/groups/details/compact_font.h"
 #include "ui/pages/groups/models/event_model.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
@@ -44,6 +45,8 @@ QSize EventDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIn
 
 void EventDelegate::initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const {
     LineDelegate::initStyleOption(option, index);
+    option->font = compactFont();
+    option->fontMetrics = QFontMetrics(option->font);
     const Palette& colours = Palette::of(option->palette);
     QColor colour = colours.text;
     if (index.data(EventModel::kWarningRole).toBool()) {

@@ -5,6 +5,7 @@
 #include "ui/pages/groups/details/group_details.h"
 #include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/models/group_timelines.h"
 #include "ui/pages/groups/models/short_names.h"
 
 #include <QAbstractItemModelTester>
@@ -14,6 +15,7 @@
 #include <QScrollBar>
 #include <QTableView>
 #include <QTest>
+#include <QTreeView>
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -178,6 +180,46 @@ TEST_F(EventsOfGroup, AMemberCanBeRemovedFromItsDetails) {
     ASSERT_NE(button(QStringLiteral("Remove member…")), nullptr);
     button(QStringLiteral("Remove member…"))->click();
     EXPECT_EQ(removed.toStdString(), m_page.timeline().shown()->lanes.members[0].memberId);
+}
+
+TEST_F(EventsOfGroup, AGroupThatWasResetIsListedUnderEarlier) {
+    stories::GroupStory story(GroupType::Consumer);
+    story.at(stories::kZero).group("Empty", 2, 2);
+    m_feed.list({stories::listingOf("payments", GroupType::Consumer, "Stable", 3),
+                 stories::listingOf("reset", GroupType::Consumer, "Empty", 0)});
+    m_feed.tell("reset", story.events());
+    InvestigationSnapshot snapshot = m_feed.snapshot();
+    snapshot.timelines = {};
+    TimelineSnapshot timeline = *m_page.timelines().timeline("reset");
+    LaneMark mark;
+    mark.kind = LaneMark::Kind::OffsetReset;
+    mark.timeMs = stories::kZero;
+    timeline.lanes.marks.push_back(mark);
+    snapshot.timelines.push_back(std::make_shared<const TimelineSnapshot>(timeline));
+    const GroupHealth health = assessGroups(snapshot, stories::kZero + 240'000).back();
+    EXPECT_EQ(health.section(), GroupHealth::Section::Earlier);
+    EXPECT_EQ(healthSummary(health).toStdString(), "offsets reset, 4 min ago");
+}
+
+TEST(SelectedGroup, StaysInViewWhenItMovesUnderAFoldedHeading) {
+    GroupPicker picker;
+    picker.show();
+    const auto groups = [](LagState ofSelected) {
+        const auto group = [](const char* name, LagState verdict) {
+            return GroupHealth{.listing = stories::listingOf(name, GroupType::Consumer, "Stable", 1),
+                               .verdict = verdict};
+        };
+        return std::vector{group("a", ofSelected), group("b", LagState::Stuck), group("c", LagState::Ok)};
+    };
+    picker.setGroups(groups(LagState::Stuck));
+    picker.choose(QStringLiteral("a"));
+    const QModelIndex healthy = picker.list().model()->index(2, 0);
+    for (int click = 0; click < 2; ++click) {
+        Q_EMIT picker.list().clicked(healthy);
+    }
+    ASSERT_FALSE(picker.list().isExpanded(healthy));
+    picker.setGroups(groups(LagState::Ok));
+    EXPECT_TRUE(picker.visibleGroups().contains("a"));
 }
 
 TEST(EventsTable, ANewEventKeepsTheSelectionAndTheFirstVisibleRow) {
