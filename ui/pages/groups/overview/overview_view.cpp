@@ -288,9 +288,13 @@ void OverviewView::paintLane(const TimeAxis& axis, int lane) {
     if (lane == m_current && hasFocus()) {
         painter.fillRect(row, axis.palette().selection);
     }
-    paintActivity(painter, axis.stretch(m_content.beginMs, nowMs(), row), SpanKind::Unknown, axis.palette());
+    const std::vector<ActivitySpan>& spans = spansOf(lane);
+    const auto present = std::ranges::find_if(
+        spans, [](const ActivitySpan& span) { return span.kind <= SpanKind::Members && span.toMs == kStillGoing; });
+    paintActivity(painter, axis.stretch(m_content.beginMs, present != spans.end() ? present->fromMs : nowMs(), row),
+                  SpanKind::Unknown, axis.palette());
     std::pair<SpanKind, QRect> previous;
-    for (const ActivitySpan& span : spansOf(lane)) {
+    for (const ActivitySpan& span : spans) {
         if (span.kind >= SpanKind::Paused) {
             break;  // the track has them
         }

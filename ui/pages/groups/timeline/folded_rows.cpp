@@ -37,6 +37,7 @@ void FoldedRows::update(const TimelineSnapshot& timeline, std::span<const std::u
                         std::span<const std::uint32_t> problems) {
     m_folds = memberFolds(timeline);
     m_lastMs = timeline.lastMs;
+    m_room.reset();
     m_bands.clear();
     m_foldOfMember.assign(timeline.lanes.members.size(), kNoParent);
     m_bandOfPartition.assign(timeline.lanes.partitions.size(), kNoParent);
@@ -91,6 +92,7 @@ bool FoldedRows::isOpen(LaneRow row) const {
 }
 
 void FoldedRows::toggle(LaneRow row) {
+    m_room.reset();
     if (const auto parent = parentOf(row); parent && m_open.erase(*parent) == 0) {
         m_open.insert(*parent);
     }
@@ -132,30 +134,41 @@ void FoldedRows::addPartitionRows(std::vector<ListedRow>& rows, const TopicBand&
     }
 }
 
-int FoldedRows::layOut(LaneLayout& layout, const LaneSpan& period, int height, int text) const {
-    const int line = text + kFoldedRowPadding;
-    std::vector<const MemberFold*> folds;
-    for (const MemberFold& fold : m_folds.list) {
-        const bool isInView = fold.life.fromMs <= period.toMs && fold.life.toMs >= period.fromMs;
-        if (layout.areMembersOpen() && (isInView || fold.life.toMs > m_lastMs)) {
-            folds.push_back(&fold);
+int FoldedRows::layOut(LaneLayout& layout, const LaneSpan& period, int height, int text) {
+    Room room{.folds = {}, .height = height, .text = text};
+    for (std::size_t at = 0; layout.areMembersOpen() && at < m_folds.list.size(); ++at) {
+        const LaneSpan& life = m_folds.list[at].life;
+        if ((life.fromMs <= period.toMs && life.toMs >= period.fromMs) || life.toMs > m_lastMs) {
+            room.folds.push_back(at);
         }
     }
+    if (room != m_room) {
+        m_fullHeight = listRows(layout, room);
+        m_room = std::move(room);
+    }
+    return m_fullHeight;
+}
+
+int FoldedRows::listRows(LaneLayout& layout, const Room& room) const {
+    const std::vector<std::size_t>& folds = room.folds;
+    const int text = room.text;
+    const int line = text + kFoldedRowPadding;
     const int fixed = kFoldedStateHeight + line + (static_cast<int>(m_problems.size()) * line);
     const int minimum = static_cast<int>(folds.size() + m_bands.size()) * text;
     int wanted = static_cast<int>(folds.size()) * (text + kFoldPadding);
     for (const TopicBand& band : m_bands) {
         wanted += fullBandHeight(band, text);
     }
-    const double share = std::clamp((height - fixed - minimum) / std::max<double>(1, wanted - minimum), 0.0, 1.0);
+    const double share = std::clamp((room.height - fixed - minimum) / std::max<double>(1, wanted - minimum), 0.0, 1.0);
     const auto fitted = [&](int full) { return text + static_cast<int>((full - text) * share); };
     std::vector<ListedRow> rows{{.row = {}, .height = kFoldedStateHeight},
                                 {.row = {.kind = LaneKind::MembersHeading, .index = 0}, .height = line}};
     std::vector<std::uint32_t> members;
-    for (const MemberFold* fold : folds) {
-        const LaneRow row{.kind = LaneKind::Fold, .index = fold->byJoin.front()};
+    for (const std::size_t fold : folds) {
+        const std::span<const std::uint32_t> own = m_folds.list[fold].byJoin;
+        const LaneRow row{.kind = LaneKind::Fold, .index = own.front()};
         rows.push_back({.row = row, .height = fitted(text + kFoldPadding)});
-        for (const std::uint32_t member : isOpen(row) ? std::span(fold->byJoin) : std::span<const std::uint32_t>()) {
+        for (const std::uint32_t member : own.first(isOpen(row) ? own.size() : 0)) {
             rows.push_back({.row = {.kind = LaneKind::Member, .index = member}, .height = line});
             members.push_back(member);
         }

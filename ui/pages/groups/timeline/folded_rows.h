@@ -42,9 +42,20 @@ public:
 
     // Lists the topics, and the folds that have members in `period` or at present. Opening a row does not change the
     // height of the others. `text` is the height of a line of small text. Returns the height that the rows would like.
-    int layOut(LaneLayout& layout, const LaneSpan& period, int height, int text) const;
+    // It leaves the layout alone if nothing has changed since the last call.
+    int layOut(LaneLayout& layout, const LaneSpan& period, int height, int text);
 
 private:
+    // What the rows depend on, besides the group and which of them are open.
+    struct Room {
+        std::vector<std::size_t> folds;  // positions of those that are listed
+        int height = 0;
+        int text = 0;
+
+        bool operator==(const Room&) const = default;
+    };
+
+    int listRows(LaneLayout& layout, const Room& room) const;
     void addPartitionRows(std::vector<ListedRow>& rows, const TopicBand& band, int height) const;
 
     MemberFolds m_folds;
@@ -54,6 +65,8 @@ private:
     std::vector<std::uint32_t> m_problems;
     std::set<LaneRow> m_open;
     std::int64_t m_lastMs = 0;
+    std::optional<Room> m_room;  // of the last layout, while it is valid
+    int m_fullHeight = 0;
 };
 
 }  // namespace brokerscope

@@ -35,6 +35,9 @@ UnreadTrack::UnreadTrack(std::shared_ptr<const UnreadPartitions> unread)
 }
 
 UnreadTrack::Level UnreadTrack::peakOfSteps(std::size_t first, std::size_t end) const {
+    if (first + 1 == end) {
+        return m_peaks[(m_peaks.size() / 2) + first];
+    }
     Level level;
     for (first += m_peaks.size() / 2, end += m_peaks.size() / 2; first < end; first /= 2, end /= 2) {
         if (first % 2 == 1) {
@@ -87,7 +90,9 @@ void UnreadTrack::paint(const TimeAxis& axis, const QRect& line, const LaneSpan&
         const int next = begun < steps.size() ? std::min(right, scale.pixelOf(steps[begun].timeMs)) : right;
         const std::size_t first = std::max<std::size_t>(1, begun) - 1;
         if (next <= x) {
-            begun = std::max(begun + 1, stepsUntil(scale.msAt(x + 1) - 1));
+            const std::int64_t lastMs = scale.msAt(x + 1) - 1;
+            ++begun;
+            begun = begun < steps.size() && steps[begun].timeMs <= lastMs ? stepsUntil(lastMs) : begun;
         }
         const Level level = peakOfSteps(first, begun);
         const int width = std::max(1, next - x);
