@@ -90,11 +90,11 @@ TEST_F(AllGroups, AClickAndTheKeyboardAskForAGroup) {
 }
 
 TEST_F(AllGroups, OneTimeRangeServesBothViewsAndTheirEvents) {
-    m_view.showRange(stories::kZero, kTimeoutMs - 20'000);
+    m_view.showRange(kTimeoutMs + 30'000, kTimeoutMs + 60'000);
     EXPECT_TRUE(m_page.events().events().empty());
     EXPECT_TRUE(m_page.events().omission().isVisible());
     m_page.chooseGroup(QStringLiteral("payments"));
-    EXPECT_LE(std::abs(m_page.timeline().scale().toMs() - (kTimeoutMs - 20'000)), 2);
+    EXPECT_LE(std::abs(m_page.timeline().scale().toMs() - (kTimeoutMs + 60'000)), 2);
     EXPECT_TRUE(m_page.events().events().empty());
     m_page.timeline().showRange(kTimeoutMs - 5'000, kTimeoutMs + 5'000);
     EXPECT_EQ(m_page.events().events().size(), 1U);
@@ -105,13 +105,13 @@ TEST_F(AllGroups, OneTimeRangeServesBothViewsAndTheirEvents) {
 
 TEST_F(AllGroups, DraggingOnTheRulerSelectsAPeriod) {
     const TimeScale before = m_view.scale();
-    const QPoint from(m_view.xOf(stories::kZero + 10'000), 8);
-    const QPoint to(m_view.xOf(stories::kZero + 70'000), 8);
+    const QPoint from(m_view.xOf(kTimeoutMs + 30'000), 8);
+    const QPoint to(m_view.xOf(kTimeoutMs + 60'000), 8);
     QTest::mousePress(m_view.viewport(), Qt::LeftButton, {}, from);
     QTest::mouseMove(m_view.viewport(), to);
     QTest::mouseRelease(m_view.viewport(), Qt::LeftButton, {}, to);
     EXPECT_EQ(m_view.scale(), before);
-    EXPECT_LE(std::abs(m_view.period().toMs - m_view.period().fromMs - 60'000), 1'000);
+    EXPECT_LE(std::abs(m_view.period().toMs - m_view.period().fromMs - 30'000), 1'000);
     EXPECT_TRUE(m_page.events().events().empty());
     QTest::keyClick(&m_view, Qt::Key_Z);
     EXPECT_FALSE(m_view.scale().shows(kTimeoutMs));

@@ -141,6 +141,7 @@ TEST_F(EventsOfGroup, AllGroupsNamesTheGroupAndHasASummary) {
 }
 
 TEST_F(EventsOfGroup, FindingsAreNewestFirstAndMoveNothing) {
+    QCoreApplication::processEvents();
     const QPoint place = m_page.timeline().mapToGlobal(QPoint());
     Finding reset = warningAt("RESET", kTimeoutMs + 60'000);
     reset.title = "Offsets reset";

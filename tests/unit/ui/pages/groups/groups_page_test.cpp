@@ -425,7 +425,7 @@ TEST_F(GroupsPageTest, selectingAFindingSelectsItsMomentAndMember) {
     const MemberLane& member = page.timeline().shown()->lanes.members[selection.row->index];
     EXPECT_EQ(member.clientId, "b");
     EXPECT_EQ(selection.timeMs, member.intervals.back().span.toMs);
-    EXPECT_THAT(page.details().plainText().toStdString(), HasSubstr("Unread for"));
+    EXPECT_THAT(page.details().plainText().toStdString(), HasSubstr("Not read"));
     page.setFeed(nullptr);
     EXPECT_EQ(list.count(), 0);
 }

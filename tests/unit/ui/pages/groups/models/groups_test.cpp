@@ -315,7 +315,8 @@ TEST_F(GroupTablesTest, storySaysWhyWhatMovedAndHowLong) {
     const std::string text = told(story);
     EXPECT_FALSE(story.isRunning);
     EXPECT_THAT(text, HasSubstr("\nTrigger: h-consumer-B joined\nStarted: "));
-    EXPECT_THAT(text, HasSubstr("\nDuration: 6.6 s\nEpoch: 2 → 3\nSlowest member: "));
+    EXPECT_THAT(text, HasSubstr("\nDuration: 6.6 s\nNot read: 3 partitions paused"));
+    EXPECT_THAT(text, HasSubstr("\nEpoch: 2 → 3\nSlowest member: "));
     EXPECT_THAT(text, HasSubstr("\nEvidence: __consumer_offsets-18 @ "));
 }
 
