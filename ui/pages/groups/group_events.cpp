@@ -21,6 +21,10 @@ GroupEvents::GroupEvents(GroupPanel& panel, QObject* parent)
     , m_table(panel.tables().details().events())
     , m_cache({.max = EventTable::kMaxEvents}) {
     connect(&m_table, &EventTable::rowChosen, this, &GroupEvents::showSelectedRow);
+    connect(&m_table, &EventTable::selectionDropped, this, [this] {
+        m_view.selectRebalance(0);
+        Q_EMIT selectionChanged();
+    });
     connect(&m_view, &TimelineView::selectionChanged, this, &GroupEvents::followTimeline);
     connect(&m_view, &TimelineView::selectedPeriodChanged, this, &GroupEvents::followRange);
     connect(&m_view, &TimelineView::eventClicked, this, [this](const EventSentence& event) {

@@ -189,7 +189,10 @@ protected:
                 return !one.at("subject").at("group").is_null() && one.at("severity") != "note";
             });
             m_groups.chooseGroup(QString::fromStdString(listing.group));
-            expectSame(m_groups.findings().findings(), ofGroup);
+            // The list has those of one rank newest first.
+            const std::vector<Finding> known = m_groups.feed()->snapshot().findingsOf(listing.group);
+            EXPECT_TRUE(std::ranges::is_permutation(m_groups.findings().findings(), known));
+            expectSame(known, ofGroup);
             if (followsLinks && !ofGroup.empty()) {
                 ASSERT_TRUE(m_groups.saveAs(TimelineBar::Export::Html, m_page));
                 EXPECT_EQ(codesAndAdviceInPage(m_page), codesAndAdviceOf(ofGroup));

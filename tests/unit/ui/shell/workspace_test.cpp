@@ -417,11 +417,12 @@ TEST_F(OneWorkspace, AnEventOfAllGroupsOpensItsGroupWithThatMomentInView) {
     const auto found = std::ranges::find(events, "fraud", &EventSentence::group);
     ASSERT_NE(found, events.end());
     const EventSentence& timeout = *found;
-    all.view().showRange(timeout.fromMs - 60'000, timeout.fromMs - 50'000);
-    Q_EMIT all.events().eventChosen(timeout);
+    all.events().selectEvent(timeout);
+    Q_EMIT all.events().rowChosen();
     EXPECT_EQ(m_groups.group(), u"fraud");
-    EXPECT_EQ(m_groups.timeline().selection().timeMs, timeout.fromMs);
-    EXPECT_TRUE(m_groups.timeline().scale().shows(timeout.fromMs));
+    EXPECT_EQ(m_groups.groupEvents().selectedEvent().value_or(EventSentence()).fromMs, timeout.fromMs);
+    EXPECT_EQ(m_groups.timeline().selection().timeMs, momentOfEvent(timeout));
+    EXPECT_TRUE(m_groups.timeline().scale().shows(momentOfEvent(timeout)));
 }
 
 TEST_F(OneWorkspace, LogFindingsAndGroupsTakeTurns) {

@@ -175,7 +175,8 @@ void GroupDetails::refresh(bool isNewSelection) {
     m_text->setDetails(std::move(sections), m_subject.group != nullptr ? m_subject.group->timeline() : nullptr);
     m_findingLinks->setVisible(m_targets.finding.has_value());
     m_copy->setVisible(m_targets.hasSummary);
-    m_evidence->setVisible(m_targets.evidence.has_value());
+    // There is room for two buttons.
+    m_evidence->setVisible(m_targets.evidence && !m_targets.record);
     m_open->setVisible(m_targets.record.has_value());
     m_history->setVisible(m_targets.record && !m_targets.hasSummary);
     m_remove->setVisible(!m_targets.removableMember.isEmpty());

@@ -54,6 +54,9 @@ public:
         const int left = m_list.style()->subElementRect(QStyle::SE_ItemViewItemText, &cell, &m_list).left();
         const int right = link.isEmpty() ? cell.rect.right() : link.left();
         const int width = right - left - Metrics::CellRoom;
+        if (m_list.m_timeline != nullptr) {
+            cell.text = m_list.m_shortNames.shortened(*m_list.m_timeline, cell.text);
+        }
         if (cell.text.endsWith(u')') && cell.fontMetrics.horizontalAdvance(cell.text) > width) {
             cell.text = cell.text.left(cell.text.lastIndexOf(QLatin1String(" (")));  // Details has it
         }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/investigation/findings/finding.h"
+#include "ui/pages/groups/models/short_names.h"
 #include "ui/pages/groups/timeline/group_names.h"
 #include "ui/parts/finding_links.h"
 
@@ -48,6 +49,7 @@ private:
     std::vector<Finding> m_findings;
     SharedTimeline m_timeline;
     GroupNames m_names;
+    ShortNames m_shortNames;
     PointerWatch* m_pointer;
     std::optional<std::vector<Finding>> m_waiting;
 };

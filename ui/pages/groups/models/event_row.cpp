@@ -103,7 +103,10 @@ QString EventRow::durationText() const {
             .replace(QStringLiteral("at most"), QStringLiteral("≤"))
             .remove(QStringLiteral("unknown"));
     }
-    const Figure lengthMs{.value = event->toMs - event->fromMs, .bound = Figure::Bound::About};
+    Figure lengthMs{.value = event->toMs - event->fromMs, .bound = Figure::Bound::About};
+    if (event->rebalances == 0 && event->cost.longestMs.bound == Figure::Bound::AtLeast) {
+        lengthMs.bound = Figure::Bound::AtLeast;  // such an event is its pause
+    }
     return lengthMs.value > 0 ? QString::fromStdString(pauseLabel(lengthMs)) : QString();
 }
 

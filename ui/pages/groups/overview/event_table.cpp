@@ -19,6 +19,7 @@ namespace brokerscope {
 
 EventTable::EventTable(Scope scope, QWidget* parent)
     : QWidget(parent)
+    , m_scope(scope)
     , m_model(new EventModel(this))
     , m_table(
           makePlainTable(*m_model, scope == Scope::OneGroup ? "events" : "events-of-all-groups", tr("Events"), this))
@@ -51,16 +52,16 @@ EventTable::EventTable(Scope scope, QWidget* parent)
     m_retry->setSingleShot(true);
     m_retry->setInterval(kRetryInterval);
     m_retry->callOnTimeout(this, [this] { listEvents(Update::UnlessPointedAt, selectedKey()); });
-    connectTable(scope);
+    connectTable();
 }
 
-void EventTable::connectTable(Scope scope) {
+void EventTable::connectTable() {
     m_table->installEventFilter(this);
     m_table->viewport()->installEventFilter(this);
     connect(m_model, &EventModel::modelReset, this, &EventTable::spanMoves);
     connect(m_model, &EventModel::rowsInserted, this, &EventTable::spanMoves);
     connect(m_table, &QTableView::clicked, this, &EventTable::rowChosen);
-    if (scope == Scope::AllGroups) {
+    if (m_scope == Scope::AllGroups) {
         connect(m_table, &QTableView::activated, this, &EventTable::rowChosen);
         return;
     }
@@ -110,7 +111,7 @@ void EventTable::listEvents(Update update, const std::optional<EventRowKey>& sel
     EventModel::Content listed{.timelines = m_all.timelines};
     for (const EventSentence& event : m_all.events) {
         const bool isWanted = event.toMs >= m_fromMs && event.fromMs <= m_toMs && listed.events.size() < kMaxEvents;
-        if (isWanted || (selected && selected->event() == EventRowKey::of(event))) {
+        if (isWanted || (m_scope == Scope::OneGroup && selected && selected->event() == EventRowKey::of(event))) {
             listed.events.push_back(event);
         }
     }
@@ -214,6 +215,11 @@ bool EventTable::toggleAt(QPoint point) {
 
 // As in a tree. False: the key has no such meaning.
 bool EventTable::runKey(int key) {
+    if (key == Qt::Key_Escape && selectedRow() != nullptr) {
+        clearSelection();
+        Q_EMIT selectionDropped();
+        return true;
+    }
     if (!m_table->currentIndex().isValid() || (key != Qt::Key_Left && key != Qt::Key_Right)) {
         return false;
     }

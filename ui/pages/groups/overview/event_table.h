@@ -27,7 +27,7 @@ public:
 
     void clear();
     void setContent(EventModel::Content content);
-    void setPeriod(std::int64_t fromMs, std::int64_t toMs);  // the selected event stays listed outside it
+    void setPeriod(std::int64_t fromMs, std::int64_t toMs);  // one group's selected event stays listed outside it
 
     // These three emit nothing.
     void selectEvent(const EventSentence& event);
@@ -44,6 +44,7 @@ public:
 Q_SIGNALS:
     // With a click or Enter; for one group also with the arrow keys. See selectedRow().
     void rowChosen();
+    void selectionDropped();    // with Escape
     void rebalanceActivated();  // with a double click or Enter
 
 protected:
@@ -52,7 +53,7 @@ protected:
 private:
     enum class Update : std::uint8_t { Now, UnlessPointedAt };
 
-    void connectTable(Scope scope);
+    void connectTable();
     void listEvents(Update update, const std::optional<EventRowKey>& selected);
     std::optional<EventRowKey> selectedKey() const;
     void select(const EventRowKey& key);
@@ -60,6 +61,7 @@ private:
     bool toggleAt(QPoint point);
     bool runKey(int key);
 
+    Scope m_scope;
     EventModel* m_model;
     QTableView* m_table;
     EventDelegate* m_delegate;

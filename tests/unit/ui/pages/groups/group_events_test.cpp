@@ -106,6 +106,8 @@ TEST_F(EventsOfGroup, TheKeyboardOpensAnEventToItsRebalancesAndTheirMoves) {
     }
     EXPECT_EQ(m_table.currentIndex().row(), row);
     EXPECT_EQ(m_table.model()->rowCount(), std::ssize(m_events.events()));
+    QTest::keyClick(&m_table, Qt::Key_Escape);
+    EXPECT_FALSE(m_page.groupEvents().selectedEvent());
 }
 
 TEST_F(EventsOfGroup, ARebalanceOfTheTimelineIsSelectedInItsEvent) {
