@@ -118,8 +118,8 @@ private:
     GroupPanel* m_panel = nullptr;
     GroupEvidence* m_evidence = nullptr;
     AllGroupsPanel* m_allGroups = nullptr;
-    std::string m_problem;  // of the group that is shown; said once, so that it can be dismissed
-    std::shared_ptr<const GroupNow> m_now;           // null: the group has no timeline
+    std::string m_problem;                  // of the group that is shown; said once, so that it can be dismissed
+    std::shared_ptr<const GroupNow> m_now;  // null: the group has no timeline
     GroupEvents* m_events = nullptr;
     ChosenRange m_range;
     QSplitter* m_columns = nullptr;

@@ -1,7 +1,7 @@
 #include "ui/pages/groups/details/details_text.h"
 
 #include "core/text/formats/assignment_text.h"
-#include "ui/pages/groups/details/compact_font.h"
+#include "ui/pages/groups/overview/compact_font.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 

@@ -1,7 +1,7 @@
 #include "ui/pages/groups/overview/event_delegate.h"
 
-#include "ui/pages/groups/details/compact_font.h"
-#include "ui/pages/groups/models/event_model.h"
+#include "ui/pages/groups/overview/compact_font.h"
+#include "ui/pages/groups/overview/event_model.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 

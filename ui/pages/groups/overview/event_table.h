@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/pages/groups/models/event_model.h"
+#include "ui/pages/groups/overview/event_model.h"
 
 #include <QWidget>
 

@@ -5,10 +5,10 @@
 #include "tests/unit/core/groups/sources/known_rebalances.h"
 #include "tests/unit/ui/models/fetched_records.h"
 #include "ui/pages/groups/models/assignment_model.h"
-#include "ui/pages/groups/models/event_model.h"
 #include "ui/pages/groups/models/group_list_model.h"
 #include "ui/pages/groups/models/group_timelines.h"
 #include "ui/pages/groups/models/members_model.h"
+#include "ui/pages/groups/overview/event_model.h"
 #include "ui/parts/group_words.h"
 
 #include <QSignalSpy>

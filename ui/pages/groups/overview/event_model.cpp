@@ -1,4 +1,4 @@
-#include "ui/pages/groups/models/event_model.h"
+#include "ui/pages/groups/overview/event_model.h"
 
 #include "core/groups/events/undated_time.h"
 #include "core/text/formats/assignment_text.h"

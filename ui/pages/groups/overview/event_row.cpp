@@ -1,4 +1,4 @@
-#include "ui/pages/groups/models/event_row.h"
+#include "ui/pages/groups/overview/event_row.h"
 
 #include "core/groups/events/undated_time.h"
 #include "core/groups/timeline/unread_partitions.h"

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "ui/models/base/column_model.h"
-#include "ui/pages/groups/models/event_row.h"
 #include "ui/pages/groups/models/short_names.h"
+#include "ui/pages/groups/overview/event_row.h"
 
 #include <map>
 #include <set>
