@@ -1,5 +1,6 @@
 #include "tests/unit/ui/pages/groups/story_feed.h"
 #include "ui/models/base/copied_text.h"
+#include "ui/charts/line_chart.h"
 #include "ui/pages/groups/all_groups_panel.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/overview/event_table.h"
@@ -85,7 +86,7 @@ TEST_F(AllGroups, AClickAndTheKeyboardAskForAGroup) {
     QTest::keyClick(&m_view, Qt::Key_Return);
     ASSERT_EQ(opened.count(), 2);
     EXPECT_EQ(opened[0][0].toString(), u"payments");
-    EXPECT_EQ(opened[0][1].toLongLong(), kTimeoutMs) << "the start of the rebalance under the pointer";
+    EXPECT_EQ(opened[0][1].toLongLong(), stories::kZero + 122'600) << "the end of the pause under the pointer";
     EXPECT_EQ(opened[1][0].toString(), u"billing");
 }
 
@@ -117,6 +118,15 @@ TEST_F(AllGroups, DraggingOnTheRulerSelectsAPeriod) {
     EXPECT_FALSE(m_view.scale().shows(kTimeoutMs));
     QTest::keyClick(&m_view, Qt::Key_Escape);
     EXPECT_FALSE(m_view.selectedPeriod());
+}
+
+TEST_F(AllGroups, ThePictureOfAGroupIsWhatIsInView) {
+    m_page.chooseGroup(QStringLiteral("payments"));
+    Q_EMIT m_page.bar().pictureCopyWanted();
+    const QSize view = m_page.timeline().viewport()->size();
+    const int title = 2 * m_page.timeline().fontMetrics().height();
+    ASSERT_TRUE(m_page.lag().isHidden());
+    EXPECT_EQ(QGuiApplication::clipboard()->image().size(), 2 * (view + QSize(0, title)));
 }
 
 TEST_F(AllGroups, PanningStopsAtTheEndsAndATimeCanBeEntered) {
