@@ -45,6 +45,9 @@ QSize EventDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIn
 
 void EventDelegate::initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const {
     LineDelegate::initStyleOption(option, index);
+    if (!index.isValid()) {
+        return;  // a tooltip below the last row
+    }
     option->font = compactFont();
     option->fontMetrics = QFontMetrics(option->font);
     const Palette& colours = Palette::of(option->palette);
