@@ -67,7 +67,7 @@ Q_SIGNALS:
     void followingChanged(bool following);
     // Another stretch of time is shown, or at another place.
     void rangeChanged();
-    void selectedPeriodChanged();  // see selectedPeriod()
+    void selectedPeriodChanged();      // see selectedPeriod()
     void pointerMoved(qint64 timeMs);  // -1: it is not over the time axis
 
 protected:

@@ -300,7 +300,11 @@ const TimelineLanes::OwnedSpans& TimelineLanes::ownedBy(MemberIndex member) {
         return m_owned->second;
     }
     OwnedSpans& owned = m_owned.emplace(member, OwnedSpans()).second;
-    const LaneSpan life = lifeOf(m_timeline->lanes.members[static_cast<std::size_t>(member)]);
+    const std::vector<LaneSpan>& stays = history(member).stays;
+    if (stays.empty()) {
+        return owned;
+    }
+    const LaneSpan life{.fromMs = stays.front().fromMs, .toMs = stays.back().toMs};
     for (std::uint32_t lane = 0; lane < m_timeline->lanes.partitions.size(); ++lane) {
         const auto& intervals = m_timeline->lanes.partitions[lane].intervals;
         auto held = std::ranges::partition_point(intervals, [&](auto& one) { return one.span.fromMs < life.fromMs; });

@@ -1,6 +1,6 @@
 #include "tests/unit/ui/pages/groups/story_feed.h"
-#include "ui/models/base/copied_text.h"
 #include "ui/charts/line_chart.h"
+#include "ui/models/base/copied_text.h"
 #include "ui/pages/groups/all_groups_panel.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/overview/event_table.h"
