@@ -8,6 +8,7 @@
 #include "core/groups/timeline/unread_period.h"
 #include "core/investigation/investigation_snapshot.h"
 #include <fmt/format.h>
+#include <numeric>
 #include <tuple>
 
 namespace brokerscope {
@@ -66,6 +67,7 @@ void assessPresent(GroupHealth& health, const TimelineSnapshot& timeline, const 
 struct PastEvent {
     std::string title;
     std::int64_t toMs = 0;
+    std::int64_t fromMs = kStillGoing;  // of a run of rebalances
 };
 
 // "stopped for 97 s": in seconds up to two minutes, as in the table of events, and then in whole minutes.
@@ -87,7 +89,9 @@ std::string titleWithLength(std::string_view title, const Figure& ms) {
     return fmt::format("{} for {}", title, length);
 }
 
-std::optional<PastEvent> latestEpisode(const TimelineSnapshot* timeline, const GroupLag& lag) {
+// A stall or a growth of lag during `run` is a part of that event.
+std::optional<PastEvent> latestEpisode(const TimelineSnapshot* timeline, const GroupLag& lag,
+                                       const std::optional<PastEvent>& run) {
     static const std::map<LagState, std::string_view> kTitles{{LagState::Stuck, "stuck"},
                                                               {LagState::Stopped, "stopped"},
                                                               {LagState::Blocked, "blocked"},
@@ -99,6 +103,11 @@ std::optional<PastEvent> latestEpisode(const TimelineSnapshot* timeline, const G
         }
     }
     if (latest == nullptr) {
+        return std::nullopt;
+    }
+    const std::int64_t middleMs = std::midpoint(latest->fromMs(), latest->toMs());
+    const bool isEffect = latest->state == LagState::Stuck || latest->state == LagState::Growing;
+    if (isEffect && run && run->fromMs <= middleMs && middleMs <= run->toMs) {
         return std::nullopt;
     }
     const std::string_view title = kTitles.at(latest->state);
@@ -129,10 +138,11 @@ std::optional<PastEvent> latestHarmfulRun(const TimelineSnapshot& timeline, std:
                                                                    {EventKind::Restart, "restart"},
                                                                    {EventKind::CrashLoop, "crash loop"}};
         if (run.kind == EventKind::Outage) {
-            return PastEvent{titleWithLength("stopped", cost.longestMs), run.toMs};
+            return PastEvent{titleWithLength("stopped", cost.longestMs), run.toMs, run.fromMs};
         }
         const auto title = kTitles.find(run.kind);
-        return title != kTitles.end() ? std::optional(PastEvent{std::string(title->second), run.toMs}) : std::nullopt;
+        return title != kTitles.end() ? std::optional(PastEvent{std::string(title->second), run.toMs, run.fromMs})
+                                      : std::nullopt;
     }
     return std::nullopt;
 }
@@ -165,10 +175,12 @@ void addLatestEvent(GroupHealth& health, const TimelineSnapshot* timeline, const
         }
     };
     const std::int64_t sinceMs = nowMs - std::min(nowMs, maxAgeMs);
+    std::optional<PastEvent> run;
     if (timeline != nullptr && !health.finding.empty()) {
-        add(latestHarmfulRun(*timeline, sinceMs));
+        run = latestHarmfulRun(*timeline, sinceMs);
     }
-    add(latestEpisode(timeline, lag));
+    add(run);
+    add(latestEpisode(timeline, lag, run));
     if (timeline != nullptr) {
         add(latestReset(*timeline, sinceMs));
     }

@@ -7,7 +7,7 @@
 namespace brokerscope {
 namespace {
 
-constexpr qsizetype kMinDroppedLetters = 7;  // a shorter prefix costs little room, and may be all that reads as a name
+constexpr qsizetype kMinDroppedLetters = 5;  // a shorter prefix costs little room, and may be all that reads as a name
 constexpr qsizetype kMinKeptLetters = 4;
 
 // It ends with a separator.
