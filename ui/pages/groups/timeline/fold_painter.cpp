@@ -122,6 +122,14 @@ void FoldPainter::paintFold(LaneRow row, const QRect& rect) const {
     paintName(row, rect, count);
 }
 
+void FoldPainter::paintGrowth(std::uint32_t partition, const QRect& line) const {
+    for (const LaneProblem& problem : m_scene.statuses->problemsOf({LaneKind::Partition, partition})) {
+        if (problem.kind == StatusKind::Warning) {
+            m_painter.fillRect(stretchOf(problem.fromMs, problem.toMs, line), growthColour(m_scene.palette));
+        }
+    }
+}
+
 void FoldPainter::paintPartitions(std::span<const std::uint32_t> lanes, std::span<const UnreadLine> unread,
                                   const QRect& area) const {
     const Palette& palette = m_scene.palette;
@@ -138,12 +146,7 @@ void FoldPainter::paintPartitions(std::span<const std::uint32_t> lanes, std::spa
     }
     if (m_scene.statuses != nullptr && !m_scene.statuses->problemsOf({.kind = LaneKind::PartitionsHeading}).empty()) {
         for (std::size_t at = 0; at < lanes.size(); ++at) {
-            for (const LaneProblem& problem : m_scene.statuses->problemsOf({LaneKind::Partition, lanes[at]})) {
-                if (problem.kind == StatusKind::Warning) {
-                    m_painter.fillRect(stretchOf(problem.fromMs, problem.toMs, lineOf(area, at, lanes.size(), 2)),
-                                       growthColour(palette));
-                }
-            }
+            paintGrowth(lanes[at], lineOf(area, at, lanes.size(), 2));
         }
     }
     const QColor grey = palette.blend(palette.muted, kBandPauseStrength);

@@ -22,6 +22,7 @@ private:
     void paintStays(MemberIndex member, const QRect& line, const QColor& colour) const;
     void paintSilences(MemberIndex member, const QRect& line) const;
     void paintFailures(MemberIndex member, const QRect& line) const;
+    void paintGrowth(std::uint32_t partition, const QRect& line) const;
     void paintSpans(std::span<const LaneSpan> spans, const QRect& line, const QColor& colour) const;
     void paintPartitions(std::span<const std::uint32_t> lanes, std::span<const UnreadLine> unread,
                          const QRect& area) const;

@@ -42,10 +42,11 @@ SharedTimeline rollouts(int pods, int count, const PodName& clientId = replicaSe
                 status.clientId = clientId(generation, pod);
                 story.member(status);
             });
+            const auto leave = [=](stories::GroupStory& story, int /*epoch*/) {
+                story.gone(replicaSetPod(generation - 1, pods - 1 - pod), GroupReason::Left);
+            };
             if (generation > 0) {
-                steps.emplace(joinMs, [=](stories::GroupStory& story, int /*epoch*/) {
-                    story.gone(replicaSetPod(generation - 1, pods - 1 - pod), GroupReason::Left);
-                });
+                steps.emplace(joinMs, leave);
             }
         }
     }
