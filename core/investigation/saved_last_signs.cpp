@@ -49,9 +49,7 @@ void migrateRebalance(const TimelineSnapshot& timeline, Rebalance& rebalance, Co
     }
 }
 
-}  // namespace
-
-StoredLastSigns storedLastSigns(const TimelineSnapshot& timeline) {
+StoredLastSigns lastSignsOf(const TimelineSnapshot& timeline) {
     StoredLastSigns stored;
     for (const Rebalance& rebalance : timeline.rebalances) {
         auto& commits = stored.first.emplace_back();
@@ -63,7 +61,7 @@ StoredLastSigns storedLastSigns(const TimelineSnapshot& timeline) {
     return stored;
 }
 
-bool addLastSigns(TimelineSnapshot& timeline, const StoredLastSigns& stored) {
+bool setLastSigns(TimelineSnapshot& timeline, const StoredLastSigns& stored) {
     const auto& [ofRebalances, ofIncidents] = stored;
     if (ofRebalances.size() != timeline.rebalances.size() || ofIncidents.size() != timeline.incidents.size()) {
         return false;
@@ -98,6 +96,28 @@ void migrateDepartures(TimelineSnapshot& timeline) {
             incident.reason = GroupReason::EitherTimeout;
         }
     }
+}
+
+}  // namespace
+
+std::vector<StoredLastSigns> storedLastSigns(const std::vector<SharedTimeline>& timelines) {
+    std::vector<StoredLastSigns> stored;
+    std::ranges::transform(timelines, std::back_inserter(stored),
+                           [](const SharedTimeline& timeline) { return lastSignsOf(*timeline); });
+    return stored;
+}
+
+bool addLastSigns(std::vector<SharedTimeline>& timelines, const std::vector<StoredLastSigns>& stored) {
+    for (std::size_t at = 0; at < timelines.size(); ++at) {
+        auto timeline = std::make_shared<TimelineSnapshot>(*timelines[at]);
+        if (stored.empty()) {
+            migrateDepartures(*timeline);
+        } else if (at >= stored.size() || !setLastSigns(*timeline, stored[at])) {
+            return false;
+        }
+        timelines[at] = std::move(timeline);
+    }
+    return true;
 }
 
 }  // namespace brokerscope

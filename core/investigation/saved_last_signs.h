@@ -9,12 +9,9 @@ namespace brokerscope {
 // What View block 10 adds to a timeline: the last commits of each rebalance, and the last sign of each incident.
 using StoredLastSigns = std::pair<std::vector<std::vector<std::pair<std::uint32_t, LastSign>>>, std::vector<LastSign>>;
 
-StoredLastSigns storedLastSigns(const TimelineSnapshot& timeline);
-// False: they are not those of this timeline.
-bool addLastSigns(TimelineSnapshot& timeline, const StoredLastSigns& stored);
-
-// For a timeline of an earlier block: takes the last signs from the marks of its commits, and gives a silence that fits
-// both timeouts its reason.
-void migrateDepartures(TimelineSnapshot& timeline);
+std::vector<StoredLastSigns> storedLastSigns(const std::vector<SharedTimeline>& timelines);
+// False: they are not those of these timelines. An earlier block has none: its timelines get them from the marks of
+// their commits, and a silence that fits both timeouts gets its reason.
+bool addLastSigns(std::vector<SharedTimeline>& timelines, const std::vector<StoredLastSigns>& stored);
 
 }  // namespace brokerscope

@@ -459,20 +459,6 @@ bool addMarkPartitions(SavedView& view, const StoredMarkPartitions& stored) {
     return true;
 }
 
-// False: they are not those of its timelines. Earlier versions have none.
-bool addAllLastSigns(SavedView& view, const std::vector<StoredLastSigns>& stored) {
-    for (std::size_t at = 0; at < view.timelines.size(); ++at) {
-        auto timeline = std::make_shared<TimelineSnapshot>(*view.timelines[at]);
-        if (stored.empty()) {
-            migrateDepartures(*timeline);
-        } else if (at >= stored.size() || !addLastSigns(*timeline, stored[at])) {
-            return false;
-        }
-        view.timelines[at] = std::move(timeline);
-    }
-    return true;
-}
-
 }  // namespace
 
 // Earlier versions showed the findings of each timeline, and added the stored ones that had other codes.
@@ -542,11 +528,7 @@ ByteBuffer savedViewPayload(const SavedView& view, const std::function<void(Even
     writer.put(storedLagEpisodes(view));
     writer.put(view.brokersKnown);
     writer.put(storedMarkPartitions(view));
-    std::vector<StoredLastSigns> lastSigns;
-    for (const SharedTimeline& timeline : view.timelines) {
-        lastSigns.push_back(storedLastSigns(*timeline));
-    }
-    writer.put(lastSigns);
+    writer.put(storedLastSigns(view.timelines));
     return writer.out.finish();
 }
 
@@ -581,7 +563,7 @@ std::shared_ptr<const SavedView> readSavedView(ByteView payload) {
     std::vector<StoredLastSigns> lastSigns;
     reader.get(lastSigns);
     if (!reader.isValid() || !addMemberDetails(*view, details) || !addMarkPartitions(*view, markPartitions) ||
-        !addAllLastSigns(*view, lastSigns)) {
+        !addLastSigns(view->timelines, lastSigns)) {
         return nullptr;
     }
     addLagEpisodes(*view, lagEpisodes);

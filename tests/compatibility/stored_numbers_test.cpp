@@ -86,7 +86,7 @@ TEST(StoredNumbers, OfGroupReason) {
     using enum GroupReason;
     expectNumberedInOrder({Unknown, Joined, Left, SessionTimeout, PollTimeout, Fenced, StaticReplaced,
                            SubscriptionChanged, MetadataChanged, ConfigChanged, AssignorChanged, CoordinatorMoved,
-                           Migration, LeaderRejoined, Rejoined, Probing});
+                           Migration, LeaderRejoined, Rejoined, Probing, EitherTimeout});
 }
 
 TEST(StoredNumbers, OfGroupRule) {

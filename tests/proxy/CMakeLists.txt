@@ -7,7 +7,7 @@ get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 set(environment BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka BSCOPE=$<TARGET_FILE:bscope>
   PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support)
 
-foreach(suite warnings findings diagnosis production incident delivery lag_recordings offsets_topic group_kinds)
+foreach(suite warnings findings diagnosis production incident delivery lag_recordings offsets_topic group_kinds deployment)
   add_test(NAME ${preset}/proxy:${suite} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
 endforeach()
 # Debian's own Python has its confluent_kafka.
@@ -18,7 +18,7 @@ foreach(suite scripting presets lag responses producer_check)
   add_test(NAME ${preset}/proxy:${suite}
            COMMAND bash -c [["$("$0" serializers)" "$1"]] ${CMAKE_SOURCE_DIR}/scripts/kafka.sh ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
 endforeach()
-foreach(suite warnings findings diagnosis production incident delivery lag_recordings offsets_topic group_kinds secured cluster scripting presets lag responses producer_check)
+foreach(suite warnings findings diagnosis production incident delivery lag_recordings offsets_topic group_kinds deployment secured cluster scripting presets lag responses producer_check)
   set_tests_properties(${preset}/proxy:${suite} PROPERTIES TIMEOUT 900 ENVIRONMENT "${environment}")
 endforeach()
 set_tests_properties(${preset}/proxy:secured ${preset}/proxy:scripting ${preset}/proxy:lag ${preset}/proxy:responses ${preset}/proxy:producer_check

@@ -55,7 +55,7 @@ class Streams(unittest.TestCase):
 
     def test_both_closed_and_killed_classic_instances_time_out(self):
         timeouts = [one for one in with_code("lag-streams-watch", "SESSION_TIMEOUT") if one["subject"]["group"] == "views-old"]
-        self.assertEqual(len(timeouts), 2)
+        self.assertEqual([one["message"][:19] for one in timeouts], ["2 members timed out"])
 
 
 class ShareGroups(unittest.TestCase):

@@ -48,7 +48,7 @@ class Groups(unittest.TestCase):
     def test_a_slow_revocation_names_its_member(self):
         slow = finding("scene-slow-revocation", "SLOW_REJOIN", "indexer")
         self.assertEqual((slow["severity"], slow["subject"]["clientId"]), ("warning", "indexer-1"))
-        self.assertIn("30 s", slow["message"])
+        self.assertIn("for up to 34 s, waiting for indexer-1 to revoke", slow["message"])
 
     def test_a_deleted_group_gets_no_advice_about_retention(self):
         lost = finding("scene-slow-revocation", "OFFSETS_LOST", "reports")
@@ -69,7 +69,7 @@ class Events(unittest.TestCase):
 
     def test_a_group_that_was_empty_in_between_was_not_deployed(self):
         said = " ".join(sentences("scene-slow-revocation", "reports"))
-        self.assertRegex(said, "returned without its offsets.*was deleted.*became empty")
+        self.assertRegex(said, "returned without its offsets.*was deleted.*All 2 members left")
         self.assertNotIn("replaced", said)
 
     def test_events_are_plain_sentences_with_the_newest_first(self):

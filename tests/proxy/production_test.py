@@ -40,7 +40,7 @@ class Production(unittest.TestCase):
 
     def test_go_clients_get_no_java_settings(self):
         text = text_of(findings("production-hung-consumer-prefetching") + findings("production-crash-loop-wrong-record"))
-        self.assertIn("lower the session timeout (franz-go: SessionTimeout)", text)
+        self.assertIn("lower MaxWait in the ReaderConfig", text)
         self.assertNotRegex(text, r"session\.timeout|group\.protocol|enable\.auto")
 
 

@@ -147,6 +147,8 @@ struct EventWords {
         add("words", said.words);
     }
     void operator()(const Unchanged&) { text = "unchanged"; }
+    void operator()(const IncidentLogged& logged) { text = "logged " + logged.details; }
+    void operator()(const GroupReloaded&) { text = "reloaded"; }
     void operator()(const SourceBlind& said) {
         text = said.isOver ? "blind over" : "blind";
         add("why", said.why);

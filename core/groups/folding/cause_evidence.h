@@ -22,7 +22,7 @@ struct MemberActivity {
     bool repeatsCommits = false;  // so it commits on a quiet topic too
     bool isSyncRefused = false;
     bool isJoinUnanswered = false;  // the connection of its latest JoinGroup ended without a response
-    bool hasRevoked = false;  // Connect: in the latest generation
+    bool hasRevoked = false;        // Connect: in the latest generation
 };
 
 // As the latest LogDetails have them.

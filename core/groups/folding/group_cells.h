@@ -103,8 +103,8 @@ struct OpenRebalance {
     std::string phaseState;  // classic, by state alone
     std::int64_t phaseFromMs = -1;
     bool wasPolled = false;  // classic: a poll has shown it in progress
-    bool isMissed = false;  // classic: over before the look that shows its result
-    bool isAhead = false;   // a member's own step began it, no epoch shows it yet
+    bool isMissed = false;   // classic: over before the look that shows its result
+    bool isAhead = false;    // a member's own step began it, no epoch shows it yet
 };
 
 // The group as the moment has it. Small: every moment keeps a copy for being taken back.

@@ -29,6 +29,28 @@ LastSign lastSignOfStatic(const TimelineState& state, const MemberCell& member, 
     return sign;
 }
 
+// When the member was still in the group for certain; -1: unknown.
+std::int64_t lastListedMs(const TimelineState& state, const MemberCell& member) {
+    const Said& gone = member.presence;
+    if (gone.evidence.source == EventSource::Describe) {
+        return gone.earliestMs;
+    }
+    // The record of a classic generation comes only when the others have joined.
+    return gone.evidence.source == EventSource::Offsets && state.isClassic() ? state.group.lookedMs : gone.timeMs;
+}
+
+// Its last heartbeat was one session before its removal, which may be later than its last commit.
+std::int64_t lastHeartbeatMs(const TimelineState& state, const MemberCell& member) {
+    const std::int64_t sessionMs = member.now.sessionTimeoutMs > 0
+                                       ? member.now.sessionTimeoutMs
+                                       : state.group.sessions.of(state.group.type).timeoutMs;
+    const bool wasSessionRenewed = state.group.pending.coordinatorChange.byMs > member.aliveMs;
+    if (sessionMs <= 0 || wasSessionRenewed || member.heardMs >= 0 || member.presence.evidence.line) {
+        return -1;
+    }
+    return lastListedMs(state, member) - sessionMs;
+}
+
 }  // namespace
 
 LastSign lastSignOfDeparted(const TimelineState& state, const MemberCell& member) {
@@ -36,19 +58,17 @@ LastSign lastSignOfDeparted(const TimelineState& state, const MemberCell& member
     if (member.goneWhy == GroupReason::StaticReplaced) {
         return lastSignOfStatic(state, member, sign);
     }
-    const EventSource source = member.presence.evidence.source;
+    if (member.goneWhy == GroupReason::SessionTimeout && sign.timeMs >= 0) {
+        return {std::max(sign.timeMs, lastHeartbeatMs(state, member)), sign.intervalMs, true};
+    }
     if (member.goneWhy != GroupReason::Left && member.goneWhy != GroupReason::Fenced) {
         return sign;
     }
-    // A member commits as it closes. The record of a classic generation comes only when the others have joined.
-    if (source == EventSource::Describe || (source == EventSource::Offsets && state.isClassic())) {
-        const std::int64_t listedMs =
-            source == EventSource::Describe ? member.presence.earliestMs : state.group.lookedMs;
-        return {.timeMs = std::max(sign.timeMs, listedMs),
-                .intervalMs = sign.intervalMs,
-                .isLastRead = listedMs > 0 && sign.timeMs >= listedMs};
-    }
-    return {.timeMs = member.presence.timeMs, .intervalMs = sign.intervalMs, .isLastRead = true};
+    // A member commits as it closes.
+    const std::int64_t listedMs = lastListedMs(state, member);
+    return {.timeMs = std::max(sign.timeMs, listedMs),
+            .intervalMs = sign.intervalMs,
+            .isLastRead = listedMs == member.presence.timeMs || (listedMs > 0 && sign.timeMs >= listedMs)};
 }
 
 std::vector<std::pair<MemberIndex, LastSign>> lastCommitsOfMembers(const TimelineState& state) {

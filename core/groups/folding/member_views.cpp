@@ -407,7 +407,7 @@ void MemberViews::takeClassicStep(const GroupEvent& event, const MemberStep& ste
             if (std::exchange(cell.activity.isSyncRefused, false) && m_state.group.open.isRoundOver) {
                 m_tracker.interrupt();
             }
-            cell.activity.isJoinUnanswered = event.evidence.source == EventSource::Exchange && step.answeredMs < 0;
+            cell.activity.isJoinUnanswered = step.connection != 0 && step.answeredMs < 0;
             if (!step.keepsGeneration) {
                 m_tracker.joinSent(index);
             }

@@ -52,7 +52,7 @@ void addPresence(const TimelineSnapshot& timeline, std::vector<ActivitySpan>& sp
     }
 }
 
-void addUnread(const UnreadPartitions& unread, std::vector<ActivitySpan>& spans) {
+void addUnreadSpans(const UnreadPartitions& unread, std::vector<ActivitySpan>& spans) {
     const std::vector<UnreadStep>& steps = unread.steps();
     for (std::size_t at = 0; at < steps.size(); ++at) {
         if (steps[at].partitions > 0) {
@@ -133,7 +133,7 @@ std::vector<ActivitySpan> groupActivity(const TimelineSnapshot& timeline, const 
     std::vector<ActivitySpan> spans;
     addPresence(timeline, spans);
     addGrowth(lag, spans);
-    addUnread(*unreadWithLag(timeline, lag), spans);
+    addUnreadSpans(*unreadWithLag(timeline, lag), spans);
     std::ranges::sort(spans, {}, [](const ActivitySpan& span) { return std::tie(span.kind, span.fromMs); });
     std::vector<ActivitySpan> merged;
     for (const ActivitySpan& span : spans) {

@@ -9,8 +9,6 @@
 namespace brokerscope {
 namespace {
 
-// Classic members learn of a rebalance at their next heartbeat.
-constexpr std::int64_t kRebalanceNoticeMs = 3'500;
 // A member commits within this time before it revokes, and after it is assigned partitions.
 constexpr std::int64_t kCommitAroundRebalanceMs = 10'000;
 
@@ -36,7 +34,9 @@ UnreadPeriod pauseBefore(const GroupIncident& departure) {
     const LastSign& sign = departure.lastSign;
     const std::int64_t goneMs = departure.timeMs;
     if (isFailure(departure.reason) && departure.silentSinceMs >= 0) {
-        return UnreadPeriod::exact(std::min(departure.silentSinceMs, goneMs), goneMs, UnreadCause::Silence);
+        const bool hasLaterSign = departure.reason == GroupReason::SessionTimeout;
+        const std::int64_t fromMs = std::max(departure.silentSinceMs, hasLaterSign ? sign.timeMs : 0);
+        return UnreadPeriod::exact(std::min(fromMs, goneMs), goneMs, UnreadCause::Silence);
     }
     if (isFailure(departure.reason)) {
         return possiblePause(sign.timeMs, goneMs, UnreadCause::Silence);
@@ -150,7 +150,7 @@ void addEagerPauses(const TimelineSnapshot& timeline, MemberPauses& pauses) {
     std::size_t periods = 0;
     for (std::size_t position = timeline.rebalances.size(); position-- > 0;) {
         const Rebalance& rebalance = timeline.rebalances[position];
-        if (rebalance.lastCommits.empty() || isUndated(rebalance.span.fromMs)) {
+        if ((rebalance.lastCommits.empty() && rebalance.mode != "eager") || isUndated(rebalance.span.fromMs)) {
             continue;
         }
         periods += timeline.lanes.partitions.size();
@@ -161,6 +161,15 @@ void addEagerPauses(const TimelineSnapshot& timeline, MemberPauses& pauses) {
         EagerRebalance eager(timeline, position);
         for (const auto& [member, commit] : rebalance.lastCommits) {
             pauses.ofMembers[static_cast<std::size_t>(member)].push_back(eager.pauseOf(commit));
+        }
+        // A member that a poll misses during the rebalance had revoked its partitions by then, or was dead.
+        for (const GroupIncident& incident : incidentsIn(timeline, rebalance.span)) {
+            if (incident.kind == GroupIncident::Kind::Departure && !incident.evidence.empty() &&
+                incident.evidence.back().source == EventSource::Describe &&
+                incident.timeMs > rebalance.span.fromMs + kRebalanceNoticeMs) {
+                const UnreadPeriod pause = eager.pauseOf({.timeMs = incident.lastSign.timeMs});
+                pauses.ofMembers[static_cast<std::size_t>(incident.member)].push_back(pause);
+            }
         }
     }
 }

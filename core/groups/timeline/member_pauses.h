@@ -7,6 +7,9 @@
 
 namespace brokerscope {
 
+// Classic members learn of a rebalance at their next heartbeat.
+inline constexpr std::int64_t kRebalanceNoticeMs = 3'500;
+
 // When members read none of the partitions that the lanes give them: before a departure, while a static member is
 // away, and in eager rebalances whose steps were not seen.
 struct MemberPauses {

@@ -52,6 +52,16 @@ std::int64_t absenceStartMs(const TimelineSnapshot& timeline, const GroupInciden
     return replaced.lastSign.timeMs >= 0 ? replaced.lastSign.timeMs : replaced.timeMs;
 }
 
+// When a static member that returned at `joinedMs` had its partitions again.
+std::int64_t assignedMs(const TimelineSnapshot& timeline, MemberIndex member, std::int64_t joinedMs) {
+    for (const MemberInterval& interval : timeline.lanes.members[static_cast<std::size_t>(member)].intervals) {
+        if (interval.span.fromMs >= joinedMs && interval.assigned != nullptr && !interval.assigned->empty()) {
+            return interval.span.fromMs - joinedMs <= kMaxChangeLeadMs ? interval.span.fromMs : joinedMs;
+        }
+    }
+    return joinedMs;
+}
+
 // The times at which members came and went, ascending. Those that were there at the first look came at INT64_MIN.
 struct Presences {
     std::vector<std::int64_t> arrivalsMs;
@@ -119,7 +129,7 @@ std::vector<MembershipStep> addDepartures(const TimelineSnapshot& timeline, std:
                 std::erase(step->joined, successor);
             }
             step = &restarts.emplace_back(MembershipStep{.fromMs = incident.timeMs,
-                                                         .toMs = incident.timeMs,
+                                                         .toMs = assignedMs(timeline, successor, incident.timeMs),
                                                          .firstChangeMs = incident.timeMs,
                                                          .rebalance = firstEndingAfter(rebalances, incident.timeMs),
                                                          .isRebalance = false,

@@ -10,7 +10,7 @@ struct MembershipStep {
     std::int64_t toMs = 0;
     std::int64_t firstChangeMs = 0;  // its start, or a join or departure before that
     std::int64_t lastSignMs = -1;    // the latest of its departed members
-    std::size_t rebalance = 0;  // its position; of a restart, that of the next one
+    std::size_t rebalance = 0;       // its position; of a restart, that of the next one
     bool isRebalance = true;
     std::vector<MemberIndex> joined = {};
     std::vector<RebalanceRun::Departure> departures = {};

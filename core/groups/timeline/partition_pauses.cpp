@@ -1,6 +1,7 @@
 #include "core/groups/timeline/partition_pauses.h"
 
 #include "core/groups/events/undated_time.h"
+#include "core/groups/timeline/departures.h"
 
 #include <algorithm>
 
@@ -92,7 +93,10 @@ void PartitionPauses::addOwnerPauses(const Intervals& intervals, std::size_t at,
     for (auto pause = std::ranges::upper_bound(pauses, owned.span.fromMs, {}, &UnreadPeriod::toMs);
          pause != pauses.end() && pause->fromMs <= owned.span.toMs; ++pause) {
         UnreadPeriod period = *pause;
-        period.fromMs = std::max(period.fromMs, owned.span.fromMs);
+        // A member whose last sign was taking the partition has ended the pause before.
+        const bool hasTakenIt = pause->cause == UnreadCause::Silence && pause->fromMs == owned.span.fromMs && at > 0 &&
+                                intervals[at - 1].owner != owned.owner && owned.span.toMs > owned.span.fromMs;
+        period.fromMs = std::max(period.fromMs, owned.span.fromMs + (hasTakenIt ? 1 : 0));
         period.toMs = std::min(period.toMs, owned.span.toMs);
         period.sureFromMs = std::clamp(period.sureFromMs, period.fromMs, period.toMs);
         period.sureToMs = std::clamp(period.sureToMs, period.fromMs, period.toMs);
@@ -134,7 +138,11 @@ std::optional<UnreadPeriod> PartitionPauses::unownedPeriod(const Intervals& inte
     }
     period.earliestMs -= pollDoubtMs(unowned);
     if (isTaken && end == at + 1) {
-        period.sureToMs = std::max(period.fromMs, period.toMs - pollDoubtMs(intervals[end]));
+        // Polls miss a first generation that the next member ends, although its member reads until its heartbeat.
+        const bool mayHideGeneration =
+            wasEmpty && m_timeline.type == GroupType::Classic && pollDoubtMs(intervals[end]) > 0;
+        const std::int64_t doubtMs = pollDoubtMs(intervals[end]) + (mayHideGeneration ? kRebalanceNoticeMs : 0);
+        period.sureToMs = std::max(period.fromMs, period.toMs - doubtMs);
     }
     return period;
 }
@@ -150,8 +158,11 @@ std::optional<UnreadPeriod> PartitionPauses::directHandover(const OwnershipInter
     const std::size_t at = firstEndingAfter(rebalances, takenMs - 1);
     if (taken.evidence.source == EventSource::Describe) {
         period.earliestMs -= taken.span.doubtMs;
-    } else if (at < rebalances.size() && rebalances[at].span.fromMs < takenMs) {
-        period.earliestMs = rebalances[at].span.fromMs;
+    }
+    // DescribeGroups shows no assignments during a rebalance.
+    const bool hidesRelease = taken.evidence.source != EventSource::Describe || m_timeline.type == GroupType::Classic;
+    if (hidesRelease && at < rebalances.size() && rebalances[at].span.fromMs < takenMs) {
+        period.earliestMs = std::min(period.earliestMs, rebalances[at].span.fromMs - rebalances[at].span.doubtMs);
     }
     return period;
 }
@@ -164,6 +175,9 @@ bool PartitionPauses::mayHaveUnseenOwner(const OwnershipInterval& unowned, Membe
     if (m_seesAllMembers || m_timeline.protocolType == "connect" ||
         std::min(span.toMs, m_timeline.lastMs) - span.fromMs < kMinHarmfulPauseMs) {
         return false;
+    }
+    if (after != MemberIndex::None && std::ranges::any_of(incidentsIn(m_timeline, span), isFailedDeparture)) {
+        return false;  // the group has waited for a dead member
     }
     const RebalanceList& rebalances = m_timeline.rebalances;
     std::size_t at = firstEndingAfter(rebalances, span.fromMs);

@@ -31,6 +31,11 @@ std::int64_t gapBefore(Steps steps, std::size_t at) {
     return steps[at - 1].toMs == kStillGoing ? 0 : std::max<std::int64_t>(0, steps[at].fromMs - steps[at - 1].toMs);
 }
 
+// It is a problem of that member, whatever else goes on.
+bool hasPollTimeout(const MembershipStep& step) {
+    return std::ranges::count(step.departures, GroupReason::PollTimeout, &RebalanceRun::Departure::reason) > 0;
+}
+
 // The periods in which members kept leaving and coming back, ascending by their start.
 std::vector<LaneSpan> loopPeriods(const TimelineSnapshot& timeline) {
     std::vector<LaneSpan> periods;
@@ -58,7 +63,7 @@ std::vector<LaneSpan> loopPeriods(const TimelineSnapshot& timeline) {
 // Members only join, or only depart in the same way.
 std::size_t scalingLength(Steps steps) {
     const auto direction = [](const MembershipStep& step) {
-        return std::tuple(step.joined.empty(), step.departures.empty(), step.hasFailure());
+        return std::tuple(step.joined.empty(), step.departures.empty(), step.hasFailure(), hasPollTimeout(step));
     };
     std::size_t length = 1;
     for (std::size_t at = 1; at < steps.size() && gapBefore(steps, at) <= kMaxCloseGapMs; ++at) {
@@ -112,12 +117,15 @@ std::size_t replacementLength(Steps steps) {
     std::size_t balances = 0;
     std::size_t length = 0;
     std::int64_t longestGapMs = 0;
+    bool isPolling = false;  // the members that departed had stopped polling
     const auto isNewcomer = [&newcomers](const RebalanceRun::Departure& one) { return newcomers.contains(one.member); };
     for (std::size_t at = 0; at < std::min(steps.size(), kMaxRolloutSteps) && oldMembers > 0; ++at) {
         const MembershipStep& step = steps[at];
         const std::int64_t gapMs = at > 0 ? gapBefore(steps, at) : 0;
         const bool keepsPace = replaced > 1 && gapMs <= std::max(kMaxCloseGapMs, longestGapMs * 3 / 2);
-        if (gapMs > kMaxRolloutGapMs || step.endsEmpty ||
+        const bool isOtherProblem = !step.departures.empty() && departed > 0 && hasPollTimeout(step) != isPolling;
+        isPolling = isPolling || hasPollTimeout(step);
+        if (gapMs > kMaxRolloutGapMs || step.endsEmpty || isOtherProblem ||
             (std::ranges::any_of(step.departures, isNewcomer) && !(keepsPace && departed < oldMembers))) {
             break;
         }

@@ -20,6 +20,10 @@ void UnreadSum::add(const UnreadPeriod& period, std::int64_t fromMs, std::int64_
         m_longest.*field = std::max(m_longest.*field, range.*field);
         m_sum.*field = saturatedSum(m_sum.*field, range.*field);
     }
+    if (range.max > 0) {
+        m_longest.periods = 1;
+        ++m_sum.periods;
+    }
     if (period.partition == PartitionIndex::None) {
         m_unnamedPartitions += range.likely > 0 ? 1 : 0;
         return;
@@ -34,6 +38,7 @@ void UnreadSum::add(const UnreadPeriod& period, std::int64_t fromMs, std::int64_
 
 Figure UnreadSum::figureOf(const Range& range) const {
     constexpr std::int64_t kToleranceDivisor = 5;
+    constexpr std::int64_t kAssignmentDelayMs = 50;  // from the coordinator to the new owner
     if (!m_isComplete) {
         return {range.min, range.min > 0 ? Figure::Bound::AtLeast : Figure::Bound::Unknown};
     }
@@ -45,7 +50,7 @@ Figure UnreadSum::figureOf(const Range& range) const {
     if (range.min >= kMinHarmfulPauseMs && range.max / 2 > range.likely && m_isHarmful) {
         return {range.min, Figure::Bound::AtLeast};
     }
-    return {range.max, Figure::Bound::AtMost};
+    return {saturatedSum(range.max, range.periods * kAssignmentDelayMs), Figure::Bound::AtMost};
 }
 
 UnreadCost UnreadSum::cost() const {

@@ -42,6 +42,7 @@ private:
         std::int64_t min = 0;
         std::int64_t likely = 0;
         std::int64_t max = 0;
+        std::int64_t periods = 0;
     };
 
     Figure figureOf(const Range& range) const;

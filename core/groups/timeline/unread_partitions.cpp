@@ -23,7 +23,12 @@ bool hidesOwners(const Rebalance& rebalance, const GroupLanes& lanes) {
     const std::size_t at = firstEndingAfter(lanes.states, rebalance.span.fromMs);
     const EventSource source = at < lanes.states.size() ? lanes.states[at].evidence.source : EventSource::Timeline;
     const bool isOfMembers = source == EventSource::Exchange || source == EventSource::ClientLog;
-    return isOfMembers && !rebalance.triggers.empty() && rebalance.triggers.front().reason == GroupReason::Unknown &&
+    const bool areAllMovesSeen =
+        rebalance.type != GroupType::Classic && std::ranges::none_of(rebalance.moved, [](const MovedPartition& move) {
+            return move.from == MemberIndex::None || move.to == MemberIndex::None;
+        });
+    return isOfMembers && !areAllMovesSeen && !rebalance.triggers.empty() &&
+           rebalance.triggers.front().reason == GroupReason::Unknown &&
            rebalance.triggers.front().member == MemberIndex::None;
 }
 

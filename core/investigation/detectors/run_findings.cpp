@@ -120,7 +120,7 @@ void reportStall(const TimelineSnapshot& timeline, const Rebalance& rebalance, s
     if (slowest != MemberIndex::None) {
         const MemberLane& lane = timeline.lanes.members[static_cast<std::size_t>(slowest)];
         detail += fmt::format(", waiting for {}{}", shortMemberName(timeline.lanes, slowest),
-                              longest->cause == UnreadCause::Revocation ? " to revoke them" : "");
+                              longest->cause == UnreadCause::Revocation ? " to revoke" : "");
         subject.clientId = lane.clientId.empty() ? std::nullopt : std::optional(lane.clientId);
         stall.memberId = lane.memberId;
     }

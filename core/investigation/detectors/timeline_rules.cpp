@@ -264,7 +264,7 @@ private:
         if (fetchedMs > 0 && fetchedMs == unreadMs) {
             return fmt::format(" after {} without a heartbeat, in which it kept fetching", roundedDuration(fetchedMs));
         }
-        unreadMs = std::max(unreadMs, cost.longestMs.value) - fetchedMs;
+        unreadMs = (cost.longestMs.value > 0 ? cost.longestMs.value : unreadMs) - fetchedMs;
         const std::string_view plural = departure.partitions == 1 ? "" : "s";
         return fmt::format(", leaving {} {}{} unread for {} {}", departure.partitions, GroupTasks(m_timeline).noun(),
                            plural, cost.longestMs.bound == Figure::Bound::About ? "about" : "at least",

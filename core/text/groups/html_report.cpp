@@ -1,6 +1,7 @@
 #include "core/text/groups/html_report.h"
 
 #include "core/base/strings/base64.h"
+#include "core/groups/timeline/departures.h"
 #include "core/text/groups/finding_text.h"
 #include "core/text/groups/group_labels.h"
 #include "core/text/groups/html_overview.h"
@@ -176,7 +177,8 @@ bool isQuiet(const HtmlReport& report, const HtmlLane& lane) {
     const auto isUneventful = [](const EventSentence& event) {
         return event.isRoutine && (event.kind == EventKind::Start || event.isCoordinatorMove);
     };
-    return lane.timeline->violations.empty() && std::ranges::none_of(report.findings, isOwn) &&
+    return lane.timeline->violations.empty() && std::ranges::none_of(lane.timeline->incidents, isFailedDeparture) &&
+           std::ranges::none_of(report.findings, isOwn) &&
            std::ranges::all_of(groupEvents(*lane.timeline, lane.lags), isUneventful);
 }
 
@@ -219,7 +221,7 @@ std::string groupsHtml(const HtmlReport& report, std::vector<SharedTimeline> gro
                                            total - groups.size(), total));
     }
     const std::vector<HtmlLane> lanes = lanesOf(report, groups);
-    if (report.timelines.size() > 1) {
+    if (std::ranges::count_if(report.timelines, [](const SharedTimeline& one) { return one != nullptr; }) > 1) {
         html += overviewHtml(lanes, brokers, report.brokersKnown);
     }
     for (const auto& [timeline, lags] : lanes) {

@@ -18,7 +18,7 @@ struct HtmlReport {
     std::vector<std::string> notices = {};            // what was not seen or read
     std::map<std::string, ByteBuffer> pictures = {};  // PNG with times in UTC, by group
     std::map<std::string, LagHistory> lags = {};
-    std::vector<LaneSpan> brokersKnown = {};          // when a missing broker would have been noticed
+    std::vector<LaneSpan> brokersKnown = {};  // when a missing broker would have been noticed
 };
 
 // One self-contained page without scripts; every text of the report stays text, and times are in UTC. A finding is an

@@ -61,6 +61,12 @@ void addTriggerGroups(std::vector<TriggerGroup>& groups, const Rebalance& rebala
 std::vector<TriggerGroup> triggerGroups(std::ranges::subrange<RebalanceList::Iterator> rebalances) {
     std::vector<TriggerGroup> groups;
     std::ranges::for_each(rebalances, [&groups](const Rebalance& rebalance) { addTriggerGroups(groups, rebalance); });
+    // A rebalance without a trigger that follows others finishes their work.
+    if (rebalances.size() > 1 && groups.size() > 1) {
+        std::erase_if(groups, [](const TriggerGroup& group) {
+            return group.reason == GroupReason::Unknown && !group.isOfMembers;
+        });
+    }
     std::ranges::stable_partition(groups, [](const TriggerGroup& group) { return isFailure(group.reason); });
     return groups;
 }

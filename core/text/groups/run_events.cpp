@@ -25,25 +25,25 @@ bool isResetMark(const LaneMark& mark) {
     return mark.kind == LaneMark::Kind::OffsetReset || mark.kind == LaneMark::Kind::OffsetsSet;
 }
 
-std::size_t countOf(const RebalanceRun& run, GroupReason reason) {
+std::size_t departuresFor(const RebalanceRun& run, GroupReason reason) {
     return static_cast<std::size_t>(std::ranges::count(run.departures, reason, &Departure::reason));
 }
 
 bool isStaticOnly(const RebalanceRun& run) {
-    return !run.departures.empty() && countOf(run, GroupReason::StaticReplaced) == run.departures.size();
+    return !run.departures.empty() && departuresFor(run, GroupReason::StaticReplaced) == run.departures.size();
 }
 
 std::string_view failureVerb(const RebalanceRun& run) {
-    if (countOf(run, GroupReason::PollTimeout) == run.failures()) {
+    if (departuresFor(run, GroupReason::PollTimeout) == run.failures()) {
         return "stopped polling";
     }
-    return countOf(run, GroupReason::Fenced) == run.failures() ? "were fenced" : "timed out";
+    return departuresFor(run, GroupReason::Fenced) == run.failures() ? "were fenced" : "timed out";
 }
 
 // How the members went: "the old members timed out", "3 timed out". Empty: they left.
 std::string departureClause(const RebalanceRun& run, std::string_view all) {
     const bool hasFailures = run.failures() > 0;
-    const std::size_t count = hasFailures ? run.failures() : countOf(run, GroupReason::Unknown);
+    const std::size_t count = hasFailures ? run.failures() : departuresFor(run, GroupReason::Unknown);
     if (count == 0) {
         return {};
     }

@@ -157,7 +157,7 @@ TEST(MemberDepartures, WhoCommitsUntilASessionBeforeWasMissed) {
     EXPECT_EQ(reasonOf(withinSessions(type, 22'000, 1'000)), GroupReason::SessionTimeout);
     EXPECT_EQ(reasonOf(withinSessions(type, 22'001, 1'000)), GroupReason::Unknown);
     // Who does not poll for so long is made to leave by its own client.
-    EXPECT_EQ(reasonOf(withinSessions(type, 19'000, 1'000, 11'000)), GroupReason::Unknown);
+    EXPECT_EQ(reasonOf(withinSessions(type, 19'000, 1'000, 11'000)), GroupReason::EitherTimeout);
     EXPECT_EQ(reasonOf(withinSessions(type, 19'000, 1'000, 12'000)), GroupReason::SessionTimeout);
     // Two commits are no pace.
     EXPECT_EQ(reasonOf(withinSessions(type, 19'000, 4'000)), GroupReason::Unknown);

@@ -1,7 +1,7 @@
 #include "core/text/groups/event_sentences.h"
 
+#include "core/text/groups/event_summary.h"
 #include "core/text/groups/html_report.h"
-#include "core/text/groups/rebalance_sentences.h"
 #include "tests/unit/core/groups/sources/committing_group.h"
 
 #include <gmock/gmock.h>
@@ -14,32 +14,45 @@ using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 using ::testing::Not;
 
-// A rebalance every ten seconds.
+// A rebalance every ten seconds. A member that departs without having joined was there from the start.
 class EventSentences : public ::testing::Test {
 protected:
     void add(GroupReason reason, std::uint32_t member) {
-        while (m_timeline.lanes.members.size() <= member) {
+        auto& members = m_timeline.lanes.members;
+        while (members.size() <= member) {
             MemberLane lane;
-            lane.memberId = lane.clientId = "c-" + std::to_string(m_timeline.lanes.members.size());
-            m_timeline.lanes.members.push_back(lane);
+            lane.memberId = lane.clientId = "c-" + std::to_string(members.size());
+            members.push_back(lane);
         }
         m_nowMs += 10'000;
+        std::vector<MemberInterval>& intervals = members.change(member).intervals;
+        if (reason == GroupReason::Joined || intervals.empty()) {
+            intervals.emplace_back().wasThere = reason != GroupReason::Joined;
+            intervals.back().span.fromMs = intervals.back().wasThere ? CommittingGroup::kStartMs : m_nowMs;
+        }
+        if (reason != GroupReason::Joined) {
+            intervals.back().span.toMs = m_nowMs;
+            m_timeline.incidents.push_back({.timeMs = m_nowMs, .member = MemberIndex{member}, .reason = reason});
+        }
         Rebalance rebalance;
+        rebalance.number = static_cast<std::uint32_t>(m_timeline.rebalances.size() + 1);
         rebalance.span = {.fromMs = m_nowMs, .toMs = m_nowMs + 1'000};
         RebalanceTrigger& trigger = rebalance.triggers.emplace_back();
         trigger.reason = reason;
         trigger.member = MemberIndex{member};
         m_timeline.rebalances.push_back(rebalance);
+        m_timeline.lastMs = rebalance.span.toMs;
     }
-    void deploy(std::uint32_t members, bool startsFirst) {
-        for (std::uint32_t old = 0; old < members; ++old) {
-            add(startsFirst ? GroupReason::Joined : GroupReason::Left, startsFirst ? members + old : old);
-            add(startsFirst ? GroupReason::Left : GroupReason::Joined, startsFirst ? old : members + old);
+    // Replaces the members from `first` on with the next ones.
+    void deploy(std::uint32_t members, bool startsFirst, std::uint32_t first = 0, GroupReason end = GroupReason::Left) {
+        for (std::uint32_t old = first; old < first + members; ++old) {
+            add(startsFirst ? GroupReason::Joined : end, startsFirst ? members + old : old);
+            add(startsFirst ? end : GroupReason::Joined, startsFirst ? old : members + old);
         }
     }
-    std::vector<std::string> messages() const {
+    std::vector<std::string> texts(std::string EventSentence::*text = &EventSentence::message) const {
         std::vector<std::string> all;
-        std::ranges::transform(groupEvents(m_timeline, {}), std::back_inserter(all), &EventSentence::message);
+        std::ranges::transform(groupEvents(TimelineSnapshot(m_timeline), {}), std::back_inserter(all), text);
         return all;
     }
 
@@ -53,27 +66,55 @@ TEST_F(EventSentences, ADeploymentOfAnySizeAndOrderIsOneEvent) {
             m_timeline = {};
             deploy(members, startsFirst);
             const std::string replaced = std::to_string(members) + " members were replaced one by one in ";
-            EXPECT_THAT(messages(), ElementsAre(::testing::StartsWith(replaced)));
+            EXPECT_THAT(texts(), ElementsAre(::testing::StartsWith(replaced)));
         }
     }
 }
 
-TEST_F(EventSentences, AFailureIsNeverPartOfADeployment) {
+TEST_F(EventSentences, DeploymentsThatFollowEachOtherAtOnceStayApart) {
+    for (const bool startsFirst : {false, true}) {
+        m_timeline = {};
+        deploy(4, startsFirst);
+        deploy(4, startsFirst, 4, GroupReason::SessionTimeout);
+        deploy(4, startsFirst, 8);
+        EXPECT_THAT(texts(&EventSentence::caption), ElementsAre("Deployment", "Deployment, timeouts", "Deployment"));
+        EXPECT_EQ(texts(&EventSentence::summary).at(1), "4 replaced; the old members timed out");
+    }
+}
+
+TEST_F(EventSentences, AnEventIsComparedWithThePreviousAndTheLastHarmlessOne) {
+    deploy(2, true);
+    deploy(2, true, 2, GroupReason::SessionTimeout);
+    deploy(2, true, 4, GroupReason::SessionTimeout);
+    const std::vector<EventSentence> events = groupEvents(m_timeline, {});
+    ASSERT_EQ(events.size(), 3U);
+    EXPECT_EQ(events[0].previous.value_or(ComparedEvent()).fromMs, events[1].fromMs);
+    EXPECT_EQ(events[0].lastHarmless.value_or(ComparedEvent()).fromMs, events[2].fromMs);
+    EXPECT_EQ(events[1].lastHarmless, std::nullopt);
+    EXPECT_EQ(events[2].previous, std::nullopt);
+}
+
+TEST_F(EventSentences, AFailureAfterADeploymentIsAnEventOfItsOwn) {
     deploy(2, true);
     add(GroupReason::SessionTimeout, 2);
     add(GroupReason::Joined, 4);
-    EXPECT_THAT(messages(), ElementsAre("c-4 joined.", "c-2 timed out.",
-                                        "2 members were replaced one by one in 31 s. That took 4 rebalances."));
+    EXPECT_THAT(texts(), ElementsAre("1 member was replaced in 11 s; the old member timed out.",
+                                     "2 members were replaced one by one in 31 s. That took 4 rebalances."));
+}
+
+TEST_F(EventSentences, UnknownDeparturesDoNotReassure) {
+    deploy(3, true, 0, GroupReason::Unknown);
+    EXPECT_THAT(texts(&EventSentence::summary), ElementsAre("3 replaced; the old members left or timed out"));
+    EXPECT_FALSE(groupEvents(m_timeline, {}).front().cost.longestMs.isKnown());
 }
 
 TEST_F(EventSentences, ATimeoutHasItsHarmEvenIfTheMovesAreUnknown) {
     add(GroupReason::PollTimeout, 0);
-    m_timeline.incidents.push_back({.timeMs = m_nowMs,
-                                    .member = MemberIndex{0},
-                                    .reason = GroupReason::PollTimeout,
-                                    .silentSinceMs = m_nowMs - 20'000,
-                                    .partitions = 2});
-    EXPECT_THAT(messages(), ElementsAre("c-0 stopped polling. 2 partitions were unread for at least 20 s."));
+    GroupIncident& departure = m_timeline.incidents.changeBack();
+    departure.silentSinceMs = m_nowMs - 20'000;
+    departure.partitions = 2;
+    departure.isLogged = true;
+    EXPECT_THAT(texts(), ElementsAre("c-0 stopped polling. 2 partitions paused, for at least 20 s."));
 }
 
 TEST_F(EventSentences, ScalingUpAndDownIsNoDeployment) {
@@ -81,16 +122,27 @@ TEST_F(EventSentences, ScalingUpAndDownIsNoDeployment) {
         add(reason, 1);
         add(reason, 2);
     }
-    EXPECT_THAT(messages(), ElementsAre("c-2 left.", "c-1 left.", "c-2 joined.", "c-1 joined."));
+    EXPECT_THAT(texts(&EventSentence::summary), ElementsAre("2 left in 2 rebalances", "2 joined in 2 rebalances"));
 }
 
-TEST_F(EventSentences, TheShortestFlagStillNamesAFailure) {
+TEST_F(EventSentences, NamesStayTextInTheSummary) {
     add(GroupReason::Joined, 0);
-    add(GroupReason::Joined, 1);
-    add(GroupReason::SessionTimeout, 2);
-    EXPECT_THAT(
-        rebalanceCaptions(m_timeline, 0, 2),
-        ElementsAre("c-2 timed out, 2 joined · 0 moved", "c-2 timed out, 2 joined", "c-2 timed out", "timed out"));
+    m_timeline.group = "<b>*g*</b>\n# @all";
+    m_timeline.lanes.members.change(0).clientId = "[x](y)";
+    const std::string text = summaryMarkdown(groupEventSummary(m_timeline, {}, groupEvents(m_timeline, {}), {}));
+    EXPECT_THAT(text, HasSubstr(R"(## Group \<b\>\*g\*\</b\>)"));
+    EXPECT_THAT(text, HasSubstr(R"(\[x\](y) joined.)"));
+    EXPECT_THAT(text, Not(HasSubstr("\n# ")));
+}
+
+TEST(PeakLag, ReadingsThatAreFarApartGiveALowerBound) {
+    LagHistory lags;
+    for (const auto& [timeMs, lag] : {std::pair(0, 5), {5'000, 70}, {10'000, 9}, {60'000, 3}}) {
+        lags.push_back({.group = "g", .timeMs = timeMs, .lag = lag, .partitions = {}, .problem = {}});
+    }
+    EXPECT_EQ(peakLag(lags, 0, 10'000), (Figure{70, Figure::Bound::About}));
+    EXPECT_EQ(peakLag(lags, 8'000, 60'000), (Figure{9, Figure::Bound::AtLeast}));
+    EXPECT_FALSE(peakLag(lags, 20'000, 30'000).isKnown());
 }
 
 TEST(BackwardCommits, OneJustAfterACoordinatorMovedIsNotCalledAReset) {
@@ -123,9 +175,23 @@ TEST(CoordinatorMoves, ThoseOfSeveralGroupsAreOneEventUnlessAnOutageHasThem) {
     EXPECT_EQ(brokers[1].toMs, 104'000);
 }
 
+TEST(AllGroupsInAReport, ItBeginsWithTheSummaryAndOnlyNamesQuietGroups) {
+    CommittingGroup group(1);
+    const SharedTimeline quiet = group.until(100'000);
+    group.draft().group = "reset";
+    group.mark(90'000, LaneMark::Kind::OffsetReset);
+    const std::string html =
+        htmlReport({.source = "a.bsrec", .findings = {}, .timelines = {quiet, group.until(100'000)}});
+    EXPECT_LT(html.find("Offsets were reset"), html.find("No findings"));
+    EXPECT_THAT(html, HasSubstr("No event or finding in 1 group, as far as observed: g."));
+    EXPECT_THAT(html, Not(HasSubstr("<h2>Group g</h2>")));
+    EXPECT_THAT(html, HasSubstr("<h2>Group reset</h2>"));
+}
+
 TEST(AllGroupsInAReport, BrokersAndGroupsShareAnAxisAndNamesStayText) {
     CommittingGroup group(1);
     group.timeOut(0, 50'000, 95'000);
+    group.draft().incidents.changeBack().isLogged = true;
     const SharedTimeline first = group.until(100'000);
     group.draft().group = "<img src=x>";
     Finding outage;
@@ -136,7 +202,7 @@ TEST(AllGroupsInAReport, BrokersAndGroupsShareAnAxisAndNamesStayText) {
         htmlReport({.source = "a.bsrec", .findings = {outage}, .timelines = {first, group.until(100'000)}});
     EXPECT_THAT(html,
                 HasSubstr(R"(<i class="away" style="left:20.0%;width:30.0%" title="Broker 3 was away for 30 s">)"));
-    EXPECT_THAT(html, HasSubstr(R"(<i class="silent" style="left:50.0%;width:45.0%">)"));
+    EXPECT_THAT(html, HasSubstr(R"(<i class="stalled" style="left:50.0%;width:45.0%">)"));
     EXPECT_THAT(html, HasSubstr("<td>&lt;img src=x&gt;</td>"));
     EXPECT_THAT(html, Not(HasSubstr("<img src=x>")));
 }

@@ -104,6 +104,7 @@ TEST(GroupReport, TheStoryOfARebalance) {
   Trigger            i-1 joined
   Started            10:41:07.200
   Duration           2.0 s
+  Not read           1 partition paused, for 1.9 s [1.9 partition-seconds]
   Epoch              2 → 3
   Slowest member     c-a, revocation for 1.7 s
   Evidence           __consumer_offsets-32 @ 5
@@ -141,14 +142,14 @@ TEST(GroupReport, TheWholeTimeline) {
     const Sample sample;
     const std::string report = timelineReport(sample.facts());
     EXPECT_EQ(report.substr(0, report.find("\nRebalances")),
-              "Group g (consumer), 10:41:07.000 to 10:41:14.000\n\nEvents, newest first: 2\n"
-              "  10:41:10.000 The group rebalanced for an unknown reason. The rebalance is still in progress.\n"
-              "  10:41:07.200 i-1 joined. 1 partition moved, unowned for up to 1.9 s.\n"
+              "Group g (consumer), 10:41:07.000 to 10:41:14.000\n\nEvents, newest first: 1\n"
+              "  10:41:07.200 i-1 joined. That took 2 rebalances. 1 partition paused, for at least 1.9 s.\n"
+              "               Cost: ≥ 1.9 partition-seconds, longest pause ≥ 1.9 s, 2 rebalances.\n"
               "\nMembers: 2\n  a c-a /10.0.0.1: 10:41:07.000 to "
               "now\n  b i-1 /10.0.0.2 instance i-1: history dropped\n");
     EXPECT_EQ(
         report.substr(report.find("\nPartitions")),
-        "\nPartitions temporarily unassigned: 1 of 1\n           1.9 s  orders-3\n\nViolations: 1\n  10:41:07.010 "
+        "\nPartitions not read at times: ≥ 1 of 1\n         ≥ 1.9 s  orders-3\n\nViolations: 1\n  10:41:07.010 "
         "oneOwner: orders-3: a, b\n\nObservation gaps: 1\n  10:41:12.000 to 10:41:13.000, source describe and all "
         "others: lost\n\nDropped to save memory: 4 intervals, 0 "
         "rebalances\n");
@@ -160,7 +161,7 @@ TEST(GroupReport, WhatNobodySawIsNoUnownedTime) {
     sample.lanes.blind.push_back(
         {span(400, 2000, Certainty::Blind), EventSource::Offsets, true, "records are missing"});
     const std::string report = timelineReport(sample.facts());
-    EXPECT_NE(report.find("          316 ms  orders-3\n"), std::string::npos) << report;
+    EXPECT_NE(report.find("        ≥ 300 ms  orders-3\n"), std::string::npos) << report;
 }
 
 TEST(GroupReport, RebalanceAsJson) {
@@ -252,7 +253,7 @@ TEST(GroupReport, ARealTimeline) {
     }
     const std::string report = timelineReport(facts);
     EXPECT_NE(report.find("\nRebalances: 2\n"), std::string::npos) << report;
-    EXPECT_NE(report.find("          500 ms  orders-1\n"), std::string::npos) << report;
+    EXPECT_NE(report.find("           1.0 s  orders-1\n"), std::string::npos) << report;
     EXPECT_EQ(report.find("Violations"), std::string::npos) << report;
 }
 

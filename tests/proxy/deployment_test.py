@@ -1,0 +1,126 @@
+#!/usr/bin/env python3
+"""The cost of events against the consumers' own callbacks.
+
+The recordings are of three brokers of Kafka 4.4.0. Groups of Java consumers (j2.*) and of librdkafka 2.16 (p2.*) were deployed three
+times, the second time by killing their members. One recording is of a watch, and the other has the members' own group
+requests, as a proxy saw them.
+"""
+
+import json
+import lzma
+import unittest
+from datetime import datetime
+from functools import cache
+from pathlib import Path
+
+from bscope import bscope, objects
+
+DEPLOYED = ["j2.eager", "j2.coop", "j2.new", "p2.eager", "p2.coop", "p2.new"]
+ON_THE_WIRE = ["j2.eager", "j2.new", "p2.eager", "p2.coop"]
+COMMIT_INTERVAL_S = 5
+
+
+def path_of(name):
+    return next((Path(__file__).parent / "deployments").glob(f"{name}.*"))
+
+
+@cache
+def reports(recording, *options):
+    lines = objects(bscope("groups", "watch", "--file", path_of(recording), "--report", "--format", "json", *options))
+    return {line["group"]: line for line in lines if "events" in line}
+
+
+def reported_events(recording, group, *options):
+    return reports(recording, *options)[group]["events"][::-1]
+
+
+def seconds(time):
+    return datetime.fromisoformat(time.replace("Z", "+00:00")).timestamp()
+
+
+@cache
+def true_pauses(group):
+    """The end and the length of each period in which no running consumer had a partition."""
+    with lzma.open(path_of("callbacks"), "rt") as lines:
+        callbacks = sorted((json.loads(line) for line in lines), key=lambda callback: callback["t"])
+    owners, freed, pauses = {}, {}, []
+    for callback in (one for one in callbacks if one["g"] == group):
+        if callback["e"] == "assign":
+            pauses += [(callback["t"], callback["t"] - freed.pop(partition)) for partition in callback["p"] if partition in freed]
+            owners.update(dict.fromkeys(callback["p"], callback["c"]))
+        elif callback["e"] in ("revoke", "lost", "SIGKILL", "closed"):
+            lost = callback["p"] if callback["e"] in ("revoke", "lost") else list(owners)
+            for partition in (one for one in lost if owners.get(one) == callback["c"]):
+                del owners[partition]
+                freed[partition] = callback["t"]
+    return pauses
+
+
+class DeploymentCosts(unittest.TestCase):
+    def check_figures(self, group, event):
+        lengths = [length for end, length in true_pauses(group) if seconds(event["from"]) < end <= seconds(event["to"]) + 1]
+        death_s = COMMIT_INTERVAL_S if "timed out" in event["message"] or "restarted" in event["message"] else 0
+        for key, unit, truth, slack in (("longestPauseMs", 1000, max(lengths), death_s), ("partitionSeconds", 1, sum(lengths), 0)):
+            with self.subTest(group=group, start=event["from"], figure=key):
+                figure, bound = event[key] / unit, event["bounds"].get(key)
+                if bound == "atLeast":
+                    self.assertLessEqual(figure, truth * 1.02)
+                elif bound == "atMost":
+                    self.assertGreaterEqual(figure, truth)
+                else:
+                    self.assertAlmostEqual(figure, truth, delta=truth / 5 + slack)
+
+    def deployments(self, recording, group, *options):
+        events = [event for event in reported_events(recording, group, *options) if event["kind"] == "deployment"]
+        self.assertEqual(len(events), 3, group)
+        for event in events:
+            self.check_figures(group, event)
+        return events
+
+    def test_a_watch_and_the_proxy_measure_each_protocol(self):
+        for recording, groups in (("watch", DEPLOYED), ("wire", ON_THE_WIRE)):
+            for group in groups:
+                events = self.deployments(recording, group)
+                self.assertEqual([event["severity"] for event in events], ["note", "warning", "note"], group)
+                self.assertEqual([event["bounds"].keys() - {"peakLag"} for event in events], [set()] * 3, group)
+
+    def test_polls_alone_give_bounds_that_hold(self):
+        for group in ("j2.eager", "j2.coop", "p2.eager", "p2.coop"):
+            for event in self.deployments("watch", group, "--source", "describe"):
+                self.assertEqual(event["bounds"]["partitionSeconds"], "atLeast")
+                self.assertIn("left or timed out", event["message"])
+
+    def test_an_outage_and_a_static_member_count_from_the_last_sign_of_life(self):
+        for recording in ("watch", "wire"):
+            stops = reported_events(recording, "p2.out")[1:]
+            self.assertEqual([event["kind"] for event in stops], ["outage", "restart"])
+            for event in stops:
+                self.check_figures("p2.out", event)
+            self.check_figures("p2.static", reported_events(recording, "p2.static")[1])
+
+    def test_an_event_has_one_warning_that_lists_its_members(self):
+        findings = objects(bscope("findings", path_of("watch"), "--format", "json"))
+        warnings = [one for one in findings if one["severity"] != "note"]
+        self.assertEqual(sorted(one["subject"]["group"] for one in warnings), sorted([*DEPLOYED, "p2.out"]))
+        message = next(one["message"] for one in warnings if one["subject"]["group"] == "p2.coop")
+        self.assertRegex(message, r"^6 members timed out in a deployment, leaving 45 partitions unread .*: (coop-\S+ ?){6}")
+
+    def test_an_eager_rebalance_that_waits_for_the_dead_stops_every_partition(self):
+        (event,) = reported_events("killed-deployment", "checkout.order-enricher")
+        self.assertEqual((event["kind"], event["pausedPartitions"]), ("deployment", 120))
+        self.assertAlmostEqual(event["longestPauseMs"], 62_000, delta=5_000)
+        self.assertAlmostEqual(event["partitionSeconds"], 5_903, delta=5_903 / 5)
+
+    def test_a_poll_that_says_stable_ends_a_rebalance(self):
+        last = reported_events("polled-rebalance", "billing.invoice-exporter")[-1]
+        self.assertLess(seconds(last["to"]) - seconds(last["from"]), 2)
+
+    def test_markdown_has_the_events_oldest_first_with_their_comparisons(self):
+        text = bscope("groups", "watch", "p2.eager", "--file", path_of("watch"), "--report", "--format", "markdown").stdout
+        titles = [line.rsplit(": ", 1)[1] for line in text.splitlines() if line.startswith("- **")]
+        self.assertEqual(titles, ["Start**", "Deployment**", "Deployment, timeouts** (warning)", "Deployment**"])
+        self.assertRegex(text, r"It cost [56]\.\d times as much as the deployment of 08:50:40\.")
+
+
+if __name__ == "__main__":
+    unittest.main()
