@@ -36,6 +36,10 @@ CORRECTED = {
     "findings-min-isr[2].firstTime": "2026-12-31T23:40:22.535Z",
     "findings-min-isr[2].episodes[0].from": "2026-12-31T23:40:22.535Z",
     **{f"findings-min-isr[{index}].blockingRecords": [] for index in range(3, 7)},
+    # Related rebalances are one event, and its timeouts one finding.
+    "groups-watch-classic[31].events": [{"from": "2026-11-30T16:14:28.849Z"}, {"from": "2026-11-30T16:14:13.669Z"}],
+    "groups-watch-logs[32].events": [{}, {"from": "2026-12-28T20:41:02.137Z"}, {"from": "2026-12-28T20:40:24.037Z"}],
+    "findings-outage": [{}, {}, {}, {"code": "COMMIT_REJECTED"}, {"code": "SESSION_TIMEOUT"}, {"code": "RECORDS_REPEATED"}],
     "groups-watch-lag[16].lag.partitions[0].writeRate": None,
 }
 API_VERSIONS_FRAME = "0000001b00120003000000010006726561646d65000564656d6f04312e3000"

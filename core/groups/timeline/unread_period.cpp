@@ -3,12 +3,21 @@
 #include <algorithm>
 
 namespace brokerscope {
+namespace {
+
+// A stop is harmless, and must not hide the long rebalance that ended with it.
+bool isStopAfterStall(const UnreadPeriod& before, const UnreadPeriod& after) {
+    return after.cause == UnreadCause::NoMembers && before.cause < UnreadCause::Absence &&
+           before.toMs == after.fromMs && before.toMs - before.fromMs >= kMinHarmfulPauseMs;
+}
+
+}  // namespace
 
 std::vector<UnreadPeriod> joinedPeriods(std::vector<UnreadPeriod> periods) {
     std::ranges::stable_sort(periods, {}, &UnreadPeriod::fromMs);
     std::vector<UnreadPeriod> joined;
     for (const UnreadPeriod& period : periods) {
-        if (joined.empty() || joined.back().toMs < period.fromMs) {
+        if (joined.empty() || joined.back().toMs < period.fromMs || isStopAfterStall(joined.back(), period)) {
             joined.push_back(period);
             continue;
         }

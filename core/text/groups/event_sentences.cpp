@@ -132,6 +132,23 @@ std::string ongoingSentence(const LagEpisode& episode) {
     }
 }
 
+// "orders-3 stuck at offset 50", "Lag grew in 6 partitions"
+std::string episodeSummary(const LagEpisode& episode) {
+    if (episode.state == LagState::Stopped) {
+        return "Stopped while records waited";
+    }
+    const std::size_t count = episode.partitionCount();
+    const LagEpisode::Part& longest = episode.longestPart();
+    const std::string where = count == 1 ? longest.name() : countLabel(count, "partition");
+    if (episode.state == LagState::Stuck && count == 1) {
+        return fmt::format("{} stuck at offset {}", where, longest.unreadOffset);
+    }
+    if (episode.state == LagState::Growing) {
+        return fmt::format("Lag {} in {}", episode.isOngoing() ? "growing" : "grew", where);
+    }
+    return fmt::format("{} {}", where, lagVerdict(episode.state));
+}
+
 // Sets its cost, and moves its start to where its partitions were last read.
 void addEpisodeCost(const TimelineSnapshot& timeline, const GroupLag& lag, const LagEpisode& episode,
                     EventSentence& event) {
@@ -147,6 +164,7 @@ void addEpisodeCost(const TimelineSnapshot& timeline, const GroupLag& lag, const
     if (!periods.empty()) {
         event.cost = sum.cost();
     }
+    event.summary = episodeSummary(episode);
     if (episode.state == LagState::Stopped) {
         event.kind = EventKind::Outage;
         event.caption = "Outage";

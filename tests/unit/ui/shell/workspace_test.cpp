@@ -368,6 +368,16 @@ TEST_F(OneWorkspace, AViewOfVersion9Opens) {
     EXPECT_THAT(over->pastText(), ::testing::EndsWith("stopped for 4 min 34 s; the lag reached 2489"));
 }
 
+TEST_F(OneWorkspace, AViewOfVersion10Opens) {
+    openTimelines(m_window, {inProject("tests/unit/ui/shell/view-10.bsrec.xz")});
+    m_workspace.go({Page::Groups, {QStringLiteral("checkout.order-enricher")}});
+    const std::vector<EventSentence> events = groupEvents(*m_groups.timeline().shown(), {});
+    ASSERT_EQ(events.size(), 1U);
+    EXPECT_EQ(events[0].caption, "Deployment, timeouts");
+    EXPECT_EQ(events[0].cost.partitionMs.bound, Figure::Bound::About);
+    EXPECT_NEAR(static_cast<double>(events[0].cost.partitionMs.value), 5'903'000, 5'903'000 / 5.0);
+}
+
 TEST_F(OneWorkspace, ATaskHasOneRowWithItsLagInEitherProtocol) {
     openTimelines(m_window, {inProject("tests/proxy/scenarios/lag-streams-watch.bsrec.zst")});
     for (const char* group : {"views-new", "views-old"}) {

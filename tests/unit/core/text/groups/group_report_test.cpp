@@ -161,7 +161,7 @@ TEST(GroupReport, WhatNobodySawIsNoUnownedTime) {
     sample.lanes.blind.push_back(
         {span(400, 2000, Certainty::Blind), EventSource::Offsets, true, "records are missing"});
     const std::string report = timelineReport(sample.facts());
-    EXPECT_NE(report.find("        ≥ 300 ms  orders-3\n"), std::string::npos) << report;
+    EXPECT_NE(report.find("        ≥ 100 ms  orders-3\n"), std::string::npos) << report;
 }
 
 TEST(GroupReport, RebalanceAsJson) {
