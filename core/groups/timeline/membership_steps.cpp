@@ -131,7 +131,6 @@ std::vector<MembershipStep> addDepartures(const TimelineSnapshot& timeline, std:
             step = &restarts.emplace_back(MembershipStep{.fromMs = incident.timeMs,
                                                          .toMs = assignedMs(timeline, successor, incident.timeMs),
                                                          .firstChangeMs = incident.timeMs,
-                                                         .rebalance = firstEndingAfter(rebalances, incident.timeMs),
                                                          .isRebalance = false,
                                                          .joined = {successor}});
         }
@@ -159,9 +158,16 @@ std::vector<MembershipStep> membershipSteps(const TimelineSnapshot& timeline) {
     }
     const Presences presences = addJoins(timeline, steps);
     const std::vector<MembershipStep> restarts = addDepartures(timeline, steps);
+    // Rebalances keep their order even if a clock went back, because a run is a range of them.
+    for (std::size_t position = 1; position < steps.size(); ++position) {
+        steps[position].toMs = std::max(steps[position].toMs, steps[position - 1].toMs);
+    }
     steps.insert(steps.end(), restarts.begin(), restarts.end());
     std::ranges::stable_sort(steps, {}, &MembershipStep::toMs);
+    std::size_t nextRebalance = 0;
     for (MembershipStep& step : steps) {
+        step.rebalance = nextRebalance;
+        nextRebalance += step.isRebalance ? 1 : 0;
         step.membersBefore = presences.countBefore(step.firstChangeMs);
     }
     return steps;

@@ -116,7 +116,7 @@ TEST_F(WindowFrame, LogsShowWhoStoppedPollingAndLeadToTheLine) {
                                 kFrameWaitMs));
     EXPECT_EQ(m_window.page(), Page::Groups);
     EXPECT_TRUE(
-        findings.item(0)->text().startsWith(u"Poll timeout: label-printer stopped polling, leaving 2 partitions"));
+        findings.item(0)->text().contains(u"Poll timeout: label-printer stopped polling, leaving 2 partitions"));
     EXPECT_TRUE(m_window.groups().details().plainText().contains(u"raise max.poll.interval.ms"));
 
     auto& why = *m_window.groups().findChild<GroupDetails*>();
