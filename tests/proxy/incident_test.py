@@ -69,7 +69,7 @@ class Events(unittest.TestCase):
 
     def test_a_group_that_was_empty_in_between_was_not_deployed(self):
         said = " ".join(sentences("scene-slow-revocation", "reports"))
-        self.assertRegex(said, "returned without its offsets.*was deleted.*All 2 members left")
+        self.assertRegex(said, "returned without its offsets.*was deleted.*Both members left")
         self.assertNotIn("replaced", said)
 
     def test_events_are_plain_sentences_with_the_newest_first(self):

@@ -75,6 +75,10 @@ std::string comparisonWith(const EventSentence& event, const ComparedEvent& othe
 
 }  // namespace
 
+std::string allLabel(std::size_t count, std::string_view noun) {
+    return count == 2 ? fmt::format("Both {}s", noun) : "All " + countLabel(count, noun);
+}
+
 std::string pauseLabel(const Figure& ms) {
     return marked(ms, ms.value == 0 ? "0 s" : pauseDuration(ms.value));
 }
@@ -114,7 +118,7 @@ std::string pauseHeadline(const TimelineSnapshot& timeline, const UnreadCost& co
         subject = "Up to " + subject;
     } else if (count > 1 && count == unreadPartitions(timeline)->partitionCount() &&
                cost.partitions.bound == Figure::Bound::About) {
-        subject = "All " + subject;
+        subject = allLabel(count, noun);
     }
     std::string_view bound = count > 1 ? "up to " : "";
     if (cost.longestMs.bound != Figure::Bound::About) {

@@ -10,6 +10,8 @@ namespace brokerscope {
 std::string pauseLabel(const Figure& ms);                      // "62 s", "≥ 4.0 s"
 std::string partitionSecondsLabel(const Figure& partitionMs);  // "5,903"
 std::string countFigureLabel(const Figure& count);             // "4,875"
+// "Both members", "All 16 members"
+std::string allLabel(std::size_t count, std::string_view noun);
 // Whether no partition can have paused.
 bool isFree(const UnreadCost& cost);
 

@@ -121,7 +121,7 @@ RunTexts loopTexts(const RebalanceRun& run, const std::string& duration) {
 RunTexts stopTexts(const TimelineSnapshot& timeline, const RebalanceRun& run) {
     const bool isOne = run.departures.size() == 1;
     const std::string who = isOne ? shortMemberName(timeline.lanes, run.departures.front().member)
-                                  : fmt::format("All {} members", run.departures.size());
+                                  : allLabel(run.departures.size(), "member");
     std::string went = departureClause(run, who);
     if (!went.starts_with(who)) {
         went = went.empty() ? who + " left" : fmt::format("{} departed, of which {}", who, went);

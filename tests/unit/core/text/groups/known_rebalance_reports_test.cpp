@@ -18,11 +18,11 @@ std::string reportOf(const std::vector<GroupEvent>& events) {
 TEST(KnownRebalanceReports, E10OnTheWire) {
     EXPECT_EQ(reportOf(classicOnTheWire()), R"(Group g (classic), 03:01:40.000 to 03:02:10.000
 
-Events, newest first: 4
-  03:02:10.000 h-consumer-A left. The group became empty.
-  03:02:00.000 h-consumer-B left. 3 partitions moved, unowned for up to 2.6 s.
-  03:01:49.500 h-consumer-B joined and took orders 3-5, unowned for up to 32 ms.
-  03:01:40.000 h-consumer-A joined and took orders 0-5.
+Events, newest first: 2
+  03:02:00.000 Both members left. The group became empty. All 6 partitions paused, for up to 2.6 s.
+               Cost: 7.8 partition-seconds, longest pause 2.6 s, 2 rebalances.
+  03:01:40.000 2 members joined. That took 2 rebalances. All 6 partitions paused, for up to 32 ms.
+               Cost: 0.2 partition-seconds, longest pause 32 ms, 2 rebalances.
 
 Members: 2
   A h-consumer-A : 03:01:40.000 to 03:02:10.000
@@ -44,6 +44,7 @@ Rebalance 2
   Trigger            h-consumer-B joined
   Started            03:01:49.500
   Duration           2.5 s
+  Not read           All 6 partitions paused, for up to 32 ms [0.2 partition-seconds]
   Generation         1 → 2
   Protocol           Eager (all partitions revoked)
   Slowest member     h-consumer-A, awaiting notice (next heartbeat) for 2.5 s
@@ -59,6 +60,7 @@ Rebalance 3
   Trigger            h-consumer-B left
   Started            03:02:00.000
   Duration           2.6 s
+  Not read           All 6 partitions paused, for up to 2.6 s [7.8 partition-seconds]
   Generation         2 → 3
   Protocol           Eager (all partitions revoked)
   Slowest member     h-consumer-A, awaiting notice (next heartbeat) for 2.5 s
@@ -80,7 +82,7 @@ Rebalance 4
   Moves              6 moved
                      h-consumer-A → unassigned: orders-0, orders-1, orders-2, orders-3, orders-4, orders-5
 
-Partitions temporarily unassigned: 6 of 6
+Partitions not read at times: 6 of 6
            2.6 s  orders-3
            2.6 s  orders-4
            2.6 s  orders-5
@@ -93,11 +95,11 @@ Partitions temporarily unassigned: 6 of 6
 TEST(KnownRebalanceReports, E10InRecords) {
     EXPECT_EQ(reportOf(classicInRecords()), R"(Group g (classic), 03:01:40.000 to 03:02:10.001
 
-Events, newest first: 4
-  03:02:10.001 h-consumer-A left or timed out. The group became empty.
-  03:02:02.595 h-consumer-B left or timed out. 3 partitions moved.
-  03:01:52.034 h-consumer-B joined and took orders 3-5.
-  03:01:43.000 h-consumer-A joined and took orders 0-5.
+Events, newest first: 2
+  03:02:02.595 Both members left or timed out. The group became empty. 3 partitions paused, for at least 3 ms.
+               Cost: ≥ 0 partition-seconds, longest pause ≥ 3 ms, 2 rebalances.
+  03:01:43.000 2 members joined. That took 2 rebalances. 6 partitions paused, for at least 16 ms.
+               Cost: ≥ 0 partition-seconds, longest pause ≥ 16 ms, 2 rebalances.
 
 Members: 2
   A h-consumer-A : 03:01:43.010 to 03:02:10.001
@@ -117,6 +119,7 @@ Rebalance 2
   Trigger            h-consumer-B joined
   Started            03:01:52.034
   Duration           at least 16 ms
+  Not read           6 partitions paused, for at least 16 ms [≥ 0 partition-seconds]
   Generation         1 → 2
   Protocol           Eager (all partitions revoked)
   Evidence           __consumer_offsets-18 @ 3
@@ -126,6 +129,7 @@ Rebalance 3
   Trigger            h-consumer-B left or timed out
   Started            03:02:02.595
   Duration           at least 3 ms
+  Not read           3 partitions paused, for at least 3 ms [≥ 0 partition-seconds]
   Generation         2 → 3
   Protocol           Eager (all partitions revoked)
   Evidence           __consumer_offsets-18 @ 4
@@ -141,19 +145,24 @@ Rebalance 4
   Moves              6 moved
                      h-consumer-A → unassigned: orders-0, orders-1, orders-2, orders-3, orders-4, orders-5
 
-Partitions temporarily unassigned: 0 of 6
-  moves with unknown unassigned time: 6
+Partitions not read at times: ≥ 6 of 6
+         ≥ 19 ms  orders-0
+         ≥ 19 ms  orders-1
+         ≥ 19 ms  orders-2
+         ≥ 16 ms  orders-3
+         ≥ 16 ms  orders-4
+         ≥ 16 ms  orders-5
 )");
 }
 
 TEST(KnownRebalanceReports, E11) {
     EXPECT_EQ(reportOf(consumerInRecords()), R"(Group g (consumer), 03:01:40.000 to 03:02:30.000
 
-Events, newest first: 4
-  03:02:30.000 h-consumer-A left or timed out. The group became empty.
-  03:02:20.000 h-consumer-B left or timed out. 3 partitions moved, unowned for up to 300 ms.
-  03:02:00.000 h-consumer-B joined and took orders 3-5, unowned for up to 184 ms.
-  03:01:40.000 h-consumer-A joined and took orders 0-5.
+Events, newest first: 2
+  03:02:20.000 Both members left or timed out. The group became empty. Up to 6 partitions paused, for at most 14 s.
+               Cost: ≤ 100 partition-seconds, longest pause ≤ 14 s, 2 rebalances.
+  03:01:40.000 2 members joined. That took 2 rebalances. 3 partitions paused, for up to 5.1 s.
+               Cost: 16 partition-seconds, longest pause 5.1 s, 2 rebalances.
 
 Members: 2
   A h-consumer-A : 03:01:40.000 to 03:02:30.000
@@ -175,6 +184,7 @@ Rebalance 2
   Trigger            h-consumer-B joined
   Started            03:02:00.000
   Duration           6.6 s
+  Not read           3 partitions paused, for up to 5.1 s [16 partition-seconds]
   Epoch              2 → 3
   Slowest member     h-consumer-A, revocation for 5.0 s
   Evidence           __consumer_offsets-18 @ 2
@@ -188,6 +198,7 @@ Rebalance 3
   Trigger            h-consumer-B left or timed out
   Started            03:02:20.000
   Duration           300 ms
+  Not read           3 partitions paused, for at most 14 s [≤ 41 partition-seconds]
   Epoch              3 → 4
   Slowest member     h-consumer-A, awaiting assignment for 0 ms
   Evidence           __consumer_offsets-18 @ 7
@@ -205,10 +216,13 @@ Rebalance 4
   Moves              6 moved
                      h-consumer-A → unassigned: orders-0, orders-1, orders-2, orders-3, orders-4, orders-5
 
-Partitions temporarily unassigned: 3 of 6
-          484 ms  orders-3
-          484 ms  orders-4
-          484 ms  orders-5
+Partitions not read at times: ≤ 6 of 6
+          ≤ 29 s  orders-3
+          ≤ 29 s  orders-4
+          ≤ 29 s  orders-5
+         ≤ 9.7 s  orders-0
+         ≤ 9.7 s  orders-1
+         ≤ 9.7 s  orders-2
 )");
 }
 
@@ -220,6 +234,7 @@ Rebalance 2
   Trigger            h-consumer-B joined
   Started            03:02:00.000
   Duration           12 s
+  Not read           3 partitions paused, for up to 10 s [30 partition-seconds]
   Epoch              2 → 3
   Slowest member     h-consumer-B, awaiting assignment for 5.1 s
   Evidence           __consumer_offsets-18 @ 2
@@ -230,7 +245,7 @@ Rebalance 2
   Moves              3 moved
                      h-consumer-A → h-consumer-B: orders-3, orders-4, orders-5, unassigned for 5.1 s
 )"));
-    EXPECT_THAT(report, ::testing::HasSubstr("unassigned: 3 of 6\n           5.4 s  orders-3\n"));
+    EXPECT_THAT(report, ::testing::HasSubstr("not read at times: ≤ 6 of 6\n          ≤ 29 s  orders-3\n"));
     EXPECT_THAT(report, ::testing::Not(::testing::HasSubstr("Violations")));
 }
 
