@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """The cost of events against the consumers' own callbacks.
 
-The recordings are of three brokers of Kafka 4.4.0. Groups of Java consumers (j2.*) and of librdkafka 2.16 (p2.*) were deployed three
-times, the second time by killing their members. One recording is of a watch, and the other has the members' own group
-requests, as a proxy saw them.
+The recordings are of three brokers of Kafka 4.4.0. Groups of Java consumers (j2.*) and of librdkafka 2.16 (p2.*)
+were deployed three times, the second time by killing their members. One recording is of a watch, and the other has
+the members' own group requests, as a proxy saw them.
 """
 
 import json
@@ -60,7 +60,8 @@ class DeploymentCosts(unittest.TestCase):
     def check_figures(self, group, event):
         lengths = [length for end, length in true_pauses(group) if seconds(event["from"]) < end <= seconds(event["to"]) + 1]
         death_s = COMMIT_INTERVAL_S if "timed out" in event["message"] or "restarted" in event["message"] else 0
-        for key, unit, truth, slack in (("longestPauseMs", 1000, max(lengths), death_s), ("partitionSeconds", 1, sum(lengths), 0)):
+        figures = (("longestPauseMs", 1000, max(lengths), death_s), ("partitionSeconds", 1, sum(lengths), 0))
+        for key, unit, truth, slack in figures:
             with self.subTest(group=group, start=event["from"], figure=key):
                 figure, bound = event[key] / unit, event["bounds"].get(key)
                 if bound == "atLeast":
@@ -110,6 +111,12 @@ class DeploymentCosts(unittest.TestCase):
         self.assertEqual((event["kind"], event["pausedPartitions"]), ("deployment", 120))
         self.assertAlmostEqual(event["longestPauseMs"], 62_000, delta=5_000)
         self.assertAlmostEqual(event["partitionSeconds"], 5_903, delta=5_903 / 5)
+
+    def test_partitions_that_paused_in_turn_are_told_from_a_full_stop(self):
+        messages = [event["message"] for group in ("p2.coop", "p2.new") for event in self.deployments("watch", group)]
+        self.assertTrue([message for message in messages if " at once, " in message], messages)
+        for event in self.deployments("watch", "p2.eager"):
+            self.assertNotIn(" at once, ", event["message"])
 
     def test_a_poll_that_says_stable_ends_a_rebalance(self):
         last = reported_events("polled-rebalance", "billing.invoice-exporter")[-1]

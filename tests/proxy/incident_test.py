@@ -65,7 +65,7 @@ class Groups(unittest.TestCase):
 
 class Events(unittest.TestCase):
     def test_a_deployment_is_one_event(self):
-        self.assertRegex(sentences("scene-recreated-topic", "catalog")[1], "^3 members were replaced one by one in 1 min 15 s")
+        self.assertRegex(sentences("scene-recreated-topic", "catalog")[1], "^3 members were replaced one by one in 75 s")
 
     def test_a_group_that_was_empty_in_between_was_not_deployed(self):
         said = " ".join(sentences("scene-slow-revocation", "reports"))

@@ -67,6 +67,9 @@ struct RebalanceTrigger {
     std::int64_t lastAliveMs = -1;  // of a member that timed out: its last heartbeat or commit; -1: unknown
 };
 
+// A rebalance keeps no more triggers than this.
+inline constexpr std::size_t kMaxRebalanceTriggers = 100;
+
 // From the first sign that the assignment is to change until every member has its part, or until the next one begins.
 //   classic   out of Stable or Empty until Stable or Empty again; a cooperative one that moves partitions takes two
 //             generations and is one rebalance

@@ -366,7 +366,7 @@ void RebalanceTracker::attachTriggers() {
     }
     Rebalance& rebalance = edit();
     std::erase_if(rebalance.triggers, isUnknown);
-    const std::size_t room = kMostTriggers - std::min(kMostTriggers, rebalance.triggers.size());
+    const std::size_t room = kMaxRebalanceTriggers - std::min(kMaxRebalanceTriggers, rebalance.triggers.size());
     found.resize(std::min(found.size(), room));
     rebalance.triggers.insert(rebalance.triggers.end(), found.begin(), found.end());
     // Unlike the other weak hints, a failed poll is no change of the group, so any later trigger comes before it.

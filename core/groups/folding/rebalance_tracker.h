@@ -14,7 +14,6 @@ public:
     static constexpr std::int64_t kFoldMs = 3'000;
     // How much later than a look the record may be written that the look already showed: clocks differ.
     static constexpr std::int64_t kClocksDifferMs = 1'000;
-    static constexpr std::size_t kMostTriggers = 100;
     static constexpr std::size_t kMostPhases = 100'000;
 
     RebalanceTracker(TimelineState& state, TriggerFinder& triggers) : m_state(state), m_triggers(triggers) {}

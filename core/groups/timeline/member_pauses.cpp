@@ -174,6 +174,14 @@ void addEagerPauses(const TimelineSnapshot& timeline, MemberPauses& pauses) {
     }
 }
 
+UnreadPeriod absenceOf(const MemberInterval& away) {
+    UnreadPeriod absence = UnreadPeriod::exact(away.span.fromMs, away.span.toMs, UnreadCause::Absence);
+    if (away.evidence.source == EventSource::Describe) {
+        absence.earliestMs -= away.span.doubtMs;
+    }
+    return absence;
+}
+
 }  // namespace
 
 MemberPauses memberPauses(const TimelineSnapshot& timeline) {
@@ -197,10 +205,7 @@ MemberPauses memberPauses(const TimelineSnapshot& timeline) {
         std::vector<UnreadPeriod>& own = pauses.ofMembers[member];
         for (const MemberInterval& interval : members[member].intervals) {
             if (interval.isAway) {
-                own.push_back(UnreadPeriod::exact(interval.span.fromMs, interval.span.toMs, UnreadCause::Absence));
-                if (interval.evidence.source == EventSource::Describe) {
-                    own.back().earliestMs -= interval.span.doubtMs;
-                }
+                own.push_back(absenceOf(interval));
             }
         }
         for (UnreadPeriod& pause : own) {

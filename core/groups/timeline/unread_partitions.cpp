@@ -156,6 +156,15 @@ bool UnreadPartitions::isKnown(std::int64_t fromMs, std::int64_t toMs) const {
     return span == m_unknown.end() || span->fromMs > toMs;
 }
 
+std::size_t UnreadPartitions::peakWithin(std::int64_t fromMs, std::int64_t toMs) const {
+    auto step = std::ranges::upper_bound(m_steps, fromMs, {}, &UnreadStep::timeMs);
+    std::int32_t peak = step == m_steps.begin() ? 0 : std::prev(step)->partitions;
+    for (; step != m_steps.end() && step->timeMs <= toMs; ++step) {
+        peak = std::max(peak, step->partitions);
+    }
+    return static_cast<std::size_t>(peak);
+}
+
 UnreadCost UnreadPartitions::costWithin(std::int64_t fromMs, std::int64_t toMs) const {
     UnreadSum sum;
     for (const UnreadPeriod& period : endingIn(fromMs, kStillGoing)) {

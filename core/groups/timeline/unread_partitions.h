@@ -38,6 +38,8 @@ public:
     bool isKnown(std::int64_t fromMs, std::int64_t toMs) const;
     // Of the part of each period within [fromMs, toMs]. Neither is kStillGoing.
     UnreadCost costWithin(std::int64_t fromMs, std::int64_t toMs) const;
+    // The most partitions that were not read at one time within [fromMs, toMs].
+    std::size_t peakWithin(std::int64_t fromMs, std::int64_t toMs) const;
 
 private:
     void index();

@@ -107,7 +107,7 @@ bool isFree(const UnreadCost& cost) {
     return cost.partitions.bound == Figure::Bound::About && cost.partitions.value == 0;
 }
 
-std::string pauseHeadline(const TimelineSnapshot& timeline, const UnreadCost& cost) {
+std::string pauseHeadline(const TimelineSnapshot& timeline, const UnreadCost& cost, std::size_t peak) {
     if (!cost.longestMs.isKnown() || cost.longestMs.value == 0) {
         return {};
     }
@@ -124,7 +124,9 @@ std::string pauseHeadline(const TimelineSnapshot& timeline, const UnreadCost& co
     if (cost.longestMs.bound != Figure::Bound::About) {
         bound = cost.longestMs.bound == Figure::Bound::AtLeast ? "at least " : "at most ";
     }
-    return fmt::format("{} paused, for {}{}", subject, bound, pauseDuration(cost.longestMs.value));
+    const bool isInTurn = peak > 0 && 2 * peak <= count && cost.partitionMs.bound == Figure::Bound::About;
+    const std::string atOnce = isInTurn ? fmt::format(" at most {} at once,", peak) : "";
+    return fmt::format("{} paused,{} for {}{}", subject, atOnce, bound, pauseDuration(cost.longestMs.value));
 }
 
 std::string costLine(const EventSentence& event) {

@@ -16,7 +16,8 @@ std::string allLabel(std::size_t count, std::string_view noun);
 bool isFree(const UnreadCost& cost);
 
 // "All 120 partitions paused, for up to 62 s", without a full stop. Empty: none did, or that is unknown.
-std::string pauseHeadline(const TimelineSnapshot& timeline, const UnreadCost& cost);
+// `peak` is the most that paused at once, or 0; it is named if that was at most half of them.
+std::string pauseHeadline(const TimelineSnapshot& timeline, const UnreadCost& cost, std::size_t peak = 0);
 // "Cost: 5,903 partition-seconds, longest pause 62 s, 17 rebalances, peak lag 4,875." Empty: it has no figure.
 std::string costLine(const EventSentence& event);
 // "It cost 5.8 times as much as the deployment of 10:20:34." Empty: there is nothing to compare it with.

@@ -78,11 +78,18 @@ EventSummary groupEventSummary(const TimelineSnapshot& timeline, const GroupLag&
     summary.notes.push_back(fmt::format("{} to {}.", dateTimeText(fromMs, options), dateTimeText(toMs, options)));
     const auto unread = unreadWithLag(timeline, lag);
     const UnreadCost cost = unread->costWithin(fromMs, toMs);
-    if (cost.partitionMs.isKnown() && within.size() != 1) {
-        summary.notes.push_back(isFree(cost) ? "No rebalance or departure paused a partition."
-                                             : fmt::format("{}. In all, that cost {} partition-seconds.",
-                                                           pauseHeadline(timeline, cost),
-                                                           partitionSecondsLabel(cost.partitionMs)));
+    const bool cutsEvent = std::ranges::any_of(within, [&period](const EventSentence& event) {
+        return event.fromMs < period.fromMs || event.toMs > period.toMs;
+    });
+    if (cost.partitionMs.isKnown() && (within.size() != 1 || cutsEvent)) {
+        summary.notes.push_back(isFree(cost)
+                                    ? "No rebalance or departure paused a partition."
+                                    : fmt::format("{}. In all, that cost {} partition-seconds.",
+                                                  pauseHeadline(timeline, cost, unread->peakWithin(fromMs, toMs)),
+                                                  partitionSecondsLabel(cost.partitionMs)));
+    }
+    if (cutsEvent) {
+        summary.notes.emplace_back("An event that reaches beyond this period is listed with its whole cost.");
     }
     if (!unread->isKnown(fromMs, toMs) || unread->partitionCount() == 0) {
         summary.notes.emplace_back("The sources do not show all owners and pauses of this period.");

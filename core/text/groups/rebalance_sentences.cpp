@@ -39,7 +39,9 @@ struct TriggerGroup {
     std::set<MemberIndex> members = {};
     std::size_t count = 0;
     bool isInferred = false;
+    bool isIncomplete = false;  // further triggers were not kept
 
+    std::string countText() const { return fmt::format("{}{}", isIncomplete ? "≥ " : "", members.size()); }
     std::string label() const { return std::string(reasonLabel(reason, isOfMembers)); }
 };
 
@@ -53,6 +55,7 @@ void addTriggerGroups(std::vector<TriggerGroup>& groups, const Rebalance& rebala
         TriggerGroup& group = known != groups.end() ? *known : groups.emplace_back(key);
         group.members.insert(trigger.member);
         ++group.count;
+        group.isIncomplete = group.isIncomplete || rebalance.triggers.size() >= kMaxRebalanceTriggers;
         group.isInferred = group.isInferred || trigger.certainty == Certainty::Inferred;
     }
 }
@@ -82,9 +85,9 @@ std::string triggerClause(const GroupLanes& lanes, const TriggerGroup& group) {
     std::string clause(kGroupClauses.at(reason));
     if (group.members.size() > 1) {
         const bool hasOwnVerb = !kMemberVerbs.at(reason).empty();
-        clause = fmt::format("{} members {}", group.members.size(), hasOwnVerb ? "rejoined" : group.label());
+        clause = fmt::format("{} members {}", group.countText(), hasOwnVerb ? "rejoined" : group.label());
         if (group.reason == GroupReason::Fenced) {
-            clause = fmt::format("{} members were fenced", group.members.size());
+            clause = fmt::format("{} members were fenced", group.countText());
         }
     } else if (group.isOfMembers) {
         const std::string verb(kMemberVerbs.at(reason));
@@ -224,8 +227,8 @@ std::string triggerSentence(const TimelineSnapshot& timeline, std::size_t first,
 std::string triggerSummary(const TimelineSnapshot& timeline, std::size_t first, std::size_t last) {
     std::vector<std::string> named;
     for (const TriggerGroup& group : triggerGroups(rebalancesAt(timeline, first, last))) {
-        const std::string who = group.members.size() == 1 ? shortMemberName(timeline.lanes, *group.members.begin())
-                                                          : std::to_string(group.members.size());
+        const std::string who =
+            group.members.size() == 1 ? shortMemberName(timeline.lanes, *group.members.begin()) : group.countText();
         if (group.isOfMembers) {
             named.push_back(who + ' ' + group.label());
         } else {

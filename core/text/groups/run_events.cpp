@@ -136,7 +136,7 @@ RunTexts stopTexts(const TimelineSnapshot& timeline, const RebalanceRun& run) {
 
 RunTexts textsOf(const TimelineSnapshot& timeline, const RebalanceRun& run) {
     const bool hasDuration = run.toMs != kStillGoing && !isUndated(run.fromMs);
-    const std::string duration = hasDuration ? " in " + roundedDuration(run.toMs - run.fromMs) : "";
+    const std::string duration = hasDuration ? " in " + pauseLabel({run.toMs - run.fromMs, Figure::Bound::About}) : "";
     const std::size_t last = run.firstRebalance + run.rebalances - 1;
     if (run.isLoop) {
         return loopTexts(run, duration);
@@ -148,11 +148,19 @@ RunTexts textsOf(const TimelineSnapshot& timeline, const RebalanceRun& run) {
     if (isReplacement && (run.rebalances != 1 || run.kind == EventKind::Deployment)) {
         return replacementTexts(timeline, run, duration);
     }
+    const std::string count = countLabel(run.rebalances, "rebalance");
+    // The triggers do not name that many members.
+    if (run.joined + run.departures.size() >= kMaxRebalanceTriggers && !isReplacement && run.failures() == 0) {
+        std::string change = fmt::format("{} members joined", run.joined);
+        if (!run.departures.empty()) {
+            change = fmt::format("{} members departed", run.departures.size());
+        }
+        return {change + " in " + count, fmt::format("{}. That took {}.", change, count)};
+    }
     const std::string triggers = triggerSummary(timeline, run.firstRebalance, last);
     if (run.rebalances == 1) {
         return {triggers, rebalanceSentence(timeline, run.firstRebalance)};
     }
-    const std::string count = countLabel(run.rebalances, "rebalance");
     return {triggers + " in " + count,
             fmt::format("{}. That took {}.", triggerSentence(timeline, run.firstRebalance, last), count)};
 }
@@ -237,7 +245,8 @@ EventSentence RunEvents::event(std::size_t position) {
     event.message = event.cause;
     // Connect's sentences say what had no worker.
     if (m_timeline.protocolType != "connect") {
-        event.headline = pauseHeadline(m_timeline, event.cost);
+        event.headline =
+            pauseHeadline(m_timeline, event.cost, unreadPartitions(m_timeline)->peakWithin(run.fromMs, run.toMs));
         event.message += event.headline.empty() ? "" : ' ' + event.headline + '.';
     }
     if (run.failures() == 1) {

@@ -138,7 +138,7 @@ std::optional<EventSentence> GroupEvents::selectedRange() {
     EventSentence figures{.fromMs = period->fromMs, .toMs = period->toMs, .message = {}};
     const std::int64_t endMs = std::max({m_timeline->lastMs, latestLag().timeMs, period->fromMs});
     figures.cost = m_unread->costWithin(period->fromMs, std::min(period->toMs, endMs));
-    figures.headline = pauseHeadline(*m_timeline, figures.cost);
+    figures.headline = pauseHeadline(*m_timeline, figures.cost, m_unread->peakWithin(period->fromMs, period->toMs));
     figures.peakLag = peakLag(m_lags, period->fromMs, period->toMs);
     figures.rebalances =
         static_cast<std::size_t>(std::ranges::count_if(m_timeline->rebalances, [&period](const Rebalance& one) {

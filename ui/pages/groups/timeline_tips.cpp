@@ -237,7 +237,7 @@ QString unreadTip(const TimelineView& view, const TimelineHit& hit) {
                           .arg(clockText(hit.timeMs, QTimeZone::systemTimeZone()), grouped(level.partitions),
                                grouped(track.maximum()))};
     if (level.harmful > 0) {
-        lines.append(QCoreApplication::translate("TimelineTips", "Stuck, or in a pause with a warning: %1")
+        lines.append(QCoreApplication::translate("TimelineTips", "%1 of them stuck or paused for too long")
                          .arg(grouped(level.harmful)));
     }
     if (!track.unread().isKnown(hit.timeMs, toMs)) {

@@ -162,6 +162,27 @@ TEST(SilenceSentence, ItForetellsARemovalOnlyWhileThatIsPossible) {
     EXPECT_THAT(silenceSentence(member, 90'000), ::testing::EndsWith("so it is still running."));
 }
 
+TEST_F(EventSentences, AStartCountsMoreMembersThanARebalanceNames) {
+    for (std::uint32_t member = 0; member < 2 * kMaxRebalanceTriggers; ++member) {
+        add(GroupReason::Joined, member);
+    }
+    Rebalance all = m_timeline.rebalances[0];
+    all.span.toMs = m_timeline.lastMs;
+    for (std::size_t position = 1; position < kMaxRebalanceTriggers; ++position) {
+        all.triggers.push_back(m_timeline.rebalances[position].triggers.front());
+    }
+    m_timeline.rebalances = {};
+    m_timeline.rebalances.push_back(all);
+    EXPECT_THAT(groupEvents(m_timeline, {}).front().message, ::testing::StartsWith("200 members joined."));
+}
+
+TEST_F(EventSentences, ASummaryOfPartOfAnEventSaysThatItsCostIsWhole) {
+    deploy(3, true);
+    const LaneSpan part{.fromMs = m_timeline.lastMs - 15'000, .toMs = m_timeline.lastMs};
+    const EventSummary summary = groupEventSummary(m_timeline, {}, groupEvents(m_timeline, {}), part);
+    EXPECT_THAT(summary.notes, ::testing::Contains(HasSubstr("is listed with its whole cost")));
+}
+
 TEST(CoordinatorMoves, ThoseOfSeveralGroupsAreOneEventUnlessAnOutageHasThem) {
     std::vector<EventSentence> moves;
     for (const std::int64_t timeMs : {100'000, 101'000, 104'000, 200'000, 300'000, 302'000}) {
