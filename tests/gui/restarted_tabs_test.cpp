@@ -151,6 +151,7 @@ void expectSameTabs(const std::vector<StoredTab>& saved, const std::vector<Store
 
 TEST_F(RestartedTabs, TheTabsOfEveryReleaseKeepTheirBodies) {
     const std::string fixtures = BROKERSCOPE_SOURCE_DIR "/tests/compatibility/";
+    const auto hasVersions = [this] { return page().current().cluster().versions != nullptr; };
     for (const char* file : {"b457a55a/data/drafts.jsonl", "10f86e45/data/drafts.jsonl", "4e3b6fce/data/drafts.jsonl",
                              "964ccef0/data/drafts.jsonl", "a97491c4/data/tabs.jsonl", "c442fc01/data/tabs.jsonl",
                              "a8fda1d4/data/tabs.jsonl", "tabs_format_1.jsonl"}) {
@@ -170,7 +171,7 @@ TEST_F(RestartedTabs, TheTabsOfEveryReleaseKeepTheirBodies) {
             ASSERT_EQ(page().tabs().bar().tabs().size(), std::ssize(released));
             if (connects) {
                 m_running->connectTo(fixtureBootstrap());
-                ASSERT_TRUE(waitUntil([this] { return page().current().cluster().versions != nullptr; }));
+                ASSERT_TRUE(waitUntil(hasVersions));
             }
             for (const SharedTab& tab : QList(page().tabs().bar().tabs())) {
                 page().tabs().select(tab);

@@ -55,8 +55,11 @@ TEST(FileByteSource, SeesAFileGrowAndShrink) {
     EXPECT_EQ(asText(*(*source)->bytes(2, 10)), "cd");
     std::filesystem::resize_file(file.path, 1);
     EXPECT_EQ(*(*source)->size(), 1u);
-    EXPECT_EQ(asText(*(*source)->bytes(0, 10)), "a");
-    EXPECT_THAT(*(*source)->bytes(2, 10), IsEmpty());
+    for (const std::uint64_t offset : {0U, 2U}) {
+        const auto read = (*source)->bytes(offset, 10);
+        ASSERT_FALSE(read);
+        EXPECT_EQ(read.error().id, MessageId::FileShrank);
+    }
 }
 
 TEST(FileByteSource, AFileThatIsDeletedCanStillBeRead) {
