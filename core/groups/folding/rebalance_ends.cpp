@@ -185,7 +185,7 @@ bool RebalanceEnds::isClassicDone() const {
         return true;
     }
     const bool isToldSince = isCalm(group.now.state) && group.stateTold.timeMs >= m_state.rebalances.back().span.fromMs;
-    // DescribeGroups tells no generation, so the polls that showed the rebalance end it without one.
+    // DescribeGroups has no generation, so the polls that showed the rebalance end it without one.
     const bool isPolledSince = group.stateTold.evidence.source == EventSource::Describe &&
                                group.stateTold.timeMs > m_state.rebalances.back().span.fromMs && open.wasPolled;
     const bool isNext = group.now.epoch > open.above || group.epochTold.timeMs < 0 || isPolledSince;

@@ -548,7 +548,7 @@ void RebalanceTracker::tellWaiting() {
         return;
     }
     std::vector<MemberIndex> waiting;
-    // Of classic members only the wire tells who has joined again.
+    // Of classic members only the wire shows who has joined again.
     const bool isSyncing = m_state.group.now.state == "CompletingRebalance";
     for (const MemberIndex index : m_state.present) {
         const MemberCell& cell = m_state.member(index);

@@ -115,8 +115,10 @@ TEST_F(WindowFrame, LogsShowWhoStoppedPollingAndLeadToTheLine) {
     ASSERT_TRUE(QTest::qWaitFor([&] { return findings.count() > 0 && !m_window.groupsLink().file()->isReading(); },
                                 kFrameWaitMs));
     EXPECT_EQ(m_window.page(), Page::Groups);
-    EXPECT_TRUE(
-        findings.item(0)->text().contains(u"Poll timeout: label-printer stopped polling, leaving 2 partitions"));
+    EXPECT_TRUE(findings.item(0)
+                    ->text()
+                    .section(QStringLiteral(" · "), 1)
+                    .startsWith(u"Poll timeout: label-printer stopped polling, leaving 2 partitions"));
     EXPECT_TRUE(m_window.groups().details().plainText().contains(u"raise max.poll.interval.ms"));
 
     auto& why = *m_window.groups().findChild<GroupDetails*>();
