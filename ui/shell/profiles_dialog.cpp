@@ -478,7 +478,8 @@ void ProfilesDialog::takeFields() {
                .environment = m_environment->text().trimmed(),
                .readOnly = m_readOnly->isChecked(),
                .unknownKeys = profile.unknownKeys,
-               .noRecords = m_noRecords->isChecked()};
+               .noRecords = m_noRecords->isChecked(),
+               .isMetered = profile.isMetered};
     m_security->store(profile);
     setSocks5(profile, m_socks5->text().trimmed(), m_socks5Password->text());
     m_list->item(m_shown)->setText(profile.name);

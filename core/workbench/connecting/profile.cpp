@@ -59,6 +59,9 @@ QJsonObject objectOfProfile(const Profile& profile) {
     if (profile.noRecords) {
         object[u"noRecords"] = true;
     }
+    if (profile.isMetered) {
+        object[u"metered"] = true;
+    }
     return object;
 }
 
@@ -83,7 +86,8 @@ Profile profileOfObject(const QJsonObject& object) {
             .properties = properties,
             .secrets = object[u"secrets"].toVariant().toStringList(),
             .socks5 = object[u"socks5"].toString(),
-            .noRecords = object[u"noRecords"].toBool()};
+            .noRecords = object[u"noRecords"].toBool(),
+            .isMetered = object[u"metered"].toBool()};
 }
 
 Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
@@ -106,6 +110,7 @@ Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
     }
     Profile complete;
     complete.noRecords = true;
+    complete.isMetered = true;
     const QJsonObject pattern = objectOfProfile(complete);
     QList<Profile> profiles;
     for (const QJsonValue entry : all.toArray()) {

@@ -32,6 +32,7 @@ struct Profile {
     QMap<QString, QString> secretValues = {};  // those values, as far as they are known; never saved
     QString socks5 = {};                       // [USER@]HOST:PORT; empty: none
     bool noRecords = false;                    // as --no-records
+    bool isMetered = false;                    // the window reads little in the background
 
     // A warning for each unknown key.
     std::vector<Diagnostic> warnings() const;

@@ -76,6 +76,11 @@ void WatchedCluster::setVisible(std::set<std::string> groups) {
     m_attention = {m_attention.value_or(GroupAttention()).selected, std::move(groups)};
 }
 
+void WatchedCluster::setStarred(std::set<std::string> groups) {
+    const std::lock_guard lock(m_attentionMutex);
+    m_starred = std::move(groups);
+}
+
 void WatchedCluster::setPace(std::chrono::milliseconds interval) {
     m_paceMs = interval.count();
     askAnew();

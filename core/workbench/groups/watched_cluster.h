@@ -23,6 +23,10 @@ public:
     // Those are asked about most often. From the first call on, lag is polled and old polls expire.
     void select(const std::string& group);
     void setVisible(std::set<std::string> groups);
+    // These are followed like the selected group, also while no page shows them.
+    void setStarred(std::set<std::string> groups);
+    // A metered connection has the small ByteBudget, and its starred groups get no more than the others.
+    void setMetered(bool isMetered) { m_isMetered = isMetered; }
     // It polls less while minimized, and while no page shows its results unless polls are the only source of events.
     enum class Visibility : std::uint8_t { Shown, Hidden, Minimized };
     void setVisibility(Visibility visibility) { m_visibility = visibility; }
@@ -60,9 +64,11 @@ private:
     std::atomic<bool> m_wantsAllHistory = false;
     std::atomic<Visibility> m_visibility = Visibility::Shown;
     std::atomic<bool> m_isIdle = false;
+    std::atomic<bool> m_isMetered = false;
     std::atomic<bool> m_isRunning = true;
     std::mutex m_attentionMutex;
     std::optional<GroupAttention> m_attention;
+    std::set<std::string> m_starred;
     std::optional<LagSurveyOptions> m_survey;
 
     std::mutex m_mutex;  // for the rest

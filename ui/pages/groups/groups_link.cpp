@@ -142,6 +142,23 @@ void GroupsLink::startWatching() {
     start();
 }
 
+void GroupsLink::setStarred(std::set<std::string> groups) {
+    m_starred = std::move(groups);
+    if (watched() != nullptr) {
+        watched()->setStarred(m_starred);
+    }
+}
+
+void GroupsLink::setMetered(bool isMetered) {
+    if (std::exchange(m_isMetered, isMetered) == isMetered) {
+        return;
+    }
+    if (watched() != nullptr) {
+        watched()->setMetered(isMetered);
+    }
+    Q_EMIT meteredChanged(isMetered);
+}
+
 void GroupsLink::restart() {
     const QString group = m_page.group();
     investigateLive(m_wasSeen && !m_cluster.isEmpty());
@@ -266,6 +283,8 @@ void GroupsLink::investigateLive(bool isWatched) {
     }
     InvestigationFeed* feed = m_workspace.feed(SourceId::Live);
     connect(feed, &InvestigationFeed::changed, this, &GroupsLink::showBackground);
+    watched()->setStarred(m_starred);
+    watched()->setMetered(m_isMetered);
     if (m_isPastChosen && m_past.count() > 0) {
         watched()->readAllHistory();
     }

@@ -39,6 +39,9 @@ public:
     void forgetCluster();  // its timelines go
     void setWatching(bool isWatching);
     void startWatching();  // from now on, whenever a cluster is connected
+    void setStarred(std::set<std::string> groups);  // for this watch and later ones; it starts none
+    void setMetered(bool isMetered);
+    bool isMetered() const { return m_isMetered; }
     void setSource(const Source& source);
     SourceId sourceId() const { return m_sourceId; }
     bool addTo(SaveContent& content) const;     // false: files are still being read
@@ -52,6 +55,7 @@ public:
 
 Q_SIGNALS:
     void openRequested(const QString& path);
+    void meteredChanged(bool isMetered);
     // Of the watch; -1: there is none.
     void backgroundChanged(qint64 bytesPerSecond, bool isPaused);
 
@@ -78,6 +82,8 @@ private:
     bool m_wasSeen = false;
     bool m_hadCluster = false;  // since forgetCluster()
     std::string m_clusterId;    // of the feed; empty: not known
+    std::set<std::string> m_starred;
+    bool m_isMetered = false;
     std::chrono::seconds m_past;
     bool m_isPastChosen = false;                      // by the user: it is read however large it is
     std::optional<std::chrono::milliseconds> m_pace;  // nothing: the usual one
