@@ -82,6 +82,7 @@ brokerscope_fuzz(NAME group_events LINKS core_text core_investigation)
 brokerscope_fuzz(NAME saved_view LINKS core_text core_investigation)
 brokerscope_fuzz(NAME text_log LINKS core_investigation core_text)
 brokerscope_fuzz(NAME offset_file LINKS core_groups)
+brokerscope_fuzz(NAME star_file LINKS core_text)
 brokerscope_fuzz(NAME record_json LINKS core_text)
 # These libraries have Qt.
 if(TARGET core_workbench)

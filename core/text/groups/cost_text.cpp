@@ -52,8 +52,13 @@ std::string_view kindNoun(EventKind kind) {
 std::string comparisonWith(const EventSentence& event, const ComparedEvent& other, std::string_view remark,
                            const EventTextOptions& options) {
     constexpr double kMinDistinctRatio = 1.25;
+    const auto dayOf = [&options](std::int64_t timeMs) {
+        const std::string text = dateTimeText(timeMs, options);
+        return text.substr(0, text.find(' '));
+    };
+    const std::string day = dayOf(other.fromMs) == dayOf(event.fromMs) ? "" : dayOf(other.fromMs) + ' ';
     const std::string name =
-        fmt::format("{} of {}{}", kindNoun(event.kind), secondsText(other.fromMs, options), remark);
+        fmt::format("{} of {}{}{}", kindNoun(event.kind), day, secondsText(other.fromMs, options), remark);
     const Figure& own = event.cost.partitionMs;
     if (!other.partitionMs.isKnown()) {
         return fmt::format("The cost of the {} is unknown.", name);

@@ -41,6 +41,11 @@ struct EventSentence {
     std::optional<ComparedEvent> previous = {};      // of its kind
     std::optional<ComparedEvent> lastHarmless = {};  // of its kind without a warning, unless that is `previous`
     std::optional<TopicRecordPlace> blockingRecord = {};
+    std::string condition = {};  // of an episode of lag: "stuck"; see lagCondition()
+
+    bool isTransient = false;   // it describes the present, and vanishes instead of ending
+    bool isStored = false;      // it comes from a file, and the timeline does not have it
+    bool isUnfinished = false;  // it was stored while it lasted, and `toMs` is when it was last seen
 
     const std::string& shortText() const { return summary.empty() ? message : summary; }
     bool operator==(const EventSentence&) const = default;

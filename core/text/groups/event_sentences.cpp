@@ -165,6 +165,7 @@ void addEpisodeCost(const TimelineSnapshot& timeline, const GroupLag& lag, const
         event.cost = sum.cost();
     }
     event.summary = episodeSummary(episode);
+    event.condition = lagCondition(episode.state);
     if (episode.state == LagState::Stopped) {
         event.kind = EventKind::Outage;
         event.caption = "Outage";
@@ -249,7 +250,8 @@ void addEpisodeEvents(const TimelineSnapshot& timeline, const GroupLag& lag, std
         events.push_back({.fromMs = firstMs,
                           .toMs = firstMs,
                           .message = fmt::format("Earlier problems of its lag that are no longer stored: {}.",
-                                                 lag.episodes->omitted)});
+                                                 lag.episodes->omitted),
+                          .isTransient = true});
     }
 }
 
@@ -264,7 +266,7 @@ void addPresentEvents(const GroupLag& lag, std::vector<EventSentence>& events) {
         const auto worst = std::ranges::max_element(verdicts, {}, [state](const PartitionVerdict& one) {
             return std::pair(one.state == state, one.stalledMs);
         });
-        EventSentence event{.fromMs = lag.timeMs, .toMs = kStillGoing, .message = {}};
+        EventSentence event{.fromMs = lag.timeMs, .toMs = kStillGoing, .message = {}, .isTransient = true};
         if (state == LagState::Restoring) {
             event.fromMs = saturatedDifference(lag.timeMs, std::max<std::int64_t>(worst->stalledMs, 0));
             event.message = worst->reason + (count > 1 ? ". Other tasks are restoring too." : ".");
@@ -385,7 +387,8 @@ void addLagEvents(std::vector<EventSentence>& ofTimeline, const TimelineSnapshot
                               .message = fmt::format("{} stopped committing. It holds {}, where records wait.",
                                                      silent.name, countLabel(silent.partitions, "partition")),
                               .severity = Severity::Warning,
-                              .memberId = silent.memberId});
+                              .memberId = silent.memberId,
+                              .isTransient = true});
         }
     }
     std::ranges::for_each(events, [&timeline](EventSentence& event) { event.group = timeline.group; });

@@ -27,6 +27,7 @@ EventSummary::Entry entryOf(const EventSentence& event, bool namesGroup, const E
         .title = periodText(event.fromMs, event.toMs, options), .lines = {event.message}, .severity = event.severity};
     entry.title += namesGroup && !event.group.empty() ? ", " + event.group : "";
     entry.title += event.caption.empty() || event.group.empty() ? "" : ": " + event.caption;
+    entry.lines.emplace_back(event.isUnfinished ? "Its end was not seen." : "");
     entry.lines.push_back(costLine(event));
     entry.lines.push_back(comparisonText(event, options));
     if (const auto& record = event.blockingRecord) {
