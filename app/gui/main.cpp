@@ -79,6 +79,8 @@ int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer 
     WindowSettings settings = line.isUnattended() ? WindowSettings{} : readStoredSettings();
     WindowSettings stored = settings;
     settings.theme = line.theme.value_or(settings.theme);
+    settings.page = line.page ? pageName(*line.page) : settings.page;  // the stored page might start a watch
+    settings.starsStartWatch = line.page != Page::Compose;
     if (!line.isUnattended()) {
         settings.dataFolder = QStandardPaths::writableLocation(QStandardPaths::AppDataLocation);
     }

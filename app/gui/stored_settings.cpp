@@ -20,6 +20,7 @@ const QString kRecentFiles = QStringLiteral("files/recent");
 const QString kFontSize = QStringLiteral("window/fontSize");
 const QString kHexColumns = QStringLiteral("bytes/columns");
 const QString kHexDecimal = QStringLiteral("bytes/decimalOffsets");
+const QString kNotifiedGroups = QStringLiteral("groups/notifications");
 constexpr int kMostColumns = 32;
 const QString kLimits = QStringLiteral("limits");
 const QString kLayouts = QStringLiteral("layouts");
@@ -53,6 +54,7 @@ QVariantHash keysOf(const WindowSettings& settings) {
                       {kRecentFiles, settings.recentFiles},
                       {kHexColumns, settings.hex.columns},
                       {kHexDecimal, settings.hex.offsets == HexOffsets::Decimal},
+                      {kNotifiedGroups, static_cast<int>(settings.notifiedGroups)},
                       {kFontSize, settings.fontSize}};
     addGroup(keys, kLimits, changedLimits(settings.limits));
     addGroup(keys, kLayouts, settings.layouts);
@@ -77,6 +79,10 @@ WindowSettings readStoredSettings() {
     settings.hex.columns = std::clamp(stored.value(kHexColumns, settings.hex.columns).toInt(), 0, kMostColumns);
     settings.hex.offsets = stored.value(kHexDecimal).toBool() ? HexOffsets::Decimal : HexOffsets::Hex;
     settings.fontSize = std::max(stored.value(kFontSize).toInt(), 0);
+    const int notified = stored.value(kNotifiedGroups).toInt();
+    if (notified >= 0 && notified <= static_cast<int>(NotifiedGroups::None)) {
+        settings.notifiedGroups = static_cast<NotifiedGroups>(notified);
+    }
     settings.limits = limitsFrom(storedGroup<qulonglong>(stored, kLimits));
     settings.layouts = storedGroup<QByteArray>(stored, kLayouts);
     settings.shortcuts = storedGroup<QString>(stored, kShortcuts);

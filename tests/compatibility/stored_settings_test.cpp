@@ -129,6 +129,17 @@ TEST(StoredSettings, TheMigrationOnlyAddsKeysAndRunsOnce) {
     }
 }
 
+TEST(StoredSettings, StarredGroupsNotifyUntilAnotherScopeIsStored) {
+    const SettingsFixture fixture(1);
+    const WindowSettings before = readStoredSettings();
+    EXPECT_EQ(before.notifiedGroups, NotifiedGroups::Starred);
+    WindowSettings edited = before;
+    edited.notifiedGroups = NotifiedGroups::None;
+    EXPECT_TRUE(storeChangedSettings(before, edited).isEmpty());
+    EXPECT_EQ(QSettings().value(QStringLiteral("groups/notifications")).toInt(), 2);
+    EXPECT_EQ(readStoredSettings().notifiedGroups, NotifiedGroups::None);
+}
+
 TEST(StoredSettings, ALaterVersionIsReadAndLeftUntouched) {
     const SettingsFixture fixture(1);
     QSettings().setValue(QStringLiteral("version"), kSettingsVersion + 1);

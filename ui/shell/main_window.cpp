@@ -344,6 +344,7 @@ WindowSettings MainWindow::settings() const {
 }
 
 void MainWindow::takeLook(const WindowSettings& other) {
+    m_actions->action(notificationAction(other.notifiedGroups))->setChecked(true);
     if (other.recentFiles != m_launcher->recentFiles()) {
         m_launcher->setRecentFiles(other.recentFiles);
     }
@@ -418,7 +419,9 @@ void MainWindow::showStatus() {
                                     (page() == Page::Cluster || page() == Page::Topics || awaitsRecovery));
     QStringList title{files, m_session->title(), tr("Brokerscope")};
     title.removeAll(QString());
-    setWindowTitle(title.join(QStringLiteral(" – ")));
+    const int problems = controller(Page::Groups).problemCount();
+    m_rail->setCount(static_cast<int>(Page::Groups), problems);
+    setWindowTitle((problems > 0 ? tr("(%L1) ").arg(problems) : QString()) + title.join(QStringLiteral(" – ")));
 }
 
 void MainWindow::updateDestinations() {

@@ -47,7 +47,7 @@ public:
     Page page() const;
     bool isUnused() const;                       // it has never had a cluster or a file
     bool mayClose();                             // false: it asks about unsaved work instead
-    void takeLook(const WindowSettings& other);  // theme, font size, shortcuts and recent files
+    void takeLook(const WindowSettings& other);  // theme, font size, shortcuts, notifications and recent files
     void setTheme(Theme theme);
     void setFontSize(int pixels);  // of plain text; 0: as the desktop has it
     void setHexOptions(const HexOptions& options);

@@ -3,6 +3,7 @@
 #include "core/workbench/connecting/profile_answers.h"
 #include "ui/pages/cluster/cluster_page.h"
 #include "ui/pages/cluster/start_page.h"
+#include "ui/pages/groups/stars/star_folder.h"
 #include "ui/shell/config_questions.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/profiles_dialog.h"
@@ -52,6 +53,21 @@ MainWindow* WindowSet::windowOf(const Profile& profile) const {
     return found == m_open.end() ? nullptr : *found;
 }
 
+QString WindowSet::dataFolderOf(const Profile& profile) const {
+    if (m_dataFolder.isEmpty() || profile.id.isEmpty()) {
+        return m_dataFolder;
+    }
+    return m_dataFolder + QStringLiteral("/profile-") + QString::fromLatin1(QUrl::toPercentEncoding(profile.id));
+}
+
+void WindowSet::removeStarsOfDeleted(const QList<Profile>& before, const QList<Profile>& now) const {
+    for (const Profile& profile : before) {
+        if (!profile.id.isEmpty() && std::ranges::count(now, profile.id, &Profile::id) == 0) {
+            StarFolder::removeAll(dataFolderOf(profile));
+        }
+    }
+}
+
 // Null and no error: the embedded definitions.
 Result<std::shared_ptr<const SchemaRegistry>> WindowSet::registryOf(const Profile& profile) const {
     std::vector<std::string> paths;
@@ -71,11 +87,7 @@ Result<MainWindow*> WindowSet::openUnconnected(const Profile& profile) {
         }
         WindowSettings settings = m_settings;
         settings.profile = profile;
-        settings.dataFolder = m_dataFolder;
-        if (!m_dataFolder.isEmpty() && !profile.id.isEmpty()) {
-            settings.dataFolder +=
-                QStringLiteral("/profile-") + QString::fromLatin1(QUrl::toPercentEncoding(profile.id));
-        }
+        settings.dataFolder = dataFolderOf(profile);
         window = m_all.emplace_back(std::make_unique<MainWindow>(std::move(*registry), std::move(settings))).get();
         m_open.push_back(window);
         m_told[window] = window->settings();
@@ -218,7 +230,9 @@ ProfilesDialog& WindowSet::askForProfile(MainWindow& window) {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->choose(window.settings().profile.name);
     dialog->addMappings(window.settings().bootstrap, window.unsavedMappings());
-    connect(dialog, &ProfilesDialog::saved, this, [this](const QList<Profile>& profiles) {
+    const auto stored = std::make_shared<QList<Profile>>(loadProfiles(m_profilesFile).value_or(QList<Profile>()));
+    connect(dialog, &ProfilesDialog::saved, this, [this, stored](const QList<Profile>& profiles) {
+        removeStarsOfDeleted(std::exchange(*stored, profiles), profiles);
         for (MainWindow* one : m_open) {
             offerProfiles(*one);
         }

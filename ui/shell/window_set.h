@@ -43,6 +43,8 @@ Q_SIGNALS:
 
 private:
     MainWindow* windowOf(const Profile& profile) const;  // null: none is open
+    QString dataFolderOf(const Profile& profile) const;  // empty: nothing is stored
+    void removeStarsOfDeleted(const QList<Profile>& before, const QList<Profile>& now) const;
     Result<MainWindow*> openUnconnected(const Profile& profile);
     Result<std::shared_ptr<const SchemaRegistry>> registryOf(const Profile& profile) const;
     // Asks first what the profile's file leaves open, and for its secrets.

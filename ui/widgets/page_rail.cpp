@@ -51,6 +51,12 @@ void PageRail::setCurrentPage(int page) {
     }
 }
 
+void PageRail::setCount(int page, int count) {
+    if (auto* button = qobject_cast<RailButton*>(m_group->button(page))) {
+        button->setCount(count);
+    }
+}
+
 void PageRail::paintEvent(QPaintEvent* /*event*/) {
     QPainter painter(this);
     const Palette& palette = Palette::of(this->palette());

@@ -23,6 +23,7 @@ public:
     int currentPage() const;  // -1 while there is none
     // Out of range: nothing happens. Emits only where the page changes.
     void setCurrentPage(int page);
+    void setCount(int page, int count);  // see RailButton; out of range, nothing happens
 
 Q_SIGNALS:
     void currentPageChanged(int page);

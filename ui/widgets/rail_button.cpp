@@ -8,6 +8,9 @@
 #include <QFontMetrics>
 #include <QPainter>
 
+#include <algorithm>
+#include <utility>
+
 namespace brokerscope {
 
 namespace {
@@ -16,6 +19,28 @@ constexpr int TopRoom = 9;
 constexpr int BetweenIconAndText = 3;
 constexpr int BottomRoom = 8;
 constexpr int kRailBarWidth = 3;
+
+void paintRailCount(QPainter& painter, const QRect& iconRect, int count, const Palette& palette) {
+    constexpr int kMaxCount = 99;
+    constexpr int kPadding = 8;
+    constexpr int kOverlap = 5;  // of the icon
+    const QString text = count > kMaxCount ? QStringLiteral("%1+").arg(kMaxCount) : QString::number(count);
+    QFont font = smallFont();
+    font.setBold(true);
+    const QFontMetrics metrics(font);
+    const int height = metrics.height();
+    const QRect badge(iconRect.right() - kOverlap, iconRect.top() - kOverlap,
+                      std::max(height, metrics.horizontalAdvance(text) + kPadding), height);
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(palette.error);
+    painter.drawRoundedRect(badge, height / 2.0, height / 2.0);
+    painter.setFont(font);
+    painter.setPen(palette.onStatus);
+    painter.drawText(badge, Qt::AlignCenter, text);
+    painter.restore();
+}
 
 }  // namespace
 
@@ -27,6 +52,16 @@ RailButton::RailButton(const QString& iconName, const QString& title, QWidget* p
     setFocusPolicy(Qt::TabFocus);
     setAttribute(Qt::WA_Hover);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+}
+
+void RailButton::setCount(int count) {
+    if (std::exchange(m_count, count) == count) {
+        return;
+    }
+    const QString meaning = count == 1 ? tr("1 needs attention") : tr("%L1 need attention").arg(count);
+    setAccessibleName(count > 0 ? tr("%1, %2").arg(text(), meaning) : text());
+    setToolTip(count > 0 ? meaning : QString());
+    update();
 }
 
 QSize RailButton::sizeHint() const {
@@ -45,6 +80,9 @@ void RailButton::paintEvent(QPaintEvent* /*event*/) {
     const QRect iconRect((width() - Metrics::RailIconSize) / 2, TopRoom, Metrics::RailIconSize, Metrics::RailIconSize);
     brokerscope::icon(m_iconName, role)
         .paint(&painter, iconRect, Qt::AlignCenter, isEnabled() ? QIcon::Normal : QIcon::Disabled);
+    if (m_count > 0) {
+        paintRailCount(painter, iconRect, m_count, palette);
+    }
 
     const QFont font = smallFont();
     painter.setFont(font);

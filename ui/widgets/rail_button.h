@@ -11,6 +11,8 @@ class RailButton : public QAbstractButton {
 public:
     RailButton(const QString& iconName, const QString& title, QWidget* parent = nullptr);
 
+    void setCount(int count);  // of things that need attention, on its icon; 0: none is shown
+
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
 
@@ -19,6 +21,7 @@ protected:
 
 private:
     QString m_iconName;
+    int m_count = 0;
 };
 
 }  // namespace brokerscope

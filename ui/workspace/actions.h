@@ -28,6 +28,13 @@ inline constexpr std::array kThemeActions{
     std::pair{Theme::Dark, ActionId::ThemeDark}, std::pair{Theme::HighContrastLight, ActionId::ThemeHighContrastLight},
     std::pair{Theme::HighContrastDark, ActionId::ThemeHighContrastDark}};
 
+// In the order of NotifiedGroups.
+inline constexpr std::array kNotificationActions{ActionId::NotifyOfStarredGroups, ActionId::NotifyOfAllGroups,
+                                                 ActionId::NotifyOfNoGroups};
+inline ActionId notificationAction(NotifiedGroups groups) {
+    return kNotificationActions.at(static_cast<std::size_t>(groups));
+}
+
 // The keys of one action.
 struct Shortcut {
     QString id;  // in the settings

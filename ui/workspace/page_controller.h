@@ -62,6 +62,7 @@ public:
     virtual QString saveBeforeClosing() { return {}; }
     virtual QString status() const { return {}; }         // replaces the counts of the live cluster
     virtual std::uint64_t warnings() const { return 0; }  // the same
+    virtual int problemCount() const { return 0; }        // on its icon and in the title, whichever page is shown
 
     // The message that Find, bookmarks and comparisons apply to; null: none.
     virtual Inspector* inspector() const { return nullptr; }

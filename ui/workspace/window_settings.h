@@ -14,6 +14,9 @@ namespace brokerscope {
 // Keys that are not the usual ones, as portable text, by Shortcut::id; an empty text: none.
 using ChangedShortcuts = QHash<QString, QString>;
 
+// The groups whose problems and recoveries the desktop reports. Settings store the numbers.
+enum class NotifiedGroups : std::uint8_t { Starred, All, None };
+
 // What the window remembers from one run to the next. A value: whoever owns the place where it is kept reads it before
 // the window is made and writes it when it changes. Empty parts stand for the first start.
 struct WindowSettings {
@@ -29,6 +32,8 @@ struct WindowSettings {
     HexOptions hex{.columns = 0};
     ChangedShortcuts shortcuts;
     int fontSize = 0;  // pixels of plain text; 0: as the desktop has it
+    NotifiedGroups notifiedGroups = NotifiedGroups::Starred;
+    bool starsStartWatch = true;  // false after --page compose. Not remembered
     // Where what was sent and what is being written is kept; empty: nowhere. Not remembered: whoever starts the window
     // knows.
     QString dataFolder;

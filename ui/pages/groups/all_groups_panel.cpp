@@ -23,7 +23,7 @@ constexpr std::size_t kMaxEventsPerGroup = EventTable::kMaxEvents;
 constexpr int kLanesShare = 430;
 constexpr int kEventsShare = 200;
 
-// The worst first; of the others, those that rebalanced most.
+// The starred first, then the worst; of the others, those that rebalanced most.
 void sortLanes(std::vector<OverviewView::Lane>& lanes) {
     std::ranges::stable_sort(lanes, {}, [](const OverviewView::Lane& lane) {
         const bool isProblem = lane.health.section() <= GroupHealth::Section::Earlier;
@@ -31,6 +31,7 @@ void sortLanes(std::vector<OverviewView::Lane>& lanes) {
         return isProblem || isEmpty ? std::pair(lane.health.rank(), 0)
                                     : std::pair(GroupHealth().rank(), -lane.health.rebalances);
     });
+    std::ranges::stable_partition(lanes, &OverviewView::Lane::isStarred);
 }
 
 }  // namespace
@@ -102,6 +103,7 @@ void AllGroupsPanel::showGroups(const InvestigationFeed& feed, std::vector<Group
         problems += health.hasProblem() ? 1 : 0;
         const auto timeline = std::ranges::lower_bound(timelines, health.listing.group, {}, &TimelineSnapshot::group);
         OverviewView::Lane lane{.health = std::move(health)};
+        lane.isStarred = m_starred.contains(lane.health.listing.group);
         // Records without timestamps have no place on an axis.
         if (timeline != timelines.end() && (*timeline)->group == lane.health.listing.group &&
             (*timeline)->firstMs > 0 && !isUndated((*timeline)->firstMs)) {

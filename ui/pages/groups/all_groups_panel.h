@@ -4,6 +4,8 @@
 
 #include <QWidget>
 
+#include <set>
+
 namespace brokerscope {
 
 class EventTable;
@@ -25,6 +27,8 @@ public:
     // `groups` are those that the filter leaves, in the order of the list.
     void showGroups(const InvestigationFeed& feed, std::vector<GroupHealth> groups);
 
+    void setStarred(std::set<std::string> groups) { m_starred = std::move(groups); }  // for the next showGroups()
+
     QString summary() const;  // Markdown, of the listed events
 
     OverviewView& view() const { return *m_view; }
@@ -41,6 +45,7 @@ private:
     OverviewView* m_view;
     EventTable* m_events;
     EventCache m_cache;
+    std::set<std::string> m_starred;
     bool m_hasScale = false;  // it was fitted to this source
 };
 

@@ -2,6 +2,7 @@
 
 #include "ui/pages/groups/models/group_list_model.h"
 #include "ui/style/fonts.h"
+#include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 
@@ -15,6 +16,14 @@ constexpr int kDot = 8;
 constexpr int kLeft = 9;
 constexpr int kTextLeft = kLeft + kDot + 6;
 constexpr int kLineRoom = 18;
+constexpr int kStarInset = 2;
+
+QRect nameRect(const QRect& row, const QModelIndex& index) {
+    constexpr int kTop = 4;
+    QRect name = row.adjusted(index.parent().isValid() ? kTextLeft : kLeft, kTop, -Metrics::Spacing, 0);
+    name.setHeight(kLineRoom);
+    return name;
+}
 
 void paintHeading(QPainter& painter, const QStyleOptionViewItem& option, const QString& text, const Palette& palette) {
     QFont font = smallFont();
@@ -44,12 +53,27 @@ void paintDot(QPainter& painter, const QRect& row, const QModelIndex& group, con
 
 }  // namespace
 
+QString GroupDelegate::shownName(const QRect& row, const QFont& font, const QModelIndex& index) const {
+    const int starWidth = index.data(GroupListModel::StarredRole).toBool() ? kLineRoom : 0;
+    return m_names.elided(index.data().toString(), QFontMetrics(font), nameRect(row, index).width() - starWidth);
+}
+
+QRect GroupDelegate::starRect(const QRect& row, const QFont& font, const QModelIndex& index) const {
+    if (!index.data(GroupListModel::StarredRole).isValid()) {
+        return {};
+    }
+    const QRect name = nameRect(row, index);
+    const int left = name.left() + QFontMetrics(font).horizontalAdvance(shownName(row, font, index)) + kStarInset;
+    return {std::min(left, row.right() - kLineRoom), name.top(), kLineRoom, kLineRoom};
+}
+
 void GroupDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const {
     const Palette& palette = Palette::of(option.palette);
     painter->save();
     const QString title = index.data().toString();
     if (!index.data(GroupListModel::SummaryRole).isValid()) {
-        const bool isOpen = option.state.testFlag(QStyle::State_Open);
+        const bool isOpen = option.state.testFlag(QStyle::State_Open) &&
+                            !m_partlyFolded.contains(index.data(GroupListModel::SectionRole).toInt());
         if (option.state.testFlag(QStyle::State_HasFocus)) {
             painter->fillRect(option.rect, palette.alternate);
         }
@@ -64,13 +88,20 @@ void GroupDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     if (isGroup) {
         paintDot(*painter, option.rect, index, palette);
     }
-    QRect name = option.rect.adjusted(isGroup ? kTextLeft : kLeft, 4, -Metrics::Spacing, 0);
-    name.setHeight(kLineRoom);
+    const QRect name = nameRect(option.rect, index);
     QFont font = option.font;
     font.setBold(!isGroup);
     painter->setFont(font);
     painter->setPen(palette.text);
-    painter->drawText(name, Qt::AlignLeft | Qt::AlignVCenter, m_names.elided(title, QFontMetrics(font), name.width()));
+    const QRect star = starRect(option.rect, font, index);
+    const bool isStarred = index.data(GroupListModel::StarredRole).toBool();
+    QRect text = name;
+    if (!star.isEmpty() && (isStarred || option.state.testFlag(QStyle::State_MouseOver))) {
+        text.setRight(star.left());
+        (isStarred ? icon(QStringLiteral("star-filled")) : icon(QStringLiteral("star"), IconRole::Muted))
+            .paint(painter, star.adjusted(kStarInset, kStarInset, -kStarInset, -kStarInset));
+    }
+    painter->drawText(text, Qt::AlignLeft | Qt::AlignVCenter, shownName(option.rect, font, index));
     const QRect summary = name.translated(0, kLineRoom - 1);
     painter->setFont(smallFont());
     painter->setPen(palette.muted);

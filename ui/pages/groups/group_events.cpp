@@ -54,11 +54,20 @@ void GroupEvents::refresh(const SharedTimeline& timeline, LagHistory lags, bool 
         m_view.setLag(latestLag());
     }
     std::vector<EventSentence> events = m_cache.eventsOf(timeline, m_lags, isLive, m_view.period().toMs);
+    if (m_withStored) {
+        events = m_withStored(timeline->group, std::move(events));
+    }
     if (events != m_table.allEvents()) {
         m_view.setEvents(events);
     }
     m_table.setContent({.events = std::move(events), .timelines = {timeline}});
     shadeSelectedEvent();
+}
+
+void GroupEvents::showStored(const std::string& group) {
+    if (m_withStored) {
+        m_table.setContent({.events = m_withStored(group, {})});
+    }
 }
 
 void GroupEvents::select(const EventSentence& event) {
@@ -85,7 +94,7 @@ void GroupEvents::shadeSelectedEvent() {
 
 void GroupEvents::showSelectedRow() {
     const EventRow* row = m_table.selectedRow();
-    if (row == nullptr || m_timeline == nullptr) {
+    if (row == nullptr) {
         return;
     }
     // Copies, since each selection in the timeline refreshes the table.
@@ -93,7 +102,7 @@ void GroupEvents::showSelectedRow() {
     const std::uint32_t rebalance = row->key.rebalance;
     const PartitionIndex partition = row->move != nullptr ? row->move->partition : PartitionIndex::None;
     const QScopedValueRollback selecting(m_isSelecting, true);
-    if (const std::int64_t timeMs = momentOfEvent(event); rebalance == 0 && timeMs >= 0) {
+    if (const std::int64_t timeMs = momentOfEvent(event); rebalance == 0 && timeMs >= 0 && !event.isStored) {
         m_view.selectMoment(timeMs, findMember(m_timeline->lanes, event.memberId));
     } else {
         m_view.selectRebalance(rebalance);
@@ -148,19 +157,27 @@ std::optional<EventSentence> GroupEvents::selectedRange() {
 }
 
 QString GroupEvents::summary() const {
+    const EventTextOptions options = textOptionsIn(QTimeZone::systemTimeZone());
+    if (const EventRow* row = m_table.selectedRow(); row != nullptr && row->event->isStored) {
+        EventSummary stored = eventSummary("Group " + row->event->group, {row->event, 1}, false, options);
+        stored.notes.push_back(dateTimeText(row->event->fromMs, options) + '.');
+        return QString::fromStdString(summaryMarkdown(stored));
+    }
     if (m_timeline == nullptr) {
         return {};
     }
-    std::span<const EventSentence> events = m_table.allEvents();
+    std::vector<EventSentence> events = m_table.allEvents();
+    std::erase_if(events, [this](const EventSentence& event) {
+        return event.isStored && event.toMs < m_timeline->firstMs;  // the summary has no dates for those
+    });
     LaneSpan period;
     period.fromMs = m_view.period().fromMs;
     period.toMs = m_view.period().toMs;
     if (const EventRow* row = m_table.selectedRow()) {
-        events = {row->event, 1};
+        events = {*row->event};
         period.fromMs = row->event->fromMs;
         period.toMs = row->event->toMs;
     }
-    const EventTextOptions options = textOptionsIn(QTimeZone::systemTimeZone());
     return QString::fromStdString(
         summaryMarkdown(groupEventSummary(*m_timeline, latestLag(), events, period, options)));
 }

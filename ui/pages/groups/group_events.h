@@ -4,6 +4,8 @@
 
 #include <QObject>
 
+#include <functional>
+
 namespace brokerscope {
 
 class EventTable;
@@ -18,9 +20,14 @@ class GroupEvents : public QObject {
 public:
     GroupEvents(GroupPanel& panel, QObject* parent);
 
+    // Adds the stored events of a group to its live ones; empty: none are stored.
+    using StoredEventSource = std::function<std::vector<EventSentence>(const std::string&, std::vector<EventSentence>)>;
+    void setStoredEvents(StoredEventSource source) { m_withStored = std::move(source); }
+
     void clear();  // for another group
     // `timeline` is not null. The last of `lags` is its latest reading, or a gap.
     void refresh(const SharedTimeline& timeline, LagHistory lags, bool isLive);
+    void showStored(const std::string& group);  // of a group without a timeline
     void select(const EventSentence& event);
     void selectStartingAt(std::int64_t fromMs);  // nothing happens if no event starts then
 
@@ -44,6 +51,7 @@ private:
     TimelineView& m_view;
     EventTable& m_table;
     EventCache m_cache;
+    StoredEventSource m_withStored;
     SharedTimeline m_timeline;
     LagHistory m_lags;
     std::shared_ptr<const UnreadPartitions> m_unread;  // of those two; null until a range needs it

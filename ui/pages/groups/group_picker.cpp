@@ -7,6 +7,7 @@
 #include "ui/widgets/search_field.h"
 #include "ui/widgets/tables/list_placeholder.h"
 
+#include <QMouseEvent>
 #include <QTreeView>
 #include <QVBoxLayout>
 
@@ -33,7 +34,7 @@ GroupPicker::GroupPicker(QWidget* parent)
     connect(m_list, &QTreeView::activated, this, [this](const QModelIndex& index) {
         if (index.parent().isValid() || index.row() == 0) {
             Q_EMIT groupActivated();
-        } else if (!m_list->isExpanded(index)) {
+        } else if (!isOpen(index)) {
             toggle(index);
         }
     });
@@ -61,6 +62,8 @@ void GroupPicker::setUpList() {
     m_delegate = new GroupDelegate(m_list);
     m_list->setItemDelegate(m_delegate);
     m_pointer = new PointerWatch(*m_list->viewport());
+    m_list->viewport()->installEventFilter(this);
+    m_list->viewport()->setAttribute(Qt::WA_Hover);
     m_list->setAccessibleName(tr("Groups"));
     m_list->setHeaderHidden(true);
     m_list->setRootIsDecorated(false);
@@ -83,7 +86,45 @@ bool GroupPicker::wouldMoveRows(const std::vector<GroupHealth>& groups) const {
     return std::ssize(groups) != m_model->groupCount() || std::ranges::any_of(groups, moves);
 }
 
+bool GroupPicker::eventFilter(QObject* watched, QEvent* event) {
+    const QEvent::Type type = event->type();
+    if (type == QEvent::MouseButtonPress || type == QEvent::MouseButtonDblClick) {
+        const auto* mouse = static_cast<QMouseEvent*>(event);
+        const QModelIndex row = m_list->indexAt(mouse->pos());
+        m_isOnStar = mouse->button() == Qt::LeftButton &&
+                     m_delegate->starRect(m_list->visualRect(row), m_list->font(), row).contains(mouse->pos());
+        // By the second click of a double click, another row may be there.
+        if (m_isOnStar && type == QEvent::MouseButtonPress) {
+            Q_EMIT starClicked(row.data(GroupListModel::GroupRole).toString());
+        }
+        return m_isOnStar;
+    }
+    if (type == QEvent::MouseButtonRelease) {
+        return std::exchange(m_isOnStar, false);
+    }
+    return (m_isOnStar && type == QEvent::MouseMove) || QWidget::eventFilter(watched, event);
+}
+
+void GroupPicker::setStarred(const std::optional<std::set<std::string>>& groups) {
+    m_starred = groups.value_or(std::set<std::string>());
+    changeRows([this, &groups] { m_model->setStarred(groups); });
+    m_list->viewport()->update();
+}
+
+void GroupPicker::addUnlistedStars(std::vector<GroupHealth>& groups) const {
+    std::set<std::string> unlisted = groups.empty() ? std::set<std::string>() : m_starred;
+    for (const GroupHealth& group : groups) {
+        unlisted.erase(group.listing.group);
+    }
+    for (const std::string& name : unlisted) {
+        GroupListing& listing = groups.emplace_back().listing;
+        listing.group = name;
+        listing.row.state = tr("not listed by the cluster").toStdString();
+    }
+}
+
 void GroupPicker::setGroups(std::vector<GroupHealth> groups) {
+    addUnlistedStars(groups);
     const bool waits = m_pointer->isPointing() && !groups.empty() && m_model->groupCount() > 0 && wouldMoveRows(groups);
     m_waiting = std::move(groups);
     if (!waits) {
@@ -188,15 +229,41 @@ void GroupPicker::expand() {
         hasProblems = hasProblems || isOfProblems;
         const bool isClutter = section == static_cast<int>(GroupHealth::Section::Empty) && row > 1 &&
                                m_filtered->rowCount(heading) > kFewEmptyGroups;
-        const bool isFolded = !isOfProblems && (hasProblems || isClutter) && selectedIndex().parent() != heading;
-        const bool isOpen = m_opened.contains(section) ? m_opened.at(section) : !isFolded;
-        m_list->setExpanded(heading, isOpen || !m_filter->text().isEmpty());
+        const bool wouldHideSelected =
+            selectedIndex().parent() == heading && !m_starred.contains(m_selected.toStdString());
+        const bool isFolded = !isOfProblems && (hasProblems || isClutter) && !wouldHideSelected;
+        const bool showsAll =
+            (m_opened.contains(section) ? m_opened.at(section) : !isFolded) || !m_filter->text().isEmpty();
+        const bool hasStar = m_filtered->index(0, 0, heading).data(GroupListModel::StarredRole).toBool();
+        showOnlyStarred(heading, !showsAll && hasStar);
+        m_list->setExpanded(heading, showsAll || hasStar);
+    }
+    m_delegate->setPartlyFolded(m_partlyFolded);
+}
+
+bool GroupPicker::isOpen(const QModelIndex& heading) const {
+    return m_list->isExpanded(heading) && !m_partlyFolded.contains(heading.data(GroupListModel::SectionRole).toInt());
+}
+
+void GroupPicker::showOnlyStarred(const QModelIndex& heading, bool isOn) {
+    const int section = heading.data(GroupListModel::SectionRole).toInt();
+    if (m_partlyFolded.erase(section) == 0 && !isOn) {
+        return;
+    }
+    for (int row = 0; row < m_filtered->rowCount(heading); ++row) {
+        const bool isHidden = isOn && !m_filtered->index(row, 0, heading).data(GroupListModel::StarredRole).toBool();
+        if (isHidden != m_list->isRowHidden(row, heading)) {
+            m_list->setRowHidden(row, heading, isHidden);
+        }
+        if (isHidden) {
+            m_partlyFolded.insert(section);
+        }
     }
 }
 
 void GroupPicker::toggle(const QModelIndex& heading) {
     if (!heading.parent().isValid() && heading.row() > 0) {
-        m_opened[heading.data(GroupListModel::SectionRole).toInt()] = !m_list->isExpanded(heading);
+        m_opened[heading.data(GroupListModel::SectionRole).toInt()] = !isOpen(heading);
         expand();
     }
 }

@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -36,6 +37,9 @@ public:
     void focusFilter();
     // The selection stays on its group. While the pointer is on the list, a change that would move rows waits.
     void setGroups(std::vector<GroupHealth> groups);
+    // Nothing: groups cannot be starred. A starred group shows under a folded heading too, and stays in the list when
+    // the cluster no longer has it.
+    void setStarred(const std::optional<std::set<std::string>>& groups);
     GroupListModel& model() const { return *m_model; }
     QTreeView& list() const { return *m_list; }
 
@@ -45,6 +49,10 @@ Q_SIGNALS:
     void allGroupsChosen();
     void filterChanged();
     void groupActivated();  // with Enter or a double click
+    void starClicked(const QString& group);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void setUpList();
@@ -52,7 +60,10 @@ private:
     void applyWaitingGroups();
     void changeRows(const std::function<void()>& change);
     QModelIndex selectedIndex() const;  // invalid: no group is selected, or the filter hides it
+    void addUnlistedStars(std::vector<GroupHealth>& groups) const;
     void expand();
+    bool isOpen(const QModelIndex& heading) const;
+    void showOnlyStarred(const QModelIndex& heading, bool isOn);
     void toggle(const QModelIndex& heading);
 
     GroupListModel* m_model = nullptr;
@@ -64,6 +75,9 @@ private:
     std::optional<std::vector<GroupHealth>> m_waiting;
     QStringList m_names;
     QString m_selected;
+    std::set<std::string> m_starred;
+    std::set<int> m_partlyFolded;  // sections that show only their starred groups
+    bool m_isOnStar = false;       // the mouse button was pressed there
     std::map<int, bool> m_opened;  // by section, as the user left it
 };
 

@@ -14,8 +14,8 @@
 #include "ui/pages/groups/log_findings_view.h"
 #include "ui/pages/groups/models/group_timelines.h"
 #include "ui/pages/groups/overview/overview_view.h"
-#include "ui/pages/groups/rebalance_notifier.h"
 #include "ui/pages/groups/reset_dialog.h"
+#include "ui/pages/groups/stars/group_notifier.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/parts/findings_panel.h"
 #include "ui/widgets/message_bar.h"
@@ -23,7 +23,6 @@
 #include "ui/workspace/save_dialog.h"
 
 #include <QAction>
-#include <QApplication>
 #include <QMenu>
 #include <QTableView>
 #include <QTreeView>
@@ -47,7 +46,9 @@ void restoreRange(TimeView& view, const QJsonObject& range, bool isLive) {
 GroupsController::GroupsController(PageContext& context)
     : PageController(Page::Groups, ActionId::ShowGroups, context)
     , m_page(new GroupsPage(context.reading.registry(), &context.window))
-    , m_link(new GroupsLink(context.workbench, context.reading, context.workspace, *m_page, this)) {
+    , m_link(new GroupsLink(context.workbench, context.reading, context.workspace, *m_page, this))
+    , m_stars(context, *m_page, *m_link)
+    , m_alerts(context, m_stars.stars()) {
     addActions();
     addLinks();
     addRecordLinks();
@@ -69,15 +70,29 @@ GroupsController::GroupsController(PageContext& context)
     connect(m_page, &GroupsPage::loaded, this, &GroupsController::showPending);
     connect(m_page, &GroupsPage::actionWanted, this, &GroupsController::requestConnect);
     connect(m_page, &GroupsPage::pathHovered, &context.status, &StatusLine::setPath);
-    connect(m_page, &GroupsPage::rebalanceBegan, this,
-            [this, &context, notifier = new RebalanceNotifier(context.window)](const QString& group,
-                                                                               const QString& message) {
-                QApplication::alert(&context.window);
-                if (context.actions.action(ActionId::NotifyOfRebalances)->isChecked() && group == m_page->group() &&
-                    notifier->notify(message)) {
-                    context.status.setPath(message);
-                }
-            });
+    addAlerts();
+}
+
+void GroupsController::addAlerts() {
+    connect(m_link, &GroupsLink::backgroundChanged, &m_alerts,
+            [this](qint64 bytesPerSecond, bool isPaused) { m_alerts.setWatching(bytesPerSecond >= 0 && !isPaused); });
+    connect(&m_alerts, &GroupAlerts::countChanged, this, &GroupsController::statusChanged);
+    connect(&m_alerts.notifier(), &GroupNotifier::clicked, this,
+            [this](const QString& group) { go({.page = id(), .object = {.group = group}, .source = SourceId::Live}); });
+    connect(m_page, &GroupsPage::rebalanceBegan, this, [this](const QString& group, const QString& message) {
+        if (context().actions.action(ActionId::NotifyOfRebalances)->isChecked() && group == m_page->group()) {
+            m_alerts.notifier().notifyOfRebalance(message, group);
+        }
+    });
+}
+
+void GroupsController::restore(const WindowSettings& settings) {
+    m_stars.restore(settings);
+    m_alerts.setScope(settings.notifiedGroups);
+}
+
+void GroupsController::store(WindowSettings& settings) const {
+    settings.notifiedGroups = m_alerts.scope();
 }
 
 void GroupsController::addActions() {
@@ -86,6 +101,7 @@ void GroupsController::addActions() {
     on(ActionId::NextRebalance, [this] { m_page->timeline().goToRebalance(1); });
     on(ActionId::PreviousRebalance, [this] { m_page->timeline().goToRebalance(-1); });
     on(ActionId::CopySummary, [this] { m_page->copySummary(); });
+    whenShown(ActionId::StarGroup, [this] { m_stars.toggle(m_page->group()); });
     on(ActionId::ResetOffsets, [this] { resetOffsets({id(), {m_page->group()}, selection().timeMs}); });
     on(ActionId::RecordsOfGroup, [this] { go({Page::Topics, {m_page->group()}}); });
     connect(m_page, &GroupsPage::recordsWanted, context().actions.action(ActionId::RecordsOfGroup), &QAction::trigger);
@@ -139,14 +155,24 @@ void GroupsController::addGroupMenu(QAbstractScrollArea& view, const std::functi
     auto* writes = new QMenu(&view);
     const auto selectedWithWrites = [this, writes, selected] {
         const Location here = selected();
+        writes->clear();
+        offerStar(*writes, here.object.group);
         offerWrites(*writes, here.object);
         return here;
     };
     addObjectMenu(view, context(), selectedWithWrites, writes);
 }
 
+void GroupsController::offerStar(QMenu& menu, const QString& group) {
+    if (m_stars.canStar(group)) {
+        const bool isStarred = m_stars.stars().names().contains(group.toStdString());
+        const QString text = isStarred ? tr("Remove star") : tr("Star group");
+        menu.addAction(text + u'\t' + context().actions.keys(ActionId::StarGroup), this,
+                       [this, group] { m_stars.toggle(group); });
+    }
+}
+
 void GroupsController::offerWrites(QMenu& menu, const KafkaObject& object) {
-    menu.clear();
     if (const auto request = removalOf(object.member)) {
         menu.addAction(tr("Remove member…"), this, [this, request] { go(*request); });
     }
@@ -230,6 +256,7 @@ void GroupsController::addRecordLinks() {
 void GroupsController::setSource(const Source& source) {
     m_pending.reset();
     m_link->setSource(source);
+    m_stars.showStars();
 }
 
 Location GroupsController::selection() const {

@@ -2,6 +2,8 @@
 
 #include "ui/pages/groups/groups_link.h"
 #include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/stars/group_alerts.h"
+#include "ui/pages/groups/stars_link.h"
 #include "ui/workspace/page_controller.h"
 
 class QAbstractScrollArea;
@@ -19,6 +21,10 @@ public:
 
     QWidget& widget() const override { return *m_page; }
     GroupsLink& link() const { return *m_link; }
+    GroupAlerts& alerts() { return m_alerts; }
+    int problemCount() const override { return m_alerts.count(); }
+    void restore(const WindowSettings& settings) override;
+    void store(WindowSettings& settings) const override;
     Location location() const override;
     void addDestinations(std::vector<Destination>& all) override;
     Inspector* inspector() const override;
@@ -31,8 +37,10 @@ protected:
 
 private:
     void addActions();
+    void addAlerts();
     void addLinks();
     void addGroupMenu(QAbstractScrollArea& view, const std::function<Location()>& selected);
+    void offerStar(QMenu& menu, const QString& group);
     void offerWrites(QMenu& menu, const KafkaObject& object);
     const BrokerVersions* liveVersions() const;  // null: the page does not show a connected cluster
     std::optional<Location> removalOf(const QString& member) const;
@@ -46,6 +54,8 @@ private:
 
     GroupsPage* m_page;
     GroupsLink* m_link;
+    StarsLink m_stars;
+    GroupAlerts m_alerts;
     std::optional<Location> m_pending;  // until its timeline is there
 };
 

@@ -149,6 +149,11 @@ void GroupsLink::setStarred(std::set<std::string> groups) {
     }
 }
 
+void GroupsLink::setWatchWantedByStars(bool isWanted) {
+    m_isWantedByStars = isWanted;
+    start();
+}
+
 void GroupsLink::setMetered(bool isMetered) {
     if (std::exchange(m_isMetered, isMetered) == isMetered) {
         return;
@@ -161,7 +166,7 @@ void GroupsLink::setMetered(bool isMetered) {
 
 void GroupsLink::restart() {
     const QString group = m_page.group();
-    investigateLive(m_wasSeen && !m_cluster.isEmpty());
+    investigateLive(isWatchWanted());
     m_page.chooseGroup(group);
 }
 
@@ -256,7 +261,7 @@ void GroupsLink::showEvidence(const EventEvidence& evidence, std::optional<bool>
 }
 
 void GroupsLink::start() {
-    if (m_wasSeen && watched() == nullptr && !m_cluster.isEmpty()) {
+    if (isWatchWanted() && watched() == nullptr) {
         investigateLive(true);
     }
 }

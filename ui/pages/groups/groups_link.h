@@ -22,9 +22,9 @@ struct SaveContent;
 class RunRecording;
 
 // Feeds the Groups page from the cluster that the workbench is connected to, or from a file that was opened; records
-// what the workbench exchanges meanwhile. Nothing is asked about groups before the page is first seen; from then on
-// until the cluster is left, also while a file is shown. Finds the exchange or record behind an event. GUI thread; what
-// it is given must outlive it.
+// what the workbench exchanges meanwhile. Without stars, nothing is asked about groups before the page is first seen;
+// from then on until the cluster is left, also while a file is shown. Finds the exchange or record behind an event. GUI
+// thread; what it is given must outlive it.
 class GroupsLink : public QObject {
     Q_OBJECT
 
@@ -40,6 +40,8 @@ public:
     void setWatching(bool isWatching);
     void startWatching();  // from now on, whenever a cluster is connected
     void setStarred(std::set<std::string> groups);  // for this watch and later ones; it starts none
+    // As startWatching(), unless the connection is metered.
+    void setWatchWantedByStars(bool isWanted);
     void setMetered(bool isMetered);
     bool isMetered() const { return m_isMetered; }
     void setSource(const Source& source);
@@ -65,6 +67,7 @@ private:
     void showFeed();
     void showProgress();
     WatchedCluster* watched() const;  // null: the live source has only its exchanges
+    bool isWatchWanted() const { return !m_cluster.isEmpty() && (m_wasSeen || (m_isWantedByStars && !m_isMetered)); }
     void start();
     void investigateLive(bool isWatched);
     WatchedCluster::Visibility visibility() const;
@@ -83,6 +86,7 @@ private:
     bool m_hadCluster = false;  // since forgetCluster()
     std::string m_clusterId;    // of the feed; empty: not known
     std::set<std::string> m_starred;
+    bool m_isWantedByStars = false;
     bool m_isMetered = false;
     std::chrono::seconds m_past;
     bool m_isPastChosen = false;                      // by the user: it is read however large it is

@@ -489,6 +489,8 @@ void GroupsPage::refreshStory() {
     if (const SharedTimeline known =
             m_now != nullptr && m_feed ? m_timelines->timeline(m_selection.group()) : nullptr) {
         m_events->refresh(known, m_feed->snapshot().lagOf(m_selection.group()), m_feed->isLive());
+    } else {
+        m_events->showStored(m_selection.group());
     }
     GroupDetails::Subject subject{.group = m_now,
                                   .selection = timeline().selection(),

@@ -46,6 +46,7 @@ public:
     // Of what is shown; nothing is written without a timeline. False: it could not be, and the page says why.
     bool saveAs(TimelineBar::Export kind, const QString& path);
 
+    GroupPicker& picker() const { return *m_picker; }
     GroupListModel& model() const { return m_picker->model(); }
     GroupTimelines& timelines() const { return *m_timelines; }
     QTreeView& list() const { return m_picker->list(); }

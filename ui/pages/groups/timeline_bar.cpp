@@ -10,6 +10,7 @@
 #include <QHBoxLayout>
 #include <QMenu>
 #include <QPushButton>
+#include <QToolButton>
 
 #include <utility>
 
@@ -18,7 +19,10 @@ namespace brokerscope {
 TimelineBar::TimelineBar(const GroupsSourceBar& source, Scope scope, QWidget* parent)
     : QWidget(parent)
     , m_name(new ElidedLabel({}, ElidedLabel::Rank::Heading, this))
-    , m_facts(new ElidedLabel({}, ElidedLabel::Rank::Muted, this)) {
+    , m_facts(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
+    , m_star(new QToolButton(this)) {
+    m_star->setAutoRaise(true);
+    connect(m_star, &QToolButton::clicked, this, &TimelineBar::starClicked);
     m_name->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -27,13 +31,16 @@ TimelineBar::TimelineBar(const GroupsSourceBar& source, Scope scope, QWidget* pa
     auto* title = new QWidget(this);
     auto* titleLayout = new QHBoxLayout(title);
     titleLayout->setContentsMargins(0, 0, 0, 0);
-    titleLayout->setSpacing(Metrics::Spacing + Metrics::Spacing);
+    titleLayout->setSpacing(Metrics::Spacing / 2);
     titleLayout->addWidget(m_name);
+    titleLayout->addWidget(m_star);
+    titleLayout->addSpacing(Metrics::Spacing / 2);
     titleLayout->addWidget(m_facts, 1);
     layout->addWidget(title, 1);
     m_facts->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     addSpans(source);
     addExport(source, scope);
+    showStar();
 }
 
 void TimelineBar::control(TimeView& view) {
@@ -116,10 +123,28 @@ void TimelineBar::addExport(const GroupsSourceBar& source, Scope scope) {
 
 void TimelineBar::setGroup(const QString& name, const QStringList& facts, const QString& toolTip) {
     m_name->setText(name);
+    if (std::exchange(m_group, name.toStdString()) != name.toStdString()) {
+        showStar();
+    }
     m_facts->setText(facts.join(QStringLiteral(" · ")));
     m_facts->parentWidget()->setToolTip(toolTip);
     m_export->setEnabled(!name.isEmpty());
     m_records->setEnabled(!name.isEmpty());
+}
+
+void TimelineBar::setStarred(std::optional<std::set<std::string>> groups) {
+    m_starred = std::move(groups);
+    showStar();
+}
+
+void TimelineBar::showStar() {
+    const bool isStarred = m_starred && m_starred->contains(m_group);
+    m_star->setVisible(m_starred && !m_group.empty());
+    m_star->setIcon(isStarred ? icon(QStringLiteral("star-filled"), IconRole::Warning)
+                              : icon(QStringLiteral("star"), IconRole::Muted));
+    m_star->setAccessibleName(isStarred ? tr("Remove star") : tr("Star group"));
+    m_star->setToolTip(isStarred ? tr("Remove star")
+                                 : tr("Star group: list it first, notify of its problems, and store its events"));
 }
 
 void TimelineBar::setShareGroup(bool isShare) {

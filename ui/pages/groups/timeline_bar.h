@@ -3,8 +3,12 @@
 #include <QWidget>
 
 #include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
 
 class QPushButton;
+class QToolButton;
 
 namespace brokerscope {
 
@@ -27,6 +31,8 @@ public:
 
     void setGroup(const QString& name, const QStringList& facts, const QString& toolTip = {});
     void setSources(const QString& text);  // where the live data comes from: a tooltip
+    // Nothing: groups cannot be starred.
+    void setStarred(std::optional<std::set<std::string>> groups);
     void setShareGroup(bool isShare);
     void setLive(bool isLive);  // false: there is no present moment to follow
     void setPaused(bool isPaused);
@@ -35,6 +41,7 @@ public:
     QString facts() const;
 
 Q_SIGNALS:
+    void starClicked();
     void followWanted(bool following);
     void spanWanted(qint64 ms);  // 0: all of it
     void timeWanted();
@@ -48,11 +55,15 @@ Q_SIGNALS:
 
 private:
     QPushButton* addMenuButton(const QString& text);
+    void showStar();
     void addSpans(const GroupsSourceBar& source);
     void addExport(const GroupsSourceBar& source, Scope scope);
 
     ElidedLabel* m_name = nullptr;
     ElidedLabel* m_facts = nullptr;
+    QToolButton* m_star = nullptr;
+    std::string m_group;
+    std::optional<std::set<std::string>> m_starred;
     QPushButton* m_live = nullptr;
     QPushButton* m_span = nullptr;
     QAction* m_zoom = nullptr;

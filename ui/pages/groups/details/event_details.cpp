@@ -84,6 +84,9 @@ SelectionDetails eventDetails(const EventSentence& event, const Finding* finding
         title = finding != nullptr ? finding->title : secondsText(event.fromMs, localTextOptions());
     }
     std::string lead = event.cause.empty() ? event.message : event.cause;
+    if (event.isUnfinished) {
+        lead += ' ' + EventDetailTexts::tr("Its end was not seen.").toStdString();
+    }
     if (const std::string comparison = comparisonText(event, localTextOptions()); !comparison.empty()) {
         lead += ' ' + comparison;
     }

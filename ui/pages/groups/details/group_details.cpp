@@ -135,6 +135,11 @@ GroupDetails::Sections GroupDetails::sectionsOfSubject(Targets& targets) const {
     const TimelineSelection& selection = m_subject.selection;
     const LaneRow row = selection.row.value_or(LaneRow());
     const bool isOfPresent = selection.rebalance == 0 && group != nullptr;
+    if (m_subject.selectedEvent && m_subject.selectedEvent->isStored) {
+        targets.hasSummary = true;
+        return {eventDetails(*m_subject.selectedEvent, nullptr),
+                SelectionDetails{.lead = tr("This event was stored earlier, without its rebalances and evidence.")}};
+    }
     if (m_subject.selectedEvent && group != nullptr) {
         return eventSections(*m_subject.selectedEvent, targets);
     }

@@ -43,6 +43,24 @@ void GroupListModel::setLive(bool isLive) {
     Q_EMIT dataChanged(index(1, 0), index(1, 0), {Qt::DisplayRole});
 }
 
+void GroupListModel::setStarred(std::optional<std::set<std::string>> groups) {
+    const std::set<std::string> before = m_starred.value_or(std::set<std::string>());
+    const std::set<std::string> now = groups.value_or(std::set<std::string>());
+    std::vector<std::string> changed;
+    std::ranges::set_symmetric_difference(before, now, std::back_inserter(changed));
+    // The proxy sorts a changed row in among the others, which must still be in order.
+    m_starred = before;
+    for (const std::string& group : changed) {
+        if (m_starred->erase(group) == 0) {
+            m_starred->insert(group);
+        }
+        if (const QModelIndex row = indexOf(group); row.isValid()) {
+            Q_EMIT dataChanged(row, row);
+        }
+    }
+    m_starred = std::move(groups);
+}
+
 // Both are sorted, so that one pass finds what went, came and changed.
 void GroupListModel::merge(int family, std::vector<GroupHealth>&& groups) {
     Family& entries = m_families[static_cast<std::size_t>(family)];
@@ -178,7 +196,10 @@ QVariant GroupListModel::data(const QModelIndex& index, int role) const {
         case Qt::ToolTipRole:
             return toolTip(*entry);
         case Qt::AccessibleTextRole:
-            return QStringLiteral("%1, %2").arg(QString::fromStdString(entry->listing.group), healthSummary(*entry));
+            return (isStarred(*entry) ? tr("%1, starred, %2") : QStringLiteral("%1, %2"))
+                .arg(QString::fromStdString(entry->listing.group), healthSummary(*entry));
+        case StarredRole:
+            return m_starred ? isStarred(*entry) : QVariant();
         case Qt::DisplayRole:
         case GroupRole:
             return QString::fromStdString(entry->listing.group);
@@ -193,7 +214,8 @@ QVariant GroupListModel::data(const QModelIndex& index, int role) const {
         case KeywordsRole:
             return groupKeywords(entry->listing.row);
         case OrderRole:
-            return QString::number(entry->rank()).rightJustified(kRankDigits, u'0') +
+            return QChar(isStarred(*entry) ? u'0' : u'1') +
+                   QString::number(entry->rank()).rightJustified(kRankDigits, u'0') +
                    QString::fromStdString(entry->listing.group);
         default:
             return {};

@@ -6,6 +6,8 @@
 #include <QAbstractItemModel>
 
 #include <array>
+#include <optional>
+#include <set>
 #include <vector>
 
 namespace brokerscope {
@@ -22,6 +24,7 @@ public:
         SectionRole,                   // int: GroupHealth::Section, of a heading too
         UrgentRole,                    // bool
         NoticeRole,                    // bool: it is listed under Now, but has no problem
+        StarredRole,                   // bool; invalid if groups cannot be starred
         KeywordsRole,                  // QString: its state and type
         OrderRole                      // QString: ascends in the order of the list
     };
@@ -33,6 +36,8 @@ public:
 
     // The whole list, in any order. Of two with one name the first counts.
     void setGroups(std::vector<GroupHealth> groups);
+    // Nothing: groups cannot be starred.
+    void setStarred(std::optional<std::set<std::string>> groups);
     QModelIndex indexOf(const std::string& group) const;          // invalid: it is not in the list
     const GroupListing* listing(const QModelIndex& index) const;  // null: a heading, or no such row
     const GroupHealth* entryOf(const QModelIndex& index) const;   // likewise
@@ -49,15 +54,17 @@ private:
     using Family = std::vector<GroupHealth>;  // by name
 
     QVariant topLevelData(int row, int role) const;
+    bool isStarred(const GroupHealth& entry) const { return m_starred && m_starred->contains(entry.listing.group); }
     void merge(int family, std::vector<GroupHealth>&& groups);
     QString toolTip(const GroupHealth& entry) const;
 
     std::array<Family, 5> m_families;  // in the order of the headings
+    std::optional<std::set<std::string>> m_starred;
     bool m_isLive = true;
 };
 
 // Shows groups whose name, state, type or summary contains every word of a text, and the headings that have any. The
-// entry for all groups always stays. The worst groups come first.
+// entry for all groups always stays. Under each heading the starred groups come first, and then the worst.
 class GroupFilterModel : public WordFilterModel {
     Q_OBJECT
 

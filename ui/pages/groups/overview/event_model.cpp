@@ -131,6 +131,9 @@ QVariant EventModel::rowData(const EventRow& row, int role) const {
     if (row.rebalance == nullptr) {
         states.append(statusName(kindOf(row.event->severity)));
     }
+    if (row.event->isStored) {
+        states.append(tr("stored"));
+    }
     if (row.canOpen) {
         states.append(row.isOpen ? tr("expanded") : tr("collapsed"));
     }
@@ -164,7 +167,7 @@ std::vector<EventRow> EventModel::rowsOf(const Content& content) const {
         EventRow row{
             .key = EventRowKey::of(event), .event = &event, .timeline = timelineNamed(content.timelines, event.group)};
         row.key.ordinal = counts[row.key]++;
-        row.canOpen = event.rebalances > 0 && row.timeline != nullptr;
+        row.canOpen = event.rebalances > 0 && !event.isStored && row.timeline != nullptr;
         row.isOpen = row.canOpen && m_open.contains(row.key);
         rows.push_back(row);
         if (row.isOpen) {

@@ -76,6 +76,11 @@ QString EventRow::startText() const {
     if (move != nullptr || isUndated(fromMs())) {
         return {};
     }
+    if (const QDateTime start = QDateTime::fromMSecsSinceEpoch(fromMs());
+        event->isStored && start.date() != QDate::currentDate()) {
+        const bool isOfThisYear = start.date().year() == QDate::currentDate().year();
+        return start.toString(isOfThisYear ? QStringLiteral("d MMM HH:mm") : QStringLiteral("d MMM yyyy HH:mm"));
+    }
     return clockText(fromMs(), QTimeZone::systemTimeZone()).section(u'.', 0, 0);
 }
 
@@ -104,8 +109,9 @@ QString EventRow::durationText() const {
             .remove(QStringLiteral("unknown"));
     }
     Figure lengthMs{.value = event->toMs - event->fromMs, .bound = Figure::Bound::About};
-    if (event->rebalances == 0 && event->cost.longestMs.bound == Figure::Bound::AtLeast) {
-        lengthMs.bound = Figure::Bound::AtLeast;  // such an event is its pause
+    // An event without rebalances is its pause.
+    if (event->isUnfinished || (event->rebalances == 0 && event->cost.longestMs.bound == Figure::Bound::AtLeast)) {
+        lengthMs.bound = Figure::Bound::AtLeast;
     }
     return lengthMs.value > 0 ? QString::fromStdString(pauseLabel(lengthMs)) : QString();
 }

@@ -110,7 +110,10 @@ QString EventTable::text() const {
 void EventTable::listEvents(Update update, const std::optional<EventRowKey>& selected) {
     EventModel::Content listed{.timelines = m_all.timelines};
     for (const EventSentence& event : m_all.events) {
-        const bool isWanted = event.toMs >= m_fromMs && event.fromMs <= m_toMs && listed.events.size() < kMaxEvents;
+        // The time axis does not reach back to most stored events.
+        const bool isInPeriod =
+            (event.toMs >= m_fromMs && event.fromMs <= m_toMs) || (event.isStored && m_toMs == INT64_MAX);
+        const bool isWanted = isInPeriod && listed.events.size() < kMaxEvents;
         if (isWanted || (m_scope == Scope::OneGroup && selected && selected->event() == EventRowKey::of(event))) {
             listed.events.push_back(event);
         }
@@ -170,7 +173,7 @@ void EventTable::selectEvent(const EventSentence& event) {
 
 void EventTable::selectRebalance(std::uint32_t number) {
     const auto event = std::ranges::find_if(m_all.events, [number](const EventSentence& one) {
-        return number >= one.firstRebalance && number - one.firstRebalance < one.rebalances;
+        return !one.isStored && number >= one.firstRebalance && number - one.firstRebalance < one.rebalances;
     });
     if (event == m_all.events.end()) {
         clearSelection();

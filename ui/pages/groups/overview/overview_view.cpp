@@ -8,6 +8,7 @@
 #include "ui/parts/group_health.h"
 #include "ui/parts/group_words.h"
 #include "ui/style/fonts.h"
+#include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/behaviour/accessible_steps.h"
@@ -25,6 +26,7 @@ namespace {
 using SpanKind = ActivitySpan::Kind;
 
 constexpr int kLaneNameInset = 12;
+constexpr int kLaneStarSize = 13;
 constexpr int kMinSpanWidth = 3;
 constexpr int kSnapPixels = 4;
 constexpr int kPresenceHeight = 4;
@@ -264,8 +266,9 @@ void OverviewView::moveCurrent(int lanes) {
     QScrollBar& bar = *verticalScrollBar();
     const int top = m_current * rowHeight();
     bar.setValue(std::min(top, std::max(bar.value(), top + rowHeight() - bar.pageStep())));
-    const GroupHealth& health = m_content.lanes.at(static_cast<std::size_t>(m_current)).health;
-    speakStep(*this, m_names.at(m_current) + QStringLiteral(", ") + overviewSummary(health));
+    const Lane& lane = m_content.lanes.at(static_cast<std::size_t>(m_current));
+    speakStep(*this, (lane.isStarred ? tr("%1, starred, %2") : QStringLiteral("%1, %2"))
+                         .arg(m_names.at(m_current), overviewSummary(lane.health)));
 }
 
 bool OverviewView::runKey(const QKeyEvent& event) {
@@ -312,10 +315,18 @@ void OverviewView::paintLane(const TimeAxis& axis, int lane) {
     onePerPixel(shown.resetsMs, scale(), 0, scale().width(), std::identity(), [&](std::size_t /*reset*/, int pixel) {
         paintResetMark(painter, axis.frame().gutter + pixel, row, axis.palette());
     });
-    const QRect name(kLaneNameInset, row.top(), axis.frame().gutter - kLaneNameInset - Metrics::Spacing, row.height());
+    const int starSize = shown.isStarred ? kLaneStarSize : 0;
+    const QRect name(kLaneNameInset, row.top(), axis.frame().gutter - kLaneNameInset - Metrics::Spacing - starSize,
+                     row.height());
     painter.setFont(smallFont());
     painter.setPen(axis.palette().text);
-    painter.drawText(name, kLaneTextFlags, m_elider.elided(m_names.at(lane), painter.fontMetrics(), name.width()));
+    const QString text = m_elider.elided(m_names.at(lane), painter.fontMetrics(), name.width());
+    painter.drawText(name, kLaneTextFlags, text);
+    if (shown.isStarred) {
+        const int left = name.left() + painter.fontMetrics().horizontalAdvance(text) + (Metrics::Spacing / 2);
+        icon(QStringLiteral("star-filled"))
+            .paint(&painter, left, row.center().y() - (starSize / 2), starSize, starSize);
+    }
     paintOverviewStatus(axis, row, overviewSummary(shown.health), healthKind(shown.health));
 }
 

@@ -24,6 +24,7 @@ public:
         GroupHealth health;
         SharedTimeline timeline = {};  // null: nothing is known
         GroupLag lag = {};
+        bool isStarred = false;
         // From when it is first in view.
         std::optional<std::vector<ActivitySpan>> spans = {};
         std::optional<UnreadTrack> unread = {};

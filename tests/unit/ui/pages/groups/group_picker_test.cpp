@@ -1,9 +1,12 @@
 #include "tests/unit/ui/pages/groups/story_feed.h"
+#include "ui/pages/groups/group_delegate.h"
 #include "ui/pages/groups/group_picker.h"
 
 #include <QApplication>
 #include <QLineEdit>
 #include <QMouseEvent>
+#include <QSignalSpy>
+#include <QTest>
 #include <QTreeView>
 
 #include <gmock/gmock.h>
@@ -52,6 +55,40 @@ TEST(GroupPicker, NoGroupIsLostWhileVerdictsAndTheFilterChange) {
             }
         }
     }
+}
+
+TEST(GroupPicker, StarredGroupsComeFirstAndShowUnderAFoldedHeading) {
+    using ::testing::ElementsAre;
+    GroupPicker picker;
+    picker.resize(200, 600);
+    picker.show();
+    const std::vector groups{listedAs("a", LagState::Ok), listedAs("b", LagState::Ok), listedAs("c", LagState::Ok),
+                             listedAs("x", LagState::Stuck), listedAs("y", LagState::Growing)};
+    picker.setGroups(groups);
+    picker.setStarred(std::set<std::string>{"b", "c", "y"});
+    EXPECT_THAT(namesIn(picker), ElementsAre("y", "x", "b", "c", "a"));
+    EXPECT_THAT(picker.visibleGroups(), ElementsAre("b", "c", "x", "y"));
+    picker.choose(QStringLiteral("a"));
+    EXPECT_THAT(picker.visibleGroups(), ElementsAre("a", "b", "c", "x", "y"));
+    picker.choose(QStringLiteral("x"));
+    picker.setStarred(std::set<std::string>{"gone"});
+    picker.setGroups(groups);
+    EXPECT_THAT(picker.visibleGroups(), ElementsAre("gone", "x", "y"));
+}
+
+TEST(GroupPicker, AClickOnAStarSelectsNothing) {
+    GroupPicker picker;
+    picker.show();
+    picker.setGroups({listedAs("a", LagState::Ok)});
+    picker.setStarred(std::set<std::string>());
+    const QSignalSpy starred(&picker, &GroupPicker::starClicked);
+    const QSignalSpy chosen(&picker, &GroupPicker::chosen);
+    const QTreeView& list = picker.list();
+    const QModelIndex row = list.model()->index(0, 0, list.model()->index(1, 0));
+    const QRect star = picker.findChild<GroupDelegate*>()->starRect(list.visualRect(row), list.font(), row);
+    QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, star.center());
+    EXPECT_EQ(starred.count(), 1);
+    EXPECT_EQ(chosen.count(), 0);
 }
 
 TEST(GroupPicker, RowsHoldStillUnderThePointer) {

@@ -1,0 +1,83 @@
+#include "ui/pages/groups/stars/group_alerts.h"
+
+#include "ui/pages/groups/stars/group_notifier.h"
+#include "ui/pages/groups/stars/group_stars.h"
+
+#include <QActionGroup>
+
+namespace brokerscope {
+namespace {
+
+constexpr std::chrono::seconds kAlertInterval{2};
+
+}  // namespace
+
+GroupAlerts::GroupAlerts(PageContext& context, const GroupStars& stars)
+    : m_context(context), m_stars(stars), m_notifier(new GroupNotifier(context.window, this)) {
+    auto* scopes = new QActionGroup(this);
+    for (const ActionId id : kNotificationActions) {
+        scopes->addAction(context.actions.action(id));
+    }
+    m_clock.start();
+    m_timer.callOnTimeout(this, &GroupAlerts::check);
+    connect(m_notifier, &GroupNotifier::notified, &context.status, &StatusLine::setPath);
+    connect(&context.session, &ClusterSession::replaced, this, [this] { m_changes = {}; });
+}
+
+NotifiedGroups GroupAlerts::scope() const {
+    for (const NotifiedGroups scope : {NotifiedGroups::All, NotifiedGroups::None}) {
+        if (m_context.actions.action(notificationAction(scope))->isChecked()) {
+            return scope;
+        }
+    }
+    return NotifiedGroups::Starred;
+}
+
+void GroupAlerts::setScope(NotifiedGroups scope) {
+    m_context.actions.action(notificationAction(scope))->setChecked(true);
+}
+
+void GroupAlerts::setWatching(bool isWatching) {
+    if (isWatching == m_timer.isActive()) {
+        return;
+    }
+    if (isWatching) {
+        m_timer.start(kAlertInterval);
+    } else {
+        m_timer.stop();
+    }
+    m_changes.interrupt();
+    check();
+}
+
+void GroupAlerts::check() {
+    std::vector<GroupHealth> groups;
+    if (m_timer.isActive()) {
+        const InvestigationFeed& feed = *m_context.workspace.feed(SourceId::Live);
+        groups = assessGroups(feed.snapshot(), feed.nowMs());
+    }
+    const auto count = static_cast<int>(std::ranges::count(groups, GroupHealth::Section::Now, &GroupHealth::section));
+    if (std::exchange(m_count, count) != count) {
+        Q_EMIT countChanged();
+    }
+    if (!groups.empty()) {
+        notifyOfChanges(groups);
+    }
+}
+
+void GroupAlerts::notifyOfChanges(const std::vector<GroupHealth>& groups) {
+    const ClusterStatus& status = m_context.workspace.feed(SourceId::Live)->snapshot().cluster;
+    if (!status.isCurrent || m_context.session.isClusterGone()) {
+        m_changes.interrupt();
+        return;
+    }
+    const auto isWanted = [this, scope = scope()](const std::string& group) {
+        return scope == NotifiedGroups::All || (scope == NotifiedGroups::Starred && m_stars.names().contains(group));
+    };
+    if (const auto changes = m_changes.update(groups, isWanted, m_clock.elapsed()); !changes.empty()) {
+        m_notifier->notify(nowChangesText(changes),
+                           changes.size() == 1 ? QString::fromStdString(changes.front().group) : QString());
+    }
+}
+
+}  // namespace brokerscope

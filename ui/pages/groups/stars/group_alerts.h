@@ -1,0 +1,44 @@
+#pragma once
+
+#include "ui/pages/groups/stars/now_changes.h"
+#include "ui/workspace/page_controller.h"
+
+#include <QElapsedTimer>
+#include <QTimer>
+
+namespace brokerscope {
+
+class GroupNotifier;
+class GroupStars;
+
+// Follows the groups under Now of the window's watch, whichever page or source is shown: it counts them, and notifies
+// of their changes as far as the user has asked for that. What it is given must outlive it. GUI thread.
+class GroupAlerts : public QObject {
+    Q_OBJECT
+
+public:
+    GroupAlerts(PageContext& context, const GroupStars& stars);
+
+    void setWatching(bool isWatching);  // false: there is no watch, or it is paused
+    void check();                       // it does so by itself while there is a watch
+    int count() const { return m_count; }
+    NotifiedGroups scope() const;
+    void setScope(NotifiedGroups scope);
+    GroupNotifier& notifier() const { return *m_notifier; }
+
+Q_SIGNALS:
+    void countChanged();
+
+private:
+    void notifyOfChanges(const std::vector<GroupHealth>& groups);
+
+    PageContext& m_context;
+    const GroupStars& m_stars;
+    GroupNotifier* m_notifier;
+    NowChanges m_changes;
+    QTimer m_timer;
+    QElapsedTimer m_clock;
+    int m_count = 0;
+};
+
+}  // namespace brokerscope
