@@ -8,10 +8,12 @@
 #include "ui/shell/shortcuts_panel.h"
 #include "ui/workspace/actions.h"
 
+#include <QCoreApplication>
 #include <QHeaderView>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QSettings>
+#include <QShowEvent>
 #include <QTableView>
 #include <QTemporaryDir>
 

@@ -38,7 +38,7 @@ public:
     void setCluster(const QString& cluster, const std::string& clusterId = {});
     void forgetCluster();  // its timelines go
     void setWatching(bool isWatching);
-    void startWatching();  // from now on, whenever a cluster is connected
+    void startWatching();                           // from now on, whenever a cluster is connected
     void setStarred(std::set<std::string> groups);  // for this watch and later ones; it starts none
     // As startWatching(), unless the connection is metered.
     void setWatchWantedByStars(bool isWanted);
