@@ -61,7 +61,13 @@ int runFetch(const CommandContext& context, LiveCluster& cluster, const FetchOpt
     }
     const std::shared_ptr<FetchStream> stream = cluster.workbench().fetch(options);
     bool hasGap = false;
-    const bool isWhole = takeAll(*stream, taker, interruption ? &*interruption : nullptr, hasGap);
+    bool hasRecords = false;
+    FetchTaker noting = taker;
+    noting.take = [&](const FetchPiece& piece) {
+        hasRecords = hasRecords || piece.highWatermark > piece.logStartOffset;
+        return taker.take(piece);
+    };
+    const bool isWhole = takeAll(*stream, noting, interruption ? &*interruption : nullptr, hasGap);
     const int status = hasGap && !options.follow ? kDataError : kDone;
     taker.idle();
     if (!isWhole) {
@@ -70,6 +76,9 @@ int runFetch(const CommandContext& context, LiveCluster& cluster, const FetchOpt
     }
     const std::optional<FetchProblem> problem = stream->end()->problem;
     if (!problem) {
+        if (const std::string deleted = deletedRecordsText(stream->progress()); !deleted.empty() && !hasRecords) {
+            context.remark(fmt::format("bscope: {}: {}", escapedName(options.topic), deleted));
+        }
         return status;
     }
     if (!isAnswer(*problem)) {

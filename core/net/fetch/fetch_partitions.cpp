@@ -193,6 +193,10 @@ void FetchPartitions::endTold(FetchPartition& partition, std::int64_t offset) {
 
 void FetchPartitions::startTold(FetchPartition& partition, std::int64_t offset) {
     partition.troubleSinceNs = -1;
+    if (offset == partition.logEnd && partition.logStart < 0 && m_options.from != FetchFrom::Timestamp) {
+        ++m_progress.partitionsEmpty;
+        addOffsets(m_progress.offsetsDeleted, 0, offset);
+    }
     partition.logStart = offset;
     partition.first = offset;
     if (m_options.from == FetchFrom::Offset && !partition.isAdded) {

@@ -56,6 +56,13 @@ struct FetchProgress {
     std::int64_t offsetsWanted = 0;  // up to the end as it was at the start
     std::uint64_t answers = 0;
     std::uint64_t bytes = 0;  // of records
+    // Of the partitions whose log starts where it ends, as far as the start was asked for.
+    std::int32_t partitionsEmpty = 0;
+    std::int64_t offsetsDeleted = 0;  // before their starts
 };
+
+// "All records were deleted: the log starts and ends at offset 50". Empty unless that is known of all partitions. With
+// ReadCommitted, an open transaction may still follow the end.
+std::string deletedRecordsText(const FetchProgress& progress);
 
 }  // namespace brokerscope

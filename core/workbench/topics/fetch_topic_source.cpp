@@ -94,7 +94,11 @@ void FetchTopicSource::tell(TopicReadingStatus& status) const {
     }
     status.partitionsWanted = progress.partitions;
     status.problem = m_problem;
+    status.deleted = deletedRecordsText(progress);
     for (const auto& [partition, known] : m_partitions) {
+        if (known.highWatermark > known.logStartOffset) {
+            status.deleted.clear();
+        }
         status.partitions.push_back(known);
     }
 }

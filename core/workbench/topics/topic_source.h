@@ -48,6 +48,7 @@ struct TopicReadingStatus {
     bool isCancelled = false;
     std::optional<Error> problem;                  // why it is over, or why nothing was read
     std::optional<Diagnostic> schemaProblem = {};  // see TopicRowBuilder
+    std::string deleted = {};                      // see deletedRecordsText()
 
     int percent() const { return wanted == 0 ? 0 : static_cast<int>(std::min(done, wanted) * 100 / wanted); }
     bool isCaughtUp() const { return wanted > 0 && done >= wanted; }

@@ -48,10 +48,23 @@ void TopicMessageBar::showProblems(const TopicReadingStatus& status) {
     } else if (problems.isEmpty() && !shown.isEmpty() && cause() == shown) {
         clear();
     }
+    showDeletion(status.deleted.empty() ? QString() : QString::fromStdString(status.deleted) + u'.');
+}
+
+void TopicMessageBar::showDeletion(const QString& message) {
+    const QString shown = std::exchange(m_shownDeletion, message);
+    if (shown != message && !message.isEmpty()) {
+        showMessage(
+            StatusKind::Info, message,
+            tr("Retention or DeleteRecords removed them. The size includes segments that are not deleted yet."));
+    } else if (message.isEmpty() && !shown.isEmpty() && cause() == shown) {
+        clear();
+    }
 }
 
 void TopicMessageBar::forgetProblems() {
     m_shownProblems.clear();
+    m_shownDeletion.clear();
     m_hasSchemaProblem = false;
 }
 

@@ -27,9 +27,11 @@ Q_SIGNALS:
     void schemaRetryRequested();
 
 private:
+    void showDeletion(const QString& message);  // empty: the log has records
     void showSchemaProblem(const Diagnostic& problem);
 
     bool m_hasSchemaProblem = false;
+    QString m_shownDeletion;
     QString m_shownProblems;
 };
 

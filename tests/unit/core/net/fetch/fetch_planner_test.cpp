@@ -130,6 +130,13 @@ TEST(FetchPlanner, AsksNothingOfAnEmptyPartition) {
     EXPECT_TRUE(fetch.pieces.empty());
 }
 
+TEST(FetchPlanner, ALogThatStartsAtItsEndWasDeleted) {
+    EXPECT_EQ(deletedRecordsText(begun(topic(), 50, 50).progress()),
+              "All records were deleted: the log starts and ends at offset 50");
+    EXPECT_EQ(deletedRecordsText(begun(topic(), 49, 50).progress()), "");
+    EXPECT_EQ(deletedRecordsText(begun(topic(), 0, 0).progress()), "");
+}
+
 TEST(FetchPlanner, ASessionNamesWhatChangedAndForgetsWhatIsOver) {
     ScriptedFetch fetch(topic());
     fetch.answer(metadata({1, 1, 1}));
