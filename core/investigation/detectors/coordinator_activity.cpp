@@ -95,18 +95,14 @@ void CoordinatorActivity::addLogged(std::string_view code, std::int32_t broker, 
         return;
     }
     const bool isShutdown = code == kShutdownCode;
-    line.detail =
-        fmt::format("Broker {} {}", broker,
-                    isShutdown ? "made a controlled shutdown"
-                               : "sent no heartbeats for broker.session.timeout.ms, and the controller fenced it");
-    if (line.values.untilMs >= 0 && !isUndated(line.timeMs)) {
-        line.detail += ". It was back after " + roundedDuration(line.values.untilMs - line.timeMs);
-    }
+    // Where the start is known, the line has its time.
+    const bool isDated = isShutdown || line.values.onsetMs >= 0;
+    const std::int64_t untilMs = line.values.onsetMs >= 0 ? std::max(line.timeMs, line.values.untilMs) : line.timeMs;
     m_logged.push_back({.code = isShutdown ? kShutdownCode : kOutageCode,
                         .broker = broker,
-                        .fromMs = line.timeMs - (isShutdown ? 0 : kMinPauseMs),
-                        .reach = {.untilMs = line.timeMs, .mayAffectAll = true},
-                        .occurrence = line});
+                        .fromMs = line.timeMs - (isDated ? 0 : kMinPauseMs),
+                        .reach = {.untilMs = untilMs, .mayAffectAll = true},
+                        .occurrence = std::move(line)});
 }
 
 void CoordinatorActivity::observeRecord(const GroupEvent& event) {

@@ -4,6 +4,7 @@
 #include "core/investigation/text_logs/logged_generations.h"
 
 #include <algorithm>
+#include <array>
 #include <fmt/format.h>
 #include <utility>
 
@@ -33,6 +34,7 @@ public:
     }
 
     void add(const LogEntry& entry) {
+        m_lineMs = entry.timeMs;
         m_writer.moveTo(entry);
         m_writer.writeCommon(entry);
         entry.isOfBroker() ? addOfBroker(entry) : addOfClient(entry);
@@ -72,6 +74,12 @@ private:
             if (entry.fact != LogFact::Completing) {
                 stabilize(entry);
             }
+        } else if (entry.fact == LogFact::Loaded && entry.number(LogField::Count) == 0 &&
+                   (m_phase == Phase::Preparing || m_phase == Phase::Completing)) {
+            m_phase = Phase::Stable;
+            m_joiners.clear();
+            m_writer.startMoment();
+            writeState("Empty", {});
         }
         // Lines that were searched for, such as all expired sessions.
         if (m_lastEpoch < 0 && m_phase == Phase::Preparing) {
@@ -270,6 +278,7 @@ private:
         }
         m_generation = before < 0 && m_generation >= 0 ? expected : std::max(m_generation, before);
         m_phase = Phase::Preparing;
+        m_preparingMs = m_lineMs;
         m_writer.startMoment();
         writeState("PreparingRebalance",
                    {.epochBefore = m_generation,
@@ -305,6 +314,9 @@ private:
         }
         m_generation = std::max(m_generation, entry.epoch);
         m_phase = Phase::Completing;
+        if (isLogged && entry.isOfBroker()) {
+            applyCount(entry);
+        }
         if (isLogged) {
             m_writer.startMoment();
             writeState("CompletingRebalance", {.members = m_generations[m_generation].members});
@@ -314,10 +326,35 @@ private:
             writeStep(member, MemberStepKind::JoinAnswered);
         }
         const bool isLost = m_lastEpoch > m_generation + 1 && !m_generations[m_generation + 1].isCompleted;
-        if (isLogged && !m_generations[m_generation].isSynced && (!m_hasSyncs || isLost) && !isObserved(m_generation)) {
+        const bool mayLackSync = isLost || (!m_hasSyncs && !expiresUnsynced(entry));
+        if (isLogged && !m_generations[m_generation].isSynced && mayLackSync && !isObserved(m_generation)) {
             endUnseen();
             m_phase = Phase::Stable;
         }
+    }
+
+    // The members of a generation are those that are named again, or else those that have just joined.
+    void applyCount(const LogEntry& entry) {
+        const std::int32_t count = entry.number(LogField::Count);
+        const std::string reason = fmt::format("generation {} began without it", m_generation);
+        if (!m_writer.limitMembers(count, entry.timeMs, reason)) {
+            m_writer.limitMembers(count, m_preparingMs, reason);
+        }
+        if (count == 1 && m_writer.present().size() == 1) {
+            m_leader = m_writer.present().begin()->first;
+        }
+    }
+
+    // A log without any SyncGroup may have been filtered. But a session that ends one default timeout after the join
+    // had no later request.
+    bool expiresUnsynced(const LogEntry& entry) const {
+        constexpr std::array<std::int64_t, 4> kDefaultTimeoutsMs{10'000, 30'000, 45'000, 300'000};
+        constexpr std::int64_t kMaxExpiryDelayMs = 250;
+        const auto departure = m_departuresMs.find(m_leader);
+        return entry.number(LogField::Count) == 1 && departure != m_departuresMs.end() &&
+               std::ranges::any_of(kDefaultTimeoutsMs, [&](std::int64_t timeoutMs) {
+                   return std::abs(departure->second - entry.timeMs - timeoutMs) <= kMaxExpiryDelayMs;
+               });
     }
 
     void stabilize(const LogEntry& entry) {
@@ -364,7 +401,11 @@ private:
         for (auto next = m_writer.present().begin(); next != m_writer.present().end();) {
             const std::string& member = next++->first;
             if (!generation.shares.contains(member)) {
-                m_writer.depart({member, GroupReason::Unknown, "add the coordinator's log to see which", {}});
+                m_writer.depart(
+                    {member,
+                     GroupReason::Unknown,
+                     entry.isOfBroker() ? "the log lacks its departure" : "add the coordinator's log to see which",
+                     {}});
             }
         }
     }
@@ -379,6 +420,8 @@ private:
     std::int32_t m_lastEpoch = -1;    // in any entry
     std::int32_t m_generation = -1;
     std::int64_t m_stableMs = 0;
+    std::int64_t m_preparingMs = 0;
+    std::int64_t m_lineMs = 0;
     std::string m_leader;  // of the last assignment; empty: unknown
     Phase m_phase = Phase::Unknown;
     bool m_hasSyncs = false;  // false: the lines were filtered

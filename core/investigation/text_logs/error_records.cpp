@@ -191,6 +191,9 @@ void ErrorRecords::addContext(std::string_view text) {
         for (const LogCapture& capture : errorContext(text)) {
             m_names.fillFrom(capture);
         }
+        if (containsAnyOf(text, {"[RaftManager ", "ControllerChannelManager ", "listenerType=CONTROLLER"})) {
+            m_names.fill(LogField::Type, kControllerLinkType);
+        }
         if (containsAnyOf(text, {"elivery", "produce ", "Produce "})) {
             m_names.fill(LogField::Api, "Produce");
         }

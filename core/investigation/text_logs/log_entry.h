@@ -13,6 +13,9 @@ inline constexpr std::string_view kUnnamedGroup = "(unknown group)";
 // What a Java consumer without a group logs as its group.
 inline constexpr std::string_view kNullGroup = "null";
 
+// LogField::Type of an error on a node's connection to or from a controller.
+inline constexpr std::string_view kControllerLinkType = "controller";
+
 // A statement that was found. Later steps fill in what its line leaves to the context.
 struct LogEntry {
     const LogStatement* statement = nullptr;
@@ -20,6 +23,7 @@ struct LogEntry {
     std::shared_ptr<const LogPlace> cause;  // of a departure: the member's own line with the reason
     std::int64_t causeMs = 0;
     std::int64_t timeMs = 0;
+    std::int64_t silenceMs = -1;            // of a start: since the last line of its writer's previous run; -1: unknown
     std::optional<LogTime::Form> timeForm;  // nothing: the line has no time
     std::uint32_t process = 0;              // its writer within its file, numbered across all files
     std::uint32_t clock = 0;                // the same for the rotated files of one writer

@@ -40,6 +40,7 @@ LogEventWriter::LogEventWriter(std::span<const LogEntry> entries, GroupType type
         }
     }
     const auto mention = [&](const std::string& id, std::int64_t timeMs) {
+        m_lastNamedMs[id] = std::max(m_lastNamedMs[id], timeMs);
         if (mentioned.insert(id).second) {
             m_unjoined[memberIdPrefix(id)].emplace(timeMs, id);
         }
@@ -187,6 +188,28 @@ void LogEventWriter::depart(MemberGone gone, LogDetails details) {
     }
 }
 
+bool LogEventWriter::limitMembers(std::int32_t count, std::int64_t sinceMs, const std::string& reason) {
+    if (count < 0 || std::ssize(m_present) <= count) {
+        return true;
+    }
+    std::vector<std::string> unnamed;
+    for (const auto& [member, partitions] : m_present) {
+        if (count == 0 || m_lastNamedMs[member] < sinceMs) {
+            unnamed.push_back(member);
+        }
+    }
+    if (std::ssize(m_present) - std::ssize(unnamed) != count) {
+        return false;
+    }
+    for (const std::string& member : unnamed) {
+        // Records and responses show when and why.
+        if (!m_observed.members.contains(member)) {
+            depart({member, GroupReason::Unknown, reason, {}}, {.certainty = Certainty::Inferred});
+        }
+    }
+    return true;
+}
+
 void LogEventWriter::assign(const std::string& member, const SharedAssignment& partitions, const LogEntry& source) {
     const auto known = m_present.find(member);
     if (known == m_present.end() || std::exchange(known->second, partitions) == partitions) {
@@ -287,7 +310,9 @@ void LogEventWriter::writeCommon(const LogEntry& entry) {
             write(GroupReloaded());
         }
     }
-    if (entry.fact == LogFact::Replaced) {
+    if (entry.fact == LogFact::Loaded) {
+        limitMembers(entry.number(LogField::Count), entry.timeMs, "the coordinator loaded the group without it");
+    } else if (entry.fact == LogFact::Replaced) {
         replace(entry);
     } else if (entry.isOneOf({LogFact::Refused, LogFact::CommitFailed, LogFact::CommitSkipped})) {
         refuse(entry);

@@ -29,6 +29,9 @@ public:
     void markStable() { m_stableMs = m_timeMs; }
     void depart(const LogEntry& entry);
     void depart(MemberGone gone, LogDetails details = {});
+    // The coordinator has stated how many members the group has. If more are present, those leave that no line has
+    // named since `sinceMs`, provided that the others make up the count. False: too many remain.
+    bool limitMembers(std::int32_t count, std::int64_t sinceMs, const std::string& reason);
     // Null: unknown. `source`: the line that has it.
     void assign(const std::string& member, const SharedAssignment& partitions, const LogEntry& source);
     // Handles refusals, resets, static replacements and the like; ignores the rest.
@@ -68,6 +71,7 @@ private:
     std::set<std::string> m_assigned;
     std::map<std::string, std::set<std::string>> m_ofInstance;  // the ids that may be present with an instance id
     std::set<std::string> m_gone;
+    std::map<std::string, std::int64_t> m_lastNamedMs;         // by member
     std::map<std::string, std::int64_t> m_refusedMs;           // by member and failure
     std::set<std::pair<std::uint32_t, std::string>> m_fenced;  // processes and their clients, until they depart
     bool m_hasCoordinator = false;

@@ -73,7 +73,7 @@ void LogParser::addLine(std::string_view line, std::uint64_t number) {
     m_isInTrace = !m_errors.startsRecord(line);
     if (!m_isInTrace) {
         endRecord();
-        ++m_log.records;
+        m_earlierHeads.at(m_log.records++ % kStoredHeads).swap(m_head);
         m_head = line.substr(0, kMaxHeadBytes);
         m_complaint = ErrorRecords::isComplaint(line) ? place() : nullptr;
         if (m_complaint != nullptr) {
@@ -112,6 +112,9 @@ bool LogParser::addStatements(std::string_view line, const UnwrappedLine& parts,
         if (entry.isOneOf({LogFact::Refused, LogFact::CommitFailed})) {
             entry.fill(LogField::Error, statement.error.empty() ? loggedError(parts.message).name : statement.error);
         }
+        if (entry.fact == LogFact::ControllerStarted) {
+            entry.silenceMs = silenceBefore(entry, line);
+        }
         if (statement.follows == 0 || continuePrevious(entry)) {
             addMatch(match, std::move(entry));
         }
@@ -122,6 +125,21 @@ bool LogParser::addStatements(std::string_view line, const UnwrappedLine& parts,
         return false;
     }
     return m_log.entries.size() > before;
+}
+
+// A process writes a few lines before its controller starts.
+std::int64_t LogParser::silenceBefore(const LogEntry& start, std::string_view line) {
+    constexpr std::int64_t kMaxStartupMs = 15'000;
+    const std::string origin = logOrigin(line);
+    for (std::size_t back = 1; start.timeForm && back <= std::min<std::uint64_t>(kStoredHeads, m_log.records); ++back) {
+        const std::string& head = m_earlierHeads.at((m_log.records - back) % kStoredHeads);
+        const auto time = timeOf({head, {}, {}}, std::string_view(head).substr(0, kMaxLayoutBytes));
+        if (time && time->form == start.timeForm && start.timeMs - time->ms > kMaxStartupMs &&
+            logOrigin(head) == origin) {
+            return start.timeMs - time->ms;
+        }
+    }
+    return -1;
 }
 
 bool LogParser::continuePrevious(LogEntry& entry) const {

@@ -6,6 +6,8 @@
 #include "core/investigation/text_logs/describe_table.h"
 #include "core/investigation/text_logs/error_records.h"
 
+#include <array>
+
 namespace brokerscope {
 
 // What one file holds.
@@ -37,12 +39,14 @@ private:
     using Place = std::shared_ptr<const LogPlace>;
 
     static constexpr std::uint64_t kMaxQuestionBytes = 1'000;  // of a text that someone picked out
+    static constexpr std::size_t kStoredHeads = 64;
 
     bool addStatements(std::string_view line, const UnwrappedLine& parts, const Place& place);
     void addMatch(const LogMatch& match, LogEntry entry);
     bool continuePrevious(LogEntry& entry) const;
     void addErrors(std::string_view line, const UnwrappedLine& parts, const Place& place);
     void endRecord();
+    std::int64_t silenceBefore(const LogEntry& start, std::string_view line);
     std::optional<LogTime> timeOf(const UnwrappedLine& parts, std::string_view prefix);
     std::optional<LogTime> findTime(const UnwrappedLine& parts, std::string_view prefix) const;
     std::uint32_t processOf(std::string_view line, bool isBroker);
@@ -58,6 +62,8 @@ private:
     DescribeTableReader m_tables;
     bool m_isDateOrderDecided = false;
     std::string m_previousLine;  // its start; empty: it had a statement
+
+    std::array<std::string, kStoredHeads> m_earlierHeads;  // of the latest records, by their number modulo its size
 
     // Of the open record.
     ErrorRecords m_errors;

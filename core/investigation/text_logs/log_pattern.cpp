@@ -9,11 +9,25 @@ namespace brokerscope {
 namespace {
 
 // By LogField.
-constexpr auto kLogFieldNames = std::to_array<std::string_view>(
-    {"epoch",          "count",    "broker",  "hash",    "offset", "newOffset", "sessionMs",  "pollMs",   "durationMs",
-     "partition",      "size",     "limit",   "version", "handle", "state",     "type",       "topic",    "topicId",
-     "topicPartition", "api",      "library", "address", "member", "successor", "leader",     "instance", "client",
-     "host",           "protocol", "group",   "members", "reason", "error",     "partitions", "pending",  "shape"});
+constexpr auto kLogFieldNames = std::to_array<std::string_view>({"epoch",          "count",
+                                                                 "broker",         "hash",
+                                                                 "offset",         "newOffset",
+                                                                 "sessionMs",      "pollMs",
+                                                                 "durationMs",     "partition",
+                                                                 "size",           "limit",
+                                                                 "version",        "handle",
+                                                                 "state",          "type",
+                                                                 "topic",          "topicId",
+                                                                 "topicPartition", "api",
+                                                                 "library",        "address",
+                                                                 "member",         "successor",
+                                                                 "leader",         "instance",
+                                                                 "client",         "host",
+                                                                 "protocol",       "group",
+                                                                 "members",        "reason",
+                                                                 "error",          "partitions",
+                                                                 "pending",        "shape",
+                                                                 "listeners",      "controllerListeners"});
 constexpr std::size_t kShortLiteral = 24;  // it needs its "=", although a few JSON writers escape that
 constexpr std::size_t kMaxLogNameBytes = 512;
 

@@ -51,6 +51,8 @@ enum class LogField : std::uint8_t {
     Partitions,
     Pending,
     Shape,
+    Listeners,
+    ControllerListeners,
     Skipped
 };
 

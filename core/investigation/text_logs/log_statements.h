@@ -61,6 +61,8 @@ enum class LogFact : std::uint8_t {
     TableHeader,  // of kafka-consumer-groups --describe
     Connected,    // to a broker
     Serving,      // a broker has started, or is unfenced
+    ControllerStarted,
+    ControllerElected,
     Finding,
     Error  // one of knownErrors()
 

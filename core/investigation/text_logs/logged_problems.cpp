@@ -1,5 +1,6 @@
 #include "core/investigation/text_logs/logged_problems.h"
 #include "core/investigation/text_logs/error_wording.h"
+#include "core/investigation/text_logs/logged_bootstraps.h"
 #include "core/investigation/text_logs/logged_successes.h"
 
 #include "core/groups/events/undated_time.h"
@@ -82,26 +83,16 @@ bool outlastsFailover(const Repeats& repeats) {
     return false;
 }
 
-// A broker that fails names a listener of its own.
-bool namesBroker(const LogEntry& entry) {
-    const KnownError* known = entry.statement->known;
-    return entry.text(LogField::Address).find(':') != std::string::npos &&
-           (known == nullptr || !known->finding.starts_with("BROKER_FAILED"));
-}
-
 class ProblemWriter {
 public:
     ProblemWriter(const std::vector<LogEntry>& entries, std::span<const LoggingProcess> processes)
-        : m_processes(processes), m_successes(entries) {
+        : m_processes(processes), m_successes(entries), m_bootstraps(entries) {
         for (const LogEntry& entry : entries) {
             if (entry.fact == LogFact::Error && !entry.statement->known->isRoutine &&
                 entry.statement != &unrecognizedStatement()) {
                 m_troubled.insert(entry.process);
             }
             m_lastMs[entry.clock] = entry.timeMs;
-            if (namesBroker(entry)) {
-                m_bootstraps.try_emplace(entry.clock, entry.text(LogField::Address));
-            }
         }
     }
 
@@ -245,8 +236,7 @@ private:
                 fullest = error;
             }
         }
-        const std::string& bootstrap =
-            namesBroker(*fullest) ? fullest->text(LogField::Address) : m_bootstraps[fullest->clock];
+        const std::string bootstrap = m_bootstraps.of(*fullest);
         problem.finding = known.finding;
         Occurrence& texts = problem.latest = textsOfError(known, *fullest, bootstrap);
         if (const KnownError& own = *fullest->statement->known; own.repeatsAs == known.finding) {
@@ -290,9 +280,9 @@ private:
 
     std::span<const LoggingProcess> m_processes;
     LoggedSuccesses m_successes;
+    LoggedBootstraps m_bootstraps;
     std::set<std::uint32_t> m_troubled;                 // processes with more than routine lines
-    std::map<std::uint32_t, std::string> m_bootstraps;  // by clock
-    std::map<std::uint32_t, std::int64_t> m_lastMs;     // likewise
+    std::map<std::uint32_t, std::int64_t> m_lastMs;     // by clock
     std::vector<LoggedProblem> m_problems;
 };
 

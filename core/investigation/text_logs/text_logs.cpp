@@ -1,5 +1,4 @@
 #include "core/investigation/text_logs/text_logs.h"
-#include "core/investigation/detectors/broker_outages.h"
 
 #include "core/base/strings/rounded_duration.h"
 #include "core/base/strings/utc_time.h"
@@ -10,6 +9,7 @@
 #include "core/investigation/text_logs/group_log_events.h"
 #include "core/investigation/text_logs/log_order.h"
 #include "core/investigation/text_logs/log_parser.h"
+#include "core/investigation/text_logs/logged_absences.h"
 #include "core/investigation/text_logs/logged_problems.h"
 #include "core/investigation/text_logs/member_matching.h"
 #include "core/investigation/text_logs/unlogged_members.h"
@@ -87,27 +87,6 @@ std::string clockNote(const LogEntry& first, const ClockShift& shift, const std:
     return note;
 }
 
-// A controller also fences a broker that has shut down in order, and several nodes log one shutdown.
-std::vector<LoggedProblem> brokerAbsences(const std::vector<LogEntry>& entries) {
-    std::vector<LoggedProblem> absences;
-    std::map<std::int32_t, std::size_t> open;  // by broker
-    for (const LogEntry& entry : entries) {
-        const std::int32_t broker =
-            entry.isOneOf({LogFact::Finding, LogFact::Serving}) ? entry.number(LogField::Broker) : -1;
-        LoggedProblem* absence = open.contains(broker) ? &absences[open[broker]] : nullptr;
-        const bool isShuttingDown = absence != nullptr && absence->finding == kShutdownCode &&
-                                    entry.timeMs - absence->lines.front().first < kEpisodeGapMs;
-        if (entry.fact == LogFact::Serving && absence != nullptr) {
-            absence->latest.values = {.untilMs = entry.timeMs, .isOngoing = false};
-            open.erase(broker);
-        } else if (entry.fact == LogFact::Finding && broker >= 0 && !isShuttingDown) {
-            open[broker] = absences.size();
-            absences.push_back({entry.statement->finding, {.broker = broker}, {{entry.timeMs, entry.evidence()}}});
-        }
-    }
-    return absences;
-}
-
 ErrorInterest interestIn(const ParsedLog& log) {
     const auto showsProgress = [](const LogEntry& entry) {
         return entry.isOneOf({LogFact::Joined, LogFact::Synced, LogFact::Stable, LogFact::Epoch, LogFact::MemberEpoch});
@@ -121,7 +100,8 @@ ErrorInterest interestIn(const ParsedLog& log) {
 bool hasContent(const LogEntry& entry) {
     const bool isOfOtherSoftware = entry.statement == &unrecognizedStatement() && entry.isInferred;
     return !isOfOtherSoftware &&
-           !entry.isOneOf({LogFact::Context, LogFact::Started, LogFact::Unknown, LogFact::Connected, LogFact::Serving});
+           !entry.isOneOf({LogFact::Context, LogFact::Started, LogFact::Unknown, LogFact::Connected, LogFact::Serving,
+                           LogFact::ControllerStarted, LogFact::ControllerElected});
 }
 
 }  // namespace
@@ -288,10 +268,11 @@ void TextLogs::collectProblems() {
         const TextLogReport& report = m_reports[m_reportOfProcess[process]];
         processes.push_back({m_interests[process], report.lines, report.isUnrelated && !areAllUnrelated});
     }
-    m_problems = brokerAbsences(m_entries);
+    m_problems = loggedAbsences(m_entries);
     std::ranges::move(takeLoggedProblems(m_entries, processes), std::back_inserter(m_problems));
     std::erase_if(m_entries, [](const LogEntry& entry) {
-        return entry.isOneOf({LogFact::Finding, LogFact::Connected, LogFact::Serving});
+        return entry.isOneOf({LogFact::Finding, LogFact::Connected, LogFact::Serving, LogFact::ControllerStarted,
+                              LogFact::ControllerElected});
     });
     if (!m_reports.empty() && areAllUnrelated) {
         m_reports.front().isUnrelated = false;

@@ -55,6 +55,8 @@ std::optional<EventSentence> markEvent(const TimelineSnapshot& timeline, const L
             event.message = "A coordinator loaded the group again.";
             if (mark.evidence.source == EventSource::Offsets) {
                 event.message = "The coordinator moved (inferred).";
+            } else if (mark.broker >= 0 && mark.evidence.source == EventSource::BrokerLog && !mark.words.empty()) {
+                event.message = fmt::format("Broker {} loaded the group {}.", mark.broker, mark.words);
             } else if (mark.broker >= 0) {
                 const bool hasOrigin = coordinator >= 0 && coordinator != mark.broker;
                 event.message = fmt::format("The coordinator moved{} to broker {}.",

@@ -349,7 +349,7 @@ QString markText(const LaneMark& mark) {
             text = QCoreApplication::translate("TimelineTips", "group deleted");
             break;
         case LaneMark::Kind::CoordinatorMoved:
-            text = mark.broker < 0
+            text = mark.broker < 0 || (mark.evidence.source == EventSource::BrokerLog && !mark.words.empty())
                        ? QCoreApplication::translate("TimelineTips", "coordinator moved or restarted")
                        : QCoreApplication::translate("TimelineTips", "coordinator moved to broker %1").arg(mark.broker);
             break;
