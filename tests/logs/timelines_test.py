@@ -167,7 +167,8 @@ class Timelines(StoredLogs):
     def test_findings_cite_both_lines_and_no_text(self):
         client = self.write("secret.log", ["password=hunter2", *self.lines(DORA)])
         findings = [one for one in self.findings(BROKER, client) if one["subject"]["group"] == "java-eager"]
-        self.assertEqual({one["code"] for one in findings}, {"POLL_TIMEOUT", "SESSION_TIMEOUT", "COMMIT_REJECTED"})
+        codes = {"POLL_TIMEOUT", "SESSION_TIMEOUT", "COMMIT_REJECTED", "RECORDS_SKIPPED"}  # partitions were added
+        self.assertEqual({one["code"] for one in findings}, codes)
         cited = next(one["lines"] for one in findings if one["code"] == "POLL_TIMEOUT")
         self.assertEqual(len({line["file"] for line in cited}), 2)
         for line in cited:

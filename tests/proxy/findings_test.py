@@ -28,6 +28,7 @@ class Findings(unittest.TestCase):
         covered |= {warning.partition("@")[0] for _, warnings, _ in ROWS for warning in warnings} & CATALOG
         covered |= {"HOT_PARTITION", "CLOCK_OFFSET"}  # see lag_test.py and tests/unit/core/groups/lag
         covered |= {"RECORDS_LOST", "RECORDS_REORDERED"}  # see delivery_test.py
+        covered.add("COMMIT_OFF_BY_ONE")  # see the patterns in known_warnings.txt
         covered.add("TASK_RESTORING")  # see group_kinds_test.py
         covered.add("UNEVEN_ASSIGNMENT")  # see tests/kafka/assignors_test.py
         self.assertEqual(covered | {"OFFSET_RESET", "LAG_SNAPSHOT"}, CATALOG)  # only text logs show these: see tests/logs

@@ -37,6 +37,26 @@ class LagRecordings(unittest.TestCase):
             self.assertRegex(texts[group], pattern)
             self.assertNotIn("GROUP_STOPPED", texts[group])
 
+    def test_only_consumers_that_omit_the_plus_one_are_off_by_one(self):
+        """Each group reads a topic of its name. `obo-*` commit the record's offset, and `fails-*` hang on the last record.
+
+        `txn-old*` read short transactions that are stamped 10 minutes back, without DescribeTransactions. `grown*` got
+        two partitions, `first-start` is new, `slow` needs 1.8 s for each record, and `marker` reads transactions.
+        """
+        for name, expected in {
+            "lag-everyday": {"printer"},
+            "lag-last-record": {"obo-one3", "obo-three3", "obo-txn3", "obo-rare3"},
+            "scene-last-record-and-new-partitions": {"obo-one", "obo-three"},
+        }.items():
+            groups = {group for group, text in texts_by_group(name).items() if "note COMMIT_OFF_BY_ONE" in text}
+            self.assertEqual(groups, expected, name)
+
+    def test_a_logged_count_of_members_ends_a_membership(self):
+        for name, time in {"log-member-lost-in-reload": "09:00:01.200", "log-member-lost-in-join": "09:00:04.400"}.items():
+            events = objects(bscope("groups", "watch", "--file", path_of(name), "--format", "json"))
+            departures = [one["time"][11:23] for one in events if one["event"] == "memberLeft"]
+            self.assertEqual(departures, [time, "10:30:00.000"])
+
     def test_an_outage_that_is_over_stays_and_excuses_no_other(self):
         text = texts_by_group("lag-two-outages")["connect-archive-sink"]
         self.assertRegex(text, "^warning GROUP_STOPPED .* 2 min 43 s ago")

@@ -40,6 +40,15 @@ void JudgedPartition::explainStall(MemberIndex owner, const PartitionOwners& gro
     }
 }
 
+std::string JudgedPartition::caughtUpText() const {
+    if (offsets.lag() <= 0) {
+        return {};
+    }
+    return status.commitsOffByOne
+               ? "up to date: its consumer commits the offset of the last record instead of the next one"
+               : "only markers or aborted records are unread";
+}
+
 std::string JudgedPartition::transactionText() const {
     const PartitionLog& log = history.log();
     std::string producer;
@@ -55,9 +64,10 @@ std::string JudgedPartition::transactionText() const {
 
 std::string JudgedPartition::stallText() const {
     const int starts = measured.failedStarts;
-    return fmt::format("no progress at offset {} for {}{}{}", status.unreadOffset, stallDurationText(status),
+    return fmt::format("no progress at offset {} for {}{}{}{}", status.unreadOffset, stallDurationText(status),
                        starts > 1 ? fmt::format(", through {} restarts", starts) : "",
-                       status.oddity.empty() ? "" : "; that record " + status.oddity);
+                       status.oddity.empty() ? "" : "; that record " + status.oddity,
+                       markerText(offsets.position(), status.marker));
 }
 
 }  // namespace brokerscope

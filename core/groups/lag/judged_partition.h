@@ -22,6 +22,7 @@ struct JudgedPartition {
     // Adds what explains the verdict Stuck better than its record does, if anything.
     void explainStall(MemberIndex owner, const PartitionOwners& group, std::int64_t nowMs) const;
 
+    std::string caughtUpText() const;  // why a lag remains; empty: none does
     std::string transactionText() const;
     std::string stallText() const;
 };

@@ -34,6 +34,16 @@ void noticeLostTime(GroupHistory& history, ClockOffset clock, std::int64_t nowMs
     history.clockAheadMs = clock.aheadMs;
 }
 
+// Markers have the broker's time, and make a topic look fresh whose records are stamped long before they are written.
+bool showsEventTimes(const PartitionLog& log) {
+    if (!log.oldest || !log.oldest->isTransactional) {
+        return false;
+    }
+    return std::ranges::any_of(log.pastEnds, [&record = *log.oldest](const auto& end) {
+        return end.second <= record.offset && record.timestamp < end.first - kTimestampToleranceMs;
+    });
+}
+
 // -1: unknown.
 std::int64_t pastLag(const GroupOffsets& offsets, const GroupHistory& history, std::int64_t timeMs) {
     std::int64_t total = 0;
@@ -181,6 +191,11 @@ void LagAnalysis::addReading(const TimedOffsets& reading, std::int64_t commitsSi
             m_clock.trustOurs();
         }
     }
+    for (const PartitionOffsets& partition : reading.offsets.partitions) {
+        if (partition.log != nullptr && showsEventTimes(*partition.log)) {
+            freshTopics.erase(partition.topic);
+        }
+    }
     GroupHistory& group = m_groups[reading.offsets.group];
     group.commits.sinceMs = commitsSinceMs;
     if (group.firstReadingMs < 0) {
@@ -216,6 +231,7 @@ std::shared_ptr<const LagStatus> LagAnalysis::judge(const TimedOffsets& reading,
     if (std::ranges::any_of(status->partitions, [](const auto& one) { return one.pendingMs >= kMinBehindMs; })) {
         history.heldUntilMs = reading.timeMs;
     }
+    history.offByOneTopics = status->offByOneTopics;
     MemberTimeouts& timeouts = m_timeouts[offsets.group];
     timeouts.dropDeparted(timeline);
     const std::int64_t aheadMs = clock.isKnown ? clock.aheadMs - history.commits.shiftMs : 0;

@@ -49,6 +49,10 @@ std::string producerText(const std::string& transactionalId, std::int64_t produc
                                    : fmt::format("{} (producer id {})", transactionalId, producerId);
 }
 
+std::string markerText(std::int64_t offset, std::string_view marker) {
+    return marker.empty() ? "" : fmt::format("; offset {} is {}, on which some clients stall", offset, marker);
+}
+
 std::string stallDurationText(const PartitionVerdict& verdict) {
     return (verdict.isStallOlder ? "at least " : "") + roundedDuration(verdict.stalledMs);
 }

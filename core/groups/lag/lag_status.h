@@ -85,6 +85,9 @@ struct PartitionVerdict {
     std::int64_t deletedInPause = 0;        // offsets that the commit then jumped over
     std::int64_t pendingMs = -1;            // for how long a transaction has held a commit that it waits for
     std::shared_ptr<const PendingCommit> pendingCommit = {};  // that commit, once it is a finding
+    bool commitsOffByOne = false;    // its consumer has processed the record at the committed offset
+    bool mayCommitOffByOne = false;  // or else it fails on that record, which is the last
+    std::string marker = {};         // "a commit marker", if that is at the committed offset
 };
 
 // What would settle the verdicts on a group that are still open.
@@ -131,6 +134,7 @@ struct LagStatus {
     std::shared_ptr<const ShrunkIsr> shrunkIsr = {};  // null: none is known
     std::vector<SilentMember> silentMembers = {};
     std::shared_ptr<const PendingCommit> deletedCommit = {};  // see GroupOffsets; null until it is a finding
+    std::map<std::string, std::int64_t> offByOneTopics = {};  // see GroupHistory
     bool commitsOnly = false;  // it is running without members, as a consumer that uses assign() does
 };
 
@@ -141,6 +145,8 @@ std::string hourlyRateText(std::int64_t perHour);
 
 // "billing-1 (producer id 7)", or "producer id 7"
 std::string producerText(const std::string& transactionalId, std::int64_t producerId);
+// "; offset 3 is a commit marker, on which some clients stall", or empty without a marker.
+std::string markerText(std::int64_t offset, std::string_view marker);
 // "at least 15 s"
 std::string stallDurationText(const PartitionVerdict& verdict);
 // A message about LagStatus::clockAheadMs; empty: the difference is too small to matter.

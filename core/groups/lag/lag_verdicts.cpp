@@ -5,6 +5,7 @@
 #include "core/groups/lag/lag_episodes.h"
 #include "core/groups/lag/lag_trend.h"
 #include "core/groups/lag/partition_owners.h"
+#include "core/groups/lag/topic_habits.h"
 #include "core/groups/timeline/group_tasks.h"
 #include "core/groups/timeline/member_names.h"
 #include "core/storage/consumer_offsets/group_type.h"
@@ -56,6 +57,8 @@ public:
     LagStatus run() {
         surveyCommits();
         m_stuckOffsets = stuckOffsets(m_history.episodes.get());
+        m_habits = TopicHabits(m_offsets, m_history, m_status.needs);
+        m_status.offByOneTopics = m_habits.offByOneTopics();
         std::map<MemberIndex, std::vector<std::size_t>> byOwner;
         for (std::size_t at = 0; at < m_offsets.partitions.size(); ++at) {
             const PartitionOffsets& offsets = m_offsets.partitions[at];
@@ -130,6 +133,7 @@ private:
                 changes != m_ownerChanges.end()) {
                 one.owners = std::move(changes->second);
             }
+            m_habits.apply(offsets, history, one, m_status.partitions[at]);
             one.isRestoring = isRestoring(offsets, one, owner);
             one.hasOwner = owner != MemberIndex::None || m_isAssignOnly;
             const auto stuck = m_stuckOffsets.find({offsets.topic, offsets.partition});
@@ -206,7 +210,8 @@ private:
         status.mayBeOld = measured.progress != Progress::Current && one.offsets.position() >= 0;
         status.isRecordUnreadable = !log.problem.empty();
         status.ageProblem = log.problem.empty() ? log.omission : log.problem;
-        if (log.oldest) {
+        status.marker = log.marker;
+        if (log.oldest && (!status.commitsOffByOne || log.oldest->offset >= status.unreadOffset)) {
             status.oddity = log.oldest->oddity;
             const std::int64_t clusterNowMs = m_nowMs - (m_clock.isKnown ? m_clock.aheadMs : 0);
             if (log.oldest->timestamp > clusterNowMs + kTimestampToleranceMs) {
@@ -257,7 +262,7 @@ private:
         } else if (offsets.position() > offsets.logEnd) {
             one.conclude(LagState::Unknown, "the committed offset is beyond the log end");
         } else if (!one.status.hasUnread) {
-            one.conclude(LagState::Ok, offsets.lag() > 0 ? "only markers or aborted records are unread" : "");
+            one.conclude(LagState::Ok, one.caughtUpText());
         } else if (offsets.position() < 0 && !startedAtLogStart(one)) {
             one.conclude(LagState::Unknown, "nothing is committed");
             one.status.ageMs = -1;
@@ -377,6 +382,10 @@ private:
         } else if (isStuck && wasHeldRecently(one)) {
             leaveOpen(one, "it has not committed since an open transaction held the group's commit");
             one.status.stalledMs = std::min(one.status.stalledMs, m_nowMs - m_history.heldUntilMs);
+        } else if (one.status.mayCommitOffByOne && !keepsFailing &&
+                   (isStuck || (progress == Progress::Silent && m_group.hasMembers))) {
+            leaveOpen(one, "only the last record is uncommitted. Its consumer either fails on it, or commits a "
+                           "record's offset without adding 1");
         } else if (isStuck) {
             one.conclude(LagState::Stuck, one.stallText());
         } else if (!m_group.hasMembers && !m_isAssignOnly) {
@@ -540,6 +549,7 @@ private:
     const TimelineSnapshot& m_timeline;
     ClockOffset m_clock;
     PartitionOwners m_group;
+    TopicHabits m_habits;
     std::vector<ActivePeriod> m_activity;
     std::map<TopicAndPartition, std::vector<OwnerChange>> m_ownerChanges;
     std::map<TopicAndPartition, std::int64_t> m_stuckOffsets;

@@ -181,6 +181,9 @@ std::optional<ProbeFetch> LogProbes::search(const PartitionOffsets& partition, P
         if (isNew) {
             scan->second = scanForUnread(run->bytes, offset, run->aborted, m_limits);
         }
+        if (offset == partition.position()) {
+            found.marker = scan->second.marker;
+        }
         if (const auto& record = scan->second.record; record && record->offset < partition.logEnd) {
             found.oldest = record;
             const bool needsMore = scan->second.lacksNeighbours && run->bytes.size() < FetchedBatches::kProbeBytes &&

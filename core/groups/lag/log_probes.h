@@ -65,6 +65,7 @@ struct PartitionLog {
     std::string omission = {};                           // why it was not tried
     std::map<std::int64_t, std::int64_t> pastEnds = {};  // the log end by time, as the timestamps give it
     std::int64_t newestTimestamp = -1;                   // that those look-ups met
+    std::string marker = {};                             // at the group's offset; see RecordScan
 
     // `timeMs` is the time of the reading.
     bool hasFutureTimestamp(std::int64_t timeMs) const;

@@ -171,13 +171,71 @@ ProgressSeries OffsetHistory::series(const PartitionOffsets& reading, ClockOffse
         series.unreadOffset = std::max(series.unreadOffset, reading.lastStable);
         series.isInOpenTransaction = true;
         series.isRecord = true;
-        if (m_log.transaction && isPlausibleTime(m_log.transaction->startMs) && clock.isKnown) {
-            series.arrivedByMs = m_log.transaction->startMs + clock.aheadMs;
-            // Without the record, it may be another producer's transaction that hangs.
-            series.arrivedAfterMs = m_log.oldest ? series.arrivedByMs : -1;
-        }
+        dateTransaction(clock, series);
     }
     return series;
+}
+
+// A record's timestamp may be an event time, and markers make a topic look fresh. So it only counts where the group's
+// last commit agrees with it, and once the transaction has been seen open.
+void OffsetHistory::dateTransaction(ClockOffset clock, ProgressSeries& series) const {
+    series.arrivedByMs = -1;
+    series.likelyArrivalMs = -1;
+    if (m_log.transaction && isPlausibleTime(m_log.transaction->startMs) && clock.isKnown) {
+        series.arrivedByMs = m_log.transaction->startMs + clock.aheadMs;
+        // Without the record, it may be another producer's transaction that hangs.
+        series.arrivedAfterMs = m_log.oldest ? series.arrivedByMs : -1;
+        return;
+    }
+    if (!m_log.oldest) {
+        return;
+    }
+    if (isPlausibleTime(m_log.oldest->appendedByMs) && clock.isKnown) {
+        series.arrivedByMs = m_log.oldest->appendedByMs + clock.aheadMs;
+    }
+    const std::int64_t stampedMs = m_log.oldest->timestamp;
+    const std::int64_t commitMs = m_recorded.last().timeMs;
+    if (isPlausibleTime(stampedMs) && commitMs >= 0 && std::abs(stampedMs - commitMs) <= kTimestampToleranceMs) {
+        series.likelyArrivalMs = std::max(stampedMs, commitMs) + clock.aheadMs;
+    }
+}
+
+std::int64_t OffsetHistory::lastRecordTail(const PartitionOffsets& reading) const {
+    if (!m_log.oldest || m_log.oldest->offset != reading.committed || m_log.heldOffset >= 0) {
+        return 0;
+    }
+    const std::int64_t tail = m_log.oldest->isTransactional ? 2 : 1;
+    return reading.logEnd - reading.committed == tail ? tail : 0;
+}
+
+// The polls and the records are compared separately, each with the log ends of its own clock.
+CommitEvidence OffsetHistory::commitEvidence(const PartitionOffsets& reading, std::int64_t tail) const {
+    constexpr std::int64_t kMinPolledRestMs = 6'000;  // a little more than the default commit interval
+    CommitEvidence evidence{.isAtLastRecord = lastRecordTail(reading) > 0};
+    if (reading.committed <= 0 && !evidence.isAtLastRecord) {
+        return evidence;  // an empty partition has no record to commit
+    }
+    evidence.add(m_polled.points(), m_ends.points(), tail, kMinPolledRestMs);
+    // The first reading does not show whether the commit or the record came first.
+    std::erase_if(evidence.rests, [this](const OffsetPoint& one) { return one.timeMs == m_polled.first().timeMs; });
+    std::vector<OffsetPoint> stamped;
+    for (const auto& [timeMs, offset] : m_stampedEnds) {
+        if (stamped.empty() || stamped.back().offset < offset) {
+            stamped.push_back({timeMs, offset, timeMs});
+        }
+        stamped.back().untilMs = timeMs;
+    }
+    evidence.add(m_recorded.points(), stamped, tail, kMinExactRestMs);
+    const OffsetPoint commit = m_recorded.last();
+    if (!evidence.isAtLastRecord || commit.offset != reading.committed || !isPlausibleTime(m_log.oldest->timestamp)) {
+        return evidence;
+    }
+    if (isWrittenAfter(m_log.oldest->timestamp, commit.timeMs)) {
+        evidence.reachedEndMs = std::max(evidence.reachedEndMs, commit.timeMs);
+    } else if (m_log.oldest->oddity.empty()) {
+        evidence.rests.push_back(commit);
+    }
+    return evidence;
 }
 
 std::int64_t OffsetHistory::stampedEnd(std::int64_t timeMs) const {

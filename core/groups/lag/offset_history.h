@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/groups/lag/cluster_clock.h"
+#include "core/groups/lag/commit_habit.h"
 #include "core/groups/lag/log_probes.h"
 #include "core/groups/lag/progress_verdicts.h"
 #include "core/storage/consumer_offsets/group_record.h"
@@ -22,6 +23,10 @@ public:
 
     // All of it by our clock, up to the latest reading. `recordsSinceMs`: every commit since then was added, or -1.
     ProgressSeries series(const PartitionOffsets& reading, ClockOffset clock, std::int64_t recordsSinceMs) const;
+    // The offsets from the group's offset to the log end, if they are just one record and perhaps its marker; else 0.
+    std::int64_t lastRecordTail(const PartitionOffsets& reading) const;
+    // See CommitEvidence::add() for `tail`.
+    CommitEvidence commitEvidence(const PartitionOffsets& reading, std::int64_t tail) const;
 
     const OffsetSeries& recorded() const { return m_recorded; }
     const OffsetSeries& polled() const { return m_polled; }
@@ -42,6 +47,7 @@ private:
     void addProbe(std::int64_t timeMs, const PartitionOffsets& reading, bool isTopicFresh);
     OffsetSeries mergedCommits(ClockOffset clock, std::int64_t recordsSinceMs) const;
     void dateUnreadRecord(const UnreadRecord& record, ClockOffset clock, ProgressSeries& series) const;
+    void dateTransaction(ClockOffset clock, ProgressSeries& series) const;
 
     OffsetSeries m_recorded;
     CommitIntervals m_recordedIntervals;
@@ -76,6 +82,8 @@ struct GroupHistory {
     std::optional<std::int64_t> clockAheadMs = {};  // at the latest verdict that knew it
     std::int64_t heldUntilMs = -1;  // the last reading in which a transaction had held a commit for long
     std::shared_ptr<const LagEpisodes> episodes = {};  // null: none
+    // The topics in which the group commits off by one, with their `tail` (see CommitEvidence).
+    std::map<std::string, std::int64_t> offByOneTopics = {};
 
     const OffsetHistory& of(const std::string& topic, std::int32_t partition) const;  // an empty one if it has none
 };

@@ -85,11 +85,16 @@ private:
         }
         // One offset may be a marker.
         const OffsetPoint seen = series.ends.firstAbove(series.unreadOffset + (series.isRecord ? 0 : 1));
-        verdict.waitedMs = std::max(elapsedMs(seen.timeMs), elapsedMs(series.arrivedByMs));
+        // Log ends that come from timestamps do not date a transaction.
+        const bool isStamped = series.isInOpenTransaction && seen.timeMs >= 0 && seen.timeMs < series.measuredSinceMs;
+        verdict.waitedMs =
+            std::max(elapsedMs(isStamped ? series.measuredSinceMs : seen.timeMs), elapsedMs(series.arrivedByMs));
         verdict.maxWaitedMs =
             elapsedMs(std::max(series.ends.lastUpTo(series.unreadOffset).untilMs, series.arrivedAfterMs));
-        if (verdict.maxWaitedMs < 0 && verdict.waitedMs >= confirmationMs(series) && !series.isInOpenTransaction &&
-            !series.hasFetchedEnds) {
+        const bool isConfirmed = verdict.waitedMs >= confirmationMs(series);
+        if (isConfirmed && series.isInOpenTransaction) {
+            verdict.waitedMs = std::max(verdict.waitedMs, elapsedMs(series.likelyArrivalMs));
+        } else if (isConfirmed && verdict.maxWaitedMs < 0 && !series.hasFetchedEnds) {
             verdict.waitedMs = std::max({verdict.waitedMs, elapsedMs(series.likelyArrivalMs), backlogMs(series, own)});
         }
         if (verdict.waitedMs < 0) {

@@ -70,7 +70,7 @@ bool addUnread(SilentMember& member, const GroupOffsets& reading, const LagStatu
         const PartitionOffsets& offsets = reading.partitions[at];
         const bool isReadable =
             verdict.state != LagState::Blocked && (offsets.lastStable < 0 || offsets.lastStable > verdict.unreadOffset);
-        if (verdict.hasUnread && isReadable) {
+        if (verdict.hasUnread && isReadable && !verdict.mayCommitOffByOne) {
             member.unread = saturatedSum(member.unread, offsets.logEnd - verdict.unreadOffset);
             haveWaited = haveWaited || verdict.stalledMs >= std::max(kMinOverdueMs / 2, 2 * rhythm.longMs);
         }

@@ -101,7 +101,8 @@ private:
                                      .timestamp =
                                          m_from > header.baseOffset ? header.maxTimestamp : header.baseTimestamp,
                                      .producerId = header.producerId,
-                                     .batchOffset = header.baseOffset};
+                                     .batchOffset = header.baseOffset,
+                                     .isTransactional = header.isTransactional()};
             if (!maskedBatchNote(entry.bytes, 0)) {
                 readRecords(entry, batch, header.lastOffset());
             } else if (!m_scan.record && header.lastOffset() >= m_from) {
@@ -109,6 +110,13 @@ private:
             }
         }
         m_scan.nextOffset = std::max(m_scan.nextOffset, header.nextOffset());
+        if (control && header.baseOffset == m_from) {
+            m_scan.marker = control->type == ControlRecord::kAbort ? "an abort marker" : "a commit marker";
+        }
+        const bool hasBrokerTime = header.isControl() || header.timestampType() == TimestampType::LogAppendTime;
+        if (hasBrokerTime && m_scan.record && m_scan.record->appendedByMs < 0) {
+            m_scan.record->appendedByMs = header.maxTimestamp;
+        }
     }
 
     // `batch` stands for the record if that cannot be read.
@@ -135,7 +143,9 @@ private:
         }
         ValueShape shape{valueFormat(record.value), record.value.bytes.size()};
         if (!m_scan.record && record.offset >= m_from) {
-            m_scan.record = UnreadRecord{record.offset, record.timestamp, batch.producerId, {}, batch.batchOffset};
+            m_scan.record = batch;
+            m_scan.record->offset = record.offset;
+            m_scan.record->timestamp = record.timestamp;
             m_value = std::move(shape);
             return;
         }

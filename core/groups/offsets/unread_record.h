@@ -14,12 +14,15 @@ struct UnreadRecord {
     std::int64_t producerId = -1;
     std::string oddity = {};        // how it differs from its neighbours, without its content; empty: it does not
     std::int64_t batchOffset = -1;  // the first of its batch
+    bool isTransactional = false;
+    std::int64_t appendedByMs = -1;  // by the broker's clock: its LogAppendTime, or that of a later marker; -1: unknown
 };
 
 struct RecordScan {
     std::optional<UnreadRecord> record = {};
     std::int64_t nextOffset = -1;  // without a record: the offset after the last whole batch, at least `from`
     bool lacksNeighbours = false;  // too few to compare the record with
+    std::string marker = {};       // "a commit marker" or "an abort marker", if that is at `from`
 };
 
 // Finds the first record at or after `from` in the records of a Fetch response. Control batches and aborted

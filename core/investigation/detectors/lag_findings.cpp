@@ -17,6 +17,7 @@ namespace {
 constexpr std::size_t kMinPartitionsForHot = 3;
 constexpr std::size_t kMaxSpelledOut = 4;  // stuck partitions of a topic
 constexpr std::int64_t kMinUnexplainedMs = 60'000;
+constexpr std::int64_t kMinLastRecordMs = 10'000;  // two default commit intervals
 constexpr double kMinHotShare = 0.6;
 // At low rates a sticky partitioner stays with one partition for long.
 constexpr std::int64_t kMinHotPerHour = 50 * std::int64_t{3'600};
@@ -51,6 +52,7 @@ public:
         }
         checkStuck();
         checkHotPartition();
+        checkOffByOne();
         checkSum(LagState::Growing, "LAG_GROWING/cluster");
         checkSum(LagState::Stopped, "GROUP_STOPPED");
         checkSum(LagState::Inactive, "GROUP_STOPPED/inactive");
@@ -81,9 +83,10 @@ private:
 
     std::string stuckText(std::size_t at) const {
         const PartitionVerdict& one = verdict(at);
-        return fmt::format("{} at offset {} for {} (lag {}, {}{})", partitionOfLag(row(at)), one.unreadOffset,
+        return fmt::format("{} at offset {} for {} (lag {}, {}{}{})", partitionOfLag(row(at)), one.unreadOffset,
                            stallDurationText(one), unread(at), one.owner.empty() ? "no owner" : "owner " + one.owner,
-                           one.oddity.empty() ? "" : "; that record " + one.oddity);
+                           one.oddity.empty() ? "" : "; that record " + one.oddity,
+                           markerText(row(at).done, one.marker));
     }
 
     std::string stuckSummary(const std::vector<std::size_t>& ofOwner) const {
@@ -179,15 +182,27 @@ private:
     void checkCoverage(std::size_t at) {
         const PartitionVerdict& one = verdict(at);
         const std::string name = partitionOfLag(row(at));
+        const std::int64_t minStalledMs = one.mayCommitOffByOne ? kMinLastRecordMs : kMinUnexplainedMs;
         std::string missing;
         if (one.isRecordUnreadable) {
             missing = fmt::format("The oldest unread record of {} could not be fetched: {}", name, one.ageProblem);
-        } else if (isUnknown(at) && one.mayBeOld && (unread(at) > 1 || one.stalledMs >= kMinUnexplainedMs)) {
+        } else if (isUnknown(at) && one.mayBeOld && (unread(at) > 1 || one.stalledMs >= minStalledMs)) {
             missing = fmt::format("Whether the group keeps up with {} is not known: {}", name, one.reason);
         }
         if (!missing.empty() && one.state != LagState::Unsubscribed) {
             m_tallies.hit("NOT_OBSERVED/lag", {{}, m_lag.group},
                           {.timeMs = m_lag.timeMs, .evidence = {}, .detail = missing});
+        }
+    }
+
+    void checkOffByOne() {
+        for (std::size_t at = m_first; at < m_end; ++at) {
+            if (verdict(at).commitsOffByOne && verdict(at).state != LagState::Unsubscribed) {
+                Occurrence habit = occurrence(at, {});
+                habit.lastedMs = 0;
+                m_tallies.hit("COMMIT_OFF_BY_ONE", m_subject, habit);
+                return;
+            }
         }
     }
 

@@ -50,6 +50,8 @@ void readRecordEnds(const Exchange& exchange, const NodeRef& partition, Partitio
             fetch.next = std::max(fetch.next, std::min(header.lastOffset(), kMaxOffset) + 1);
             if (!hasAborted && !header.isControl()) {
                 fetch.dataEnd = fetch.next;
+            } else if (header.isControl() && fetch.marker < 0) {
+                fetch.marker = header.baseOffset;
             }
         }
     }
@@ -141,6 +143,8 @@ void OffsetFollower::observe(const ObservedExchange& seen) {
         observeCommit(seen);
     } else if (api == api_key::kJoinGroup) {
         observeJoin(seen);
+    } else if (api == api_key::kMetadata) {
+        m_newPartitions.observe(seen);
     } else if (api == api_key::kShareFetch) {
         observeShareFetch(seen);
     } else if ((api == api_key::kHeartbeat || api == api_key::kConsumerGroupHeartbeat) && seen.succeeded()) {
@@ -211,7 +215,9 @@ void OffsetFollower::observeOffsetFetch(const ObservedExchange& seen, const std:
     forEachPartition(seen, response, "topics", first,
                      [&](const std::string& topic, const NodeRef& partition, PartitionField field) {
                          const std::int64_t offset = offsetField(partition, "committedOffset");
-                         boundedEntry(m_generations, group, kMaxGenerationEntries).commits |= offset >= 0;
+                         Generations& known = boundedEntry(m_generations, group, kMaxGenerationEntries);
+                         known.commits |= offset >= 0;
+                         known.runsSinceMs = std::min(known.runsSinceMs, seen.doneMs);
                          usedBy(seen, group, topic, partition)
                              .progress.offsetFetched({seen.doneMs, seen.number, field}, offset, m_tallies);
                      });
@@ -227,7 +233,11 @@ void OffsetFollower::observeCommit(const ObservedExchange& seen) {
         return;
     }
     const std::string group = textField(seen.request, "groupId").value_or("");
-    boundedEntry(m_generations, group, kMaxGenerationEntries).commits |= kind != Commit::Rejected;
+    Generations& known = boundedEntry(m_generations, group, kMaxGenerationEntries);
+    known.commits |= kind != Commit::Rejected;
+    if (isMember) {
+        known.runsSinceMs = std::min(known.runsSinceMs, seen.doneMs);
+    }
     bool isBackward = false;
     forEachPartition(seen, seen.request, "topics", {FieldKind::Committed},
                      [&](const std::string& topic, const NodeRef& partition, PartitionField field) {
@@ -300,6 +310,7 @@ void OffsetFollower::observeFetchResponse(const ObservedExchange& seen, Reader& 
                          fetch = {fetch.offset, fetch.offset, offsetField(partition, "highWatermark"),
                                   readsCommitted ? offsetField(partition, "lastStableOffset") : -1,
                                   offsetField(partition, "logStartOffset")};
+                         fetch.receivedMs = seen.doneMs;
                          readRecordEnds(seen.exchange, partition, fetch);
                          advance(seen, entry->first, entry->second, field);
                      });
@@ -342,6 +353,10 @@ void OffsetFollower::advance(const ObservedExchange& seen, const Partition& part
         const std::int64_t lastMs = one.progress.lastFetchMs();
         const bool isReassigned =
             group != m_generations.end() && group->second.joinedMs > lastMs && group->second.joinedMs <= seen.sentMs;
+        if (one.progress.awaitsResume(seen.sentMs) && group != m_generations.end() &&
+            m_newPartitions.isNewSince(partition.first, partition.second, group->second.runsSinceMs)) {
+            one.progress.startedNew(at, cursor.fetch, m_tallies);
+        }
         if (one.progress.awaitsResume(seen.sentMs) || (isReassigned && group->second.unseenUntilMs < lastMs)) {
             one.progress.resumed(at, cursor.fetch, m_tallies, group != m_generations.end() && group->second.commits);
         } else if (cursor.group && isSameReader && !isReassigned && cursor.expected >= 0) {
@@ -381,6 +396,33 @@ void OffsetFollower::report(const std::map<std::string, SharedTimeline>& timelin
     reportSeeks(tallies);
 }
 
+std::map<std::string, CommitHabit> OffsetFollower::reportHabits(FollowedIterator first, FollowedIterator end,
+                                                                FindingTallies& tallies) {
+    std::map<std::string, std::vector<const PartitionProgress*>> topics;
+    for (; first != end; ++first) {
+        if (first->second.progress.offsets().committedOffset() >= 0) {
+            topics[std::get<Partition>(first->first).first].push_back(&first->second.progress);
+        }
+    }
+    std::map<std::string, CommitHabit> habits;
+    for (const auto& [topic, partitions] : topics) {
+        std::vector<CommitEvidence> evidence;
+        for (const PartitionProgress* partition : partitions) {
+            evidence.push_back(partition->offsets().commitEvidence());
+        }
+        habits[topic] = commitHabit(evidence);
+        if (habits[topic] == CommitHabit::OffByOne) {
+            const auto example =
+                std::ranges::max_element(evidence, {}, [](const auto& one) { return one.rests.size(); });
+            const PartitionProgress& partition = *partitions[static_cast<std::size_t>(example - evidence.begin())];
+            Occurrence commit = partition.offsets().lastCommit();
+            commit.values.isOngoing = true;
+            tallies.hit("COMMIT_OFF_BY_ONE", partition.subject(), commit);
+        }
+    }
+    return habits;
+}
+
 // A consumer is judged as of the last time that its traffic was seen.
 void OffsetFollower::reportGroup(FollowedIterator first, FollowedIterator end, const GroupLanes& group,
                                  FindingTallies& tallies) const {
@@ -389,6 +431,7 @@ void OffsetFollower::reportGroup(FollowedIterator first, FollowedIterator end, c
         lanes.insert({{lane.partition, lane.topic}, &lane});
     }
     std::map<std::tuple<MemberIndex, std::int64_t, ConnectionId>, WireConsumer> consumers;
+    const std::map<std::string, CommitHabit> habits = reportHabits(first, end, tallies);
     for (; first != end; ++first) {
         const auto& [topic, partition] = std::get<Partition>(first->first);
         const PartitionProgress& progress = first->second.progress;
@@ -397,6 +440,7 @@ void OffsetFollower::reportGroup(FollowedIterator first, FollowedIterator end, c
             continue;
         }
         WireOffsets::Context context{progress.subject(), partition};
+        context.marker = progress.markerTextAt(progress.offsets().committedOffset());
         const OwnershipInterval* owned = lastOwner(lanes, topic, partition);
         WireConsumer& consumer = owned != nullptr ? consumers[{owned->owner, owned->span.toMs, ConnectionId::None}]
                                                   : consumers[{MemberIndex::None, 0, first->second.reader}];
@@ -410,7 +454,7 @@ void OffsetFollower::reportGroup(FollowedIterator first, FollowedIterator end, c
             consumer.lastSeenMs = std::max(consumer.lastSeenMs, std::min(context.heartbeat.timeMs, owned->span.toMs));
         }
         consumer.lastSeenMs = std::max(consumer.lastSeenMs, progress.offsets().lastSeenMs());
-        consumer.series.push_back(progress.offsets().series());
+        consumer.series.push_back(progress.offsets().series(habits.at(topic)));
         consumer.intervalMs = std::max(consumer.intervalMs, consumer.series.back().intervalMs);
         consumer.partitions.emplace_back(&progress, std::move(context));
     }

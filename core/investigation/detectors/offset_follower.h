@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/investigation/detectors/new_partitions.h"
 #include "core/investigation/detectors/partition_progress.h"
 #include "core/investigation/findings/observed_exchange.h"
 
@@ -41,6 +42,7 @@ private:
         std::int64_t unseenUntilMs = -1;
         bool hasUnseen = false;
         bool commits = false;  // in any partition
+        std::int64_t runsSinceMs = INT64_MAX;  // its first OffsetFetch or commit
     };
     struct Reader {
         std::map<Partition, Cursor> cursors;
@@ -71,6 +73,8 @@ private:
     using FollowedIterator = std::map<ProgressKey, Followed>::const_iterator;
     void reportGroup(FollowedIterator first, FollowedIterator end, const GroupLanes& group,
                      FindingTallies& tallies) const;
+    static std::map<std::string, CommitHabit> reportHabits(FollowedIterator first, FollowedIterator end,
+                                                           FindingTallies& tallies);  // by topic
     void reportSeeks(FindingTallies& tallies) const;
 
     FindingTallies& m_tallies;
@@ -78,6 +82,7 @@ private:
     std::map<std::string, SeenAt> m_heartbeats;  // the last one, by member id
     std::map<ConnectionId, Reader> m_readers;
     std::size_t m_cursors = 0;  // created since m_readers was last emptied
+    NewPartitions m_newPartitions;
     std::map<std::string, Generations> m_generations;
     // By client id and topic, which is empty for the groups that it joined; without a value: several.
     std::map<std::pair<std::optional<std::string>, std::string>, std::optional<std::string>> m_groups;

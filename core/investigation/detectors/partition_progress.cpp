@@ -124,7 +124,30 @@ void PartitionProgress::jumped(SeenAt at, const PartitionFetch& fetch, FindingTa
                              fetch.offset - from));
 }
 
+void PartitionProgress::startedNew(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies) const {
+    const std::int64_t from = std::max<std::int64_t>(fetch.logStart, 0);
+    if (m_committed < 0 && m_maxFetchedEnd < 0 && fetch.offset > from && fetch.offset <= fetch.highWatermark) {
+        tallies.hit("RECORDS_SKIPPED/newPartition", m_subject,
+                    occurrenceOf(at.timeMs, {m_offsetFetch, at},
+                                 fmt::format("{} offsets {} to {}", label(), from, fetch.offset - 1),
+                                 fetch.offset - from));
+    }
+}
+
+std::string PartitionProgress::markerTextAt(std::int64_t offset) const {
+    return std::ranges::count(m_markers, offset) > 0 ? markerText(offset, "a transaction marker") : "";
+}
+
 void PartitionProgress::fetched(SeenAt at, const PartitionFetch& fetch) {
+    if (fetch.marker >= 0 && std::ranges::count(m_markers, fetch.marker) == 0) {
+        addBounded(m_markers, fetch.marker);
+    }
+    // Aborted transactions and a log that omits the records hide where the last record is.
+    if (fetch.dataEnd >= 0 || fetch.next - fetch.offset > (fetch.marker >= 0 ? 1 : 0) || fetch.maxNext > fetch.offset) {
+        m_dataEnd = fetch.dataEnd;
+    }
+    const bool hasAll = fetch.next >= (fetch.stableOffset >= 0 ? fetch.stableOffset : fetch.highWatermark);
+    m_offsets.received(fetch.receivedMs, hasAll ? m_dataEnd : -1);
     if (fetch.next > fetch.offset) {
         m_uncommitted.extend(at, 0, 0);
         if (fetch.offset < m_last.next) {
@@ -224,8 +247,8 @@ void PartitionProgress::report(const PartitionLanes& lanes, FindingTallies& tall
         const bool isStuckNow = current.count >= kMinRefetches && current.lengthMs() >= kMinStuckMs;
         const Period& one = isStuckNow ? current : m_refetched.longest;
         hit(isOver(one) ? "CONSUMER_STUCK/recovered" : "CONSUMER_STUCK", one,
-            fmt::format("{} was fetched {} times at offset {} in {}", label(), one.count, one.offset,
-                        roundedDuration(one.lengthMs())));
+            fmt::format("{} was fetched {} times at offset {} in {}{}", label(), one.count, one.offset,
+                        roundedDuration(one.lengthMs()), markerTextAt(one.offset)));
     }
     if (const Period& one = m_blocked.longest; wasBlocked()) {
         hit("BLOCKED_BY_TRANSACTION", one,

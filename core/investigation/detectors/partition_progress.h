@@ -14,6 +14,8 @@ struct PartitionFetch {
     std::int64_t logStart = -1;
     std::int64_t dataEnd = -1;  // as `next`, of the records that the application gets for certain
     std::int64_t maxNext = -1;  // of records that a log omits: they end between `next` and this
+    std::int64_t marker = -1;   // the first transaction marker of the response
+    std::int64_t receivedMs = -1;
 };
 
 // The lanes of one timeline by partition and topic; it borrows them.
@@ -36,6 +38,8 @@ public:
     // The first Fetch after an OffsetFetch, if it is no continuation; and one that seeks without that.
     void resumed(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies, bool groupCommits);
     void jumped(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies, bool isReassigned = false);
+    // The first Fetch after an OffsetFetch, of a partition that was created while the group was running.
+    void startedNew(SeenAt at, const PartitionFetch& fetch, FindingTallies& tallies) const;
     // Each Fetch, after the above.
     void fetched(SeenAt at, const PartitionFetch& fetch);
     // A Fetch on its connection that did not name it.
@@ -45,6 +49,7 @@ public:
     void report(const PartitionLanes& lanes, FindingTallies& tallies) const;
     // Whether report() explains its lack of progress better than a verdict on its offsets would.
     bool isExplained(const PartitionLanes& lanes) const { return isRefetching() || isUnfetched(lanes); }
+    std::string markerTextAt(std::int64_t offset) const;  // see markerText()
     const WireOffsets& offsets() const { return m_offsets; }
     // The seeks below its committed offset.
     const std::vector<Occurrence>& seeks() const { return m_seeks; }
@@ -89,6 +94,8 @@ private:
     WireOffsets m_offsets;  // with the commits in transactions
     std::vector<Occurrence> m_seeks;
     std::vector<std::int64_t> m_rewindsMs;
+    std::vector<std::int64_t> m_markers;  // the latest offsets
+    std::int64_t m_dataEnd = -1;          // of the latest response with records
     std::vector<std::pair<std::int64_t, std::int64_t>> m_fetchPauses;
     PartitionFetch m_last;
     SeenAt m_lastFetch;

@@ -12,6 +12,7 @@
 #include "core/groups/timeline/member_lifetimes.h"
 #include "core/groups/timeline/member_names.h"
 #include "core/groups/timeline/unread_partitions.h"
+#include "core/investigation/detectors/added_partitions.h"
 #include "core/investigation/detectors/rebalance_loops.h"
 #include "core/investigation/detectors/run_findings.h"
 
@@ -554,6 +555,7 @@ private:
 void applyTimelineRules(const TimelineSnapshot& timeline, FindingTallies& tallies, const FetchedPartitions& fetched,
                         const GroupLag& lag) {
     TimelineRules(timeline, tallies, fetched).apply(lag);
+    reportAddedPartitions(timeline, fetched, lag, tallies);
 }
 
 }  // namespace brokerscope

@@ -13,6 +13,7 @@ void WireOffsets::offsetFetched(SeenAt at, std::int64_t offset) {
         m_commits = {};
     } else if (offset != committedOffset()) {
         m_commits.addSample(at.timeMs, offset);
+        m_startOffset = offset;
         m_advanced = at;
     }
 }
@@ -53,17 +54,39 @@ void WireOffsets::fetched(SeenAt at, std::int64_t end, std::int64_t recordsEnd) 
     m_lastFetch = at;
 }
 
-ProgressSeries WireOffsets::series() const {
+void WireOffsets::received(std::int64_t timeMs, std::int64_t recordsEnd) {
+    if (recordsEnd < m_receivedEnds.last().offset) {
+        m_receivedEnds = {};
+    }
+    if (recordsEnd >= 0) {
+        m_receivedEnds.addChange(timeMs, recordsEnd);
+    }
+}
+
+CommitEvidence WireOffsets::commitEvidence() const {
+    CommitEvidence evidence;
+    OffsetSeries commits = m_commits;
+    if (!commits.isEmpty()) {
+        commits.addChange(lastSeenMs(), committedOffset());
+    }
+    evidence.add(commits.points(), m_receivedEnds.points(), 1, kMinExactRestMs);
+    // An offset that the consumer was given at its start is not its own commit.
+    std::erase_if(evidence.rests, [this](const OffsetPoint& one) { return one.offset == m_startOffset; });
+    return evidence;
+}
+
+ProgressSeries WireOffsets::series(CommitHabit habit) const {
     ProgressSeries series{.commits = m_commits,
                           .ends = m_ends,
                           .hasFetchedEnds = true,
                           .intervalMs = m_intervals.usualMs(),
                           .risingIntervalMs = m_intervals.risingMs()};
-    // Some applications commit the offset of their last record instead of the next one.
-    if (committedOffset() >= 0 && m_recordsEnd - committedOffset() > (m_hasCaughtUp ? 0 : 1)) {
-        series.unreadOffset = committedOffset();
-        series.isRecord = m_hasCaughtUp;
-        series.isSuspect = m_lastCommit.timeMs - m_ends.firstAbove(committedOffset()).timeMs >= kMinBehindMs &&
+    // Until a commit has covered all records, the last one may have been processed.
+    const bool isExact = m_hasCaughtUp && habit != CommitHabit::OffByOne;
+    if (committedOffset() >= 0 && m_recordsEnd - committedOffset() > (isExact ? 0 : 1)) {
+        series.unreadOffset = committedOffset() + (habit == CommitHabit::OffByOne ? 1 : 0);
+        series.isRecord = m_hasCaughtUp || habit == CommitHabit::OffByOne;
+        series.isSuspect = m_lastCommit.timeMs - m_ends.firstAbove(series.unreadOffset).timeMs >= kMinBehindMs &&
                            m_lastCommit.timeMs - m_advanced.timeMs >= kMinBehindMs;
     }
     return series;
@@ -88,6 +111,7 @@ void WireOffsets::reportStall(const std::string& name, std::int64_t stalledMs, c
         code = "CONSUMER_STUCK";
         occurrence.detail += fmt::format(", while its lag grew to {}", m_ends.last().offset - committedOffset());
     }
+    occurrence.detail += context.marker;
     occurrence.lastedMs = stalledMs - (context.nowMs - occurrence.timeMs);
     occurrence.values.isOngoing = true;
     tallies.hit(code, context.subject, occurrence);

@@ -217,6 +217,13 @@ TEST_F(LagOfAGroup, AResetDoesNotMakeAStoppedGroupHealthy) {
     EXPECT_EQ(m_verdicts[0].state, LagState::Stopped);
 }
 
+TEST_F(LagOfAGroup, AFailureOnTheLastRecordIsStuck) {
+    const Curve written = [](std::int64_t second) { return std::min<std::int64_t>(second / 20, 21); };
+    play({{written, [=](std::int64_t second) { return written(std::min<std::int64_t>(second, 410)); }}});
+    EXPECT_EQ(m_verdicts[0].state, LagState::Stuck);
+    EXPECT_THAT(codes(), ElementsAre("CONSUMER_STUCK"));
+}
+
 TEST_F(LagOfAGroup, OneStuckPartitionLeadsToItsRecord) {
     play({{perSecond(10), perSecond(10)}, {perSecond(10), perSecond(10, 551)}});
     ASSERT_THAT(codes(), ElementsAre("CONSUMER_STUCK"));
