@@ -99,13 +99,7 @@ struct LagNeeds {
     std::set<std::int64_t> pastEnds = {};                         // the log ends at these times
 };
 
-// A group's partition of __consumer_offsets, if that or one of its topics is under-replicated.
-struct ShrunkIsr {
-    std::int32_t inSync = 0;
-    std::set<std::int32_t> missing = {};                     // broker ids
-    std::int32_t minInSync = -1;                             // the topic's min.insync.replicas; -1: unknown
-    std::map<std::string, std::string> topicsBelowMin = {};  // with a description of the worst partition
-};
+struct ShrunkIsr;
 
 // A member that has missed several of its usual commits while records wait for it. Numbers of -1 are unknown.
 struct SilentMember {

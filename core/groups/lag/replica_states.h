@@ -9,6 +9,14 @@ namespace brokerscope {
 
 inline constexpr std::string_view kMinIsrSetting = "min.insync.replicas";
 
+// A group's partition of __consumer_offsets, if that or one of its topics is under-replicated.
+struct ShrunkIsr {
+    std::int32_t inSync = 0;
+    std::set<std::int32_t> missing = {};                     // broker ids
+    std::int32_t minInSync = -1;                             // the topic's min.insync.replicas; -1: unknown
+    std::map<std::string, std::string> topicsBelowMin = {};  // with a description of the worst partition
+};
+
 // What the latest responses to Metadata and DescribeConfigs state about replicas, live or in a recording. A value.
 class ReplicaStates {
 public:

@@ -6,6 +6,7 @@
 #include "core/base/strings/rounded_duration.h"
 #include "core/groups/events/undated_time.h"
 #include "core/groups/lag/lag_episodes.h"
+#include "core/groups/lag/replica_states.h"
 #include "core/storage/consumer_offsets/group_type.h"
 
 #include <algorithm>

@@ -41,7 +41,7 @@ private:
         std::int64_t joinedMs = -1;
         std::int64_t unseenUntilMs = -1;
         bool hasUnseen = false;
-        bool commits = false;  // in any partition
+        bool commits = false;                  // in any partition
         std::int64_t runsSinceMs = INT64_MAX;  // its first OffsetFetch or commit
     };
     struct Reader {

@@ -30,7 +30,7 @@ public:
         std::int64_t nowMs = 0;  // of the verdict
         std::string memberId = {};
         std::string memberName = {};
-        SeenAt heartbeat = {};  // that member's last one
+        SeenAt heartbeat = {};    // that member's last one
         std::string marker = {};  // see markerText()
     };
     void report(const ProgressVerdict& verdict, const Context& context, FindingTallies& tallies) const;
@@ -53,7 +53,7 @@ private:
     CommitIntervals m_intervals;
     std::int64_t m_recordsEnd = -1;
     std::int64_t m_startOffset = -1;  // from OffsetFetch
-    bool m_hasCaughtUp = false;  // a commit has covered all that was fetched
+    bool m_hasCaughtUp = false;       // a commit has covered all that was fetched
     SeenAt m_advanced;
     SeenAt m_lastCommit;
     SeenAt m_lastFetch;

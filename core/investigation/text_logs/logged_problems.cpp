@@ -281,8 +281,8 @@ private:
     std::span<const LoggingProcess> m_processes;
     LoggedSuccesses m_successes;
     LoggedBootstraps m_bootstraps;
-    std::set<std::uint32_t> m_troubled;                 // processes with more than routine lines
-    std::map<std::uint32_t, std::int64_t> m_lastMs;     // by clock
+    std::set<std::uint32_t> m_troubled;              // processes with more than routine lines
+    std::map<std::uint32_t, std::int64_t> m_lastMs;  // by clock
     std::vector<LoggedProblem> m_problems;
 };
 

@@ -218,8 +218,8 @@ TEST_F(LagOfAGroup, AResetDoesNotMakeAStoppedGroupHealthy) {
 }
 
 TEST_F(LagOfAGroup, AFailureOnTheLastRecordIsStuck) {
-    const Curve written = [](std::int64_t second) { return std::min<std::int64_t>(second / 20, 21); };
-    play({{written, [=](std::int64_t second) { return written(std::min<std::int64_t>(second, 410)); }}});
+    const Curve written = [](std::int64_t second) { return std::min<std::int64_t>(second / 5, 81); };
+    play({{written, [=](std::int64_t second) { return written(std::min<std::int64_t>(second, 402)); }}});
     EXPECT_EQ(m_verdicts[0].state, LagState::Stuck);
     EXPECT_THAT(codes(), ElementsAre("CONSUMER_STUCK"));
 }
