@@ -229,7 +229,11 @@ private:
     }
 
     CloseCause unreadableBody() const {
-        const std::string tls = m_peer.versions == nullptr && !m_peer.hasAnswered ? ", or this port requires TLS" : "";
+        const bool isSilent = m_peer.versions == nullptr && !m_peer.hasAnswered;
+        const std::string tls = isSilent && !m_peer.hasWorked ? ", or this port requires TLS" : "";
+        if (m_api->key == api_key::kApiVersions && isSilent && m_peer.hasWorked) {
+            return {CloseReason::UnexpectedClose, "the broker or the route to it may be down", {}};
+        }
         if (m_api->key == api_key::kApiVersions && m_peer.versions == nullptr) {
             return {CloseReason::UnexpectedClose,
                     fmt::format("no response to ApiVersions v{}; some peers close on an unsupported version{}",

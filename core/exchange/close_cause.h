@@ -42,6 +42,7 @@ struct CloseCause {
 struct ClosingPeer {
     const BrokerVersions* versions = nullptr;  // what it listed; null: not asked
     bool hasAnswered = false;                  // something else on the same connection
+    bool hasWorked = false;                    // an earlier connection to that address, with the same settings
 };
 
 // Decides from the frame that was sent last. Kafka's own order of checks: size, header, API known, version, API served

@@ -101,6 +101,8 @@ void ConnectionMachine::openSocket() {
     facts.schemas = m_settings.schemas;
     facts.topicNames = m_settings.topicNames;
     m_decoder = std::make_unique<ConnectionDecoder>(m_registry, std::move(facts));
+    m_decoder->setAddressHasWorked(m_settings.identity != nullptr &&
+                                   m_settings.identity->wasReached(m_settings.broker));
     auto layers = m_settings.makeLayers ? m_settings.makeLayers() : std::vector<std::unique_ptr<ByteLayer>>();
     if (const auto tls = m_settings.security != nullptr ? *m_settings.security->tlsContext() : nullptr) {
         layers.push_back(std::make_unique<TlsLayer>(tls, m_settings.broker, m_settings.onStep));

@@ -410,7 +410,7 @@ void ConnectionDecoder::tellPartialOrphan(const TransportError& error, const Bro
         orphan.notes.push_back(pairingNote(Severity::Warning, MessageId::AnswerLate, {}));
     }
     attachPartialResponse(orphan);
-    orphan.failure = whyUnanswered(m_registry, error, orphan, {versions, m_hasAnswered}, false);
+    orphan.failure = whyUnanswered(m_registry, error, orphan, {versions, m_hasAnswered, m_hasAddressWorked}, false);
     finish(std::move(orphan));
 }
 
@@ -430,13 +430,14 @@ void ConnectionDecoder::end(const TransportError& error, const BrokerVersions* v
             continue;
         }
         waiting.exchange.failure =
-            whyUnanswered(m_registry, error, waiting.exchange, {versions, m_hasAnswered}, isOldest);
+            whyUnanswered(m_registry, error, waiting.exchange, {versions, m_hasAnswered, m_hasAddressWorked}, isOldest);
         isOldest = false;
         finish(std::move(waiting.exchange));
     }
     m_waiting.clear();
     for (Exchange& exchange : std::exchange(m_beingWritten, {})) {
-        exchange.failure = whyUnanswered(m_registry, error, exchange, {versions, m_hasAnswered}, isOldest);
+        exchange.failure =
+            whyUnanswered(m_registry, error, exchange, {versions, m_hasAnswered, m_hasAddressWorked}, isOldest);
         isOldest = false;
         finish(std::move(exchange));
     }

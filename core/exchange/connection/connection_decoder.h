@@ -69,6 +69,7 @@ public:
     // out for each; `versions` are the broker's (null: never asked). The beginning of an answer that nobody waits for
     // is an exchange of its own.
     void end(const TransportError& error, const BrokerVersions* versions);
+    void setAddressHasWorked(bool hasWorked) { m_hasAddressWorked = hasWorked; }  // see ClosingPeer
     // The node behind the connection became known.
     void setBrokerId(std::int32_t brokerId) { m_facts.brokerId = brokerId; }
 
@@ -123,6 +124,7 @@ private:
     SaslStage m_sasl;
     ExchangeSummarizer m_summarizer;
     ByteBuffer m_afterBreak;  // answering bytes after those that are no size, up to 4 KiB
+    bool m_hasAddressWorked = false;
     bool m_hasAnswered = false;
     bool m_tokensMayBegin = false;         // a SaslHandshake v0 waits
     std::deque<Waiting> m_waiting;         // oldest first

@@ -139,6 +139,14 @@ TEST(CloseCause, APortThatNeverAnsweredMayWantTls) {
               "no response to ApiVersions v0; some peers close on an unsupported version");
 }
 
+TEST(CloseCause, APortThatHasWorkedIsNotBlamedForItsSettings) {
+    const auto messageFor = [](std::string_view frame) {
+        return closeCause(SchemaRegistry::embedded(), *fromHex(frame), {.hasWorked = true}).sentence;
+    };
+    EXPECT_EQ(messageFor("0000000d 0012 0000 00000001 0003753033"), "the broker or the route to it may be down");
+    EXPECT_THAT(messageFor("0000000d 0010 0000 00000001 0003753033"), ::testing::Not(::testing::HasSubstr("TLS")));
+}
+
 TEST(CloseCause, WhatOurDecoderCannotReadIsNamed) {
     const BrokerVersions versions = kafka4();
     const CloseCause cause = causeOf("0000000f 0003 000c 00000001 0003753033 00 05", &versions);
