@@ -44,6 +44,8 @@ struct GroupLag {
     std::shared_ptr<const LagStatus> status = {};                 // null: it was not judged
     bool isInferred = false;                           // rebuilt from the commits and the timestamps in the logs
     std::shared_ptr<const LagEpisodes> episodes = {};  // of the group, up to this reading or gap; null: none
+    // The last reading with a verdict, while a gap leaves that verdict open; else null.
+    std::shared_ptr<const GroupLag> beforeGap = {};
 
     // `lag` leaves out partitions, and is a lower bound.
     bool isPartial() const { return lag >= 0 && !problem.empty(); }

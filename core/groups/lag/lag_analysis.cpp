@@ -3,6 +3,7 @@
 #include "core/base/saturated.h"
 #include "core/groups/lag/lag_episodes.h"
 #include "core/groups/lag/partial_lag.h"
+#include "core/groups/lag/past_growth.h"
 #include "core/groups/timeline_set.h"
 
 namespace brokerscope {
@@ -232,6 +233,11 @@ std::shared_ptr<const LagStatus> LagAnalysis::judge(const TimedOffsets& reading,
         history.heldUntilMs = reading.timeMs;
     }
     history.offByOneTopics = status->offByOneTopics;
+    if (timeline.type != GroupType::Share) {
+        for (const LagEpisode& growth : pastGrowth(reading, history, timeline, pastLagTimes(reading.timeMs))) {
+            history.episodes = withPastGrowth(history.episodes, growth);
+        }
+    }
     MemberTimeouts& timeouts = m_timeouts[offsets.group];
     timeouts.dropDeparted(timeline);
     const std::int64_t aheadMs = clock.isKnown ? clock.aheadMs - history.commits.shiftMs : 0;

@@ -16,6 +16,8 @@ using EpisodePartition = std::pair<std::string, std::int32_t>;
 constexpr std::int64_t kMaxGrowthPauseMs = 60'000;
 // Between two readings of a watch that is running.
 constexpr std::int64_t kMaxUsualReadingGapMs = 45'000;
+// A growth that is seen before and after a gap of up to this length is taken to have gone on.
+constexpr std::int64_t kMaxBridgedGapMs = 600'000;
 constexpr std::int64_t kMaxCommitSpreadMs = 10'000;  // of members that start together
 // A new partition has no owner until the group learns of it, and a topic that is created again has old commits.
 constexpr std::int64_t kMinLastingMs = 15'000;
@@ -83,7 +85,7 @@ private:
 
     std::int64_t onsetMs(std::size_t at) const {
         if (verdict(at).state == LagState::Growing) {
-            return m_lag.timeMs;
+            return saturatedDifference(m_lag.timeMs, std::max<std::int64_t>(verdict(at).growingMs, 0));
         }
         return saturatedDifference(m_lag.timeMs,
                                    std::max<std::int64_t>({verdict(at).stalledMs, verdict(at).pendingMs, 0}));
@@ -106,15 +108,13 @@ private:
         part.isConfirmed = false;
         const auto found = m_rows.find({part.topic, part.partition});
         if (found == m_rows.end()) {
-            if (m_lag.status != nullptr || !isStallState(state)) {
-                part.isOpen = false;
-                part.isLowerBound = part.isLowerBound || m_lag.status == nullptr;
-            }
+            part.isOpen = m_lag.status == nullptr;
             return;
         }
         const std::size_t at = found->second;
         const bool hasMoved = isStallState(state) && row(at).done >= 0 && row(at).done != part.committed;
-        if (!hasMoved && verdict(at).state == state) {
+        const bool isTooLongAgo = !isStallState(state) && onsetMs(at) - part.toMs > kMaxBridgedGapMs;
+        if (!hasMoved && !isTooLongAgo && verdict(at).state == state) {
             confirm(part, at);
             m_continued.insert(at);
         } else if (hasMoved || !isUndecided(verdict(at), state)) {
@@ -152,7 +152,7 @@ private:
         LagEpisode& episode = episodeFor(verdict(at).state, onsetMs(at), m_lag.timeMs);
         const auto earlier = std::ranges::find_if(episode.parts, [&](const LagEpisode::Part& part) {
             const bool continues = isStallState(episode.state) ? part.committed == row(at).done
-                                                               : m_lag.timeMs - part.toMs <= kMaxGrowthPauseMs;
+                                                               : onsetMs(at) - part.toMs <= kMaxGrowthPauseMs;
             return part.partition == row(at).partition && part.topic == row(at).topic && continues;
         });
         confirm(earlier != episode.parts.end() ? *earlier : episode.parts.emplace_back(newPart(at, onsetMs(at))), at);
@@ -315,6 +315,32 @@ std::shared_ptr<const LagEpisodes> withReading(const std::shared_ptr<const LagEp
         return earlier;
     }
     return std::make_shared<const LagEpisodes>(EpisodeUpdate(earlier ? *earlier : LagEpisodes(), lag, commitEnd).run());
+}
+
+std::shared_ptr<const LagEpisodes> withPastGrowth(const std::shared_ptr<const LagEpisodes>& earlier,
+                                                  const LagEpisode& growth) {
+    auto episodes = std::make_shared<LagEpisodes>(earlier ? *earlier : LagEpisodes());
+    SharedList<LagEpisode>& list = episodes->list;
+    const auto known = std::ranges::find_if(list, [&growth](const LagEpisode& episode) {
+        return episode.state == LagState::Growing && episode.fromMs() <= growth.toMs() + kMaxGrowthPauseMs &&
+               growth.fromMs() <= episode.toMs() + kMaxGrowthPauseMs;
+    });
+    if (known == list.end()) {
+        if (list.size() < LagEpisodes::kMaxEpisodes) {
+            list.push_back(growth);
+        }
+        return episodes;
+    }
+    LagEpisode& episode = list.change(static_cast<std::size_t>(known - list.begin()));
+    episode.maxLag = std::max(episode.maxLag, growth.maxLag);
+    for (LagEpisode::Part& part : episode.parts) {
+        const auto same = std::ranges::find(growth.parts, part.name(), &LagEpisode::Part::name);
+        if (same != growth.parts.end()) {
+            part.fromMs = std::min(part.fromMs, same->fromMs);
+            part.toMs = std::max(part.toMs, same->toMs);
+        }
+    }
+    return episodes;
 }
 
 const SharedList<LagEpisode>& episodesOf(const GroupLag& lag) {

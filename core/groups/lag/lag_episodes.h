@@ -54,9 +54,13 @@ struct LagEpisodes {
 // When a partition's commit left that offset; -1: no record shows it.
 using CommitEndLookup = std::function<std::int64_t(const LagEpisode::Part& part)>;
 
-// `earlier` after a further reading or gap; either may be null for none. Only progress or another verdict ends a stall.
+// `earlier` after a further reading or gap; either may be null for none. A gap ends no episode.
 std::shared_ptr<const LagEpisodes> withReading(const std::shared_ptr<const LagEpisodes>& earlier, const GroupLag& lag,
                                                const CommitEndLookup& commitEnd = {});
+
+// `earlier` with a growth that is over. An episode that it overlaps is only made longer.
+std::shared_ptr<const LagEpisodes> withPastGrowth(const std::shared_ptr<const LagEpisodes>& earlier,
+                                                  const LagEpisode& growth);
 
 // Of a reading or gap; empty if it has none.
 const SharedList<LagEpisode>& episodesOf(const GroupLag& lag);

@@ -83,6 +83,7 @@ struct PartitionVerdict {
     bool isRestoreReported = false;         // Restoring is no guess
     std::string movedTask = {};             // that a new owner had for the end of `pause`
     std::int64_t deletedInPause = 0;        // offsets that the commit then jumped over
+    std::int64_t growingMs = -1;            // for how long the lag has grown
     std::int64_t pendingMs = -1;            // for how long a transaction has held a commit that it waits for
     std::shared_ptr<const PendingCommit> pendingCommit = {};  // that commit, once it is a finding
     bool commitsOffByOne = false;    // its consumer has processed the record at the committed offset

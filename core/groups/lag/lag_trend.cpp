@@ -10,9 +10,7 @@ constexpr std::int64_t kShortWindowMs = 30'000;
 constexpr std::int64_t kMediumWindowMs = 90'000;
 constexpr std::int64_t kLongWindowMs = 300'000;
 constexpr std::int64_t kRareCommitsWindowMs = 1'800'000;  // if no other has two commits
-constexpr double kMaxReadShare = 0.9;                     // of what is written, while the lag counts as growing
 constexpr std::int64_t kMaxBurstPerStillTime = 3;         // each look-up is three times as old as the next
-constexpr double kMinGrowth = 20;                         // offsets; less may be chance
 
 // Offsets per ms, with the bounds that the steps and the polling leave.
 struct MeasuredRate {

@@ -6,6 +6,8 @@ namespace brokerscope {
 
 // The shortest period over which anything is measured: two commits at the default interval.
 inline constexpr std::int64_t kMinMeasuredMs = 10'000;
+inline constexpr double kMaxReadShare = 0.9;  // of what is written, while the lag counts as growing
+inline constexpr double kMinGrowth = 20;      // offsets; less may be chance
 
 // Writing and reading, summed over some partitions. Rates are offsets per ms of late; -1 is unknown.
 struct LagTrend {

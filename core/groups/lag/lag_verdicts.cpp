@@ -392,6 +392,7 @@ private:
             judgeWithoutMembers(one);
         } else if (progress == Progress::Growing) {
             one.conclude(LagState::Growing, "records are written faster than its owner reads them");
+            one.status.growingMs = one.measured.growingMs;
         } else if (progress == Progress::KeepingUp && isDated) {
             one.conclude(LagState::Ok,
                          one.status.catchUpMs >= 0 ? "behind, and catching up" : "behind, but the lag is not growing");

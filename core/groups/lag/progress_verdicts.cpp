@@ -1,5 +1,6 @@
 #include "core/groups/lag/progress_verdicts.h"
 
+#include "core/groups/lag/growth_start.h"
 #include "core/groups/lag/lag_trend.h"
 
 #include <algorithm>
@@ -57,8 +58,12 @@ public:
             }
         }
         m_trend = measureTrend(behind, m_activeSinceMs, m_nowMs);
+        const std::int64_t growingSinceMs = m_trend.isGrowing ? growthStartMs(behind, m_trend, m_nowMs) : m_nowMs;
         for (std::size_t at = 0; at < partitions.size(); ++at) {
             verdicts[at].progress = judge(partitions[at], verdicts[at]);
+            if (verdicts[at].progress == Progress::Growing) {
+                verdicts[at].growingMs = elapsedMs(std::max(growingSinceMs, m_activeSinceMs));
+            }
             findPause(partitions[at], verdicts[at]);
         }
         return verdicts;

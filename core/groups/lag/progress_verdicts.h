@@ -71,7 +71,8 @@ struct ProgressVerdict {
     std::int64_t waitedMs = -1;     // the next record has, at least
     std::int64_t maxWaitedMs = -1;  // and at most
     std::int64_t stalledMs = -1;    // records have waited without progress
-    int failedStarts = 0;           // of the group, or of new owners, since then
+    std::int64_t growingMs = -1;    // the lag of its consumer has grown
+    int failedStarts = 0;           // of the group, or of new owners, since the stall began
     bool isBehind = false;
     double writtenPerMs = -1;
     double readPerMs = -1;

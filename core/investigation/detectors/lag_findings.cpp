@@ -74,7 +74,7 @@ private:
                        .detail = std::move(detail),
                        .value = static_cast<double>(value),
                        .memberId = verdict(at).ownerId,
-                       .lastedMs = std::max<std::int64_t>(verdict(at).stalledMs, 0),
+                       .lastedMs = std::max<std::int64_t>({verdict(at).stalledMs, verdict(at).growingMs, 0}),
                        .values = {.isOngoing = true}};
         if (verdict(at).lastCommit.offset >= 0) {
             one.records = {verdict(at).lastCommit};

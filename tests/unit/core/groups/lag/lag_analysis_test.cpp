@@ -1,4 +1,5 @@
 #include "core/groups/lag/lag_analysis.h"
+#include "core/groups/lag/lag_episodes.h"
 #include "core/groups/lag/lag_query.h"
 #include "core/groups/lag/partial_lag.h"
 #include "core/investigation/detectors/finding_analysis.h"
@@ -268,6 +269,52 @@ TEST_F(LagOfAGroup, ASlowConsumerHasRatesAndAPast) {
     ASSERT_EQ(past.size(), 10U);
     EXPECT_TRUE(past[4].isInferred);
     EXPECT_EQ(past[4].lag, 10 * 300 - 4 * 296);
+}
+
+// Of 10 records a second it reads only `rate` in that period, and then catches up at 50 a second.
+Curve slowBetween(std::int64_t from, std::int64_t to, std::int64_t rate) {
+    return [=](std::int64_t second) {
+        const std::int64_t slowly = (10 * from) + (rate * (std::min(second, to) - from));
+        return std::min(10 * second,
+                        second < from ? INT64_MAX : slowly + (50 * std::max<std::int64_t>(0, second - to)));
+    };
+}
+
+TEST_F(LagOfAGroup, AGrowthIsDatedFromItsStart) {
+    play({{perSecond(10), slowBetween(205, kLastSecond, 4)}});
+    ASSERT_THAT(codes(), ElementsAre("LAG_GROWING"));
+    ASSERT_EQ(episodesOf(m_total).size(), 1U);
+    EXPECT_TRUE(episodesOf(m_total)[0].isOngoing());
+    EXPECT_EQ(episodesOf(m_total)[0].parts.size(), 1U);
+    EXPECT_LE(std::abs(episodesOf(m_total)[0].fromMs() - msAt(205)), 10'000);
+    EXPECT_LE(std::abs(m_findings[0].episodes.front().fromMs - msAt(205)), 20'000);
+}
+
+TEST_F(LagOfAGroup, AGrowthThatIsOverIsAnEpisode) {
+    play({{perSecond(10), slowBetween(100, 335, 4)}, {perSecond(10), perSecond(10)}});
+    ASSERT_THAT(codes(), ElementsAre("LAG_GROWING (note)"));
+    judge();
+    ASSERT_EQ(episodesOf(m_total).size(), 1U) << "also after a second look";
+    const LagEpisode& growth = episodesOf(m_total)[0];
+    EXPECT_THAT(growth.pastText(), HasSubstr("The lag of t-0 grew"));
+    EXPECT_LE(std::abs(growth.fromMs() - msAt(100)), 10'000);
+    EXPECT_LE(std::abs(growth.toMs() - msAt(335)), 10'000);
+    EXPECT_EQ(growth.maxLag, 10 * 300 - (10 * 100 + 4 * 196));
+}
+
+TEST_F(LagOfAGroup, NeitherAStallNorABurstIsAPastGrowth) {
+    const auto burst = [](std::int64_t second) { return second + (second < 200 ? 0 : 600); };
+    const auto afterBurst = [](std::int64_t second) {
+        return second < 200 ? second : std::min(second + 600, 200 + (4 * (second - 200)));
+    };
+    play({{perSecond(10), slowBetween(75, 160, 0)}, {burst, afterBurst}});
+    EXPECT_EQ(std::ranges::count(episodesOf(m_total), LagState::Growing, &LagEpisode::state), 0);
+}
+
+TEST_F(LagOfAGroup, RareCommitsAreNoPastGrowth) {
+    m_commitSeconds = 170;
+    play({{perSecond(10), perSecond(10)}});
+    EXPECT_TRUE(episodesOf(m_total).empty());
 }
 
 TEST_F(LagOfAGroup, ABacklogThatShrinksHasAnEnd) {

@@ -43,6 +43,7 @@ protected:
     void run(int seconds) {
         for (const std::int64_t end = m_second + seconds; m_second < end;) {
             ++m_second;
+            m_slowSeconds = m_isSlow ? m_slowSeconds + 1 : 0;
             if (!m_member.empty() && m_second % m_commitSeconds == 0) {
                 commit();
             }
@@ -79,6 +80,7 @@ protected:
     }
 
     std::array<bool, 2> m_advances{true, true};
+    bool m_isSlow = false;  // it reads a third of what is written
     bool m_isReading = true;
     GroupLag m_lag;
     std::vector<LagState> m_worst;  // of each reading
@@ -88,8 +90,8 @@ private:
         std::vector<OffsetsCommitted::Position> positions;
         for (const std::size_t partition : {0U, 1U}) {
             if (m_advances.at(partition)) {
-                m_committed.at(partition) = m_second;
-                positions.push_back({"orders", static_cast<std::int32_t>(partition), m_second});
+                m_committed.at(partition) = m_second - (2 * m_slowSeconds / 3);
+                positions.push_back({"orders", static_cast<std::int32_t>(partition), m_committed.at(partition)});
             }
         }
         if (!positions.empty()) {
@@ -121,6 +123,7 @@ private:
     GroupTimeline m_timeline{"g"};
     LagAnalysis m_analysis;
     std::int64_t m_second = 0;
+    std::int64_t m_slowSeconds = 0;
     int m_commitSeconds = 1;
     std::array<std::int64_t, 2> m_committed{};
     std::int32_t m_epoch = 0;
@@ -200,6 +203,22 @@ TEST_P(WatchedLag, AGapNeitherErasesNorExtendsAStallUntilTheNextReading) {
     run(10);
     ASSERT_EQ(redSpans().size(), 1U);
     EXPECT_LE(std::abs(redSpans()[0].toMs - endMs), 5'000) << "the records show when it ended";
+}
+
+TEST_P(WatchedLag, AGrowthHasItsStartAndContinuesAcrossAGap) {
+    const std::int64_t startMs = nowMs();
+    m_isSlow = true;
+    run(between(100, 300));
+    ASSERT_EQ(m_worst.back(), LagState::Growing);
+    loseReadings();
+    run(between(60, 900));
+    EXPECT_THAT(findings(), ElementsAre("note NOT_OBSERVED"));
+    m_isReading = true;
+    run(60);
+    ASSERT_EQ(episodesOf(m_lag).size(), 1U);
+    EXPECT_TRUE(episodesOf(m_lag)[0].isOngoing());
+    EXPECT_LE(std::abs(episodesOf(m_lag)[0].fromMs() - startMs), 15'000);
+    EXPECT_THAT(findings(), ElementsAre("warning LAG_GROWING"));
 }
 
 INSTANTIATE_TEST_SUITE_P(Seeds, WatchedLag, ::testing::Range(1U, 13U));
