@@ -6,6 +6,7 @@
 #include "core/groups/lag/recorded_offsets.h"
 
 #include <chrono>
+#include <set>
 
 namespace brokerscope {
 
@@ -21,7 +22,9 @@ struct PastRecordsStatus {
     std::uint64_t missingBytes = 0;  // an estimate
     std::int32_t partitions = 0;
     std::map<std::int32_t, std::int64_t> commitsSinceMs = {};  // by partition, as in ClusterStatus
+    std::set<std::int32_t> wholePartitions = {};               // of which all is read
 
+    bool lacksPastOf(const std::string& group) const;
     bool operator==(const PastRecordsStatus&) const = default;
 };
 

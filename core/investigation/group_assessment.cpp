@@ -21,6 +21,33 @@ constexpr std::int64_t kFlappingPeriodMs = 120'000;
 
 constexpr std::int64_t kMaybeOngoingMs = 60'000;  // a finding is over once its subject has worked for that long
 
+// A poll that was under way when the connection broke.
+constexpr std::int64_t kMaxLateReadingMs = 10'000;
+
+using StaleReadings = std::map<std::string, GroupLag>;  // by group
+
+// The last reading with a verdict of each group that cannot be read now.
+StaleReadings staleReadings(const InvestigationSnapshot& snapshot) {
+    StaleReadings readings;
+    for (const SharedTimeline& timeline : snapshot.timelines) {
+        const GroupLag lag = snapshot.latestLag(timeline->group);
+        const auto beganAfterReading = [&lag](const BlindInterval& gap) {
+            return gap.source == EventSource::Describe && gap.span.toMs == kStillGoing &&
+                   gap.span.fromMs >= lag.timeMs - kMaxLateReadingMs;
+        };
+        if (isDeletedGroup(*timeline)) {
+            continue;
+        }
+        if (lag.beforeGap != nullptr) {
+            readings.emplace(timeline->group, *lag.beforeGap);
+        } else if (lag.status != nullptr && (!snapshot.cluster.failure.empty() ||
+                                             std::ranges::any_of(timeline->lanes.blind, beganAfterReading))) {
+            readings.emplace(timeline->group, lag);
+        }
+    }
+    return readings;
+}
+
 struct GroupWarning {
     const Finding* finding = nullptr;
     std::optional<std::int64_t> ageMs = {};
@@ -30,13 +57,18 @@ struct GroupWarning {
 };
 
 std::map<std::string, GroupWarning> warningsByGroup(const InvestigationSnapshot& snapshot, std::int64_t nowMs,
-                                                    std::int64_t maxAgeMs) {
+                                                    std::int64_t maxAgeMs, const StaleReadings& stale) {
     std::map<std::string, GroupWarning> warnings;
     if (snapshot.findings == nullptr) {
         return warnings;
     }
     for (const Finding& finding : *snapshot.findings) {
-        const GroupWarning warning{.finding = &finding, .ageMs = ageOfFinding(finding, nowMs)};
+        GroupWarning warning{.finding = &finding, .ageMs = ageOfFinding(finding, nowMs)};
+        // Nobody has seen it end.
+        if (const auto last = stale.find(finding.subject.group.value_or(""));
+            last != stale.end() && !ageOfFinding(finding, last->second.timeMs)) {
+            warning.ageMs.reset();
+        }
         if (finding.severity < Severity::Warning || warning.ageMs > maxAgeMs) {
             continue;
         }
@@ -50,7 +82,7 @@ std::map<std::string, GroupWarning> warningsByGroup(const InvestigationSnapshot&
 }
 
 void assessPresent(GroupHealth& health, const TimelineSnapshot& timeline, const GroupLag& lag, std::int64_t nowMs) {
-    if (!health.listing.row.problem.empty()) {
+    if (!health.listing.row.problem.empty() && !health.isStale) {
         return;
     }
     health.silentMembers = stillSilentMembers(timeline, lag);
@@ -196,6 +228,13 @@ std::int64_t longestStallMs(const LagStatus& status) {
     return longestMs;
 }
 
+void addVerdict(GroupHealth& health, const LagStatus& status) {
+    health.verdict = status.worst;
+    health.commitsOnly = status.commitsOnly;
+    health.behindMs = status.ageMs;
+    health.stalledMs = longestStallMs(status);
+}
+
 }  // namespace
 
 bool GroupHealth::hasProblem() const {
@@ -210,7 +249,7 @@ GroupHealth::Section GroupHealth::section() const {
     if (!finding.empty()) {
         return Section::Earlier;
     }
-    if (!listing.row.problem.empty()) {
+    if (!listing.row.problem.empty() && !isStale) {
         return Section::NoVerdict;
     }
     if ((listing.row.state == "Empty" && !commitsOnly) || listing.row.state == "Dead" ||
@@ -261,19 +300,19 @@ std::vector<GroupHealth> assessGroups(const InvestigationSnapshot& snapshot, std
     const std::vector<SharedTimeline> timelines = snapshot.timelinesByName();
     const std::int64_t nowMs = liveNowMs.value_or(snapshot.lastMs);
     const std::int64_t maxAgeMs = liveNowMs ? kRecentFindingMs : INT64_MAX;
-    const auto warnings = warningsByGroup(snapshot, nowMs, maxAgeMs);
+    const StaleReadings stale = liveNowMs ? staleReadings(snapshot) : StaleReadings();
+    const auto warnings = warningsByGroup(snapshot, nowMs, maxAgeMs, stale);
     std::vector<GroupHealth> groups;
     for (GroupListing& listing : snapshot.groupsWithLag()) {
         GroupHealth health{.listing = std::move(listing)};
         const std::string& name = health.listing.group;
-        const LagHistory lags = snapshot.lagOf(name);
-        if (!lags.empty() && lags.back().status != nullptr && snapshot.cluster.failure.empty()) {
-            health.verdict = lags.back().status->worst;
-            health.commitsOnly = lags.back().status->commitsOnly;
-            health.behindMs = lags.back().status->ageMs;
-            health.stalledMs = longestStallMs(*lags.back().status);
-            if (liveNowMs && nowMs - lags.back().timeMs >= kRecentVerdictMs) {
-                health.verdictAgeMs = nowMs - lags.back().timeMs;
+        health.isStale = stale.contains(name);
+        health.lacksPast = snapshot.cluster.history.lacksPastOf(name);
+        const GroupLag lag = health.isStale ? stale.at(name) : snapshot.latestLag(name);
+        if (lag.status != nullptr) {
+            addVerdict(health, *lag.status);
+            if (health.isStale || (liveNowMs && nowMs - lag.timeMs >= kRecentVerdictMs)) {
+                health.verdictAgeMs = std::max<std::int64_t>(0, nowMs - lag.timeMs);
             }
         }
         if (const auto warning = warnings.find(name); warning != warnings.end()) {
@@ -282,13 +321,13 @@ std::vector<GroupHealth> assessGroups(const InvestigationSnapshot& snapshot, std
         }
         const auto timeline = std::ranges::lower_bound(timelines, name, {}, &TimelineSnapshot::group);
         const bool hasTimeline = timeline != timelines.end() && (*timeline)->group == name;
-        addLatestEvent(health, hasTimeline ? timeline->get() : nullptr, lags.empty() ? GroupLag() : lags.back(), nowMs,
-                       maxAgeMs);
+        addLatestEvent(health, hasTimeline ? timeline->get() : nullptr, lag, nowMs, maxAgeMs);
         if (hasTimeline) {
             health.rebalances = static_cast<int>((*timeline)->rebalances.size());
-            health.rebalanceIntervalMs = flappingIntervalMs(**timeline, nowMs);
+            health.rebalanceIntervalMs = flappingIntervalMs(**timeline, health.isStale ? lag.timeMs : nowMs);
             // What a file shows of other groups says nothing about this one.
-            assessPresent(health, **timeline, snapshot.latestLag(name), liveNowMs.value_or((*timeline)->lastMs));
+            assessPresent(health, **timeline, lag,
+                          health.isStale ? lag.timeMs : liveNowMs.value_or((*timeline)->lastMs));
         }
         groups.push_back(std::move(health));
     }

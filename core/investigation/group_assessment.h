@@ -32,6 +32,8 @@ struct GroupHealth {
     std::int64_t silentMs = -1;                     // of that one
     std::int64_t rebalancingMs = -1;                // -1: it is in no long rebalance
     bool commitsOnly = false;                       // see LagStatus
+    bool isStale = false;                           // it cannot be read now, and this is its last assessment
+    bool lacksPast = false;                         // its earlier records are not read
 
     bool operator==(const GroupHealth&) const = default;
     bool hasProblem() const;  // at present; a task that restores is listed with those, but is none

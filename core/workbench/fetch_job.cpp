@@ -31,6 +31,8 @@ void FetchJob::woken() {
         perform(m_planner->stop(steadyNow()));
     } else {
         perform(m_planner->setRoom(m_stream->hasRoom(), steadyNow()));
+        perform(
+            m_planner->setFollowInterval(std::chrono::nanoseconds(m_stream->followInterval()).count(), steadyNow()));
     }
 }
 

@@ -1,5 +1,7 @@
 #include "core/workbench/fetch_stream.h"
 
+#include <utility>
+
 namespace brokerscope {
 
 std::optional<FetchPiece> FetchStream::next(std::chrono::milliseconds patience) {
@@ -27,6 +29,18 @@ std::optional<FetchStream::End> FetchStream::end() const {
 FetchProgress FetchStream::progress() const {
     const std::lock_guard lock(m_mutex);
     return m_progress;
+}
+
+void FetchStream::setFollowInterval(std::chrono::milliseconds interval) {
+    const std::lock_guard lock(m_mutex);
+    if (std::exchange(m_followInterval, interval) != interval) {
+        wakeJob();
+    }
+}
+
+std::chrono::milliseconds FetchStream::followInterval() const {
+    const std::lock_guard lock(m_mutex);
+    return m_followInterval;
 }
 
 void FetchStream::cancel() {

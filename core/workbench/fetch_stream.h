@@ -30,6 +30,8 @@ public:
     // Set once the last piece was read.
     std::optional<End> end() const;
     FetchProgress progress() const;
+    // See FetchPlanner::setFollowInterval().
+    void setFollowInterval(std::chrono::milliseconds interval);
     // No more is wanted: pieces that wait are dropped, and the end comes when the brokers were told.
     void cancel();
 
@@ -38,12 +40,14 @@ public:
     void setProgress(const FetchProgress& progress);
     void finish(End end);
     bool hasRoom() const;
+    std::chrono::milliseconds followInterval() const;
 
 private:
     bool hasRoomNow() const { return m_unread <= kMostUnread; }
 
     std::deque<FetchPiece> m_pieces;
     std::uint64_t m_unread = 0;  // bytes of records
+    std::chrono::milliseconds m_followInterval{0};
     FetchProgress m_progress;
     std::optional<End> m_end;
 };

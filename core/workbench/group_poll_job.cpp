@@ -26,6 +26,7 @@ void GroupPollJob::woken() {
     }
     GroupPollStream::Wishes wishes = m_stream->takeWishes();
     if (wishes.calmMs) {
+        m_poller->setIdle(wishes.isIdle);
         perform(m_poller->askAnew(*wishes.calmMs, steadyNow()));
     }
     if (wishes.visible) {

@@ -52,9 +52,10 @@ void GroupPollStream::setTopics(std::vector<std::string> topics) {
     wakeJob();
 }
 
-void GroupPollStream::askAnew(std::int64_t calmMs) {
+void GroupPollStream::askAnew(std::int64_t calmMs, bool isIdle) {
     const std::lock_guard lock(m_mutex);
     m_wishes.calmMs = calmMs;
+    m_wishes.isIdle = isIdle;
     wakeJob();
 }
 

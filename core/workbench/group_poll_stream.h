@@ -26,6 +26,7 @@ public:
         std::optional<std::vector<std::string>> topics;  // that metadata is asked of
         std::optional<std::int64_t> calmMs;              // all is to be asked anew, at this pace
         std::optional<std::set<std::string>> visible = {};
+        bool isIdle = false;  // with `calmMs`
     };
 
     // For the reader.
@@ -39,7 +40,7 @@ public:
     void setBusy(const std::string& group, bool isBusy);
     void setVisible(std::set<std::string> groups);
     void setTopics(std::vector<std::string> topics);
-    void askAnew(std::int64_t calmMs);
+    void askAnew(std::int64_t calmMs, bool isIdle);
     void cancel();
 
     // For the poll, which is woken when the reader wishes something or has cancelled.

@@ -62,7 +62,8 @@ StatusKind healthKind(const GroupHealth& health) {
 
 QString overviewSummary(const GroupHealth& health) {
     const GroupListing& listing = health.listing;
-    if (health.section() <= GroupHealth::Section::Earlier || !listing.row.problem.empty() || listing.row.members <= 0) {
+    if (health.section() <= GroupHealth::Section::Earlier || health.isStale || !listing.row.problem.empty() ||
+        listing.row.members <= 0) {
         return healthSummary(health);
     }
     const bool hasLag = listing.lag >= 0 && health.verdictAgeMs < 0;
@@ -95,7 +96,7 @@ QString lagStateText(LagState state) {
 }
 
 QString healthSummary(const GroupHealth& health) {
-    if (!health.listing.row.problem.empty()) {
+    if (!health.listing.row.problem.empty() && !health.isStale) {
         return HealthTexts::tr("no current data");
     }
     QStringList parts;

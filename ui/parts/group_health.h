@@ -7,6 +7,8 @@
 
 namespace brokerscope {
 
+inline constexpr qreal kStaleOpacity = 0.55;  // see GroupHealth::isStale
+
 // "1,200", or "≥ 1,200" for a total that leaves out partitions.
 QString totalLagText(std::int64_t lag, bool isPartial);
 QString lagStateText(LagState state);                              // "stuck", "no owner"

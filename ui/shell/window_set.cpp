@@ -94,6 +94,8 @@ Result<MainWindow*> WindowSet::openUnconnected(const Profile& profile) {
         window->setReadOnly(profile.readOnly);
         connect(window, &MainWindow::locked, this,
                 [this, window] { saveValue(*window, QStringLiteral("readOnly"), true); });
+        connect(&window->session(), &ClusterSession::meteredChosen, this,
+                [this, window](bool isMetered) { saveValue(*window, QStringLiteral("metered"), isMetered); });
         window->installEventFilter(this);
         offerProfiles(*window);
         connect(window, &MainWindow::profilesWanted, this, [this, window] { askForProfile(*window); });

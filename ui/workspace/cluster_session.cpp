@@ -166,6 +166,11 @@ void ClusterSession::setReadOnly(bool readOnly) {
     Q_EMIT readOnlyChanged(readOnly);
 }
 
+void ClusterSession::setMetered(bool isMetered) {
+    m_settings.profile.isMetered = isMetered;
+    Q_EMIT meteredChosen(isMetered);
+}
+
 void ClusterSession::showState(ClusterState state, const QString& sentence) {
     m_hasConnected = m_hasConnected || state == ClusterState::Connected;
     if (state == ClusterState::Failed && m_state == ClusterState::Disconnected) {

@@ -27,7 +27,9 @@ public:
     void setDiscardGuard(DiscardGuard guard) { m_guard = std::move(guard); }
     void disconnectFromCluster();
     void setReadOnly(bool readOnly);
+    void setMetered(bool isMetered);  // as the user has chosen it, for the window's profile
 
+    bool isMetered() const { return m_settings.profile.isMetered; }
     bool isReadOnly() const { return m_readOnly; }
     bool isUnused() const { return m_attempt == 0; }
     bool hasOnlyFailed() const { return m_state == ClusterState::Failed && !m_hasConnected; }
@@ -53,6 +55,7 @@ Q_SIGNALS:
     void loginSkipped();
     void watchRequested();  // by the Cluster page, which needs the groups' findings
     void readOnlyChanged(bool readOnly);
+    void meteredChosen(bool isMetered);
     // The Proxy page emits these too.
     void exchangesAppended();
     void proxyStarted();

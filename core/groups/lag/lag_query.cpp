@@ -3,7 +3,9 @@
 #include "core/groups/lag/lag_analysis.h"
 #include "core/groups/lag/partition_owners.h"
 
+#include <algorithm>
 #include <array>
+#include <iterator>
 
 namespace brokerscope {
 
@@ -45,18 +47,28 @@ void LagQuery::probeRates(const std::string& group) {
 }
 
 // With many partitions, fewer of the times fit half of the budget.
-void LagQuery::probePastLag(const TimelineSnapshot& group) {
-    std::set<std::int64_t> times = pastLagTimes(m_nowMs);
+bool LagQuery::probePastLag(const TimelineSnapshot& group) {
+    std::set<std::int64_t> all = pastLagTimes(m_nowMs);
     if (!group.lanes.marks.empty()) {
-        times.erase(times.begin(), times.lower_bound(group.firstMs));  // its offsets before are not known
+        all.erase(all.begin(), all.lower_bound(group.firstMs));  // its offsets before are not known
     }
-    const std::size_t step = 1 + 2 * times.size() * group.lanes.partitions.size() / m_probes.maxLookups;
+    const std::size_t step = 1 + 2 * all.size() * group.lanes.partitions.size() / m_probes.maxLookups;
+    std::set<std::int64_t> times;
     std::size_t index = 0;
-    for (const std::int64_t timeMs : times) {
-        if (index++ % step == 0) {
-            m_probes.pastTimes[group.group].insert(timeMs);
-        }
+    std::ranges::copy_if(all, std::inserter(times, times.end()), [&](std::int64_t) { return index++ % step == 0; });
+    std::size_t lookups = 0;
+    for (const PartitionLane& lane : group.lanes.partitions) {
+        lookups += std::ranges::includes(m_pastLagTimes[lane.topic], times) ? 0 : times.size();
     }
+    if (m_pastLagLookups > 0 && 2 * (m_pastLagLookups + lookups) > m_probes.maxLookups) {
+        return false;
+    }
+    m_pastLagLookups += lookups;
+    for (const PartitionLane& lane : group.lanes.partitions) {
+        m_pastLagTimes[lane.topic].insert(times.begin(), times.end());
+    }
+    probe(group.group, std::move(times));
+    return true;
 }
 
 GroupOffsetsOptions LagQuery::options() const {

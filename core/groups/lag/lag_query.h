@@ -21,7 +21,8 @@ public:
     // The same, and the past log ends that its rates, its doubtful departures or its past lag need.
     void probeRates(const std::string& group);
     void probeDepartures(const TimelineSnapshot& group);
-    void probePastLag(const TimelineSnapshot& group);
+    // False: the past lag of earlier groups has left too few look-ups for it.
+    bool probePastLag(const TimelineSnapshot& group);
 
     GroupOffsetsOptions options() const;
 
@@ -29,6 +30,8 @@ private:
     std::int64_t m_nowMs;
     GroupOffsetsOptions m_options;
     LogProbeOptions m_probes;
+    std::map<std::string, std::set<std::int64_t>> m_pastLagTimes;  // by topic: its groups share those look-ups
+    std::size_t m_pastLagLookups = 0;
 };
 
 }  // namespace brokerscope

@@ -18,6 +18,7 @@ constexpr std::int64_t kClosePatienceMs = 1000;
 constexpr std::int64_t kPauseNs = 100'000'000;
 // How old the list of partitions may be while a topic is followed.
 constexpr std::int64_t kPartitionsAgeNs = 3'000'000'000;
+constexpr std::int64_t kFollowIntervalsPerMetadata = 8;
 constexpr std::int64_t kStalledMetadataAgeNs = 500'000'000;
 // Brokers may hear of a change one after another: a topic is gone when several answers in a row say so.
 constexpr int kUnknownTopicAnswers = 3;
@@ -61,6 +62,11 @@ FlowSteps FetchPlanner::setRoom(bool hasRoom, std::int64_t nowNs) {
     }
     m_hasRoom = hasRoom;
     return advance();
+}
+
+FlowSteps FetchPlanner::setFollowInterval(std::int64_t intervalNs, std::int64_t nowNs) {
+    m_followIntervalNs = intervalNs;
+    return wake(nowNs);
 }
 
 FlowSteps FetchPlanner::stop(std::int64_t nowNs) {
@@ -127,7 +133,8 @@ bool FetchPlanner::isMetadataWanted() {
     if (!isAnyStalled && (!m_options.follow || m_options.partition || !m_options.partitions.empty())) {
         return false;
     }
-    const std::int64_t staleNs = m_partitionsKnownNs + (isAnyStalled ? kStalledMetadataAgeNs : kPartitionsAgeNs);
+    const std::int64_t maxAgeNs = std::max(kPartitionsAgeNs, kFollowIntervalsPerMetadata * m_followIntervalNs);
+    const std::int64_t staleNs = m_partitionsKnownNs + (isAnyStalled ? kStalledMetadataAgeNs : maxAgeNs);
     if (m_nowNs < staleNs) {
         wakeAt(staleNs);
     }
@@ -274,6 +281,11 @@ void FetchPlanner::askFetch(const Endpoint& broker, Link& link) {
     if (partitions.empty() || link.isBusy || !m_hasRoom) {
         return;
     }
+    if (m_nowNs < link.fetchedNs + m_followIntervalNs && std::ranges::all_of(partitions, &FetchPartition::isAtEnd)) {
+        wakeAt(link.fetchedNs + m_followIntervalNs);
+        return;
+    }
+    link.fetchedNs = m_nowNs;
     const std::int16_t version = versionOf(link, api_key::kFetch);
     if (version < kFetchIsolationSince && m_options.isolation == IsolationLevel::ReadCommitted) {
         giveUp(otherProblem(fmt::format("{} supports Fetch only up to v{}, which has no read_committed isolation",

@@ -46,6 +46,9 @@ public:
     FlowSteps wake(std::int64_t nowNs) override;
     // Whether answers may come: false holds Fetch requests back.
     FlowSteps setRoom(bool hasRoom, std::int64_t nowNs);
+    // With `follow`: a broker whose partitions are read to their end is asked only so often, and metadata is read less
+    // often too. 0: at once.
+    FlowSteps setFollowInterval(std::int64_t intervalNs, std::int64_t nowNs);
     // No more records are wanted; Done follows once the sessions are closed.
     FlowSteps stop(std::int64_t nowNs);
 
@@ -65,6 +68,7 @@ private:
         bool isAskingMetadata = false;
         std::int64_t preparingSinceNs = 0;
         std::int64_t notBeforeNs = 0;
+        std::int64_t fetchedNs = 0;  // when the latest Fetch was sent
         ReconnectBackoff backoff;
         int sessionsLost = 0;                    // in a row
         std::int64_t maxBytes = kFirstMaxBytes;  // of its next response; it grows while they come quickly
@@ -123,6 +127,7 @@ private:
     std::int64_t m_partitionsKnownNs = 0;  // when metadata last told them
     std::int64_t m_startNs = 0;
     std::int64_t m_wakeNs = 0;  // of the last Wake
+    std::int64_t m_followIntervalNs = 0;
     int m_unknownTopic = 0;     // answers in a row
     bool m_hasRoom = true;
     bool m_isStopped = false;

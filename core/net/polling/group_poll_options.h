@@ -23,7 +23,11 @@ struct GroupPollOptions {
     std::int64_t maxGroupsPerSecond = 250;
     // They also share this many bytes of responses. 0: there is no such limit.
     std::int64_t maxGroupBytesPerSecond = 0;
+    bool isIdle = false;  // nobody looks at the results, so lists and metadata are read every kIdleMs
 
+    static constexpr std::int64_t kIdleMs = 30'000;
+
+    std::int64_t metadataIntervalMs() const { return std::max(metadataMs, isIdle ? kIdleMs : 0); }
     // The interval of those groups in a cluster with so many: `calmMs`, or longer.
     std::int64_t backgroundMs(std::size_t groupCount) const {
         const bool isShared = groups.empty() && maxGroupsPerSecond > 0;
@@ -31,7 +35,7 @@ struct GroupPollOptions {
     }
     // The interval of lists: `listMs`, or a millisecond for each group.
     std::int64_t listIntervalMs(std::size_t groupCount) const {
-        return std::max(listMs, static_cast<std::int64_t>(groupCount));
+        return std::max({listMs, static_cast<std::int64_t>(groupCount), isIdle ? kIdleMs : 0});
     }
 };
 

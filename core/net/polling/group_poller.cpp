@@ -269,7 +269,7 @@ void GroupPoller::metadataAnswered(const Exchange& exchange) {
     m_metadataRefusals = 0;
     const ClusterSnapshot snapshot =
         snapshotFromMetadata(bodyOf(responseTree(m_context.registry, exchange, m_context.choice, m_context.limits)));
-    m_metadataDueNs = m_nowNs + m_options.metadataMs * kMsInNs;
+    m_metadataDueNs = m_nowNs + m_options.metadataIntervalMs() * kMsInNs;
     if (m_metadataSentNs >= m_offsetsTopicDueNs) {
         offsetsTopicListed(snapshot.topic(kOffsetsTopic));
     }

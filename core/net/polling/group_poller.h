@@ -59,6 +59,7 @@ public:
     FlowSteps setTopics(std::vector<std::string> topics, std::int64_t nowNs);
     // All is asked and told once more, as at the start, and from then on at that pace.
     FlowSteps askAnew(std::int64_t calmMs, std::int64_t nowNs);
+    void setIdle(bool isIdle) { m_options.isIdle = isIdle; }  // from the next responses on
 
     // In the order in which they came. Their `wallMs` is not set.
     std::vector<GroupPollNews> takeNews() { return std::exchange(m_news, {}); }

@@ -19,6 +19,9 @@ public:
     static constexpr std::int64_t kDescribeBytesPerSecond = kBytesPerSecond / 5;
     static constexpr std::int64_t kLagBytesPerSecond = kBytesPerSecond * 2 / 5;
     static constexpr std::int64_t kRecordBytesPerSecond = kBytesPerSecond * 2 / 5;
+    // Unless the connection is metered, the window has these for __consumer_offsets instead.
+    static constexpr std::uint64_t kUnmeteredPastBytes = std::uint64_t{64} << 20;
+    static constexpr std::int64_t kUnmeteredRecordBytesPerSecond = 100'000;
 
     // The Topics page reads all sizes at this interval, unless that would exceed a fifth of the rate.
     static constexpr std::chrono::seconds kSizesInterval{30};

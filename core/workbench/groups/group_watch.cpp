@@ -81,6 +81,16 @@ void GroupWatch::cancel() {
     noticed();
 }
 
+void GroupWatch::setPace(std::int64_t calmMs, bool isIdle) {
+    m_calmMs = calmMs;
+    m_isIdle = isIdle;
+    m_poll->askAnew(calmMs, isIdle);
+}
+
+void GroupWatch::setMaxMissedBytes(std::uint64_t bytes) {
+    m_missed->setMaxBytes(bytes);
+}
+
 std::vector<GroupEvent> GroupWatch::suspend() {
     cancel();
     m_poll->setNotice(nullptr);
@@ -102,7 +112,7 @@ void GroupWatch::interrupt(std::int64_t sinceMs, std::vector<GroupEvent>& events
     if (m_tail != nullptr) {
         followRecords();
     }
-    m_poll->askAnew(m_calmMs);
+    m_poll->askAnew(m_calmMs, m_isIdle);
 }
 
 void GroupWatch::beginGap(const FetchProblem& problem, std::vector<GroupEvent>& events) {
@@ -123,6 +133,7 @@ void GroupWatch::resume() {
     m_deniedUntil = {};
     m_topics.clear();
     m_options.poll.calmMs = m_calmMs;
+    m_options.poll.isIdle = m_isIdle;
     m_poll = m_workbench.pollGroups(watchedPoll(m_options));
     m_poll->setNotice([this] { noticed(); });
     m_missed->addPolls({}, MissedRecords::Clock::now());
@@ -286,7 +297,7 @@ void GroupWatch::addPastSessions(std::vector<GroupEvent>& events) {
 
 void GroupWatch::endPast() {
     m_status.isCatchingUp = false;
-    m_poll->askAnew(m_calmMs);
+    m_poll->askAnew(m_calmMs, m_isIdle);
 }
 
 // What was written during a long pass is the past as well.
@@ -447,6 +458,7 @@ bool GroupWatch::takeRecords(std::vector<GroupEvent>& events) {
     if (m_tail == nullptr) {
         return false;
     }
+    m_tail->setFollowInterval(m_isIdle ? kIdleFetchInterval : std::chrono::milliseconds(0));
     const auto piece = m_tail->next();
     timeFetches();
     if (m_status.isCatchingUp && m_passes == 0) {
@@ -485,6 +497,7 @@ void GroupWatch::takeChunkRecords(const FetchPiece& chunk, std::vector<GroupEven
     }
     m_status.records += recordsOf(chunk.partition) - before;
     if (!m_missed->has(chunk.partition)) {
+        m_status.newRecordBytes[chunk.partition] += chunk.records.size();
         std::ranges::move(written, std::back_inserter(events));
     } else if (!m_missed->add(chunk, m_sources.replay(chunk.partition)->counts().lastOffset + 1, std::move(written))) {
         m_sources.recordsTruncated(chunk.partition);

@@ -6,6 +6,7 @@
 #include "core/net/polling/group_poll_options.h"
 #include "core/workbench/fetch_stream.h"
 #include "core/workbench/group_poll_stream.h"
+#include "core/workbench/groups/group_watch_status.h"
 #include "core/workbench/groups/partition_problems.h"
 
 #include <atomic>
@@ -32,22 +33,6 @@ struct GroupWatchOptions {
     bool defersRecords = false;  // the polls begin at once, and only the partitions given to follow() are read
 };
 
-struct GroupWatchStatus {
-    std::uint64_t requests = 0;  // of the poll, since the start
-    std::uint64_t lost = 0;      // its answers that were not read in time and dropped
-    std::uint64_t records = 0;
-    std::int32_t offsetsPartitions = 0;  // of __consumer_offsets; 0: not known yet
-    bool isListed = false;               // a broker has told which groups it has, be it none
-    bool isTopicRefused = false;         // the user may not read it
-    bool isCatchingUp = false;           // events are of the past: the present must not be folded yet
-    std::string recordsProblem;          // why not all records are read; empty: they are, or are not wanted
-    std::string pastProblem;             // why not all of the past was read; empty: it was, or is not wanted
-    std::vector<std::int32_t> preferredLeaders = {};  // by partition of __consumer_offsets; -1: none
-    std::uint64_t pollBytes = 0;                      // of requests and responses
-    std::uint64_t recordBytes = 0;                    // without those of takePast()
-    FetchProgress past = {};                          // while it catches up
-};
-
 // Groups of a live cluster as events: describe answers at a pace, and the records of __consumer_offsets as the
 // coordinators write them. Made in the workbench's thread; then one reader calls next() and the functions below, in any
 // thread, where the events are put together: neither the network thread nor a front end's need do that.
@@ -56,6 +41,9 @@ public:
     GroupWatch(Workbench& workbench, const SchemaRegistry& registry, GroupWatchOptions options,
                const Limits& limits = {});
     ~GroupWatch();
+
+    // How late the records of an idle watch may be. It is below TimelineLimits::reorderMs.
+    static constexpr std::chrono::milliseconds kIdleFetchInterval{7'000};
 
     // Events as they come, in no certain order between sources; empty when none came in time.
     std::vector<GroupEvent> next(std::chrono::milliseconds patience);
@@ -68,7 +56,9 @@ public:
     void setBusy(const std::string& group, bool isBusy) { m_poll->setBusy(group, isBusy); }
     // The groups on the screen keep their pace, however many others there are. In the workbench's thread.
     void setVisible(std::set<std::string> groups) { m_poll->setVisible(std::move(groups)); }
-    void setPace(std::int64_t calmMs) { m_poll->askAnew(m_calmMs = calmMs); }  // from any thread
+    // From any thread. While it is idle, lists, metadata and records are read less often too.
+    void setPace(std::int64_t calmMs, bool isIdle);
+    void setMaxMissedBytes(std::uint64_t bytes);  // of the records that are read after a gap
     // From any thread: nothing more is wanted, and a next() that waits comes back at once.
     void cancel();
     // In the workbench's thread, while no next() runs. suspend() stops asking and returns the events that begin the
@@ -123,6 +113,7 @@ private:
     std::unique_ptr<MissedRecords> m_missed;    // of those partitions
     std::optional<std::int64_t> m_lostSinceMs;  // when the first partition was, of those that are not read
     std::atomic<std::int64_t> m_calmMs = m_options.poll.calmMs;
+    std::atomic<bool> m_isIdle = false;
     std::int64_t m_passBeganMs = 0;  // of the last one through the past
     int m_passes = 0;
     ExchangeId m_timed;                                               // the last one that was looked at for its times

@@ -1,6 +1,9 @@
 #include "core/workbench/groups/history_plan.h"
 
 #include "core/base/saturated.h"
+#include "core/workbench/groups/byte_budget.h"
+
+#include <tuple>
 
 namespace brokerscope {
 namespace {
@@ -9,29 +12,37 @@ using HistoryPartitions = std::map<std::int32_t, HistoryPartition>;
 using HistoryStarts = std::map<std::int32_t, std::int64_t>;
 
 constexpr std::uint64_t kMinGroupHistoryBytes = 500'000;  // less of a busy partition would settle nothing
-constexpr std::uint64_t kMaxPassBytes = 16'000'000;       // the events of a pass wait in memory
-constexpr std::uint64_t kQuickPassBytes = 1'000'000;      // too little to put the selected group first
+constexpr std::uint64_t kMaxMeteredPartitionBytes = 3'000'000;
+constexpr std::uint64_t kMaxPassBytes = 16'000'000;  // the events of a pass wait in memory
+// Lag is not polled while the timelines of a pass are built.
+constexpr std::uint64_t kMaxBackgroundPassBytes = 4'000'000;
+constexpr std::uint64_t kQuickPassBytes = 1'000'000;  // too little to put any group first
 
-// Whole partitions, until `maxOffsets` is reached.
+// Whole partitions, of `first` while it has any, until `maxOffsets` is reached.
 HistoryStarts planWhole(const HistoryPartitions& partitions, const std::set<std::int32_t>& first,
                         std::int64_t maxOffsets) {
-    HistoryStarts selected;
-    HistoryStarts others;
-    for (const auto& [index, partition] : partitions) {
-        if (partition.readFrom >= 0 && partition.missingOffsets() == 0) {
-            continue;
+    for (const bool takesOthers : {false, true}) {
+        HistoryStarts starts;
+        std::int64_t left = maxOffsets;
+        for (const auto& [index, partition] : partitions) {
+            const bool isRead = partition.readFrom >= 0 && partition.missingOffsets() == 0;
+            if (!isRead && left > 0 && (takesOthers || first.contains(index))) {
+                starts[index] = partition.firstOffset;
+                left -= partition.endOffset - partition.firstOffset;
+            }
         }
-        if (first.contains(index)) {
-            selected[index] = partition.firstOffset;
-        } else if (maxOffsets > 0) {
-            others[index] = partition.firstOffset;
-            maxOffsets -= partition.endOffset - partition.firstOffset;
+        if (!starts.empty()) {
+            return starts;
         }
     }
-    return selected.empty() ? others : selected;
+    return {};
 }
 
 }  // namespace
+
+std::uint64_t HistoryWishes::maxPartitionBytes() const {
+    return isMetered ? kMaxMeteredPartitionBytes : kMaxPassBytes;
+}
 
 HistoryStarts planHistory(const HistoryPartitions& partitions, const HistoryWishes& wishes,
                           std::uint64_t bytesPerOffset) {
@@ -46,8 +57,14 @@ HistoryStarts planHistory(const HistoryPartitions& partitions, const HistoryWish
     }
     std::int64_t left = offsetsIn(wishes.budgetBytes);
     if (wishes.isRequested || (wishes.wantsOthers && missing <= left)) {
-        const bool isQuick = missing <= offsetsIn(kQuickPassBytes);
-        return planWhole(partitions, isQuick ? std::set<std::int32_t>() : wishes.selected, offsetsIn(kMaxPassBytes));
+        std::set<std::int32_t> first;
+        if (missing > offsetsIn(kQuickPassBytes)) {
+            first = wishes.selected;
+            if (!wishes.isMetered) {
+                first.insert(wishes.preferred.begin(), wishes.preferred.end());
+            }
+        }
+        return planWhole(partitions, first, offsetsIn(wishes.isRequested ? kMaxPassBytes : kMaxBackgroundPassBytes));
     }
     HistoryStarts starts;
     // Returns the number of offsets that it has planned.
@@ -60,15 +77,49 @@ HistoryStarts planHistory(const HistoryPartitions& partitions, const HistoryWish
         return count <= affordable && starts.try_emplace(index, partition->second.endOffset - count).second ? count : 0;
     };
     for (const std::int32_t index : wishes.selected) {
-        planLatest(index, offsetsIn(kMaxGroupHistoryBytes), INT64_MAX);
+        planLatest(index, offsetsIn(wishes.maxPartitionBytes()), INT64_MAX);
     }
-    if (starts.empty() && !wishes.suspects.empty()) {
-        const std::uint64_t share = wishes.budgetBytes / wishes.suspects.size();
-        for (const std::int32_t index : wishes.suspects) {
-            left -= planLatest(index, offsetsIn(std::clamp(share, kMinGroupHistoryBytes, kMaxGroupHistoryBytes)), left);
+    if (starts.empty() && !wishes.preferred.empty()) {
+        const std::uint64_t share =
+            std::clamp(wishes.budgetBytes / wishes.preferred.size(), kMinGroupHistoryBytes, wishes.maxPartitionBytes());
+        std::int64_t planned = 0;
+        for (const std::int32_t index : wishes.preferred) {
+            if (planned < offsetsIn(kMaxPassBytes)) {
+                planned += planLatest(index, offsetsIn(share), left - planned);
+            }
         }
     }
     return starts;
+}
+
+std::set<std::int32_t> tooBusyPartitions(const std::map<std::int32_t, std::uint64_t>& bytes, std::int64_t seconds,
+                                         const HistoryWishes& wishes) {
+    const std::int64_t rate =
+        wishes.isMetered ? ByteBudget::kRecordBytesPerSecond : ByteBudget::kUnmeteredRecordBytesPerSecond;
+    const auto maxBytes = static_cast<std::uint64_t>(rate * seconds);
+    std::uint64_t total = 0;
+    std::vector<std::int32_t> order;
+    for (const auto& [index, count] : bytes) {
+        total += count;
+        order.push_back(index);
+    }
+    if (wishes.isRequested || total <= maxBytes || (wishes.isMetered && total <= wishes.budgetBytes)) {
+        return {};
+    }
+    std::ranges::stable_sort(order, {}, [&](std::int32_t index) {
+        const auto urgency = std::ranges::find(wishes.preferred, index) - wishes.preferred.begin();
+        return std::tuple(!wishes.selected.contains(index), urgency, bytes.at(index));
+    });
+    std::set<std::int32_t> tooBusy;
+    std::uint64_t followed = 0;
+    for (const std::int32_t index : order) {
+        if (wishes.selected.contains(index) || (!wishes.isMetered && followed + bytes.at(index) <= maxBytes)) {
+            followed += bytes.at(index);
+        } else {
+            tooBusy.insert(index);
+        }
+    }
+    return tooBusy;
 }
 
 }  // namespace brokerscope

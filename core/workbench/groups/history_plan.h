@@ -20,18 +20,24 @@ struct HistoryPartition {
 };
 
 struct HistoryWishes {
-    std::set<std::int32_t> selected = {};     // the partitions of the groups that the user looks at
-    std::vector<std::int32_t> suspects = {};  // those of groups whose verdict needs history, the most urgent first
-    bool wantsOthers = true;                  // if all of them fit
-    bool isRequested = false;                 // all is read, whatever its size
+    std::set<std::int32_t> selected = {};      // the partitions of the groups that the user looks at
+    std::vector<std::int32_t> preferred = {};  // those of starred and troubled groups, the most urgent first
+    bool wantsOthers = true;                   // if all of them fit
+    bool isRequested = false;                  // all is read, whatever its size
+    bool isMetered = true;
     std::uint64_t budgetBytes = 0;
-};
 
-// Of one partition, unless all was requested.
-inline constexpr std::uint64_t kMaxGroupHistoryBytes = 3'000'000;
+    // Of one partition, unless all is read.
+    std::uint64_t maxPartitionBytes() const;
+};
 
 // The partitions to read next, each with its first offset; empty: none for now.
 std::map<std::int32_t, std::int64_t> planHistory(const std::map<std::int32_t, HistoryPartition>& partitions,
                                                  const HistoryWishes& wishes, std::uint64_t bytesPerOffset);
+
+// Those of the followed partitions that are too busy to be followed any longer. `bytes`: what each has brought in the
+// last `seconds`.
+std::set<std::int32_t> tooBusyPartitions(const std::map<std::int32_t, std::uint64_t>& bytes, std::int64_t seconds,
+                                         const HistoryWishes& wishes);
 
 }  // namespace brokerscope

@@ -10,9 +10,23 @@ namespace {
 
 constexpr std::uint64_t kAssumedRecordBytes = 80;  // a commit, until some are measured
 constexpr std::int64_t kMinMeasuredOffsets = 100;
+constexpr std::uint64_t kMinMeasuredBytes = 3'000'000;  // for fewer offsets
 constexpr std::chrono::seconds kMaxListedAge{30};
 constexpr std::chrono::seconds kFollowingPeriod{60};
+constexpr std::int64_t kRecentRebalanceMs = 120'000;   // the group may be in trouble
 constexpr std::chrono::milliseconds kMaxStepTime{50};  // the live view must not wait for longer
+// On a slow link, every other response waits behind these bytes. The brokers share them.
+constexpr std::int32_t kMaxBytesInFlight = 384 * 1024;
+constexpr std::int32_t kMinFetchBytes = 64 * 1024;
+
+bool wantsHistory(const LagStatus& status, bool isMetered) {
+    return status.needs.history || (!isMetered && isLagProblem(status.worst));
+}
+
+std::int32_t backgroundFetchBytes(const std::vector<std::int32_t>& leaders) {
+    const auto brokers = static_cast<std::int32_t>(std::set(leaders.begin(), leaders.end()).size());
+    return std::max(kMinFetchBytes, kMaxBytesInFlight / std::max(1, brokers));
+}
 
 }  // namespace
 
@@ -20,6 +34,11 @@ void HistoryReader::step(const InvestigationSnapshot& latest, const Demand& dema
     const GroupWatchStatus watch = m_watch.status();
     m_partitionCount = watch.offsetsPartitions;
     m_isWaiting = m_partitionCount == 0 && watch.recordsProblem.empty();
+    if (std::exchange(m_isMetered, demand.isMetered) != demand.isMetered && !demand.isRequested) {
+        stop();
+        m_dropped.clear();
+        m_isTooBusy = false;
+    }
     for (const Clock::time_point until = Clock::now() + kMaxStepTime; m_stream != nullptr && Clock::now() < until;) {
         if (const auto chunk = m_stream->next()) {
             takeChunk(*chunk);
@@ -30,7 +49,7 @@ void HistoryReader::step(const InvestigationSnapshot& latest, const Demand& dema
         }
     }
     if (m_stream == nullptr && m_partitionCount > 0 && Clock::now() >= m_notBefore) {
-        const HistoryWishes wished = wishes(latest, demand);
+        HistoryWishes wished = wishes(latest, demand);
         limitFollowing(wished, news);
         begin(wished, news);
     }
@@ -39,24 +58,36 @@ void HistoryReader::step(const InvestigationSnapshot& latest, const Demand& dema
 HistoryWishes HistoryReader::wishes(const InvestigationSnapshot& latest, const Demand& demand) const {
     HistoryWishes wished{.wantsOthers = demand.wantsOthers && !m_isTooBusy,
                          .isRequested = demand.isRequested,
+                         .isMetered = demand.isMetered,
                          .budgetBytes = demand.budgetBytes};
     for (const std::string& group : demand.selected) {
         wished.selected.insert(groupPartition(group, m_partitionCount));
     }
-    if (latest.lags == nullptr || m_isTooBusy || std::ssize(m_commitsSinceMs) == m_partitionCount) {
+    const bool isSettled = std::ssize(m_commitsSinceMs) == m_partitionCount &&
+                           Clock::now() + kMaxStepTime < m_followingSince + kFollowingPeriod;
+    if (isSettled || (m_isTooBusy && demand.isMetered)) {
         return wished;
     }
-    for (const auto& [group, lags] : *latest.lags) {
-        const LagStatus* status = lags.back().status.get();
-        if (status == nullptr || !status->needs.history) {
-            continue;
-        }
+    const auto prefer = [&](const std::string& group) {
         const std::int32_t partition = groupPartition(group, m_partitionCount);
-        if (std::ranges::count(wished.suspects, partition) == 0) {
-            const bool hasMembers = status->worst != LagState::Inactive;
-            wished.suspects.insert(hasMembers ? wished.suspects.begin() : wished.suspects.end(), partition);
+        if (!m_dropped.contains(partition) && std::ranges::count(wished.preferred, partition) == 0) {
+            wished.preferred.push_back(partition);
+        }
+    };
+    std::ranges::for_each(demand.starred, prefer);
+    std::vector<std::string> inactive;
+    for (const SharedTimeline& timeline : latest.timelines) {
+        const std::shared_ptr<const LagStatus> status = latest.latestLag(timeline->group).status;
+        const bool hasRebalanced = !timeline->rebalances.empty() &&
+                                   timeline->lastMs - timeline->rebalances.back().span.fromMs < kRecentRebalanceMs;
+        const bool isWanted = status != nullptr && wantsHistory(*status, demand.isMetered);
+        if (isWanted && status->worst == LagState::Inactive) {
+            inactive.push_back(timeline->group);
+        } else if (isWanted || (hasRebalanced && !demand.isMetered)) {
+            prefer(timeline->group);
         }
     }
+    std::ranges::for_each(inactive, prefer);
     return wished;
 }
 
@@ -76,6 +107,9 @@ void HistoryReader::begin(const HistoryWishes& wished, ClusterNews& news) {
         m_problem.clear();
     }
     fetch.startOffsets = m_starts;
+    if (!wished.isMetered && !wished.isRequested) {
+        fetch.maxBytes = backgroundFetchBytes(m_watch.status().preferredLeaders);
+    }
     bool wasFollowed = false;
     for (const auto& [partition, offset] : m_starts) {
         fetch.partitions.insert(partition);
@@ -85,7 +119,7 @@ void HistoryReader::begin(const HistoryWishes& wished, ClusterNews& news) {
         updateWatch(news);
     }
     const std::uint64_t allowedBytes = std::max<std::uint64_t>(
-        wished.budgetBytes, kMaxGroupHistoryBytes * std::max<std::size_t>(1, wished.selected.size()));
+        wished.budgetBytes, wished.maxPartitionBytes() * std::max<std::size_t>(1, wished.selected.size()));
     m_maxPassBytes = wished.isRequested ? UINT64_MAX : 2 * allowedBytes;
     m_stream = m_workbench.fetch(std::move(fetch));
 }
@@ -145,27 +179,27 @@ void HistoryReader::finishPass(ClusterNews& news) {
     stop();
 }
 
-void HistoryReader::limitFollowing(const HistoryWishes& wished, ClusterNews& news) {
+void HistoryReader::limitFollowing(HistoryWishes& wished, ClusterNews& news) {
     const auto period = std::chrono::duration_cast<std::chrono::seconds>(Clock::now() - m_followingSince);
     if (period < kFollowingPeriod) {
         return;
     }
     m_followingSince = Clock::now();
-    const std::uint64_t total = m_watch.status().recordBytes;
-    const std::uint64_t bytes = total - std::exchange(m_followedBytes, total);
-    if (wished.isRequested || bytes <= wished.budgetBytes ||
-        std::cmp_less_equal(bytes, ByteBudget::kRecordBytesPerSecond * period.count())) {
-        return;
+    std::map<std::int32_t, std::uint64_t> totals = m_watch.status().newRecordBytes;
+    std::map<std::int32_t, std::uint64_t> bytes;
+    for (const auto& [index, sinceMs] : m_commitsSinceMs) {
+        bytes[index] = totals[index] - m_followedBytes[index];
     }
-    m_isTooBusy = true;
-    bool hasChanged = false;
-    for (auto& [index, partition] : m_partitions) {
-        if (!wished.selected.contains(index) && partition.readFrom >= 0) {
-            partition.readFrom = -1;
-            hasChanged = true;
+    m_followedBytes = std::move(totals);
+    const std::set<std::int32_t> tooBusy = tooBusyPartitions(bytes, period.count(), wished);
+    for (const std::int32_t index : tooBusy) {
+        m_partitions[index].readFrom = -1;
+        if (std::erase(wished.preferred, index) > 0) {
+            m_dropped.insert(index);
         }
     }
-    if (hasChanged) {
+    if (!tooBusy.empty()) {
+        m_isTooBusy = true;
         m_listed.reset();
         updateWatch(news);
     }
@@ -194,7 +228,7 @@ void HistoryReader::stop() {
 
 std::uint64_t HistoryReader::bytesPerOffset() const {
     if (m_measured.offsetsDone <= 0 ||
-        (m_measured.offsetsDone < kMinMeasuredOffsets && m_measured.bytes < kMaxGroupHistoryBytes)) {
+        (m_measured.offsetsDone < kMinMeasuredOffsets && m_measured.bytes < kMinMeasuredBytes)) {
         return kAssumedRecordBytes;
     }
     return std::max(kAssumedRecordBytes / 2, m_measured.bytes / static_cast<std::uint64_t>(m_measured.offsetsDone));
@@ -208,6 +242,9 @@ PastRecordsStatus HistoryReader::status() const {
                              .commitsSinceMs = m_commitsSinceMs};
     for (const auto& [index, partition] : m_partitions) {
         status.missingBytes += static_cast<std::uint64_t>(partition.missingOffsets()) * bytesPerOffset();
+        if (partition.readFrom >= 0 && partition.missingOffsets() == 0) {
+            status.wholePartitions.insert(index);
+        }
     }
     status.isComplete =
         m_partitionCount > 0 && std::ssize(m_commitsSinceMs) >= m_partitionCount && status.missingBytes == 0;

@@ -14,8 +14,10 @@ class HistoryReader {
 public:
     struct Demand {
         std::set<std::string> selected = {};
+        std::set<std::string> starred = {};
         bool wantsOthers = true;  // see HistoryWishes
         bool isRequested = false;
+        bool isMetered = true;
         std::uint64_t budgetBytes = 0;
     };
 
@@ -42,7 +44,7 @@ private:
     void begin(const HistoryWishes& wished, ClusterNews& news);
     void takeChunk(const FetchPiece& chunk);
     void finishPass(ClusterNews& news);
-    void limitFollowing(const HistoryWishes& wished, ClusterNews& news);
+    void limitFollowing(HistoryWishes& wished, ClusterNews& news);
     void updateWatch(ClusterNews& news);
     std::uint64_t bytesPerOffset() const;
 
@@ -66,8 +68,10 @@ private:
     DenialBackoff m_retries;
     Clock::time_point m_notBefore;
     Clock::time_point m_followingSince = Clock::now();
-    std::uint64_t m_followedBytes = 0;  // until then
-    bool m_isTooBusy = false;           // to follow more than the selected groups
+    std::map<std::int32_t, std::uint64_t> m_followedBytes;  // until then, by partition
+    std::set<std::int32_t> m_dropped;  // although they were preferred: only a selection brings them back
+    bool m_isTooBusy = false;          // to follow all partitions
+    bool m_isMetered = true;
     bool m_isWaiting = true;            // for the watch to find the topic
 };
 

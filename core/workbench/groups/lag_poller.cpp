@@ -19,6 +19,9 @@ constexpr std::int64_t kMinDormantMs = 900'000;
 // Looking into the logs costs the brokers more than listing offsets.
 constexpr std::chrono::seconds kProbeInterval{60};
 constexpr std::chrono::seconds kMaxPollInterval{30};
+// While it is idle, a starred group that may have stopped is read this often, until its verdict is due.
+constexpr std::chrono::seconds kDoubtInterval{5};
+constexpr std::int64_t kMaxDoubtMs = 2 * kMinSilentOwnerMs;
 constexpr std::chrono::milliseconds kUrgencyInterval{250};
 constexpr std::chrono::seconds kObservationInterval{1};
 constexpr std::chrono::minutes kClockInterval{10};
@@ -109,7 +112,8 @@ void LagPoller::poll(const InvestigationSnapshot& latest, const GroupAttention& 
         m_polled = m_checked;
         m_readPartitions = 0;
     }
-    const bool readsAllAges = m_budget.left() > kMinPollRecordBytes && !attention.isIdle && isSmallCluster(latest);
+    const bool isSmall = isSmallCluster(latest);
+    const bool readsAllAges = m_budget.left() > kMinPollRecordBytes && !attention.isIdle && isSmall;
     LagQuery query(nowMs, {.maxBytes = std::clamp(m_budget.left(), kMinPollRecordBytes, kMaxPollRecordBytes),
                            .maxLookups = kMaxPollLookups,
                            .maxOtherRecords = readsAllAges ? kSmallClusterPartitions : 0,
@@ -123,12 +127,10 @@ void LagPoller::poll(const InvestigationSnapshot& latest, const GroupAttention& 
         if (!latest.cluster.isCurrent) {
             continue;
         }
-        if (group->group == attention.selected && !attention.isIdle) {
+        if ((group->group == attention.selected && !attention.isIdle) || isInDoubt(latest, *group, nowMs)) {
             query.probeRecords(group->group, {});
-            if (!std::exchange(state.hasPastLag, true)) {
-                query.probePastLag(*group);
-            }
         }
+        addPastLag(latest, *group, isSmall, query);
         const bool showsAge = status != nullptr && attention.visible.contains(group->group) &&
                               std::ranges::any_of(status->partitions, &PartitionVerdict::mayBeOld);
         if (showsAge) {
@@ -140,6 +142,39 @@ void LagPoller::poll(const InvestigationSnapshot& latest, const GroupAttention& 
         }
     }
     ask(query, nowMs);
+}
+
+// The regular readings of an idle watch are too rare to date the stop of a starred group.
+bool LagPoller::isInDoubt(const InvestigationSnapshot& latest, const TimelineSnapshot& group,
+                          std::int64_t nowMs) const {
+    const LagStatus* status = latestStatus(latest, group.group);
+    if (!m_attention.isIdle || !m_attention.starred.contains(group.group) || status == nullptr ||
+        isLagProblem(status->worst)) {
+        return false;
+    }
+    const auto& states = group.lanes.states;
+    const bool hasJustEmptied = !states.empty() && states.back().state == "Empty" && !group.lanes.members.empty() &&
+                                nowMs - states.back().span.fromMs < kMaxDoubtMs;
+    const auto standsStill = [](const PartitionVerdict& partition) {
+        return partition.state > LagState::Ok && partition.stalledMs >= kMinBehindMs &&
+               partition.stalledMs < kMaxDoubtMs;
+    };
+    return hasJustEmptied || std::ranges::any_of(status->partitions, standsStill);
+}
+
+void LagPoller::addPastLag(const InvestigationSnapshot& latest, const TimelineSnapshot& group, bool isSmall,
+                           LagQuery& query) {
+    GroupState& state = m_groups[group.group];
+    if (state.hasPastLag || m_attention.isIdle) {
+        return;
+    }
+    const LagStatus* status = latestStatus(latest, group.group);
+    const bool isOfInterest =
+        isSmall || m_attention.visible.contains(group.group) || (status != nullptr && isLagProblem(status->worst));
+    const bool hasCommits = !group.lanes.marks.empty() && !latest.cluster.history.lacksPastOf(group.group);
+    if (group.group == m_attention.selected || (m_attention.wantsPast && isOfInterest && hasCommits)) {
+        state.hasPastLag = query.probePastLag(group);
+    }
 }
 
 // Between the regular turns, only groups about which something is new are read.
@@ -154,9 +189,10 @@ std::vector<SharedTimeline> LagPoller::nextTurn(const InvestigationSnapshot& lat
         const bool isYoung = isDue && hasFewReadings(latest, group->group) && needsReadings(latest, group->group);
         const bool isVisible = m_attention.visible.contains(group->group);
         const Clock::time_point read = state.read.value_or(Clock::time_point());
+        const bool isUrgent = m_checked - read >= kDoubtInterval && isInDoubt(latest, *group, nowMs);
         if (group->group == m_attention.selected && (isDue || isNew)) {
             turn.insert(turn.begin(), group);
-        } else if (isVisible ? isDue || isNew : (isNew || isYoung) && turn.size() < maxNew) {
+        } else if (isVisible ? isDue || isNew || isUrgent : (isNew || isYoung) && turn.size() < maxNew) {
             turn.push_back(group);
         } else if (isDue && (state.isStale || needsReadings(latest, group->group) ||
                              hasNewNeeds(latest, group->group) || hasOverdueMember(*group, nowMs))) {
@@ -165,8 +201,12 @@ std::vector<SharedTimeline> LagPoller::nextTurn(const InvestigationSnapshot& lat
             others.emplace(isDormant(latest, *group, nowMs) ? read + kDormantGroupDelay : read, group);
         }
     }
+    // Rarer turns are larger, which costs the same bytes and no further requests.
+    const bool isRare = m_attention.isIdle && !m_attention.isMetered;
+    const std::size_t groupsPerTurn =
+        kGroupsPerTurn * static_cast<std::size_t>(isRare ? kMaxPollInterval / kInterval : 1);
     for (const auto* waiting : {&open, &others}) {
-        const std::size_t maxGroups = turn.size() + kGroupsPerTurn;
+        const std::size_t maxGroups = turn.size() + groupsPerTurn;
         for (auto next = waiting->begin(); next != waiting->end() && turn.size() < maxGroups; ++next) {
             turn.push_back(next->second);
         }

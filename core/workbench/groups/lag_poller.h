@@ -19,7 +19,10 @@ class Workbench;
 struct GroupAttention {
     std::string selected;  // empty: none
     std::set<std::string> visible;
+    std::set<std::string> starred = {};
     bool isIdle = false;  // nobody looks at the results
+    bool isMetered = true;
+    bool wantsPast = false;  // the past lag of more groups than the selected one
 };
 
 // What a command wants to know about the lag.
@@ -73,6 +76,8 @@ private:
     void measureClock(const InvestigationSnapshot& latest);
     bool hasNewNeeds(const InvestigationSnapshot& latest, const std::string& group);
     std::vector<SharedTimeline> nextTurn(const InvestigationSnapshot& latest, bool isDue, std::int64_t nowMs);
+    bool isInDoubt(const InvestigationSnapshot& latest, const TimelineSnapshot& group, std::int64_t nowMs) const;
+    void addPastLag(const InvestigationSnapshot& latest, const TimelineSnapshot& group, bool isSmall, LagQuery& query);
     void addProbes(const InvestigationSnapshot& latest, const TimelineSnapshot& group, LagQuery& query);
     void probeGroups(const InvestigationSnapshot& latest, const std::vector<SharedTimeline>& groups, bool isDetailed,
                      std::int64_t nowMs);

@@ -40,7 +40,7 @@ public:
             return news;
         }
         if (m_settings.hasShareGroups()) {
-            m_shareState.step(news);
+            m_shareState.step(false, news);
             news.status.shareStateProblem = m_shareState.problem();
         }
         takeVerdicts(latest);

@@ -20,6 +20,7 @@ public:
     static constexpr std::chrono::seconds kMaxPollDelay{2};
 
     explicit MissedRecords(std::uint64_t maxBytes) : m_maxBytes(maxBytes) {}
+    void setMaxBytes(std::uint64_t bytes) { m_maxBytes = bytes; }
 
     void begin(std::int32_t partition, std::int64_t sinceMs);  // does nothing while it has that partition
     bool has(std::int32_t partition) const { return m_partitions.contains(partition); }

@@ -15,11 +15,12 @@ constexpr double kShareStateBytesPerSecond = ByteBudget::kBytesPerSecond / 5.0;
 constexpr std::uint64_t kFetchOverheadBytes = 200;
 constexpr std::int32_t kMaxShareFetchBytes = 256 * 1024;
 constexpr std::chrono::seconds kSamplingPause{45};  // shorter than the time for which drops count as ongoing
+constexpr std::chrono::seconds kIdleShareFetchInterval{30};  // likewise
 constexpr std::chrono::seconds kMaxLoadingSilence{5};
 
 }  // namespace
 
-void ShareStateReader::step(ClusterNews& news) {
+void ShareStateReader::step(bool isIdle, ClusterNews& news) {
     const Clock::time_point now = Clock::now();
     const std::chrono::duration<double> passed = now - m_refilled.value_or(now);
     const double fullBytes = static_cast<double>(m_bytes) + kShareStateBytes;
@@ -33,6 +34,7 @@ void ShareStateReader::step(ClusterNews& news) {
     if (m_stream == nullptr) {
         return;
     }
+    m_stream->setFollowInterval(isIdle ? kIdleShareFetchInterval : std::chrono::seconds(0));
     takeChunks();
     // After the chunks, so that the exchanges of all of them are there.
     for (const auto& exchange : m_workbench.exchanges()->since(m_lastExchange)) {

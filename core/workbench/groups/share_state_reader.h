@@ -22,7 +22,7 @@ public:
     ShareStateReader& operator=(const ShareStateReader&) = delete;
 
     // Never waits. It starts reading, and adds the Fetch exchanges to `news`.
-    void step(ClusterNews& news);
+    void step(bool isIdle, ClusterNews& news);
     void stop();  // the next step goes on where it was
 
     bool isLoading() const;       // it has begun, and has not reached the present yet

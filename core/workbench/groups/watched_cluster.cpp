@@ -14,11 +14,13 @@ namespace {
 constexpr std::chrono::milliseconds kDescribeTime{1'500};
 constexpr std::chrono::seconds kRateWindow{2};
 constexpr double kByteRateWeight = 0.3;  // of the latest of those periods
-constexpr std::int64_t kIdlePaceMs = 30'000;
+constexpr std::int64_t kIdlePollingOnlyMs = 15'000;       // the interval of groups whose records are not followed
 constexpr std::chrono::milliseconds kIdleStepPause{500};  // news is then handled in batches
 constexpr std::int64_t kMinSleepMs = 10'000;              // between two steps
 // The first poll brings the session timeouts, and a user may only be passing through the list.
 constexpr std::chrono::milliseconds kHistoryDelay{500};
+// The present state comes first, unless it takes longer.
+constexpr std::chrono::seconds kMaxWaitForPresent{10};
 // The first group creates __consumer_offsets, and its leaders take a moment.
 constexpr std::chrono::seconds kTopicGrace{3};
 
@@ -31,6 +33,7 @@ WatchedCluster::WatchedCluster(Workbench& workbench, const SchemaRegistry& regis
     , m_poll(options.poll)
     , m_paceMs(options.poll.calmMs)
     , m_recordsSinceMs(options.isReadingRecords ? options.recordsSinceMs.value_or(localTimeMs()) : -1)
+    , m_wantsPast(options.recordsSinceMs.has_value())
     , m_watch(workbench, registry, options, limits)
     , m_lag(workbench, registry, m_budget)
     , m_expiry(registry, workbench.exchanges(), limits)
@@ -51,14 +54,17 @@ void WatchedCluster::updateIdle(const GroupWatchStatus& watch) {
                         (!m_history || m_history->followedPartitions() >= watch.offsetsPartitions);
     }
     const Visibility visibility = m_visibility;
-    const bool isIdle = visibility == Visibility::Minimized || (visibility == Visibility::Hidden && hasAllRecords);
-    if (m_isIdle.exchange(isIdle) != isIdle) {
+    std::int64_t paceMs = 0;
+    if (visibility != Visibility::Shown) {
+        paceMs = hasAllRecords || visibility == Visibility::Minimized ? GroupPollOptions::kIdleMs : kIdlePollingOnlyMs;
+    }
+    if (m_idlePaceMs.exchange(paceMs) != paceMs) {
         askAnew();
     }
 }
 
 void WatchedCluster::askAnew() {
-    m_watch.setPace(std::max<std::int64_t>(m_paceMs, m_isIdle ? kIdlePaceMs : 0));
+    m_watch.setPace(std::max<std::int64_t>(m_paceMs, m_idlePaceMs), isIdle());
 }
 
 void WatchedCluster::readAllLag(const LagSurveyOptions& options) {
@@ -130,11 +136,11 @@ void WatchedCluster::noticeSleep() {
 ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chrono::milliseconds timeout) {
     if (!m_isRunning || !latest.cluster.failure.empty()) {
         std::this_thread::sleep_for(timeout);
-    } else if (m_isIdle && timeout.count() > 0 && latest.cluster.isCurrent && !latest.cluster.history.isLoading) {
+    } else if (isIdle() && timeout.count() > 0 && latest.cluster.isCurrent && !latest.cluster.history.isLoading) {
         std::this_thread::sleep_for(kIdleStepPause);
     }
+    const std::optional<GroupAttention> attention = this->attention();
     std::unique_lock attentionLock(m_attentionMutex);
-    std::optional<GroupAttention> attention = m_attention;
     const std::optional<LagSurveyOptions> survey = m_survey;
     attentionLock.unlock();
 
@@ -142,7 +148,7 @@ ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chron
     if (!m_firstGroupSeen && latest.groups != nullptr && !latest.groups->empty()) {
         m_firstGroupSeen = Clock::now();
     }
-    markBusyGroups(latest, attention && !m_isIdle ? attention->selected : std::string());
+    markBusyGroups(latest, attention && !attention->isIdle ? attention->selected : std::string());
     if (attention && attention->visible != m_visible) {
         m_visible = attention->visible;
         m_watch.setVisible(m_visible);
@@ -158,21 +164,17 @@ ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chron
     std::ranges::move(events, std::back_inserter(m_news.events));
     const GroupWatchStatus watch = m_watch.status();
     updateIdle(watch);
-    // The user has asked for a history that comes first.
-    const std::uint64_t recordBytes = m_history ? watch.recordBytes + m_history->bytes() : 0;
-    const std::uint64_t otherBytes = ClusterClient::backgroundBytes(m_workbench) - m_earlierBackgroundBytes;
-    m_budget.update(watch.pollBytes + recordBytes + m_lag.bytes() + m_shareState.bytes() + otherBytes, Clock::now());
+    updateBudgets(watch);
     if (isAsking) {
-        readHistory(latest, attention ? attention->selected : std::string());
+        readHistory(latest, attention.value_or(GroupAttention()));
         // A command that prints reports has no selection, and no list.
         const bool reportsAll = attention && latest.groups == nullptr;
         m_settings.step([&](const std::string& group) { return reportsAll || group == m_selected; }, m_news);
         if (m_settings.hasShareGroups() && m_recordsSinceMs >= 0 && (attention || survey)) {
-            m_shareState.step(m_news);
+            m_shareState.step(isIdle(), m_news);
         }
     }
     if (isAsking && attention && !survey && latest.groups && !m_watch.isResuming()) {
-        attention->isIdle = m_isIdle;
         m_lag.poll(latest, *attention, localTimeMs(), m_news);
         m_expiry.run(latest, Clock::now().time_since_epoch());
     }
@@ -183,16 +185,54 @@ ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chron
     return std::exchange(m_news, {});
 }
 
-void WatchedCluster::readHistory(const InvestigationSnapshot& latest, const std::string& selected) {
-    if (std::exchange(m_selected, selected) != selected) {
+std::optional<GroupAttention> WatchedCluster::attention() {
+    const std::lock_guard lock(m_attentionMutex);
+    std::optional<GroupAttention> attention = m_attention;
+    if (attention) {
+        attention->isIdle = isIdle();
+        attention->isMetered = m_isMetered;
+        attention->wantsPast = m_wantsPast && (!attention->isMetered || m_wantsAllHistory);
+    }
+    if (attention && !attention->isMetered) {
+        attention->starred = m_starred;
+        attention->visible.insert(m_starred.begin(), m_starred.end());
+    }
+    return attention;
+}
+
+// Unless the connection is metered, __consumer_offsets takes nothing from the polls.
+void WatchedCluster::updateBudgets(const GroupWatchStatus& watch) {
+    const bool isMetered = m_isMetered;
+    const std::uint64_t pastBytes = m_history ? m_history->bytes() : 0;
+    // Without deferred records, the user has asked for a history that comes first.
+    const std::uint64_t recordBytes = m_history ? watch.recordBytes + pastBytes : 0;
+    if (!isMetered) {
+        m_unmeteredBytes += recordBytes - m_recordBytes;
+    }
+    m_recordBytes = recordBytes;
+    const std::uint64_t otherBytes = ClusterClient::backgroundBytes(m_workbench) - m_earlierBackgroundBytes;
+    m_budget.update(watch.pollBytes + (recordBytes - m_unmeteredBytes) + m_lag.bytes() + m_shareState.bytes() +
+                        otherBytes,
+                    Clock::now());
+    m_pastBudget.update(pastBytes, Clock::now());
+    m_watch.setMaxMissedBytes(isMetered ? ByteBudget::kWatchBytes : ByteBudget::kUnmeteredPastBytes);
+}
+
+void WatchedCluster::readHistory(const InvestigationSnapshot& latest, const GroupAttention& attention) {
+    if (std::exchange(m_selected, attention.selected) != attention.selected) {
         m_selectedAt = Clock::now();
     }
-    if (!m_history || Clock::now() - m_began < kHistoryDelay) {
+    const bool awaitsPresent = !attention.isMetered && !m_wantsAllHistory && latest.lags == nullptr &&
+                               (latest.groups == nullptr || !latest.groups->empty());
+    if (!m_history || Clock::now() - m_began < (awaitsPresent ? kMaxWaitForPresent : kHistoryDelay)) {
         return;
     }
-    HistoryReader::Demand demand{.isRequested = m_wantsAllHistory, .budgetBytes = m_budget.left()};
-    if (!selected.empty() && Clock::now() - m_selectedAt >= kHistoryDelay) {
-        demand.selected = {selected};
+    HistoryReader::Demand demand{.starred = attention.starred,
+                                 .isRequested = m_wantsAllHistory,
+                                 .isMetered = attention.isMetered,
+                                 .budgetBytes = attention.isMetered ? m_budget.left() : m_pastBudget.left()};
+    if (!m_selected.empty() && Clock::now() - m_selectedAt >= kHistoryDelay) {
+        demand.selected = {m_selected};
     }
     m_history->step(latest, demand, m_news);
 }
@@ -275,7 +315,7 @@ std::vector<std::string> WatchedCluster::activity(const GroupWatchStatus& watch)
         m_requestsPerSecond = static_cast<double>(watch.requests - m_countedRequests) / passed.count();
         m_countedRequests = watch.requests;
         m_counted = Clock::now();
-        const std::uint64_t bytes = m_budget.total() + (m_history ? 0 : watch.recordBytes);
+        const std::uint64_t bytes = m_budget.total() + (m_history ? m_unmeteredBytes : watch.recordBytes);
         const double rate = static_cast<double>(bytes - std::exchange(m_countedBytes, bytes)) / passed.count();
         m_bytesPerSecond += kByteRateWeight * (rate - m_bytesPerSecond);
     }

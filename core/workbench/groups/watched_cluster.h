@@ -23,11 +23,11 @@ public:
     // Those are asked about most often. From the first call on, lag is polled and old polls expire.
     void select(const std::string& group);
     void setVisible(std::set<std::string> groups);
-    // These are followed like the selected group, also while no page shows them.
+    // These count as visible, also while no page shows them, and their history is read first.
     void setStarred(std::set<std::string> groups);
-    // A metered connection has the small ByteBudget, and its starred groups get no more than the others.
+    // It is metered at first: it has only the small ByteBudget, and starred groups get no more than the others.
     void setMetered(bool isMetered) { m_isMetered = isMetered; }
-    // It polls less while minimized, and while no page shows its results unless polls are the only source of events.
+    // It sends fewer requests while it is not shown.
     enum class Visibility : std::uint8_t { Shown, Hidden, Minimized };
     void setVisibility(Visibility visibility) { m_visibility = visibility; }
     // Reads the lag of all groups; ClusterStatus::hasAllLag then says so. From any thread.
@@ -48,8 +48,11 @@ private:
 
     void markBusyGroups(const InvestigationSnapshot& latest, const std::string& selected);
     void noticeSleep();
+    bool isIdle() const { return m_idlePaceMs > 0; }
     void updateIdle(const GroupWatchStatus& watch);
-    void readHistory(const InvestigationSnapshot& latest, const std::string& selected);
+    void readHistory(const InvestigationSnapshot& latest, const GroupAttention& attention);
+    void updateBudgets(const GroupWatchStatus& watch);
+    std::optional<GroupAttention> attention();
     PastRecordsStatus historyStatus(const GroupWatchStatus& watch) const;
     ClusterStatus status();
     std::vector<std::string> activity(const GroupWatchStatus& watch);
@@ -61,10 +64,11 @@ private:
     std::string m_bootstrap;
     std::atomic<std::int64_t> m_paceMs;
     std::int64_t m_recordsSinceMs;  // -1: none are read
+    bool m_wantsPast;
     std::atomic<bool> m_wantsAllHistory = false;
     std::atomic<Visibility> m_visibility = Visibility::Shown;
-    std::atomic<bool> m_isIdle = false;
-    std::atomic<bool> m_isMetered = false;
+    std::atomic<std::int64_t> m_idlePaceMs = 0;  // 0: it is not idle
+    std::atomic<bool> m_isMetered = true;
     std::atomic<bool> m_isRunning = true;
     std::mutex m_attentionMutex;
     std::optional<GroupAttention> m_attention;
@@ -74,6 +78,9 @@ private:
     std::mutex m_mutex;  // for the rest
     GroupWatch m_watch;
     ByteBudget m_budget{ByteBudget::kWatchBytes};
+    ByteBudget m_pastBudget{ByteBudget::kUnmeteredPastBytes};
+    std::uint64_t m_unmeteredBytes = 0;      // of __consumer_offsets, which m_budget does not count
+    std::uint64_t m_recordBytes = 0;         // all of them
     std::optional<HistoryReader> m_history;  // nothing: the watch reads it first
     LagPoller m_lag;
     PollExpiry m_expiry;

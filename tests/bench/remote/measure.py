@@ -19,6 +19,7 @@ from slow_link import KAFKA_2_8, ROUND_TRIP_SECONDS, SlowLink, in_background
 NAME = "bench-remote"
 GROUPS = 200
 MANY_BROKERS = 12
+WINDOW_FIGURES = 4  # that remote_bench prints
 PRODUCED_LINES = 50_000
 TEAM_LOGIN = "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.username=team\nsasl.password=team\n"
 
@@ -111,25 +112,36 @@ def measure_commands(link):
     measure_produce(link)
 
 
+def measure_window(title, arguments, link):
+    totals = [link.bytes]
+    window = subprocess.Popen(arguments, stdout=subprocess.PIPE)
+    try:
+        for _ in range(2):
+            time.sleep(60)
+            totals.append(link.bytes)
+    finally:
+        window.terminate()
+    figures = window.communicate()[0].split()
+    assert len(figures) == WINDOW_FIGURES, f"the {title} did not show all groups"
+    seconds, with_past, troubled, longest_wait = map(float, figures)
+    print(f"{title}, all groups with members and lag: {seconds:.1f} s, {seconds / ROUND_TRIP_SECONDS:.0f} round trips")
+    print(f"{title}, first and second minute: {(totals[1] - totals[0]) / 1e6:.1f} MB, {(totals[2] - totals[1]) / 1e6:.1f} MB")
+    print(f"{title}: {with_past:.0f} groups with their past, {troubled:.0f} under Now ({len(PROBLEMS)} have a problem)")
+    print(f"{title}, longest time between two readings of lag: {longest_wait:.1f} s")
+
+
 def measure_windows(program, link, team_link, log):
-    """The restricted user's window runs beside the other one, on a link of its own."""
+    """The restricted user's window runs beside the first one, on a link of its own."""
     with tempfile.NamedTemporaryFile("w", suffix=".properties") as config:
         print(TEAM_LOGIN, file=config, flush=True)
-        totals = [link.bytes]
-        window = subprocess.Popen([program, link.address, str(GROUPS)], stdout=subprocess.PIPE)
         restricted = subprocess.Popen([program, team_link.address, "1", config.name], stdout=subprocess.PIPE)
         try:
-            for _ in range(2):
-                time.sleep(60)
-                totals.append(link.bytes)
+            measure_window("window", [program, link.address, str(GROUPS)], link)
         finally:
-            window.terminate()
             restricted.terminate()
-    assert restricted.communicate()[0], "the restricted user saw no group"
-    seconds = float(window.communicate()[0] or "inf")
-    print(f"window, all groups with members and lag: {seconds:.1f} s, {seconds / ROUND_TRIP_SECONDS:.0f} round trips")
-    print(f"window, first and second minute: {(totals[1] - totals[0]) / 1e6:.1f} MB, {(totals[2] - totals[1]) / 1e6:.1f} MB")
+    assert len(restricted.communicate()[0].split()) == WINDOW_FIGURES, "the restricted user saw no group"
     print(f"restricted window, denials in two minutes: {Path(log).read_text().count('is Denied')}")
+    measure_window("metered window", [program, link.address, str(GROUPS), "--metered"], link)
 
 
 def main(program, baseline=None):

@@ -2,6 +2,7 @@
 
 #include "core/groups/events/undated_time.h"
 #include "core/text/groups/event_summary.h"
+#include "ui/pages/groups/groups_source_bar.h"
 #include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/groups/overview/overview_view.h"
 #include "ui/pages/groups/timeline_bar.h"
@@ -55,6 +56,7 @@ AllGroupsPanel::AllGroupsPanel(const GroupsSourceBar& source, QWidget* parent)
     layout->addWidget(m_bar);
     layout->addWidget(rows, 1);
     m_bar->control(*m_view);
+    connect(m_view, &OverviewView::allHistoryWanted, &source, &GroupsSourceBar::allHistoryWanted);
     connect(m_view, &OverviewView::groupOpened, this,
             [this](const QString& group, qint64 timeMs) { Q_EMIT groupOpened(group, timeMs, {}, -1); });
     connect(m_events, &EventTable::rowChosen, this, [this] {
@@ -96,7 +98,8 @@ void AllGroupsPanel::showGroups(const InvestigationFeed& feed, std::vector<Group
                                   .brokersKnown = snapshot.brokersKnown,
                                   .beginMs = feed.nowMs(),
                                   .isLive = isLive,
-                                  .isPaused = feed.isPaused()};
+                                  .isPaused = feed.isPaused(),
+                                  .history = snapshot.cluster.history};
     std::vector<EventSentence> events;
     int problems = 0;
     for (GroupHealth& health : groups) {

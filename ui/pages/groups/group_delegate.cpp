@@ -85,6 +85,9 @@ void GroupDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     const QStyle* style = option.widget != nullptr ? option.widget->style() : QApplication::style();
     style->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
     const bool isGroup = index.parent().isValid();
+    if (index.data(GroupListModel::StaleRole).toBool()) {
+        painter->setOpacity(kStaleOpacity);
+    }
     if (isGroup) {
         paintDot(*painter, option.rect, index, palette);
     }

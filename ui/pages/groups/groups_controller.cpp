@@ -54,6 +54,11 @@ GroupsController::GroupsController(PageContext& context)
     addRecordLinks();
     addLogFindingLinks();
     const ClusterSession* session = &context.session;
+    m_link->setMetered(session->isMetered());
+    connect(session, &ClusterSession::profileChanged, this,
+            [this, session] { m_link->setMetered(session->isMetered()); });
+    connect(session, &ClusterSession::meteredChosen, m_link, &GroupsLink::setMetered);
+    connect(m_page->sourceBar().meteredAction(), &QAction::triggered, session, &ClusterSession::setMetered);
     connect(session, &ClusterSession::leaving, this, [this] { m_link->setCluster({}); });
     connect(session, &ClusterSession::replaced, m_link, &GroupsLink::forgetCluster);
     connect(session, &ClusterSession::clusterChanged, this, [this, session](const ClusterView& view) {

@@ -13,6 +13,7 @@
 #include "ui/widgets/message_bar.h"
 #include "ui/workspace/save_dialog.h"
 
+#include <QAction>
 #include <QDateTime>
 #include <QInputDialog>
 #include <QPushButton>
@@ -161,6 +162,7 @@ void GroupsLink::setMetered(bool isMetered) {
     if (watched() != nullptr) {
         watched()->setMetered(isMetered);
     }
+    m_page.sourceBar().meteredAction()->setChecked(isMetered);
     Q_EMIT meteredChanged(isMetered);
 }
 

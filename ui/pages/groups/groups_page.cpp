@@ -278,7 +278,8 @@ void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
     if (togglesPause && m_now != nullptr) {
         takeChanges({m_selection.group()});
     }
-    if (now.findings != before.findings || now.lags != before.lags || now.isFinished || togglesPause) {
+    if (now.findings != before.findings || now.lags != before.lags || now.isFinished || togglesPause ||
+        history.wholePartitions != before.cluster.history.wholePartitions) {
         refreshList();
     }
     if (now.failure() != before.failure()) {

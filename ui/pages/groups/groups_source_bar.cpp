@@ -24,7 +24,9 @@ GroupsSourceBar::GroupsSourceBar(QWidget* parent)
     , m_history(new QMenu(this))
     , m_polling(new QMenu(tr("Polling"), this))
     , m_state(new QLabel(this))
-    , m_stop(new QAction(this)) {
+    , m_stop(new QAction(this))
+    , m_metered(new QAction(tr("Metered connection"), this)) {
+    m_metered->setCheckable(true);
     connect(m_record, &QPushButton::clicked, this, &GroupsSourceBar::recordWanted);
     connect(m_reset, &QAction::triggered, this, &GroupsSourceBar::resetRequested);
     auto* layout = new QVBoxLayout(this);
@@ -38,7 +40,7 @@ GroupsSourceBar::GroupsSourceBar(QWidget* parent)
     layout->addWidget(m_state);
     m_allHistory = new QPushButton(this);
     m_allHistory->setToolTip(
-        tr("To save traffic, history is read only for the selected group and for groups that may have "
+        tr("To save traffic, history is read only for some groups, such as the selected one and those that may have "
            "a problem. This reads the rest, and then follows all of __consumer_offsets."));
     connect(m_allHistory, &QPushButton::clicked, this, &GroupsSourceBar::allHistoryWanted);
     layout->addWidget(m_allHistory);
@@ -55,7 +57,7 @@ GroupsSourceBar::GroupsSourceBar(QWidget* parent)
 }
 
 QList<QAction*> GroupsSourceBar::watchActions() const {
-    return {m_history->menuAction(), m_polling->menuAction(), m_stop};
+    return {m_history->menuAction(), m_polling->menuAction(), m_metered, m_stop};
 }
 
 void GroupsSourceBar::makeWatch() {

@@ -37,6 +37,7 @@ public:
 
     // For menus; they are hidden without a cluster.
     QAction* pauseAction() const { return m_stop; }  // or resume
+    QAction* meteredAction() const { return m_metered; }
     QList<QAction*> watchActions() const;
     QAction* resetAction() const { return m_reset; }
 
@@ -65,6 +66,7 @@ private:
     QMenu* m_polling = nullptr;
     QLabel* m_state = nullptr;
     QAction* m_stop = nullptr;
+    QAction* m_metered = nullptr;
     QWidget* m_reading = nullptr;
     QProgressBar* m_progress = nullptr;
     bool m_isWatching = true;

@@ -1,4 +1,6 @@
 #include "core/workbench/connecting/keychain.h"
+#include "ui/pages/groups/groups_link.h"
+#include "ui/pages/groups/groups_source_bar.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/profiles_dialog.h"
 #include "ui/shell/window_set.h"
@@ -140,6 +142,21 @@ protected:
     QTcpServer m_broker;
     Profile m_profile;
 };
+
+TEST_F(WindowOfAProfile, AMeteredConnectionIsSaved) {
+    ASSERT_TRUE(saveProfiles(m_file, {m_profile}));
+    WindowSet windows({}, {}, m_file);
+    const MainWindow& window = *windows.open(m_profile).value();
+    EXPECT_FALSE(window.findChild<GroupsLink*>()->isMetered());
+    window.findChild<GroupsSourceBar*>()->meteredAction()->trigger();
+    EXPECT_TRUE(window.findChild<GroupsLink*>()->isMetered());
+    EXPECT_TRUE(stored().isMetered);
+
+    WindowSet restarted({}, {}, m_file);
+    const MainWindow& later = *restarted.open(stored()).value();
+    EXPECT_TRUE(later.findChild<GroupsLink*>()->isMetered());
+    EXPECT_TRUE(later.findChild<GroupsSourceBar*>()->meteredAction()->isChecked());
+}
 
 TEST_F(WindowOfAProfile, LockingIsSavedAndUnlockingIsNot) {
     ASSERT_TRUE(saveProfiles(m_file, {m_profile}));

@@ -33,6 +33,11 @@ void GroupListModel::setGroups(std::vector<GroupHealth> groups) {
     for (int family = 0; family < static_cast<int>(families.size()); ++family) {
         merge(family, std::move(families[static_cast<std::size_t>(family)]));
     }
+    const int healthy = static_cast<int>(GroupHealth::Section::Healthy);
+    const bool lacksPast = std::ranges::any_of(m_families.at(healthy), &GroupHealth::lacksPast);
+    if (std::exchange(m_lacksPast, lacksPast) != lacksPast) {
+        Q_EMIT dataChanged(index(healthy + 1, 0), index(healthy + 1, 0), {Qt::DisplayRole});
+    }
     if (groupCount() != countBefore) {
         Q_EMIT dataChanged(allGroupsIndex(), allGroupsIndex(), {SummaryRole});
     }
@@ -174,7 +179,7 @@ QString GroupListModel::toolTip(const GroupHealth& entry) const {
 QVariant GroupListModel::topLevelData(int row, int role) const {
     if (role == Qt::DisplayRole) {
         return QStringList{tr("All groups"), m_isLive ? tr("Now") : tr("At the end"),
-                           tr("Earlier"),    tr("Healthy"),
+                           tr("Earlier"),    m_lacksPast ? tr("Healthy now") : tr("Healthy"),
                            tr("No verdict"), tr("Empty")}
             .value(row);
     }
@@ -211,6 +216,8 @@ QVariant GroupListModel::data(const QModelIndex& index, int role) const {
             return isLagUrgent(entry->verdict);
         case NoticeRole:
             return entry->section() == GroupHealth::Section::Now && !entry->hasProblem();
+        case StaleRole:
+            return entry->isStale;
         case KeywordsRole:
             return groupKeywords(entry->listing.row);
         case OrderRole:

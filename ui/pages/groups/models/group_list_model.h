@@ -25,6 +25,7 @@ public:
         UrgentRole,                    // bool
         NoticeRole,                    // bool: it is listed under Now, but has no problem
         StarredRole,                   // bool; invalid if groups cannot be starred
+        StaleRole,                     // bool: GroupHealth::isStale
         KeywordsRole,                  // QString: its state and type
         OrderRole                      // QString: ascends in the order of the list
     };
@@ -61,6 +62,7 @@ private:
     std::array<Family, 5> m_families;  // in the order of the headings
     std::optional<std::set<std::string>> m_starred;
     bool m_isLive = true;
+    bool m_lacksPast = false;  // of any healthy group
 };
 
 // Shows groups whose name, state, type or summary contains every word of a text, and the headings that have any. The

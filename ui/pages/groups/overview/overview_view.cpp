@@ -5,6 +5,7 @@
 #include "ui/pages/groups/drawing/timeline_colours.h"
 #include "ui/pages/groups/timeline/broker_lane.h"
 #include "ui/pages/groups/timeline/timeline_legend.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/parts/group_health.h"
 #include "ui/parts/group_words.h"
 #include "ui/style/fonts.h"
@@ -224,6 +225,10 @@ void OverviewView::clickAt(QPoint point) {
     if (m_current < 0) {
         return;
     }
+    if (historyButton(m_current).contains(point)) {
+        Q_EMIT allHistoryWanted();
+        return;
+    }
     std::int64_t timeMs = -1;
     if (frame().timeArea().contains(point)) {
         timeMs = std::min(scale().msAt(point.x() - frame().gutter), nowMs());
@@ -267,8 +272,10 @@ void OverviewView::moveCurrent(int lanes) {
     const int top = m_current * rowHeight();
     bar.setValue(std::min(top, std::max(bar.value(), top + rowHeight() - bar.pageStep())));
     const Lane& lane = m_content.lanes.at(static_cast<std::size_t>(m_current));
-    speakStep(*this, (lane.isStarred ? tr("%1, starred, %2") : QStringLiteral("%1, %2"))
-                         .arg(m_names.at(m_current), overviewSummary(lane.health)));
+    QStringList parts{m_names.at(m_current), lane.isStarred ? tr("starred") : QString(), overviewSummary(lane.health),
+                      historyNote(m_current)};
+    parts.removeAll(QString());
+    speakStep(*this, parts.join(QStringLiteral(", ")));
 }
 
 bool OverviewView::runKey(const QKeyEvent& event) {
@@ -283,6 +290,53 @@ bool OverviewView::runKey(const QKeyEvent& event) {
         return true;
     }
     return TimeView::runKey(event);
+}
+
+QString OverviewView::historyNote(int lane) const {
+    if (!m_content.lanes.at(static_cast<std::size_t>(lane)).health.lacksPast) {
+        return {};
+    }
+    if (m_content.history.isLoading && (m_content.history.isRequested || m_content.history.missingBytes == 0)) {
+        return tr("Loading history…");
+    }
+    return m_content.history.missingBytes > 0 ? tr("History not loaded") : tr("History not available");
+}
+
+QString OverviewView::historyButtonText() const {
+    const PastRecordsStatus& history = m_content.history;
+    if (history.isRequested || history.missingBytes == 0 || m_content.isPaused) {
+        return {};
+    }
+    return tr("Load all history (%1)").arg(bytesCountText(history.missingBytes));
+}
+
+// Above the line that shows whether the group has members.
+QRect OverviewView::historyNoteRect(int lane) const {
+    const QRect row = laneRect(lane);
+    return {frame().gutter + Metrics::Spacing, row.top(),
+            QFontMetrics(smallFont()).horizontalAdvance(historyNote(lane)),
+            row.height() - kSpanInset - kPresenceHeight};
+}
+
+QRect OverviewView::historyButton(int lane) const {
+    if (historyNote(lane).isEmpty()) {
+        return {};
+    }
+    const QRect note = historyNoteRect(lane);
+    const QRect button(note.right() + Metrics::Spacing, note.top(),
+                       QFontMetrics(smallFont()).horizontalAdvance(historyButtonText()), note.height());
+    return button & frame().timeArea();
+}
+
+void OverviewView::paintHistoryNote(const TimeAxis& axis, int lane) const {
+    QPainter& painter = axis.painter();
+    painter.setFont(smallFont());
+    painter.setPen(axis.palette().muted);
+    painter.drawText(historyNoteRect(lane) & frame().timeArea(), kLaneTextFlags, historyNote(lane));
+    if (const QRect button = historyButton(lane); !button.isEmpty()) {
+        painter.setPen(axis.palette().accent);
+        painter.drawText(button, kLaneTextFlags, historyButtonText());
+    }
 }
 
 void OverviewView::paintLane(const TimeAxis& axis, int lane) {
@@ -315,6 +369,10 @@ void OverviewView::paintLane(const TimeAxis& axis, int lane) {
     onePerPixel(shown.resetsMs, scale(), 0, scale().width(), std::identity(), [&](std::size_t /*reset*/, int pixel) {
         paintResetMark(painter, axis.frame().gutter + pixel, row, axis.palette());
     });
+    if (shown.health.lacksPast) {
+        paintHistoryNote(axis, lane);
+    }
+    painter.setOpacity(shown.health.isStale ? kStaleOpacity : 1);
     const int starSize = shown.isStarred ? kLaneStarSize : 0;
     const QRect name(kLaneNameInset, row.top(), axis.frame().gutter - kLaneNameInset - Metrics::Spacing - starSize,
                      row.height());
@@ -328,6 +386,7 @@ void OverviewView::paintLane(const TimeAxis& axis, int lane) {
             .paint(&painter, left, row.center().y() - (starSize / 2), starSize, starSize);
     }
     paintOverviewStatus(axis, row, overviewSummary(shown.health), healthKind(shown.health));
+    painter.setOpacity(1);
 }
 
 void OverviewView::paintHead(const TimeAxis& axis) const {

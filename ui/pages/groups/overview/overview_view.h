@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/groups/lag/group_activity.h"
+#include "core/investigation/cluster_source.h"
 #include "core/investigation/group_assessment.h"
 #include "core/text/groups/event_sentences.h"
 #include "ui/pages/groups/timeline/time_view.h"
@@ -37,6 +38,7 @@ public:
         std::int64_t beginMs = 0;
         bool isLive = false;
         bool isPaused = false;
+        PastRecordsStatus history = {};
     };
 
     explicit OverviewView(QWidget* parent = nullptr);
@@ -48,11 +50,13 @@ public:
     const Content& content() const { return m_content; }
     std::set<std::string> visibleGroups() const;
     QRect laneRect(int lane) const;  // in the viewport, over its whole width
+    QRect historyButton(int lane) const;  // likewise; empty: the lane has none
     void paintPicture(QPainter& painter) override;
 
 Q_SIGNALS:
     // `timeMs` below 0: the present.
     void groupOpened(const QString& group, qint64 timeMs);
+    void allHistoryWanted();
 
 protected:
     TimelineFrame frame() const override;
@@ -68,6 +72,10 @@ private:
     const std::vector<ActivitySpan>& spansOf(int lane);
     std::optional<ActivitySpan> spanAt(int lane, int x);
     void moveCurrent(int lanes);
+    QString historyNote(int lane) const;  // empty: its past is read
+    QString historyButtonText() const;    // empty: there is nothing to ask for
+    QRect historyNoteRect(int lane) const;
+    void paintHistoryNote(const TimeAxis& axis, int lane) const;
     void paintLane(const TimeAxis& axis, int lane);
     void paintHead(const TimeAxis& axis) const;
 

@@ -637,6 +637,24 @@ TEST(FetchPlanner, OffsetsThatDoNotDecodeAreTheProblemOfTheirPartitions) {
     EXPECT_TRUE(fetch.done);
 }
 
+TEST(FetchPlanner, AFollowIntervalDelaysOnlyTheFetchAtTheEndOfTheLog) {
+    FetchOptions options = topic();
+    options.follow = true;
+    ScriptedFetch fetch = begun(options, 0, 20);
+    fetch.setFollowInterval(7'000);
+    fetch.answer(fetched(9, {{0, emptyBatch(0, 49)}}));
+    ASSERT_EQ(fetch.questions.size(), 1U) << "the high watermark is 90";
+    fetch.answer(fetched(9, {{0, emptyBatch(50, 89)}}));
+    fetch.pass(6'999);
+    EXPECT_TRUE(fetch.questions.empty()) << "and no metadata either";
+    fetch.pass(1);
+    ASSERT_EQ(fetch.questions.size(), 1U);
+    fetch.answer(fetched(9, {}));
+    EXPECT_TRUE(fetch.questions.empty());
+    fetch.setFollowInterval(0);
+    EXPECT_EQ(fetch.questions.back().apiKey, 1);
+}
+
 // A broker that does not tell ids yet is not one that has another topic.
 TEST(FetchPlanner, ATopicWithoutAnIdIsTheSameTopic) {
     FetchOptions options = topic();

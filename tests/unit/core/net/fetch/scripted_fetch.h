@@ -109,6 +109,9 @@ public:
         perform(m_planner.wake(nowNs));
     }
     void setRoom(bool hasRoom) { perform(m_planner.setRoom(hasRoom, nowNs)); }
+    void setFollowInterval(std::int64_t milliseconds) {
+        perform(m_planner.setFollowInterval(milliseconds * kMs, nowNs));
+    }
     void stop() { perform(m_planner.stop(nowNs)); }
     void makeUnreachable(const std::string& broker, bool isUnreachable) {
         m_unreachable = isUnreachable ? broker : std::string();

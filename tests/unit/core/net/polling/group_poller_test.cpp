@@ -486,6 +486,20 @@ TEST(GroupPoller, AskedAnewItDescribesAtOnceAndThenAtTheNewPace) {
     EXPECT_THAT(poll.asked(), describes);
 }
 
+TEST(GroupPoller, AnIdlePollAsksForNothingBetweenItsRounds) {
+    GroupPollOptions options;
+    options.calmMs = GroupPollOptions::kIdleMs;
+    options.isIdle = true;
+    ScriptedPoll poll = begunPoll(options);
+    poll.answer("a", 16, list({listed("g1", "classic")}));
+    poll.answer("b", 16, list());
+    poll.answer("a", 15, classicAnswer("g1", "Stable"));
+    poll.pass(GroupPollOptions::kIdleMs - 1);
+    EXPECT_THAT(poll.asked(), IsEmpty());
+    poll.pass(1);
+    EXPECT_EQ(poll.asked().size(), 4U) << "metadata, two lists and the group";
+}
+
 TEST(GroupPoller, OfManyGroupsOnlyVisibleAndBusyOnesKeepThePace) {
     GroupPollOptions options;
     options.maxGroupsPerSecond = 1;

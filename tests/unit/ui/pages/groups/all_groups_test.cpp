@@ -3,6 +3,7 @@
 #include "ui/models/base/copied_text.h"
 #include "ui/pages/groups/all_groups_panel.h"
 #include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/groups_source_bar.h"
 #include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/groups/overview/overview_view.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
@@ -88,6 +89,18 @@ TEST_F(AllGroups, AClickAndTheKeyboardAskForAGroup) {
     EXPECT_EQ(opened[0][0].toString(), u"payments");
     EXPECT_EQ(opened[0][1].toLongLong(), stories::kZero + 122'600) << "the end of the pause under the pointer";
     EXPECT_EQ(opened[1][0].toString(), u"billing");
+}
+
+TEST_F(AllGroups, ALaneWhosePastIsNotReadHasTheButton) {
+    EXPECT_TRUE(m_view.historyButton(0).isEmpty());
+    m_feed.next.cluster.history = {.isDeferred = true, .missingBytes = 90'000'000, .partitions = 1};
+    m_feed.publish();
+    const QSignalSpy wanted(&m_page.sourceBar(), &GroupsSourceBar::allHistoryWanted);
+    QTest::mouseClick(m_view.viewport(), Qt::LeftButton, {}, m_view.historyButton(1).center());
+    EXPECT_EQ(wanted.count(), 1);
+    m_feed.next.cluster.history.wholePartitions = {0};
+    m_feed.publish();
+    EXPECT_TRUE(m_view.historyButton(1).isEmpty());
 }
 
 TEST_F(AllGroups, OneTimeRangeServesBothViewsAndTheirEvents) {

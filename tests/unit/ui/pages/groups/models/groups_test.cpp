@@ -66,6 +66,16 @@ TEST_F(GroupListModelTest, groupsThatNeedAttentionComeFirstAndUnknownIsNotHealth
     EXPECT_EQ(summary("f"), "3 members · as of 3 min ago");
 }
 
+TEST_F(GroupListModelTest, withoutItsPastAGroupIsOnlyHealthyNow) {
+    GroupHealth health{.listing = listing("a", GroupType::Classic, "Stable", 3), .verdict = LagState::Ok};
+    health.lacksPast = true;
+    model.setGroups({health});
+    EXPECT_EQ(model.indexOf("a").parent().data().toString(), u"Healthy now");
+    health.lacksPast = false;
+    model.setGroups({health});
+    EXPECT_EQ(model.indexOf("a").parent().data().toString(), u"Healthy");
+}
+
 TEST_F(GroupListModelTest, aPartialLagIsALowerBound) {
     GroupListing partial = listing("a", GroupType::Classic, "Stable", 3);
     partial.lag = 0;
