@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::chrono::milliseconds kDescribeTime{1'500};
 constexpr std::chrono::seconds kRateWindow{2};
-constexpr double kByteRateWeight = 0.3;  // of the latest of those periods
+constexpr double kByteRateWeight = 0.3;                   // of the latest of those periods
 constexpr std::int64_t kIdlePollingOnlyMs = 15'000;       // the interval of groups whose records are not followed
 constexpr std::chrono::milliseconds kIdleStepPause{500};  // news is then handled in batches
 constexpr std::int64_t kMinSleepMs = 10'000;              // between two steps
@@ -182,6 +182,9 @@ ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chron
     const bool isReadingOwn = m_settings.isReading() || m_shareState.isLoading();
     m_news.status.hasAllLag =
         isAsking && survey && !isReadingOwn && m_lag.readAll(latest, *survey, localTimeMs(), m_news);
+    if (!m_news.history.empty()) {
+        m_steppedMs = -1;  // building its timelines may take as long as a short sleep
+    }
     return std::exchange(m_news, {});
 }
 
