@@ -96,7 +96,8 @@ private:
         part.toMs = std::max(part.toMs, m_lag.timeMs);
         part.maxLag = std::max(part.maxLag, row(at).lag.value_or(-1));
         part.unreadOffset = verdict(at).unreadOffset;
-        part.isLowerBound = verdict(at).isStallOlder && isStallState(verdict(at).state);
+        part.isLowerBound =
+            verdict(at).isStallOlder && (isStallState(verdict(at).state) || verdict(at).state == LagState::Growing);
         part.isOpen = true;
         part.isConfirmed = true;
     }
@@ -136,7 +137,8 @@ private:
         for (std::size_t at = list.size(); at-- > 0;) {
             const LagEpisode& episode = list[at];
             if (episode.state == state && episode.toMs() + pauseMs >= fromMs && episode.fromMs() <= toMs &&
-                (isStallState(state) || episode.isOpen() || !episode.parts.back().isLowerBound)) {
+                (isStallState(state) || state == LagState::Growing || episode.isOpen() ||
+                 !episode.parts.back().isLowerBound)) {
                 return list.change(at);
             }
         }
@@ -336,7 +338,10 @@ std::shared_ptr<const LagEpisodes> withPastGrowth(const std::shared_ptr<const La
     for (LagEpisode::Part& part : episode.parts) {
         const auto same = std::ranges::find(growth.parts, part.name(), &LagEpisode::Part::name);
         if (same != growth.parts.end()) {
-            part.fromMs = std::min(part.fromMs, same->fromMs);
+            if (same->fromMs < part.fromMs) {
+                part.fromMs = same->fromMs;
+                part.isLowerBound = same->isLowerBound;
+            }
             part.toMs = std::max(part.toMs, same->toMs);
         }
     }

@@ -43,6 +43,13 @@ std::map<TopicAndPartition, std::int64_t> stuckOffsets(const LagEpisodes* episod
     return offsets;
 }
 
+// The first time at which both the commit and the log end are known.
+std::int64_t firstLagMs(const ProgressSeries& series) {
+    const std::int64_t committedMs = series.commits.first().timeMs;
+    const auto end = std::ranges::lower_bound(series.ends.points(), committedMs, {}, &OffsetPoint::timeMs);
+    return end != series.ends.points().end() ? end->timeMs : committedMs;
+}
+
 class LagJudge {
 public:
     LagJudge(const TimedOffsets& reading, const GroupHistory& history, const TimelineSnapshot& timeline,
@@ -393,6 +400,7 @@ private:
         } else if (progress == Progress::Growing) {
             one.conclude(LagState::Growing, "records are written faster than its owner reads them");
             one.status.growingMs = one.measured.growingMs;
+            one.status.isStallOlder = m_nowMs - one.status.growingMs < firstLagMs(one.series) + kMinMeasuredMs;
         } else if (progress == Progress::KeepingUp && isDated) {
             one.conclude(LagState::Ok,
                          one.status.catchUpMs >= 0 ? "behind, and catching up" : "behind, but the lag is not growing");

@@ -215,7 +215,8 @@ private:
                                      .committed = commitAt(partition, fromMs),
                                      .fromMs = fromMs,
                                      .toMs = toMs,
-                                     .maxLag = maxLagOf({partition})});
+                                     .maxLag = maxLagOf({partition}),
+                                     .isLowerBound = earlier.empty() || fromMs <= earlier.front().timeMs});
         }
         return episode;
     }

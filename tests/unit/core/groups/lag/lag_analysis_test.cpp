@@ -290,6 +290,12 @@ TEST_F(LagOfAGroup, AGrowthIsDatedFromItsStart) {
     EXPECT_LE(std::abs(m_findings[0].episodes.front().fromMs - msAt(205)), 20'000);
 }
 
+TEST_F(LagOfAGroup, AGrowthThatIsOlderThanTheCommitsHasALowerBound) {
+    play({{[](std::int64_t second) { return 5000 + (10 * second); }, perSecond(4)}});
+    ASSERT_EQ(episodesOf(m_total).size(), 1U);
+    EXPECT_THAT(episodesOf(m_total)[0].lengthText(), HasSubstr("at least"));
+}
+
 TEST_F(LagOfAGroup, AGrowthThatIsOverIsAnEpisode) {
     play({{perSecond(10), slowBetween(100, 335, 4)}, {perSecond(10), perSecond(10)}});
     ASSERT_THAT(codes(), ElementsAre("LAG_GROWING (note)"));
