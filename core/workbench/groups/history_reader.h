@@ -72,7 +72,7 @@ private:
     std::set<std::int32_t> m_dropped;  // although they were preferred: only a selection brings them back
     bool m_isTooBusy = false;          // to follow all partitions
     bool m_isMetered = true;
-    bool m_isWaiting = true;            // for the watch to find the topic
+    bool m_isWaiting = true;  // for the watch to find the topic
 };
 
 }  // namespace brokerscope

@@ -14,7 +14,7 @@ constexpr double kShareStateBytes = ByteBudget::kWatchBytes / 3.0;
 constexpr double kShareStateBytesPerSecond = ByteBudget::kBytesPerSecond / 5.0;
 constexpr std::uint64_t kFetchOverheadBytes = 200;
 constexpr std::int32_t kMaxShareFetchBytes = 256 * 1024;
-constexpr std::chrono::seconds kSamplingPause{45};  // shorter than the time for which drops count as ongoing
+constexpr std::chrono::seconds kSamplingPause{45};           // shorter than the time for which drops count as ongoing
 constexpr std::chrono::seconds kIdleShareFetchInterval{30};  // likewise
 constexpr std::chrono::seconds kMaxLoadingSilence{5};
 

@@ -49,7 +49,7 @@ public:
 
     const Content& content() const { return m_content; }
     std::set<std::string> visibleGroups() const;
-    QRect laneRect(int lane) const;  // in the viewport, over its whole width
+    QRect laneRect(int lane) const;       // in the viewport, over its whole width
     QRect historyButton(int lane) const;  // likewise; empty: the lane has none
     void paintPicture(QPainter& painter) override;
 
