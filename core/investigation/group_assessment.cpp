@@ -1,5 +1,6 @@
 #include "core/investigation/group_assessment.h"
 
+#include "core/base/strings/ascii.h"
 #include "core/base/strings/rounded_duration.h"
 #include "core/groups/events/undated_time.h"
 #include "core/groups/lag/group_activity.h"
@@ -53,8 +54,23 @@ struct GroupWarning {
     std::optional<std::int64_t> ageMs = {};
 
     // The lowest is shown. A broker's event never displaces a group's own problem.
-    auto order() const { return std::tuple(ageMs.has_value(), !finding->subject.group, ageMs); }
+    auto order() const {
+        return std::tuple(ageMs.has_value(), !finding->subject.group, ageMs, !namesSharedCause(*finding));
+    }
 };
+
+// "crash loop on payments-7", "one slow member"
+std::string causeSummary(const Finding& finding) {
+    std::string summary = finding.title;
+    if (!summary.empty()) {
+        summary.front() = asciiLower(summary.front());
+    }
+    if (!finding.blockingRecords.empty()) {
+        const TopicRecordPlace& record = finding.blockingRecords.back();
+        summary += fmt::format(" on {}-{}", record.topic, record.partition);
+    }
+    return summary;
+}
 
 std::map<std::string, GroupWarning> warningsByGroup(const InvestigationSnapshot& snapshot, std::int64_t nowMs,
                                                     std::int64_t maxAgeMs, const StaleReadings& stale) {
@@ -318,6 +334,9 @@ std::vector<GroupHealth> assessGroups(const InvestigationSnapshot& snapshot, std
         if (const auto warning = warnings.find(name); warning != warnings.end()) {
             health.finding = warning->second.finding->title;
             health.findingAgeMs = warning->second.ageMs;
+            if (!health.findingAgeMs && namesSharedCause(*warning->second.finding)) {
+                health.cause = causeSummary(*warning->second.finding);
+            }
         }
         const auto timeline = std::ranges::lower_bound(timelines, name, {}, &TimelineSnapshot::group);
         const bool hasTimeline = timeline != timelines.end() && (*timeline)->group == name;

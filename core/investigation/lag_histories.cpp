@@ -61,6 +61,7 @@ void addLag(std::map<std::string, LagHistory>& histories, const GroupLag& lag) {
         history.changeBack().status = nullptr;
         history.changeBack().episodes = nullptr;
         history.changeBack().beforeGap = nullptr;
+        history.changeBack().oddRecords = nullptr;
     }
     history.push_back(lag);
     history.changeBack().beforeGap = std::move(beforeGap);

@@ -1,5 +1,7 @@
 #include "core/investigation/saved_conclusions.h"
 
+#include "core/investigation/saved_findings.h"
+
 #include <algorithm>
 #include <fmt/format.h>
 
@@ -52,7 +54,7 @@ std::vector<Finding> SavedConclusions::findingsWith(std::vector<Finding> conclud
     const auto isOfOtherGroup = [this](const Finding& finding) {
         return finding.subject.group && m_otherGroups.contains(*finding.subject.group);
     };
-    std::vector<Finding> all = m_view->allFindings();
+    std::vector<Finding> all = savedFindings(*m_view);
     std::erase_if(all, isOfOtherGroup);
     for (Finding& finding : concluded) {
         const bool citesOnlyOthers =

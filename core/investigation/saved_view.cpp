@@ -7,8 +7,6 @@
 #include "core/groups/events/member_details.h"
 #include "core/groups/lag/lag_episodes.h"
 #include "core/groups/lag/partial_lag.h"
-#include "core/investigation/detectors/group_findings.h"
-#include "core/investigation/findings/finding_catalog.h"
 #include "core/investigation/saved_last_signs.h"
 #include "core/records/batch_iterator.h"
 
@@ -154,6 +152,14 @@ auto storedFields(Is<LagEpisode> auto& v) {
 auto storedFields(Is<LagEpisodes> auto& v) {
     return std::tie(v.list, v.omitted);
 }
+auto storedFields(Is<OddRecord> auto& v) {
+    return std::tie(v.offset, v.oddity);
+}
+auto storedFields(Is<CommitPlace> auto& v) {
+    return std::tie(std::get<0>(v), std::get<1>(v), std::get<2>(v));
+}
+// By the position in `lags`.
+using StoredOddRecords = std::map<std::uint64_t, std::shared_ptr<const OddRecords>>;
 // By the position in `lags`, with LagStatus::commitsOnly.
 using StoredLagEpisodes = std::map<std::uint64_t, std::pair<std::shared_ptr<const LagEpisodes>, bool>>;
 // By the positions of the timeline and the mark.
@@ -378,15 +384,6 @@ private:
     std::map<std::type_index, std::vector<std::shared_ptr<const void>>> m_shared;
 };
 
-Finding migratedFinding(Finding finding) {
-    const auto kind = findingCatalog().find(finding.code);
-    finding.title = kind != findingCatalog().end() ? kind->second.title : finding.code;
-    for (const std::uint64_t number : finding.evidence) {
-        finding.citations.push_back({{EventSource::Exchange, 0, ExchangeId{number}, {}}});
-    }
-    return finding;
-}
-
 // False: they are not those of its members.
 bool addMemberDetails(SavedView& view, const StoredDetails& details) {
     for (std::size_t at = 0; at < details.size(); ++at) {
@@ -461,29 +458,6 @@ bool addMarkPartitions(SavedView& view, const StoredMarkPartitions& stored) {
 
 }  // namespace
 
-// Earlier versions showed the findings of each timeline, and added the stored ones that had other codes.
-std::vector<Finding> SavedView::allFindings() const {
-    std::vector<Finding> all;
-    if (findings) {
-        std::ranges::transform(*findings, std::back_inserter(all), &StoredFinding::finding);
-        return all;
-    }
-    std::set<std::pair<std::optional<std::string>, std::string>> ofTimelines;
-    for (const SharedTimeline& timeline : timelines) {
-        for (Finding& finding : groupFindings(*timeline)) {
-            ofTimelines.emplace(finding.subject.group, finding.code);
-            all.push_back(std::move(finding));
-        }
-    }
-    for (const Finding& finding : trafficFindings) {
-        if (!ofTimelines.contains({finding.subject.group, finding.code})) {
-            all.push_back(migratedFinding(finding));
-        }
-    }
-    sortFindings(all);
-    return all;
-}
-
 std::shared_ptr<const ByteBuffer> SavedView::batchOf(const RecordPlace& record) const {
     const auto batch = batches.lower_bound(record);
     BatchEntry entry;
@@ -529,6 +503,13 @@ ByteBuffer savedViewPayload(const SavedView& view, const std::function<void(Even
     writer.put(view.brokersKnown);
     writer.put(storedMarkPartitions(view));
     writer.put(storedLastSigns(view.timelines));
+    StoredOddRecords oddRecords;
+    for (std::size_t at = 0; at < view.lags.size(); ++at) {
+        if (view.lags[at].oddRecords != nullptr) {
+            oddRecords[at] = view.lags[at].oddRecords;
+        }
+    }
+    writer.put(oddRecords);
     return writer.out.finish();
 }
 
@@ -562,6 +543,11 @@ std::shared_ptr<const SavedView> readSavedView(ByteView payload) {
     reader.get(markPartitions);
     std::vector<StoredLastSigns> lastSigns;
     reader.get(lastSigns);
+    StoredOddRecords oddRecords;
+    reader.get(oddRecords);
+    for (std::size_t at = 0; at < view->lags.size(); ++at) {
+        view->lags[at].oddRecords = oddRecords.contains(at) ? oddRecords.at(at) : nullptr;
+    }
     if (!reader.isValid() || !addMemberDetails(*view, details) || !addMarkPartitions(*view, markPartitions) ||
         !addLastSigns(view->timelines, lastSigns)) {
         return nullptr;

@@ -39,8 +39,6 @@ struct SavedView {
     std::vector<LaneSpan> brokersKnown;  // see InvestigationSnapshot
 
     bool hasConclusions() const { return findings || !timelines.empty(); }
-    // As the window showed them.
-    std::vector<Finding> allFindings() const;
     std::shared_ptr<const ByteBuffer> batchOf(const RecordPlace& record) const;  // null: not among `batches`
     // Nothing: it was read from a log just now. Empty: it is not among `logLines`.
     std::optional<std::string> lineOf(const LogPlace& line) const;

@@ -4,7 +4,7 @@
 #include "core/base/files/output_file.h"
 #include "core/exchange/recording/exchange_history.h"
 #include "core/groups/lag/lag_status.h"
-#include "core/investigation/saved_view.h"
+#include "core/investigation/saved_findings.h"
 #include "core/proxy/fault_rule.h"
 #include "core/requests/collections/collection.h"
 #include "core/requests/tabs/draft_file.h"
@@ -376,7 +376,7 @@ TEST_F(FilesOf964ccef0, TheWindowStartsFromThem) {
 TEST_F(FilesOf964ccef0, ASavedWorkspaceHasItsVerdictsAndNextCommands) {
     const auto view = savedViewOf(FileByteSource::open(path("workspace.bsrec").toStdString()).value()).value();
     ASSERT_NE(view, nullptr);
-    EXPECT_THAT(view->allFindings(),
+    EXPECT_THAT(savedFindings(*view),
                 ::testing::Contains(::testing::Field(&Finding::next, "bscope diagnose -b kafka:9092")));
     EXPECT_THAT(view->logLines.at({"/srv/kafka/error.log", 1}), ::testing::HasSubstr("could not be established"));
     const auto lag = std::ranges::find(view->lags.rbegin(), view->lags.rend(), "ledger", &GroupLag::group);
@@ -515,7 +515,7 @@ TEST_F(FilesOfC442fc01, ASavedWorkspaceOpensWithItsRestoringTask) {
     GroupsPage& groups = window.groups();
     ASSERT_TRUE(
         QTest::qWaitFor([&] { return groups.group() == u"views-new-b" && groups.findings().count() > 0; }, 30'000));
-    EXPECT_THAT(view->allFindings(), ::testing::Contains(::testing::Field(&Finding::code, "TASK_RESTORING")));
+    EXPECT_THAT(savedFindings(*view), ::testing::Contains(::testing::Field(&Finding::code, "TASK_RESTORING")));
 }
 
 }  // namespace

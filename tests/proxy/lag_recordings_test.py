@@ -11,7 +11,7 @@ from diagnosis_test import findings, path_of
 # What each group's findings must match, as "severity code message". The other groups are healthy.
 GROUPS = {
     "hang": "^warning CONSUMER_STUCK .* at offset 25",
-    "crash-loop": "^warning CONSUMER_STUCK .* at offset 25 .*not valid JSON",
+    "crash-loop": "^warning RESTART_LOOP 7 members died .* Offset 25 is not valid JSON.* warning CONSUMER_STUCK",
     "evicted": "^warning CONSUMER_STUCK .* at offset 25 .*not valid JSON",
     "stall-over": "^note CONSUMER_STUCK .* at offset 25 for 1 min 40 s.* is over",
     "lost-and-resumed": "^warning RECORDS_EXPIRED .*from 31 to 106, across the log start 80",

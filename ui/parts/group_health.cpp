@@ -99,6 +99,13 @@ QString healthSummary(const GroupHealth& health) {
     if (!health.listing.row.problem.empty() && !health.isStale) {
         return HealthTexts::tr("no current data");
     }
+    if (!health.cause.empty()) {
+        const QString cause = QString::fromStdString(health.cause);
+        const bool hasLag = health.verdict == LagState::Growing && health.listing.lag >= 0;
+        return hasLag ? HealthTexts::tr("%1 · lag %2")
+                            .arg(cause, totalLagText(health.listing.lag, health.listing.isLagPartial))
+                      : cause;
+    }
     QStringList parts;
     const bool isNoteworthy =
         health.verdict == LagState::Restoring || (health.verdict == LagState::Unverified && health.finding.empty());

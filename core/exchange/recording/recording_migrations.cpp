@@ -48,7 +48,8 @@ const RecordingMigrations& RecordingMigrations::own() {
                                                  {RecordingKind::View, 6, keptAsItIs},
                                                  {RecordingKind::View, 7, withEmptyItem},
                                                  {RecordingKind::View, 8, withThreeEmptyItems},
-                                                 {RecordingKind::View, 9, withEmptyItem}});
+                                                 {RecordingKind::View, 9, withEmptyItem},
+                                                 {RecordingKind::View, 10, withEmptyItem}});
     return migrations;
 }
 

@@ -10,7 +10,7 @@ namespace brokerscope {
 // The version of a kind that is written.
 constexpr std::uint16_t presentVersion(RecordingKind kind) {
     if (kind == RecordingKind::View) {
-        return 10;
+        return 11;
     }
     return kind == RecordingKind::Exchange ? 3 : 1;
 }

@@ -2,10 +2,13 @@
 
 #include "core/groups/events/shared_list.h"
 #include "core/groups/group_rows.h"
+#include "core/groups/offsets/odd_record.h"
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 namespace brokerscope {
@@ -34,6 +37,11 @@ struct PartitionLag {
     std::string problem;              // why something is not known; empty: nothing is amiss
 };
 
+// A topic, a partition, and the offset that a group had committed there.
+using CommitPlace = std::tuple<std::string, std::int32_t, std::int64_t>;
+// What was found at or soon after the commits at which a group stalled.
+using OddRecords = std::map<CommitPlace, OddRecord>;
+
 // How far a group was behind at one moment.
 struct GroupLag {
     std::string group;
@@ -44,9 +52,14 @@ struct GroupLag {
     std::shared_ptr<const LagStatus> status = {};                 // null: it was not judged
     bool isInferred = false;                           // rebuilt from the commits and the timestamps in the logs
     std::shared_ptr<const LagEpisodes> episodes = {};  // of the group, up to this reading or gap; null: none
+    std::shared_ptr<const OddRecords> oddRecords = {};  // likewise
     // The last reading with a verdict, while a gap leaves that verdict open; else null.
     std::shared_ptr<const GroupLag> beforeGap = {};
 
+    // The record that a stall at that commit was probably due to; its offset is -1 if none is known.
+    OddRecord oddRecordAt(const CommitPlace& commit) const {
+        return oddRecords != nullptr && oddRecords->contains(commit) ? oddRecords->at(commit) : OddRecord();
+    }
     // `lag` leaves out partitions, and is a lower bound.
     bool isPartial() const { return lag >= 0 && !problem.empty(); }
     // For a reading of which only the total is stored.

@@ -49,6 +49,25 @@ std::string JudgedPartition::caughtUpText() const {
                : "only markers or aborted records are unread";
 }
 
+void JudgedPartition::addInspections(const OddRecords* known, std::set<CommitPlace>& inspections) const {
+    const auto add = [&](std::int64_t offset) {
+        CommitPlace commit(offsets.topic, offsets.partition, offset);
+        if (offset >= 0 && (known == nullptr || !known->contains(commit))) {
+            inspections.insert(std::move(commit));
+        }
+    };
+    if (measured.failedStarts > 1 && status.oddity.empty() && status.state == LagState::Stuck) {
+        add(offsets.position());
+    }
+    const std::optional<CommitPause>& pause = measured.pause;
+    const auto leftInPause = [&pause](const OwnerChange& owner) {
+        return owner.hasLeft && owner.timeMs > pause->fromMs && owner.timeMs < pause->toMs;
+    };
+    if (pause && std::ranges::count_if(series.owners, leftInPause) > 1) {
+        add(pause->offset);
+    }
+}
+
 std::string JudgedPartition::transactionText() const {
     const PartitionLog& log = history.log();
     std::string producer;

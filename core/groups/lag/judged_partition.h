@@ -21,6 +21,8 @@ struct JudgedPartition {
     bool isIgnoredBy(MemberIndex owner, const PartitionOwners& group) const;
     // Adds what explains the verdict Stuck better than its record does, if anything.
     void explainStall(MemberIndex owner, const PartitionOwners& group, std::int64_t nowMs) const;
+    // Adds its commits, present or past, at which several owners departed, unless `known` has them.
+    void addInspections(const OddRecords* known, std::set<CommitPlace>& inspections) const;
 
     std::string caughtUpText() const;  // why a lag remains; empty: none does
     std::string transactionText() const;

@@ -45,6 +45,21 @@ bool showsEventTimes(const PartitionLog& log) {
     });
 }
 
+// Beyond the limit, a group that stalls again and again loses an arbitrary one.
+void addOddRecord(GroupHistory& history, const CommitPlace& commit, const OddRecord& record) {
+    constexpr std::size_t kMaxOddRecords = 1'000;
+    if (history.oddRecords != nullptr && history.oddRecords->contains(commit) &&
+        (record.offset < 0 || history.oddRecords->at(commit) == record)) {
+        return;
+    }
+    OddRecords records = history.oddRecords != nullptr ? *history.oddRecords : OddRecords();
+    if (records.size() >= kMaxOddRecords) {
+        records.erase(records.begin());
+    }
+    records[commit] = record;
+    history.oddRecords = std::make_shared<const OddRecords>(std::move(records));
+}
+
 // -1: unknown.
 std::int64_t pastLag(const GroupOffsets& offsets, const GroupHistory& history, std::int64_t timeMs) {
     std::int64_t total = 0;
@@ -206,6 +221,11 @@ void LagAnalysis::addReading(const TimedOffsets& reading, std::int64_t commitsSi
         if (OffsetHistory* history = historyOf(group, partition.topic, partition.partition)) {
             history->addReading(reading.timeMs, partition, freshTopics.contains(partition.topic));
         }
+        if (partition.log != nullptr) {
+            for (const auto& [offset, record] : partition.log->inspections) {
+                addOddRecord(group, {partition.topic, partition.partition, offset}, record);
+            }
+        }
     }
 }
 
@@ -238,6 +258,13 @@ std::shared_ptr<const LagStatus> LagAnalysis::judge(const TimedOffsets& reading,
             history.episodes = withPastGrowth(history.episodes, growth);
         }
     }
+    for (std::size_t at = 0; at < offsets.partitions.size(); ++at) {
+        const PartitionOffsets& one = offsets.partitions[at];
+        if (const PartitionVerdict& verdict = status->partitions[at];
+            verdict.state == LagState::Stuck && !verdict.oddity.empty()) {
+            addOddRecord(history, {one.topic, one.partition, one.position()}, {verdict.unreadOffset, verdict.oddity});
+        }
+    }
     MemberTimeouts& timeouts = m_timeouts[offsets.group];
     timeouts.dropDeparted(timeline);
     const std::int64_t aheadMs = clock.isKnown ? clock.aheadMs - history.commits.shiftMs : 0;
@@ -265,6 +292,7 @@ void LagAnalysis::addEpisodes(GroupLag& lag) {
     };
     history.episodes = withReading(history.episodes, lag, commitEnd);
     lag.episodes = history.episodes;
+    lag.oddRecords = history.oddRecords;
 }
 
 std::vector<GroupLag> LagAnalysis::pastLags(const TimedOffsets& reading) const {

@@ -37,6 +37,11 @@ void LagQuery::probeRecords(const std::string& group, const std::set<TopicAndPar
     }
 }
 
+void LagQuery::inspect(const std::string& group, std::set<CommitPlace> commits) {
+    probe(group);
+    m_probes.inspections.merge(commits);
+}
+
 // The two look-ups around the present show whether the timestamps track arrival.
 void LagQuery::probeRates(const std::string& group) {
     constexpr std::array<std::int64_t, 4> kAgesMs{30'000, 90'000, 300'000, 1'800'000};

@@ -18,6 +18,8 @@ public:
     void probe(const std::string& group, std::set<std::int64_t> times = {}) { m_probes.pastTimes[group].merge(times); }
     // The same, and the oldest unread records of those partitions; without any, of all.
     void probeRecords(const std::string& group, const std::set<TopicAndPartition>& partitions);
+    // The same, and the records after those commits.
+    void inspect(const std::string& group, std::set<CommitPlace> commits);
     // The same, and the past log ends that its rates, its doubtful departures or its past lag need.
     void probeRates(const std::string& group);
     void probeDepartures(const TimelineSnapshot& group);

@@ -98,6 +98,7 @@ struct LagNeeds {
     bool clock = false;                                           // that of the cluster
     std::set<std::pair<std::string, std::int32_t>> records = {};  // the oldest unread ones of these partitions
     std::set<std::int64_t> pastEnds = {};                         // the log ends at these times
+    std::set<CommitPlace> inspections = {};  // the records after these commits, at which several owners departed
 };
 
 struct ShrunkIsr;

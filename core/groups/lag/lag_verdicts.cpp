@@ -169,6 +169,7 @@ private:
             }
             judgePause(one);
             addNeeds(one);
+            one.addInspections(m_history.oddRecords.get(), m_status.needs.inspections);
         }
     }
 

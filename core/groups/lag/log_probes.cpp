@@ -15,6 +15,16 @@ constexpr std::int64_t kDeniedFetchPauseMs = 300'000;
 constexpr std::int64_t kStoredBatchesMs = 300'000;  // after their last use
 constexpr std::uint64_t kMaxStoredBatchBytes = 134'217'728;
 constexpr std::uint64_t kMaxProbedBatchBytes = 8'388'608;  // a larger one comes when its partition is the first
+// A recording shows by this size that a Fetch was an inspection.
+constexpr std::int64_t kInspectionBytes = 200'001;
+
+std::vector<AbortedTransaction> abortedTransactionsIn(const NodeRef& partition) {
+    std::vector<AbortedTransaction> aborted;
+    for (const NodeRef& one : elementsField(partition, "abortedTransactions")) {
+        aborted.push_back({integerField(one, "producerId", -1), integerField(one, "firstOffset", -1)});
+    }
+    return aborted;
+}
 
 std::map<TopicAndPartition, NodeRef> partitionNodes(const NodeRef& message, std::string_view topics) {
     std::map<TopicAndPartition, NodeRef> nodes;
@@ -87,7 +97,9 @@ void LogProbes::take(const Exchange& exchange) {
         }
         Log& log = m_logs[partition];
         const auto result = results.find(partition);
-        if (result == results.end()) {
+        if (integerField(asked, "partitionMaxBytes", 0) == kInspectionBytes) {
+            takeInspection(log, asked, result != results.end() ? result->second : NodeRef());
+        } else if (result == results.end()) {
             log.problem = "the partition is missing from the response";
         } else if (const auto error = static_cast<std::int16_t>(integerField(result->second, "errorCode", 0))) {
             log.problem = m_registry.errorName(error);
@@ -107,20 +119,24 @@ void LogProbes::take(const Exchange& exchange) {
 
 void LogProbes::takeFetch(const TopicAndPartition& partition, const NodeRef& asked, const NodeRef& result,
                           bool readsCommitted) {
-    std::vector<AbortedTransaction> aborted;
-    for (const NodeRef& one : elementsField(result, "abortedTransactions")) {
-        aborted.push_back({integerField(one, "producerId", -1), integerField(one, "firstOffset", -1)});
-    }
     const std::int64_t offset = integerField(asked, "fetchOffset", -1);
     const auto records = result.findField("records");
     ProbeMemory::Log& stored = m_memory->logs[partition];
     FetchedBatches& batches = readsCommitted ? stored.stable : stored.unstable;
-    batches.add(offset, records ? records->content() : ByteView(), aborted, m_nowMs);
+    batches.add(offset, records ? records->content() : ByteView(), abortedTransactionsIn(result), m_nowMs);
     if (BatchEntry first; records && BatchIterator(records->content()).next(first)) {
         m_memory->batchBytes[partition.first] = std::min(first.wholeSize, kMaxProbedBatchBytes);
     }
     ++m_logs[partition].attempts[offset];
     m_logs[partition].scans.clear();
+}
+
+// An error, as for records that were deleted, finds nothing and is no problem of the partition.
+void LogProbes::takeInspection(Log& log, const NodeRef& asked, const NodeRef& result) const {
+    const std::int64_t offset = integerField(asked, "fetchOffset", -1);
+    const auto records = result.isValid() ? result.findField("records") : std::nullopt;
+    log.inspections[offset] =
+        records ? findOddRecord(records->content(), offset, abortedTransactionsIn(result), m_limits) : OddRecord();
 }
 
 void LogProbes::takeTransactions(const NodeRef& response) {
@@ -201,6 +217,16 @@ std::optional<ProbeFetch> LogProbes::nextFetch(const PartitionOffsets& partition
     return search(partition, unused);
 }
 
+std::optional<ProbeFetch> LogProbes::nextInspection(const CommitPlace& commit) {
+    const auto& [topic, partition, offset] = commit;
+    const Log& log = m_logs[{topic, partition}];
+    if (log.inspections.contains(offset) || !log.problem.empty() || offset < log.start ||
+        m_nowMs < m_memory->logs[{topic, partition}].deniedUntilMs) {
+        return std::nullopt;
+    }
+    return ProbeFetch{.offset = offset, .bytes = kInspectionBytes, .expectedBytes = kInspectionBytes};
+}
+
 bool LogProbes::isHeldByTransaction(const PartitionOffsets& partition) {
     PartitionLog found;
     search(partition, found);
@@ -213,7 +239,7 @@ void LogProbes::addLogs(GroupOffsets& group, const std::string& omission) {
         if (log == m_logs.end() || partition.logEnd < 0) {
             continue;
         }
-        PartitionLog found{.logStart = log->second.start};
+        PartitionLog found{.logStart = log->second.start, .inspections = log->second.inspections};
         if (search(partition, found) && !found.oldest) {
             found.omission = omission;
         }

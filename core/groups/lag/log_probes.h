@@ -2,6 +2,7 @@
 
 #include "core/exchange/brokers/endpoint.h"
 #include "core/exchange/exchange.h"
+#include "core/groups/lag/group_lag.h"
 #include "core/groups/lag/pending_commits.h"
 #include "core/groups/offsets/fetched_batches.h"
 #include "core/groups/offsets/group_offsets.h"
@@ -43,6 +44,7 @@ struct LogProbeOptions {
     std::map<std::string, std::set<TopicAndPartition>> records = {};
     std::set<std::string> wholeGroups = {};  // the same for all their partitions
     std::size_t maxOtherRecords = 0;         // if no more partitions than this have lag, theirs are fetched too
+    std::set<CommitPlace> inspections = {};  // see LagNeeds
     bool mayFetch = true;
     std::shared_ptr<ProbeMemory> memory = std::make_shared<ProbeMemory>();
 };
@@ -66,6 +68,7 @@ struct PartitionLog {
     std::map<std::int64_t, std::int64_t> pastEnds = {};  // the log end by time, as the timestamps give it
     std::int64_t newestTimestamp = -1;                   // that those look-ups met
     std::string marker = {};                             // at the group's offset; see RecordScan
+    std::map<std::int64_t, OddRecord> inspections = {};  // by the offset at which each began
 
     // `timeMs` is the time of the reading.
     bool hasFutureTimestamp(std::int64_t timeMs) const;
@@ -95,6 +98,8 @@ public:
 
     // What the search for the oldest unread record needs next; nothing: it has ended.
     std::optional<ProbeFetch> nextFetch(const PartitionOffsets& partition);
+    // What the search for an odd record after that commit needs; nothing: it has ended.
+    std::optional<ProbeFetch> nextInspection(const CommitPlace& commit);
     bool isHeldByTransaction(const PartitionOffsets& partition);
     // Sets `log` of the partitions that were probed. `omission` says why a search has not ended.
     void addLogs(GroupOffsets& group, const std::string& omission);
@@ -111,10 +116,12 @@ private:
         std::map<std::int64_t, RecordScan> scans = {};  // by offset, since the latest Fetch
         std::vector<OngoingTransaction> transactions = {};
         std::string problem = {};
+        std::map<std::int64_t, OddRecord> inspections = {};
     };
 
     void takeFetch(const TopicAndPartition& partition, const NodeRef& asked, const NodeRef& result,
                    bool readsCommitted);
+    void takeInspection(Log& log, const NodeRef& asked, const NodeRef& result) const;
     void takeTransactions(const NodeRef& response);
     std::optional<ProbeFetch> search(const PartitionOffsets& partition, PartitionLog& found);
     static std::optional<ProbeFetch> fetchAt(Log& log, std::int64_t offset, bool readsCommitted,

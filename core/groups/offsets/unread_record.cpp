@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <map>
 #include <nlohmann/json.hpp>
 
 namespace brokerscope {
@@ -16,12 +17,17 @@ constexpr std::size_t kNeighbours = 4;  // on each side
 constexpr std::size_t kMinNeighbours = 2;
 constexpr std::size_t kSizeFactor = 10;
 constexpr std::size_t kMinSizeDifference = 100;
+constexpr std::size_t kMaxInspectedRecords = 10'000;
+constexpr std::size_t kMaxOddShare = 10;            // a format that more than one in so many records have is usual
+constexpr std::int64_t kMaxUncommittedMs = 60'000;  // between the timestamps of records that one commit covers
 constexpr std::size_t kSchemaPrefixSize = 5;  // a zero byte and the schema id
 constexpr std::string_view kInvalidJson = "not valid JSON";
 
 struct ValueShape {
     std::string format;
     std::size_t size = 0;
+    std::int64_t offset = -1;
+    std::int64_t timestamp = -1;
 };
 
 std::string valueFormat(const NullableBytes& value) {
@@ -71,14 +77,57 @@ std::string oddityOf(const ValueShape& value, const std::vector<ValueShape>& nei
     return {};
 }
 
+// `values` are ascending by offset, and not empty. The odd one has a rare format, is the first of a new format, or is
+// far larger than all others.
+OddRecord firstOddValue(const std::vector<ValueShape>& values) {
+    std::map<std::string_view, std::size_t> counts;
+    for (const ValueShape& value : values) {
+        ++counts[value.format];
+    }
+    const std::string& usual = values.front().format;
+    const auto other = std::ranges::find_if(values, [&usual](const ValueShape& one) { return one.format != usual; });
+    if (other != values.end()) {
+        const auto before = static_cast<std::size_t>(other - values.begin());
+        const std::size_t others = values.size() - counts[usual];
+        if (counts[usual] >= kMinNeighbours && (others == 1 || others * kMaxOddShare <= values.size())) {
+            return {.offset = other->offset,
+                    .oddity = fmt::format("is {}, while its neighbours are {}", other->format, usual)};
+        }
+        if (before >= kMinNeighbours && before == counts[usual]) {
+            return {.offset = other->offset,
+                    .oddity = fmt::format("is the first that is {}, after records that are {}", other->format, usual)};
+        }
+        return {};
+    }
+    std::vector<ValueShape> rest = values;
+    const auto largest = std::ranges::max_element(rest, {}, &ValueShape::size);
+    const ValueShape value = *largest;
+    rest.erase(largest);
+    std::string oddity = oddityOf(value, rest);
+    return oddity.empty() ? OddRecord() : OddRecord{.offset = value.offset, .oddity = std::move(oddity)};
+}
+
 class UnreadSearch {
 public:
-    UnreadSearch(std::int64_t from, std::vector<AbortedTransaction> aborted, const Limits& limits)
-        : m_from(from), m_reader(limits), m_committed(std::move(aborted)), m_scan{.nextOffset = from} {}
+    // `maxFollowing` records after the first are read.
+    UnreadSearch(std::int64_t from, std::vector<AbortedTransaction> aborted, const Limits& limits,
+                 std::size_t maxFollowing)
+        : m_from(from)
+        , m_maxFollowing(maxFollowing)
+        , m_reader(limits)
+        , m_committed(std::move(aborted))
+        , m_scan{.nextOffset = from} {}
+
+    // After run(): the first record and those that follow it.
+    std::vector<ValueShape> unreadValues() const {
+        std::vector<ValueShape> values{m_value};
+        values.insert(values.end(), m_neighbours.end() - static_cast<std::ptrdiff_t>(m_following), m_neighbours.end());
+        return values;
+    }
 
     RecordScan run(ByteView records) {
         BatchIterator batches(records);
-        for (BatchEntry entry; m_following < kNeighbours && batches.next(entry);) {
+        for (BatchEntry entry; m_following < m_maxFollowing && batches.next(entry);) {
             if (entry.kind == EntryKind::Message) {
                 readRecords(entry, {.offset = m_scan.nextOffset}, entry.offset);
             } else if (entry.kind == EntryKind::Batch && entry.bytes.size() >= BatchHeader::kSize) {
@@ -126,7 +175,7 @@ private:
             m_scan.record->oddity = "is in a batch with a wrong CRC";
         }
         m_reader.open(entry);
-        while (m_following < kNeighbours && m_reader.next() && !m_reader.record().isBroken) {
+        while (m_following < m_maxFollowing && m_reader.next() && !m_reader.record().isBroken) {
             readRecord(m_reader.record(), batch);
         }
         const bool hasError = std::ranges::count(m_reader.takeRemarks(), Severity::Error, &Diagnostic::severity) > 0;
@@ -141,7 +190,7 @@ private:
         if (record.offset < m_from && (!isNear || m_neighbours.size() >= kNeighbours)) {
             return;
         }
-        ValueShape shape{valueFormat(record.value), record.value.bytes.size()};
+        ValueShape shape{valueFormat(record.value), record.value.bytes.size(), record.offset, record.timestamp};
         if (!m_scan.record && record.offset >= m_from) {
             m_scan.record = batch;
             m_scan.record->offset = record.offset;
@@ -156,6 +205,7 @@ private:
     }
 
     std::int64_t m_from;
+    std::size_t m_maxFollowing;
     RecordReader m_reader;
     CommittedView m_committed;
     RecordScan m_scan;
@@ -168,7 +218,22 @@ private:
 
 RecordScan scanForUnread(ByteView records, std::int64_t from, std::vector<AbortedTransaction> aborted,
                          const Limits& limits) {
-    return UnreadSearch(from, std::move(aborted), limits).run(records);
+    return UnreadSearch(from, std::move(aborted), limits, kNeighbours).run(records);
+}
+
+OddRecord findOddRecord(ByteView records, std::int64_t from, std::vector<AbortedTransaction> aborted,
+                        const Limits& limits) {
+    UnreadSearch search(from, std::move(aborted), limits, kMaxInspectedRecords);
+    const std::optional<UnreadRecord> first = search.run(records).record;
+    if (!first || !first->oddity.empty()) {
+        return first ? OddRecord{.offset = first->offset, .oddity = first->oddity} : OddRecord();
+    }
+    const std::vector<ValueShape> values = search.unreadValues();
+    const OddRecord odd = firstOddValue(values);
+    const auto value = std::ranges::find(values, odd.offset, &ValueShape::offset);
+    const bool isNear =
+        value != values.end() && saturatedDifference(value->timestamp, first->timestamp) <= kMaxUncommittedMs;
+    return isNear ? odd : OddRecord();
 }
 
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/limits.h"
+#include "core/groups/offsets/odd_record.h"
 #include "core/records/committed_view.h"
 
 #include <string>
@@ -29,5 +30,9 @@ struct RecordScan {
 // transactions are skipped. A batch that does not decode counts as a record.
 RecordScan scanForUnread(ByteView records, std::int64_t from, std::vector<AbortedTransaction> aborted,
                          const Limits& limits);
+
+// The first one among the records that a consumer which starts at `from` may handle before it commits.
+OddRecord findOddRecord(ByteView records, std::int64_t from, std::vector<AbortedTransaction> aborted,
+                        const Limits& limits);
 
 }  // namespace brokerscope

@@ -1,16 +1,20 @@
 #include "core/groups/timeline/member_lifetimes.h"
-#include "core/groups/timeline/group_moment.h"
 #include <utility>
 
 namespace brokerscope {
 namespace {
 
 constexpr std::int64_t kMaxShortLifeMs = 180'000;
-constexpr std::int64_t kMaxRestartDelayMs = 330'000;  // Kubernetes backs off for up to five minutes
-constexpr std::int64_t kDefaultSessionMs = 45'000;
 constexpr std::int64_t kMinProcessLifeMs = 5'000;  // instances that start together are no restarts of each other
 
-// A process that crashed is restarted before its session expires. A broker's log does not say when it fell silent.
+bool endsShortLife(const GroupIncident& incident) {
+    return incident.kind == GroupIncident::Kind::Departure && incident.joinedMs >= 0 &&
+           incident.reason != GroupReason::PollTimeout && incident.timeMs - incident.joinedMs <= kMaxShortLifeMs;
+}
+
+}  // namespace
+
+// A broker's log does not say when it fell silent.
 std::int64_t processEnd(const GroupIncident& departure) {
     if (departure.silentSinceMs >= 0) {
         return departure.silentSinceMs;
@@ -20,30 +24,6 @@ std::int64_t processEnd(const GroupIncident& departure) {
     }
     return std::min(departure.timeMs,
                     std::max(departure.timeMs - kDefaultSessionMs, departure.joinedMs + kMinProcessLifeMs));
-}
-
-bool endsShortLife(const GroupIncident& incident) {
-    return incident.kind == GroupIncident::Kind::Departure && incident.joinedMs >= 0 &&
-           incident.reason != GroupReason::PollTimeout && incident.timeMs - incident.joinedMs <= kMaxShortLifeMs;
-}
-
-}  // namespace
-
-bool isHarmfulLoop(const TimelineSnapshot& timeline, const Departures& run, bool neverLeaves) {
-    const auto timeouts = std::ranges::count_if(run, [&timeline](const GroupIncident* one) {
-        return one->reason == GroupReason::SessionTimeout &&
-               timeline.lanes.members[static_cast<std::size_t>(one->member)].instanceId.empty();
-    });
-    if (!neverLeaves && 2 * timeouts > std::ssize(run)) {
-        return true;
-    }
-    const std::int64_t fromMs = run.front()->timeMs;
-    const std::int64_t toMs = run.back()->joinedMs;
-    const auto isInterrupted = [&](const MemberAt& other) {
-        return timeline.lanes.members[static_cast<std::size_t>(other.member)].intervals.back().span.toMs > toMs;
-    };
-    return toMs - run.front()->joinedMs < kMinJobPeriodMs * (std::ssize(run) - 1) &&
-           std::ranges::any_of(membersAt(timeline, fromMs), isInterrupted);
 }
 
 std::multimap<std::string, Departures>

@@ -8,6 +8,8 @@ namespace brokerscope {
 
 inline constexpr std::size_t kMinLoopLifetimes = 5;
 inline constexpr std::int64_t kMinJobPeriodMs = 55'000;  // cron starts a job at most once a minute
+inline constexpr std::int64_t kMaxRestartDelayMs = 330'000;  // Kubernetes backs off for up to five minutes
+inline constexpr std::int64_t kDefaultSessionMs = 45'000;
 
 using Departures = std::vector<const GroupIncident*>;  // ascending by time
 
@@ -20,9 +22,9 @@ successiveLifetimes(const TimelineSnapshot& timeline, const std::function<std::s
 // Such a run of one clientIdentity(), with the short memberships of that client that overlap it. `run` is not empty.
 Departures withOverlappingLifetimes(const TimelineSnapshot& timeline, const Departures& run);
 
-// Whether most memberships of such a run timed out, or they interrupted a lasting member more often than a job would.
-// `neverLeaves`: these clients time out even if they are closed.
-bool isHarmfulLoop(const TimelineSnapshot& timeline, const Departures& run, bool neverLeaves);
+// About when its process ended. One that crashed is restarted before its session expires.
+std::int64_t processEnd(const GroupIncident& departure);
+
 // What stays the same when a client restarts: its instance id, or its host and client id.
 std::string clientIdentity(const MemberLane& member);
 

@@ -2,8 +2,8 @@
 
 #include "core/groups/timeline/connect_delay.h"
 #include "core/groups/timeline/departures.h"
-#include "core/groups/timeline/member_lifetimes.h"
 #include "core/groups/timeline/membership_steps.h"
+#include "core/groups/timeline/partition_tenures.h"
 #include "core/groups/timeline/unread_partitions.h"
 
 #include <algorithm>
@@ -38,7 +38,7 @@ bool hasPollTimeout(const MembershipStep& step) {
 
 // The periods in which members kept leaving and coming back, ascending by their start.
 std::vector<LaneSpan> loopPeriods(const TimelineSnapshot& timeline) {
-    std::vector<LaneSpan> periods;
+    std::vector<LaneSpan> periods = partitionLoops(timeline);
     const auto add = [&periods](const Departures& run) {
         if (run.size() >= kMinLoopLifetimes) {
             periods.push_back({.fromMs = run.front()->timeMs, .toMs = run.back()->timeMs});
@@ -236,7 +236,11 @@ private:
                          .firstRebalance = steps.front().rebalance,
                          .isOneByOne = true,
                          .endsEmpty = steps.back().endsEmpty};
+        std::size_t interruptions = 0;
         for (const MembershipStep& step : steps) {
+            if (!step.endsEmpty && step.membersBefore > step.departures.size()) {
+                interruptions += step.departures.size();
+            }
             run.fromMs = std::min(run.fromMs, step.fromMs);
             run.rebalances += step.isRebalance ? 1 : 0;
             run.joined += step.joined.size();
@@ -245,6 +249,7 @@ private:
             run.isOneByOne = run.isOneByOne && step.joined.size() <= 1 && run.joined <= run.departures.size() + 1 &&
                              run.departures.size() <= run.joined + 1;
         }
+        run.interruptsOthers = 2 * interruptions > run.departures.size();
         return run;
     }
 
@@ -256,7 +261,8 @@ private:
             return departure.reason == GroupReason::StaticReplaced;
         });
         const bool hasCrashes = 2 * run.failures() > run.departures.size();
-        return hasCrashes || (isFrequent && !isStatic) ? EventKind::CrashLoop : EventKind::Restart;
+        return hasCrashes || (isFrequent && run.interruptsOthers && !isStatic) ? EventKind::CrashLoop
+                                                                               : EventKind::Restart;
     }
 
     // The members' own traffic never shows that their group is empty.
@@ -309,6 +315,13 @@ std::size_t RebalanceRuns::positionAt(std::int64_t timeMs) const {
 
 std::shared_ptr<const RebalanceRuns> rebalanceRuns(const TimelineSnapshot& timeline) {
     return timeline.runs.get([&timeline] { return RunFinder(timeline).find(); });
+}
+
+Departures runDepartures(const TimelineSnapshot& timeline, std::size_t position) {
+    const auto runs = rebalanceRuns(timeline);
+    const std::int64_t fromMs = position > 0 ? runs->list[position - 1].toMs : -1;
+    return fromMs == kStillGoing ? Departures()
+                                 : departuresIn(timeline, {.fromMs = fromMs + 1, .toMs = runs->list[position].toMs});
 }
 
 // A period belongs to the run that ended it. One that lasts, and one that Kafka Connect chose, belong to the run that

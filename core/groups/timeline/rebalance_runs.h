@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/groups/timeline/timeline_snapshot.h"
+#include "core/groups/timeline/member_lifetimes.h"
 #include "core/groups/timeline/unread_cost.h"
 
 #include <memory>
@@ -31,6 +31,7 @@ struct RebalanceRun {
     bool isOneByOne = false;  // no two members were ahead of their counterparts
     bool wasEmpty = false;    // at some time after its start
     bool endsEmpty = false;
+    bool interruptsOthers = false;  // most of its departures made other members rebalance
 
     std::size_t failures() const;
 };
@@ -45,6 +46,8 @@ struct RebalanceRuns {
 // Computed once, like unreadPartitions(). Never null. Any thread.
 std::shared_ptr<const RebalanceRuns> rebalanceRuns(const TimelineSnapshot& timeline);
 
+// Those of the run at that position.
+Departures runDepartures(const TimelineSnapshot& timeline, std::size_t position);
 // Of the run at that position. The time between a stop and a much later start belongs to neither.
 UnreadCost runCost(const TimelineSnapshot& timeline, std::size_t position);
 

@@ -2,14 +2,18 @@
 #include "core/investigation/findings/episode_findings.h"
 #include "core/investigation/findings/episode_relations.h"
 
+#include "core/investigation/detectors/lag_findings.h"
 #include "core/investigation/detectors/timeline_rules.h"
 #include "core/investigation/findings/client_libraries.h"
 
 namespace brokerscope {
 
-std::vector<Finding> groupFindings(const TimelineSnapshot& timeline) {
+std::vector<Finding> groupFindings(const TimelineSnapshot& timeline, const GroupLag& lag) {
     FindingTallies tallies;
-    applyTimelineRules(timeline, tallies);
+    LagFindings lags;
+    lags.set(lag);
+    lags.report(tallies);
+    applyTimelineRules(timeline, tallies, {}, lag);
     std::vector<EpisodePart> parts = tallies.episodeParts();
     relateEpisodes(parts);
     const auto advice = [&timeline](const EpisodePart& part, const std::vector<std::string>& clauses) {

@@ -36,6 +36,15 @@ std::string numberRanges(const std::vector<std::int32_t>& numbers) {
     return text;
 }
 
+// "; that record is text, while its neighbours are JSON"; empty: no record is odd.
+std::string oddityClause(const OddRecord& record, std::int64_t unreadOffset) {
+    if (record.offset < 0) {
+        return {};
+    }
+    return record.offset == unreadOffset ? "; that record " + record.oddity
+                                         : fmt::format("; offset {} {}", record.offset, record.oddity);
+}
+
 // The partitions [first, end) of a reading, which are those of one topic.
 class TopicLagRules {
 public:
@@ -82,12 +91,18 @@ private:
         return one;
     }
 
+    OddRecord oddRecord(std::size_t at) const {
+        if (!verdict(at).oddity.empty()) {
+            return {.offset = verdict(at).unreadOffset, .oddity = verdict(at).oddity};
+        }
+        return m_lag.oddRecordAt({row(at).topic, row(at).partition, row(at).done});
+    }
+
     std::string stuckText(std::size_t at) const {
         const PartitionVerdict& one = verdict(at);
         return fmt::format("{} at offset {} for {} (lag {}, {}{}{})", partitionOfLag(row(at)), one.unreadOffset,
                            stallDurationText(one), unread(at), one.owner.empty() ? "no owner" : "owner " + one.owner,
-                           one.oddity.empty() ? "" : "; that record " + one.oddity,
-                           markerText(row(at).done, one.marker));
+oddityClause(oddRecord(at), one.unreadOffset), markerText(row(at).done, one.marker));
     }
 
     std::string stuckSummary(const std::vector<std::size_t>& ofOwner) const {
@@ -117,11 +132,12 @@ private:
         for (const auto& [owner, partitions] : byOwner) {
             const bool isSummed = count > kMaxSpelledOut && partitions.size() > 1;
             for (const std::size_t at : partitions) {
-                Occurrence stuck = occurrence(at, !isSummed || !verdict(at).oddity.empty() ? stuckText(at) : "");
+                Occurrence stuck = occurrence(at, !isSummed || oddRecord(at).offset >= 0 ? stuckText(at) : "");
                 if (isSummed && at == partitions.front()) {
                     stuck.detail.insert(0, stuckSummary(partitions) + (stuck.detail.empty() ? "" : ", "));
                 }
-                stuck.blockingRecord = TopicRecordPlace{row(at).topic, row(at).partition, verdict(at).unreadOffset};
+                stuck.blockingRecord = TopicRecordPlace{row(at).topic, row(at).partition,
+                                                        std::max(verdict(at).unreadOffset, oddRecord(at).offset)};
                 stuck.next = count == 1 ? fetchRecordCommand(*stuck.blockingRecord) : std::string();
                 m_tallies.hit("CONSUMER_STUCK/cluster", m_subject, stuck);
             }
@@ -328,11 +344,15 @@ void reportPastEpisodes(const GroupLag& lag, FindingTallies& tallies) {
             if (episode.state == LagState::Stuck && !part.isOpen) {
                 Occurrence stall =
                     pastStall(part.name(), {.offset = part.committed, .fromMs = part.fromMs, .toMs = part.toMs});
+                const OddRecord odd = lag.oddRecordAt({part.topic, part.partition, part.committed});
+                std::string notes = part.maxLag < 0 ? "" : fmt::format("; the lag reached {}", part.maxLag);
+                notes += oddityClause(odd, part.committed);
+                stall.next = odd.offset < 0 ? "" : fetchRecordCommand({part.topic, part.partition, odd.offset});
                 stall.detail = fmt::format("{} stayed {} for {}{}{}", part.name(),
                                            part.committed < 0 ? "without a commit"
                                                               : fmt::format("committed at offset {}", part.committed),
                                            part.isLowerBound ? "at least " : "", roundedDuration(part.lengthMs()),
-                                           part.maxLag < 0 ? "" : fmt::format(" (the lag reached {})", part.maxLag));
+                                           notes.empty() ? "" : " (" + notes.substr(2) + ')');
                 tallies.hit("CONSUMER_STUCK/over", {{}, lag.group, part.topic}, stall);
             }
         }

@@ -3,6 +3,7 @@
 #include "core/base/strings/rounded_duration.h"
 #include "core/groups/timeline/group_tasks.h"
 #include "core/groups/timeline/member_names.h"
+#include "core/groups/timeline/shared_host.h"
 #include "core/groups/timeline/unread_partitions.h"
 
 #include <fmt/format.h>
@@ -55,6 +56,9 @@ std::string failuresText(const TimelineSnapshot& timeline, std::size_t position,
     if (const UnreadCost cost = runCost(timeline, position); cost.longestMs.isKnown() && cost.longestMs.value > 0) {
         text += ", leaving " + pauseClause(timeline, cost, "unread ");
     }
+    if (const std::string host = sharedHostText(timeline, position); !host.empty()) {
+        return fmt::format("{}. {}", text, host);
+    }
     const std::size_t total = names.size();
     names.erase(std::next(names.begin(), static_cast<std::ptrdiff_t>(std::min(total, kMaxListedMembers))), names.end());
     return fmt::format("{}: {}{}", text, fmt::join(names, ", "),
@@ -83,7 +87,11 @@ void reportRunFailures(const TimelineSnapshot& timeline, std::size_t position, s
         whole.isInferred = whole.isInferred || failure.occurrence.isInferred;
         whole.events.insert(whole.events.end(), failure.occurrence.events.begin(), failure.occurrence.events.end());
     }
-    tallies.hit(commonCode(failures), {.group = timeline.group}, whole);
+    std::string_view code = commonCode(failures);
+    if (isWarningCode(code) && code.starts_with("SESSION_TIMEOUT") && !sharedHostText(timeline, position).empty()) {
+        code = "SESSION_TIMEOUT/host";
+    }
+    tallies.hit(code, {.group = timeline.group}, whole);
 }
 
 EventEvidence stateEvidence(const TimelineSnapshot& timeline, std::int64_t timeMs) {

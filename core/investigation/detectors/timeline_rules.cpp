@@ -9,11 +9,12 @@
 #include "core/groups/timeline/departures.h"
 #include "core/groups/timeline/group_moment.h"
 #include "core/groups/timeline/group_tasks.h"
-#include "core/groups/timeline/member_lifetimes.h"
 #include "core/groups/timeline/member_names.h"
 #include "core/groups/timeline/unread_partitions.h"
 #include "core/investigation/detectors/added_partitions.h"
+#include "core/investigation/detectors/owner_findings.h"
 #include "core/investigation/detectors/rebalance_loops.h"
+#include "core/investigation/detectors/restart_findings.h"
 #include "core/investigation/detectors/run_findings.h"
 
 #include <algorithm>
@@ -98,7 +99,7 @@ public:
         reportFailures(m_timeline, m_failures, m_tallies);
         const bool isDated = !isUndated(m_timeline.firstMs);
         if (isDated) {
-            checkRestarts();
+            m_churning = reportRestarts(m_timeline, lag, {m_isStreams, m_duplicates}, m_tallies);
         }
         for (const Rebalance& rebalance : m_timeline.rebalances) {
             checkStorm(rebalance);
@@ -119,6 +120,7 @@ public:
         }
         reportStalls(m_timeline, m_tallies);
         reportConnectDelays(m_timeline, m_tallies);
+        reportSharedOwners(m_timeline, lag, m_tallies);
         if (lag.status == nullptr || std::ranges::none_of(lag.status->partitions, &PartitionVerdict::lacksSubscriber)) {
             checkSubscriptions();
         }
@@ -326,44 +328,6 @@ private:
                                      ? isGuess && !hasMembersAt(m_timeline.lastMs)
                                      : !lane(departure.member).instanceId.empty();
         return isAmbiguous && !m_survivors.contains(departure.member) && !hasMembersAt(departure.timeMs + 1);
-    }
-
-    void checkRestarts() {
-        const auto lifetimes = successiveLifetimes(m_timeline, clientIdentity);
-        const auto runs = rebalanceRuns(m_timeline);
-        std::map<std::size_t, std::set<std::string>> loopingClients;  // by event
-        for (const auto& [identity, run] : lifetimes) {
-            if (run.size() >= kMinLoopLifetimes) {
-                loopingClients[runs->positionAt(run.back()->timeMs)].insert(identity);
-            }
-        }
-        for (const auto& [identity, run] : lifetimes) {
-            if (run.size() < kMinLoopLifetimes || m_duplicates.contains(identity)) {
-                continue;
-            }
-            const MemberIndex last = run.back()->member;
-            std::string_view code = "RESTART_LOOP";
-            if (run.front()->reason == GroupReason::StaticReplaced) {
-                code = "RESTART_LOOP/static";
-            } else if (!isHarmfulLoop(m_timeline, run, m_isStreams)) {
-                code = "RESTART_LOOP/job";
-            }
-            const std::size_t clients = loopingClients[runs->positionAt(run.back()->timeMs)].size();
-            const bool isShared = clients > 1 && code == "RESTART_LOOP";
-            const std::string who = isShared ? fmt::format("{} clients", clients) : name(last);
-            for (const GroupIncident* departure : withOverlappingLifetimes(m_timeline, run)) {
-                Occurrence life = occurrence(*departure, who, (departure->timeMs - departure->joinedMs) / 1000);
-                life.values.onsetMs = departure->joinedMs;
-                m_tallies.hit(isShared ? "RESTART_LOOP/several" : code, isShared ? subject() : subject(last), life);
-            }
-        }
-        for (const auto& [everyone, run] :
-             successiveLifetimes(m_timeline, [](const MemberLane&) { return std::string(); })) {
-            if (run.size() >= kMinLoopLifetimes) {
-                const bool isHarmful = isHarmfulLoop(m_timeline, run, m_isStreams);
-                std::ranges::for_each(run, [&](const GroupIncident* one) { m_churning[one->member] = isHarmful; });
-            }
-        }
     }
 
     // Members that join or leave once are a deployment. Streams and Connect rejoin to move work in steps.

@@ -39,7 +39,13 @@ void EpisodePart::append(EpisodePart later) {
             span.count + later.span.count};
     onsetMs = std::min(onsetMs, later.onsetMs);
     serial = later.serial;
-    if (later.latest.next.empty()) {
+    // Of several states that are over, the longest matters most.
+    if (kind->isState && latest.values.isOngoing == false && later.latest.values.isOngoing == false &&
+        latest.lastedMs > later.latest.lastedMs) {
+        later.latest.detail = std::move(latest.detail);
+        later.latest.next = std::move(latest.next);
+        later.latest.lastedMs = latest.lastedMs;
+    } else if (later.latest.next.empty()) {
         later.latest.next = std::move(latest.next);
     }
     latest = std::move(later.latest);

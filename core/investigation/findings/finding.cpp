@@ -1,5 +1,6 @@
 #include "core/investigation/findings/finding.h"
 #include "core/groups/events/undated_time.h"
+#include "core/investigation/findings/finding_catalog.h"
 
 #include <algorithm>
 #include <tuple>
@@ -30,6 +31,11 @@ std::string subjectText(const Finding& finding) {
     const bool isOfSource = finding.code == "NOT_OBSERVED" || finding.code == "CLOCK_OFFSET" ||
                             (finding.code == "MALFORMED_FRAME" && finding.cause == "stream");
     return finding.subject == FindingSubject() && isOfSource ? "this source" : finding.subject.toString();
+}
+
+bool namesSharedCause(const Finding& finding) {
+    const auto kind = findingKinds().find(finding.code + '/' + finding.cause);
+    return kind != findingKinds().end() && kind->second.isSharedCause;
 }
 
 bool concernsGroup(const Finding& finding, const std::string& group) {

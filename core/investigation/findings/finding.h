@@ -95,6 +95,8 @@ struct Finding {
 
 // As FindingSubject::toString(); a finding without a subject may be about a broker or the source instead of a client.
 std::string subjectText(const Finding& finding);
+// Whether it names the partition, member or host that a group's symptoms have in common.
+bool namesSharedCause(const Finding& finding);
 // Whether it is about that group, or about a broker that affected it.
 bool concernsGroup(const Finding& finding, const std::string& group);
 

@@ -29,6 +29,7 @@ FindingKind readFindingKind(const nlohmann::json& entry) {
     kind.isInferred = entry.value("inferred", false);
     kind.isState = entry.value("state", false);
     kind.isRetried = entry.value("retried", false);
+    kind.isSharedCause = entry.value("sharedCause", false);
     kind.title = entry.value("title", "");
     kind.field = entry.value("field", "");
     kind.adviceForSeveral = entry.value("adviceForSeveral", "");

@@ -33,6 +33,7 @@ struct FindingKind {
     std::vector<std::string> adviceClauses = {};  // of `advice`; one about a setting that the client lacks is left out
     bool isState = false;                         // it may last without further occurrences
     bool isRetried = false;                       // a short episode is a note if such a request succeeded afterwards
+    bool isSharedCause = false;                   // see namesSharedCause()
 };
 
 // By code. Thread safe.

@@ -120,14 +120,28 @@ void LogProbeFlow::planLookups() {
     }
 }
 
+// The oldest unread record comes first.
+std::optional<ProbeFetch> LogProbeFlow::nextFetch(const Probed& one) {
+    const PartitionOffsets& offsets = *one.offsets;
+    auto fetch = one.isRecordWanted ? m_probes.nextFetch(offsets) : std::nullopt;
+    if (fetch && fetch->expectedBytes > one.maxBatchBytes) {
+        fetch.reset();
+    }
+    const auto end = m_options.inspections.upper_bound({offsets.topic, offsets.partition, INT64_MAX});
+    for (auto next = m_options.inspections.lower_bound({offsets.topic, offsets.partition, 0}); !fetch && next != end;
+         ++next) {
+        fetch = m_probes.nextInspection(*next);
+    }
+    return fetch;
+}
+
 void LogProbeFlow::planFetches() {
     std::uint64_t budget =
         std::min(kMaxProbeResponseBytes, m_options.maxBytes - std::min(m_options.maxBytes, m_fetchedBytes));
     std::map<std::pair<std::int32_t, bool>, std::map<TopicAndPartition, ProbeFetch>>
         requests;  // by leader and isolation
     for (const Probed& one : m_partitions) {
-        const auto fetch = one.isRecordWanted ? m_probes.nextFetch(*one.offsets) : std::nullopt;
-        if (fetch && fetch->expectedBytes <= std::min(budget, one.maxBatchBytes)) {
+        if (const auto fetch = nextFetch(one); fetch && fetch->expectedBytes <= budget) {
             auto& fetches = requests[{one.offsets->leader, fetch->readsCommitted}];
             if (fetches.try_emplace({one.offsets->topic, one.offsets->partition}, *fetch).second) {
                 budget -= fetch->expectedBytes;

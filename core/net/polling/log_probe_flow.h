@@ -31,6 +31,7 @@ private:
     void stalled() override;
     void selectPartitions();
     void planLookups();
+    std::optional<ProbeFetch> nextFetch(const Probed& one);
     void planFetches();
     void planTransactions();
     void describeTransactions(const Endpoint& coordinator, const Exchange& list);

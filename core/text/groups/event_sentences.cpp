@@ -6,12 +6,14 @@
 #include "core/groups/lag/group_activity.h"
 #include "core/groups/lag/lag_episodes.h"
 #include "core/groups/timeline/departures.h"
+#include "core/text/groups/cause_events.h"
 #include "core/text/groups/group_labels.h"
 #include "core/text/groups/group_report.h"
 #include "core/text/groups/run_events.h"
 
 #include <fmt/format.h>
 #include <map>
+#include <numeric>
 #include <set>
 
 namespace brokerscope {
@@ -175,6 +177,10 @@ void addEpisodeCost(const TimelineSnapshot& timeline, const GroupLag& lag, const
     if (const LagEpisode::Part& part = episode.longestPart();
         episode.state == LagState::Stuck && part.unreadOffset >= 0) {
         event.blockingRecord = {part.topic, part.partition, part.unreadOffset};
+        if (const OddRecord odd = lag.oddRecordAt({part.topic, part.partition, part.committed}); odd.offset >= 0) {
+            event.blockingRecord->offset = odd.offset;
+            event.message += fmt::format(" Offset {} of {} {}.", odd.offset, part.name(), odd.oddity);
+        }
     }
 }
 
@@ -228,9 +234,22 @@ bool joinRun(const TimelineSnapshot& timeline, const LagEpisode& episode, const 
     return true;
 }
 
+bool isEffectOfLoop(const LagEpisode& episode, std::span<const LaneSpan> crashLoops) {
+    const bool isSymptom =
+        episode.state == LagState::Stuck || episode.state == LagState::Growing || episode.state == LagState::Stopped;
+    return isSymptom && std::ranges::any_of(crashLoops, [&episode](const LaneSpan& loop) {
+               return loop.contains(std::midpoint(episode.fromMs(), episode.toMs())) &&
+                      (loop.toMs == kStillGoing || !episode.isOngoing());
+           });
+}
+
 void addEpisodeEvents(const TimelineSnapshot& timeline, const GroupLag& lag, std::span<EventSentence> ofTimeline,
                       std::vector<EventSentence>& events) {
+    const std::vector<LaneSpan> crashLoops = addFatalPartitions(timeline, lag, ofTimeline);
     for (const LagEpisode& episode : episodesOf(lag)) {
+        if (isEffectOfLoop(episode, crashLoops)) {
+            continue;
+        }
         EventSentence event{.fromMs = episode.fromMs(),
                             .toMs = episode.toMs(),
                             .message = episode.pastText() + '.',
@@ -244,6 +263,7 @@ void addEpisodeEvents(const TimelineSnapshot& timeline, const GroupLag& lag, std
         }
         addEpisodeCost(timeline, lag, episode, event);
         if (!joinRun(timeline, episode, event, ofTimeline)) {
+            addSharedOwner(timeline, lag, episode, event);
             events.push_back(std::move(event));
         }
     }
@@ -374,6 +394,7 @@ Figure peakLag(const LagHistory& lags, std::int64_t fromMs, std::int64_t toMs) {
 
 void addLagEvents(std::vector<EventSentence>& ofTimeline, const TimelineSnapshot& timeline, const LagHistory& lags) {
     if (lags.empty()) {
+        addFatalPartitions(timeline, {}, ofTimeline);
         return;
     }
     const GroupLag& lag = lags.back();

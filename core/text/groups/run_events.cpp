@@ -5,6 +5,7 @@
 #include "core/groups/timeline/connect_delay.h"
 #include "core/groups/timeline/departures.h"
 #include "core/groups/timeline/member_names.h"
+#include "core/groups/timeline/shared_host.h"
 #include "core/text/groups/cost_text.h"
 #include "core/text/groups/group_labels.h"
 #include "core/text/groups/group_report.h"
@@ -238,6 +239,9 @@ EventSentence RunEvents::event(std::size_t position) {
     RunTexts texts = textsOf(m_timeline, run);
     if (const LaneMark* reset = resetIn(run)) {
         texts = {"Offsets were reset", resetSentence(*reset) + ' ' + texts.cause};
+    }
+    if (const std::string host = sharedHostText(m_timeline, position); !host.empty()) {
+        texts.cause += ' ' + host + '.';
     }
     event.caption = flagOf(run, event.kind);
     event.summary = std::move(texts.summary);

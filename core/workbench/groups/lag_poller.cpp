@@ -218,7 +218,8 @@ bool LagPoller::hasNewNeeds(const InvestigationSnapshot& latest, const std::stri
     const LagStatus* status = latestStatus(latest, group);
     const LagNeeds& served = m_groups[group].served;
     return status != nullptr && !(std::ranges::includes(served.records, status->needs.records) &&
-                                  std::ranges::includes(served.pastEnds, status->needs.pastEnds));
+                                  std::ranges::includes(served.pastEnds, status->needs.pastEnds) &&
+                                  std::ranges::includes(served.inspections, status->needs.inspections));
 }
 
 // After the first probe, the readings themselves supply the log ends for the rates.
@@ -237,6 +238,7 @@ void LagPoller::addProbes(const InvestigationSnapshot& latest, const TimelineSna
         if (!status->needs.records.empty()) {
             query.probeRecords(group.group, status->needs.records);
         }
+        query.inspect(group.group, status->needs.inspections);
         state.served = status->needs;
     }
 }

@@ -156,6 +156,12 @@ GroupDetails::Sections GroupDetails::sectionsOfSubject(Targets& targets) const {
         targets.hasSummary = true;
         return {rangeDetails(*m_subject.selectedRange)};
     }
+    const auto cause = std::ranges::find_if(m_subject.findings, [](const Finding& finding) {
+        return namesSharedCause(finding) && finding.isOngoing == true && finding.effectOf.empty();
+    });
+    if (isOfPresent && cause != m_subject.findings.end()) {
+        return findingSections(*cause, targets);
+    }
     if (isOfPresent && !group->problems().empty()) {
         return partitionSections(group->problems().front(), targets);
     }
@@ -208,13 +214,13 @@ GroupDetails::Sections GroupDetails::eventSections(const EventSentence& event, T
 
 GroupDetails::Sections GroupDetails::findingSections(const Finding& finding, Targets& targets) const {
     targets.finding = {finding.code, finding.subject};
+    SelectionDetails details = findingDetails(finding, m_subject.findings);
     const auto& records = finding.blockingRecords;
     if (records.empty()) {
-        return {findingDetails(finding), rebalanceSection()};
+        return {details, rebalanceSection()};
     }
-    return {findingDetails(finding),
-            recordSection(m_subject.group != nullptr ? m_subject.group->worstOf(records) : records.front(), {},
-                          finding.code == findingCodeOf(LagState::Dropping), targets)};
+    return {details, recordSection(m_subject.group != nullptr ? m_subject.group->worstOf(records) : records.front(), {},
+                                   finding.code == findingCodeOf(LagState::Dropping), targets)};
 }
 
 SelectionDetails GroupDetails::memberSection(MemberIndex member, int interval, Targets& targets) const {
@@ -251,8 +257,12 @@ GroupDetails::Sections GroupDetails::partitionSections(std::uint32_t partition, 
         row->verdict->state == LagState::Restoring || row->verdict->pendingMs >= 0) {
         return {details, rebalanceSection()};
     }
-    const TopicRecordPlace next{row->offsets->topic, row->offsets->partition, row->verdict->unreadOffset};
-    return {details, recordSection(next, row->verdict->oddity, false, targets)};
+    OddRecord record = group.lag().oddRecordAt({row->offsets->topic, row->offsets->partition, row->offsets->done});
+    if (record.offset < 0) {
+        record = {.offset = row->verdict->unreadOffset, .oddity = row->verdict->oddity};
+    }
+    const TopicRecordPlace next{row->offsets->topic, row->offsets->partition, record.offset};
+    return {details, recordSection(next, record.oddity, false, targets)};
 }
 
 SelectionDetails GroupDetails::recordSection(const TopicRecordPlace& record, const std::string& oddity, bool isDropped,

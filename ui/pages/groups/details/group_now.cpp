@@ -45,7 +45,10 @@ GroupNow::GroupNow(const SharedTimeline& timeline, GroupLag lag, bool isLive, bo
     , m_tasks(lanesOfTasks(*timeline)) {
     if (m_lag.partitions != nullptr) {
         joinLag();
-        sumRates();
+        m_progress = memberProgress(m_lag);
+    }
+    if (const auto cause = growthCause(*timeline, m_lag); cause && cause->isSlow) {
+        m_slow = cause->owner.members;
     }
     placeEpisodes();
     for (const auto& [lane, row] : m_lagByLane) {
@@ -95,14 +98,6 @@ void GroupNow::joinLag() {
     }
     if (joined->lanes.partitions.size() > m_timeline->lanes.partitions.size()) {
         m_timeline = std::move(joined);  // otherwise the original stays, with what was derived from it
-    }
-}
-
-void GroupNow::sumRates() {
-    for (std::size_t at = 0; at < m_lag.partitions->size(); ++at) {
-        const PartitionVerdict& verdict = *lagRow(m_lag, at).verdict;
-        std::int64_t& sum = m_readPerHour[verdict.ownerId];
-        sum = sum < 0 || verdict.readPerHour < 0 ? -1 : saturatedSum(sum, verdict.readPerHour);
     }
 }
 
@@ -356,12 +351,36 @@ LaneStatus GroupNow::ofMember(MemberIndex member, std::int64_t nowMs) const {
         const QString length = tr("silent for %1").arg(elapsedSince(silent->sinceMs, nowMs));
         return {{assignments.front() + QStringLiteral(" · ") + length, length}, StatusKind::Warning};
     }
-    return {assignments};
+    return withProgress(member, assignments);
+}
+
+// "orders 0-3 · 6/s · lag 12". Where there is little room, the figures matter more than the assignment.
+LaneStatus GroupNow::withProgress(MemberIndex member, const QStringList& assignments) const {
+    const auto found = m_progress.find(m_timeline->lanes.members[static_cast<std::size_t>(member)].memberId);
+    if (found == m_progress.end()) {
+        return {assignments};
+    }
+    const MemberProgress& progress = found->second;
+    const QString separator = QStringLiteral(" · ");
+    QString figures = tr("lag %1").arg(totalLagText(progress.lag, progress.isLagPartial));
+    if (progress.readPerHour >= 0) {
+        figures.prepend(QString::fromStdString(hourlyRateText(progress.readPerHour)) + separator);
+    }
+    if (m_slow.contains(member)) {
+        return {{tr("slow") + separator + figures, figures}, StatusKind::Warning};
+    }
+    LaneStatus status;
+    for (const QString& assignment : assignments) {
+        status.texts.append(assignment + separator + figures);
+    }
+    status.texts.append(figures);
+    return status;
 }
 
 LaneStatus GroupNow::ofMembers(std::span<const std::uint32_t> members, std::int64_t nowMs) const {
     int running = 0;
     int silent = 0;
+    int slow = 0;
     std::int64_t silentSinceMs = nowMs;
     std::int64_t perHour = 0;
     std::map<std::string_view, int> departures;
@@ -375,8 +394,10 @@ LaneStatus GroupNow::ofMembers(std::span<const std::uint32_t> members, std::int6
             silentSinceMs = std::min(silentSinceMs, one->sinceMs);
         } else {
             ++running;
-            if (const auto rate = m_readPerHour.find(lane.memberId); rate != m_readPerHour.end()) {
-                perHour = perHour < 0 || rate->second < 0 ? -1 : saturatedSum(perHour, rate->second);
+            slow += m_slow.contains(MemberIndex{member}) ? 1 : 0;
+            if (const auto one = m_progress.find(lane.memberId); one != m_progress.end()) {
+                const std::int64_t rate = one->second.readPerHour;
+                perHour = perHour < 0 || rate < 0 ? -1 : saturatedSum(perHour, rate);
             }
         }
     }
@@ -384,8 +405,11 @@ LaneStatus GroupNow::ofMembers(std::span<const std::uint32_t> members, std::int6
     if (silent > 0) {
         parts.append(tr("%1 silent for %2").arg(grouped(silent), elapsedSince(silentSinceMs, nowMs)));
     }
-    if (running > 0) {
-        parts.append((isUnobserved() ? tr("%1 when last seen") : tr("%1 running")).arg(grouped(running)));
+    if (slow > 0) {
+        parts.append(tr("%1 slow").arg(grouped(slow)));
+    }
+    if (running > slow) {
+        parts.append((isUnobserved() ? tr("%1 when last seen") : tr("%1 running")).arg(grouped(running - slow)));
     }
     std::vector<std::pair<std::string_view, int>> reasons(departures.begin(), departures.end());
     std::ranges::stable_sort(reasons, std::greater(), [](const auto& reason) { return reason.second; });
@@ -393,9 +417,9 @@ LaneStatus GroupNow::ofMembers(std::span<const std::uint32_t> members, std::int6
         parts.append(grouped(count) + u' ' + QString::fromStdString(std::string(reason)));
     }
     if (perHour > 0) {
-        parts.append(tr("%1 records/s").arg(QString::fromStdString(hourlyRateText(perHour)).section(u'/', 0, 0)));
+        parts.append(tr("%1 records/s").arg(QString::fromStdString(perSecondText(perHour))));
     }
-    LaneStatus status{.kind = silent > 0 ? StatusKind::Warning : StatusKind::Neutral};
+    LaneStatus status{.kind = silent + slow > 0 ? StatusKind::Warning : StatusKind::Neutral};
     for (; !parts.isEmpty(); parts.removeLast()) {
         status.texts.append(parts.join(QStringLiteral(" · ")));
     }

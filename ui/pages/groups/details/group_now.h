@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/groups/lag/lag_status.h"
+#include "core/groups/lag/member_progress.h"
 #include "core/groups/timeline/group_tasks.h"
 #include "core/groups/timeline/timeline_snapshot.h"
 #include "core/investigation/findings/finding.h"
@@ -52,7 +52,6 @@ public:
 
 private:
     void joinLag();
-    void sumRates();
     void placeEpisodes();
     void addLag(std::uint32_t lane, LagRow row);
     QString lagText(std::span<const std::uint32_t> lanes) const;
@@ -60,6 +59,7 @@ private:
     bool isUnobserved() const;
     LaneStatus ofGroup(std::int64_t nowMs) const;
     LaneStatus ofMember(MemberIndex member, std::int64_t nowMs) const;
+    LaneStatus withProgress(MemberIndex member, const QStringList& assignments) const;
     LaneStatus ofPartition(std::uint32_t partition) const;
     LaneStatus lagHeading(std::int64_t nowMs) const;
 
@@ -75,7 +75,8 @@ private:
     std::vector<LaneProblem> m_episodes;
     std::unordered_map<std::uint32_t, std::vector<LaneProblem>> m_episodesByLane;
     std::map<MemberIndex, SilentMember> m_silent;
-    std::unordered_map<std::string_view, std::int64_t> m_readPerHour;  // by member id; -1: unknown
+    std::map<std::string, MemberProgress> m_progress;  // by member id
+    std::set<MemberIndex> m_slow;
 };
 
 }  // namespace brokerscope

@@ -261,7 +261,9 @@ void GroupTables::refreshTable() {
     m_isShowing = true;
     switch (table()) {
         case Table::Members:
-            m_members->show(m_timeline, m_timeMs);
+            // Only the latest reading has the owners' figures.
+            m_members->show(m_timeline, m_timeMs,
+                            m_timeline != nullptr && m_timeMs >= m_timeline->lastMs ? m_latestLag : GroupLag());
             break;
         case Table::Owners:
             showAssignment();
@@ -284,6 +286,9 @@ void GroupTables::takeLag(const GroupLag& lag) {
     m_lag->take(lag);
     if (!lag.isInferred) {
         m_latestLag = lag;
+    }
+    if (table() == Table::Members) {
+        refreshTable();
     }
     updateRemark();
 }

@@ -178,7 +178,7 @@ QString findingLine(const Finding& finding) {
     return time + QStringLiteral(" · ") + line;
 }
 
-SelectionDetails findingDetails(const Finding& finding) {
+SelectionDetails findingDetails(const Finding& finding, std::span<const Finding> ofGroup) {
     SelectionDetails details{.title = findingTitle(finding),
                              .lead = QString::fromStdString(finding.message) + u'.',
                              .advice = QString::fromStdString(finding.advice)};
@@ -187,8 +187,10 @@ SelectionDetails findingDetails(const Finding& finding) {
         addDetail(details, DetailTexts::tr("Next"), QString::fromStdString(escapedName(finding.next)));
     }
     if (const auto cause = findingCatalog().find(finding.effectOf); cause != findingCatalog().end()) {
-        details.advice = DetailTexts::tr("Probably an effect of the finding \"%1\": see that first.")
-                             .arg(QString::fromStdString(cause->second.title));
+        const auto listed = std::ranges::find(ofGroup, finding.effectOf, &Finding::code);
+        details.advice =
+            DetailTexts::tr("Probably an effect of the finding \"%1\": see that first.")
+                .arg(QString::fromStdString(listed != ofGroup.end() ? listed->title : cause->second.title));
     }
     if (finding.timeMs > 0 && !isUndated(finding.timeMs)) {
         QString time = detailTime(finding.timeMs);
@@ -283,7 +285,7 @@ SelectionDetails partitionDetails(const GroupNow& group, std::uint32_t partition
 SelectionDetails recordDetails(const TopicRecordPlace& place, const RecordPreview* preview, const std::string& oddity,
                                bool isDropped) {
     const QString title = isDropped ? DetailTexts::tr("Last dropped record of partition %1: offset %2")
-                                    : DetailTexts::tr("Next record of partition %1: offset %2");
+                                    : DetailTexts::tr("Record of partition %1: offset %2");
     SelectionDetails details{.title = title.arg(place.partition).arg(grouped(place.offset)), .isWarning = true};
     if (!oddity.empty()) {
         details.advice = DetailTexts::tr("It %1.").arg(QString::fromStdString(oddity));

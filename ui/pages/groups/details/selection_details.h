@@ -29,7 +29,7 @@ std::int64_t latestStartOf(const Finding& finding);  // of its latest episode
 // "10:27:04, over · Poll timeout: …", without a title that the message repeats.
 QString findingLine(const Finding& finding);
 
-SelectionDetails findingDetails(const Finding& finding);
+SelectionDetails findingDetails(const Finding& finding, std::span<const Finding> ofGroup = {});
 SelectionDetails rebalanceDetails(const TimelineSnapshot& timeline, const Rebalance& rebalance, std::int64_t nowMs);
 // `interval` is a position in the lane, or -1 for the present; `timeMs` is a moment within it.
 SelectionDetails memberDetails(const GroupNow& group, MemberIndex member, int interval);

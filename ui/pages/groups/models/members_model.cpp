@@ -3,6 +3,7 @@
 #include "core/text/groups/group_situation.h"
 #include "ui/models/base/copied_text.h"
 #include "ui/models/base/value_format.h"
+#include "ui/parts/group_health.h"
 #include "ui/parts/group_words.h"
 
 #include <algorithm>
@@ -81,6 +82,18 @@ MembersModel::MembersModel(QObject* parent) : ColumnModel(parent) {
         const SharedAssignment& assigned = intervalOf(row).assigned;
         return assigned ? grouped(static_cast<std::int64_t>(GroupTasks(*m_timeline).activeCount(*assigned))) : unknown;
     });
+    addNumberColumn("rate", tr("Records/s"), [this, unknown](const auto& row) {
+        const auto progress = m_progress.find(laneOf(row).memberId);
+        if (progress == m_progress.end() || progress->second.readPerHour < 0) {
+            return unknown;
+        }
+        return QString::fromStdString(perSecondText(progress->second.readPerHour));
+    });
+    addNumberColumn("lag", tr("Lag"), [this, unknown](const auto& row) {
+        const auto progress = m_progress.find(laneOf(row).memberId);
+        return progress == m_progress.end() ? unknown
+                                            : totalLagText(progress->second.lag, progress->second.isLagPartial);
+    });
     addTextColumn(
         "assignment", tr("Assignment"),
         [this](const auto& row) {
@@ -100,10 +113,12 @@ MembersModel::MembersModel(QObject* parent) : ColumnModel(parent) {
                   [this](const auto& row) { return namesShown(intervalOf(row).topics); });
 }
 
-void MembersModel::show(const SharedTimeline& timeline, std::int64_t timeMs) {
-    if (timeline == m_timeline && timeMs == m_timeMs) {
+void MembersModel::show(const SharedTimeline& timeline, std::int64_t timeMs, const GroupLag& lag) {
+    if (timeline == m_timeline && timeMs == m_timeMs && lag.status == m_verdicts) {
         return;
     }
+    m_verdicts = lag.status;
+    m_progress = memberProgress(lag);
     std::vector<MemberAt> rows = timeline != nullptr ? membersAt(*timeline, timeMs) : std::vector<MemberAt>();
     const bool stays = !rows.empty() && std::ranges::equal(rows, m_rows, {}, &MemberAt::member, &MemberAt::member);
     if (!stays) {

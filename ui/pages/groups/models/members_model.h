@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/groups/lag/member_progress.h"
 #include "core/groups/timeline/group_moment.h"
 #include "ui/models/base/column_model.h"
 
@@ -17,6 +18,8 @@ public:
         EpochColumn,
         StateColumn,
         CountColumn,
+        RateColumn,
+        LagColumn,
         CurrentColumn,
         TargetColumn,
         TopicsColumn,
@@ -29,8 +32,8 @@ public:
 
     explicit MembersModel(QObject* parent = nullptr);
 
-    // Null: no rows. Rows stay where the members are the same.
-    void show(const SharedTimeline& timeline, std::int64_t timeMs);
+    // Null: no rows. Rows stay where the members are the same. `lag` is the reading of that moment, or empty.
+    void show(const SharedTimeline& timeline, std::int64_t timeMs, const GroupLag& lag = {});
     std::string assignor() const;  // at that moment; empty: not known
     QModelIndex indexOf(MemberIndex member) const;
 
@@ -47,6 +50,8 @@ private:
     SharedTimeline m_timeline;
     std::int64_t m_timeMs = 0;
     std::vector<MemberAt> m_rows;
+    std::shared_ptr<const LagStatus> m_verdicts;
+    std::map<std::string, MemberProgress> m_progress;  // by member id
 };
 
 }  // namespace brokerscope

@@ -45,5 +45,28 @@ TEST(UnreadRecord, ADamagedBatchCountsButACutOneDoesNot) {
     EXPECT_EQ(scanForUnread(batch, 1, {}, {}).nextOffset, 1);
 }
 
+TEST(UnreadRecord, AnOddOneIsFoundAfterTheCommit) {
+    const auto oddAfter = [](std::size_t before, const std::vector<std::string>& middle, const std::string& rest) {
+        std::vector<std::string> values(before, "{}");
+        values.insert(values.end(), middle.begin(), middle.end());
+        values.resize(300, rest);
+        return findOddRecord(batchOfValues(values), 0, {}, {});
+    };
+    EXPECT_EQ(oddAfter(1, {"POISON"}, "{}"), (OddRecord{1, "is text, while its neighbours are JSON"}));
+    EXPECT_EQ(oddAfter(250, {"POISON", "{}", "POISON"}, "{}").offset, 250);
+    EXPECT_EQ(oddAfter(20, {}, "a;b"), (OddRecord{20, "is the first that is text, after records that are JSON"}));
+    EXPECT_EQ(oddAfter(9, {"[\"" + std::string(500, 'x') + "\"]"}, "{}").offset, 9);
+    EXPECT_EQ(oddAfter(9, {}, "{}"), OddRecord());
+}
+
+TEST(UnreadRecord, AFormatThatIsCommonInTheTopicIsNotOdd) {
+    std::vector<std::string> values;
+    values.reserve(100);
+    for (int number = 0; number < 100; ++number) {
+        values.emplace_back(number % 5 == 4 ? "" : "{}");
+    }
+    EXPECT_EQ(findOddRecord(batchOfValues(values), 0, {}, {}), OddRecord());
+}
+
 }  // namespace
 }  // namespace brokerscope
