@@ -59,11 +59,7 @@ void JudgedPartition::addInspections(const OddRecords* known, std::set<CommitPla
     if (measured.failedStarts > 1 && status.oddity.empty() && status.state == LagState::Stuck) {
         add(offsets.position());
     }
-    const std::optional<CommitPause>& pause = measured.pause;
-    const auto leftInPause = [&pause](const OwnerChange& owner) {
-        return owner.hasLeft && owner.timeMs > pause->fromMs && owner.timeMs < pause->toMs;
-    };
-    if (pause && std::ranges::count_if(series.owners, leftInPause) > 1) {
+    if (const auto& pause = measured.pause; pause && series.departuresIn(*pause) > 1) {
         add(pause->offset);
     }
 }

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <numeric>
 
 namespace brokerscope {
 namespace {
@@ -85,14 +86,20 @@ std::map<std::string, MemberProgress> memberProgress(const GroupLag& lag, const 
 std::optional<SharedOwner> sharedOwner(const TimelineSnapshot& timeline, const LagEpisode& episode) {
     const std::int64_t timeMs = std::min(episode.toMs(), timeline.lastMs);
     const PartitionOwners group = partitionOwners(timeline, timeMs);
+    // Of a problem that is over, an owner must have had its partition for long enough to be the cause.
+    const std::int64_t sinceMs = std::min(std::midpoint(episode.fromMs(), timeMs), timeMs - kMinSilentOwnerMs);
+    const PartitionOwners earlier = episode.isOngoing() ? group : partitionOwners(timeline, sinceMs);
     std::map<MemberIndex, std::size_t> counts;
     std::size_t total = 0;
     for (const LagEpisode::Part& part : episode.parts) {
-        if (part.isConfirmed || !episode.isOngoing()) {
-            ++total;
-            if (const auto owner = group.owners.find({part.topic, part.partition}); owner != group.owners.end()) {
-                ++counts[owner->second];
-            }
+        if (!part.isConfirmed && episode.isOngoing()) {
+            continue;
+        }
+        ++total;
+        const auto owner = group.owners.find({part.topic, part.partition});
+        const auto before = earlier.owners.find({part.topic, part.partition});
+        if (owner != group.owners.end() && before != earlier.owners.end() && owner->second == before->second) {
+            ++counts[owner->second];
         }
     }
     SharedOwner shared;

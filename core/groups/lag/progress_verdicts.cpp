@@ -275,8 +275,10 @@ private:
         const std::int64_t absentMs = absence.toMs - absence.fromMs;
         verdict.wasStopped = hadRecords && absentMs >= std::max(kMinSilentOwnerMs, attendedMs) &&
                              absence.toMs - waitingSinceMs >= kMinStuckRecordMs;
-        verdict.wasStalled =
-            !takesTurns && hadRecords && !verdict.wasStopped && ownersMs(series, pause.fromMs, pause.toMs) >= minMs;
+        // The owner that ended the pause may have left too.
+        const bool keptFailing = series.departuresIn(pause) > kMinFailedStarts;
+        verdict.wasStalled = !takesTurns && hadRecords && !verdict.wasStopped &&
+                             (keptFailing || ownersMs(series, pause.fromMs, pause.toMs) >= minMs);
         if (verdict.wasStopped) {
             verdict.pause = {pause.offset, pause.nextOffset, absence.fromMs, absence.toMs};
         }
@@ -296,6 +298,12 @@ private:
 
 std::int64_t ProgressSeries::overdueMs(std::int64_t minMs) const {
     return std::max(minMs, 2 * intervalMs + intervalMs / 2);
+}
+
+std::int64_t ProgressSeries::departuresIn(const CommitPause& pause) const {
+    return std::ranges::count_if(owners, [&pause](const OwnerChange& owner) {
+        return owner.hasLeft && owner.timeMs > pause.fromMs && owner.timeMs < pause.toMs;
+    });
 }
 
 std::vector<ProgressVerdict> judgeProgress(std::span<const ProgressSeries> partitions,

@@ -47,6 +47,8 @@ struct ProgressSeries {
     std::int64_t ownedSinceMs() const { return owners.empty() ? 0 : owners.back().timeMs; }
     // The time after which a commit is overdue, and at least `minMs`.
     std::int64_t overdueMs(std::int64_t minMs) const;
+    // How many members got the partition in that pause, and left the group with it.
+    std::int64_t departuresIn(const CommitPause& pause) const;
 };
 
 // A period in which the group had consumers.

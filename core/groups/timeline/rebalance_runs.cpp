@@ -184,11 +184,10 @@ private:
 
     std::size_t lengthOfLoop(std::size_t first) const {
         std::size_t end = first;
-        while (end < m_steps.size() && isInLoop(m_steps[end])) {
-            ++end;
-        }
-        while (end > first && end < m_steps.size() && m_steps[end].departures.empty() &&
-               gapBefore(m_steps, end) <= kMaxCloseGapMs) {
+        const auto isNextJoin = [&] {
+            return end > first && m_steps[end].departures.empty() && gapBefore(m_steps, end) <= kMaxCloseGapMs;
+        };
+        while (end < m_steps.size() && (isInLoop(m_steps[end]) || isNextJoin())) {
             ++end;
         }
         return end - first;

@@ -17,6 +17,11 @@ bool isSamePlace(const Citation& one, const Citation& other) {
     return citedKey(one) == citedKey(other) && one.place.record == other.place.record;
 }
 
+// The longest matters most, and of those that ended together, one that leads to its cause.
+std::int64_t weightOfPastState(const Occurrence& state) {
+    return state.lastedMs + (state.next.empty() ? 0 : kEpisodePartMs);
+}
+
 }  // namespace
 
 void EpisodePart::cite(Citation citation) {
@@ -39,13 +44,12 @@ void EpisodePart::append(EpisodePart later) {
             span.count + later.span.count};
     onsetMs = std::min(onsetMs, later.onsetMs);
     serial = later.serial;
-    // Of several states that are over, the longest matters most.
-    if (kind->isState && latest.values.isOngoing == false && later.latest.values.isOngoing == false &&
-        latest.lastedMs > later.latest.lastedMs) {
+    const bool areOver = kind->isState && latest.values.isOngoing == false && later.latest.values.isOngoing == false;
+    if (areOver && weightOfPastState(latest) > weightOfPastState(later.latest)) {
         later.latest.detail = std::move(latest.detail);
         later.latest.next = std::move(latest.next);
         later.latest.lastedMs = latest.lastedMs;
-    } else if (later.latest.next.empty()) {
+    } else if (!areOver && later.latest.next.empty()) {
         later.latest.next = std::move(latest.next);
     }
     latest = std::move(later.latest);

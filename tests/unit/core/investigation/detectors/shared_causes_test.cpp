@@ -193,6 +193,7 @@ TEST(SharedCause, AJobThatEndsByLeavingIsNoCrashLoop) {
     const SharedTimeline timeline = fleet.timeline();
     EXPECT_THAT(causesAmong(groupFindings(*timeline)), IsEmpty());
     EXPECT_EQ(rebalanceRuns(*timeline)->list.back().kind, EventKind::Restart);
+    EXPECT_EQ(rebalanceRuns(*timeline)->list.back().departures.size(), 10U);
 }
 
 TEST(SharedCause, TimeoutsOfAllMembersOnAHostNameIt) {
