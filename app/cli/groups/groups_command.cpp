@@ -245,10 +245,12 @@ int watchGroups(const CommandContext& context, const GroupsOptions& options, con
     int filesStatus = kDone;
     WatchedGroups watched(context, watchPrinting(options, format));
     const auto watch = options.isLive() ? watchCluster : watchFiles;
-    const int status = watch(context, options, watched, classifyFiles(*paths, context.limits),
+    GroupsOptions reading = options;
+    reading.report = options.report || format == "markdown";  // its events need the lag too
+    const int status = watch(context, reading, watched, classifyFiles(*paths, context.limits),
                              {investigationOptions(context, {options.groups.begin(), options.groups.end()}, *logs),
                               InvestigationGoal::Events, *ignored, printFileProblems(context, filesStatus)});
-    if ((options.report || format == "markdown") && (status == kDone || !options.isLive())) {
+    if (reading.report && (status == kDone || !options.isLive())) {
         watched.printReports();
     }
     return std::max(status, filesStatus);

@@ -102,7 +102,7 @@ private:
         const PartitionVerdict& one = verdict(at);
         return fmt::format("{} at offset {} for {} (lag {}, {}{}{})", partitionOfLag(row(at)), one.unreadOffset,
                            stallDurationText(one), unread(at), one.owner.empty() ? "no owner" : "owner " + one.owner,
-oddityClause(oddRecord(at), one.unreadOffset), markerText(row(at).done, one.marker));
+                           oddityClause(oddRecord(at), one.unreadOffset), markerText(row(at).done, one.marker));
     }
 
     std::string stuckSummary(const std::vector<std::size_t>& ofOwner) const {
