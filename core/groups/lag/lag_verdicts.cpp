@@ -239,7 +239,9 @@ private:
 
     bool hasExpired(const JudgedPartition& one) const {
         const std::int64_t committed = std::max(one.offsets.committed, one.history.recorded().last().offset);
-        return one.offsets.committed >= 0 && committed < one.status.logStart && !(m_group.hasMembers && isPurged(one));
+        const std::int64_t processed = one.status.commitsOffByOne ? 1 : 0;
+        return one.offsets.committed >= 0 && committed < one.status.logStart - processed &&
+               !(m_group.hasMembers && isPurged(one));
     }
 
     // Without members there is no subscription to show that.

@@ -84,7 +84,7 @@ void reportAddedPartitions(const TimelineSnapshot& timeline, const FetchedPartit
         return;
     }
     std::optional<FirstAssignments> topics;
-    std::set<const PartitionLane*> reported;
+    std::map<std::pair<std::string_view, std::int32_t>, FirstAssignment> added;
     for (const Rebalance& rebalance : timeline.rebalances) {
         if (std::ranges::count(rebalance.triggers, GroupReason::MetadataChanged, &RebalanceTrigger::reason) == 0) {
             continue;
@@ -93,19 +93,23 @@ void reportAddedPartitions(const TimelineSnapshot& timeline, const FetchedPartit
             topics = firstAssignments(timeline.lanes);
         }
         for (const auto& [topic, partitions] : *topics) {
-            for (const auto& [lane, owned] : addedBy(rebalance, partitions)) {
-                if (!reported.insert(lane).second || fetched.contains({lane->topic, lane->partition}) ||
-                    isStillEmpty(lag, *lane) || reportLoggedStart(timeline, *lane, tallies)) {
-                    continue;
-                }
-                tallies.hit("RECORDS_SKIPPED/added", {{}, timeline.group, lane->topic},
-                            {.timeMs = owned->span.fromMs,
-                             .evidence = {},
-                             .detail = fmt::format("{}-{}", topic, lane->partition),
-                             .events = {owned->evidence},
-                             .values = {.isOngoing = false}});
+            for (const FirstAssignment& first : addedBy(rebalance, partitions)) {
+                added.try_emplace({topic, first.lane->partition}, first);
             }
         }
+    }
+    for (const auto& [partition, first] : added) {
+        const PartitionLane& lane = *first.lane;
+        if (fetched.contains({lane.topic, lane.partition}) || isStillEmpty(lag, lane) ||
+            reportLoggedStart(timeline, lane, tallies)) {
+            continue;
+        }
+        tallies.hit("RECORDS_SKIPPED/added", {{}, timeline.group, lane.topic},
+                    {.timeMs = first.owned->span.fromMs,
+                     .evidence = {},
+                     .detail = fmt::format("{}-{}", lane.topic, lane.partition),
+                     .events = {first.owned->evidence},
+                     .values = {.isOngoing = false}});
     }
 }
 

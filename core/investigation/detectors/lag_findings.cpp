@@ -217,6 +217,7 @@ private:
             if (verdict(at).commitsOffByOne && verdict(at).state != LagState::Unsubscribed) {
                 Occurrence habit = occurrence(at, {});
                 habit.lastedMs = 0;
+                habit.values.isOngoing.reset();  // its start is not known
                 m_tallies.hit("COMMIT_OFF_BY_ONE", m_subject, habit);
                 return;
             }

@@ -221,6 +221,8 @@ TEST_F(LagOfAGroup, AResetDoesNotMakeAStoppedGroupHealthy) {
 TEST_F(LagOfAGroup, AFailureOnTheLastRecordIsStuck) {
     const Curve written = [](std::int64_t second) { return std::min<std::int64_t>(second / 5, 81); };
     play({{written, [=](std::int64_t second) { return written(std::min<std::int64_t>(second, 402)); }}});
+    m_reading.timeMs += 15'000;  // the topic is quiet, so its timestamps count only once the record was seen waiting
+    judge();
     EXPECT_EQ(m_verdicts[0].state, LagState::Stuck);
     EXPECT_THAT(codes(), ElementsAre("CONSUMER_STUCK"));
 }
