@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/groups/lag/group_lag.h"
-#include <map>
 
+#include <map>
 #include <set>
 
 namespace brokerscope {
@@ -101,8 +101,6 @@ struct LagNeeds {
     std::set<CommitPlace> inspections = {};  // the records after these commits, at which several owners departed
 };
 
-struct ShrunkIsr;
-
 // A member that has missed several of its usual commits while records wait for it. Numbers of -1 are unknown.
 struct SilentMember {
     std::string memberId;
@@ -121,6 +119,7 @@ struct SilentMember {
     bool operator==(const SilentMember&) const = default;
 };
 
+struct ShrunkIsr;
 struct LagStatus {
     std::vector<PartitionVerdict> partitions = {};  // in the order of GroupLag::partitions
     LagState worst = LagState::Unknown;
