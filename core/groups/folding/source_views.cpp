@@ -330,6 +330,11 @@ void SourceViews::emptied(const GroupEvent& event, const std::string& word) {
 }
 
 void SourceViews::takeSaid(const GroupEvent& event, const GroupStatus& status) {
+    // The coordinator writes the empty generation 0 after the JoinGroup that created the group.
+    if (event.evidence.source == EventSource::Offsets && m_state.isClassic() && status.epoch == 0 &&
+        status.state == "Empty" && !m_state.present.empty()) {
+        return;
+    }
     GroupCell& group = m_state.group;
     group.isDeleted = false;
     const bool isLate = isLateLook(event, status.state);

@@ -302,8 +302,11 @@ void ReplayEvents::sayClassic(const ClassicGroupFact& fact, const ClassicGroupFa
             ++next;
         }
     }
-    events.from(fact.record, kFirstMember + static_cast<std::uint32_t>(fact.members.size()));
-    events.say(MemberRoster{sharedNames(std::move(ids))});
+    // The first JoinGroup makes the coordinator write the empty generation 0, which does not end that membership.
+    if (fact.generation != 0 || !ids.empty()) {
+        events.from(fact.record, kFirstMember + static_cast<std::uint32_t>(fact.members.size()));
+        events.say(MemberRoster{sharedNames(std::move(ids))});
+    }
 }
 
 bool ReplayEvents::hasKept(const ClassicGroupFact& group) const {

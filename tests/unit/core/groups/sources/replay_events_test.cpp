@@ -197,6 +197,11 @@ TEST_F(ReplayEventsTest, ClassicGenerations) {
     EXPECT_THAT(testing::said(m_events), ElementsAre(::testing::StartsWith("group state=Empty epoch=5"), "roster []"));
 }
 
+TEST_F(ReplayEventsTest, TheRecordOfANewGroupDoesNotListItsMembers) {
+    write({testing::classic(0, {})});
+    EXPECT_THAT(testing::said(m_events), ElementsAre(::testing::StartsWith("group state=Empty epoch=0")));
+}
+
 TEST_F(ReplayEventsTest, AClassicStaticMemberThatComesBack) {
     write({testing::classic(4, {{"c-1", "i-1", {}}})});
     write({testing::classic(4, {{"c-2", "i-1", {}}})});

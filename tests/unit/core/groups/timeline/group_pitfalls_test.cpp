@@ -167,5 +167,17 @@ TEST(GroupPitfalls, WhatIsLetGoAndTakenInOneMillisecondWasUnownedForNone) {
     EXPECT_EQ(ended.back().moved.front().certainty, Certainty::Observed);
 }
 
+TEST(NewClassicGroup, ItsEmptyRecordDoesNotEndTheMembershipThatCreatedIt) {
+    stories::GroupStory wire(GroupType::Classic, EventSource::Exchange);
+    wire.at(1'000).step("a", MemberStepKind::JoinSent);
+    stories::GroupStory records(GroupType::Classic, EventSource::Offsets, 1);
+    records.at(1'008).group("Empty", 0);
+    std::vector<GroupEvent> events = wire.events();
+    events.push_back(records.events().front());
+    const SharedTimeline timeline = stories::timelineOf(events).snapshot();
+    ASSERT_EQ(timeline->lanes.members.size(), 1U);
+    EXPECT_EQ(timeline->lanes.members[0].intervals.back().span.toMs, kStillGoing);
+}
+
 }  // namespace
 }  // namespace brokerscope::stories
