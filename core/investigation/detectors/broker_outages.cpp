@@ -58,6 +58,25 @@ bool hasStopped(const TimelineSnapshot& timeline, const BrokerOutage& outage) {
     return isReached || (gap->fromMs <= outage.fromMs + kMaxStopDistanceMs && !hasOwnReason(timeline, *gap));
 }
 
+// A broker that wakes from a pause still takes itself for the coordinator, and expires the sessions of its groups.
+void addExpiriesOnWaking(BrokerOutage& outage, const std::map<std::string, SharedTimeline>& timelines,
+                         std::set<std::string>& stoppedGroups) {
+    constexpr std::int64_t kMaxWakingMs = 5'000;  // between those lines and the unfencing
+    const std::int64_t backMs = outage.occurrence.values.untilMs;
+    if (!outage.reach.mayAffectAll || backMs <= outage.reach.untilMs) {
+        return;
+    }
+    const auto isLoggedExpiry = [](const GroupIncident& one) { return one.isLogged && isFailedDeparture(one); };
+    for (const auto& [group, timeline] : timelines) {
+        if (std::ranges::any_of(
+                incidentsIn(*timeline, {.fromMs = backMs - kMaxWakingMs, .toMs = backMs + kMaxWakingMs}),
+                isLoggedExpiry)) {
+            stoppedGroups.insert(group);
+            outage.reach.untilMs = backMs;
+        }
+    }
+}
+
 void findStoppedGroups(BrokerOutage& outage, const std::map<std::string, SharedTimeline>& timelines) {
     OutageReach& reach = outage.reach;
     std::set<std::string>& groups = reach.stoppedGroups.emplace(outage.offlineGroups);
@@ -72,6 +91,7 @@ void findStoppedGroups(BrokerOutage& outage, const std::map<std::string, SharedT
             reach.resumedMs[group] = std::min(gap->toMs, reach.untilMs + kMaxRemovalDelayMs);
         }
     }
+    addExpiriesOnWaking(outage, timelines, groups);
 }
 
 bool mayBeOneOutage(const BrokerOutage& one, const BrokerOutage& other) {

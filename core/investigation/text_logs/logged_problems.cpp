@@ -203,8 +203,7 @@ private:
         std::map<std::uint32_t, Repeats> open;  // by clock
         for (const LogEntry* error : repeats) {
             Repeats& episode = open[error->clock];
-            if (!episode.empty() &&
-                error->timeMs > std::min(episode.back()->timeMs + kEpisodeGapMs, reconnectedMs(*episode.back()))) {
+            if (!episode.empty() && error->timeMs > episodeEndMs(known, *episode.back())) {
                 addEpisode(known, std::exchange(episode, {}), problem, cause);
             }
             episode.push_back(error);
@@ -212,6 +211,13 @@ private:
         for (const auto& [clock, episode] : open) {
             addEpisode(known, episode, problem, cause);
         }
+    }
+
+    // What clients retry begins anew once they have worked for a while.
+    std::int64_t episodeEndMs(const KnownError& known, const LogEntry& last) const {
+        const std::int64_t endMs = std::min(last.timeMs + kEpisodeGapMs, reconnectedMs(last));
+        const std::int64_t workedMs = known.mustPersist ? m_successes.workedMs(last) : endMs;
+        return workedMs < endMs - kFailoverMs ? workedMs + kFailoverMs : endMs;
     }
 
     // An open socket does not show that TLS or a login works.
