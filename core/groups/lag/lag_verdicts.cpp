@@ -7,6 +7,7 @@
 #include "core/groups/lag/partition_owners.h"
 #include "core/groups/lag/topic_habits.h"
 #include "core/groups/timeline/group_tasks.h"
+#include "core/groups/timeline/member_lifetimes.h"
 #include "core/groups/timeline/member_names.h"
 #include "core/storage/consumer_offsets/group_type.h"
 
@@ -510,7 +511,7 @@ private:
         const std::int64_t silentMs = std::max<std::int64_t>(0, m_nowMs - m_lastCommitMs);
         const std::string since = fmt::format("no members, and the last commit was {}{} ago",
                                               m_clock.isKnown ? "" : "at least ", roundedDuration(silentMs));
-        if (silentMs < 2 * usualPauseMs()) {
+        if (silentMs < 2 * usualPauseMs() && !hasLastMemberDied(m_timeline)) {
             one.conclude(m_clock.isKnown ? LagState::Ok : LagState::Inactive, since + "; it has paused before");
             return;
         }

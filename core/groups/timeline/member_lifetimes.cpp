@@ -63,6 +63,17 @@ Departures withOverlappingLifetimes(const TimelineSnapshot& timeline, const Depa
     return all;
 }
 
+// A static member never leaves.
+bool hasLastMemberDied(const TimelineSnapshot& timeline) {
+    for (std::size_t at = timeline.incidents.size(); at-- > 0;) {
+        if (const GroupIncident& one = timeline.incidents[at]; one.kind == GroupIncident::Kind::Departure) {
+            return one.reason == GroupReason::SessionTimeout && !endsShortLife(one) &&
+                   timeline.lanes.members[static_cast<std::size_t>(one.member)].instanceId.empty();
+        }
+    }
+    return false;
+}
+
 std::string clientIdentity(const MemberLane& member) {
     if (!member.instanceId.empty()) {
         return member.instanceId;

@@ -25,6 +25,9 @@ Departures withOverlappingLifetimes(const TimelineSnapshot& timeline, const Depa
 // About when its process ended. One that crashed is restarted before its session expires.
 std::int64_t processEnd(const GroupIncident& departure);
 
+// Whether the latest departure was the timeout of a member that had run for longer than a job does.
+bool hasLastMemberDied(const TimelineSnapshot& timeline);
+
 // What stays the same when a client restarts: its instance id, or its host and client id.
 std::string clientIdentity(const MemberLane& member);
 
