@@ -3,6 +3,7 @@
 #include "core/base/strings/ascii.h"
 #include "core/base/strings/rounded_duration.h"
 #include "core/groups/events/undated_time.h"
+#include "core/groups/lag/fatal_partition.h"
 #include "core/groups/lag/group_activity.h"
 #include "core/groups/lag/lag_episodes.h"
 #include "core/groups/timeline/rebalance_runs.h"
@@ -19,6 +20,7 @@ constexpr std::int64_t kRecentVerdictMs = 120'000;
 // A group flaps while it has rebalanced in each of so many last periods: a rolling restart is over sooner.
 constexpr int kFlappingPeriods = 5;
 constexpr std::int64_t kFlappingPeriodMs = 120'000;
+constexpr std::int64_t kMissedRebalances = 3;  // at its usual interval; then it has stopped flapping
 
 constexpr std::int64_t kMaybeOngoingMs = 60'000;  // a finding is over once its subject has worked for that long
 
@@ -67,7 +69,9 @@ std::string causeSummary(const Finding& finding) {
     }
     if (!finding.blockingRecords.empty()) {
         const TopicRecordPlace& record = finding.blockingRecords.back();
-        summary += fmt::format(" on {}-{}", record.topic, record.partition);
+        constexpr std::size_t kMaxTopicLength = 10;  // the list would cut off the number after a longer one
+        summary += record.topic.size() > kMaxTopicLength ? fmt::format(" on partition {}", record.partition)
+                                                         : fmt::format(" on {}-{}", record.topic, record.partition);
     }
     return summary;
 }
@@ -174,17 +178,19 @@ std::optional<PastEvent> latestEpisode(const TimelineSnapshot* timeline, const G
 }
 
 // Of those with a warning. Nothing if its kind says less than the warning's title does.
-std::optional<PastEvent> latestHarmfulRun(const TimelineSnapshot& timeline, std::int64_t sinceMs) {
+std::optional<PastEvent> latestHarmfulRun(const TimelineSnapshot& timeline, const GroupLag& lag, std::int64_t sinceMs) {
     const auto runs = rebalanceRuns(timeline);
     for (std::size_t at = runs->list.size(); at-- > 0 && runs->list[at].toMs >= sinceMs;) {
         const RebalanceRun& run = runs->list[at];
+        if (run.toMs != kStillGoing && (run.kind == EventKind::CrashLoop || fatalPartition(timeline, at, lag))) {
+            return PastEvent{"crash loop", run.toMs, run.fromMs};
+        }
         const UnreadCost cost = runCost(timeline, at);
-        if (run.toMs == kStillGoing || (run.failures() == 0 && !cost.isHarmful && run.kind != EventKind::CrashLoop)) {
+        if (run.toMs == kStillGoing || (run.failures() == 0 && !cost.isHarmful)) {
             continue;
         }
         static const std::map<EventKind, std::string_view> kTitles{{EventKind::Deployment, "deployment"},
-                                                                   {EventKind::Restart, "restart"},
-                                                                   {EventKind::CrashLoop, "crash loop"}};
+                                                                   {EventKind::Restart, "restart"}};
         if (run.kind == EventKind::Outage) {
             return PastEvent{titleWithLength("stopped", cost.longestMs), run.toMs, run.fromMs};
         }
@@ -225,7 +231,7 @@ void addLatestEvent(GroupHealth& health, const TimelineSnapshot* timeline, const
     const std::int64_t sinceMs = nowMs - std::min(nowMs, maxAgeMs);
     std::optional<PastEvent> run;
     if (timeline != nullptr && !health.finding.empty()) {
-        run = latestHarmfulRun(*timeline, sinceMs);
+        run = latestHarmfulRun(*timeline, lag, sinceMs);
     }
     add(run);
     add(latestEpisode(timeline, lag, run));
@@ -309,7 +315,8 @@ std::int64_t flappingIntervalMs(const TimelineSnapshot& timeline, std::int64_t n
         }
         count = all.end() - first;
     }
-    return kFlappingPeriods * kFlappingPeriodMs / count;
+    const std::int64_t intervalMs = kFlappingPeriods * kFlappingPeriodMs / count;
+    return nowMs - endMs > std::max(kMaybeOngoingMs, kMissedRebalances * intervalMs) ? -1 : intervalMs;
 }
 
 std::vector<GroupHealth> assessGroups(const InvestigationSnapshot& snapshot, std::optional<std::int64_t> liveNowMs) {

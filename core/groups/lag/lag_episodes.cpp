@@ -281,6 +281,12 @@ std::string LagEpisode::lengthText() const {
 std::string LagEpisode::pastText() const {
     const Part& part = longestPart();
     const std::size_t count = partitionCount();
+    const auto isMuchShorter = [wholeMs = toMs() - fromMs()](const Part& one) { return 2 * one.lengthMs() < wholeMs; };
+    if (state == LagState::Stuck && count > 1 && std::ranges::any_of(parts, isMuchShorter)) {
+        return fmt::format("{} was stuck at offset {} for {}{}, the longest stall of {} partitions", part.name(),
+                           part.unreadOffset, part.isLowerBound ? "at least " : "", roundedDuration(part.lengthMs()),
+                           count);
+    }
     const std::string where = count == 1 ? part.name() : fmt::format("{} partitions", count);
     const std::string_view were = count == 1 ? "was" : "were";
     std::string text;

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <array>
 #include <span>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -34,6 +35,13 @@ std::int64_t gapBefore(Steps steps, std::size_t at) {
 // It is a problem of that member, whatever else goes on.
 bool hasPollTimeout(const MembershipStep& step) {
     return std::ranges::count(step.departures, GroupReason::PollTimeout, &RebalanceRun::Departure::reason) > 0;
+}
+
+// Whether a member was there before the step and after it. One that departs may have joined in the same step.
+bool hasSurvivor(const MembershipStep& step) {
+    const std::set<MemberIndex> joined(step.joined.begin(), step.joined.end());
+    const auto wasThere = [&joined](const RebalanceRun::Departure& one) { return !joined.contains(one.member); };
+    return !step.endsEmpty && std::cmp_greater(step.membersBefore, std::ranges::count_if(step.departures, wasThere));
 }
 
 // The periods in which members kept leaving and coming back, ascending by their start.
@@ -237,7 +245,7 @@ private:
                          .endsEmpty = steps.back().endsEmpty};
         std::size_t interruptions = 0;
         for (const MembershipStep& step : steps) {
-            if (!step.endsEmpty && step.membersBefore > step.departures.size()) {
+            if (hasSurvivor(step)) {
                 interruptions += step.departures.size();
             }
             run.fromMs = std::min(run.fromMs, step.fromMs);

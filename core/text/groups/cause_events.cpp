@@ -16,6 +16,11 @@ void addStall(const TimelineSnapshot& timeline, const GroupLag& lag, const Fatal
               const LagEpisode::Part& stall, EventSentence& event) {
     const std::int64_t endMs = std::min(std::max(event.toMs, stall.toMs), std::max(lag.timeMs, timeline.lastMs));
     event.cost = unreadWithLag(timeline, lag)->costWithin(std::min(event.fromMs, stall.fromMs), endMs);
+    for (Figure* figure : {&event.cost.longestMs, &event.cost.partitionMs}) {
+        if ((stall.isOpen || stall.isLowerBound) && figure->bound == Figure::Bound::About) {
+            figure->bound = Figure::Bound::AtLeast;
+        }
+    }
     event.toMs = stall.isConfirmed ? kStillGoing : endMs;
     event.severity = stall.isConfirmed ? Severity::Error : Severity::Warning;
     event.cause += ' ' + fatal.stallText() + '.';

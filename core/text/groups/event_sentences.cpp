@@ -32,7 +32,9 @@ constexpr std::int64_t kMaxLagGapMs = 20'000;
 
 void addRunEvents(RunEvents& runs, const EventQuery& query, std::vector<EventSentence>& events) {
     for (std::size_t at = runs.runs().size(); at-- > 0 && events.size() < query.max;) {
-        if (runs.runs()[at].fromMs <= query.untilMs && !(query.omitsRoutine && runs.outline(at).isRoutine)) {
+        const RebalanceRun& run = runs.runs()[at];
+        // The lag may show that a loop is no routine.
+        if (run.fromMs <= query.untilMs && (!query.omitsRoutine || run.isLoop || !runs.outline(at).isRoutine)) {
             events.push_back(runs.event(at));
         }
     }
@@ -365,7 +367,8 @@ std::vector<EventSentence> timelineEvents(const TimelineSnapshot& timeline, cons
     addMarkEvents(timeline, runs, events);
     addIncidentEvents(timeline, events);
     std::erase_if(events, [&query](const EventSentence& event) {
-        return event.fromMs > query.untilMs || (query.omitsRoutine && event.isRoutine && !event.isCoordinatorMove);
+        const bool isRoutineMark = event.kind == EventKind::Other && event.isRoutine && !event.isCoordinatorMove;
+        return event.fromMs > query.untilMs || (query.omitsRoutine && isRoutineMark);
     });
     sortNewestFirst(events, query.max);
     std::ranges::for_each(events, [&timeline](EventSentence& event) { event.group = timeline.group; });
@@ -403,8 +406,11 @@ void addLagEvents(std::vector<EventSentence>& ofTimeline, const TimelineSnapshot
     if (lag.status != nullptr && lag.partitions != nullptr) {
         addPresentEvents(lag, events);
     }
+    const bool isInCrashLoop = std::ranges::any_of(ofTimeline, [](const EventSentence& event) {
+        return event.kind == EventKind::CrashLoop && event.toMs == kStillGoing;
+    });
     for (const SilentMember& silent : stillSilentMembers(timeline, lag)) {
-        if (!silent.isStuck) {
+        if (!silent.isStuck && !isInCrashLoop) {
             events.push_back({.fromMs = silent.sinceMs,
                               .toMs = kStillGoing,
                               .message = fmt::format("{} stopped committing. It holds {}, where records wait.",

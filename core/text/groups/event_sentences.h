@@ -11,7 +11,7 @@ namespace brokerscope {
 struct EventQuery {
     std::size_t max = SIZE_MAX;          // the latest
     std::int64_t untilMs = kStillGoing;  // that began by then
-    bool omitsRoutine = false;           // other than moves of the coordinator
+    bool omitsRoutine = false;           // other than loops and moves of the coordinator
 };
 
 // All of these are newest first.

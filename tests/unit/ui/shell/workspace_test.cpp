@@ -7,6 +7,7 @@
 #include "ui/inspector/explanation_strip.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
+#include "ui/models/base/value_format.h"
 #include "ui/pages/files/batch_list_model.h"
 #include "ui/pages/files/file_view.h"
 #include "ui/pages/files/files_page.h"
@@ -376,6 +377,37 @@ TEST_F(OneWorkspace, AViewOfVersion10Opens) {
     EXPECT_EQ(events[0].caption, "Deployment, timeouts");
     EXPECT_EQ(events[0].cost.partitionMs.bound, Figure::Bound::About);
     EXPECT_NEAR(static_cast<double>(events[0].cost.partitionMs.value), 5'903'000, 5'903'000 / 5.0);
+}
+
+TEST_F(OneWorkspace, AViewOfVersion11Opens) {
+    openTimelines(m_window, {inProject("tests/unit/ui/shell/view-11.bsrec.xz")});
+    for (const char* group : {"risk.scorer", "payments.ledger-writer"}) {
+        m_workspace.go({Page::Groups, {QLatin1String(group)}});
+        ASSERT_TRUE(m_groups.now() != nullptr);
+        LagHistory lags;
+        lags.push_back(m_groups.now()->lag());
+        // As the view of all groups has them.
+        std::vector<EventSentence> events = timelineEvents(*m_groups.timeline().shown(), {.omitsRoutine = true});
+        addLagEvents(events, *m_groups.timeline().shown(), lags);
+        ASSERT_EQ(events.size(), 1U) << group;
+        EXPECT_THAT(events[0].message,
+                    ::testing::HasSubstr("of getting payments.settled-7 (inferred). Offset 105 is text"));
+        EXPECT_EQ(events[0].blockingRecord, (TopicRecordPlace{"payments.settled", 7, 105}));
+    }
+}
+
+TEST_F(OneWorkspace, EachMemberHasItsRateAndLag) {
+    openTimelines(m_window, {inProject("tests/proxy/scenarios/on-call-day.bsrec.xz")});
+    m_workspace.go({Page::Groups, {QStringLiteral("catalog.image-resizer")}});
+    ASSERT_TRUE(m_groups.now() != nullptr);
+    QStringList rows;
+    for (std::uint32_t member = 0; member < 4; ++member) {
+        rows.append(m_groups.now()->ofRow({LaneKind::Member, member}, 0).texts.constLast());
+    }
+    EXPECT_EQ(rows.filter(QStringLiteral("/s · lag ")).size(), 4);
+    EXPECT_EQ(rows.filter(QStringLiteral("2/s · lag ") + grouped(2'789)).size(), 1);
+    EXPECT_TRUE(
+        m_groups.now()->ofMembers(std::array{0U, 1U, 2U, 3U}, 0).texts.front().startsWith(u"1 slow · 3 running"));
 }
 
 TEST_F(OneWorkspace, ATaskHasOneRowWithItsLagInEitherProtocol) {

@@ -219,6 +219,9 @@ GroupDetails::Sections GroupDetails::findingSections(const Finding& finding, Tar
     if (records.empty()) {
         return {details, rebalanceSection()};
     }
+    if (namesSharedCause(finding) && !m_subject.selectedFinding) {
+        targets.finding.reset();  // its advice needs the room of the links
+    }
     return {details, recordSection(m_subject.group != nullptr ? m_subject.group->worstOf(records) : records.front(), {},
                                    finding.code == findingCodeOf(LagState::Dropping), targets)};
 }

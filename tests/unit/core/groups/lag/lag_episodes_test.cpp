@@ -254,5 +254,13 @@ TEST(LagEpisodes, BeyondTheLimitTheOldestAreCounted) {
     EXPECT_EQ(lag.episodes->omitted, 5U);
 }
 
+TEST(LagEpisode, ALongStallIsNotAttributedToPartitionsThatStalledBriefly) {
+    LagEpisode episode{.parts = {{.topic = "t", .partition = 7, .unreadOffset = 83, .fromMs = 0, .toMs = 360'000},
+                                 {.topic = "t", .partition = 11, .unreadOffset = 216, .fromMs = 0, .toMs = 32'000}}};
+    EXPECT_EQ(episode.pastText(), "t-7 was stuck at offset 83 for 6 min, the longest stall of 2 partitions");
+    episode.parts.back().toMs = 350'000;
+    EXPECT_EQ(episode.pastText(), "2 partitions were stuck for 6 min");
+}
+
 }  // namespace
 }  // namespace brokerscope

@@ -205,6 +205,17 @@ TEST(GroupTimelines, flappingIsASustainedRateAndExpires) {
     EXPECT_FALSE(flappingIntervalMs(*timelines.timeline("g"), kZero + 13 * 60'000) > 0);
 }
 
+TEST(GroupTimelines, quickFlappingIsOverAfterAQuietMinute) {
+    TimelineSnapshot timeline;
+    for (std::int64_t second = 0; second <= 600; second += 3) {
+        Rebalance one;
+        one.span.fromMs = kZero + second * 1'000;
+        timeline.rebalances.push_back(one);
+    }
+    EXPECT_GT(flappingIntervalMs(timeline, kZero + 630'000), 0);
+    EXPECT_EQ(flappingIntervalMs(timeline, kZero + 670'000), -1);
+}
+
 class GroupTablesTest : public ::testing::Test {
 protected:
     SharedTimeline timeline = timelineOf(consumerInRecords()).snapshot();
@@ -215,8 +226,8 @@ TEST_F(GroupTablesTest, membersSayWhatTheyHaveAndAreToHave) {
     const QAbstractItemModelTester tester(&model, brokerscope::testing::kFatal);
     model.show(timeline, kZero + 22'000);
     EXPECT_EQ(testing::modelText(model),
-              "h-consumer-A |  | 2 | UNREVOKED_PARTITIONS · revoking 3 | 3 | orders 0-2 | orders 0-2 | \n"
-              "h-consumer-B |  | 2 | STABLE · awaiting 3 | 0 | - | orders 3-5 | \n");
+              "h-consumer-A |  | 2 | UNREVOKED_PARTITIONS · revoking 3 | 3 | – | – | orders 0-2 | orders 0-2 | \n"
+              "h-consumer-B |  | 2 | STABLE · awaiting 3 | 0 | – | – | - | orders 3-5 | \n");
     EXPECT_TRUE(model.index(0, 0).data(MembersModel::BusyRole).toBool());
     // Later the same members: rows stay.
     const QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
