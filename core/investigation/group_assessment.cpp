@@ -2,8 +2,8 @@
 
 #include "core/base/strings/ascii.h"
 #include "core/base/strings/rounded_duration.h"
+#include "core/groups/causes/fatal_partition.h"
 #include "core/groups/events/undated_time.h"
-#include "core/groups/lag/fatal_partition.h"
 #include "core/groups/lag/group_activity.h"
 #include "core/groups/lag/lag_episodes.h"
 #include "core/groups/timeline/rebalance_runs.h"
@@ -165,7 +165,10 @@ std::optional<PastEvent> latestEpisode(const TimelineSnapshot* timeline, const G
     const std::string_view title = kTitles.at(latest->state);
     const auto periods = timeline != nullptr ? unreadInEpisode(*timeline, *latest) : std::vector<UnreadPeriod>();
     if (periods.empty()) {
-        return PastEvent{fmt::format("{} for {}", title, latest->lengthText()), latest->toMs()};
+        const bool isLowerBound = latest->longestPart().isLowerBound || latest->isOpen();
+        const Figure length{latest->toMs() - latest->fromMs(),
+                            isLowerBound ? Figure::Bound::AtLeast : Figure::Bound::About};
+        return PastEvent{titleWithLength(title, length), latest->toMs()};
     }
     UnreadSum sum;
     for (const UnreadPeriod& period : periods) {

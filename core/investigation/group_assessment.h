@@ -31,10 +31,10 @@ struct GroupHealth {
     std::vector<SilentMember> silentMembers = {};   // the longest silent first
     std::int64_t silentMs = -1;                     // of that one
     std::int64_t rebalancingMs = -1;                // -1: it is in no long rebalance
-    std::string cause = {};  // what its ongoing problems share: "crash loop on payments-7"; empty: nothing
-    bool commitsOnly = false;                       // see LagStatus
-    bool isStale = false;                           // it cannot be read now, and this is its last assessment
-    bool lacksPast = false;                         // its earlier records are not read
+    std::string cause = {};    // what its ongoing problems share: "crash loop on payments-7"; empty: nothing
+    bool commitsOnly = false;  // see LagStatus
+    bool isStale = false;      // it cannot be read now, and this is its last assessment
+    bool lacksPast = false;    // its earlier records are not read
 
     bool operator==(const GroupHealth&) const = default;
     bool hasProblem() const;  // at present; a task that restores is listed with those, but is none

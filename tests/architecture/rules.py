@@ -14,7 +14,7 @@ core/security core/security/tls
 core/exchange/brokers core/exchange/document core/exchange core/exchange/connection core/exchange/summary core/exchange/recording
 core/capture/packets core/capture/streams core/capture/log_lines core/capture core/capture/identify
 core/groups/events core/groups/sources core/groups/timeline core/groups/folding core/groups core/groups/offsets core/groups/lag
-    core/groups/assignors
+    core/groups/causes core/groups/assignors
 core/investigation/findings core/investigation/delivery core/investigation/detectors core/investigation/text_logs
     core/investigation/topic_files core/investigation
 core/requests/assertions core/requests/files core/requests/collections core/requests/tabs core/requests/conversations

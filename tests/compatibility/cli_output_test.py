@@ -41,6 +41,7 @@ CORRECTED = {
     "groups-watch-logs[32].events": [{}, {"from": "2026-12-28T20:41:02.137Z"}, {"from": "2026-12-28T20:40:24.037Z"}],
     "findings-outage": [{}, {}, {}, {"code": "COMMIT_REJECTED"}, {"code": "SESSION_TIMEOUT"}, {"code": "RECORDS_REPEATED"}],
     "groups-watch-lag[16].lag.partitions[0].writeRate": None,
+    "groups-watch-lag[16].status.events": 21,  # the record of a new group lists no members
 }
 API_VERSIONS_FRAME = "0000001b00120003000000010006726561646d65000564656d6f04312e3000"
 MISSING_PLUS_ONE = "--frame ApiVersionsResponse --version 4 0000001300000007000001001200000004000000000000"
@@ -239,6 +240,7 @@ TYPE_ONLY = {
 # These lists may gain elements at any position.
 GROWING = {"commands", "limits", "names", "options", "releases"}
 GROWING |= {"groups-watch-lag[16].lag.partitions"}  # earlier releases omitted those without a commit
+GROWING |= {"findings-segments"}  # and the note on partitions that were added
 
 
 def kind(value):

@@ -42,8 +42,11 @@ QString silenceSummary(const GroupHealth& health) {
 
 QString earlierSummary(const QString& title, std::int64_t ageMs) {
     constexpr std::int64_t kJustNowMs = 10'000;
-    return ageMs < kJustNowMs ? HealthTexts::tr("%1, just now").arg(title)
-                              : HealthTexts::tr("%1, %2 ago").arg(title, briefSpanText(ageMs));
+    constexpr std::int64_t kMinuteAgoMs = 60'000;
+    // "4 min, 59 s ago" would read as one duration.
+    const bool isAmbiguous = ageMs < kMinuteAgoMs && title.endsWith(QLatin1String(" min"));
+    return ageMs < kJustNowMs || isAmbiguous ? HealthTexts::tr("%1, just now").arg(title)
+                                             : HealthTexts::tr("%1, %2 ago").arg(title, briefSpanText(ageMs));
 }
 
 QString presentTitle(bool isLive, bool isPaused) {

@@ -50,8 +50,8 @@ struct GroupLag {
     std::shared_ptr<const std::vector<PartitionLag>> partitions;  // ascending; null: only the sum is known
     std::string problem;                                          // why not all is known; empty: it is
     std::shared_ptr<const LagStatus> status = {};                 // null: it was not judged
-    bool isInferred = false;                           // rebuilt from the commits and the timestamps in the logs
-    std::shared_ptr<const LagEpisodes> episodes = {};  // of the group, up to this reading or gap; null: none
+    bool isInferred = false;                            // rebuilt from the commits and the timestamps in the logs
+    std::shared_ptr<const LagEpisodes> episodes = {};   // of the group, up to this reading or gap; null: none
     std::shared_ptr<const OddRecords> oddRecords = {};  // likewise
     // The last reading with a verdict, while a gap leaves that verdict open; else null.
     std::shared_ptr<const GroupLag> beforeGap = {};

@@ -78,6 +78,11 @@ void concludeTrend(const std::vector<RateWindow>& windows, LagTrend& trend) {
     trend.keepsUp = windows.front().shrinks() || (!grows && windows.back().holds());
 }
 
+bool standsStill(std::span<const OffsetSeries* const> series, std::int64_t nowMs) {
+    const auto rise = riseSince(series, nowMs - kMediumWindowMs, nowMs);
+    return rise && rise->total == 0 && nowMs - rise->fromMs >= kMediumWindowMs;
+}
+
 // A client without a prefetch thread sees the log end only when it has worked off its previous fetch.
 bool fetchesRarely(const ProgressSeries* series) {
     return series->hasFetchedEnds && series->ends.last().slackMs >= kMinMeasuredMs;
@@ -154,6 +159,11 @@ LagTrend measureTrend(std::span<const ProgressSeries* const> partitions, std::in
         }
     }
     concludeTrend(windows, trend);
+    // A long window still has the rates of a topic that has fallen quiet.
+    if (standsStill(ends, nowMs)) {
+        trend.written = 0;
+        trend.read = standsStill(commits, nowMs) ? 0 : trend.read;
+    }
     return trend;
 }
 

@@ -81,7 +81,7 @@ struct GroupHistory {
     std::int64_t firstReadingMs = -1;
     std::optional<std::int64_t> clockAheadMs = {};  // at the latest verdict that knew it
     std::int64_t heldUntilMs = -1;  // the last reading in which a transaction had held a commit for long
-    std::shared_ptr<const LagEpisodes> episodes = {};  // null: none
+    std::shared_ptr<const LagEpisodes> episodes = {};   // null: none
     std::shared_ptr<const OddRecords> oddRecords = {};  // also the inspections that found nothing; null: none
     // The topics in which the group commits off by one, with their `tail` (see CommitEvidence).
     std::map<std::string, std::int64_t> offByOneTopics = {};

@@ -20,7 +20,7 @@ constexpr std::size_t kMinSizeDifference = 100;
 constexpr std::size_t kMaxInspectedRecords = 10'000;
 constexpr std::size_t kMaxOddShare = 10;            // a format that more than one in so many records have is usual
 constexpr std::int64_t kMaxUncommittedMs = 60'000;  // between the timestamps of records that one commit covers
-constexpr std::size_t kSchemaPrefixSize = 5;  // a zero byte and the schema id
+constexpr std::size_t kSchemaPrefixSize = 5;        // a zero byte and the schema id
 constexpr std::string_view kInvalidJson = "not valid JSON";
 
 struct ValueShape {
@@ -101,7 +101,7 @@ OddRecord firstOddValue(const std::vector<ValueShape>& values) {
     }
     std::vector<ValueShape> rest = values;
     const auto largest = std::ranges::max_element(rest, {}, &ValueShape::size);
-    const ValueShape value = *largest;
+    const ValueShape value = std::move(*largest);
     rest.erase(largest);
     std::string oddity = oddityOf(value, rest);
     return oddity.empty() ? OddRecord() : OddRecord{.offset = value.offset, .oddity = std::move(oddity)};

@@ -7,7 +7,7 @@
 namespace brokerscope {
 
 inline constexpr std::size_t kMinLoopLifetimes = 5;
-inline constexpr std::int64_t kMinJobPeriodMs = 55'000;  // cron starts a job at most once a minute
+inline constexpr std::int64_t kMinJobPeriodMs = 55'000;      // cron starts a job at most once a minute
 inline constexpr std::int64_t kMaxRestartDelayMs = 330'000;  // Kubernetes backs off for up to five minutes
 inline constexpr std::int64_t kDefaultSessionMs = 45'000;
 

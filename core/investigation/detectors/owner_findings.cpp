@@ -1,7 +1,7 @@
 #include "core/investigation/detectors/owner_findings.h"
 
 #include "core/base/saturated.h"
-#include "core/groups/lag/member_progress.h"
+#include "core/groups/causes/member_progress.h"
 
 #include <fmt/format.h>
 

@@ -1,7 +1,7 @@
 #include "core/investigation/detectors/restart_findings.h"
 
 #include "core/base/strings/rounded_duration.h"
-#include "core/groups/lag/fatal_partition.h"
+#include "core/groups/causes/fatal_partition.h"
 #include "core/groups/lag/progress_verdicts.h"
 #include "core/groups/timeline/shared_host.h"
 #include "core/investigation/detectors/lag_findings.h"

@@ -1,8 +1,8 @@
 #include "core/text/groups/cause_events.h"
 
-#include "core/groups/lag/fatal_partition.h"
+#include "core/groups/causes/fatal_partition.h"
+#include "core/groups/causes/member_progress.h"
 #include "core/groups/lag/group_activity.h"
-#include "core/groups/lag/member_progress.h"
 
 #include <fmt/format.h>
 

@@ -27,6 +27,9 @@ GroupsSourceBar::GroupsSourceBar(QWidget* parent)
     , m_stop(new QAction(this))
     , m_metered(new QAction(tr("Metered connection"), this)) {
     m_metered->setCheckable(true);
+    m_metered->setToolTip(
+        tr("Read only a little of the past, and start no watch for starred groups. Saved with the profile."));
+    connect(m_metered, &QAction::toggled, this, &GroupsSourceBar::showButtons);
     connect(m_record, &QPushButton::clicked, this, &GroupsSourceBar::recordWanted);
     connect(m_reset, &QAction::triggered, this, &GroupsSourceBar::resetRequested);
     auto* layout = new QVBoxLayout(this);
@@ -132,7 +135,8 @@ void GroupsSourceBar::showButtons() {
         action->setVisible(isLive);
     }
     m_state->setVisible(isLive);
-    m_state->setText((m_isWatching ? tr("Live · %1") : tr("Paused · %1"))
+    const QString running = m_metered->isChecked() ? tr("Metered · %1") : tr("Live · %1");
+    m_state->setText((m_isWatching ? running : tr("Paused · %1"))
                          .arg(m_historyState.isEmpty() ? m_history->title() : m_historyState));
     m_allHistory->setVisible(isLive && m_isWatching && !m_allHistory->text().isEmpty());
 }

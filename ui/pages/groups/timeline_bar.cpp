@@ -80,6 +80,7 @@ void TimelineBar::addSpans(const GroupsSourceBar& source) {
     m_span->setMinimumWidth(m_span->sizeHint().width());
     m_span->setToolTip(tr("Time range, history and polling"));
     QMenu* menu = m_span->menu();
+    menu->setToolTipsVisible(true);
     menu->addAction(tr("Fit all\tA"), this, [this] { Q_EMIT spanWanted(0); });
     for (const std::int64_t ms : {kMinuteMs, 5 * kMinuteMs, 30 * kMinuteMs, 60 * kMinuteMs}) {
         menu->addAction(spanText(ms), this, [this, ms] { Q_EMIT spanWanted(ms); });

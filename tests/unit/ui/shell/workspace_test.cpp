@@ -397,7 +397,7 @@ TEST_F(OneWorkspace, AViewOfVersion11Opens) {
 }
 
 TEST_F(OneWorkspace, EachMemberHasItsRateAndLag) {
-    openTimelines(m_window, {inProject("tests/proxy/scenarios/on-call-day.bsrec.xz")});
+    openTimelines(m_window, {inProject("tests/proxy/scenarios/scene-on-call-day.bsrec.xz")});
     m_workspace.go({Page::Groups, {QStringLiteral("catalog.image-resizer")}});
     ASSERT_TRUE(m_groups.now() != nullptr);
     QStringList rows;

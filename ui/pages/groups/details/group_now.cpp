@@ -320,9 +320,10 @@ LaneStatus GroupNow::ofGroup(std::int64_t nowMs) const {
         return {{tr("rebalancing for %1").arg(elapsedSince(latest.fromMs, nowMs)), state},
                 isLong ? StatusKind::Warning : StatusKind::Neutral};
     }
-    // Records and polls describe an empty group differently.
+    // Records and polls describe the same state differently.
     std::size_t first = states.size() - 1;
-    while (last.state == "Empty" && first > 0 && states[first - 1].state == last.state) {
+    const std::int64_t settledMs = last.state == "Empty" ? 0 : m_timeline->rebalances.back().span.toMs;
+    while (first > 0 && states[first - 1].state == last.state && states[first].span.fromMs > settledMs) {
         --first;
     }
     return {{tr("%1 for %2").arg(state, elapsedSince(states[first].span.fromMs, nowMs)), state}};

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/groups/lag/member_progress.h"
+#include "core/groups/causes/member_progress.h"
 #include "core/groups/timeline/group_tasks.h"
 #include "core/groups/timeline/timeline_snapshot.h"
 #include "core/investigation/findings/finding.h"

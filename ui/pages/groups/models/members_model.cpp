@@ -76,6 +76,9 @@ MembersModel::MembersModel(QObject* parent) : ColumnModel(parent) {
         return intervalOf(row).epoch < 0 ? unknown : grouped(intervalOf(row).epoch);
     });
     addTextColumn("state", tr("State"), [this](const auto& row) {
+        if (m_slow.contains(row.member)) {
+            return tr("slow");
+        }
         return memberState(m_timeline->type, intervalOf(row), targetDifference(row.member, intervalOf(row)));
     });
     addNumberColumn("partitions", tr("Partitions"), [this, unknown](const auto& row) {
@@ -119,6 +122,8 @@ void MembersModel::show(const SharedTimeline& timeline, std::int64_t timeMs, con
     }
     m_verdicts = lag.status;
     m_progress = memberProgress(lag);
+    const auto cause = timeline != nullptr ? growthCause(*timeline, lag) : std::nullopt;
+    m_slow = cause && cause->isSlow ? cause->owner.members : std::set<MemberIndex>();
     std::vector<MemberAt> rows = timeline != nullptr ? membersAt(*timeline, timeMs) : std::vector<MemberAt>();
     const bool stays = !rows.empty() && std::ranges::equal(rows, m_rows, {}, &MemberAt::member, &MemberAt::member);
     if (!stays) {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/groups/lag/member_progress.h"
+#include "core/groups/causes/member_progress.h"
 #include "core/groups/timeline/group_moment.h"
 #include "ui/models/base/column_model.h"
 
@@ -52,6 +52,7 @@ private:
     std::vector<MemberAt> m_rows;
     std::shared_ptr<const LagStatus> m_verdicts;
     std::map<std::string, MemberProgress> m_progress;  // by member id
+    std::set<MemberIndex> m_slow;
 };
 
 }  // namespace brokerscope

@@ -4,6 +4,7 @@
 #include "ui/pages/groups/stars/group_stars.h"
 
 #include <QActionGroup>
+#include <QTime>
 
 namespace brokerscope {
 namespace {
@@ -20,7 +21,9 @@ GroupAlerts::GroupAlerts(PageContext& context, const GroupStars& stars)
     }
     m_clock.start();
     m_timer.callOnTimeout(this, &GroupAlerts::check);
-    connect(m_notifier, &GroupNotifier::notified, &context.status, &StatusLine::setPath);
+    connect(m_notifier, &GroupNotifier::notified, &context.status, [status = &context.status](const QString& message) {
+        status->setPath(QTime::currentTime().toString(Qt::ISODate) + QStringLiteral(" · ") + message);
+    });
     connect(&context.session, &ClusterSession::replaced, this, [this] { m_changes = {}; });
 }
 

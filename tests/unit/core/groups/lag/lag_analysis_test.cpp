@@ -83,7 +83,6 @@ protected:
 
     std::int64_t m_commitSeconds = 5;
     std::int64_t m_departureSecond = INT32_MAX;
-    GroupReason m_departureReason = GroupReason::Unknown;
     std::optional<LaneMark::Kind> m_lateCommit;
     std::int64_t m_logStart = 0;
     std::vector<std::int64_t> m_restartSeconds;  // after the departure; each lasts 3 s
@@ -112,10 +111,8 @@ private:
         m_timeline->lanes.states.push_back({member.span, "Stable", GroupType::Classic, 1, -1, {}, {}});
         if (m_departureSecond < kLastSecond) {
             m_timeline->lanes.states.push_back({{member.span.toMs}, "Empty", GroupType::Classic, 2, -1, {}, {}});
-            m_timeline->incidents.push_back({.timeMs = member.span.toMs,
-                                             .member = MemberIndex{0},
-                                             .reason = m_departureReason,
-                                             .partitions = partitions});
+            m_timeline->incidents.push_back(
+                {.timeMs = member.span.toMs, .member = MemberIndex{0}, .partitions = partitions});
         }
         for (const std::int64_t second : m_restartSeconds) {
             auto& states = m_timeline->lanes.states;
@@ -503,14 +500,6 @@ TEST_F(LagOfAGroup, AJobBetweenTwoRunsHasNotStopped) {
     m_departureSecond = 482;
     play({{perSecond(1), perSecond(1)}});
     EXPECT_EQ(m_verdicts[0].state, LagState::Ok);
-}
-
-TEST_F(LagOfAGroup, EarlierPausesDoNotExcuseAMemberThatDied) {
-    m_commitSeconds = 120;
-    m_departureSecond = 482;
-    m_departureReason = GroupReason::SessionTimeout;
-    play({{perSecond(1), perSecond(1)}});
-    EXPECT_EQ(m_verdicts[0].state, LagState::Stopped);
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "core/groups/lag/group_activity.h"
 #include "core/groups/lag/lag_analysis.h"
 #include "core/groups/lag/lag_episodes.h"
+#include "core/groups/lag/lag_trend.h"
 #include "core/investigation/detectors/finding_analysis.h"
 #include "tests/unit/core/groups/group_story.h"
 
@@ -27,9 +28,9 @@ protected:
     int between(int min, int max) { return min + static_cast<int>(m_random() % static_cast<unsigned>(max - min + 1)); }
     std::int64_t nowMs() const { return kFirstMs + (m_second * 1'000); }
 
-    void stop() {
+    void stop(GroupReason reason = GroupReason::Unknown) {
         ++m_epoch;
-        m_story.at(nowMs() + 100).gone(std::exchange(m_member, {})).group("Empty", m_epoch, m_epoch);
+        m_story.at(nowMs() + 100).gone(std::exchange(m_member, {}), reason).group("Empty", m_epoch, m_epoch);
     }
 
     void restart() {
@@ -221,6 +222,19 @@ TEST_P(WatchedLag, AGrowthHasItsStartAndContinuesAcrossAGap) {
     EXPECT_THAT(findings(), ElementsAre("warning LAG_GROWING"));
 }
 
+TEST_P(WatchedLag, EarlierPausesDoNotExcuseAMemberThatDied) {
+    for (int pause = 0; pause < 3; ++pause) {
+        stop(GroupReason::Left);
+        run(between(200, 220));
+        EXPECT_EQ(m_worst.back(), pause < 2 ? LagState::Stopped : LagState::Ok);
+        restart();
+        run(between(200, 240));
+    }
+    stop(GroupReason::SessionTimeout);
+    run(80);
+    EXPECT_EQ(m_worst.back(), LagState::Stopped);
+}
+
 INSTANTIATE_TEST_SUITE_P(Seeds, WatchedLag, ::testing::Range(1U, 13U));
 
 TEST(LagEpisodes, ANewPartitionThatSoonGetsAnOwnerLeavesNone) {
@@ -252,6 +266,17 @@ TEST(LagEpisodes, BeyondTheLimitTheOldestAreCounted) {
     }
     EXPECT_EQ(lag.episodes->list.size(), LagEpisodes::kMaxEpisodes);
     EXPECT_EQ(lag.episodes->omitted, 5U);
+}
+
+TEST(LagTrend, TheRatesOfATopicThatHasFallenQuietAreZero) {
+    ProgressSeries series{.measuredSinceMs = 0};
+    for (std::int64_t second = 0; second <= 600; second += 5) {
+        series.ends.addSample(second * 1'000, 2 * std::min<std::int64_t>(second, 490));
+        series.commits.addSample(second * 1'000, 2 * std::min<std::int64_t>(second, 490));
+    }
+    const LagTrend trend = measureTrend(std::array<const ProgressSeries*, 1>{&series}, 0, 600'000);
+    EXPECT_EQ(trend.written, 0);
+    EXPECT_EQ(trend.read, 0);
 }
 
 TEST(LagEpisode, ALongStallIsNotAttributedToPartitionsThatStalledBriefly) {

@@ -1,4 +1,4 @@
-#include "core/groups/lag/member_progress.h"
+#include "core/groups/causes/member_progress.h"
 
 #include "core/base/saturated.h"
 #include "core/groups/lag/partial_lag.h"

@@ -1,4 +1,4 @@
-#include "core/groups/lag/fatal_partition.h"
+#include "core/groups/causes/fatal_partition.h"
 
 #include "core/base/strings/rounded_duration.h"
 #include "core/groups/lag/progress_verdicts.h"
