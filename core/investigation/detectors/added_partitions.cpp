@@ -78,7 +78,7 @@ bool reportLoggedStart(const TimelineSnapshot& timeline, const PartitionLane& la
 
 void reportAddedPartitions(const TimelineSnapshot& timeline, const FetchedPartitions& fetched, const GroupLag& lag,
                            FindingTallies& tallies) {
-    // Kafka Streams starts at the beginning unless it is told otherwise, and so do share groups in a new partition.
+    // Kafka Streams starts at the beginning by default, and so do share groups in a new partition.
     if (timeline.type == GroupType::Share || timeline.type == GroupType::Streams ||
         std::ranges::count(timeline.lanes.states, "stream", &StateInterval::assignor) > 0) {
         return;

@@ -12,10 +12,10 @@ namespace brokerscope {
 // What a GroupWatch has read so far, and what it cannot read. A value.
 struct GroupWatchStatus {
     std::uint64_t requests = 0;  // of the poll, since the start
-    std::uint64_t lost = 0;      // its answers that were not read in time and dropped
+    std::uint64_t lost = 0;      // its responses that were not read in time and dropped
     std::uint64_t records = 0;
     std::int32_t offsetsPartitions = 0;  // of __consumer_offsets; 0: not known yet
-    bool isListed = false;               // a broker has told which groups it has, be it none
+    bool isListed = false;               // a broker has listed its groups, even if it has none
     bool isTopicRefused = false;         // the user may not read it
     bool isCatchingUp = false;           // events are of the past: the present must not be folded yet
     std::string recordsProblem;          // why not all records are read; empty: they are, or are not wanted
