@@ -24,11 +24,12 @@ struct FatalPartition {
 };
 
 // Of the run of rebalances at that position. Nothing: it is no loop, or the evidence singles out no partition.
-// `lag` is the latest reading, a gap, or empty.
+// `lag` is the latest reading, a gap, or empty. Any thread.
 std::optional<FatalPartition> fatalPartition(const TimelineSnapshot& timeline, std::size_t position,
                                              const GroupLag& lag);
 
-// The stalls that overlap that period for at least half as long as any does, the longest first.
+// The stalls that overlap that period (ms since 1970) for at least half as long as any does, the longest first. They
+// point into the episodes of `lag`.
 std::vector<const LagEpisode::Part*> stallsThroughout(const GroupLag& lag, std::int64_t fromMs, std::int64_t toMs);
 
 }  // namespace brokerscope

@@ -128,7 +128,7 @@ private:
     std::int64_t m_startNs = 0;
     std::int64_t m_wakeNs = 0;  // of the last Wake
     std::int64_t m_followIntervalNs = 0;
-    int m_unknownTopic = 0;  // answers in a row
+    int m_unknownTopic = 0;  // responses in a row
     bool m_hasRoom = true;
     bool m_isStopped = false;
     bool m_isOver = false;
