@@ -4,7 +4,7 @@
 FOLDERS = """
 core/base core/base/strings core/base/files core/base/notation
 core/schema/definitions core/schema/overlays core/schema
-core/value/draft core/value core/value/diff core/value/filter core/value/json_edits
+core/value/draft core/value core/value/filter core/value/json_edits
 core/codec
 core/records/compression core/records core/records/writing
 core/payloads/formats core/payloads
@@ -12,6 +12,7 @@ core/storage/files core/storage/layouts core/storage/state core/storage/consumer
     core/storage/cluster_metadata core/storage/history
 core/security core/security/tls
 core/exchange/brokers core/exchange/document core/exchange core/exchange/connection core/exchange/summary core/exchange/recording
+    core/exchange/comparison
 core/capture/packets core/capture/streams core/capture/log_lines core/capture core/capture/identify
 core/groups/events core/groups/sources core/groups/timeline core/groups/folding core/groups core/groups/offsets core/groups/lag
     core/groups/causes core/groups/assignors
@@ -39,7 +40,8 @@ ui/pages/cluster ui/pages/compose/collections ui/pages/compose/history ui/pages/
     ui/pages/groups/drawing ui/pages/groups/timeline
     ui/pages/groups/overview ui/pages/groups/details ui/pages/groups/stars ui/pages/groups
     ui/pages/proxy ui/pages/reference ui/pages/topics/models
-    ui/pages/topics/ruler ui/pages/topics/state ui/pages/topics/overview ui/pages/topics ui/pages/traffic/models ui/pages/traffic
+    ui/pages/topics/ruler ui/pages/topics/state ui/pages/topics/overview ui/pages/topics ui/pages/traffic/models
+    ui/pages/traffic/comparison ui/pages/traffic
 ui/shell
 ui/pictures
 app/gui

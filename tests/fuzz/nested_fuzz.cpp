@@ -1,3 +1,4 @@
+#include "core/exchange/comparison/message_comparison.h"
 #include "core/exchange/document/document.h"
 #include "core/text/nested_view.h"
 #include "core/text/topic_record_text.h"
@@ -37,6 +38,28 @@ void openAll(Document& document, const DocumentPart& part, const NodeRef& node) 
     }
 }
 
+// Compares a message with a copy in which one byte is changed.
+void compareWithChanged(Document& document, const DocumentContext& context) {
+    const ValueTree& tree = *document.root().tree;
+    ByteBuffer bytes = *tree.bytes;
+    if (bytes.empty()) {
+        return;
+    }
+    bytes[bytes.back() % bytes.size()] ^= 1U;
+    Document changed(decodeMessage(tree.layouts.back(), std::make_shared<const ByteBuffer>(bytes), context.limits),
+                     context);
+    const auto sideOf = [](Document& side) {
+        return ComparedSide{.message = &side.root(), .open = [&side](const DocumentPart& part, const NodeRef& node) {
+                                return side.open(part, node);
+                            }};
+    };
+    const MessageComparison comparison = compareMessages(sideOf(document), sideOf(changed), {.maxParts = 100});
+    for (const ComparedField& field : comparison.fields) {
+        check(field.sides[0].bytes.end() <= document.bytes(field.sides[0].bytes.buffer).size());
+        check(field.sides[1].bytes.end() <= changed.bytes(field.sides[1].bytes.buffer).size());
+    }
+}
+
 void readMessage(std::size_t which, ByteView bytes) {
     // Every version of the messages that have such fields.
     static const auto layouts = [] {
@@ -62,6 +85,7 @@ void readMessage(std::size_t which, ByteView bytes) {
     };
     Document document(tree, context);
     openAll(document, document.root(), NodeRef::root(tree));
+    compareWithChanged(document, context);
     const NestedOpener opener(SchemaRegistry::embedded(), {}, limits);
     std::vector<Diagnostic> remarks;
     toNestedJson(NodeRef::root(tree), {&opener, context.nested}, {}, remarks);

@@ -81,9 +81,9 @@ TEST_F(ViewsOfAnAnswer, ItIsComparedWithTheOneBeforeAndTimed) {
     const auto* comparison = m_inspector.findChild<ComparisonView*>();
     ASSERT_TRUE(comparison != nullptr && waitUntil([&] { return !comparison->isComparing(); }));
     const ComparisonModel& model = comparison->model();
-    EXPECT_FALSE(
-        model.match(model.index(0, ComparisonModel::AfterColumn), Qt::DisplayRole, QStringLiteral("compact string"))
-            .isEmpty());
+    EXPECT_TRUE(std::ranges::any_of(model.leaves(), [](const QModelIndex& row) {
+        return row.siblingAtColumn(ComparisonModel::RightColumn).data() == QStringLiteral("compact string");
+    }));
     ASSERT_TRUE(clickLast(m_inspector, QStringLiteral("Compare bytes")));
     EXPECT_TRUE(m_window.comparison().windowTitle().startsWith(u"Metadata v8"));
 

@@ -52,11 +52,11 @@ protected:
         return bar.answer().toStdString();
     }
     QStringList comparedFields() {
-        const QAbstractItemModel& rows = m_window.comparison().view().model();
+        const ComparisonModel& rows = m_window.comparison().view().model();
         waitUntil([&] { return rows.rowCount() > 0; });
         QStringList fields;
-        for (int row = 0; row < rows.rowCount(); ++row) {
-            fields.append(rows.index(row, ComparisonModel::FieldColumn).data().toString());
+        for (const QModelIndex& row : rows.leaves()) {
+            fields.append(row.data().toString());
         }
         return fields;
     }
@@ -111,7 +111,7 @@ TEST_F(Inspecting, TheRequestIsMeantWhereTheKeyboardIsInItsBytes) {
     press(Qt::Key_M);
     m_window.compose().setVersion(9);
     press(Qt::Key_M, Qt::ShiftModifier);
-    EXPECT_TRUE(comparedFields().contains(QStringLiteral("header.requestApiVersion")));
+    EXPECT_TRUE(comparedFields().contains(QStringLiteral("Version")));
 }
 
 TEST_F(Inspecting, WhatAVersionChangesInTheBytesIsMarkedUntilTheNextEdit) {
@@ -145,7 +145,7 @@ TEST_F(Inspecting, TheAnswersOfTwoVersionsAreCompared) {
     press(Qt::Key_Right);
     ASSERT_EQ(sendAndWait()->apiVersion, 13);
     press(Qt::Key_M, Qt::ShiftModifier);
-    EXPECT_TRUE(comparedFields().contains(QStringLiteral("errorCode"))) << "which version 13 has added";
+    EXPECT_TRUE(comparedFields().contains(QStringLiteral("ErrorCode"))) << "which version 13 has added";
 }
 
 // Results come by the event loop, which does not run between asking and cancelling.
@@ -164,7 +164,7 @@ TEST_F(Inspecting, ComparingAndCountingAreCancelledFromTheStatusLine) {
     ComparisonView& comparison = m_window.comparison().view();
     comparison.compare({{}, m_request.bytes().document()}, {{}, m_answer.document()});
     EXPECT_TRUE(cancel(u"comparing"));
-    EXPECT_TRUE(comparison.facts().endsWith(u"cancelled"));
+    EXPECT_FALSE(comparison.isComparing());
     EXPECT_EQ(comparison.model().rowCount(), 0);
 
     m_window.traffic().tools().showStatistics();

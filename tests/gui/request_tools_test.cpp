@@ -170,10 +170,10 @@ TEST_F(ToolsOfARequest, AllVersionsAreSentAndCompared) {
     ASSERT_TRUE(waitUntil([&] { return !window.comparison().isComparing(); }));
     QString differences;
     const ComparisonModel& model = window.comparison().model();
-    for (int cell = 0; cell < model.rowCount() * model.columnCount(); ++cell) {
-        differences += model.index(cell / model.columnCount(), cell % model.columnCount()).data().toString();
+    for (const QModelIndex& row : model.leaves()) {
+        differences += row.data().toString();
     }
-    EXPECT_THAT(differences.toStdString(), ::testing::HasSubstr("throttleTimeMs"));
+    EXPECT_THAT(differences.toStdString(), ::testing::HasSubstr("ThrottleTimeMs"));
 }
 
 TEST_F(ToolsOfARequest, RepeatsAreDrawnAndEndWithTheirCluster) {

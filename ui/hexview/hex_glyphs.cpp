@@ -56,6 +56,13 @@ void HexGlyphs::addCharacter(const QRect& cell, std::uint8_t byte) {
     add(printable ? m_loud : m_quiet, printable ? static_cast<char>(byte) : '.', cell.left(), cell);
 }
 
+void HexGlyphs::addDimmed(const QRect& digits, const QRect& character, std::uint8_t byte) {
+    add(m_dimmed, Digits[byte >> 4], digits.left(), digits);
+    add(m_dimmed, Digits[byte & 0xf], digits.left() + m_advance, digits);
+    const bool printable = byte >= FirstPrintable && byte <= LastPrintable;
+    add(m_dimmed, printable ? static_cast<char>(byte) : '.', character.left(), character);
+}
+
 void HexGlyphs::addHidden(const QRect& cell, int characters) {
     for (int at = 0; at < characters; ++at) {
         add(m_quiet, '*', cell.left() + at * m_advance, cell);
@@ -71,7 +78,8 @@ void HexGlyphs::draw(QPainter& painter, const Layer& layer, const QColor& colour
     painter.drawGlyphRun(QPointF(), run);
 }
 
-void HexGlyphs::paint(QPainter& painter, const QColor& loud, const QColor& quiet) const {
+void HexGlyphs::paint(QPainter& painter, const QColor& loud, const QColor& quiet, const QColor& dimmed) const {
+    draw(painter, m_dimmed, dimmed);
     draw(painter, m_quiet, quiet);
     draw(painter, m_loud, loud);
 }

@@ -27,7 +27,10 @@ public:
     // "*" for each of the characters of a cell that has `characters` of them, in the second colour.
     void addHidden(const QRect& cell, int characters);
 
-    void paint(QPainter& painter, const QColor& loud, const QColor& quiet) const;
+    // Digits and character of a byte in the third colour.
+    void addDimmed(const QRect& digits, const QRect& character, std::uint8_t byte);
+
+    void paint(QPainter& painter, const QColor& loud, const QColor& quiet, const QColor& dimmed) const;
 
 private:
     struct Layer {
@@ -44,6 +47,7 @@ private:
     std::array<quint32, 128> m_glyphOf{};
     Layer m_loud;
     Layer m_quiet;
+    Layer m_dimmed;
 };
 
 }  // namespace brokerscope

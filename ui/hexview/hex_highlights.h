@@ -17,6 +17,8 @@ enum class HexKind : std::uint8_t {
     Tags,          // the count of a tagged section, tag numbers and sizes: tinted, line above
     Gap,           // bytes that nobody decoded: hatched
     SizePrefix,    // the size of a frame or batch: dashed box
+    Plain,         // in a comparison, bytes that differ: no tint
+    Dimmed,        // in a comparison, all others: faint digits
 };
 
 // One run. `field` names what it belongs to: neighbours with the same field are drawn as one block, and are hovered

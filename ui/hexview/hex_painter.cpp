@@ -15,6 +15,7 @@ namespace brokerscope {
 namespace {
 
 constexpr float kVeil = 0.10F;
+constexpr qreal kDimmedStrength = 0.6;
 constexpr qreal kFlag = 6;  // pixels
 constexpr std::uint64_t kDecimal = 10;
 constexpr std::uint64_t kHexadecimal = 16;
@@ -144,7 +145,12 @@ void collectRow(HexGlyphs& glyphs, const HexScene& scene, std::uint64_t row) {
             runs = runs.subspan(1);
         }
         const HexHighlight* run = runs.empty() || runs.front().offset > at ? nullptr : &runs.front();
-        collectByte(glyphs, scene, at, isQuiet(scene, run, at));
+        if (run != nullptr && run->kind == HexKind::Dimmed && !scene.highlights.hides(at)) {
+            glyphs.addDimmed(geometry.cell(at, HexColumn::Bytes, scene.firstRow),
+                             geometry.cell(at, HexColumn::Text, scene.firstRow), scene.bytes[at]);
+        } else {
+            collectByte(glyphs, scene, at, isQuiet(scene, run, at));
+        }
     }
 }
 
@@ -176,7 +182,9 @@ void paintHex(QPainter& painter, const HexScene& scene) {
     for (int row = 0; row < scene.rows; ++row) {
         collectRow(glyphs, scene, scene.firstRow + static_cast<unsigned>(row));
     }
-    glyphs.paint(painter, scene.palette.text, scene.palette.muted);
+    const Palette& palette = scene.palette;
+    glyphs.paint(painter, palette.text, palette.muted,
+                 palette.isHighContrast ? palette.muted : palette.blend(palette.muted, kDimmedStrength));
     paintCursor(painter, scene);
     paintFrames(painter, scene);
     paintBookmarks(painter, scene);

@@ -175,6 +175,8 @@ void paintDecoration(QPainter& painter, const HexScene& scene, const RowPiece& p
         }
         case HexKind::Value:
         case HexKind::Gap:
+        case HexKind::Plain:
+        case HexKind::Dimmed:
             break;
     }
 }

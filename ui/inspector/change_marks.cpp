@@ -1,16 +1,22 @@
 #include "ui/inspector/change_marks.h"
 
+#include "core/exchange/comparison/message_comparison.h"
+
 #include <algorithm>
 
 namespace brokerscope {
 
-std::vector<ByteSpan> changedBytes(const TreeDifferences& found, ByteSpan TreeDifference::*side) {
+std::vector<ByteSpan> changedBytes(const std::shared_ptr<const ValueTree>& before,
+                                   const std::shared_ptr<const ValueTree>& after, const CancelToken& cancel) {
+    DocumentPart left;
+    DocumentPart right;
+    left.tree = before;
+    right.tree = after;
+    const MessageComparison comparison = compareMessages({.message = &left}, {.message = &right}, {.cancel = cancel});
     std::vector<ByteSpan> spans;
-    for (const auto* kind : {&found.differences, &found.encodings}) {
-        for (const TreeDifference& one : *kind) {
-            if ((one.*side).length > 0) {
-                spans.push_back(one.*side);
-            }
+    for (const ComparedField& field : comparison.fields) {
+        if (field.verdict != ComparedField::Verdict::Equal && field.sides[1].bytes.length > 0) {
+            spans.push_back(field.sides[1].bytes);
         }
     }
     std::ranges::sort(spans, {}, &ByteSpan::offset);

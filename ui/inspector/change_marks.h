@@ -1,13 +1,16 @@
 #pragma once
 
-#include "core/value/diff/tree_difference.h"
+#include "core/base/cancel_token.h"
+#include "core/value/value_tree.h"
 
+#include <memory>
 #include <vector>
 
 namespace brokerscope {
 
-// The bytes of one side that differ, in what they say or how they say it, ascending and joined where they overlap or
-// touch.
-std::vector<ByteSpan> changedBytes(const TreeDifferences& found, ByteSpan TreeDifference::*side);
+// The bytes of `after` whose value or encoding is other than in `before`, ascending and joined where they overlap or
+// touch. Any thread.
+std::vector<ByteSpan> changedBytes(const std::shared_ptr<const ValueTree>& before,
+                                   const std::shared_ptr<const ValueTree>& after, const CancelToken& cancel = {});
 
 }  // namespace brokerscope

@@ -1,188 +1,219 @@
 #include "ui/inspector/comparison_view.h"
 
-#include "ui/hexview/hex_view.h"
-#include "ui/inspector/bytes_pane.h"
-#include "ui/inspector/change_marks.h"
+#include "ui/inspector/compared_bytes.h"
+#include "ui/inspector/comparison_tree.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/comparison_model.h"
 #include "ui/models/message/open_document.h"
-#include "ui/style/metrics.h"
 #include "ui/widgets/behaviour/job_board.h"
 #include "ui/widgets/behaviour/kept_sizes.h"
-#include "ui/widgets/tables/plain_table.h"
+#include "ui/widgets/empty_page.h"
 #include "ui/widgets/title_bar.h"
 
-#include <QScopedValueRollback>
+#include <QPushButton>
+#include <QShortcut>
 #include <QSplitter>
+#include <QStackedWidget>
 #include <QVBoxLayout>
 
 namespace brokerscope {
 namespace {
 
-constexpr int kDifferencesShare = 2;
-constexpr int kSidesShare = 3;
+enum ComparisonPage : std::uint8_t { RowsPage, NotePage };
 
-QFrame* framed(QWidget* contents) {
-    auto* frame = new QFrame;
-    frame->setFrameShape(QFrame::StyledPanel);
-    auto* layout = new QVBoxLayout(frame);
-    layout->setContentsMargins(1, 1, 1, 1);
-    layout->setSpacing(0);
-    layout->addWidget(contents);
-    return frame;
+QSplitter* evenSplitter(Qt::Orientation orientation, QWidget* first, QWidget* second) {
+    constexpr int kEqualShare = 10'000;  // pixels, which the splitter scales to its size
+    auto* splitter = new QSplitter(orientation);
+    splitter->setChildrenCollapsible(false);
+    splitter->addWidget(first);
+    splitter->addWidget(second);
+    splitter->setSizes({kEqualShare, kEqualShare});
+    return splitter;
+}
+
+std::vector<ByteSpan> differentBytes(const MessageComparison& comparison, std::size_t side) {
+    std::vector<ByteSpan> spans;
+    for (const ComparedField& field : comparison.fields) {
+        if (field.verdict == ComparedField::Verdict::Different) {
+            spans.push_back(field.sides[side].bytes);
+        }
+    }
+    return spans;
 }
 
 }  // namespace
 
-ComparisonView::ComparisonView(const SchemaRegistry& registry, QWidget* parent)
-    : QWidget(parent)
-    , m_model(new ComparisonModel(FieldTexts(registry), this))
-    , m_table(makePlainTable(*m_model, "differences", tr("Differences"), this))
-    , m_bar(new TitleBar(tr("Differences"), TitleBar::Height::Panel, this)) {
-    setUpTable();
-    growColumns(*m_table);
-    auto* above = new QWidget;
-    auto* aboveLayout = new QVBoxLayout(above);
-    aboveLayout->setContentsMargins(0, 0, 0, 0);
-    aboveLayout->setSpacing(0);
-    aboveLayout->addWidget(m_bar);
-    aboveLayout->addWidget(m_table, 1);
-    m_bytes = new QSplitter(Qt::Horizontal);
-    m_bytes->setChildrenCollapsible(false);
-    m_bytes->setHandleWidth(Metrics::Spacing);
-    keepSizes(*m_bytes, "comparisonView/bytes");
-    m_sides.resize(2);
-    for (Side& side : m_sides) {
-        m_bytes->addWidget(makeSide(side, registry));
-    }
-    auto* rows = new QSplitter(Qt::Vertical);
-    rows->setChildrenCollapsible(false);
-    rows->setHandleWidth(Metrics::Spacing);
-    rows->addWidget(framed(above));
-    rows->addWidget(m_bytes);
-    rows->setStretchFactor(0, kDifferencesShare);
-    rows->setStretchFactor(1, kSidesShare);
-    keepSizes(*rows, "comparisonView/rows");
+ComparisonView::ComparisonView(QWidget* parent)
+    : QFrame(parent)
+    , m_model(new ComparisonModel(this))
+    , m_tree(new ComparisonTree(*m_model))
+    , m_bar(new TitleBar)
+    , m_showEqual(new QPushButton(tr("Show equal fields")))
+    , m_pages(new QStackedWidget)
+    , m_note(new EmptyPage({}, {}, {}, {}))
+    , m_bytes{new ComparedBytes, new ComparedBytes} {
+    setFrameShape(QFrame::StyledPanel);
+    m_sides = evenSplitter(Qt::Vertical, m_bytes[0], m_bytes[1]);
+    QSplitter* columns = evenSplitter(Qt::Horizontal, m_tree, m_sides);
+    keepSizes(*columns, "comparisonView/columns");
+    m_pages->addWidget(columns);
+    m_pages->addWidget(m_note);
+    m_showEqual->setCheckable(true);
+    m_showEqual->setAutoDefault(false);
+    m_bar->addAfter(m_showEqual);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(rows);
+    layout->setSpacing(0);
+    layout->addWidget(m_bar);
+    layout->addWidget(m_pages, 1);
+    setFocusProxy(m_tree);
+
+    connect(m_showEqual, &QPushButton::toggled, this, &ComparisonView::start);
+    connect(m_tree->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &ComparisonView::markCurrentRow);
+    for (std::size_t side = 0; side < m_bytes.size(); ++side) {
+        connect(m_bytes[side], &ComparedBytes::pathHovered, this, &ComparisonView::pathHovered);
+        connect(m_bytes[side], &ComparedBytes::byteSelected, this,
+                [this, side](BufferId buffer, quint64 offset) { selectByte(side, buffer, offset); });
+    }
 }
 
-QWidget* ComparisonView::makeSide(Side& side, const SchemaRegistry& registry) {
-    const auto number = static_cast<std::size_t>(&side - m_sides.data());
-    side.link = std::make_unique<SelectionLink>();
-    side.bytes = new BytesPane(registry, *side.link, this);
-    side.bytes->hexView().setAccessibleName(number == 0 ? tr("Left bytes") : tr("Right bytes"));
-    connect(side.bytes, &BytesPane::pathHovered, this, &ComparisonView::pathHovered);
-    connect(side.link.get(), &SelectionLink::selectionChanged, this,
-            [this, number](const LinkedSelection& selection) { follow(number, selection); });
-    return framed(side.bytes);
-}
-
-void ComparisonView::setUpTable() {
-    m_table->setFrameShape(QFrame::NoFrame);
-    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &ComparisonView::showRow);
-}
-
-QString ComparisonView::facts() const {
-    return m_bar->facts();
+void ComparisonView::showNote(const QString& note) {
+    m_work.cancel();
+    tellJob(*this, {});
+    for (ComparedMessage& message : m_messages) {
+        if (message.document != nullptr) {
+            disconnect(message.document.get(), nullptr, this, nullptr);
+        }
+        message = {};
+    }
+    showRows(nullptr);
+    m_showEqual->setEnabled(false);
+    m_note->setNextStep(note);
+    m_pages->setCurrentIndex(note.isEmpty() ? RowsPage : NotePage);
 }
 
 void ComparisonView::compare(ComparedMessage left, ComparedMessage right) {
-    m_model->setDifferences(nullptr, nullptr, {});
-    // Without its bytes, the view is beside a request and narrow.
-    this->left().isVisibleTo(this) ? m_model->setTitles(left.title, right.title)
-                                   : m_model->setTitles(tr("Other"), tr("This"));
-    m_sides[0].message = std::move(left);
-    m_sides[1].message = std::move(right);
-    for (const Side& side : m_sides) {
-        side.bytes->setChanged({});
-        side.bytes->setDocument(side.message.document);
-        side.bytes->setTitle(side.message.title);
+    showNote({});
+    m_model->setTitles(left.title, right.title);
+    m_messages = {std::move(left), std::move(right)};
+    for (std::size_t side = 0; side < m_messages.size(); ++side) {
+        m_bytes[side]->setTitle(m_messages[side].title);
+        connect(m_messages[side].document.get(), &OpenDocument::secretsShown, this, &ComparisonView::followSecrets);
     }
-    m_bar->setFacts(tr("comparing…"));
-    tellJob(*this, tr("comparing messages"), [this] {
-        m_work.cancel();
-        tellJob(*this, {});
-        m_bar->setFacts(tr("comparison cancelled"));
-    });
-    m_work.start(
-        this,
-        [before = m_sides[0].message.document->message(), after = m_sides[1].message.document->message()](
-            const CancelToken& cancel) { return treeDifferences(NodeRef::root(before), NodeRef::root(after), cancel); },
-        [this](const TreeDifferences& found) { take(found); });
+    m_showEqual->setEnabled(true);
+    start();
 }
 
-void ComparisonView::take(TreeDifferences found) {
-    tellJob(*this, {});
-    std::erase_if(found.differences,
-                  [this](const TreeDifference& one) { return !m_passedOver.empty() && one.path == m_passedOver; });
-    const QString count = countText(found.differences.size(), tr("difference"), tr("differences"));
-    const QString said = found.differences.empty() ? tr("no differences")
-                         : found.isCut             ? tr("first %1").arg(count)
-                                                   : count;
-    const QString both = found.encodings.size() < kMostDifferences ? tr("%1 · %2 encoded differently")
-                                                                   : tr("%1 · %2 or more encoded differently");
-    m_bar->setFacts(found.encodings.empty() ? said : both.arg(said).arg(found.encodings.size()));
-    std::ranges::move(std::exchange(found.encodings, {}), std::back_inserter(found.differences));
-    m_sides[0].bytes->setChanged(changedBytes(found, &TreeDifference::beforeBytes));
-    m_sides[1].bytes->setChanged(changedBytes(found, &TreeDifference::afterBytes));
-    m_model->setDifferences(m_sides[0].message.document, m_sides[1].message.document, std::move(found));
-    step(false);
+void ComparisonView::start() {
+    if (m_messages[0].document == nullptr) {
+        return;
+    }
+    m_bar->setHeading(tr("Comparing…"));
+    tellJob(*this, tr("comparing messages"), [this] { showNote(tr("The comparison was cancelled.")); });
+    m_work.start(
+        this,
+        [copies = std::array{copyForComparison(*m_messages[0].document), copyForComparison(*m_messages[1].document)},
+         withEqual = m_showEqual->isChecked()](const CancelToken& cancel) {
+            return std::make_shared<const ComparisonRows>(compareDocuments(copies, withEqual, cancel));
+        },
+        [this](const std::shared_ptr<const ComparisonRows>& rows) {
+            tellJob(*this, {});
+            showRows(rows);
+            followSecrets();
+            step(false);
+        });
+}
+
+void ComparisonView::showRows(const std::shared_ptr<const ComparisonRows>& rows) {
+    m_model->setRows(rows);
+    for (std::size_t side = 0; side < m_bytes.size(); ++side) {
+        if (rows != nullptr) {
+            m_bytes[side]->setDocument(rows->documents[side], differentBytes(rows->comparison, side));
+        } else {
+            m_bytes[side]->setDocument(nullptr, {});
+        }
+    }
+    showSummary();
+}
+
+void ComparisonView::showSummary() {
+    const ComparisonRows* rows = m_model->rows();
+    if (rows == nullptr) {
+        m_bar->setHeading({});
+        m_bar->setFacts({});
+        return;
+    }
+    const MessageComparison& comparison = rows->comparison;
+    const bool hasOnlyExpected = rows->differenceCount == 0 && comparison.expectedCount > 0;
+    if (rows->differenceCount > 0) {
+        m_bar->setHeading(countText(rows->differenceCount, tr("difference"), tr("differences")));
+    } else {
+        m_bar->setHeading(hasOnlyExpected ? tr("Only expected differences") : tr("No differences"));
+    }
+    constexpr std::size_t kMax = MessageComparisonOptions::kMaxFields;
+    QStringList limits;
+    if (comparison.isCut) {
+        limits.append(tr("stopped after %1 differing fields").arg(grouped(kMax)));
+    }
+    if (comparison.isShallow) {
+        limits.append(tr("later records are compared as bytes"));
+    }
+    if (m_showEqual->isChecked() && comparison.equalCount > kMax) {
+        limits.append(tr("first %1 equal fields").arg(grouped(kMax)));
+    }
+    m_bar->setFacts(limits.join(QStringLiteral(" · ")));
+}
+
+void ComparisonView::followSecrets() {
+    const ComparisonRows* rows = m_model->rows();
+    for (std::size_t side = 0; rows != nullptr && side < m_bytes.size(); ++side) {
+        rows->documents[side]->showSecrets(m_messages[side].document->showsSecrets());
+        m_bytes[side]->mark(m_bytes[side]->marked());
+    }
+    m_tree->viewport()->update();
 }
 
 void ComparisonView::step(bool backwards) {
-    const int rows = m_model->rowCount();
-    if (rows == 0) {
-        return;
+    const QModelIndexList leaves = m_model->leaves();
+    const qsizetype count = leaves.size();
+    qsizetype at = leaves.indexOf(m_tree->currentIndex().siblingAtColumn(ComparisonModel::FieldColumn));
+    if (at < 0 && backwards) {
+        at = 0;
     }
-    const int row = m_table->currentIndex().isValid() ? m_table->currentIndex().row() : backwards ? 0 : rows - 1;
-    m_table->setCurrentIndex(m_model->index((row + (backwards ? rows - 1 : 1)) % rows, ComparisonModel::FieldColumn));
-}
-
-void ComparisonView::showRow() {
-    const TreeDifference* chosen = m_model->difference(m_table->currentIndex());
-    if (chosen == nullptr || m_isFollowing) {
-        return;
-    }
-    const QScopedValueRollback following(m_isFollowing, true);
-    for (const Side& side : m_sides) {
-        const NodeRef& node = &side == m_sides.data() ? chosen->before : chosen->after;
-        if (node.isValid()) {
-            side.link->select(side.message.document->linkedTo(node), this);
-        } else {
-            side.link->clear(this);
+    for (qsizetype tried = 0; tried < count; ++tried) {
+        at = (at + (backwards ? count - 1 : 1)) % count;
+        if (leaves[at].data(ComparisonModel::IsDifferenceRole).toBool()) {
+            m_tree->setCurrentIndex(leaves[at]);
+            return;
         }
     }
 }
 
-// A byte was chosen on one side.
-void ComparisonView::follow(std::size_t side, const LinkedSelection& selection) {
-    const std::shared_ptr<OpenDocument>& document = m_sides[side].message.document;
-    const NodeRef node = document != nullptr && !m_isFollowing ? document->nodeOf(selection) : NodeRef();
-    if (!node.isValid()) {
-        return;
+void ComparisonView::markCurrentRow() {
+    const QModelIndex current = m_tree->currentIndex();
+    for (std::size_t side = 0; side < m_bytes.size(); ++side) {
+        m_bytes[side]->mark(m_model->bytesOf(current, side));
     }
-    const QScopedValueRollback following(m_isFollowing, true);
-    const Side& other = m_sides[1 - side];
-    const QModelIndex row = m_model->indexOf(node, side == 0);
-    const TreeDifference* difference = m_model->difference(row);
-    NodeRef partner = difference != nullptr ? (side == 0 ? difference->after : difference->before) : NodeRef();
-    if (difference == nullptr) {
-        partner = other.message.document->nodeOfPath(document->fullPath(node));
-        m_table->clearSelection();
-    } else {
-        m_table->setCurrentIndex(row);
+    ByteSpan span = m_bytes[1]->marked();
+    while (span.buffer != BufferId::Main) {
+        const DocumentPart* part = m_model->rows()->documents[1]->wholeOf(span.buffer);
+        span = Document::span(*part->parent, part->owner);
     }
-    if (partner.isValid()) {
-        other.link->select(other.message.document->linkedTo(partner), this);
-    } else {
-        other.link->clear(this);
+    if (current.isValid()) {
+        Q_EMIT rightBytesSelected(span);
+    }
+}
+
+void ComparisonView::selectByte(std::size_t side, BufferId buffer, std::uint64_t offset) {
+    if (const QModelIndex row = m_model->indexOfByte(side, buffer, offset); row.isValid()) {
+        m_tree->setCurrentIndex(row);
     }
 }
 
 void ComparisonView::hideBytes(QWidget* inPlace) {
-    m_bytes->hide();
+    setFrameShape(QFrame::NoFrame);
+    m_sides->hide();
+    m_showEqual->hide();
     m_bar->addAfter(inPlace);
 }
 

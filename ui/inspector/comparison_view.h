@@ -1,80 +1,81 @@
 #pragma once
 
-#include "core/value/diff/tree_difference.h"
+#include "core/base/bytes.h"
 #include "ui/models/base/pool_work.h"
-#include "ui/selection/selection_link.h"
 
-#include <QWidget>
+#include <QFrame>
 
+#include <array>
 #include <memory>
-#include <vector>
 
+class QPushButton;
 class QSplitter;
-class QTableView;
+class QStackedWidget;
+class QTreeView;
 
 namespace brokerscope {
 
-class BytesPane;
+class ComparedBytes;
 class ComparisonModel;
+class EmptyPage;
 class OpenDocument;
-class SchemaRegistry;
 class TitleBar;
+struct ComparisonRows;
 
 // One side of a comparison.
 struct ComparedMessage {
-    QString title;  // "Metadata v12 response"
+    QString title;  // "tiny, frame 9"
     std::shared_ptr<OpenDocument> document;
 };
 
-// Two messages side by side: a table of what they say differently, and the bytes of both with what differs marked. A
-// row selects its field on both sides; a byte selects its row, and the field of the same path on the other side.
-// Comparing runs on a thread of the pool, as a job of the window. GUI thread.
-class ComparisonView : public QWidget {
+// The differences between two messages, beside the bytes of both. A row marks its bytes on both sides, and a byte
+// selects its row. Secrets are shown if the documents show them. Comparing runs on a thread of the pool, as a job of
+// the window. GUI thread.
+class ComparisonView : public QFrame {
     Q_OBJECT
 
 public:
-    // The registry must outlive it and the work of the pool.
-    explicit ComparisonView(const SchemaRegistry& registry, QWidget* parent = nullptr);
+    explicit ComparisonView(QWidget* parent = nullptr);
 
     // The documents must not be null.
     void compare(ComparedMessage left, ComparedMessage right);
-    void passOver(std::string path) { m_passedOver = std::move(path); }  // a field that differs each time
+    // In place of a comparison: why there is none. May be empty.
+    void showNote(const QString& note);
     bool isComparing() const { return m_work.isRunning(); }
 
+    TitleBar& bar() const { return *m_bar; }  // its heading is "12 differences"
     ComparisonModel& model() const { return *m_model; }
-    QTableView& table() const { return *m_table; }
-    BytesPane& left() const { return *m_sides[0].bytes; }
-    BytesPane& right() const { return *m_sides[1].bytes; }
-    QString facts() const;  // "12 differences"
-    // Selects the next difference, around the end; or the one before.
+    QTreeView& tree() const { return *m_tree; }
+    ComparedBytes& left() const { return *m_bytes[0]; }
+    ComparedBytes& right() const { return *m_bytes[1]; }
+    // Selects the next real difference, around the end; or the one before.
     void step(bool backwards);
     // The differences alone, where room is short: `inPlace` stands in their title for the bytes, and is taken over.
     void hideBytes(QWidget* inPlace);
 
 Q_SIGNALS:
     void pathHovered(const QString& text);
+    // The bytes of the selected row in the right message; of a compressed record, those of its batch's records.
+    void rightBytesSelected(const brokerscope::ByteSpan& span);
 
 private:
-    struct Side {
-        std::unique_ptr<SelectionLink> link;
-        BytesPane* bytes = nullptr;
-        ComparedMessage message;
-    };
-
-    QWidget* makeSide(Side& side, const SchemaRegistry& registry);
-    void setUpTable();
-    void take(TreeDifferences found);
-    void showRow();
-    void follow(std::size_t side, const LinkedSelection& selection);
+    void start();
+    void showRows(const std::shared_ptr<const ComparisonRows>& rows);
+    void showSummary();
+    void followSecrets();
+    void markCurrentRow();
+    void selectByte(std::size_t side, BufferId buffer, std::uint64_t offset);
 
     LatestWork m_work;
+    std::array<ComparedMessage, 2> m_messages;
     ComparisonModel* m_model;
-    QTableView* m_table;
+    QTreeView* m_tree;
     TitleBar* m_bar;
-    QSplitter* m_bytes = nullptr;
-    std::vector<Side> m_sides;  // left, right
-    std::string m_passedOver;   // empty: none
-    bool m_isFollowing = false;
+    QPushButton* m_showEqual;
+    QStackedWidget* m_pages;
+    EmptyPage* m_note;
+    QSplitter* m_sides;
+    std::array<ComparedBytes*, 2> m_bytes;
 };
 
 }  // namespace brokerscope

@@ -13,8 +13,7 @@ constexpr QSize kComparisonSize{1280, 800};
 
 }  // namespace
 
-ComparisonWindow::ComparisonWindow(const SchemaRegistry& registry, QWidget* parent)
-    : QDialog(parent, Qt::Window), m_view(new ComparisonView(registry, this)) {
+ComparisonWindow::ComparisonWindow(QWidget* parent) : QDialog(parent, Qt::Window), m_view(new ComparisonView(this)) {
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(Metrics::Margin, Metrics::Margin, Metrics::Margin, Metrics::Margin);
     layout->addWidget(m_view);

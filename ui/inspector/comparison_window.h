@@ -11,8 +11,7 @@ class ComparisonWindow : public QDialog {
     Q_OBJECT
 
 public:
-    // The registry must outlive it and the work of the pool.
-    explicit ComparisonWindow(const SchemaRegistry& registry, QWidget* parent = nullptr);
+    explicit ComparisonWindow(QWidget* parent = nullptr);
 
     void compare(ComparedMessage left, ComparedMessage right);  // and shows itself
     ComparisonView& view() const { return *m_view; }

@@ -79,7 +79,7 @@ void MessageActions::compareWithSelected() {
 
 ComparisonWindow& MessageActions::comparison() {
     if (m_comparison == nullptr) {
-        m_comparison = new ComparisonWindow(m_context.reading.registry(), &m_context.window);
+        m_comparison = new ComparisonWindow(&m_context.window);
         connect(&m_comparison->view(), &ComparisonView::pathHovered, &m_context.status, &StatusLine::setPath);
         Q_EMIT comparisonCreated();
     }

@@ -22,6 +22,7 @@ public:
         m_options.schemas = context.choice();
         m_options.limits = context.limits;
         m_options.mask = !context.global.unmask;
+        m_options.groups = &m_groups;
     }
 
     void run() {
@@ -124,6 +125,7 @@ private:
     const RecordingDiff& m_what;
     const RecordingSelection& m_first;
     const RecordingSelection& m_second;
+    GroupFacts m_groups{m_context.registry()};
     ComparisonOptions m_options;
     std::uint64_t m_same = 0;
     std::uint64_t m_different = 0;

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/support/command_context.h"
-#include "core/workbench/recordings/exchange_comparison.h"
+#include "core/workbench/recordings/exchange_differences.h"
 
 #include <string>
 

@@ -227,6 +227,7 @@ void RecordingReplay::compare(ReplayOutcome& outcome) {
     options.limits = m_options.limits;
     options.mask = m_options.mask;
     options.withRequest = false;
+    options.groups = &m_groups;
     options.identities = m_options.verbatim ? nullptr : &m_identities;
     outcome.differences = compareExchanges(m_registry, recorded, *outcome.sent->exchange, options);
 }

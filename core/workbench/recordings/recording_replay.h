@@ -2,7 +2,7 @@
 
 #include "core/capture/recording_selection.h"
 #include "core/net/cluster/cluster_settings.h"
-#include "core/workbench/recordings/exchange_comparison.h"
+#include "core/workbench/recordings/exchange_differences.h"
 #include "core/workbench/recordings/replay_identities.h"
 #include "core/workbench/send_request.h"
 
@@ -98,6 +98,7 @@ private:
     const SchemaRegistry& m_registry;
     ReplayOptions m_options;
     ReplayIdentities m_identities;
+    GroupFacts m_groups{m_registry};
     std::vector<std::size_t> m_order;  // positions in the selection, by the time of the request
     std::size_t m_next = 0;
     int m_retries = 0;           // for coordinators that were not ready

@@ -1,11 +1,11 @@
 #include "core/workbench/recordings/replay_identities.h"
 
 #include "core/codec/byte_writer.h"
+#include "core/exchange/comparison/node_pairing.h"
 #include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"
 #include "core/records/compression/crc.h"
 #include "core/schema/overlays/field_meaning.h"
-#include "core/value/diff/node_pairing.h"
 #include "core/value/leaf_value.h"
 
 #include <algorithm>
@@ -23,24 +23,6 @@ constexpr std::size_t kProducerEpochAt = 51;
 
 std::string_view entityOfField(const FieldSpec& field) {
     return field.meaning != nullptr ? std::string_view(field.meaning->entity) : std::string_view();
-}
-
-// The value as a key is made of it: numbers, texts and ids as they are read.
-std::optional<std::string> leafText(const NodeRef& node) {
-    const auto leaf = node.isValid() ? leafOf(node) : std::nullopt;
-    if (!leaf || leaf->isNull) {
-        return std::nullopt;
-    }
-    switch (leaf->kind) {
-        case NodeKind::Scalar:
-            return std::to_string(leaf->integer);
-        case NodeKind::Uuid:
-            return Uuid::fromBytes(leaf->content).toString();
-        case NodeKind::String:
-            return std::string(asText(leaf->content));
-        default:
-            return std::nullopt;
-    }
 }
 
 std::optional<std::string> draftText(const DraftValue& value) {
@@ -117,24 +99,27 @@ void ReplayIdentities::learn(const NodeRef& recorded, const NodeRef& request, co
     if (!recorded.isValid() || !now.isValid()) {
         return;
     }
-    const auto take = [&](const NodePair& pair) {
-        auto key = keyOf(pair.before, request);
-        const auto text = key ? leafText(pair.after) : std::nullopt;
+    const auto keyText = [&](const NodeRef& key, bool isNow) {
+        return isNow ? leafText(key).value_or(std::string()) : nowText(key, request);
+    };
+    const TakePair take = [&](const NodeRef& before, const NodeRef& after) {
+        if (canPairChildren(before, after)) {
+            pairChildren(before, after, keyText, take);
+            return true;
+        }
+        auto key = keyOf(before, request);
+        const auto text = key ? leafText(after) : std::nullopt;
         if (!text || std::get<0>(*key)->isNone(*text)) {
             return true;
         }
-        const auto leaf = leafOf(pair.after);
+        const auto leaf = leafOf(after);
         const Value value = leaf->kind == NodeKind::Scalar ? Value(leaf->integer)
                             : leaf->kind == NodeKind::Uuid ? Value(Uuid::fromBytes(leaf->content))
                                                            : Value(*text);
         m_values.insert_or_assign(std::move(*key), value);
         return true;
     };
-    pairNodes(recorded, now,
-              {[&](const NodeRef& key, bool isAfter) {
-                   return isAfter ? leafText(key).value_or(std::string()) : nowText(key, request);
-               },
-               take});
+    take(recorded, now);
 }
 
 std::optional<ReplayIdentities::Value> ReplayIdentities::find(const Key& key) {

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "core/exchange/comparison/replay_facts.h"
 #include "core/value/draft/value_draft.h"
 #include "core/value/node_ref.h"
-#include "core/workbench/recordings/replay_facts.h"
 
 #include <cstdint>
 #include <functional>

@@ -1,47 +1,50 @@
 #pragma once
 
-#include "core/value/diff/tree_difference.h"
-#include "ui/models/base/column_model.h"
-#include "ui/models/base/field_texts.h"
-#include "ui/models/message/open_document.h"
+#include "ui/models/message/comparison_rows.h"
 
-#include <memory>
+#include <QAbstractItemModel>
+
+#include <optional>
 
 namespace brokerscope {
 
-// What two messages say differently, a row a difference. Secrets that a document hides read "***". GUI thread.
-class ComparisonModel : public ColumnModel<const TreeDifference&> {
+// The differences between two messages, grouped by the elements that they are in, and the expected ones in a last row.
+// Secrets that a document hides read "***". GUI thread.
+class ComparisonModel : public QAbstractItemModel {
     Q_OBJECT
 
 public:
-    enum Column : int { ChangeColumn, FieldColumn, BeforeColumn, AfterColumn, ColumnCount };
-    static constexpr int ChangeRole = Qt::UserRole + 1;  // TreeDifference::Change as int
+    enum Column : int { FieldColumn, LeftColumn, RightColumn, ColumnCount };
+    static constexpr int IsDifferenceRole = Qt::UserRole + 1;  // bool: the row is a real difference
 
-    explicit ComparisonModel(FieldTexts texts, QObject* parent = nullptr);
+    using QAbstractItemModel::QAbstractItemModel;
 
-    // Of the messages of these documents. Null documents: none.
-    void setDifferences(std::shared_ptr<OpenDocument> before, std::shared_ptr<OpenDocument> after,
-                        TreeDifferences found);
-    void setTitles(const QString& before, const QString& after);  // of their columns, where they tell the sides apart
-    const TreeDifferences& differences() const { return m_found; }
-    const TreeDifference* difference(const QModelIndex& index) const;  // null: none
-    // The row of the difference at that node of the left message, or of the right one, or at the nearest above it;
-    // invalid: none.
-    QModelIndex indexOf(const NodeRef& node, bool isLeft) const;
+    void setRows(std::shared_ptr<const ComparisonRows> rows);  // null: none
+    const ComparisonRows* rows() const { return m_rows.get(); }
+    void setTitles(const QString& left, const QString& right);
+
+    const ComparisonRow* rowAt(const QModelIndex& index) const;  // null: none
+    // The bytes of a row on one side (0 or 1). Empty: it has none there.
+    ByteSpan bytesOf(const QModelIndex& index, std::size_t side) const;
+    // The row with the fewest bytes that has this one; invalid: none.
+    QModelIndex indexOfByte(std::size_t side, BufferId buffer, std::uint64_t offset) const;
+    QModelIndexList leaves() const;  // all rows without children, in order
+
+    QModelIndex index(int row, int column, const QModelIndex& parent = {}) const override;
+    QModelIndex parent(const QModelIndex& child) const override;
+    int rowCount(const QModelIndex& parent = {}) const override;
+    int columnCount(const QModelIndex& parent = {}) const override;
+    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
 
 private:
-    std::size_t rowTotal() const override { return m_found.differences.size(); }
-    const TreeDifference& rowAt(int row) const override { return m_found.differences[static_cast<std::size_t>(row)]; }
-    QVariant rowData(const TreeDifference& row, int role) const override;
+    const ComparedField& firstField(const ComparisonRow& row) const;
+    QString valueText(const ComparisonRow& row, std::size_t side) const;
+    QString expectedKinds(const ComparisonRow& row) const;
+    QString toolTip(const ComparisonRow& row) const;
 
-    QString changeText(const TreeDifference& difference) const;
-    QString valueText(const TreeDifference& row, Column side) const;
-    QVariant copiedValue(const TreeDifference& row, Column side) const;
-
-    FieldTexts m_texts;
-    std::shared_ptr<OpenDocument> m_before;
-    std::shared_ptr<OpenDocument> m_after;
-    TreeDifferences m_found;
+    std::shared_ptr<const ComparisonRows> m_rows;
+    std::array<QString, 2> m_titles;
 };
 
 }  // namespace brokerscope

@@ -38,11 +38,10 @@ AllVersionsWindow::AllVersionsWindow(Workbench& workbench, const ReadingContext&
     , m_side(new SegmentedControl({tr("Responses"), tr("Requests")}, this))
     , m_against(new QComboBox(this))
     , m_table(m_rows->makeView("versions", tr("Versions"), this))
-    , m_comparison(new ComparisonView(context.registry(), this)) {
+    , m_comparison(new ComparisonView(this)) {
     setWindowTitle(tr("All versions"));
     m_table->setItemDelegateForColumn(kVersionOutcomeColumn,
                                       new RemarkDelegate(Qt::UserRole, m_table, kVersionOutcomeColumn));
-    m_comparison->passOver("header.correlationId");
     addControl(tr("Compare"), m_side);
     addControl(tr("with"), m_against);
     auto* rows = new QSplitter(Qt::Vertical, this);

@@ -462,11 +462,7 @@ void RequestPane::markVersionChange(const std::shared_ptr<const ValueTree>& befo
         return;
     }
     m_comparing.start(
-        this,
-        [first = m_firstVersion, now](const CancelToken& cancel) {
-            return changedBytes(treeDifferences(NodeRef::root(first), NodeRef::root(now), cancel),
-                                &TreeDifference::afterBytes);
-        },
+        this, [first = m_firstVersion, now](const CancelToken& cancel) { return changedBytes(first, now, cancel); },
         [this, version = facts(m_firstVersion).apiVersion.value_or(-1),
          size = m_firstVersion->bytes->size()](const std::vector<ByteSpan>& changed) {
             m_bytes->setChanged(changed);

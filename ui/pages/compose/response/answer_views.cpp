@@ -12,7 +12,6 @@
 #include <QTableView>
 #include <QVBoxLayout>
 
-#include "ui/models/message/comparison_model.h"
 #include <algorithm>
 #include <utility>
 
@@ -109,18 +108,13 @@ void AnswerViews::compare() {
     if (m_comparison == nullptr) {
         auto* bytes = new QPushButton(icon(QStringLiteral("compare")), tr("Compare bytes"));
         connect(bytes, &QPushButton::clicked, this, [this] { Q_EMIT bytesWanted(m_before, m_latest); });
-        m_comparison = new ComparisonView(m_registry);
+        m_comparison = new ComparisonView;
         m_comparison->hideBytes(bytes);
-        m_comparison->table().setTextElideMode(Qt::ElideMiddle);
-        connect(m_comparison->table().selectionModel(), &QItemSelectionModel::currentChanged, this,
-                [this](const QModelIndex& index) {
-                    const TreeDifference* row = m_comparison->model().difference(index);
-                    if (row != nullptr && m_inspector.document() != nullptr && !m_comparison->isComparing()) {
-                        m_inspector.link()->select(row->after.isValid() ? m_inspector.document()->linkedTo(row->after)
-                                                                        : LinkedSelection(),
-                                                   this);
-                    }
-                });
+        connect(m_comparison, &ComparisonView::rightBytesSelected, this, [this](const ByteSpan& span) {
+            if (m_inspector.document() != nullptr) {
+                m_inspector.link()->select({span, std::nullopt}, this);
+            }
+        });
         auto* page = new QWidget;
         auto* layout = new QVBoxLayout(page);
         layout->setContentsMargins(0, 0, 0, 0);
@@ -129,7 +123,7 @@ void AnswerViews::compare() {
         layout->addWidget(m_comparison, 1);
         m_baseline->show();
         m_diff->addWidget(page);
-        m_diff->setFocusProxy(&m_comparison->table());
+        m_diff->setFocusProxy(m_comparison);
     }
     m_diff->setCurrentIndex(1);
     const Baseline& baseline = m_baselines.at(m_baseline->currentIndex());

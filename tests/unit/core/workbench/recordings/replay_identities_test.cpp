@@ -8,7 +8,7 @@
 #include "core/schema/schema_registry.h"
 #include "core/value/json_reader.h"
 #include "core/value/json_writer.h"
-#include "core/workbench/recordings/exchange_comparison.h"
+#include "core/workbench/recordings/exchange_differences.h"
 
 #include <gmock/gmock.h>
 
@@ -45,8 +45,6 @@ TEST(ReplayFacts, EveryRowSaysSomething) {
     const ReplayFacts& facts = ReplayFacts::embedded();
     EXPECT_EQ(facts.assigned().size(), 6u);
     const auto response = SchemaRegistry::embedded().spec("FetchResponse").value();
-    EXPECT_EQ(facts.volatileReason(*response->root.find("throttleTimeMs")), "depends on current quota usage");
-    EXPECT_EQ(facts.volatileReason(*response->root.find("errorCode")), "");
     EXPECT_NE(facts.assigned(*response->root.find("sessionId")), nullptr);
     EXPECT_EQ(facts.assigned(*response->root.find("errorCode")), nullptr);
 }

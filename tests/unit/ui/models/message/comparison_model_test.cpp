@@ -1,5 +1,6 @@
 #include "ui/models/message/comparison_model.h"
 
+#include "tests/support/compared_messages.h"
 #include "tests/support/decoding.h"
 #include "tests/unit/ui/models/reading.h"
 
@@ -9,57 +10,79 @@
 namespace brokerscope {
 namespace {
 
+using ::testing::ElementsAre;
+
 class ComparisonModelTest : public ::testing::Test {
 protected:
-    // Heartbeat answers: throttle time, error code.
-    void compare(const char* before, const char* after) {
-        left = testing::documentOf(testing::decodeBody("HeartbeatResponse", 1, before));
-        right = testing::documentOf(testing::decodeBody("HeartbeatResponse", 1, after));
-        model.setDifferences(left, right,
-                             treeDifferences(NodeRef::root(left->message()), NodeRef::root(right->message())));
-    }
-    std::string row(int row) {
-        QStringList cells;
-        for (int column = 0; column < model.columnCount(); ++column) {
-            cells.append(model.index(row, column).data().toString());
+    // The rows as they are first shown.
+    std::vector<std::string> compare(const std::shared_ptr<const ValueTree>& left,
+                                     const std::shared_ptr<const ValueTree>& right) {
+        const std::array copies{copyForComparison(*testing::documentOf(left)),
+                                copyForComparison(*testing::documentOf(right))};
+        model.setRows(std::make_shared<const ComparisonRows>(compareDocuments(copies, false, {})));
+        std::vector<std::string> texts;
+        for (int top = 0; top < model.rowCount(); ++top) {
+            const QModelIndex parent = model.index(top, 0);
+            texts.push_back(text(parent));
+            const bool isGroup = model.rowAt(parent)->kind == ComparisonRow::Kind::Group;
+            for (int row = 0; isGroup && row < model.rowCount(parent); ++row) {
+                texts.push_back(' ' + text(model.index(row, 0, parent)));
+            }
         }
-        return cells.join(QLatin1Char('|')).toStdString();
+        return texts;
+    }
+    static std::string text(const QModelIndex& row) {
+        QStringList cells;
+        for (int column = 0; column < ComparisonModel::ColumnCount; ++column) {
+            cells.append(row.siblingAtColumn(column).data().toString().simplified());
+        }
+        return cells.join(u'|').toStdString();
+    }
+    static std::shared_ptr<const ValueTree> produce(std::string_view batch) {
+        return testing::produceOfBatch(9, 1, testing::batchFromJson(batch));
     }
 
-    ComparisonModel model{FieldTexts(SchemaRegistry::embedded())};
+    ComparisonModel model;
     QAbstractItemModelTester tester{&model, QAbstractItemModelTester::FailureReportingMode::Fatal};
-    std::shared_ptr<OpenDocument> left;
-    std::shared_ptr<OpenDocument> right;
 };
 
-TEST_F(ComparisonModelTest, TellsBothValuesAsTheyAreShown) {
-    compare("00000005001b", "000000050000");
-    ASSERT_EQ(model.rowCount(), 1);
-    EXPECT_THAT(row(0), ::testing::MatchesRegex("changed.errorCode.27.+REBALANCE_IN_PROGRESS.0.+NONE"));
+TEST_F(ComparisonModelTest, ShowsThatOneProducerIsIdempotent) {
+    EXPECT_THAT(compare(produce(testing::kPlainBatch), produce(testing::kIdempotentBatch)),
+                ElementsAre("scratch-0, batch||", " Compression|none|lz4",
+                            " ProducerId, epoch, sequence|none|8, 0, 0 idempotent", " Record 0|equal|equal",
+                            "4 expected differences|sizes, times, CRC|"));
+    EXPECT_EQ(model.rows()->differenceCount, 2U);
+    const QModelIndex producer = model.index(1, 0, model.index(0, 0));
+    const ByteSpan bytes = model.bytesOf(producer, 1);
+    EXPECT_EQ(bytes.length, 14U);
+    EXPECT_EQ(model.indexOfByte(1, BufferId::Main, bytes.end() - 1), producer);
 }
 
-TEST_F(ComparisonModelTest, FindsTheRowOfANode) {
-    compare("00000005001b", "000000060000");
-    ASSERT_EQ(model.rowCount(), 2);
-    EXPECT_EQ(model.indexOf(testing::nodeAt(right->message(), "errorCode"), false).row(), 1);
-    EXPECT_EQ(model.indexOf(testing::nodeAt(left->message(), "throttleTimeMs"), true).row(), 0);
-    EXPECT_FALSE(model.indexOf({}, true).isValid());
+TEST_F(ComparisonModelTest, ShowsValuesAndFoldsRecordsThatOneSideLacks) {
+    EXPECT_THAT(
+        compare(produce(R"({"records":[{"value":"b25l"}]})"), produce(R"({"records":[{"value":"dHdv"},{},{}]})")),
+        ElementsAre("scratch-0, batch||", " RecordsCount|1|3", " Record 0 › Value|one|two", " Records 1–2|–|2 records",
+                    "3 expected differences|sizes, CRC|"));
 }
 
-TEST_F(ComparisonModelTest, SameMessagesHaveNoRows) {
-    compare("00000005001b", "000000060000");
-    compare("00000005001b", "00000005001b");
-    EXPECT_EQ(model.rowCount(), 0);
-    EXPECT_EQ(model.difference(model.index(0, 0)), nullptr);
+TEST_F(ComparisonModelTest, ShowsALongValueFromWhereItDiffers) {
+    const auto batch = [](const std::string& value) {
+        return produce(R"({"records":[{"value":")" + toBase64(asBytes(std::string(500, '.') + value)) + R"("}]})");
+    };
+    EXPECT_THAT(compare(batch("one"), batch("two")),
+                ::testing::Contains(" Record 0 › Value|…........one|…........two"));
 }
 
-// What a member hands over in SaslAuthenticate is a secret.
+TEST_F(ComparisonModelTest, FieldsAfterAMistakeAreNotRead) {
+    EXPECT_THAT(compare(testing::decodeBody("HeartbeatResponse", 1, "00000005001b"),
+                        testing::decodeBody("HeartbeatResponse", 1, "0000")),
+                ::testing::Contains("ErrorCode|27 REBALANCE_IN_PROGRESS|not read"));
+}
+
 TEST_F(ComparisonModelTest, SecretsStayHidden) {
-    left = testing::documentOf(testing::decodeBody("SaslAuthenticateRequest", 1, "00000003616263"));
-    right = testing::documentOf(testing::decodeBody("SaslAuthenticateRequest", 1, "00000003616264"));
-    model.setDifferences(left, right, treeDifferences(NodeRef::root(left->message()), NodeRef::root(right->message())));
-    ASSERT_EQ(model.rowCount(), 1);
-    EXPECT_EQ(row(0), "changed|authBytes|***|***");
+    EXPECT_THAT(compare(testing::decodeBody("SaslAuthenticateRequest", 1, "00000003616263"),
+                        testing::decodeBody("SaslAuthenticateRequest", 1, "00000003616264")),
+                ElementsAre("AuthBytes|***|***"));
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/limits.h"
+#include "core/exchange/document/group_facts.h"
 #include "core/exchange/exchange.h"
 #include "core/schema/schema_registry.h"
 #include "core/workbench/recordings/replay_identities.h"
@@ -12,7 +13,7 @@
 
 namespace brokerscope {
 
-// One thing that two exchanges of the same request say otherwise.
+// A difference between two exchanges, as text.
 struct ExchangeDifference {
     std::string path;         // "request.topics[0].name", "header.clientId", "response.header.correlationId", "error"
     std::string_view change;  // "changed", "added" (the second alone has it), "removed"
@@ -39,15 +40,16 @@ struct ComparisonOptions {
     SchemaChoice schemas;
     Limits limits;
     bool mask = true;         // secrets read "***"
-    bool withRequest = true;  // false: the answers alone
-    // Set: the second one is of another cluster. What it calls otherwise is no difference, and addresses of its brokers
-    // are volatile.
+    bool withRequest = true;  // false: the responses alone
+    // Set: the second exchange is of another cluster. The IDs that it has assigned instead are no difference, and the
+    // addresses of its brokers are volatile.
     const ReplayIdentities* identities = nullptr;
-    std::size_t most = 1000;
+    // Learns from the compared exchanges, so that the bytes of a later SyncGroup can be opened. May be null.
+    GroupFacts* groups = nullptr;
 };
 
-// What `after` says otherwise than `before`: header and body of request and answer by path, elements found by their
-// keys, and how either failed ("error": the code, or null).
+// compareMessages() of the requests and of the responses, and how either exchange failed ("error": the code, or null).
+// Differences of encoding alone are left out.
 ExchangeDifferences compareExchanges(const SchemaRegistry& registry, const Exchange& before, const Exchange& after,
                                      const ComparisonOptions& options);
 

@@ -1,0 +1,79 @@
+#include "ui/pages/traffic/comparison/step_model.h"
+
+#include "ui/models/base/value_format.h"
+#include "ui/parts/exchanges/exchange_texts.h"
+
+#include <algorithm>
+
+namespace brokerscope {
+
+StepModel::StepModel(const SchemaRegistry& registry, QObject* parent)
+    : ColumnModel(parent, ToolTips::CellText), m_registry(registry) {
+    addTextColumn("api", tr("API"), [this](const AlignedStepRow& row) {
+        return apiText(m_registry, *row.steps[row.steps[0].first != nullptr ? 0 : 1].first);
+    });
+    addTextColumn("left", {}, [this](const AlignedStepRow& row) { return stepText(row, 0); });
+    addTextColumn("right", {}, [this](const AlignedStepRow& row) { return stepText(row, 1); });
+    addTextColumn("difference", tr("Difference"), [this](const AlignedStepRow& row) { return differenceText(row); });
+}
+
+void StepModel::setSteps(const std::array<QString, 2>& names, std::vector<AlignedStepRow> rows) {
+    beginResetModel();
+    m_names = names;
+    m_rows = std::move(rows);
+    endResetModel();
+    renameColumn(LeftColumn, "left", names[0]);
+    renameColumn(RightColumn, "right", names[1]);
+}
+
+QString StepModel::summary() const {
+    const auto different = std::ranges::count_if(
+        m_rows, [this](const AlignedStepRow& row) { return !row.isPair() || !differenceText(row).isEmpty(); });
+    const QString steps = countText(m_rows.size(), tr("step"), tr("steps"));
+    if (different == 0) {
+        return tr("%1, same APIs and versions").arg(steps);
+    }
+    return tr("%1, %2").arg(steps, countText(static_cast<std::uint64_t>(different), tr("differs"), tr("differ")));
+}
+
+QString StepModel::stepText(const AlignedStepRow& row, std::size_t side) const {
+    const ClientStep& step = row.steps[side];
+    if (step.first == nullptr) {
+        return QStringLiteral("–");
+    }
+    QStringList parts;
+    if (step.first->apiVersion) {
+        parts.append(QStringLiteral("v%1").arg(step.first->apiVersion.value_or(-1)));
+    }
+    parts.append(
+        step.count > 1
+            ? tr("%1 times from frame %2").arg(grouped(static_cast<std::int64_t>(step.count))).arg(row.frames[side])
+            : tr("frame %1").arg(row.frames[side]));
+    parts.append(errorText(m_registry, *step.first));
+    parts.removeAll(QString());
+    return parts.join(QStringLiteral(" · "));
+}
+
+QString StepModel::differenceText(const AlignedStepRow& row) const {
+    if (!row.isPair()) {
+        const std::size_t side = row.steps[0].first != nullptr ? 0 : 1;
+        const bool isElsewhere = std::ranges::any_of(m_rows, [&](const AlignedStepRow& other) {
+            const auto& exchange = other.steps[1 - side].first;
+            return exchange != nullptr && exchange->apiKey == row.steps[side].first->apiKey;
+        });
+        return (isElsewhere ? tr("Not at this point in %1") : tr("Missing in %1")).arg(m_names[1 - side]);
+    }
+    const Exchange& left = *row.steps[0].first;
+    const Exchange& right = *row.steps[1].first;
+    const auto outcome = [](const Exchange& exchange) {
+        return std::tuple(exchange.errors.findings.empty() ? 0 : exchange.errors.findings.front().code,
+                          exchange.failure.has_value(), exchange.malformed.has_value());
+    };
+    const bool isOtherOutcome = outcome(left) != outcome(right);
+    if (left.apiVersion != right.apiVersion) {
+        return isOtherOutcome ? tr("Version and outcome") : tr("Version");
+    }
+    return isOtherOutcome ? tr("Outcome") : QString();
+}
+
+}  // namespace brokerscope
