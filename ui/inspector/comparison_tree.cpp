@@ -7,6 +7,7 @@
 
 #include <QHeaderView>
 #include <QPainter>
+#include <QRegularExpression>
 #include <QStyledItemDelegate>
 
 #include <algorithm>
@@ -16,14 +17,37 @@ namespace brokerscope {
 namespace {
 
 constexpr int kMeasuredRows = 100;
+constexpr int kMaxCellLines = 3;
 
-// The right value of a real difference stands out, and all other rows step back.
+int indentOf(const QTreeView& tree, const QModelIndex& cell) {
+    const int depth = cell.parent().isValid() ? 2 : 1;
+    return cell.column() == ComparisonModel::FieldColumn ? depth * tree.indentation() : 0;
+}
+
+// Lets "min.insync.replicas", "DEFAULT_CONFIG" and "TopicId" wrap between their words.
+QString withBreaks(QString text) {
+    static const QRegularExpression kBreak(QStringLiteral("(?<=[a-z])(?=[A-Z])|(?<=[a-zA-Z][._])(?=[a-zA-Z])"));
+    return text.replace(kBreak, QStringLiteral("\u200b"));
+}
+
+// The right value of a real difference stands out, and all other rows step back. What a column has no room for wraps.
 class ComparisonDelegate : public QStyledItemDelegate {
 public:
-    using QStyledItemDelegate::QStyledItemDelegate;
+    explicit ComparisonDelegate(QTreeView& tree) : QStyledItemDelegate(&tree), m_tree(tree) {}
 
+    // The width is that of one line.
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        return {QStyledItemDelegate::sizeHint(option, index).width(), rowHeight()};
+        QStyleOptionViewItem cell = option;
+        initStyleOption(&cell, index);
+        const QFontMetrics& metrics = cell.fontMetrics;
+        const int margins = 2 * (m_tree.style()->pixelMetric(QStyle::PM_FocusFrameHMargin, nullptr, &m_tree) + 1);
+        const QSize line(metrics.horizontalAdvance(cell.text) + margins, rowHeight());
+        const int width = m_tree.columnWidth(index.column()) - indentOf(m_tree, index);
+        if (line.width() <= width || m_tree.isFirstColumnSpanned(index.row(), index.parent())) {
+            return line;
+        }
+        const int wrapped = metrics.boundingRect({0, 0, width - margins, 0}, Qt::TextWordWrap, cell.text).height();
+        return line + QSize(0, std::min(wrapped, kMaxCellLines * metrics.lineSpacing()) - metrics.height());
     }
 
 protected:
@@ -40,30 +64,33 @@ protected:
         }
         option->palette.setColor(QPalette::Text, colour);
         option->palette.setColor(QPalette::HighlightedText, colour);
-        option->textElideMode = index.column() == ComparisonModel::FieldColumn ? Qt::ElideMiddle : Qt::ElideRight;
+        option->text = withBreaks(option->text);
         if (index.column() != ComparisonModel::FieldColumn && index.model()->hasChildren(index.siblingAtColumn(0))) {
             option->text.clear();  // drawRow() paints it across both columns
         }
     }
+
+private:
+    const QTreeView& m_tree;
 };
 
 }  // namespace
 
 ComparisonTree::ComparisonTree(ComparisonModel& model, QWidget* parent) : QTreeView(parent), m_model(model) {
     setModel(&model);
-    setItemDelegate(new ComparisonDelegate(this));
+    setItemDelegate(new ComparisonDelegate(*this));
     setAccessibleName(tr("Differences"));
     setFrameShape(QFrame::NoFrame);
-    setUniformRowHeights(true);
+    setWordWrap(true);
     setAllColumnsShowFocus(true);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     header()->setSectionsMovable(false);
-    header()->setTextElideMode(Qt::ElideMiddle);
     followFont(*this, [this] {
         header()->setFixedHeight(headerHeight());
         fitColumns();
     });
     connect(&model, &QAbstractItemModel::modelReset, this, &ComparisonTree::expandGroups);
+    connect(header(), &QHeaderView::sectionResized, this, [this] { scheduleDelayedItemsLayout(); });
     connect(this, &QTreeView::expanded, this, &ComparisonTree::fitColumns);
 }
 
@@ -100,13 +127,12 @@ void ComparisonTree::drawRow(QPainter* painter, const QStyleOptionViewItem& opti
 int ComparisonTree::wantedWidth(int column) const {
     QStyleOptionViewItem option;
     initViewItemOption(&option);
-    int width = header()->sectionSizeHint(column);
+    int width = std::min(header()->sectionSizeHint(column), viewport()->width() / ComparisonModel::ColumnCount);
     QModelIndex row = m_model.index(0, ComparisonModel::FieldColumn);
     for (int count = 0; count < kMeasuredRows && row.isValid(); ++count, row = indexBelow(row)) {
         if (m_model.rowAt(row)->kind != ComparisonRow::Kind::Group) {
-            const int depth = row.parent().isValid() ? 2 : 1;
-            const int indent = column == ComparisonModel::FieldColumn ? depth * indentation() : 0;
-            width = std::max(width, indent + itemDelegate()->sizeHint(option, row.siblingAtColumn(column)).width());
+            const QModelIndex cell = row.siblingAtColumn(column);
+            width = std::max(width, indentOf(*this, cell) + itemDelegate()->sizeHint(option, cell).width());
         }
     }
     return width + Metrics::Spacing;

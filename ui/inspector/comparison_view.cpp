@@ -94,7 +94,14 @@ void ComparisonView::showNote(const QString& note) {
 
 void ComparisonView::compare(ComparedMessage left, ComparedMessage right) {
     showNote({});
-    m_model->setTitles(left.title, right.title);
+    std::array titles{left.title.split(u' '), right.title.split(u' ')};
+    // Narrow columns have room only for what tells the sides apart.
+    while (m_sides->isHidden() && titles[0].size() > 1 && titles[1].size() > 1 &&
+           titles[0].front() == titles[1].front()) {
+        titles[0].removeFirst();
+        titles[1].removeFirst();
+    }
+    m_model->setTitles(titles[0].join(u' '), titles[1].join(u' '));
     m_messages = {std::move(left), std::move(right)};
     for (std::size_t side = 0; side < m_messages.size(); ++side) {
         m_bytes[side]->setTitle(m_messages[side].title);

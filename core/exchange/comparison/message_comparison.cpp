@@ -75,13 +75,32 @@ void narrowToDifference(ValuePair& values) {
     }
 }
 
+// Invalid: there is none.
+NodeRef lastDecodedChild(const NodeRef& node) {
+    for (std::size_t i = node.childCount(); i-- > 0;) {
+        if (NodeRef child = node.child(i); child.isValid() && child.kind() != NodeKind::Gap) {
+            return child;
+        }
+    }
+    return {};
+}
+
 NodeRef tagSectionIn(const NodeRef& node) {
-    const NodeRef last = node.childCount() > 0 ? node.child(node.childCount() - 1) : NodeRef();
+    const NodeRef last = lastDecodedChild(node);
     return last.isValid() && last.kind() == NodeKind::Tags ? last : NodeRef();
 }
 
+// Whether decoding stopped within the node.
 bool hasFailed(const NodeRef& node) {
-    return (node.node().flags & NodeFailed) != 0;
+    if (node.tree().diagnostics.empty()) {
+        return false;
+    }
+    for (NodeRef at = node; at.isValid(); at = lastDecodedChild(at)) {
+        if ((at.node().flags & NodeFailed) != 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool isBatchContent(const NodeRef& node) {
@@ -170,7 +189,8 @@ private:
             addExpected(values, {.kind = ExpectedDifference::Kind::Masked, .why = "masked, not compared"});
             return;
         }
-        const bool isSame = isSameValue(left, right);
+        // The same checksum may be right on one side only.
+        const bool isSame = isSameValue(left, right) && isMismatch(left) == isMismatch(right);
         const std::size_t differentBefore = m_differentCount;
         const bool wasOpened = (!isSame || wantsEqual()) && compareInside(parts, left, right);
         if (!wasOpened && !isSame) {
@@ -204,11 +224,24 @@ private:
             }
             return !isOver();
         };
+        const std::size_t differentBefore = m_differentCount;
         pairChildren(
             left, right, [this](const NodeRef& key, bool isRight) { return keyText(key, isRight); }, take);
-        if (left.kind() == NodeKind::Struct && !hasFailed(left) && !hasFailed(right) &&
-            tagSectionIn(left).isValid() != tagSectionIn(right).isValid()) {
-            addExpected(valuesAt(parts, tagSectionIn(left), tagSectionIn(right)), kOtherEncoding);
+        if (left.kind() == NodeKind::Struct) {
+            compareTagSections(parts, left, right, differentBefore != m_differentCount);
+        }
+    }
+
+    // Their tags have been compared as fields. Decoding may have failed in a section without showing in any tag.
+    void compareTagSections(const ComparedParts& parts, const NodeRef& left, const NodeRef& right, bool isDifferent) {
+        ValuePair sections = valuesAt(parts, tagSectionIn(left), tagSectionIn(right));
+        sections[0].container = left;
+        sections[1].container = right;
+        const bool hasSection = sections[0].node.isValid() || sections[1].node.isValid();
+        if (hasFailed(left) != hasFailed(right) && !isDifferent) {
+            addDifferent(hasSection ? sections : valuesAt(parts, left, right));
+        } else if (!hasFailed(left) && !hasFailed(right) && sections[0].node.isValid() != sections[1].node.isValid()) {
+            addExpected(sections, kOtherEncoding);
         }
     }
 

@@ -151,6 +151,9 @@ private:
         if (kind == NodeKind::Gap || kind == NodeKind::UnknownTag || kind == NodeKind::Records || isWrapper) {
             return quotedJson(std::to_string(node.content().size()) + " bytes");
         }
+        if (kind == NodeKind::Tags) {
+            return quotedJson(std::to_string(node.node().integer) + " tagged fields");
+        }
         if (node.isUnread()) {
             return quotedJson("not read");
         }

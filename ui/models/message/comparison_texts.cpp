@@ -82,6 +82,9 @@ QString fieldName(const NodeRef& node) {
     if (node.kind() == NodeKind::Size) {
         return ComparisonTexts::tr("Size");
     }
+    if (node.kind() == NodeKind::Tags) {
+        return ComparisonTexts::tr("Tagged fields");
+    }
     if (node.kind() == NodeKind::Gap && node.field() == nullptr) {
         return ComparisonTexts::tr("Undecoded bytes");
     }
@@ -114,7 +117,7 @@ public:
         } else if (!m_label.isEmpty() && label.startsWith(m_label + u'-')) {
             m_parts.back() += label.mid(m_label.size());  // a partition's label repeats its topic's
         } else if (hasSeveralArrays(node.parent().parent())) {
-            m_parts.append(QString::fromStdString(node.parent().name()) + u' ' + label);
+            m_parts.append(QString::fromStdString(node.parent().name()) + QStringLiteral(": ") + label);
         } else {
             m_parts.append(label);
         }
@@ -188,7 +191,7 @@ ComparedPlace comparedPlace(const OpenDocument& document, const ComparedValue& v
 QString comparedText(const OpenDocument& document, const ComparedValue& value) {
     const NodeRef& node = value.node;
     if (!node.isValid()) {
-        return value.isUnread ? ComparisonTexts::tr("not read") : QStringLiteral("–");
+        return value.isUnread ? ComparisonTexts::tr("not read") : ComparisonTexts::tr("absent");
     }
     if (value.prefix != nullptr) {
         return QString::number(value.prefix->value);

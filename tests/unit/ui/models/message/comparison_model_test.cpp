@@ -61,8 +61,8 @@ TEST_F(ComparisonModelTest, ShowsThatOneProducerIsIdempotent) {
 TEST_F(ComparisonModelTest, ShowsValuesAndFoldsRecordsThatOneSideLacks) {
     EXPECT_THAT(
         compare(produce(R"({"records":[{"value":"b25l"}]})"), produce(R"({"records":[{"value":"dHdv"},{},{}]})")),
-        ElementsAre("scratch-0, batch||", " RecordsCount|1|3", " Record 0 › Value|one|two", " Records 1–2|–|2 records",
-                    "3 expected differences|sizes, CRC|"));
+        ElementsAre("scratch-0, batch||", " RecordsCount|1|3", " Record 0 › Value|one|two",
+                    " Records 1–2|absent|2 records", "3 expected differences|sizes, CRC|"));
 }
 
 TEST_F(ComparisonModelTest, ShowsALongValueFromWhereItDiffers) {
