@@ -14,7 +14,8 @@ std::uint64_t frameOfBatch(const SharedBatch& batch) {
     return batch != nullptr ? exchangeNumber(evidenceOfKey(batch->number).exchange) : 0;
 }
 
-// What follows from a fate. In the texts, {0} is the other frame and {1} the offset of the first copy.
+// What follows from a fate. In the texts, {0} is the other frame, {1} the offset of the first copy, and {2} how
+// often the records were written.
 struct FateMeaning {
     DeliveryCount DeliveryRow::*count = nullptr;
     bool isProven = false;
@@ -39,7 +40,7 @@ FateMeaning meaningOf(BatchVerdict::Fate fate) {
         case Fate::MayBeTruncated:
             return {&DeliveryRow::lost, false, "may be lost: frame {0} shows that the log was truncated"};
         case Fate::Duplicated:
-            return {&DeliveryRow::duplicated, true, "written twice, first @ {1}", "RECORDS_DUPLICATED"};
+            return {&DeliveryRow::duplicated, true, "written {2}, first @ {1}", "RECORDS_DUPLICATED"};
         case Fate::MayBeDuplicated:
             return {&DeliveryRow::duplicated, false, "may be written twice"};
         case Fate::Reordered:
@@ -67,7 +68,13 @@ std::string noteOf(const BatchVerdict& verdict) {
     const bool hasMoved = verdict.other != nullptr && verdict.other->partition != verdict.batch->partition;
     const std::string place =
         std::to_string(verdict.offset) + (hasMoved ? fmt::format(" of partition {}", verdict.other->partition) : "");
-    return fmt::format(fmt::runtime(meaningOf(verdict.fate).note), other, place);
+    std::string times = "again";
+    if (verdict.copies == 2) {
+        times = "twice";
+    } else if (verdict.copies > 2) {
+        times = fmt::format("{} times", verdict.copies);
+    }
+    return fmt::format(fmt::runtime(meaningOf(verdict.fate).note), other, place, times);
 }
 
 }  // namespace

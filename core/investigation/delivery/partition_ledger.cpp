@@ -471,6 +471,7 @@ std::vector<BatchVerdict> PartitionLedger::judge(const RetriedRecord& record, co
     if (copies.size() > 1 && isCertain) {
         verdicts.push_back(
             {BatchFate::Duplicated, copies.rbegin()->second, copies.begin()->second, copies.begin()->first});
+        verdicts.back().copies = copies.size();
     } else if (copies.size() + possibleCopies > 1) {
         verdicts.push_back({BatchFate::MayBeDuplicated, last, record.attempts.front().first});
     }

@@ -34,6 +34,7 @@ struct BatchVerdict {
     std::int64_t offset = -1;  // of Duplicated: the first copy
     std::uint64_t records = 0;
     std::uint64_t fetch = 0;  // the exchange that proves it; 0: none does
+    std::size_t copies = 0;   // of Duplicated, with the first; 0: at least two
 
     bool isLoss() const { return fate <= Fate::MayBeTruncated; }  // proven or not
 };
