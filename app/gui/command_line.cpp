@@ -80,11 +80,10 @@ QString readLook(const QCommandLineParser& parser, CommandLine& line) {
     }
     if (parser.isSet(QStringLiteral("page"))) {
         const QString name = parser.value(QStringLiteral("page"));
-        const auto page = std::ranges::find(kPages, name, pageName);
-        if (page == kPages.end()) {
+        line.page = pageNamed(name);
+        if (!line.page) {
             return text("Unknown page \"%1\".").arg(name);
         }
-        line.page = *page;
     }
     return {};
 }

@@ -11,7 +11,7 @@ bool FaultInjector::ActiveRule::isExpired(std::int64_t nowNs) const {
 bool FaultInjector::ActiveRule::isActive(std::int64_t nowNs) const {
     // A frame may have been read just before its rule was added.
     const bool hasStarted = rule.afterMs == 0 || static_cast<double>(nowNs - addedNs) >= rule.afterMs * 1e6;
-    return hasStarted && hits < rule.count.value_or(UINT64_MAX) && !isExpired(nowNs);
+    return hasStarted && !isUsedUp(nowNs);
 }
 
 // The standard distributions give other numbers with each library.
@@ -70,6 +70,15 @@ std::vector<std::uint64_t> FaultInjector::hits() const {
     std::vector<std::uint64_t> hits;
     std::ranges::transform(m_rules, std::back_inserter(hits), &ActiveRule::hits);
     return hits;
+}
+
+std::vector<bool> FaultInjector::usedUp(std::int64_t nowNs) const {
+    std::vector<bool> areUsedUp;
+    areUsedUp.reserve(m_rules.size());
+    for (const ActiveRule& active : m_rules) {
+        areUsedUp.push_back(active.isUsedUp(nowNs));
+    }
+    return areUsedUp;
 }
 
 }  // namespace brokerscope

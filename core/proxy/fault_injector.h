@@ -24,6 +24,7 @@ public:
                const std::function<bool(const FaultRule&)>& apply);
     // In the order of the rules.
     std::vector<std::uint64_t> hits() const;
+    std::vector<bool> usedUp(std::int64_t nowNs) const;
 
 private:
     struct ActiveRule {
@@ -35,6 +36,7 @@ private:
         std::mt19937 random;
 
         bool isExpired(std::int64_t nowNs) const;
+        bool isUsedUp(std::int64_t nowNs) const { return hits >= rule.count.value_or(UINT64_MAX) || isExpired(nowNs); }
         bool isActive(std::int64_t nowNs) const;
         double draw();  // from 0 up to 1
     };

@@ -24,6 +24,9 @@ constexpr std::uint32_t kMaxPortAttempts = 100;
 constexpr std::uint32_t kPortStep = 100;
 constexpr std::int32_t kPortIds = 1000;  // generated broker IDs start at 1001
 constexpr std::chrono::seconds kAcceptPause{1};
+// Clients close their only connection and open the next, after bootstrapping and after an error.
+constexpr std::chrono::nanoseconds kMinPauseBetweenRuns = std::chrono::seconds(1);
+constexpr std::size_t kMaxRunStarts = 100;
 
 // Clients must not take the last file: Qt aborts when a new thread, such as that of a host lookup, cannot open one.
 constexpr std::size_t maxConnections(std::size_t fileLimit, std::size_t ports) {
@@ -216,6 +219,7 @@ void ProxyServer::accept(QTcpServer& listener, std::optional<std::size_t> port) 
                 delete socket;
                 continue;
             }
+            noteRunStart();
             const ProxyRoute route = routeFor(*socket, port);
             auto* connection = new ProxyConnection(socket, route, m_settings, m_policy, [this](Exchange exchange) {
                 ++m_status.exchanges;
@@ -228,10 +232,23 @@ void ProxyServer::accept(QTcpServer& listener, std::optional<std::size_t> port) 
                     [this, connection, id = route.id, port, tried = m_bootstrapIndex](bool hasReachedBroker) {
                         m_bootstrapIndex += !port && !hasReachedBroker && tried == m_bootstrapIndex ? 1 : 0;
                         m_connections.erase(id);
+                        m_lastCloseNs = currentTime().steadyNs;
                         connection->deleteLater();
                     });
         }
     });
+}
+
+void ProxyServer::noteRunStart() {
+    const StreamTime now = currentTime();
+    if (!m_connections.empty() || (m_lastCloseNs && now.steadyNs - *m_lastCloseNs < kMinPauseBetweenRuns.count())) {
+        return;
+    }
+    std::vector<std::int64_t>& starts = m_status.runStartsMs;
+    if (starts.size() == kMaxRunStarts) {
+        starts.erase(starts.begin());
+    }
+    starts.push_back(now.wallMs);
 }
 
 void ProxyServer::resume(const Exchange& paused, const FrameBytes& edited) {
@@ -251,6 +268,7 @@ void ProxyServer::notify(std::string notice) {
 ProxyStatus ProxyServer::status() {
     ProxyStatus status = m_status;
     status.ruleHits = m_policy.faults().hits();
+    status.usedUpRules = m_policy.faults().usedUp(currentTime().steadyNs);
     for (const auto& [id, connection] : m_connections) {
         status.openConnectionIds.push_back(id);
         if (const Exchange* paused = connection->paused()) {

@@ -34,6 +34,7 @@ private:
     bool isUpstreamPort(std::uint16_t port) const;
     Endpoint portFor(const Endpoint& broker, std::int32_t brokerId);
     void accept(QTcpServer& listener, std::optional<std::size_t> port);
+    void noteRunStart();
     void notify(std::string notice);
 
     ProxySettings m_settings;
@@ -43,6 +44,7 @@ private:
     QHostAddress m_address;
     std::size_t m_bootstrapIndex = 0;                        // of the server to try next
     std::map<ConnectionId, ProxyConnection*> m_connections;  // children
+    std::optional<std::int64_t> m_lastCloseNs;
 };
 
 }  // namespace brokerscope

@@ -23,6 +23,9 @@ struct ProxyStatus {
     std::uint64_t skipped = 0;         // forwarded, but not stored: decoding fell behind
     std::vector<std::string> notices;  // oldest first, each once; the first hundred
     std::vector<std::uint64_t> ruleHits;
+    std::vector<bool> usedUpRules;  // their count or their duration is over
+    // When a client connected after none had been connected for a second, in ms since 1970; the last hundred.
+    std::vector<std::int64_t> runStartsMs;
     std::vector<Exchange> paused;  // requests that a pause rule holds, at most one a connection
     std::string outage = {};       // why a broker could not be reached; empty again once it was
     bool isReady = false;          // with opensPortsAtStart: the cluster has responded, and its brokers' ports listen

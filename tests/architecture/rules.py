@@ -39,9 +39,9 @@ ui/pages/cluster ui/pages/compose/collections ui/pages/compose/history ui/pages/
     ui/pages/compose/response ui/pages/compose/conversation ui/pages/compose ui/pages/files ui/pages/groups/models
     ui/pages/groups/drawing ui/pages/groups/timeline
     ui/pages/groups/overview ui/pages/groups/details ui/pages/groups/stars ui/pages/groups
-    ui/pages/proxy ui/pages/reference ui/pages/topics/models
-    ui/pages/topics/ruler ui/pages/topics/state ui/pages/topics/overview ui/pages/topics ui/pages/traffic/models
-    ui/pages/traffic/comparison ui/pages/traffic
+    ui/pages/reference ui/pages/topics/models
+    ui/pages/topics/ruler ui/pages/topics/state ui/pages/topics/overview ui/pages/topics
+    ui/pages/traffic/models ui/pages/traffic/proxy ui/pages/traffic/comparison ui/pages/traffic
 ui/shell
 ui/pictures
 app/gui

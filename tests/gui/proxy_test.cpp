@@ -2,15 +2,17 @@
 
 #include "core/schema/definitions/api_keys.h"
 #include "ui/pages/compose/compose_page.h"
-#include "ui/pages/proxy/fault_rules_panel.h"
-#include "ui/pages/proxy/proxy_form.h"
-#include "ui/pages/proxy/proxy_page.h"
 #include "ui/pages/traffic/models/traffic_model.h"
+#include "ui/pages/traffic/proxy/fault_rules_panel.h"
+#include "ui/pages/traffic/proxy/paused_request_bar.h"
+#include "ui/pages/traffic/proxy/proxy_bar.h"
+#include "ui/pages/traffic/proxy/proxy_form.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/parts/filter_field.h"
 #include "ui/parts/findings_panel.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QTableView>
@@ -34,7 +36,7 @@ protected:
         ASSERT_TRUE(m_client.connectToCluster(settings).result());
     }
 
-    ProxyPage& page() { return m_window.proxy(); }
+    ProxyBar& page() { return m_window.proxy(); }
 
     void enableLastRule() {
         QStandardItemModel& rules = page().rules().model();
@@ -68,18 +70,42 @@ TEST_F(ProxiedWindow, ARuleAppliesOnceCheckedAndEndsInAFinding) {
     ASSERT_TRUE(waitUntil([&] { return table.currentIndex().isValid(); }));
     const QModelIndex summary = table.currentIndex().siblingAtColumn(TrafficModel::SummaryColumn);
     EXPECT_THAT(summary.data().toString().toStdString(), ::testing::StartsWith("altered by the proxy: clientId:guest"));
-    EXPECT_TRUE(waitUntil([&] { return page().clientTable().model()->index(0, 0).data().toString() == u"guest"; }));
-    const auto state = [&] { return page().clientTable().model()->index(0, 5).data().toString(); };
-    EXPECT_TRUE(waitUntil([&] { return state() == u"Connected"; }));
-    m_client.disconnectFromCluster();
-    EXPECT_TRUE(waitUntil([&] { return state() == u"Disconnected"; }));
 }
 
-TEST_F(ProxiedWindow, ShowTrafficClearsTheFilter) {
-    m_window.traffic().setFilterText(QStringLiteral("api:Vote"));
-    Q_EMIT page().trafficWanted();
-    EXPECT_EQ(m_window.page(), Page::Traffic);
-    EXPECT_TRUE(m_window.traffic().filter().text().isEmpty());
+TEST_F(ProxiedWindow, AClientBeginsARunAndIsATargetOfPresets) {
+    ASSERT_TRUE(listGroups().result());
+    const TrafficModel& model = m_window.traffic().model();
+    const auto titles = [&] {
+        QStringList all;
+        for (int row = 0; row < model.rowCount(); ++row) {
+            if (const TrafficRun* run = model.runAt(model.index(row, 0))) {
+                all.append(run->name());
+            }
+        }
+        return all;
+    };
+    EXPECT_TRUE(waitUntil([&] { return titles() == QStringList{QStringLiteral("Run 1 · guest")}; }));
+    ASSERT_TRUE(waitUntil([&] { return page().rules().target().count() == 2; }));
+    m_window.traffic().model().setClients({{.isCompose = false, .clientId = "guest"}});
+    page().rules().addPreset(faultPresets().front());
+    EXPECT_EQ(page().rules().texts(), QStringList{QStringLiteral("clientId:guest => preset leader-moved")});
+}
+
+TEST_F(ProxiedWindow, ARuleThatIsUsedUpIsNoLongerActive) {
+    page().rules().addRule(QStringLiteral("api:ListGroups => error GROUP_AUTHORIZATION_FAILED count=1"));
+    enableLastRule();
+    EXPECT_EQ(page().activeRuleCount(), 1U);
+    EXPECT_EQ(listGroups().result()->exchange->errors.count, 1U);
+    EXPECT_TRUE(waitUntil([&] { return page().activeRuleCount() == 0; }));
+    EXPECT_EQ(page().rules().model().item(0, 1)->text(), QStringLiteral("1, used up"));
+}
+
+TEST_F(ProxiedWindow, SettingsThatNameTheProxyOpenTraffic) {
+    WindowSettings settings = m_window.settings();
+    settings.page = QStringLiteral("proxy");
+    MainWindow later(nullptr, settings);
+    EXPECT_EQ(later.page(), Page::Traffic);
+    EXPECT_TRUE(later.proxy().isVisibleTo(&later));
 }
 
 TEST_F(ProxiedWindow, APausedRequestIsForwardedFromCompose) {

@@ -65,7 +65,7 @@ TEST_F(ConnectedWindow, ExportAndReplayWaitForTheTypedFilter) {
     const QTemporaryDir folder;
     QFile file(folder.filePath(QStringLiteral("one.jsonl")));
     page.filter().setText(QStringLiteral("version:9"));
-    page.exportShown(ExchangeForm::JsonLines, file.fileName());
+    page.exports().exportShown(ExchangeForm::JsonLines, file.fileName());
     ASSERT_TRUE(waitUntil([&] { return page.messages().kind() == StatusKind::Ok; }));
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
     EXPECT_EQ(file.readAll().count('\n'), 1);
@@ -84,7 +84,7 @@ TEST_F(ConnectedWindow, ExportAndReplayWaitForTheTypedFilter) {
 TEST_F(ConnectedWindow, ColoursAndColumnsOfTrafficAreChosenAndRemembered) {
     m_window.showPage(Page::Traffic);
     TrafficPage& page = m_window.traffic();
-    page.background().click();
+    page.background().trigger();
     ASSERT_TRUE(waitUntil([&] { return page.model().rowCount() >= 2; }));
     chooseEntry(page.tools(), "Colour rules…");
     auto* dialog = page.findChild<ColourRulesDialog*>();

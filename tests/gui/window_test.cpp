@@ -376,7 +376,7 @@ TEST_F(ConnectedWindow, TrafficListsInternalExchangesAndFilters) {
     TrafficModel& rows = m_window.traffic().model();
     const QAbstractItemModelTester tester(&rows, QAbstractItemModelTester::FailureReportingMode::Fatal);
     ASSERT_TRUE(waitUntil([&] { return rows.rowCount() == 1; }));
-    m_window.traffic().background().click();
+    m_window.traffic().background().trigger();
     ASSERT_TRUE(waitUntil([&] { return rows.rowCount() >= 3; }));
     EXPECT_TRUE(rows.index(0, 0).data(TrafficModel::InternalRole).toBool());
     m_window.traffic().setFilterText(QStringLiteral("metadata v9"));
@@ -433,7 +433,7 @@ TEST_F(ConnectedWindow, MalformedBytesAreSentAnyway) {
 
 TEST_F(ConnectedWindow, APageHasTheKeyboardWhenItIsShown) {
     // An empty list is not shown.
-    m_window.traffic().background().click();
+    m_window.traffic().background().trigger();
     ASSERT_TRUE(waitUntil([this] { return m_window.traffic().model().rowCount() > 0; }));
     for (const Page page : {Page::Compose, Page::Traffic, Page::Reference}) {
         m_window.showPage(page);

@@ -178,7 +178,7 @@ TEST_F(KeptRequests, SavingOverAFileIsTakenBackUnlessThatHasChangedSince) {
 }
 
 TEST_F(KeptRequests, PinsAndNotesGoWithARecordingUntilTheyAreTakenAway) {
-    m_window.traffic().background().click();
+    m_window.traffic().background().trigger();
     compose(api_key::kMetadata, 12);
     const auto sent = sendAndWait();
     ASSERT_NE(sent, nullptr);
@@ -188,7 +188,7 @@ TEST_F(KeptRequests, PinsAndNotesGoWithARecordingUntilTheyAreTakenAway) {
     rows.setPinned(rows.indexOf(sent->id), true);
     rows.setNote(rows.indexOf(sent->id), QStringLiteral("here it begins"));
     const auto saveAndOpen = [&](const char* name) {
-        traffic.exportShown(ExchangeForm::Recording, path(name));
+        traffic.exports().exportShown(ExchangeForm::Recording, path(name));
         EXPECT_TRUE(waitUntil([&] {
             return traffic.messages().kind() == StatusKind::Ok && traffic.messages().cause().contains(path(name));
         }));
@@ -219,7 +219,7 @@ TEST_F(KeptRequests, PinsAndNotesGoWithARecordingUntilTheyAreTakenAway) {
     rows.setNote(rows.index(0, 0), QStringLiteral("hidden by the filter"));
     traffic.setFilterText(QStringLiteral("api:Produce"));
     ASSERT_TRUE(waitUntil([&] { return rows.waitingCount() == 0 && rows.rowCount() == 1; }));
-    traffic.exportShown(ExchangeForm::Recording, path("part.bsrec"));
+    traffic.exports().exportShown(ExchangeForm::Recording, path("part.bsrec"));
     ASSERT_TRUE(waitUntil([&] { return traffic.messages().cause().contains(path("part.bsrec")); }));
     trigger(m_window, ActionId::CloseSource);
     EXPECT_TRUE(traffic.sources().isCapture()) << "that note is in no file";
@@ -318,11 +318,11 @@ TEST_F(KeptRequests, WhatTrafficShowsIsSavedOpenedAndReplayed) {
     const auto isEndTold = [&](const QString& file) {
         return traffic.messages().kind() != StatusKind::Info && traffic.messages().cause().contains(file);
     };
-    traffic.exportShown(ExchangeForm::Recording, path("run.bsrec"));
+    traffic.exports().exportShown(ExchangeForm::Recording, path("run.bsrec"));
     ASSERT_TRUE(waitUntil([&] { return isEndTold(QStringLiteral("run.bsrec")); }));
     EXPECT_EQ(traffic.messages().kind(), StatusKind::Ok) << traffic.messages().cause().toStdString();
     EXPECT_TRUE(traffic.messages().cause().contains(QStringLiteral("masked")));
-    traffic.exportShown(ExchangeForm::JsonLines, path("run.jsonl"));
+    traffic.exports().exportShown(ExchangeForm::JsonLines, path("run.jsonl"));
     ASSERT_TRUE(waitUntil([&] { return isEndTold(QStringLiteral("run.jsonl")); }));
     std::ifstream lines(m_folder / "run.jsonl");
     std::string line;
@@ -443,7 +443,7 @@ TEST_F(KeptRequests, ARequestGoesFromTheHistoryIntoACollectionAndARecording) {
 
 #ifndef _WIN32
 TEST_F(KeptRequests, AFullDiskIsSaidAndLeavesEachFileAsItWas) {
-    m_window.traffic().background().click();
+    m_window.traffic().background().trigger();
     const std::string before = "api: Metadata\nversion: 12\n\n{}\n";
     for (const char* name : {"kept.request", "kept.bsrec", "kept.jsonl", "kept.json"}) {
         write(name, before);
@@ -456,7 +456,7 @@ TEST_F(KeptRequests, AFullDiskIsSaidAndLeavesEachFileAsItWas) {
         const testing::FullDisk full(8);
         page.collection().files().saveAs(path("kept.request"));
         EXPECT_EQ(page.collection().messages().kind(), StatusKind::Error);
-        m_window.traffic().exportShown(ExchangeForm::Recording, path("kept.bsrec"));
+        m_window.traffic().exports().exportShown(ExchangeForm::Recording, path("kept.bsrec"));
         EXPECT_TRUE(waitUntil([&] { return m_window.traffic().messages().kind() == StatusKind::Error; }));
         StoredTabs stored;
         stored.tabs.emplace_back().request = std::make_shared<ComposedRequest>(*page.composed());

@@ -10,9 +10,9 @@
 #include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/groups_link.h"
 #include "ui/pages/groups/groups_page.h"
-#include "ui/pages/proxy/fault_rules_panel.h"
-#include "ui/pages/proxy/proxy_form.h"
-#include "ui/pages/proxy/proxy_page.h"
+#include "ui/pages/traffic/proxy/fault_rules_panel.h"
+#include "ui/pages/traffic/proxy/proxy_bar.h"
+#include "ui/pages/traffic/proxy/proxy_form.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/parts/findings_panel.h"
 #include "ui/pictures/picture_tour.h"
@@ -78,11 +78,11 @@ void addConversationScene(PictureTour& tour, MainWindow& window) {
 }
 
 void addProxyScenes(PictureTour& tour, MainWindow& window) {
-    ProxyPage& proxy = window.proxy();
+    ProxyBar& proxy = window.proxy();
     FindingsPanel& findings = window.traffic().findings();
     const std::array consumers{new QProcess(&tour), new QProcess(&tour)};
     tour.addStep([&window, &proxy, consumers] {
-        window.showPage(Page::Proxy);
+        window.showPage(Page::Traffic);
         proxy.form().listenField().setText(QStringLiteral("127.0.0.1:0"));
         proxy.start();
         startConsumer(*consumers[0], proxy.status().bootstrap, 1);
@@ -96,7 +96,8 @@ void addProxyScenes(PictureTour& tour, MainWindow& window) {
     });
     tour.addWait(QStringLiteral("a dropped heartbeat"),
                  [&proxy] { return !proxy.status().ruleHits.empty() && proxy.status().ruleHits.back() > 0; });
-    tour.addScene(QStringLiteral("proxy"), [&proxy] { proxy.clientTable().selectRow(1); });
+    tour.addScene(QStringLiteral("proxy"), [&proxy] { proxy.showRules(); });
+    tour.addStep([&proxy] { proxy.showRules(false); });
     const auto timeout = [&findings] {
         return std::ranges::find_if(findings.findings(), [](const Finding& one) {
             return one.code == "SESSION_TIMEOUT" && one.subject.group == "checkout" && !one.evidence.empty();

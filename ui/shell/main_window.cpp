@@ -7,9 +7,9 @@
 #include "ui/pages/files/files_page.h"
 #include "ui/pages/groups/groups_controller.h"
 #include "ui/pages/groups/groups_page.h"
-#include "ui/pages/proxy/proxy_page.h"
 #include "ui/pages/reference/reference_page.h"
 #include "ui/pages/topics/topics_page.h"
+#include "ui/pages/traffic/proxy/proxy_bar.h"
 #include "ui/pages/traffic/traffic_controller.h"
 #include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/shell/clipboard_actions.h"
@@ -323,9 +323,7 @@ void MainWindow::restore() {
     }
     setTheme(m_settings.theme);
     followHexOptions();
-    const auto shown =
-        std::find_if(kPages.begin(), kPages.end(), [this](Page page) { return pageName(page) == m_settings.page; });
-    showPage(shown == kPages.end() ? Page::Cluster : *shown);
+    showPage(pageNamed(m_settings.page).value_or(Page::Cluster));
 }
 
 WindowSettings MainWindow::settings() const {
@@ -588,8 +586,8 @@ ReferencePage& MainWindow::reference() const {
     return dynamic_cast<ReferencePage&>(controller(Page::Reference).widget());
 }
 
-ProxyPage& MainWindow::proxy() const {
-    return dynamic_cast<ProxyPage&>(controller(Page::Proxy).widget());
+ProxyBar& MainWindow::proxy() const {
+    return *traffic().findChild<ProxyBar*>();
 }
 
 }  // namespace brokerscope

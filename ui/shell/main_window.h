@@ -69,7 +69,7 @@ public:
     TopicsPage& topics() const;
     FilesPage& files() const;
     ReferencePage& reference() const;
-    ProxyPage& proxy() const;
+    ProxyBar& proxy() const;
     GroupsLink& groupsLink() const;
     QStringList unsavedMappings() const { return m_session->monitor().mappings(); }
     StatusLine& statusLine() const { return *m_status; }

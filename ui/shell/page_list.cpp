@@ -4,7 +4,6 @@
 #include "ui/pages/compose/compose_controller.h"
 #include "ui/pages/files/files_controller.h"
 #include "ui/pages/groups/groups_controller.h"
-#include "ui/pages/proxy/proxy_controller.h"
 #include "ui/pages/reference/reference_controller.h"
 #include "ui/pages/topics/topics_controller.h"
 #include "ui/pages/traffic/traffic_controller.h"
@@ -20,7 +19,6 @@ std::vector<std::unique_ptr<PageController>> makePageControllers(PageContext& co
     all.push_back(std::make_unique<TopicsController>(context));
     all.push_back(std::make_unique<FilesController>(context));
     all.push_back(std::make_unique<ReferenceController>(context));
-    all.push_back(std::make_unique<ProxyController>(context));
     return all;
 }
 

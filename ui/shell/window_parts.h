@@ -12,7 +12,7 @@ class GroupsLink;
 class GroupsPage;
 class KeptSizes;
 class PageRail;
-class ProxyPage;
+class ProxyBar;
 class ReferencePage;
 class ReplayWindow;
 class TopicsPage;

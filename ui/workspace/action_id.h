@@ -140,7 +140,8 @@ enum class ActionId : int {
     FocusResponse,
     FocusBytes,
     NextResponseView,
-    MaximizePane
+    MaximizePane,
+    ClearTraffic
 };
 
 }  // namespace brokerscope

@@ -56,7 +56,7 @@ Q_SIGNALS:
     void watchRequested();  // by the Cluster page, which needs the groups' findings
     void readOnlyChanged(bool readOnly);
     void meteredChosen(bool isMetered);
-    // The Proxy page emits these too.
+    // The proxy's bar emits these too.
     void exchangesAppended();
     void proxyStarted();
 

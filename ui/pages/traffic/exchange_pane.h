@@ -9,7 +9,9 @@
 
 #include <map>
 
+class QMenu;
 class QPushButton;
+class QSplitter;
 
 namespace brokerscope {
 
@@ -18,34 +20,60 @@ class ExchangeStore;
 class SegmentedControl;
 class TrafficSources;
 
-// The request or response of one exchange of the current source, decoded on the pool. GUI thread.
+// One exchange of the current source, decoded on the pool: its request or its response, or both side by side in a wide
+// window. GUI thread.
 class ExchangePane : public QFrame {
     Q_OBJECT
 
 public:
+    static constexpr int kMinWindowWidthForBoth = 1600;  // pixels, at the standard font size
+
     ExchangePane(ReadingContext context, const TrafficSources& sources, QWidget* parent);
 
     void showExchange(const std::shared_ptr<const Exchange>& chosen);  // null: none
     void showField(const QString& path);                               // as in a Citation; as soon as it is decoded
     void decode();                                                     // again, with the limits as they are now
+    void setNames(const EntityNames& names);
+    // The current side. Where both are shown, it is the one that had the focus last.
     bool showsRequest() const;
+    void showSide(bool isRequest);
+    bool showsBoth() const { return m_showsBoth; }
     const std::shared_ptr<const Exchange>& chosen() const { return m_chosen; }
     // For Compose, which hides nothing: without its secrets unless they are shown here. Null: none.
     std::shared_ptr<const Exchange> chosenAsShown() const;
-    Inspector& inspector() const { return *m_inspector; }
+    Inspector& inspector() const;  // of the current side
+    void clearBookmarkChanges();
     AssumedRequestBox& assumedRequest() const { return *m_assumedBox; }
     QPushButton& compose() const { return *m_compose; }
 
+Q_SIGNALS:
+    void pathHovered(const QString& text);
+    void fieldMenuOpening(QMenu& menu, const brokerscope::NodeRef& node);  // of the current side
+    void statisticsWanted();
+    void deliveryWanted();
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
+    Inspector* makeInspector();
+    QWidget* makeAnalysisButtons();
+    void setShowsBoth(bool showsBoth);
+    void takeSideOf(const Inspector* inspector);
     void assume();
     std::optional<AssumedRequest> assumedOfChosen() const;
     void showNothing();
-    void showTree();
+    void showTrees();
+    void showMessage(Inspector& inspector, bool isRequest);
 
     ReadingContext m_context;
     const TrafficSources& m_sources;
     SegmentedControl* m_side = nullptr;
-    Inspector* m_inspector = nullptr;
+    QSplitter* m_sides = nullptr;
+    Inspector* m_inspector = nullptr;         // the current side; where both are shown, the response
+    Inspector* m_requestInspector = nullptr;  // made when both are first shown
+    bool m_showsBoth = false;
+    EntityNames m_names;
     QPushButton* m_compose = nullptr;
     AssumedRequestBox* m_assumedBox = nullptr;
     std::shared_ptr<const Exchange> m_chosen;

@@ -3,8 +3,11 @@
 #include "core/exchange/brokers/node_values.h"
 #include "core/workbench/recordings/exchange_export.h"
 #include "ui/inspector/inspector.h"
-#include "ui/inspector/message_navigator.h"
+#include "ui/models/base/value_format.h"
 #include "ui/pages/traffic/models/traffic_model.h"
+#include "ui/pages/traffic/proxy/fault_rules_panel.h"
+#include "ui/pages/traffic/proxy/paused_request_bar.h"
+#include "ui/pages/traffic/proxy/proxy_bar.h"
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/pages/traffic/traffic_tools.h"
 #include "ui/parts/exchanges/exchange_texts.h"
@@ -17,9 +20,9 @@
 #include "ui/workspace/save_dialog.h"
 
 #include <QAction>
-#include <QCheckBox>
 #include <QDialog>
 #include <QMenu>
+#include <QPushButton>
 #include <QTableView>
 #include <QUndoStack>
 
@@ -28,12 +31,16 @@ namespace brokerscope {
 namespace {
 
 const QString kTrafficState = QStringLiteral("traffic/state");
+const QString kProxyState = QStringLiteral("proxy/state");
 
 }  // namespace
 
 TrafficController::TrafficController(PageContext& context)
     : PageController(Page::Traffic, ActionId::ShowTraffic, context)
-    , m_page(new TrafficPage(context.reading, context.workbench.exchanges(), &context.window)) {
+    , m_page(new TrafficPage(context.reading, context.workbench.exchanges(), &context.window))
+    , m_proxy(new ProxyBar(context.workbench, context.reading, m_page))
+    , m_rulesNotice(new MessageBar(&context.window)) {
+    addProxy();
     addActions();
     addLinks();
     const ClusterSession* session = &context.session;
@@ -44,8 +51,8 @@ TrafficController::TrafficController(PageContext& context)
     connect(m_page, &TrafficPage::pathHovered, &context.status, &StatusLine::setPath);
     connect(&m_page->sources(), &TrafficSources::grew, this, &PageController::statusChanged);
     connect(&m_page->sources(), &TrafficSources::grew, this, &TrafficController::selectPending);
-    connect(&m_page->tools().changes(), &QUndoStack::indexChanged,
-            &m_page->exchange().inspector().navigator().changes(), &QUndoStack::clear);
+    connect(&m_page->tools().changes(), &QUndoStack::indexChanged, &m_page->exchange(),
+            &ExchangePane::clearBookmarkChanges);
     connect(&context.status, &StatusLine::warningsClicked, m_page, &TrafficPage::showWarnings);
     connect(&context.workspace, &Workspace::changed, this, [this, &context] {
         if (context.workspace.source().isLive() && !isShown()) {
@@ -65,7 +72,66 @@ TrafficController::TrafficController(PageContext& context)
     });
 }
 
+void TrafficController::addProxy() {
+    PageContext& shared = context();
+    ClusterSession* const session = &shared.session;
+    m_page->addProxy(m_proxy, &m_proxy->details());
+    shared.notices.addWidget(&m_proxy->pausedBar());
+    shared.notices.addWidget(m_rulesNotice);
+    m_rulesNotice->hideCloseButton();
+    m_proxy->pausedBar().setEditedFrameSource([&shared] { return shared.composedFrame(); });
+    connect(session, &ClusterSession::leaving, m_proxy, &ProxyBar::stop);
+    connect(session, &ClusterSession::readOnlyChanged, m_proxy, &ProxyBar::setReadOnly);
+    connect(session, &ClusterSession::stateChanged, this,
+            [this](ClusterState state) { m_proxy->setConnected(state == ClusterState::Connected); });
+    connect(&session->monitor(), &ConnectionMonitor::healthChanged, this, [this, session] {
+        if (session->monitor().health() == StatusKind::Ok &&
+            m_proxy->messages().cause().toStdString() == m_proxy->status().outage) {
+            m_proxy->messages().clear();
+        }
+    });
+    connect(&shared.workspace, &Workspace::changed, this, &TrafficController::showProxyNotices);
+    connect(m_proxy, &ProxyBar::statusChanged, this, &TrafficController::showProxyNotices);
+    connect(m_proxy, &ProxyBar::exchangesAppended, session, &ClusterSession::exchangesAppended);
+    connect(m_proxy, &ProxyBar::started, session, &ClusterSession::proxyStarted);
+    connect(m_proxy, &ProxyBar::runStarted, &m_page->model(), &TrafficModel::startRun);
+    connect(m_proxy, &ProxyBar::connectWanted, this, &TrafficController::requestConnect);
+    connect(&m_proxy->pausedBar(), &PausedRequestBar::composeWanted, this,
+            [this](const std::shared_ptr<const Exchange>& exchange) {
+                go({Page::Compose, {.exchange = exchange}, -1, {{QStringLiteral("paused"), true}}});
+            });
+    connect(&m_page->model(), &TrafficModel::clientsChanged, this, [this] {
+        const std::vector<TrafficClient>& clients = m_page->model().clients();
+        m_proxy->rules().selectClient(clients.size() == 1 ? QString::fromStdString(clients.front().clientId)
+                                                          : QString());
+    });
+}
+
+void TrafficController::showProxyNotices() {
+    const bool isBarInView = isShown() && context().workspace.source().isLive();
+    m_proxy->pausedBar().setMenuInView(isBarInView);
+    const std::size_t count = m_proxy->isRunning() && !isBarInView ? m_proxy->activeRuleCount() : 0;
+    const QString text =
+        tr("The proxy is injecting faults: %1.").arg(countText(count, tr("active rule"), tr("active rules")));
+    if (count == 0) {
+        m_rulesNotice->clear();
+    } else if (m_rulesNotice->cause() != text) {
+        m_rulesNotice->showMessage(StatusKind::Warning, text);
+        connect(m_rulesNotice->addAction(tr("Show rules")), &QPushButton::clicked, this, [this] {
+            showProxy();
+            m_proxy->showRules();
+        });
+    }
+}
+
+void TrafficController::showProxy() {
+    go({.page = id(), .source = SourceId::Live});
+    m_proxy->setFocus(Qt::ShortcutFocusReason);
+}
+
 void TrafficController::addActions() {
+    context().actions.on(ActionId::ShowProxy, this, [this] { showProxy(); });
+    whenShown(ActionId::ClearTraffic, [this] { m_page->clear(); });
     whenShown(ActionId::OpenInCompose, [this] { m_page->openInCompose(); });
     whenShown(ActionId::SendAgain, [this] {
         if (const auto exchange = m_page->exchange().chosenAsShown();
@@ -74,7 +140,7 @@ void TrafficController::addActions() {
         }
     });
     on(ActionId::ShowFindings, [this] { m_page->showFindings(); });
-    QMenu& menu = *m_page->tools().menu();
+    QMenu& menu = m_page->tools().rowMenu();
     QAction* const ownEntries = menu.insertSeparator(menu.actions().constFirst());
     for (const ActionId id : {ActionId::SendAgain, ActionId::ChooseForComparison, ActionId::CompareWithChosen}) {
         menu.insertAction(ownEntries, context().actions.action(id));
@@ -101,21 +167,27 @@ void TrafficController::addActions() {
     }
     on(ActionId::EditColourRules, [this] { m_page->tools().askForRules(); });
     on(ActionId::ChooseColumns, [this] { m_page->tools().askForColumns(); });
-    on(ActionId::ExportTraffic, [this] { m_page->askForExportForm(); });
+    on(ActionId::ExportTraffic, [this] { m_page->exports().askForForm(); });
     on(ActionId::ShowStatistics, [this] { m_page->tools().showStatistics(); });
-    on(ActionId::SaveRecording, [this] { m_page->askForExport(ExchangeForm::Recording); });
+    on(ActionId::SaveRecording, [this] { m_page->exports().askForExport(ExchangeForm::Recording); });
     on(ActionId::ReplayRecording, [this] { m_page->askForReplay(); });
 }
 
 void TrafficController::addLinks() {
     connect(m_page, &TrafficPage::ruleWanted, this, [this](const QString& rule) {
-        go({.page = Page::Proxy, .view = {{QStringLiteral("rule"), rule}}, .source = SourceId::Live});
+        showProxy();
+        m_proxy->showRules();
+        if (!m_proxy->rules().texts().contains(rule)) {
+            // After the page has taken the focus.
+            QMetaObject::invokeMethod(
+                m_proxy, [this, rule] { m_proxy->rules().editNewRule(rule); }, Qt::QueuedConnection);
+        }
     });
     connect(m_page, &TrafficPage::composeWanted, this, [this](const std::shared_ptr<const Exchange>& exchange) {
         go({Page::Compose, {.exchange = exchange}});
     });
     addObjectMenu(
-        m_page->table(), context(), [this] { return selectedExchange(); }, m_page->tools().menu());
+        m_page->table(), context(), [this] { return selectedExchange(); }, &m_page->tools().rowMenu());
     const auto finding = [this] { return findingLocation(m_page->findings().selected(), nullptr); };
     addObjectMenu(m_page->findings().table(), context(), finding);
     connect(&m_page->findings().links(), &FindingLinks::clicked, this,
@@ -188,6 +260,7 @@ Location TrafficController::selectedExchange() const {
 
 void TrafficController::show(const Location& location) {
     if (location.view.contains(u"filter") && location.view[u"filter"] != m_page->filter().text()) {
+        m_page->model().setClients({});
         m_page->setFilterText(location.view[u"filter"].toString());
     }
     const auto& exchange = location.object.exchange;
@@ -235,7 +308,7 @@ void TrafficController::selectNearest(const Location& target) {
     if (name.isEmpty()) {
         return;
     }
-    const bool isFound = m_page->model().rowCount() > 0 && m_page->exchange().chosen() != nullptr;
+    const bool isFound = m_page->model().shownCount() > 0 && m_page->exchange().chosen() != nullptr;
     const qint64 laterMs = isFound && target.timeMs > 0 ? m_page->exchange().chosen()->times.wallMs - target.timeMs : 0;
     m_page->messages().clear();
     if (!isFound) {
@@ -275,10 +348,12 @@ void TrafficController::undo(bool isRedo) {
 
 void TrafficController::restore(const WindowSettings& settings) {
     m_page->tools().restoreState(settings.layouts.value(kTrafficState));
+    m_proxy->restoreState(settings.layouts.value(kProxyState));
 }
 
 void TrafficController::store(WindowSettings& settings) const {
     settings.layouts.insert(kTrafficState, m_page->tools().state());
+    settings.layouts.insert(kProxyState, m_proxy->state());
 }
 
 ReplayWindow& TrafficController::replay() {

@@ -6,7 +6,11 @@
 
 namespace brokerscope {
 
+class MessageBar;
+class ProxyBar;
+
 // The Traffic page in the workspace. A location names an exchange or a time; its view has the "filter".
+// The proxy's paused requests and active fault rules show on the other pages too.
 class TrafficController : public PageController {
     Q_OBJECT
 
@@ -33,6 +37,9 @@ protected:
 private:
     void addActions();
     void addLinks();
+    void addProxy();
+    void showProxyNotices();
+    void showProxy();
     void selectPending();
     void selectNearest(const Location& target);
     void replaceFeed(SourceId source, const InvestigationFeed* before);
@@ -40,6 +47,8 @@ private:
     Location selectedExchange() const;
 
     TrafficPage* m_page;
+    ProxyBar* m_proxy;
+    MessageBar* m_rulesNotice;
     SourceId m_sourceId = SourceId::Live;  // that the page shows
     std::unique_ptr<ReplayWindow> m_replay;
     std::optional<Location> m_pending;  // until its capture is read

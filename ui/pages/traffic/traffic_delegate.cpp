@@ -1,6 +1,9 @@
 #include "ui/pages/traffic/traffic_delegate.h"
 
+#include "core/exchange/summary/experiment.h"
 #include "ui/pages/traffic/models/traffic_model.h"
+#include "ui/style/fonts.h"
+#include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/status_kind.h"
 
@@ -46,9 +49,38 @@ std::optional<int> TrafficDelegate::tintOf(const std::shared_ptr<const Exchange>
     return m_lastTint;
 }
 
+int TrafficDelegate::foldArrowWidth() {
+    return rowHeight();
+}
+
+// Each cell paints its part of one line across the table.
+void TrafficDelegate::paintDivider(QPainter& painter, const QStyleOptionViewItem& option, const TrafficRun& run) const {
+    const Palette& palette = Palette::of(option.palette);
+    painter.save();
+    painter.setClipRect(option.rect, Qt::IntersectClip);
+    painter.fillRect(option.rect,
+                     option.state.testFlag(QStyle::State_Selected) ? palette.selection : palette.alternate);
+    QRect line(0, option.rect.top(), foldArrowWidth(), option.rect.height());
+    const QSize arrow(Metrics::IconSize, Metrics::IconSize);
+    icon(run.isFolded ? QStringLiteral("chevron-right") : QStringLiteral("chevron-down"))
+        .paint(&painter, QStyle::alignedRect(Qt::LeftToRight, Qt::AlignCenter, arrow, line));
+    line.moveLeft(line.width());
+    line.setRight(m_table.viewport()->width() - Metrics::Spacing);
+    QFont font = smallFont();
+    font.setWeight(QFont::DemiBold);
+    painter.setFont(font);
+    painter.setPen(palette.muted);
+    painter.drawText(line, Qt::AlignVCenter, QFontMetrics(font).elidedText(run.title(), Qt::ElideMiddle, line.width()));
+    painter.restore();
+}
+
 void TrafficDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const {
     const Palette& palette = Palette::of(option.palette);
     const auto exchange = m_model.exchange(index);
+    if (exchange == nullptr) {
+        paintDivider(*painter, option, *m_model.runAt(index));
+        return;
+    }
     if (const auto tint = tintOf(exchange)) {
         painter->fillRect(option.rect, palette.tintFill(*tint));
     }
@@ -69,6 +101,15 @@ void TrafficDelegate::initStyleOption(QStyleOptionViewItem* option, const QModel
     QStyledItemDelegate::initStyleOption(option, index);
     const Palette& palette = Palette::of(option->palette);
     QColor colour = palette.text;
+    const auto exchange = m_model.exchange(index);
+    if (exchange == nullptr) {
+        return;
+    }
+    if (index.column() == TrafficModel::ApiColumn && exchange->apiVersion &&
+        m_table.isColumnHidden(TrafficModel::VersionColumn)) {
+        option->text += QStringLiteral(" v%1").arg(*exchange->apiVersion);
+    }
+    option->font.setItalic(index.column() == TrafficModel::ClientIdColumn && isExperiment(*exchange));
     const bool isErrorInInfo =
         index.column() == TrafficModel::SummaryColumn && m_table.isColumnHidden(TrafficModel::ErrorColumn);
     if (isErrorInInfo) {

@@ -11,6 +11,7 @@ class QTableView;
 namespace brokerscope {
 
 class TrafficModel;
+struct TrafficRun;
 
 // Paints rows of the traffic list: what the program sent for itself is muted, errors have the colour of errors, rules
 // give tints, pins stand before the summary. A line at the left joins the exchanges of the chosen one's connection;
@@ -24,12 +25,14 @@ public:
 
     void setRules(const std::vector<ColourRule>& rules);
     const std::vector<ColourRule>& rules() const { return m_rules; }
+    static int foldArrowWidth();  // pixels at the left of a divider
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 
 protected:
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override;
 
 private:
+    void paintDivider(QPainter& painter, const QStyleOptionViewItem& option, const TrafficRun& run) const;
     std::optional<int> tintOf(const std::shared_ptr<const Exchange>& exchange) const;
 
     const SchemaRegistry& m_registry;

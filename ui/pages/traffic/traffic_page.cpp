@@ -1,17 +1,18 @@
 #include "ui/pages/traffic/traffic_page.h"
 
+#include "core/exchange/local_clock.h"
 #include "core/groups/events/event_evidence.h"
-#include "ui/inspector/field_tree.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/traffic/cell_filter.h"
+#include "ui/pages/traffic/client_chips.h"
 #include "ui/pages/traffic/delivery_in_range.h"
 #include "ui/pages/traffic/models/traffic_model.h"
+#include "ui/pages/traffic/traffic_selection.h"
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/pages/traffic/traffic_tools.h"
 #include "ui/parts/cluster_names.h"
 #include "ui/parts/exchanges/exchange_texts.h"
-#include "ui/parts/exchanges/traffic_exporter.h"
 #include "ui/parts/filter_field.h"
 #include "ui/parts/findings_panel.h"
 #include "ui/style/icons.h"
@@ -19,6 +20,7 @@
 #include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/behaviour/job_board.h"
 #include "ui/widgets/behaviour/kept_sizes.h"
+#include "ui/widgets/behaviour/shortcut_tip.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
@@ -26,21 +28,20 @@
 #include "ui/widgets/tables/list_placeholder.h"
 #include "ui/widgets/tables/plain_table.h"
 
-#include <QCheckBox>
 #include <QMenu>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QSplitter>
-#include <QToolButton>
 #include <QVBoxLayout>
 
 namespace brokerscope {
 namespace {
 
 constexpr int kFilterWidth = 420;
-constexpr int kChartAndListShare = 470;
-constexpr int kTabsShare = 530;
+constexpr int kChartAndListShare = 400;
+constexpr int kTabsShare = 600;
 constexpr int kMinPageHeightForChart = 780;  // a lower page needs the room for ten exchanges and eight lines of hex
+constexpr int kTrafficRowGap = 6;
 constexpr int kTrafficTypingMs = 200;
 
 }  // namespace
@@ -54,7 +55,6 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     , m_table(makePlainTable(*m_model, nullptr, tr("Exchanges"), this)) {
     m_model->setShowInternal(false);
     m_messages = new MessageBar(this);
-    m_exporter = new TrafficExporter(this);
     setUpTable();
     auto* empty = new EmptyPage(QStringLiteral("traffic"), tr("No exchanges yet"),
                                 tr("Every request and response of this session appears here, including background "
@@ -67,17 +67,18 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     m_tabs = new TrafficTabs(context.registry(), *m_model, makeDetails(), this);
     m_rows->addWidget(m_tabs);
     m_rows->setChildrenCollapsible(false);
-    m_rows->setHandleWidth(Metrics::Spacing);
+    m_rows->setHandleWidth(kTrafficRowGap);
     m_rows->setStretchFactor(0, 1);
     m_rows->setStretchFactor(1, 1);
     keepSizes(*m_rows, "traffic/rows");
     m_rows->setSizes({kChartAndListShare, kTabsShare});
 
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(Metrics::Margin, Metrics::Spacing, Metrics::Margin, Metrics::Margin);
-    layout->setSpacing(Metrics::Spacing);
+    layout->setContentsMargins(Metrics::Margin, kTrafficRowGap, Metrics::Margin, kTrafficRowGap);
+    layout->setSpacing(kTrafficRowGap);
     layout->addWidget(m_sources);
     layout->addWidget(makeBar());
+    layout->addWidget(makeClientRow());
     layout->addWidget(m_messages);
     setUpFindings();
     layout->addWidget(m_findings);
@@ -92,30 +93,21 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
         followSource();
         m_model->append();
     });
-    connect(m_exporter, &TrafficExporter::finished, this, [this](bool isGood, const QString& sentence) {
-        tellJob(*m_exporter, {});
-        if (isGood && m_recorded.lock() == m_sources->store()) {
-            m_model->setMarksSaved();
-        }
-        m_messages->showMessage(isGood ? StatusKind::Ok : StatusKind::Error, sentence);
-    });
-    connect(m_exporter, &TrafficExporter::progressed, this, [this](const QString& sentence) {
-        tellJob(*m_exporter, tr("exporting"), [this] { m_exporter->cancel(); });
-        m_messages->showMessage(StatusKind::Info, sentence);
-        connect(m_messages->addAction(tr("Cancel")), &QPushButton::clicked, m_exporter, &TrafficExporter::cancel);
-    });
     updateCount();
 }
 
 void TrafficPage::showSource() {
     m_messages->clear();
     // The same id means another exchange there.
-    m_exchange->showExchange(nullptr);
+    m_selection->showExchange(nullptr);
     // A capture is read from its beginning, what goes on now from its end.
     m_model->setStore(m_sources->store(), m_sources->isCapture() ? m_sources->feed()->files()->frames() : nullptr);
     // A recording of a group watch has nothing else.
     m_internal->setChecked(m_sources->isCapture());
     m_internal->setVisible(!m_sources->isCapture() || !m_sources->feed()->sources().files.recordings.empty());
+    for (QWidget* part : m_liveParts) {
+        part->setVisible(!m_sources->isCapture());
+    }
     followSource();
     m_table->scrollToTop();
     m_tools->setFollowing(!m_sources->isCapture() || m_sources->feed()->sources().files.mayGrow);
@@ -125,44 +117,69 @@ QWidget* TrafficPage::makeBar() {
     auto* bar = new QWidget(this);
     m_filter = new FilterField(tr("Filter: api:Fetch error!=NONE"), trafficVocabulary(m_context.registry()), bar);
     followFont(*m_filter, [this] { m_filter->setMaximumWidth(scaledToFont(kFilterWidth)); });
-    m_internal = new QCheckBox(tr("Show background requests"), bar);
-    m_internal->setToolTip(
-        tr("Include requests that Brokerscope sends automatically: ApiVersions, Metadata, FindCoordinator"));
-    m_count = new ElidedLabel({}, ElidedLabel::Rank::Muted, bar);
     m_typing.setSingleShot(true);
     m_typing.setInterval(kTrafficTypingMs);
     connect(m_filter, &QLineEdit::textChanged, &m_typing, qOverload<>(&QTimer::start));
     connect(&m_typing, &QTimer::timeout, this, &TrafficPage::readFilter);
     connect(m_filter, &SearchField::resultsWanted, m_table, [this] { m_table->setFocus(Qt::ShortcutFocusReason); });
-    connect(m_internal, &QCheckBox::toggled, m_model, &TrafficModel::setShowInternal);
     auto* layout = new QHBoxLayout(bar);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
     layout->addWidget(m_filter, 4);
-    layout->addWidget(&m_chart->rangeButton());
-    layout->addWidget(m_internal);
-    layout->addWidget(m_count, 2);
+    auto* clearButton = new QPushButton(tr("Clear"), bar);
+    clearButton->setToolTip(tr("Fold the exchanges so far, and begin a new run"));
+    addShortcutToTip(*clearButton, "Ctrl+Shift+Del");
+    connect(clearButton, &QPushButton::clicked, this, &TrafficPage::clear);
+    m_liveParts.append(clearButton);
+    m_liveControls = new QHBoxLayout;
+    m_liveControls->addWidget(clearButton);
+    layout->addLayout(m_liveControls);
+    layout->addStretch();
     m_tools = new TrafficTools(m_context.registry(), *m_model, *m_table, *m_tabs, bar);
-    auto* chart = new QToolButton(bar);
-    m_tools->showsChart().setIcon(icon(QStringLiteral("chart")));
-    m_tools->showsChart().setIconVisibleInMenu(false);
-    m_tools->showsChart().setToolTip(tr("Show or fold the chart"));
-    chart->setDefaultAction(&m_tools->showsChart());
-    chart->setAccessibleName(tr("Chart"));
-    layout->addWidget(chart);
-    layout->addWidget(m_tools);
+    m_internal = &m_tools->background();
     addCellFilter();
-    m_replay = new QPushButton(icon(QStringLiteral("play")), tr("Replay…"), bar);
-    m_replay->setToolTip(tr("Resend the shown requests and compare the responses"));
-    connect(m_replay, &QPushButton::clicked, this, &TrafficPage::askForReplay);
-    m_export = makeExport(bar);
+    m_export =
+        new ExportButton(m_context, *m_model, *m_messages, std::bind_front(&TrafficPage::whenFiltered, this), bar);
+    m_export->menu()->addSeparator();
+    m_export->menu()->addAction(icon(QStringLiteral("play")), tr("Replay…"), this, &TrafficPage::askForReplay);
     m_findingsButton = new QPushButton(icon(QStringLiteral("warning")), tr("Findings"), bar);
     m_findingsButton->setToolTip(tr("Show the problems of this source's clients and groups"));
     m_findingsButton->setCheckable(true);
-    for (QPushButton* button : {m_findingsButton, m_replay, m_export}) {
-        layout->addWidget(button);
-    }
+    layout->addWidget(m_findingsButton);
+    layout->addWidget(m_tools);
+    layout->addWidget(m_export);
     return bar;
+}
+
+QWidget* TrafficPage::makeClientRow() {
+    auto* row = new QWidget(this);
+    m_clients = new ClientChips(*m_model, row);
+    m_count = new ElidedLabel({}, ElidedLabel::Rank::Muted, row);
+    m_count->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
+    auto* layout = new QHBoxLayout(row);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(Metrics::Spacing);
+    layout->addWidget(m_clients, 1);
+    layout->addWidget(&m_chart->rangeButton());
+    layout->addWidget(m_count);
+    return row;
+}
+
+void TrafficPage::addProxy(QWidget* bar, QWidget* details) {
+    m_liveControls->addWidget(bar);
+    auto* rows = static_cast<QBoxLayout*>(layout());
+    rows->insertWidget(rows->indexOf(m_clients->parentWidget()), details);
+    m_liveParts.append({bar, details});
+}
+
+void TrafficPage::clear() {
+    if (!m_sources->isCapture()) {
+        m_table->selectionModel()->clear();
+        m_selection->showExchange(nullptr);
+        m_model->setTimeRange({});
+        m_model->clear(localTimeMs());
+        m_tools->setFollowing(true);
+    }
 }
 
 void TrafficPage::setUpFindings() {
@@ -195,11 +212,19 @@ QWidget* TrafficPage::makeList() {
 }
 
 QWidget* TrafficPage::makeDetails() {
-    m_exchange = new ExchangePane(m_context, *m_sources, this);
+    m_selection = new TrafficSelection(m_context, *m_sources, *m_model, *m_table, this);
+    m_exchange = &m_selection->exchange();
     connect(&m_exchange->compose(), &QPushButton::clicked, this, &TrafficPage::openInCompose);
-    connect(&m_exchange->inspector().fieldTree(), &FieldTree::menuOpening, this, &TrafficPage::addFieldActions);
-    connect(&m_exchange->inspector(), &Inspector::pathHovered, this, &TrafficPage::pathHovered);
-    return m_exchange;
+    connect(m_exchange, &ExchangePane::fieldMenuOpening, this, &TrafficPage::addFieldActions);
+    connect(m_selection, &TrafficSelection::pathHovered, this, &TrafficPage::pathHovered);
+    const auto showTab = [this](TrafficTabs::Tab tab) {
+        return [this, tab] { m_tabs->selector().setCurrentIndex(tab); };
+    };
+    connect(m_exchange, &ExchangePane::statisticsWanted, this, showTab(TrafficTabs::StatisticsTab));
+    connect(m_exchange, &ExchangePane::deliveryWanted, this, showTab(TrafficTabs::DeliveryTab));
+    connect(m_selection, &TrafficSelection::comparisonStarted, this, showTab(TrafficTabs::ExchangeTab));
+    connect(m_table, &QTableView::clicked, this, showTab(TrafficTabs::ExchangeTab));
+    return m_selection;
 }
 
 void TrafficPage::addFieldActions(QMenu& menu, const NodeRef& node) {
@@ -231,10 +256,9 @@ void TrafficPage::setUpAnalysis() {
     connect(&m_chart->grouping(), &QComboBox::currentIndexChanged, grouping, &QComboBox::setCurrentIndex);
     connect(grouping, &QComboBox::currentIndexChanged, &m_chart->grouping(), &QComboBox::setCurrentIndex);
     connect(&m_tabs->selector(), &SegmentedControl::currentIndexChanged, this, &TrafficPage::followSource);
-    connect(m_table, &QTableView::clicked, this,
-            [this] { m_tabs->selector().setCurrentIndex(TrafficTabs::ExchangeTab); });
     connect(&m_tabs->delivery(), &DeliveryPanel::filterRequested, this, [this](const QString& filter) {
         m_model->setTimeRange({});
+        m_model->setClients({});
         setFilterText(filter);
     });
     auto* delivery = new DeliveryInRange(m_context.registry(), *m_model, m_tabs->delivery());
@@ -269,14 +293,17 @@ void TrafficPage::showCitation(const Citation& citation) {
 }
 
 void TrafficPage::showEvidence(ExchangeId id) {
-    if (m_sources->store()->find(id) == nullptr) {
+    const auto exchange = m_sources->store()->find(id);
+    if (exchange == nullptr) {
         m_messages->showMessage(StatusKind::Info, tr("That exchange is no longer stored."));
         return;
     }
     m_tools->setFollowing(false);
     m_tabs->selector().setCurrentIndex(TrafficTabs::ExchangeTab);
     if (!m_model->indexOf(id).isValid()) {
+        m_model->unfold(*exchange);
         m_model->setTimeRange({});
+        m_model->setClients({});
     }
     choose(id);
 }
@@ -286,7 +313,7 @@ void TrafficPage::chooseAt(std::int64_t timeMs) {
         showEvidence(
             std::ranges::min(rows, {}, [timeMs](const auto& row) { return std::abs(row->times.wallMs - timeMs); })->id);
     } else {
-        m_exchange->showExchange(nullptr);
+        m_selection->showExchange(nullptr);
     }
 }
 
@@ -309,7 +336,7 @@ void TrafficPage::showFindings() {
 }
 
 void TrafficPage::addCellFilter() {
-    QMenu& menu = *m_tools->menu();
+    QMenu& menu = m_tools->rowMenu();
     auto* action = new QAction(icon(QStringLiteral("filter")), tr("Filter by this value"), &menu);
     menu.insertAction(menu.actions().constFirst(), action);
     connect(action, &QAction::triggered, this,
@@ -317,37 +344,9 @@ void TrafficPage::addCellFilter() {
 }
 
 void TrafficPage::showWarnings() {
-    m_exchange->showExchange(nullptr);
+    m_selection->showExchange(nullptr);
+    m_model->setClients({});
     setFilterText(QStringLiteral("warning:true"));
-}
-
-QPushButton* TrafficPage::makeExport(QWidget* bar) {
-    auto* button = new QPushButton(icon(QStringLiteral("export")), tr("Export"), bar);
-    button->setToolTip(tr("Export the shown exchanges to a file"));
-    auto* menu = new QMenu(button);
-    for (const ExchangeForm form : {ExchangeForm::Recording, ExchangeForm::JsonLines, ExchangeForm::Pcapng,
-                                    ExchangeForm::Hex, ExchangeForm::Vectors}) {
-        menu->addAction(tr("%1…").arg(exchangeFormName(form)), this, [this, form] { askForExport(form); });
-    }
-    menu->addSeparator();
-    m_withSecrets = menu->addAction(tr("Include secrets"));
-    m_withSecrets->setCheckable(true);
-    m_withSecrets->setToolTip(tr("When off, each byte of a secret is masked with *"));
-    button->setMenu(menu);
-    return button;
-}
-
-void TrafficPage::askForExport(ExchangeForm form) {
-    const QString path = askForExchangePath(this, form);
-    if (!path.isEmpty()) {
-        exportShown(form, path);
-    }
-}
-
-void TrafficPage::askForExportForm() {
-    if (m_export->isEnabled()) {
-        m_export->menu()->popup(m_export->mapToGlobal(m_export->rect().bottomLeft()));
-    }
 }
 
 // While the filter is typed or applied, the rows are not yet those that it selects.
@@ -365,19 +364,6 @@ void TrafficPage::whenFiltered(const std::function<void()>& action) {
             m_messages->showMessage(StatusKind::Warning, tr("Cancelled: the filter or the source changed."));
         }
     });
-}
-
-void TrafficPage::exportShown(ExchangeForm form, const QString& path) {
-    whenFiltered([this, form, path, withSecrets = m_withSecrets->isChecked()] {
-        if (m_exporter->start({m_model->shownWithMarks(), form, &m_context.registry(), m_context.limits(), withSecrets},
-                              path)) {
-            m_recorded = form == ExchangeForm::Recording && m_model->showsAllMarks() ? m_sources->store() : nullptr;
-        } else {
-            m_messages->showMessage(StatusKind::Info, tr("Another export is in progress."),
-                                    tr("Wait for it to finish."));
-        }
-    });
-    m_withSecrets->setChecked(false);  // each time it is said anew
 }
 
 void TrafficPage::askForReplay() {
@@ -404,7 +390,8 @@ void TrafficPage::setUpTable() {
     m_nothing = new ListPlaceholder(*m_table, {});
     connect(m_model, &QAbstractItemModel::rowsInserted, this, &TrafficPage::updateCount);
     connect(m_model, &TrafficModel::lookedOn, this, &TrafficPage::afterLooking);
-    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &TrafficPage::showChosen);
+    connect(m_model, &TrafficModel::foldingChanged, this, &TrafficPage::updateCount);
+    useCompactRows(*m_table);
     connect(m_table, &QTableView::doubleClicked, this, &TrafficPage::openInCompose);
 }
 
@@ -426,7 +413,7 @@ void TrafficPage::afterLooking() {
 }
 
 void TrafficPage::setCluster(const ClusterView& view) {
-    m_exchange->inspector().setNames(entityNames(view.snapshot.get()));
+    m_exchange->setNames(entityNames(view.snapshot.get()));
 }
 
 void TrafficPage::takeNew() {
@@ -434,7 +421,7 @@ void TrafficPage::takeNew() {
 }
 
 void TrafficPage::updateCount() {
-    const auto shown = static_cast<std::uint64_t>(m_model->rowCount());
+    const auto shown = static_cast<std::uint64_t>(m_model->shownCount());
     const std::uint64_t waiting = m_model->waitingCount();
     const bool nothing = shown + m_model->hiddenCount() + waiting == 0 && !m_sources->isCapture();
     constexpr std::uint64_t kLongFiltering = 10'000;
@@ -444,14 +431,15 @@ void TrafficPage::updateCount() {
             [this] { setFilterText({}); });
     m_empty->setVisible(nothing);
     m_rows->setVisible(!nothing);
-    for (QPushButton* button : {m_replay, m_export}) {
-        button->setEnabled(shown > 0);
-    }
+    m_export->setEnabled(shown > 0);
     QString text = countText(shown, tr("exchange"), tr("exchanges"));
     if (m_model->hiddenCount() > 0) {
         text = tr("%1 of %2")
                    .arg(grouped(static_cast<std::int64_t>(shown)),
                         countText(shown + m_model->hiddenCount(), tr("exchange"), tr("exchanges")));
+    }
+    if (const std::size_t folded = m_model->foldedCount(); folded > 0) {
+        text += tr(" · %1 in folded runs").arg(grouped(static_cast<std::int64_t>(folded)));
     }
     if (waiting > 0) {
         text += tr(" · %1 not filtered yet").arg(grouped(static_cast<std::int64_t>(waiting)));
@@ -465,13 +453,26 @@ void TrafficPage::updateCount() {
         text = m_filter->problem();
     }
     m_count->setText(nothing ? QString() : text);
-    m_nothing->setText(m_sources->isCapture() && m_sources->paths().isEmpty()
-                           ? tr("This source has no capture or recording. File > Add files to source adds one.")
-                       : waiting > 0                 ? tr("Filtering exchanges…")
-                       : m_model->hiddenCount() == 0 ? tr("No exchanges.")
-                       : m_model->timeRange()        ? tr("No exchanges match in this time range.")
-                       : m_filter->text().isEmpty()  ? tr("Only background requests so far. Send a request in Compose.")
-                                                     : tr("No exchanges match the filter."));
+    m_nothing->setText(emptyListText());
+}
+
+QString TrafficPage::emptyListText() const {
+    if (m_sources->isCapture() && m_sources->paths().isEmpty()) {
+        return tr("This source has no capture or recording. File > Add files to source adds one.");
+    }
+    if (m_model->waitingCount() > 0) {
+        return tr("Filtering exchanges…");
+    }
+    if (m_model->hiddenCount() == 0) {
+        return tr("No exchanges.");
+    }
+    if (m_model->timeRange()) {
+        return tr("No exchanges match in this time range.");
+    }
+    if (m_filter->text().isEmpty() && m_model->clients().empty() && m_model->foldedCount() == 0) {
+        return tr("Only background requests so far. Start the proxy and run a client, or send a request in Compose.");
+    }
+    return tr("No exchanges match the filter.");
 }
 
 void TrafficPage::focusFilter() {
@@ -482,12 +483,13 @@ void TrafficPage::focusFilter() {
 void TrafficPage::choose(ExchangeId id) {
     const QModelIndex index = m_model->indexOf(id);
     if (index.isValid()) {
-        m_table->setCurrentIndex(index);
+        m_table->selectionModel()->setCurrentIndex(index,
+                                                   QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
         m_table->scrollTo(index);
     } else if (const auto exchange = m_sources->store()->find(id)) {
         // The list is behind the store, or filtered: afterLooking() selects the row when it appears.
         m_table->selectionModel()->clear();
-        m_exchange->showExchange(exchange);
+        m_selection->showExchange(exchange);
     }
 }
 
@@ -495,15 +497,6 @@ void TrafficPage::openInCompose() {
     if (m_exchange->chosen()) {
         Q_EMIT composeWanted(m_exchange->chosenAsShown());
     }
-}
-
-// A list that gets the keyboard makes a row current without selecting it.
-void TrafficPage::showChosen() {
-    const QModelIndex current = m_table->currentIndex();
-    if (current.isValid() && !m_table->selectionModel()->isRowSelected(current.row())) {
-        m_table->selectionModel()->select(current, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
-    }
-    m_exchange->showExchange(m_model->exchange(m_table->currentIndex()));
 }
 
 }  // namespace brokerscope

@@ -2,6 +2,7 @@
 
 #include "core/workbench/workbench.h"
 #include "ui/pages/traffic/exchange_pane.h"
+#include "ui/pages/traffic/export_button.h"
 #include "ui/pages/traffic/traffic_chart.h"
 #include "ui/pages/traffic/traffic_tabs.h"
 #include "ui/parts/findings_panel.h"
@@ -11,17 +12,17 @@
 
 #include <memory>
 
-class QCheckBox;
+class QBoxLayout;
 class QSplitter;
 
 namespace brokerscope {
 
+class ClientChips;
 class FilterField;
 class MessageBar;
-class TrafficExporter;
+class TrafficSelection;
 class TrafficSources;
 class TrafficTools;
-enum class ExchangeForm : std::uint8_t;
 
 // Every exchange of this run, or of a packet capture that was opened; the chosen one opens below, request or answer.
 // GUI thread. The registry must outlive it and the work of the pool.
@@ -40,18 +41,18 @@ public:
     void focusFilter();
     void setFilterText(const QString& text);  // docs/reference/languages.md; takes effect at once
     void showWarnings();                      // filters for them, background requests included
-    QCheckBox& background() const { return *m_internal; }
+    // Takes over the proxy's bar and what it opens below. Both are shown with the live exchanges.
+    void addProxy(QWidget* bar, QWidget* details);
+    void clear();  // folds the live exchanges, and begins a new run
+    QAction& background() const { return *m_internal; }
+    ClientChips& clients() const { return *m_clients; }
+    TrafficSelection& selection() const { return *m_selection; }
     FilterField& filter() const { return *m_filter; }
     void choose(ExchangeId id);                   // shows it at once, and selects its row as soon as the list has it
     void showEvidence(ExchangeId id);             // the same, or says that it is gone
     void showCitation(const Citation& citation);  // the same with its field; clears a filter that hides it
     void chooseAt(std::int64_t timeMs);           // the row that is nearest in time
     void openInCompose();                         // the chosen exchange
-    // The exchanges that the list shows, to a file; what comes of it is said on the page. Secrets are masked unless
-    // withSecrets() is checked.
-    void exportShown(ExchangeForm form, const QString& path);
-    void askForExport(ExchangeForm form);
-    void askForExportForm();
     void askForReplay();  // replayWanted() follows
     TrafficModel& model() const { return *m_model; }
     TrafficSources& sources() const { return *m_sources; }
@@ -60,7 +61,7 @@ public:
     TrafficTools& tools() const { return *m_tools; }
     ExchangePane& exchange() const { return *m_exchange; }
     MessageBar& messages() const { return *m_messages; }
-    QAction& withSecrets() const { return *m_withSecrets; }
+    ExportButton& exports() const { return *m_export; }
 
 Q_SIGNALS:
     // The exchanges that are shown, and what they are from.
@@ -75,8 +76,8 @@ protected:
 
 private:
     QWidget* makeBar();
+    QWidget* makeClientRow();
     QWidget* makeList();
-    QPushButton* makeExport(QWidget* bar);
     QWidget* makeDetails();
     void setUpTable();
     void setUpFindings();
@@ -88,7 +89,7 @@ private:
     void whenFiltered(const std::function<void()>& action);
     void afterLooking();
     void updateCount();
-    void showChosen();
+    QString emptyListText() const;
     void showSource();
 
     ReadingContext m_context;
@@ -101,20 +102,20 @@ private:
     FilterField* m_filter = nullptr;
     ListPlaceholder* m_nothing = nullptr;
     QTimer m_typing;  // in the filter
-    QCheckBox* m_internal = nullptr;
+    QAction* m_internal = nullptr;
+    QBoxLayout* m_liveControls = nullptr;
+    QList<QWidget*> m_liveParts;
+    ClientChips* m_clients = nullptr;
+    TrafficSelection* m_selection = nullptr;
     ElidedLabel* m_count = nullptr;
     ExchangePane* m_exchange = nullptr;
     QSplitter* m_rows = nullptr;
     QWidget* m_empty = nullptr;
     MessageBar* m_messages = nullptr;
-    TrafficExporter* m_exporter = nullptr;
-    QAction* m_withSecrets = nullptr;
-    std::weak_ptr<const ExchangeStore> m_recorded;  // whose marks the last export took along
     FindingsPanel* m_findings = nullptr;
     QPushButton* m_findingsButton = nullptr;
     bool m_runHasClients = false;
-    QPushButton* m_replay = nullptr;
-    QPushButton* m_export = nullptr;
+    ExportButton* m_export = nullptr;
 };
 
 }  // namespace brokerscope

@@ -1,6 +1,8 @@
 #include "ui/pages/traffic/traffic_tabs.h"
 
 #include "ui/style/metrics.h"
+
+#include <QApplication>
 #include <QBoxLayout>
 
 namespace brokerscope {
@@ -11,13 +13,16 @@ TrafficTabs::TrafficTabs(const SchemaRegistry& registry, const TrafficModel& mod
     , m_statistics(new StatisticsPanel(registry, model, this))
     , m_delivery(new DeliveryPanel(this)) {
     m_selector->setAccessibleName(tr("Lower pane"));
-    auto* title = new QHBoxLayout;
+    auto* bar = new QWidget(this);
+    bar->hide();
+    auto* title = new QHBoxLayout(bar);
+    title->setContentsMargins(0, 0, 0, 0);
     title->setSpacing(Metrics::Spacing);
     title->addWidget(m_selector);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing / 2);
-    layout->addLayout(title);
+    layout->addWidget(bar);
     // Hidden rather than stacked, so that only the visible one needs room.
     const auto add = [&](Tab tab, QWidget* controls, QWidget* pane) {
         title->addWidget(controls, 1);
@@ -31,7 +36,12 @@ TrafficTabs::TrafficTabs(const SchemaRegistry& registry, const TrafficModel& mod
     add(ExchangeTab, new QWidget(this), exchange);
     add(StatisticsTab, &m_statistics->controls(), m_statistics);
     add(DeliveryTab, m_delivery->makeLegend(), m_delivery);
-    connect(m_selector, &SegmentedControl::currentIndexChanged, this, [this](int shown) {
+    connect(m_selector, &SegmentedControl::currentIndexChanged, this, [this, bar, exchange](int shown) {
+        const bool hadFocus = isAncestorOf(QApplication::focusWidget());
+        bar->setVisible(shown != ExchangeTab);
+        if (hadFocus) {
+            (shown == ExchangeTab ? exchange : m_selector)->setFocus(Qt::OtherFocusReason);
+        }
         if (shown == StatisticsTab) {
             m_statistics->count();
         }

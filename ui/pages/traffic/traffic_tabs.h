@@ -6,7 +6,8 @@
 
 namespace brokerscope {
 
-// The lower pane of Traffic: the selected exchange, the statistics or the delivery of records. GUI thread.
+// The lower pane of Traffic: the selected exchange, the statistics or the delivery of records. The exchange has its own
+// bar, so the selector is shown only above the other two. GUI thread.
 class TrafficTabs : public QWidget {
     Q_OBJECT
 public:

@@ -25,7 +25,7 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kMinInfoLetters = 75;
+constexpr int kMinInfoLetters = 100;
 constexpr int kFieldColumnLetters = 18;
 
 // Exchanges the marks of a row for others, and back.
@@ -91,7 +91,7 @@ TrafficTools::TrafficTools(const SchemaRegistry& registry, TrafficModel& model, 
     , m_follower(new EndFollower(table))
     , m_changes(new QUndoStack(this)) {
     connect(&model, &TrafficModel::modelReset, m_changes, &QUndoStack::clear);
-    setToolTip(tr("Pins, notes, colours, columns and the chart"));
+    setToolTip(tr("Background requests, colours, columns and the chart"));
     table.setItemDelegate(m_delegate);
     setUpMenu();
     setUpHeader();
@@ -99,13 +99,16 @@ TrafficTools::TrafficTools(const SchemaRegistry& registry, TrafficModel& model, 
 }
 
 void TrafficTools::setUpMenu() {
+    m_rowMenu = new QMenu(this);
+    m_rowMenu->addAction(brokerscope::icon(QStringLiteral("pin")), tr("Toggle pin"), this, &TrafficTools::togglePin);
+    m_rowMenu->addAction(brokerscope::icon(QStringLiteral("note")), tr("Note…"), this, &TrafficTools::askForNote);
     auto* all = new QMenu(this);
-    all->addAction(brokerscope::icon(QStringLiteral("pin")), tr("Toggle pin"), this, &TrafficTools::togglePin);
-    all->addAction(brokerscope::icon(QStringLiteral("note")), tr("Note…"), this, &TrafficTools::askForNote);
-    all->addAction(brokerscope::icon(QStringLiteral("error")), tr("Next error"), this,
-                   [this] { stepToProblem(false); });
-    all->addAction(tr("Previous error"), this, [this] { stepToProblem(true); });
-    all->addSeparator();
+    all->setToolTipsVisible(true);
+    m_background = all->addAction(tr("Show background requests"));
+    m_background->setCheckable(true);
+    m_background->setToolTip(
+        tr("Include requests that Brokerscope sends automatically: ApiVersions, Metadata, FindCoordinator"));
+    connect(m_background, &QAction::toggled, &m_model, &TrafficModel::setShowInternal);
     m_following = all->addAction(tr("Auto-scroll"), this, &TrafficTools::setFollowing);
     m_following->setCheckable(true);
     m_following->setChecked(true);
@@ -226,8 +229,9 @@ void TrafficTools::chooseColumns() {
             dragged.contains(column)
                 ? dragged.at(column)
                 : metrics.horizontalAdvance(QLatin1String(trafficColumns()[at].usualText)) + Metrics::CellRoom;
-        const bool isOfClient = trafficColumns()[at].isOfClient;
-        wished[at] = (m_chosen.contains(column) ? m_chosen[column] : !isOfClient || m_showsClients) ? width : 0;
+        const TrafficColumn& spec = trafficColumns()[at];
+        const bool isUsual = !spec.isOptional && (!spec.isOfClient || m_showsClients);
+        wished[at] = (m_chosen.contains(column) ? m_chosen[column] : isUsual) ? width : 0;
     }
     const std::vector<int> fitted = fitTrafficColumns(wished, m_room);
     for (int column = 0; column < TrafficModel::SummaryColumn; ++column) {
@@ -276,7 +280,8 @@ void TrafficTools::askForRules() {
 
 void TrafficTools::stepToProblem(bool backwards) {
     if (const QModelIndex next = m_model.nextProblem(m_table.currentIndex(), backwards); next.isValid()) {
-        m_table.selectRow(next.row());
+        m_table.selectionModel()->setCurrentIndex(next.siblingAtColumn(TrafficModel::SummaryColumn),
+                                                  QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     }
 }
 

@@ -21,8 +21,8 @@ class TrafficDelegate;
 class TrafficModel;
 class TrafficTabs;
 
-// How the list of Traffic is looked at: its columns, colours, order and marks. A button with a menu, which is the
-// list's context menu too. GUI thread. Model, table and registry must outlive it.
+// How the list of Traffic is looked at: its columns, colours, order and marks. A button with the menu of the view,
+// and the menu of a row. GUI thread. Model, table and registry must outlive it.
 class TrafficTools : public QPushButton {
     Q_OBJECT
 
@@ -39,6 +39,8 @@ public:
     void askForRules();
     void askForColumns();
     void addFieldColumn(const QString& path);
+    QMenu& rowMenu() const { return *m_rowMenu; }
+    QAction& background() const { return *m_background; }  // whether background requests are listed
     QAction& following() const { return *m_following; }
     QAction& grouping() const { return *m_grouping; }
     void stepToProblem(bool backwards);
@@ -69,6 +71,8 @@ private:
     ColumnFitter& m_fitter;
     EndFollower* m_follower;
     QUndoStack* m_changes;
+    QMenu* m_rowMenu = nullptr;
+    QAction* m_background = nullptr;
     QAction* m_following = nullptr;
     QAction* m_grouping = nullptr;
     QMenu* m_columns = nullptr;

@@ -327,7 +327,7 @@ TEST_F(WindowFrame, HelpOpensThePageOfWhatIsOnScreen) {
     EXPECT_EQ(headings,
               (std::vector<std::string>{"Connect to a cluster", "Compose a request", "Explore the Traffic page",
                                         "Watch groups and rebalances", "Browse records in the window", "Open files",
-                                        "Look up the protocol", "Watch a client through the proxy"}));
+                                        "Look up the protocol"}));
 
     m_window.showPage(Page::Cluster);
     clickOnStartPage(m_window, "Offsets log");

@@ -1,6 +1,7 @@
 #include "ui/pages/traffic/models/traffic_columns.h"
 
 #include "core/capture/wire_size.h"
+#include "core/exchange/summary/experiment.h"
 #include "ui/pages/traffic/models/exchange_brief.h"
 #include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/parts/exchanges/exchange_texts.h"
@@ -70,6 +71,16 @@ QVariant latencyTooltip(const TrafficRow& row, int role) {
     return role == Qt::ToolTipRole ? allTimingText(row.exchange) : QVariant();
 }
 
+// A request that Compose resends keeps its client ID, and must not look like the client's own.
+QString senderText(const TrafficRow& row) {
+    QString clientId = clientIdText(row.exchange);
+    if (!isExperiment(row.exchange)) {
+        return clientId;
+    }
+    const bool isOwnId = clientId == u"brokerscope";
+    return isOwnId ? TrafficModel::tr("Compose") : TrafficModel::tr("Compose as %1").arg(clientId);
+}
+
 QVariant clientTooltip(const TrafficRow& row, int role) {
     if (role != Qt::ToolTipRole) {
         return {};
@@ -120,6 +131,7 @@ struct TrafficColumnList {
           .cacheKey = connectionNumber}},
         {{.title = TrafficModel::tr("Broker"), .text = [](const TrafficRow& row) { return brokerText(row.exchange); }},
          {.usualText = "127.0.0.1:00000",
+          .hidingOrder = 9,
           .filter =
               [](const Exchange& exchange, const QString&) {
                   return QStringLiteral("broker:%1")
@@ -128,7 +140,7 @@ struct TrafficColumnList {
           .cacheKey = [](const Exchange& exchange) -> std::int64_t { return exchange.brokerId; }}},
         {{.title = TrafficModel::tr("API"),
           .text = [](const TrafficRow& row) { return apiText(row.registry, row.exchange); }},
-         {.usualText = "AddPartitionsToTxn",
+         {.usualText = "AddPartitionsToTxn v0",
           .filter = apiFilter,
           .cacheKey = [](const Exchange& exchange) -> std::int64_t {
               return exchange.saslMechanism ? -1 : exchange.apiKey.value_or(-1);
@@ -140,6 +152,7 @@ struct TrafficColumnList {
               },
           .isNumber = true},
          {.usualText = "Version",
+          .isOptional = true,
           .filter = [](const Exchange& exchange,
                        const QString&) { return QStringLiteral("version:%1").arg(exchange.apiVersion.value_or(-1)); },
           .sortValue = [](const TrafficRow& row) -> double { return row.exchange.apiVersion.value_or(-1); },
@@ -202,14 +215,14 @@ struct TrafficColumnList {
         {{.title = TrafficModel::tr("Error"),
           .text = [](const TrafficRow& row) { return errorText(row.registry, row.exchange); }},
          {.usualText = "NOT_LEADER_OR_FOLLOWER", .hidingOrder = 5, .filter = errorFilter}},
-        {{.title = TrafficModel::tr("Client ID"),
-          .text = [](const TrafficRow& row) { return clientIdText(row.exchange); },
-          .other = clientTooltip},
+        {{.title = TrafficModel::tr("Client ID"), .text = senderText, .other = clientTooltip},
          {.usualText = "consumer-group-1",
           .position = 1,
           .isOfClient = true,
-          .filter = [](const Exchange&,
-                       const QString& text) { return QStringLiteral("clientId:%1").arg(quotedForFilter(text)); }}},
+          .filter =
+              [](const Exchange& exchange, const QString&) {
+                  return QStringLiteral("clientId:%1").arg(quotedForFilter(clientIdText(exchange)));
+              }}},
         {{.title = TrafficModel::tr("Client"),
           .text = [](const TrafficRow& row) { return clientAddressText(row.exchange); }},
          {.usualText = "192.168.0.1:00000",

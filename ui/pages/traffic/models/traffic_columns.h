@@ -41,6 +41,7 @@ struct TrafficColumnTraits {
     int hidingOrder = 0;         // 1 is hidden first to make room for Info; 0: never
     int position = -1;           // on the screen; -1: after the previous column
     bool isOfClient = false;     // shown only where there are other clients
+    bool isOptional = false;     // shown only if the user chooses it
     // The filter for rows like this one. Null, or an empty result: a search for the cell's text.
     QString (*filter)(const Exchange& exchange, const QString& text) = nullptr;
     double (*sortValue)(const TrafficRow& row) = nullptr;  // null: it sorts by its text

@@ -23,7 +23,6 @@ namespace {
 
 constexpr qint64 kSliceMs = 8;                 // half a frame
 constexpr qint64 kInsertMs = 100;              // views lay out and paint again for each batch
-constexpr std::size_t kMaxSingleInserts = 32;  // more are merged, which makes views lay out every row
 constexpr std::size_t kRowsAtOnce = 256;
 // Of the filter in one piece of work: where it reads messages or texts, and where the summary is enough.
 constexpr std::size_t kRowsAsked = 256;
@@ -40,8 +39,7 @@ std::uint64_t frameIn(const FrameNumbers* frames, const Exchange& exchange) {
 }  // namespace
 
 TrafficModel::TrafficModel(const ReadingContext& context, std::shared_ptr<const ExchangeStore> store, QObject* parent)
-    : ColumnModel(parent, ToolTips::CellText, trafficColumns())
-    , m_context(context)
+    : TrafficRows(*this, context, store, parent)
     , m_store(std::move(store))
     , m_digests(new ExchangeDigests(context, this)) {
     m_more.setSingleShot(true);
@@ -52,7 +50,7 @@ TrafficModel::TrafficModel(const ReadingContext& context, std::shared_ptr<const 
 
 void TrafficModel::setStore(std::shared_ptr<const ExchangeStore> store, std::shared_ptr<const FrameNumbers> frames) {
     m_frames = std::move(frames);
-    m_range.reset();
+    setRange({});
     m_deliveryNotes.clear();
     m_otherMarks[m_store] = std::move(m_marks);
     m_marks = std::exchange(m_otherMarks[store], {});
@@ -60,7 +58,9 @@ void TrafficModel::setStore(std::shared_ptr<const ExchangeStore> store, std::sha
     std::erase_if(m_otherMarks, [](const auto& marks) { return marks.first.expired(); });
     m_digests->clear();
     m_texts.clear();
+    m_clients.clear();
     reload();
+    Q_EMIT storeChanged();
 }
 
 void TrafficModel::append() {
@@ -70,7 +70,7 @@ void TrafficModel::append() {
 void TrafficModel::lookOn() {
     dropEvicted();
     lookAtSome();
-    const bool isFirst = m_rows.empty() && !m_found.empty();
+    const bool isFirst = shownCount() == 0 && !m_found.empty();
     if (waitingCount() == 0 || isFirst || m_inserted.elapsed() >= kInsertMs) {
         insertFound();
         Q_EMIT lookedOn();
@@ -78,30 +78,30 @@ void TrafficModel::lookOn() {
 }
 
 void TrafficModel::setTimeRange(TimeRange range) {
-    if (std::exchange(m_range, range) != range) {
+    if (range != timeRange()) {
+        setRange(range);
         reload();
     }
 }
 
-bool TrafficModel::isInRange(const Exchange& exchange) const {
-    return !m_range || (exchange.times.wallMs >= m_range->first && exchange.times.wallMs < m_range->second) ||
-           m_marks.pinned.contains(exchange.id);
+void TrafficModel::setClients(std::vector<TrafficClient> clients) {
+    if (clients != m_clients) {
+        m_clients = std::move(clients);
+        reload();
+        Q_EMIT clientsChanged();
+    }
 }
 
-void TrafficModel::applyTimeRange() {
-    const auto outside =
-        std::partition(m_found.begin(), m_found.end(), [this](const Row& row) { return isInRange(*row); });
-    std::move(outside, m_found.end(), std::back_inserter(m_outOfRange));
-    m_found.erase(outside, m_found.end());
+bool TrafficModel::isOfListedSender(const Exchange& exchange) const {
+    if (exchange.internal && !m_showInternal) {
+        return false;
+    }
+    return m_clients.empty() || std::ranges::count(m_clients, TrafficClient::of(exchange)) > 0;
 }
 
 // Sharing a million rows would touch each of them on this thread, so only their addresses are copied here.
 std::function<std::vector<std::shared_ptr<const Exchange>>()> TrafficModel::matching() const {
-    const auto addresses = std::make_shared<std::vector<const Exchange*>>();
-    const auto addressOf = [](const Row& row) { return row.get(); };
-    addresses->reserve(m_rows.size() + m_outOfRange.size());
-    std::ranges::transform(m_rows, std::back_inserter(*addresses), addressOf);
-    std::ranges::transform(m_outOfRange, std::back_inserter(*addresses), addressOf);
+    const auto addresses = std::make_shared<std::vector<const Exchange*>>(addressesAtAnyTime());
     return [addresses, store = m_store, last = m_last] {
         std::ranges::sort(*addresses);
         const auto isMatch = [&](const Row& row) {
@@ -120,60 +120,13 @@ void TrafficModel::insertFound() {
     if (!m_found.empty()) {
         Q_EMIT matchesAdded();
     }
-    applyTimeRange();
     std::erase_if(m_found, std::bind_front(&TrafficModel::isGone, this));
-    const auto order = m_order.less();
-    std::ranges::sort(m_found, order);
-    const bool isBetween = !m_rows.empty() && !m_found.empty() && order(m_found.front(), m_rows.back());
-    if (isBetween && m_found.size() <= kMaxSingleInserts) {
-        for (const Row& row : m_found) {
-            showRows(positionOf(row), {row});
-        }
-    } else {
-        showRows(m_rows.size(), m_found);
-        if (isBetween) {
-            reorder([&] {
-                const auto added = m_rows.end() - std::ssize(m_found);
-                std::inplace_merge(std::upper_bound(m_rows.begin(), added, *added, order), added, m_rows.end(), order);
-            });
-        }
-    }
-    m_found.clear();
+    addRows(std::exchange(m_found, {}));
     m_inserted.start();
 }
 
 bool TrafficModel::isGone(const Row& row) const {
     return m_store->isDropped(*row, m_evicted) && !m_marks.pinned.contains(row->id);
-}
-
-// What is selected goes along with its row.
-void TrafficModel::reorder(const std::function<void()>& change) {
-    Q_EMIT layoutAboutToBeChanged({}, VerticalSortHint);
-    std::map<Row, QModelIndexList> held;
-    for (const QModelIndex& before : persistentIndexList()) {
-        held[exchange(before)].append(before);
-    }
-    change();
-    QModelIndexList from;
-    QModelIndexList to;
-    for (const auto& [row, indexes] : held) {
-        const auto now = static_cast<int>(std::ranges::find(m_rows, row) - m_rows.begin());
-        from += indexes;
-        std::ranges::transform(indexes, std::back_inserter(to),
-                               [&](const QModelIndex& one) { return index(now, one.column()); });
-    }
-    changePersistentIndexList(from, to);
-    Q_EMIT layoutChanged({}, VerticalSortHint);
-}
-
-void TrafficModel::showRows(std::size_t at, const std::vector<Row>& rows) {
-    if (rows.empty()) {
-        return;
-    }
-    const auto first = static_cast<int>(at);
-    beginInsertRows({}, first, first + static_cast<int>(rows.size()) - 1);
-    m_rows.insert(m_rows.begin() + first, rows.begin(), rows.end());
-    endInsertRows();
 }
 
 // At exchanges that were not looked at before, as many as there is time for; the others follow.
@@ -196,7 +149,7 @@ void TrafficModel::lookAtSome() {
             m_digests->read(rows);
         }
         std::copy_if(rows.begin(), rows.end(), std::back_inserter(m_found), [this](const Row& row) {
-            m_order.keyOf(*row);  // within this slice of time
+            order().keyOf(*row);  // within this slice of time
             return matches(*row);
         });
     } while (!isEnd && clock.elapsed() < kSliceMs);
@@ -213,7 +166,7 @@ void TrafficModel::askFilter() {
         return;
     }
     const bool isSlow =
-        m_order.criteria().column >= SummaryColumn || m_filter.looksAtRow || m_filter.filter->usesPaths();
+        order().criteria().column >= SummaryColumn || m_filter.looksAtRow || m_filter.filter->usesPaths();
     std::vector<Row> rows = m_store->since(m_last, isSlow ? kRowsAsked : kSummariesAsked);
     if (rows.empty()) {
         return;
@@ -227,7 +180,7 @@ void TrafficModel::askFilter() {
     const auto asked = std::make_shared<const std::vector<Row>>(std::move(rows));
     m_asking.start(
         this,
-        [&registry = m_context.registry(), filter = m_filter, frames = m_frames, asked,
+        [&registry = context().registry(), filter = m_filter, frames = m_frames, asked,
          texts = std::move(texts)](const CancelToken& cancel) {
             std::vector<bool> holds(asked->size(), false);
             for (std::size_t i = 0; i < asked->size() && !cancel.isCancelled(); ++i) {
@@ -241,7 +194,7 @@ void TrafficModel::askFilter() {
 void TrafficModel::takeAsked(const std::vector<Row>& rows, const std::vector<bool>& holds) {
     m_last = rows.back()->id;
     for (std::size_t i = 0; i < rows.size(); ++i) {
-        if ((holds[i] && (m_showInternal || !rows[i]->internal)) || m_marks.pinned.contains(rows[i]->id)) {
+        if ((holds[i] && isOfListedSender(*rows[i])) || m_marks.pinned.contains(rows[i]->id)) {
             m_found.push_back(rows[i]);
         }
     }
@@ -252,32 +205,18 @@ void TrafficModel::dropEvicted() {
     const std::uint64_t before = std::exchange(m_evicted, m_store->evicted()).count;
     m_digests->dropUpTo(m_evicted.others);
     m_texts.dropUpTo(m_evicted.others);
-    m_order.dropUpTo(m_evicted.others);
+    order().dropUpTo(m_evicted.others);
     if (m_evicted.count == before) {
         return;
     }
     const auto gone = std::bind_front(&TrafficModel::isGone, this);
     if (m_evicted.count / kRowsAtOnce != before / kRowsAtOnce) {
-        std::erase_if(m_outOfRange, gone);
+        dropUnlisted(gone, m_evicted.others);
     }
-    // An evicted row behind a long poll that is still stored goes when that one does.
-    const auto isStored = [this](const Row& row) {
-        return row->id > std::max(m_evicted.background, m_evicted.expired);
-    };
-    const bool isByTime = m_order.criteria() == TrafficOrder::Criteria();
-    const auto end = isByTime ? std::ranges::find_if(m_rows, isStored) : m_rows.end();
-    if (!std::is_partitioned(m_rows.begin(), end, gone)) {
-        reorder([&] { std::stable_partition(m_rows.begin(), end, gone); });
-    }
-    if (const auto kept = std::partition_point(m_rows.begin(), end, gone); kept != m_rows.begin()) {
-        for (const Row& row : std::vector(m_rows.begin(), kept)) {
-            m_digests->forget(row->id);
-            m_texts.forget(row->id);
-            m_order.forget(row->id);
-        }
-        beginRemoveRows({}, 0, static_cast<int>(kept - m_rows.begin()) - 1);
-        m_rows.erase(m_rows.begin(), kept);
-        endRemoveRows();
+    for (const Row& row : dropRows(gone, std::max(m_evicted.background, m_evicted.expired))) {
+        m_digests->forget(row->id);
+        m_texts.forget(row->id);
+        order().forget(row->id);
     }
 }
 
@@ -317,22 +256,10 @@ void TrafficModel::setShowInternal(bool show) {
 }
 
 void TrafficModel::setGrouped(bool byConnection) {
-    TrafficOrder::Criteria criteria = m_order.criteria();
+    TrafficOrder::Criteria criteria = order().criteria();
     criteria.isGrouped = byConnection;
-    m_order.reset(criteria);
+    order().reset(criteria);
     reload();
-}
-
-QModelIndex TrafficModel::nextProblem(const QModelIndex& from, bool backwards) const {
-    const int count = rowCount();
-    int row = from.isValid() || !backwards ? from.row() : 0;
-    for (int looked = 0; looked < count; ++looked) {
-        row = (row + (backwards ? count - 1 : 1)) % count;
-        if (hasProblem(*m_rows[static_cast<std::size_t>(row)])) {
-            return index(row, 0);
-        }
-    }
-    return {};
 }
 
 // By ids: the store goes on while it is asked one thing after the other.
@@ -340,7 +267,7 @@ std::uint64_t TrafficModel::hiddenCount() const {
     const std::uint64_t looked = std::max(numberOf(m_last), m_evicted.count) - m_evicted.count;
     const auto outlived = static_cast<std::uint64_t>(
         std::ranges::count_if(m_marks.pinned, [this](const auto& one) { return m_evicted.contains(*one.second); }));
-    return looked + outlived - std::min<std::uint64_t>(looked + outlived, m_rows.size() + m_found.size());
+    return looked + outlived - std::min<std::uint64_t>(looked + outlived, shownCount() + m_found.size());
 }
 
 std::uint64_t TrafficModel::waitingCount() const {
@@ -353,8 +280,7 @@ void TrafficModel::reload() {
     m_asking.cancel();
     m_more.stop();
     beginResetModel();
-    m_rows.clear();
-    m_order.reset(m_order.criteria());
+    order().reset(order().criteria());
     m_last = ExchangeId::None;
     m_evicted = m_store->evicted();
     m_found.clear();
@@ -363,12 +289,8 @@ void TrafficModel::reload() {
             m_found.push_back(row);
         }
     }
-    m_outOfRange.clear();
     lookAtSome();
-    applyTimeRange();
-    std::ranges::sort(m_found, m_order.less());
-    m_rows.assign(m_found.begin(), m_found.end());
-    m_found.clear();
+    setRows(*m_store, std::exchange(m_found, {}));
     m_inserted.start();
     endResetModel();
     Q_EMIT lookedOn();
@@ -378,13 +300,13 @@ bool TrafficModel::matches(const Exchange& exchange) {
     if (m_marks.pinned.contains(exchange.id)) {
         return true;
     }
-    if (exchange.internal && !m_showInternal) {
+    if (!isOfListedSender(exchange)) {
         return false;
     }
     if (m_filter.filter != nullptr) {
         // It was asked already; only its texts can be others now.
         return m_filter.looksAtRow &&
-               m_filter.matches(m_context.registry(), exchange, allTexts(exchange), frameOf(exchange));
+               m_filter.matches(context().registry(), exchange, allTexts(exchange), frameOf(exchange));
     }
     return m_filter.words.empty() || m_texts.haveAll(exchange.id, m_filter.words, [&] { return allTexts(exchange); });
 }
@@ -395,12 +317,11 @@ void TrafficModel::showDigests(const std::vector<Row>& rows) {
     int lastChanged = -1;
     for (const Row& row : rows) {
         m_texts.forget(row->id);
-        const std::size_t at = positionOf(row);
-        if (at < m_rows.size() && m_rows[at]->id == row->id) {
-            firstChanged = std::min(firstChanged, static_cast<int>(at));
-            lastChanged = std::max(lastChanged, static_cast<int>(at));
+        if (const int at = positionOf(row); at >= 0) {
+            firstChanged = std::min(firstChanged, at);
+            lastChanged = std::max(lastChanged, at);
         } else if (!m_store->isDropped(*row, m_evicted) && row->id <= m_last && isInRange(*row) && matches(*row)) {
-            showRows(at, {row});
+            addRows({row});
             Q_EMIT matchesAdded();
         }
     }
@@ -416,32 +337,14 @@ QString TrafficModel::summary(const Exchange& exchange) const {
     if (QString brief = briefText(exchange); !brief.isEmpty() && !isOddlyRead(exchange)) {
         return brief;
     }
-    const QString text = summaryBesideError(m_context.registry(), exchange);
+    const QString text = summaryBesideError(context().registry(), exchange);
     const QString digest = m_digests->of(exchange.id);
     return text.isEmpty() || digest.isEmpty() ? text + digest : QStringLiteral("%1 · %2").arg(text, digest);
 }
 
-std::shared_ptr<const Exchange> TrafficModel::exchange(const QModelIndex& index) const {
-    return hasRow(index) ? m_rows[static_cast<std::size_t>(index.row())] : nullptr;
-}
-
-// Where it stands, or would.
-std::size_t TrafficModel::positionOf(const Row& wanted) const {
-    const auto row = std::ranges::lower_bound(m_rows, wanted, m_order.less());
-    return static_cast<std::size_t>(std::distance(m_rows.begin(), row));
-}
-
-std::vector<std::shared_ptr<const Exchange>> TrafficModel::shown() const {
-    std::vector<Row> rows(m_rows.begin(), m_rows.end());
-    std::ranges::sort(rows, {}, &Exchange::id);
-    return rows;
-}
-
 QModelIndex TrafficModel::indexOf(ExchangeId id) const {
     const Row row = m_marks.pinned.contains(id) ? m_marks.pinned.at(id) : m_store->find(id);
-    const std::size_t at = row != nullptr ? positionOf(row) : m_rows.size();
-    const bool found = at < m_rows.size() && m_rows[at]->id == id;
-    return found ? index(static_cast<int>(at), 0) : QModelIndex();
+    return row != nullptr ? index(positionOf(row), 0) : QModelIndex();
 }
 
 std::uint64_t TrafficModel::frameOf(const Exchange& exchange) const {
@@ -457,11 +360,11 @@ QString TrafficModel::info(const Exchange& exchange) const {
     return note(exchange.id).isEmpty() ? text : tr("“%1”  %2").arg(note(exchange.id), text);
 }
 
-void TrafficModel::sort(int column, Qt::SortOrder order) {
+void TrafficModel::sort(int column, Qt::SortOrder direction) {
     const TrafficOrder::Criteria wanted{
-        .column = std::max(0, column), .isDescending = order == Qt::DescendingOrder, .isGrouped = isGrouped()};
-    if (wanted != m_order.criteria()) {
-        m_order.reset(wanted);
+        .column = std::max(0, column), .isDescending = direction == Qt::DescendingOrder, .isGrouped = isGrouped()};
+    if (wanted != order().criteria()) {
+        order().reset(wanted);
         reload();
     }
 }
@@ -474,16 +377,16 @@ void TrafficModel::setFieldColumns(const QStringList& paths) {
     for (const QString& path : m_fields) {
         TrafficColumn column;
         column.title = path.section(u'.', -1);
-        column.text = [this, path](const TrafficRow& row) { return fieldCellText(m_context, row.exchange, path); };
+        column.text = [this, path](const TrafficRow& row) { return fieldCellText(context(), row.exchange, path); };
         appendColumn(std::move(column));
     }
 }
 
 QVariant TrafficModel::data(const QModelIndex& index, int role) const {
-    if (role == Qt::DisplayRole && index.column() == SummaryColumn && hasRow(index)) {
+    if (role == Qt::DisplayRole && index.column() == SummaryColumn && exchange(index) != nullptr) {
         m_digests->show(exchange(index));
     }
-    return ColumnModel::data(index, role);
+    return TrafficRows::data(index, role);
 }
 
 QVariant TrafficModel::rowData(const TrafficRow& row, int role) const {

@@ -5,15 +5,14 @@
 #include "ui/models/base/reading_context.h"
 #include "ui/pages/traffic/models/filter_texts.h"
 #include "ui/pages/traffic/models/traffic_cells.h"
-#include "ui/pages/traffic/models/traffic_columns.h"
+#include "ui/pages/traffic/models/traffic_client.h"
 #include "ui/pages/traffic/models/traffic_filter.h"
 #include "ui/pages/traffic/models/traffic_marks.h"
-#include "ui/pages/traffic/models/traffic_order.h"
+#include "ui/pages/traffic/models/traffic_rows.h"
 
 #include <QElapsedTimer>
 #include <QTimer>
 
-#include <deque>
 #include <functional>
 #include <map>
 #include <vector>
@@ -28,7 +27,7 @@ struct DeliveryReport;
 // in slices of a few milliseconds, and other filters on the pool; rows are inserted in batches, and removed when they
 // are evicted. A summary that the pool reads may add its row later. GUI thread. The registry must outlive that work
 // too.
-class TrafficModel : public ColumnModel<TrafficRow, TrafficColumn>, public TrafficColumnIds {
+class TrafficModel : public TrafficRows {
     Q_OBJECT
 
 public:
@@ -56,26 +55,20 @@ public:
     // or the store changes before that.
     void whenFiltered(const std::function<void(bool)>& done);
     void setShowInternal(bool show);
-    using TimeRange = std::optional<std::pair<qint64, qint64>>;  // of requests, in ms since 1970, without its end
+    void setClients(std::vector<TrafficClient> clients);  // lists only their exchanges; none: those of all
+    const std::vector<TrafficClient>& clients() const { return m_clients; }
     void setTimeRange(TimeRange range);
-    TimeRange timeRange() const { return m_range; }
     std::function<std::vector<std::shared_ptr<const Exchange>>()> matching() const;  // at any time; for the pool
     void setDelivery(const DeliveryReport* report);                                  // its notes follow the summaries
     void setFieldColumns(const QStringList& paths);  // of the filter language; they follow ColumnCount
     const QStringList& fieldColumns() const { return m_fields; }
-    void sort(int column, Qt::SortOrder order) override;
+    void sort(int column, Qt::SortOrder direction) override;
     void setGrouped(bool byConnection);  // the rows of a connection stand together, oldest first
-    bool isGrouped() const { return m_order.criteria().isGrouped; }
     // Marks stay with their store while it is open; a recording brings its own. A note precedes the summary.
     void setPinned(const QModelIndex& index, bool pinned);
     void setNote(const QModelIndex& index, const QString& note);
     QString note(ExchangeId id) const;
-    // The next row with a problem, around the end; invalid: none has one.
-    QModelIndex nextProblem(const QModelIndex& from, bool backwards) const;
-
-    std::shared_ptr<const Exchange> exchange(const QModelIndex& index) const;  // null: no such row
-    std::vector<std::shared_ptr<const Exchange>> shown() const;                // all rows, in store order
-    std::vector<std::shared_ptr<const Exchange>> shownWithMarks() const;       // the same, to be saved
+    std::vector<std::shared_ptr<const Exchange>> shownWithMarks() const;  // shown(), to be saved
     void copyMarks(const std::shared_ptr<const ExchangeStore>& from, const std::shared_ptr<const ExchangeStore>& to);
     bool hasUnsavedMarks(const std::shared_ptr<const ExchangeStore>& store) const;
     std::shared_ptr<const Exchange> withMarks(const std::shared_ptr<const Exchange>& exchange) const;
@@ -90,40 +83,32 @@ public:
 Q_SIGNALS:
     void lookedOn();  // further through the store
     void matchesAdded();
+    void storeChanged();
+    void clientsChanged();
 
 protected:
-    std::size_t rowTotal() const override { return m_rows.size(); }
-    TrafficRow rowAt(int row) const override { return rowOf(*m_rows[static_cast<std::size_t>(row)]); }
+    TrafficRow rowAt(int row) const override { return rowOf(*listedAt(row)); }
+    bool isPinned(const Exchange& exchange) const override { return m_marks.pinned.contains(exchange.id); }
+    void reload() final;
     QVariant rowData(const TrafficRow& row, int role) const override;
 
 private:
-    using Row = std::shared_ptr<const Exchange>;
-
-    void reload();
     void lookOn();
     void lookAtSome();
     void askFilter();
     void takeAsked(const std::vector<Row>& rows, const std::vector<bool>& holds);
     void insertFound();
-    void applyTimeRange();
-    bool isInRange(const Exchange& exchange) const;
-    void showRows(std::size_t at, const std::vector<Row>& rows);
     void showDigests(const std::vector<Row>& rows);
-    void reorder(const std::function<void()>& change);
     bool isGone(const Row& row) const;
-    std::size_t positionOf(const Row& wanted) const;
+    bool isOfListedSender(const Exchange& exchange) const;
     QString summary(const Exchange& exchange) const;
     void dropEvicted();
     bool matches(const Exchange& exchange);
     std::string allTexts(const Exchange& exchange) { return searchedText(rowOf(exchange), m_cells); }
-    TrafficRow rowOf(const Exchange& exchange) const { return {exchange, m_context.registry(), *this}; }
+    TrafficRow rowOf(const Exchange& exchange) const { return {exchange, context().registry(), *this}; }
 
-    ReadingContext m_context;
     std::shared_ptr<const ExchangeStore> m_store;
     std::shared_ptr<const FrameNumbers> m_frames;
-    std::deque<Row> m_rows;
-    TimeRange m_range;
-    std::vector<Row> m_outOfRange;
     std::map<ExchangeId, QString> m_deliveryNotes;
     std::vector<Row> m_found;              // to be inserted with the next batch
     QElapsedTimer m_inserted;              // since the last one
@@ -136,7 +121,7 @@ private:
     LatestWork m_asking;  // the filter, of the next rows
     QTimer m_more;
     bool m_showInternal = true;
-    TrafficOrder m_order{*this, m_context};
+    std::vector<TrafficClient> m_clients;
     QStringList m_fields;
     TrafficMarks m_marks;
     std::map<std::weak_ptr<const ExchangeStore>, TrafficMarks, std::owner_less<>> m_otherMarks;

@@ -1,18 +1,24 @@
-#include "ui/pages/proxy/fault_rules_panel.h"
-#include <QLineEdit>
+#include "ui/pages/traffic/proxy/fault_rules_panel.h"
 
 #include "core/base/files/input_path.h"
 #include "core/base/files/output_file.h"
+#include "core/groups/timeline/member_names.h"
+#include "core/text/formats/assignment_text.h"
 #include "ui/parts/filter_field.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/behaviour/save_path.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/tables/list_placeholder.h"
 #include "ui/widgets/tables/plain_table.h"
 
+#include <QAbstractItemView>
+#include <QComboBox>
 #include <QFileDialog>
 #include <QHBoxLayout>
+#include <QLabel>
+#include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
 #include <QTableView>
@@ -21,6 +27,9 @@ namespace brokerscope {
 namespace {
 
 enum RuleColumn : int { RuleTextColumn, RuleHitsColumn };
+
+constexpr int kRuleRowsInView = 3;
+constexpr int kTargetLetters = 20;
 
 QString textOfView(std::string_view text) {
     return QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size()));
@@ -33,12 +42,19 @@ FaultRulesPanel::FaultRulesPanel(const SchemaRegistry& registry, QWidget* parent
     , m_registry(registry)
     , m_model(0, 2)
     , m_table(makePlainTable(m_model, nullptr, tr("Fault rules"), this))
-    , m_messages(new MessageBar(this)) {
+    , m_messages(new MessageBar(this))
+    , m_target(new QComboBox(this)) {
     m_model.setHorizontalHeaderLabels({tr("Rule"), tr("Hits")});
     growColumns(*m_table).setStretchedColumn(RuleTextColumn);
-    m_table->setFrameShape(QFrame::NoFrame);
+    followFont(*m_table, [this] {
+        m_table->setFixedHeight(headerHeight() + kRuleRowsInView * rowHeight() + 2 * m_table->frameWidth());
+    });
+    m_target->addItem(tr("all clients"), QStringList{QString(), QString()});
+    m_target->setAccessibleName(tr("Client of new presets"));
+    m_target->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_target->setMinimumContentsLength(kTargetLetters);
     m_table->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed);
-    new ListPlaceholder(*m_table, tr("No rules. Select a client above, add a preset, and check it to enable it."));
+    new ListPlaceholder(*m_table, tr("No rules. Add a preset or a rule, and check it to enable it."));
     connect(&m_model, &QStandardItemModel::itemChanged, this, [this](const QStandardItem* item) {
         if (item->column() == RuleTextColumn) {
             readRules();
@@ -54,7 +70,6 @@ FaultRulesPanel::FaultRulesPanel(const SchemaRegistry& registry, QWidget* parent
 
 QLayout* FaultRulesPanel::makeButtons() {
     auto* layout = new QHBoxLayout;
-    layout->setContentsMargins(Metrics::Spacing, 0, Metrics::Spacing, Metrics::Spacing);
     const auto add = [&](const char* iconName, const QString& text, const std::function<void()>& handler) {
         auto* button = new QPushButton(icon(QLatin1String(iconName)), text, this);
         connect(button, &QPushButton::clicked, this, handler);
@@ -66,6 +81,9 @@ QLayout* FaultRulesPanel::makeButtons() {
         presets->addAction(textOfView(preset.title), this, [this, preset] { addPreset(preset); });
     }
     add("add", tr("Add preset"), [] {})->setMenu(presets);
+    layout->addWidget(new QLabel(tr("for"), this));
+    layout->addWidget(m_target);
+    layout->addSpacing(Metrics::Margin);
     add("compose", tr("Add rule"), [this] { editNewRule(QStringLiteral("api:Produce => delay 200ms")); });
     add("remove", tr("Remove"), [this] { m_model.removeRow(m_table->currentIndex().row()); });
     layout->addStretch();
@@ -78,17 +96,48 @@ QLayout* FaultRulesPanel::makeButtons() {
     return layout;
 }
 
-void FaultRulesPanel::setTarget(const QString& clientId, const QString& memberId) {
-    m_clientId = clientId;
-    m_memberId = memberId;
+// The selected target stays, also when it has gone.
+void FaultRulesPanel::setClients(const ProxyClients& clients) {
+    if (m_target->view()->isVisible()) {
+        return;
+    }
+    std::map<QStringList, QString> targets;
+    for (const auto& [key, client] : clients.clients()) {
+        const QString clientId = QString::fromStdString(key.clientId);
+        targets[{clientId, QString()}] = QString::fromStdString(escapedName(key.clientId));
+        if (!key.memberId.empty()) {
+            targets[{clientId, QString::fromStdString(key.memberId)}] =
+                tr("%1 in %2")
+                    .arg(QString::fromStdString(escapedName(shortMemberId(key.memberId, key.clientId))),
+                         QString::fromStdString(escapedName(client.group)));
+        }
+    }
+    targets.erase({QString(), QString()});
+    for (int row = m_target->count() - 1; row > 0; --row) {
+        if (targets.erase(m_target->itemData(row).toStringList()) == 0 && row != m_target->currentIndex()) {
+            m_target->removeItem(row);
+        }
+    }
+    for (const auto& [ids, title] : targets) {
+        m_target->addItem(title, ids);
+    }
+}
+
+void FaultRulesPanel::selectClient(const QString& clientId) {
+    m_target->setCurrentIndex(std::max(0, m_target->findData(QStringList{clientId, QString()})));
 }
 
 void FaultRulesPanel::addPreset(const FaultPreset& preset) {
+    const QStringList ids = m_target->currentData().toStringList();
+    const QString& clientId = ids.first();
+    const QString& memberId = ids.last();
+    QString filter;
     // Only requests to the coordinator name the member.
-    const bool isOfMember = !m_memberId.isEmpty() && preset.rule.starts_with("api:Heartbeat");
-    const QString filter = isOfMember ? QStringLiteral("request.memberId:%1 ").arg(quotedForFilter(m_memberId))
-                           : !m_clientId.isEmpty() ? QStringLiteral("clientId:%1 ").arg(quotedForFilter(m_clientId))
-                                                   : QString();
+    if (!memberId.isEmpty() && preset.rule.starts_with("api:Heartbeat")) {
+        filter = QStringLiteral("request.memberId:%1 ").arg(quotedForFilter(memberId));
+    } else if (!clientId.isEmpty()) {
+        filter = QStringLiteral("clientId:%1 ").arg(quotedForFilter(clientId));
+    }
     addRule(filter + QStringLiteral("=> preset ") + textOfView(preset.name));
 }
 
@@ -168,9 +217,11 @@ void FaultRulesPanel::readRules() {
     Q_EMIT rulesChanged();
 }
 
-void FaultRulesPanel::showHits(const std::vector<std::uint64_t>& hits) {
+void FaultRulesPanel::showHits(const std::vector<std::uint64_t>& hits, const std::vector<bool>& usedUp) {
     for (std::size_t i = 0; i < std::min(hits.size(), m_enabled.size()); ++i) {
-        m_model.item(static_cast<int>(m_enabled[i].line) - 1, RuleHitsColumn)->setText(QString::number(hits[i]));
+        const QString count = QString::number(hits[i]);
+        m_model.item(static_cast<int>(m_enabled[i].line) - 1, RuleHitsColumn)
+            ->setText(usedUp.at(i) ? tr("%1, used up").arg(count) : count);
     }
 }
 

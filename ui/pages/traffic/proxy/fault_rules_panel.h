@@ -1,10 +1,12 @@
 #pragma once
 
 #include "core/proxy/fault_rule.h"
+#include "ui/pages/traffic/proxy/proxy_clients.h"
 
 #include <QStandardItemModel>
 #include <QWidget>
 
+class QComboBox;
 class QTableView;
 
 namespace brokerscope {
@@ -18,8 +20,10 @@ class FaultRulesPanel : public QWidget {
 public:
     FaultRulesPanel(const SchemaRegistry& registry, QWidget* parent);
 
-    // Presets are added for this client, or this member of a group; both empty: for all.
-    void setTarget(const QString& clientId, const QString& memberId);
+    // Presets are added for all clients, or for the client or group member that is selected among these.
+    void setClients(const ProxyClients& clients);
+    void selectClient(const QString& clientId);  // all, if it is not among them
+    QComboBox& target() const { return *m_target; }
     void addPreset(const FaultPreset& preset);
     void addRule(const QString& text);
     void editNewRule(const QString& text);
@@ -27,7 +31,7 @@ public:
 
     QStringList texts() const;  // of all rows
     const std::vector<FaultRule>& enabledRules() const { return m_enabled; }
-    void showHits(const std::vector<std::uint64_t>& hits);  // of enabledRules()
+    void showHits(const std::vector<std::uint64_t>& hits, const std::vector<bool>& usedUp);  // of enabledRules()
     QStandardItemModel& model() { return m_model; }
     MessageBar& messages() const { return *m_messages; }
 
@@ -44,8 +48,7 @@ private:
     QTableView* m_table;
     MessageBar* m_messages;
     std::vector<FaultRule> m_enabled;
-    QString m_clientId;
-    QString m_memberId;
+    QComboBox* m_target;
 };
 
 }  // namespace brokerscope

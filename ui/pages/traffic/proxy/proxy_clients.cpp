@@ -1,4 +1,4 @@
-#include "ui/pages/proxy/proxy_clients.h"
+#include "ui/pages/traffic/proxy/proxy_clients.h"
 
 #include "core/exchange/brokers/node_values.h"
 #include "core/investigation/findings/finding_tallies.h"
@@ -45,18 +45,7 @@ void ProxyClients::observe(const Exchange& exchange, const Limits& limits) {
         return;
     }
     Client& client = boundedEntry(m_clients, connection.key, kMaxClientRows);
-    client = {exchange.clientSoftware != nullptr ? *exchange.clientSoftware : client.software,
-              group.value_or(client.group), connection.seenMs};
-}
-
-std::set<ProxyClients::Key> ProxyClients::usersOf(const std::vector<ConnectionId>& connections) const {
-    std::set<Key> users;
-    for (const ConnectionId id : connections) {
-        if (const auto found = m_connections.find(id); found != m_connections.end()) {
-            users.insert(found->second.key);
-        }
-    }
-    return users;
+    client = {group.value_or(client.group), connection.seenMs};
 }
 
 void ProxyClients::expire(std::int64_t nowMs) {

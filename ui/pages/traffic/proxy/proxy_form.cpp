@@ -1,4 +1,4 @@
-#include "ui/pages/proxy/proxy_form.h"
+#include "ui/pages/traffic/proxy/proxy_form.h"
 
 #include "core/proxy/proxy.h"
 #include "core/security/security_error.h"

@@ -4,12 +4,12 @@
 #include "core/schema/schema_registry.h"
 
 #include <map>
-#include <set>
 #include <string>
 
 namespace brokerscope {
 
-// The clients that used the proxy in the last minute, with a row for each group member. Borrows the registry.
+// The clients that used the proxy in the last minute, with an entry for each group member: the targets of presets.
+// Borrows the registry.
 class ProxyClients {
 public:
     struct Key {
@@ -20,7 +20,6 @@ public:
         auto operator<=>(const Key&) const = default;
     };
     struct Client {
-        std::string software;
         std::string group;
         std::int64_t seenMs = 0;
     };
@@ -29,7 +28,6 @@ public:
 
     void observe(const Exchange& exchange, const Limits& limits);
     void expire(std::int64_t nowMs);
-    std::set<Key> usersOf(const std::vector<ConnectionId>& connections) const;
     const std::map<Key, Client>& clients() const { return m_clients; }
 
 private:
