@@ -24,10 +24,11 @@ int indentOf(const QTreeView& tree, const QModelIndex& cell) {
     return cell.column() == ComparisonModel::FieldColumn ? depth * tree.indentation() : 0;
 }
 
-// Lets "min.insync.replicas", "DEFAULT_CONFIG" and "TopicId" wrap between their words.
+// Lets "min.insync.replicas", "DEFAULT_CONFIG" and "TopicId" wrap between their words, and long numbers anywhere.
 QString withBreaks(QString text) {
     static const QRegularExpression kBreak(QStringLiteral("(?<=[a-z])(?=[A-Z])|(?<=[a-zA-Z][._])(?=[a-zA-Z])"));
-    return text.replace(kBreak, QStringLiteral("\u200b"));
+    static const QRegularExpression kLongNumber(QStringLiteral("([0-9]{12})(?=[0-9])"));
+    return text.replace(kBreak, QStringLiteral("\u200b")).replace(kLongNumber, QStringLiteral("\\1\u200b"));
 }
 
 // The right value of a real difference stands out, and all other rows step back. What a column has no room for wraps.
