@@ -4,6 +4,7 @@
 #include "core/value/filter/filter_completion.h"
 #include "ui/widgets/behaviour/kept_sizes.h"
 #include "ui/widgets/behaviour/popup_click.h"
+#include "ui/widgets/problem_label.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>
@@ -25,7 +26,8 @@ FilterField::FilterField(const QString& placeholder, FilterVocabulary vocabulary
     , m_vocabulary(std::move(vocabulary))
     , m_completer(new QCompleter(this))
     , m_items(new QStandardItemModel(this))
-    , m_outline(new ProblemOutline(*this)) {
+    , m_outline(new ProblemOutline(*this))
+    , m_problem(new ProblemLabel(*this)) {
     m_completer->setModel(m_items);
     m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
     m_completer->setCompletionRole(kTextRole);
@@ -144,6 +146,7 @@ void FilterField::setProblem(const Error* error) {
         problem = tr("column %1: %2").arg(before.size() + 1).arg(problem);
     }
     m_outline->setProblem(problem);
+    m_problem->setProblem(problem);
 }
 
 QString quotedForFilter(const QString& text) {

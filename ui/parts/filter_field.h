@@ -12,6 +12,8 @@ class QStandardItemModel;
 
 namespace brokerscope {
 
+class ProblemLabel;
+
 // A search field for the filter language (docs/reference/languages.md): offers names, operators and values as one
 // types. A click on the empty field, or Alt+Down, offers the latest filters of its kind of list. GUI thread.
 class FilterField : public SearchField {
@@ -23,7 +25,7 @@ public:
     void setVocabulary(FilterVocabulary vocabulary) { m_vocabulary = std::move(vocabulary); }
     // What the list offers now, best first.
     QStringList offers() const;
-    // What is wrong with the text, which marks the field and is said with its column; null: nothing.
+    // What is wrong with the text, which marks the field and is shown below it with its column; null: nothing.
     void setProblem(const Error* error);
     QString problem() const { return m_outline->hasProblem() ? toolTip() : QString(); }
 
@@ -45,6 +47,7 @@ private:
     int m_begin = 0;  // of what an offer replaces
     bool m_offersRecent = false;
     ProblemOutline* m_outline = nullptr;
+    ProblemLabel* m_problem = nullptr;
 };
 
 // A text as a filter has it, whatever is in it.

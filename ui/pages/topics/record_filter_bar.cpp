@@ -181,7 +181,7 @@ void RecordFilterBar::showCount() {
     if (!m_bareColumn.isEmpty()) {
         parts.append(tr("\"%1\" is a column's name").arg(m_bareColumn));
     }
-    m_count->setText(m_field->problem().isEmpty() ? parts.join(QStringLiteral(" · ")) : m_field->problem());
+    m_count->setText(m_field->problem().isEmpty() ? parts.join(QStringLiteral(" · ")) : QString());
     m_count->setVisible(!m_count->text().isEmpty());
     m_offer->setVisible(!m_bareColumn.isEmpty() || m_summary.offer != SearchOffer::None);
     m_offer->setText(m_bareColumn.isEmpty() ? m_summary.offerText : tr("Search as text"));

@@ -262,7 +262,7 @@ void HistoryPanel::updateStatus() {
                    .arg(grouped(static_cast<std::int64_t>(m_looked->count)),
                         countText(m_searched, tr("request"), tr("requests")));
     } else if (!m_filter->problem().isEmpty()) {
-        text = m_filter->problem();
+        text = tr("Invalid filter");
     } else if (!m_filter->text().trimmed().isEmpty()) {
         text = tr("%1 of %2").arg(grouped(m_model->rowCount()), countText(kept.count, tr("request"), tr("requests")));
     }

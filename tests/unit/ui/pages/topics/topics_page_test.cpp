@@ -200,7 +200,7 @@ TEST_F(TopicsPageTest, FiltersAreReadAsTheyAreTyped) {
     EXPECT_THAT(page.rows().countText().toStdString(), HasSubstr("1 match in 2 records searched"));
     filter.setText(QStringLiteral("groop:x"));
     ASSERT_TRUE(QTest::qWaitFor([&] { return !filter.problem().isEmpty(); }));
-    EXPECT_THAT(page.rows().countText().toStdString(), HasSubstr("nearest: group"));
+    EXPECT_THAT(filter.problem().toStdString(), HasSubstr("nearest: group"));
     EXPECT_EQ(rows().rowCount(), 1) << "what was shown stays";
 }
 
