@@ -1,5 +1,6 @@
 #include "ui/inspector/records_pane.h"
 
+#include "core/exchange/brokers/node_values.h"
 #include "core/exchange/document/record_node.h"
 #include "ui/inspector/record_full_text.h"
 #include "ui/inspector/record_row_delegate.h"
@@ -175,6 +176,31 @@ void RecordsPane::addSet(const NodeRef& set) {
     m_chooser->setItemData(m_chooser->count() - 1, QString::fromStdString(path), Qt::ToolTipRole);
 }
 
+void RecordsPane::chooseSet(const NodeRef& wanted) {
+    const auto isSet = [&wanted](const NodeRef& set) { return set.span() == wanted.span(); };
+    const auto set = std::ranges::find_if(m_sets, isSet) - m_sets.begin();
+    if (set == std::ssize(m_sets)) {
+        addSet(wanted);
+    }
+    m_chooser->setCurrentIndex(static_cast<int>(set));
+}
+
+void RecordsPane::showRecord(const std::string& setPath, RecordList::Place place) {
+    const auto set = m_document != nullptr ? bodyOf(m_document->message()).find(setPath) : std::nullopt;
+    if (!set) {
+        return;
+    }
+    if (!m_isRead) {
+        findSets();
+    }
+    m_committed->setChecked(false);  // it may be an aborted record
+    chooseSet(*set);
+    m_chosen = m_wanted = Wanted{place.first, place.second, false};
+    m_record = {};
+    showChosenRow();
+    selectWanted();
+}
+
 // The record's text follows the selection even where the table was never shown.
 void RecordsPane::followSelection() {
     const auto place =
@@ -189,12 +215,7 @@ void RecordsPane::followSelection() {
         return;
     }
     if (m_isRead) {
-        const auto isSet = [&place](const NodeRef& set) { return set.span() == place->set.span(); };
-        const auto set = std::ranges::find_if(m_sets, isSet) - m_sets.begin();
-        if (set == std::ssize(m_sets)) {
-            addSet(place->set);
-        }
-        m_chooser->setCurrentIndex(static_cast<int>(set));
+        chooseSet(place->set);
     }
     m_wanted.reset();
     m_chosen = Wanted{place->entry, place->record, false};
@@ -206,6 +227,11 @@ void RecordsPane::followSelection() {
 // Leaves the selection of the other views as it is: it may be a field of that record.
 void RecordsPane::showChosenRow() {
     const QScopedValueRollback following(m_isFollowing, true);
+    if (const RecordList* list = m_model->list();
+        m_chosen && list != nullptr && list->omits({m_chosen->entry, m_chosen->record})) {
+        m_model->setList(nullptr);
+        readRows({m_chosen->entry, m_chosen->record});
+    }
     m_table->setCurrentIndex(m_chosen ? m_model->indexOf(m_chosen->entry, m_chosen->record) : QModelIndex());
     m_table->doItemsLayout();  // the scroll range must include rows that have just come
     m_table->scrollTo(m_table->currentIndex());
@@ -228,15 +254,19 @@ void RecordsPane::readSet(int set) {
         m_bar->setFacts(tr("no records"));
         return;
     }
+    readRows({});
+}
+
+void RecordsPane::readRows(RecordList::Place around) {
+    const NodeRef& set = m_sets[static_cast<std::size_t>(m_set)];
     m_bar->setFacts(tr("reading…"));
     m_reading.start(
         this,
-        [node = m_sets[static_cast<std::size_t>(set)], mask = maskOfSet(), origin = originOfSet(),
-         limits = m_document->context().limits,
-         aborted = aborts ? aborts->transactions : std::vector<AbortedTransaction>()](const CancelToken& cancel) {
+        [set, around, mask = maskOfSet(), origin = originOfSet(), limits = m_document->context().limits,
+         aborted = abortsOfSet(set).value_or(AnsweredAborts()).transactions](const CancelToken& cancel) {
             return cancel.isCancelled() ? nullptr
-                                        : std::make_shared<const RecordList>(
-                                              readRecordList(recordSetBytes(node), mask, aborted, limits, origin));
+                                        : std::make_shared<const RecordList>(readRecordList(
+                                              recordSetBytes(set), mask, aborted, limits, origin, around));
         },
         [this](const std::shared_ptr<const RecordList>& list) { showList(list); });
 }
@@ -299,6 +329,11 @@ void RecordsPane::showFacts() {
     const ShownRecords& shown = m_model->shown();
     const QString count = countText(counts.records, tr("record"), tr("records"));
     QStringList facts{list->isCut ? tr("first %1").arg(count) : count};
+    if (list->skipped > 0) {
+        facts = {tr("%1 after the first %2%3")
+                     .arg(count, grouped(static_cast<std::int64_t>(list->skipped)),
+                          list->isCut ? tr(", more follow") : QString())};
+    }
     const auto add = [&facts](std::uint64_t number, const QString& one, const QString& many) {
         if (number > 0) {
             facts.append(countText(number, one, many));

@@ -33,6 +33,8 @@ public:
     explicit RecordsPane(SelectionLink& link, QWidget* parent = nullptr);
 
     void setDocument(std::shared_ptr<OpenDocument> document);  // null: nothing
+    // Selects a record by the path of its records field, the number of its batch there, and its own within that.
+    void showRecord(const std::string& setPath, RecordList::Place place);
     QTableView& table() const { return *m_table; }
     RecordTableModel& model() const { return *m_model; }
     QCheckBox& controls() const { return *m_controls; }
@@ -59,6 +61,8 @@ private:
     void findSets();
     void addSet(const NodeRef& set);
     void readSet(int set);
+    void readRows(RecordList::Place around);
+    void chooseSet(const NodeRef& wanted);
     void followSelection();
     void showChosenRow();
     MaskRecord maskOfSet() const;  // of the records that are shown

@@ -22,6 +22,10 @@ RecordList::Cell cellOf(const NullableBytes& bytes) {
     return {ByteBuffer(shown.begin(), shown.end()), bytes.bytes.size(), bytes.isNull, bytes.isMissing};
 }
 
+RecordList::Place placeOfRow(const RecordList::Row& row) {
+    return {row.entry, row.record};
+}
+
 std::string nameOf(const ControlRecord& control) {
     return control.name.empty() ? fmt::format("control type {} (unknown)", control.type) : std::string(control.name);
 }
@@ -86,7 +90,8 @@ public:
         }
     }
 
-    RecordList read(ByteView set) {
+    RecordList read(ByteView set, RecordList::Place around) {
+        m_around = around;
         BatchIterator iterator(set);
         for (BatchEntry entry; !m_list.isCut && iterator.next(entry); ++m_entry) {
             readEntry(entry);
@@ -110,7 +115,14 @@ private:
         }
     }
 
+    // The wanted row ends up with a quarter of the list on either side, where the set has that many.
     bool hasRoom() {
+        constexpr std::size_t kDroppedRows = RecordList::kMost / 2;
+        constexpr std::size_t kLastWantedRow = RecordList::kMost * 3 / 4;
+        if (m_list.rows.size() == RecordList::kMost && placeOfRow(m_list.rows[kLastWantedRow]) < m_around) {
+            m_list.rows.erase(m_list.rows.begin(), m_list.rows.begin() + kDroppedRows);
+            m_list.skipped += kDroppedRows;
+        }
         m_list.isCut = m_list.rows.size() == RecordList::kMost;
         return !m_list.isCut;
     }
@@ -181,15 +193,20 @@ private:
     RecordPayloads m_payloads;
     std::optional<TopicRecords> m_topicRecords;
     RecordList m_list;
+    RecordList::Place m_around;
     std::uint32_t m_entry = 0;
     std::uint32_t m_record = 0;  // rows of the entry so far
 };
 
 }  // namespace
 
+bool RecordList::omits(Place place) const {
+    return (skipped > 0 && place < placeOfRow(rows.front())) || (isCut && place > placeOfRow(rows.back()));
+}
+
 RecordList readRecordList(ByteView set, const MaskRecord& mask, std::vector<AbortedTransaction> aborted,
-                          const Limits& limits, const RecordsOrigin& origin) {
-    return ListReader(mask, std::move(aborted), origin, limits).read(set);
+                          const Limits& limits, const RecordsOrigin& origin, RecordList::Place around) {
+    return ListReader(mask, std::move(aborted), origin, limits).read(set, around);
 }
 
 }  // namespace brokerscope

@@ -51,7 +51,11 @@ struct RecordList {
     };
 
     std::vector<Row> rows;
-    bool isCut = false;  // there are more than kMost
+    std::uint64_t skipped = 0;  // rows before the first
+    bool isCut = false;         // there are more after the last
+
+    using Place = std::pair<std::uint32_t, std::uint32_t>;  // entry and record
+    bool omits(Place place) const;                          // it is among the rows before or after these
 };
 
 struct PayloadSettings;
@@ -70,8 +74,8 @@ struct RecordsOrigin {
 // Reads the records of a set, decompressing where needed. `mask` says what may be shown of each; empty: all. `aborted`
 // are the entries of the Fetch answer that the set is part of. Entries that cannot be read have a remark each, a set
 // that ends within one too; of those that can be read, warnings and errors. Records of an internal topic are decoded,
-// as `origin` says. Work for a thread of the pool.
+// as `origin` says. Of more than kMost rows it has those `around` a place. Work for a thread of the pool.
 RecordList readRecordList(ByteView set, const MaskRecord& mask, std::vector<AbortedTransaction> aborted,
-                          const Limits& limits, const RecordsOrigin& origin = {});
+                          const Limits& limits, const RecordsOrigin& origin = {}, RecordList::Place around = {});
 
 }  // namespace brokerscope

@@ -1,3 +1,4 @@
+#include "core/records/writing/new_record.h"
 #include "tests/unit/ui/models/fetched_records.h"
 #include "tests/unit/ui/models/reading.h"
 #include "ui/hexview/hex_view.h"
@@ -22,6 +23,7 @@
 #include <QTableView>
 #include <QTest>
 #include <QThreadPool>
+#include <fmt/format.h>
 #include <gmock/gmock.h>
 
 #include <set>
@@ -95,6 +97,28 @@ TEST_F(RecordsInInspector, ARecordOfACompressedBatchBringsItsBufferForth) {
     tabs().findChild<QTabBar*>()->setCurrentIndex(1);
     EXPECT_NE(hex().bytes()->size(), sizeOfMessage);
     EXPECT_EQ(selected().path(), "batches[0].records");
+}
+
+TEST_F(RecordsInInspector, TheListMovesToARecordBeyondItsLimit) {
+    constexpr std::uint32_t kBatchRecords = 1000;
+    const std::string batch = toHex(batchOfRecords(std::vector<NewRecord>(kBatchRecords), CompressionType::Zstd));
+    std::string records;
+    for (std::size_t i = 0; i < (RecordList::kMost / kBatchRecords) + 2; ++i) {
+        records += batch;
+    }
+    const std::string hex = "00000000 00000001 0001 74 00000001 00000000 0000" + std::string(40, '0') +
+                            fmt::format("{:08x}", records.size() / 2) + records;
+    inspector.setDocument(testing::documentOf(testing::decodeBody("FetchResponse", 4, hex)));
+    inspector.setView(Inspector::View::Records);
+    RecordsPane& pane = inspector.recordsPane();
+    for (const RecordList::Place& place : {RecordList::Place{101, 654}, {0, 7}}) {
+        pane.showRecord(testing::kRecordsPath, place);
+        EXPECT_TRUE(QTest::qWaitFor([&] {
+            const RecordList::Row* row = pane.model().row(pane.table().currentIndex());
+            return row != nullptr && RecordList::Place(row->entry, row->record) == place &&
+                   selected().path() == fmt::format("records[{}]", place.second);
+        }));
+    }
 }
 
 TEST_F(RecordsInInspector, TheChosenRecordIsShownInFull) {
