@@ -177,6 +177,8 @@ FilterVocabulary exchangeVocabulary(const SchemaRegistry& registry) {
     for (const ColumnRow& row : kColumns) {
         vocabulary.columns.push_back({row.name, row.kind, row.about});
     }
+    vocabulary.columns[*vocabulary.columnIndex("client")].nameColumn = kClientId;
+    std::ranges::move(recordColumns(), std::back_inserter(vocabulary.columns));
     vocabulary.registry = &registry;
     vocabulary.hasExchangePaths = true;
     return vocabulary;
@@ -197,6 +199,19 @@ const ExchangeFields::Tree& ExchangeFields::response() const {
             exchange.apiKey && exchange.response ? responseTree(m_registry, exchange, m_schemas, m_limits) : nullptr;
     }
     return *m_response;
+}
+
+bool ExchangeFields::hasRecord(const RecordTest& passes) const {
+    RecordSearchResult found =
+        searchRecords(m_registry, m_captured.exchange, m_schemas, m_limits, passes, m_cancel.value_or(CancelToken()));
+    if (!found.hit) {
+        m_search.gaps |= found.gaps;
+        return false;
+    }
+    if (!m_search.hit) {
+        m_search.hit = std::move(found.hit);
+    }
+    return true;
 }
 
 void ExchangeFields::visitColumn(std::size_t column, const FieldVisitor& visit) const {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/capture/record_search.h"
 #include "core/capture/streams/captured_exchange.h"
 #include "core/schema/schema_registry.h"
 #include "core/value/filter/field_source.h"
@@ -13,7 +14,7 @@ namespace brokerscope {
 
 // The columns of an exchange, as filters call them: api, version, error, topic, latency, throttle, correlationId,
 // clientId, client, broker, connection, frame, bytes, requestBytes, responseBytes, answered, mechanism, note, software,
-// info, group, partition, brokerId.
+// info, group, partition, brokerId, and the recordColumns().
 // A column that does not apply to an exchange (latency without a response) has no value; `error` of a response without
 // one is NONE.
 FilterVocabulary exchangeVocabulary(const SchemaRegistry& registry);
@@ -30,6 +31,11 @@ public:
 
     void visitColumn(std::size_t column, const FieldVisitor& visit) const override;
     void visitPath(const FilterPath& path, const FieldVisitor& visit) const override;
+    bool hasRecord(const RecordTest& passes) const override;
+
+    void setCancelToken(CancelToken cancel) { m_cancel = std::move(cancel); }
+    // Of all calls of hasRecord(): the first hit, and the gaps of those without one.
+    const RecordSearchResult& recordSearch() const { return m_search; }
 
 private:
     using Tree = std::shared_ptr<const ValueTree>;
@@ -41,6 +47,8 @@ private:
     const CapturedExchange& m_captured;
     SchemaChoice m_schemas;
     Limits m_limits;
+    std::optional<CancelToken> m_cancel;
+    mutable RecordSearchResult m_search;
     mutable std::optional<Tree> m_request;  // once asked for
     mutable std::optional<Tree> m_response;
 };

@@ -33,6 +33,7 @@ Result<RecordingSelection> RecordingSelection::each(const SchemaRegistry& regist
 }
 
 void RecordingSelection::readAll(const Take& take) {
+    UnsearchedExchanges unsearched;
     for (bool isOver = false; !isOver;) {
         isOver = m_options.cancel.isCancelled() || !m_source.readMore();
         if (isOver) {
@@ -44,7 +45,7 @@ void RecordingSelection::readAll(const Take& take) {
             if (captured.exchange.topicNames != nullptr) {
                 m_topicNames[m_source.places()[i].entry.run] = captured.exchange.topicNames;
             }
-            if (!passes(captured)) {
+            if (!passes(captured, unsearched)) {
                 continue;
             }
             RecordedPlace place = m_source.places()[i];
@@ -61,6 +62,9 @@ void RecordingSelection::readAll(const Take& take) {
             m_diagnostics.push_back(std::move(diagnostic));
         }
     }
+    if (std::string text = unsearched.text(); !text.empty()) {
+        m_diagnostics.push_back({{Severity::Note, MessageId::Other, {std::move(text)}, {}, {}}});
+    }
 }
 
 std::shared_ptr<const TopicNames> RecordingSelection::topicNames(std::uint32_t run) const {
@@ -68,13 +72,14 @@ std::shared_ptr<const TopicNames> RecordingSelection::topicNames(std::uint32_t r
     return found != m_topicNames.end() ? found->second : nullptr;
 }
 
-bool RecordingSelection::passes(const CapturedExchange& captured) const {
+bool RecordingSelection::passes(const CapturedExchange& captured, UnsearchedExchanges& unsearched) const {
     if (captured.exchange.internal && !m_options.withInternal) {
         return false;
     }
-    return m_options.filter.isEmpty() ||
-           m_options.filter.matches(
-               ExchangeFields(*m_registry, captured, m_options.capture.schemas, m_options.capture.messageLimits));
+    const ExchangeFields fields(*m_registry, captured, m_options.capture.schemas, m_options.capture.messageLimits);
+    const bool isMatch = m_options.filter.matches(fields);
+    unsearched.add(fields.recordSearch().gaps);
+    return isMatch;
 }
 
 void RecordingSelection::mask(Exchange& exchange, RecordedPlace& place) const {

@@ -13,6 +13,8 @@
 
 namespace brokerscope {
 
+class UnsearchedExchanges;
+
 // An exchange of a recording, without its bytes. Times are ns since 1970; -1: not known.
 struct SelectedExchange {
     RecordedPlace place;
@@ -61,7 +63,7 @@ private:
     static Result<RecordingSelection> open(const SchemaRegistry& registry, std::shared_ptr<const ByteSource> file,
                                            Options options);
     void readAll(const Take& take);
-    bool passes(const CapturedExchange& captured) const;
+    bool passes(const CapturedExchange& captured, UnsearchedExchanges& unsearched) const;
     void mask(Exchange& exchange, RecordedPlace& place) const;
 
     const SchemaRegistry* m_registry;

@@ -91,6 +91,7 @@ void CapturePrinter::print(CaptureOutput output) {
 
 void CapturePrinter::finish(const CaptureStatistics& statistics) {
     flush();
+    reportUnsearched();
     if (!m_hasKafka && statistics.recordedRuns == 0 && statistics.protocolLogs == 0) {
         m_context.remark(
             fmt::format("no Kafka traffic found in {} and {}{}: {}", counted(statistics.packets, "packet", "packets"),
@@ -110,6 +111,12 @@ void CapturePrinter::finish(const CaptureStatistics& statistics) {
     }
 }
 
+void CapturePrinter::reportUnsearched() const {
+    if (const std::string unsearched = m_unsearched.text(); !unsearched.empty()) {
+        m_context.remark(unsearched);
+    }
+}
+
 void CapturePrinter::flush() {
     if (m_work != nullptr) {
         m_work->finish();
@@ -118,8 +125,13 @@ void CapturePrinter::flush() {
 }
 
 bool CapturePrinter::passes(const CapturedExchange& captured) const {
-    return m_printing.filter.isEmpty() || m_printing.filter.matches(ExchangeFields(
-                                              m_context.registry(), captured, m_context.choice(), m_context.limits));
+    if (m_printing.filter.isEmpty()) {
+        return true;
+    }
+    const ExchangeFields fields(m_context.registry(), captured, m_context.choice(), m_context.limits);
+    const bool isMatch = m_printing.filter.matches(fields);
+    m_unsearched.add(fields.recordSearch().gaps);
+    return isMatch;
 }
 
 // Gives the exchanges a copy of the reader's topic names, which changes only while no worker prints. False: the copy

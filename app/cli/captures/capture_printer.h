@@ -4,6 +4,7 @@
 #include "app/cli/captures/captured_fields.h"
 #include "app/cli/captures/captured_output.h"
 #include "app/cli/streams/ordered_work.h"
+#include "core/capture/record_search.h"
 #include "core/value/filter/filter.h"
 
 #include <atomic>
@@ -36,6 +37,7 @@ public:
     void print(CaptureOutput output);
     void finish(const CaptureStatistics& statistics);
     void flush();
+    void reportUnsearched() const;  // records that the filter could not search; finish() does it too
     // Of what was printed before flush().
     bool hasError() const { return m_hasError; }
 
@@ -62,6 +64,7 @@ private:
     std::shared_ptr<const TopicNames> m_namesSource;
     std::shared_ptr<TopicNames> m_names;  // its copy
     std::size_t m_sourceNameCount = 0;    // when the copy was last extended
+    mutable UnsearchedExchanges m_unsearched;
     bool m_hasKafka = false;
     std::atomic<bool> m_hasError = false;
     std::unique_ptr<Writer> m_writer;                // of this thread

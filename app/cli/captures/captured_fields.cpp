@@ -243,7 +243,9 @@ Result<void> CapturedFields::add(const std::string& name, const SchemaRegistry& 
         m_fields.push_back(std::move(field));
         return {};
     }
-    const FilterVocabulary vocabulary = exchangeVocabulary(registry);
+    FilterVocabulary vocabulary = exchangeVocabulary(registry);
+    // They come last, so the other columns keep their numbers.
+    std::erase_if(vocabulary.columns, [](const FilterColumn& column) { return column.recordColumn.has_value(); });
     field.key = keyIndex(field.steps.front().name);
     if (!field.key && field.steps.size() == 1) {
         field.column = vocabulary.columnIndex(name);

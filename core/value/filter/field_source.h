@@ -17,6 +17,10 @@ public:
     // by their key, error codes by number.
     virtual void visitColumn(std::size_t column, const FieldVisitor& visit) const = 0;
     virtual void visitPath(const FilterPath& path, const FieldVisitor& visit) const = 0;
+
+    // Whether any of the records that the row carries passes.
+    using RecordTest = std::function<bool(const FieldSource& record)>;
+    virtual bool hasRecord(const RecordTest& /*passes*/) const { return false; }
 };
 
 }  // namespace brokerscope

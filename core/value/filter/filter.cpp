@@ -1,6 +1,7 @@
 #include "core/value/filter/filter.h"
 
 #include "core/value/filter/filter_parser.h"
+#include "core/value/filter/record_tests.h"
 
 #include <algorithm>
 
@@ -46,6 +47,9 @@ bool holdsFor(const FilterNode& node, const std::vector<std::size_t>& textColumn
             return !holds(node.children.front());
         case FilterNode::Kind::AnyText:
             return someTextHas(node.test.literal, textColumns, source);
+        case FilterNode::Kind::AnyRecord:
+            return source.hasRecord(
+                [&node](const FieldSource& record) { return holdsFor(node.children.front(), {}, record); });
         case FilterNode::Kind::Test:
             break;
     }
@@ -53,8 +57,12 @@ bool holdsFor(const FilterNode& node, const std::vector<std::size_t>& textColumn
 }
 
 bool asksForPaths(const FilterNode& node) {
-    return (node.kind == FilterNode::Kind::Test && !node.test.column) ||
+    return (node.kind == FilterNode::Kind::Test && !node.test.column) || node.kind == FilterNode::Kind::AnyRecord ||
            std::ranges::any_of(node.children, asksForPaths);
+}
+
+bool asksForRecords(const FilterNode& node) {
+    return node.kind == FilterNode::Kind::AnyRecord || std::ranges::any_of(node.children, asksForRecords);
 }
 
 }  // namespace
@@ -67,9 +75,13 @@ Result<Filter> Filter::parse(std::string_view text, const FilterVocabulary& voca
     }
     Filter filter;
     filter.m_root = std::move(*root);
+    if (filter.m_root && vocabulary.hasRecordColumns()) {
+        filter.m_root = withRecordTests(std::move(*filter.m_root), vocabulary);
+    }
     for (std::size_t i = 0; i < vocabulary.columns.size(); ++i) {
         const FilterKind kind = vocabulary.columns[i].kind;
-        if (kind == FilterKind::Text || kind == FilterKind::Api || kind == FilterKind::ErrorCode) {
+        const bool hasText = kind == FilterKind::Text || kind == FilterKind::Api || kind == FilterKind::ErrorCode;
+        if (hasText && !vocabulary.columns[i].recordColumn) {
             filter.m_textColumns.push_back(i);
         }
     }
@@ -78,6 +90,10 @@ Result<Filter> Filter::parse(std::string_view text, const FilterVocabulary& voca
 
 bool Filter::usesPaths() const {
     return m_root && asksForPaths(*m_root);
+}
+
+bool Filter::usesRecords() const {
+    return m_root && asksForRecords(*m_root);
 }
 
 bool Filter::matches(const FieldSource& source) const {

@@ -21,17 +21,18 @@ struct FilterTest {
 
 // A node of a filter's tree.
 struct FilterNode {
-    enum class Kind : std::uint8_t { And, Or, Not, Test, AnyText };
+    enum class Kind : std::uint8_t { And, Or, Not, Test, AnyText, AnyRecord };
 
     Kind kind = Kind::Test;
-    std::vector<FilterNode> children;  // And, Or: two or more; Not: one
+    std::vector<FilterNode> children;  // And, Or: two or more; Not: one; AnyRecord: one, with the columns of a record
     FilterTest test;                   // of Test; AnyText: its literal alone
 };
 
 // A filter over rows (docs/reference/languages.md has the grammar):
 //   api:Fetch version>=12 error!=NONE latency>100ms -(topic:orders or topic:test-*)
 // Tests that stand side by side must all hold. A test over several values holds when some value passes it, also with
-// "!="; negation asks that none does. Immutable and thread safe.
+// "!="; negation asks that none does. Tests of a row's records that stand side by side must hold for the same record.
+// Immutable and thread safe.
 class Filter {
 public:
     static constexpr std::size_t kLongest = 10'000;  // bytes
@@ -48,6 +49,7 @@ public:
     const FilterNode* root() const { return m_root ? &*m_root : nullptr; }  // null: holds for everything
     // Whether anything but columns is asked for.
     bool usesPaths() const;
+    bool usesRecords() const;
 
     bool matches(const FieldSource& source) const;
 

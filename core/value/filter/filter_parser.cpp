@@ -94,6 +94,15 @@ std::optional<std::string_view> comparedPath(std::string_view text) {
     return isCompared && FilterPath::parse(path) ? std::optional(path) : std::nullopt;
 }
 
+// Of IPv4 or IPv6, with a port, or a pattern of one. A word of the letters a to f can only be a part of one.
+bool mayBeAddress(std::string_view text, bool isPart) {
+    const std::string_view beforeZone = text.substr(0, text.find('%'));
+    if (isPart || beforeZone.find_first_of(":*") != std::string_view::npos) {
+        return beforeZone.find_first_not_of("0123456789abcdefABCDEF.:[]*") == std::string_view::npos;
+    }
+    return text.find_first_not_of("0123456789.") == std::string_view::npos;
+}
+
 FilterNode joined(FilterNode::Kind kind, std::vector<FilterNode> children) {
     if (children.size() == 1) {
         return std::move(children.front());
@@ -281,9 +290,13 @@ Result<FilterNode> FilterParser::readTest() {
     return makeTest(name, nameAt, op, operatorAt);
 }
 
+bool FilterParser::isPayloadPath(std::string_view name) const {
+    return (name.starts_with("key.") || name.starts_with("value.")) &&
+           (m_vocabulary.hasMessagePaths || m_vocabulary.hasRecordColumns());
+}
+
 bool FilterParser::isComparable(std::string_view name) const {
-    const bool isOfRecord = m_vocabulary.hasMessagePaths && (name.starts_with("key.") || name.starts_with("value."));
-    return m_vocabulary.columnIndex(name) || isScoped(name) || isOfRecord;
+    return m_vocabulary.columnIndex(name) || isScoped(name) || isPayloadPath(name);
 }
 
 // Without a value after it, such a word is searched for.
@@ -356,7 +369,7 @@ Result<FilterTest> FilterParser::namedTest(std::string_view name, std::size_t na
     if (test.column) {
         return test;
     }
-    if (m_vocabulary.hasExchangePaths ? isScoped(name) : m_vocabulary.hasMessagePaths) {
+    if (isPayloadPath(name) || (m_vocabulary.hasExchangePaths ? isScoped(name) : m_vocabulary.hasMessagePaths)) {
         return pathTest(name, nameAt);
     }
     return unknownName(name, nameAt);
@@ -424,6 +437,12 @@ Result<FilterLiteral> FilterParser::readValue(std::string_view name, const Filte
 
 Result<FilterLiteral> FilterParser::checkedValue(FilterLiteral literal, std::string_view name,
                                                  const FilterTest& test) const {
+    const std::string nameColumn = test.column ? m_vocabulary.columns[*test.column].nameColumn : std::string();
+    if (!nameColumn.empty() && !mayBeAddress(literal.text, test.op == FilterOperator::Contains)) {
+        return failure(MessageId::InvalidValue,
+                       {std::string(name), literal.text,
+                        fmt::format("an address such as 10.0.0.1:40112. For a name, use {}", nameColumn)});
+    }
     // A part of a name, or null, is looked for as it is.
     if (test.op == FilterOperator::Contains || (literal.text == "null" && !literal.isQuoted)) {
         return literal;

@@ -54,6 +54,7 @@ private:
     std::string_view wordHere() const;
     bool isKeyword(std::string_view keyword) const;
     std::size_t connectiveSize(std::string_view keyword, std::string_view sign) const;  // 0: neither is here
+    bool isPayloadPath(std::string_view name) const;
     bool isComparable(std::string_view name) const;
     Result<std::optional<FilterOperator>> readWordOperator();
     bool isUnaryHere() const;

@@ -24,6 +24,10 @@ bool isOrdered(FilterKind kind) {
            kind == FilterKind::Time;
 }
 
+bool FilterVocabulary::hasRecordColumns() const {
+    return std::ranges::any_of(columns, [](const FilterColumn& column) { return column.recordColumn.has_value(); });
+}
+
 std::optional<std::size_t> FilterVocabulary::columnIndex(std::string_view name) const {
     const auto found =
         std::ranges::find_if(columns, [&](const FilterColumn& c) { return equalIgnoringCase(c.name, name); });

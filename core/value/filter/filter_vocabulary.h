@@ -25,6 +25,10 @@ struct FilterColumn {
     std::string name;
     FilterKind kind = FilterKind::Text;
     std::string about;  // one line, for completion
+    // Set: it is a field of the row's records, and this is its column there (FieldSource::hasRecord).
+    std::optional<std::size_t> recordColumn = {};
+    // Set: its values are IP addresses with a port. This is the column for whoever writes a name instead.
+    std::string nameColumn = {};
 };
 
 // The names of one kind of row. `registry` outlives whatever uses the vocabulary.
@@ -36,6 +40,7 @@ struct FilterVocabulary {
     bool hasMessagePaths = false;   // paths without such a prefix
     ZoneOffset zone = {};           // that times without one are written in
 
+    bool hasRecordColumns() const;
     // By name, case ignored.
     std::optional<std::size_t> columnIndex(std::string_view name) const;
 };

@@ -1,17 +1,12 @@
 #include "core/workbench/topics/topic_row_fields.h"
 
 #include "core/base/strings/nearest_name.h"
-#include "core/base/strings/real_number.h"
-#include "core/base/strings/text_scan.h"
-#include "core/base/strings/utf8.h"
-#include "core/payloads/formats/json_walker.h"
 #include "core/payloads/payload_decoder.h"
 #include "core/records/record_trees.h"
 #include "core/value/filter/path_values.h"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 namespace brokerscope {
 namespace {
@@ -26,56 +21,10 @@ struct RowColumn {
     void (*visit)(Fields, Visitor);
 };
 
-bool visitContent(Fields fields, bool isKey, const NullableBytes& content, Visitor visit) {
-    if (const auto decoded = isPlainText(content.bytes) ? std::nullopt : fields.visitPayload(isKey, {}, visit)) {
-        return *decoded;
-    }
-    return content.isNull ? visit({nullptr, {}}) : visit({asText(content.bytes), {}});
-}
-
-bool visitJsonValue(std::string_view json, Visitor visit) {
-    if (json == "null" || json == "true" || json == "false") {
-        return json == "null" ? visit({nullptr, {}}) : visit({json == "true", {}});
-    }
-    std::int64_t integer = 0;
-    if (const auto [end, error] = std::from_chars(json.data(), json.data() + json.size(), integer);
-        error == std::errc() && end == json.data() + json.size()) {
-        return visit({integer, json});
-    }
-    const auto real = json.find_first_of("\"{[") == 0 ? std::nullopt : parseReal(json);
-    return real ? visit({*real, json}) : visit({std::string_view(unquotedJson(json)), {}, true});
-}
-
 void visitPieceText(Fields fields, PieceText text, Visitor visit) {
     if (text.size > 0) {
         visit({fields.piece().text(text), {}});
     }
-}
-
-// True, here and below: the visitor has enough.
-bool visitKey(Fields fields, Visitor visit) {
-    const RecordView* record = fields.record();
-    return record != nullptr && visitContent(fields, true, record->key, visit);
-}
-
-bool visitValue(Fields fields, Visitor visit) {
-    const RecordView* record = fields.record();
-    return record != nullptr && !isSessionKey(*record) && visitContent(fields, false, record->value, visit);
-}
-
-bool visitHeaders(Fields fields, Visitor visit) {
-    const RecordView* record = fields.record();
-    if (record == nullptr) {
-        return false;
-    }
-    RecordHeaders headers(*record);
-    for (RecordHeaderView header; headers.next(header);) {
-        const std::string text = std::string(header.key) + ':' + displayUtf8(header.value.bytes);
-        if (visit({std::string_view(text), {}})) {
-            return true;
-        }
-    }
-    return false;
 }
 
 const TopicBatch& batchOf(Fields fields) {
@@ -144,15 +93,12 @@ constexpr std::array kRowColumns{
               [](Fields f, Visitor v) {
                   v({std::int64_t{std::max(f.row().keySize, 0)} + std::max(f.row().valueSize, 0), {}});
               }},
-    RowColumn{"key", FilterKind::Text, "key as text", [](Fields f, Visitor v) { visitKey(f, v); }},
-    RowColumn{"value", FilterKind::Text, "value as text", [](Fields f, Visitor v) { visitValue(f, v); }},
+    RowColumn{"key", FilterKind::Text, "key as text", [](Fields f, Visitor v) { f.content().visitKey(v); }},
+    RowColumn{"value", FilterKind::Text, "value as text", [](Fields f, Visitor v) { f.content().visitValue(v); }},
     RowColumn{"header", FilterKind::Text, "record headers, as name:value",
-              [](Fields f, Visitor v) { visitHeaders(f, v); }},
-    RowColumn{"text", FilterKind::Text, "key, value and headers", [](Fields f, Visitor v) {
-                  if (!visitKey(f, v) && !visitValue(f, v)) {
-                      visitHeaders(f, v);
-                  }
-              }}};
+              [](Fields f, Visitor v) { f.content().visitHeaders(v); }},
+    RowColumn{"text", FilterKind::Text, "key, value and headers",
+              [](Fields f, Visitor v) { f.content().visitText(v); }}};
 
 // Definitions of records mostly lack entity types.
 bool namesTopic(const FieldSpec& field) {
@@ -242,14 +188,8 @@ TopicRowFields::TopicRowFields(TopicRowContext context)
     , m_cursor(m_context.limits)
     , m_payloads(std::make_shared<PayloadDecoder>(m_context.payloads, m_context.topic, m_context.limits)) {}
 
-std::optional<bool> TopicRowFields::visitPayload(bool isKey, std::span<const PathStep> steps,
-                                                 const FieldVisitor& visit) const {
-    const RecordView* view = m_topic == nullptr && !batchOf(*this).isControl ? record() : nullptr;
-    bool hasEnough = false;
-    const auto take = [&](std::string_view json) { return hasEnough = visitJsonValue(json, visit); };
-    const bool isDecoded = view != nullptr && !isSessionKey(*view) &&
-                           m_payloads->visitPath(*view, isKey ? RecordSide::Key : RecordSide::Value, steps, take);
-    return isDecoded ? std::optional(hasEnough) : std::nullopt;
+RecordContent TopicRowFields::content() const {
+    return {record(), m_topic == nullptr && !batchOf(*this).isControl ? m_payloads.get() : nullptr};
 }
 
 bool TopicRowFields::lackedSchema() const {
@@ -298,7 +238,7 @@ void TopicRowFields::visitPath(const FilterPath& path, const FieldVisitor& visit
         inner.steps.erase(inner.steps.begin());
         visitPathValues(fields, inner, m_context.registry, visit);
     } else if (isOfRecord(path)) {
-        visitPayload(path.steps.front().name == "key", std::span(path.steps).subspan(1), visit);
+        content().visitPath(path, visit);
     }
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
+#include "core/payloads/record_content.h"
 #include "core/storage/history/record_phrase.h"
 #include "core/storage/layouts/topic_record_reader.h"
 #include "core/value/filter/field_source.h"
@@ -61,9 +62,7 @@ public:
     // Those that key and value of an internal topic's record name, by name or by a known id.
     void visitTopics(const FieldVisitor& visit) const;
 
-    // The values at a path in the payload of the key or value; without steps, all of it as text. True: the visitor has
-    // enough. Nothing: it is plain bytes.
-    std::optional<bool> visitPayload(bool isKey, std::span<const PathStep> steps, const FieldVisitor& visit) const;
+    RecordContent content() const;
     // Whether any payload so far could not be visited for want of its schema.
     bool lackedSchema() const;
 
