@@ -1,10 +1,9 @@
 #include "core/proxy/broker_discovery.h"
-#include "core/exchange/brokers/node_values.h"
-#include "core/schema/definitions/api_keys.h"
-#include "core/workbench/transient_failure.h"
 
 #include "core/net/login/connection_security.h"
 #include "core/security/security_error.h"
+#include "core/workbench/client_settings.h"
+#include "core/workbench/transient_failure.h"
 
 #include <QTimer>
 
@@ -29,13 +28,11 @@ bool lacksReplicaBroker(const ClusterSnapshot& snapshot) {
     return snapshot.brokers.empty();
 }
 
-constexpr ExchangeStoreLimits kDiscoveryExchanges{8, 65'536};
-
-bool advertisesNoMetadata(const std::shared_ptr<const Exchange>& exchange) {
-    const auto apis = elementsField(bodyOf(responseTree(SchemaRegistry::embedded(), *exchange, {}, {})), "apiKeys");
-    const auto isMetadata = [](const NodeRef& api) { return integerField(api, "apiKey", -1) == api_key::kMetadata; };
-    return exchange->errors.isEmpty() && !apis.empty() && std::ranges::none_of(apis, isMetadata);
+bool isIncomplete(const ClusterView& view) {
+    return view.metadataFailure != nullptr || (view.snapshot != nullptr && lacksReplicaBroker(*view.snapshot));
 }
+
+constexpr ExchangeStoreLimits kDiscoveryExchanges{8, 65'536};
 
 }  // namespace
 
@@ -46,7 +43,12 @@ BrokerDiscovery::BrokerDiscovery(const ProxySettings& settings, std::function<vo
     , m_passesSaslThrough(settings.passesSaslThrough)
     , m_report(std::move(report))
     , m_workbench(std::make_shared<ExchangeStore>(kDiscoveryExchanges)) {
-    m_upstream.onStep = {};
+    m_upstream.onStep = [this, hasLogin = securityOf(m_upstream).sasl.has_value()](ConnectionStep step, bool isOk,
+                                                                                   const StepDetails& /*details*/) {
+        if (isOk && step == (hasLogin ? ConnectionStep::Sasl : ConnectionStep::ApiVersions)) {
+            QMetaObject::invokeMethod(this, &BrokerDiscovery::watchForStall, Qt::QueuedConnection);
+        }
+    };
     m_upstream.onUnusableBroker = {};
     if (m_passesSaslThrough && m_upstream.security != nullptr) {
         SecuritySettings security = m_upstream.security->settings();
@@ -62,18 +64,26 @@ void BrokerDiscovery::request() {
                                            : m_workbench.connectToCluster(m_upstream));
 }
 
+// Whoever waits for the proxy has the same timeout as the Metadata request, and would give up first.
+void BrokerDiscovery::watchForStall() {
+    QTimer::singleShot(m_upstream.timeout / 2, this, [this] {
+        if (!m_result.isFinished() && !std::exchange(m_hasReached, true)) {
+            m_report(ClusterView());
+        }
+    });
+}
+
 void BrokerDiscovery::takeResult() {
     Result<ClusterView> view = m_result.result();
     m_report(view);
-    // An unfinished broker responds, but has no Metadata yet or encodes it wrongly. Its clients can still be tested.
-    if (!view && !isSecurityError(view.error().id) &&
-        (!isTransientFailure(view.error()) ||
-         std::ranges::any_of(m_workbench.exchanges()->since({}), advertisesNoMetadata)) &&
+    // An unfinished broker may encode even ApiVersions wrongly. Its clients can still be tested.
+    if (!view && !isSecurityError(view.error().id) && !isTransientFailure(view.error()) &&
         view.error().id != MessageId::NotKafka) {
         view = ClusterView();
         m_report(view);
     }
-    if (view ? view->snapshot != nullptr && lacksReplicaBroker(*view->snapshot) : !isSecurityError(view.error().id)) {
+    m_hasReached = m_hasReached || view.has_value();
+    if (view ? isIncomplete(*view) : !isSecurityError(view.error().id)) {
         QTimer::singleShot(m_pause, this, &BrokerDiscovery::request);
         m_pause = std::min(2 * m_pause, view ? kMaxRefreshPause : kMaxRetryPause);
     } else {

@@ -6,6 +6,7 @@
 #include "core/net/connection.h"
 #include "core/net/connection_ids.h"
 #include "core/proxy/broker_discovery.h"
+#include "core/workbench/connecting/failure_cause.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -159,6 +160,13 @@ void ProxyServer::takeCluster(const Result<ClusterView>& view) {
     }
     m_status.isReady = true;
     m_status.startFailure.reset();
+    // A window has reported it already.
+    if (view->metadataFailure != nullptr && !m_settings.upstream.identity->lacksMetadata()) {
+        m_settings.upstream.identity->noteMissingMetadata();
+        const FailureCause cause = failureCause(*view->metadataFailure);
+        notify(fmt::format("forwarding to the bootstrap address, without metadata. {}. {}", cause.message,
+                           cause.nextStep));
+    }
     if (const auto& snapshot = view->snapshot) {
         m_settings.upstream.identity->learn(*snapshot, snapshot->answeredBy);
         for (const BrokerInfo& broker : snapshot->brokers) {
@@ -172,6 +180,9 @@ void ProxyServer::takeCluster(const Result<ClusterView>& view) {
 
 ProxyRoute ProxyServer::routeFor(const QTcpSocket& client, std::optional<std::size_t> port) const {
     const std::vector<Endpoint>& bootstrap = m_settings.upstream.bootstrap;
+    if (m_settings.upstream.identity->lacksMetadata()) {
+        port.reset();
+    }
     const Endpoint& broker = port ? m_status.ports[*port].broker : bootstrap[m_bootstrapIndex % bootstrap.size()];
     const auto known = std::ranges::find(m_status.ports, broker, &ProxyPort::broker);
     return {nextConnectionId(),

@@ -68,7 +68,7 @@ bool UpstreamGuard::needsIdentity(const FrameFacts& request) const {
     if (const auto id = m_settings.identity->clusterId()) {
         return !id->empty();
     }
-    return m_settings.identity->isBootstrap(m_settings.broker) &&
+    return m_settings.identity->isBootstrap(m_settings.broker) && !m_settings.identity->lacksMetadata() &&
            (request.apiKey == api_key::kFindCoordinator || request.apiKey == api_key::kDescribeCluster ||
             (request.apiKey == api_key::kMetadata && request.apiVersion < kFirstMetadataWithClusterId));
 }

@@ -63,7 +63,8 @@ bool SendJob::needsCluster() const {
     // Without negotiation nothing may come before the request, unless it must be looked up.
     const bool automatically =
         m_request.target.kind == TargetKind::Auto && !m_request.rawFrame && m_session.settings().negotiate;
-    return explicitly || (automatically && isRouted());
+    const bool goesToBootstrap = m_session.view().metadataFailure != nullptr && !m_request.isInternal;
+    return explicitly || (automatically && !goesToBootstrap && isRouted());
 }
 
 // Whether the API goes to a certain broker, or its minimal body speaks of what the cluster has.

@@ -117,6 +117,12 @@ QFuture<Result<ClusterView>> Workbench::refresh() {
     return promise->future();
 }
 
+QFuture<Result<ClusterView>> Workbench::refreshIfReconnected() {
+    auto promise = startedPromise<Result<ClusterView>>();
+    QMetaObject::invokeMethod(m_session, [session = m_session, promise] { session->refreshIfReconnected(promise); });
+    return promise->future();
+}
+
 QFuture<Result<std::vector<std::shared_ptr<const BrokerVersions>>>> Workbench::brokerVersions() {
     auto promise = startedPromise<Result<std::vector<std::shared_ptr<const BrokerVersions>>>>();
     QMetaObject::invokeMethod(m_session, [session = m_session, promise] { session->askBrokerVersions(promise); });

@@ -5,6 +5,7 @@
 #include "core/net/cluster/bootstrap_failure.h"
 #include "core/net/cluster/cluster_settings.h"
 #include "core/net/cluster/fetch_options.h"
+#include "core/net/cluster/metadata_failure.h"
 #include "core/net/polling/group_poll_options.h"
 #include "core/workbench/check.h"
 #include "core/workbench/fetch_stream.h"
@@ -30,6 +31,8 @@ struct ClusterView {
     std::shared_ptr<const ClusterSnapshot> snapshot;
     std::shared_ptr<const BrokerVersions> versions;  // of the address that answered
     std::vector<AddressFailure> unusable;            // addresses that were tried before it
+    // Set: there is no snapshot, and requests with the target Auto go to the address that answered.
+    std::shared_ptr<const MetadataFailure> metadataFailure = {};
 };
 
 // What both front ends call: one cluster, one network thread, every exchange kept.
@@ -52,9 +55,9 @@ public:
 
     // Drops the present cluster and takes up this one: tries the addresses in turn, asks ApiVersions, then Metadata (a
     // controller listener: DescribeCluster). Errors: why the one address cannot be used, NoBroker with the reasons of
-    // several, TimedOut, Cancelled by a later call.
+    // several, TimedOut, Cancelled by a later call. Where only Metadata fails, the view has a `metadataFailure`.
     QFuture<Result<ClusterView>> connectToCluster(ClusterSettings settings);
-    // The same as far as ApiVersions, for a cluster whose metadata cannot be had: `versions` alone is set then. Targets
+    // The same as far as ApiVersions, for whoever leaves the login to others: `versions` alone is set. Targets
     // other than Any and Address look the cluster up when needed. Errors: as connectToCluster(), of connecting.
     QFuture<Result<ClusterView>> reachCluster(ClusterSettings settings);
     // Takes up the settings without asking anything: the first send() connects. Targets other than Any and Address look
@@ -68,6 +71,9 @@ public:
 
     // Asks for the metadata again.
     QFuture<Result<ClusterView>> refresh();
+    // The same if the connection has ended since the view's `metadataFailure`, as it does when the broker restarts.
+    // Otherwise nothing is sent.
+    QFuture<Result<ClusterView>> refreshIfReconnected();
     // ApiVersions of every broker in the snapshot; brokers that do not answer have an entry with the failure and no
     // APIs.
     QFuture<Result<std::vector<std::shared_ptr<const BrokerVersions>>>> brokerVersions();

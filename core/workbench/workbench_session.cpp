@@ -1,6 +1,7 @@
 #include "core/workbench/workbench_session.h"
 #include "core/schema/definitions/api_keys.h"
 
+#include "core/capture/identify/hints.h"
 #include "core/exchange/brokers/cluster_identity.h"
 #include "core/exchange/brokers/named_topic_ids.h"
 #include "core/exchange/brokers/version_fallbacks.h"
@@ -8,6 +9,7 @@
 #include "core/net/cluster/flow_driver.h"
 #include "core/net/login/connection_security.h"
 #include "core/workbench/check_job.h"
+#include "core/workbench/client_settings.h"
 #include "core/workbench/send_job.h"
 #include "core/workbench/session_job.h"
 #include "core/workbench/versions_job.h"
@@ -28,6 +30,14 @@ template <typename T>
 void fulfil(const WorkbenchSession::Promise<T>& promise, T value) {
     promise->addResult(std::move(value));
     promise->finish();
+}
+
+std::string responseHint(const FlowContext& context, const Exchange& exchange) {
+    const auto request = requestTree(context.registry, exchange, context.choice, context.limits);
+    const auto response = responseTree(context.registry, exchange, context.choice, context.limits);
+    const EncodingRepairs hints =
+        findHints({context.registry}, response, responseLayoutFor(context.registry, request.get()));
+    return hints.empty() || hints.front().kind == kSearchLimitHint ? std::string() : hints.front().message;
 }
 
 // A lookup of the cluster that somebody waits for. It ends at the latest when every address has had its time.
@@ -163,6 +173,21 @@ void WorkbenchSession::adopt(const ClusterView& view) {
     Q_EMIT clusterChanged(view);
 }
 
+void WorkbenchSession::adoptWithoutMetadata(MetadataFailure failure) {
+    if (failure.exchange != nullptr) {
+        failure.hint = responseHint(flowContext(failure.address), *failure.exchange);
+    }
+    m_home = failure.address;
+    m_view = {.snapshot = nullptr, .versions = failure.versions, .unusable = failure.unusable};
+    m_view.metadataFailure = std::make_shared<const MetadataFailure>(std::move(failure));
+    m_settings.fallbacks->forget(api_key::kMetadata);
+    if (m_settings.identity != nullptr) {
+        m_settings.identity->noteMissingMetadata();
+    }
+    m_pool->prepare(*m_home, [this](const PreparedResult& result) { m_versionsAtFailure = result.value_or(nullptr); });
+    Q_EMIT clusterChanged(m_view);
+}
+
 void WorkbenchSession::updateTopicIds(const std::vector<TopicInfo>& topics) {
     if (m_view.snapshot == nullptr) {
         return;
@@ -173,7 +198,7 @@ void WorkbenchSession::updateTopicIds(const std::vector<TopicInfo>& topics) {
     }
 }
 
-std::shared_ptr<Job> WorkbenchSession::lookUp(const Found& found) {
+std::shared_ptr<Job> WorkbenchSession::lookUp(const Found& found, MetadataNeed need) {
     const auto job = std::make_shared<LookUpJob>(*this, found);
     job->run();
     // A cluster outlives its bootstrap servers. The other brokers stand in where they can be verified.
@@ -189,7 +214,12 @@ std::shared_ptr<Job> WorkbenchSession::lookUp(const Found& found) {
     const auto flow =
         std::make_shared<BootstrapFlow>(registry(), m_settings.schemas, m_settings.limits, std::move(addresses),
                                         m_settings.security ? &m_settings.security->settings() : nullptr);
-    const auto done = [this, job, flow] {
+    const auto done = [this, job, flow, need] {
+        if (auto failure = flow->metadataFailure(); failure && need == MetadataNeed::Optional && !m_view.snapshot) {
+            adoptWithoutMetadata(std::move(*failure));
+            job->finish(*m_home);
+            return;
+        }
         if (!flow->outcome()) {
             job->finish(tl::unexpected(flow->outcome().error().error));
             return;
@@ -268,7 +298,7 @@ void WorkbenchSession::refresh(const Promise<Result<ClusterView>>& promise) {
         fulfil<Result<ClusterView>>(promise, tl::unexpected(notConnected()));
         return;
     }
-    const auto job = lookUp([this, promise](const Result<Endpoint>& home) {
+    const auto found = [this, promise](const Result<Endpoint>& home) {
         if (!home) {
             if (!m_isDropping) {
                 Q_EMIT stateChanged(ClusterState::Failed, QString::fromStdString(home.error().text()));
@@ -277,10 +307,31 @@ void WorkbenchSession::refresh(const Promise<Result<ClusterView>>& promise) {
             return;
         }
         Q_EMIT stateChanged(ClusterState::Connected,
-                            tr("%n broker(s)", nullptr, static_cast<int>(m_view.snapshot->brokers.size())));
+                            m_view.snapshot == nullptr
+                                ? tr("without metadata")
+                                : tr("%n broker(s)", nullptr, static_cast<int>(m_view.snapshot->brokers.size())));
         fulfil<Result<ClusterView>>(promise, m_view);
+    };
+    // A login by hand is still to come, and Metadata will work after it.
+    const MetadataNeed need = securityOf(m_settings).skipsLogin ? MetadataNeed::Required : MetadataNeed::Optional;
+    cancelWithFuture(QFuture<void>(promise->future()), lookUp(found, need));
+}
+
+void WorkbenchSession::refreshIfReconnected(const Promise<Result<ClusterView>>& promise) {
+    if (m_view.metadataFailure == nullptr) {
+        refresh(promise);
+        return;
+    }
+    m_pool->prepare(*m_home, [this, promise](const PreparedResult& result) {
+        if (!result) {
+            Q_EMIT stateChanged(ClusterState::Failed, QString::fromStdString(result.error().text()));
+            fulfil<Result<ClusterView>>(promise, tl::unexpected(result.error().error));
+        } else if (*result == m_versionsAtFailure) {
+            fulfil<Result<ClusterView>>(promise, m_view);
+        } else {
+            refresh(promise);
+        }
     });
-    cancelWithFuture(QFuture<void>(promise->future()), job);
 }
 
 void WorkbenchSession::askBrokerVersions(const Promise<Result<VersionsJob::AllVersions>>& promise) {

@@ -38,6 +38,7 @@ public:
     void connectToCluster(const ClusterSettings& settings, const Promise<Result<ClusterView>>& promise);
     void reachCluster(const ClusterSettings& settings, const Promise<Result<ClusterView>>& promise);
     void refresh(const Promise<Result<ClusterView>>& promise);
+    void refreshIfReconnected(const Promise<Result<ClusterView>>& promise);
     void askBrokerVersions(const Promise<Result<std::vector<std::shared_ptr<const BrokerVersions>>>>& promise);
     void send(const std::shared_ptr<std::vector<SendRequest>>& requests, const Promise<Result<SendResult>>& promise);
     void findTarget(SendRequest request, const Promise<Result<FoundTarget>>& promise);
@@ -84,11 +85,13 @@ Q_SIGNALS:
 
 private:
     // Calls `found` when it is done; the job is the looking.
-    std::shared_ptr<Job> lookUp(const Found& found);
+    enum class MetadataNeed : std::uint8_t { Required, Optional };
+    std::shared_ptr<Job> lookUp(const Found& found, MetadataNeed need = MetadataNeed::Required);
     void tryAddress(std::size_t index, std::vector<AddressFailure> failures, const Found& found);
     ConnectionPool* createPool(ClusterSettings settings, QObject* parent);
     void noteExchange(quint64 id);
     void adopt(const ClusterView& view);
+    void adoptWithoutMetadata(MetadataFailure failure);
 
     std::shared_ptr<ExchangeStore> m_store;
     QTimer m_exchangeSignal{this};  // outlives the pool, which may store exchanges as it closes
@@ -97,6 +100,8 @@ private:
     std::map<Endpoint, ConnectionPool*> m_addressPools;  // children of m_pool
     ClusterView m_view;
     std::optional<Endpoint> m_home;
+    // Each connection has its own object. This is of the one that was open after Metadata had failed.
+    std::shared_ptr<const BrokerVersions> m_versionsAtFailure;
     std::vector<AddressFailure> m_unusable;  // addresses that findHome() tried before it
     std::set<std::shared_ptr<Job>> m_jobs;
     quint64 m_lastExchange = 0;

@@ -1,5 +1,6 @@
 #include "ui/shell/connection_message_bar.h"
 
+#include "core/workbench/connecting/failure_cause.h"
 #include "ui/parts/diagnosis_dialog.h"
 
 #include <QAction>
@@ -13,7 +14,7 @@ ConnectionMessageBar::ConnectionMessageBar(PageContext& context) : MessageBar(&c
     m_recovery.setInterval(ConnectionMonitor::kPollInterval);
     m_recovery.callOnTimeout(this, [&context] { setReportedOutage(context.window, {}); });
     connect(&context.session.monitor(), &ConnectionMonitor::healthChanged, this, &ConnectionMessageBar::refresh);
-    connect(&context.session.monitor(), &ConnectionMonitor::addressProblemChanged, this, [this] {
+    connect(&context.session.monitor(), &ConnectionMonitor::problemChanged, this, [this] {
         m_summary.clear();
         clear();
         refresh();
@@ -43,7 +44,7 @@ void ConnectionMessageBar::refresh() {
     }
     // Groups has a lane for the brokers, and the line above names the address.
     if (!summary.isEmpty() && m_context.workspace.page() == Page::Groups && !monitor.addressProblem() &&
-        monitor.health() == StatusKind::Warning) {
+        !monitor.metadataFailure() && monitor.health() == StatusKind::Warning) {
         m_summary.clear();
         m_isLeftToPage = true;
         clear();
@@ -58,6 +59,8 @@ void ConnectionMessageBar::refresh() {
         m_recovery.start();
     } else if (monitor.addressProblem() && summary == monitor.addressProblem()->summary) {
         showAddressProblem(*monitor.addressProblem());
+    } else if (monitor.metadataFailure() && monitor.health() == StatusKind::Warning) {
+        showMetadataFailure(*monitor.metadataFailure());
     } else {
         showOutage();
     }
@@ -70,6 +73,17 @@ void ConnectionMessageBar::showOutage() {
                     .arg(monitor.health() == StatusKind::Error ? tr("Cluster unreachable") : tr("Broker unreachable"),
                          monitor.message()));
     offerDiagnosis();
+}
+
+void ConnectionMessageBar::showMetadataFailure(const MetadataFailure& failure) {
+    const FailureCause cause = failureCause(failure);
+    showMessage(StatusKind::Warning, QString::fromStdString(cause.message), QString::fromStdString(cause.nextStep));
+    if (failure.exchange != nullptr) {
+        connect(addAction(tr("Show bytes")), &QPushButton::clicked, this, [this, exchange = failure.exchange] {
+            m_context.workspace.go({.page = Page::Traffic, .object = {.exchange = exchange}, .source = SourceId::Live});
+        });
+    }
+    connect(addAction(tr("Retry")), &QPushButton::clicked, this, [this] { m_context.workbench.refresh(); });
 }
 
 void ConnectionMessageBar::offerDiagnosis() {

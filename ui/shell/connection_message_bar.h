@@ -5,8 +5,8 @@
 
 namespace brokerscope {
 
-// The one message about the connection, above every page that shows the cluster: a failed attempt, an outage, or a
-// broker's address that cannot be used. During an outage it hides the pages' messages about the effects
+// The one message about the connection, above every page that shows the cluster: a failed attempt, an outage, missing
+// metadata, or a broker's address that cannot be used. During an outage it hides the pages' messages about the effects
 // (MessageBar::markAsEffect). GUI thread.
 class ConnectionMessageBar : public MessageBar {
     Q_OBJECT
@@ -20,6 +20,7 @@ Q_SIGNALS:
 private:
     void refresh();
     void showOutage();
+    void showMetadataFailure(const MetadataFailure& failure);
     void offerDiagnosis();
     void useMappings(const QStringList& mappings);
     void showAddressProblem(const ConnectionMonitor::AddressProblem& problem);

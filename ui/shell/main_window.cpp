@@ -412,7 +412,7 @@ void MainWindow::showStatus() {
     m_status->setStatus(m_workbench.exchanges()->status());
     m_status->setOpened(opened);
     m_status->setWarnings(opened.isEmpty() ? 0 : shown.warnings());
-    const bool awaitsRecovery = !m_session->monitor().message().isEmpty();
+    const bool awaitsRecovery = !m_session->monitor().message().isEmpty() || m_session->monitor().metadataFailure();
     m_session->monitor().setPolling(m_session->state() == ClusterState::Connected &&
                                     (page() == Page::Cluster || page() == Page::Topics || awaitsRecovery));
     QStringList title{files, m_session->title(), tr("Brokerscope")};

@@ -70,7 +70,7 @@ void ClusterSession::awaitProfile() {
 void ClusterSession::connectAs(const Profile& profile) {
     m_awaitsProfile = false;
     if (profile == m_settings.profile && profile.bootstrap == m_settings.bootstrap &&
-        m_state == ClusterState::Connected) {
+        m_state == ClusterState::Connected && m_view.metadataFailure == nullptr) {
         return;
     }
     if (!isUnused() && isHeldBack(profile.clusterSettings(), [this, profile] { connectAs(profile); })) {
@@ -142,6 +142,8 @@ void ClusterSession::beginAttempt(ClusterSettings settings) {
             m_announcing = false;
             showCluster({});
             Q_EMIT connectFailed(problem);
+        } else if (view->metadataFailure != nullptr) {
+            Q_EMIT connectFailed(QString::fromStdString(view->metadataFailure->error.text()));
         } else if (skipsLogin) {
             m_bar.setCluster(m_settings.bootstrap,
                              tr("Authentication skipped: send SaslHandshake and SaslAuthenticate"));
@@ -176,7 +178,7 @@ void ClusterSession::showState(ClusterState state, const QString& sentence) {
     if (state == ClusterState::Failed && m_state == ClusterState::Disconnected) {
         return;  // the end of an attempt that was given up
     }
-    if (m_state == ClusterState::Connected && !m_announcing &&
+    if (m_state == ClusterState::Connected && (!m_announcing || m_monitor.metadataFailure() != nullptr) &&
         (state == ClusterState::Failed || state == ClusterState::Connected)) {
         if (state == ClusterState::Failed) {
             m_monitor.reportRefreshFailure(sentence);
@@ -185,6 +187,9 @@ void ClusterSession::showState(ClusterState state, const QString& sentence) {
     }
     m_state = state;
     m_bar.setState(state, sentence);
+    if (state == ClusterState::Connected && m_monitor.metadataFailure() != nullptr) {
+        m_bar.setHealth(m_monitor.health(), m_monitor.summary());
+    }
     Q_EMIT stateChanged(state, sentence);
     if (state == ClusterState::Disconnected) {
         showCluster({});
@@ -201,6 +206,7 @@ void ClusterSession::showCluster(const ClusterView& view) {
         }
         m_clusterId = view.snapshot->clusterId;
     }
+    m_monitor.setMetadataFailure(view.metadataFailure);
     if (!m_monitor.setSnapshot(view.snapshot)) {
         return;
     }

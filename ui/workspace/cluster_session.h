@@ -51,7 +51,7 @@ Q_SIGNALS:
     void stateChanged(brokerscope::ClusterState state, const QString& message);
     void clusterChanged(const brokerscope::ClusterView& view);
     void connected(const brokerscope::ClusterView& view);  // after every page knows the cluster
-    void connectFailed(const QString& message);
+    void connectFailed(const QString& message);  // also where only Metadata failed, and the state is Connected
     void loginSkipped();
     void watchRequested();  // by the Cluster page, which needs the groups' findings
     void readOnlyChanged(bool readOnly);

@@ -27,6 +27,7 @@ ConnectionMonitor::ConnectionMonitor(Workbench& workbench, QObject* parent) : QO
 
 void ConnectionMonitor::reset() {
     m_snapshot.reset();
+    m_metadataFailure.reset();
     m_unreachable.clear();
     m_isDown = false;
     m_timer.setInterval(kPollInterval);
@@ -34,7 +35,7 @@ void ConnectionMonitor::reset() {
     m_addressProblem.reset();
     m_mappingSearch.cancel();
     m_hasSearchedMappings = false;
-    Q_EMIT addressProblemChanged();
+    Q_EMIT problemChanged();
 }
 
 bool ConnectionMonitor::setSnapshot(const std::shared_ptr<const ClusterSnapshot>& snapshot) {
@@ -43,6 +44,15 @@ bool ConnectionMonitor::setSnapshot(const std::shared_ptr<const ClusterSnapshot>
     checkAddresses();
     return !m_isPollInFlight || !previous || !snapshot || previous->brokers != snapshot->brokers ||
            previous->topics != snapshot->topics;
+}
+
+void ConnectionMonitor::setMetadataFailure(std::shared_ptr<const MetadataFailure> failure) {
+    if (failure != m_metadataFailure) {
+        m_metadataFailure = std::move(failure);
+        m_isDown = false;
+        Q_EMIT problemChanged();
+        Q_EMIT healthChanged();
+    }
 }
 
 void ConnectionMonitor::observe(const Exchange& exchange) {
@@ -79,7 +89,10 @@ StatusKind ConnectionMonitor::health() const {
     if (!m_isDown && m_addressProblem) {
         return m_addressProblem->severity;
     }
-    return m_isDown ? StatusKind::Error : m_unreachable.empty() ? StatusKind::Ok : StatusKind::Warning;
+    if (m_isDown) {
+        return StatusKind::Error;
+    }
+    return m_unreachable.empty() && m_metadataFailure == nullptr ? StatusKind::Ok : StatusKind::Warning;
 }
 
 QString ConnectionMonitor::message() const {
@@ -93,6 +106,9 @@ QString ConnectionMonitor::summary() const {
     }
     if (m_isDown) {
         return tr("Unreachable");
+    }
+    if (m_metadataFailure != nullptr) {
+        return tr("Connected, without metadata");
     }
     return m_unreachable.empty() ? QString() : tr("%1 unreachable").arg(unusableAddresses().join(QStringLiteral(", ")));
 }
@@ -149,7 +165,7 @@ std::optional<ConnectionMonitor::AddressProblem> ConnectionMonitor::findAddressP
 void ConnectionMonitor::checkAddresses() {
     if (auto problem = findAddressProblem(); problem != m_addressProblem) {
         m_addressProblem = std::move(problem);
-        Q_EMIT addressProblemChanged();
+        Q_EMIT problemChanged();
         Q_EMIT healthChanged();
     }
     if (m_addressProblem && !m_addressProblem->isReplaced && !std::exchange(m_hasSearchedMappings, true)) {
@@ -208,7 +224,13 @@ void ConnectionMonitor::reportPollDuration(std::chrono::milliseconds duration) {
 }
 
 void ConnectionMonitor::poll() {
-    if (m_snapshot == nullptr || std::exchange(m_isPollInFlight, true)) {
+    if ((m_snapshot == nullptr && m_metadataFailure == nullptr) || std::exchange(m_isPollInFlight, true)) {
+        return;
+    }
+    if (m_metadataFailure != nullptr) {
+        const auto finish = [this] { m_isPollInFlight = false; };
+        const auto take = [finish](const Result<ClusterView>& /*view*/) { finish(); };
+        whenDone(m_workbench.refreshIfReconnected(), this, take, finish);
         return;
     }
     QElapsedTimer clock;

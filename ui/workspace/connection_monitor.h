@@ -35,6 +35,7 @@ public:
     void reset();  // for a new connection
     // Returns false if this is the result of a poll and shows the brokers and topics of the previous snapshot.
     bool setSnapshot(const std::shared_ptr<const ClusterSnapshot>& snapshot);
+    void setMetadataFailure(std::shared_ptr<const MetadataFailure> failure);  // null: none
     void observe(const Exchange& exchange);
     void reportRefreshFailure(const QString& message);  // no bootstrap address or broker responded
     void setPolling(bool polling);
@@ -42,12 +43,13 @@ public:
     void reportPollDuration(std::chrono::milliseconds duration);
     std::chrono::milliseconds pollInterval() const { return m_timer.intervalAsDuration(); }
 
-    // Ok, Warning (some brokers are unreachable) or Error (all are).
+    // Ok, Warning (some brokers are unreachable, or there is no metadata) or Error (all are).
     StatusKind health() const;
     QString message() const;                // the latest outage; empty: none
     QString summary() const;                // for the connection bar; empty while all is well
     QStringList unusableAddresses() const;  // a single empty one: all
     const std::optional<AddressProblem>& addressProblem() const { return m_addressProblem; }
+    const std::shared_ptr<const MetadataFailure>& metadataFailure() const { return m_metadataFailure; }
 
     // For every later connection to the present bootstrap servers.
     void addMappings(const QStringList& mappings);
@@ -56,7 +58,7 @@ public:
 
 Q_SIGNALS:
     void healthChanged();
-    void addressProblemChanged();
+    void problemChanged();  // addressProblem() or metadataFailure()
 
 private:
     void poll();
@@ -65,6 +67,7 @@ private:
 
     Workbench& m_workbench;
     std::shared_ptr<const ClusterSnapshot> m_snapshot;
+    std::shared_ptr<const MetadataFailure> m_metadataFailure;
     std::map<Endpoint, std::int64_t> m_unreachable;  // since when, in ms since 1970
     bool m_isDown = false;
     QString m_message;

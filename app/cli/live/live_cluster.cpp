@@ -155,28 +155,16 @@ int LiveCluster::connect(const CommandContext& context) {
         context, "connecting", [&] { return awaitResult(m_workbench->connectToCluster(std::move(*settings))); });
     if (view) {
         m_view = *view;
+        if (m_view.metadataFailure != nullptr) {
+            const FailureCause cause = failureCause(*m_view.metadataFailure);
+            context.remark("bscope: cluster metadata is unavailable: " + cause.message + ". " + cause.nextStep);
+        }
         tellFallbacks(context);
         reportVersionFallbacks();
         return kDone;
     }
-    const std::string sentence = sentenceOf(view.error());
-    if (hasListedVersions() && !isSecurityError(view.error().id)) {
-        if (const Result<ClusterView> reached = awaitResult(m_workbench->reachCluster(*clusterSettings(context)))) {
-            context.remark("bscope: cluster metadata is unavailable: " + sentence);
-            m_view = *reached;
-            tellFallbacks(context);
-            return kDone;
-        }
-    }
-    m_failure = sentence;
+    m_failure = sentenceOf(view.error());
     return fail(context, view.error());
-}
-
-bool LiveCluster::hasListedVersions() const {
-    const auto exchanges = m_workbench->exchanges()->since({});
-    return std::any_of(exchanges.begin(), exchanges.end(), [](const std::shared_ptr<const Exchange>& exchange) {
-        return exchange->apiKey == api_key::kApiVersions && !failureOf(*exchange) && exchange->errors.isEmpty();
-    });
 }
 
 int LiveCluster::fail(const CommandContext& context, const Error& error) const {

@@ -61,7 +61,6 @@ private:
     void endRecording();
     void reportMissingAcls() const;
     void reportVersionFallbacks();  // those that were not yet
-    bool hasListedVersions() const;
     // Questions for versions that were not answered before one was (C005), and addresses of no use, on stderr.
     void tellFallbacks(const CommandContext& context) const;
     // An exchange's remarks and what could be read of its answer, on stderr.

@@ -62,6 +62,16 @@ std::vector<BrokerInfo> ClusterIdentity::brokers() const {
     return m_cluster ? m_cluster->brokers : std::vector<BrokerInfo>();
 }
 
+void ClusterIdentity::noteMissingMetadata() {
+    const std::lock_guard lock(m_mutex);
+    m_isMetadataMissing = true;
+}
+
+bool ClusterIdentity::lacksMetadata() const {
+    const std::lock_guard lock(m_mutex);
+    return m_isMetadataMissing && !m_cluster;
+}
+
 void ClusterIdentity::noteReached(const Endpoint& address) {
     const std::lock_guard lock(m_mutex);
     m_reached.insert(address);

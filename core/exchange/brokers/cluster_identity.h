@@ -40,6 +40,9 @@ public:
     std::optional<std::string> clusterId() const;
     bool isOtherCluster(const std::string& id) const;
     std::vector<BrokerInfo> brokers() const;  // without the fenced ones
+    // No bootstrap server gives Metadata. Until learn(), no other address can be verified, so none may be used.
+    void noteMissingMetadata();
+    bool lacksMetadata() const;
 
     void noteReached(const Endpoint& address);
     // Returns the error for users: explained, if it is of an advertised address that has never worked.
@@ -67,6 +70,7 @@ private:
     const AddressMappings m_mappings;
     mutable std::recursive_mutex m_mutex;
     std::optional<ClusterSnapshot> m_cluster;  // without topics
+    bool m_isMetadataMissing = false;
     std::vector<std::string> m_verifiedMappings;
     std::set<Endpoint> m_reached;
     std::map<Endpoint, Problem> m_problems;

@@ -16,6 +16,11 @@ bool VersionFallbacks::lower(const ApiUsability& api, std::int16_t version, std:
     return fallback.max >= 0;
 }
 
+void VersionFallbacks::forget(std::int16_t apiKey) {
+    const std::lock_guard lock(m_mutex);
+    m_fallbacks.erase(apiKey);
+}
+
 std::int16_t VersionFallbacks::capped(std::int16_t apiKey, std::int16_t version) const {
     const std::lock_guard lock(m_mutex);
     const auto found = m_fallbacks.find(apiKey);

@@ -17,6 +17,7 @@ public:
     // The response at `version` did not decode. False: `oldest` failed too, so that the version is not the cause; the
     // API then goes back to its newest version and stays there.
     bool lower(const ApiUsability& api, std::int16_t version, std::int16_t oldest, const Error& why);
+    void forget(std::int16_t apiKey);  // its newest version is tried again
     std::int16_t capped(std::int16_t apiKey, std::int16_t version) const;
     // One for each API that uses an older version: VERSION_FALLBACK.
     std::vector<Diagnostic> warnings() const;

@@ -1,5 +1,6 @@
 #include "core/net/cluster/bootstrap_flow.h"
 
+#include "core/exchange/brokers/cluster_identity.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/request_body.h"
 #include "core/exchange/request_frame.h"
@@ -18,6 +19,8 @@ namespace {
 
 // Where ApiVersions was not asked: known to every broker since Kafka 2.4.
 constexpr std::int16_t kBlindMetadataVersion = 9;
+// A broker may serve what it forgets to advertise. One that ignores the request should not cost the whole timeout.
+constexpr std::int64_t kUnadvertisedTimeoutMs = 2'000;
 constexpr int kEndpointTypeSince = 1;
 constexpr std::int64_t kControllerEndpoints = 2;
 constexpr int kFencedBrokersSince = 2;
@@ -75,7 +78,40 @@ std::int16_t BootstrapFlow::highestVersion(std::int16_t apiKey) const {
 
 void BootstrapFlow::send(std::int16_t apiKey, std::int16_t version, ValueDraft body,
                          std::function<void(const AnsweredResult&)> take) {
-    ask({.broker = m_addresses[m_at], .apiKey = apiKey, .version = version, .body = std::move(body)}, std::move(take));
+    flow_step::Ask request{.broker = m_addresses[m_at], .apiKey = apiKey, .version = version, .body = std::move(body)};
+    if (apiKey == api_key::kMetadata && omitsMetadata()) {
+        request.timeoutMs = kUnadvertisedTimeoutMs;
+    }
+    ask(std::move(request), std::move(take));
+}
+
+bool BootstrapFlow::omitsMetadata() const {
+    return m_versions != nullptr && !m_versions->apis.empty() && m_versions->api(api_key::kMetadata) == nullptr;
+}
+
+void BootstrapFlow::noteMetadataFailure(const AnsweredResult& result) {
+    // A list that only our own limits have cut counts too.
+    const bool hasVersions = m_versions != nullptr && (m_versions->errorCode == 0 || m_versions->failure);
+    if (m_metadataFailure || !hasVersions) {
+        return;
+    }
+    const auto body = wholeBody(result);
+    const std::optional<TransportError> failed = body ? refusalOf(**result) : body.error();
+    if (!failed) {
+        return;
+    }
+    m_metadataFailure = {m_addresses[m_at], m_versions, failed->error, result.value_or(nullptr), m_failures};
+    if (omitsMetadata() && m_versions->api(api_key::kDescribeCluster) == nullptr) {
+        const std::string message = m_addresses[m_at].toString() + " does not advertise Metadata in ApiVersions";
+        m_metadataFailure->error = failure(MessageId::Other, {message}).value();
+    }
+}
+
+std::optional<MetadataFailure> BootstrapFlow::metadataFailure() const {
+    if (m_outcome || isSecurityError(m_outcome.error().error.id) || isMismatch(m_outcome.error().error)) {
+        return std::nullopt;
+    }
+    return m_metadataFailure;
 }
 
 void BootstrapFlow::askMetadata() {
@@ -84,7 +120,9 @@ void BootstrapFlow::askMetadata() {
         version = ownRequestVersion(m_context.registry, m_versions.get(), api_key::kMetadata, m_context.choice);
     }
     if (version < 0) {
-        return next({{MessageId::NoCommonVersion, {"Metadata", ""}, std::nullopt, {}}, std::nullopt});
+        const TransportError error{{MessageId::NoCommonVersion, {"Metadata", ""}, std::nullopt, {}}, std::nullopt};
+        noteMetadataFailure(tl::unexpected(error));
+        return next(error);
     }
     auto body = newRequestBody(m_context.registry, api_key::kMetadata, version, m_context.choice);
     if (!body) {
@@ -95,7 +133,11 @@ void BootstrapFlow::askMetadata() {
     }
     send(api_key::kMetadata, version, std::move(*body), [this](const AnsweredResult& result) {
         const bool isRepeated = fallBack(m_context.registry, m_versions.get(), m_context.choice, result);
-        return isRepeated ? askMetadata() : clusterAnswered(false, result);
+        if (!isRepeated) {
+            return clusterAnswered(false, result);
+        }
+        noteMetadataFailure(result);
+        askMetadata();
     });
 }
 
@@ -131,9 +173,11 @@ tl::expected<NodeRef, TransportError> BootstrapFlow::wholeBody(const AnsweredRes
 void BootstrapFlow::clusterAnswered(bool isOfControllers, const AnsweredResult& result) {
     const auto body = wholeBody(result);
     if (!body) {
+        noteMetadataFailure(result);
         return body.error().error.id == MessageId::ConnectionClosed ? probeSasl(body.error()) : next(body.error());
     }
     if (const auto refused = refusalOf(**result)) {
+        noteMetadataFailure(result);
         return next(*refused);
     }
     m_outcome = Found{isOfControllers ? snapshotFromDescribeCluster(*body) : snapshotFromMetadata(*body), m_versions,

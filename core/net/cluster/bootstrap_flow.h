@@ -2,6 +2,7 @@
 
 #include "core/exchange/brokers/cluster_snapshot.h"
 #include "core/net/cluster/bootstrap_failure.h"
+#include "core/net/cluster/metadata_failure.h"
 #include "core/net/cluster/request_flow.h"
 
 #include <vector>
@@ -27,13 +28,18 @@ public:
         std::vector<AddressFailure> unusable;  // addresses that were tried before
     };
     const tl::expected<Found, TransportError>& outcome() const { return m_outcome; }
+    // After Done with an error: the first address that failed only at Metadata, with the newest version that was tried.
+    // Nothing where TLS, a login or the cluster's identity is at fault. It has no hint.
+    std::optional<MetadataFailure> metadataFailure() const;
 
 private:
     void begin() override;
     void next(const TransportError& error);
     void stalled();
     void connected(const PreparedResult& result);
+    bool omitsMetadata() const;
     void askMetadata();
+    void noteMetadataFailure(const AnsweredResult& result);
     void askDescribeCluster(bool isOfControllers);
     void clusterAnswered(bool isOfControllers, const AnsweredResult& result);
     void fencedAnswered(const AnsweredResult& result);
@@ -52,6 +58,7 @@ private:
     bool m_mayProbeSasl = true;
     bool m_usesTls = false;
     std::shared_ptr<const BrokerVersions> m_versions;
+    std::optional<MetadataFailure> m_metadataFailure;
     tl::expected<Found, TransportError> m_outcome;
 };
 

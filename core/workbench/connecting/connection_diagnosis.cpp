@@ -188,6 +188,9 @@ ConnectionDiagnosis diagnoseAddress(ClusterSettings settings, const Endpoint& ad
         }
         return log.fail(stepAfter(log.lastStep(), securityOf(settings), cause), cause);
     }
+    if (view->metadataFailure != nullptr) {
+        return log.fail(ConnectionStep::Metadata, failureCause(*view->metadataFailure));
+    }
     const ClusterSnapshot& cluster = *view->snapshot;
     if (cluster.fromController) {
         return log.fail(

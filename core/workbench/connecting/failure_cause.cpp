@@ -1,10 +1,12 @@
 #include "core/workbench/connecting/failure_cause.h"
 
 #include "core/exchange/brokers/cluster_identity.h"
+#include "core/schema/definitions/api_keys.h"
 #include "core/security/security_error.h"
 
 #include <algorithm>
 #include <array>
+#include <fmt/format.h>
 
 namespace brokerscope {
 namespace {
@@ -45,6 +47,30 @@ FailureCause failureCause(const Error& error, const std::vector<std::shared_ptr<
                 "This listener requires TLS: set security.protocol to SSL or SASL_SSL."};
     }
     return {"NOT_KAFKA", error.text(), "Check the port, and any proxy or port forward in front of it."};
+}
+
+FailureCause failureCause(const MetadataFailure& failure) {
+    FailureCause cause{"METADATA_UNAVAILABLE", failure.error.text(), "Check how the broker handles Metadata."};
+    if (failure.error.id == MessageId::ConnectionClosed) {
+        cause.message = failure.address.toString() + " closed the connection without a response";
+    }
+    if (failure.exchange != nullptr && failure.error.id != MessageId::Other) {
+        const bool isMetadata = failure.exchange->apiKey == api_key::kMetadata;
+        cause.message = fmt::format("{} v{}: {}", isMetadata ? "Metadata" : "DescribeCluster",
+                                    failure.exchange->apiVersion.value_or(0), cause.message);
+    }
+    if (failure.error.id == MessageId::TimedOut) {
+        cause.code = "TIMEOUT";
+        cause.nextStep = "ApiVersions works. Check how the broker handles Metadata, or allow more time (--timeout).";
+    } else if (failure.error.id == MessageId::ConnectionClosed) {
+        cause.nextStep = "ApiVersions works. Check the broker's log for this request.";
+    } else if (failure.error.id == MessageId::Other || failure.error.id == MessageId::NoCommonVersion) {
+        cause.nextStep = "Clients need Metadata (API key 3) to find brokers and topics.";
+    }
+    if (!failure.hint.empty()) {
+        cause.nextStep = "Check the encoding: " + failure.hint;
+    }
+    return cause;
 }
 
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/exchange/exchange.h"
+#include "core/net/cluster/metadata_failure.h"
 
 namespace brokerscope {
 
@@ -15,5 +16,7 @@ struct FailureCause {
 
 // `exchanges`: those of the attempt, for what the peer sent.
 FailureCause failureCause(const Error& error, const std::vector<std::shared_ptr<const Exchange>>& exchanges = {});
+// The next step is the hint, where there is one.
+FailureCause failureCause(const MetadataFailure& failure);
 
 }  // namespace brokerscope

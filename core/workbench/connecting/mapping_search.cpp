@@ -28,7 +28,7 @@ AddressMappings brokersAt(const ClusterSettings& settings, const Endpoint& targe
     }
     Workbench workbench;
     const auto view = awaitResult(workbench.connectToCluster(probe), cancel);
-    if (!view || view->snapshot->clusterId != settings.identity->clusterId()) {
+    if (!view || view->snapshot == nullptr || view->snapshot->clusterId != settings.identity->clusterId()) {
         return {};
     }
     const SchemaRegistry& registry = settings.registry ? *settings.registry : SchemaRegistry::embedded();

@@ -49,6 +49,9 @@ Destinations::TypedAddress& Destinations::typedAddress(const Endpoint& address) 
     if (there.settings.negotiate) {
         view = awaitResult(typed.workbench->connectToCluster(there.settings), m_cancel);
     }
+    if (view && view->metadataFailure != nullptr) {
+        view = tl::unexpected(Error(view->metadataFailure->error));
+    }
     there.view = view.value_or(ClusterView());
     found.clusterId = there.clusterId();
     if (!found.clusterId.empty() && found.clusterId == m_source.clusterId()) {

@@ -297,6 +297,9 @@ void ClusterPage::setCluster(const ClusterView& view) {
                                      ? QString()
                                      : tr("cluster %1").arg(QString::fromStdString(view.snapshot->clusterId)));
     }
+    if (view.metadataFailure != nullptr) {
+        m_storyBegin = static_cast<ExchangeId>(m_workbench.exchanges()->status().appended);
+    }
     // Later snapshots are from refreshes, which are no part of connecting.
     if (!view.snapshot || m_story->rowCount() == 0) {
         showStory();
@@ -307,7 +310,7 @@ void ClusterPage::setCluster(const ClusterView& view) {
     }
     showFeatures();
     fitFacts();
-    if (view.versions) {
+    if (view.versions && view.snapshot) {
         showMatrix({view.versions});
         askVersions();
     } else {

@@ -144,7 +144,9 @@ void RequestSender::refreshAfter(const Result<SendResult>& result) {
         exchange.brokerId >= 0 && snapshot != nullptr && snapshot->broker(exchange.brokerId) == nullptr;
     const bool hasStaleTopicId =
         std::ranges::count(exchange.errors.findings, kUnknownTopicIdError, &ErrorFinding::code) > 0;
-    if (isNewBroker || hasStaleTopicId || m_state == ClusterState::Failed) {
+    const bool isMetadataFixed =
+        m_current.cluster().metadataFailure != nullptr && exchange.apiKey == api_key::kMetadata && !failureOf(exchange);
+    if (isNewBroker || hasStaleTopicId || isMetadataFixed || m_state == ClusterState::Failed) {
         m_workbench.refresh();
     }
     const std::int16_t apiKey = exchange.apiKey.value_or(-1);
