@@ -70,6 +70,21 @@ ClientStep* periodicStepOf(ClientSteps& steps, const Exchange& exchange) {
     return nullptr;
 }
 
+// Whether a consumer fetches before its first heartbeat is chance, and must not keep those steps from being paired.
+// Metadata and Produce stay in place, since one leads to the other.
+void sortConcurrentSteps(ClientSteps& steps) {
+    const auto isConcurrent = [](const ClientStep& step) {
+        return isPeriodic(*step.first) && step.first->apiKey != api_key::kMetadata &&
+               step.first->apiKey != api_key::kProduce;
+    };
+    for (auto first = steps.begin(); first != steps.end();) {
+        first = std::find_if(first, steps.end(), isConcurrent);
+        const auto end = std::find_if_not(first, steps.end(), isConcurrent);
+        std::ranges::stable_sort(first, end, {}, [](const ClientStep& step) { return step.first->apiKey; });
+        first = end;
+    }
+}
+
 ClientSteps foldedSteps(std::span<const std::shared_ptr<const Exchange>> exchanges, std::size_t& omitted) {
     ClientSteps steps;
     omitted = exchanges.size();
@@ -84,6 +99,7 @@ ClientSteps foldedSteps(std::span<const std::shared_ptr<const Exchange>> exchang
         }
         --omitted;
     }
+    sortConcurrentSteps(steps);
     return steps;
 }
 

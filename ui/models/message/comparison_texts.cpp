@@ -103,7 +103,8 @@ class PlaceName {
 public:
     explicit PlaceName(const OpenDocument& document) : m_document(document) {}
 
-    void append(const NodeRef& node) {
+    // `namesArray`: "Protocols: range" even if the message has no other array.
+    void append(const NodeRef& node, bool namesArray) {
         if (node.elementIndex() >= 0 && isBatchOrMessage(node) && !m_parts.isEmpty()) {
             m_parts.back() += node.parent().childCount() > 1
                                   ? ComparisonTexts::tr(", batch %1").arg(node.elementIndex())
@@ -116,7 +117,7 @@ public:
             m_parts.append(fieldName(node));
         } else if (!m_label.isEmpty() && label.startsWith(m_label + u'-')) {
             m_parts.back() += label.mid(m_label.size());  // a partition's label repeats its topic's
-        } else if (hasSeveralArrays(node.parent().parent())) {
+        } else if (namesArray || hasSeveralArrays(node.parent().parent())) {
             m_parts.append(QString::fromStdString(node.parent().name()) + QStringLiteral(": ") + label);
         } else {
             m_parts.append(label);
@@ -149,7 +150,7 @@ QString contentText(const ComparedValue& value) {
            (skipped + shown.size() < content.size() ? ellipsis : QString());
 }
 
-QString structureText(const OpenDocument& document, const ComparedValue& value) {
+QString elementSummaryText(const OpenDocument& document, const ComparedValue& value) {
     if (auto summary = recordSummary(*value.part, value.node)) {
         return *summary;
     }
@@ -175,7 +176,7 @@ ComparedPlace comparedPlace(const OpenDocument& document, const ComparedValue& v
     PlaceName name(document);
     ComparedPlace place;
     for (std::size_t i = 0; i < nodes.size(); ++i) {
-        name.append(nodes[i]);
+        name.append(nodes[i], around == 0);
         if (i + 1 == groupEnd) {
             place.group = name.take();
         }
@@ -201,7 +202,7 @@ QString comparedText(const OpenDocument& document, const ComparedValue& value) {
         return FieldTexts::hiddenText();
     }
     if (hasValue && node.kind() == NodeKind::Struct) {
-        return structureText(document, value);
+        return elementSummaryText(document, value);
     }
     if (hasValue && node.kind() == NodeKind::Records) {
         return countText(node.content().size(), ComparisonTexts::tr("byte"), ComparisonTexts::tr("bytes"));

@@ -21,7 +21,7 @@ namespace {
 enum ComparisonPanePage : std::uint8_t { PairPage, StepsPage };
 constexpr int kRequestsItem = 0;
 
-// A step that one side lacks has a tinted ground.
+// A step that one side never takes has a tinted ground.
 class AlignedStepDelegate : public QStyledItemDelegate {
 public:
     AlignedStepDelegate(const StepModel& model, QObject* parent) : QStyledItemDelegate(parent), m_model(model) {}
@@ -31,12 +31,14 @@ protected:
         constexpr qreal kTintStrength = 0.12;
         QStyledItemDelegate::initStyleOption(option, index);
         const Palette& colours = Palette::of(option->palette);
-        if (!m_model.rowAt(index.row()).isPair()) {
+        const AlignedStepRow& row = m_model.rowAt(index.row());
+        if (row.isMissing) {
             option->backgroundBrush = colours.blend(colours.warning, kTintStrength);
         }
         if (index.column() == StepModel::DifferenceColumn) {
-            option->palette.setColor(QPalette::Text, colours.warning);
-            option->palette.setColor(QPalette::HighlightedText, colours.warning);
+            const QColor colour = row.isMissing || row.isPair() ? colours.warning : colours.muted;
+            option->palette.setColor(QPalette::Text, colour);
+            option->palette.setColor(QPalette::HighlightedText, colour);
         }
     }
 

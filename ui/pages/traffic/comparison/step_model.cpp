@@ -4,6 +4,7 @@
 #include "ui/parts/exchanges/exchange_texts.h"
 
 #include <algorithm>
+#include <set>
 
 namespace brokerscope {
 
@@ -21,15 +22,31 @@ void StepModel::setSteps(const std::array<QString, 2>& names, std::vector<Aligne
     beginResetModel();
     m_names = names;
     m_rows = std::move(rows);
+    std::array<std::set<std::optional<std::int16_t>>, 2> sentApis;
+    for (const AlignedStepRow& row : m_rows) {
+        for (std::size_t side = 0; side < sentApis.size(); ++side) {
+            if (row.steps[side].first != nullptr) {
+                sentApis[side].insert(row.steps[side].first->apiKey);
+            }
+        }
+    }
+    for (AlignedStepRow& row : m_rows) {
+        const std::size_t side = row.steps[0].first != nullptr ? 0 : 1;
+        row.isMissing = !sentApis[1 - side].contains(row.steps[side].first->apiKey);
+    }
     endResetModel();
     renameColumn(LeftColumn, "left", names[0]);
     renameColumn(RightColumn, "right", names[1]);
 }
 
 QString StepModel::summary() const {
-    const auto different = std::ranges::count_if(
-        m_rows, [this](const AlignedStepRow& row) { return !row.isPair() || !differenceText(row).isEmpty(); });
+    const auto missing = std::ranges::count_if(m_rows, &AlignedStepRow::isMissing);
+    const auto different =
+        std::ranges::count_if(m_rows, [this](const AlignedStepRow& row) { return !differenceText(row).isEmpty(); });
     const QString steps = countText(m_rows.size(), tr("step"), tr("steps"));
+    if (missing > 0) {
+        return tr("%1, %2 missing on one side").arg(steps, grouped(missing));
+    }
     if (different == 0) {
         return tr("%1, same APIs and versions").arg(steps);
     }
@@ -56,12 +73,8 @@ QString StepModel::stepText(const AlignedStepRow& row, std::size_t side) const {
 
 QString StepModel::differenceText(const AlignedStepRow& row) const {
     if (!row.isPair()) {
-        const std::size_t side = row.steps[0].first != nullptr ? 0 : 1;
-        const bool isElsewhere = std::ranges::any_of(m_rows, [&](const AlignedStepRow& other) {
-            const auto& exchange = other.steps[1 - side].first;
-            return exchange != nullptr && exchange->apiKey == row.steps[side].first->apiKey;
-        });
-        return (isElsewhere ? tr("Not at this point in %1") : tr("Missing in %1")).arg(m_names[1 - side]);
+        const QString& lacking = m_names[row.steps[0].first != nullptr ? 1 : 0];
+        return (row.isMissing ? tr("Missing in %1") : tr("Not at this point in %1")).arg(lacking);
     }
     const Exchange& left = *row.steps[0].first;
     const Exchange& right = *row.steps[1].first;

@@ -13,6 +13,7 @@ class SchemaRegistry;
 struct AlignedStepRow {
     std::array<ClientStep, 2> steps;
     std::array<std::uint64_t, 2> frames = {};  // of the first exchange of each step
+    bool isMissing = false;                    // one side never sends this API; set by the model
 
     bool isPair() const { return steps[0].first != nullptr && steps[1].first != nullptr; }
 };

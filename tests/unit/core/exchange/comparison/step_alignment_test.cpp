@@ -36,7 +36,7 @@ TEST(StepAlignment, AStepThatOneSideLacksIsMarked) {
 
 // JoinGroup 11, SyncGroup 14, Fetch 1, Heartbeat 12, LeaveGroup 13.
 TEST(StepAlignment, PeriodicRequestsAreFoldedUntilAnotherIntervenes) {
-    EXPECT_THAT(alignedApis({11, 14, 1, 1, 12, 1, 12, 12, 1, 13, 1}, {11, 14, 1, 12}),
+    EXPECT_THAT(alignedApis({11, 14, 1, 1, 12, 1, 12, 12, 1, 13, 1}, {11, 14, 12, 1}),
                 ElementsAre("11: 1 1", "14: 1 1", "1: 4 1", "12: 3 1", "13: 1 0", "1: 1 0"));
 }
 
