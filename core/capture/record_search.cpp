@@ -124,7 +124,13 @@ private:
                 note(SearchGap::Secret);
             }
         }
-        for (const Diagnostic& diagnostic : m_reader.takeRemarks()) {
+        const std::vector<Diagnostic> diagnostics = m_reader.takeRemarks();
+        // The other diagnostics then only say that records are missing.
+        if (std::ranges::count(diagnostics, MessageId::LimitExceeded, &Diagnostic::id) > 0) {
+            note(SearchGap::OverLimit);
+            return std::nullopt;
+        }
+        for (const Diagnostic& diagnostic : diagnostics) {
             noteError(diagnostic);
         }
         if (!isOpen && m_result.gaps.none()) {

@@ -50,6 +50,11 @@ class RecordSearch(unittest.TestCase):
         self.assertIn("not decompressible", self.search("value~apple").stderr)
         self.assertNotIn("not searched", self.search("value~apple api:Produce").stderr)
 
+    def test_what_is_over_a_limit_is_reported(self):
+        self.record(compressed(0, logs.batch(0, b"a", bytes(2000) + b"apple")))
+        result = bscope("--limit", "decompressed=1000", "capture", self.recording, "--filter", "value~apple")
+        self.assertIn("not searched in 1 exchange: over a limit", result.stderr)
+
     def test_a_name_is_no_client_address(self):
         self.record(logs.batch(0))
         for text in ("client != tiny", "client:cafe", "client~tiny", "client:app-*"):

@@ -54,7 +54,8 @@ FailureCause failureCause(const MetadataFailure& failure) {
     if (failure.error.id == MessageId::ConnectionClosed) {
         cause.message = failure.address.toString() + " closed the connection without a response";
     }
-    if (failure.exchange != nullptr && failure.error.id != MessageId::Other) {
+    const bool namesRequest = failure.error.id == MessageId::Other || failure.error.id == MessageId::TimedOut;
+    if (failure.exchange != nullptr && !namesRequest) {
         const bool isMetadata = failure.exchange->apiKey == api_key::kMetadata;
         cause.message = fmt::format("{} v{}: {}", isMetadata ? "Metadata" : "DescribeCluster",
                                     failure.exchange->apiVersion.value_or(0), cause.message);
