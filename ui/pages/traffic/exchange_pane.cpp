@@ -3,6 +3,7 @@
 #include "core/exchange/recording/recording_masking.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/message_navigator.h"
+#include "ui/inspector/records_pane.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/traffic/assumed_request_box.h"
 #include "ui/pages/traffic/models/exchange_brief.h"
@@ -217,7 +218,17 @@ void ExchangePane::decode() {
             m_request = documents.request;
             m_response = documents.response;
             showTrees();
+            showRecordHit();
         });
+}
+
+void ExchangePane::showRecordHit() {
+    const auto hit = m_hitOf && m_chosen ? m_hitOf(m_chosen->id) : std::nullopt;
+    if (hit && !m_decoding.isRunning()) {
+        showSide(!hit->isInResponse);
+        inspector().setView(Inspector::View::Records);
+        inspector().recordsPane().showRecord(hit->setPath, {hit->entry, hit->record});
+    }
 }
 
 // While no exchange is chosen.

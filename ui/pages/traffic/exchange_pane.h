@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/capture/record_search.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
@@ -33,6 +34,9 @@ public:
     void showExchange(const std::shared_ptr<const Exchange>& chosen);  // null: none
     void showField(const QString& path);                               // as in a Citation; as soon as it is decoded
     void decode();                                                     // again, with the limits as they are now
+    // An exchange opens on the record that `hitOf` gives for it, if there is one.
+    void setRecordHits(std::function<std::optional<RecordHit>(ExchangeId)> hitOf) { m_hitOf = std::move(hitOf); }
+    void showRecordHit();  // of the chosen exchange, unless it is still being decoded
     void setNames(const EntityNames& names);
     // The current side. Where both are shown, it is the one that had the focus last.
     bool showsRequest() const;
@@ -79,6 +83,7 @@ private:
     std::shared_ptr<const Exchange> m_chosen;
     QString m_citedField;                     // of m_chosen, until it is decoded
     std::shared_ptr<const Exchange> m_shown;  // the same, or with the assumed request
+    std::function<std::optional<RecordHit>(ExchangeId)> m_hitOf;
     LatestWork m_decoding;
     std::shared_ptr<OpenDocument> m_request;
     std::shared_ptr<OpenDocument> m_response;

@@ -8,6 +8,7 @@
 #include "ui/pages/traffic/client_chips.h"
 #include "ui/pages/traffic/delivery_in_range.h"
 #include "ui/pages/traffic/models/traffic_model.h"
+#include "ui/pages/traffic/record_search_bar.h"
 #include "ui/pages/traffic/traffic_selection.h"
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/pages/traffic/traffic_tools.h"
@@ -55,6 +56,8 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     , m_table(makePlainTable(*m_model, nullptr, tr("Exchanges"), this)) {
     m_model->setShowInternal(false);
     m_messages = new MessageBar(this);
+    m_recordSearch = new RecordSearchBar(context.registry(), *m_model, this);
+    connect(m_recordSearch, &RecordSearchBar::filterRequested, this, &TrafficPage::setFilterText);
     setUpTable();
     auto* empty = new EmptyPage(QStringLiteral("traffic"), tr("No exchanges yet"),
                                 tr("Every request and response of this session appears here, including background "
@@ -80,6 +83,7 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     layout->addWidget(makeBar());
     layout->addWidget(makeClientRow());
     layout->addWidget(m_messages);
+    layout->addWidget(m_recordSearch);
     setUpFindings();
     layout->addWidget(m_findings);
     setUpAnalysis();
@@ -214,6 +218,10 @@ QWidget* TrafficPage::makeList() {
 QWidget* TrafficPage::makeDetails() {
     m_selection = new TrafficSelection(m_context, *m_sources, *m_model, *m_table, this);
     m_exchange = &m_selection->exchange();
+    m_exchange->setRecordHits([this](ExchangeId id) {
+        const auto* records = m_model->recordMatches();
+        return records != nullptr && records->hits.contains(id) ? std::optional(records->hits.at(id)) : std::nullopt;
+    });
     connect(&m_exchange->compose(), &QPushButton::clicked, this, &TrafficPage::openInCompose);
     connect(m_exchange, &ExchangePane::fieldMenuOpening, this, &TrafficPage::addFieldActions);
     connect(m_selection, &TrafficSelection::pathHovered, this, &TrafficPage::pathHovered);
@@ -375,7 +383,7 @@ void TrafficPage::setFilterText(const QString& text) {
     readFilter();
 }
 
-// What the field says wrong is said beside it; the list stays as it was.
+// With an invalid filter, the list stays as it was.
 void TrafficPage::readFilter() {
     m_typing.stop();
     auto filter = TrafficFilter::parse(m_context.registry(), m_filter->text());
@@ -409,6 +417,7 @@ void TrafficPage::afterLooking() {
     if (m_exchange->chosen() && !m_table->currentIndex().isValid() &&
         m_model->indexOf(m_exchange->chosen()->id).isValid()) {
         choose(m_exchange->chosen()->id);
+        m_exchange->showRecordHit();
     }
 }
 
@@ -425,7 +434,8 @@ void TrafficPage::updateCount() {
     const std::uint64_t waiting = m_model->waitingCount();
     const bool nothing = shown + m_model->hiddenCount() + waiting == 0 && !m_sources->isCapture();
     constexpr std::uint64_t kLongFiltering = 10'000;
-    const bool isLong = waiting > kLongFiltering && !m_filter->text().isEmpty();
+    const bool searchesRecords = m_model->recordMatches() != nullptr;
+    const bool isLong = waiting > (searchesRecords ? 0 : kLongFiltering) && !m_filter->text().isEmpty();
     tellJob(*m_filter,
             isLong ? tr("filtering: %1 remaining").arg(grouped(static_cast<std::int64_t>(waiting))) : QString(),
             [this] { setFilterText({}); });
@@ -449,9 +459,7 @@ void TrafficPage::updateCount() {
     } else if (stored.kept < stored.appended && m_internal->isChecked()) {
         text += tr(" · old polls dropped");
     }
-    if (!m_filter->problem().isEmpty()) {
-        text = m_filter->problem();
-    }
+    m_recordSearch->refresh(m_filter->text());
     m_count->setText(nothing ? QString() : text);
     m_nothing->setText(emptyListText());
 }
@@ -461,7 +469,7 @@ QString TrafficPage::emptyListText() const {
         return tr("This source has no capture or recording. File > Add files to source adds one.");
     }
     if (m_model->waitingCount() > 0) {
-        return tr("Filtering exchanges…");
+        return m_model->recordMatches() != nullptr ? tr("Searching records…") : tr("Filtering exchanges…");
     }
     if (m_model->hiddenCount() == 0) {
         return tr("No exchanges.");
@@ -471,6 +479,9 @@ QString TrafficPage::emptyListText() const {
     }
     if (m_filter->text().isEmpty() && m_model->clients().empty() && m_model->foldedCount() == 0) {
         return tr("Only background requests so far. Start the proxy and run a client, or send a request in Compose.");
+    }
+    if (const auto* records = m_model->recordMatches(); records != nullptr && !records->unsearched.text().empty()) {
+        return tr("No match in the records that could be searched.");
     }
     return tr("No exchanges match the filter.");
 }

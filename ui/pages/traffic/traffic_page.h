@@ -20,6 +20,7 @@ namespace brokerscope {
 class ClientChips;
 class FilterField;
 class MessageBar;
+class RecordSearchBar;
 class TrafficSelection;
 class TrafficSources;
 class TrafficTools;
@@ -112,6 +113,7 @@ private:
     QSplitter* m_rows = nullptr;
     QWidget* m_empty = nullptr;
     MessageBar* m_messages = nullptr;
+    RecordSearchBar* m_recordSearch = nullptr;
     FindingsPanel* m_findings = nullptr;
     QPushButton* m_findingsButton = nullptr;
     bool m_runHasClients = false;

@@ -4,6 +4,7 @@
 #include "ui/parts/exchanges/exchange_texts.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <array>
@@ -38,12 +39,15 @@ const std::vector<std::size_t>& columnsOfCaptures() {
 
 class TrafficFields : public FieldSource {
 public:
-    TrafficFields(const SchemaRegistry& registry, const Exchange& exchange, const std::string& row, std::uint64_t frame)
+    TrafficFields(const SchemaRegistry& registry, const Exchange& exchange, const std::string& row, std::uint64_t frame,
+                  const Limits& limits)
         : m_row(row)
         , m_frame(frame)
         , m_captured{exchange, exchange.client ? *exchange.client : Endpoint(), {}, {}}
-        , m_fields(registry, m_captured, {}, {}) {}
+        , m_fields(registry, m_captured, {}, limits) {}
 
+    ExchangeFields& exchange() { return m_fields; }
+    bool hasRecord(const RecordTest& passes) const override { return m_fields.hasRecord(passes); }
     void visitColumn(std::size_t column, const FieldVisitor& visit) const override {
         const auto& kept = columnsOfCaptures();
         if (column < kept.size()) {
@@ -78,6 +82,14 @@ bool asksForRow(const FilterNode& node, std::size_t rowColumn) {
     return node.kind == FilterNode::Kind::AnyText || node.test.column == rowColumn ||
            std::ranges::any_of(node.children,
                                [rowColumn](const FilterNode& child) { return asksForRow(child, rowColumn); });
+}
+
+int wordCount(const FilterNode& node) {
+    int count = node.kind == FilterNode::Kind::AnyText ? 1 : 0;
+    for (const FilterNode& child : node.children) {
+        count += wordCount(child);
+    }
+    return count;
 }
 
 // What the language reads otherwise than letter by letter.
@@ -126,7 +138,41 @@ Result<TrafficFilter> TrafficFilter::parse(const SchemaRegistry& registry, const
 
 bool TrafficFilter::matches(const SchemaRegistry& registry, const Exchange& exchange, const std::string& row,
                             std::uint64_t frame) const {
-    return filter == nullptr || filter->matches(TrafficFields(registry, exchange, row, frame));
+    return judge(registry, exchange, row, frame, {}, std::nullopt).isMatch;
+}
+
+TrafficFilter::Verdict TrafficFilter::judge(const SchemaRegistry& registry, const Exchange& exchange,
+                                            const std::string& row, std::uint64_t frame, const Limits& limits,
+                                            const std::optional<CancelToken>& cancel) const {
+    TrafficFields fields(registry, exchange, row, frame, limits);
+    if (cancel) {
+        fields.exchange().setCancelToken(*cancel);
+    }
+    const bool isMatch = filter == nullptr || filter->matches(fields);
+    return {isMatch, fields.exchange().recordSearch()};
+}
+
+QString withWordsInRecords(const SchemaRegistry& registry, const QString& text) {
+    const FilterVocabulary vocabulary = trafficVocabulary(registry);
+    const auto wordsIn = [&vocabulary](const QString& filter) {
+        const auto parsed = Filter::parse(filter.toStdString(), vocabulary);
+        return parsed && !parsed->isEmpty() ? wordCount(*parsed->root()) : -1;
+    };
+    // The parser knows whether a token is a word, or a keyword, a name or a value.
+    static const QRegularExpression kToken(QStringLiteral(R"((?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[^\s()])+)"));
+    const QString prefix = QStringLiteral("text~");
+    QString result = text;
+    int words = wordsIn(text);
+    for (auto tokens = kToken.globalMatch(text); words > 0 && tokens.hasNext();) {
+        const QRegularExpressionMatch token = tokens.next();
+        const qsizetype at = token.capturedStart() + result.size() - text.size();
+        const QString changed = result.left(at) + prefix + result.mid(at);
+        if (wordsIn(token.captured()) == 1 && !token.captured().startsWith(u'-') && wordsIn(changed) == words - 1) {
+            result = changed;
+            --words;
+        }
+    }
+    return result == text ? QString() : result;
 }
 
 }  // namespace brokerscope

@@ -32,7 +32,18 @@ struct TrafficFilter {
     // `row`: the texts that the list shows; may be empty where the filter does not look at them.
     bool matches(const SchemaRegistry& registry, const Exchange& exchange, const std::string& row,
                  std::uint64_t frame) const;
+    struct Verdict {
+        bool isMatch = false;
+        RecordSearchResult records;
+    };
+    // The same, with what was found in the records. Work for the pool if usesRecords().
+    Verdict judge(const SchemaRegistry& registry, const Exchange& exchange, const std::string& row, std::uint64_t frame,
+                  const Limits& limits, const std::optional<CancelToken>& cancel) const;
+    bool usesRecords() const { return filter != nullptr && filter->usesRecords(); }
     bool operator==(const TrafficFilter&) const = default;
 };
+
+// The filter that looks for the words of `text` in records instead of rows; empty: it has no words.
+QString withWordsInRecords(const SchemaRegistry& registry, const QString& text);
 
 }  // namespace brokerscope

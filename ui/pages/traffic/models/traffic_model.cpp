@@ -26,6 +26,8 @@ constexpr qint64 kInsertMs = 100;              // views lay out and paint again 
 constexpr std::size_t kRowsAtOnce = 256;
 // Of the filter in one piece of work: where it reads messages or texts, and where the summary is enough.
 constexpr std::size_t kRowsAsked = 256;
+constexpr std::uint64_t kRecordBytesAsked = 4'194'304;  // so that progress and the first hits show soon
+constexpr int kDigestWaitMs = 10;
 constexpr std::size_t kSummariesAsked = 8192;
 
 std::uint64_t numberOf(ExchangeId id) {
@@ -162,6 +164,7 @@ void TrafficModel::lookAtSome() {
 
 // One piece of work after the other: filters may decode whole messages.
 void TrafficModel::askFilter() {
+    m_more.stop();
     if (m_asking.isRunning()) {
         return;
     }
@@ -171,31 +174,56 @@ void TrafficModel::askFilter() {
     if (rows.empty()) {
         return;
     }
+    if (m_records != nullptr) {
+        std::uint64_t bytes = 0;
+        const auto isBeyond = [&bytes](const Row& row) {
+            return std::exchange(bytes, bytes + row->requestBytes() + row->responseBytes()) >= kRecordBytesAsked;
+        };
+        rows.erase(std::ranges::find_if(rows, isBeyond), rows.end());
+    }
     m_marks.adopt(rows);
     std::vector<std::string> texts(rows.size());
     if (m_filter.looksAtRow) {
         m_digests->read(rows);
+        // showDigests() cannot ask again, since it must not decompress records in this thread.
+        if (m_records != nullptr && m_digests->isReadingUpTo(rows.back()->id)) {
+            m_more.start(kDigestWaitMs);
+            return;
+        }
         std::ranges::transform(rows, texts.begin(), [this](const Row& row) { return allTexts(*row); });
     }
     const auto asked = std::make_shared<const std::vector<Row>>(std::move(rows));
     m_asking.start(
         this,
-        [&registry = context().registry(), filter = m_filter, frames = m_frames, asked,
+        [&registry = context().registry(), limits = context().limits(), filter = m_filter, frames = m_frames, asked,
          texts = std::move(texts)](const CancelToken& cancel) {
-            std::vector<bool> holds(asked->size(), false);
+            std::vector<TrafficFilter::Verdict> verdicts(asked->size());
             for (std::size_t i = 0; i < asked->size() && !cancel.isCancelled(); ++i) {
-                holds[i] = filter.matches(registry, *(*asked)[i], texts[i], frameIn(frames.get(), *(*asked)[i]));
+                const Exchange& exchange = *(*asked)[i];
+                verdicts[i] =
+                    filter.judge(registry, exchange, texts[i], frameIn(frames.get(), exchange), limits, cancel);
             }
-            return holds;
+            return verdicts;
         },
-        [this, asked](const std::vector<bool>& holds) { takeAsked(*asked, holds); });
+        [this, asked](const std::vector<TrafficFilter::Verdict>& verdicts) { takeAsked(*asked, verdicts); });
 }
 
-void TrafficModel::takeAsked(const std::vector<Row>& rows, const std::vector<bool>& holds) {
+void TrafficModel::takeAsked(const std::vector<Row>& rows, const std::vector<TrafficFilter::Verdict>& verdicts) {
     m_last = rows.back()->id;
     for (std::size_t i = 0; i < rows.size(); ++i) {
-        if ((holds[i] && isOfListedSender(*rows[i])) || m_marks.pinned.contains(rows[i]->id)) {
+        const auto& [isMatch, records] = verdicts[i];
+        const bool isListed = (isMatch && isOfListedSender(*rows[i])) || m_marks.pinned.contains(rows[i]->id);
+        if (isListed) {
             m_found.push_back(rows[i]);
+        }
+        if (m_records == nullptr) {
+            continue;
+        }
+        m_records->unsearched.add(records.gaps);
+        if (isMatch && records.hit && isListed) {
+            m_records->hits.emplace(rows[i]->id, *records.hit);
+        } else if (isMatch && records.hit) {
+            ++m_records->unlisted;
         }
     }
     lookOn();
@@ -205,6 +233,9 @@ void TrafficModel::dropEvicted() {
     const std::uint64_t before = std::exchange(m_evicted, m_store->evicted()).count;
     m_digests->dropUpTo(m_evicted.others);
     m_texts.dropUpTo(m_evicted.others);
+    if (m_records != nullptr) {
+        m_records->hits.erase(m_records->hits.begin(), m_records->hits.upper_bound(m_evicted.others));
+    }
     order().dropUpTo(m_evicted.others);
     if (m_evicted.count == before) {
         return;
@@ -284,6 +315,7 @@ void TrafficModel::reload() {
     m_last = ExchangeId::None;
     m_evicted = m_store->evicted();
     m_found.clear();
+    m_records = m_filter.usesRecords() ? std::make_unique<RecordMatches>() : nullptr;
     for (const auto& [id, row] : m_marks.pinned) {
         if (m_evicted.contains(*row)) {
             m_found.push_back(row);
@@ -305,7 +337,7 @@ bool TrafficModel::matches(const Exchange& exchange) {
     }
     if (m_filter.filter != nullptr) {
         // It was asked already; only its texts can be others now.
-        return m_filter.looksAtRow &&
+        return m_filter.looksAtRow && m_records == nullptr &&
                m_filter.matches(context().registry(), exchange, allTexts(exchange), frameOf(exchange));
     }
     return m_filter.words.empty() || m_texts.haveAll(exchange.id, m_filter.words, [&] { return allTexts(exchange); });

@@ -51,6 +51,13 @@ public:
     void append();                                 // takes over what is new in the store
     // Shows what the filter lets through; words are looked for in every column, in any case.
     void setFilter(TrafficFilter filter);
+    // What the filter has found in records so far.
+    struct RecordMatches {
+        std::map<ExchangeId, RecordHit> hits;
+        std::uint64_t unlisted = 0;  // matches among background requests and other clients' exchanges
+        UnsearchedExchanges unsearched;
+    };
+    const RecordMatches* recordMatches() const { return m_records.get(); }  // null: it does not search records
     // Calls `done` once every exchange that the store has now is filtered, at once if it is; with false if the filter
     // or the store changes before that.
     void whenFiltered(const std::function<void(bool)>& done);
@@ -96,7 +103,7 @@ private:
     void lookOn();
     void lookAtSome();
     void askFilter();
-    void takeAsked(const std::vector<Row>& rows, const std::vector<bool>& holds);
+    void takeAsked(const std::vector<Row>& rows, const std::vector<TrafficFilter::Verdict>& verdicts);
     void insertFound();
     void showDigests(const std::vector<Row>& rows);
     bool isGone(const Row& row) const;
@@ -118,6 +125,7 @@ private:
     FilterTexts m_texts;
     CellTextCache m_cells;
     TrafficFilter m_filter;
+    std::unique_ptr<RecordMatches> m_records;
     LatestWork m_asking;  // the filter, of the next rows
     QTimer m_more;
     bool m_showInternal = true;

@@ -1,15 +1,23 @@
 #include "ui/pages/traffic/traffic_page.h"
 
+#include "core/base/hex.h"
+#include "core/records/masked_batch.h"
+#include "core/records/writing/new_record.h"
 #include "tests/unit/ui/models/reading.h"
 #include "tests/unit/ui/parts/sample_exchanges.h"
+#include "ui/inspector/records_pane.h"
+#include "ui/models/message/record_table_model.h"
 #include "ui/pages/traffic/models/traffic_model.h"
+#include "ui/pages/traffic/record_search_bar.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/tables/list_placeholder.h"
 
+#include <QPushButton>
 #include <QTableView>
 #include <QTest>
 
+#include <fmt/format.h>
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -67,6 +75,46 @@ TEST_F(TrafficPageTest, nothingIsSaidToPassNotBeforeAllWereLookedAt) {
     ASSERT_GT(page.model().waitingCount(), 0U);
     EXPECT_THAT(placeholder->text().toStdString(), ::testing::StartsWith("Filtering"));
     EXPECT_TRUE(QTest::qWaitFor([&] { return placeholder->text() == u"No exchanges match the filter."; }));
+}
+
+// Produce v3 for t-0, with a compressed batch of the values apple and plum.
+Exchange producedFruit(bool isStored) {
+    std::vector<NewRecord> records(2);
+    records[0].value = fromHex("6170706c65").value();
+    records[1].value = fromHex("706c756d").value();
+    ByteBuffer batch = batchOfRecords(records, CompressionType::Gzip);
+    if (!isStored) {
+        maskRecordSet(batch);
+    }
+    const std::string message = fmt::format("0000 0003 00000001 ffff ffff 0000 00000000 00000001 0001 74 00000001 "
+                                            "00000000 {:08x} {}",
+                                            batch.size(), toHex(batch));
+    Exchange exchange;
+    exchange.apiKey = 0;
+    exchange.apiVersion = 3;
+    exchange.noResponseByDesign = true;
+    exchange.request = std::make_shared<const ByteBuffer>(
+        fromHex(fmt::format("{:08x} {}", fromHex(message)->size(), message)).value());
+    return exchange;
+}
+
+TEST_F(TrafficPageTest, aWordIsFoundInRecordsOnRequestAndOpensOnItsRecord) {
+    store->append(producedFruit(true));
+    store->append(producedFruit(false));
+    page.takeNew();
+    page.setFilterText(QStringLiteral("api : Produce plum"));
+    const RecordSearchBar& bar = *page.findChild<RecordSearchBar*>();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return bar.isVisible(); }));
+    bar.findChild<QPushButton*>()->click();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return page.model().shownCount() == 1 && page.model().waitingCount() == 0; }));
+    EXPECT_EQ(bar.cause(), u"Records were not searched in 1 exchange: not stored.");
+    page.choose(ExchangeId{1});
+    EXPECT_TRUE(QTest::qWaitFor([&] {
+        const RecordsPane& pane = page.exchange().inspector().recordsPane();
+        const RecordList::Row* row = pane.model().row(pane.table().currentIndex());
+        return pane.isVisible() && row != nullptr && row->record == 1;
+    }));
+    EXPECT_TRUE(page.exchange().showsRequest());
 }
 
 TEST_F(TrafficPageTest, anExchangeThatIsNotListedYetIsSelectedWhenItsRowAppears) {
