@@ -103,7 +103,7 @@ TEST_F(HistoryPanelTest, AFilterFindsWhatItAsksFor) {
     EXPECT_TRUE(waitForRows(2)) << "what comes later is looked at as well";
     panel->setFilterText(QStringLiteral("api:Heartbeat and ("));
     EXPECT_FALSE(panel->filter().problem().isEmpty());
-    EXPECT_EQ(panel->status(), panel->filter().problem());
+    EXPECT_EQ(panel->status(), u"Invalid filter");
     panel->setFilterText({});
     EXPECT_TRUE(waitForRows(3));
 }
