@@ -112,7 +112,7 @@ int printIdentification(const CommandContext& context, const Identification& fou
                            : "No Kafka message fits these bytes. To see where one fails, specify NAME and --version.");
         constexpr std::size_t kMaxDumpBytes = 1024;
         const ByteView bytes = found.reading().bytes;
-        std::string dump = hexDump(bytes.first(std::min(bytes.size(), kMaxDumpBytes)));
+        std::string dump = hexDump(bytes.first(std::min(bytes.size(), kMaxDumpBytes)), found.reading().origin);
         say(bytes.size() > kMaxDumpBytes ? dump + "…" : dump.substr(0, dump.size() - 1));
     }
     for (std::size_t i = 0; i < leading; ++i) {

@@ -29,6 +29,7 @@ struct NotationReading {
     ByteBuffer bytes;
     bool truncated = false;               // the text says that it was cut ("...")
     std::vector<std::string> notes = {};  // what was assumed or ignored
+    std::uint64_t origin = 0;             // the offset of the first byte, in a dump that lacks its first lines
 
     // "decimal list, 11 bytes, truncated (ignored "DEBUG sent:")"
     std::string description() const;

@@ -282,6 +282,27 @@ Result<void> expandRepeats(NotationReading& reading, std::size_t at, std::size_t
     return {};
 }
 
+// The bytes of a line such as "- 0x00 # remark" or "00 0a = remark"; any other line as it is.
+std::string_view lineWithoutRemark(std::string_view line) {
+    constexpr std::array<std::string_view, 5> kMarks{"=", "#", "//", "--", "<-"};
+    constexpr std::size_t kMaxRemarkedLine = 4096;
+    const Elements words = line.size() <= kMaxRemarkedLine ? split(line, " \t,") : Elements();
+    const auto first = words.begin() + (!words.empty() && words.front() == "-" ? 1 : 0);
+    const auto mark = std::find_if_not(first, words.end(), isElement);
+    if (mark == first) {
+        return line;
+    }
+    if (mark == words.end()) {
+        return first == words.begin() ? line : line.substr(before(line, *first).size());
+    }
+    // A name may look like a byte, as in "ab = 00 01".
+    const bool isName = *mark == "=" && mark - first == 1 && std::all_of(mark + 1, words.end(), isElement);
+    if (isName || std::ranges::none_of(kMarks, [&](auto one) { return mark->starts_with(one); })) {
+        return line;
+    }
+    return before(line, *mark).substr(before(line, *first).size());
+}
+
 Result<NotationReadings> withNote(Result<NotationReadings> readings, const std::string& note) {
     if (readings && !note.empty()) {
         for (NotationReading& reading : *readings) {
@@ -292,6 +313,15 @@ Result<NotationReadings> withNote(Result<NotationReadings> readings, const std::
 }
 
 }  // namespace
+
+std::string withoutRemarks(std::string_view text) {
+    std::string lines;
+    for (std::size_t end = text.find('\n'); end != std::string_view::npos; end = text.find('\n')) {
+        lines.append(lineWithoutRemark(text.substr(0, end))).append("\n");
+        text.remove_prefix(end + 1);
+    }
+    return lines.append(lineWithoutRemark(text));
+}
 
 Result<NotationReadings> readEnclosedList(std::string_view text) {
     const std::string_view whole = trimmed(text);

@@ -188,7 +188,12 @@ public:
     }
 
     NotationReading take() {
+        constexpr std::uint64_t kMinAddress = 65'536;  // a debugger's offsets are addresses
         m_reading.truncated = m_reading.truncated || m_repeats;
+        if (m_start.origin > 0 && m_start.origin < kMinAddress) {
+            m_reading.origin = m_start.origin;
+            m_reading.notes.push_back(fmt::format("the {} bytes before its first line are missing", m_start.origin));
+        }
         return std::move(m_reading);
     }
 

@@ -174,7 +174,12 @@ Result<NotationReadings> tokenised(std::string_view text, bool isPlainHex, const
     const auto isOpen = [](const Result<NotationReadings>& found) { return found && found->empty(); };
     auto found = readOffsetDump(text, limits);
     found = isOpen(found) ? readEscapedString(text) : std::move(found);
-    found = isOpen(found) ? readEnclosedList(text) : std::move(found);
+    if (!isOpen(found)) {
+        return found;
+    }
+    const std::string bytesOnly = withoutRemarks(text);
+    text = bytesOnly;
+    found = readEnclosedList(text);
     if (!isOpen(found)) {
         return found;
     }

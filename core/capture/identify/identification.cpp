@@ -9,6 +9,9 @@
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
 #include "core/payloads/payload.h"
+#include "core/records/batch_crc.h"
+#include "core/records/batch_header.h"
+#include "core/records/record_trees.h"
 
 #include <algorithm>
 #include <array>
@@ -197,6 +200,43 @@ void rankPayload(std::vector<Candidate>& candidates, Candidate payload, ByteView
     }
 }
 
+// The batches with a right checksum that follow each other from `start` on. Each try spends `checkable` bytes.
+ByteView verifiedBatchesAt(ByteView bytes, std::size_t start, std::int64_t& checkable) {
+    std::size_t end = start;
+    BatchIterator batches(bytes, start);
+    for (BatchEntry entry; checkable > 0 && batches.next(entry) && entry.kind == EntryKind::Batch;) {
+        checkable -= std::ssize(entry.bytes);
+        if (const auto crc = checkCrc(entry); !crc || !crc->isGood()) {
+            break;
+        }
+        end += entry.bytes.size();
+    }
+    return bytes.subspan(start, end - start);
+}
+
+// A fragment of a message may hold whole batches.
+std::optional<Candidate> embeddedBatches(const IdentifyContext& context, const NotationReading& reading) {
+    constexpr std::int64_t kMaxChecksumBytes = 67'108'864;
+    std::int64_t checkable = kMaxChecksumBytes;
+    const ByteView bytes = reading.bytes;
+    for (std::size_t at = 1; at + BatchHeader::kSize <= bytes.size() && checkable > 0; ++at) {
+        const ByteView set =
+            bytes[at + BatchHeader::kMagicAt] == 2 ? verifiedBatchesAt(bytes, at, checkable) : ByteView();
+        if (!set.empty()) {
+            return Candidate{
+                .name = "RecordSet",
+                .framing = Framing::Records,
+                .tree = openRecordSet(copyOf(set), {BufferId::Main, 0, set.size()}, context.limits),
+                .cost = rawCost(set) / 4,
+                .isGuess = false,
+                .span = {BufferId::Main, at, set.size()},
+                .note = fmt::format("no whole message fits, but a batch with a right checksum starts at byte {}",
+                                    reading.origin + at)};
+        }
+    }
+    return std::nullopt;
+}
+
 Outcome identifyReading(const IdentifyContext& context, const NotationReading& reading,
                         const std::shared_ptr<const PayloadSettings>& payloads) {
     if (auto packet = identifyPacket(context, reading.bytes)) {
@@ -207,6 +247,10 @@ Outcome identifyReading(const IdentifyContext& context, const NotationReading& r
     const bool isNamed = outcome.notKafka || outcome.frames > 1 || (!candidates.empty() && !candidates.front().isGuess);
     if (auto payload = isNamed ? std::nullopt : payloadCandidate(context.limits, payloads, reading.bytes)) {
         rankPayload(candidates, std::move(*payload), reading.bytes);
+    }
+    const bool isUnexplained = !isNamed && !outcome.isComplete();
+    if (auto batches = isUnexplained ? embeddedBatches(context, reading) : std::nullopt) {
+        candidates.push_back(std::move(*batches));
     }
     if (!candidates.empty() && !candidates.front().note.empty()) {
         outcome.notes.push_back(candidates.front().note);
