@@ -81,6 +81,17 @@ std::string_view withoutCollector(std::string_view line) {
     return line;
 }
 
+// The message of one of Kafka's exceptions for error codes: the broker's own, or else the stock text of the code.
+std::string_view exceptionMessage(std::string_view line) {
+    constexpr std::string_view kNameEnd = "Exception: ";
+    const std::size_t end = line.find(kNameEnd, line.rfind("kafka.common.errors."));
+    if (end == std::string_view::npos) {
+        return {};
+    }
+    const std::string_view message = line.substr(end + kNameEnd.size());
+    return message.substr(0, std::min({message.find("\\n"), message.find("\",\""), message.find("\"}")}));
+}
+
 bool isStackFrame(std::string_view line) {
     line = withoutIndent(withoutCollector(line));
     return line.starts_with("at ") || line.starts_with("File \"") || line.starts_with("raise ");
@@ -181,6 +192,10 @@ void ErrorRecords::addErrors(std::string_view text, const LogEntry& place) {
             const std::string& library = match.statement->library;
             error.fill(LogField::Library, library.empty() ? libraryOfLogText(std::string(line)) : library);
             std::ranges::for_each(match.captures, [&error](const LogCapture& one) { error.fillFrom(one); });
+            if (const auto message = exceptionMessage(line);
+                match.statement->known->isProtocolError && !message.empty()) {
+                error.fillFrom({LogField::Reason, message, {}});
+            }
         }
     }
 }

@@ -63,6 +63,32 @@ std::string spelledError(const std::string& text) {
     return longest;
 }
 
+// What the broker said beyond the error code. Empty: nothing, or only the stock text, which a wording has.
+std::string statedReason(const KnownError& known, const LogEntry& error) {
+    const std::string& reason = error.text(LogField::Reason);
+    const auto isStock = [&reason](const KnownError::Wording& wording) {
+        return reason.find(wording.pattern) != std::string::npos;
+    };
+    if (!known.isProtocolError || known.mustPersist || known.isRoutine ||
+        std::ranges::any_of(known.wordings, isStock)) {
+        return {};
+    }
+    return reason.substr(0, reason.find_last_not_of(". ") + 1);
+}
+
+// The advice for a code that stands for many causes is a guess, which a stated reason replaces.
+void addStatedReason(const KnownError& known, const LogEntry& error, Occurrence& texts) {
+    const std::string reason = statedReason(known, error);
+    if (reason.empty()) {
+        return;
+    }
+    if (std::string advice = errorProperty({}, known.error, "adviceWithReason"); !advice.empty()) {
+        texts.advice = std::move(advice);
+        texts.next.clear();
+    }
+    texts.advice.insert(0, "Stated reason: " + reason + (texts.advice.empty() ? "." : ". "));
+}
+
 }  // namespace
 
 std::string valueOfError(const LogEntry& error, LogField field) {
@@ -99,17 +125,19 @@ Occurrence textsOfError(const KnownError& known, const LogEntry& error, const st
         return suggestedArgument(valueOf(name == "address" && valueOf(name).empty() ? "bootstrap" : name));
     };
     const std::string ofApi = api && known.isProtocolError ? errorProperty(api->name, known.error, "advice") : "";
-    return {.evidence = {},
-            .detail = filledTemplate(known.meaning, valueOf),
-            .isInferred = error.isInferred && error.statement != &unrecognizedStatement(),
-            .advice = filledTemplate(ofApi.empty() ? known.advice : ofApi, valueOf),
-            .blockingRecord = known.isOfRecord ? recordOfError(error) : std::nullopt,
-            .next = filledTemplate(known.next, argumentOf),
-            .values = {.error = known.error,
-                       .broker = known.isOfAddress ? error.number(LogField::Broker) : -1,
-                       .known = &known,
-                       .process = error.clock,
-                       .library = error.text(LogField::Library)}};
+    Occurrence texts{.evidence = {},
+                     .detail = filledTemplate(known.meaning, valueOf),
+                     .isInferred = error.isInferred && error.statement != &unrecognizedStatement(),
+                     .advice = filledTemplate(ofApi.empty() ? known.advice : ofApi, valueOf),
+                     .blockingRecord = known.isOfRecord ? recordOfError(error) : std::nullopt,
+                     .next = filledTemplate(known.next, argumentOf),
+                     .values = {.error = known.error,
+                                .broker = known.isOfAddress ? error.number(LogField::Broker) : -1,
+                                .known = &known,
+                                .process = error.clock,
+                                .library = error.text(LogField::Library)}};
+    addStatedReason(known, error, texts);
+    return texts;
 }
 
 }  // namespace brokerscope
