@@ -1,9 +1,9 @@
 #include "core/capture/exchange_fields.h"
 
 #include "core/capture/exchange_columns.h"
+#include "core/capture/identify/exchange_cause.h"
 #include "core/capture/wire_size.h"
 #include "core/exchange/brokers/node_values.h"
-#include "core/exchange/summary/exchange_info.h"
 #include "core/exchange/summary/message_entities.h"
 #include "core/exchange/summary/rebuilt_exchange.h"
 #include "core/schema/definitions/api_keys.h"
@@ -221,7 +221,7 @@ void ExchangeFields::visitColumn(std::size_t column, const FieldVisitor& visit) 
         return;
     }
     if (std::string_view(row.name) == "info") {
-        visitText(visit, exchangeInfo(m_registry, m_captured.exchange, m_schemas, m_limits));
+        visitText(visit, infoWithCause(m_registry, m_captured.exchange, m_schemas, m_limits).text);
         return;
     }
     if (row.name == kClientId && isRebuilt(m_captured.exchange)) {

@@ -1,5 +1,7 @@
 #include "core/proxy/proxy_machine.h"
 
+#include "core/codec/decoder.h"
+#include "core/codec/frame_size.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/connection/no_response.h"
 #include "core/exchange/frame_facts.h"
@@ -45,6 +47,31 @@ ByteBuffer joined(const ByteBuffer& first, ByteView second) {
     return bytes;
 }
 
+// A size that is too small leaves the last bytes of a message behind its frame. Where they complete it, the exchange
+// shows the frame with them. They are `partial` and `rest`.
+FrameBytes withItsRest(const SchemaRegistry& registry, const Exchange& exchange, bool isRequest, ByteView partial,
+                       ByteView rest) {
+    constexpr std::size_t kMaxUncountedBytes = 128;  // such as those of a header
+    const FrameBytes& frame = isRequest ? exchange.request : exchange.response;
+    if (partial.empty() || partial.size() + rest.size() > kMaxUncountedBytes || !exchange.apiKey) {
+        return frame;
+    }
+    const auto decodes = [&](const FrameBytes& bytes) {
+        return !(isRequest ? decodeRequestFrame(registry, bytes)
+                           : decodeResponseFrame(registry, *exchange.apiKey, exchange.apiVersion.value_or(0), bytes))
+                    ->hasErrors();
+    };
+    if (decodes(frame)) {
+        return frame;
+    }
+    ByteBuffer whole = joined(joined(*frame, partial), rest);
+    ByteBuffer resized = whole;
+    fitFrameSize(resized);
+    return decodes(std::make_shared<const ByteBuffer>(std::move(resized)))
+               ? std::make_shared<const ByteBuffer>(std::move(whole))
+               : frame;
+}
+
 }  // namespace
 
 ProxyMachine::ProxyMachine(ProxyPolicy& policy, ProxyRoute route, std::function<void(Exchange)> publish)
@@ -83,8 +110,16 @@ void ProxyMachine::fromClient(ByteView bytes, StreamTime now) {
         takeUnframedRequest({bytes.begin(), bytes.end()}, std::nullopt, now);
         return;
     }
-    while (auto frame = m_requests.next(bytes, now)) {
-        takeRequest(std::move(frame->bytes), now);
+    FrameBytes last;
+    while (const auto frame = m_requests.next(bytes, now)) {
+        last = frame->bytes;
+        takeRequest(last, now);
+    }
+    if (last != nullptr && !m_pending.empty() && m_pending.back()->exchange.request == last) {
+        Exchange& exchange = m_pending.back()->exchange;
+        exchange.request = withItsRest(m_policy.registry(), exchange, true, m_requests.partial(), bytes);
+        m_pendingBytes += exchange.request->size() - last->size();
+        m_pending.back()->isExtended = exchange.request != last && m_pending.back()->forwarded == last;
     }
     if (std::optional<Error> cause = m_requests.error()) {
         // The splitter words it for a broker's port.
@@ -99,8 +134,51 @@ void ProxyMachine::fromClient(ByteView bytes, StreamTime now) {
 void ProxyMachine::clientClosed(StreamTime now) {
     m_hasClientClosed = true;
     if (!m_requests.error() && !m_requests.partial().empty()) {
+        publishUnfinishedRequest(now);
         takeUnframedRequest(m_requests.partial(), std::nullopt, now);
     }
+}
+
+// With a size that is too large, both sides wait until the client gives up.
+void ProxyMachine::publishUnfinishedRequest(StreamTime now) {
+    const ByteBuffer& bytes = m_requests.partial();
+    const FrameFacts facts = frameFacts(bytes);
+    if (!facts.sizePrefix || m_hasOpenHandshake || m_sasl.tokensFlow() || m_sasl.takesStrayToken(bytes)) {
+        return;
+    }
+    Exchange exchange = newEntry(now)->exchange;
+    exchange.times.sentNs = now.steadyNs;
+    exchange.request = std::make_shared<const ByteBuffer>(bytes);
+    // Other bytes may lack the size, and then these are not key and version.
+    if (facts.sizePrefix == std::ssize(bytes)) {
+        exchange.apiKey = facts.apiKey;
+        exchange.apiVersion = facts.apiVersion;
+        exchange.correlationId = facts.correlationId;
+    }
+    const std::string whole = std::to_string(std::int64_t{*facts.sizePrefix} + std::int64_t{kFrameSizeBytes});
+    exchange.notes.push_back({Severity::Warning,
+                              MessageId::RequestIncomplete,
+                              {std::to_string(bytes.size()), whole, "the client sent no more"},
+                              {},
+                              {}});
+    exchange.failure = {{MessageId::ProxyNoResponse, {"the client closed the connection"}, std::nullopt, {}},
+                        std::nullopt};
+    m_publish(std::move(exchange));
+}
+
+void ProxyMachine::keepStrayBytes(ByteView bytes) {
+    constexpr std::size_t kMaxStrayBytes = 1'048'576;
+    const ByteView kept = bytes.first(std::min(bytes.size(), kMaxStrayBytes - m_strayBytes.size()));
+    m_strayBytes.insert(m_strayBytes.end(), kept.begin(), kept.end());
+}
+
+// What came instead of its response shows the broker's mistake: a wrong size or correlation ID.
+void ProxyMachine::attachStrayBytes(Entry& entry, const std::string& reason) {
+    if (m_strayBytes.empty() || !entry.isWritten || entry.isComplete || !entry.exchange.apiKey) {
+        return;
+    }
+    entry.received = entry.exchange.response = std::make_shared<const ByteBuffer>(std::exchange(m_strayBytes, {}));
+    entry.exchange.failure = {{MessageId::ProxyNoResponse, {reason}, std::nullopt, {}}, std::nullopt};
 }
 
 // A raw SASL token that does not wait for the response to its handshake is a secret all the same.
@@ -261,15 +339,28 @@ FrameBytes ProxyMachine::takeForBroker(StreamTime now) {
 
 void ProxyMachine::fromBroker(ByteView bytes, StreamTime now) {
     if (m_responses.error()) {
+        keepStrayBytes(bytes);
         takeUnpairedResponse(std::make_shared<const ByteBuffer>(bytes.begin(), bytes.end()), now);
         return;
     }
+    FrameBytes last;
     while (const auto frame = m_responses.next(bytes, now)) {
+        last = frame->bytes;
         takeResponse(*frame);
+    }
+    if (last != nullptr && !m_responses.partial().empty()) {
+        const auto hasLast = [&last](const SharedEntry& entry) { return entry->exchange.response == last; };
+        if (const auto entry = std::ranges::find_if(m_pending, hasLast); entry != m_pending.end()) {
+            Exchange& exchange = (*entry)->exchange;
+            exchange.response = withItsRest(m_policy.registry(), exchange, false, m_responses.partial(), bytes);
+            (*entry)->isExtended = exchange.response != last && (*entry)->forwarded == exchange.request;
+        }
     }
     if (const auto& error = m_responses.error()) {
         m_policy.options().notify(fmt::format("the data of {} is passed on unread, with its addresses: {}",
                                               m_route.broker.toString(), error->text()));
+        keepStrayBytes(m_responses.partial());
+        keepStrayBytes(bytes);
         takeUnpairedResponse(std::make_shared<const ByteBuffer>(joined(m_responses.partial(), bytes)), now);
     }
 }
@@ -290,11 +381,13 @@ void ProxyMachine::takeResponse(const TimedFrame& frame) {
                (isToken ? entry->exchange.saslMechanism.has_value() : id && entry->exchange.correlationId == id);
     });
     if (found == m_pending.end()) {
+        keepStrayBytes(*frame.bytes);
         Exchange& exchange = takeUnpairedResponse(frame.bytes, frame.last).exchange;
         exchange.response = frame.bytes;
         exchange.saslMechanism = isToken ? std::optional(m_sasl.mechanism()) : std::nullopt;
         return;
     }
+    m_strayBytes.clear();
     // Brokers respond in order, so the requests before it get no response.
     std::for_each(m_pending.begin(), found + 1, [](const SharedEntry& entry) { entry->isComplete = true; });
     Entry& entry = **found;
@@ -411,8 +504,14 @@ void ProxyMachine::end(const std::string& reason) {
             finish(*entry, reason);
         }
     }
+    // A response that was merely interrupted is no mistake, but one whose size counts itself never ends.
+    const ByteBuffer& partial = m_responses.partial();
+    if (!m_responses.error() && (!m_strayBytes.empty() || frameFacts(partial).sizePrefix == std::ssize(partial))) {
+        keepStrayBytes(partial);
+    }
     for (const SharedEntry& entry : std::exchange(m_pending, {})) {
         entry->exchange.response = nullptr;
+        attachStrayBytes(*entry, reason);
         finish(*entry, reason);
     }
     m_queuedBytes = m_pendingBytes = m_receivedBytes = 0;
@@ -424,7 +523,8 @@ void ProxyMachine::finish(Entry& entry, const std::string& whyNoResponse) {
         return;
     }
     std::optional<Exchange> brokerSide;
-    if (entry.isWritten && (entry.forwarded != exchange.request || entry.received != exchange.response)) {
+    if (entry.isWritten && !entry.isExtended &&
+        (entry.forwarded != exchange.request || entry.received != exchange.response)) {
         brokerSide = exchange;
         brokerSide->request = entry.forwarded;
         brokerSide->response = entry.received;
@@ -454,7 +554,7 @@ void summarizeProxied(ExchangeSummarizer& summarizer, Exchange& exchange) {
     if (exchange.request != nullptr && !exchange.saslMechanism) {
         summarizer.request(exchange);
     }
-    if (exchange.response != nullptr && exchange.apiKey) {
+    if (exchange.response != nullptr && exchange.apiKey && !exchange.failure) {
         summarizer.answer(exchange);
     }
 }

@@ -71,11 +71,15 @@ private:
         ExchangeTimes brokerTimes;  // without the proxy's delays and pauses
         bool isWritten = false;
         bool isComplete = false;  // nothing more comes from the broker
+        bool isExtended = false;  // the exchange has bytes that a wrong size left out, and nothing was altered
     };
     using SharedEntry = std::shared_ptr<Entry>;
 
     SharedEntry newEntry(StreamTime now) const;
     bool isEarlyToken(ByteView frame) const;
+    void publishUnfinishedRequest(StreamTime now);
+    void keepStrayBytes(ByteView bytes);
+    void attachStrayBytes(Entry& entry, const std::string& reason);
     void takeRequest(FrameBytes frame, StreamTime now);
     void takeUnframedRequest(ByteBuffer bytes, const std::optional<Error>& cause, StreamTime now);
     void enqueue(const SharedEntry& entry);
@@ -105,6 +109,7 @@ private:
     std::uint64_t m_queuedBytes = 0;    // of the requests in m_toBroker
     std::uint64_t m_pendingBytes = 0;   // of the requests in m_pending
     std::uint64_t m_receivedBytes = 0;  // of the broker's responses in m_pending
+    ByteBuffer m_strayBytes;            // from the broker since its last response that matched a request
     bool m_hasOpenHandshake = false;    // of version 0, without a response yet
     bool m_hasClientClosed = false;
     bool m_dropsRequests = false;

@@ -9,7 +9,7 @@
 namespace brokerscope {
 
 EncodingRepairs exchangeRepairs(const SchemaRegistry& registry, const Exchange& exchange) {
-    if (!exchange.apiKey || exchange.saslMechanism) {
+    if ((!exchange.apiKey && exchange.request == nullptr) || exchange.saslMechanism) {
         return {};
     }
     const auto request = requestTree(registry, exchange, {}, {});

@@ -13,7 +13,7 @@ core/storage/files core/storage/layouts core/storage/state core/storage/consumer
 core/security core/security/tls
 core/exchange/brokers core/exchange/document core/exchange core/exchange/connection core/exchange/summary core/exchange/recording
     core/exchange/comparison
-core/capture/packets core/capture/streams core/capture/log_lines core/capture core/capture/identify
+core/capture/packets core/capture/streams core/capture/log_lines core/capture/identify core/capture
 core/groups/events core/groups/sources core/groups/timeline core/groups/folding core/groups core/groups/offsets core/groups/lag
     core/groups/causes core/groups/assignors
 core/investigation/findings core/investigation/delivery core/investigation/detectors core/investigation/text_logs

@@ -29,8 +29,9 @@ FINDING_CODES = ",".join(code for file in sorted(HERE.glob("*/finding_codes.txt"
 # Wrong results of a release, with their right values (docs/development/upgrading.md).
 CORRECTED = {
     "decode-repair[1]": '{"hex":"0000001300000007000002001200000004000000000000","hint":{"kind":"missingPlusOne","offset":10,'
-    '"path":"apiKeys","message":"apiKeys: the count at byte 10 is 1, but a compact array stores the count plus one '
+    '"path":"apiKeys","message":"apiKeys: a compact count is the count plus one. Byte 10 is 01, and should be 02 '
     '(verified to the end of the message)"}}',
+    "recording[7].info": "Malformed request: header: needs 8 bytes, 4 left · the broker closed the connection",
     "findings-lag[1].firstTime": "2027-01-01T02:02:58.403Z",
     "findings-lag[1].next": "bscope -b BROKER fetch entries:0 --from 5 --max 1",
     "findings-min-isr[2].firstTime": "2026-12-31T23:40:22.535Z",

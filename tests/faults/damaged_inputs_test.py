@@ -114,7 +114,7 @@ class Hints(unittest.TestCase):
         path = Path(self.enterContext(tempfile.TemporaryDirectory())) / "body.bin"
         decode = ("decode", "MetadataResponse", "--version", 12, "--file", path, "--repair")
         path.write_bytes(metadata_without_tags(2000))
-        self.assertIn("tagged fields are missing", bscope(*decode).stderr)
+        self.assertIn("ends with tagged fields", bscope(*decode).stderr)
         path.write_bytes(b"\xff" * (2**24 + 1))
         self.assertIn("no search for a mistake was made", bscope(*decode).stderr)
 

@@ -120,7 +120,7 @@ class Live(unittest.TestCase):
                 self.assertIn("missingTags", kinds(bscope(*arguments, "--format", "json")))
                 text = bscope(*arguments)
                 self.assertRegex(text.stdout + text.stderr, r"(?m)^ *hint: .*tagged fields")
-        self.assertRegex(bscope("findings", recording).stdout, "ApiVersions.*tagged fields")
+        self.assertRegex(bscope("findings", recording).stdout, "tagged fields.*ApiVersions")
         server.last_tags = b"\0"
         self.assertEqual(bscope(*broker, "proxy", "--listen", 0, "--", *client).returncode, 0)
 

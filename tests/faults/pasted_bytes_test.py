@@ -120,11 +120,11 @@ class Hints(unittest.TestCase):
             (
                 ("ApiVersionsResponse", "--frame", "--version", 4),
                 text("tag-buffer-missing.hex"),
-                "tagged fields of ApiVersionsResponse are missing",
+                "the body ends with tagged fields",
             ),
             (("ApiVersionsResponse", "--version", 3), text("apiversions-fallback-body.hex"), "v0 fallback"),
             (("OffsetCommitValue", "--version", 4), text("version-prefix-offset-value.hex"), "its int16 version"),
-            (("HeartbeatResponse", "--frame", "--version", 4), "0000000b 00000001 00000000 001b 00", "insert 00 at byte 8"),
+            (("HeartbeatResponse", "--frame", "--version", 4), "0000000b 00000001 00000000 001b 00", "Insert 00 at byte 8"),
             (("--frame",), text("tls-alert.hex"), "TLS alert"),
         ):
             with self.subTest(hint):

@@ -1,6 +1,7 @@
 // Any text or file: read in every notation, identified, and given hints as a failed decode.
 #include "core/base/notation/read_notation.h"
 #include "core/capture/identify/decode_hints.h"
+#include "core/capture/identify/exchange_cause.h"
 #include "core/capture/identify/hints.h"
 #include "core/capture/identify/identification.h"
 #include "core/codec/decoder.h"
@@ -24,6 +25,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
                 repair.span.end() > candidate.tree->bytes->size()) {
                 std::abort();
             }
+        }
+        if (const auto fault = firstFault(candidate.tree); fault && faultText(*fault, *candidate.tree).empty()) {
+            std::abort();
         }
         if (candidate.span.end() > found.readings.at(candidate.reading).bytes.size() ||
             found.describe(candidate).empty()) {

@@ -119,7 +119,7 @@ class Samples(PayloadTest):
         for name, expected in {
             "version-range.hex": "Identified: ProduceResponse v0 ",
             "short-subscription.txt": "states v1 and has the layout of v0\nIdentified: ConsumerProtocolSubscription",
-            "apiversions-header-v1.hex": "hint: this header has no tagged fields: remove the 00 at byte 8",
+            "apiversions-header-v1.hex": "hint: header v0 has no tagged fields. Remove byte 8",
             "cut-message-set.txt": "Offset: 70411",
             "cut-assignment.txt": "Identified: ConsumerProtocolAssignment",
             "size-in-error.txt": "Not Kafka: a TLS",

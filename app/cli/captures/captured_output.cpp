@@ -3,8 +3,8 @@
 #include "app/cli/support/data_fault.h"
 #include "core/base/strings/control_characters.h"
 #include "core/base/strings/utc_time.h"
+#include "core/capture/identify/exchange_cause.h"
 #include "core/capture/streams/frame_stream.h"
-#include "core/exchange/summary/exchange_info.h"
 #include "core/exchange/summary/rebuilt_exchange.h"
 #include "core/schema/overlays.h"
 #include "core/schema/overlays/field_meaning.h"
@@ -47,7 +47,7 @@ bool printMessage(const CapturedMessages& messages, GroupFacts& groups, RecordSe
     return isGood;
 }
 
-void printHeading(const CapturedMessages& messages, bool hasInfo) {
+void printHeading(const CapturedMessages& messages, const std::string& info) {
     const CapturedExchange& captured = messages.captured();
     const CommandContext& context = messages.context();
     const Exchange& exchange = captured.exchange;
@@ -58,8 +58,6 @@ void printHeading(const CapturedMessages& messages, bool hasInfo) {
     if (hasRequest(exchange) && hasResponse(exchange) && totalMs >= 0) {
         line += fmt::format(", {:.3f} ms", totalMs);
     }
-    const std::string info =
-        hasInfo ? exchangeInfoOfTrees(context.registry(), exchange, messages.request(), messages.response()) : "";
     context.line(info.empty() ? line : line + "  " + escapedControls(info, LineBreaks::Escaped));
 }
 
@@ -140,9 +138,11 @@ std::string captureRemarkLine(const CaptureDiagnostic& remark) {
 }
 
 bool printCaptured(const CapturedMessages& messages) {
-    printHeading(messages, true);
-    printOutcome(messages.context(), messages.captured().exchange, "  ");
-    const ExchangeRemarks within = remarksWithin(readingOf(messages.context()), messages.shown());
+    const CommandContext& context = messages.context();
+    const ExchangeRemarks within = remarksWithin(readingOf(context), messages.shown());
+    const ExchangeTreesToRead trees{messages.request(), messages.response(), !within.isWithinGood};
+    printHeading(messages, infoWithCause(context.registry(), messages.captured().exchange, trees, context.limits).text);
+    printOutcome(context, messages.captured().exchange, "  ");
     for (const Diagnostic& remark : within.remarks) {
         if (remark.severity == Severity::Error) {
             messages.context().line("  ! " + diagnosticLine(remark));
@@ -156,7 +156,7 @@ bool printCaptured(const CapturedMessages& messages) {
 }
 
 bool printCaptured(const CapturedMessages& messages, GroupFacts& groups, RecordSetOutput& sets) {
-    printHeading(messages, false);  // all its fields follow
+    printHeading(messages, {});  // all its fields follow
     const bool isRequestGood = printMessage(messages, groups, sets, messages.request());
     const bool isResponseGood = printMessage(messages, groups, sets, messages.response(), messages.request());
     printOutcome(messages.context(), messages.captured().exchange, "  ",

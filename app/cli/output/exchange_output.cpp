@@ -1,4 +1,5 @@
 #include "app/cli/output/exchange_output.h"
+#include "core/capture/identify/exchange_cause.h"
 #include "core/text/hint_text.h"
 
 #include "app/cli/output/record_set_output.h"
@@ -9,7 +10,6 @@
 #include "core/base/strings/control_characters.h"
 #include "core/capture/wire_size.h"
 #include "core/exchange/brokers/node_values.h"
-#include "core/exchange/summary/exchange_info.h"
 #include "core/text/decode_answer.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/exchanges/cell_text.h"
@@ -236,7 +236,8 @@ bool printExchange(const CommandContext& context, const SendResult& sent, const 
     if (!sent.routing.empty()) {
         context.line(escapedControls(sent.routing, LineBreaks::Escaped));
     }
-    if (const std::string info = exchangeInfoOfTrees(context.registry(), exchange, sent.request, sent.response);
+    if (const std::string info =
+            infoWithCause(context.registry(), exchange, {sent.request, sent.response}, context.limits).text;
         !info.empty()) {
         context.line(escapedControls(info, LineBreaks::Escaped));
     }

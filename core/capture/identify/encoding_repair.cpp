@@ -1,10 +1,13 @@
 #include "core/capture/identify/encoding_repair.h"
 
 #include "core/capture/identify/batch_repair.h"
+#include "core/capture/identify/frame_repair.h"
 #include "core/capture/identify/mistake_walk.h"
 #include "core/capture/identify/plausibility.h"
+#include "core/capture/identify/repair_text.h"
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
+#include "core/exchange/document/batch_checker.h"
 #include "core/exchange/document/record_sets.h"
 #include "core/records/record_trees.h"
 #include <algorithm>
@@ -19,7 +22,9 @@ constexpr std::uint64_t kMaxRepairSteps = 5'000'000;
 constexpr std::size_t kMaxConfirmedBytes = 67'108'864;
 constexpr std::size_t kMaxConfirmations = 200;
 constexpr std::size_t kMaxListedRepairs = 3;
-constexpr double kMaxRepairBehindBest = 10;  // bits
+constexpr std::uint32_t kMaxUncountedElements = 100;
+constexpr std::uint64_t kMaxPairSteps = 500'000;
+constexpr std::size_t kMaxPairBytes = 4'096;
 constexpr double kFurtherPlaceCost = 1;
 constexpr std::uint64_t kMaxSurplusBytes = 8;
 constexpr double kSurplusCost = 3;
@@ -40,7 +45,48 @@ double mistakeCost(const Mistake& mistake, const ByteSplice& first, int version)
         const int distance = std::max(versions.min - version, version - versions.max);
         return 4 * std::clamp(distance, 1, 4) - 2;
     }
-    return 0;
+    constexpr double kRareMistakeCost = 6;
+    const bool isFrequent = mistake.kind <= Mistake::Kind::CompactLength ||
+                            mistake.kind == Mistake::Kind::MissingTags || mistake.kind == Mistake::Kind::ExtraTags;
+    return isFrequent ? 0 : kRareMistakeCost;
+}
+
+// A mistake to try, and what its reach adds to its cost.
+struct MistakeToTry {
+    Mistake mistake;
+    double cost = 0;
+};
+
+// The candidates that an encoder would repeat: in every element, and in a function that many fields share. Such a
+// mistake shows first at the first of those fields.
+std::vector<MistakeToTry> repeatedMistakes(const std::vector<Mistake>& candidates) {
+    std::vector<MistakeToTry> repeated;
+    std::set<std::tuple<Mistake::Kind, const void*, std::uint32_t>> parts;
+    std::set<std::tuple<Mistake::Kind, bool, Mistake::Reach, bool, FieldType>> helpers;
+    for (Mistake mistake : candidates) {
+        mistake.reach = Mistake::Reach::EveryElement;
+        if (parts.emplace(mistake.kind, mistake.part, mistake.width).second) {
+            repeated.push_back({mistake});
+        }
+        const auto addFirst = [&](Mistake::Reach reach, bool isArray, FieldType type) {
+            mistake.reach = reach;
+            if (helpers.emplace(mistake.kind, mistake.isInHeader, reach, isArray, type).second) {
+                repeated.push_back({mistake, kFurtherPlaceCost});
+            }
+        };
+        if (mistake.kind <= Mistake::Kind::ExtraTags) {
+            addFirst(Mistake::Reach::Everywhere, false, {});
+        }
+        if (mistake.kind < Mistake::Kind::MissingTags) {
+            const auto* field = static_cast<const FieldSpec*>(mistake.part);
+            addFirst(Mistake::Reach::EveryArray, field->isArray, {});
+            addFirst(Mistake::Reach::EveryOfType, field->isArray, field->type);
+            if (mistake.kind == Mistake::Kind::ClassicLength && !field->isArray) {
+                addFirst(Mistake::Reach::EveryNotNull, false, field->type);
+            }
+        }
+    }
+    return repeated;
 }
 
 class RepairSearch {
@@ -66,18 +112,25 @@ public:
         }
     }
 
-    RepairResult run() {
+    RepairResult run(bool wantsPairs) {
         if (m_layouts.back() == nullptr || m_layouts.back()->unknownBody || m_start > m_tree->bytes->size()) {
             return {};
         }
         const std::string& name = m_layouts.back()->spec->name;
         m_isRecordSet = name == "RecordSet" || name == "RecordBatch";
-        m_isRecordSet || decodes(*m_tree) ? repairRecords() : repairFields();
+        if (wantsPairs) {
+            repairPairs();
+        } else if (m_isRecordSet || decodes(*m_tree)) {
+            repairSets();
+        } else {
+            repairFields();
+        }
         std::ranges::stable_sort(m_found, {}, &EncodingRepair::cost);
         EncodingRepairs best;
         for (EncodingRepair& repair : m_found) {
-            const auto isSame = [&repair](const EncodingRepair& one) {
-                return one.kind == repair.kind && one.path == repair.path;
+            const auto isSame = [&](const EncodingRepair& one) {
+                // Of a pair, `kind` and `path` describe only the first mistake.
+                return wantsPairs ? one.summary == repair.summary : one.kind == repair.kind && one.path == repair.path;
             };
             if (best.empty() ||
                 (best.size() < kMaxListedRepairs && repair.cost <= best.front().cost + kMaxRepairBehindBest &&
@@ -100,13 +153,7 @@ private:
             if (following - size == static_cast<std::int64_t>(m_tree->unread)) {
                 removeSurplus();
             }
-            const bool countsItself = size == std::ssize(bytes);
-            confirm({countsItself ? "sizeCountsItself" : "wrongSize",
-                     {BufferId::Main, 0, kFrameSizeBytes},
-                     "size",
-                     fmt::format("the size at byte 0 is {}{}, but must count the {} bytes after it", size,
-                                 countsItself ? ", which includes itself" : "", following)},
-                    {});
+            repairSize(size, following);
             return;
         }
         // A valid message that a limit has cut needs no repair.
@@ -116,19 +163,70 @@ private:
         }
         removeSurplus();
         const std::vector<Mistake> candidates = walk.candidates();
-        std::set<std::tuple<Mistake::Kind, const void*, std::uint32_t>> seen;
-        for (Mistake mistake : candidates) {
-            mistake.reach = Mistake::Reach::EveryElement;
-            if (seen.emplace(mistake.kind, mistake.part, mistake.width).second) {
-                attempt(walk, mistake, 0);
-            }
-            if (mistake.kind <= Mistake::Kind::ExtraTags) {
-                attemptInHelper(walk, mistake);
-            }
+        for (const MistakeToTry& one : repeatedMistakes(candidates)) {
+            attempt(walk, one.mistake, one.cost);
         }
         std::for_each(candidates.rbegin(), candidates.rend(),
                       [&](const Mistake& one) { attempt(walk, one, kFurtherPlaceCost); });
         m_steps += walk.steps();
+    }
+
+    void repairSize(std::int64_t size, std::int64_t following) {
+        const ByteSplice right{0, kFrameSizeBytes, fixedBytes(following, kFrameSizeBytes)};
+        EncodingRepair repair{.kind = "wrongSize",
+                              .span = {BufferId::Main, 0, kFrameSizeBytes},
+                              .path = "size",
+                              .message = fmt::format("the size counts the {} bytes after it, and not itself. {}",
+                                                     following, correctionText(*m_tree->bytes, right)),
+                              .summary = fmt::format("the size is {}, but {} bytes follow it", size, following)};
+        if (size == std::ssize(*m_tree->bytes)) {
+            repair.kind = "sizeCountsItself";
+            repair.summary = "the size counts its own 4 bytes";
+        } else if (std::equal(right.bytes.rbegin(), right.bytes.rend(), m_tree->bytes->begin())) {
+            repair = littleEndianSize(*m_tree->bytes);
+        }
+        confirm(std::move(repair), {});
+    }
+
+    // Two free choices fit much by accident. One must be a mistake of framing, and the values must be plausible.
+    void repairPairs() {
+        const ByteView bytes = *m_tree->bytes;
+        if (!m_hasSize || readInteger(FieldType::Int32, bytes.data()) != std::ssize(bytes.subspan(m_start))) {
+            return;
+        }
+        MistakeWalk walk(bytes, m_start, m_layouts);
+        for (const MistakeToTry& first : repeatedMistakes(walk.candidates())) {
+            if (first.mistake.kind > Mistake::Kind::WrongWidth || walk.steps() >= kMaxPairSteps) {
+                continue;
+            }
+            std::vector<Mistake> later = walk.candidates(first.mistake);
+            const Mistake::Kind last =
+                first.mistake.kind <= Mistake::Kind::ExtraTags ? Mistake::Kind::WrongWidth : Mistake::Kind::ExtraTags;
+            std::erase_if(later,
+                          [&](const Mistake& one) { return one.kind > last || one.offset < first.mistake.offset; });
+            m_steps += later.size();
+            for (const MistakeToTry& second : repeatedMistakes(later)) {
+                attemptPair(walk, first, second);
+            }
+        }
+        std::erase_if(m_found, [&](const EncodingRepair& one) { return one.cost > rawCost(bytes); });
+        m_isExhaustive = walk.steps() < kMaxPairSteps && m_confirmed.size() < kMaxConfirmations;
+        m_steps += walk.steps();
+    }
+
+    void attemptPair(MistakeWalk& walk, const MistakeToTry& first, const MistakeToTry& second) {
+        if (m_confirmed.size() >= kMaxConfirmations || !walk.fits(first.mistake, second.mistake)) {
+            return;
+        }
+        m_confirmed.emplace(Mistake::Kind::None, nullptr, m_confirmed.size(), 0);
+        EncodingRepair repair = walk.describe(0);
+        const EncodingRepair other = walk.describe(1);
+        repair.message += ". Also, " + other.message;
+        repair.summary += ", and " + other.summary;
+        const int version = m_layouts.back()->version;
+        repair.cost = first.cost + mistakeCost(first.mistake, walk.firstSplice(0), version) + second.cost +
+                      mistakeCost(second.mistake, walk.firstSplice(1), version);
+        confirm(std::move(repair), walk.splices());
     }
 
     void removeSurplus() {
@@ -143,35 +241,28 @@ private:
                  .span = {BufferId::Main, end, count},
                  .message = fmt::format("the message ends at byte {}, with {} {} too many after it", end, count,
                                         count == 1 ? "byte" : "bytes"),
-                 .cost = kSurplusCost + droppedCost(ByteView(*m_tree->bytes).subspan(end))},
+                 .cost = kSurplusCost + droppedCost(ByteView(*m_tree->bytes).subspan(end)),
+                 .summary =
+                     fmt::format("{} {} the end of the message", count, count == 1 ? "byte follows" : "bytes follow")},
                 {&surplus, 1});
     }
 
-    // A mistake in a function that many fields share shows first at the first of those fields.
-    void attemptInHelper(MistakeWalk& walk, Mistake mistake) {
-        const auto* field =
-            mistake.kind <= Mistake::Kind::CompactLength ? static_cast<const FieldSpec*>(mistake.part) : nullptr;
-        const auto attemptFirst = [&](Mistake::Reach reach, bool isArray, FieldType type) {
-            mistake.reach = reach;
-            if (m_helpers.emplace(mistake.kind, mistake.isInHeader, reach, isArray, type).second) {
-                attempt(walk, mistake, kFurtherPlaceCost);
-            }
-        };
-        attemptFirst(Mistake::Reach::Everywhere, false, {});
-        if (field != nullptr) {
-            attemptFirst(Mistake::Reach::EveryArray, field->isArray, {});
-            attemptFirst(Mistake::Reach::EveryOfType, field->isArray, field->type);
+    void attempt(MistakeWalk& walk, Mistake mistake, double cost) {
+        while (attemptOnce(walk, mistake, cost) && mistake.kind == Mistake::Kind::CountOmitted &&
+               walk.hasReadUncountedElements() && mistake.elements < kMaxUncountedElements) {
+            ++mistake.elements;
         }
     }
 
-    void attempt(MistakeWalk& walk, const Mistake& mistake, double cost) {
+    // False: a limit is reached.
+    bool attemptOnce(MistakeWalk& walk, const Mistake& mistake, double cost) {
         const bool isWithinLimits =
             walk.steps() < kMaxRepairSteps &&
             m_confirmed.size() < std::min(kMaxConfirmations, kMaxConfirmedBytes / (m_tree->bytes->size() + 1));
         m_isExhaustive = m_isExhaustive && isWithinLimits;
         if (isWithinLimits && walk.fits(mistake) && !walk.splices().empty() &&
             m_confirmed.emplace(mistake.kind, mistake.part, mistake.offset, walk.splices().size()).second) {
-            EncodingRepair repair = walk.describe();
+            EncodingRepair repair = walk.describe(0);
             repair.cost = cost + mistakeCost(mistake, walk.splices().front(), m_layouts.back()->version);
             for (const ByteSplice& splice : walk.splices()) {
                 if (mistake.kind == Mistake::Kind::OtherVersionField) {
@@ -180,6 +271,7 @@ private:
             }
             confirm(std::move(repair), walk.splices());
         }
+        return isWithinLimits;
     }
 
     // Dropping bytes must not be cheaper than explaining them.
@@ -188,12 +280,18 @@ private:
                        std::ranges::count_if(bytes, [](std::uint8_t byte) { return byte > 1 && byte != 0xff; }));
     }
 
-    void repairRecords() {
+    void repairSets() {
         std::optional<EncodingRepair> first;
         std::vector<ByteSplice> splices;
         const auto repairSet = [&](ByteView set, const NodeRef& field) {
             const auto offset = static_cast<std::size_t>(set.data() - m_tree->bytes->data());
-            auto repaired = repairBatches(set, offset);
+            auto repaired = repairBatches(set, offset, produceVersionOf(*m_tree));
+            m_steps += set.size();
+            if (repaired && repaired->bytes.empty()) {
+                repaired->first.path.insert(0, field.isValid() ? field.path() + '.' : "");
+                m_found.push_back(std::move(repaired->first));
+                return;
+            }
             if (repaired && field.isValid()) {
                 repaired->first.path.insert(0, field.path() + '.');
                 splices.push_back({field.prefixSpan().offset, field.prefixSpan().length,
@@ -211,7 +309,6 @@ private:
                              [&](const NodeRef& field, const NodeRef&) { repairSet(field.content(), field); });
         }
         if (first) {
-            first->message.insert(0, first->path + ": ");
             confirm(std::move(*first), splices);
         }
     }
@@ -230,6 +327,7 @@ private:
             fitFrameSize(bytes);
         }
         m_steps += bytes.size() / kDecodedBytesPerStep;
+        repair.addedBytes = std::ssize(bytes) - std::ssize(*m_tree->bytes);
         repair.repaired = decode(std::make_shared<const ByteBuffer>(std::move(bytes)));
         if (decodes(*repair.repaired)) {
             repair.cost += m_isRecordSet ? 0 : treeCost(m_registry, repair.repaired);
@@ -261,7 +359,6 @@ private:
     bool m_isExhaustive = true;
     std::uint64_t m_steps = 0;
     std::set<std::tuple<Mistake::Kind, const void*, std::size_t, std::size_t>> m_confirmed;
-    std::set<std::tuple<Mistake::Kind, bool, Mistake::Reach, bool, FieldType>> m_helpers;
     EncodingRepairs m_found;
 };
 
@@ -279,7 +376,15 @@ RepairResult searchRepairs(const SchemaRegistry& registry, const std::shared_ptr
     if (tree->bytes->size() > kMaxRepairedBytes) {
         return {.isExhaustive = false};
     }
-    return RepairSearch(registry, tree, std::move(body)).run();
+    return RepairSearch(registry, tree, std::move(body)).run(false);
+}
+
+RepairResult searchRepairPairs(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& tree,
+                               std::shared_ptr<const MessageLayout> body) {
+    if (tree->nodes.empty() || tree->layouts.empty() || tree->bytes->size() > kMaxPairBytes) {
+        return {};
+    }
+    return RepairSearch(registry, tree, std::move(body)).run(true);
 }
 
 }  // namespace brokerscope

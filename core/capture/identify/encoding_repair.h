@@ -23,6 +23,8 @@ struct EncodingRepair {
     double cost = 0;                                 // see treeCost()
     Diagnostic diagnostic = {};                      // that it explains
     bool changesBytes = true;
+    std::string summary = {};     // the mistake in a few words, for Info; empty: the hint names none
+    std::int64_t addedBytes = 0;  // by the repair; negative: removed
 };
 
 using EncodingRepairs = std::vector<EncodingRepair>;
@@ -31,6 +33,8 @@ using EncodingRepairs = std::vector<EncodingRepair>;
 bool mayHaveRepair(const Diagnostic& diagnostic);
 
 inline constexpr std::size_t kMaxRepairedBytes = 16'777'216;
+inline constexpr double kMaxRepairBehindBest = 10;  // in bits: a repair that is less plausible is no rival
+inline constexpr std::string_view kMissingSizeHint = "missingSize";
 
 struct RepairResult {
     EncodingRepairs repairs = {};
@@ -42,5 +46,8 @@ struct RepairResult {
 // findHints(), which is what users get. docs/reference/limits.md bounds the search. Any thread.
 RepairResult searchRepairs(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& tree,
                            std::shared_ptr<const MessageLayout> body = nullptr);
+// The same with two different mistakes, for a small frame that no single one explains.
+RepairResult searchRepairPairs(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& tree,
+                               std::shared_ptr<const MessageLayout> body);
 
 }  // namespace brokerscope

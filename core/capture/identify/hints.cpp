@@ -1,9 +1,11 @@
 #include "core/capture/identify/hints.h"
 
+#include "core/capture/identify/frame_repair.h"
 #include "core/capture/identify/identification.h"
 #include "core/capture/identify/other_readings.h"
 #include "core/capture/identify/payload_candidates.h"
 #include "core/codec/frame_size.h"
+#include "core/exchange/document/batch_checker.h"
 #include "core/exchange/document/record_sets.h"
 
 #include <algorithm>
@@ -61,16 +63,18 @@ std::optional<EncodingRepair> cutReading(const ValueTree& tree, const NamedDecod
     return size > following && following >= 0 ? std::optional(cut) : std::nullopt;
 }
 
+bool isVerified(const EncodingRepair& hint) {
+    return hint.repaired != nullptr;
+}
+
 void sayStrength(EncodingRepairs& hints, bool isExhaustive) {
     const std::string strength = hints.size() == 1 ? "verified to the end of the message"
                                                    : fmt::format("one of {} that decode to the end", hints.size());
     for (EncodingRepair& hint : hints) {
-        hint.message += fmt::format(" ({}{})", strength, isExhaustive ? "" : "; the search ended at its limit");
+        if (isVerified(hint)) {
+            hint.message += fmt::format(" ({}{})", strength, isExhaustive ? "" : "; the search ended at its limit");
+        }
     }
-}
-
-bool isVerified(const EncodingRepair& hint) {
-    return hint.repaired != nullptr;
 }
 
 EncodingRepair limitHint(const std::string& message) {
@@ -94,9 +98,30 @@ EncodingRepairs withDiagnostic(EncodingRepairs hints, const std::shared_ptr<cons
     return hints;
 }
 
+// For a frame that nothing else explains.
+void searchFurther(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& tree,
+                   const std::shared_ptr<const MessageLayout>& body, bool triesPairs, RepairResult& found) {
+    const bool isRequest = tree->layouts.front()->spec->name == "RequestHeader";
+    if (tree->nodes.front().kind != NodeKind::Frame || (!isRequest && body == nullptr) ||
+        std::ranges::none_of(tree->diagnostics, [](const auto& one) {
+            return one.diagnostic.severity == Severity::Error && one.diagnostic.id != MessageId::LimitExceeded;
+        })) {
+        return;
+    }
+    if (auto repair = repairFrameStart(registry, *tree->bytes, isRequest ? nullptr : body.get())) {
+        found.repairs.push_back(std::move(*repair));
+    } else if (triesPairs) {
+        RepairResult pairs = searchRepairPairs(registry, tree, body);
+        found.steps += pairs.steps;
+        found.isExhaustive = found.isExhaustive && (pairs.isExhaustive || pairs.repairs.empty());
+        found.repairs = std::move(pairs.repairs);
+    }
+}
+
 RepairResult searchHints(const IdentifyContext& context, const NamedDecode& asked,
-                         const std::shared_ptr<const ValueTree>& tree, std::shared_ptr<const MessageLayout> body) {
-    RepairResult found = searchRepairs(context.registry, tree, std::move(body));
+                         const std::shared_ptr<const ValueTree>& tree, const std::shared_ptr<const MessageLayout>& body,
+                         bool triesPairs) {
+    RepairResult found = searchRepairs(context.registry, tree, body);
     EncodingRepairs& hints = found.repairs;
     if (tree->hasErrors() && tree->bytes->size() <= kMaxRepairedBytes) {
         EncodingRepairs readings = otherReadings(context, asked, tree->bytes, tree);
@@ -108,6 +133,9 @@ RepairResult searchHints(const IdentifyContext& context, const NamedDecode& aske
         hints.insert(hints.begin(), readings.begin(), odd);
         hints.insert(hints.end(), odd, readings.end());
         hints.resize(std::min(hints.size(), kMaxListedHints));
+    }
+    if (hints.empty()) {
+        searchFurther(context.registry, tree, body, triesPairs, found);
     }
     sayStrength(hints, found.isExhaustive);
     if (const auto cut = hints.empty() ? cutReading(*tree, asked) : std::nullopt) {
@@ -125,7 +153,7 @@ RepairResult searchHints(const IdentifyContext& context, const NamedDecode& aske
 class SharedHints {
 public:
     EncodingRepairs find(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& tree,
-                         std::shared_ptr<const MessageLayout> body) {
+                         const std::shared_ptr<const MessageLayout>& body) {
         const NamedDecode asked = askedOf(*tree, body);
         const Key key{&registry, asked.name, asked.version, hashWithoutCorrelationId(tree)};
         std::unique_lock lock(m_mutex);
@@ -139,8 +167,10 @@ public:
                     "no search for a mistake was made: earlier messages used up the limit; decode this one alone")},
                 tree);
         }
+        // Garbage must not spend the whole budget on pairs of mistakes.
+        const bool triesPairs = m_steps > kSharedSteps / 2;
         lock.unlock();
-        RepairResult found = searchHints({registry}, asked, tree, std::move(body));
+        RepairResult found = searchHints({registry}, asked, tree, body, triesPairs);
         for (EncodingRepair& hint : found.repairs) {
             hint.repaired = nullptr;
         }
@@ -171,12 +201,12 @@ private:
 }  // namespace
 
 EncodingRepairs findHints(const IdentifyContext& context, const std::shared_ptr<const ValueTree>& tree,
-                          std::shared_ptr<const MessageLayout> body) {
+                          const std::shared_ptr<const MessageLayout>& body) {
     if (!mayHaveHints(tree)) {
         return {};
     }
     const NamedDecode asked = askedOf(*tree, body);
-    return searchHints(context, asked, tree, std::move(body)).repairs;
+    return searchHints(context, asked, tree, body, true).repairs;
 }
 
 EncodingRepairs findNamedHints(const IdentifyContext& context, const NamedDecode& asked,
@@ -211,13 +241,35 @@ EncodingRepairs findNamedHints(const IdentifyContext& context, const NamedDecode
 }
 
 EncodingRepairs findSharedHints(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& tree,
-                                std::shared_ptr<const MessageLayout> body) {
+                                const std::shared_ptr<const MessageLayout>& body) {
     static SharedHints s_shared;
-    EncodingRepairs hints = mayHaveHints(tree) && tree->hasErrors() ? s_shared.find(registry, tree, std::move(body))
-                                                                    : findHints({registry}, tree, std::move(body));
+    if (!mayHaveHints(tree) || (!tree->hasErrors() && !firstBatchFault(tree))) {
+        return {};
+    }
+    EncodingRepairs hints = s_shared.find(registry, tree, body);
     // An exchange says itself that bytes are missing, and why.
     std::erase_if(hints, [](const EncodingRepair& one) { return one.kind == kCutHint; });
     return hints;
+}
+
+std::vector<const EncodingRepair*> likelyHints(const EncodingRepairs& hints) {
+    std::vector<const EncodingRepair*> likely;
+    for (const EncodingRepair& hint : hints) {
+        if (!hint.summary.empty()) {
+            likely.push_back(&hint);
+        }
+    }
+    if (!likely.empty()) {
+        const double best = std::ranges::min(likely, {}, &EncodingRepair::cost)->cost;
+        std::erase_if(likely, [best](const EncodingRepair* hint) { return hint->cost > best + kMaxRepairBehindBest; });
+    }
+    return likely;
+}
+
+std::string_view withoutStrength(const EncodingRepair& hint) {
+    const std::string_view message = hint.message;
+    const bool hasStrength = message.ends_with(')') && isVerified(hint) && hint.kind != "otherMessage";
+    return hasStrength ? message.substr(0, message.rfind(" (")) : message;
 }
 
 std::shared_ptr<const MessageLayout> responseLayoutFor(const SchemaRegistry& registry, const ValueTree* request) {

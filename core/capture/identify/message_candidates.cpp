@@ -408,7 +408,7 @@ private:
         const auto isGood = [this](const Candidate& one) { return one.isComplete() && 2 * one.cost < m_rawCost; };
         for (const auto& [tree, layout] : std::ranges::any_of(m_found, isGood) ? Failures() : m_failed) {
             const EncodingRepairs repairs = searchRepairs(m_context.registry, tree, layout).repairs;
-            if (repairs.empty()) {
+            if (repairs.empty() || repairs.front().repaired == nullptr) {
                 continue;
             }
             const MessageLayout& body = *repairs.front().repaired->layouts.back();

@@ -58,6 +58,16 @@ std::string sameNameHint(const IdentifyContext& context, const NamedDecode& aske
     }
 }
 
+std::string readingSummary(const NamedDecode& asked, const Candidate& fit) {
+    if (fit.framing == asked.framing) {
+        return fmt::format("the body has the layout of {}, not v{}", versionsText(fit), asked.version);
+    }
+    if (asked.framing != Framing::Frame) {
+        return {};
+    }
+    return fit.framing == Framing::Header ? "the size prefix is missing" : "the size prefix and the header are missing";
+}
+
 // `bytes` are a whole message, or the body after `header`.
 void addSameName(const IdentifyContext& context, const NamedDecode& asked,
                  const std::shared_ptr<const ByteBuffer>& bytes, ByteSpan header, EncodingRepairs& readings) {
@@ -74,7 +84,8 @@ void addSameName(const IdentifyContext& context, const NamedDecode& asked,
                             .message = sameNameHint(context, asked, fit),
                             .repaired = fit.tree,
                             .cost = cost,
-                            .changesBytes = false});
+                            .changesBytes = false,
+                            .summary = readingSummary(asked, fit)});
     }
 }
 

@@ -15,6 +15,9 @@ namespace brokerscope {
 // or malformed, the fallback of ApiVersions, the fetch session, the sequences of producers, the topic names that the
 // answer tells. One for each connection, asked in the order in which messages came. `registry` must outlive it. Not
 // thread safe.
+//
+// Checking every batch would slow down valid traffic, and an encoder repeats its mistake. So it checks the first
+// batches of a connection, those after a faulty one, and those that the broker rejects as invalid.
 class ExchangeSummarizer {
 public:
     // `topicNames` may be shared with other connections of the cluster; null: names of this connection alone.
@@ -29,7 +32,9 @@ public:
     const std::shared_ptr<TopicNames>& topicNames() const { return m_topicNames; }
 
 private:
-    void checkRequest(Exchange& exchange) const;
+    void checkRequest(Exchange& exchange);
+    void checkProducedAgain(Exchange& exchange);
+    bool hasBatchFault(const Exchange& exchange, ByteView frame, const std::vector<ByteSpan>& sets);
     void noteClientSoftware(Exchange& exchange);
     void followFetch(Exchange& exchange);
 
@@ -40,6 +45,7 @@ private:
     FetchSessions m_fetchSessions;
     ProduceSequences m_produceSequences;
     std::shared_ptr<const std::string> m_clientSoftware;
+    std::int64_t m_batchBytesToCheck;
 };
 
 }  // namespace brokerscope

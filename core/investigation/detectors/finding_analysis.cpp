@@ -1,4 +1,5 @@
 #include "core/investigation/detectors/finding_analysis.h"
+#include "core/capture/identify/exchange_cause.h"
 #include "core/capture/identify/hints.h"
 #include "core/codec/frame_layouts.h"
 #include "core/investigation/delivery/delivery_analysis.h"
@@ -70,6 +71,16 @@ std::optional<std::string> whyMalformed(const Exchange& exchange) {
         return exchange.failure->text();
     }
     return exchange.malformed ? std::optional(exchange.malformed->text()) : std::nullopt;
+}
+
+// The mistake, and how to correct it; empty without a hint.
+std::string hintSentences(const ExchangeCause& cause) {
+    if (cause.hints.empty()) {
+        return {};
+    }
+    const std::string& hint = cause.hints.front().message;
+    return likelyHints(cause.hints).empty() ? fmt::format("Hint: {}. ", hint)
+                                            : fmt::format("{}; hint: {}. ", cause.text, hint);
 }
 
 // Arbitrary bytes have an unknown API too, but get no response.
@@ -318,14 +329,13 @@ std::string FindingAnalysis::describeMalformed(const Exchange& exchange, const s
                     isOfRequest ? "request" : "response", exchange.malformed->span.offset, cause);
     std::map<std::string, std::string>& hints = m_consumers->hints;
     if (!hints.contains(text) && hints.size() < kMaxSearches) {
-        const auto request = requestTree(m_registry, exchange, m_choice, m_limits);
-        const EncodingRepairs repairs =
-            isOfRequest ? findSharedHints(m_registry, request)
-                        : findSharedHints(m_registry, responseTree(m_registry, exchange, m_choice, m_limits),
-                                          responseLayoutFor(m_registry, request.get()));
-        hints[text] = repairs.empty() ? "" : "; hint: " + repairs.front().message;
+        const auto found = findCause(m_registry, exchange,
+                                     {requestTree(m_registry, exchange, m_choice, m_limits),
+                                      responseTree(m_registry, exchange, m_choice, m_limits)},
+                                     m_limits);
+        hints[text] = found ? hintSentences(*found) : "";
     }
-    return text + (hints.contains(text) ? hints.at(text) : "");
+    return (hints.contains(text) ? hints.at(text) : "") + text;
 }
 
 std::vector<Finding> FindingAnalysis::findings() const {

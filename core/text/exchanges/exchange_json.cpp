@@ -1,4 +1,5 @@
 #include "core/text/exchanges/exchange_json.h"
+#include "core/capture/identify/exchange_cause.h"
 #include "core/text/hint_text.h"
 
 #include "core/capture/wire_size.h"
@@ -7,7 +8,6 @@
 #include "core/exchange/document/nested_opener.h"
 #include "core/exchange/document/record_sets.h"
 #include "core/exchange/foreign_bytes.h"
-#include "core/exchange/summary/exchange_info.h"
 #include "core/text/decode_answer.h"
 #include "core/text/diagnostic_json.h"
 #include "core/value/json_object.h"
@@ -238,7 +238,9 @@ bool addExchangeJson(JsonObject& object, const ExchangeReading& reading, const S
     object.addJson("errors", errorFindingsJson(*reading.registry, exchange.errors.findings));
     object.add("requestBytes", requestWireBytes(exchange));
     object.add("responseBytes", responseWireBytes(exchange));
-    object.add("info", exchangeInfoOfTrees(*reading.registry, shown.exchange, shown.request, shown.response));
+    object.add("info", infoWithCause(*reading.registry, exchange, {shown.request, shown.response, !said.isWithinGood},
+                                     reading.limits)
+                           .text);
     object.addJson("timing", timingJson(shown));
     return said.isWithinGood;
 }
