@@ -154,6 +154,23 @@ void collectRow(HexGlyphs& glyphs, const HexScene& scene, std::uint64_t row) {
     }
 }
 
+// Over the digits that were painted already.
+void paintFaulty(QPainter& painter, const HexScene& scene) {
+    const std::uint64_t from = std::max(scene.faulty.offset, firstByte(scene));
+    const std::uint64_t to = std::min(scene.faulty.end(), lastByte(scene));
+    if (from >= to) {
+        return;
+    }
+    for (const HexColumn column : {HexColumn::Bytes, HexColumn::Text}) {
+        painter.fillPath(outlineOf(scene, from, to - from, column), scene.palette.error);
+    }
+    HexGlyphs glyphs(scene.font);
+    for (std::uint64_t at = from; at < to; ++at) {
+        collectByte(glyphs, scene, at, false);
+    }
+    glyphs.paint(painter, scene.palette.onStatus, scene.palette.onStatus, scene.palette.onStatus);
+}
+
 }  // namespace
 
 HexCellSizes hexCellSizes(const QFont& font) {
@@ -185,6 +202,7 @@ void paintHex(QPainter& painter, const HexScene& scene) {
     const Palette& palette = scene.palette;
     glyphs.paint(painter, palette.text, palette.muted,
                  palette.isHighContrast ? palette.muted : palette.blend(palette.muted, kDimmedStrength));
+    paintFaulty(painter, scene);
     paintCursor(painter, scene);
     paintFrames(painter, scene);
     paintBookmarks(painter, scene);

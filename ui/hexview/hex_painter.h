@@ -34,6 +34,7 @@ struct HexScene {
     ByteSpan framed;
     ByteSpan hovered;
     ByteSpan covered;
+    ByteSpan faulty = {};
     std::span<const std::uint64_t> bookmarks;  // ascending
 };
 

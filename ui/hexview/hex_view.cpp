@@ -144,6 +144,11 @@ ByteSpan HexView::visibleBytes() const {
     return {BufferId::Main, from, to - from};
 }
 
+void HexView::setFaulty(ByteSpan span) {
+    m_faulty = span;
+    viewport()->update();
+}
+
 void HexView::setFramed(ByteSpan span) {
     m_framed = span;
     viewport()->update();
@@ -290,12 +295,17 @@ void HexView::paintEvent(QPaintEvent* /*event*/) {
                                .framed = m_framed,
                                .hovered = hoveredSpan(),
                                .covered = m_covered,
+                               .faulty = m_faulty,
                                .bookmarks = m_bookmarks});
 }
 
 void HexView::resizeEvent(QResizeEvent* event) {
     QAbstractScrollArea::resizeEvent(event);
     updateGeometryOfBytes();
+    // A mistake may have been selected before the view had its size.
+    if (m_faulty.length > 0 && m_faulty == m_framed) {
+        setFramed(m_framed);
+    }
 }
 
 void HexView::changeEvent(QEvent* event) {

@@ -54,6 +54,9 @@ public:
     // span none. Never scrolls.
     void setCovered(ByteSpan span);
     ByteSpan covered() const { return m_covered; }
+    // Marks the bytes of an encoding mistake; an empty span none. Never scrolls.
+    void setFaulty(ByteSpan span);
+    ByteSpan faulty() const { return m_faulty; }
     // Moves the cursor, for instance by "go to offset"; scrolls it into view and emits byteSelected.
     void goTo(std::uint64_t offset);
     // Selects a range and scrolls to it, for instance a search hit; emits byteSelected and rangeSelected.
@@ -115,6 +118,7 @@ private:
     HexSelection m_selection;
     HexColumn m_column = HexColumn::Bytes;
     ByteSpan m_framed;
+    ByteSpan m_faulty;
     ByteSpan m_hovered;
     ByteSpan m_covered;
     std::optional<std::uint64_t> m_hoveredByte;

@@ -102,6 +102,7 @@ void BytesPane::setDocument(std::shared_ptr<OpenDocument> document) {
         hoverByte(-1);
     }
     m_pendingSelection = nullptr;
+    m_fault = {};
     m_document = std::move(document);
     if (m_document != nullptr) {
         connect(m_document.get(), &OpenDocument::opened, this, [this] {
@@ -141,6 +142,7 @@ void BytesPane::showBytesOf(BufferId buffer) {
     const std::shared_ptr<const ValueTree> whole = tree();
     m_hex->setBytes(whole != nullptr ? whole->bytes : nullptr);
     m_hex->setFramed({});
+    m_hex->setFaulty(buffer == BufferId::Main ? m_fault : ByteSpan());
     m_visible->setDocument(m_document, m_buffer);
     showLooks();
     m_tabs->setDocument(m_document, m_buffer);
@@ -301,6 +303,24 @@ void BytesPane::selectBytes(const NodeRoute& route, std::uint64_t offset, std::u
             m_hex->selectRange(offset, length);
         }
         return selectInnermost(offset);
+    });
+}
+
+void BytesPane::selectFault(const ByteSpan& span) {
+    m_fault = span;
+    showBytesOf(BufferId::Main);
+    repeatUntilOpen([this, span] {
+        const NodeRef node = m_document->nodeAt(BufferId::Main, span.offset);
+        if (node.isValid() && node.kind() == NodeKind::Records && m_document->mayOpen(node) &&
+            !m_document->wasOpened(node) && contentSpan(node).contains(span.offset)) {
+            m_document->open(node);
+            return false;
+        }
+        // The same bytes may be selected already, from before their field was opened.
+        m_link.clear(this);
+        m_link.select({span, std::nullopt}, this);
+        showSelection(m_link.selection(), nullptr);
+        return true;
     });
 }
 

@@ -55,6 +55,9 @@ public:
     // These open the parts on the route first, so they may take effect later. The route of bytes leads to their buffer.
     void selectField(const NodeRoute& route);
     void selectBytes(const NodeRoute& route, std::uint64_t offset, std::uint64_t length);
+    // Marks bytes of the message as an encoding mistake, until another message is shown, and selects them with their
+    // innermost field.
+    void selectFault(const ByteSpan& span);
     bool isOpening() const;  // for a selection, or for the highlights of what is in view
     // Asks where to, and writes these bytes there: as they are shown, so that secrets are masked. saved() follows.
     void saveBytes(const ByteSpan& span);
@@ -103,6 +106,7 @@ private:
     std::shared_ptr<OpenDocument> m_document;
     BufferId m_buffer = BufferId::Main;
     std::vector<ByteSpan> m_changed;
+    ByteSpan m_fault;
     LatestWork m_saving;
     NodeRef m_framed;  // whose bytes are framed; invalid: none
     std::function<bool()> m_pendingSelection;

@@ -225,8 +225,16 @@ bool FieldTree::viewportEvent(QEvent* event) {
 }
 
 void FieldTree::resizeEvent(QResizeEvent* event) {
+    // A bar that appears above the tree must not push the selected field out of view.
+    const QRect current = visualRect(currentIndex());
+    const bool wasInView =
+        !event->oldSize().isValid() || (current.bottom() >= 0 && current.top() < event->oldSize().height());
     QTreeView::resizeEvent(event);
     sizeColumns();
+    if (wasInView && current.isValid() && current.bottom() >= event->size().height() &&
+        selectionModel()->hasSelection()) {
+        scrollTo(currentIndex().siblingAtColumn(0));
+    }
 }
 
 void FieldTree::sizeColumns() {

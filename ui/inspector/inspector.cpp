@@ -88,6 +88,7 @@ void Inspector::setUpActions() {
     m_tree->addAction(m_firstError);
     m_bytes->addAction(m_firstError);
     connect(m_bar, &TitleBar::statusClicked, this, &Inspector::goToFirstError);
+    connect(m_repairs, &RepairBar::faultShown, this, &Inspector::updateFirstError);
     m_secrets = new QAction(tr("Show secrets"), this);
     m_secrets->setCheckable(true);
     m_secrets->setToolTip(
@@ -111,8 +112,17 @@ NodeRef Inspector::firstError() const {
     return found == remarks.end() ? NodeRef() : document()->nodeAt(BufferId::Main, found->diagnostic.span.offset);
 }
 
+void Inspector::updateFirstError() {
+    const bool hasError = m_repairs->hasFault() || firstError().isValid();
+    m_firstError->setEnabled(hasError);
+    m_bar->setStatusAction(hasError ? tr("Go to first error") : QString());
+}
+
 void Inspector::goToFirstError() {
-    if (const NodeRef error = firstError(); error.isValid()) {
+    if (m_repairs->hasFault()) {
+        setView(View::TreeAndHex);
+        m_repairs->selectFault();
+    } else if (const NodeRef error = firstError(); error.isValid()) {
         setView(View::TreeAndHex);
         m_link->select(document()->linkedTo(error), this);
     }
@@ -137,9 +147,6 @@ void Inspector::setDocument(std::shared_ptr<OpenDocument> document) {
     }
     m_tree->showDocument(document);
     m_bytes->setDocument(document);
-    const bool hasError = firstError().isValid();
-    m_firstError->setEnabled(hasError);
-    m_bar->setStatusAction(hasError ? tr("Go to first error") : QString());
     m_json->setDocument(document);
     m_records->setDocument(document);
     // The same place in the next message stays selected; what it lacks is forgotten.
@@ -150,6 +157,7 @@ void Inspector::setDocument(std::shared_ptr<OpenDocument> document) {
         m_link->clear(this);
     }
     m_repairs->followDocument();
+    updateFirstError();
     updateShownPage();
 }
 

@@ -79,6 +79,7 @@ Q_SIGNALS:
 private:
     void setUpViews();
     void setUpActions();
+    void updateFirstError();
     void updateShownPage();
     NodeRef firstError() const;
 

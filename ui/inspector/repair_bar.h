@@ -9,8 +9,8 @@ namespace brokerscope {
 class Inspector;
 class OpenDocument;
 
-// Names the encoding mistake of an inspector's message, selects its bytes, and switches to the repaired message and
-// back. The search runs on the pool. Borrows the registry. GUI thread.
+// Names the encoding mistake of an inspector's message, or else its first fault. It selects those bytes, and switches
+// to the repaired message and back. The search runs on the pool. Borrows the registry. GUI thread.
 class RepairBar : public MessageBar {
     Q_OBJECT
 
@@ -19,8 +19,14 @@ public:
 
     // After the inspector got another document.
     void followDocument();
+    bool hasFault() const;  // in the message that is shown
+    void selectFault();
+
+Q_SIGNALS:
+    void faultShown();
 
 private:
+    QPushButton* addFlatAction(const QString& text);
     void showHint();
     void showRepaired();
 
@@ -28,7 +34,7 @@ private:
     Inspector& m_inspector;
     std::shared_ptr<OpenDocument> m_original;
     std::shared_ptr<OpenDocument> m_repaired;
-    EncodingRepairs m_repairs;
+    EncodingRepairs m_repairs;  // without a hint, one entry that states the fault
     std::size_t m_current = 0;
     LatestWork m_search;
 };

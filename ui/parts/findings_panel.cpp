@@ -25,10 +25,10 @@ namespace {
 constexpr int kFindingsTableHeight = 124;
 constexpr int kMaxStandaloneRows = 8;
 
-// The message of a logged error is an explanation, and too long for its row.
+// The message of a logged error or a malformed frame is an explanation, and too long for its row.
 QString findingAdviceText(const Finding& finding) {
     QStringList paragraphs;
-    if (!finding.lines.empty()) {
+    if (!finding.lines.empty() || finding.code == "MALFORMED_FRAME") {
         paragraphs.append(QString::fromStdString(escapedName(finding.message)) + u'.');
     }
     paragraphs.append(QString::fromStdString(finding.advice));

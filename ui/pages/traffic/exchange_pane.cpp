@@ -1,6 +1,7 @@
 #include "ui/pages/traffic/exchange_pane.h"
 
 #include "core/exchange/recording/recording_masking.h"
+#include "core/exchange/summary/malformed_exchange.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/message_navigator.h"
 #include "ui/inspector/records_pane.h"
@@ -173,7 +174,20 @@ void ExchangePane::showExchange(const std::shared_ptr<const Exchange>& chosen) {
     if (m_showsBoth) {
         m_requestInspector->clear();
     }
+    showFaultySide();
     decode();
+}
+
+// The user's side returns with the next valid exchange.
+void ExchangePane::showFaultySide() {
+    const QSignalBlocker blocker(m_side);  // the new messages are not decoded yet
+    if (m_chosen != nullptr && mayHaveMistake(*m_chosen)) {
+        m_showedRequest = m_showedRequest.value_or(showsRequest());
+        showSide(isRequestSuspect(*m_chosen));
+    } else if (m_chosen != nullptr && m_showedRequest) {
+        showSide(*m_showedRequest);
+        m_showedRequest.reset();
+    }
 }
 
 void ExchangePane::showField(const QString& path) {

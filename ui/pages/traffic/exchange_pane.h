@@ -33,6 +33,7 @@ public:
 
     void showExchange(const std::shared_ptr<const Exchange>& chosen);  // null: none
     void showField(const QString& path);                               // as in a Citation; as soon as it is decoded
+    void showFaultySide();
     void decode();                                                     // again, with the limits as they are now
     // An exchange opens on the record that `hitOf` gives for it, if there is one.
     void setRecordHits(std::function<std::optional<RecordHit>(ExchangeId)> hitOf) { m_hitOf = std::move(hitOf); }
@@ -77,6 +78,7 @@ private:
     Inspector* m_inspector = nullptr;         // the current side; where both are shown, the response
     Inspector* m_requestInspector = nullptr;  // made when both are first shown
     bool m_showsBoth = false;
+    std::optional<bool> m_showedRequest;  // before a malformed exchange chose the side
     EntityNames m_names;
     QPushButton* m_compose = nullptr;
     AssumedRequestBox* m_assumedBox = nullptr;

@@ -1,6 +1,7 @@
 #include "ui/pages/traffic/traffic_controller.h"
 
 #include "core/exchange/brokers/node_values.h"
+#include "core/exchange/summary/malformed_exchange.h"
 #include "core/workbench/recordings/exchange_export.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/value_format.h"
@@ -264,8 +265,8 @@ void TrafficController::show(const Location& location) {
         m_page->setFilterText(location.view[u"filter"].toString());
     }
     const auto& exchange = location.object.exchange;
-    m_page->background().setChecked(
-        location.view[u"background"].toBool(m_page->background().isChecked() || (exchange && exchange->internal)));
+    m_page->background().setChecked(location.view[u"background"].toBool(
+        m_page->background().isChecked() || (exchange && exchange->internal && !isMalformed(*exchange))));
     if (location.view[u"findings"].toBool()) {
         m_page->showFindings();
     }

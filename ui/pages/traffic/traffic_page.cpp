@@ -1,6 +1,7 @@
 #include "ui/pages/traffic/traffic_page.h"
 
 #include "core/exchange/local_clock.h"
+#include "core/exchange/summary/malformed_exchange.h"
 #include "core/groups/events/event_evidence.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
@@ -290,7 +291,8 @@ void TrafficPage::showCitation(const Citation& citation) {
     if (m_exchange->chosen() == nullptr || m_exchange->chosen()->id != storedExchangeId(citation.place.exchange)) {
         return;
     }
-    m_internal->setChecked(m_internal->isChecked() || m_exchange->chosen()->internal);
+    m_internal->setChecked(m_internal->isChecked() ||
+                           (m_exchange->chosen()->internal && !isMalformed(*m_exchange->chosen())));
     m_model->whenFiltered([this, id = m_exchange->chosen()->id](bool isFiltered) {
         if (isFiltered && m_exchange->chosen() != nullptr && m_exchange->chosen()->id == id &&
             !m_model->indexOf(id).isValid()) {

@@ -1,5 +1,6 @@
 #include "ui/pages/traffic/traffic_sources.h"
 
+#include "core/exchange/summary/malformed_exchange.h"
 #include "ui/models/base/value_format.h"
 #include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/parts/page_metrics.h"
@@ -111,7 +112,7 @@ void TrafficSources::countProblems() {
     for (const auto& exchange : m_shown->since(m_counted)) {
         m_counted = exchange->id;
         m_hasClients = m_hasClients || (exchange->client != nullptr && !exchange->internal);
-        m_problems += hasProblem(*exchange) && !exchange->internal ? 1 : 0;
+        m_problems += hasProblem(*exchange) && (!exchange->internal || isMalformed(*exchange)) ? 1 : 0;
     }
 }
 

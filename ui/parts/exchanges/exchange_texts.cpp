@@ -1,6 +1,7 @@
 #include "ui/parts/exchanges/exchange_texts.h"
 
 #include "core/exchange/summary/exchange_info.h"
+#include "core/exchange/summary/malformed_exchange.h"
 #include "core/exchange/summary/rebuilt_exchange.h"
 #include "core/schema/definitions/api_keys.h"
 #include "core/schema/definitions/error_codes.h"
@@ -226,7 +227,7 @@ QString outcomeText(const SchemaRegistry& registry, const Exchange& exchange) {
 }
 
 StatusKind outcomeKind(const Exchange& exchange) {
-    if (exchange.failure || hasRealErrors(exchange) || exchange.unread > 0) {
+    if (exchange.failure || hasRealErrors(exchange) || exchange.unread > 0 || isMalformed(exchange)) {
         return StatusKind::Error;
     }
     if (exchange.response == nullptr && isRebuilt(exchange)) {

@@ -14,6 +14,7 @@
 #include "ui/inspector/hex_looks.h"
 #include "ui/inspector/json_pane.h"
 #include "ui/inspector/message_navigator.h"
+#include "ui/inspector/repair_bar.h"
 #include "ui/inspector/search/find_bar.h"
 #include "ui/inspector/search/message_search.h"
 #include "ui/models/base/roles.h"
@@ -91,6 +92,28 @@ TEST_F(InspectorTest, aMistakeIsMarkedAndCanBeShownRepaired) {
     ASSERT_TRUE(press(QStringLiteral("Show original")));
     EXPECT_EQ(inspector.tree(), wrong);
     EXPECT_EQ(hex().framed(), (ByteSpan{BufferId::Main, 10, 1}));
+    EXPECT_EQ(hex().faulty(), hex().framed());
+    EXPECT_EQ(inspector.findChild<RepairBar*>()->cause(),
+              QStringLiteral("apiKeys: a compact count is the count plus one. Byte 10 is 01, and should be 02."));
+}
+
+TEST_F(InspectorTest, aMistakeInsideABatchIsSelectedAndInView) {
+    // Produce v9 with one record, whose key and value lengths lack zigzag.
+    const auto frame = std::make_shared<const ByteBuffer>(
+        *fromHex("000000740000000900000005000474696e790000ffff0000138802087363726174636802000000004d00000000000000"
+                 "0000000040ffffffff0267e56c87000000000000000001a2e3cdd474000001a2e3cdd474ffffffffffffffffffffffff"
+                 "ffff000000011c000000026b310668656c6c6f2100000000"));
+    inspector.resize(inspector.width(), 300);
+    inspector.setDocument(testing::documentOf(decodeRequestFrame(SchemaRegistry::embedded(), frame)));
+    const auto isAtKey = [this] { return selectedPath().endsWith(QStringLiteral("records[0].key")); };
+    ASSERT_TRUE(QTest::qWaitFor(isAtKey, 60'000)) << selectedPath().toStdString();
+    EXPECT_EQ(hex().faulty(), (ByteSpan{BufferId::Main, 106, 1}));
+    EXPECT_TRUE(hex().visibleBytes().contains(106));
+    const FieldTree& fields = inspector.fieldTree();
+    EXPECT_TRUE(fields.viewport()->rect().contains(fields.visualRect(fields.currentIndex()).center()));
+    inspector.goToPath(QStringLiteral("acks"));
+    inspector.goToFirstError();
+    EXPECT_TRUE(QTest::qWaitFor(isAtKey, 60'000));
 }
 
 TEST_F(InspectorTest, selectingARowFramesItsBytes) {

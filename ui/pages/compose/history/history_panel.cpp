@@ -2,7 +2,7 @@
 
 #include "core/capture/exchange_fields.h"
 #include "core/capture/history_search.h"
-#include "core/exchange/summary/exchange_info.h"
+#include "core/capture/identify/exchange_cause.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/compose/history/history_model.h"
 #include "ui/pages/compose/history/request_history.h"
@@ -157,7 +157,8 @@ void HistoryPanel::takeHistory() {
             }
             loaded->exchange.topicNames = names;
             return visibleText(
-                QString::fromStdString(exchangeInfo(context.registry(), loaded->exchange, {}, context.limits()))
+                QString::fromStdString(
+                    infoWithCause(context.registry(), loaded->exchange, SchemaChoice(), context.limits()).text)
                     .simplified());
         });
     m_model->setList(file ? file->list() : nullptr);

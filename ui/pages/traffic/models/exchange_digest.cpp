@@ -1,43 +1,24 @@
 #include "ui/pages/traffic/models/exchange_digest.h"
 
 #include "core/base/strings/control_characters.h"
-#include "core/exchange/summary/exchange_info.h"
-
-#include <QStringList>
+#include "core/capture/identify/exchange_cause.h"
+#include "core/exchange/summary/info_template.h"
 
 namespace brokerscope {
 
-namespace {
-
-// The first one above notes, with its place; null tree: none.
-QString firstRemark(const ValueTree* tree) {
-    if (tree == nullptr) {
-        return {};
-    }
-    for (const auto& entry : tree->diagnostics) {
-        const Diagnostic& remark = entry.diagnostic;
-        if (remark.severity != Severity::Note) {
-            const QString text = QString::fromStdString(remark.text());
-            return remark.path.empty() ? text : QStringLiteral("%1: %2").arg(QString::fromStdString(remark.path), text);
-        }
-    }
-    return {};
-}
-
-}  // namespace
-
-QString exchangeDigest(const SchemaRegistry& registry, const Exchange& exchange, const Limits& limits) {
+ExchangeDigest exchangeDigest(const SchemaRegistry& registry, const Exchange& exchange, const Limits& limits) {
     if (exchange.saslMechanism) {
         return {};
     }
     const auto response = responseTree(registry, exchange, {}, limits);
-    QStringList parts{
-        firstRemark(response.get()),
-        QString::fromStdString(escapedControls(
-            exchangeInfoOfTrees(registry, exchange, requestTree(registry, exchange, {}, limits), response),
-            LineBreaks::Escaped))};
-    parts.removeAll(QString());
-    return parts.join(QStringLiteral(" · "));
+    const InfoLine info =
+        infoWithCause(registry, exchange, {requestTree(registry, exchange, {}, limits), response}, limits);
+    // A limit or a missing definition may have stopped the decoding.
+    const auto fault =
+        !info.hasCause && response != nullptr && response->hasErrors() ? firstFault(response) : std::nullopt;
+    std::string text = fault ? faultText(*fault, *response) : "";
+    addInfoPart(text, " · ", info.text);
+    return {QString::fromStdString(escapedControls(text, LineBreaks::Escaped)), info.hasCause};
 }
 
 }  // namespace brokerscope

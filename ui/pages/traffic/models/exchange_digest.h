@@ -6,7 +6,12 @@
 
 namespace brokerscope {
 
-// exchangeInfo() for a table cell, after the first diagnostic of the response, if it has one. Any thread.
-QString exchangeDigest(const SchemaRegistry& registry, const Exchange& exchange, const Limits& limits);
+struct ExchangeDigest {
+    QString text;
+    bool hasCause = false;  // it starts with an encoding mistake, and includes errors and failure
+};
+
+// infoWithCause() for a table cell. Any thread, but not the GUI thread if mayHaveMistake().
+ExchangeDigest exchangeDigest(const SchemaRegistry& registry, const Exchange& exchange, const Limits& limits);
 
 }  // namespace brokerscope

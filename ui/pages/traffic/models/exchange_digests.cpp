@@ -1,7 +1,7 @@
 #include "ui/pages/traffic/models/exchange_digests.h"
 
+#include "core/exchange/summary/malformed_exchange.h"
 #include "ui/models/base/pool_work.h"
-#include "ui/pages/traffic/models/exchange_digest.h"
 #include "ui/parts/exchanges/exchange_texts.h"
 
 #include <algorithm>
@@ -34,11 +34,11 @@ void ExchangeDigests::show(const Row& row) {
     const auto read = [context = m_context.frozen(), row] {
         return exchangeDigest(context.registry(), *row, context.limits());
     };
-    if (row->requestBytes() + row->responseBytes() <= kMaxBytesAtOnce) {
+    if (row->requestBytes() + row->responseBytes() <= kMaxBytesAtOnce && !mayHaveMistake(*row)) {
         m_digests[row->id] = read();
         return;
     }
-    whenDone(onPool(read), this, [this, row, store = m_store](const QString& digest) {
+    whenDone(onPool(read), this, [this, row, store = m_store](const ExchangeDigest& digest) {
         if (store == m_store) {
             take({row}, {{row->id, digest}});
         }
@@ -79,7 +79,12 @@ void ExchangeDigests::take(const std::vector<Row>& rows, const Digests& digests)
 
 QString ExchangeDigests::of(ExchangeId id) const {
     const auto found = m_digests.find(id);
-    return found == m_digests.end() ? QString() : found->second;
+    return found == m_digests.end() ? QString() : found->second.text;
+}
+
+bool ExchangeDigests::hasCause(ExchangeId id) const {
+    const auto found = m_digests.find(id);
+    return found != m_digests.end() && found->second.hasCause;
 }
 
 void ExchangeDigests::dropUpTo(ExchangeId last) {

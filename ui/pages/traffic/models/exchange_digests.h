@@ -3,6 +3,7 @@
 #include "core/exchange/exchange.h"
 #include "core/schema/schema_registry.h"
 #include "ui/models/base/reading_context.h"
+#include "ui/pages/traffic/models/exchange_digest.h"
 
 #include <QObject>
 #include <QString>
@@ -28,8 +29,9 @@ public:
 
     // Reads those that were not asked for before, for a filter.
     void read(const std::vector<Row>& rows);
-    void show(const Row& row);        // reads a small one at once
+    void show(const Row& row);        // reads a small one at once, unless it needs a search for a mistake
     QString of(ExchangeId id) const;  // empty: nothing to say, or not read yet
+    bool hasCause(ExchangeId id) const;
     bool isReadingUpTo(ExchangeId last) const { return m_isReading && m_firstRead <= last; }
     void dropUpTo(ExchangeId last);  // these exchanges are gone
     void forget(ExchangeId id) { m_digests.erase(id); }
@@ -39,7 +41,7 @@ Q_SIGNALS:
     void came(const std::vector<std::shared_ptr<const brokerscope::Exchange>>& rows);
 
 private:
-    using Digests = std::map<ExchangeId, QString>;
+    using Digests = std::map<ExchangeId, ExchangeDigest>;
 
     void readNext();
     void take(const std::vector<Row>& rows, const Digests& digests);

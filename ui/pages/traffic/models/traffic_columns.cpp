@@ -97,8 +97,9 @@ QString infoWithError(const TrafficRow& row) {
     if (info.isEmpty()) {
         return error;
     }
-    return info.contains(error.section(QStringLiteral(" + "), 0, 0)) ? info
-                                                                     : QStringLiteral("%1 · %2").arg(error, info);
+    return row.model.hasCause(row.exchange) || info.contains(error.section(QStringLiteral(" + "), 0, 0))
+               ? info
+               : QStringLiteral("%1 · %2").arg(error, info);
 }
 
 QVariant infoDetails(const TrafficRow& row, int role) {

@@ -1,6 +1,7 @@
 #include "ui/pages/traffic/models/traffic_model.h"
 
 #include "core/capture/wire_size.h"
+#include "core/exchange/summary/malformed_exchange.h"
 #include "core/exchange/summary/rebuilt_exchange.h"
 #include "core/groups/events/event_evidence.h"
 #include "core/investigation/delivery/delivery_report.h"
@@ -95,7 +96,7 @@ void TrafficModel::setClients(std::vector<TrafficClient> clients) {
 }
 
 bool TrafficModel::isOfListedSender(const Exchange& exchange) const {
-    if (exchange.internal && !m_showInternal) {
+    if (exchange.internal && !m_showInternal && !isMalformed(exchange)) {
         return false;
     }
     return m_clients.empty() || std::ranges::count(m_clients, TrafficClient::of(exchange)) > 0;
@@ -362,8 +363,16 @@ void TrafficModel::showDigests(const std::vector<Row>& rows) {
     }
 }
 
+bool TrafficModel::hasCause(const Exchange& exchange) const {
+    return m_digests->hasCause(exchange.id);
+}
+
 QString TrafficModel::summary(const Exchange& exchange) const {
-    if (QString alteration = alterationText(exchange); !alteration.isEmpty()) {
+    QString alteration = alterationText(exchange);
+    if (hasCause(exchange)) {
+        return m_digests->of(exchange.id) + (alteration.isEmpty() ? QString() : QStringLiteral(" · ") + alteration);
+    }
+    if (!alteration.isEmpty()) {
         return alteration;
     }
     if (QString brief = briefText(exchange); !brief.isEmpty() && !isOddlyRead(exchange)) {
@@ -387,7 +396,8 @@ QString TrafficModel::info(const Exchange& exchange) const {
     QString text = isRebuilt(exchange) ? tr("(rebuilt) %1").arg(summary(exchange)) : summary(exchange);
     if (const auto fate = m_deliveryNotes.find(exchange.id); fate != m_deliveryNotes.end()) {
         // A diagnostic would push it out of the cell.
-        text = (exchange.notes.empty() ? QStringLiteral("%1 · %2") : QStringLiteral("%2 · %1")).arg(text, fate->second);
+        text = (exchange.notes.empty() || hasCause(exchange) ? QStringLiteral("%1 · %2") : QStringLiteral("%2 · %1"))
+                   .arg(text, fate->second);
     }
     return note(exchange.id).isEmpty() ? text : tr("“%1”  %2").arg(note(exchange.id), text);
 }

@@ -48,6 +48,7 @@ public:
     }
     std::uint64_t frameOf(const Exchange& exchange) const;
     QString info(const Exchange& exchange) const;  // its note and summary
+    bool hasCause(const Exchange& exchange) const;  // its info starts with an encoding mistake
     void append();                                 // takes over what is new in the store
     // Shows what the filter lets through; words are looked for in every column, in any case.
     void setFilter(TrafficFilter filter);

@@ -1,5 +1,6 @@
 #include "ui/pages/traffic/models/traffic_order.h"
 
+#include "core/exchange/summary/malformed_exchange.h"
 #include "ui/pages/traffic/models/exchange_digest.h"
 #include "ui/pages/traffic/models/traffic_model.h"
 
@@ -7,6 +8,15 @@
 #include <tuple>
 
 namespace brokerscope {
+namespace {
+
+// The search for a mistake must not run on this thread, so malformed exchanges sort as one group.
+QString infoSortText(const ReadingContext& context, const Exchange& exchange) {
+    return mayHaveMistake(exchange) ? QStringLiteral("Malformed")
+                                    : exchangeDigest(context.registry(), exchange, context.limits()).text;
+}
+
+}  // namespace
 
 void TrafficOrder::reset(Criteria criteria) {
     m_criteria = criteria;
@@ -40,9 +50,8 @@ TrafficOrder::Key TrafficOrder::keyOf(const Exchange& exchange) const {
     }
     const auto [entry, isNew] = m_keys.try_emplace(exchange.id);
     if (isNew && column != nullptr) {
-        const QString cell = m_criteria.column == TrafficModel::SummaryColumn
-                                 ? exchangeDigest(m_context.registry(), exchange, m_context.limits())
-                                 : column->text(row);
+        const QString cell =
+            m_criteria.column == TrafficModel::SummaryColumn ? infoSortText(m_context, exchange) : column->text(row);
         bool isNumber = false;
         const qint64 number = cell.section(u',', 0, 0).toLongLong(&isNumber);
         entry->second = {isNumber ? static_cast<double>(number) : std::numeric_limits<double>::lowest(),

@@ -37,7 +37,7 @@ Exchange metadata() {
 }
 
 TEST(ExchangeDigest, namesWhatTheRequestIsAboutAndCountsTheListsOfTheAnswer) {
-    EXPECT_EQ(exchangeDigest(testing::registry(), metadata(), {}),
+    EXPECT_EQ(exchangeDigest(testing::registry(), metadata(), {}).text,
               QStringLiteral("orders, payments: 1 broker, 2 topics"));
 }
 
@@ -48,8 +48,8 @@ TEST(ExchangeDigest, beginsWithWhyAnAnswerCouldNotBeRead) {
     bytes.resize(bytes.size() - 6);
     bytes[3] = static_cast<std::uint8_t>(bytes.size() - 4);
     exchange.response = std::make_shared<const ByteBuffer>(std::move(bytes));
-    const QString digest = exchangeDigest(testing::registry(), exchange, {});
-    EXPECT_TRUE(digest.startsWith(QStringLiteral("topics[1]"))) << digest.toStdString();
+    const QString digest = exchangeDigest(testing::registry(), exchange, {}).text;
+    EXPECT_TRUE(digest.startsWith(QStringLiteral("Malformed response: "))) << digest.toStdString();
     EXPECT_TRUE(digest.contains(QStringLiteral("orders, payments"))) << digest.toStdString();
 }
 
@@ -58,7 +58,7 @@ TEST(ExchangeDigest, manyNamesAreCounted) {
     exchange.response = nullptr;
     exchange.request =
         request(3, 1, R"({"topics":[{"name":"a"},{"name":"b"},{"name":"c"},{"name":"d"},{"name":"e"}]})");
-    EXPECT_EQ(exchangeDigest(testing::registry(), exchange, {}), QStringLiteral("a, b, c and 2 more"));
+    EXPECT_EQ(exchangeDigest(testing::registry(), exchange, {}).text, QStringLiteral("a, b, c and 2 more"));
 }
 
 TEST(ExchangeDigest, groupsAreNames) {
@@ -67,22 +67,22 @@ TEST(ExchangeDigest, groupsAreNames) {
     exchange.apiVersion = 0;
     exchange.response = nullptr;
     exchange.request = request(12, 0, R"({"groupId":"billing","generationId":1,"memberId":"m"})");
-    EXPECT_EQ(exchangeDigest(testing::registry(), exchange, {}), QStringLiteral("billing: generation 1"));
+    EXPECT_EQ(exchangeDigest(testing::registry(), exchange, {}).text, QStringLiteral("billing: generation 1"));
 }
 
 TEST(ExchangeDigest, aLargeFrameHasItsInfoToo) {
     Exchange exchange = metadata();
     const std::string topic = R"({"name":")" + std::string(30'000, 'x') + R"("})";
     exchange.response = answer(3, 1, R"({"topics":[)" + topic + ',' + topic + ',' + topic + "]}");
-    EXPECT_EQ(exchangeDigest(testing::registry(), exchange, {}),
+    EXPECT_EQ(exchangeDigest(testing::registry(), exchange, {}).text,
               QStringLiteral("orders, payments: 0 brokers, 3 topics"));
 }
 
 TEST(ExchangeDigest, saysNothingOfTokensAndOfNothing) {
     Exchange token = metadata();
     token.saslMechanism = "PLAIN";
-    EXPECT_TRUE(exchangeDigest(testing::registry(), token, {}).isEmpty());
-    EXPECT_TRUE(exchangeDigest(testing::registry(), Exchange(), {}).isEmpty());
+    EXPECT_TRUE(exchangeDigest(testing::registry(), token, {}).text.isEmpty());
+    EXPECT_TRUE(exchangeDigest(testing::registry(), Exchange(), {}).text.isEmpty());
 }
 
 }  // namespace
