@@ -409,7 +409,6 @@ void MainWindow::showStatus() {
     const QString files =
         showsSource(page()) && !m_workspace->source().isLive() ? m_workspace->source().fileNames() : QString();
     const QString opened = shown.status().isEmpty() ? files : shown.status();
-    m_status->setStatus(m_workbench.exchanges()->status());
     m_status->setOpened(opened);
     m_status->setWarnings(opened.isEmpty() ? 0 : shown.warnings());
     const bool awaitsRecovery = !m_session->monitor().message().isEmpty() || m_session->monitor().metadataFailure();

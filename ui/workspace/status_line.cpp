@@ -58,7 +58,8 @@ StatusLine::StatusLine(QWidget* parent)
         }
     });
     setActivity(tr("Ready"));
-    setStatus({});
+    m_right->setAccessibleDescription(tr("Open files"));
+    setOpened({});
 }
 
 void StatusLine::setPath(const QString& path) {
@@ -81,15 +82,6 @@ void StatusLine::showLeft() {
     m_left->setText(m_path.isEmpty() ? sentence : m_path);
 }
 
-void StatusLine::setStatus(const ExchangeStoreStatus& status) {
-    QStringList parts{countText(status.kept, tr("exchange"), tr("exchanges")), bytesCountText(status.keptBytes)};
-    if (status.evicted > 0) {
-        parts.append(tr("%1 dropped").arg(grouped(static_cast<std::int64_t>(status.evicted))));
-    }
-    m_run = parts.join(QStringLiteral(" · "));
-    showRight();
-}
-
 void StatusLine::setBackground(qint64 bytesPerSecond, bool isPaused) {
     const QString rate = bytesCountText(static_cast<std::uint64_t>(std::max<qint64>(bytesPerSecond, 0)));
     m_background->setText(isPaused ? tr("Background paused · Resume") : tr("Background %1/s · Pause").arg(rate));
@@ -102,13 +94,8 @@ void StatusLine::setWarnings(std::uint64_t count) {
 }
 
 void StatusLine::setOpened(const QString& sentence) {
-    m_opened = sentence;
-    showRight();
-}
-
-void StatusLine::showRight() {
-    m_right->setText(m_opened.isEmpty() ? m_run : m_opened);
-    m_right->setAccessibleDescription(m_opened.isEmpty() ? tr("Traffic in memory") : tr("Open files"));
+    m_right->setText(sentence);
+    m_right->setVisible(!sentence.isEmpty());
 }
 
 void StatusLine::paintEvent(QPaintEvent*) {

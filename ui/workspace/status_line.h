@@ -1,6 +1,5 @@
 #pragma once
 
-#include "core/exchange/exchange_store.h"
 #include "ui/widgets/behaviour/job_board.h"
 
 #include <QWidget>
@@ -13,8 +12,8 @@ class QToolButton;
 
 namespace brokerscope {
 
-// The bottom line: what is under the mouse, long work, and what is kept of this run, or known of the files that the
-// page shows. GUI thread.
+// The bottom line: what is under the mouse, long work, and what is known of the files that the page shows.
+// GUI thread.
 class StatusLine : public QWidget, public JobBoard {
     Q_OBJECT
 
@@ -24,10 +23,9 @@ public:
     void setPath(const QString& path);          // empty: nothing is under the mouse
     void setActivity(const QString& sentence);  // shown while nothing is under the mouse
     void setProblem(const QString& sentence);   // one that lasts, in place of the activity; empty: none
-    void setStatus(const ExchangeStoreStatus& status);
     void setBackground(qint64 bytesPerSecond, bool isPaused);  // a button; hidden below zero
     void setWarnings(std::uint64_t count);                     // a button; hidden at zero
-    void setOpened(const QString& sentence);  // stands in place of the run's; empty: no files are shown
+    void setOpened(const QString& sentence);                   // empty: no files are shown
 
     void showJob(QObject& owner, const QString& text,
                  std::function<void()> cancel) override;  // told, with a way to cancel it, whenever it runs
@@ -41,7 +39,6 @@ protected:
 
 private:
     void showLeft();
-    void showRight();
 
     QLabel* m_left = nullptr;
     QLabel* m_right = nullptr;
@@ -50,8 +47,6 @@ private:
     QString m_path;
     QString m_activity;
     QString m_problem;
-    QString m_run;
-    QString m_opened;
     std::map<const QObject*, QToolButton*> m_jobs;  // by their owners
 };
 
