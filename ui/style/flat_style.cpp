@@ -185,6 +185,8 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
             QStyleOptionButton label(*button);
             if (isAccentButton(*button)) {
                 label.palette.setColor(QPalette::ButtonText, Palette::of(option->palette).onAccent);
+            } else if (widget != nullptr && widget->foregroundRole() == QPalette::Link) {
+                label.palette.setColor(QPalette::ButtonText, Palette::of(option->palette).accent);
             }
             QProxyStyle::drawControl(element, &label, painter, widget);
             return;

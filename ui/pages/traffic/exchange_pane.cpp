@@ -104,6 +104,9 @@ QWidget* ExchangePane::makeAnalysisButtons() {
 void ExchangePane::resizeEvent(QResizeEvent* event) {
     QFrame::resizeEvent(event);
     setShowsBoth(window()->width() >= scaledToFont(kMinWindowWidthForBoth));
+    // A low pane needs the room for a field.
+    constexpr int kMinHeightForHeadings = 420;
+    m_inspector->fieldTree().setHeaderHidden(!m_showsBoth && height() < scaledToFont(kMinHeightForHeadings));
 }
 
 void ExchangePane::setShowsBoth(bool showsBoth) {

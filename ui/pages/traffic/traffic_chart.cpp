@@ -64,6 +64,7 @@ TrafficChart::TrafficChart(const SchemaRegistry& registry, TrafficModel& model, 
         showRange();
         restart();
     });
+    connect(&model, &TrafficModel::foldingChanged, this, &TrafficChart::restart);
     connect(&model, &TrafficModel::matchesAdded, this, [this] { m_isStale = true; });
     connect(&model, &TrafficModel::lookedOn, this, &TrafficChart::countIfDue);
     showRange();

@@ -40,8 +40,10 @@ namespace brokerscope {
 namespace {
 
 constexpr int kFilterWidth = 420;
-constexpr int kChartAndListShare = 400;
-constexpr int kTabsShare = 600;
+// In thousandths of the height. The first leaves ten rows each to the list and the message at 1366x768.
+constexpr int kListShare = 413;
+constexpr int kChartAndListShare = 470;
+constexpr int kWholeShare = 1000;
 constexpr int kMinPageHeightForChart = 780;  // a lower page needs the room for ten exchanges and eight lines of hex
 constexpr int kTrafficRowGap = 6;
 constexpr int kTrafficTypingMs = 200;
@@ -75,14 +77,17 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     m_rows->setStretchFactor(0, 1);
     m_rows->setStretchFactor(1, 1);
     keepSizes(*m_rows, "traffic/rows");
-    m_rows->setSizes({kChartAndListShare, kTabsShare});
 
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(Metrics::Margin, kTrafficRowGap, Metrics::Margin, kTrafficRowGap);
     layout->setSpacing(kTrafficRowGap);
     layout->addWidget(m_sources);
-    layout->addWidget(makeBar());
-    layout->addWidget(makeClientRow());
+    // What the proxy opens goes between the two, and leaves half a gap on each side while it is empty.
+    m_bars = new QVBoxLayout;
+    m_bars->setSpacing(kTrafficRowGap / 2);
+    m_bars->addWidget(makeBar());
+    m_bars->addWidget(makeClientRow());
+    layout->addLayout(m_bars);
     layout->addWidget(m_messages);
     layout->addWidget(m_recordSearch);
     setUpFindings();
@@ -172,8 +177,11 @@ QWidget* TrafficPage::makeClientRow() {
 
 void TrafficPage::addProxy(QWidget* bar, QWidget* details) {
     m_liveControls->addWidget(bar);
-    auto* rows = static_cast<QBoxLayout*>(layout());
-    rows->insertWidget(rows->indexOf(m_clients->parentWidget()), details);
+    m_bars->insertWidget(1, details);
+    QWidget* before = m_liveParts.first();
+    for (QWidget* button : bar->findChildren<QPushButton*>(Qt::FindDirectChildrenOnly)) {
+        setTabOrder(std::exchange(before, button), button);
+    }
     m_liveParts.append({bar, details});
 }
 
@@ -259,6 +267,13 @@ void TrafficPage::setUpAnalysis() {
     const auto showChart = [this] {
         m_chart->setVisible(m_tools->showsChart().isChecked() && !m_findingsButton->isChecked());
     };
+    const auto shareHeight = [this](bool showsChart) {
+        const int share = showsChart ? kChartAndListShare : kListShare;
+        m_rows->setSizes({share, kWholeShare - share});
+    };
+    shareHeight(m_tools->showsChart().isChecked());
+    const auto sharing = connect(&m_tools->showsChart(), &QAction::toggled, this, shareHeight);
+    connect(m_rows, &QSplitter::splitterMoved, this, [sharing] { disconnect(sharing); });
     connect(&m_tools->showsChart(), &QAction::toggled, this, showChart);
     connect(m_findingsButton, &QPushButton::toggled, this, showChart);
     QComboBox* const grouping = &m_tabs->statistics().grouping();

@@ -104,6 +104,7 @@ private:
     ListPlaceholder* m_nothing = nullptr;
     QTimer m_typing;  // in the filter
     QAction* m_internal = nullptr;
+    QBoxLayout* m_bars = nullptr;
     QBoxLayout* m_liveControls = nullptr;
     QList<QWidget*> m_liveParts;
     ClientChips* m_clients = nullptr;

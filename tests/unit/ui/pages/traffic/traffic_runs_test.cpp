@@ -61,11 +61,11 @@ protected:
         return all;
     }
 
-    bool hasChips(const QStringList& labels) {
+    bool hasChips(const std::vector<std::string>& labels) {
         return QTest::qWaitFor([&] {
-            QStringList shown;
+            std::vector<std::string> shown;
             for (const FilterChip* chip : m_page.clients().chips()) {
-                shown.append(chip->label());
+                shown.push_back(chip->label().toStdString());
             }
             return shown == labels;
         });

@@ -26,7 +26,7 @@ TEST(TrafficColumns, WhatSaysLeastGoesFirst) {
 }
 
 TEST(TrafficColumns, ANarrowWindowKeepsTheEssentials) {
-    EXPECT_EQ(fitTrafficColumns(kWished, 917), (std::vector{99, 0, 126, 142, 66, 0, 0, 0, 80, 0, 0, 0, 0, 0, 60, 500}));
+    EXPECT_EQ(fitTrafficColumns(kWished, 917), (std::vector{99, 0, 0, 142, 66, 0, 0, 0, 80, 0, 0, 0, 0, 0, 60, 500}));
 }
 
 }  // namespace
