@@ -528,7 +528,11 @@ std::vector<BatchVerdict> PartitionLedger::verdictsOf(std::size_t records, std::
             }
         }
         for (const BatchVerdict& verdict : judge(record, places, unseenOffset)) {
-            ++sums.try_emplace({verdict.batch->serial, verdict.fate}, verdict).first->second.records;
+            BatchVerdict& sum = sums.try_emplace({verdict.batch->serial, verdict.fate}, verdict).first->second;
+            ++sum.records;
+            if (sum.copies != verdict.copies) {
+                sum.copies = 0;
+            }
         }
     });
     std::for_each_n(m_suspects.begin(), suspects, [&sums](const auto& one) {

@@ -102,6 +102,19 @@ private:
     std::uint64_t m_serial = 0;
 };
 
+TEST(PartitionLedger, CountsTheCopiesThatAllRecordsOfABatchHave) {
+    for (const auto& [first, copies] : {std::pair{SimulatedPartition::Records{1, 2}, 3U}, {{1}, 0U}}) {
+        SimulatedPartition partition;
+        partition.send(first, LedgerOutcome::Unconfirmed, true);
+        partition.send({1, 2}, LedgerOutcome::Unconfirmed, true);
+        partition.send({1, 2}, LedgerOutcome::Acknowledged, true);
+        partition.fetch();
+        EXPECT_THAT(partition.ledger.verdicts(),
+                    ::testing::Contains(::testing::AllOf(::testing::Field(&BatchVerdict::fate, LedgerFate::Duplicated),
+                                                         ::testing::Field(&BatchVerdict::copies, copies))));
+    }
+}
+
 TEST(PartitionLedger, NeverClaimsMoreThanTheLogHolds) {
     for (unsigned seed = 0; seed < 200; ++seed) {
         SCOPED_TRACE(seed);
