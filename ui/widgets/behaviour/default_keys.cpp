@@ -16,6 +16,7 @@ QKeySequence defaultKeys(const char* portable, QOperatingSystemVersion::OSType s
         {"Ins", "Ctrl+Alt+I"},
         {"Shift+Ins", "Ctrl+Alt+Shift+I"},
         {"Del", "Backspace"},
+        {"Ctrl+Shift+Del", "Ctrl+Shift+Backspace"},
         {"Ctrl+PgDown", "Ctrl+Alt+Right"},
         {"Ctrl+PgUp", "Ctrl+Alt+Left"}};
     const std::string_view text(portable);
