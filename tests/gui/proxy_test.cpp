@@ -88,7 +88,7 @@ TEST_F(ProxiedWindow, AClientBeginsARunAndIsATargetOfPresets) {
     ASSERT_TRUE(waitUntil([&] { return page().rules().target().count() == 2; }));
     m_window.traffic().model().setClients({{.isCompose = false, .clientId = "guest"}});
     page().rules().addPreset(faultPresets().front());
-    EXPECT_EQ(page().rules().texts(), QStringList{QStringLiteral("clientId:guest => preset leader-moved")});
+    EXPECT_EQ(page().rules().texts(), QStringList{QStringLiteral(R"(clientId:"guest" => preset leader-moved)")});
 }
 
 TEST_F(ProxiedWindow, ARuleThatIsUsedUpIsNoLongerActive) {

@@ -73,7 +73,7 @@ TEST_F(ResponseRoom, ASmallWindowShowsTenExchangesAndEightLinesOfHex) {
     ASSERT_TRUE(waitUntil([&] { return traffic.exchange().inspector().tree() != nullptr; }));
     const HexView& hex = traffic.exchange().inspector().bytesPane().hexView();
     EXPECT_TRUE(waitUntil([&] { return hex.viewport()->height() >= 8 * hex.byteRect(0).height(); }));
-    EXPECT_GE(roomForRows(traffic.table()), 10);
+    EXPECT_GE(roomForRows(traffic.table()), 10) << traffic.table().viewport()->height();
 }
 
 TEST_F(ResponseRoom, NoLabelMovesAPane) {

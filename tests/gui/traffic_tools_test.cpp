@@ -100,17 +100,17 @@ TEST_F(ConnectedWindow, ColoursAndColumnsOfTrafficAreChosenAndRemembered) {
     };
     EXPECT_EQ(groundOf(1), Palette::of(page.palette()).tintFill(1).rgb());
     EXPECT_NE(groundOf(0), groundOf(1));
-    chooseEntry(page.tools(), "Broker");
+    chooseEntry(page.tools(), "Latency");
     page.table().setColumnWidth(TrafficModel::ApiColumn, 77);
     page.table().setFocus();
     QTest::keyClick(&m_window, Qt::Key_Z, Qt::ControlModifier);
-    EXPECT_FALSE(page.table().isColumnHidden(TrafficModel::BrokerColumn));
+    EXPECT_FALSE(page.table().isColumnHidden(TrafficModel::LatencyColumn));
     QTest::keyClick(&m_window, Qt::Key_Z, Qt::ControlModifier);
     EXPECT_TRUE(page.tools().delegate().rules().empty());
     page.tools().changes().setIndex(2);
 
     const MainWindow tomorrow(nullptr, m_window.settings());
-    EXPECT_TRUE(tomorrow.traffic().table().isColumnHidden(TrafficModel::BrokerColumn));
+    EXPECT_TRUE(tomorrow.traffic().table().isColumnHidden(TrafficModel::LatencyColumn));
     EXPECT_EQ(tomorrow.traffic().table().columnWidth(TrafficModel::ApiColumn), 77);
     EXPECT_EQ(tomorrow.traffic().tools().delegate().rules().size(), 1U);
 }

@@ -127,7 +127,7 @@ void TrafficController::showProxyNotices() {
 
 void TrafficController::showProxy() {
     go({.page = id(), .source = SourceId::Live});
-    m_proxy->setFocus(Qt::ShortcutFocusReason);
+    m_proxy->focusToggle();
 }
 
 void TrafficController::addActions() {

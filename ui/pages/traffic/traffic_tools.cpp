@@ -25,7 +25,7 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kMinInfoLetters = 100;
+constexpr int kMinInfoLetters = 90;
 constexpr int kFieldColumnLetters = 18;
 
 // Exchanges the marks of a row for others, and back.

@@ -58,7 +58,6 @@ ProxyBar::ProxyBar(Workbench& workbench, const ReadingContext& context, QWidget*
     m_rulesLink = addLink({});
     m_rulesLink->setToolTip(tr("Show or hide the fault rules"));
     m_toggle = addLink({});
-    setFocusProxy(m_toggle);
     makeDetails();
 
     connect(m_copy, &QPushButton::clicked, this,
@@ -111,6 +110,10 @@ void ProxyBar::showDetails() {
 
 void ProxyBar::showRules(bool isShown) {
     m_rulesLink->setChecked(isShown);
+}
+
+void ProxyBar::focusToggle() {
+    m_toggle->setFocus(Qt::ShortcutFocusReason);
 }
 
 void ProxyBar::setConnected(bool isConnected) {

@@ -33,6 +33,7 @@ public:
     bool isRunning() const { return m_proxy != nullptr; }
     const ProxyStatus& status() const { return m_status; }
     std::size_t activeRuleCount() const;  // that are checked and not used up
+    void focusToggle();                   // Start or Stop
     void showRules(bool isShown = true);
 
     // The addresses and the rules; restored rules are off.
