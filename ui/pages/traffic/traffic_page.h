@@ -54,7 +54,7 @@ public:
     void showCitation(const Citation& citation);  // the same with its field; clears a filter that hides it
     void chooseAt(std::int64_t timeMs);           // the row that is nearest in time
     void openInCompose();                         // the chosen exchange
-    void askForReplay();  // replayWanted() follows
+    void askForReplay();                          // replayWanted() follows
     TrafficModel& model() const { return *m_model; }
     TrafficSources& sources() const { return *m_sources; }
     QTableView& table() const { return *m_table; }

@@ -22,8 +22,8 @@ namespace brokerscope {
 
 namespace {
 
-constexpr qint64 kSliceMs = 8;                 // half a frame
-constexpr qint64 kInsertMs = 100;              // views lay out and paint again for each batch
+constexpr qint64 kSliceMs = 8;     // half a frame
+constexpr qint64 kInsertMs = 100;  // views lay out and paint again for each batch
 constexpr std::size_t kRowsAtOnce = 256;
 // Of the filter in one piece of work: where it reads messages or texts, and where the summary is enough.
 constexpr std::size_t kRowsAsked = 256;
