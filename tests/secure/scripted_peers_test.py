@@ -171,7 +171,7 @@ class ScriptedPeers(unittest.TestCase):
         aws = {"AWS_ACCESS_KEY_ID": "KEYID", "AWS_SECRET_ACCESS_KEY": "secret", "AWS_REGION": "eu-west-1"}
         printed = {"sasl.aws.credentials.command": """echo '{"AccessKeyId":"OTHER","SecretAccessKey":"s"}'"""}
         for settings in ({"sasl.mechanism": "AWS_MSK_IAM"}, {"sasl.oauthbearer.method": "aws"} | printed):
-            found = self.expect(broker, OAUTH | settings, "METADATA_UNAVAILABLE", "closed", environment=aws)
+            found = self.expect(broker, OAUTH | settings, "METADATA_UNAVAILABLE", "Metadata", environment=aws)
             self.assertTrue(found["by_name"]["sasl"]["ok"])
         self.assertRegex(json.loads(tokens[0])["x-amz-credential"], r"^KEYID/\d{8}/eu-west-1/kafka-cluster/aws4_request$")
         url = base64.urlsafe_b64decode(tokens[1].split(" ")[1].rstrip("\x01") + "==").decode()
@@ -186,7 +186,7 @@ class ScriptedPeers(unittest.TestCase):
         aws = {"AWS_ACCESS_KEY_ID": "INHERITED", "AWS_PROFILE": "other", "AWS_REGION": "eu-west-1"}
         for option in ("", 'awsProfileName="staging"'):
             jaas = {"sasl.jaas.config": f"software.amazon.msk.auth.iam.IAMLoginModule required {option};"}
-            self.expect(broker, settings | jaas, "METADATA_UNAVAILABLE", "closed", environment=aws)
+            self.expect(broker, settings | jaas, "METADATA_UNAVAILABLE", "Metadata", environment=aws)
         self.assertEqual([token["x-amz-credential"].split("/")[0] for token in tokens], ["INHERITED", "staging"])
 
 
