@@ -306,10 +306,13 @@ void BytesPane::selectBytes(const NodeRoute& route, std::uint64_t offset, std::u
     });
 }
 
-void BytesPane::selectFault(const ByteSpan& span) {
+void BytesPane::markFault(const ByteSpan& span) {
     m_fault = span;
-    showBytesOf(BufferId::Main);
-    repeatUntilOpen([this, span] {
+    m_hex->setFaulty(m_buffer == BufferId::Main ? m_fault : ByteSpan());
+}
+
+void BytesPane::selectFault() {
+    repeatUntilOpen([this, span = m_fault] {
         const NodeRef node = m_document->nodeAt(BufferId::Main, span.offset);
         if (node.isValid() && node.kind() == NodeKind::Records && m_document->mayOpen(node) &&
             !m_document->wasOpened(node) && contentSpan(node).contains(span.offset)) {

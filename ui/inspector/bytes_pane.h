@@ -55,9 +55,9 @@ public:
     // These open the parts on the route first, so they may take effect later. The route of bytes leads to their buffer.
     void selectField(const NodeRoute& route);
     void selectBytes(const NodeRoute& route, std::uint64_t offset, std::uint64_t length);
-    // Marks bytes of the message as an encoding mistake, until another message is shown, and selects them with their
-    // innermost field.
-    void selectFault(const ByteSpan& span);
+    // Marks bytes of the message as an encoding mistake, until another message is shown.
+    void markFault(const ByteSpan& span);
+    void selectFault();      // those bytes, with their innermost field
     bool isOpening() const;  // for a selection, or for the highlights of what is in view
     // Asks where to, and writes these bytes there: as they are shown, so that secrets are masked. saved() follows.
     void saveBytes(const ByteSpan& span);

@@ -3,7 +3,9 @@
 #include "core/capture/identify/exchange_cause.h"
 #include "core/capture/identify/hints.h"
 #include "core/exchange/summary/malformed_exchange.h"
+#include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
+#include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/inspector/message_navigator.h"
 #include "ui/models/message/open_document.h"
@@ -47,6 +49,9 @@ RepairBar::RepairBar(const SchemaRegistry& registry, Inspector& inspector)
     : MessageBar(&inspector), m_registry(registry), m_inspector(inspector) {
     hideCloseButton();
     setHeadline();
+    const auto noteSelection = [this] { m_hasUserSelected = true; };
+    connect(&inspector.navigator().bytes().hexView(), &HexView::byteSelected, this, noteSelection);
+    connect(&inspector.fieldTree(), &QAbstractItemView::pressed, this, noteSelection);
 }
 
 void RepairBar::followDocument() {
@@ -63,6 +68,7 @@ void RepairBar::followDocument() {
     m_repaired = nullptr;
     m_repairs.clear();
     m_current = 0;
+    m_hasUserSelected = false;
     clear();
     if (document == nullptr || (!document->message()->hasErrors() && !mayHoldRecords(*document->message()))) {
         return;
@@ -74,7 +80,7 @@ void RepairBar::followDocument() {
     m_search.start(this, search, [this](const EncodingRepairs& repairs) {
         m_repairs = repairs;
         if (!m_repairs.empty()) {
-            showHint();
+            showHint(!m_hasUserSelected);
         }
     });
 }
@@ -85,6 +91,12 @@ bool RepairBar::hasFault() const {
 }
 
 void RepairBar::selectFault() {
+    if (hasFault()) {
+        m_inspector.navigator().bytes().selectFault();
+    }
+}
+
+void RepairBar::markFault() {
     constexpr std::uint64_t kMaxMarkedBytes = 16;
     if (!hasFault()) {
         return;
@@ -94,7 +106,7 @@ void RepairBar::selectFault() {
     const std::uint64_t size = m_original->message()->bytes->size();
     const std::uint64_t offset = std::min(span.offset, size - 1);
     const std::uint64_t length = std::clamp<std::uint64_t>(span.length, 1, std::min(kMaxMarkedBytes, size - offset));
-    m_inspector.navigator().bytes().selectFault({BufferId::Main, offset, length});
+    m_inspector.navigator().bytes().markFault({BufferId::Main, offset, length});
 }
 
 QPushButton* RepairBar::addFlatAction(const QString& text) {
@@ -104,7 +116,7 @@ QPushButton* RepairBar::addFlatAction(const QString& text) {
     return button;
 }
 
-void RepairBar::showHint() {
+void RepairBar::showHint(bool selects) {
     const EncodingRepair& repair = m_repairs.at(m_current);
     const QString sentence = hintSentence(repair);
     showMessage(repair.kind == kSearchLimitHint || repair.kind == kCutHint ? StatusKind::Warning : StatusKind::Error,
@@ -123,7 +135,10 @@ void RepairBar::showHint() {
                 &QPushButton::clicked, this, &RepairBar::showRepaired);
     }
     m_inspector.layout()->activate();  // the views scroll within the room that the bar leaves them
-    selectFault();
+    markFault();
+    if (selects) {
+        selectFault();
+    }
     Q_EMIT faultShown();
 }
 

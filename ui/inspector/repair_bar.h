@@ -27,7 +27,8 @@ Q_SIGNALS:
 
 private:
     QPushButton* addFlatAction(const QString& text);
-    void showHint();
+    void markFault();
+    void showHint(bool selects = true);
     void showRepaired();
 
     const SchemaRegistry& m_registry;
@@ -36,6 +37,7 @@ private:
     std::shared_ptr<OpenDocument> m_repaired;
     EncodingRepairs m_repairs;  // without a hint, one entry that states the fault
     std::size_t m_current = 0;
+    bool m_hasUserSelected = false;  // while the search ran
     LatestWork m_search;
 };
 
