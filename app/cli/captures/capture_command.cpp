@@ -38,8 +38,9 @@ It prints one line per exchange, with tabs between fields and commas between the
 
 Formats: text; json (one object per exchange).
 The exit status is 1 if a response contains an error code, or bytes are malformed or unreadable (dropped by the capture
-in either direction, or of an unknown link type). Records and structures inside bytes fields are checked too, except
-with --summary, or with --fields that omit diagnostics. Ctrl+C ends --follow with status 0.
+in either direction, or of an unknown link type). Records and structures inside bytes fields are checked too. With
+--summary, or with --fields that omit diagnostics, only the first batches of each connection are.
+Ctrl+C ends --follow with status 0.
 With --delivery the status is 1 for records that are lost, duplicated or reordered, or could not be read.
 
 Examples:

@@ -633,7 +633,7 @@ void expectWithin(const std::string& input, const std::string& path, const std::
     EXPECT_TRUE(std::any_of(remarks.begin(), remarks.end(), isWanted)) << remarks;
     const CliRun asked = runBscope({"capture", "-", "--format", "json", "--fields", "diagnostics"}, input);
     EXPECT_EQ(objectsOf(asked).at(0)["diagnostics"], remarks);
-    EXPECT_EQ(runBscope({"capture", "-", "--fields", "frame"}, input).status, 0);
+    EXPECT_EQ(runBscope({"capture", "-", "--fields", "frame"}, input).status, 1);
 }
 
 TEST(Capture, AWrongChecksumOfRecordsIsToldByEveryForm) {

@@ -48,6 +48,7 @@ TEST(ExchangeDigest, beginsWithWhyAnAnswerCouldNotBeRead) {
     bytes.resize(bytes.size() - 6);
     bytes[3] = static_cast<std::uint8_t>(bytes.size() - 4);
     exchange.response = std::make_shared<const ByteBuffer>(std::move(bytes));
+    exchange.responseDiagnostics = 1;
     const QString digest = exchangeDigest(testing::registry(), exchange, {}).text;
     EXPECT_TRUE(digest.startsWith(QStringLiteral("Malformed response: "))) << digest.toStdString();
     EXPECT_TRUE(digest.contains(QStringLiteral("orders, payments"))) << digest.toStdString();
