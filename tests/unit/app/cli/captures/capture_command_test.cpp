@@ -633,7 +633,9 @@ void expectWithin(const std::string& input, const std::string& path, const std::
     EXPECT_TRUE(std::any_of(remarks.begin(), remarks.end(), isWanted)) << remarks;
     const CliRun asked = runBscope({"capture", "-", "--format", "json", "--fields", "diagnostics"}, input);
     EXPECT_EQ(objectsOf(asked).at(0)["diagnostics"], remarks);
-    EXPECT_EQ(runBscope({"capture", "-", "--fields", "frame"}, input).status, 1);
+    // The summary checks the first batches, but no subscriptions.
+    const bool isInBatch = std::string_view(path).find("batches[") != std::string_view::npos;
+    EXPECT_EQ(runBscope({"capture", "-", "--fields", "frame"}, input).status, isInBatch ? 1 : 0);
 }
 
 TEST(Capture, AWrongChecksumOfRecordsIsToldByEveryForm) {
