@@ -1,7 +1,7 @@
 #include "core/workbench/workbench_session.h"
 #include "core/schema/definitions/api_keys.h"
 
-#include "core/capture/identify/hints.h"
+#include "core/capture/identify/exchange_cause.h"
 #include "core/exchange/brokers/cluster_identity.h"
 #include "core/exchange/brokers/named_topic_ids.h"
 #include "core/exchange/brokers/version_fallbacks.h"
@@ -30,14 +30,6 @@ template <typename T>
 void fulfil(const WorkbenchSession::Promise<T>& promise, T value) {
     promise->addResult(std::move(value));
     promise->finish();
-}
-
-std::string responseHint(const FlowContext& context, const Exchange& exchange) {
-    const auto request = requestTree(context.registry, exchange, context.choice, context.limits);
-    const auto response = responseTree(context.registry, exchange, context.choice, context.limits);
-    const EncodingRepairs hints =
-        findHints({context.registry}, response, responseLayoutFor(context.registry, request.get()));
-    return hints.empty() || hints.front().kind == kSearchLimitHint ? std::string() : hints.front().message;
 }
 
 // A lookup of the cluster that somebody waits for. It ends at the latest when every address has had its time.
@@ -175,7 +167,7 @@ void WorkbenchSession::adopt(const ClusterView& view) {
 
 void WorkbenchSession::adoptWithoutMetadata(MetadataFailure failure) {
     if (failure.exchange != nullptr) {
-        failure.hint = responseHint(flowContext(failure.address), *failure.exchange);
+        failure.hint = responseHint(registry(), *failure.exchange, m_settings.schemas, m_settings.limits);
     }
     m_home = failure.address;
     m_view = {.snapshot = nullptr, .versions = failure.versions, .unusable = failure.unusable};

@@ -10,6 +10,7 @@
 #include "ui/inspector/message_navigator.h"
 #include "ui/models/message/open_document.h"
 #include "ui/models/message/record_sets.h"
+#include "ui/style/metrics.h"
 
 #include <QLayout>
 #include <QPushButton>
@@ -49,6 +50,7 @@ RepairBar::RepairBar(const SchemaRegistry& registry, Inspector& inspector)
     : MessageBar(&inspector), m_registry(registry), m_inspector(inspector) {
     hideCloseButton();
     setHeadline();
+    layout()->setContentsMargins(Metrics::Margin, 0, 0, 0);  // the fields need the room
     const auto noteSelection = [this] { m_hasUserSelected = true; };
     connect(&inspector.navigator().bytes().hexView(), &HexView::byteSelected, this, noteSelection);
     connect(&inspector.fieldTree(), &QAbstractItemView::pressed, this, noteSelection);

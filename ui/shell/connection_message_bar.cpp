@@ -83,6 +83,12 @@ void ConnectionMessageBar::showMetadataFailure(const MetadataFailure& failure) {
             m_context.workspace.go({.page = Page::Traffic, .object = {.exchange = exchange}, .source = SourceId::Live});
         });
     }
+    if (m_context.session.monitor().isUnverifiable()) {
+        setCause(tr("%1. The cluster cannot be verified, so nothing is sent until it is fixed or you reconnect.")
+                     .arg(this->cause()));
+        connect(addAction(tr("Reconnect")), &QPushButton::clicked, this, &ConnectionMessageBar::reconnectRequested);
+        return;
+    }
     connect(addAction(tr("Retry")), &QPushButton::clicked, this, [this] { m_context.workbench.refresh(); });
 }
 

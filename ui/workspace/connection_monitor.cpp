@@ -1,7 +1,10 @@
 #include "ui/workspace/connection_monitor.h"
 
+#include "core/capture/identify/exchange_cause.h"
 #include "core/exchange/brokers/cluster_identity.h"
 #include "core/exchange/local_clock.h"
+#include "core/exchange/summary/malformed_exchange.h"
+#include "core/schema/definitions/api_keys.h"
 #include "core/workbench/connecting/failure_cause.h"
 #include "core/workbench/connecting/mapping_search.h"
 
@@ -34,6 +37,7 @@ void ConnectionMonitor::reset() {
     m_lastPollDuration = {};
     m_addressProblem.reset();
     m_mappingSearch.cancel();
+    m_hintSearch.cancel();
     m_hasSearchedMappings = false;
     Q_EMIT problemChanged();
 }
@@ -47,6 +51,7 @@ bool ConnectionMonitor::setSnapshot(const std::shared_ptr<const ClusterSnapshot>
 }
 
 void ConnectionMonitor::setMetadataFailure(std::shared_ptr<const MetadataFailure> failure) {
+    m_hintSearch.cancel();
     if (failure != m_metadataFailure) {
         m_metadataFailure = std::move(failure);
         m_isDown = false;
@@ -68,6 +73,9 @@ void ConnectionMonitor::observe(const Exchange& exchange) {
                    exchange.times.wallMs - outage.second > kOutageExpiryMs;
         });
         m_isDown = false;
+        if (isOnlyBroker) {
+            observeMetadata(exchange);
+        }
     } else if (exchange.failure && m_snapshot &&
                (exchange.isOutage() || (exchange.internal && exchange.failure->error.id == MessageId::TimedOut))) {
         m_unreachable[exchange.broker] = exchange.times.wallMs;
@@ -79,7 +87,33 @@ void ConnectionMonitor::observe(const Exchange& exchange) {
     }
 }
 
+// A broker under development may come back from a restart with a new mistake. The next good refresh ends that.
+void ConnectionMonitor::observeMetadata(const Exchange& exchange) {
+    if (!exchange.internal || exchange.apiKey != api_key::kMetadata || exchange.times.wallMs <= m_snapshot->wallMs ||
+        !isMalformed(exchange) || m_hintSearch.isRunning()) {
+        return;
+    }
+    const auto stored = m_workbench.exchanges()->find(exchange.id);
+    const std::optional<TransportError> failed = failureOf(exchange);
+    const bool isKnown =
+        m_metadataFailure != nullptr && failed && m_metadataFailure->error.text() == failed->error.text();
+    if (stored == nullptr || !failed || isKnown) {
+        return;
+    }
+    MetadataFailure failure{
+        .address = exchange.broker, .versions = nullptr, .error = failed->error, .exchange = stored};
+    const auto addHint = [failure = std::move(failure), settings = m_workbench.settings()](const CancelToken&) mutable {
+        const SchemaRegistry& registry = settings.registry != nullptr ? *settings.registry : SchemaRegistry::embedded();
+        failure.hint = responseHint(registry, *failure.exchange, settings.schemas, settings.limits);
+        return std::make_shared<const MetadataFailure>(std::move(failure));
+    };
+    m_hintSearch.start(this, addHint, std::bind_front(&ConnectionMonitor::setMetadataFailure, this));
+}
+
 void ConnectionMonitor::reportRefreshFailure(const QString& message) {
+    if (isUnverifiable()) {
+        return;  // it does respond, and observe() sees when that ends
+    }
     m_isDown = true;
     m_message = message;
     Q_EMIT healthChanged();
@@ -108,7 +142,7 @@ QString ConnectionMonitor::summary() const {
         return tr("Unreachable");
     }
     if (m_metadataFailure != nullptr) {
-        return tr("Connected, without metadata");
+        return isUnverifiable() ? tr("Malformed metadata") : tr("Connected, without metadata");
     }
     return m_unreachable.empty() ? QString() : tr("%1 unreachable").arg(unusableAddresses().join(QStringLiteral(", ")));
 }

@@ -51,6 +51,9 @@ public:
     const std::optional<AddressProblem>& addressProblem() const { return m_addressProblem; }
     const std::shared_ptr<const MetadataFailure>& metadataFailure() const { return m_metadataFailure; }
 
+    // The cluster is known, but its Metadata is now malformed, so that no connection passes the identity check.
+    bool isUnverifiable() const { return m_snapshot != nullptr && m_metadataFailure != nullptr; }
+
     // For every later connection to the present bootstrap servers.
     void addMappings(const QStringList& mappings);
     QStringList mappings() const;
@@ -62,6 +65,7 @@ Q_SIGNALS:
 
 private:
     void poll();
+    void observeMetadata(const Exchange& exchange);
     void checkAddresses();
     std::optional<AddressProblem> findAddressProblem() const;
 
@@ -77,6 +81,7 @@ private:
     std::optional<AddressProblem> m_addressProblem;
     QTimer m_addressTimer;
     LatestWork m_mappingSearch;
+    LatestWork m_hintSearch;
     bool m_hasSearchedMappings = false;
     std::map<std::vector<Endpoint>, AddressMappings> m_mappings;  // by bootstrap servers
 };

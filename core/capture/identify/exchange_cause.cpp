@@ -230,6 +230,14 @@ std::optional<ExchangeCause> findCause(const SchemaRegistry& registry, const Exc
     return std::nullopt;
 }
 
+std::string responseHint(const SchemaRegistry& registry, const Exchange& exchange, const SchemaChoice& choice,
+                         const Limits& limits) {
+    const auto request = requestTree(registry, exchange, choice, limits);
+    const auto response = responseTree(registry, exchange, choice, limits);
+    const EncodingRepairs hints = findHints({registry}, response, responseLayoutFor(registry, request.get()));
+    return hints.empty() || hints.front().kind == kSearchLimitHint ? std::string() : hints.front().message;
+}
+
 InfoLine infoWithCause(const SchemaRegistry& registry, const Exchange& exchange, const ExchangeTreesToRead& trees,
                        const Limits& limits) {
     const auto cause = findCause(registry, exchange, trees, limits);

@@ -32,6 +32,10 @@ struct ExchangeCause {
 std::optional<ExchangeCause> findCause(const SchemaRegistry& registry, const Exchange& exchange,
                                        const ExchangeTreesToRead& trees, const Limits& limits = {});
 
+// The likeliest hint for its response; empty: there is none.
+std::string responseHint(const SchemaRegistry& registry, const Exchange& exchange, const SchemaChoice& choice,
+                         const Limits& limits);
+
 struct InfoLine {
     std::string text;
     bool hasCause = false;  // then it includes the failure, if there is one

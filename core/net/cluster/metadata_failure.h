@@ -9,7 +9,7 @@ namespace brokerscope {
 // A bootstrap server that responds to ApiVersions and accepts the login, but gives no usable Metadata.
 struct MetadataFailure {
     Endpoint address;
-    std::shared_ptr<const BrokerVersions> versions;  // not null
+    std::shared_ptr<const BrokerVersions> versions;  // null: the cluster was known before
     Error error;
     std::shared_ptr<const Exchange> exchange = {};  // null: the request was not sent
     std::vector<AddressFailure> unusable = {};      // addresses that were tried before it

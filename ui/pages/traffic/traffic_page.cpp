@@ -41,7 +41,7 @@ namespace {
 
 constexpr int kFilterWidth = 420;
 // In thousandths of the height. The first leaves ten rows each to the list and the message at 1366x768.
-constexpr int kListShare = 418;
+constexpr int kListShare = 416;
 constexpr int kChartAndListShare = 470;
 constexpr int kWholeShare = 1000;
 constexpr int kMinPageHeightForChart = 780;  // a lower page needs the room for ten exchanges and eight lines of hex

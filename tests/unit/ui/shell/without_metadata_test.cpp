@@ -9,6 +9,7 @@
 #include <QSignalSpy>
 #include <QTest>
 
+#include <fmt/format.h>
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -19,8 +20,10 @@ struct HalfFinishedBroker {
     void respond(QTcpSocket& socket, const ByteBuffer& request) {
         const bool isMetadata = request[5] == api_key::kMetadata;
         const char* versions = request[7] == 0 ? "0000 00000002 0012 0000 0000 0003 0009 0009" : "0023 00000000";
-        ByteBuffer frame = *fromHex(std::string("00000000 00000000 ") +
-                                    (isMetadata ? "00 00000000 01 05 6d696e65 00000001 01 00000000" : versions));
+        const std::string brokers =
+            listsItself ? fmt::format("02 00000001 0a 3132372e302e302e31 {:08x} 00 00", server.port()) : "01";
+        const std::string metadata = "00 00000000 " + brokers + " 05 6d696e65 00000001 01 00000000";
+        ByteBuffer frame = *fromHex("00000000 00000000 " + (isMetadata ? metadata : versions));
         if (isMetadata && isFixed) {
             frame.push_back(0);
         }
@@ -32,6 +35,7 @@ struct HalfFinishedBroker {
     }
 
     bool isFixed = false;
+    bool listsItself = false;
     int metadataRequests = 0;
     QPointer<QTcpSocket> connection;
     StubServer server{std::bind_front(&HalfFinishedBroker::respond, this)};
@@ -59,6 +63,29 @@ TEST(WithoutMetadata, TheWindowShowsTheHintAndRecoversAfterARestart) {
     broker.connection->abort();
     ASSERT_TRUE(QTest::qWaitFor([&] { return poll() && !connected.isEmpty(); }));
     EXPECT_TRUE(bar.cause().isEmpty() || bar.isHidden());
+}
+
+TEST(WithoutMetadata, ABrokerThatComesBackWithAMistakeIsNeitherHealthyNorUnreachable) {
+    HalfFinishedBroker broker;
+    broker.isFixed = true;
+    broker.listsItself = true;
+    MainWindow window(nullptr, WindowSettings{});
+    const QSignalSpy connected(&window, &MainWindow::connected);
+    window.connectTo(QStringLiteral("127.0.0.1:%1").arg(broker.server.port()));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return !connected.isEmpty(); }));
+    const ConnectionMessageBar& bar = *window.findChild<ConnectionMessageBar*>();
+    const auto poll = [&window] {
+        const auto view = window.workbench().refresh();
+        return QTest::qWaitFor([&view] { return view.isFinished(); });
+    };
+
+    broker.isFixed = false;
+    broker.connection->abort();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return poll() && bar.nextStep().contains(u"tagged fields"); }));
+    ASSERT_TRUE(poll());
+    EXPECT_THAT(bar.cause().toStdString(), ::testing::HasSubstr("cannot be verified"));
+    broker.isFixed = true;
+    EXPECT_TRUE(QTest::qWaitFor([&] { return poll() && bar.isHidden(); }));
 }
 
 }  // namespace
