@@ -262,7 +262,7 @@ private:
     }
 
     // Among the fields that the checksum covers, or among those before it. Neighbours with the same bytes cannot be
-    // told apart, so the hint names each that fits.
+    // distinguished, so the hint names each that fits.
     std::optional<RepairedBatches> repairWidth(bool isCovered) {
         std::optional<std::pair<std::string_view, ByteSplice>> first;
         std::vector<std::string> causes;

@@ -38,7 +38,7 @@ bool hasOtherSize(const ValueTree& frame) {
            readInteger(FieldType::Int32, bytes.data()) != std::ssize(bytes.subspan(kFrameSizeBytes));
 }
 
-// Empty: the hints tell nothing for certain.
+// Empty: no hint is certain.
 std::string certainCause(const EncodingRepairs& hints) {
     const std::vector<const EncodingRepair*> likely = likelyHints(hints);
     if (likely.empty()) {

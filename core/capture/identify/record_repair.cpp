@@ -129,7 +129,7 @@ private:
         out.putBytes(m_record.written());
     }
 
-    // Nothing: the bytes do not tell its value.
+    // Nothing: the bytes do not determine its value.
     std::optional<std::int64_t> readPart(unsigned part) {
         const ByteView rest = m_batch.subspan(m_at);
         const bool isOtherForm = (m_parts & part) != 0;
@@ -214,7 +214,7 @@ private:
     bool m_fits = true;
 };
 
-// Neighbouring zeros cannot be told apart, so the hint names every single part that fits.
+// Neighbouring zeros cannot be distinguished, so the hint names every single part that fits.
 std::optional<RepairedBatches> repairWith(const RecordMistake& mistake, ByteView batch, std::size_t offset,
                                           const std::function<bool(ByteBuffer&)>& isValid) {
     std::optional<RepairedBatches> found;
