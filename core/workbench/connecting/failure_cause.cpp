@@ -1,6 +1,8 @@
 #include "core/workbench/connecting/failure_cause.h"
 
+#include "core/capture/identify/exchange_cause.h"
 #include "core/exchange/brokers/cluster_identity.h"
+#include "core/exchange/summary/malformed_exchange.h"
 #include "core/schema/definitions/api_keys.h"
 #include "core/security/security_error.h"
 
@@ -32,7 +34,26 @@ bool gotTlsAlert(const std::shared_ptr<const Exchange>& exchange) {
     return exchange->response != nullptr && asText(*exchange->response).starts_with("\x15\x03");
 }
 
+std::string adviceOfHint(const std::string& hint) {
+    return hint.empty() ? hint : "Check the encoding: " + hint;
+}
+
 }  // namespace
+
+std::shared_ptr<const Exchange> malformedVersions(const std::vector<std::shared_ptr<const Exchange>>& exchanges) {
+    const auto last =
+        std::find_if(exchanges.rbegin(), exchanges.rend(), [](const auto& one) { return !one->isOutage(); });
+    if (last == exchanges.rend()) {
+        return nullptr;
+    }
+    const Exchange& exchange = **last;
+    const bool hasBadResponse = exchange.response != nullptr && !exchange.failure && isMalformed(exchange);
+    return exchange.apiKey == api_key::kApiVersions && hasBadResponse ? *last : nullptr;
+}
+
+std::string encodingAdvice(const Exchange& versions) {
+    return adviceOfHint(responseHint(SchemaRegistry::embedded(), versions, {}, {}));
+}
 
 FailureCause failureCause(const Error& error, const std::vector<std::shared_ptr<const Exchange>>& exchanges) {
     if ((isSecurityError(error.id) || isMismatch(error)) && error.arguments.size() >= 2) {
@@ -45,6 +66,11 @@ FailureCause failureCause(const Error& error, const std::vector<std::shared_ptr<
     if (std::ranges::any_of(exchanges, gotTlsAlert)) {
         return {std::string(kTlsRequired), error.text(),
                 "This listener requires TLS: set security.protocol to SSL or SASL_SSL."};
+    }
+    if (const auto versions = malformedVersions(exchanges)) {
+        if (std::string advice = encodingAdvice(*versions); !advice.empty()) {
+            return {"NOT_KAFKA", error.text(), std::move(advice)};
+        }
     }
     return {"NOT_KAFKA", error.text(), "Check the port, and any proxy or port forward in front of it."};
 }
@@ -69,7 +95,7 @@ FailureCause failureCause(const MetadataFailure& failure) {
         cause.nextStep = "Clients need Metadata (API key 3) to find brokers and topics.";
     }
     if (!failure.hint.empty()) {
-        cause.nextStep = "Check the encoding: " + failure.hint;
+        cause.nextStep = adviceOfHint(failure.hint);
     }
     return cause;
 }

@@ -14,6 +14,11 @@ struct FailureCause {
     std::string nextStep;
 };
 
+// The last exchange of an attempt, if its ApiVersions response is malformed; else null.
+std::shared_ptr<const Exchange> malformedVersions(const std::vector<std::shared_ptr<const Exchange>>& exchanges);
+// The hint for that response as a next step; empty: there is none. It searches, so it is not for the GUI thread.
+std::string encodingAdvice(const Exchange& versions);
+
 // `exchanges`: those of the attempt, for what the peer sent.
 FailureCause failureCause(const Error& error, const std::vector<std::shared_ptr<const Exchange>>& exchanges = {});
 // The next step is the hint, where there is one.

@@ -1,4 +1,6 @@
 #include "ui/pages/cluster/cluster_controller.h"
+
+#include "core/workbench/connecting/failure_cause.h"
 #include "ui/pages/cluster/scenario_panel.h"
 
 #include <QAction>
@@ -18,6 +20,11 @@ ClusterController::ClusterController(PageContext& context)
     connect(session, &ClusterSession::addressEntered, m_page, &ClusterPage::setAddress);
     connect(session, &ClusterSession::connecting, m_page, &ClusterPage::beginConnecting);
     connect(session, &ClusterSession::stateChanged, m_page, &ClusterPage::setState);
+    connect(session, &ClusterSession::connecting, this, [this, &context] {
+        m_hintSearch.cancel();
+        m_beforeAttempt = ExchangeId{context.workbench.exchanges()->status().appended};
+    });
+    connect(session, &ClusterSession::connectFailed, this, &ClusterController::explainFailure);
     connect(session, &ClusterSession::clusterChanged, m_page, &ClusterPage::setCluster);
     connect(session, &ClusterSession::addressRefused, this, [this](const QString& message, bool isSyntax) {
         go({id()});
@@ -39,6 +46,20 @@ ClusterController::ClusterController(PageContext& context)
     connect(m_page, &ClusterPage::exchangeWanted, this, [this](const std::shared_ptr<const Exchange>& exchange) {
         go({.page = Page::Traffic, .object = {.exchange = exchange}, .source = SourceId::Live});
     });
+}
+
+void ClusterController::explainFailure() {
+    const auto versions = malformedVersions(context().workbench.exchanges()->since(m_beforeAttempt));
+    if (versions == nullptr) {
+        return;
+    }
+    m_hintSearch.start(
+        this, [versions](const CancelToken& /*cancel*/) { return encodingAdvice(*versions); },
+        [this, versions](const std::string& advice) {
+            if (context().session.state() == ClusterState::Failed) {
+                m_page->showMalformedVersions(versions, QString::fromStdString(advice));
+            }
+        });
 }
 
 void ClusterController::show(const Location& /*location*/) {

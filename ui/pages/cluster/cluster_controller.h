@@ -1,5 +1,6 @@
 #pragma once
 
+#include "ui/models/base/pool_work.h"
 #include "ui/pages/cluster/attention_panel.h"
 #include "ui/pages/cluster/cluster_page.h"
 #include "ui/workspace/page_controller.h"
@@ -20,11 +21,14 @@ protected:
     void show(const Location& location) override;
 
 private:
+    void explainFailure();
     void showAttention();
     void follow(const AttentionItem& item);
 
     ClusterPage* m_page;
     QTimer m_refresh;  // snapshots may come many times a second
+    ExchangeId m_beforeAttempt = ExchangeId::None;  // the last one before connecting
+    LatestWork m_hintSearch;
 };
 
 }  // namespace brokerscope

@@ -259,6 +259,12 @@ void ClusterPage::setState(ClusterState state, const QString& sentence) {
     }
 }
 
+void ClusterPage::showMalformedVersions(const std::shared_ptr<const Exchange>& exchange, const QString& advice) {
+    m_messages->setNextStep(advice.isEmpty() ? tr("Check how the broker encodes ApiVersions.") : advice);
+    connect(m_messages->addAction(tr("Show bytes")), &QPushButton::clicked, this,
+            [this, exchange] { Q_EMIT exchangeWanted(exchange); });
+}
+
 void ClusterPage::diagnose() {
     (new DiagnosisDialog(m_workbench.settings(), this))->open();
 }
@@ -389,7 +395,8 @@ void ClusterPage::showFeatures() {
     QString remark =
         versions.finalizedFeaturesEpoch >= 0 ? tr("epoch %1").arg(versions.finalizedFeaturesEpoch) : QString();
     if (!versions.featuresComplete) {
-        remark += tr(" · incomplete at this ApiVersions version");
+        const QString incomplete = tr("incomplete at this ApiVersions version");
+        remark = remark.isEmpty() ? incomplete : QStringLiteral("%1 · %2").arg(remark, incomplete);
     }
     m_featurePanel->setRemark(remark);
 }

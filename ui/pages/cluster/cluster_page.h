@@ -49,6 +49,8 @@ public:
     const ClusterView& view() const { return m_view; }
     StartPage& start() const { return *m_start; }
     QSplitter& columns() const { return *m_columns; }
+    // Replaces the advice after a failed attempt.
+    void showMalformedVersions(const std::shared_ptr<const Exchange>& exchange, const QString& advice);
 
 Q_SIGNALS:
     void connectRequested(const QString& bootstrap);

@@ -20,6 +20,9 @@ struct HalfFinishedBroker {
     void respond(QTcpSocket& socket, const ByteBuffer& request) {
         const bool isMetadata = request[5] == api_key::kMetadata;
         const char* versions = request[7] == 0 ? "0000 00000002 0012 0000 0000 0003 0009 0009" : "0023 00000000";
+        if (request[7] == 0 && lacksMaxVersion) {
+            versions = "0000 00000002 0012 0000 0000 0003 0009";
+        }
         const std::string brokers =
             listsItself ? fmt::format("02 00000001 0a 3132372e302e302e31 {:08x} 00 00", server.port()) : "01";
         const std::string metadata = "00 00000000 " + brokers + " 05 6d696e65 00000001 01 00000000";
@@ -36,6 +39,7 @@ struct HalfFinishedBroker {
 
     bool isFixed = false;
     bool listsItself = false;
+    bool lacksMaxVersion = false;  // in its ApiVersions response
     int metadataRequests = 0;
     QPointer<QTcpSocket> connection;
     StubServer server{std::bind_front(&HalfFinishedBroker::respond, this)};
@@ -86,6 +90,18 @@ TEST(WithoutMetadata, ABrokerThatComesBackWithAMistakeIsNeitherHealthyNorUnreach
     EXPECT_THAT(bar.cause().toStdString(), ::testing::HasSubstr("cannot be verified"));
     broker.isFixed = true;
     EXPECT_TRUE(QTest::qWaitFor([&] { return poll() && bar.isHidden(); }));
+}
+
+TEST(WithoutMetadata, MalformedVersionsGetTheirHintInsteadOfAdviceOnTls) {
+    HalfFinishedBroker broker;
+    broker.lacksMaxVersion = true;
+    MainWindow window(nullptr, WindowSettings{});
+    window.connectTo(QStringLiteral("127.0.0.1:%1").arg(broker.server.port()));
+    EXPECT_TRUE(QTest::qWaitFor([&] {
+        return std::ranges::any_of(window.findChildren<MessageBar*>(), [](const MessageBar* bar) {
+            return bar->nextStep().startsWith(u"Check the encoding: apiKeys[");
+        });
+    }));
 }
 
 }  // namespace
