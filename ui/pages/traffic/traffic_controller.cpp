@@ -1,6 +1,7 @@
 #include "ui/pages/traffic/traffic_controller.h"
 
 #include "core/exchange/brokers/node_values.h"
+#include "core/exchange/local_clock.h"
 #include "core/exchange/summary/malformed_exchange.h"
 #include "core/workbench/recordings/exchange_export.h"
 #include "ui/inspector/inspector.h"
@@ -81,7 +82,10 @@ void TrafficController::addProxy() {
     shared.notices.addWidget(m_rulesNotice);
     m_rulesNotice->hideCloseButton();
     m_proxy->pausedBar().setEditedFrameSource([&shared] { return shared.composedFrame(); });
-    connect(session, &ClusterSession::leaving, m_proxy, &ProxyBar::stop);
+    connect(session, &ClusterSession::leaving, this, [this] {
+        m_proxy->stop();
+        m_page->model().endRun(localTimeMs());
+    });
     connect(session, &ClusterSession::readOnlyChanged, m_proxy, &ProxyBar::setReadOnly);
     connect(session, &ClusterSession::stateChanged, this,
             [this](ClusterState state) { m_proxy->setConnected(state == ClusterState::Connected); });
@@ -95,7 +99,7 @@ void TrafficController::addProxy() {
     connect(m_proxy, &ProxyBar::statusChanged, this, &TrafficController::showProxyNotices);
     connect(m_proxy, &ProxyBar::exchangesAppended, session, &ClusterSession::exchangesAppended);
     connect(m_proxy, &ProxyBar::started, session, &ClusterSession::proxyStarted);
-    connect(m_proxy, &ProxyBar::runStarted, &m_page->model(), &TrafficModel::startRun);
+    connect(m_proxy, &ProxyBar::runStarted, m_page, &TrafficPage::startRun);
     connect(m_proxy, &ProxyBar::connectWanted, this, &TrafficController::requestConnect);
     connect(&m_proxy->pausedBar(), &PausedRequestBar::composeWanted, this,
             [this](const std::shared_ptr<const Exchange>& exchange) {

@@ -185,6 +185,14 @@ void TrafficPage::addProxy(QWidget* bar, QWidget* details) {
     m_liveParts.append({bar, details});
 }
 
+void TrafficPage::startRun(std::int64_t startMs) {
+    m_model->startRun(startMs);
+    const bool isInUse = m_table->underMouse() && isActiveWindow();
+    if (!m_sources->isCapture() && m_model->isByTime() && !isInUse) {
+        m_tools->setFollowing(true);
+    }
+}
+
 void TrafficPage::clear() {
     if (!m_sources->isCapture()) {
         m_table->selectionModel()->clear();

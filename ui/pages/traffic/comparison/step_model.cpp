@@ -1,5 +1,6 @@
 #include "ui/pages/traffic/comparison/step_model.h"
 
+#include "core/exchange/summary/malformed_exchange.h"
 #include "ui/models/base/value_format.h"
 #include "ui/parts/exchanges/exchange_texts.h"
 
@@ -66,7 +67,11 @@ QString StepModel::stepText(const AlignedStepRow& row, std::size_t side) const {
         step.count > 1
             ? tr("%1 times from frame %2").arg(grouped(static_cast<std::int64_t>(step.count))).arg(row.frames[side])
             : tr("frame %1").arg(row.frames[side]));
-    parts.append(errorText(m_registry, *step.first));
+    if (isMalformed(*step.first)) {
+        parts.append(tr("malformed"));
+    }
+    const bool isUnanswered = step.first->failure && step.first->response == nullptr;
+    parts.append(isUnanswered ? tr("no response") : errorText(m_registry, *step.first));
     parts.removeAll(QString());
     return parts.join(QStringLiteral(" · "));
 }

@@ -291,6 +291,12 @@ void TrafficRows::splitRun(TrafficRun* before) {
     }
 }
 
+void TrafficRows::endRun(std::int64_t nowMs) {
+    if (!m_runs.isEmpty()) {
+        splitRun(m_runs.clear(nowMs, *m_live));
+    }
+}
+
 void TrafficRows::clear(std::int64_t nowMs) {
     splitRun(m_runs.clear(nowMs, *m_live));
     for (auto& [startMs, run] : m_runs.all()) {

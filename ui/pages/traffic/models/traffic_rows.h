@@ -26,10 +26,12 @@ public:
     // The next row with a problem, around the end; invalid: none has one.
     QModelIndex nextProblem(const QModelIndex& from, bool backwards) const;
     TimeRange timeRange() const { return m_range; }
+    bool isByTime() const { return m_order.criteria() == TrafficOrder::Criteria(); }
     bool isGrouped() const { return m_order.criteria().isGrouped; }
 
     // Only the live store has runs. Times are ms since 1970.
     void startRun(std::int64_t startMs);
+    void endRun(std::int64_t nowMs);                            // what follows is of another cluster
     void clear(std::int64_t nowMs);                             // folds all runs, and begins a new one
     const TrafficRun* runAt(const QModelIndex& index) const;    // null: it is no divider
     std::vector<Row> exchangesOf(const TrafficRun& run) const;  // that match, folded or not; in no order
@@ -68,7 +70,6 @@ protected:
 
 private:
     bool hasRuns() const { return m_isLive && !m_runs.isEmpty(); }
-    bool isByTime() const { return m_order.criteria() == TrafficOrder::Criteria(); }
     bool hasDivider(const TrafficRun& run) const;
     std::size_t placeOf(const Row& row) const;
     void setAside(std::vector<Row>& rows);

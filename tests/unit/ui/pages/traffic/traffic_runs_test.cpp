@@ -1,3 +1,4 @@
+#include "core/exchange/connection/exchange_summarizer.h"
 #include "tests/unit/ui/models/reading.h"
 #include "tests/unit/ui/parts/sample_exchanges.h"
 #include "ui/pages/traffic/client_chips.h"
@@ -77,6 +78,7 @@ protected:
     }
     QModelIndex at(int row) { return model().index(row, 0); }
     TrafficModel& model() { return m_page.model(); }
+    ExchangeStore& store() { return *m_store; }
     TrafficPage& page() { return m_page; }
 
 private:
@@ -115,6 +117,34 @@ TEST_F(TrafficRunsTest, clearFoldsWhatCameBeforeAndTheNextClientUsesItsRun) {
     click(0, {}, 5);
     EXPECT_THAT(rows(), ElementsAre("Run 1 · a 3/1", "1", "2", "3", "Run 2 · a 1/0", "4"));
     EXPECT_TRUE(hasChips({"All", "a · 1 error"}));
+}
+
+TEST_F(TrafficRunsTest, anotherClusterDoesNotCountInTheLastRun) {
+    model().endRun(500);
+    model().startRun(1000);
+    add("a", 1000);
+    model().endRun(2000);
+    add("", 3000, true);
+    EXPECT_THAT(rows(), ElementsAre("Run 1 · a 1/0", "1", "Run 2 · Compose 1/1", "2"));
+}
+
+TEST_F(TrafficRunsTest, aMalformedRequestOpensOnItsSideAndIsNeverBackground) {
+    add("a", 1000);
+    Exchange exchange = testing::closedMetadata();
+    exchange.internal = true;
+    exchange.times.wallMs = 2000;
+    // Metadata v9 for the topic "ab", whose compact length lacks the + 1.
+    exchange.apiVersion = 9;
+    exchange.request = std::make_shared<const ByteBuffer>(
+        *fromHex("00000015 0003 0009 00000007 0001 61 00 02 02 6162 00 01 00 00 00"));
+    ExchangeSummarizer(SchemaRegistry::embedded(), {}, {}, nullptr).request(exchange);
+    store().append(std::move(exchange));
+    page().takeNew();
+    ASSERT_THAT(rows(), ElementsAre("1", "2"));
+    click(1);
+    EXPECT_TRUE(page().exchange().showsRequest());
+    click(0);
+    EXPECT_FALSE(page().exchange().showsRequest());
 }
 
 TEST_F(TrafficRunsTest, evidenceUnfoldsItsRunAndListsAllClients) {
