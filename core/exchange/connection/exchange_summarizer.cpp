@@ -40,7 +40,7 @@ struct WithRecordSets : Sink {
     std::vector<ByteSpan> sets;
 };
 
-constexpr std::int64_t kCheckedBatchBytes = 1'048'576;
+constexpr std::int64_t kCheckedBatchBytes = 262'144;
 constexpr std::int64_t kMinChargedBatchBytes = 4'096;  // for each message
 
 bool rejectsBatch(const ErrorFinding& error) {

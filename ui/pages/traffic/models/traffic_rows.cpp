@@ -84,14 +84,13 @@ std::vector<const Exchange*> TrafficRows::addressesAtAnyTime() const {
 
 // Leaves those that are to be listed.
 void TrafficRows::setAside(std::vector<Row>& rows) {
+    const auto outside = std::partition(rows.begin(), rows.end(), [this](const Row& row) { return isInRange(*row); });
+    std::move(outside, rows.end(), std::back_inserter(m_outOfRange));
+    rows.erase(outside, rows.end());
+    if (!hasRuns()) {
+        return;
+    }
     std::erase_if(rows, [this](const Row& row) {
-        if (!isInRange(*row)) {
-            m_outOfRange.push_back(row);
-            return true;
-        }
-        if (!hasRuns()) {
-            return false;
-        }
         TrafficRun& run = m_runs.runOf(*row);
         const bool staysFolded = run.isFolded && !isPinned(*row);
         if (!staysFolded || run.foldedRows.emplace(row->id, row).second) {
