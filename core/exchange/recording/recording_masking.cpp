@@ -6,6 +6,7 @@
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/document/secret_records.h"
 #include "core/exchange/exchange_annotation.h"
+#include "core/exchange/frame_facts.h"
 #include "core/exchange/topic_names.h"
 #include "core/records/masked_batch.h"
 #include "core/schema/definitions/api_keys.h"
@@ -123,10 +124,37 @@ void maskSecretBatches(const SchemaRegistry& registry, Exchange& exchange, const
     }
 }
 
+// A request whose size is wrong or missing has no API, but its bytes are those of one.
+bool hasRequestWithoutApi(const Exchange& exchange) {
+    return exchange.request != nullptr && !exchange.apiKey && !exchange.saslMechanism;
+}
+
+Frame hiddenInBothReadings(const SchemaRegistry& registry, Exchange exchange, const SchemaChoice& choice,
+                           const Limits& limits) {
+    const Frame& frame = exchange.request;
+    ByteBuffer sized(kFrameSizeBytes + frame->size());
+    std::ranges::copy(*frame, sized.begin() + kFrameSizeBytes);
+    // A small size reads as a Produce, which has no secret fields.
+    if (const FrameFacts unsized = frameFacts(sized);
+        unsized.apiKey && requestMayHoldSecrets(registry, *unsized.apiKey, unsized.apiVersion.value_or(-1), choice)) {
+        return hidden(frame, {{BufferId::Main, kFrameHeadBytes - kFrameSizeBytes, frame->size()}});
+    }
+    const FrameFacts facts = frameFacts(*frame);
+    if (!facts.apiKey) {
+        return frame;
+    }
+    exchange.apiKey = facts.apiKey;
+    exchange.apiVersion = facts.apiVersion;
+    return withoutSecrets(registry, exchange, choice, limits).exchange.request;
+}
+
 }  // namespace
 
 Exchange withoutRecordContents(const SchemaRegistry& registry, const Exchange& exchange, const Limits& limits) {
     Exchange masked = exchange;
+    if (hasRequestWithoutApi(exchange)) {
+        masked.request = hidden(exchange.request, {{BufferId::Main, kFrameHeadBytes, exchange.request->size()}});
+    }
     const bool isProduce = exchange.apiKey == api_key::kProduce;
     Frame& frame = isProduce ? masked.request : masked.response;
     if (frame == nullptr || (exchange.apiKey && !mayCarryRecords(exchange))) {
@@ -151,6 +179,8 @@ RecordedExchange withoutSecrets(const SchemaRegistry& registry, const Exchange& 
     if (exchange.saslMechanism) {
         masked.request = hiddenToken(exchange.request);
         masked.response = hiddenToken(exchange.response);
+    } else if (hasRequestWithoutApi(exchange)) {
+        masked.request = hiddenInBothReadings(registry, exchange, choice, limits);
     } else {
         const int apiKey = exchange.apiKey.value_or(-1);
         const int version = exchange.apiVersion.value_or(-1);

@@ -23,6 +23,23 @@ std::string recordedRequest(const Exchange& exchange) {
     return toHex(*withoutSecrets(SchemaRegistry::embedded(), exchange, {}, {}).exchange.request);
 }
 
+TEST(RecordingMasking, HidesSecretsAndRecordsOfARequestWithAWrongSizeOrNone) {
+    // IncrementalAlterConfigs v0 sets ssl.key.password of broker 1.
+    Exchange exchange =
+        exchangeWith(44, 0, "00000001 04 0001 31 00000001 0010 73736c2e6b65792e70617373776f7264 00 0004 68756e74 00");
+    exchange.apiKey = exchange.apiVersion = std::nullopt;
+    ByteBuffer tooLarge = *exchange.request;
+    tooLarge[3] += 10;
+    exchange.request = std::make_shared<const ByteBuffer>(tooLarge);
+    EXPECT_NE(recordedRequest(exchange).find("73736c2e"), std::string::npos) << "the name stays";
+    for (const ByteBuffer& bytes : {tooLarge, ByteBuffer(tooLarge.begin() + 4, tooLarge.end())}) {
+        exchange.request = std::make_shared<const ByteBuffer>(bytes);
+        EXPECT_EQ(recordedRequest(exchange).find("68756e74"), std::string::npos);
+        const Exchange withoutRecords = withoutRecordContents(SchemaRegistry::embedded(), exchange, {});
+        EXPECT_EQ(toHex(*withoutRecords.request).find("68756e74"), std::string::npos);
+    }
+}
+
 TEST(RecordingMasking, HidesTagsThatNobodyKnows) {
     const std::string recorded = recordedRequest(exchangeWith(36, 2,
                                                               "00"
