@@ -151,8 +151,12 @@ int LiveCluster::connect(const CommandContext& context) {
         m_workbench->useCluster(std::move(*settings));
         return kDone;
     }
-    const Result<ClusterView> view = whileShowing(
-        context, "connecting", [&] { return awaitResult(m_workbench->connectToCluster(std::move(*settings))); });
+    Result<ClusterView> view =
+        whileShowing(context, "connecting", [&] { return awaitResult(m_workbench->connectToCluster(*settings)); });
+    // A listener with SASL refuses Metadata until the user's own requests have logged in.
+    if (!view && securityOf(*settings).skipsLogin && !isSecurityError(view.error().id)) {
+        view = awaitResult(m_workbench->reachCluster(*settings));
+    }
     if (view) {
         m_view = *view;
         if (m_view.metadataFailure != nullptr) {
