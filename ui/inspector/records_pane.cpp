@@ -1,6 +1,7 @@
 #include "ui/inspector/records_pane.h"
 
 #include "core/exchange/brokers/node_values.h"
+#include "core/exchange/document/batch_checker.h"
 #include "core/exchange/document/record_node.h"
 #include "ui/inspector/record_full_text.h"
 #include "ui/inspector/record_row_delegate.h"
@@ -254,6 +255,7 @@ void RecordsPane::readSet(int set) {
         m_bar->setFacts(tr("no records"));
         return;
     }
+    m_model->setProduced(produceVersionOf(*m_document->message()).has_value());
     readRows({});
 }
 

@@ -20,9 +20,9 @@ class StatusLine : public QWidget, public JobBoard {
 public:
     explicit StatusLine(QWidget* parent = nullptr);
 
-    void setPath(const QString& path);          // empty: nothing is under the mouse
-    void setActivity(const QString& sentence);  // shown while nothing is under the mouse
-    void setProblem(const QString& sentence);   // one that lasts, in place of the activity; empty: none
+    void setPath(const QString& path);                         // empty: nothing is under the mouse
+    void setActivity(const QString& sentence);                 // shown while nothing is under the mouse
+    void setProblem(const QString& sentence);                  // one that lasts, in place of the activity; empty: none
     void setBackground(qint64 bytesPerSecond, bool isPaused);  // a button; hidden below zero
     void setWarnings(std::uint64_t count);                     // a button; hidden at zero
     void setOpened(const QString& sentence);                   // empty: no files are shown

@@ -124,6 +124,10 @@ void RecordTableModel::setList(std::shared_ptr<const RecordList> list) {
     endResetModel();
 }
 
+void RecordTableModel::setProduced(bool isProduced) {
+    renameColumn(OffsetColumn, "offset", isProduced ? tr("Offset in batch") : tr("Offset"));
+}
+
 void RecordTableModel::setForm(RecordText form) {
     m_form = form;
     if (rowCount() > 0) {

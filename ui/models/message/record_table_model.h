@@ -62,6 +62,7 @@ public:
 
     void setList(std::shared_ptr<const RecordList> list);  // null: none
     void setForm(RecordText form);
+    void setProduced(bool isProduced);  // the records of a Produce request have no offset in the log yet
     // The list has only the beginning of each key and value; this provides kCopyRole for them.
     void setCopySource(std::function<QVariant(const QModelIndex&)> source) { m_copySource = std::move(source); }
     void setShown(ShownRecords shown);  // at first no control records

@@ -26,7 +26,7 @@ private:
     void follow(const AttentionItem& item);
 
     ClusterPage* m_page;
-    QTimer m_refresh;  // snapshots may come many times a second
+    QTimer m_refresh;                               // snapshots may come many times a second
     ExchangeId m_beforeAttempt = ExchangeId::None;  // the last one before connecting
     LatestWork m_hintSearch;
 };

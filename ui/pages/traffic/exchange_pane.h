@@ -34,7 +34,7 @@ public:
     void showExchange(const std::shared_ptr<const Exchange>& chosen);  // null: none
     void showField(const QString& path);                               // as in a Citation; as soon as it is decoded
     void showFaultySide();
-    void decode();                                                     // again, with the limits as they are now
+    void decode();  // again, with the limits as they are now
     // An exchange opens on the record that `hitOf` gives for it, if there is one.
     void setRecordHits(std::function<std::optional<RecordHit>(ExchangeId)> hitOf) { m_hitOf = std::move(hitOf); }
     void showRecordHit();  // of the chosen exchange, unless it is still being decoded

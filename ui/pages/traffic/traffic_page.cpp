@@ -41,7 +41,7 @@ namespace {
 
 constexpr int kFilterWidth = 420;
 // In thousandths of the height. The first leaves ten rows each to the list and the message at 1366x768.
-constexpr int kListShare = 416;
+constexpr int kExchangeListShare = 416;
 constexpr int kChartAndListShare = 470;
 constexpr int kWholeShare = 1000;
 constexpr int kMinPageHeightForChart = 780;  // a lower page needs the room for ten exchanges and eight lines of hex
@@ -125,7 +125,8 @@ void TrafficPage::showSource() {
 
 QWidget* TrafficPage::makeBar() {
     auto* bar = new QWidget(this);
-    m_filter = new FilterField(tr("Filter: api:Fetch error!=NONE"), trafficVocabulary(m_context.registry()), bar);
+    m_filter = new FilterField(tr("Filter: api:Fetch error!=NONE, or text~word in records"),
+                               trafficVocabulary(m_context.registry()), bar);
     followFont(*m_filter, [this] { m_filter->setMaximumWidth(scaledToFont(kFilterWidth)); });
     m_typing.setSingleShot(true);
     m_typing.setInterval(kTrafficTypingMs);
@@ -276,7 +277,7 @@ void TrafficPage::setUpAnalysis() {
         m_chart->setVisible(m_tools->showsChart().isChecked() && !m_findingsButton->isChecked());
     };
     const auto shareHeight = [this](bool showsChart) {
-        const int share = showsChart ? kChartAndListShare : kListShare;
+        const int share = showsChart ? kChartAndListShare : kExchangeListShare;
         m_rows->setSizes({share, kWholeShare - share});
     };
     shareHeight(m_tools->showsChart().isChecked());

@@ -45,7 +45,7 @@ public:
     // Takes over the proxy's bar and what it opens below. Both are shown with the live exchanges.
     void addProxy(QWidget* bar, QWidget* details);
     void startRun(std::int64_t startMs);  // of the proxy's clients; it comes into view
-    void clear();  // folds the live exchanges, and begins a new run
+    void clear();                         // folds the live exchanges, and begins a new run
     QAction& background() const { return *m_internal; }
     ClientChips& clients() const { return *m_clients; }
     TrafficSelection& selection() const { return *m_selection; }

@@ -47,9 +47,9 @@ public:
         return {m_store, m_frames};
     }
     std::uint64_t frameOf(const Exchange& exchange) const;
-    QString info(const Exchange& exchange) const;  // its note and summary
+    QString info(const Exchange& exchange) const;   // its note and summary
     bool hasCause(const Exchange& exchange) const;  // its info starts with an encoding mistake
-    void append();                                 // takes over what is new in the store
+    void append();                                  // takes over what is new in the store
     // Shows what the filter lets through; words are looked for in every column, in any case.
     void setFilter(TrafficFilter filter);
     // What the filter has found in records so far.

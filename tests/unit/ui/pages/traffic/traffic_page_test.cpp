@@ -115,6 +115,7 @@ TEST_F(TrafficPageTest, aWordIsFoundInRecordsOnRequestAndOpensOnItsRecord) {
         return pane.isVisible() && row != nullptr && row->record == 1;
     }));
     EXPECT_TRUE(page.exchange().showsRequest());
+    EXPECT_EQ(page.exchange().inspector().recordsPane().model().columns().front().title, u"Offset in batch");
 }
 
 TEST_F(TrafficPageTest, anExchangeThatIsNotListedYetIsSelectedWhenItsRowAppears) {
