@@ -13,6 +13,7 @@
 #include "ui/pages/compose/response/answer_views.h"
 #include "ui/pages/compose/response/assertion_list.h"
 #include "ui/pages/compose/response/response_panel.h"
+#include "ui/pages/topics/topics_page.h"
 #include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/widgets/message_bar.h"
@@ -20,6 +21,7 @@
 #include <QHeaderView>
 #include <QTest>
 #include <QToolButton>
+#include <QUuid>
 
 #include <gmock/gmock.h>
 
@@ -58,6 +60,14 @@ TEST_F(ResponseRoom, ASmallWindowShowsEighteenRows) {
     ASSERT_NE(send(api_key::kApiVersions), nullptr);
     EXPECT_TRUE(waitUntil([this] { return m_table.isVisible() && roomForRows(m_table.table()) >= 18; }))
         << roomForRows(m_table.table());
+    // On a cluster without topics, the advice on an error would take the room.
+    const QString topic = QStringLiteral("room-") + QUuid::createUuid().toString(QUuid::Id128);
+    m_page.chooseApi(api_key::kCreateTopics);
+    ASSERT_TRUE(m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("topics[0].name")), topic));
+    ASSERT_NE(sendAndWait("Send CreateTopics"), nullptr);
+    m_window.showPage(Page::Topics);
+    ASSERT_TRUE(QTest::qWaitFor([&] { return m_window.topics().links().chooseTopic(topic); }, 60'000));
+    m_window.showPage(Page::Compose);
     ASSERT_NE(send(api_key::kFetch), nullptr);
     m_response.setView(Inspector::View::Records);
     const QTableView& records = m_response.findChild<RecordsPane*>()->table();
@@ -81,7 +91,7 @@ TEST_F(ResponseRoom, NoLabelMovesAPane) {
     const QList<QRect> before = panes();
     m_page.chooseApi(api_key::kDescribeCluster);
     EXPECT_EQ(panes(), before) << "the title of a previous response";
-    ASSERT_NE(send(api_key::kDescribeGroups), nullptr);
+    ASSERT_NE(send(api_key::kListGroups), nullptr);
     EXPECT_EQ(panes(), before) << "another headline";
     m_response.navigator().find(SearchMode::Offset);
     QTest::keyClicks(m_window.focusWidget(), QString(80, u'x'));
