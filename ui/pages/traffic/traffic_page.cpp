@@ -125,8 +125,7 @@ void TrafficPage::showSource() {
 
 QWidget* TrafficPage::makeBar() {
     auto* bar = new QWidget(this);
-    m_filter = new FilterField(tr("Filter: api:Fetch error!=NONE, or text~word in records"),
-                               trafficVocabulary(m_context.registry()), bar);
+    m_filter = new FilterField(tr("Filter: api:Fetch value~word"), trafficVocabulary(m_context.registry()), bar);
     followFont(*m_filter, [this] { m_filter->setMaximumWidth(scaledToFont(kFilterWidth)); });
     m_typing.setSingleShot(true);
     m_typing.setInterval(kTrafficTypingMs);
