@@ -95,7 +95,7 @@ void ComparisonView::showNote(const QString& note) {
 void ComparisonView::compare(ComparedMessage left, ComparedMessage right) {
     showNote({});
     std::array titles{left.title.split(u' '), right.title.split(u' ')};
-    // Narrow columns have room only for what tells the sides apart.
+    // Narrow columns have room only for what distinguishes the sides.
     while (m_sides->isHidden() && titles[0].size() > 1 && titles[1].size() > 1 &&
            titles[0].front() == titles[1].front()) {
         titles[0].removeFirst();

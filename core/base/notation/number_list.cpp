@@ -282,7 +282,7 @@ Result<void> expandRepeats(NotationReading& reading, std::size_t at, std::size_t
     return {};
 }
 
-// The bytes of a line such as "- 0x00 # remark" or "00 0a = remark"; any other line as it is.
+// The bytes of a line such as "- 0x00 # comment" or "00 0a = comment"; any other line as it is.
 std::string_view lineWithoutRemark(std::string_view line) {
     constexpr std::array<std::string_view, 5> kMarks{"=", "#", "//", "--", "<-"};
     constexpr std::size_t kMaxRemarkedLine = 4096;

@@ -15,7 +15,7 @@ Result<NotationReadings> readEnclosedList(std::string_view text);
 // (od) repeats the previous one as often as the frame's size prefix requires.
 Result<NotationReadings> readBareList(std::string_view text);
 
-// The text without the remarks after lines of bytes, and without the dashes of a YAML list of them.
+// The text without the comments after lines of bytes, and without the dashes of a YAML list of them.
 std::string withoutRemarks(std::string_view text);
 
 }  // namespace brokerscope

@@ -25,7 +25,7 @@ EncodingRepairs findSharedHints(const SchemaRegistry& registry, const std::share
 
 // Those that name a mistake and are about as plausible as the best one.
 std::vector<const EncodingRepair*> likelyHints(const EncodingRepairs& hints);
-// Its message without the remark on how strong it is.
+// Its message without the note on how strong it is.
 std::string_view withoutStrength(const EncodingRepair& hint);
 
 // Of the response to that request, which may be null. Null: it is unknown.

@@ -2,7 +2,7 @@
 
 #include "core/exchange/exchange.h"
 
-// What the summary of an exchange tells about its encoding. Nothing is decoded. Any thread.
+// What the summary of an exchange shows about its encoding. Nothing is decoded. Any thread.
 namespace brokerscope {
 
 // Whether a diagnostic blames the encoder, and not our limits or definitions.
