@@ -134,14 +134,22 @@ Frame hiddenInBothReadings(const SchemaRegistry& registry, Exchange exchange, co
     const Frame& frame = exchange.request;
     ByteBuffer sized(kFrameSizeBytes + frame->size());
     std::ranges::copy(*frame, sized.begin() + kFrameSizeBytes);
-    // A small size reads as a Produce, which has no secret fields.
-    if (const FrameFacts unsized = frameFacts(sized);
-        unsized.apiKey && requestMayHoldSecrets(registry, *unsized.apiKey, unsized.apiVersion.value_or(-1), choice)) {
-        return hidden(frame, {{BufferId::Main, kFrameHeadBytes - kFrameSizeBytes, frame->size()}});
+    const auto namesRequest = [&](const FrameFacts& head) {
+        return head.apiKey && registry.request(*head.apiKey, head.apiVersion.value_or(-1), choice).has_value();
+    };
+    const ByteSpan afterHead{BufferId::Main, kFrameHeadBytes - kFrameSizeBytes, frame->size()};
+    if (const FrameFacts unsized = frameFacts(sized); namesRequest(unsized)) {
+        const bool mayHoldSecrets =
+            unsized.apiKey == api_key::kProduce ||
+            requestMayHoldSecrets(registry, unsized.apiKey.value_or(-1), unsized.apiVersion.value_or(-1), choice);
+        return mayHoldSecrets ? hidden(frame, {afterHead}) : frame;
     }
     const FrameFacts facts = frameFacts(*frame);
     if (!facts.apiKey) {
         return frame;
+    }
+    if (!namesRequest(facts)) {
+        return hidden(frame, {afterHead});  // it may be the rest of any request
     }
     exchange.apiKey = facts.apiKey;
     exchange.apiVersion = facts.apiVersion;

@@ -32,7 +32,9 @@ TEST(RecordingMasking, HidesSecretsAndRecordsOfARequestWithAWrongSizeOrNone) {
     tooLarge[3] += 10;
     exchange.request = std::make_shared<const ByteBuffer>(tooLarge);
     EXPECT_NE(recordedRequest(exchange).find("73736c2e"), std::string::npos) << "the name stays";
-    for (const ByteBuffer& bytes : {tooLarge, ByteBuffer(tooLarge.begin() + 4, tooLarge.end())}) {
+    for (const ByteBuffer& bytes :
+         {tooLarge, ByteBuffer(tooLarge.begin() + 4, tooLarge.end()), ByteBuffer(tooLarge.begin() + 14, tooLarge.end()),
+          *fromHex("0000 0003 00000007 0000 ffff 68756e74")}) {
         exchange.request = std::make_shared<const ByteBuffer>(bytes);
         EXPECT_EQ(recordedRequest(exchange).find("68756e74"), std::string::npos);
         const Exchange withoutRecords = withoutRecordContents(SchemaRegistry::embedded(), exchange, {});
