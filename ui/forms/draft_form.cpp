@@ -9,6 +9,7 @@
 #include "ui/widgets/problem_list.h"
 #include "ui/widgets/status_kind.h"
 
+#include <QEvent>
 #include <QSplitter>
 #include <QTimer>
 #include <QVBoxLayout>
@@ -49,13 +50,22 @@ DraftForm::DraftForm(DraftModel& model, QWidget* parent)
 }
 
 void DraftForm::setUpProblems() {
-    m_problems->setAccessibleName(tr("Request problems"));
+    m_problems->setAccessibleName(tr("Problems"));
+    m_tree->viewport()->installEventFilter(this);
     connect(m_problems, &ProblemList::placeWanted, this, [this](const QVariant& path) {
         goTo(path.toString());
         m_tree->setFocus();
     });
     connect(m_problems, &ProblemList::heightsChanged, this,
             [this] { m_problems->setFixedHeight(m_problems->heightFor(kProblemsShown)); });
+}
+
+// The list of problems grows at the cost of the form, but not of the field that is being typed.
+bool DraftForm::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::Resize && m_tree->isEditing()) {
+        QTimer::singleShot(0, m_tree, [this] { m_tree->scrollTo(m_tree->currentIndex()); });
+    }
+    return QWidget::eventFilter(watched, event);
 }
 
 // The path of a field of a record would fill a line.

@@ -36,6 +36,9 @@ Q_SIGNALS:
     void rowHovered(const brokerscope::NodeRef& node);
     void blobEditorRequested(const QModelIndex& cell);  // the larger editor, for a key or value
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     void setUpProblems();
     void updateProblems();

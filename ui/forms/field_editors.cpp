@@ -7,6 +7,7 @@
 #include "ui/models/base/roles.h"
 #include "ui/models/draft/draft_assistance.h"
 #include "ui/models/draft/draft_model.h"
+#include "ui/models/draft/draft_text.h"
 #include "ui/widgets/behaviour/popup_click.h"
 #include "ui/widgets/behaviour/whole_text.h"
 #include "ui/widgets/problem_outline.h"
@@ -35,6 +36,10 @@ QLineEdit* makeLine(QWidget* parent, const Edited& edited) {
 QWidget* makeInteger(QWidget* parent, const QModelIndex& index, const Edited& edited) {
     auto* box = new WholeNumberBox(index.data(LeastRole).toLongLong(), index.data(GreatestRole).toLongLong(), parent);
     box->setFrame(false);
+    if (const auto* model = qobject_cast<const DraftModel*>(index.model())) {
+        const FieldSpec* field = model->rowOf(model->valueIndex(index))->field;
+        box->setReader([field](const QString& text) { return numberWithUnit(*field, text); });
+    }
     QObject::connect(box, &WholeNumberBox::edited, box, [edited] { edited(); });
     return box;
 }

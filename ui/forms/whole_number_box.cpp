@@ -54,7 +54,10 @@ void WholeNumberBox::setValueText(const QString& text) {
 
 std::optional<std::int64_t> WholeNumberBox::value() const {
     const QString typed = text().trimmed();
-    const auto value = parseInteger(typed.chopped(typed.endsWith(m_unit) ? m_unit.size() : 0).trimmed().toStdString());
+    auto value = parseInteger(typed.chopped(typed.endsWith(m_unit) ? m_unit.size() : 0).trimmed().toStdString());
+    if (!value && m_reader) {
+        value = m_reader(typed);
+    }
     return value && *value >= m_least && *value <= m_greatest ? value : std::nullopt;
 }
 

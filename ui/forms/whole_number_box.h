@@ -3,6 +3,7 @@
 #include <QAbstractSpinBox>
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 
 namespace brokerscope {
@@ -21,6 +22,8 @@ public:
     void setRange(std::int64_t min, std::int64_t max);
     std::int64_t maximum() const { return m_greatest; }
     void setUnit(const QString& unit) { m_unit = unit; }  // follows the number in setValue(); optional when typing
+    using Reader = std::function<std::optional<std::int64_t>(const QString& text)>;
+    void setReader(Reader reader) { m_reader = std::move(reader); }  // for text that is no plain number
     void setValue(std::int64_t value);
     // Any text, also one that is no number of the range.
     void setValueText(const QString& text);
@@ -46,6 +49,7 @@ private:
     std::int64_t m_least = 0;
     std::int64_t m_greatest = 0;
     QString m_unit;
+    Reader m_reader;
     ProblemOutline* m_outline;
 };
 

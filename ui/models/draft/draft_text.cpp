@@ -6,6 +6,7 @@
 #include "core/schema/overlays/field_meaning.h"
 #include "core/schema/overlays/struct_rules.h"
 #include "core/value/draft/draft_emptiness.h"
+#include "core/value/filter/filter_literal.h"
 #include "core/value/named_numbers.h"
 #include "ui/models/base/byte_arrays.h"
 #include "ui/models/base/local_zone.h"
@@ -14,6 +15,7 @@
 
 #include <QCoreApplication>
 #include <QDateTime>
+#include <QRegularExpression>
 
 namespace brokerscope {
 namespace {
@@ -31,6 +33,18 @@ tl::unexpected<Error> invalid(const FieldSpec& field, const QString& text, const
     return tl::unexpected<Error>(std::move(error));
 }
 
+FilterLiteral::Unit unitOfField(const FieldSpec& field) {
+    if (!integerLimits(field.type)) {
+        return FilterLiteral::Unit::None;
+    }
+    if (field.meaning != nullptr && field.meaning->time == FieldMeaning::TimeKind::Duration) {
+        return FilterLiteral::Unit::Duration;
+    }
+    // BatchSize counts records.
+    const bool isSize = field.name.ends_with("Bytes") || (field.name.ends_with("Size") && field.name != "BatchSize");
+    return isSize ? FilterLiteral::Unit::Size : FilterLiteral::Unit::None;
+}
+
 Result<DraftValue> integerFrom(const FieldSpec& field, const QVariant& given) {
     std::optional<std::int64_t> value;
     if (given.typeId() == QMetaType::QString) {
@@ -38,6 +52,9 @@ Result<DraftValue> integerFrom(const FieldSpec& field, const QVariant& given) {
         value = parseInteger(text);
         if (!value) {
             value = namedNumber(field, text, localZone());
+        }
+        if (!value) {
+            value = numberWithUnit(field, given.toString());
         }
     } else if (given.canConvert<qlonglong>()) {
         value = given.toLongLong();
@@ -95,6 +112,13 @@ Result<DraftValue> bytesFrom(const FieldSpec& field, const QVariant& given) {
 }
 
 }  // namespace
+
+std::optional<std::int64_t> numberWithUnit(const FieldSpec& field, const QString& text) {
+    static const QRegularExpression kBlankBeforeUnit(QStringLiteral(R"((?<=\d)\s(?=\D))"));
+    const FilterLiteral literal = FilterLiteral::make(text.trimmed().remove(kBlankBeforeUnit).toStdString(), false);
+    const bool fits = literal.unit != FilterLiteral::Unit::None && literal.unit == unitOfField(field);
+    return fits ? literal.integer : std::nullopt;
+}
 
 QString draftText(const FieldTexts& texts, const FieldSpec& field, const DraftValue& value, int version) {
     if (std::holds_alternative<DraftNull>(value)) {
@@ -167,6 +191,13 @@ QString expectedInput(const FieldSpec& field) {
         return draftTranslated("Enter a time such as 2026-12-31 08:00 (local, or with Z), or milliseconds since 1970.");
     }
     if (const auto limits = integerLimits(field.type)) {
+        const QString greatest = QString::number(limits->greatest);
+        if (unitOfField(field) == FilterLiteral::Unit::Size) {
+            return draftTranslated("Enter a size such as 1000, 30MB or 1MiB, up to %1 bytes.").arg(greatest);
+        }
+        if (unitOfField(field) == FilterLiteral::Unit::Duration) {
+            return draftTranslated("Enter a duration such as 500, 30s or 5m, up to %1 ms.").arg(greatest);
+        }
         return integerExpected(limits->least, limits->greatest);
     }
     switch (field.type) {

@@ -41,5 +41,7 @@ QString checksumText(std::int64_t crc);  // "0x0000abcd"
 
 // The local time, as draftValueFrom() reads it; empty if the field or the number is no time.
 QString draftTimeText(const FieldSpec& field, std::int64_t ms);
+// "30MB" for a size, or "5s" for a duration, with the units of filters. Nothing: the text has no unit that fits.
+std::optional<std::int64_t> numberWithUnit(const FieldSpec& field, const QString& text);
 
 }  // namespace brokerscope
