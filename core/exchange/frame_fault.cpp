@@ -3,6 +3,9 @@
 #include "core/codec/frame_size.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/frame_facts.h"
+#include "core/records/batch_crc.h"
+
+#include <climits>
 
 namespace brokerscope {
 namespace {
@@ -41,7 +44,34 @@ void spoilVersion(ByteBuffer& bytes, const SchemaRegistry& registry) {
     }
 }
 
+void writeRightCrcs(const NodeRef& node, ByteBuffer& frame) {
+    if (node.kind() != NodeKind::Records) {
+        for (std::size_t i = 0; i < node.childCount(); ++i) {
+            writeRightCrcs(node.child(i), frame);
+        }
+        return;
+    }
+    const std::size_t start = node.span().end() - node.content().size();
+    BatchIterator entries(node.content());
+    for (BatchEntry entry; entries.next(entry);) {
+        if (const auto crc = checkCrc(entry); crc && !crc->isMasked) {
+            const std::size_t at = start + entry.position + crc->range.at;
+            for (std::size_t i = 0; i < sizeof(crc->computed); ++i) {
+                frame[at + sizeof(crc->computed) - 1 - i] = static_cast<std::uint8_t>(crc->computed >> (CHAR_BIT * i));
+            }
+        }
+    }
+}
+
 }  // namespace
+
+std::optional<ByteBuffer> withRightCrcs(const std::shared_ptr<const ValueTree>& frame) {
+    ByteBuffer bytes = *frame->bytes;
+    if (const NodeRef body = bodyOf(frame); body.isValid()) {
+        writeRightCrcs(body, bytes);
+    }
+    return bytes == *frame->bytes ? std::nullopt : std::optional(std::move(bytes));
+}
 
 std::optional<ByteBuffer> withFault(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& frame,
                                     FrameFault fault) {
@@ -68,7 +98,9 @@ std::optional<ByteBuffer> withFault(const SchemaRegistry& registry, const std::s
             spoilText(bytes, frame);
             break;
         case FrameFault::UnknownVersion:
-            spoilVersion(bytes, registry);
+            if (frame->layouts.empty() || frame->layouts.back()->spec->type != MessageType::Response) {
+                spoilVersion(bytes, registry);
+            }
             break;
         case FrameFault::Twice:
             bytes.insert(bytes.end(), frame->bytes->begin(), frame->bytes->end());
