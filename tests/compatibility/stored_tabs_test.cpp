@@ -61,6 +61,21 @@ TEST(StoredTabFormats, Format1WithLinksStepsAndListedRecords) {
                 ::testing::HasSubstr(R"("records":[{"value":"paid"}])"));
 }
 
+TEST(StoredTabFormats, Format1WithResponses) {
+    const std::string path = BROKERSCOPE_SOURCE_DIR "/tests/compatibility/tabs_format_1_responses.jsonl";
+    const StoredTabs stored = TabFile(path, SchemaRegistry::embedded()).load({});
+    EXPECT_THAT(stored.problems, ::testing::IsEmpty());
+    ASSERT_EQ(stored.tabs.size(), 2U);
+    const ComposedRequest& edited = *stored.tabs[0].request;
+    EXPECT_EQ(edited.version, 4);
+    EXPECT_EQ(edited.body.value().spec->name, "HeartbeatResponse");
+    EXPECT_EQ(draftToJson(edited.header.value(), -1).text, R"({"correlationId":7})");
+    EXPECT_EQ(draftToJson(edited.body.value(), -1).text, R"({"throttleTimeMs":0,"errorCode":27})");
+    EXPECT_EQ(stored.tabs[0].original.value().version, 1);
+    EXPECT_EQ(*stored.tabs[0].original.value().frame, (ByteBuffer{0, 0, 0, 10, 0, 0, 0, 7, 0, 0, 0, 0, 0, 0}));
+    EXPECT_EQ(stored.tabs[1].request->raw.value().size(), 13U);
+}
+
 TEST(StoredTabFormats, TheTabsOfA97491c4) {
     const std::string path = BROKERSCOPE_SOURCE_DIR "/tests/compatibility/a97491c4/data/tabs.jsonl";
     const StoredTabs stored = TabFile(path, SchemaRegistry::embedded()).load({});

@@ -1,8 +1,12 @@
 #include "core/records/record_reader.h"
+#include "core/value/json_edits/commented_json.h"
+#include "core/value/json_writer.h"
 #include "core/value/node_lookup.h"
 #include "tests/gui/typing_window.h"
 #include "ui/forms/json_editor.h"
 #include "ui/pages/compose/request/tab_controller.h"
+#include "ui/pages/compose/response/response_changes.h"
+#include "ui/pages/compose/response_editing.h"
 #include <QDateTime>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -276,6 +280,158 @@ TEST_P(RandomEditing, TheFormTheJsonAndTheBytesHaveWhatWasTyped) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Seeds, RandomEditing, ::testing::Range(1U, 7U));
+
+// Fields that a message has in all versions of a range.
+struct EditedMessage {
+    const char* api;
+    bool isResponse;
+    int oldest;
+    int newest;
+    std::vector<std::string> numbers;
+    std::vector<std::string> texts;
+};
+
+const std::vector<EditedMessage> kEditedMessages{
+    {"Fetch", false, 4, 12, {"maxWaitMs", "topics[0].partitions[0].fetchOffset"}, {"topics[0].topic"}},
+    {"OffsetCommit", false, 2, 9, {"topics[0].partitions[0].committedOffset"}, {"groupId", "topics[0].name"}},
+    {"CreateTopics", false, 2, 7, {"topics[0].numPartitions", "timeoutMs"}, {"topics[0].name"}},
+    {"Produce",
+     true,
+     3,
+     12,
+     {"throttleTimeMs", "responses[0].partitionResponses[0].baseOffset"},
+     {"responses[0].name"}},
+    {"Metadata", true, 3, 13, {"throttleTimeMs"}, {"clusterId"}},
+    {"JoinGroup", true, 2, 9, {"generationId", "throttleTimeMs"}, {"leader", "memberId"}}};
+
+// The same for other requests and for responses. The parameter is the message and the seed.
+class RandomFieldEditing : public RandomEditing {
+protected:
+    using Values = std::map<std::string, std::string>;  // JSON by path
+
+    std::string nextValue(const std::string& path) {
+        const std::string number = std::to_string(++m_serial);
+        return std::ranges::count(m_message.texts, path) > 0 ? fmt::format(R"("é {}")", number) : number;
+    }
+
+    const std::string& anyPath() { return std::next(m_values.begin(), below(std::ssize(m_values)))->first; }
+
+    void typeInto(const std::string& path) {
+        page().request().setShowingJson(false);
+        m_undone.push_back(m_values);
+        m_values[path] = nextValue(path);
+        typeIntoField(path.c_str(), QString::fromStdString(m_values[path]).remove(u'"'));
+        page().draft().endTyping();
+    }
+
+    void typeIntoJson(const std::string& path) {
+        page().request().setShowingJson(true);
+        jsonEditor().moveCursor(QTextCursor::Start);
+        ASSERT_TRUE(jsonEditor().find(QString::fromStdString(": " + m_values[path])));
+        m_undone.push_back(m_values);
+        m_values[path] = nextValue(path);
+        jsonEditor().insertPlainText(QString::fromStdString(": " + m_values[path]));
+        ASSERT_TRUE(waitUntil([&] { return valuesInBytes() == m_values; }));
+    }
+
+    void undoOne() {
+        if (!m_undone.empty()) {
+            page().draft().undo();
+            // Edits of the JSON that follow each other are one step.
+            const auto step = std::ranges::find(m_undone, valuesInBytes());
+            ASSERT_NE(step, m_undone.end());
+            m_values = *step;
+            m_undone.erase(step, m_undone.end());
+        }
+    }
+
+    Values valuesBy(const std::function<std::string(const std::string&)>& read) const {
+        Values found;
+        for (const auto& entry : m_values) {
+            found[entry.first] = read(entry.first);
+        }
+        return found;
+    }
+
+    Values valuesInBytes() {
+        const NodeRef root = NodeRef::root(page().request().tree());
+        return valuesBy([&root](const std::string& path) { return toJson(findPath(root, path.c_str())); });
+    }
+
+    void expectAllViews() {
+        EXPECT_EQ(page().tab().isResponse(), m_message.isResponse);
+        EXPECT_EQ(valuesInBytes(), m_values);
+        EXPECT_EQ(valuesBy([this](const std::string& path) {
+                      const std::string text = entered(path.c_str());
+                      return std::ranges::count(m_message.texts, path) > 0 ? '"' + text + '"' : text;
+                  }),
+                  m_values);
+        const bool wasShown = page().request().isShowingJson();
+        page().request().setShowingJson(true);
+        const CommentedJson json = CommentedJson::parse(jsonEditor().toPlainText().toStdString()).value();
+        page().request().setShowingJson(wasShown);
+        EXPECT_EQ(
+            valuesBy([&json](const std::string& path) { return std::string(json.textOf(json.nearestPart(path))); }),
+            m_values);
+    }
+
+    void openMessage() {
+        const int apiKey = m_running->registry().apiByName(m_message.api)->key;
+        if (m_message.isResponse) {
+            page().responseEditing().showApi(apiKey, m_message.newest);
+        } else {
+            page().tabs().showApi(apiKey, m_message.newest);
+        }
+        ASSERT_TRUE(
+            waitUntil([&] { return page().apiKey() == apiKey && page().tab().isResponse() == m_message.isResponse; }));
+        m_serial = 1000;  // no value begins like another
+        for (const auto& paths : {m_message.numbers, m_message.texts}) {
+            std::ranges::for_each(paths, [this](const std::string& path) { typeInto(path); });
+        }
+        m_undone.clear();
+    }
+
+    const EditedMessage& m_message = kEditedMessages.at(GetParam());
+    Values m_values;
+    std::vector<Values> m_undone;
+};
+
+TEST_P(RandomFieldEditing, TheFormTheJsonTheBytesAndTheRuleHaveWhatWasTyped) {
+    const std::vector<std::pair<const char*, std::function<void()>>> steps{
+        {"form", [this] { typeInto(anyPath()); }},
+        {"json", [this] { typeIntoJson(anyPath()); }},
+        {"version", [this] { page().setVersion(m_message.oldest + below(m_message.newest - m_message.oldest + 1)); }},
+        {"view", [this] { changeView(); }},
+        {"undo", [this] { undoOne(); }},
+        {"restart", [this] {
+             restart();
+             m_undone.clear();
+         }}};
+    ASSERT_NO_FATAL_FAILURE(restart());
+    ASSERT_NO_FATAL_FAILURE(openMessage());
+    constexpr int kSteps = 30;
+    std::string done = m_message.api;
+    for (int i = 0; i < kSteps && !HasFailure(); ++i) {
+        const auto& [name, step] = steps[static_cast<std::size_t>(below(std::ssize(steps)))];
+        done += std::string(" ") + name;
+        SCOPED_TRACE(done);
+        ASSERT_NO_FATAL_FAILURE(step());
+        expectAllViews();
+    }
+    if (m_message.isResponse) {
+        ResponseChanges& changes = page().responseEditing().changes();
+        ASSERT_TRUE(waitUntil([&] { return changes.isCurrent(); }));
+        EXPECT_EQ(changes.rule().cause().count(QStringLiteral("set ")), std::ssize(m_values))
+            << changes.rule().cause().toStdString();
+        for (const auto& [path, value] : m_values) {
+            EXPECT_THAT(changes.rule().cause().toStdString(),
+                        ::testing::HasSubstr(fmt::format("set response.{}={} ", path, value)));
+        }
+    }
+}
+
+INSTANTIATE_TEST_SUITE_P(Messages, RandomFieldEditing,
+                         ::testing::Range(0U, static_cast<unsigned>(kEditedMessages.size())));
 
 }  // namespace
 }  // namespace brokerscope

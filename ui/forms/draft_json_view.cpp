@@ -34,7 +34,7 @@ DraftJsonView::DraftJsonView(DraftModel& model, QWidget* parent)
     : QWidget(parent)
     , m_model(model)
     , m_editor(new JsonEditor(this))
-    , m_cover(new EmptyPage({}, {}, tr("The JSON is hidden because the request contains a secret."), tr("Show secrets"),
+    , m_cover(new EmptyPage({}, {}, tr("The JSON is hidden because the message contains a secret."), tr("Show secrets"),
                             this))
     , m_longLine(new EmptyPage({}, {}, tr("The JSON has a line of more than 64 kB, which is slow to show and edit."),
                                tr("Show anyway"), this))
@@ -134,7 +134,9 @@ void DraftJsonView::storeInvalidText(const QString& reason) {
 void DraftJsonView::showProblem(const QString& sentence) {
     if (!m_editor->isReadable()) {
         storeInvalidText(sentence);
-        m_messages->showMessage(StatusKind::Error, sentence, tr("Correct the JSON to send the request."));
+        m_messages->showMessage(StatusKind::Error, sentence,
+                                m_model.isResponse() ? tr("Correct the JSON to use the response.")
+                                                     : tr("Correct the JSON to send the request."));
     } else if (!sentence.isEmpty()) {
         m_messages->showMessage(StatusKind::Warning, sentence);
     } else if (const auto& problems = m_model.problems(); !problems.empty()) {

@@ -12,5 +12,8 @@ namespace brokerscope {
 // touch. Any thread.
 std::vector<ByteSpan> changedBytes(const std::shared_ptr<const ValueTree>& before,
                                    const std::shared_ptr<const ValueTree>& after, const CancelToken& cancel = {});
+// The bytes of a frame that were replaced or inserted by hand, ascending. Of several insertions and deletions, the
+// bytes between them are included.
+std::vector<ByteSpan> editedBytes(ByteView before, ByteView after);
 
 }  // namespace brokerscope

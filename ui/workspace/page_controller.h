@@ -35,6 +35,8 @@ struct PageContext {
     std::function<void(const QString& topic, int partition, const RecordView* original,
                        std::optional<Partitioner> partitioner)>
         produce = {};
+    std::function<void(std::shared_ptr<const ValueTree> response)> editResponse = {};  // set by Compose: a copy
+    std::function<void(const QString& rule)> useRule = {};  // set by Traffic: turns a fault rule on, and shows it
 };
 
 // Connects one page to the workspace: it registers the page's actions, gives it the source, and translates between its

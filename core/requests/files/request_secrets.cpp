@@ -23,18 +23,35 @@ std::vector<ByteBuffer> secretsOf(const ComposedRequest& request, const SchemaRe
     if (request.body && mayHoldSecrets(*request.body->spec)) {
         addOf(encodeMessage(MessageLayout::make(request.body->spec, request.version), *request.body));
     }
-    if (request.raw) {
+    if (request.raw && request.body) {
+        addOf(decodeEditedFrame(registry, *request.body->spec, request.version, *request.raw));
+    } else if (request.raw) {
         addOf(decodeRequestFrame(registry, std::make_shared<const ByteBuffer>(*request.raw)));
     }
     return secrets;
 }
 
-std::vector<ByteSpan> straySecrets(const std::vector<ByteBuffer>& secrets, ByteView frames,
-                                   const SchemaRegistry& registry) {
-    if (placesOfSecrets(secrets, frames).empty()) {
-        return {};
+std::shared_ptr<const ValueTree> decodeEditedFrame(const SchemaRegistry& registry, const MessageSpec& message,
+                                                   int version, ByteBuffer frame, const Limits& limits) {
+    const SchemaChoice withPreviews{{}, true};
+    auto bytes = std::make_shared<const ByteBuffer>(std::move(frame));
+    if (message.type == MessageType::Response) {
+        return decodeResponseFrame(registry, message.apiKey.value_or(-1), version, std::move(bytes), withPreviews,
+                                   limits);
     }
-    return placesOfSecrets(secrets, maskedRequests(registry, frames));
+    return decodeRequestFrame(registry, std::move(bytes), withPreviews, limits);
+}
+
+ByteBuffer maskedEditedFrames(const SchemaRegistry& registry, const MessageSpec& message, int version,
+                              ByteView frames) {
+    if (message.type != MessageType::Response) {
+        return maskedRequests(registry, frames);
+    }
+    ByteBuffer masked(frames.begin(), frames.end());
+    for (const ByteSpan& span : hiddenSpans(NodeRef::root(decodeEditedFrame(registry, message, version, masked)))) {
+        std::ranges::fill(std::span(masked).subspan(span.offset, span.length), '*');
+    }
+    return masked;
 }
 
 bool revealsSecret(std::string_view text, const ComposedRequest& request, const SchemaRegistry& registry) {

@@ -12,9 +12,12 @@ namespace brokerscope {
 // thread.
 std::vector<ByteBuffer> secretsOf(const ComposedRequest& request, const SchemaRegistry& registry);
 
-// Where `secrets` stand in request frames and are not masked, since damage has moved them or renamed their API.
-std::vector<ByteSpan> straySecrets(const std::vector<ByteBuffer>& secrets, ByteView frames,
-                                   const SchemaRegistry& registry);
+// Decodes bytes that stand in the place of a form for `message`. Only a response takes its API and version from there.
+std::shared_ptr<const ValueTree> decodeEditedFrame(const SchemaRegistry& registry, const MessageSpec& message,
+                                                   int version, ByteBuffer frame, const Limits& limits = {});
+// Such bytes with '*' in the place of their secrets. Other secrets that placesOfSecrets() still finds in the result are
+// astray: damage has moved them, or renamed their API.
+ByteBuffer maskedEditedFrames(const SchemaRegistry& registry, const MessageSpec& message, int version, ByteView frames);
 
 // Whether `text`, a request file that says `request`, has one of them itself, and not a variable in its place.
 bool revealsSecret(std::string_view text, const ComposedRequest& request, const SchemaRegistry& registry);

@@ -2,6 +2,7 @@
 
 #include "core/base/hex.h"
 #include "core/records/writing/editable_body.h"
+#include "core/schema/message_side.h"
 #include "core/value/draft_json.h"
 #include "core/value/json_reader.h"
 
@@ -10,10 +11,18 @@
 #include <fstream>
 
 namespace brokerscope {
+namespace {
+
+std::string_view bodyKeyOf(MessageType type) {
+    return type == MessageType::Response ? "response" : "body";
+}
+
+}  // namespace
+
 std::string lineOfDraft(const ComposedRequest& draft) {
-    return fmt::format(R"({{"apiKey":{},"version":{},"headerVersion":{},"header":{},"body":{}{}}})", draft.apiKey,
+    return fmt::format(R"({{"apiKey":{},"version":{},"headerVersion":{},"header":{},"{}":{}{}}})", draft.apiKey,
                        draft.version, draft.header->headerVersion.value_or(-1), draftToJson(*draft.header, -1).text,
-                       editableBodyToJson(*draft.body, -1).text,
+                       bodyKeyOf(draft.body->spec->type), editableBodyToJson(*draft.body, -1).text,
                        draft.raw ? fmt::format(R"(,"raw":"{}")", toHex(*draft.raw)) : std::string()) +
            '\n';
 }
@@ -27,15 +36,18 @@ Result<ComposedRequest> draftOfLine(const CommentedJson& line, const SchemaRegis
                                          {member("headerVersion"), &headerVersion}}) {
         std::from_chars(digits.data(), digits.data() + digits.size(), *number);
     }
+    const bool isResponse = &line.nearestPart("response") != &line.nearestPart("");
+    const MessageType type = isResponse ? MessageType::Response : MessageType::Request;
+    const MessageSide side(registry, type);
     const auto headerBy = [&](const SchemaChoice& choice) {
-        return registry.spec("RequestHeader", choice).and_then([&](const auto& spec) {
+        return registry.spec(side.headerName(), choice).and_then([&](const auto& spec) {
             return draftFromJson(spec, member("header"));
         });
     };
     const SchemaChoice withPreviews{{}, true};
     auto header = headerBy({}).or_else([&](const Error&) { return headerBy(withPreviews); });
-    auto body = registry.request(draft.apiKey, draft.version, withPreviews).and_then([&](const auto& layout) {
-        return editableBodyFromJson(layout->spec, member("body"));
+    auto body = side.body(draft.apiKey, draft.version).and_then([&](const auto& layout) {
+        return editableBodyFromJson(layout->spec, member(bodyKeyOf(type)));
     });
     if (!header || !body) {
         return tl::unexpected(body ? header.error() : body.error());

@@ -12,7 +12,7 @@ namespace brokerscope {
 // The lines of drafts.jsonl, which releases up to 0.3.0 wrote. A line of the tabs file extends one:
 //   {"apiKey":3,"version":12,"header":{…},"body":{…},"raw":"0000…"}
 // Header and body are as draftToJson() writes them, but records may be a list; "raw" is there where bytes stand in
-// their place. Any thread.
+// their place. A response has "response" instead of "body", so that no earlier release sends it. Any thread.
 
 // One line, with its line feed. The draft must have a header and a body.
 std::string lineOfDraft(const ComposedRequest& draft);

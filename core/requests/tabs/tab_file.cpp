@@ -1,6 +1,7 @@
 #include "core/requests/tabs/tab_file.h"
 
 #include "core/base/files/output_file.h"
+#include "core/base/strings/base64.h"
 #include "core/requests/tabs/draft_file.h"
 #include "core/requests/tabs/tab_secrets.h"
 #include "core/value/json_text.h"
@@ -74,6 +75,10 @@ std::string lineOfTab(const StoredTab& tab) {
         optional += fmt::format(R"("file":{{"path":{},"checksum":{},"edited":{}}},)", quoted(tab.link->path),
                                 tab.link->checksum, tab.link->isEdited);
     }
+    if (tab.original) {
+        optional += fmt::format(R"("original":{{"version":{},"base64":"{}"}},)", tab.original->version,
+                                toBase64(*tab.original->frame));
+    }
     if (tab.step > 0) {
         optional += fmt::format(R"("step":{},"hidden":{},)", tab.step, tab.isHiddenStep);
     }
@@ -107,6 +112,11 @@ Result<StoredTab> tabOfLine(const CommentedJson& line, const SchemaRegistry& reg
                       .hasOmissions = flag("omitted"),
                       .step = static_cast<int>(tabNumber(line, "step")),
                       .isHiddenStep = flag("hidden")};
+        if (tab.request->body->spec->type == MessageType::Response) {
+            tab.original = {
+                std::make_shared<const ByteBuffer>(fromBase64(text("original.base64")).value_or(ByteBuffer())),
+                static_cast<int>(tabNumber(line, "original.version"))};
+        }
         if (const std::string path = text("file.path"); !path.empty()) {
             tab.link = {path, static_cast<std::uint32_t>(tabNumber(line, "file.checksum")), flag("file.edited")};
         }

@@ -15,6 +15,7 @@ namespace brokerscope {
 // A tab may also have "expect":["response.errorCode == NONE"], "inputs":[{"path":…,"text":…,"reason":…,"format":0}] and
 // "omitted":true; "file":{"path":…,"checksum":…,"edited":false} if it belongs to a request file; and "step":1 with
 // "hidden":true or false if it is one of several steps that share a tab. Those follow each other, numbered from 1.
+// The tab of a response has "original":{"version":12,"base64":"AAAA…"}.
 
 // The reason of the input that stands for a secret. It is stored, and only entering a value removes that input.
 inline constexpr std::string_view kOmittedSecretReason = "Secrets are not stored. Enter it again.";
@@ -34,6 +35,12 @@ struct StoredLink {
     bool isEdited = false;
 };
 
+// The response that a tab began with.
+struct OriginalResponse {
+    std::shared_ptr<const ByteBuffer> frame;  // with its secrets masked
+    int version = -1;
+};
+
 struct StoredTab {
     std::shared_ptr<const ComposedRequest> request;  // with header and body
     std::string subject;                             // for its title
@@ -46,6 +53,7 @@ struct StoredTab {
     std::optional<StoredLink> link = {};
     int step = 0;               // 0: it is not one of several
     bool isHiddenStep = false;  // its tab shows another one
+    std::optional<OriginalResponse> original = {};  // set: `request` has a response
 };
 
 struct StoredTabs {

@@ -60,8 +60,8 @@ std::optional<StoredTab> tabWithoutSecrets(StoredTab tab, const SchemaRegistry& 
         return std::nullopt;
     }
     if (raw) {
-        request.raw = maskedRequests(registry, *raw);
-        for (const ByteSpan& span : straySecrets(secrets, *raw, registry)) {
+        request.raw = maskedEditedFrames(registry, *request.body->spec, request.version, *raw);
+        for (const ByteSpan& span : placesOfSecrets(secrets, *request.raw)) {
             std::fill_n(request.raw->begin() + static_cast<std::ptrdiff_t>(span.offset), span.length, '*');
         }
     }

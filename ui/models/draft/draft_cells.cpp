@@ -34,7 +34,7 @@ QString versionsText(const VersionRange& field, const VersionRange& message) {
 QString rowName(const DraftRows& rows, const DraftRow& row) {
     switch (row.kind) {
         case RowKind::Section:
-            return row.isHeader ? DraftCells::tr("Request header") : DraftCells::tr("Body");
+            return row.isHeader ? DraftCells::tr("Header") : DraftCells::tr("Body");
         case RowKind::Element:
             return QStringLiteral("[%1]").arg(row.number);
         case RowKind::Tags:

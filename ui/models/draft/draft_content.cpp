@@ -35,6 +35,7 @@ void DraftContent::start(ValueDraft header, ValueDraft body, int version) {
     document = std::make_unique<DraftDocument>(texts.registry(), std::move(header), std::move(body), version, context);
     resetRows();
     editedBytes = nullptr;
+    openedBytes = nullptr;
     origins.clear();
     folding.foldsBody = document->expandedBody().trailing.empty();
     undo.clear();

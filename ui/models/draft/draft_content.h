@@ -50,6 +50,7 @@ struct DraftContent {
     RowFolding folding;
     QHash<QString, std::pair<QString, QString>> origins;  // by path, with the value's text
     std::shared_ptr<const ByteBuffer> editedBytes;
+    std::shared_ptr<const ByteBuffer> openedBytes;  // where editing did not begin with those of the form
     std::deque<Snapshot> undo;
     std::vector<Snapshot> redo;
     bool showsSecrets = false;

@@ -23,15 +23,16 @@ DraftDocument::DraftDocument(const SchemaRegistry& registry, ValueDraft header, 
 }
 
 Result<std::shared_ptr<const MessageLayout>> DraftDocument::knownBody(int version) const {
-    return m_registry.request(m_body.spec->apiKey.value_or(-1), version, {{}, true});
+    return side().body(m_body.spec->apiKey.value_or(-1), version);
 }
 
 Result<std::shared_ptr<const MessageLayout>> DraftDocument::knownHeader(int version) const {
     if (m_header.headerVersion) {
-        return m_registry.requestHeader(*m_header.headerVersion);
+        return side().header(*m_header.headerVersion);
     }
-    return m_registry.requestHeaderVersion(m_body.spec->apiKey.value_or(-1), version, {{}, true})
-        .and_then([this](int headerVersion) { return m_registry.requestHeader(headerVersion); });
+    return side().headerVersion(m_body.spec->apiKey.value_or(-1), version).and_then([this](int headerVersion) {
+        return side().header(headerVersion);
+    });
 }
 
 std::shared_ptr<const MessageLayout> DraftDocument::bind(ValueDraft& draft,
@@ -202,12 +203,11 @@ const FormProblems& DraftDocument::problems() const {
             }
         }
         // Version 3 is version 2 with a name for a tag.
-        const int usual =
-            m_registry.requestHeaderVersion(m_body.spec->apiKey.value_or(-1), m_version, {{}, true}).value_or(-1);
+        const int usual = side().headerVersion(m_body.spec->apiKey.value_or(-1), m_version).value_or(-1);
         if (m_header.headerVersion && std::min<int>(*m_header.headerVersion, 2) != std::min(usual, 2)) {
             found.push_back({Severity::Warning,
                              MessageId::Other,
-                             {"brokers expect header v" + std::to_string(usual) + " here"},
+                             {"Kafka expects header v" + std::to_string(usual) + " here"},
                              {},
                              "header"});
         }

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/codec/encoder.h"
-#include "core/schema/schema_registry.h"
+#include "core/schema/message_side.h"
 #include "core/value/draft/draft_moves.h"
 #include "core/value/draft/value_draft.h"
 #include "ui/models/draft/draft_problems.h"
@@ -17,7 +17,7 @@
 
 namespace brokerscope {
 
-// A request being written: header and body drafts, the chosen version, and what follows from them: layouts, the bytes
+// A message being written: header and body drafts, the chosen version, and what follows from them: layouts, the bytes
 // as they would be sent, and the problems. What follows is made when asked for and kept until changed() is called.
 class DraftDocument {
 public:
@@ -30,6 +30,7 @@ public:
     const ValueDraft& body() const;        // collapsed
     const ValueDraft& storedBody() const;  // as storableBody() says; never encode it
     int version() const { return m_version; }
+    MessageSide side() const { return {m_registry, m_body.spec->type}; }
     // True when the drafts' own definitions have that version; otherwise setVersion() binds them to other releases'
     // definitions, which makes every pointer into the drafts stale.
     bool fits(int version) const;

@@ -92,7 +92,7 @@ bool DraftEditor::setValue(DraftRow& row, const QVariant& value) {
 
 bool DraftEditor::setHeaderVersion(int version) {
     ValueDraft header = m_model.writtenHeader().clone();
-    if (version == header.headerVersion.value_or(-1) || (version >= 0 && !m_model.registry().requestHeader(version))) {
+    if (version == header.headerVersion.value_or(-1) || (version >= 0 && !m_draft.document->side().header(version))) {
         return false;
     }
     header.headerVersion = version >= 0 ? std::optional(static_cast<std::int16_t>(version)) : std::nullopt;

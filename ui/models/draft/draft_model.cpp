@@ -502,7 +502,18 @@ void DraftModel::setEditedBytes(std::shared_ptr<const ByteBuffer> frame, bool is
     m_state->editedBytes = std::move(frame);
     if (m_state->editedBytes != nullptr) {
         setInvalidFields({});
+    } else {
+        m_state->openedBytes = nullptr;
     }
+}
+
+void DraftModel::openBytes(std::shared_ptr<const ByteBuffer> frame) {
+    m_state->openedBytes = frame;
+    setEditedBytes(std::move(frame));
+}
+
+std::shared_ptr<const ByteBuffer> DraftModel::uneditedBytes() const {
+    return m_state->openedBytes != nullptr || preview() == nullptr ? m_state->openedBytes : preview()->bytes;
 }
 
 void DraftModel::adopt(ValueDraft header, ValueDraft body, int version, bool isSameStep) {
@@ -511,6 +522,7 @@ void DraftModel::adopt(ValueDraft header, ValueDraft body, int version, bool isS
         m_state->undo.back().version = this->version();
     }
     m_state->editedBytes = nullptr;
+    m_state->openedBytes = nullptr;
     restore(std::move(header), std::move(body), version);
 }
 

@@ -8,7 +8,7 @@
 
 namespace brokerscope {
 
-// An editable request: header and body, with every field of any version, down to records and subscriptions. Roles mark
+// An editable message: header and body, with every field of any version, down to records and subscriptions. Roles mark
 // those that the selected version lacks. Each edit emits draftChanged() once. Text that a field cannot hold becomes its
 // InvalidInput; what Kafka would refuse is a problem. Untouched header fields follow the message: api key, version, and
 // what setAutomatic() gave. The value of the header's own row is its version; -1: the one that belongs to the request.
@@ -31,6 +31,11 @@ public:
     // A frame that stands in the place of the form, as a step of the same history; null: the form counts.
     void setEditedBytes(std::shared_ptr<const ByteBuffer> frame, bool isSameStep = false);
     const std::shared_ptr<const ByteBuffer>& editedBytes() const { return m_state->editedBytes; }
+    void openBytes(std::shared_ptr<const ByteBuffer> frame);  // the same for bytes that did not come from the form
+    std::shared_ptr<const ByteBuffer> uneditedBytes() const;  // those, or else the form's; null: there are none
+    bool isResponse() const {
+        return !isEmpty() && m_state->document->expandedBody().spec->type == MessageType::Response;
+    }
     const SchemaRegistry& registry() const { return m_state->texts.registry(); }
     void setVersion(int version);  // keeps all values; an undo step if it carries some over to other fields
     int version() const { return isEmpty() ? -1 : m_state->document->version(); }

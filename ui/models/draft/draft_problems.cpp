@@ -76,7 +76,8 @@ void addDecodedProblem(FormProblems& problems, Diagnostic diagnostic, const std:
     }
 }
 
-void addBatch(FormProblems& problems, const DraftStruct& batch, std::string path, const Limits& limits) {
+void addBatch(FormProblems& problems, const DraftStruct& batch, std::string path, MessageType type,
+              const Limits& limits) {
     const std::size_t firstOwn = problems.diagnostics.size();
     const BatchShape shape = shapeOfBatch(batch);
     visitDraftStructs(batch, nullptr, path, [&](const DraftStruct& structure, const FieldSpec*, const std::string& at) {
@@ -105,7 +106,9 @@ void addBatch(FormProblems& problems, const DraftStruct& batch, std::string path
     for (Diagnostic& diagnostic : found) {
         // A response may end within a batch, but a request must not.
         const bool isCut = diagnostic.id == MessageId::BatchPartial || diagnostic.id == MessageId::BatchHeadPartial;
-        diagnostic.severity = isCut ? Severity::Error : diagnostic.severity;
+        if (isCut && type != MessageType::Response) {
+            diagnostic.severity = Severity::Error;
+        }
         addDecodedProblem(problems, std::move(diagnostic), path, firstOwn);
     }
 }
@@ -132,7 +135,7 @@ void FormProblems::add(const ValueDraft& draft, std::string path, const Limits& 
     visitDraftStructs(draft.root, nullptr, path,
                       [&](const DraftStruct& structure, const FieldSpec* owner, const std::string& at) {
                           if (structure.spec == &batchFormSpec()) {
-                              addBatch(*this, structure, at, limits);
+                              addBatch(*this, structure, at, draft.spec->type, limits);
                               return false;
                           }
                           if (owner != nullptr && owner->type == FieldType::Bytes) {

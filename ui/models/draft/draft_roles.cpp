@@ -12,9 +12,9 @@
 namespace brokerscope {
 namespace {
 
-QVariantList headerVersions(const SchemaRegistry& registry) {
+QVariantList headerVersions(const MessageSide& side) {
     QVariantList choices{QVariant::fromValue(Choice{-1, QObject::tr("automatic")})};
-    for (int version = 0; const auto layout = registry.requestHeader(version); ++version) {
+    for (int version = 0; const auto layout = side.header(version); ++version) {
         choices.append(QVariant::fromValue(Choice{
             version, ((*layout)->spec->isPreview ? QObject::tr("v%1, preview") : QObject::tr("v%1")).arg(version)}));
     }
@@ -58,7 +58,7 @@ QVariant editorData(const DraftContent& draft, const DraftRow& row, int role) {
         }
         case ChoicesRole:
             if (row.kind == RowKind::Section && row.isHeader) {
-                return headerVersions(draft.texts.registry());
+                return headerVersions(draft.document->side());
             }
             if (DraftRowValues(draft).editorOf(row) == EditorKind::ListChoice) {
                 return row.field->isArray ? listChoices(*row.field, draft.versionOf(row)) : batchChoices(row);

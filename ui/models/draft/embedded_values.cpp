@@ -100,6 +100,12 @@ DraftValue expandedWith(FormBatchReader& reader, const MessageSpec& message, con
     return structureOfBytes(message, path, std::move(bytes), version, context);
 }
 
+// A fetched record keeps its timestamp, even if a form of this window has written it.
+const std::set<std::int64_t>& automaticTimesOf(const MessageSpec& message, const DraftContext& context) {
+    static const std::set<std::int64_t> kOnlyUnset{kUnsetRecordTime};
+    return message.type == MessageType::Response ? kOnlyUnset : context.automaticTimes;
+}
+
 }  // namespace
 
 std::vector<std::shared_ptr<const MessageSpec>>
@@ -144,7 +150,7 @@ const std::shared_ptr<const MessageLayout>& embeddedVersionLayout() {
 
 void expandBody(ValueDraft& body, int version, const DraftContext& context) {
     const DocumentContext document = context.document();
-    FormBatchReader reader(document.limits, context.automaticTimes);
+    FormBatchReader reader(document.limits, automaticTimesOf(*body.spec, context));
     std::string path;
     visitDraftStructs(body.root, nullptr, path, [&](DraftStruct& structure, const FieldSpec* owner, const auto& at) {
         if (isEmbeddingField(owner)) {
@@ -164,7 +170,7 @@ void expandBody(ValueDraft& body, int version, const DraftContext& context) {
 DraftValue expandedValue(const MessageSpec& message, const FieldSpec& field, const std::string& path, ByteBuffer bytes,
                          int version, const DraftContext& context) {
     const DocumentContext document = context.document();
-    FormBatchReader reader(document.limits, context.automaticTimes);
+    FormBatchReader reader(document.limits, automaticTimesOf(message, context));
     return expandedWith(reader, message, field, path, std::move(bytes), version, document);
 }
 

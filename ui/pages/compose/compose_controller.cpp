@@ -21,8 +21,10 @@
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/compose/response/answer_views.h"
 #include "ui/pages/compose/response/response_panel.h"
+#include "ui/pages/compose/response_editing.h"
 #include "ui/widgets/maximize_button.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/workspace/edit_copy_action.h"
 
 #include <QAction>
 #include <QComboBox>
@@ -51,6 +53,7 @@ ComposeController::ComposeController(PageContext& context)
     addTabActions();
     addPaneActions();
     addCollectionActions();
+    addResponseEditing();
     connect(m_directory, &EntityDirectory::changed, m_page, &ComposePage::renewExample);
     connect(m_directory, &EntityDirectory::changed, this, &PageController::destinationsChanged);
     connect(m_page, &ComposePage::connectWanted, this, &ComposeController::requestConnect);
@@ -64,12 +67,23 @@ ComposeController::ComposeController(PageContext& context)
     connect(&m_page->draft(), &DraftModel::draftChanged, bookmarks, &QUndoStack::clear);
     connect(&m_page->request(), &RequestPane::bytesEdited, bookmarks, &QUndoStack::clear);
     context.composedFrame = [this] {
-        if (m_page->inputGuard().blocks(tr("The request was not forwarded."))) {
+        if (m_page->notices().reportResponseTab() ||
+            m_page->inputGuard().blocks(tr("The request was not forwarded."))) {
             go({id()});
             return ByteBuffer();
         }
         return m_page->request().frame();
     };
+}
+
+void ComposeController::addResponseEditing() {
+    context().editResponse = [this](const std::shared_ptr<const ValueTree>& response) {
+        go({id()});
+        m_page->responseEditing().openCopy(response);
+    };
+    addEditCopyAction(m_page->response().inspector(), context(), false);
+    connect(&m_page->responseEditing(), &ResponseEditing::ruleMade, this,
+            [this](const QString& rule) { context().useRule(rule); });
 }
 
 void ComposeController::followSession() {
@@ -190,10 +204,17 @@ void ComposeController::addCollectionActions() {
     });
     // The Save key saves what is on screen.
     context().actions.on(ActionId::SaveRequest, this, [this] {
-        isShown() ? m_page->collectionInSight().files().save()
-                  : context().actions.action(ActionId::SaveWorkspace)->trigger();
+        if (!isShown()) {
+            context().actions.action(ActionId::SaveWorkspace)->trigger();
+        } else if (!m_page->notices().reportResponseTab()) {
+            m_page->collectionInSight().files().save();
+        }
     });
-    on(ActionId::SaveRequestAs, [this] { m_page->collectionInSight().files().saveAs(); });
+    on(ActionId::SaveRequestAs, [this] {
+        if (!m_page->notices().reportResponseTab()) {
+            m_page->collectionInSight().files().saveAs();
+        }
+    });
     on(ActionId::ShowCollection, [this] { m_page->showCollection(); });
     const auto onCollection = [this](ActionId id, void (CollectionPanel::*handler)()) {
         on(id, [this, handler] {
@@ -221,7 +242,11 @@ void ComposeController::addCollectionActions() {
 }
 
 Location ComposeController::location() const {
-    return {id(), {.apiKey = m_page->apiKey(), .version = m_page->version()}};
+    Location here{id(), {.apiKey = m_page->apiKey(), .version = m_page->version()}};
+    if (m_page->tab().isResponse()) {
+        here.view[u"response"] = true;
+    }
+    return here;
 }
 
 void ComposeController::show(const Location& location) {
@@ -245,7 +270,10 @@ void ComposeController::show(const Location& location) {
                                   {}},
                                  tr("Check the request, then send it."));
         }
-    } else if (object.apiKey >= 0 && (object.apiKey != m_page->apiKey() || object.version != m_page->version())) {
+    } else if (location.view.contains(u"response")) {
+        m_page->responseEditing().showApi(object.apiKey, object.version);
+    } else if (object.apiKey >= 0 && (object.apiKey != m_page->apiKey() || object.version != m_page->version() ||
+                                      m_page->tab().isResponse())) {
         m_page->tabs().showApi(object.apiKey, object.version);
     }
 }
@@ -321,7 +349,8 @@ MessageNavigator* ComposeController::navigator() const {
 
 ComparedMessage ComposeController::message() const {
     if (isRequestMeant()) {
-        return {tr("Request v%1").arg(m_page->version()), m_page->request().bytes().document()};
+        const QString title = m_page->tab().isResponse() ? tr("Edited response v%1") : tr("Request v%1");
+        return {title.arg(m_page->version()), m_page->request().bytes().document()};
     }
     // Two responses are mostly compared for their versions.
     ComparedMessage response = PageController::message();

@@ -7,7 +7,7 @@
 namespace brokerscope {
 
 // The Compose page in the workspace. A location opens an API, the JSON "body" of its view, or an exchange; the view's
-// "send" or "paused" says what for.
+// "send" or "paused" says what for. With "response", it opens the response of the API.
 class ComposeController : public PageController {
     Q_OBJECT
 
@@ -31,6 +31,7 @@ protected:
 
 private:
     void followSession();
+    void addResponseEditing();
     void addRequestActions();
     void addTabActions();
     void addPaneActions();

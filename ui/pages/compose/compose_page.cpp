@@ -31,6 +31,7 @@
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/compose/response/assertion_list.h"
 #include "ui/pages/compose/response/response_panel.h"
+#include "ui/pages/compose/response_editing.h"
 #include "ui/pages/compose/served_partitions.h"
 #include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/parts/version_story.h"
@@ -106,6 +107,9 @@ void ComposePage::createParts() {
     m_tools = new RequestTools(
         m_current, m_sender,
         {*m_tabs, *m_guard, *m_collection, *m_request, target(), *m_delivery, *m_response, *m_messages}, this);
+    m_responseEditing =
+        new ResponseEditing(m_current, {*m_tabs, *m_header, *m_panes, *m_request, *m_guard, *m_messages}, this);
+    connect(m_tools, &RequestTools::originalRequested, m_responseEditing, &ResponseEditing::resetToOriginal);
 }
 
 void ComposePage::setUpLayout() {
@@ -280,14 +284,17 @@ EditorValues ComposePage::editorValues() const {
 }
 
 void ComposePage::chooseApi(int apiKey) {
-    if (apiKey != tab().apiKey) {
+    if (apiKey != tab().apiKey || tab().isResponse()) {
         m_tabs->showApi(apiKey);
     }
 }
 
 void ComposePage::showTab() {
     m_header->setApi(apiKey(), m_draft.version());
-    m_apis->choose(apiKey());
+    {
+        const QSignalBlocker blocker(m_apis);  // choosing an API opens its request
+        m_apis->choose(apiKey());
+    }
     m_sender.renewHeader();
     m_request->clearVersionMarks();
     followBytes();
@@ -405,7 +412,7 @@ void ComposePage::chooseNewestVersion() {
 }
 
 void ComposePage::showVersion() {
-    const auto edited = isEditingBytes() ? m_request->tree() : nullptr;
+    const auto edited = isEditingBytes() && !tab().isResponse() ? m_request->tree() : nullptr;
     const FrameFacts bytes = edited != nullptr ? frameFacts(*edited->bytes) : FrameFacts();
     const int apiKey = bytes.apiKey.value_or(tab().apiKey);
     const int asked = bytes.apiVersion.value_or(version());
@@ -518,7 +525,11 @@ void ComposePage::updateSendState() {
 
 // What the edited bytes ask for may be another API, or another version, than the form's.
 void ComposePage::followBytes() {
-    const FrameFacts facts = isEditingBytes() ? frameFacts(m_request->frame()) : FrameFacts();
+    FrameFacts facts = isEditingBytes() ? frameFacts(m_request->frame()) : FrameFacts();
+    if (isEditingBytes() && tab().isResponse()) {
+        facts.apiKey = tab().apiKey;
+        facts.apiVersion = m_draft.version();
+    }
     m_header->setBytesFacts(facts.apiKey, facts.apiVersion);
     showVersion();
 }

@@ -18,6 +18,7 @@ class HistoryPanel;
 class RequestHistory;
 class RequestPane;
 class RequestTools;
+class ResponseEditing;
 struct CollectedOutcome;
 struct ServedPartitions;
 
@@ -68,6 +69,7 @@ public:
     RequestTools& tools() const { return *m_tools; }
     RequestPane& request() const { return *m_request; }
     ResponsePanel& response() const { return *m_response; }
+    ResponseEditing& responseEditing() const { return *m_responseEditing; }
     AssertionList& assertions() const { return *m_assertions; }
     MessageBar& messages() const { return *m_messages; }
 
@@ -124,6 +126,7 @@ private:
     RequestNotices* m_notices = nullptr;
     RequestTools* m_tools = nullptr;
     AssertionList* m_assertions = nullptr;
+    ResponseEditing* m_responseEditing = nullptr;
 };
 
 }  // namespace brokerscope

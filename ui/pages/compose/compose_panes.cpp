@@ -171,7 +171,20 @@ void ComposePanes::followQuestion(bool isAsking) {
         MaximizeButton::restoreAll(*this);
         showSide(Request);
     }
-    m_response.setVisible(!isAsking);
+    m_response.setVisible(!isAsking && m_changes->isHidden());
+}
+
+void ComposePanes::addChanges(QWidget& changes) {
+    m_changes = &changes;
+    m_preview->parentWidget()->layout()->addWidget(m_changes);
+    m_changes->hide();
+}
+
+void ComposePanes::setEditingResponse(bool isResponse) {
+    m_changes->setVisible(isResponse);
+    m_response.setVisible(!isResponse && !m_preview->isAsking());
+    m_side->setVisible(!isResponse);
+    m_title->setHeading(isResponse ? tr("Bytes") : QString());
 }
 
 ComposePanes::Side ComposePanes::side() const {

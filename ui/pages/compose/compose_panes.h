@@ -26,6 +26,9 @@ public:
 
     ComposePanes(RequestPane& request, ResponsePanel& response, const EntityNames& names, QWidget* parent);
 
+    // While a response is edited, `changes` stands in the place of the received one. It is taken over.
+    void addChanges(QWidget& changes);
+    void setEditingResponse(bool isResponse);
     Side side() const;
     void showSide(Side side);
     BytesPane& bytes() const;
@@ -56,6 +59,7 @@ private:
     QStackedWidget* m_explanations;
     QPushButton* m_record;
     PreviewPane* m_preview = nullptr;
+    QWidget* m_changes = nullptr;
     bool m_isDragged = false;
 };
 

@@ -36,7 +36,7 @@ void RequestNotices::warnOfTypedAddress() {
 // Earlier releases stored the id of a topic beside the name that was typed.
 void RequestNotices::offerToDropTopicIds() {
     if (ValueDraft body = m_current.draft().storedBody().clone();
-        m_current.isEditingBytes() || !dropNamedTopicIds(body.root)) {
+        m_current.isEditingBytes() || m_current->isResponse() || !dropNamedTopicIds(body.root)) {
         return;
     }
     m_parts.messages.showMessage(
@@ -51,7 +51,19 @@ void RequestNotices::offerToDropTopicIds() {
     });
 }
 
+bool RequestNotices::reportResponseTab() {
+    if (m_current->isResponse()) {
+        m_parts.messages.showMessage(StatusKind::Info,
+                                     tr("This tab has a response, and only requests are sent or saved."),
+                                     tr("Copy it with Copy as, or use it in the proxy."));
+    }
+    return m_current->isResponse();
+}
+
 bool RequestNotices::reportInvalidInput() {
+    if (reportResponseTab()) {
+        return true;
+    }
     if (const std::string_view hazard = exampleHazard(m_current.sentApiName().toStdString());
         !hazard.empty() && m_current.isUntouched()) {
         report(tr("This example is not sent unedited. %1").arg(QString::fromUtf8(hazard)));

@@ -33,6 +33,7 @@ public:
 
     void warnOfTypedAddress();
     void offerToDropTopicIds();
+    bool reportResponseTab();   // true: the current tab has no request
     bool reportInvalidInput();  // false: the request can be sent
     void report(const QString& reason);
     void reportNotConnected();

@@ -1,6 +1,5 @@
 #include "ui/pages/compose/request_tools.h"
 
-#include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
 #include "core/codec/masked_requests.h"
 #include "core/exchange/brokers/cluster_identity.h"
@@ -9,6 +8,7 @@
 #include "core/records/writing/editable_body.h"
 #include "core/records/writing/record_json.h"
 #include "core/requests/files/pasted_request.h"
+#include "core/requests/files/request_secrets.h"
 #include "core/requests/files/variable_text.h"
 #include "core/schema/definitions/error_codes.h"
 #include "core/schema/overlays.h"
@@ -148,13 +148,14 @@ RequestTools::RequestTools(CurrentTab& current, RequestSender& sender, const Par
     setPopupMode(InstantPopup);
     setToolTip(tr("Paste, copy, malform or repeat the request, or set its timeout"));
     auto* all = new QMenu(this);
-    all->addAction(tr("Reset to example"), this, &RequestTools::resetToExample);
+    QAction* const reset = all->addAction(tr("Reset to example"), this, &RequestTools::resetToExample);
     all->addAction(tr("Paste request"), this, &RequestTools::paste);
     QMenu* copies = all->addMenu(brokerscope::icon(QStringLiteral("copy")), tr("Copy as"));
     connect(copies, &QMenu::aboutToShow, this, [this, copies] { fillCopies(*copies); });
     all->addSeparator();
     m_faults = all->addMenu(brokerscope::icon(QStringLiteral("warning")), tr("Malform"));
     addFaults(*m_faults);
+    const qsizetype firstOfRequests = all->actions().size();
     all->addAction(tr("Transport options…"), this, &RequestTools::askForDelivery);
     all->addSeparator();
     all->addAction(brokerscope::icon(QStringLiteral("compare")), tr("Send at all versions"), this,
@@ -163,6 +164,12 @@ RequestTools::RequestTools(CurrentTab& current, RequestSender& sender, const Par
     all->addSeparator();
     all->addAction(tr("Save conversation as collection…"), this, &RequestTools::conversationSaveRequested);
     setMenu(all);
+    connect(&parts.tabs, &TabController::currentChanged, this, [this, all, reset, firstOfRequests] {
+        reset->setText(m_current->isResponse() ? tr("Reset to original") : tr("Reset to example"));
+        for (QAction* action : all->actions().mid(firstOfRequests)) {
+            action->setVisible(!m_current->isResponse());
+        }
+    });
     connect(&sender, &RequestSender::finished, this, &RequestTools::remarkOn);
 }
 
@@ -176,7 +183,11 @@ void RequestTools::addFaults(QMenu& menu) {
                                       {BadUtf8, tr("Invalid UTF-8 in first string")},
                                       {UnknownVersion, tr("Unknown API version")},
                                       {Twice, tr("Send twice in one write, same correlation ID")}}) {
-        menu.addAction(name, this, [this, fault = fault] { malform(fault); });
+        QAction* action = menu.addAction(name, this, [this, fault = fault] { malform(fault); });
+        if (fault == UnknownVersion) {
+            connect(&menu, &QMenu::aboutToShow, action,
+                    [this, action] { action->setVisible(!m_current->isResponse()); });
+        }
     }
 }
 
@@ -185,7 +196,7 @@ void RequestTools::showFaults() {
 }
 
 void RequestTools::malform(FrameFault fault) {
-    if (m_parts.guard.blocks(tr("The request was not changed."))) {
+    if (m_parts.guard.blocks(tr("Nothing was changed."))) {
         return;
     }
     const auto frame = m_current.tree();
@@ -194,7 +205,7 @@ void RequestTools::malform(FrameFault fault) {
         m_parts.request.editFrame(std::move(*bytes));
     } else {
         m_parts.messages.showMessage(
-            StatusKind::Info, tr("Nothing changed: this fault is already applied or does not apply to the request."));
+            StatusKind::Info, tr("Nothing changed: this fault is already applied or does not apply to the message."));
     }
 }
 
@@ -208,18 +219,21 @@ void RequestTools::fillCopies(QMenu& menu) {
     if (frame == nullptr) {
         return;
     }
+    const MessageSpec& form = *m_current.draft().body().spec;
+    const int version = m_current.draft().version();
     // The tree is that of the first frame, and does not know where the secrets of those behind it are.
-    const auto masked = std::make_shared<ByteBuffer>(maskedRequests(m_context.registry(), *frame->bytes));
+    const auto masked =
+        std::make_shared<ByteBuffer>(maskedEditedFrames(m_context.registry(), form, version, *frame->bytes));
     for (const ByteSpan& stray : placesOfSecrets(m_parts.request.secretsAstray(), *frame->bytes)) {
         std::ranges::fill(std::span(*masked).subspan(stray.offset, stray.length), '*');
     }
     const bool isMasked = *masked != *frame->bytes || !hiddenSpans(NodeRef::root(frame)).empty();
     if (isMasked) {
         menu.addAction(tr("Secrets are masked"))->setEnabled(false);
-        frame = decodeRequestFrame(m_context.registry(), masked, {}, m_context.limits());
+        frame = decodeEditedFrame(m_context.registry(), form, version, *masked, m_context.limits());
     }
     const bool isTyped = !isMasked && !m_current.isEditingBytes();
-    if (frame->bytes->size() <= kLargestCommandFrame) {
+    if (frame->bytes->size() <= kLargestCommandFrame && !m_current->isResponse()) {
         const CommandPlace place = commandPlaceOf(m_workbench.settings(), *m_current.composed());
         auto commands =
             isReachedDirectly(m_workbench.settings()) ? toolCommands(frame, place) : std::vector<std::string>();
@@ -249,6 +263,10 @@ void RequestTools::fillCopies(QMenu& menu) {
 }
 
 void RequestTools::resetToExample() {
+    if (m_current->isResponse()) {
+        Q_EMIT originalRequested();
+        return;
+    }
     TabController& tabs = m_parts.tabs;
     const SharedTab before = tabs.current();
     tabs.open(tabs.exampleTab(before->apiKey, -1), before);
@@ -354,8 +372,8 @@ void RequestTools::refreshAndSend() {
 
 std::optional<SeriesRequest> RequestTools::seriesRequest() {
     auto composed = m_current.composed();
-    const auto once = composed ? m_sender.makeRequest() : std::nullopt;
-    if (!once) {
+    const auto once = m_sender.makeRequest();
+    if (!once || !composed) {
         return std::nullopt;
     }
     if (composed->body) {
@@ -406,6 +424,9 @@ void RequestTools::askToRepeat() {
 }
 
 void RequestTools::askForDelivery() {
+    if (m_current->isResponse()) {
+        return;
+    }
     m_parts.delivery.show();
     m_parts.delivery.setFocus(Qt::TabFocusReason);  // which selects what is to be typed over
 }

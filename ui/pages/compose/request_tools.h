@@ -59,6 +59,7 @@ public:
 Q_SIGNALS:
     void sendRequested();
     void requestPasted();
+    void originalRequested();  // of a response, in place of an example
     void configPasted(const QString& text);
     void conversationSaveRequested();
 

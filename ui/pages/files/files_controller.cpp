@@ -5,6 +5,7 @@
 #include "core/investigation/text_logs/text_logs.h"
 #include "ui/inspector/inspector.h"
 #include "ui/pages/files/file_view.h"
+#include "ui/workspace/edit_copy_action.h"
 
 #include <QAction>
 #include <QClipboard>
@@ -15,6 +16,7 @@ namespace brokerscope {
 FilesController::FilesController(PageContext& context)
     : PageController(Page::Files, ActionId::ShowFiles, context)
     , m_page(new FilesPage(context.reading, &context.window)) {
+    addEditCopyAction(m_page->view().inspector(), context);
     context.actions.on(ActionId::PasteHex, this,
                        [&context] { context.workspace.openText(QGuiApplication::clipboard()->text()); });
     whenShown(ActionId::NextError, [this] { m_page->view().stepToProblem(false); });

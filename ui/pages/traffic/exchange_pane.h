@@ -47,6 +47,7 @@ public:
     // For Compose, which hides nothing: without its secrets unless they are shown here. Null: none.
     std::shared_ptr<const Exchange> chosenAsShown() const;
     Inspector& inspector() const;  // of the current side
+    Inspector& responseInspector() const { return *m_inspector; }  // in a narrow window it shows requests too
     void clearBookmarkChanges();
     AssumedRequestBox& assumedRequest() const { return *m_assumedBox; }
     QPushButton& compose() const { return *m_compose; }

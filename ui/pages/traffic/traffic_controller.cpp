@@ -18,6 +18,7 @@
 #include "ui/parts/group_words.h"
 #include "ui/parts/log_excerpt_view.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/workspace/edit_copy_action.h"
 #include "ui/workspace/object_menu.h"
 #include "ui/workspace/save_dialog.h"
 
@@ -179,6 +180,12 @@ void TrafficController::addActions() {
 }
 
 void TrafficController::addLinks() {
+    addEditCopyAction(m_page->exchange().responseInspector(), context());
+    context().useRule = [this](const QString& rule) {
+        showProxy();
+        m_proxy->showRules();
+        m_proxy->rules().enableFirst(rule);
+    };
     connect(m_page, &TrafficPage::ruleWanted, this, [this](const QString& rule) {
         showProxy();
         m_proxy->showRules();

@@ -20,6 +20,10 @@ TitledPanel::TitledPanel(const QString& title, QWidget* content, QWidget* parent
     layout->addWidget(content, 1);
 }
 
+void TitledPanel::setTitle(const QString& title) {
+    m_bar->setHeading(title);
+}
+
 void TitledPanel::setRemark(const QString& remark) {
     m_bar->setFacts(remark);
 }

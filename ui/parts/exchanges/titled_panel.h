@@ -13,6 +13,7 @@ class TitledPanel : public QFrame {
 public:
     TitledPanel(const QString& title, QWidget* content, QWidget* parent = nullptr);
 
+    void setTitle(const QString& title);
     void setRemark(const QString& remark);
     void addToTitle(QWidget* widget);  // at the right end of the title's line
     int titleHeight() const;

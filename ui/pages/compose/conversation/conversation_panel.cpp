@@ -49,7 +49,7 @@ ConversationPanel::ConversationPanel(CurrentTab& current, RequestSender& sender,
 }
 
 void ConversationPanel::offerJoin() {
-    m_join->setOffered(!m_current->step && !m_current.isEditingBytes());
+    m_join->setOffered(!m_current->step && !m_current->isResponse() && !m_current.isEditingBytes());
 }
 
 void ConversationPanel::followSending(const SharedTab& tab) {

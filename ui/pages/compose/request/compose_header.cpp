@@ -12,6 +12,7 @@
 #include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/behaviour/shortcut_tip.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/segmented_control.h"
 #include "ui/widgets/version_slider.h"
 
 #include <QHBoxLayout>
@@ -66,6 +67,7 @@ ComposeHeader::ComposeHeader(const SchemaRegistry& registry, QWidget* parent)
         updateVersion();
         Q_EMIT versionChosen(version);
     });
+    setUpSides();
     setUpSend();
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -75,12 +77,33 @@ ComposeHeader::ComposeHeader(const SchemaRegistry& registry, QWidget* parent)
     layout->addWidget(m_slider, kSliderStretch);
     layout->addWidget(m_version);
     layout->addSpacing(Metrics::Spacing);
+    layout->addWidget(m_side);
     layout->addWidget(m_steps);
     layout->addStretch(1);
     layout->addWidget(m_cancel);
     layout->addWidget(m_target);
     layout->addWidget(m_overrides);
     layout->addWidget(m_send);
+    layout->addWidget(m_proxy);
+}
+
+void ComposeHeader::setUpSides() {
+    m_side = new SegmentedControl({tr("Request"), tr("Response")}, this);
+    m_side->setAccessibleName(tr("Message to edit"));
+    m_side->setToolTip(tr("Edit the request, or a copy of its response"));
+    setTabOrder(m_slider, m_side);
+    connect(m_side, &SegmentedControl::currentIndexChanged, this, [this](int side) { Q_EMIT sideChosen(side > 0); });
+    m_proxy = new QPushButton(icon(QStringLiteral("proxy")), tr("Use in the proxy"), this);
+    m_proxy->setToolTip(tr("Add a rule that makes these changes to the next response of this API"));
+    m_proxy->hide();
+}
+
+void ComposeHeader::setResponse(bool isResponse) {
+    const QSignalBlocker blocker(m_side);
+    m_side->setCurrentIndex(isResponse ? 1 : 0);
+    m_target->setVisible(!isResponse);
+    m_send->setVisible(!isResponse);
+    m_proxy->setVisible(isResponse);
 }
 
 void ComposeHeader::addTools(QWidget& tools) {

@@ -11,6 +11,7 @@ namespace brokerscope {
 
 class ElidedLabel;
 struct VersionStory;
+class SegmentedControl;
 class StepRow;
 class TargetBox;
 class VersionSlider;
@@ -25,6 +26,7 @@ public:
     explicit ComposeHeader(const SchemaRegistry& registry, QWidget* parent = nullptr);
 
     void setApi(int apiKey, int version);
+    void setResponse(bool isResponse);         // a response has "Use in the proxy" in place of the target and Send
     void setCluster(const ClusterView& view);  // without versions: not connected
     void setClusterName(const QString& name);  // that requests go to; empty: none
     void setSendState(SendState state);
@@ -43,15 +45,19 @@ public:
     void addTools(QWidget& tools);  // before Send
     QPushButton& sendButton() const { return *m_send; }
     TargetBox& target() const { return *m_target; }
+    SegmentedControl& sideSwitch() const { return *m_side; }
+    QPushButton& proxyButton() const { return *m_proxy; }
 
 Q_SIGNALS:
     void versionChosen(int version);
+    void sideChosen(bool isResponse);
     void sendRequested();
     void cancelRequested();
     void overridesClicked();
 
 private:
     void setUpSend();
+    void setUpSides();
     void updateSlider();
     void updateVersion();
     void updateTitle();
@@ -66,6 +72,8 @@ private:
     ElidedLabel* m_title = nullptr;
     VersionSlider* m_slider = nullptr;
     QLabel* m_version = nullptr;
+    SegmentedControl* m_side = nullptr;
+    QPushButton* m_proxy = nullptr;
     TargetBox* m_target = nullptr;
     StepRow* m_steps = nullptr;
     QPushButton* m_overrides = nullptr;

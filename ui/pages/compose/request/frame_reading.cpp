@@ -52,7 +52,10 @@ void leaveApiAndVersion(ValueDraft& header, const MessageLayout& body) {
     leave("requestApiVersion", body.version);
 }
 
-QString whyNoForm(const ValueTree& frame) {
+QString whyNoForm(const ValueTree& frame, const DraftModel& form) {
+    if (form.isResponse()) {
+        return translated("These bytes are not a response: the header cannot be decoded.");
+    }
     return frame.bytes->size() >= kKnownHeaderSize
                ? translated("No form is available for the API or version of these bytes.")
                : translated("These bytes are not a request: the header cannot be decoded.");
@@ -71,16 +74,16 @@ FrameReading readFrame(const SchemaRegistry& registry, const std::shared_ptr<con
     FrameReading reading;
     auto said = frameDraftFromTree(*frame);
     if (!said) {
-        reading.loss = whyNoForm(*frame);
+        reading.loss = whyNoForm(*frame, form);
         return reading;
     }
     const auto& layouts = frame->layouts;
     const MessageLayout& body = *layouts.back();
     reading.apiKey = body.spec->apiKey.value_or(-1);
     reading.version = body.version;
-    const auto known = registry.request(reading.apiKey, body.version, {{}, body.spec->isPreview});
+    const auto known = MessageSide(registry, body.spec->type).body(reading.apiKey, body.version);
     if (!known || body.unknownBody) {
-        reading.loss = whyNoForm(*frame);
+        reading.loss = whyNoForm(*frame, form);
         return reading;
     }
     const auto again = encodeFrame(layouts[layouts.size() - 2], said->header, layouts.back(), said->body, said->size);

@@ -1,8 +1,8 @@
 #include "ui/pages/compose/request/request_pane.h"
 
-#include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
-#include "core/exchange/frame_facts.h"
+#include "core/codec/masked_requests.h"
+#include "core/exchange/frame_fault.h"
 #include "core/requests/files/request_secrets.h"
 #include "core/value/overlay_values.h"
 #include "core/workbench/raw_request.h"
@@ -18,6 +18,7 @@
 #include "ui/models/base/value_format.h"
 #include "ui/models/draft/embedded_values.h"
 #include "ui/models/message/open_document.h"
+#include "ui/models/message/record_sets.h"
 #include "ui/models/message/value_tree_model.h"
 #include "ui/pages/compose/request/frame_reading.h"
 #include "ui/pages/compose/request/payload_dialog.h"
@@ -156,6 +157,7 @@ void RequestPane::showDocument(const std::shared_ptr<OpenDocument>& document) {
         m_read->showDocument(document);
     }
     m_bytes->setDocument(document);
+    m_leftPanel->setTitle(m_draft.isResponse() ? tr("Response") : tr("Request"));
     m_leftPanel->setRemark({});
     updateSecretsButton();
 }
@@ -204,10 +206,13 @@ void RequestPane::setUpByteEditing() {
             connect(this, &RequestPane::editingBytesChanged, action, &QAction::setEnabled);
             m_bytes->addAction(action);
         }
+        return button;
     };
     add(tr("Insert byte"), QStringLiteral("add"), RowCommand::Add, &RequestPane::insertByte);
     add(tr("Delete bytes"), QStringLiteral("delete"), RowCommand::Remove, &RequestPane::deleteBytes);
     add(tr("Set size prefix"), QStringLiteral("bytes"), {}, &RequestPane::setSizePrefix);
+    m_fixCrc = add(tr("Fix CRC"), QStringLiteral("warning"), {}, &RequestPane::fixCrcs);
+    m_fixCrc->setToolTip(tr("The checksum of a record batch does not match its bytes. Write the right one"));
     layout->addStretch(1);
     m_byteTools->hide();
 }
@@ -335,23 +340,27 @@ void RequestPane::showForm() {
     m_left->setCurrentIndex(m_mode->currentIndex());
     m_leftPanel->setRemark({});
     m_byteTools->hide();
+    m_bytes->setChanged({});
     m_bytes->hexView().setEditing(false);
     showPreview();
     Q_EMIT editingBytesChanged(false);
 }
 
 std::shared_ptr<const ValueTree> RequestPane::decoded(ByteBuffer frame) const {
-    return decodeRequestFrame(m_context.registry(), std::make_shared<const ByteBuffer>(std::move(frame)), {{}, true},
-                              m_context.limits());
+    return decodeEditedFrame(m_context.registry(), *m_draft.body().spec, m_draft.version(), std::move(frame),
+                             m_context.limits());
 }
 
 void RequestPane::editFrame(ByteBuffer frame) {
-    editFrame(decoded(std::move(frame)));
+    const auto tree = decoded(std::move(frame));
+    m_draft.setEditedBytes(tree->bytes);
+    showBytes(tree);
 }
 
-void RequestPane::editFrame(const std::shared_ptr<const ValueTree>& frame) {
-    m_draft.setEditedBytes(frame->bytes);
-    showBytes(frame);
+void RequestPane::openFrame(ByteBuffer frame) {
+    const auto tree = decoded(std::move(frame));
+    m_draft.openBytes(tree->bytes);
+    showBytes(tree);
 }
 
 void RequestPane::showBytes(const std::shared_ptr<const ValueTree>& frame) {
@@ -361,7 +370,8 @@ void RequestPane::showBytes(const std::shared_ptr<const ValueTree>& frame) {
     showFrame(frame);
     m_mode->setCurrentIndex(BytesMode);
     m_left->setCurrentWidget(m_read);
-    m_leftPanel->setRemark(tr("decoded from the bytes, which are sent as is"));
+    m_leftPanel->setRemark(m_draft.isResponse() ? tr("decoded from the bytes")
+                                                : tr("decoded from the bytes, which are sent as is"));
     m_byteTools->show();
     m_bytes->hexView().setEditing(true);
     if (!wasEditing) {
@@ -425,6 +435,13 @@ void RequestPane::setSizePrefix() {
     changeBytes(std::move(changed));
 }
 
+void RequestPane::fixCrcs() {
+    if (auto fixed = isEditingBytes() ? withRightCrcs(m_frameTree) : std::nullopt) {
+        m_bytes->hexView().setFocus();  // the button is about to be hidden
+        changeBytes(std::move(*fixed));
+    }
+}
+
 void RequestPane::showPreview() {
     if (!isEditingBytes()) {
         const auto preview = m_draft.preview();
@@ -451,19 +468,23 @@ void RequestPane::markVersionChange(const std::shared_ptr<const ValueTree>& befo
     m_comparing.cancel();
     m_bytes->setChanged({});
     m_leftPanel->setRemark({});
-    const auto facts = [](const auto& frame) { return frame != nullptr ? frameFacts(*frame->bytes) : FrameFacts(); };
-    const FrameFacts earlier = facts(before);
-    const FrameFacts present = facts(now);
-    const bool isOtherVersion =
-        earlier.apiVersion && earlier.apiKey == present.apiKey && earlier.apiVersion != present.apiVersion;
+    const auto layoutOf = [](const auto& frame) {
+        return frame != nullptr && frame->layouts.size() > 1 ? frame->layouts.back() : nullptr;
+    };
+    const auto earlier = layoutOf(before);
+    const auto present = layoutOf(now);
+    if (!earlier || !present || earlier->spec->name != present->spec->name || earlier->version == present->version) {
+        m_firstVersion = nullptr;
+        return;
+    }
     // A slider passes the versions that lie between.
-    m_firstVersion = !isOtherVersion ? nullptr : m_firstVersion != nullptr ? m_firstVersion : before;
-    if (m_firstVersion == nullptr || facts(m_firstVersion).apiVersion == present.apiVersion) {
+    m_firstVersion = m_firstVersion != nullptr ? m_firstVersion : before;
+    if (layoutOf(m_firstVersion)->version == present->version) {
         return;
     }
     m_comparing.start(
         this, [first = m_firstVersion, now](const CancelToken& cancel) { return changedBytes(first, now, cancel); },
-        [this, version = facts(m_firstVersion).apiVersion.value_or(-1),
+        [this, version = layoutOf(m_firstVersion)->version,
          size = m_firstVersion->bytes->size()](const std::vector<ByteSpan>& changed) {
             m_bytes->setChanged(changed);
             m_leftPanel->setRemark(
@@ -481,18 +502,25 @@ void RequestPane::changeBytes(ByteBuffer frame, std::optional<std::uint64_t> typ
 void RequestPane::showFrame(const std::shared_ptr<const ValueTree>& frame) {
     m_frame = frame->bytes;
     m_frameTree = frame;
-    m_stray = straySecrets(secretsOfForm(), *m_frame, m_context.registry());
+    m_stray.clear();
+    if (const auto secrets = secretsOfForm(); !secrets.empty()) {
+        m_stray = placesOfSecrets(
+            secrets, maskedEditedFrames(m_context.registry(), *m_draft.body().spec, m_draft.version(), *m_frame));
+    }
     m_messages->clear();
     if (!m_stray.empty()) {
         m_messages->showMessage(
             StatusKind::Warning, tr("A secret is outside a secret field in these bytes."),
             tr("It stays masked here and in what you copy or save, but the byte view of Traffic shows it."));
-    } else if (const std::size_t frames = wholeRequests(*frame->bytes).size(); frames > 1) {
+    } else if (const std::size_t frames = wholeRequests(*frame->bytes).size(); frames > 1 && !m_draft.isResponse()) {
         m_messages->showMessage(
             StatusKind::Info, tr("These bytes contain %1 complete frames, sent in one write.").arg(frames),
             tr("The fields show the first frame, whose size prefix is correct. Traffic lists each frame."));
     }
     showDocument(std::make_shared<OpenDocument>(frame, m_context.document()));
+    const auto unedited = m_draft.uneditedBytes();
+    m_bytes->setChanged(unedited != nullptr ? editedBytes(*unedited, *m_frame) : std::vector<ByteSpan>());
+    m_fixCrc->setVisible(mayHoldRecords(*frame) && withRightCrcs(frame));
     Q_EMIT bytesEdited();
 }
 

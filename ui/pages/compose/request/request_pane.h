@@ -10,6 +10,7 @@
 #include <memory>
 #include <optional>
 
+class QPushButton;
 class QStackedWidget;
 class QToolButton;
 
@@ -29,7 +30,7 @@ class ValueTreeModel;
 struct DraftPair;
 struct FrameReading;
 
-// The request that is being made: its form and its bytes. The bytes follow the form; or they are edited
+// The request or response that is being made: its form and its bytes. The bytes follow the form; or they are edited
 // themselves, and then the left side shows what they say. Back in the form, edited bytes are taken over: their values,
 // and overrides where they are written otherwise. What no form can keep is said, and nothing is dropped unasked. Edits
 // of form, JSON and bytes are steps of the draft's one history. After a change of version, and until the next edit, the
@@ -53,9 +54,9 @@ public:
     bool hasOwnBytes() const;
     bool isEditingBytes() const { return m_frame != nullptr; }
     const std::shared_ptr<const ValueTree>& editedFrame() const { return m_frameTree; }  // null: the form is edited
-    // Edits these bytes, size prefix included; the tree of a frame brings them along.
+    // Edits these bytes, size prefix included. They are marked where they differ from those before, unless opened.
     void editFrame(ByteBuffer frame);
-    void editFrame(const std::shared_ptr<const ValueTree>& frame);
+    void openFrame(ByteBuffer frame);
     // What would be sent now, size prefix included.
     ByteBuffer frame() const;
     // The same, read; null where the form cannot be encoded.
@@ -81,6 +82,7 @@ public:
     void insertByte();
     void deleteBytes();
     void setSizePrefix();  // makes the prefix say what follows
+    void fixCrcs();
 
 Q_SIGNALS:
     void editingBytesChanged(bool editing);
@@ -133,6 +135,7 @@ private:
     SegmentedControl* m_mode = nullptr;
     QToolButton* m_secrets = nullptr;  // in sight where the request may have some, or they are shown
     QWidget* m_byteTools = nullptr;
+    QPushButton* m_fixCrc = nullptr;
     QWidget* m_bytesBox = nullptr;
     BytesPane* m_bytes = nullptr;
     MessageNavigator* m_navigator = nullptr;

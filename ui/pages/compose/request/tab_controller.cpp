@@ -217,7 +217,7 @@ void TabController::loadDraft(RequestTab& tab) {
         return;
     }
     const auto request = tab.stored.request;
-    if (!model.registry().request(tab.apiKey, tab.version, {{}, true})) {
+    if (!tab.isResponse() && !model.registry().request(tab.apiKey, tab.version, {{}, true})) {
         tab.version = m_current.newestVersion(tab.apiKey);  // raw bytes may name any
     }
     tab.isFromExample = tab.stored.isExample;
@@ -229,7 +229,7 @@ void TabController::loadDraft(RequestTab& tab) {
     tab.draft = model.makeContent(std::move(header), std::move(body), tab.version);
     model.setContent(tab.draft);
     if (request->raw) {
-        m_request.editFrame(*request->raw);
+        m_request.openFrame(*request->raw);
     } else {
         model.setInvalidFields(invalidFieldsOf(tab.stored.inputs));
     }

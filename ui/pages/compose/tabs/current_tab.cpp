@@ -103,7 +103,7 @@ QString CurrentTab::sentApiName() const {
 }
 
 std::optional<ComposedRequest> CurrentTab::composed() const {
-    if (m_draft.isEmpty()) {
+    if (m_draft.isEmpty() || m_draft.isResponse()) {
         return std::nullopt;
     }
     ComposedRequest request;

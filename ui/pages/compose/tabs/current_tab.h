@@ -49,7 +49,7 @@ public:
     std::shared_ptr<const ValueTree> tree() const;  // of the frame to send; null: the draft is empty
     ByteBuffer frame() const;
     QString sentApiName() const;  // edited bytes and header fields may name another API than the selected one
-    std::optional<ComposedRequest> composed() const;  // for a request file; nothing: the draft is empty
+    std::optional<ComposedRequest> composed() const;  // for a request file; nothing: there is no request
     // Equal for two states of the form that send the same request, whatever their correlation ids.
     std::string fingerprint() const;
 

@@ -12,7 +12,7 @@ bool RequestTab::isReusable() const {
 }
 
 bool RequestTab::standsForApi() const {
-    if (isPastStep) {
+    if (isPastStep || isResponse()) {
         return false;
     }
     return !step || step->isHeld() || (step->hasUnsentEdits && !step->hasEnded);

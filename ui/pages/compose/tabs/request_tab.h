@@ -62,6 +62,7 @@ struct RequestTab {
     // A conversation has one place in the tab bar. The step that is in that place owns the others.
     QList<SharedTab> otherSteps;
     int stepNumber = 0;
+    std::weak_ptr<RequestTab> otherSide;  // the request of a response, or the reverse
     Endpoint shownAtCluster;  // that was connected when the tab was last shown
 
     QFuture<Result<SendResult>> sending;
@@ -78,6 +79,7 @@ struct RequestTab {
     bool isOneShot = false;       // sent on behalf of another page, and reusable afterwards
     std::uint64_t lastUse = 0;
 
+    bool isResponse() const { return stored.original.has_value(); }  // it edits one, and sends nothing
     // Another request may take its place, because that loses no work.
     bool isReusable() const;
     // Selecting its API leads to it. Not so for the spent step of a conversation.

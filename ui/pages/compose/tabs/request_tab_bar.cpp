@@ -131,11 +131,14 @@ QString RequestTabBar::title(const RequestTab& tab) const {
     }
     const ApiInfo* api = m_registry.api(tab.apiKey);
     QString text = api != nullptr ? QString::fromStdString(api->name) : tr("API %1").arg(tab.apiKey);
+    if (tab.isResponse()) {
+        text = tr("%1 response").arg(text);
+    }
     const std::string file = tab.link->path();
     const QString subject = !file.empty() ? QFileInfo(QString::fromStdString(file)).completeBaseName()
                                           : QString::fromStdString(tab.stored.subject);
     const auto hasOtherVersion = [&tab](const RequestTab& other) {
-        return other.apiKey == tab.apiKey && other.version != tab.version;
+        return other.apiKey == tab.apiKey && other.isResponse() == tab.isResponse() && other.version != tab.version;
     };
     if (subject.isEmpty() || latest(hasOtherVersion) != nullptr) {
         text += tr(" v%1").arg(tab.version);

@@ -142,11 +142,21 @@ void FaultRulesPanel::addPreset(const FaultPreset& preset) {
 }
 
 void FaultRulesPanel::addRule(const QString& text) {
+    insertRule(m_model.rowCount(), text);
+}
+
+void FaultRulesPanel::enableFirst(const QString& text) {
+    m_model.removeRow(static_cast<int>(texts().indexOf(text)));
+    insertRule(0, text);
+    m_model.item(0)->setCheckState(Qt::Checked);
+}
+
+void FaultRulesPanel::insertRule(int row, const QString& text) {
     auto* rule = new QStandardItem(text);
     rule->setCheckable(true);
     auto* hits = new QStandardItem;
     hits->setEditable(false);
-    m_model.appendRow({rule, hits});
+    m_model.insertRow(row, {rule, hits});
     m_table->setCurrentIndex(rule->index());
 }
 

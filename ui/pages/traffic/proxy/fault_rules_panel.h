@@ -26,6 +26,7 @@ public:
     QComboBox& target() const { return *m_target; }
     void addPreset(const FaultPreset& preset);
     void addRule(const QString& text);
+    void enableFirst(const QString& text);  // before all others; an equal rule is replaced, and so counts from 0
     void editNewRule(const QString& text);
     void loadFile(const QString& path);
 
@@ -40,6 +41,7 @@ Q_SIGNALS:
 
 private:
     QLayout* makeButtons();
+    void insertRule(int row, const QString& text);
     void readRules();
     void saveAs();
 

@@ -278,6 +278,93 @@ TEST_F(RequestPaneTest, aCompressedRecordLeadsToItsBytesAndBack) {
               "topicData[0].partitionData[0].records[0].records[0].key");
 }
 
+TEST_F(RequestPaneTest, onlyEditedBytesAreMarked) {
+    const std::uint64_t name = offsetOf("topics[0].name");
+    const auto marked = [this] {
+        std::vector<std::uint64_t> offsets;
+        for (const ByteSpan& span : pane.bytes().changed()) {
+            for (std::uint64_t at = span.offset; at < span.end(); ++at) {
+                offsets.push_back(at);
+            }
+        }
+        return offsets;
+    };
+    pane.setEditingBytes(true);
+    EXPECT_THAT(marked(), ::testing::IsEmpty());
+    pane.replaceByte(name + 1, 'O');
+    EXPECT_THAT(marked(), ::testing::ElementsAre(name + 1));
+    pane.bytes().hexView().goTo(name + 3);
+    pane.insertByte();
+    pane.setSizePrefix();
+    EXPECT_THAT(marked(), ::testing::ElementsAre(3, name + 1, name + 4));
+    model.undo();
+    model.undo();
+    EXPECT_THAT(marked(), ::testing::ElementsAre(name + 1));
+    pane.setEditingBytes(false);
+    EXPECT_THAT(marked(), ::testing::IsEmpty());
+    pane.openFrame(fromHex("0000000a 0012 0000 00000007 ffff").value());
+    pane.replaceByte(11, 8);
+    EXPECT_THAT(marked(), ::testing::ElementsAre(11));
+}
+
+TEST_F(RequestPaneTest, aWrongChecksumCanBeFixed) {
+    const auto spec = SchemaRegistry::embedded().spec("ProduceRequest").value();
+    const auto buttons = pane.bytesBox().findChildren<QPushButton*>();
+    QPushButton* fix = *std::ranges::find(buttons, QStringLiteral("Fix CRC"), &QPushButton::text);
+    for (const char* magic : {"1", "2"}) {
+        const auto showValue = [&](const std::string& text) {
+            const std::string records = std::string(R"({"magic":)") + magic +
+                                        R"(,"batch":[{"timestamp":1700000000000,"value":")" + text + R"("}]})";
+            pane.dropBytes();
+            model.setDraft(
+                std::move(
+                    bodyFromJson(spec, R"({"topicData":[{"partitionData":[{"records":)" + records + "}]}]}")->draft),
+                9);
+            return pane.frame();
+        };
+        const ByteBuffer wanted = showValue("One");
+        const ByteBuffer before = showValue("one");
+        pane.setEditingBytes(true);
+        EXPECT_TRUE(fix->isHidden());
+        pane.replaceByte(asText(before).find("one"), 'O');
+        ASSERT_FALSE(fix->isHidden());
+        fix->click();
+        EXPECT_EQ(pane.frame(), wanted);
+        EXPECT_TRUE(fix->isHidden());
+    }
+}
+
+TEST_F(RequestPaneTest, sizesAndDurationsTakeTheirUnits) {
+    model.setDraft(ValueDraft::fromDefaults(SchemaRegistry::embedded().spec("FetchRequest").value()), 12);
+    const auto entered = [this](const char* path, const char* typed) {
+        return model.setData(value(path), QString::fromLatin1(typed)) ? value(path).data(Qt::EditRole).toLongLong()
+                                                                      : -1;
+    };
+    EXPECT_EQ(entered("maxBytes", "30MB"), 30'000'000);
+    EXPECT_EQ(entered("minBytes", "1.5 KiB"), 1536);
+    EXPECT_EQ(entered("maxWaitMs", "2s"), 2000);
+    for (const char* wrong : {"3GB", "30m", "0.5B", "1 000kB", "1,5kB", "MB"}) {
+        EXPECT_EQ(entered("maxBytes", wrong), -1) << wrong;
+    }
+    EXPECT_EQ(entered("sessionId", "1kB"), -1);
+}
+
+TEST_F(RequestPaneTest, problemsDoNotCoverTheFieldThatIsTyped) {
+    model.setDraft(ValueDraft::fromDefaults(SchemaRegistry::embedded().spec("FetchRequest").value()), 12);
+    pane.resize(600, 200);
+    QTreeView& form = *pane.form().view();
+    QCoreApplication::processEvents();
+    pane.form().goTo(QStringLiteral("sessionEpoch"));
+    QTest::keyClick(&form, Qt::Key_F2);
+    QWidget* editor = form.indexWidget(form.currentIndex());
+    ASSERT_NE(editor, nullptr);
+    const int before = form.viewport()->height();
+    QTest::keyClicks(editor, QStringLiteral("x"));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return form.viewport()->height() < before; }));
+    EXPECT_TRUE(QTest::qWaitFor(
+        [&] { return editor->geometry().center().y() + (editor->height() / 3) < form.viewport()->height(); }));
+}
+
 TEST_F(RequestPaneTest, anOverriddenTagSectionIsVisibleAndCounted) {
     ByteBuffer frame = pane.frame();
     frame.back() = 5;

@@ -1,0 +1,115 @@
+#include "ui/pages/compose/response/response_changes.h"
+
+#include "core/codec/masked_requests.h"
+#include "core/proxy/change_rule.h"
+#include "ui/inspector/comparison_view.h"
+#include "ui/models/base/value_format.h"
+#include "ui/models/message/open_document.h"
+#include "ui/pages/compose/response/response_copy.h"
+#include "ui/style/metrics.h"
+#include "ui/widgets/message_bar.h"
+
+#include <QVBoxLayout>
+
+namespace brokerscope {
+namespace {
+
+constexpr int kChangesTypingPauseMs = 150;
+constexpr qsizetype kMaxShownRuleLetters = 400;
+
+}  // namespace
+
+struct ResponseChanges::Outcome {
+    std::shared_ptr<const ValueTree> original;
+    std::shared_ptr<const ValueTree> edited;
+    Result<std::string> rule;
+};
+
+ResponseChanges::ResponseChanges(CurrentTab& current, QWidget* parent)
+    : QWidget(parent), m_current(current), m_comparison(new ComparisonView(this)), m_rule(new MessageBar(this)) {
+    m_comparison->hideBytes(new QWidget);
+    m_rule->hideCloseButton();
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins({});
+    layout->setSpacing(Metrics::Spacing / 2);
+    layout->addWidget(m_comparison, 1);
+    layout->addWidget(m_rule);
+    m_delay.setSingleShot(true);
+    m_delay.setInterval(kChangesTypingPauseMs);
+    m_delay.callOnTimeout(this, &ResponseChanges::start);
+}
+
+void ResponseChanges::followEdit() {
+    m_work.cancel();
+    m_isRuleRequested = false;
+    if (m_current.tab() != nullptr && m_current->isResponse()) {
+        m_delay.start();
+    } else {
+        m_delay.stop();
+    }
+}
+
+void ResponseChanges::requestRule() {
+    m_isRuleRequested = true;
+    start();
+}
+
+void ResponseChanges::start() {
+    m_delay.stop();
+    const DraftModel& draft = m_current.draft();
+    const auto edited = m_current.tree();
+    if (edited == nullptr) {
+        return;
+    }
+    const auto body =
+        m_current.isEditingBytes() ? nullptr : std::make_shared<const ValueDraft>(draft.writtenBody().clone());
+    m_work.start(
+        this,
+        [context = m_current.context().frozen(), apiKey = m_current->apiKey, stored = *m_current->stored.original,
+         version = draft.version(), cluster = m_current.cluster().snapshot, edited,
+         body](const CancelToken& /*cancel*/) {
+            const auto original = originalAtVersion(context, apiKey, stored, version, cluster.get());
+            return Outcome{original, edited, ruleForChanges(context.registry(), original, edited, body.get())};
+        },
+        [this](const Outcome& outcome) { showOutcome(outcome); });
+}
+
+void ResponseChanges::showOutcome(const Outcome& outcome) {
+    const bool isRequested = std::exchange(m_isRuleRequested, false);
+    if (outcome.rule && outcome.rule->empty()) {
+        m_comparison->showNote(
+            tr("Edit the response to see your changes here.\nCopy it for a test, or give the changes "
+               "to a client with Use in the proxy."));
+        m_rule->clear();
+        if (isRequested) {
+            Q_EMIT ruleRefused(tr("Nothing was changed yet, and the rule is made of your changes."));
+        }
+        return;
+    }
+    const auto documentOf = [this](const std::shared_ptr<const ValueTree>& tree) {
+        auto document = std::make_shared<OpenDocument>(tree, m_current.context().document());
+        document->showSecrets(m_current.draft().showsSecrets());
+        return document;
+    };
+    const auto edited = documentOf(outcome.edited);
+    edited->hideAlso(placesOfSecrets(m_current.editors().straySecrets, *outcome.edited->bytes));
+    m_comparison->compare({tr("Original"), documentOf(outcome.original)}, {tr("Edited"), edited});
+    if (!outcome.rule) {
+        const QString reason =
+            tr("No rule can make these changes: %1.").arg(QString::fromStdString(outcome.rule.error().text()));
+        m_rule->showMessage(StatusKind::Info, reason);
+        if (isRequested) {
+            Q_EMIT ruleRefused(reason);
+        }
+        return;
+    }
+    const QString rule = QString::fromStdString(*outcome.rule);
+    m_rule->showMessage(StatusKind::Info,
+                        visibleText(rule.size() > kMaxShownRuleLetters ? rule.left(kMaxShownRuleLetters) + u'…' : rule),
+                        tr("The broker still handles the request. The rule finds elements by their position."));
+    if (isRequested) {
+        Q_EMIT ruleMade(rule);
+    }
+}
+
+}  // namespace brokerscope
