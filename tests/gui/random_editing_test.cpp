@@ -421,10 +421,10 @@ TEST_P(RandomFieldEditing, TheFormTheJsonTheBytesAndTheRuleHaveWhatWasTyped) {
     if (m_message.isResponse) {
         ResponseChanges& changes = page().responseEditing().changes();
         ASSERT_TRUE(waitUntil([&] { return changes.isCurrent(); }));
-        EXPECT_EQ(changes.rule().cause().count(QStringLiteral("set ")), std::ssize(m_values))
-            << changes.rule().cause().toStdString();
+        EXPECT_EQ(changes.shownRule().count(QStringLiteral("set ")), std::ssize(m_values))
+            << changes.shownRule().toStdString();
         for (const auto& [path, value] : m_values) {
-            EXPECT_THAT(changes.rule().cause().toStdString(),
+            EXPECT_THAT(changes.shownRule().toStdString(),
                         ::testing::HasSubstr(fmt::format("set response.{}={} ", path, value)));
         }
     }

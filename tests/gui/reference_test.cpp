@@ -93,7 +93,11 @@ TEST_F(ReferenceOfTheWindow, FromComposeAndBackAtTheSameVersion) {
     EXPECT_EQ(page().target().name, QStringLiteral("Heartbeat"));
     EXPECT_EQ(definition().version(), 2);
     definition().stepVersion(1);
+    Q_EMIT definition().header().responseWanted(12, 3);
+    ASSERT_TRUE(waitUntil([this] { return m_window.compose().tab().isResponse(); }));
+    m_window.showPage(Page::Reference);
     Q_EMIT definition().header().composeWanted();
+    EXPECT_FALSE(m_window.compose().tab().isResponse());
     EXPECT_EQ(m_window.page(), Page::Compose);
     EXPECT_EQ(m_window.compose().apiKey(), 12);
     EXPECT_EQ(m_window.compose().version(), 3);

@@ -49,7 +49,7 @@ protected:
     std::string shownRule() {
         ResponseChanges& changes = page().responseEditing().changes();
         EXPECT_TRUE(waitUntil([&] { return changes.isCurrent(); }));
-        return changes.rule().isHidden() ? std::string() : changes.rule().cause().toStdString();
+        return changes.shownRule().toStdString();
     }
 };
 
@@ -169,7 +169,7 @@ TEST_F(EditedResponse, AMalformedOneOpensAsBytes) {
 }
 
 TEST_F(EditedResponse, ACopyHasNoSecret) {
-    openCopy(bodyAlone(api_key::kSaslAuthenticate, 2, R"({"authBytes":"c2VjcmV0"})"));
+    openCopy(bodyAlone(m_window.registry().apiByName("SaslAuthenticate")->key, 2, R"({"authBytes":"c2VjcmV0"})"));
     const ByteBuffer frame = page().request().frame();
     EXPECT_EQ(toHex(frame), "000000180000000000000000072a2a2a2a2a2a000000000000000000");
     EXPECT_EQ(*page().tab().stored.original.value_or(OriginalResponse()).frame, frame);

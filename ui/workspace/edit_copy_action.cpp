@@ -8,7 +8,7 @@
 #include "ui/workspace/page_controller.h"
 
 #include <QAction>
-#include <QToolButton>
+#include <QPushButton>
 
 namespace brokerscope {
 
@@ -17,17 +17,16 @@ bool isResponseTree(const std::shared_ptr<const ValueTree>& message) {
            message->layouts.back()->spec->type == MessageType::Response;
 }
 
-QAction* addEditCopyAction(Inspector& inspector, PageContext& context, bool withButton) {
+void addEditCopyAction(Inspector& inspector, PageContext& context, bool withButton) {
     auto* action = new QAction(icon(QStringLiteral("duplicate")), Inspector::tr("Edit a copy"), &inspector);
     action->setToolTip(Inspector::tr("Edit a copy of this response in Compose, for a test or for the proxy"));
     action->setVisible(false);
     inspector.fieldTree().addAction(action);
     inspector.bytesPane().addAction(action);
     if (withButton) {
-        auto* button = new QToolButton;
-        button->setAutoRaise(true);
-        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-        button->setDefaultAction(action);
+        auto* button = new QPushButton(action->icon(), action->text());
+        button->setToolTip(action->toolTip());
+        QObject::connect(button, &QPushButton::clicked, action, &QAction::trigger);
         inspector.titleBar().addAfter(button);
         button->hide();
         QObject::connect(action, &QAction::visibleChanged, button,
@@ -37,7 +36,6 @@ QAction* addEditCopyAction(Inspector& inspector, PageContext& context, bool with
                      [action, &inspector] { action->setVisible(isResponseTree(inspector.tree())); });
     QObject::connect(action, &QAction::triggered, &inspector,
                      [&inspector, &context] { context.editResponse(inspector.tree()); });
-    return action;
 }
 
 }  // namespace brokerscope

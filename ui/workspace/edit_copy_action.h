@@ -4,8 +4,6 @@
 
 #include <memory>
 
-class QAction;
-
 namespace brokerscope {
 
 class Inspector;
@@ -16,6 +14,6 @@ bool isResponseTree(const std::shared_ptr<const ValueTree>& message);
 
 // Offers "Edit a copy" in the menus of an inspector while it shows a response, and as a button in its title if
 // `withButton`. The copy opens in Compose. The context must outlive the inspector.
-QAction* addEditCopyAction(Inspector& inspector, PageContext& context, bool withButton = true);
+void addEditCopyAction(Inspector& inspector, PageContext& context, bool withButton = true);
 
 }  // namespace brokerscope

@@ -1,6 +1,5 @@
 #include "ui/pages/compose/response_editing.h"
 
-#include "ui/inspector/comparison_view.h"
 #include "ui/pages/compose/compose_panes.h"
 #include "ui/pages/compose/request/compose_header.h"
 #include "ui/pages/compose/request/input_guard.h"
@@ -37,8 +36,7 @@ void ResponseEditing::showTab() {
     m_copying.cancel();
     m_parts.header.setResponse(m_current->isResponse());
     m_parts.panes.setEditingResponse(m_current->isResponse());
-    m_changes->comparison().showNote({});
-    m_changes->rule().clear();
+    m_changes->clear();
     m_changes->followEdit();
 }
 

@@ -55,6 +55,9 @@ ReferenceController::ReferenceController(PageContext& context)
     connect(m_page, &ReferencePage::composeWanted, this, [this](int apiKey, int version) {
         go({Page::Compose, {.apiKey = apiKey, .version = version}});
     });
+    connect(m_page, &ReferencePage::responseWanted, this, [this](int apiKey, int version) {
+        go({Page::Compose, {.apiKey = apiKey, .version = version}, -1, {{QStringLiteral("response"), true}}});
+    });
 }
 
 void ReferenceController::show(const Location& location) {

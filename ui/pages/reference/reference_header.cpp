@@ -48,6 +48,7 @@ ReferenceHeader::ReferenceHeader(const SchemaRegistry& registry, QWidget* parent
     , m_mark(new Badge({}, StatusKind::Warning, this))
     , m_facts(new ChipRow(this))
     , m_compose(new QPushButton(icon(QStringLiteral("compose")), tr("Compose request"), this))
+    , m_response(new QPushButton(tr("Compose response"), this))
     , m_slider(new VersionSlider(this))
     , m_version(new QLabel(this))
     , m_release(new QComboBox(this))
@@ -67,6 +68,7 @@ ReferenceHeader::ReferenceHeader(const SchemaRegistry& registry, QWidget* parent
         Q_EMIT versionChosen(version);
     });
     connect(m_compose, &QPushButton::clicked, this, &ReferenceHeader::composeWanted);
+    connect(m_response, &QPushButton::clicked, this, [this] { Q_EMIT responseWanted(m_api->key, version()); });
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing / 2);
@@ -105,6 +107,7 @@ QLayout* ReferenceHeader::makeVersionRow() {
     row->addWidget(m_version);
     row->addWidget(m_release);
     row->addStretch(1);
+    row->addWidget(m_response);
     return row;
 }
 
@@ -118,6 +121,7 @@ void ReferenceHeader::setDefinitions(const ApiInfo* api, std::vector<std::string
     m_definitions = std::move(definitions);
     m_title->setText(QString::fromStdString(api != nullptr ? api->name : m_definitions.front()));
     m_compose->setVisible(api != nullptr);
+    m_response->setVisible(api != nullptr);
     takeRelease(version);
 }
 
@@ -219,6 +223,7 @@ void ReferenceHeader::updateFacts() {
     m_story->setText(m_versions.isEmpty() ? tr("Not available in this release.") : line);
     m_story->setToolTip((line + u'\n' + story.details).trimmed());
     m_compose->setEnabled(m_api != nullptr && m_api->request.contains(version()));
+    m_response->setEnabled(m_compose->isEnabled());
     m_mark->setText(mark());
     m_mark->setVisible(!mark().isEmpty());
 }

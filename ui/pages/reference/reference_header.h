@@ -44,6 +44,7 @@ Q_SIGNALS:
     void versionChosen(int version);
     void releaseChosen();
     void composeWanted();
+    void responseWanted(int apiKey, int version);
 
 private:
     void setUpReleases();
@@ -61,6 +62,7 @@ private:
     Badge* m_mark = nullptr;
     ChipRow* m_facts = nullptr;
     QPushButton* m_compose = nullptr;
+    QPushButton* m_response = nullptr;
     VersionSlider* m_slider = nullptr;
     QLabel* m_version = nullptr;
     QComboBox* m_release = nullptr;

@@ -5,6 +5,7 @@
 #include "ui/pages/reference/fact_table_view.h"
 #include "ui/pages/reference/lesson_view.h"
 #include "ui/pages/reference/reference_definition.h"
+#include "ui/pages/reference/reference_header.h"
 #include "ui/pages/reference/reference_key_partition.h"
 #include "ui/pages/reference/reference_list.h"
 #include "ui/pages/reference/reference_partition.h"
@@ -60,6 +61,7 @@ ReferenceDefinition& ReferencePage::definition() {
         m_definition->restoreColumnState(m_columnStates.value(kLayoutColumns));
         addPart(*m_definition);
         connect(m_definition, &ReferenceDefinition::composeWanted, this, &ReferencePage::composeWanted);
+        connect(&m_definition->header(), &ReferenceHeader::responseWanted, this, &ReferencePage::responseWanted);
         connect(m_definition, &ReferenceDefinition::versionShown, this, [this](int version) {
             if (m_target.kind == PageKind::Api || m_target.kind == PageKind::Definition) {
                 m_target.number = version;

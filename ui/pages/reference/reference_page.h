@@ -53,6 +53,7 @@ public:
 
 Q_SIGNALS:
     void composeWanted(int apiKey, int version);
+    void responseWanted(int apiKey, int version);
 
 protected:
     void showEvent(QShowEvent* event) override;

@@ -99,8 +99,10 @@ TEST_F(ChangeRule, WritesRecordsAsAList) {
     select(api_key::kFetch, 12);
     const char* const body =
         R"({{"responses":[{{"partitions":[{{"records":[{{"value":"{}","timestamp":1700000000000}}]}}]}}]}})";
-    EXPECT_THAT(rule(fmt::format(fmt::runtime(body), "a"), fmt::format(fmt::runtime(body), "poison pill")),
-                StartsWith(R"(api:Fetch => set response.responses[0].partitions[0].records=[{"value":"poison pill")"));
+    EXPECT_THAT(
+        rule(fmt::format(fmt::runtime(body), "a"), fmt::format(fmt::runtime(body), "poison pill")),
+        StartsWith(
+            R"(api:Fetch => set response.responses[0].partitions[0].records=[{"timestamp":1700000000000,"value":"poison pill"}])"));
 }
 
 TEST_F(ChangeRule, PutsOneMalformationLast) {
@@ -138,7 +140,7 @@ TEST_F(ChangeRule, IsRefusedWithTheReason) {
 }
 
 TEST_F(ChangeRule, NeverHasASecret) {
-    select(api_key::kSaslAuthenticate, 2);
+    select(m_registry.apiByName("SaslAuthenticate")->key, 2);
     EXPECT_THAT(rule("{}", R"({"authBytes":"c2VjcmV0"})"), StartsWith("refused: authBytes may hold a secret"));
     EXPECT_EQ(rule(R"({"authBytes":"c2VjcmV0"})", R"({"authBytes":"c2VjcmV0","errorCode":58})"),
               "api:SaslAuthenticate => set response.errorCode=SASL_AUTHENTICATION_FAILED count=1");

@@ -3,19 +3,20 @@
 #include "core/codec/masked_requests.h"
 #include "core/proxy/change_rule.h"
 #include "ui/inspector/comparison_view.h"
-#include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/compose/response/response_copy.h"
+#include "ui/parts/exchanges/titled_panel.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/widgets/title_bar.h"
 
+#include <QPlainTextEdit>
 #include <QVBoxLayout>
 
 namespace brokerscope {
 namespace {
 
 constexpr int kChangesTypingPauseMs = 150;
-constexpr qsizetype kMaxShownRuleLetters = 400;
+constexpr int kChangesStretch = 2;  // the rule has one
 
 }  // namespace
 
@@ -26,17 +27,40 @@ struct ResponseChanges::Outcome {
 };
 
 ResponseChanges::ResponseChanges(CurrentTab& current, QWidget* parent)
-    : QWidget(parent), m_current(current), m_comparison(new ComparisonView(this)), m_rule(new MessageBar(this)) {
+    : QWidget(parent)
+    , m_current(current)
+    , m_comparison(new ComparisonView(this))
+    , m_rule(new QPlainTextEdit)
+    , m_rulePanel(new TitledPanel(tr("Proxy rule"), m_rule, this)) {
     m_comparison->hideBytes(new QWidget);
-    m_rule->hideCloseButton();
+    m_comparison->setFrameShape(QFrame::StyledPanel);
+    m_comparison->setAutoFillBackground(true);
+    m_comparison->setBackgroundRole(QPalette::Base);
+    m_rule->setAccessibleName(tr("Proxy rule"));
+    m_rule->setReadOnly(true);
+    m_rule->setTabChangesFocus(true);
+    m_rule->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_rule->setPlaceholderText(tr("Use in the proxy makes your changes to the next response that a client gets."));
+    m_rule->setToolTip(tr("The rule finds the elements of arrays by their position"));
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(Metrics::Spacing / 2);
-    layout->addWidget(m_comparison, 1);
-    layout->addWidget(m_rule);
+    layout->addWidget(m_comparison, kChangesStretch);
+    layout->addWidget(m_rulePanel, 1);
     m_delay.setSingleShot(true);
     m_delay.setInterval(kChangesTypingPauseMs);
     m_delay.callOnTimeout(this, &ResponseChanges::start);
+}
+
+void ResponseChanges::clear() {
+    m_comparison->showNote(tr("Edit the response to see your changes here."));
+    m_comparison->bar().setHeading(tr("No changes"));
+    m_rule->clear();
+    m_rulePanel->setRemark({});
+}
+
+QString ResponseChanges::shownRule() const {
+    return m_rule->toPlainText();
 }
 
 void ResponseChanges::followEdit() {
@@ -77,10 +101,7 @@ void ResponseChanges::start() {
 void ResponseChanges::showOutcome(const Outcome& outcome) {
     const bool isRequested = std::exchange(m_isRuleRequested, false);
     if (outcome.rule && outcome.rule->empty()) {
-        m_comparison->showNote(
-            tr("Edit the response to see your changes here.\nCopy it for a test, or give the changes "
-               "to a client with Use in the proxy."));
-        m_rule->clear();
+        clear();
         if (isRequested) {
             Q_EMIT ruleRefused(tr("Nothing was changed yet, and the rule is made of your changes."));
         }
@@ -97,16 +118,16 @@ void ResponseChanges::showOutcome(const Outcome& outcome) {
     if (!outcome.rule) {
         const QString reason =
             tr("No rule can make these changes: %1.").arg(QString::fromStdString(outcome.rule.error().text()));
-        m_rule->showMessage(StatusKind::Info, reason);
+        m_rule->setPlainText(reason);
+        m_rulePanel->setRemark({});
         if (isRequested) {
             Q_EMIT ruleRefused(reason);
         }
         return;
     }
     const QString rule = QString::fromStdString(*outcome.rule);
-    m_rule->showMessage(StatusKind::Info,
-                        visibleText(rule.size() > kMaxShownRuleLetters ? rule.left(kMaxShownRuleLetters) + u'…' : rule),
-                        tr("The broker still handles the request. The rule finds elements by their position."));
+    m_rule->setPlainText(rule);
+    m_rulePanel->setRemark(tr("the broker still handles the request"));
     if (isRequested) {
         Q_EMIT ruleMade(rule);
     }

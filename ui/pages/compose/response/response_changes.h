@@ -6,10 +6,12 @@
 #include <QTimer>
 #include <QWidget>
 
+class QPlainTextEdit;
+
 namespace brokerscope {
 
 class ComparisonView;
-class MessageBar;
+class TitledPanel;
 
 // What was changed in the response of the current tab, and the fault rule that makes the same changes. It follows the
 // edits while it is shown, and works in the background. GUI thread. It borrows the tab.
@@ -22,8 +24,8 @@ public:
     void followEdit();
     void requestRule();  // ruleMade() or ruleRefused() follows, unless something is edited meanwhile
     bool isCurrent() const { return !m_delay.isActive() && !m_work.isRunning(); }
-    ComparisonView& comparison() const { return *m_comparison; }
-    MessageBar& rule() const { return *m_rule; }
+    void clear();
+    QString shownRule() const;  // or why there is none; empty: nothing was changed
 
 Q_SIGNALS:
     void ruleMade(const QString& rule);
@@ -37,7 +39,8 @@ private:
 
     CurrentTab& m_current;
     ComparisonView* m_comparison;
-    MessageBar* m_rule;
+    QPlainTextEdit* m_rule;
+    TitledPanel* m_rulePanel;
     QTimer m_delay;
     LatestWork m_work;
     bool m_isRuleRequested = false;
