@@ -67,7 +67,7 @@ protected:
 
 TEST_F(Inspecting, APlaceIsFoundMarkedAndComeBackTo) {
     const FindBar& bar = m_answer.navigator().findBar();
-    EXPECT_THAT(ask(Qt::Key_F, QStringLiteral("127.0.0.1"), bar), ::testing::StartsWith("at byte"));
+    EXPECT_THAT(ask(Qt::Key_F, QStringLiteral("127.0.0.1"), bar), ::testing::StartsWith("1 of 1 · at byte"));
     EXPECT_EQ(selectedPath(m_answer), QStringLiteral("brokers[0].host"));
     QTest::keyClick(&m_window, Qt::Key_B, Qt::AltModifier);
     EXPECT_EQ(ask(Qt::Key_G, QStringLiteral("0x5"), bar), "at byte 5");
@@ -104,7 +104,7 @@ TEST_F(Inspecting, ABookmarkIsUndoneUntilSomethingElseIsChanged) {
 TEST_F(Inspecting, TheRequestIsMeantWhereTheKeyboardIsInItsBytes) {
     trigger(m_window, ActionId::FocusRequest);
     trigger(m_window, ActionId::FocusBytes);
-    EXPECT_EQ(ask(Qt::Key_F, QStringLiteral("brokerscope"), m_request.navigator().findBar()), "at byte 14");
+    EXPECT_EQ(ask(Qt::Key_F, QStringLiteral("brokerscope"), m_request.navigator().findBar()), "1 of 1 · at byte 14");
     EXPECT_FALSE(m_answer.navigator().findBar().isVisible());
     QTest::keyClick(&m_window, Qt::Key_B, Qt::AltModifier);
     EXPECT_EQ(m_request.navigator().bookmarks().all().size(), 1U);

@@ -6,11 +6,14 @@
 #include "ui/inspector/explanation_strip.h"
 #include "ui/inspector/hex_looks.h"
 #include "ui/inspector/save_bytes.h"
+#include "ui/inspector/search/find_bar.h"
 #include "ui/inspector/visible_parts.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/hidden_bytes.h"
 #include "ui/models/message/open_document.h"
 #include "ui/models/message/record_field_texts.h"
+#include "ui/style/metrics.h"
+#include "ui/widgets/elided_label.h"
 #include "ui/widgets/maximize_button.h"
 #include "ui/widgets/title_bar.h"
 
@@ -63,13 +66,25 @@ BytesPane::BytesPane(const SchemaRegistry& registry, SelectionLink& link, QWidge
 }
 
 void BytesPane::hideTitle() {
+    m_hasTitle = false;
     m_bar->hide();
 }
 
-void BytesPane::addFindBar(QWidget* bar) {
-    bar->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);  // its result must not widen the pane
+void BytesPane::addFindBar(FindBar& bar) {
+    m_bar->addAfterHeading(&bar);
+    auto* noteRow = new QHBoxLayout;
+    noteRow->setContentsMargins(Metrics::Margin, 0, Metrics::Margin, 0);
+    noteRow->addWidget(&bar.note());
+    bar.note().setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);  // it must not widen the pane
     auto* rows = static_cast<QVBoxLayout*>(layout());
-    rows->insertWidget(rows->indexOf(m_bar) + 1, bar);
+    rows->insertLayout(rows->indexOf(m_bar) + 1, noteRow);
+    const auto follow = [this, &bar] {
+        m_isFinding = bar.isOpen() && m_bar->isAncestorOf(&bar);
+        m_bar->setVisible(m_hasTitle || m_isFinding);
+        updateTitle();
+    };
+    connect(&bar, &FindBar::opened, this, follow);
+    connect(&bar, &FindBar::closed, this, follow);
 }
 
 void BytesPane::setUpHex() {
@@ -146,14 +161,22 @@ void BytesPane::showBytesOf(BufferId buffer) {
     m_visible->setDocument(m_document, m_buffer);
     showLooks();
     m_tabs->setDocument(m_document, m_buffer);
-    m_bar->setHeading(heading());
-    m_bar->setStatus(whole == nullptr ? QString() : countText(whole->bytes->size(), tr("byte"), tr("bytes")));
-    m_bar->setFacts({});
+    setCaption({});
     Q_EMIT bufferShown();
 }
 
-QString BytesPane::heading() const {
-    return m_buffer == BufferId::Main ? m_title : tr("Decompressed");
+void BytesPane::updateTitle() {
+    const QString heading = m_buffer == BufferId::Main ? m_title : tr("Decompressed");
+    const std::shared_ptr<const ValueTree> whole = tree();
+    const QString size = whole == nullptr ? QString() : countText(whole->bytes->size(), tr("byte"), tr("bytes"));
+    m_bar->setHeading(m_isFinding ? QString() : heading);
+    m_bar->setStatus(m_isFinding ? QString() : size);
+    m_bar->setFacts(m_isFinding ? QString() : m_caption);
+}
+
+void BytesPane::setCaption(const QString& caption) {
+    m_caption = caption;
+    updateTitle();
 }
 
 void BytesPane::showLooks() {
@@ -176,12 +199,12 @@ void BytesPane::showRange(quint64 offset, quint64 length) {
     }
     m_explanation->explainRange(m_document, {m_buffer, offset, length});
     const quint64 last = offset + length - 1;
-    m_bar->setFacts(tr("%1 to %2 (0x%3 to 0x%4), %5")
-                        .arg(offset)
-                        .arg(last)
-                        .arg(offset, 0, 16)
-                        .arg(last, 0, 16)
-                        .arg(countText(length, tr("byte"), tr("bytes"))));
+    setCaption(tr("%1 to %2 (0x%3 to 0x%4), %5")
+                   .arg(offset)
+                   .arg(last)
+                   .arg(offset, 0, 16)
+                   .arg(last, 0, 16)
+                   .arg(countText(length, tr("byte"), tr("bytes"))));
 }
 
 std::optional<std::uint64_t> BytesPane::place() const {
@@ -244,7 +267,7 @@ void BytesPane::frame(const NodeRef& node, ByteSpan span) {
     m_framed = node;
     showCovered({});
     m_explanation->explainField(m_document, node);
-    updateCaption(node);
+    setCaption(placeText(*m_document, node));
 }
 
 // What the field under the mouse covers, else the chosen one. Both lie in the buffer that is shown.
@@ -263,7 +286,7 @@ int BytesPane::narrowWidth() const {
 
 void BytesPane::setTitle(const QString& title) {
     m_title = title;
-    m_bar->setHeading(heading());
+    updateTitle();
 }
 
 void BytesPane::repeatUntilOpen(std::function<bool()> step) {
@@ -375,7 +398,7 @@ void BytesPane::showSelection(const LinkedSelection& selection, const QObject* o
         m_framed = {};
         m_hex->setFramed({});
         showCovered({});
-        m_bar->setFacts({});
+        setCaption({});
         m_explanation->clearExplanation();
         return;
     }
@@ -396,10 +419,6 @@ void BytesPane::showHover(const LinkedSelection& selection, const QObject* origi
     m_hex->setHovered(isHere ? node.span() : ByteSpan{});
     showCovered(isHere ? node : NodeRef());
     Q_EMIT pathHovered(node.isValid() ? placeText(*m_document, node) : QString());
-}
-
-void BytesPane::updateCaption(const NodeRef& node) {
-    m_bar->setFacts(node.isValid() ? placeText(*m_document, node) : QString());
 }
 
 // One byte stands for the field that is framed around it.

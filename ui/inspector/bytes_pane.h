@@ -20,6 +20,7 @@ namespace brokerscope {
 class BufferTabs;
 class ExplanationPane;
 class ExplanationStrip;
+class FindBar;
 class HexView;
 class OpenDocument;
 class SchemaRegistry;
@@ -45,8 +46,9 @@ public:
     void setTitle(const QString& title);  // "Request bytes"; the size is added
     // For the owner to lay out, and hidden until it is shown there. The pane keeps it up to date.
     ExplanationStrip& strip() const { return *m_strip; }
-    void hideTitle();
-    void addFindBar(QWidget* bar);  // above the bytes
+    void hideTitle();  // it still appears while it has an open find bar
+    // In the title, whose texts give way while it is open. The owner may move it into a title of its own.
+    void addFindBar(FindBar& bar);
     HexView& hexView() { return *m_hex; }
     // Bytes of the message's own buffer that are other than in what it is compared with, ascending; empty: it is not
     // compared, or they are the same.
@@ -83,7 +85,8 @@ private:
     void setUpHex();
     void showBuffer(BufferId buffer);
     void showBytesOf(BufferId buffer);
-    QString heading() const;
+    void updateTitle();
+    void setCaption(const QString& caption);
     void showLooks();
     NodeRef nodeAt(std::uint64_t offset) const;
     // Calls `step` now and whenever a part was opened, until it returns true or something else is selected.
@@ -97,7 +100,6 @@ private:
     void hoverByte(qint64 offset);
     ByteSpan chosen() const;  // empty: nothing is
     void showMenu(const QPoint& position);
-    void updateCaption(const NodeRef& node);
     void showRange(quint64 offset, quint64 length);
     void addLayoutMenu(QMenu& menu);
 
@@ -111,6 +113,9 @@ private:
     NodeRef m_framed;  // whose bytes are framed; invalid: none
     std::function<bool()> m_pendingSelection;
     QString m_title;
+    QString m_caption;
+    bool m_hasTitle = true;
+    bool m_isFinding = false;  // in its own title
     TitleBar* m_bar;
     BufferTabs* m_tabs;
     HexView* m_hex;

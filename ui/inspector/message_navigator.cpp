@@ -34,7 +34,7 @@ MessageNavigator::MessageNavigator(const SchemaRegistry& registry, BytesPane& by
     , m_bookmarkMenu(new QMenu(tr("Bookmarks"), &bytes))
     , m_changes(new QUndoStack(this)) {
     m_find->setTexts(FieldTexts(registry));
-    bytes.addFindBar(m_find);
+    bytes.addFindBar(*m_find);
     setUpActions();
     connect(&bytes, &BytesPane::bufferShown, this, &MessageNavigator::followBytes);
     connect(m_find, &FindBar::found, this, &MessageNavigator::showHit);

@@ -100,6 +100,7 @@ void TitleBar::setFacts(const QString& facts) {
     m_chips->setVisible(chips.size() > 1);
     m_facts->setVisible(chips.size() <= 1);
     m_facts->setText(facts);
+    m_facts->setMinimumWidth(facts.isEmpty() ? 1 : 0);  // 0 stands for the label's own minimum
 }
 
 QString TitleBar::facts() const {

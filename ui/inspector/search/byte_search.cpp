@@ -18,6 +18,7 @@ namespace brokerscope {
 namespace {
 
 constexpr std::size_t kPlacesAtOnce = 1 << 18;  // between two looks at the token
+constexpr std::size_t kMaxProbedParts = 128;
 
 bool isCompressedEntry(const NodeRef& node) {
     const auto attributes = node.isValid() && node.findField("magic") ? node.findField("attributes") : std::nullopt;
@@ -130,6 +131,7 @@ bool ByteSearch::scanTo(OpenDocument& document, std::uint64_t boundary) {
     const std::uint64_t from = std::max(isBackwards ? boundary : m_cursor, buffer().from);
     const std::uint64_t to = std::min({isBackwards ? m_cursor : boundary, buffer().to, places});
     m_cursor = boundary;
+    m_probe = nullptr;
     for (std::uint64_t step = 0; from + step < to; ++step) {
         const std::uint64_t at = isBackwards ? to - 1 - step : from + step;
         if ((step % kPlacesAtOnce == 0 && reportProgress(at)) || (isAt(at) && take(document, at))) {
@@ -145,12 +147,20 @@ bool ByteSearch::take(OpenDocument& document, std::uint64_t offset) {
     if (!isInPass(offset)) {
         return false;
     }
-    openInPlace(document, span.buffer, span.offset, span.end());
-    if (!hiddenBytes(document, span.buffer, span.offset, span.end()).empty()) {
+    // Bytes that may hold a secret are hidden until they are opened, so the others need no opening to be counted.
+    if (isCounting() && hiddenBytes(document, span.buffer, span.offset, span.end()).empty()) {
+        return addHit(document, span, {}, {});
+    }
+    // Each hit opens parts, and hiddenBytes() looks at all that are open: a fresh copy keeps a count linear.
+    if (m_probe == nullptr || m_probe->parts().size() > document.parts().size() + kMaxProbedParts) {
+        m_probe = document.scratchCopy(withoutLookups());
+    }
+    openInPlace(*m_probe, span.buffer, span.offset, span.end());
+    if (!hiddenBytes(*m_probe, span.buffer, span.offset, span.end()).empty()) {
         return false;
     }
-    setHit(document, span, document.nodeAt(span.buffer, offset), NodeRef::root(document.wholeOf(span.buffer)->tree));
-    return true;
+    return addHit(*m_probe, span, m_probe->nodeAt(span.buffer, offset),
+                  NodeRef::root(m_probe->wholeOf(span.buffer)->tree));
 }
 
 bool ByteSearch::isAt(std::size_t place) const {

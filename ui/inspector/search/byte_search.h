@@ -31,9 +31,10 @@ private:
     bool isAt(std::size_t place) const;
 
     BytePattern m_pattern;
-    bool m_isText;               // ASCII letters are the same in both cases
-    ByteView m_bytes;            // of the buffer that is being walked
-    std::uint64_t m_cursor = 0;  // the bytes before it, or from it on when going backwards, were scanned
+    bool m_isText;                          // ASCII letters are the same in both cases
+    ByteView m_bytes;                       // of the buffer that is being walked
+    std::uint64_t m_cursor = 0;             // the bytes before it, or from it on when going backwards, were scanned
+    std::shared_ptr<OpenDocument> m_probe;  // a copy of the scanned document, in which the hits are opened
 };
 
 }  // namespace brokerscope

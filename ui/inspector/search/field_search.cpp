@@ -63,8 +63,7 @@ bool FieldSearch::take(const OpenDocument& document, const NodeRef& node) {
     if (query().mode == SearchMode::Value && holdsHidden(document, node)) {
         return false;
     }
-    setHit(document, {buffer().id, node.span().offset, 0}, node, node);
-    return true;
+    return addHit(document, {buffer().id, node.span().offset, 0}, node, node);
 }
 
 bool FieldSearch::hasValue(const OpenDocument& document, const NodeRef& node) const {

@@ -9,6 +9,22 @@
 #include <algorithm>
 
 namespace brokerscope {
+namespace {
+
+Result<std::unique_ptr<SearchWalk>> searchWalkFor(const SearchQuery& query, const CancelToken& cancel,
+                                                  SearchProgress* progress) {
+    if (query.mode == SearchMode::Field || query.mode == SearchMode::Value) {
+        return std::make_unique<FieldSearch>(query, cancel, progress);
+    }
+    const std::string text = query.text.toStdString();
+    auto pattern = query.mode == SearchMode::Hex ? hexPattern(text) : BytePattern{{text.begin(), text.end()}, {}};
+    if (!pattern) {
+        return tl::unexpected<Error>(pattern.error());
+    }
+    return std::make_unique<ByteSearch>(std::move(*pattern), query, cancel, progress);
+}
+
+}  // namespace
 
 SearchPlace searchPlaceOf(const OpenDocument& document, BufferId buffer, std::uint64_t offset) {
     SearchPlace place{offset};
@@ -32,15 +48,17 @@ Result<SearchResult> searchMessage(OpenDocument& searchable, const SearchQuery& 
     if (query.text.isEmpty()) {
         return SearchResult();
     }
-    if (query.mode == SearchMode::Field || query.mode == SearchMode::Value) {
-        return FieldSearch(query, cancel, progress).run(searchable);
+    return searchWalkFor(query, cancel, progress).map([&](const auto& walk) { return walk->run(searchable); });
+}
+
+Result<SearchMatches> countMatches(OpenDocument& searchable, SearchQuery query, const CancelToken& cancel,
+                                   SearchProgress* progress) {
+    if (query.text.isEmpty()) {
+        return SearchMatches();
     }
-    const std::string text = query.text.toStdString();
-    auto pattern = query.mode == SearchMode::Hex ? hexPattern(text) : BytePattern{{text.begin(), text.end()}, {}};
-    if (!pattern) {
-        return tl::unexpected<Error>(pattern.error());
-    }
-    return ByteSearch(std::move(*pattern), query, cancel, progress).run(searchable);
+    query.from.clear();
+    query.backwards = false;
+    return searchWalkFor(query, cancel, progress).map([&](const auto& walk) { return walk->count(searchable); });
 }
 
 Result<SearchResult> searchOffset(const OpenDocument& document, BufferId buffer, const QString& text) {

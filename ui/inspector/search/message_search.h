@@ -27,6 +27,7 @@ struct SearchQuery {
     SearchPlace from;  // the hit does not begin there, unless it is the only one
     bool backwards = false;
     std::optional<FieldTexts> texts = {};  // what values are called, for Value
+    bool includesFrom = false;             // a hit that begins at `from` comes first
 };
 
 struct SearchHit {
@@ -41,6 +42,15 @@ struct SearchResult {
     std::size_t skippedParts = 0;  // on the way to the hit: those that could not be decompressed or decoded whole
 };
 
+// All places at which searchMessage() has a hit.
+struct SearchMatches {
+    static constexpr std::size_t kMax = 10'000;
+
+    std::vector<SearchPlace> places;  // ascending
+    bool isCut = false;               // there are more than kMax, and these are the first
+    std::size_t skippedParts = 0;
+};
+
 // How far a search is, told to whoever waits. Any thread.
 using SearchProgress = std::atomic<int>;  // per mille
 
@@ -53,6 +63,11 @@ std::shared_ptr<OpenDocument> searchableCopy(const OpenDocument& document);
 // batch at a time, and never matches hidden bytes. There is no hit where it was cancelled; an error says why the text
 // cannot be looked for. Large messages take a while: work for a thread of the pool.
 Result<SearchResult> searchMessage(OpenDocument& searchable, const SearchQuery& query, const CancelToken& cancel = {},
+                                   SearchProgress* progress = nullptr);
+
+// The same search from the start of the message, to its end or to the limit. It ignores where the query begins and its
+// direction. A cancelled count is incomplete.
+Result<SearchMatches> countMatches(OpenDocument& searchable, SearchQuery query, const CancelToken& cancel = {},
                                    SearchProgress* progress = nullptr);
 
 // The byte of a buffer at an offset that is decimal or begins with 0x. Errors: InvalidValue, ValueOutOfRange.

@@ -50,6 +50,16 @@ SearchResult SearchWalk::run(OpenDocument& searchable) {
     return {m_hit, m_skipped.size()};
 }
 
+SearchMatches SearchWalk::count(OpenDocument& searchable) {
+    m_isCounting = true;
+    const std::size_t skipped = run(searchable).skippedParts;
+    SearchMatches matches{.places = {m_counted.begin(), m_counted.end()},
+                          .isCut = m_counted.size() > SearchMatches::kMax,
+                          .skippedParts = skipped};
+    matches.places.resize(std::min(matches.places.size(), SearchMatches::kMax));
+    return matches;
+}
+
 bool SearchWalk::enterBuffer(OpenDocument& document, const DocumentPart& whole) {
     Buffer inner{whole.buffer, {}, 0, whole.tree->bytes->size()};
     if (whole.parent != nullptr) {
@@ -82,7 +92,7 @@ SearchPlace SearchWalk::placeAt(std::uint64_t offset) const {
 bool SearchWalk::isInPass(std::uint64_t offset) const {
     const SearchPlace place = placeAt(offset);
     const bool isAhead = m_query.backwards ? place < m_query.from : place > m_query.from;
-    return isAhead != m_hasWrapped;
+    return (isAhead || (m_query.includesFrom && place == m_query.from)) != m_hasWrapped;
 }
 
 bool SearchWalk::visitChildren(OpenDocument& document, const NodeRef& node) {
@@ -116,8 +126,13 @@ void SearchWalk::countSkipped(const OpenDocument& document, const NodeRef& owner
     m_skipped.insert(part != nullptr ? searchPlaceOf(document, part->buffer, owner.span().offset) : SearchPlace());
 }
 
-void SearchWalk::setHit(const OpenDocument& document, ByteSpan span, const NodeRef& field, const NodeRef& target) {
+bool SearchWalk::addHit(const OpenDocument& document, ByteSpan span, const NodeRef& field, const NodeRef& target) {
+    if (m_isCounting) {
+        m_counted.insert(placeAt(span.offset));
+        return m_counted.size() > SearchMatches::kMax || m_cancel.isCancelled();
+    }
     m_hit = SearchHit{placeAt(span.offset), span.length, routeTo(document, target), recordNameOf(document, field)};
+    return true;
 }
 
 bool SearchWalk::reportProgress(std::uint64_t offset) {

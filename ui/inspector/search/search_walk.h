@@ -17,7 +17,9 @@ public:
     SearchWalk& operator=(const SearchWalk&) = delete;
     virtual ~SearchWalk() = default;
 
+    // One of these, once.
     SearchResult run(OpenDocument& searchable);
+    SearchMatches count(OpenDocument& searchable);  // goes on after a hit
 
 protected:
     // The buffer that is being walked.
@@ -44,11 +46,13 @@ protected:
     // `owner` is the node in whose bytes the part lies; invalid: the part is the message.
     void countSkipped(const OpenDocument& document, const NodeRef& owner);
     bool isInPass(std::uint64_t offset) const;
-    // `field` is the innermost node of the hit; `target` is where its route leads.
-    void setHit(const OpenDocument& document, ByteSpan span, const NodeRef& field, const NodeRef& target);
+    // `field` is the innermost node of the hit; `target` is where its route leads. A count needs neither.
+    // Returns whether to stop.
+    bool addHit(const OpenDocument& document, ByteSpan span, const NodeRef& field, const NodeRef& target);
     bool reportProgress(std::uint64_t offset);  // true: cancelled
 
     const SearchQuery& query() const { return m_query; }
+    bool isCounting() const { return m_isCounting; }
     const CancelToken& cancel() const { return m_cancel; }
     const Buffer& buffer() const { return m_buffer; }
 
@@ -63,6 +67,8 @@ private:
     Buffer m_buffer;
     std::set<SearchPlace> m_skipped;
     std::optional<SearchHit> m_hit;
+    bool m_isCounting = false;
+    std::set<SearchPlace> m_counted;  // fields that begin at the same byte are one match
 };
 
 bool isNumberArray(const NodeRef& node);

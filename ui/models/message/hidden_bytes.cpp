@@ -81,11 +81,10 @@ private:
     std::vector<ByteSpan> m_found;
 };
 
-}  // namespace
-
-std::vector<ByteSpan> hiddenBytes(const OpenDocument& document, BufferId buffer, std::uint64_t from, std::uint64_t to) {
+std::vector<ByteSpan> hiddenBytesOfParts(const OpenDocument& document, const std::vector<const DocumentPart*>& parts,
+                                         BufferId buffer, std::uint64_t from, std::uint64_t to) {
     HiddenFinder finder(document, buffer, from, to);
-    for (const DocumentPart* part : document.parts()) {
+    for (const DocumentPart* part : parts) {
         if (part->buffer == buffer && document.mayHide(*part)) {
             finder.visit(NodeRef::root(part->tree));
         }
@@ -98,10 +97,27 @@ std::vector<ByteSpan> hiddenBytes(const OpenDocument& document, BufferId buffer,
     return finder.take();
 }
 
+}  // namespace
+
+std::vector<ByteSpan> hiddenBytes(const OpenDocument& document, BufferId buffer, std::uint64_t from, std::uint64_t to) {
+    return hiddenBytesOfParts(document, document.parts(), buffer, from, to);
+}
+
 bool holdsHidden(const OpenDocument& document, const NodeRef& node) {
     const DocumentPart* part = document.partOf(node);
+    if (part == nullptr) {
+        return false;
+    }
     const ByteSpan span = node.span();
-    return part != nullptr && !hiddenBytes(document, part->buffer, span.offset, span.end()).empty();
+    if (node.childCount() > 0 || document.wasOpened(node)) {
+        return !hiddenBytes(document, part->buffer, span.offset, span.end()).empty();
+    }
+    // Only the parts around a plain value have its bytes, and a search may have opened thousands of others.
+    std::vector<const DocumentPart*> around;
+    for (const DocumentPart* outer = part; outer != nullptr; outer = outer->parent) {
+        around.push_back(outer);
+    }
+    return !hiddenBytesOfParts(document, around, part->buffer, span.offset, span.end()).empty();
 }
 
 JsonOptions shownJson(const OpenDocument& document) {

@@ -5,6 +5,7 @@
 #include "ui/inspector/explanation_strip.h"
 #include "ui/inspector/inspector.h"
 #include "ui/inspector/message_navigator.h"
+#include "ui/inspector/search/find_bar.h"
 #include "ui/models/base/field_texts.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/compose/request/request_pane.h"
@@ -52,6 +53,7 @@ ComposePanes::ComposePanes(RequestPane& request, ResponsePanel& response, const 
     , m_requestAndBytes(new QSplitter(Qt::Vertical))
     , m_side(new SegmentedControl({tr("Request"), tr("Response")}))
     , m_title(new TitleBar({}, TitleBar::Height::Header))
+    , m_finds(new QStackedWidget)
     , m_bytes(new QStackedWidget)
     , m_explanations(new QStackedWidget)
     , m_record(new QPushButton(tr("Open this record in Topics"))) {
@@ -110,6 +112,17 @@ QWidget* ComposePanes::makeBytes() {
     m_side->setAccessibleName(tr("Bytes of"));
     m_side->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Ignored);
     m_title->addBefore(m_side);
+    for (FindBar* bar : {&findBar(Request), &findBar(Response)}) {
+        // A stack shows its current page, while the bar shows and hides itself.
+        auto* page = new QHBoxLayout(new QWidget);
+        page->setContentsMargins({});
+        page->addWidget(bar);
+        m_finds->addWidget(page->parentWidget());
+        m_finds->setSizePolicy(bar->sizePolicy());
+        connect(bar, &FindBar::opened, this, &ComposePanes::updateDetails);
+        connect(bar, &FindBar::closed, this, &ComposePanes::updateDetails);
+    }
+    m_title->addAfterHeading(m_finds);
     m_title->addAfter(new MaximizeButton(*grid->parentWidget()));
     m_bytes->addWidget(&m_request.bytesBox());
     m_bytes->addWidget(&m_response.inspector().bytesPane());
@@ -199,6 +212,10 @@ BytesPane& ComposePanes::bytes() const {
     return side() == Request ? m_request.bytes() : m_response.inspector().bytesPane();
 }
 
+FindBar& ComposePanes::findBar(Side side) const {
+    return (side == Request ? m_request.navigator() : m_response.inspector().navigator()).findBar();
+}
+
 void ComposePanes::updateDetails() {
     const bool hasResponse = m_response.inspector().document() != nullptr;
     m_side->setItemEnabled(Response, hasResponse);
@@ -207,7 +224,10 @@ void ComposePanes::updateDetails() {
     }
     m_bytes->setCurrentIndex(side());
     m_explanations->setCurrentIndex(side());
-    const auto tree = bytes().tree();
+    const bool isFinding = findBar(side()).isOpen();
+    m_finds->setCurrentIndex(side());
+    m_finds->setVisible(isFinding);
+    const auto tree = isFinding ? nullptr : bytes().tree();
     m_title->setFacts(tree != nullptr ? countText(tree->bytes->size(), tr("byte"), tr("bytes")) : QString());
     m_record->setVisible(selectedOffset().isValid());
 }

@@ -11,6 +11,7 @@
 namespace brokerscope {
 
 class BytesPane;
+class FindBar;
 class RequestPane;
 class ResponsePanel;
 class SegmentedControl;
@@ -46,6 +47,7 @@ private:
     void followSides();
     void followQuestion(bool isAsking);
     void fitRows();
+    FindBar& findBar(Side side) const;
     void updateDetails();
     NodeRef selectedOffset() const;  // in a partition of the response; invalid: something else is selected
 
@@ -55,6 +57,7 @@ private:
     QSplitter* m_requestAndBytes;
     SegmentedControl* m_side;
     TitleBar* m_title;
+    QStackedWidget* m_finds;  // in the title
     QStackedWidget* m_bytes;
     QStackedWidget* m_explanations;
     QPushButton* m_record;

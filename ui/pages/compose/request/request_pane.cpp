@@ -183,7 +183,7 @@ void RequestPane::setUpBytes() {
 
 bool RequestPane::isKeyboardInBytes() const {
     const QWidget* focused = window()->focusWidget();
-    return focused == m_read || m_bytes->isAncestorOf(focused);
+    return focused == m_read || m_bytes->isAncestorOf(focused) || m_navigator->findBar().isAncestorOf(focused);
 }
 
 void RequestPane::setUpByteEditing() {

@@ -9,12 +9,12 @@
 #include "ui/inspector/message_navigator.h"
 #include "ui/inspector/records_pane.h"
 #include "ui/models/message/open_document.h"
+#include "ui/widgets/elided_label.h"
 
 #include <QLineEdit>
 #include <QSignalSpy>
 #include <QTableView>
 #include <QTest>
-#include <QToolButton>
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -46,14 +46,16 @@ protected:
     }
     FindBar& bar() { return *inspector.findChild<FindBar*>(); }
     QLineEdit& line() { return *bar().findChild<QLineEdit*>(); }
-    QToolButton& stopButton() {
-        for (QToolButton* button : bar().findChildren<QToolButton*>()) {
-            if (button->text() == QStringLiteral("Stop")) {
-                return *button;
-            }
-        }
-        throw std::logic_error("no button");
+    void type(SearchMode mode, const char* text) {
+        inspector.navigator().find(mode);
+        QTest::keyClicks(&line(), QString::fromLatin1(text));
     }
+    std::string afterReturn(Qt::KeyboardModifiers modifiers = {}) {
+        QTest::keyClick(&line(), Qt::Key_Return, modifiers);
+        EXPECT_TRUE(ends());
+        return answer();
+    }
+    std::string note() { return bar().note().isVisible() ? bar().note().text().toStdString() : std::string(); }
     std::string answer() { return bar().answer().toStdString(); }
     std::string selectedPath() { return inspector.document()->nodeOf(inspector.link()->selection()).path(); }
 
@@ -64,26 +66,23 @@ TEST_F(FindBarTest, nothingIsSaidToBeMissingBeforeAllWasSearched) {
     BlockedPool pool;
     find(SearchMode::Text, "not in there");
     EXPECT_TRUE(bar().isSearching());
-    EXPECT_TRUE(QTest::qWaitFor([&] { return stopButton().isVisible(); }));
+    EXPECT_TRUE(QTest::qWaitFor([&] { return !answer().empty(); }));
     EXPECT_THAT(answer(), StartsWith("searching…"));
     pool.release();
     ASSERT_TRUE(ends());
     EXPECT_EQ(answer(), "no matches");
-    EXPECT_FALSE(stopButton().isVisible());
 }
 
-TEST_F(FindBarTest, aSearchCanBeStopped) {
+TEST_F(FindBarTest, EscapeCancelsASearch) {
     const QSignalSpy found(&bar(), &FindBar::found);
     BlockedPool pool;
     find(SearchMode::Text, "orders");
-    ASSERT_TRUE(QTest::qWaitFor([&] { return stopButton().isVisible(); }));
-    QTest::mouseClick(&stopButton(), Qt::LeftButton);
+    QTest::keyClick(&line(), Qt::Key_Escape);
     EXPECT_FALSE(bar().isSearching());
-    EXPECT_THAT(answer(), StartsWith("stopped at 0 %"));
     pool.release();
-    QTest::qWait(20);
+    QThreadPool::globalInstance()->waitForDone();
+    QCoreApplication::processEvents();
     EXPECT_TRUE(found.isEmpty());
-    EXPECT_THAT(answer(), StartsWith("stopped at 0 %"));
 }
 
 TEST_F(FindBarTest, whatANewTextMakesStaleIsDropped) {
@@ -91,11 +90,64 @@ TEST_F(FindBarTest, whatANewTextMakesStaleIsDropped) {
     BlockedPool pool;
     find(SearchMode::Text, "orders");
     QTest::keyClick(&line(), Qt::Key_A);
-    EXPECT_FALSE(bar().isSearching());
     pool.release();
-    QTest::qWait(20);
+    ASSERT_TRUE(ends());
     EXPECT_TRUE(found.isEmpty());
-    EXPECT_EQ(answer(), "");
+    EXPECT_EQ(answer(), "no matches");
+}
+
+TEST_F(FindBarTest, TypingCountsAndReturnStepsThroughTheMatches) {
+    inspector.setDocument(testing::documentOf(testing::fetched(
+        "orders", testing::batchHex(0, 0, {"needle"}) + testing::batchHex(1, 7, {"need", "a needle and a needle"}))));
+    type(SearchMode::Text, "need");
+    ASSERT_TRUE(ends());
+    EXPECT_EQ(answer(), "1 of 4 · orders-0, offset 0");
+    QTest::keyClicks(&line(), QStringLiteral("le"));
+    ASSERT_TRUE(ends());
+    EXPECT_EQ(answer(), "1 of 3 · orders-0, offset 0") << "the hit stays while it matches";
+    EXPECT_EQ(afterReturn(), "2 of 3 · orders-0, offset 8");
+    EXPECT_EQ(afterReturn(), "3 of 3 · orders-0, offset 8");
+    EXPECT_EQ(afterReturn(), "1 of 3 · orders-0, offset 0");
+    EXPECT_EQ(afterReturn(Qt::ShiftModifier), "3 of 3 · orders-0, offset 8");
+    inspector.goToPath(QStringLiteral("throttleTimeMs"));
+    EXPECT_EQ(answer(), "3 matches");
+}
+
+TEST_F(FindBarTest, ACountThatStopsAtItsLimitHasAPlus) {
+    inspector.setDocument(testing::documentOf(
+        testing::fetched("t", testing::batchHex(1, 0, {std::string(SearchMatches::kMax + 1, 'z')}))));
+    type(SearchMode::Text, "z");
+    ASSERT_TRUE(ends());
+    EXPECT_THAT(answer(), ::testing::MatchesRegex("1 of 10.*000\\+ .*"));
+    EXPECT_THAT(afterReturn(Qt::ShiftModifier), ::testing::MatchesRegex("10.*000\\+ matches .*"));
+    QTest::keyClick(&line(), Qt::Key_Home);
+    QTest::keyClick(&line(), Qt::Key_Z);
+    ASSERT_TRUE(ends());
+    EXPECT_THAT(answer(), ::testing::MatchesRegex(".* of 10.*000 .*")) << "exactly as many as the limit";
+}
+
+TEST_F(FindBarTest, SecretsAreCountedOnlyWhileTheyAreShown) {
+    for (const int codec : {0, 1}) {
+        inspector.setDocument(
+            testing::documentOf(testing::fetched(testing::kMetadataTopic, testing::credentialsBatch(codec))));
+        type(SearchMode::Hex, "03 aa a");
+        ASSERT_TRUE(ends());
+        EXPECT_EQ(answer(), "no matches");
+        inspector.showSecrets(true);
+        ASSERT_TRUE(ends());
+        EXPECT_THAT(answer(), ::testing::MatchesRegex("[12] match.*"));
+        inspector.showSecrets(false);
+        ASSERT_TRUE(ends());
+        EXPECT_EQ(answer(), "no matches");
+    }
+}
+
+TEST_F(FindBarTest, CostsNoRowOfBytes) {
+    const HexView& hex = inspector.bytesPane().hexView();
+    const QRect before = hex.geometry();
+    type(SearchMode::Text, "orders");
+    ASSERT_TRUE(ends());
+    EXPECT_EQ(hex.geometry(), before);
 }
 
 TEST_F(FindBarTest, anotherMessageMakesASearchStale) {
@@ -113,7 +165,7 @@ TEST_F(FindBarTest, AHitInACompressedBatchNamesAndSelectsItsRecord) {
         "orders", testing::batchHex(1, 0, {"hay"}) + testing::batchHex(1, 7, {"hay", "a needle and a needle"}))));
     find(SearchMode::Text, "needle");
     ASSERT_TRUE(ends());
-    EXPECT_EQ(answer(), "orders-0, offset 8");
+    EXPECT_EQ(answer(), "1 of 2 · orders-0, offset 8");
     EXPECT_EQ(selectedPath(), "records[1].value");
     const HexView& hex = inspector.bytesPane().hexView();
     EXPECT_EQ(asText(ByteView(*hex.bytes()).subspan(hex.selection().first(), hex.selection().length())), "needle");
@@ -135,7 +187,11 @@ TEST_F(FindBarTest, APartThatCouldNotBeSearchedIsReported) {
     inspector.setDocument(testing::documentOf(testing::fetched("orders", batch.substr(0, batch.size() - 4))));
     find(SearchMode::Text, "needle");
     ASSERT_TRUE(ends());
-    EXPECT_EQ(answer(), "no matches; 1 part not searched (cut off or not decodable)");
+    EXPECT_EQ(answer(), "no matches");
+    EXPECT_EQ(note(), "1 part not searched (cut off or not decodable)");
+    find(SearchMode::Text, "orders");
+    ASSERT_TRUE(ends());
+    EXPECT_EQ(note(), "1 part not searched (cut off or not decodable)") << "though it lies after the hit";
 }
 
 TEST_F(FindBarTest, theNextHitIsAfterTheLastThoughItLiesWithinAField) {

@@ -220,6 +220,26 @@ TEST(MessageSearch, CountsABatchAboveTheDecompressionLimit) {
     EXPECT_EQ(result->skippedParts, 1U);
 }
 
+TEST(MessageSearch, CountsThePlacesThatItStepsThrough) {
+    const std::vector<std::string> many(200, "trace");  // more parts than one copy opens
+    std::string batches = testing::batchHex(1, 0, many);
+    for (std::size_t i = 0; i < many.size(); ++i) {
+        batches += testing::batchHex(0, static_cast<int>(many.size() + i), {"hay"});
+    }
+    const auto large = searchableCopy(*testing::documentOf(testing::fetched("t", batches)));
+    EXPECT_EQ(countMatches(*large, query(SearchMode::Text, "trace"))->places.size(), 3 * many.size());
+
+    const auto tree = testing::fetched("t", testing::batchHex(0, 0, {"key"}) + testing::batchHex(1, 1, {"a", "key"}));
+    for (const SearchMode mode : {SearchMode::Text, SearchMode::Field, SearchMode::Value}) {
+        std::vector<SearchPlace> stepped;
+        for (const SearchHit& hit : allHits(tree, query(mode, "key"))) {
+            stepped.push_back(hit.place);
+        }
+        EXPECT_FALSE(stepped.empty());
+        EXPECT_EQ(countMatches(*searchableCopy(*testing::documentOf(tree)), query(mode, "key", 90))->places, stepped);
+    }
+}
+
 TEST(MessageSearch, NeverMatchesASecretInARecord) {
     for (const int codec : {0, 1}) {
         const auto document =

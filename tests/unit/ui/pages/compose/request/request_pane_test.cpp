@@ -524,7 +524,8 @@ TEST_F(SecretInRequestPane, isNotFoundWhileItIsMasked) {
     EXPECT_EQ(find("hunt"), "no matches");
     model.editor().addElement(at("resources"));
     model.setData(value("resources[1].resourceName"), QStringLiteral("hunt"));
-    EXPECT_EQ(find("hunt"), "at byte " + std::to_string(offsetOf("resources[1].resourceName") + 1)) << "behind it";
+    EXPECT_EQ(find("hunt"), "1 of 1 · at byte " + std::to_string(offsetOf("resources[1].resourceName") + 1))
+        << "behind it";
     model.showSecrets(true);
     EXPECT_THAT(find("hunter"), HasSubstr("at byte"));
 }
