@@ -1,6 +1,7 @@
 #include "tests/gui/connected_window.h"
 
 #include "core/schema/definitions/api_keys.h"
+#include "ui/forms/draft_form.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/element_table_pane.h"
@@ -16,11 +17,13 @@
 #include "ui/pages/topics/topics_page.h"
 #include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
+#include "ui/widgets/elided_label.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QHeaderView>
 #include <QTest>
 #include <QToolButton>
+#include <QTreeView>
 #include <QUuid>
 
 #include <gmock/gmock.h>
@@ -56,9 +59,9 @@ protected:
     ElementTablePane& m_table = m_page.response().views().table();
 };
 
-TEST_F(ResponseRoom, ASmallWindowShowsEighteenRows) {
+TEST_F(ResponseRoom, ASmallWindowShowsTwentyRows) {
     ASSERT_NE(send(api_key::kApiVersions), nullptr);
-    EXPECT_TRUE(waitUntil([this] { return m_table.isVisible() && roomForRows(m_table.table()) >= 18; }))
+    EXPECT_TRUE(waitUntil([this] { return m_table.isVisible() && roomForRows(m_table.table()) >= 20; }))
         << roomForRows(m_table.table());
     // On a cluster without topics, the advice on an error would take the room.
     const QString topic = QStringLiteral("room-") + QUuid::createUuid().toString(QUuid::Id128);
@@ -71,7 +74,10 @@ TEST_F(ResponseRoom, ASmallWindowShowsEighteenRows) {
     ASSERT_NE(send(api_key::kFetch), nullptr);
     m_response.setView(Inspector::View::Records);
     const QTableView& records = m_response.findChild<RecordsPane*>()->table();
-    EXPECT_TRUE(waitUntil([&] { return records.isVisible() && roomForRows(records) >= 18; })) << roomForRows(records);
+    EXPECT_TRUE(waitUntil([&] { return records.isVisible() && roomForRows(records) >= 20; })) << roomForRows(records);
+    const QTreeView& form = *m_page.request().form().view();
+    const QModelIndex offset = m_page.draft().indexOfPath(QStringLiteral("topics[0].partitions[0].fetchOffset"));
+    EXPECT_LT(form.visualRect(offset).bottom(), form.viewport()->height());
 }
 
 TEST_F(ResponseRoom, ASmallWindowShowsTenExchangesAndEightLinesOfHex) {
@@ -96,7 +102,7 @@ TEST_F(ResponseRoom, NoLabelMovesAPane) {
     m_response.navigator().find(SearchMode::Offset);
     QTest::keyClicks(m_window.focusWidget(), QString(80, u'x'));
     QTest::keyClick(m_window.focusWidget(), Qt::Key_Return);
-    ASSERT_FALSE(m_response.navigator().findBar().answer().isEmpty());
+    ASSERT_FALSE(m_response.navigator().findBar().note().text().isEmpty());
     EXPECT_EQ(panes(), before) << "the result of a search";
 }
 

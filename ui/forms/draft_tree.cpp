@@ -68,17 +68,18 @@ void DraftTree::setUpReset() {
             return;
         }
         scrollToTop();
-        scrollToProducedValue();
+        scrollToMainField();
     });
     openFirstRows();
 }
 
-// A small window has no room for both the header and a Produce request's value, which is what gets typed.
-void DraftTree::scrollToProducedValue() {
-    const QModelIndex value =
-        m_model.indexOfPath(QStringLiteral("topicData[0].partitionData[0].records[0].records[0].value"));
-    if (value.isValid() && isVisible()) {
-        scrollTo(value);
+// A small window has no room for both the header and what gets typed: a produced value, or where a Fetch begins.
+void DraftTree::scrollToMainField() {
+    for (const char* path :
+         {"topicData[0].partitionData[0].records[0].records[0].value", "topics[0].partitions[0].fetchOffset"}) {
+        if (const QModelIndex field = m_model.indexOfPath(QLatin1String(path)); field.isValid() && isVisible()) {
+            scrollTo(field);
+        }
     }
 }
 
@@ -161,9 +162,10 @@ void DraftTree::selectFirstField() {
     }
     goTo(m_model.index(0, 0));
     goTo(nextField(true));
-    scrollToProducedValue();
+    scrollToMainField();
     if (visualRect(currentIndex()).top() < 0) {
-        goTo(m_model.indexOfPath(QStringLiteral("topicData[0]")));
+        const QModelIndex produced = m_model.indexOfPath(QStringLiteral("topicData[0]"));
+        goTo(produced.isValid() ? produced : m_model.indexOfPath(QStringLiteral("topics[0]")));
     }
 }
 

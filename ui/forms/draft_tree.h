@@ -50,7 +50,7 @@ protected:
 
 private:
     void setUpReset();
-    void scrollToProducedValue();
+    void scrollToMainField();
     QModelIndex nextField(bool isForward);
     void openFirstRows(const QModelIndex& top = {});
     void setHoveredRow(const QModelIndex& index);

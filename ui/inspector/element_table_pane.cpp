@@ -6,6 +6,7 @@
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
 #include "ui/selection/selection_link.h"
+#include "ui/style/fonts.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/search_field.h"
 #include "ui/widgets/tables/plain_table.h"
@@ -47,6 +48,7 @@ ElementTablePane::ElementTablePane(const SchemaRegistry& registry, Inspector& in
         line->setWordWrap(true);
         line->setContentsMargins(Metrics::Spacing, 0, Metrics::Spacing, 0);
     }
+    followFont(*this, [this] { m_constants->setFont(smallFont()); });
     m_constants->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_copies->addAction(tr("Copy all rows"), this, [this] { copyRows('\t', false); });
     m_copies->addAction(tr("Copy all rows as CSV"), this, [this] { copyRows(',', false); });

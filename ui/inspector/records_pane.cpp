@@ -13,12 +13,16 @@
 #include "ui/models/message/record_table_model.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/segmented_control.h"
+#include "ui/widgets/tables/list_placeholder.h"
 #include "ui/widgets/tables/plain_table.h"
 #include "ui/widgets/title_bar.h"
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QEvent>
+#include <QHeaderView>
 #include <QScopedValueRollback>
+#include <QScrollBar>
 #include <QSignalBlocker>
 #include <QTableView>
 #include <QVBoxLayout>
@@ -27,6 +31,7 @@ namespace brokerscope {
 namespace {
 
 constexpr std::size_t kMostSets = 200;
+constexpr int kHeaderBorders = 3;  // pixels
 constexpr int kMostSpans = 1000;  // rows of remarks that are drawn over several columns
 
 QTableView* makeTable(RecordTableModel& model, QWidget* parent) {
@@ -51,10 +56,11 @@ RecordsPane::RecordsPane(SelectionLink& link, QWidget* parent)
     , m_bar(new TitleBar({}, TitleBar::Height::Header))
     , m_model(new RecordTableModel(this))
     , m_table(makeTable(*m_model, this))
+    , m_placeholder(new ListPlaceholder(*m_table, {}))
     , m_chooser(new QComboBox(this))
     , m_form(new SegmentedControl({tr("Text"), tr("JSON"), tr("Hex")}, this))
     , m_controls(new QCheckBox(tr("Control records"), this))
-    , m_committed(new QCheckBox(tr("read_committed"), this)) {
+    , m_hideAborted(new QCheckBox(tr("Hide aborted"), this)) {
     setUpBar(*m_bar);
     m_model->setCopySource([this](const QModelIndex& cell) { return wholeContent(cell); });
     auto* layout = new QVBoxLayout(this);
@@ -63,6 +69,10 @@ RecordsPane::RecordsPane(SelectionLink& link, QWidget* parent)
     layout->addWidget(m_bar);
     layout->addWidget(m_table, 1);
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &RecordsPane::chooseRecord);
+    m_table->installEventFilter(this);
+    connect(m_table->horizontalHeader(), &QHeaderView::sectionResized, this, &RecordsPane::placeFormat);
+    connect(m_table->horizontalHeader(), &QHeaderView::geometriesChanged, this, &RecordsPane::placeFormat);
+    connect(m_table->horizontalScrollBar(), &QScrollBar::valueChanged, this, &RecordsPane::placeFormat);
     connect(m_table, &QTableView::activated, this, &RecordsPane::recordOpened);
     connect(&link, &SelectionLink::selectionChanged, this, [this](const LinkedSelection&, const QObject* origin) {
         if (origin != this) {
@@ -78,16 +88,15 @@ void RecordsPane::setUpBar(TitleBar& bar) {
     m_form->setAccessibleName(tr("Key and value format"));
     bar.addBefore(m_chooser);
     m_controls->setToolTip(tr("Show transaction markers and other control records"));
-    m_committed->setToolTip(
-        tr("Show only the records of this response that a consumer with isolation.level=read_committed receives"));
+    m_hideAborted->setToolTip(
+        tr("The broker also returns aborted records. A consumer with isolation.level=read_committed drops them."));
     m_controls->hide();
-    m_committed->hide();
+    m_hideAborted->hide();
     bar.addAfter(m_controls);
-    bar.addAfter(m_committed);
-    bar.addAfter(m_form);
-    m_form->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Ignored);
+    bar.addAfter(m_hideAborted);
+    bar.hide();
     connect(m_controls, &QCheckBox::toggled, this, &RecordsPane::showWhich);
-    connect(m_committed, &QCheckBox::toggled, this, &RecordsPane::showWhich);
+    connect(m_hideAborted, &QCheckBox::toggled, this, &RecordsPane::showWhich);
     connect(m_chooser, &QComboBox::currentIndexChanged, this, &RecordsPane::readSet);
     connect(m_form, &SegmentedControl::currentIndexChanged, this, [this](int form) {
         m_model->setForm(static_cast<RecordText>(form));
@@ -136,19 +145,42 @@ void RecordsPane::resizeEvent(QResizeEvent* event) {
     fitToWidth();
 }
 
-// A narrow pane gives its width to the values, and the name of the partition a row of its own.
+bool RecordsPane::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::Move) {
+        placeFormat();
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
+// At the right end of the header of Value, where it costs no row.
+void RecordsPane::placeFormat() {
+    const QHeaderView& header = *m_table->horizontalHeader();
+    const int column = RecordTableModel::ValueColumn;
+    const int right = std::min(header.sectionViewportPosition(column) + header.sectionSize(column), header.width());
+    const int width = m_form->minimumSizeHint().width() + Metrics::Spacing;
+    const QPoint corner = header.mapTo(this, QPoint(std::max(0, right - width - (Metrics::Spacing / 2)), 1));
+    m_form->setGeometry({corner, QSize(width, header.height() - kHeaderBorders)});
+    m_form->raise();
+}
+
+// A narrow pane gives its width to the values, and the name of the partition a row of its own if the bar is full.
 void RecordsPane::fitToWidth() {
+    constexpr int kLettersWithTimeAndHeaders = 95;
     constexpr int kLettersOfAllColumns = 125;
-    const bool isNarrow = width() < kLettersOfAllColumns * fontMetrics().averageCharWidth();
+    const int letters = width() / fontMetrics().averageCharWidth();
+    const bool isNarrow = letters < kLettersWithTimeAndHeaders;
     m_table->setColumnHidden(RecordTableModel::TimestampColumn, isNarrow);
     m_table->setColumnHidden(RecordTableModel::HeadersColumn, isNarrow);
-    m_table->setColumnHidden(RecordTableModel::SizeColumn, isNarrow);
+    m_table->setColumnHidden(RecordTableModel::SizeColumn, letters < kLettersOfAllColumns);
     const RecordTableModel::Counts& counts = m_model->counts();
     m_table->setColumnHidden(RecordTableModel::StateColumn,
                              counts.aborted + (isNarrow ? 0 : counts.controls + counts.remarks) == 0);
-    if (std::exchange(m_isNarrow, isNarrow) != isNarrow) {
-        isNarrow ? static_cast<QVBoxLayout*>(layout())->insertWidget(0, m_chooser) : m_bar->addBefore(m_chooser);
+    const bool needsRow = isNarrow && counts.aborted + counts.controls > 0;
+    if (m_model->list() != nullptr && std::exchange(m_hasChooserRow, needsRow) != needsRow) {
+        needsRow ? static_cast<QVBoxLayout*>(layout())->insertWidget(0, m_chooser) : m_bar->addBefore(m_chooser);
         m_chooser->setVisible(m_sets.size() > 1);
+    }
+    if (std::exchange(m_isNarrow, isNarrow) != isNarrow) {
         spanRemarks();
     }
 }
@@ -164,6 +196,7 @@ void RecordsPane::findSets() {
         }
     }
     m_chooser->setVisible(m_sets.size() > 1);
+    m_bar->setVisible(m_sets.size() > 1);
     readSet(m_sets.empty() ? -1 : 0);
     followSelection();
 }
@@ -194,7 +227,7 @@ void RecordsPane::showRecord(const std::string& setPath, RecordList::Place place
     if (!m_isRead) {
         findSets();
     }
-    m_committed->setChecked(false);  // it may be an aborted record
+    m_hideAborted->setChecked(false);  // it may be an aborted record
     chooseSet(*set);
     m_chosen = m_wanted = Wanted{place.first, place.second, false};
     m_record = {};
@@ -246,13 +279,11 @@ void RecordsPane::readSet(int set) {
     m_record = {};
     m_model->setList(nullptr);
     showChosen();
-    const auto aborts = set < 0 ? std::nullopt : abortsOfSet(m_sets[static_cast<std::size_t>(set)]);
-    m_abortsAreTold = aborts && aborts->isTold;
     m_controls->hide();
-    m_committed->setVisible(aborts.has_value());
+    m_hideAborted->hide();
     showWhich();
     if (set < 0) {
-        m_bar->setFacts(tr("no records"));
+        m_placeholder->setText(tr("No records"));
         return;
     }
     m_model->setProduced(produceVersionOf(*m_document->message()).has_value());
@@ -261,7 +292,8 @@ void RecordsPane::readSet(int set) {
 
 void RecordsPane::readRows(RecordList::Place around) {
     const NodeRef& set = m_sets[static_cast<std::size_t>(m_set)];
-    m_bar->setFacts(tr("reading…"));
+    m_bar->setFacts({});
+    m_placeholder->setText(tr("Reading…"));
     m_reading.start(
         this,
         [set, around, mask = maskOfSet(), origin = originOfSet(), limits = m_document->context().limits,
@@ -282,6 +314,7 @@ RecordsOrigin RecordsPane::originOfSet() const {
 }
 
 void RecordsPane::showList(std::shared_ptr<const RecordList> list) {
+    m_placeholder->setText(tr("No records to show"));
     m_model->setList(std::move(list));
     spanRemarks();
     showFacts();
@@ -307,9 +340,7 @@ void RecordsPane::spanRemarks() {
 
 // The chosen row stays chosen where it is still shown, or is shown again.
 void RecordsPane::showWhich() {
-    const bool isCommitted = m_committed->isChecked() && !m_committed->isHidden();
-    m_controls->setEnabled(!isCommitted);
-    m_model->setShown({m_controls->isChecked(), isCommitted});
+    m_model->setShown({.controls = m_controls->isChecked(), .aborted = !m_hideAborted->isChecked()});
     spanRemarks();
     showFacts();
     const QModelIndex again = m_chosen ? m_model->indexOf(m_chosen->entry, m_chosen->record) : QModelIndex();
@@ -330,7 +361,11 @@ void RecordsPane::showFacts() {
     const RecordTableModel::Counts& counts = m_model->counts();
     const ShownRecords& shown = m_model->shown();
     const QString count = countText(counts.records, tr("record"), tr("records"));
-    QStringList facts{list->isCut ? tr("first %1").arg(count) : count};
+    // The count of a whole message is in its headline or row.
+    QStringList facts;
+    if (list->isCut || m_sets.size() > 1) {
+        facts = {list->isCut ? tr("first %1").arg(count) : count};
+    }
     if (list->skipped > 0) {
         facts = {tr("%1 after the first %2%3")
                      .arg(count, grouped(static_cast<std::int64_t>(list->skipped)),
@@ -341,22 +376,21 @@ void RecordsPane::showFacts() {
             facts.append(countText(number, one, many));
         }
     };
-    if (shown.committed) {
-        add(counts.aborted, tr("aborted record hidden"), tr("aborted records hidden"));
-    } else {
+    if (shown.aborted) {
         add(counts.aborted, tr("aborted"), tr("aborted"));
+    } else {
+        add(counts.aborted, tr("aborted record hidden"), tr("aborted records hidden"));
     }
-    if (shown.committed || !shown.controls) {
+    if (!shown.controls) {
         add(counts.controls, tr("control record hidden"), tr("control records hidden"));
     } else {
         add(counts.controls, tr("control record"), tr("control records"));
     }
     add(counts.remarks, tr("diagnostic"), tr("diagnostics"));
-    if (shown.committed && !m_abortsAreTold) {
-        facts.append(tr("the response does not list aborted transactions"));
-    }
     m_bar->setFacts(facts.join(QStringLiteral(" · ")));
     m_controls->setVisible(counts.controls > 0);
+    m_hideAborted->setVisible(counts.aborted > 0);
+    m_bar->setVisible(!facts.isEmpty());
     fitToWidth();
 }
 

@@ -18,14 +18,15 @@ class QTableView;
 namespace brokerscope {
 
 class OpenDocument;
+class ListPlaceholder;
 class RecordTableModel;
 class SegmentedControl;
 class TitleBar;
 
 // The records of a message as a table, of one record set at a time. Control records are
-// hidden until they are asked for; records of a Fetch answer may be shown as a committed reader is given them. Joined
-// to the other views by a SelectionLink: a chosen record is opened and selected there, and the other way round. Reads
-// when it is first seen, on a thread of the pool. GUI thread.
+// hidden until they are asked for, and aborted ones can be hidden. A bar appears if it has more than their count.
+// Joined to the other views by a SelectionLink: a chosen record is opened and selected there, and the other way round.
+// Reads when it is first seen, on a thread of the pool. GUI thread.
 class RecordsPane : public QWidget {
     Q_OBJECT
 
@@ -38,7 +39,7 @@ public:
     QTableView& table() const { return *m_table; }
     RecordTableModel& model() const { return *m_model; }
     QCheckBox& controls() const { return *m_controls; }
-    QCheckBox& committed() const { return *m_committed; }
+    QCheckBox& hideAborted() const { return *m_hideAborted; }
     TitleBar& titleBar() const { return *m_bar; }
 
 Q_SIGNALS:
@@ -46,6 +47,7 @@ Q_SIGNALS:
     void recordTextChanged(const QString& text);  // the selected record in full; empty: none
 
 protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
@@ -58,6 +60,7 @@ private:
 
     void setUpBar(TitleBar& bar);
     void fitToWidth();
+    void placeFormat();
     void findSets();
     void addSet(const NodeRef& set);
     void readSet(int set);
@@ -81,20 +84,21 @@ private:
     std::vector<NodeRef> m_sets;
     bool m_isRead = true;
     bool m_isNarrow = false;
+    bool m_hasChooserRow = false;
     bool m_isFollowing = false;  // the row is being set to what another view selected
     int m_set = -1;
     LatestWork m_reading;            // of that set
     std::optional<Wanted> m_wanted;  // being opened
     std::optional<Wanted> m_chosen;  // the row
     NodeRef m_record;                // that is shown in full
-    bool m_abortsAreTold = true;     // of that set
     TitleBar* m_bar;
     RecordTableModel* m_model;
     QTableView* m_table;
+    ListPlaceholder* m_placeholder;
     QComboBox* m_chooser;
     SegmentedControl* m_form;
     QCheckBox* m_controls;
-    QCheckBox* m_committed;
+    QCheckBox* m_hideAborted;
 };
 
 }  // namespace brokerscope

@@ -23,7 +23,7 @@ QStringList recordFieldLines(const DocumentPart& part, const NodeRef& node);
 // The bytes that a checksum covers, in the buffer of its node; nothing for other fields, and where the batch is cut
 // off.
 std::optional<ByteSpan> coveredBytes(const NodeRef& node);
-// "Batch 5 · gzip", with its base offset, for a buffer of its own; the name of a part within another's buffer.
+// "Batch at offset 5 · gzip" for a buffer of its own; the name of a part within another's buffer.
 QString partName(const DocumentPart& part);
 
 }  // namespace brokerscope

@@ -149,7 +149,7 @@ void RecordTableModel::findShown() {
         const RecordList::Row& row = m_list->rows[i];
         const bool isControl = row.kind == RecordList::Kind::Control;
         const bool isAborted = row.state == CommittedState::Aborted;
-        const bool isShown = isControl ? m_which.controls && !m_which.committed : !(isAborted && m_which.committed);
+        const bool isShown = isControl ? m_which.controls : !isAborted || m_which.aborted;
         m_counts.controls += isControl ? 1 : 0;
         m_counts.aborted += isAborted ? 1 : 0;
         m_counts.remarks += row.kind == RecordList::Kind::Remark ? 1 : 0;

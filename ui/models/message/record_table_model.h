@@ -22,8 +22,8 @@ bool isRecordText(const RecordList::Cell& cell);
 
 // Which rows of a list are shown besides records and remarks.
 struct ShownRecords {
-    bool controls = false;   // control records
-    bool committed = false;  // what a committed reader is given: no aborted records, and control records never
+    bool controls = false;  // control records
+    bool aborted = true;    // records of aborted transactions
 
     bool operator==(const ShownRecords&) const = default;
 };

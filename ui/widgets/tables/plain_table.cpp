@@ -40,7 +40,7 @@ private:
 constexpr const char* kCompactRowsProperty = "compactRows";
 
 void fitTableRows(QTableView& table) {
-    constexpr int kCompactSaving = 2;  // pixels
+    constexpr int kCompactSaving = 3;  // pixels
     const int height = rowHeight() - (table.property(kCompactRowsProperty).toBool() ? kCompactSaving : 0);
     table.verticalHeader()->setMinimumSectionSize(height);
     table.verticalHeader()->setDefaultSectionSize(height);

@@ -235,13 +235,13 @@ TEST_F(RecordsInInspector, SecretsOfRecordsAreMaskedInTheTable) {
 }
 
 // C048, with its pair of producer and offset.
-TEST_F(RecordsInInspector, RecordsAreShownAsACommittedReaderIsGivenThem) {
+TEST_F(RecordsInInspector, AbortedRecordsAreMarkedAndCanBeHidden) {
     inspector.setDocument(testing::documentOf(testing::decodeBody("FetchResponse", 11, testing::kC048_0)));
     inspector.setView(Inspector::View::Records);
     RecordsPane& records = inspector.recordsPane();
     ASSERT_TRUE(QTest::qWaitFor([&] { return records.model().rowCount() == 2; })) << "markers are hidden";
     const auto facts = [&] { return records.titleBar().facts().toStdString(); };
-    EXPECT_EQ(facts(), "2 records · 1 aborted · 1 control record hidden");
+    EXPECT_EQ(facts(), "1 aborted · 1 control record hidden");
     EXPECT_FALSE(records.table().isColumnHidden(RecordTableModel::StateColumn));
     records.controls().click();
     ASSERT_EQ(records.model().rowCount(), 3);
@@ -249,14 +249,27 @@ TEST_F(RecordsInInspector, RecordsAreShownAsACommittedReaderIsGivenThem) {
     const auto inFull = [&] { return inspector.bytesPane().strip().recordText().toPlainText().toStdString(); };
     ASSERT_TRUE(QTest::qWaitFor([&] { return inFull().find("ABORT producer 7/0") != std::string::npos; })) << inFull();
     EXPECT_THAT(inFull(), ::testing::HasSubstr("never delivered to consumers"));
-    ASSERT_TRUE(records.committed().isVisible());
-    records.committed().click();
+    ASSERT_TRUE(records.hideAborted().isVisible());
+    records.hideAborted().click();
+    records.controls().click();
     ASSERT_EQ(records.model().rowCount(), 1);
-    EXPECT_FALSE(records.controls().isEnabled());
     EXPECT_EQ(inFull(), "");
-    EXPECT_EQ(facts(), "1 record · 1 aborted record hidden · 1 control record hidden");
-    records.committed().click();
+    EXPECT_EQ(facts(), "1 aborted record hidden · 1 control record hidden");
+    records.hideAborted().click();
+    records.controls().click();
     EXPECT_EQ(records.table().currentIndex().row(), 1) << "the marker again";
+}
+
+TEST_F(RecordsInInspector, PlainRecordsHaveNoBarAndShowTimeAndHeadersInHalfAWideWindow) {
+    inspector.resize(740, 600);
+    showAndWait(testing::kC028_0);
+    inspector.setView(Inspector::View::Records);
+    const RecordsPane& records = inspector.recordsPane();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return records.model().rowCount() > 0; }));
+    EXPECT_FALSE(records.titleBar().isVisible());
+    EXPECT_TRUE(records.findChild<SegmentedControl*>()->isVisible());
+    EXPECT_FALSE(records.table().isColumnHidden(RecordTableModel::TimestampColumn));
+    EXPECT_FALSE(records.table().isColumnHidden(RecordTableModel::HeadersColumn));
 }
 
 // A batch of magic 3: its row says so in full, and its bytes are selected.
@@ -265,8 +278,8 @@ TEST_F(RecordsInInspector, ABatchThatCannotBeReadIsARowOfItsOwn) {
     inspector.setView(Inspector::View::Records);
     RecordsPane& records = inspector.recordsPane();
     ASSERT_TRUE(QTest::qWaitFor([&] { return records.model().rowCount() == 2; }));
-    EXPECT_EQ(records.titleBar().facts().toStdString(), "1 record · 1 diagnostic");
-    EXPECT_FALSE(records.committed().isHidden()) << "of a Fetch answer";
+    EXPECT_EQ(records.titleBar().facts().toStdString(), "1 diagnostic");
+    EXPECT_TRUE(records.hideAborted().isHidden()) << "there are none";
     EXPECT_TRUE(records.controls().isHidden()) << "there are none";
     records.table().setCurrentIndex(records.model().index(0, 0));
     EXPECT_THAT(inspector.bytesPane().strip().recordText().toPlainText().toStdString(),

@@ -40,7 +40,7 @@ TEST_F(RecordTableModelTest, ControlRecordsAreHiddenUntilTheyAreAskedFor) {
     EXPECT_EQ(model.rowCount(), 0);
     EXPECT_EQ(model.counts().controls, 3U);
     EXPECT_EQ(model.counts().records, 0U);
-    model.setShown({.controls = true, .committed = false});
+    model.setShown({.controls = true, .aborted = true});
     ASSERT_EQ(model.rowCount(), 3);
     EXPECT_EQ(cell(0, RecordTableModel::KeyColumn), "COMMIT");
     EXPECT_EQ(cell(0, RecordTableModel::ValueColumn),
@@ -102,13 +102,13 @@ TEST_F(RecordTableModelTest, ACommittedReaderIsGivenNeitherAbortedRecordsNorMark
     EXPECT_EQ(aborts->transactions.front().firstOffset, 10);
     model.setList(
         std::make_shared<const RecordList>(readRecordList(recordSetBytes(sets.front()), {}, aborts->transactions, {})));
-    model.setShown({.controls = true, .committed = false});
+    model.setShown({.controls = true, .aborted = true});
     ASSERT_EQ(model.rowCount(), 3);
     EXPECT_EQ(cell(0, RecordTableModel::StateColumn), "aborted");
     EXPECT_TRUE(model.index(0, 0).data(RecordTableModel::AbortedRole).toBool());
     EXPECT_EQ(cell(1, RecordTableModel::KeyColumn), "ABORT");
     EXPECT_EQ(cell(2, RecordTableModel::StateColumn), "");
-    model.setShown({.controls = true, .committed = true});
+    model.setShown({.controls = false, .aborted = false});
     ASSERT_EQ(model.rowCount(), 1);
     EXPECT_EQ(cell(0, RecordTableModel::OffsetColumn), "12");
     EXPECT_FALSE(model.indexOf(0, 0).isValid());
@@ -120,7 +120,7 @@ TEST_F(RecordTableModelTest, AMarkerWithoutAnEntryHidesNothing) {
     const auto list = withNull.find("00000000ffffffff00000097");
     ASSERT_NE(list, std::string::npos);
     withNull.replace(list, 8, "ffffffff");
-    model.setShown({.controls = false, .committed = true});
+    model.setShown({.controls = false, .aborted = false});
     for (const std::string& answer : {std::string(kC049_0), withNull}) {
         const auto sets = recordSetsOf(decodeBody("FetchResponse", 11, answer), 10);
         ASSERT_EQ(sets.size(), 1U);
