@@ -24,6 +24,15 @@
 #include <QVBoxLayout>
 
 namespace brokerscope {
+namespace {
+
+QString prefixPlaceText(const OpenDocument& document, const NodeRef& owner, const StructurePrefix& prefix) {
+    return BytesPane::tr("%1 · byte %2, %3")
+        .arg(QString::fromStdString(document.fullPath(owner) + '.' + prefix.name), QString::number(prefix.span.offset),
+             countText(prefix.span.length, BytesPane::tr("byte"), BytesPane::tr("bytes")));
+}
+
+}  // namespace
 
 QString placeText(const OpenDocument& document, const NodeRef& node) {
     if (!node.isValid()) {
@@ -266,8 +275,14 @@ void BytesPane::frame(const NodeRef& node, ByteSpan span) {
     m_hex->setFramed(span);
     m_framed = node;
     showCovered({});
-    m_explanation->explainField(m_document, node);
-    setCaption(placeText(*m_document, node));
+    const StructurePrefix* prefix = prefixAt(*m_document, node, span.offset);
+    if (prefix != nullptr && prefix->span.length == span.length) {
+        m_explanation->explainPrefix(m_document, node, *prefix);
+        setCaption(prefixPlaceText(*m_document, node, *prefix));
+    } else {
+        m_explanation->explainField(m_document, node);
+        setCaption(placeText(*m_document, node));
+    }
 }
 
 // What the field under the mouse covers, else the chosen one. Both lie in the buffer that is shown.
@@ -371,8 +386,14 @@ bool BytesPane::selectInnermost(std::uint64_t offset) {
     }
     // Records open at once, while a payload may wait for its schema.
     if (!opens || node.kind() != NodeKind::Records) {
-        frame(node, node.span());
-        m_link.select(m_document->linkedTo(node), this);
+        LinkedSelection selection = m_document->linkedTo(node);
+        ByteSpan span = node.span();
+        if (const StructurePrefix* prefix = prefixAt(*m_document, node, offset)) {
+            span = {.buffer = m_buffer, .offset = prefix->span.offset, .length = prefix->span.length};
+            selection = {.span = span, .node = std::nullopt};
+        }
+        frame(node, span);
+        m_link.select(selection, this);
     }
     return !opens;
 }
@@ -381,6 +402,14 @@ void BytesPane::hoverByte(qint64 offset) {
     const OpenDocument* visible = offset >= 0 ? m_visible->document() : nullptr;
     const auto byte = static_cast<std::uint64_t>(offset);
     const NodeRef node = visible != nullptr ? visible->nodeAt(m_buffer, byte) : NodeRef();
+    const StructurePrefix* prefix = node.isValid() ? prefixAt(*visible, node, byte) : nullptr;
+    if (prefix != nullptr) {
+        m_hex->setHovered(prefix->span);
+        showCovered({});
+        m_link.hover({.span = {m_buffer, prefix->span.offset, prefix->span.length}, .node = std::nullopt}, this);
+        Q_EMIT pathHovered(prefixPlaceText(*visible, node, *prefix));
+        return;
+    }
     m_hex->setHovered(node.isValid() ? node.span() : ByteSpan{});
     showCovered(node);
     // The other views know only the parts of the document itself.

@@ -115,6 +115,7 @@ ExplanationPane::ExplanationPane(const SchemaRegistry& registry, QWidget* parent
 void ExplanationPane::explainField(std::shared_ptr<const OpenDocument> document, const NodeRef& node) {
     m_document = std::move(document);
     m_node = node;
+    m_prefix = nullptr;
     m_span = node.span();
     showAgain();
 }
@@ -122,13 +123,26 @@ void ExplanationPane::explainField(std::shared_ptr<const OpenDocument> document,
 void ExplanationPane::explainRange(std::shared_ptr<const OpenDocument> document, ByteSpan span) {
     m_document = std::move(document);
     m_node = {};
+    m_prefix = nullptr;
     m_span = span;
+    showAgain();
+}
+
+void ExplanationPane::explainPrefix(std::shared_ptr<const OpenDocument> document, const NodeRef& owner,
+                                    const StructurePrefix& prefix) {
+    m_document = std::move(document);
+    m_node = owner;
+    m_prefix = &prefix;
+    m_span = Document::span(*m_document->partOf(owner), owner);
+    m_span.offset = prefix.span.offset;
+    m_span.length = prefix.span.length;
     showAgain();
 }
 
 void ExplanationPane::clearExplanation() {
     m_document = nullptr;
     m_node = {};
+    m_prefix = nullptr;
     m_span = {};
     showAgain();
 }
@@ -179,7 +193,12 @@ void ExplanationPane::showAgain() {
             coloured(tr("Select a field or a byte to see how it is decoded.").toHtmlEscaped(), palette.muted)));
         return;
     }
-    QStringList lines = m_node.isValid() ? fieldLines(palette) : rangeLines(palette);
+    QStringList lines;
+    if (m_prefix != nullptr) {
+        lines = prefixLines(palette);
+    } else {
+        lines = m_node.isValid() ? fieldLines(palette) : rangeLines(palette);
+    }
     lines.removeAll(QString());
     if (m_isCompact && lines.size() > 2) {
         lines = {lines.front(), lines.mid(1).join(QStringLiteral("&nbsp; &nbsp; &nbsp;"))};
@@ -205,6 +224,17 @@ QStringList ExplanationPane::rangeLines(const Palette& palette) const {
         lines.append(coloured(escaped(reading.label), palette.muted) + u' ' + escaped(reading.value));
     }
     return lines;
+}
+
+QStringList ExplanationPane::prefixLines(const Palette& palette) const {
+    const QString about =
+        tr("Precedes the structure in %1, and decides how it is decoded.").arg(FieldTexts(m_registry).name(m_node));
+    const QStringList heading{QStringLiteral("<b>%1</b>&nbsp; %2").arg(escaped(m_prefix->name), about.toHtmlEscaped())};
+    if (!hiddenBytes(*m_document, m_span.buffer, m_span.offset, m_span.end()).empty()) {
+        return heading + QStringList{hiddenHtml(palette)};
+    }
+    const QString bytes = mono(hexText(shownBytes(*m_document, m_span), kReadBytes));
+    return heading + QStringList{bytes + QStringLiteral("&nbsp; ") + QString::number(m_prefix->value)};
 }
 
 QStringList ExplanationPane::fieldLines(const Palette& palette) const {

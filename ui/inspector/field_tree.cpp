@@ -36,6 +36,21 @@ QString kindOfMessage(const std::shared_ptr<const ValueTree>& tree) {
                                                     : QString::fromStdString(tree->layouts.back()->spec->name);
 }
 
+// The row of the version or type before a structure, which is selected by its bytes. Invalid for other selections.
+QModelIndex prefixRowOf(const ValueTreeModel& model, const NodeRef& node, const LinkedSelection& selection) {
+    const QModelIndex owner = selection.node ? QModelIndex() : model.indexOf(node);
+    for (int row = 0; owner.isValid() && row < model.rowCount(owner); ++row) {
+        const QModelIndex index = model.index(row, 0, owner);
+        if (model.node(index) != node) {
+            break;
+        }
+        if (model.selectionOf(index) == selection) {
+            return index;
+        }
+    }
+    return {};
+}
+
 // Of the widest "offset+size" of a message.
 int widthOfBytes(const QFontMetrics& metrics, std::uint64_t size) {
     const QString digits = QString::number(std::max<std::uint64_t>(size, 99999));
@@ -187,6 +202,11 @@ void FieldTree::showSelection(const LinkedSelection& selection, const QObject* o
     const NodeRef node = nodeOf(selection);
     if (node.isValid()) {
         selectNode(node);
+        if (const QModelIndex prefix = prefixRowOf(m_model, node, selection); prefix.isValid()) {
+            expand(prefix.parent());
+            setCurrentIndex(prefix);
+            scrollTo(prefix);
+        }
     } else {
         clearSelection();
     }
@@ -198,7 +218,11 @@ void FieldTree::showHover(const LinkedSelection& selection, const QObject* origi
         return;
     }
     // A closed row stands for what is below it.
-    QModelIndex index = m_model.indexOf(nodeOf(selection));
+    const NodeRef node = nodeOf(selection);
+    QModelIndex index = prefixRowOf(m_model, node, selection);
+    if (!index.isValid()) {
+        index = m_model.indexOf(node);
+    }
     for (QModelIndex above = index.parent(); above.isValid(); above = above.parent()) {
         if (!isExpanded(above)) {
             index = above;

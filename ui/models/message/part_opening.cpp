@@ -76,6 +76,16 @@ std::string_view codecOf(const OpenDocument& document, const NodeRef& node) {
     return isPayload && framingOf(recordViewOf(parent), side).isCompressed ? "zlib" : "";
 }
 
+const StructurePrefix* prefixAt(const OpenDocument& document, const NodeRef& node, std::uint64_t offset) {
+    const DocumentPart* part = document.mayOpen(node) ? document.openedAt(node) : nullptr;
+    if (part == nullptr) {
+        return nullptr;
+    }
+    const auto found = std::ranges::find_if(
+        part->prefixes, [offset](const StructurePrefix& prefix) { return prefix.span.contains(offset); });
+    return found == part->prefixes.end() ? nullptr : &*found;
+}
+
 std::vector<NodeRef> openInPlace(OpenDocument& scratch, BufferId buffer, std::uint64_t from, std::uint64_t to) {
     InPlaceOpener opener(scratch, from, to);
     if (const DocumentPart* whole = scratch.wholeOf(buffer)) {

@@ -9,10 +9,15 @@
 namespace brokerscope {
 
 class OpenDocument;
+struct StructurePrefix;
 
 // "gzip" for the bytes of a compressed batch, legacy message or payload, which open into a buffer of their own. Empty
 // for any other node.
 std::string_view codecOf(const OpenDocument& document, const NodeRef& node);
+
+// The version or type before the structure that was opened in the node's bytes, if it has the byte at `offset`. It has
+// no node of its own. Else null.
+const StructurePrefix* prefixAt(const OpenDocument& document, const NodeRef& node, std::uint64_t offset);
 
 // Opens all that overlaps the bytes [from, to) of a buffer, down to the fields, in a scratch copy of a document. It
 // never decompresses, and returns the compressed nodes that it met, in wire order.

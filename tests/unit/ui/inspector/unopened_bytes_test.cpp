@@ -3,6 +3,9 @@
 #include "tests/unit/ui/models/reading.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
+#include "ui/inspector/explanation_pane.h"
+#include "ui/inspector/explanation_strip.h"
+#include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/inspector/visible_parts.h"
 
@@ -31,8 +34,8 @@ std::string mixedBatches() {
            std::string(testing::kC051_0) + testing::batchHex(0, 9, {"a longer value, over several rows of bytes"});
 }
 
-// The field that `--format annotated` names for each byte of the message itself. A structure's version has no row in
-// the tree, so it belongs to the field around it.
+// The field that `--format annotated` names for each byte of the message itself. A structure's version has no node,
+// so it belongs to the field around it.
 std::map<std::uint64_t, std::string> annotatedFields(const TreePointer& tree) {
     const NestedOpener opener(SchemaRegistry::embedded(), {}, {});
     const std::regex line(R"(^ *(\d+)([ >]) ((?:[0-9a-f]{2} ?)+) *(\S*(?: > \S+)*)( \(tags\))?.*)");
@@ -104,6 +107,20 @@ protected:
         }
     }
 
+    // The bytes are found by their hex.
+    void expectAClickToSelectVersion(const TreePointer& tree, std::string_view versionAndMore) {
+        show(tree);
+        const std::uint64_t offset = asText(*tree->bytes).find(asText(*fromHex(versionAndMore)));
+        hex().ensureVisible(offset + 1);
+        QTest::mouseClick(hex().viewport(), Qt::LeftButton, {}, hex().byteRect(offset + 1).center());
+        settle();
+        EXPECT_EQ(hex().framed().offset, offset);
+        EXPECT_EQ(hex().framed().length, 2U);
+        EXPECT_EQ(inspector.fieldTree().currentIndex().siblingAtColumn(0).data().toString().toStdString(), "version");
+        EXPECT_THAT(inspector.bytesPane().strip().explanation().toPlainText().toStdString(),
+                    ::testing::StartsWith("version"));
+    }
+
     Inspector inspector{SchemaRegistry::embedded()};
 };
 
@@ -132,6 +149,18 @@ TEST_F(UnopenedBytes, AClickInASyncGroupResponseSelectsTheAnnotatedField) {
                                             "00000000 0000 09636f6e73756d6572 0672616e6765"
                                             "1f 0000 00000001 00066f7264657273 00000002 00000000 00000001 ffffffff 00"),
                         "assignment.assignedPartitions[0].topic");
+}
+
+TEST_F(UnopenedBytes, AClickOnTheVersionOfANestedStructureSelectsTheVersion) {
+    expectAClickToSelectVersion(
+        testing::decodeBody("SyncGroupResponse", 5,
+                            "00000000 0000 09636f6e73756d6572 0672616e6765"
+                            "1f 0000 00000001 00066f7264657273 00000002 00000000 00000001 ffffffff 00"),
+        "0000 00000001 00066f");
+    expectAClickToSelectVersion(testing::decodeBody("JoinGroupRequest", 0,
+                                                    "000167 00002710 0000 0008636f6e73756d6572 00000001 000572616e6765"
+                                                    "00000012 0000 00000001 00066f7264657273 ffffffff"),
+                                "0000 00000001 00066f");
 }
 
 TEST_F(UnopenedBytes, WhatIsInViewIsHighlightedWithoutBeingKept) {
@@ -181,7 +210,7 @@ TEST_F(UnopenedBytes, OnlyTheMessageAndOneBatchHaveATab) {
     }
     const QTabBar& tabs = *inspector.bytesPane().findChild<QTabBar*>();
     EXPECT_EQ(tabs.count(), 2);
-    EXPECT_EQ(tabs.tabText(tabs.currentIndex()), QStringLiteral("Batch 2 · gzip"));
+    EXPECT_EQ(tabs.tabText(tabs.currentIndex()), QStringLiteral("Batch at offset 2 · gzip"));
 }
 
 TEST_F(UnopenedBytes, ABatchThatGivesNoBytesStaysInView) {
