@@ -2,6 +2,7 @@
 
 #include "ui/inspector/element_table_pane.h"
 #include "ui/models/message/open_document.h"
+#include "ui/pages/compose/response/response_selections.h"
 #include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/style/icons.h"
 #include "ui/widgets/empty_page.h"
@@ -54,6 +55,7 @@ AnswerViews::AnswerViews(const SchemaRegistry& registry, Inspector& inspector)
     m_diff->addWidget(
         new EmptyPage({}, {}, tr("Send the request again, here or in another tab, to compare the responses."), {}));
     connect(&inspector, &Inspector::shownChanged, this, &AnswerViews::follow);
+    new ResponseSelections(inspector);
 }
 
 void AnswerViews::addTimes(const Exchange& exchange, const QString& request) {

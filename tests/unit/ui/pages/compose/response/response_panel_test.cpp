@@ -9,6 +9,7 @@
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/title_bar.h"
 
+#include <QTest>
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -68,6 +69,36 @@ TEST_F(ResponsePanelTest, AnErrorIsLedTo) {
     EXPECT_EQ(inspector.titleBar().status(), QString()) << "the outcome below it names the error";
     inspector.goToFirstError();
     EXPECT_EQ(inspector.fieldTree().currentIndex().data(Role::PathRole).toString(), QStringLiteral("errorCode"));
+}
+
+TEST_F(ResponsePanelTest, EachTabsResponseKeepsItsSelection) {
+    const auto makeResult = [] {
+        SendResult result;
+        result.exchange = std::make_shared<const Exchange>(testing::heartbeat());
+        result.response = responseTree(testing::registry(), *result.exchange, {}, {});
+        return result;
+    };
+    const auto changeTab = [this](const SendResult& result) {
+        panel.clear({});
+        panel.showResult(result);
+    };
+    Inspector& inspector = panel.inspector();
+    const auto selects = [&inspector](std::string_view path) {
+        return QTest::qWaitFor([&] {
+            const NodeRef node = inspector.document()->nodeOf(inspector.link()->selection());
+            return node.isValid() && node.path() == path;
+        });
+    };
+    const SendResult first = makeResult();
+    const SendResult second = makeResult();
+    changeTab(first);
+    inspector.goToPath(QStringLiteral("errorCode"));
+    changeTab(second);
+    inspector.goToPath(QStringLiteral("header.correlationId"));
+    changeTab(first);
+    EXPECT_TRUE(selects("errorCode"));
+    changeTab(second);
+    EXPECT_TRUE(selects("header.correlationId"));
 }
 
 }  // namespace
