@@ -2,6 +2,7 @@
 #include "core/investigation/pasted_text.h"
 
 #include "ui/style/icons.h"
+#include "ui/widgets/behaviour/popup_click.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>
@@ -26,6 +27,7 @@ QuickGo::QuickGo(QWidget* parent)
     m_completer->setWidget(this);
     m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
     m_completer->setMaxVisibleItems(kVisibleEntries);
+    passClicksThrough(*m_completer->popup());
     connect(m_completer, qOverload<const QModelIndex&>(&QCompleter::activated), this,
             [this](const QModelIndex& index) { take(index.row()); });
     connect(this, &SearchField::resultsWanted, this,
