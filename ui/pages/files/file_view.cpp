@@ -35,9 +35,9 @@ namespace brokerscope {
 namespace {
 
 constexpr std::chrono::milliseconds kLookEvery{1000};
-// How the height is shared: a few batches, and as many of the chosen one's bytes as there is room for.
-constexpr int kBatchesShare = 300;
-constexpr int kBatchDetailsShare = 700;
+// How the height is shared: the batches have all of it until one is selected.
+constexpr int kBatchesShare = 380;
+constexpr int kBatchDetailsShare = 620;
 
 // The entry at one place of a file, opened; or why it cannot be read.
 struct ReadBatch {
@@ -112,6 +112,7 @@ void FileView::setUpTables() {
     m_lists->addWidget(m_batchTable);
     m_lists->addWidget(m_entryTable);
     m_lists->addWidget(m_empty);
+    useCompactRows(*m_batchTable);
     growColumns(*m_batchTable);
     growColumns(*m_entryTable);
     connect(m_batchTable->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &FileView::showBatch);
@@ -247,7 +248,7 @@ void FileView::showFile(const FileEntry& file) {
     if (file.content == FileContent::Batches) {
         m_lists->setCurrentWidget(m_batchTable);
         m_lists->show();
-        m_inspector->show();
+        m_inspector->hide();
         startReading(nullptr);
     } else if (file.content == FileContent::Entries) {
         m_lists->setCurrentWidget(m_entryTable);
@@ -473,6 +474,11 @@ void FileView::showBatch() {
     const OutlinedBatch* batch = m_batches->batch(m_batchTable->currentIndex());
     if (batch == nullptr) {
         return;
+    }
+    if (m_inspector->isHidden()) {
+        m_inspector->show();
+        m_rows->refresh();
+        m_batchTable->scrollTo(m_batchTable->currentIndex());
     }
     const std::uint64_t position = batch->position;
     const auto reading = [path = m_file.path, position, size = std::min(batch->size, m_context.limits().frame),

@@ -421,8 +421,7 @@ void FilesPage::showChosen() {
     }
     m_pasted = nullptr;
     m_pasting.cancel();
-    m_candidatesBar->hide();
-    Q_EMIT statusChanged();
+    updateShown();
     if (file->content == FileContent::Capture) {
         m_view->clear(fileName(*file), tr("Double-click this %1 to see it in Traffic.").arg(fileKind(*file)));
         return;
@@ -477,7 +476,10 @@ void FilesPage::updateShown() {
     m_candidatesBar->setVisible(m_pasted != nullptr);
     m_empty->setVisible(isEmpty);
     m_columns->setVisible(!isEmpty);
-    m_list->setVisible(m_model->rowCount() > 0);
+    // A list of the one file that is shown has nothing to offer. A capture is opened from its row.
+    const FileEntry* shown = chosen();
+    const bool isOnlyFile = m_model->fileCount() == 1 && shown != nullptr && shown->content != FileContent::Capture;
+    m_list->setVisible(m_model->rowCount() > 0 && !isOnlyFile);
     const QString count = countText(m_model->fileCount(), tr("file"), tr("files"));
     m_count->setText(m_model->rowCount() == 0 ? QString() : count);
     Q_EMIT statusChanged();

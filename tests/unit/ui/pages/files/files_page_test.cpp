@@ -211,6 +211,18 @@ TEST_F(FilesPageTest, FilesStandInTheOrderInWhichTheyWereNamed) {
     EXPECT_TRUE(page.messages().cause().contains(u"/nothing"));
 }
 
+TEST_F(FilesPageTest, TheBatchesOfOneFileHaveAllTheRoomUntilOneIsSelected) {
+    page.open({QString::fromStdString(logs.path("orders-0"))});
+    FileView& view = page.view();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return view.batches().rowCount() == 1; }));
+    EXPECT_FALSE(page.tree().isVisible());
+    EXPECT_FALSE(view.inspector().isVisible());
+    view.table().setCurrentIndex(view.batches().index(0, 0));
+    EXPECT_TRUE(view.inspector().isVisible());
+    page.open({QString::fromStdString(logs.path("orders-1"))});
+    EXPECT_TRUE(QTest::qWaitFor([&] { return page.tree().isVisible(); }));
+}
+
 // The folder says whose records they are, as bscope has it.
 TEST_F(FilesPageTest, RecordsOfInternalTopicsAreDecodedByTheirFolder) {
     WrittenBatch batch;
