@@ -5,6 +5,11 @@
 #include "ui/style/palette.h"
 
 namespace brokerscope {
+namespace {
+
+constexpr qreal kChangeFill = 0.16;
+
+}  // namespace
 
 void LayoutDelegate::initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const {
     WrappingDelegate::initStyleOption(option, index);
@@ -14,7 +19,18 @@ void LayoutDelegate::initStyleOption(QStyleOptionViewItem* option, const QModelI
         option->backgroundBrush = palette.alternate;
         option->font.setBold(column == LayoutTreeModel::FieldColumn);
     }
-    const bool isMuted = column != LayoutTreeModel::FieldColumn && column != LayoutTreeModel::TypeColumn;
+    using Change = LayoutTreeModel::Change;
+    const Change change = static_cast<const LayoutTreeModel*>(index.model())->change(index);
+    if (change == Change::Added) {
+        option->backgroundBrush = palette.blend(palette.ok, kChangeFill);
+    } else if (change == Change::Removed) {
+        option->backgroundBrush = palette.blend(palette.error, kChangeFill);
+        option->font.setStrikeOut(column == LayoutTreeModel::TypeColumn);
+    } else if (change == Change::Changed) {
+        option->backgroundBrush = palette.blend(palette.warning, kChangeFill);
+    }
+    const bool isMuted = column != LayoutTreeModel::FieldColumn && column != LayoutTreeModel::TypeColumn &&
+                         column != LayoutTreeModel::ChangeColumn;
     const QColor& colour = isMuted ? palette.muted : palette.text;
     option->palette.setColor(QPalette::Text, colour);
     option->palette.setColor(QPalette::HighlightedText, colour);

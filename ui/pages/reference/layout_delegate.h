@@ -4,7 +4,8 @@
 
 namespace brokerscope {
 
-// Paints rows of a LayoutTreeModel: messages bold on a ground of their own, all but names and types muted.
+// Paints rows of a LayoutTreeModel: messages bold on a ground of their own, changed fields on a coloured one, and all
+// but names, types and changes muted.
 class LayoutDelegate : public WrappingDelegate {
     Q_OBJECT
 

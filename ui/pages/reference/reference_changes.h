@@ -4,46 +4,57 @@
 
 #include <QWidget>
 
+#include <optional>
 #include <string>
 #include <vector>
 
 class QComboBox;
+class QPlainTextEdit;
+class QTreeView;
 
 namespace brokerscope {
 
-class FactTableView;
-class SegmentedControl;
+class ElidedLabel;
+class LayoutTreeModel;
 
-// What changed between two versions of an API or definition, or version by version: computed from the definitions, with
-// our notes. GUI thread. The registry must outlive it.
+// The layout of a version of an API or definition, with what was added, removed and changed since an earlier version.
+// Only the structures with changes are expanded. GUI thread. The registry must outlive it.
 class ReferenceChanges : public QWidget {
     Q_OBJECT
 
 public:
-    enum class View { VersionByVersion, BetweenTwo };
-
     explicit ReferenceChanges(const SchemaRegistry& registry, QWidget* parent = nullptr);
 
-    // An API's request and response, or one definition; the two versions are `version` and the one before it.
+    // An API's request and response, or one definition. `version` is compared with the one before it, or with the one
+    // that was selected for the same definitions.
     void setDefinitions(std::vector<std::string> definitions, const VersionRange& versions, const SchemaChoice& choice,
                         int version);
-    void setView(View view);
-    void compare(int from, int to);  // also shows them
-    FactTableView& table() const { return *m_table; }
+    void compareWith(int earlier);
+    LayoutTreeModel& model() const { return *m_model; }
+    QTreeView& view() const { return *m_view; }
+    QString summary() const;  // "Request: 1 added · Response: same layout"
+    QString notes() const;    // on the versions between the two
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void setUpChoice();
+    void setUpView();
+    void fitColumns();
     void showChanges();
+    bool expandChanges(const QModelIndex& row);
+    void showNotes(int earlier);
 
     const SchemaRegistry& m_registry;
     std::vector<std::string> m_definitions;
-    VersionRange m_versions;
     SchemaChoice m_choice;
-    SegmentedControl* m_view = nullptr;
-    QWidget* m_pair = nullptr;  // the boxes of the two versions
-    QComboBox* m_from = nullptr;
-    QComboBox* m_to = nullptr;
-    FactTableView* m_table = nullptr;
+    int m_version = 0;
+    std::optional<int> m_selected;  // the earlier version, unless it is the previous one
+    QComboBox* m_earlier;
+    ElidedLabel* m_summary;
+    LayoutTreeModel* m_model;
+    QTreeView* m_view;
+    QPlainTextEdit* m_notes;
 };
 
 }  // namespace brokerscope

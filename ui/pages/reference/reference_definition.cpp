@@ -1,6 +1,5 @@
 #include "ui/pages/reference/reference_definition.h"
 
-#include "core/schema/definition_choice.h"
 #include "core/schema/release_history.h"
 #include "core/text/reference/layout_bnf.h"
 #include "ui/pages/reference/fact_table_view.h"
@@ -40,7 +39,7 @@ ReferenceDefinition::ReferenceDefinition(const SchemaRegistry& registry, QWidget
     , m_header(new ReferenceHeader(registry, this))
     , m_tabs(new SegmentedControl({tr("Layout"), tr("BNF"), tr("Changes"), tr("Releases")}, this))
     , m_stack(new QStackedWidget(this))
-    , m_layoutModel(new LayoutTreeModel(this)) {
+    , m_layoutModel(new LayoutTreeModel(LayoutTreeModel::Mode::Layout, this)) {
     m_tabs->setAccessibleName(tr("Definition view"));
     m_stack->setFrameShape(QFrame::StyledPanel);
     setUpLayoutView();
@@ -204,40 +203,11 @@ void ReferenceDefinition::showTab() {
     }
 }
 
-void ReferenceDefinition::addSection(std::vector<LayoutSection>& sections, const QString& title,
-                                     const Result<std::shared_ptr<const MessageLayout>>& layout,
-                                     const QString& facts) const {
-    if (layout) {
-        const QString version = QStringLiteral("v%1").arg((*layout)->version);
-        sections.push_back({title, facts.isEmpty() ? version : version + QStringLiteral(" · ") + facts, *layout});
-    }
-}
-
-// In the order in which a frame has them: headers before their bodies.
 std::vector<LayoutSection> ReferenceDefinition::sections() const {
-    std::vector<LayoutSection> sections;
     if (m_header->versions().isEmpty()) {
-        return sections;
+        return {};
     }
-    for (const std::string& definition : m_definitions) {
-        const auto layout = m_registry.layout(definition, version(), choice());
-        if (!layout) {
-            continue;
-        }
-        const MessageType type = (*layout)->spec->type;
-        const int header = headerVersionOf(m_registry, choice(), **layout).value_or(-1);
-        if (header >= 0) {
-            const bool isRequest = type == MessageType::Request;
-            addSection(sections, isRequest ? tr("Request header") : tr("Response header"),
-                       isRequest ? m_registry.requestHeader(header) : m_registry.responseHeader(header), {});
-        }
-        addSection(sections,
-                   type == MessageType::Request    ? tr("Request")
-                   : type == MessageType::Response ? tr("Response")
-                                                   : QString::fromStdString(definition),
-                   layout, (*layout)->flexible ? tr("flexible") : QString());
-    }
-    return sections;
+    return layoutSections(m_registry, m_definitions, version(), choice());
 }
 
 void ReferenceDefinition::showLayouts() {

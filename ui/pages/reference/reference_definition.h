@@ -71,8 +71,6 @@ private:
     void compose();
     SchemaChoice choice() const;
     std::vector<LayoutSection> sections() const;
-    void addSection(std::vector<LayoutSection>& sections, const QString& title,
-                    const Result<std::shared_ptr<const MessageLayout>>& layout, const QString& facts) const;
 
     const SchemaRegistry& m_registry;
     ReferenceTarget m_target;

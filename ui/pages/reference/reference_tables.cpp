@@ -4,7 +4,6 @@
 #include "core/schema/release_history.h"
 #include "core/text/error_texts.h"
 #include "core/text/reference/record_type_table.h"
-#include "core/text/reference/version_notes.h"
 #include "ui/pages/reference/reference_target.h"
 
 #include <QCoreApplication>
@@ -72,60 +71,6 @@ QString runsText(const std::vector<ReleaseRun>& runs) {
         }
     }
     return texts.join(QStringLiteral(", "));
-}
-
-// "request" and "response" of an API; a definition by itself needs no side.
-QString sideText(const VersionComparison& comparison) {
-    return comparison.label == comparison.definition ? QString() : plain(comparison.label);
-}
-
-QString fieldChangeText(const LayoutChange& change) {
-    return plain(change.change);
-}
-
-QString placeText(const LayoutChange& change) {
-    return change.path.empty() ? ReferenceTexts::tr("(whole message)") : plain(change.path);
-}
-
-std::vector<ColumnName> changeColumns() {
-    return {{"version", ReferenceTexts::tr("Version")}, {"side", ReferenceTexts::tr("Side")},
-            {"change", ReferenceTexts::tr("Change")},   {"field", ReferenceTexts::tr("Field")},
-            {"from", ReferenceTexts::tr("From")},       {"to", ReferenceTexts::tr("To")}};
-}
-
-// `version` is what stands in the first column.
-void addComparisons(FactTable& table, const std::vector<VersionComparison>& comparisons, const QString& version) {
-    for (const VersionComparison& comparison : comparisons) {
-        const QString side = sideText(comparison);
-        if (comparison.changes.empty()) {
-            table.rows.push_back({{version, side, ReferenceTexts::tr("same layout"), {}, {}, {}}, {}, -1, true});
-        }
-        for (const LayoutChange& change : comparison.changes) {
-            table.rows.push_back(
-                {{version, side, fieldChangeText(change), placeText(change), plain(change.from), plain(change.to)},
-                 {},
-                 -1,
-                 false});
-        }
-        for (const NoteOnVersion& note : comparison.notes) {
-            const QString at = QStringLiteral("v%1").arg(note.version);
-            table.rows.push_back({{at, side, ReferenceTexts::tr("note"), plain(note.text), {}, {}}, {}, -1, false});
-        }
-    }
-}
-
-// What has no version before it to be compared with.
-void addFirstVersion(FactTable& table, const std::vector<std::string>& definitions, int version) {
-    const QString at = QStringLiteral("v%1").arg(version);
-    table.rows.push_back({{at, {}, ReferenceTexts::tr("earliest known version"), {}, {}, {}}, {}, -1, true});
-    for (std::size_t i = 0; i < definitions.size(); ++i) {
-        const QString side = definitions.size() < 2 ? QString()
-                             : i == 0               ? QStringLiteral("request")
-                                                    : QStringLiteral("response");
-        for (const std::string& note : versionNotes(definitions[i], version)) {
-            table.rows.push_back({{at, side, ReferenceTexts::tr("note"), plain(note), {}, {}}, {}, -1, false});
-        }
-    }
 }
 
 }  // namespace
@@ -226,36 +171,6 @@ QString releasesText(int apiKey, int version) {
     }
     return releases.unstable.empty() ? QString()
                                      : ReferenceTexts::tr("Kafka %1, unstable").arg(runsText(releases.unstable));
-}
-
-FactTable changeTable(const SchemaRegistry& registry, const std::vector<std::string>& definitions, VersionPair pair,
-                      const SchemaChoice& choice) {
-    FactTable table;
-    table.columns = changeColumns();
-    const auto comparisons = compareVersions(registry, definitions, pair, choice);
-    const QString versions = QStringLiteral("v%1 → v%2").arg(pair.from).arg(pair.to);
-    if (!comparisons) {
-        table.rows.push_back(
-            {{versions, {}, ReferenceTexts::tr("unknown"), plain(comparisons.error().text()), {}, {}}, {}, -1, true});
-        return table;
-    }
-    addComparisons(table, *comparisons, versions);
-    return table;
-}
-
-FactTable historyTable(const SchemaRegistry& registry, const std::vector<std::string>& definitions,
-                       const VersionRange& versions, const SchemaChoice& choice) {
-    FactTable table;
-    table.columns = changeColumns();
-    for (int version = versions.max; version > versions.min; --version) {
-        if (const auto comparisons = compareVersions(registry, definitions, {version - 1, version}, choice)) {
-            addComparisons(table, *comparisons, QStringLiteral("v%1").arg(version));
-        }
-    }
-    if (!versions.isEmpty()) {
-        addFirstVersion(table, definitions, versions.min);
-    }
-    return table;
 }
 
 }  // namespace brokerscope

@@ -2,7 +2,6 @@
 
 #include "core/schema/definitions/record_types.h"
 #include "core/schema/schema_registry.h"
-#include "core/text/reference/version_comparison.h"
 #include "ui/pages/reference/fact_table_model.h"
 
 #include <string>
@@ -27,13 +26,5 @@ FactTable releaseFactTable(const SchemaRegistry& registry, const std::vector<std
 FactTable versionReleaseTable(const ApiInfo& api);
 // "Kafka 2.4.0 and later", "Kafka 1.0.0 to 3.9.2"; empty: no release has it.
 QString releasesText(int apiKey, int version);
-
-// What differs between two versions, with our notes on the way there. "identical" of a side is a row too.
-FactTable changeTable(const SchemaRegistry& registry, const std::vector<std::string>& definitions, VersionPair pair,
-                      const SchemaChoice& choice);
-
-// The same of every version within `versions` against the one before it, the newest first.
-FactTable historyTable(const SchemaRegistry& registry, const std::vector<std::string>& definitions,
-                       const VersionRange& versions, const SchemaChoice& choice);
 
 }  // namespace brokerscope

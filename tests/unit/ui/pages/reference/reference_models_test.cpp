@@ -211,23 +211,6 @@ TEST(FactTables, ReleasesTellVersionsHeadersAndPreviews) {
     EXPECT_THAT(testing::modelText(model), HasSubstr("4.4.0 | ProduceRequest | 3-13 | 9-13 | 1 (3-8), 2 (9-13)"));
 }
 
-TEST(FactTables, ChangesTellSidesPlacesAndNotes) {
-    FactTableModel model;
-    const std::vector<std::string> metadata{"MetadataRequest", "MetadataResponse"};
-    model.setTable(changeTable(allDefinitions(), metadata, {9, 10}, {}));
-    EXPECT_THAT(testing::modelText(model), HasSubstr("v9 → v10 | request | added | topics[].topicId |  | UUID\n"));
-    model.setTable(historyTable(allDefinitions(), metadata, allDefinitions().versionsOf("MetadataRequest"), {}));
-    const std::string history = testing::modelText(model);
-    EXPECT_THAT(history, HasSubstr("v10 | request | added | topics[].topicId"));
-    EXPECT_THAT(history, HasSubstr("v9 | request | flexible | (whole message) | false | true"));
-    EXPECT_THAT(history, HasSubstr("v0 |  | earliest known version"));
-    model.setTable(changeTable(allDefinitions(), {"ApiVersionsRequest"}, {3, 4}, {}));
-    EXPECT_THAT(testing::modelText(model), HasSubstr("same layout"));
-    EXPECT_THAT(testing::modelText(model), HasSubstr("v4 |  | note | Same bytes as v3."));
-    model.setTable(changeTable(allDefinitions(), {"ApiVersionsRequest"}, {3, 99}, {}));
-    EXPECT_THAT(testing::modelText(model), HasSubstr("unknown"));
-}
-
 TEST(FactTables, RecordTypesLeadToTheirDefinitions) {
     FactTableModel model;
     const auto& topics = allDefinitions().overlays().internalTopics();

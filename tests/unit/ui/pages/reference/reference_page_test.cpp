@@ -54,6 +54,24 @@ protected:
         return texts;
     }
 
+    // "+ TopicId | added" for each changed row that is in view without expanding one.
+    std::vector<std::string> shownChanges(const char* definition, int version, std::optional<int> earlier = {}) {
+        page.showDefinition(QLatin1String(definition), version);
+        page.definition().setTab(ReferenceDefinition::Tab::Changes);
+        ReferenceChanges& changes = page.definition().changes();
+        if (earlier) {
+            changes.compareWith(*earlier);
+        }
+        std::vector<std::string> rows;
+        for (QModelIndex row = changes.model().index(0, 0); row.isValid(); row = changes.view().indexBelow(row)) {
+            if (changes.model().change(row) != LayoutTreeModel::Change::None) {
+                const QString change = row.siblingAtColumn(LayoutTreeModel::ChangeColumn).data().toString();
+                rows.push_back((row.data().toString() + QStringLiteral(" | ") + change).toStdString());
+            }
+        }
+        return rows;
+    }
+
     const SchemaRegistry& registry = SchemaRegistry::embedded();
     ReferencePage page{registry};
 };
@@ -116,14 +134,27 @@ TEST_F(ReferencePageTest, PreviewsAreMarkedAndNeverFirst) {
                     .contains(QStringLiteral("The body layout of this version is unknown.")));
 }
 
+TEST_F(ReferencePageTest, ChangesAreRowsOfTheLayoutTree) {
+    using ::testing::ElementsAre;
+    const ReferenceChanges& changes = page.definition().changes();
+    EXPECT_THAT(shownChanges("FetchRequest", 18), ElementsAre("+ HighWatermark | added"));
+    EXPECT_EQ(changes.summary().toStdString(), "Request: 1 added · Response: same layout");
+    EXPECT_THAT(shownChanges("FetchRequest", 13),
+                ElementsAre("− Topic | removed", "+ TopicId | added", "− Topic | removed", "+ TopicId | added",
+                            "− Topic | removed", "+ TopicId | added"));
+    EXPECT_THAT(shownChanges("MetadataRequest", 10),
+                ElementsAre("+ TopicId | added", "~ Name | now nullable", "+ TopicId | added"));
+    EXPECT_THAT(shownChanges("MetadataRequest", 1), ::testing::Contains("~ Topics | now nullable"));
+    shownChanges("MetadataRequest", 9);
+    EXPECT_THAT(changes.summary().toStdString(), HasSubstr("Request: now flexible · Response: now flexible"));
+    EXPECT_THAT(shownChanges("MetadataRequest", 0), ElementsAre());
+    EXPECT_THAT(changes.summary().toStdString(), HasSubstr("earliest known version"));
+}
+
 TEST_F(ReferencePageTest, ChangesBetweenAnyTwoVersions) {
-    page.showDefinition(QStringLiteral("MetadataRequest"), 10);
-    page.definition().setTab(ReferenceDefinition::Tab::Changes);
-    FactTableModel& rows = page.definition().changes().table().model();
-    EXPECT_GT(rows.rowCount(), 20) << "version by version";
-    page.definition().changes().compare(0, 1);
-    ASSERT_GT(rows.rowCount(), 0);
-    EXPECT_EQ(rows.index(0, 0).data().toString(), QStringLiteral("v0 → v1"));
+    EXPECT_THAT(shownChanges("MetadataRequest", 10, 0), ::testing::Contains("+ ClusterId | added"));
+    EXPECT_THAT(page.definition().changes().notes().toStdString(), HasSubstr("v4: "));
+    EXPECT_THAT(shownChanges("MetadataRequest", 11), ::testing::Contains("+ ClusterId | added")) << "still since v0";
     page.definition().setTab(ReferenceDefinition::Tab::Releases);
     EXPECT_EQ(page.definition().releases().model().rowCount(), 2 * std::ssize(testing::kafkaReleases()))
         << "two sides in each release";
