@@ -2,6 +2,7 @@
 
 #include "core/capture/exchange_fields.h"
 #include "core/capture/recorded_exchanges.h"
+#include "core/exchange/recording/used_topic_names.h"
 
 #include <algorithm>
 
@@ -32,9 +33,7 @@ HistorySearch searchHistory(const ExchangeHistory& history, const SchemaRegistry
             ++search.unreadable;
             continue;
         }
-        if (names != nullptr) {
-            recorded->exchange.topicNames = names;
-        }
+        useNamesIfNoneStored(recorded->exchange, names);
         const ConnectionId connection = recorded->exchange.connection;
         const CapturedExchange captured =
             capturedExchange(std::move(*recorded), connection, static_cast<std::uint64_t>(summary->id));

@@ -20,7 +20,7 @@ struct HistorySearch {
 // The exchanges of a list that pass a filter of the words of captures (exchangeVocabulary); `frame` is the number of
 // the HistoryId. Each is read from the file: work for a thread of its own, which tells `progress` now and then how many
 // it has looked at. The newest come last in `found`, and are looked at first, so that a search that is cancelled knows
-// them. `names` has the names of topics that were sent as ids, which a history does not store.
+// them. `names` is for the exchanges that were stored without topic names.
 HistorySearch searchHistory(const ExchangeHistory& history, const SchemaRegistry& registry, const Filter& filter,
                             const SchemaChoice& schemas, const Limits& limits, const CancelToken& cancel = {},
                             const std::function<void(std::uint64_t looked)>& progress = {},

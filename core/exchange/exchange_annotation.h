@@ -18,6 +18,7 @@ struct ExchangeAnnotation {
     std::string note = {};  // UTF-8; empty: none
     // Secrets that an edit of the bytes has moved out of their fields, for withoutSecrets(). They are never stored.
     std::vector<ByteBuffer> straySecrets = {};
+    std::uint64_t series = 0;  // shared by the requests of one "Send at all versions"; 0: it was sent alone
 
     bool operator==(const ExchangeAnnotation&) const = default;
 };

@@ -39,6 +39,7 @@ std::string listedText(const ApiUsability& api) {
 std::shared_ptr<const ExchangeAnnotation> annotationOf(const SendRequest& request) {
     ExchangeAnnotation said{request.target.toString(), request.delivery, request.isRepeat};
     said.straySecrets = request.straySecrets;
+    said.series = request.series;
     return request.isInternal || said == ExchangeAnnotation()
                ? nullptr
                : std::make_shared<const ExchangeAnnotation>(std::move(said));

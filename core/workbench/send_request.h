@@ -50,6 +50,7 @@ struct SendRequest {
     // False: where the version sends ids for the body's topic names, the broker is asked for them first.
     bool usesCachedTopicIds = false;
     std::vector<ByteBuffer> straySecrets = {};  // as ExchangeAnnotation::straySecrets
+    std::uint64_t series = 0;                   // as ExchangeAnnotation::series
 };
 
 // What came of a request that was sent. `exchange->failure` says why there is no answer; `exchange->noResponseByDesign`

@@ -11,26 +11,33 @@ namespace brokerscope {
 
 namespace {
 
-// Calls visit(structure, idField, name) for each structure with a name that later versions replace by an id.
+// Calls visit(structure, nameField, idField) for each structure whose name later versions replace by an id.
 template <typename Struct, typename Visit>
-void forEachTopicName(Struct& structure, const Visit& visit) {
+void forEachTopicStruct(Struct& structure, const Visit& visit) {
     for (const DraftValue& value : structure.fields) {
         const DraftArray* array = arrayIn(value);
         for (const DraftValue& element : array != nullptr ? std::span(array->elements) : std::span(&value, 1)) {
             if (Struct* inner = structIn(element)) {
-                forEachTopicName(*inner, visit);
+                forEachTopicStruct(*inner, visit);
             }
         }
     }
     const FieldSpec* nameField = fieldOfEntity(*structure.spec, "topicName");
     const FieldSpec* idField = fieldOfEntity(*structure.spec, "topicId");
-    if (nameField == nullptr || idField == nullptr || nameField->versions.max >= idField->versions.min) {
-        return;
+    if (nameField != nullptr && idField != nullptr && nameField->versions.max < idField->versions.min) {
+        visit(structure, *nameField, *idField);
     }
-    const auto* name = std::get_if<DraftText>(&structure.fields[nameField->index]);
-    if (name != nullptr && !name->bytes.empty()) {
-        visit(structure, *idField, name->bytes);
-    }
+}
+
+// Calls visit(structure, idField, name) for those that have a name.
+template <typename Struct, typename Visit>
+void forEachTopicName(Struct& body, const Visit& visit) {
+    forEachTopicStruct(body, [&visit](Struct& structure, const FieldSpec& nameField, const FieldSpec& idField) {
+        const auto* name = std::get_if<DraftText>(&structure.fields[nameField.index]);
+        if (name != nullptr && !name->bytes.empty()) {
+            visit(structure, idField, name->bytes);
+        }
+    });
 }
 
 // Calls visit(structure, idField, name, id) for those that also have an id that is not zero.
@@ -103,6 +110,15 @@ std::vector<Diagnostic> resolveTopicNames(DraftStruct& body, int version, const 
     std::vector<Diagnostic> warnings = topicIdConflicts(body, version, cluster);
     std::ranges::move(fillTopicIds(body, version, cluster), std::back_inserter(warnings));
     return warnings;
+}
+
+void addTopicNames(DraftStruct& body, const std::function<std::string(const Uuid&)>& nameOf) {
+    forEachTopicStruct(body, [&nameOf](DraftStruct& topic, const FieldSpec& nameField, const FieldSpec& idField) {
+        const auto* id = std::get_if<Uuid>(&topic.fields[idField.index]);
+        if (std::string name = id != nullptr ? nameOf(*id) : std::string(); !name.empty()) {
+            topic.fields[nameField.index] = DraftText{std::move(name)};
+        }
+    });
 }
 
 void dropDerivedTopicIds(DraftStruct& body, const ClusterSnapshot* cluster) {

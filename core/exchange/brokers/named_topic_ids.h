@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/exchange/brokers/topic_ids.h"
+#include <functional>
 #include <memory>
 
 namespace brokerscope {
@@ -17,6 +18,8 @@ std::shared_ptr<const ClusterSnapshot> withTopicIds(std::shared_ptr<const Cluste
 std::vector<Diagnostic> topicIdConflicts(const DraftStruct& body, int version, const ClusterSnapshot* cluster);
 // fillTopicIds(), with those warnings before its own.
 std::vector<Diagnostic> resolveTopicNames(DraftStruct& body, int version, const ClusterSnapshot* cluster);
+// Puts its name beside each id that replaces one. `nameOf` returns an empty text for an id that it does not know.
+void addTopicNames(DraftStruct& body, const std::function<std::string(const Uuid&)>& nameOf);
 // Removes the ids that fillTopicIds() would give again with this cluster.
 void dropDerivedTopicIds(DraftStruct& body, const ClusterSnapshot* cluster);
 // Removes every id that stands beside a name, except that of the metadata log, which no Metadata response has. False:

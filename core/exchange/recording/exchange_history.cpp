@@ -1,7 +1,9 @@
 #include "core/exchange/recording/exchange_history.h"
 
 #include "core/base/files/file_byte_source.h"
+#include "core/exchange/brokers/node_values.h"
 #include "core/exchange/recording/recording_masking.h"
+#include "core/exchange/recording/used_topic_names.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -12,6 +14,24 @@ namespace {
 
 // Less than that is not worth writing a file anew.
 constexpr std::uint64_t kLeastGone = 65'536;
+
+// Without those that its own response names, which a reader learns again.
+std::map<Uuid, std::string> topicNamesToStore(const SchemaRegistry& registry, const Exchange& exchange,
+                                              const HistoryOptions& options) {
+    const TopicNames* known = exchange.topicNames.get();
+    if (known == nullptr || known->size() == 0) {
+        return {};
+    }
+    const auto response = responseTree(registry, exchange, options.run.schemas, options.messages);
+    auto names = usedTopicNames(requestTree(registry, exchange, options.run.schemas, options.messages), known);
+    names.merge(usedTopicNames(response, known));
+    if (response != nullptr && isSummarized(exchange)) {
+        TopicNames named;
+        named.learn(bodyOf(response));
+        std::erase_if(names, [&named](const auto& topic) { return named.name(topic.first).has_value(); });
+    }
+    return names;
+}
 
 }  // namespace
 
@@ -75,9 +95,10 @@ Result<void> ExchangeHistory::beginRun() {
 }
 
 Result<HistoryId> ExchangeHistory::add(const Exchange& exchange) {
-    const RecordedExchange recorded =
-        m_options.run.keepsSecrets ? RecordedExchange{exchange, false, false}
-                                   : withoutSecrets(m_registry, exchange, m_options.run.schemas, m_options.messages);
+    RecordedExchange recorded = m_options.run.keepsSecrets
+                                    ? RecordedExchange{exchange, false, false}
+                                    : withoutSecrets(m_registry, exchange, m_options.run.schemas, m_options.messages);
+    recorded.topicNames = topicNamesToStore(m_registry, recorded.exchange, m_options);
     const ByteBuffer payload = exchangePayload(recorded);
     if (payload.size() > kLargestBlock) {
         return failure(MessageId::LimitExceeded,

@@ -1,5 +1,7 @@
 #include "core/exchange/recording/history_content.h"
 
+#include "core/exchange/exchange_annotation.h"
+
 namespace brokerscope {
 namespace {
 
@@ -69,6 +71,8 @@ HistorySummary historySummary(const RecordedExchange& recorded) {
     }
     summary.noResponseByDesign = exchange.noResponseByDesign;
     summary.isMasked = recorded.isRequestMasked || recorded.isResponseMasked;
+    summary.exchange = exchange.id;
+    summary.series = exchange.annotation != nullptr ? exchange.annotation->series : 0;
     return summary;
 }
 

@@ -28,7 +28,9 @@ struct HistorySummary {
     std::optional<std::int16_t> error;  // the first error code of the answer
     std::string failure;                // code of why there is no answer: "CONNECTION_CLOSED"; empty: there is one
     bool noResponseByDesign = false;
-    bool isMasked = false;  // secrets of request or answer are '*'
+    bool isMasked = false;                   // secrets of request or answer are '*'
+    ExchangeId exchange = ExchangeId::None;  // in the run that sent it
+    std::uint64_t series = 0;                // as ExchangeAnnotation::series
 };
 
 // A summary and where its exchange stands in the file.

@@ -1,11 +1,13 @@
 #pragma once
 
 #include "core/base/bytes.h"
+#include "core/base/strings/uuid.h"
 #include "core/exchange/exchange.h"
 #include "core/schema/schema_registry.h"
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -84,10 +86,14 @@ struct RecordingRun {
 // these. flags: 1 apiKey, 2 apiVersion, 4 correlationId, 8 SASL mechanism, 16 failure, 32 its cause, 64 its place, 128
 // request, 256 response, 512 internal, 1024 no response by design, 2048 and 4096 secrets of request and response are
 // masked, 8192 annotation, 16384 client. marks: 1 without ApiVersions, 2 repeat, 4 pinned
+// Two notes hold data, and are no diagnostics: TOPIC_NAMES has the arguments id name id name…, and SERIES has the
+// number of ExchangeAnnotation::series.
 struct RecordedExchange {
     Exchange exchange;  // `id` and `connection` as in the run that it is from
     bool isRequestMasked = false;
     bool isResponseMasked = false;
+    // For a file that lacks the Metadata responses with these names, as a history does.
+    std::map<Uuid, std::string> topicNames = {};
 };
 
 // Exchanges that the run had and the file has not, at the place of this block. Lost version 1: count:uint64 why:text

@@ -5,6 +5,7 @@
 #include "core/exchange/summary/rebuilt_exchange.h"
 
 #include <algorithm>
+#include <charconv>
 
 namespace brokerscope {
 namespace {
@@ -37,19 +38,32 @@ constexpr std::array<std::string_view, 10> kReasons{
     "disabledApi", "unsupported", "refusedVersion",   "malformedBody", "unexpectedClose"};
 static_assert(kReasons.size() == static_cast<std::size_t>(CloseReason::UnexpectedClose) + 1);
 
+constexpr std::string_view kTopicNamesCode = "TOPIC_NAMES";
+constexpr std::string_view kSeriesCode = "SERIES";
+
 constexpr std::size_t kLeastTextBytes = 4;
 constexpr std::size_t kLeastNoteBytes = 33;
 
 // What the file says of a failure or a note; both kinds of remark have it.
 struct Message {
-    MessageId id = MessageId::Other;
+    std::string code;
     std::vector<std::string> arguments;
-    ByteSpan span;
-    std::string path;
+    ByteSpan span = {};
+    std::string path = {};
+    std::string text = {};
 };
 
+Message storedMessage(MessageId id, const std::vector<std::string>& arguments, ByteSpan span, const std::string& path) {
+    return {std::string(messageCode(id)), arguments, span, path, messageText(id, arguments)};
+}
+
+// A code that is unknown here has only its text.
+std::vector<std::string> argumentsOfMessage(const Message& message) {
+    return messageIdOf(message.code) == MessageId::Other ? std::vector{message.text} : message.arguments;
+}
+
 void putMessage(ByteWriter& out, const Message& message) {
-    putText(out, messageCode(message.id));
+    putText(out, message.code);
     out.putFixed(message.arguments.size(), 4);
     for (const std::string& argument : message.arguments) {
         putText(out, argument);
@@ -57,22 +71,19 @@ void putMessage(ByteWriter& out, const Message& message) {
     out.putFixed(message.span.offset, 8);
     out.putFixed(message.span.length, 8);
     putText(out, message.path);
-    putText(out, messageText(message.id, message.arguments));
+    putText(out, message.text);
 }
 
 Message readMessage(RecordingFields& fields) {
     Message message;
-    message.id = messageIdOf(fields.text());
+    message.code = fields.text();
     for (std::size_t left = fields.count(kLeastTextBytes); left > 0; --left) {
         message.arguments.push_back(fields.text());
     }
     message.span.offset = fields.number(8);
     message.span.length = fields.number(8);
     message.path = fields.text();
-    std::string sentence = fields.text();
-    if (message.id == MessageId::Other) {
-        message.arguments = {std::move(sentence)};
-    }
+    message.text = fields.text();
     return message;
 }
 
@@ -122,7 +133,7 @@ void putRest(ByteWriter& out, const Exchange& exchange) {
 
 void putFailure(ByteWriter& out, const TransportError& failure) {
     const Error& error = failure.error;
-    putMessage(out, {error.id, error.arguments, error.where.value_or(ByteSpan()), error.path});
+    putMessage(out, storedMessage(error.id, error.arguments, error.where.value_or(ByteSpan()), error.path));
     if (failure.cause) {
         putText(out, kReasons[static_cast<std::size_t>(failure.cause->reason)]);
         putText(out, failure.cause->sentence);
@@ -130,15 +141,37 @@ void putFailure(ByteWriter& out, const TransportError& failure) {
     }
 }
 
-void putNotes(ByteWriter& out, const Exchange& exchange) {
+std::vector<Message> dataNotes(const RecordedExchange& recorded) {
+    std::vector<Message> notes;
+    if (!recorded.topicNames.empty()) {
+        Message& note = notes.emplace_back(Message{std::string(kTopicNamesCode), {}, {}, {}, "topics:"});
+        for (const auto& [id, name] : recorded.topicNames) {
+            note.arguments.insert(note.arguments.end(), {id.toString(), name});
+            note.text += ' ' + name;
+        }
+    }
+    if (const auto& annotation = recorded.exchange.annotation; annotation != nullptr && annotation->series != 0) {
+        notes.push_back(
+            {std::string(kSeriesCode), {std::to_string(annotation->series)}, {}, {}, "sent at all versions"});
+    }
+    return notes;
+}
+
+void putNotes(ByteWriter& out, const RecordedExchange& recorded) {
+    const Exchange& exchange = recorded.exchange;
+    const std::vector<Message> data = dataNotes(recorded);
     const auto kept = std::count_if(exchange.notes.begin(), exchange.notes.end(),
                                     [&](const Diagnostic& note) { return !isMadeAgain(exchange, note); });
-    out.putFixed(static_cast<std::uint64_t>(kept), 4);
+    out.putFixed(static_cast<std::uint64_t>(kept) + data.size(), 4);
     for (const Diagnostic& note : exchange.notes) {
         if (!isMadeAgain(exchange, note)) {
             out.putByte(static_cast<std::uint8_t>(note.severity));
-            putMessage(out, {note.id, note.arguments, note.span, note.path});
+            putMessage(out, storedMessage(note.id, note.arguments, note.span, note.path));
         }
+    }
+    for (const Message& note : data) {
+        out.putByte(static_cast<std::uint8_t>(Severity::Note));
+        putMessage(out, note);
     }
 }
 
@@ -186,8 +219,8 @@ void readClient(RecordingFields& fields, Exchange& exchange) {
 }
 
 TransportError readFailure(RecordingFields& fields, std::uint16_t flags) {
-    Message message = readMessage(fields);
-    TransportError failure{{message.id, std::move(message.arguments), std::nullopt, std::move(message.path)},
+    const Message message = readMessage(fields);
+    TransportError failure{{messageIdOf(message.code), argumentsOfMessage(message), std::nullopt, message.path},
                            std::nullopt};
     if ((flags & HasFailurePlace) != 0) {
         failure.error.where = message.span;
@@ -204,11 +237,31 @@ TransportError readFailure(RecordingFields& fields, std::uint16_t flags) {
     return failure;
 }
 
-Diagnostic readNote(RecordingFields& fields) {
-    const auto severity = std::min<std::uint64_t>(fields.number(1), static_cast<std::uint64_t>(Severity::Error));
-    Message message = readMessage(fields);
-    return {static_cast<Severity>(severity), message.id, std::move(message.arguments), message.span,
-            std::move(message.path)};
+void readTopicNames(const std::vector<std::string>& idsAndNames, std::map<Uuid, std::string>& names) {
+    for (std::size_t at = 0; at + 1 < idsAndNames.size(); at += 2) {
+        if (const auto id = Uuid::fromString(idsAndNames[at])) {
+            names.emplace(*id, idsAndNames[at + 1]);
+        }
+    }
+}
+
+// Returns the series; 0: none.
+std::uint64_t readNotes(RecordingFields& fields, RecordedExchange& recorded) {
+    std::uint64_t series = 0;
+    for (std::size_t left = fields.count(kLeastNoteBytes); left > 0; --left) {
+        const auto severity = std::min<std::uint64_t>(fields.number(1), static_cast<std::uint64_t>(Severity::Error));
+        const Message note = readMessage(fields);
+        if (note.code == kTopicNamesCode) {
+            readTopicNames(note.arguments, recorded.topicNames);
+        } else if (note.code == kSeriesCode && !note.arguments.empty()) {
+            const std::string& digits = note.arguments.front();
+            std::from_chars(digits.data(), digits.data() + digits.size(), series);
+        } else {
+            recorded.exchange.notes.push_back({static_cast<Severity>(severity), messageIdOf(note.code),
+                                               argumentsOfMessage(note), note.span, note.path});
+        }
+    }
+    return series;
 }
 
 std::shared_ptr<const ByteBuffer> readFrame(RecordingFields& fields, bool isThere) {
@@ -312,7 +365,7 @@ ByteBuffer exchangePayload(const RecordedExchange& recorded) {
     if (exchange.failure) {
         putFailure(out, *exchange.failure);
     }
-    putNotes(out, exchange);
+    putNotes(out, recorded);
     putFrame(out, exchange.request);
     putFrame(out, exchange.response);
     if (exchange.annotation != nullptr) {
@@ -338,13 +391,13 @@ std::optional<RecordedExchange> readExchange(ByteView payload) {
     if ((flags & HasFailure) != 0) {
         exchange.failure = readFailure(fields, flags);
     }
-    for (std::size_t left = fields.count(kLeastNoteBytes); left > 0; --left) {
-        exchange.notes.push_back(readNote(fields));
-    }
+    const std::uint64_t series = readNotes(fields, recorded);
     exchange.request = readFrame(fields, (flags & HasRequest) != 0);
     exchange.response = readFrame(fields, (flags & HasResponse) != 0);
     if ((flags & HasAnnotation) != 0) {
-        exchange.annotation = std::make_shared<const ExchangeAnnotation>(readAnnotation(fields));
+        ExchangeAnnotation annotation = readAnnotation(fields);
+        annotation.series = series;
+        exchange.annotation = std::make_shared<const ExchangeAnnotation>(std::move(annotation));
     }
     if ((flags & HasClient) != 0) {
         readClient(fields, exchange);

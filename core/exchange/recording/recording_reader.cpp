@@ -15,6 +15,12 @@ const RecordingMigrations& migrationsOf(const RecordingOptions& options) {
     return options.migrations != nullptr ? *options.migrations : RecordingMigrations::own();
 }
 
+void learnStoredNames(const RecordedExchange& recorded, TopicNames& names) {
+    for (const auto& [id, name] : recorded.topicNames) {
+        names.learn(id, name);
+    }
+}
+
 }  // namespace
 
 Result<RecordingReader> RecordingReader::open(const SchemaRegistry& registry, std::shared_ptr<const ByteSource> source,
@@ -113,6 +119,7 @@ std::optional<RecordedExchange> RecordingReader::exchangeOf(const RecordingBlock
     }
     ++m_statistics.exchanges;
     m_entry = {block.offset, block.size, run()};
+    learnStoredNames(*recorded, *m_topicNames);
     conclude(recorded->exchange, summarizerOf(recorded->exchange.connection));
     return recorded;
 }
@@ -157,6 +164,7 @@ Result<RecordedExchange> RecordingReader::at(const RecordingEntry& entry) const 
                         fmt::format("it started at byte {}", entry.offset)});
     }
     ExchangeSummarizer summarizer(*m_registry, choice(entry.run), m_options.limits, nullptr);
+    learnStoredNames(*recorded, *summarizer.topicNames());
     conclude(recorded->exchange, summarizer);
     return std::move(*recorded);
 }
