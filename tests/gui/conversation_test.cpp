@@ -2,6 +2,7 @@
 
 #include "core/exchange/brokers/node_values.h"
 #include "core/proxy/proxy.h"
+#include "core/records/writing/editable_body.h"
 #include "core/records/writing/record_json.h"
 #include "core/schema/definitions/api_keys.h"
 #include "core/value/draft_json.h"
@@ -26,6 +27,7 @@
 
 #include <QApplication>
 #include <QCheckBox>
+#include <QDir>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -196,12 +198,19 @@ protected:
                          R"({"groupId": "@", "topics": null})"),
                   "2");
     }
-    void beginTransaction() {
+    void initTransactionalProducer() {
         ask(key("InitProducerId"), 1, R"({"transactionalId": "@", "transactionTimeoutMs": 60000})");
         m_page.chooseApi(key("InitProducerId"));
         set("transactionalId", name());
         send("Send InitProducerId");
-        open("Next: AddPartitionsToTxn");
+    }
+    bool hasTransactionV2() {
+        const BrokerFeature* feature = m_view.versions->feature("transaction.version");
+        return feature != nullptr && feature->finalized >= 2;
+    }
+    void beginTransaction() {
+        initTransactionalProducer();
+        open(hasTransactionV2() ? "AddPartitionsToTxn" : "Next: AddPartitionsToTxn");
         set("v3AndBelowTopics[0].name", name());
         // It is unedited if the topic happens to be the cluster's first.
         send(m_page.current().isRoutineStep() ? nullptr : "Send AddPartitionsToTxn");
@@ -428,6 +437,28 @@ TEST_F(ComposeConversation, ATransactionCommitsAndIsReplayed) {
     EXPECT_EQ(bar(), nullptr);
     EXPECT_TRUE(transactionBecomes("CompleteCommit"));
     EXPECT_EQ(replay(), "5 of 5 requests passed.");
+}
+
+TEST_F(ComposeConversation, TransactionVersion2StartsWithProduceAndIsSavedWithoutTimes) {
+    if (!hasTransactionV2()) {
+        GTEST_SKIP() << "the broker has no transaction.version 2";
+    }
+    initTransactionalProducer();
+    open("Next: Produce");
+    EXPECT_GE(m_page.version(), 12);
+    const QTreeView* form = m_page.request().findChild<DraftTree*>();
+    EXPECT_EQ(m_window.focusWidget(), form);
+    EXPECT_EQ(form->currentIndex().siblingAtColumn(0), at("topicData[0].topicId"));
+    set("topicData[0].topicId", name());
+    EXPECT_THAT(editableBodyToJson(m_page.draft().storedBody()).text, Not(HasSubstr("timestamp")));
+    EXPECT_THAT(send("Send Produce"), EndsWith("-0 @ 2, 1 record"));
+    EXPECT_THAT(next("Next: EndTxn (commit)", "Send EndTxn"), HasSubstr(": committed, producer "));
+    EXPECT_GE(m_page.version(), 5);
+    EXPECT_EQ(replay(), "3 of 3 requests passed.");
+    const QDir saved(QDir(m_folder.path()).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot).value(0).filePath());
+    EXPECT_THAT(
+        readCollectionFile(saved.filePath(QStringLiteral("2-Produce.request")).toStdString()).value(),
+        AllOf(HasSubstr(R"("value": "Hello, Kafka")"), HasSubstr("{{producerId}}"), Not(HasSubstr("timestamp"))));
 }
 
 TEST_F(ComposeConversation, ATransactionIsAborted) {

@@ -3,7 +3,7 @@
 #include "core/exchange/brokers/node_values.h"
 #include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"
-#include "core/records/writing/record_json.h"
+#include "core/records/writing/editable_body.h"
 #include "core/requests/conversations/replay_file.h"
 #include "core/requests/conversations/step_body.h"
 #include "core/value/json_writer.h"
@@ -126,9 +126,11 @@ bool Conversation::isTrue(std::string_view condition, const ConversationTurn* tu
         return header && header->isTransactional();
     }
     if (turn != nullptr && condition == "addsPartition") {
-        constexpr int kImplicitAddVersion = 12;  // KIP-890
         return turn->version >= kImplicitAddVersion && isTrue("transactionalBatch", turn) &&
                isTrue("request.transactionalId={{transaction}}", turn);
+    }
+    if (condition == "transactionV2") {
+        return turn != nullptr ? turn->hasTransactionV2 : m_hasTransactionV2;
     }
     if (const auto list = m_partitions.list(condition)) {
         return !list->empty();
@@ -182,6 +184,10 @@ void Conversation::takeValues(const ConversationTurn& turn, std::size_t ruleInde
         first.body = toJson(turn.request);
     }
     first.version = turn.version;
+    m_hasTransactionV2 = turn.hasTransactionV2;
+    if (turn.api == "AddPartitionsToTxn" || isTrue("transactionalBatch", &turn)) {
+        m_isTransactionV2 = isTrue("addsPartition", &turn);
+    }
     for (const std::string& variable : namesUnder(rule, "resets")) {
         reset(variable);
     }
@@ -234,6 +240,22 @@ std::vector<std::string> Conversation::endSteps() const {
     return steps;
 }
 
+// A transaction must not mix the versions of its two kinds.
+int Conversation::versionOfStep(const std::string& step, int usualVersion) const {
+    const ConversationJson& row = conversationTable().at("steps").at(step);
+    const auto earlier = m_requests.find(row.at("api"));
+    const int version = earlier != m_requests.end() ? earlier->second.version
+                                                    : std::min(usualVersion, row.value("maxVersion", INT16_MAX));
+    if (!row.contains("transactionV2From")) {
+        return version;
+    }
+    const int first = row.at("transactionV2From");
+    if (m_isTransactionV2 || row.value("startsTransactionV2", false)) {
+        return version >= first ? version : usualVersion;
+    }
+    return std::min(version, first - 1);
+}
+
 Result<ConversationRequest> Conversation::request(const std::string& step, const SchemaRegistry& registry,
                                                   const std::function<int(int apiKey)>& usualVersion) const {
     const ConversationJson& row = conversationTable().at("steps").at(step);
@@ -244,17 +266,17 @@ Result<ConversationRequest> Conversation::request(const std::string& step, const
     }
     ConversationRequest request{(*spec)->apiKey.value_or(-1), -1, {}, {}, row.value("routine", false)};
     const auto earlier = m_requests.find(api);
-    request.version =
-        earlier != m_requests.end()
-            ? earlier->second.version
-            : static_cast<std::int16_t>(std::min(usualVersion(request.apiKey), row.value("maxVersion", INT16_MAX)));
+    request.version = static_cast<std::int16_t>(versionOfStep(step, usualVersion(request.apiKey)));
+    if (m_partitions.isWrittenExample()) {
+        request.exampleTopic = row.value("topic", "");
+    }
     ConversationJson body = ConversationJson::parse(
         row.value("repeats", false) && earlier != m_requests.end() ? earlier->second.body : "{}");
     body.update(expandStepBody(row.at("body"), m_scope, m_partitions, request.origins));
     return registry.request(request.apiKey, request.version)
         .and_then([&](const auto& layout) {
             keepFieldsOfVersion(body, layout->spec->root, request.version);
-            return bodyFromJson(layout->spec, conversationText(body));
+            return editableBodyFromJson(layout->spec, conversationText(body));
         })
         .map([&](DraftWithRemarks read) {
             request.body = std::move(read.draft);

@@ -14,6 +14,7 @@ struct ConversationRequest {
     ValueDraft body;
     std::map<std::string, std::string> origins;  // the API behind each carried value, by path
     bool isRoutine = false;                      // it only continues or ends what the user has started
+    std::string exampleTopic = {};               // the path of a topic that the user has yet to enter; empty: none
 };
 
 // Requests that belong together: those of one member, one producer, or one reader. It follows their exchanges by the
@@ -42,7 +43,8 @@ public:
     std::uint64_t turnCount() const { return m_turnCount; }
 
     std::vector<Step> nextSteps() const;  // the likeliest first
-    // At the version that it has used for the API, else `usualVersion`. Errors: those of bodyFromJson().
+    // At the version that it has used for the API, else `usualVersion`, if the kind of its transaction allows that.
+    // Records are those of editableBodyFromJson(), and so are the errors.
     Result<ConversationRequest> request(const std::string& step, const SchemaRegistry& registry,
                                         const std::function<int(int apiKey)>& usualVersion) const;
 
@@ -69,6 +71,7 @@ private:
     bool isTrue(std::string_view condition, const ConversationTurn* turn) const;
     bool isEqual(std::string_view subject, std::string_view alternatives, const ConversationTurn* turn) const;
     void takeValues(const ConversationTurn& turn, std::size_t ruleIndex);
+    int versionOfStep(const std::string& step, int usualVersion) const;
     bool isOffered(const std::string& step) const;
     void reset(const std::string& variable);
 
@@ -79,6 +82,8 @@ private:
     std::vector<std::string> m_next;
     std::uint64_t m_turnCount = 0;
     std::string m_holding;
+    bool m_hasTransactionV2 = false;  // of the cluster
+    bool m_isTransactionV2 = false;   // of its latest transaction
     std::vector<std::pair<std::string, std::string>> m_files;
 };
 

@@ -7,6 +7,7 @@
 #include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"
 #include "core/requests/conversations/conversation_table.h"
+#include "core/requests/files/record_times.h"
 #include "core/value/json_reader.h"
 
 #include <algorithm>
@@ -147,7 +148,8 @@ void ConversationPartitions::keepUnwritten(const ConversationTurn& turn) {
         const bool isOneBatch = BatchIterator(records).next(batch) && batch.kind == EntryKind::Batch &&
                                 batch.bytes.size() == records.size();
         if (const auto known = m_partitions.find({entry.topic, entry.partition}); known != m_partitions.end()) {
-            known->second.unwrittenBatch = !isWritten && isOneBatch ? toBase64(records) : std::string();
+            known->second.unwrittenBatch =
+                !isWritten && isOneBatch ? toBase64(withoutSendTimes(records, turn.sentMs)) : std::string();
         }
     }
 }
@@ -158,6 +160,7 @@ void ConversationPartitions::write(const ConversationTurn& turn) {
     }
     for (const PartitionEntry& entry : turn.partitionsIn(turn.request)) {
         m_written = {entry.topic, entry.partition};
+        m_isWrittenExample = false;
         CarriedPartition& partition = add(turn, entry);
         BatchIterator batches(entry.node.kind() == NodeKind::Struct ? bytesField(entry.node, "records") : ByteView());
         for (BatchEntry batch; batches.next(batch) && batch.kind == EntryKind::Batch;) {
@@ -178,6 +181,7 @@ void ConversationPartitions::read(std::string_view what, const ConversationTurn&
         m_partitions.clear();
         if (m_written.first.empty()) {
             m_written.first = "brokerscope-example";  // an example never writes to a topic of the user's
+            m_isWrittenExample = true;
         }
         add(turn, {m_written.first, {}, m_written.second, {}}).origin.clear();
     } else if (!what.empty()) {

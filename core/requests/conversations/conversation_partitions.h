@@ -10,15 +10,20 @@ namespace brokerscope {
 // The error of a turn whose request was sent and got no usable response.
 inline constexpr const char* kNoResponseError = "NO_RESPONSE";
 
+// From this version on, a Produce adds its partition to the transaction (KIP-890).
+inline constexpr int kImplicitAddVersion = 12;
+
 // An exchange whose request decodes, and the cluster's metadata. Borrows all of it.
 struct ConversationTurn {
     const SchemaRegistry& registry;
     const ClusterSnapshot& cluster;
     std::string api;
     std::int16_t version = 0;
-    NodeRef request;    // the bodies
-    NodeRef response;   // invalid with kNoResponseError
-    std::string error;  // the name of the first error code; empty: none
+    NodeRef request;                // the bodies
+    NodeRef response;               // invalid with kNoResponseError
+    std::string error;              // the name of the first error code; empty: none
+    std::int64_t sentMs = 0;        // since 1970
+    bool hasTransactionV2 = false;  // the cluster's transaction.version is 2 or more
 
     std::vector<PartitionEntry> partitionsIn(const NodeRef& node) const;
 };
@@ -51,6 +56,8 @@ public:
     bool isDuplicateWrite(const ConversationTurn& turn) const;
     // Keeps the batches of a Produce that is not read yet and wrote nothing, so that the next step offers them again.
     void keepUnwritten(const ConversationTurn& turn);
+    // Whether the partition to write to is an example, because no request has named one yet.
+    bool isWrittenExample() const { return m_isWrittenExample; }
 
 private:
     using Key = std::pair<std::string, std::int32_t>;
@@ -61,6 +68,7 @@ private:
 
     std::map<Key, CarriedPartition> m_partitions;
     Key m_written;
+    bool m_isWrittenExample = false;
 };
 
 // The leader's assignments for a JoinGroup response, as JSON: by the group's assignor, or range for a custom one. A

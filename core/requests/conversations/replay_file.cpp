@@ -3,6 +3,8 @@
 #include "core/base/strings/base64.h"
 #include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"
+#include "core/records/writing/editable_body.h"
+#include "core/requests/files/record_times.h"
 #include "core/value/json_writer.h"
 
 #include <algorithm>
@@ -11,24 +13,26 @@
 namespace brokerscope {
 namespace {
 
-// As bodyFromJson() takes it, so that a replay can put its own producer in.
-void exposeProducer(ConversationJson& records) {
+// As bodyFromJson() takes it, so that a replay can put its own producer and time in.
+void exposeRecords(ConversationJson& records, std::int64_t sentMs) {
     const ByteBuffer bytes = fromBase64(records.get<std::string>()).value_or(ByteBuffer());
-    if (BatchEntry batch;
-        BatchIterator(bytes).next(batch) && batch.kind == EntryKind::Batch && batch.bytes.size() == bytes.size()) {
+    if (const auto list = recordListJson(withoutSendTimes(bytes, sentMs))) {
+        records = ConversationJson::parse(*list, nullptr, false);
+    } else if (BatchEntry batch; BatchIterator(bytes).next(batch) && batch.kind == EntryKind::Batch &&
+                                 batch.bytes.size() == bytes.size()) {
         const BatchHeader header = BatchHeader::read(bytes);
         records = ConversationJson{
             {"producerId", header.producerId}, {"producerEpoch", header.producerEpoch}, {"batch", records}};
     }
 }
 
-void useVariables(ConversationJson& json, const std::string& field, const VariableScope& scope) {
+void useVariables(ConversationJson& json, const std::string& field, const VariableScope& scope, std::int64_t sentMs) {
     if (field == "records" && json.is_string()) {
-        exposeProducer(json);
+        exposeRecords(json, sentMs);
     }
     if (json.is_structured()) {
         for (auto&& [name, value] : json.items()) {
-            useVariables(value, name, scope);
+            useVariables(value, name, scope, sentMs);
         }
         return;
     }
@@ -46,15 +50,23 @@ void useVariables(ConversationJson& json, const std::string& field, const Variab
     }
 }
 
+// The error code for which a request is retried, since a coordinator may still be loading, or finishing the previous
+// transaction. Empty: none.
+std::string retriedErrorPath(const ConversationTurn& turn, const ConversationJson& rule) {
+    if (turn.api == "AddPartitionsToTxn" && turn.version <= 3) {
+        return "resultsByTopicV3AndBelow[].resultsByPartition[].partitionErrorCode";
+    }
+    if (turn.api == "Produce" && turn.version >= kImplicitAddVersion && rule.contains("holds")) {
+        return "responses[].partitionResponses[].errorCode";
+    }
+    return rule.contains("starts") && rule.contains("holds") ? "errorCode" : "";
+}
+
 }  // namespace
 
 std::string replayFile(const ConversationTurn& turn, const ConversationJson& rule, const VariableScope& scope) {
     std::string text = fmt::format("api: {}\nversion: {}\n", turn.api, turn.version);
-    // A coordinator may still be loading, or finishing the previous transaction.
-    const std::string code = turn.api == "AddPartitionsToTxn" && turn.version <= 3
-                                 ? "resultsByTopicV3AndBelow[].resultsByPartition[].partitionErrorCode"
-                             : rule.contains("starts") && rule.contains("holds") ? "errorCode"
-                                                                                 : "";
+    const std::string code = retriedErrorPath(turn, rule);
     text += code.empty() ? ""
                          : "retry: while response." + code +
                                " in COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS, NOT_COORDINATOR, "
@@ -69,7 +81,7 @@ std::string replayFile(const ConversationTurn& turn, const ConversationJson& rul
                     : "";
     }
     ConversationJson body = ConversationJson::parse(toJson(turn.request), nullptr, false);
-    useVariables(body, {}, scope);
+    useVariables(body, {}, scope, turn.sentMs);
     return fmt::format("{}\n{}\n", text, conversationText(body, 2));
 }
 

@@ -52,6 +52,10 @@ struct BodyExpansion {
             for (auto&& [name, value] : expanded.items()) {
                 value = expand(value, path.empty() ? name : fmt::format("{}.{}", path, name), scope, selected);
             }
+            // The name of a topic that does not exist yet is looked up when the request is sent.
+            if (expanded.contains("name") && expanded.value("topicId", ConversationJson()) == Uuid().toString()) {
+                expanded.erase("topicId");
+            }
         } else if (const auto uses = variablesIn(json.is_string() ? json.get<std::string>() : "");
                    uses && !uses->empty()) {
             const VariableValue* value = scope.find(uses->front().name);

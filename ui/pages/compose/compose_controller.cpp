@@ -61,6 +61,10 @@ ComposeController::ComposeController(PageContext& context)
     connect(&m_page->response().views(), &AnswerViews::bytesWanted, this, &PageController::comparisonRequested);
     connect(&m_page->conversation(), &ConversationPanel::fieldsFilled, &m_page->request().form(),
             &DraftForm::scrollToLastOf);
+    connect(&m_page->conversation(), &ConversationPanel::inputWanted, this, [this](const QString& path) {
+        m_page->request().focusEditor();
+        m_page->request().form().goTo(path);
+    });
     connect(&m_page->conversation(), &ConversationPanel::timelineWanted, this,
             [this](const QString& group) { go({.page = Page::Groups, .object = {group}, .source = SourceId::Live}); });
     QUndoStack* const bookmarks = &m_page->response().inspector().navigator().changes();

@@ -29,6 +29,7 @@ ConversationPanel::ConversationPanel(CurrentTab& current, RequestSender& sender,
     hide();
     connect(&parts.tabs, &TabController::currentChanged, this, &ConversationPanel::offerJoin);
     connect(&parts.tabs, &TabController::currentChanged, this, &ConversationPanel::showSteps);
+    connect(&current, &CurrentTab::responseChanged, this, &ConversationPanel::showSteps);
     connect(&parts.row, &StepRow::selected, this, &ConversationPanel::selectStep);
     connect(&m_steps, &StepButtons::selected, this, &ConversationPanel::openStep);
     // Steps that went with a dismissed message return to the response.
@@ -62,9 +63,9 @@ void ConversationPanel::followSending(const SharedTab& tab) {
     }
     whenDone(
         tab->sending, this, [](const Result<SendResult>& /*result*/) {},
-        [this, tab, sending = tab->sending, request = m_current.tree()] {
+        [this, tab, sending = tab->sending, request = m_current.tree(), sentMs = QDateTime::currentMSecsSinceEpoch()] {
             if (mayHaveBeenSent(sending)) {
-                m_conversations.addCancelled(request, tab->conversation());
+                m_conversations.addCancelled(request, sentMs, tab->conversation());
             }
         });
 }
@@ -261,7 +262,9 @@ void ConversationPanel::openStep(const SharedConversation& conversation, const s
     const SharedTab tab =
         tabs.makeTab({request->apiKey, request->version, "auto", std::nullopt, std::move(request->body), std::nullopt});
     tab->step = {conversation, request->isRoutine};
-    tab->placeholder = tr("Filled in from the conversation. Check it, then send it.");
+    tab->placeholder = request->exampleTopic.empty()
+                           ? tr("Filled in from the conversation. Check it, then send it.")
+                           : tr("Filled in from the conversation. Enter the topic, then send it.");
     addStep(tab, true);
 
     QHash<QString, QString> origins;
@@ -269,10 +272,21 @@ void ConversationPanel::openStep(const SharedConversation& conversation, const s
         origins.insert(QString::fromStdString(path), tr("from %1").arg(QString::fromStdString(api)));
     }
     m_current.draft().setOrigins(origins);
+    if (!request->exampleTopic.empty()) {
+        Q_EMIT inputWanted(topicField(request->exampleTopic));
+        return;
+    }
     Q_EMIT fieldsFilled(origins.keys());
     if (!m_parts.send.isEnabled() || !m_parts.confirmation.askIfNeeded()) {
         m_parts.send.setFocus(Qt::OtherFocusReason);
     }
+}
+
+QString ConversationPanel::topicField(const std::string& topic) const {
+    const QString id = QString::fromStdString(topic + ".topicId");
+    return m_current.draft().node(m_current.draft().indexOfPath(id)).isValid()
+               ? id
+               : QString::fromStdString(topic + ".name");
 }
 
 void ConversationPanel::showFailure(const SharedConversation& conversation, const QString& message) {

@@ -45,6 +45,7 @@ Q_SIGNALS:
     void responded(int apiKey, bool hasFailed);
     void cleared();
     void fieldsFilled(const QStringList& paths);  // of a step that was just opened
+    void inputWanted(const QString& path);        // the field of that step which the user has to fill in
     void collectionCreated(const brokerscope::CollectionTemplate& collection);
 
 private:
@@ -55,6 +56,7 @@ private:
     void offerSteps(const ConversationReply& reply);
     void renewSteps(const SharedConversation& conversation);
     void openStep(const SharedConversation& conversation, const std::string& step);
+    QString topicField(const std::string& topic) const;  // the path of the field that the version sends
     void addStep(const SharedTab& step, bool dropsEnded);
     void showSteps();
     void selectStep(qsizetype position);

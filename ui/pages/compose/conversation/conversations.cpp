@@ -13,6 +13,16 @@
 #include <algorithm>
 
 namespace brokerscope {
+namespace {
+
+bool hasTransactionV2(const SchemaRegistry& registry, const BrokerVersions* versions) {
+    constexpr int kTransactionV2 = 2;
+    const BrokerFeature* feature = versions != nullptr ? versions->feature("transaction.version") : nullptr;
+    return feature != nullptr && feature->finalized.value_or(0) >= kTransactionV2 &&
+           startingVersion(registry, versions, api_key::kProduce) >= kImplicitAddVersion;
+}
+
+}  // namespace
 
 Conversations::Conversations(Workbench& workbench, const SchemaRegistry& registry, QObject* parent)
     : QObject(parent), m_workbench(workbench), m_registry(registry) {
@@ -38,9 +48,15 @@ ConversationReply Conversations::add(const SendResult& result, const SharedConve
     if (api == nullptr || !isOfCluster || result.request == nullptr || result.request->hasErrors()) {
         return {};
     }
-    ConversationTurn turn{
-        m_registry, *m_view.snapshot, api->name, exchange.apiVersion.value_or(0), bodyOf(result.request),
-        {},         kNoResponseError};
+    ConversationTurn turn{m_registry,
+                          *m_view.snapshot,
+                          api->name,
+                          exchange.apiVersion.value_or(0),
+                          bodyOf(result.request),
+                          {},
+                          kNoResponseError,
+                          exchange.times.wallMs,
+                          hasTransactionV2(m_registry, m_view.versions.get())};
     if (result.response != nullptr && !failureOf(exchange, result.response.get())) {
         turn.response = bodyOf(result.response);
         turn.error.clear();
@@ -52,7 +68,8 @@ ConversationReply Conversations::add(const SendResult& result, const SharedConve
     return addTurn(turn, opened, isBackground);
 }
 
-void Conversations::addCancelled(const std::shared_ptr<const ValueTree>& request, const SharedConversation& opened) {
+void Conversations::addCancelled(const std::shared_ptr<const ValueTree>& request, std::int64_t sentMs,
+                                 const SharedConversation& opened) {
     if (m_view.snapshot == nullptr || request == nullptr || request->hasErrors()) {
         return;
     }
@@ -64,7 +81,9 @@ void Conversations::addCancelled(const std::shared_ptr<const ValueTree>& request
                  header.apiVersion.value_or(0),
                  bodyOf(request),
                  {},
-                 kNoResponseError},
+                 kNoResponseError,
+                 sentMs,
+                 hasTransactionV2(m_registry, m_view.versions.get())},
                 opened, false);
     }
 }

@@ -23,7 +23,8 @@ public:
     // Continues or starts a conversation. `opened`: the one that prepared the request, if any.
     ConversationReply add(const SendResult& result, const SharedConversation& opened, bool isBackground = false);
     // The same for a frame that was sent and then cancelled.
-    void addCancelled(const std::shared_ptr<const ValueTree>& request, const SharedConversation& opened);
+    void addCancelled(const std::shared_ptr<const ValueTree>& request, std::int64_t sentMs,
+                      const SharedConversation& opened);
     Result<ConversationRequest> request(const Conversation& conversation, const std::string& step) const;
     std::vector<SharedConversation> held() const;
 
