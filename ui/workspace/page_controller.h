@@ -37,6 +37,8 @@ struct PageContext {
         produce = {};
     std::function<void(std::shared_ptr<const ValueTree> response)> editResponse = {};  // set by Compose: a copy
     std::function<void(const QString& rule)> useRule = {};  // set by Traffic: turns a fault rule on, and shows it
+    // Set by Compose. Saves the requests of the current source's exchanges, which are in time order.
+    std::function<void(std::vector<std::shared_ptr<const Exchange>> exchanges)> saveToCollection = {};
 };
 
 // Connects one page to the workspace: it registers the page's actions, gives it the source, and translates between its

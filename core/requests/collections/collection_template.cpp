@@ -30,14 +30,18 @@ const std::vector<CollectionTemplate>& collectionTemplates() {
     return kAll;
 }
 
-Result<std::string> writeTemplate(const CollectionTemplate& chain, const std::string& collection) {
+Result<std::string> writeTemplate(const CollectionTemplate& chain, const std::string& collection,
+                                  const std::function<bool(std::size_t written)>& continues) {
     const std::string folder = collection + '/' + chain.name;
     std::error_code code;
     if (!std::filesystem::create_directories(folder, code)) {
         return failure(MessageId::FileUnwritable, {folder, code ? code.message() : "it already exists"});
     }
-    for (const auto& [name, text] : chain.files) {
-        if (const auto saved = saveRequestFile(folder + '/' + name, *RequestFile::parse(text)); !saved) {
+    for (std::size_t written = 0; const auto& [name, text] : chain.files) {
+        const auto saved = continues && !continues(written++)
+                               ? failure(MessageId::Cancelled)
+                               : saveRequestFile(folder + '/' + name, *RequestFile::parse(text));
+        if (!saved) {
             std::filesystem::remove_all(folder, code);
             return tl::unexpected(saved.error());
         }

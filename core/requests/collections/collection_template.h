@@ -2,6 +2,7 @@
 
 #include "core/base/error.h"
 
+#include <functional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -19,7 +20,9 @@ struct CollectionTemplate {
 const std::vector<CollectionTemplate>& collectionTemplates();
 
 // Makes its folder within `collection` and gives the path of the first file. Errors: FileUnwritable, also where that
-// folder is there already: nothing is written over.
-Result<std::string> writeTemplate(const CollectionTemplate& chain, const std::string& collection);
+// folder is there already: nothing is written over. `continues` gets the number of files written so far, and false from
+// it gives Cancelled. After an error nothing is left of the folder.
+Result<std::string> writeTemplate(const CollectionTemplate& chain, const std::string& collection,
+                                  const std::function<bool(std::size_t written)>& continues = {});
 
 }  // namespace brokerscope

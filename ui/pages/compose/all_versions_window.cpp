@@ -14,6 +14,7 @@
 #include "ui/widgets/tables/text_table.h"
 
 #include <QComboBox>
+#include <QRandomGenerator>
 #include <QSplitter>
 #include <QTableView>
 #include <QTimer>
@@ -63,7 +64,9 @@ std::size_t AllVersionsWindow::count() const {
 }
 
 SendRequest AllVersionsWindow::request(std::size_t number) const {
-    return requestAt(m_versions[number]);
+    SendRequest made = requestAt(m_versions[number]);
+    made.series = m_seriesId;
+    return made;
 }
 
 void AllVersionsWindow::selectVersions() {
@@ -86,6 +89,7 @@ void AllVersionsWindow::selectVersions() {
 
 void AllVersionsWindow::clearResults() {
     selectVersions();
+    m_seriesId = QRandomGenerator::global()->generate64();
     m_rows->setRowCount(0);
     m_results.clear();
     m_against->clear();

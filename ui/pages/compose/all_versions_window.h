@@ -33,6 +33,7 @@ private:
     void compare();
 
     std::vector<int> m_versions;        // that are sent
+    std::uint64_t m_seriesId = 0;       // of the latest run, for the history
     std::vector<SendResult> m_results;  // by row
     TextTable* m_rows;
     SegmentedControl* m_side;

@@ -201,6 +201,15 @@ void ComposeController::addPaneActions() {
 }
 
 void ComposeController::addCollectionActions() {
+    context().saveToCollection = [this](std::vector<std::shared_ptr<const Exchange>> exchanges) {
+        const auto all = std::make_shared<const decltype(exchanges)>(std::move(exchanges));
+        const bool isLive = context().workspace.source().isLive();
+        go({id()});
+        m_page->collectionInSight().addExchanges(
+            {QStringLiteral("traffic"), all->size(), [all](std::size_t position) { return (*all)[position]; }, isLive});
+    };
+    connect(&m_page->historyPanel(), &HistoryPanel::saveRequested, this,
+            [this](const ExchangeSelection& selection) { m_page->collectionInSight().addExchanges(selection); });
     on(ActionId::ShowHistory, [this] { m_page->showHistory(); });
     on(ActionId::ClearHistory, [this] {
         m_page->showHistory();

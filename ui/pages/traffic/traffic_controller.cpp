@@ -10,6 +10,7 @@
 #include "ui/pages/traffic/proxy/fault_rules_panel.h"
 #include "ui/pages/traffic/proxy/paused_request_bar.h"
 #include "ui/pages/traffic/proxy/proxy_bar.h"
+#include "ui/pages/traffic/traffic_selection.h"
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/pages/traffic/traffic_tools.h"
 #include "ui/parts/exchanges/exchange_texts.h"
@@ -151,6 +152,11 @@ void TrafficController::addActions() {
     for (const ActionId id : {ActionId::SendAgain, ActionId::ChooseForComparison, ActionId::CompareWithChosen}) {
         menu.insertAction(ownEntries, context().actions.action(id));
     }
+    menu.addAction(tr("Save to collection"), this, [this] {
+        if (auto exchanges = m_page->selection().selectedExchanges(); !exchanges.empty()) {
+            context().saveToCollection(std::move(exchanges));
+        }
+    });
     on(ActionId::FilterTraffic, [this] { m_page->focusFilter(); });
     on(ActionId::PinExchange, [this] { m_page->tools().togglePin(); });
     on(ActionId::NoteExchange, [this] { m_page->tools().askForNote(); });

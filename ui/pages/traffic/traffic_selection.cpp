@@ -77,6 +77,17 @@ std::vector<int> TrafficSelection::selectedRows(std::size_t most) const {
     return {rows.begin(), rows.end()};
 }
 
+std::vector<std::shared_ptr<const Exchange>> TrafficSelection::selectedExchanges() const {
+    std::vector<std::shared_ptr<const Exchange>> exchanges;
+    for (const int row : selectedRows(static_cast<std::size_t>(m_model.rowCount()))) {
+        if (auto exchange = m_model.exchange(m_model.index(row, 0))) {
+            exchanges.push_back(std::move(exchange));
+        }
+    }
+    sortByRequestTime(exchanges);
+    return exchanges;
+}
+
 // A list that gets the keyboard makes a row current without selecting it.
 void TrafficSelection::selectCurrent() {
     const QModelIndex current = m_table.currentIndex();

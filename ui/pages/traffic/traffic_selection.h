@@ -24,8 +24,9 @@ public:
                      QWidget* parent);
 
     ExchangePane& exchange() const { return *m_exchange; }
-    ComparisonPane* comparison() const;                                  // null: none is shown
-    void showExchange(const std::shared_ptr<const Exchange>& exchange);  // also one that is not listed; null: none
+    ComparisonPane* comparison() const;                                      // null: none is shown
+    void showExchange(const std::shared_ptr<const Exchange>& exchange);      // also one that is not listed; null: none
+    std::vector<std::shared_ptr<const Exchange>> selectedExchanges() const;  // by the time of their requests
 
 Q_SIGNALS:
     void pathHovered(const QString& text);

@@ -73,6 +73,7 @@ CollectionPanel::CollectionPanel(Workbench& workbench, const ReadingContext& con
     , m_messages(new MessageBar(this))
     , m_question(new PreviewPane(this))
     , m_files(new CollectionFiles(*this, m_context.registry()))
+    , m_folders(new FolderWriter(*this, m_context))
     , m_runner(new CollectionRunner(*this, workbench)) {
     m_messages->takeUndoOf(*this);
     connect(m_runner, &CollectionRunner::stateChanged, this, &CollectionPanel::updateRunState);
@@ -417,20 +418,6 @@ QString CollectionPanel::folderToSaveIn() {
     }
     const QFileInfo open(m_path);
     return open.isDir() ? m_path : open.path();
-}
-
-void CollectionPanel::addTemplate(const CollectionTemplate& chain) {
-    const QString folder = folderToSaveIn();
-    if (folder.isEmpty()) {
-        return;
-    }
-    if (const auto first = writeTemplate(chain, folder.toStdString())) {
-        m_messages->clear();
-        m_path = folder;
-        read(*first);
-    } else {
-        showError(first.error());
-    }
 }
 
 // Only the tree: the form may have been changed meanwhile, and its answer is still looked at.

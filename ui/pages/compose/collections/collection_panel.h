@@ -5,6 +5,7 @@
 #include "ui/pages/compose/collections/collection_files.h"
 #include "ui/pages/compose/collections/collection_link.h"
 #include "ui/pages/compose/collections/collection_runner.h"
+#include "ui/pages/compose/collections/folder_writer.h"
 #include "ui/parts/preview_pane.h"
 
 #include <functional>
@@ -18,7 +19,6 @@ class QTreeView;
 
 namespace brokerscope {
 
-struct CollectionTemplate;
 struct ReadCollection;
 
 // A folder of request files: its requests as a tree, with their outcomes. Requests are opened for the
@@ -35,9 +35,10 @@ public:
     void setCluster(const ClusterView& view) { m_view = view; }
     void open(const QString& path);  // a folder, or one request file
     void askForFolder();
-    void addTemplate(const CollectionTemplate& chain);  // to the open folder; asks for one where none is
-    void preferEnvironment(const QString& name);        // of the open collection and later ones, where they have it
-    QString path() const { return m_path; }             // empty: none is open
+    void addTemplate(const CollectionTemplate& chain) { m_folders->addTemplate(chain); }
+    void addExchanges(const ExchangeSelection& selection) { m_folders->addExchanges(selection); }
+    void preferEnvironment(const QString& name);  // of the open collection and later ones, where they have it
+    QString path() const { return m_path; }       // empty: none is open
     void openChosen();
     VariableScope variables() const;  // of the environment, and what the requests before the open one handed on
     void setLink(const std::shared_ptr<CollectionLink>& link);      // of the tab that is in the form
@@ -45,7 +46,9 @@ public:
     bool hasUnsavedChanges() const { return formText() != m_link->savedForm; }
     void editChosen() { m_files->editText(chosenFile()); }
     void editEnvironment();
-    bool isReading() const { return m_reading.isRunning() || m_opening.isRunning() || m_runner->isPreparing(); }
+    bool isReading() const {
+        return m_reading.isRunning() || m_opening.isRunning() || m_runner->isPreparing() || m_folders->isWriting();
+    }
 
     // For CollectionFiles and CollectionRunner.
     const ClusterView& cluster() const { return m_view; }
@@ -112,6 +115,7 @@ private:
     PreviewPane* m_question = nullptr;
     QTreeView* m_tree = nullptr;
     CollectionFiles* m_files = nullptr;
+    FolderWriter* m_folders = nullptr;
     CollectionRunner* m_runner = nullptr;
 };
 

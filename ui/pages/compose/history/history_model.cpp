@@ -90,9 +90,30 @@ void HistoryModel::setHidden(const std::vector<HistoryId>& ids, bool isHidden) {
     showRows();
 }
 
-std::vector<HistoryId> HistoryModel::wantedRows() const {
-    std::vector<HistoryId> rows = unhidden();
-    std::erase_if(rows, [this](HistoryId id) { return m_found && !m_found->contains(id); });
+// A series stands where its first request does, so that it keeps its place while it grows.
+std::vector<HistoryModel::Row> HistoryModel::wantedRows() {
+    std::vector<HistoryId> listed = unhidden();
+    std::erase_if(listed, [this](HistoryId id) { return m_found && !m_found->contains(id); });
+    m_listedCount = listed.size();
+    m_series.clear();
+    for (const HistoryId id : listed) {
+        if (const std::uint64_t series = summaryOf(id)->series; series != 0) {
+            m_series[series].push_back(id);
+        }
+    }
+    std::erase_if(m_series, [](const auto& series) { return series.second.size() == 1; });
+    std::vector<Row> rows;
+    for (const HistoryId id : listed) {
+        const auto series = m_series.find(summaryOf(id)->series);
+        if (series == m_series.end()) {
+            rows.push_back({id});
+        } else if (id == series->second.back()) {
+            rows.push_back({HistoryId::None, series->first});
+            for (const HistoryId one : m_expanded.contains(series->first) ? series->second : std::vector<HistoryId>()) {
+                rows.push_back({one, series->first});
+            }
+        }
+    }
     return rows;
 }
 
@@ -108,37 +129,76 @@ std::vector<HistoryId> HistoryModel::unhidden() const {
     return rows;
 }
 
-// New ones come at the top, and evicted ones go at the end; what is chosen stays so then.
+// New rows come at the top, evicted ones go at the end, and a series changes in its place. The others stay selected.
 void HistoryModel::showRows() {
-    std::vector<HistoryId> wanted = wantedRows();
-    const auto begin = m_rows.empty() ? wanted.end() : std::ranges::find(wanted, m_rows.front());
-    const auto stay = std::mismatch(begin, wanted.end(), m_rows.begin(), m_rows.end());
-    if (begin == wanted.end() || stay.first != wanted.end()) {
-        beginResetModel();
-        m_rows = std::move(wanted);
-        endResetModel();
-        return;
+    const std::vector<Row> wanted = wantedRows();
+    if (const auto last = wanted.empty() ? m_rows.end() : std::ranges::find(m_rows, wanted.back());
+        last != m_rows.end()) {
+        replaceRows(last + 1 - m_rows.begin(), m_rows.end() - (last + 1), {});
     }
-    if (stay.second != m_rows.end()) {
-        beginRemoveRows({}, static_cast<int>(stay.second - m_rows.begin()), static_cast<int>(m_rows.size()) - 1);
-        m_rows.erase(stay.second, m_rows.end());
+    const auto before = std::ranges::mismatch(m_rows, wanted).in1 - m_rows.begin();
+    const auto after =
+        std::mismatch(m_rows.rbegin(), m_rows.rend() - before, wanted.rbegin(), wanted.rend() - before).first -
+        m_rows.rbegin();
+    replaceRows(before, std::ssize(m_rows) - before - after, {wanted.begin() + before, wanted.end() - after});
+    if (!m_series.empty()) {
+        Q_EMIT dataChanged(index(0), index(rowCount() - 1));
+    }
+}
+
+void HistoryModel::replaceRows(std::ptrdiff_t first, std::ptrdiff_t count, std::span<const Row> rows) {
+    if (count > 0) {
+        beginRemoveRows({}, static_cast<int>(first), static_cast<int>(first + count - 1));
+        m_rows.erase(m_rows.begin() + first, m_rows.begin() + first + count);
         endRemoveRows();
     }
-    if (begin != wanted.begin()) {
-        beginInsertRows({}, 0, static_cast<int>(begin - wanted.begin()) - 1);
-        m_rows.insert(m_rows.begin(), wanted.begin(), begin);
+    if (!rows.empty()) {
+        beginInsertRows({}, static_cast<int>(first), static_cast<int>(first + std::ssize(rows) - 1));
+        m_rows.insert(m_rows.begin() + first, rows.begin(), rows.end());
         endInsertRows();
     }
 }
 
-HistoryId HistoryModel::idAt(const QModelIndex& index) const {
+HistoryModel::Row HistoryModel::rowAt(const QModelIndex& index) const {
     const auto row = static_cast<std::size_t>(index.row());
-    return index.isValid() && row < m_rows.size() ? m_rows[row] : HistoryId::None;
+    return index.isValid() && row < m_rows.size() ? m_rows[row] : Row();
 }
 
-const HistorySummary* HistoryModel::summaryAt(const QModelIndex& index) const {
-    const HistoryId id = idAt(index);
-    if (id == HistoryId::None) {
+HistoryId HistoryModel::idAt(const QModelIndex& index) const {
+    return rowAt(index).id;
+}
+
+std::vector<HistoryId> HistoryModel::idsAt(const QModelIndex& index) const {
+    const Row row = rowAt(index);
+    if (row.id != HistoryId::None) {
+        return {row.id};
+    }
+    const auto series = m_series.find(row.series);
+    return series != m_series.end() ? series->second : std::vector<HistoryId>();
+}
+
+bool HistoryModel::isSeries(const QModelIndex& index) const {
+    return rowAt(index).id == HistoryId::None && rowAt(index).series != 0;
+}
+
+bool HistoryModel::isExpanded(const QModelIndex& index) const {
+    return isSeries(index) && m_expanded.contains(rowAt(index).series);
+}
+
+void HistoryModel::setExpanded(const QModelIndex& index, bool isExpanded) {
+    if (!isSeries(index)) {
+        return;
+    }
+    if (isExpanded) {
+        m_expanded.insert(rowAt(index).series);
+    } else {
+        m_expanded.erase(rowAt(index).series);
+    }
+    showRows();
+}
+
+const HistorySummary* HistoryModel::summaryOf(HistoryId id) const {
+    if (m_list == nullptr) {
         return nullptr;
     }
     const auto found = std::ranges::lower_bound(*m_list, id, {}, &HistorySummary::id);
@@ -165,38 +225,79 @@ QString HistoryModel::infoOf(HistoryId id) const {
     return m_infos[id];
 }
 
-QVariant HistoryModel::data(const QModelIndex& index, int role) const {
-    const HistorySummary* summary = summaryAt(index);
-    if (summary == nullptr) {
-        return {};
+QString HistoryModel::infoText(const HistorySummary& summary) const {
+    const QString info = infoOf(summary.id);
+    if (info.isEmpty()) {
+        return historyTarget(summary);
     }
+    const bool isOfOtherCluster = m_cluster != nullptr && m_cluster->brokerAt(summary.broker) == nullptr &&
+                                  m_cluster->answeredBy != summary.broker;
+    return isOfOtherCluster ? QString::fromStdString(summary.broker.toString()) + QStringLiteral(" · ") + info : info;
+}
+
+QVariant HistoryModel::data(const QModelIndex& index, int role) const {
+    const Row row = rowAt(index);
+    if (role == InSeriesRole) {
+        return row.id != HistoryId::None && row.series != 0;
+    }
+    const HistorySummary* summary = summaryOf(row.id);
+    return summary != nullptr ? exchangeData(*summary, role) : seriesData(row.series, role);
+}
+
+QVariant HistoryModel::exchangeData(const HistorySummary& summary, int role) const {
     switch (role) {
         case Qt::DisplayRole:
-            return historyRequestText(m_registry, *summary);
+            return historyRequestText(m_registry, summary);
         case Qt::ToolTipRole:
         case Qt::AccessibleTextRole:
-            return historyTip(m_registry, *summary);
+            return historyTip(m_registry, summary);
         case HistoryIdRole:
-            return QVariant::fromValue(static_cast<qulonglong>(summary->id));
+            return QVariant::fromValue(static_cast<qulonglong>(summary.id));
         case WhenRole:
-            return historyTimeText(summary->wallMs);
+            return historyTimeText(summary.wallMs);
         case TargetRole:
-            return historyTarget(*summary);
+            return historyTarget(summary);
         case InfoRole:
-            if (infoOf(summary->id).isEmpty()) {
-                return historyTarget(*summary);
-            }
-            if (m_cluster != nullptr && m_cluster->brokerAt(summary->broker) == nullptr &&
-                m_cluster->answeredBy != summary->broker) {
-                return QString::fromStdString(summary->broker.toString()) + QStringLiteral(" · ") + infoOf(summary->id);
-            }
-            return infoOf(summary->id);
+            return infoText(summary);
         case OutcomeRole:
-            return historyOutcome(m_registry, *summary);
+            return historyOutcome(m_registry, summary);
         case OutcomeKindRole:
-            return static_cast<int>(historyOutcomeKind(*summary));
+            return static_cast<int>(historyOutcomeKind(summary));
         default:
             return {};
+    }
+}
+
+QVariant HistoryModel::seriesData(std::uint64_t series, int role) const {
+    const auto found = m_series.find(series);
+    if (found == m_series.end()) {
+        return {};
+    }
+    const std::vector<HistoryId>& ids = found->second;
+    const HistorySummary& newest = *summaryOf(ids.front());
+    const HistorySummary& oldest = *summaryOf(ids.back());
+    const auto failed = std::ranges::count_if(
+        ids, [this](HistoryId id) { return historyOutcomeKind(*summaryOf(id)) == StatusKind::Error; });
+    const QString name = tr("%1–%2").arg(historyRequestText(m_registry, oldest)).arg(newest.apiVersion.value_or(-1));
+    const QString outcome =
+        failed > 0 ? tr("%1 of %2 failed").arg(failed).arg(ids.size()) : tr("%1 versions").arg(ids.size());
+    const bool isExpanded = m_expanded.contains(series);
+    switch (role) {
+        case Qt::DisplayRole:
+            return (isExpanded ? QStringLiteral("▾ ") : QStringLiteral("▸ ")) + name;
+        case Qt::ToolTipRole:
+        case Qt::AccessibleTextRole:
+            return QStringList{name, momentText(oldest.wallMs), historyTarget(newest), outcome,
+                               isExpanded ? tr("expanded") : tr("collapsed")}
+                .join(u'\n');
+        case OutcomeRole:
+            return outcome;
+        case OutcomeKindRole:
+            return static_cast<int>(failed > 0 ? StatusKind::Error : StatusKind::Neutral);
+        case HistoryIdRole:
+            return {};
+        default:
+            return exchangeData(newest, role);
     }
 }
 

@@ -18,6 +18,8 @@
 #include "ui/widgets/tables/row_keys.h"
 
 #include <QAction>
+#include <QGuiApplication>
+#include <QKeyEvent>
 #include <QListView>
 #include <QMenu>
 #include <QPushButton>
@@ -32,7 +34,18 @@ namespace {
 constexpr int kHistoryTypingMs = 250;
 constexpr int kHistoryTickMs = 200;
 
-using LoadedExchange = Result<RecordedExchange>;
+class HistoryDelegate : public TwoLineDelegate {
+public:
+    using TwoLineDelegate::TwoLineDelegate;
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        QStyleOptionViewItem indented = option;
+        if (index.data(HistoryModel::InSeriesRole).toBool()) {
+            indented.rect.setLeft(option.rect.left() + Metrics::IconSize);
+        }
+        TwoLineDelegate::paint(painter, indented, index);
+    }
+};
 
 QString removalText(std::size_t count) {
     return HistoryPanel::tr("%1 removed.")
@@ -83,7 +96,7 @@ HistoryPanel::~HistoryPanel() {
 void HistoryPanel::setUpList() {
     m_list->setModel(m_model);
     m_list->setAccessibleName(tr("History"));
-    m_list->setItemDelegate(new TwoLineDelegate(
+    m_list->setItemDelegate(new HistoryDelegate(
         {HistoryModel::WhenRole, HistoryModel::InfoRole, HistoryModel::OutcomeRole, HistoryModel::OutcomeKindRole},
         m_list));
     m_list->setFrameShape(QFrame::NoFrame);
@@ -97,7 +110,30 @@ void HistoryPanel::setUpList() {
         }
     });
     m_nothing = new ListPlaceholder(*m_list, {});
-    connect(m_list, &QListView::activated, this, &HistoryPanel::openChosen);
+    connect(m_list, &QListView::activated, this, [this](const QModelIndex& index) {
+        // The first click of a double click has expanded it.
+        if (!m_model->isSeries(index) || QGuiApplication::mouseButtons() == Qt::NoButton) {
+            openChosen();
+        }
+    });
+    m_list->installEventFilter(this);
+}
+
+bool HistoryPanel::eventFilter(QObject* watched, QEvent* event) {
+    const auto* press = event->type() == QEvent::KeyPress ? dynamic_cast<QKeyEvent*>(event) : nullptr;
+    if (press == nullptr || press->modifiers().testFlag(Qt::AltModifier) ||
+        (press->key() != Qt::Key_Left && press->key() != Qt::Key_Right)) {
+        return QWidget::eventFilter(watched, event);
+    }
+    QModelIndex row = m_list->currentIndex();
+    while (press->key() == Qt::Key_Left && row.data(HistoryModel::InSeriesRole).toBool()) {
+        row = row.siblingAtRow(row.row() - 1);
+    }
+    if (m_model->isSeries(row)) {
+        m_list->setCurrentIndex(row);
+        m_model->setExpanded(row, press->key() == Qt::Key_Right);
+    }
+    return true;
 }
 
 QWidget* HistoryPanel::makeFooter() {
@@ -115,6 +151,7 @@ QWidget* HistoryPanel::makeFooter() {
         menu->addAction(icon(QStringLiteral("delete")), tr("Remove from history"), this, &HistoryPanel::removeChosen);
     remove->setShortcutContext(Qt::WidgetShortcut);
     RowKeys::follow(*remove, RowCommand::Remove, *m_list);
+    menu->addAction(icon(QStringLiteral("save")), tr("Save to collection"), this, &HistoryPanel::saveSelected);
     menu->addSeparator();
     menu->addAction(tr("Clear history"), this, &HistoryPanel::removeAll);
     m_more->setMenu(menu);
@@ -148,19 +185,15 @@ void HistoryPanel::setCluster(const std::shared_ptr<const ClusterSnapshot>& clus
 
 void HistoryPanel::takeHistory() {
     const auto& file = m_history.file();
-    m_model->setInfoSource(
-        [file = std::weak_ptr(file), context = m_context.frozen(), names = m_history.topicNames()](HistoryId id) {
-            const auto history = file.lock();
-            auto loaded = history ? history->load(id) : failure(MessageId::Other);
-            if (!loaded) {
-                return QString();
-            }
-            loaded->exchange.topicNames = names;
-            return visibleText(
-                QString::fromStdString(
-                    infoWithCause(context.registry(), loaded->exchange, SchemaChoice(), context.limits()).text)
-                    .simplified());
-        });
+    m_model->setInfoSource([load = m_history.loader(), context = m_context.frozen()](HistoryId id) {
+        const auto exchange = load(id);
+        if (!exchange) {
+            return QString();
+        }
+        return visibleText(
+            QString::fromStdString(infoWithCause(context.registry(), **exchange, SchemaChoice(), context.limits()).text)
+                .simplified());
+    });
     m_model->setList(file ? file->list() : nullptr);
     const QString problem = m_history.problem();
     if (!problem.isEmpty() && problem != m_messages->cause()) {
@@ -236,9 +269,6 @@ QString HistoryPanel::placeholderText() const {
     if (m_filter->text().trimmed().isEmpty()) {
         return tr("Sent requests and their responses appear here and are saved between sessions.");
     }
-    if (m_history.topicNames()->size() == 0) {
-        return tr("No requests match the filter. Topics that were sent as IDs get their names when you connect.");
-    }
     return tr("No requests match the filter.");
 }
 
@@ -265,7 +295,9 @@ void HistoryPanel::updateStatus() {
     } else if (!m_filter->problem().isEmpty()) {
         text = tr("Invalid filter");
     } else if (!m_filter->text().trimmed().isEmpty()) {
-        text = tr("%1 of %2").arg(grouped(m_model->rowCount()), countText(kept.count, tr("request"), tr("requests")));
+        text = tr("%1 of %2")
+                   .arg(grouped(static_cast<std::int64_t>(m_model->listedCount())),
+                        countText(kept.count, tr("request"), tr("requests")));
     }
     const QString path =
         m_history.file() != nullptr ? QString::fromStdString(m_history.file()->path()) : m_history.path();
@@ -279,30 +311,47 @@ void HistoryPanel::updateStatus() {
 }
 
 void HistoryPanel::openChosen() {
-    const HistorySummary* summary = m_model->summaryAt(m_list->currentIndex());
-    const auto& file = m_history.file();
-    if (summary == nullptr || !file) {
+    const QModelIndex current = m_list->currentIndex();
+    m_model->setExpanded(current, !m_model->isExpanded(current));
+    const HistoryId id = m_model->idAt(current);
+    if (id == HistoryId::None) {
         return;
     }
     m_loading.start(
-        this, [file, id = summary->id](const CancelToken& /*cancel*/) { return LoadedExchange(file->load(id)); },
-        [this](const LoadedExchange& loaded) {
+        this, [load = m_history.loader(), id](const CancelToken& /*cancel*/) { return load(id); },
+        [this](const Result<std::shared_ptr<const Exchange>>& loaded) {
             if (loaded) {
-                auto exchange = std::make_shared<Exchange>(loaded->exchange);
-                exchange->topicNames = m_history.topicNames();
-                Q_EMIT exchangeWanted(exchange, loaded->isRequestMasked);
+                Q_EMIT exchangeWanted(*loaded, (*loaded)->isRequestMasked);
             } else {
                 tell(QString::fromStdString(loaded.error().text()));
             }
         });
 }
 
-void HistoryPanel::removeChosen() {
-    std::vector<HistoryId> ids;
+std::vector<HistoryId> HistoryPanel::selectedIds() const {
+    std::set<HistoryId> ids;
     for (const QModelIndex& index : m_list->selectionModel()->selectedIndexes()) {
-        ids.push_back(m_model->idAt(index));
+        const std::vector<HistoryId> ofRow = m_model->idsAt(index);
+        ids.insert(ofRow.begin(), ofRow.end());
     }
-    remove(std::move(ids));
+    return {ids.begin(), ids.end()};
+}
+
+void HistoryPanel::saveSelected() {
+    std::vector<HistoryId> ids = selectedIds();
+    if (ids.empty()) {
+        return;
+    }
+    // The history has them in the order of their responses.
+    std::ranges::stable_sort(ids, {}, [this](HistoryId id) { return m_model->summaryOf(id)->wallMs; });
+    const auto load = [ids, read = m_history.loader()](std::size_t position) {
+        return read(ids[position]).value_or(nullptr);
+    };
+    Q_EMIT saveRequested({QStringLiteral("history"), ids.size(), load, true});
+}
+
+void HistoryPanel::removeChosen() {
+    remove(selectedIds());
 }
 
 void HistoryPanel::removeAll() {

@@ -3,6 +3,7 @@
 #include "core/capture/history_search.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
+#include "ui/pages/compose/collections/exchange_files.h"
 
 #include <QTimer>
 #include <QWidget>
@@ -40,7 +41,8 @@ public:
     // What is shown of how much, and what is kept at most.
     QString status() const;
     bool isSearching() const { return m_searching.isRunning(); }
-    void openChosen();
+    void openChosen();  // expands or collapses a series
+    void saveSelected();
     // They leave the list at once, and the file when the offer to undo that goes, as it does when the panel is hidden.
     void removeChosen();
     void removeAll();
@@ -52,8 +54,10 @@ public:
 Q_SIGNALS:
     // An exchange that is to be restored, with its answer. `isMasked`: secrets of its request are '*'.
     void exchangeWanted(const std::shared_ptr<const brokerscope::Exchange>& exchange, bool isMasked);
+    void saveRequested(const brokerscope::ExchangeSelection& selection);
 
 protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;  // the arrow keys of the list
     void hideEvent(QHideEvent* event) override;
 
 private:
@@ -68,6 +72,7 @@ private:
     void takeFound(const HistorySearch& found);
     QString placeholderText() const;
     void updateStatus();
+    std::vector<HistoryId> selectedIds() const;  // ascending
     void remove(std::vector<HistoryId> ids);
     void undoRemoval();
     void tellRemovals();

@@ -1,5 +1,6 @@
 #include "ui/pages/compose/history/request_history.h"
 
+#include "core/exchange/recording/used_topic_names.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/models/base/value_format.h"
 
@@ -58,6 +59,20 @@ void RequestHistory::takeNew() {
         m_fed = exchange->id;
         m_feed->record(std::move(exchange));
     }
+}
+
+RequestHistory::Loader RequestHistory::loader() const {
+    return [file = std::weak_ptr(m_file), names = m_topicNames](HistoryId id) {
+        const auto history = file.lock();
+        auto loaded = history != nullptr ? history->load(id) : failure(MessageId::Other, {"the history is closed"});
+        return std::move(loaded).map([&names](RecordedExchange recorded) {
+            Exchange& exchange = recorded.exchange;
+            useNamesIfNoneStored(exchange, names);
+            exchange.isRequestMasked = recorded.isRequestMasked;
+            exchange.isResponseMasked = recorded.isResponseMasked;
+            return std::make_shared<const Exchange>(std::move(exchange));
+        });
+    };
 }
 
 bool RequestHistory::learnTopicNames(const ClusterSnapshot& cluster) {

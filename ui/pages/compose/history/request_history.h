@@ -31,7 +31,10 @@ public:
     void takeNew();                                                          // the store has new exchanges
     const std::shared_ptr<ExchangeHistory>& file() const { return m_file; }  // null: none is open
     const QString& path() const { return m_path; }                           // empty: none was asked for
-    // The file has only the ids of topics. Their names are those of the clusters that were connected in this run.
+    // Reads an exchange of the open file, with its topic names and whether it is masked. For any thread.
+    using Loader = std::function<Result<std::shared_ptr<const Exchange>>(HistoryId id)>;
+    Loader loader() const;
+    // Of the clusters that were connected in this run, for exchanges that were stored without names.
     std::shared_ptr<const TopicNames> topicNames() const { return m_topicNames; }
     bool learnTopicNames(const ClusterSnapshot& cluster);  // false: none was new
     bool isOpening() const { return m_isOpening; }

@@ -1,5 +1,6 @@
 #include "ui/pages/compose/history/history_panel.h"
 
+#include "core/exchange/exchange_annotation.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/ui/models/reading.h"
 #include "tests/unit/ui/parts/sample_exchanges.h"
@@ -87,8 +88,7 @@ TEST_F(HistoryPanelTest, AnEmptyListSaysWhy) {
     panel->setFilterText(QStringLiteral("api:Fetch"));
     EXPECT_EQ(placeholder->text(), QString()) << "it has not looked yet";
     ASSERT_TRUE(waitForRows(0));
-    EXPECT_EQ(placeholder->text(),
-              u"No requests match the filter. Topics that were sent as IDs get their names when you connect.");
+    EXPECT_EQ(placeholder->text(), u"No requests match the filter.");
 }
 
 TEST_F(HistoryPanelTest, AFilterFindsWhatItAsksFor) {
@@ -155,6 +155,67 @@ TEST_F(HistoryPanelTest, RemovingAndClearingTakeThemOutOfTheFile) {
     panel->removeAll();
     panel.reset();
     EXPECT_EQ(history->file()->status().count, 0u);
+}
+
+TEST_F(HistoryPanelTest, ASeriesIsOneRowWhoseVersionsCanBeReachedFilteredAndRemoved) {
+    const QAbstractItemModelTester tester(&panel->model(), QAbstractItemModelTester::FailureReportingMode::Fatal);
+    const auto sendVersion = [this](Exchange exchange, std::int16_t version, std::uint64_t series) {
+        exchange.apiVersion = version;
+        exchange.annotation =
+            std::make_shared<const ExchangeAnnotation>(ExchangeAnnotation{.target = {}, .series = series});
+        send(std::move(exchange));
+    };
+    sendVersion(testing::closedMetadata(), 0, 7);
+    send(testing::heartbeat());
+    sendVersion(testing::closedMetadata(), 1, 7);
+    sendVersion(testing::closedMetadata(), 2, 7);
+    sendVersion(testing::closedMetadata(), 0, 8);
+    sendVersion(testing::closedMetadata(), 1, 8);
+    ASSERT_TRUE(QTest::qWaitFor([&] { return panel->model().keptCount() == 6; }));
+    ASSERT_EQ(panel->model().rowCount(), 3);
+    EXPECT_EQ(textAt(2), u"▸ Metadata v0–2");
+    EXPECT_EQ(textAt(2, HistoryModel::OutcomeRole), u"3 of 3 failed");
+
+    panel->list().setCurrentIndex(panel->model().index(2));
+    QTest::keyClick(&panel->list(), Qt::Key_Right);
+    ASSERT_EQ(panel->model().rowCount(), 6);
+    EXPECT_EQ(textAt(3), u"Metadata v2");
+    panel->list().setCurrentIndex(panel->model().index(5));
+    panel->removeChosen();
+    EXPECT_EQ(textAt(1), u"▾ Metadata v1–2");
+
+    panel->setFilterText(QStringLiteral("version:2"));
+    ASSERT_TRUE(waitForRows(1));
+    EXPECT_EQ(textAt(0), u"Metadata v2");
+    panel->setFilterText({});
+    panel->list().setCurrentIndex(panel->model().index(0));
+    panel->removeChosen();
+    EXPECT_EQ(panel->model().listedCount(), 3U);
+}
+
+TEST_F(HistoryPanelTest, TopicNamesOutliveTheirCluster) {
+    // Fetch v13 of partition 0 of the topic whose id is sixteen times 07, without a response.
+    const auto fetchOf = [](const char* topic) {
+        Exchange exchange = testing::closedMetadata();
+        exchange.apiKey = 1;
+        exchange.apiVersion = 13;
+        exchange.request = std::make_shared<const ByteBuffer>(
+            *fromHex("0000005b 0001 000d 00000007 0000 00 ffffffff 00000000 00000000 00000400 00 00000000 ffffffff"
+                     "02 07070707070707070707070707070707"
+                     "02 00000000 ffffffff 0000000000000000 ffffffff ffffffffffffffff 00000400 00 00 01 01 00"));
+        const auto names = std::make_shared<TopicNames>();
+        names->learn(Uuid::fromBytes(ByteBuffer(sizeof(Uuid), 7)), topic);
+        exchange.topicNames = names;
+        return exchange;
+    };
+    send(fetchOf("orders"));
+    send(fetchOf("invoices"));  // another cluster has the same id
+    ASSERT_TRUE(waitForRows(2));
+    store = std::make_shared<ExchangeStore>();
+    makeHistory();
+    panel->setFilterText(QStringLiteral("topic:orders"));
+    ASSERT_TRUE(waitForRows(1));
+    EXPECT_TRUE(QTest::qWaitFor([&] { return textAt(0, HistoryModel::InfoRole).contains(u"orders-0"); }));
 }
 
 TEST_F(HistoryPanelTest, AHistoryThatCannotBeOpenedIsReported) {
